@@ -1,47 +1,8 @@
-import { readdirSync } from 'node:fs';
 import { defineConfig } from '@playwright/test';
-import { FRESH_CLONES, FULL_ONLY, THIRDS } from './e2e/helpers/thirds';
-import { isFull, sample } from './src/testing/sample';
 
 const executablePath = process.env['DRYDOCK_BROWSER'];
 const port = process.env['DRYDOCK_PORT'] ?? '4179';
 const address = `http://127.0.0.1:${port}`;
-
-/** Files of long tests outside the main journeys, in groups of about equal duration. */
-const LONG = [
-  ['big-image', 'gossip', 'hash', 'written-site'],
-  ['examples', 'memory', 'packs'],
-  ['beyond', 'image-lab', 'offline'],
-  ['front-end', 'large'],
-  ['compose', 'own-project', 'try', 'real-guide'],
-  // Chromium slows a page by keeping a core busy.
-  ['slow-computer'],
-  ['term'],
-];
-const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();
-const TAGS = [...THIRDS, ...FRESH_CLONES];
-const GROUPS = [...LONG.map(String), ...TAGS];
-const now = isSampling
-  ? []
-  : sample('groups of long browser tests', GROUPS, {
-      oneIn: GROUPS.length,
-      oneInFull: GROUPS.length,
-      pathOf: (tag) => (tag === '@git-url' ? 'src/scripts/package' : undefined),
-    });
-const later = LONG.filter((files) => !now.includes(String(files))).flat();
-/** The other files, which all run in the full suite. */
-const OTHERS = readdirSync(new URL('e2e', import.meta.url))
-  .flatMap((file) => /^(.*)[.]spec[.]ts$/.exec(file)?.[1] ?? [])
-  .filter((name) => !LONG.flat().includes(name));
-const played = sample('files of other browser tests', OTHERS, {
-  oneIn: 4,
-  pathOf: (name) => `e2e/${name}.spec.ts`,
-});
-later.push(...OTHERS.filter((name) => !played.includes(name)));
-const laterTags = [
-  ...TAGS.filter((tag) => !now.includes(tag)),
-  ...(isSampling ? [FULL_ONLY.tag] : []),
-];
 
 /**
  * Chromium features to disable. With them, Chromium renders its own toolbar as web pages for each test, which
@@ -82,8 +43,7 @@ export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.spec.ts',
   // The tests in `real` need root and a Linux host: npm run real:test.
-  testIgnore: ['**/e2e/{real,pictures}/**', ...later.map((name) => `**/e2e/${name}.spec.ts`)],
-  grepInvert: laterTags.map((tag) => new RegExp(tag)),
+  testIgnore: '**/e2e/{real,pictures}/**',
   timeout: 240_000,
   // Three nodes start in their own workers, which is slow on two busy cores.
   expect: { timeout: 30_000 },

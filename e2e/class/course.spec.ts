@@ -8,92 +8,83 @@ import { button, downloaded, handIn, run, shot } from '../helpers/class-steps';
 import { answerExam, makeExam, servePage, startExam } from '../helpers/exam-steps';
 import { Site } from '../helpers/site';
 import { openPage } from '../helpers/terminal';
-import { inThird } from '../helpers/thirds';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
 const drydock = (...args: string[]) =>
   execFileSync(process.execPath, ['src/bin/command.js', ...args], { encoding: 'utf8' });
 
-test(
-  'a published course has a plan, slides and progress for each term',
-  inThird(0),
-  async ({ page }, info) => {
-    drydock('site', info.outputPath('site'), '--course', 'e2e/golden/next/my-course');
-    const site = new Site(info.outputPath('site'));
-    await site.open();
-    try {
-      await page.goto(`${site.address}?course=missing`);
-      await expect(page.getByRole('alert')).toContainText('wasn’t found');
-      await page.getByRole('link', { name: 'Teach this course' }).first().click();
-      await page.getByLabel('Term').fill('Spring 2028');
-      await button(page, 'Set the term').click();
-      const link = await page.getByLabel('Link for your students').inputValue();
-      await page.getByRole('link', { name: 'Week 1: Start' }).click();
-      await expect(page.getByRole('heading', { name: 'Lab 0:15 to 0:45' })).toBeVisible();
-      await button(page, 'Assign or grade').click();
-      const { id, term } = readAssignment(String(await downloaded(page, 'Download file')));
-      expect(term).toBe('Spring 2028');
+test('a published course has a plan, slides and progress for each term', async ({ page }, info) => {
+  drydock('site', info.outputPath('site'), '--course', 'e2e/golden/next/my-course');
+  const site = new Site(info.outputPath('site'));
+  await site.open();
+  try {
+    await page.goto(`${site.address}?course=missing`);
+    await expect(page.getByRole('alert')).toContainText('wasn’t found');
+    await page.getByRole('link', { name: 'Teach this course' }).first().click();
+    await page.getByLabel('Term').fill('Spring 2028');
+    await button(page, 'Set the term').click();
+    const link = await page.getByLabel('Link for your students').inputValue();
+    await page.getByRole('link', { name: 'Week 1: Start' }).click();
+    await expect(page.getByRole('heading', { name: 'Lab 0:15 to 0:45' })).toBeVisible();
+    await button(page, 'Assign or grade').click();
+    const { id, term } = readAssignment(String(await downloaded(page, 'Download file')));
+    expect(term).toBe('Spring 2028');
 
-      await page.goto(link);
-      await button(page, 'Homework').click();
-      await page.getByLabel('Your name').fill('Ann');
-      await button(page, 'Continue').click();
-      await button(page, 'Start Homework').click();
-      await expect(page.locator('.guide h1')).toHaveText('Create a network');
-      await page.locator('.command-run:enabled').click();
-      await button(page, 'Next step').click();
-      expect(JSON.parse(String(await handIn(page)))).toMatchObject({ assignment: id });
-      await page.goto(link);
-      await expect(page.locator('summary')).toContainText('1 of 2');
-      await accessible(page);
-      await page.goto(`${site.address}?course=my-course`);
-      await expect(page.locator('summary')).toContainText('0 of 2');
-      await page.getByRole('link', { name: 'Week 1: Start' }).click();
-      await expect(page.locator('.deck h1')).toHaveText('Start');
-    } finally {
-      await site.close();
-    }
-  },
-);
-
-test(
-  'an exam is handed out without its key, and keeps the first answer',
-  inThird(1),
-  async ({ page }) => {
-    await page.goto('/?teach');
-    const { link, key } = await makeExam(page);
-    expect(String(key)).toMatch(/\[x\][^]*classified/);
-    const file = String(await downloaded(page, 'Download file'));
-    expect(file).not.toMatch(/classified|\[x\]/);
-    expect(writeAssignment(readAssignment(link))).toBe(writeAssignment(readAssignment(file)));
-    const scorm = unzipSync(await downloaded(page, 'Download SCORM package'));
-    expect(strFromU8(scorm['index.html']!)).toContain(file);
-    // The package has the page's code, but must lack the built-in labs' text too.
-    const secret = /classified (hint|nginx)|```solution(\n|\\n)node\d\$ docker service/;
-    const leaks = Object.keys(scorm).filter((path) =>
-      secret.test(strFromU8(scorm[path]!).replaceAll('\\`', '`')),
-    );
-    expect(leaks).toEqual([]);
-    await shot(page, 'exam-hand-out');
-
-    await openPage(page, link);
+    await page.goto(link);
+    await button(page, 'Homework').click();
     await page.getByLabel('Your name').fill('Ann');
     await button(page, 'Continue').click();
-    const own = await startExam(page);
-    expect(own.name).toMatch(/^web-/);
-    await expect(button(page, /^(Hint|Do it for me|Solution)$/)).toHaveCount(0);
-    await servePage(page, own);
-    await answerExam(page, false);
-    await run(page, `chaos kill ${own.name} on node1`);
-    await expect(page.locator('.class-exam-note')).toBeVisible();
-    await shot(page, 'exam-answered');
-    await button(page, 'Back').click();
-    await button(page, 'Reset this step').click();
-    await button(page, 'Reset to here').click();
-    await expect(page.locator('.class-exam-note')).toBeHidden();
-    await button(page, 'Skip this step').click();
-    await expect(page.getByLabel('Into the image')).toBeChecked();
-    await expect(page.getByLabel('Into the writable layer')).toBeDisabled();
-  },
-);
+    await button(page, 'Start Homework').click();
+    await expect(page.locator('.guide h1')).toHaveText('Create a network');
+    await page.locator('.command-run:enabled').click();
+    await button(page, 'Next step').click();
+    expect(JSON.parse(String(await handIn(page)))).toMatchObject({ assignment: id });
+    await page.goto(link);
+    await expect(page.locator('summary')).toContainText('1 of 2');
+    await accessible(page);
+    await page.goto(`${site.address}?course=my-course`);
+    await expect(page.locator('summary')).toContainText('0 of 2');
+    await page.getByRole('link', { name: 'Week 1: Start' }).click();
+    await expect(page.locator('.deck h1')).toHaveText('Start');
+  } finally {
+    await site.close();
+  }
+});
+
+test('an exam is handed out without its key, and keeps the first answer', async ({ page }) => {
+  await page.goto('/?teach');
+  const { link, key } = await makeExam(page);
+  expect(String(key)).toMatch(/\[x\][^]*classified/);
+  const file = String(await downloaded(page, 'Download file'));
+  expect(file).not.toMatch(/classified|\[x\]/);
+  expect(writeAssignment(readAssignment(link))).toBe(writeAssignment(readAssignment(file)));
+  const scorm = unzipSync(await downloaded(page, 'Download SCORM package'));
+  expect(strFromU8(scorm['index.html']!)).toContain(file);
+  // The package has the page's code, but must lack the built-in labs' text too.
+  const secret = /classified (hint|nginx)|```solution(\n|\\n)node\d\$ docker service/;
+  const leaks = Object.keys(scorm).filter((path) =>
+    secret.test(strFromU8(scorm[path]!).replaceAll('\\`', '`')),
+  );
+  expect(leaks).toEqual([]);
+  await shot(page, 'exam-hand-out');
+
+  await openPage(page, link);
+  await page.getByLabel('Your name').fill('Ann');
+  await button(page, 'Continue').click();
+  const own = await startExam(page);
+  expect(own.name).toMatch(/^web-/);
+  await expect(button(page, /^(Hint|Do it for me|Solution)$/)).toHaveCount(0);
+  await servePage(page, own);
+  await answerExam(page, false);
+  await run(page, `chaos kill ${own.name} on node1`);
+  await expect(page.locator('.class-exam-note')).toBeVisible();
+  await shot(page, 'exam-answered');
+  await button(page, 'Back').click();
+  await button(page, 'Reset this step').click();
+  await button(page, 'Reset to here').click();
+  await expect(page.locator('.class-exam-note')).toBeHidden();
+  await button(page, 'Skip this step').click();
+  await expect(page.getByLabel('Into the image')).toBeChecked();
+  await expect(page.getByLabel('Into the writable layer')).toBeDisabled();
+});

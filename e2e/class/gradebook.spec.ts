@@ -13,104 +13,99 @@ import {
   selectAssignment,
 } from '../helpers/gradebook-steps';
 import { openPage } from '../helpers/terminal';
-import { inThird } from '../helpers/thirds';
 
 const golden = (name: string) => readFileSync(`e2e/golden/7d17cb3f/class/${name}`, 'utf8');
 const ROSTER = ['Aaron Copy', 'Ana Núñez', 'Dee Stuck', 'Fay Cut', 'Gil Absent'];
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
-test(
-  'grading resumes, and ends in corrected grades, sheets and feedback',
-  inThird(1),
-  async ({ page }) => {
-    test.setTimeout(180_000);
-    const click = (name: string | RegExp) => page.getByRole('button', { name }).click();
-    const set = async (label: string, text: string) => {
-      await page
-        .getByRole(/^[\d.]+$/.test(text) ? 'spinbutton' : 'textbox', { name: label })
-        .fill(text);
-      await page.keyboard.press('Enter');
-    };
-    const shot = async (name: string) => {
-      const folder = process.env['DRYDOCK_SHOTS'];
-      if (folder) await page.screenshot({ path: `${folder}/${name}.png` });
-    };
-    const { title } = JSON.parse(golden('assignment.json')) as { title: string };
-    const ana = golden('submissions/offline.json');
-    const zip = moodleZip(ROSTER, 1, {
-      'Aaron Copy': ana,
-      'Ana Núñez': ana,
-      'Dee Stuck': golden('submissions/stuck.json'),
-      'Fay Cut': ana.slice(0, 300),
-    });
-    page.on('dialog', (dialog) => void dialog.accept());
+test('grading resumes, and ends in corrected grades, sheets and feedback', async ({ page }) => {
+  test.setTimeout(180_000);
+  const click = (name: string | RegExp) => page.getByRole('button', { name }).click();
+  const set = async (label: string, text: string) => {
+    await page
+      .getByRole(/^[\d.]+$/.test(text) ? 'spinbutton' : 'textbox', { name: label })
+      .fill(text);
+    await page.keyboard.press('Enter');
+  };
+  const shot = async (name: string) => {
+    const folder = process.env['DRYDOCK_SHOTS'];
+    if (folder) await page.screenshot({ path: `${folder}/${name}.png` });
+  };
+  const { title } = JSON.parse(golden('assignment.json')) as { title: string };
+  const ana = golden('submissions/offline.json');
+  const zip = moodleZip(ROSTER, 1, {
+    'Aaron Copy': ana,
+    'Ana Núñez': ana,
+    'Dee Stuck': golden('submissions/stuck.json'),
+    'Fay Cut': ana.slice(0, 300),
+  });
+  page.on('dialog', (dialog) => void dialog.accept());
 
-    await openPage(page, './?teach');
-    // Workers that never answer keep the first visit from finishing.
-    await page.evaluate(() => (Worker.prototype.postMessage = () => undefined));
-    await addFiles(page, { 'week.zip': zip, 'assignment.json': golden('assignment.json') });
-    await expect(page.getByText('Replaying 1 of 2…')).toBeVisible();
-    await expect(page.getByLabel('Refused files')).toContainText('work.json: truncated');
-    await shot('replaying');
-    await expect(page.locator('[data-saved="true"]')).toBeAttached();
-    await page.evaluate(() => localStorage.clear());
-    await page.reload();
-    await page.getByRole('tab', { name: 'Grade' }).click();
-    await expectGrades(page, [
-      'Aaron Copy|5|5',
-      'Ana Núñez|5|5',
-      'Dee Stuck|0|0',
-      'Fay Cut|no grade|–',
-    ]);
+  await openPage(page, './?teach');
+  // Workers that never answer keep the first visit from finishing.
+  await page.evaluate(() => (Worker.prototype.postMessage = () => undefined));
+  await addFiles(page, { 'week.zip': zip, 'assignment.json': golden('assignment.json') });
+  await expect(page.getByText('Replaying 1 of 2…')).toBeVisible();
+  await expect(page.getByLabel('Refused files')).toContainText('work.json: truncated');
+  await shot('replaying');
+  await expect(page.locator('[data-saved="true"]')).toBeAttached();
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await page.getByRole('tab', { name: 'Grade' }).click();
+  await expectGrades(page, [
+    'Aaron Copy|5|5',
+    'Ana Núñez|5|5',
+    'Dee Stuck|0|0',
+    'Fay Cut|no grade|–',
+  ]);
 
-    await selectAssignment(page, title);
-    await expect(page.getByRole('region', { name: 'Notes' })).toContainText(
-      'Ana Núñez: Same file as Aaron Copy.',
-    );
-    await expect(page.getByLabel('Steps and points')).toContainText(/\d of 3 (was|were) stuck/);
-    await set('Open the shop', '4');
-    await shot('assignment');
-    await click(/Dee Stuck/);
-    await set('Corrected points', '9');
-    await expect(page.getByRole('alert')).toContainText('4');
-    await set('Corrected points', '2');
-    await set('Comment for the student', 'Use <your> name.');
-    await shot('student');
-    await accessible(page, 'all');
-    await click(/Fay Cut/);
-    await set('Corrected total', '6');
-    await correctLab(page, '## Think', '## Reflect');
+  await selectAssignment(page, title);
+  await expect(page.getByRole('region', { name: 'Notes' })).toContainText(
+    'Ana Núñez: Same file as Aaron Copy.',
+  );
+  await expect(page.getByLabel('Steps and points')).toContainText(/\d of 3 (was|were) stuck/);
+  await set('Open the shop', '4');
+  await shot('assignment');
+  await click(/Dee Stuck/);
+  await set('Corrected points', '9');
+  await expect(page.getByRole('alert')).toContainText('4');
+  await set('Corrected points', '2');
+  await set('Comment for the student', 'Use <your> name.');
+  await shot('student');
+  await accessible(page, 'all');
+  await click(/Fay Cut/);
+  await set('Corrected total', '6');
+  await correctLab(page, '## Think', '## Reflect');
 
-    const worksheet = await filledSheet(page, moodleWorksheet(ROSTER, 1));
-    expect(worksheet.map((row) => row[4])).toEqual(['Grade', '100', '100', '25', '75', '']);
-    await addFiles(page, { 'canvas.csv': canvasSheet(ROSTER.slice(1), [title]) });
-    await expect(page.getByText('no row of the sheet matches Aaron Copy')).toBeVisible();
-    await shot('sheet');
+  const worksheet = await filledSheet(page, moodleWorksheet(ROSTER, 1));
+  expect(worksheet.map((row) => row[4])).toEqual(['Grade', '100', '100', '25', '75', '']);
+  await addFiles(page, { 'canvas.csv': canvasSheet(ROSTER.slice(1), [title]) });
+  await expect(page.getByText('no row of the sheet matches Aaron Copy')).toBeVisible();
+  await shot('sheet');
 
-    const saved = await savedBy(page, 'Save gradebook');
-    await selectAssignment(page, title);
-    await click('Remove assignment');
-    await expect(page.getByText('or a saved gradebook')).toBeVisible();
-    await addFiles(page, { 'gradebook.jsonl': saved });
-    await expectGrades(page, ['Aaron Copy|8|8', 'Ana Núñez|8|8', 'Dee Stuck|2|2', 'Fay Cut|6|6']);
-    await shot('term');
-    await accessible(page, 'all');
-    const feedback = unzipSync(await savedBy(page, 'Download feedback'));
-    expect(strFromU8(feedback['Dee-Stuck_feedback.html']!)).toMatch(
-      /Use &lt;your&gt; name.*Reflect/s,
-    );
+  const saved = await savedBy(page, 'Save gradebook');
+  await selectAssignment(page, title);
+  await click('Remove assignment');
+  await expect(page.getByText('or a saved gradebook')).toBeVisible();
+  await addFiles(page, { 'gradebook.jsonl': saved });
+  await expectGrades(page, ['Aaron Copy|8|8', 'Ana Núñez|8|8', 'Dee Stuck|2|2', 'Fay Cut|6|6']);
+  await shot('term');
+  await accessible(page, 'all');
+  const feedback = unzipSync(await savedBy(page, 'Download feedback'));
+  expect(strFromU8(feedback['Dee-Stuck_feedback.html']!)).toMatch(
+    /Use &lt;your&gt; name.*Reflect/s,
+  );
 
-    await page.getByRole('tab', { name: 'Assign' }).click();
-    await click('Reuse in a new term');
-    await set('Name of the new term', 'Fall 2027');
-    await addFiles(page, { 'old.json': ana });
-    await expect(page.getByLabel('Refused files')).toContainText('another term');
-    await expectGrades(page, []);
-  },
-);
+  await page.getByRole('tab', { name: 'Assign' }).click();
+  await click('Reuse in a new term');
+  await set('Name of the new term', 'Fall 2027');
+  await addFiles(page, { 'old.json': ana });
+  await expect(page.getByLabel('Refused files')).toContainText('another term');
+  await expectGrades(page, []);
+});
 
-test("grades quote a teacher's lab in the reader's language", inThird(2), async ({ page }) => {
+test("grades quote a teacher's lab in the reader's language", async ({ page }) => {
   const assignment = JSON.parse(golden('assignment.json')) as { labs: { files: string[][] }[] };
   assignment.labs[0]!.files.push(['es.po', 'msgid "Open the shop"\nmsgstr "Abre la tienda"\n']);
   await openPage(page, './?teach');

@@ -13,7 +13,7 @@ import { Installed, ROOT } from '../helpers/installed';
 import { openTeachersGuide } from '../helpers/manual';
 import type { Program } from '../helpers/program';
 import { openPage, type } from '../helpers/terminal';
-import { FULL_ONLY, inThird } from '../helpers/thirds';
+import { ALL_ONLY } from '../helpers/gate';
 
 const DRYDOCK = 'npm exec --no -- drydock';
 const TEST = `import { startSwarm } from 'drydock-swarm';
@@ -47,12 +47,12 @@ async function works(page: Page): Promise<void> {
   expect(installed.node('--input-type=module', '--eval', TEST).trim()).toBe('node1');
 }
 
-test('installed from a tarball, it forms a swarm', inThird(2), async ({ page }) => {
+test('installed from a tarball, it forms a swarm', async ({ page }) => {
   installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
   await works(page);
 });
 
-test('the installed package runs what earlier releases ran', FULL_ONLY, async () => {
+test('the installed package runs what earlier releases ran', async () => {
   const tarball = installed.pack(ROOT, '--ignore-scripts');
   expect(statSync(tarball).size).toBeLessThan(BUDGETS.package);
   installed.installTarball(tarball);
@@ -70,21 +70,21 @@ test('the installed package runs what earlier releases ran', FULL_ONLY, async ()
 
 // Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
 
-test('installed from a git URL, it forms a swarm', { tag: '@git-url' }, async ({ page }) => {
+test('installed from a git URL, it forms a swarm', ALL_ONLY, async ({ page }) => {
   installed.install(`--prefer-offline "git+${pathToFileURL(ROOT).href}"`);
   await works(page);
 });
 
-test('npm pack works in a fresh clone', { tag: '@npm-pack' }, async ({ page }) => {
+test('npm pack works in a fresh clone', ALL_ONLY, async ({ page }) => {
   installed.installTarball(installed.pack(installed.clone()));
   await works(page);
 });
 
-test('npm start works in a fresh clone', { tag: '@npm-start' }, async ({ page }) => {
+test('npm start works in a fresh clone', ALL_ONLY, async ({ page }) => {
   await formsSwarm(page, installed.start('npm start -- --port 0', installed.clone()));
 });
 
-test('the last commit can be archived as a release', { tag: '@gen-release' }, async () => {
+test('the last commit can be archived as a release', ALL_ONLY, async () => {
   const clone = installed.clone();
   const keep = installed.start('npm ci --loglevel=error && npm run gen:release -- HEAD', clone);
   expect(await keep.ended, keep.output).toBe(0);

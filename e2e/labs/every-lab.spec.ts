@@ -1,15 +1,15 @@
 /**
- * Browser tests that play the built-in labs from the first step to the last. The labs rotate, one per run.
+ * Browser tests that play the built-in labs from the first step to the last.
  * Each card must show its unmet goals and the objects that its step highlights, without scrolling.
  * `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each step.
  */
 import { expect, test } from '@playwright/test';
 import { ownLab, ownLabIds } from '../../src/testing/own-labs';
-import { sample } from '../../src/testing/sample';
 import { isIncident, type Lab } from '../../src/labs/lab';
 import { inPathOrder } from '../../src/labs/lab-order';
 import { SEQUELS } from '../../src/labs/sequels';
 import { Learner, type Hands } from '../helpers/learner';
+import { inGateIf } from '../helpers/gate';
 
 /** These labs are played both by clicking and by typing. Challenges have no commands to click. */
 const TYPED = ['01-first-container', '01-process', '01-swarm', '02-images', '05-compose'];
@@ -35,7 +35,6 @@ const ALL = [
     (lab) => [lab, 'clicking', 'phone'] as const,
   ),
 ];
-const plays = sample('labs in the browser', ALL, { oneIn: ALL.length, oneInFull: ALL.length });
 
 async function play(learner: Learner, { id, steps }: Lab, screen: string): Promise<void> {
   const folder = process.env['DRYDOCK_SHOTS'];
@@ -45,8 +44,9 @@ async function play(learner: Learner, { id, steps }: Lab, screen: string): Promi
     );
 }
 
-for (const [lab, hands, screen] of plays) {
-  test(`${lab.id} by ${hands} on a ${screen}`, async ({ page }) => {
+for (const [lab, hands, screen] of ALL) {
+  const isInGate = lab.id === '01-first-container' && hands === 'clicking' && screen === 'laptop';
+  test(`${lab.id} by ${hands} on a ${screen}`, inGateIf(isInGate), async ({ page }) => {
     test.setTimeout(600_000);
     await page.setViewportSize(SCREENS[screen]);
     const errors: string[] = [];

@@ -4,35 +4,32 @@ import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { drop } from '../helpers/folder-drop';
 import { enter, openPage, prompt, shows } from '../helpers/terminal';
-import { FULL_ONLY } from '../helpers/thirds';
 
 const FIRST_LAB = ownLab('01-first-container');
 
-test(
-  'a first visit shows a swarm that survives losing its leader, then turns into the regular page',
-  FULL_ONLY,
-  async ({ page }) => {
-    await page.goto('/');
-    // The intro's animated dots are drawn only when the user doesn't prefer reduced motion.
-    await expect(page.getByRole('status')).toContainText('Each small box');
-    await page.emulateMedia({ reducedMotion: 'no-preference' });
-    await expect(page.getByRole('status')).toContainText('Green dots');
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.getByRole('button', { name: 'Crash the leader' }).click();
-    await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
-    await expect(page.getByRole('status')).toContainText('was elected');
-    await expect(page.locator('.opening-count')).toContainText(/ [1-9]\d* failed/);
-    await accessible(page);
-    await page.getByRole('button', { name: 'Just play' }).click();
-    await expect(page.getByRole('heading', { name: 'Failure demos' })).toBeVisible();
-    await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
-    await page.goto('about:blank');
-    await page.goto('/');
-    await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeVisible();
-  },
-);
+test('a first visit shows a swarm that survives losing its leader, then turns into the regular page', async ({
+  page,
+}) => {
+  await page.goto('/');
+  // The intro's animated dots are drawn only when the user doesn't prefer reduced motion.
+  await expect(page.getByRole('status')).toContainText('Each small box');
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await expect(page.getByRole('status')).toContainText('Green dots');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
+  await expect(page.getByRole('status')).toContainText('was elected');
+  await expect(page.locator('.opening-count')).toContainText(/ [1-9]\d* failed/);
+  await accessible(page);
+  await page.getByRole('button', { name: 'Just play' }).click();
+  await expect(page.getByRole('heading', { name: 'Failure demos' })).toBeVisible();
+  await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
+  await page.goto('about:blank');
+  await page.goto('/');
+  await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeVisible();
+});
 
-test('a lab that was skipped to its end stays open', FULL_ONLY, async ({ page }) => {
+test('a lab that was skipped to its end stays open', async ({ page }) => {
   await page.goto('/?lab=91-swarm-review');
   for (const { title } of ownLab('91-swarm-review').steps) {
     await expect(page.locator('.guide-body h1')).toHaveText(title);
@@ -58,7 +55,7 @@ test('the guide shows the actual tokens, and a mistake gets a helpful hint', asy
   await accessible(page);
 });
 
-test('a learner who is new to terminals can get through', FULL_ONLY, async ({ page }) => {
+test('a learner who is new to terminals can get through', async ({ page }) => {
   await openPage(page, '/?lab=01-first-container');
   await prompt(page);
   await page.locator('.guide-body h1').click();

@@ -4,36 +4,33 @@ import { ownLab } from '../../src/testing/own-labs';
 import { replacementOf } from '../helpers/first-edition';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, type } from '../helpers/terminal';
-import { FULL_ONLY } from '../helpers/thirds';
 
 test.beforeEach(skipPreloading);
 
 const SEQUEL = ownLab('02-images-in-layers');
 
-test(
-  "a run saved in the second half of a long lab resumes in the lab's sequel",
-  FULL_ONLY,
-  async ({ page }) => {
-    await openPage(page, './?lab=02-images');
-    await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
-    // Simulate progress that was saved by an earlier release, in which this lab had ten steps.
-    await page.addInitScript(() => {
-      const left = JSON.parse(sessionStorage.getItem('drydock.left')!) as { view: object };
-      const lab = { id: '02-images', progress: { step: 6, results: [{ done: false }] } };
-      sessionStorage.setItem(
-        'drydock.left',
-        JSON.stringify({ ...left, view: { ...left.view, lab } }),
-      );
-    });
-    await page.reload();
-    await expect(page.getByRole('heading', { name: replacementOf(SEQUEL.id, 2) })).toBeVisible();
-    await expect(page.locator('.bar-lab')).toHaveText(SEQUEL.title);
-    // The follow-up lab continues on the saved nodes and doesn't run its setup again.
-    await type(page, 'node1', 'ls', /# ls\nkept\n/);
-  },
-);
+test("a run saved in the second half of a long lab resumes in the lab's sequel", async ({
+  page,
+}) => {
+  await openPage(page, './?lab=02-images');
+  await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
+  // Simulate progress that was saved by an earlier release, in which this lab had ten steps.
+  await page.addInitScript(() => {
+    const left = JSON.parse(sessionStorage.getItem('drydock.left')!) as { view: object };
+    const lab = { id: '02-images', progress: { step: 6, results: [{ done: false }] } };
+    sessionStorage.setItem(
+      'drydock.left',
+      JSON.stringify({ ...left, view: { ...left.view, lab } }),
+    );
+  });
+  await page.reload();
+  await expect(page.getByRole('heading', { name: replacementOf(SEQUEL.id, 2) })).toBeVisible();
+  await expect(page.locator('.bar-lab')).toHaveText(SEQUEL.title);
+  // The follow-up lab continues on the saved nodes and doesn't run its setup again.
+  await type(page, 'node1', 'ls', /# ls\nkept\n/);
+});
 
-test('continuing to a sequel keeps the nodes as they were left', FULL_ONLY, async ({ page }) => {
+test('continuing to a sequel keeps the nodes as they were left', async ({ page }) => {
   const { steps } = ownLab('02-images');
   await openPage(page, `./?lab=02-images&step=${steps.at(-1)!.id}`);
   await expect(page.getByRole('heading', { name: steps.at(-1)!.title })).toBeVisible({

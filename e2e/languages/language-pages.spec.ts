@@ -15,7 +15,6 @@ import {
 } from '../helpers/language-steps';
 import { mockBackend } from '../helpers/mock-backend';
 import { openPage } from '../helpers/terminal';
-import { inThird } from '../helpers/thirds';
 
 const LAB =
   '---\ntitle: Data\nnodes: 1\n---\n\n## Volume\n\n```task\nCreate it.\n```\n\n```solution\nnode1$ docker volume create data\n```\n\n```check\nvolume data exists on node1\n```\n';
@@ -55,30 +54,26 @@ test('a site’s list has the translated titles of its labs', async ({ page }, i
   await shot(page, 'site-labs');
 });
 
-test(
-  'a talk reports a failed download, and its clusters follow its menu',
-  inThird(0),
-  async ({ page }) => {
-    await page.route(TRANSLATIONS, (route) => route.abort());
-    await page.goto('/stage.html?lang=es');
-    await expect(page.getByRole('alert')).toContainText('The translation couldn’t be downloaded');
-    await page.unroute(TRANSLATIONS);
-    await page.getByRole('combobox').selectOption('es');
-    await expect(page.getByText(say('es', 'Translated by a model'))).toBeVisible();
-    await shot(page, 'talk-welcome');
-    await button(page, 'es', 'Show this example').click();
-    await page.keyboard.press('PageDown');
-    await expectLanguage(page.frameLocator('iframe'), 'es');
-    await expect(page.locator('select')).toBeHidden();
-    await page.keyboard.press('?');
-    await page.getByRole('combobox').selectOption('zh-CN');
-    await expectLanguage(page.frameLocator('iframe'), 'zh-CN');
-    await expect(page).toHaveURL(/\?lang=zh-CN#2$/);
-    await shot(page, 'talk');
-  },
-);
+test('a talk reports a failed download, and its clusters follow its menu', async ({ page }) => {
+  await page.route(TRANSLATIONS, (route) => route.abort());
+  await page.goto('/stage.html?lang=es');
+  await expect(page.getByRole('alert')).toContainText('The translation couldn’t be downloaded');
+  await page.unroute(TRANSLATIONS);
+  await page.getByRole('combobox').selectOption('es');
+  await expect(page.getByText(say('es', 'Translated by a model'))).toBeVisible();
+  await shot(page, 'talk-welcome');
+  await button(page, 'es', 'Show this example').click();
+  await page.keyboard.press('PageDown');
+  await expectLanguage(page.frameLocator('iframe'), 'es');
+  await expect(page.locator('select')).toBeHidden();
+  await page.keyboard.press('?');
+  await page.getByRole('combobox').selectOption('zh-CN');
+  await expectLanguage(page.frameLocator('iframe'), 'zh-CN');
+  await expect(page).toHaveURL(/\?lang=zh-CN#2$/);
+  await shot(page, 'talk');
+});
 
-test('a running show follows a switch, and exports its picture', inThird(2), async ({ page }) => {
+test('a running show follows a switch, and exports its picture', async ({ page }) => {
   await page.route(
     ({ pathname }) => pathname === '/lab.md',
     (route) => route.fulfill({ body: LAB }),
@@ -98,23 +93,19 @@ test('a running show follows a switch, and exports its picture', inThird(2), asy
   expect(image.toString('latin1', 1, 4)).toBe('PNG');
 });
 
-test(
-  'real mode translates each notice, but not a teacher’s words',
-  inThird(0),
-  async ({ page }) => {
-    let socket: WebSocketRoute | undefined;
-    await mockBackend(page, 1, (next) => (socket = next));
-    await openPage(page, '/?nodes=1');
-    await expect(page.locator('.terminal-screen')).toContainText('[node1]');
-    const warning = 'This cluster shuts down in {minutes} min.';
-    const filled = (text: string) => `Take a break.\n${text.replace('{minutes}', '4')}`;
-    socket!.send(JSON.stringify({ batch: [{ kind: 'notice', text: filled(warning) }] }));
-    await expect(page.locator('.app-notice')).toContainText(filled(say('es', warning)));
-    await shot(page, 'real');
-  },
-);
+test('real mode translates each notice, but not a teacher’s words', async ({ page }) => {
+  let socket: WebSocketRoute | undefined;
+  await mockBackend(page, 1, (next) => (socket = next));
+  await openPage(page, '/?nodes=1');
+  await expect(page.locator('.terminal-screen')).toContainText('[node1]');
+  const warning = 'This cluster shuts down in {minutes} min.';
+  const filled = (text: string) => `Take a break.\n${text.replace('{minutes}', '4')}`;
+  socket!.send(JSON.stringify({ batch: [{ kind: 'notice', text: filled(warning) }] }));
+  await expect(page.locator('.app-notice')).toContainText(filled(say('es', warning)));
+  await shot(page, 'real');
+});
 
-test('right to left, the page is mirrored but the terminal isn’t', inThird(2), async ({ page }) => {
+test('right to left, the page is mirrored but the terminal isn’t', async ({ page }) => {
   await openPage(page, '/?nodes=1&lang=en');
   await page.evaluate(() => (document.dir = 'rtl'));
   const terminal = page.locator('.xterm');
@@ -123,37 +114,33 @@ test('right to left, the page is mirrored but the terminal isn’t', inThird(2),
   expect(guide!.x).toBeGreaterThan((await terminal.boundingBox())!.x);
 });
 
-test(
-  'a teacher follows a student who uses another language',
-  inThird(1),
-  async ({ page, browser, server }) => {
-    const { port, code, link } = await server.start('teacher.test');
-    const teacher = await browser.newPage({ locale: 'zh-CN' });
-    await teacher.goto(link);
-    const lab = { name: 'web.md', mimeType: '', buffer: Buffer.from(SMALL_LAB) };
-    await teacher.getByLabel(say('zh-CN', 'Add your own lab')).setInputFiles(lab);
-    await expect(teacher.getByRole('group', { name: 'A web server', exact: true })).toBeVisible();
-    await button(teacher, 'zh-CN', 'Make the assignment').click();
-    await button(teacher, 'zh-CN', 'Start in this class').click();
+test('a teacher follows a student who uses another language', async ({ page, browser, server }) => {
+  const { port, code, link } = await server.start('teacher.test');
+  const teacher = await browser.newPage({ locale: 'zh-CN' });
+  await teacher.goto(link);
+  const lab = { name: 'web.md', mimeType: '', buffer: Buffer.from(SMALL_LAB) };
+  await teacher.getByLabel(say('zh-CN', 'Add your own lab')).setInputFiles(lab);
+  await expect(teacher.getByRole('group', { name: 'A web server', exact: true })).toBeVisible();
+  await button(teacher, 'zh-CN', 'Make the assignment').click();
+  await button(teacher, 'zh-CN', 'Start in this class').click();
 
-    await openPage(page, `http://teacher.test:${port}/join?lang=pt-BR`);
-    await page.getByLabel(say('pt-BR', 'Your name')).fill('Ana');
-    await page.getByLabel(say('pt-BR', 'Join code')).fill(code);
-    await button(page, 'pt-BR', 'Join').click();
-    await page.locator('.class-list button').click();
-    await page.locator('.command-run:enabled').click();
-    await page.locator('.guide-next.primary').click();
-    await button(page, 'pt-BR', 'Raise hand').click();
-    await expect.poll(() => gridOf(teacher)).toEqual(['Ana: passed working none']);
-    await teacher.getByRole('button', { name: 'Ana' }).click();
-    await button(teacher, 'zh-CN', 'Ask to show this cluster').click();
-    await expect(button(page, 'pt-BR', 'Allow')).toBeVisible();
-    await button(teacher, 'zh-CN', 'Send a fault to everyone').click();
-    await teacher.getByRole('menuitem', { name: 'node1' }).first().click();
-    await expect(page.locator('.app-corner')).toContainText(/chaos \w+ node1/);
-    await expect(page.locator('.app')).not.toContainText(/\p{sc=Han}/u);
-    await shot(teacher, 'teacher');
-    await shot(page, 'student');
-    await teacher.close();
-  },
-);
+  await openPage(page, `http://teacher.test:${port}/join?lang=pt-BR`);
+  await page.getByLabel(say('pt-BR', 'Your name')).fill('Ana');
+  await page.getByLabel(say('pt-BR', 'Join code')).fill(code);
+  await button(page, 'pt-BR', 'Join').click();
+  await page.locator('.class-list button').click();
+  await page.locator('.command-run:enabled').click();
+  await page.locator('.guide-next.primary').click();
+  await button(page, 'pt-BR', 'Raise hand').click();
+  await expect.poll(() => gridOf(teacher)).toEqual(['Ana: passed working none']);
+  await teacher.getByRole('button', { name: 'Ana' }).click();
+  await button(teacher, 'zh-CN', 'Ask to show this cluster').click();
+  await expect(button(page, 'pt-BR', 'Allow')).toBeVisible();
+  await button(teacher, 'zh-CN', 'Send a fault to everyone').click();
+  await teacher.getByRole('menuitem', { name: 'node1' }).first().click();
+  await expect(page.locator('.app-corner')).toContainText(/chaos \w+ node1/);
+  await expect(page.locator('.app')).not.toContainText(/\p{sc=Han}/u);
+  await shot(teacher, 'teacher');
+  await shot(page, 'student');
+  await teacher.close();
+});

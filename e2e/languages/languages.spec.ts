@@ -15,7 +15,6 @@ import {
 } from '../helpers/language-steps';
 import { Site } from '../helpers/site';
 import { openPage, prompt, shows, type } from '../helpers/terminal';
-import { inThird } from '../helpers/thirds';
 
 /** Types half of a command in one language, and the rest in another. */
 async function typeAcrossSwitch(page: Page, place: Place, language: string): Promise<void> {
@@ -106,23 +105,19 @@ test('an unknown language and a failed download are reported, and a choice is re
 test.describe('in a Spanish browser', () => {
   test.use({ locale: 'es-MX' });
 
-  test(
-    'an embed is English until its author or reader asks otherwise',
-    inThird(0),
-    async ({ page }) => {
-      const { cluster, view } = await embed(page, { nodes: '1' });
-      await expectLanguage(view, 'en');
-      await typeAcrossSwitch(page, view, 'pt-BR');
-      await page
-        .locator('drydock-cluster')
-        .evaluate((element) => element.setAttribute('lang', 'auto'));
-      await expectLanguage(view, 'es');
-      expect((await cluster.run('node1', 'docker volume ls -q')).stdout).toBe('data\n');
-      expect(await page.evaluate(() => localStorage.getItem('drydock.language'))).toBeNull();
-    },
-  );
+  test('an embed is English until its author or reader asks otherwise', async ({ page }) => {
+    const { cluster, view } = await embed(page, { nodes: '1' });
+    await expectLanguage(view, 'en');
+    await typeAcrossSwitch(page, view, 'pt-BR');
+    await page
+      .locator('drydock-cluster')
+      .evaluate((element) => element.setAttribute('lang', 'auto'));
+    await expectLanguage(view, 'es');
+    expect((await cluster.run('node1', 'docker volume ls -q')).stdout).toBe('data\n');
+    expect(await page.evaluate(() => localStorage.getItem('drydock.language'))).toBeNull();
+  });
 
-  test('an assignment of an earlier release stays English', inThird(0), async ({ page }) => {
+  test('an assignment of an earlier release stays English', async ({ page }) => {
     const { hash } = new URL(readFileSync('e2e/golden/7d17cb3f/class/assignment.link.txt', 'utf8'));
     await openPage(page, `/${hash}`);
     await page.getByLabel('Your name').fill('Ana');
@@ -136,57 +131,56 @@ test.describe('in a Spanish browser', () => {
     await expectLanguage(page, 'en');
   });
 
-  test(
-    'work from a SCORM package gets its grade in another language',
-    inThird(1),
-    async ({ page, browser }) => {
-      const site = new Site();
-      await site.open();
-      const teacher = await browser.newPage({ locale: 'en' });
-      await teacher.goto(`${site.address}?teach`);
-      const lab =
-        '---\ntitle: Data\nnodes: 1\n---\n\n## Volume\n\n```run\ndocker volume create data\n```\n\n```check\nvolume data exists on node1\n```\n';
-      await teacher
-        .getByLabel('Add your own lab')
-        .setInputFiles({ name: 'lab.md', mimeType: '', buffer: Buffer.from(lab) });
-      await expect(teacher.getByRole('group', { name: 'Data', exact: true })).toBeVisible();
-      await teacher.getByLabel('Title').fill('A draft');
-      await choose(teacher, 'zh-CN');
-      await button(teacher, 'zh-CN', 'Make the assignment').click();
-      const zip = await saved(teacher, teacher, 'zh-CN', 'Download SCORM package');
-      for (const [path, content] of Object.entries(unzipSync(zip)))
-        site.put(`course/${path}`, content);
+  test('work from a SCORM package gets its grade in another language', async ({
+    page,
+    browser,
+  }) => {
+    const site = new Site();
+    await site.open();
+    const teacher = await browser.newPage({ locale: 'en' });
+    await teacher.goto(`${site.address}?teach`);
+    const lab =
+      '---\ntitle: Data\nnodes: 1\n---\n\n## Volume\n\n```run\ndocker volume create data\n```\n\n```check\nvolume data exists on node1\n```\n';
+    await teacher
+      .getByLabel('Add your own lab')
+      .setInputFiles({ name: 'lab.md', mimeType: '', buffer: Buffer.from(lab) });
+    await expect(teacher.getByRole('group', { name: 'Data', exact: true })).toBeVisible();
+    await teacher.getByLabel('Title').fill('A draft');
+    await choose(teacher, 'zh-CN');
+    await button(teacher, 'zh-CN', 'Make the assignment').click();
+    const zip = await saved(teacher, teacher, 'zh-CN', 'Download SCORM package');
+    for (const [path, content] of Object.entries(unzipSync(zip)))
+      site.put(`course/${path}`, content);
 
-      await page.goto(`${site.address}../course/index.html`);
-      await expect(page).toHaveTitle('A draft');
-      const frame = page.frameLocator('iframe');
-      await frame.getByLabel(say('es', 'Your name')).fill('Ana');
-      await button(frame, 'es', 'Continue').click();
-      await frame.locator('.class-list button').click();
-      await expect(button(frame, 'es', 'Assignment')).toBeVisible();
-      await expectLanguage(frame, 'es');
-      await typeAcrossSwitch(page, frame, 'pt-BR');
-      await button(frame, 'pt-BR', 'Assignment').click();
-      const buffer = await saved(page, frame, 'pt-BR', 'Hand in');
+    await page.goto(`${site.address}../course/index.html`);
+    await expect(page).toHaveTitle('A draft');
+    const frame = page.frameLocator('iframe');
+    await frame.getByLabel(say('es', 'Your name')).fill('Ana');
+    await button(frame, 'es', 'Continue').click();
+    await frame.locator('.class-list button').click();
+    await expect(button(frame, 'es', 'Assignment')).toBeVisible();
+    await expectLanguage(frame, 'es');
+    await typeAcrossSwitch(page, frame, 'pt-BR');
+    await button(frame, 'pt-BR', 'Assignment').click();
+    const buffer = await saved(page, frame, 'pt-BR', 'Hand in');
 
-      await teacher.getByRole('tab').last().click();
-      await teacher
-        .getByLabel(say('zh-CN', 'Add files'))
-        .setInputFiles({ name: 'ana.json', mimeType: '', buffer });
-      await expect(teacher.getByRole('row', { name: 'Ana' })).toContainText('1/1');
+    await teacher.getByRole('tab').last().click();
+    await teacher
+      .getByLabel(say('zh-CN', 'Add files'))
+      .setInputFiles({ name: 'ana.json', mimeType: '', buffer });
+    await expect(teacher.getByRole('row', { name: 'Ana' })).toContainText('1/1');
 
-      await page.frames()[1]!.evaluate(() => location.assign('?demos'));
-      await expect(frame.getByRole('link')).toHaveText(say('pt-BR', 'Back to the assignment'));
-      await teacher.close();
-      await site.close();
-    },
-  );
+    await page.frames()[1]!.evaluate(() => location.assign('?demos'));
+    await expect(frame.getByRole('link')).toHaveText(say('pt-BR', 'Back to the assignment'));
+    await teacher.close();
+    await site.close();
+  });
 });
 
 test.describe('offline', () => {
   test.use({ serviceWorkers: 'allow', locale: 'pt-PT' });
 
-  test('only the languages in use are cached', inThird(2), async ({ page }) => {
+  test('only the languages in use are cached', async ({ page }) => {
     const site = new Site();
     await site.open();
     await openPage(page, `${site.address}?nodes=1`);

@@ -6,26 +6,26 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect } from '@playwright/test';
 import { pseudo } from '../../src/i18n/pseudo';
-import { sample } from '../../src/testing/sample';
 import { classTest as test } from '../helpers/class-steps';
 import * as classTours from './pseudo/class-tours';
 import * as clusterTours from './pseudo/cluster-tours';
 import * as pageTours from './pseudo/page-tours';
 import { clippedIn, untranslatedIn } from './pseudo/problems';
 import { Tour } from './pseudo/tour';
-import { FULL_ONLY } from '../helpers/thirds';
 import { VIEWS } from '../helpers/views';
+import { inGateIf } from '../helpers/gate';
 
 const TOURS = [
   ...Object.entries(clusterTours),
   ...Object.entries(pageTours),
   ...Object.entries(classTours),
 ];
-const ONE = { oneIn: TOURS.length, oneInFull: TOURS.length };
 
-for (const [name, take] of sample('tours in the pseudo-language', TOURS, ONE))
-  test(`all text is translated and fits: ${name}`, FULL_ONLY, ({ page, server }) =>
-    take(new Tour(page), server),
+for (const [name, take] of TOURS)
+  test(
+    `all text is translated and fits: ${name}`,
+    inGateIf(name === 'dialogs'),
+    ({ page, server }) => take(new Tour(page), server),
   );
 
 test('the tours cover every view, dialog and menu in the source', () => {

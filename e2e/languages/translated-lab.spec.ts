@@ -6,12 +6,11 @@ import { LANGUAGES } from '../../src/i18n';
 import { parseLab } from '../../src/labs/format/read-lab';
 import type { LabStep } from '../../src/labs/lab';
 import { demoOverlayOf, overlayOf } from '../../src/labs/translation/overlay';
-import { sample } from '../../src/testing/sample';
 import { button, downloaded, shot } from '../helpers/class-steps';
 import { layoutProblems } from '../helpers/layout';
 import { Site } from '../helpers/site';
 import { enter, openPage, prompt } from '../helpers/terminal';
-import { FULL_ONLY, inThird } from '../helpers/thirds';
+import { inGateIf } from '../helpers/gate';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 const FOLDER = 'src/labs/content/01-first-container';
@@ -65,12 +64,11 @@ async function playStep(page: Page, { parts, solution }: LabStep): Promise<void>
 const PLAYS = Object.keys(LANGUAGES).flatMap((language) =>
   SCREENS.map((screen) => ({ language, screen })),
 );
-const ONE = { oneIn: PLAYS.length, oneInFull: PLAYS.length };
 
-for (const { language, screen } of sample('languages and screens', PLAYS, ONE)) {
+for (const { language, screen } of PLAYS) {
   const name = `${language}-${screen.width}`;
 
-  test(`the first lab in ${name}`, inThird(0), async ({ page }) => {
+  test(`the first lab in ${name}`, inGateIf(name === 'es-1366'), async ({ page }) => {
     const overlay = overlayOf(read(`${FOLDER}/${language}.po`));
     expect(LAB.steps.some(({ title }) => overlay(title))).toBe(true);
     await page.setViewportSize(screen);
@@ -90,7 +88,7 @@ for (const { language, screen } of sample('languages and screens', PLAYS, ONE)) 
     await shot(page, `${name}-lab-9`);
   });
 
-  test(`a demo in ${name}`, inThird(1), async ({ page }) => {
+  test(`a demo in ${name}`, inGateIf(name === 'zh-CN-390'), async ({ page }) => {
     const overlay = demoOverlayOf(read(`src/i18n/locales/${language}/demos.po`));
     const stills = JSON.parse(read('src/ui/demos/gallery/stills/leader-crash.json')) as {
       text: string;
@@ -127,48 +125,37 @@ test("a teacher's hosted lab fetches a translation only when it's chosen", async
   await expect(guide.locator('h1')).toHaveText('Start the server');
 });
 
-test(
-  'a built-in lab without a translation says that it is in English',
-  FULL_ONLY,
-  async ({ page }) => {
-    await page.goto('./?lab=11-port-taken&lang=es');
-    await expect(page.locator('.guide-body')).toContainText('inglés');
-    await expect(page.locator('.guide-body h1')).toHaveAttribute('lang', 'en');
-    await expect(page.locator('.guide-body .prose p').first()).toHaveAttribute('lang', 'en');
-    await shot(page, 'english-lab-es');
-  },
-);
+test('a built-in lab without a translation says that it is in English', async ({ page }) => {
+  await page.goto('./?lab=11-port-taken&lang=es');
+  await expect(page.locator('.guide-body')).toContainText('inglés');
+  await expect(page.locator('.guide-body h1')).toHaveAttribute('lang', 'en');
+  await expect(page.locator('.guide-body .prose p').first()).toHaveAttribute('lang', 'en');
+  await shot(page, 'english-lab-es');
+});
 
-for (const kind of sample('translated packages', ['assignment', 'exam'], {
-  oneIn: 2,
-  oneInFull: 2,
-}))
-  test(
-    `the SCORM package of an ${kind} has its built-in lab's translation`,
-    inThird(2),
-    async ({ page }) => {
-      const overlay = overlayOf(read(`${FOLDER}/es.po`));
-      const site = new Site();
-      await site.open();
-      try {
-        await page.goto(`${site.address}?teach`);
-        await page.getByLabel(`Add ${LAB.title}`).click();
-        await expect(page.getByRole('group', { name: LAB.title })).toBeVisible();
-        await page.getByLabel('Make this an exam').setChecked(kind === 'exam');
-        await button(page, 'Make the assignment').click();
-        const files = Object.entries(unzipSync(await downloaded(page, 'Download SCORM package')));
-        // The build escapes accents and backticks.
-        const [hint] = /[\w ,]{25,}/.exec(overlay(LAB.steps[0]!.hints[0]!)!)!;
-        expect(files.some(([, bytes]) => strFromU8(bytes).includes(hint))).toBe(kind !== 'exam');
-        for (const [path, bytes] of files) site.put(`course/${path}`, bytes);
-        await page.goto(`${site.address}../course/index.html?lang=es`);
-        const sco = page.frameLocator('iframe');
-        await sco.locator('.class-dialog').getByRole('textbox').fill('Ana');
-        await page.keyboard.press('Enter');
-        await sco.locator('.class-list button').click();
-        await expect(sco.locator('.guide-body h1')).toHaveText(overlay(LAB.steps[0]!.title)!);
-      } finally {
-        await site.close();
-      }
-    },
-  );
+for (const kind of ['assignment', 'exam'])
+  test(`the SCORM package of an ${kind} has its built-in lab's translation`, async ({ page }) => {
+    const overlay = overlayOf(read(`${FOLDER}/es.po`));
+    const site = new Site();
+    await site.open();
+    try {
+      await page.goto(`${site.address}?teach`);
+      await page.getByLabel(`Add ${LAB.title}`).click();
+      await expect(page.getByRole('group', { name: LAB.title })).toBeVisible();
+      await page.getByLabel('Make this an exam').setChecked(kind === 'exam');
+      await button(page, 'Make the assignment').click();
+      const files = Object.entries(unzipSync(await downloaded(page, 'Download SCORM package')));
+      // The build escapes accents and backticks.
+      const [hint] = /[\w ,]{25,}/.exec(overlay(LAB.steps[0]!.hints[0]!)!)!;
+      expect(files.some(([, bytes]) => strFromU8(bytes).includes(hint))).toBe(kind !== 'exam');
+      for (const [path, bytes] of files) site.put(`course/${path}`, bytes);
+      await page.goto(`${site.address}../course/index.html?lang=es`);
+      const sco = page.frameLocator('iframe');
+      await sco.locator('.class-dialog').getByRole('textbox').fill('Ana');
+      await page.keyboard.press('Enter');
+      await sco.locator('.class-list button').click();
+      await expect(sco.locator('.guide-body h1')).toHaveText(overlay(LAB.steps[0]!.title)!);
+    } finally {
+      await site.close();
+    }
+  });

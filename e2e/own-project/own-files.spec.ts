@@ -11,7 +11,6 @@ import { accessible } from '../helpers/accessible';
 import { replacementOf } from '../helpers/first-edition';
 import { drop } from '../helpers/folder-drop';
 import { openPage, prompt, speed, type } from '../helpers/terminal';
-import { inThird } from '../helpers/thirds';
 import { chooseFromMenu } from '../helpers/menu';
 
 const ONE = '/?nodes=1';
@@ -55,7 +54,7 @@ async function downloadBy(button: Locator): Promise<Buffer> {
   return readFileSync(await download.path());
 }
 
-test('a dropped tarball, wheel and git bundle can be installed', inThird(0), async ({ page }) => {
+test('a dropped tarball, wheel and git bundle can be installed', async ({ page }) => {
   await openPage(page, ONE);
   await prompt(page);
   await speed(page, 'max');
@@ -72,34 +71,30 @@ test('a dropped tarball, wheel and git bundle can be installed', inThird(0), asy
   await type(page, 'node1', 'git clone lib.bundle && cat lib/origin.txt', '\nfrom the bundle\n');
 });
 
-test(
-  'a run that is too large for a link is shared as a file, which opens',
-  inThird(2),
-  async ({ page }) => {
-    await openPage(page, ONE);
-    await prompt(page);
-    await dropFile(page, 'noise.bin', randomBytes(1_600_000));
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    await expect(page.getByText('too large for a link')).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Copy the link' })).toBeDisabled();
-    const text = String(await downloadBy(page.getByRole('button', { name: 'Save as a file' })));
-    await page.keyboard.press('Escape');
+test('a run that is too large for a link is shared as a file, which opens', async ({ page }) => {
+  await openPage(page, ONE);
+  await prompt(page);
+  await dropFile(page, 'noise.bin', randomBytes(1_600_000));
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.getByText('too large for a link')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Copy the link' })).toBeDisabled();
+  const text = String(await downloadBy(page.getByRole('button', { name: 'Save as a file' })));
+  await page.keyboard.press('Escape');
 
-    await chooseFromMenu(page, 'My runs');
-    const runs = page.getByRole('dialog', { name: 'My runs' });
-    const importText = (content: string) => {
-      const buffer = Buffer.from(`\ufeff${content}\r\n`, 'utf16le');
-      return runs.getByLabel('Import').setInputFiles({ name: 'big.txt', mimeType: '', buffer });
-    };
-    await importText(text.slice(0, 5000));
-    await expect(runs.getByRole('alert')).toContainText('cut off');
-    await importText(text);
-    const reloaded = page.waitForEvent('load');
-    await runs.getByRole('button', { name: 'big', exact: true }).click();
-    await reloaded;
-    await type(page, 'node1', 'wc -c noise.bin', '1600000 noise.bin');
-  },
-);
+  await chooseFromMenu(page, 'My runs');
+  const runs = page.getByRole('dialog', { name: 'My runs' });
+  const importText = (content: string) => {
+    const buffer = Buffer.from(`\ufeff${content}\r\n`, 'utf16le');
+    return runs.getByLabel('Import').setInputFiles({ name: 'big.txt', mimeType: '', buffer });
+  };
+  await importText(text.slice(0, 5000));
+  await expect(runs.getByRole('alert')).toContainText('cut off');
+  await importText(text);
+  const reloaded = page.waitForEvent('load');
+  await runs.getByRole('button', { name: 'big', exact: true }).click();
+  await reloaded;
+  await type(page, 'node1', 'wc -c noise.bin', '1600000 noise.bin');
+});
 
 test('lab progress is imported, continued and exported', async ({ page }) => {
   const file = 'src/ui/catalog/testdata/progress-v1.json';

@@ -5,13 +5,12 @@
 import { expect, test, type Page } from '@playwright/test';
 import * as grading from '../../src/labs/class';
 import { expectedOf, goldenPath, readGolden, runsOf } from '../../src/testing/compatibility/golden';
-import { sample } from '../../src/testing/sample';
 import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { replacementOf } from '../helpers/first-edition';
 import { skipPreloading } from '../helpers/preloading';
 import { front, openPage, prompt, shows, type } from '../helpers/terminal';
-import { FULL_ONLY } from '../helpers/thirds';
 import { chooseFromMenu } from '../helpers/menu';
+import { inGateIf } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -76,24 +75,27 @@ const talkState = (page: Page) =>
     .evaluate((element: DrydockCluster) => element.state());
 
 for (const release of ['332bc3f9', '7d17cb3f']) {
-  test.describe(release, FULL_ONLY, () => {
+  test.describe(release, () => {
     // A moment opens on the stage, and has a test of its own.
     const runs = runsOf(release).filter((name) => !expectedOf(release, name).moment);
-    const one = { oneIn: runs.length, oneInFull: runs.length };
-    const sampled = sample(`golden runs of ${release} in the browser`, runs, one);
-    // This run always plays, because it needs the packs of its release.
-    for (const name of runs.filter((each) => each === '03-npm-express' || sampled.includes(each)))
-      test(`a link shows the same output as before: ${name}`, async ({ page }) => {
-        await openLink(page, release, `${name}/link.txt`);
-        await expect(page.getByRole('button', { name: 'Earlier simulator version' })).toBeVisible(
-          REPLAY,
-        );
-        for (const [node, lines] of Object.entries(expectedOf(release, name).shows)) {
-          await front(page, node);
-          await shows(page, lines.at(-1)!);
-        }
-        await expect(page.getByText('differs from the saved run')).toHaveCount(0);
-      });
+    // The Express app needs the packs of its release.
+    const inGate = runs.find((name) => name === '03-npm-express') ?? runs[0];
+    for (const name of runs)
+      test(
+        `a link shows the same output as before: ${name}`,
+        inGateIf(name === inGate),
+        async ({ page }) => {
+          await openLink(page, release, `${name}/link.txt`);
+          await expect(page.getByRole('button', { name: 'Earlier simulator version' })).toBeVisible(
+            REPLAY,
+          );
+          for (const [node, lines] of Object.entries(expectedOf(release, name).shows)) {
+            await front(page, node);
+            await shows(page, lines.at(-1)!);
+          }
+          await expect(page.getByText('differs from the saved run')).toHaveCount(0);
+        },
+      );
 
     test('an exported run is imported', async ({ page }) => {
       await openPage(page, '/?nodes=1');
@@ -108,7 +110,7 @@ for (const release of ['332bc3f9', '7d17cb3f']) {
   });
 }
 
-test.describe('332bc3f9', FULL_ONLY, () => {
+test.describe('332bc3f9', () => {
   const release = '332bc3f9';
 
   test('browser storage resumes its lab and lists its run', async ({ page }) => {
@@ -151,7 +153,7 @@ test.describe('332bc3f9', FULL_ONLY, () => {
   });
 });
 
-test.describe('7d17cb3f', FULL_ONLY, () => {
+test.describe('7d17cb3f', () => {
   const release = '7d17cb3f';
   const { lab } = expectedOf(release, '02-lab-with-answers');
   const stepTitle = (page: Page) => page.getByRole('heading', { name: lab!.title });
@@ -242,28 +244,26 @@ test.describe('7d17cb3f', FULL_ONLY, () => {
   });
 });
 
-test(
-  'a student’s records of 7d17cb3f are copied before an LMS clears localStorage',
-  FULL_ONLY,
-  async ({ page }) => {
-    const read = (file: string) => readGolden('7d17cb3f', 'class', file);
-    const assignment = grading.readAssignment(read('assignment.json'));
-    const submission = grading.readSubmission(read('submissions/offline.json'));
-    const { steps } = grading.partsIn(submission)[0]!;
-    const variant = grading.variantOf(assignment, submission.name);
+test('a student’s records of 7d17cb3f are copied before an LMS clears localStorage', async ({
+  page,
+}) => {
+  const read = (file: string) => readGolden('7d17cb3f', 'class', file);
+  const assignment = grading.readAssignment(read('assignment.json'));
+  const submission = grading.readSubmission(read('submissions/offline.json'));
+  const { steps } = grading.partsIn(submission)[0]!;
+  const variant = grading.variantOf(assignment, submission.name);
+  await page.goto('/notices.txt');
+  await page.evaluate((records) => void Object.assign(localStorage, records), {
+    [`drydock.assignment.${assignment.id}`]: read('assignment.json'),
+    [`drydock.name.${assignment.id}`]: submission.name,
+    [`drydock.work.${assignment.id}.${variant}.0`]: JSON.stringify({ steps }),
+  });
+  for (const visit of ['first', 'second']) {
+    await openPage(page, `/?nodes=1${new URL(read('assignment.link.txt')).hash}`);
+    await expect(page.getByRole('dialog'), `${visit} visit`).toContainText(
+      /Ana Núñez.*5 of 5 steps/,
+    );
     await page.goto('/notices.txt');
-    await page.evaluate((records) => void Object.assign(localStorage, records), {
-      [`drydock.assignment.${assignment.id}`]: read('assignment.json'),
-      [`drydock.name.${assignment.id}`]: submission.name,
-      [`drydock.work.${assignment.id}.${variant}.0`]: JSON.stringify({ steps }),
-    });
-    for (const visit of ['first', 'second']) {
-      await openPage(page, `/?nodes=1${new URL(read('assignment.link.txt')).hash}`);
-      await expect(page.getByRole('dialog'), `${visit} visit`).toContainText(
-        /Ana Núñez.*5 of 5 steps/,
-      );
-      await page.goto('/notices.txt');
-      await page.evaluate(() => localStorage.clear());
-    }
-  },
-);
+    await page.evaluate(() => localStorage.clear());
+  }
+});

@@ -3,7 +3,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { skipPreloading } from '../helpers/preloading';
 import { front, openPage, prompt, shows, type } from '../helpers/terminal';
-import { FULL_ONLY } from '../helpers/thirds';
 import { openView } from '../helpers/views';
 import { chooseFromMenu } from '../helpers/menu';
 
@@ -20,106 +19,102 @@ async function keptRun(page: Page): Promise<string> {
   return id();
 }
 
-test(
-  'a reload, a second tab and a new tab each resume the right run',
-  FULL_ONLY,
-  async ({ page, context }) => {
-    await openPage(page);
-    await type(page, 'node1', 'docker swarm init', /join-token manager/);
-    await type(page, 'node2', 'echo precious > work; cat work', '\nprecious\n');
-    await openView(page, 'Raft');
-    const first = await keptRun(page);
-    await page.reload();
-    await shows(page, '\nprecious\n');
-    await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
-    await type(page, 'node1', 'docker node ls', /Leader/);
-    expect(await keptRun(page)).toBe(first);
+test('a reload, a second tab and a new tab each resume the right run', async ({
+  page,
+  context,
+}) => {
+  await openPage(page);
+  await type(page, 'node1', 'docker swarm init', /join-token manager/);
+  await type(page, 'node2', 'echo precious > work; cat work', '\nprecious\n');
+  await openView(page, 'Raft');
+  const first = await keptRun(page);
+  await page.reload();
+  await shows(page, '\nprecious\n');
+  await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
+  await type(page, 'node1', 'docker node ls', /Leader/);
+  expect(await keptRun(page)).toBe(first);
 
-    // A second open tab gets its own nodes, and so does a tab that asks for a specific configuration.
-    const beside = await context.newPage();
-    await openPage(beside, '/');
-    await type(beside, 'node1', 'docker node ls; echo mine > work', 'not a swarm manager');
-    const second = await keptRun(beside);
-    expect(second).not.toBe(first);
-    await type(page, 'node1', 'cat work', 'No such file');
+  // A second open tab gets its own nodes, and so does a tab that asks for a specific configuration.
+  const beside = await context.newPage();
+  await openPage(beside, '/');
+  await type(beside, 'node1', 'docker node ls; echo mine > work', 'not a swarm manager');
+  const second = await keptRun(beside);
+  expect(second).not.toBe(first);
+  await type(page, 'node1', 'cat work', 'No such file');
 
-    // A new tab restores the most recently closed run.
-    await page.close();
-    await beside.close();
-    const later = await context.newPage();
-    await openPage(later, '/');
-    await shows(later, 'echo mine > work');
-    expect(await keptRun(later)).toBe(second);
-    await later.getByRole('button', { name: 'Start a new run' }).click();
-    await shows(later, /^\[node1\] ~ # ?$/);
+  // A new tab restores the most recently closed run.
+  await page.close();
+  await beside.close();
+  const later = await context.newPage();
+  await openPage(later, '/');
+  await shows(later, 'echo mine > work');
+  expect(await keptRun(later)).toBe(second);
+  await later.getByRole('button', { name: 'Start a new run' }).click();
+  await shows(later, /^\[node1\] ~ # ?$/);
 
-    await chooseFromMenu(later, 'My runs');
-    await accessible(later);
-    const runs = later.getByRole('dialog', { name: 'My runs' });
-    await runs.getByRole('button', { name: 'Rename docker swarm init' }).click();
-    await runs.getByRole('textbox').fill('Monday');
-    await runs.getByRole('textbox').press('Enter');
-    const file = later.waitForEvent('download');
-    await runs.getByRole('button', { name: 'Export Monday' }).click();
-    const saved = await (await file).path();
-    await runs.getByRole('button', { name: 'Delete Monday' }).click();
-    await expect(runs.getByRole('alert')).toContainText('Permanently delete “Monday”?');
-    await runs.getByRole('button', { name: 'Delete run' }).click();
-    await expect(runs.getByRole('listitem')).toHaveCount(1);
-    await runs.locator('input[type="file"]').setInputFiles(saved);
-    await expect(runs.getByRole('listitem')).toHaveCount(2);
-    await runs.locator('.runs-name').first().click();
-    await front(later, 'node2');
-    await shows(later, '\nprecious\n');
-  },
-);
+  await chooseFromMenu(later, 'My runs');
+  await accessible(later);
+  const runs = later.getByRole('dialog', { name: 'My runs' });
+  await runs.getByRole('button', { name: 'Rename docker swarm init' }).click();
+  await runs.getByRole('textbox').fill('Monday');
+  await runs.getByRole('textbox').press('Enter');
+  const file = later.waitForEvent('download');
+  await runs.getByRole('button', { name: 'Export Monday' }).click();
+  const saved = await (await file).path();
+  await runs.getByRole('button', { name: 'Delete Monday' }).click();
+  await expect(runs.getByRole('alert')).toContainText('Permanently delete “Monday”?');
+  await runs.getByRole('button', { name: 'Delete run' }).click();
+  await expect(runs.getByRole('listitem')).toHaveCount(1);
+  await runs.locator('input[type="file"]').setInputFiles(saved);
+  await expect(runs.getByRole('listitem')).toHaveCount(2);
+  await runs.locator('.runs-name').first().click();
+  await front(later, 'node2');
+  await shows(later, '\nprecious\n');
+});
 
-test(
-  'a pasted link opens, and a cluster that died leaves its run saved',
-  FULL_ONLY,
-  async ({ page, context }) => {
-    await openPage(page);
-    await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
-    await keptRun(page);
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    const link = page.getByLabel('Link to this run');
-    await expect(link).toHaveValue(/#run=/);
-    const address = await link.inputValue();
+test('a pasted link opens, and a cluster that died leaves its run saved', async ({
+  page,
+  context,
+}) => {
+  await openPage(page);
+  await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
+  await keptRun(page);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const link = page.getByLabel('Link to this run');
+  await expect(link).toHaveValue(/#run=/);
+  const address = await link.inputValue();
 
-    const other = await context.newPage();
-    await openPage(other, '/?nodes=2');
-    await prompt(other);
-    const loaded = other.waitForEvent('load');
-    await other.evaluate((to) => location.assign(to), `/?nodes=2${new URL(address).hash}`);
-    await loaded;
-    await shows(other, '\nprecious\n');
+  const other = await context.newPage();
+  await openPage(other, '/?nodes=2');
+  await prompt(other);
+  const loaded = other.waitForEvent('load');
+  await other.evaluate((to) => location.assign(to), `/?nodes=2${new URL(address).hash}`);
+  await loaded;
+  await shows(other, '\nprecious\n');
 
-    // A run that is dropped onto the page doesn't overwrite another one in the run store.
-    await type(other, 'node1', 'echo theirs', '\ntheirs\n');
-    const theirs = await keptRun(other);
-    const data = await other.evaluateHandle((text) => {
-      const transfer = new DataTransfer();
-      transfer.items.add(new File([text], 'run.txt', { type: 'text/plain' }));
-      return transfer;
-    }, address);
-    await other.dispatchEvent('body', 'drop', { dataTransfer: data });
-    await expect.poll(() => keptRun(other)).not.toBe(theirs);
-    await chooseFromMenu(other, 'My runs');
-    await expect(other.getByRole('dialog', { name: 'My runs' }).getByRole('listitem')).toHaveCount(
-      3,
-    );
-    await other.close();
+  // A run that is dropped onto the page doesn't overwrite another one in the run store.
+  await type(other, 'node1', 'echo theirs', '\ntheirs\n');
+  const theirs = await keptRun(other);
+  const data = await other.evaluateHandle((text) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([text], 'run.txt', { type: 'text/plain' }));
+    return transfer;
+  }, address);
+  await other.dispatchEvent('body', 'drop', { dataTransfer: data });
+  await expect.poll(() => keptRun(other)).not.toBe(theirs);
+  await chooseFromMenu(other, 'My runs');
+  await expect(other.getByRole('dialog', { name: 'My runs' }).getByRole('listitem')).toHaveCount(3);
+  await other.close();
 
-    // Simulates a discarded tab: the process is gone, but its history entry remains.
-    const session = await context.newCDPSession(page);
-    const gone = page.waitForEvent('crash');
-    void session.send('Page.crash').catch(() => undefined);
-    await gone;
-    const again = await context.newPage();
-    await openPage(again, '/');
-    await shows(again, '\nprecious\n');
-  },
-);
+  // Simulates a discarded tab: the process is gone, but its history entry remains.
+  const session = await context.newCDPSession(page);
+  const gone = page.waitForEvent('crash');
+  void session.send('Page.crash').catch(() => undefined);
+  await gone;
+  const again = await context.newPage();
+  await openPage(again, '/');
+  await shows(again, '\nprecious\n');
+});
 
 test('without storage, the page warns once and everything else works', async ({ page }) => {
   await page.addInitScript(() => {
@@ -135,33 +130,32 @@ test('without storage, the page warns once and everything else works', async ({ 
   await expect(page.getByText('blocks storage for this page')).toBeHidden();
 });
 
-test(
-  'full browser storage is reported until space is freed, and a killed worker loses nothing',
-  FULL_ONLY,
-  async ({ page, context }) => {
-    await page.clock.install();
-    await openPage(page);
-    await prompt(page);
-    const session = await context.newCDPSession(page);
-    const { origin } = new URL(page.url());
-    await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
-    await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
-    await page.clock.fastForward(3000);
-    await expect(page.getByText('storage is full')).toBeVisible();
-    await session.send('Storage.overrideQuotaForOrigin', { origin });
-    await page.clock.fastForward(3000);
-    await type(page, 'node1', 'echo there', '\nthere\n');
-    await keptRun(page);
-    await expect(page.getByText('storage is full')).toBeHidden();
+test('full browser storage is reported until space is freed, and a killed worker loses nothing', async ({
+  page,
+  context,
+}) => {
+  await page.clock.install();
+  await openPage(page);
+  await prompt(page);
+  const session = await context.newCDPSession(page);
+  const { origin } = new URL(page.url());
+  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 1 });
+  await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
+  await page.clock.fastForward(3000);
+  await expect(page.getByText('storage is full')).toBeVisible();
+  await session.send('Storage.overrideQuotaForOrigin', { origin });
+  await page.clock.fastForward(3000);
+  await type(page, 'node1', 'echo there', '\nthere\n');
+  await keptRun(page);
+  await expect(page.getByText('storage is full')).toBeHidden();
 
-    const killed = page.workers().map((worker) => worker.evaluate(() => close()));
-    await Promise.allSettled(killed);
-    await page.clock.fastForward(60_000);
-    await page.clock.runFor(60_000);
-    await page.getByRole('button', { name: 'Reload and restore the cluster' }).click();
-    await type(page, 'node1', 'cat work', '\nprecious\n');
-  },
-);
+  const killed = page.workers().map((worker) => worker.evaluate(() => close()));
+  await Promise.allSettled(killed);
+  await page.clock.fastForward(60_000);
+  await page.clock.runFor(60_000);
+  await page.getByRole('button', { name: 'Reload and restore the cluster' }).click();
+  await type(page, 'node1', 'cat work', '\nprecious\n');
+});
 
 test("closed or failing storage loses nothing and isn't reported as full", async ({ page }) => {
   interface Faults {

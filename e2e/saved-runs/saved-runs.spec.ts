@@ -2,10 +2,10 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
-import { sample } from '../../src/testing/sample';
 import { readRun } from '../../src/ui/state/run/read-run';
 import { addressOf, type SharedRun } from '../../src/ui/state/run/run-link';
 import { front, openPage, prompt, rows, shows, type } from '../helpers/terminal';
+import { inGateIf } from '../helpers/gate';
 
 const FOLDER = 'e2e/golden/752ef0b';
 const RUNS = readdirSync(FOLDER).filter((name) => !name.includes('.'));
@@ -29,23 +29,26 @@ function lastLines(folder: string, node: string): string {
   );
 }
 
-const ONE = { oneIn: RUNS.length, oneInFull: RUNS.length };
-for (const name of sample('golden runs of 752ef0b in the browser', RUNS, ONE))
-  test(`an old link shows the same output as before: ${name}`, async ({ page }) => {
-    const folder = `${FOLDER}/${name}`;
-    await openPage(page, `/${hashOf(linkIn(folder))}`);
-    const older = page.getByRole('button', { name: 'Earlier simulator version' });
-    await expect(older).toBeVisible({ timeout: 180_000 });
-    const { state } = JSON.parse(readFileSync(`${folder}/expected.json`, 'utf8')) as {
-      readonly state: Readonly<Record<string, unknown>>;
-    };
-    // Removed nodes no longer have a terminal.
-    for (const node of Object.keys(state)) {
-      if (!existsSync(`${folder}/${node}.1.screen`)) continue;
-      await front(page, node);
-      expect(letters(await rows(page))).toContain(lastLines(folder, node));
-    }
-  });
+for (const name of RUNS)
+  test(
+    `an old link shows the same output as before: ${name}`,
+    inGateIf(name === RUNS[0]),
+    async ({ page }) => {
+      const folder = `${FOLDER}/${name}`;
+      await openPage(page, `/${hashOf(linkIn(folder))}`);
+      const older = page.getByRole('button', { name: 'Earlier simulator version' });
+      await expect(older).toBeVisible({ timeout: 180_000 });
+      const { state } = JSON.parse(readFileSync(`${folder}/expected.json`, 'utf8')) as {
+        readonly state: Readonly<Record<string, unknown>>;
+      };
+      // Removed nodes no longer have a terminal.
+      for (const node of Object.keys(state)) {
+        if (!existsSync(`${folder}/${node}.1.screen`)) continue;
+        await front(page, node);
+        expect(letters(await rows(page))).toContain(lastLines(folder, node));
+      }
+    },
+  );
 
 test('an old run can be opened with the current simulator build', async ({ page }) => {
   await openPage(page, `/${hashOf(linkIn(PAST))}`);

@@ -6,11 +6,10 @@ import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, prompt, shows, type } from '../helpers/terminal';
-import { FULL_ONLY } from '../helpers/thirds';
 
 test.beforeEach(skipPreloading);
 
-test('seeks back, branches, returns and shares the run', FULL_ONLY, async ({ page, context }) => {
+test('seeks back, branches, returns and shares the run', async ({ page, context }) => {
   await openPage(page);
   await type(page, 'node1', 'docker swarm init', /join-token manager/);
   await type(page, 'node1', 'docker service create -d --name web nginx', /\n\w{25}\n/);
@@ -43,7 +42,7 @@ test('seeks back, branches, returns and shares the run', FULL_ONLY, async ({ pag
   await shows(other, 'docker service create -d --name web nginx');
 });
 
-test('an endless computation offers a way back', FULL_ONLY, async ({ page }) => {
+test('an endless computation offers a way back', async ({ page }) => {
   await page.clock.install();
   await openPage(page);
   await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');

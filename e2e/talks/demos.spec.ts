@@ -5,12 +5,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { DEMOS } from '../../src/sim/loop/demos/catalog';
-import { sample } from '../../src/testing/sample';
 import { accessible } from '../helpers/accessible';
 import { drop } from '../helpers/folder-drop';
 import { layoutProblems } from '../helpers/layout';
 import { openPage, prompt, type } from '../helpers/terminal';
-import { FULL_ONLY } from '../helpers/thirds';
+import { inGateIf } from '../helpers/gate';
 
 const MAX_WORDS = 40;
 /** The minimum font size, as a fraction of the screen's width: 28 px at 1920x1080. */
@@ -39,46 +38,52 @@ async function expectToBeReadable(page: Page, where: string): Promise<void> {
   expect.soft(problems, where).toEqual([]);
 }
 
-const ONE = { oneIn: DEMOS.length, oneInFull: DEMOS.length };
-for (const { name, beats } of sample('failure demos on the stage', DEMOS, ONE)) {
-  test(`${name} can be read from the last row`, FULL_ONLY, async ({ page }) => {
-    const folder = process.env['DRYDOCK_SHOTS'];
-    await page.goto(`./?stage=${name}`);
-    await started(page);
-    // The gallery's still images come from the same deterministic run, so their captions must match the live
-    // demo's.
-    const file = new URL(`../../src/ui/demos/gallery/stills/${name}.json`, import.meta.url);
-    const stills = JSON.parse(readFileSync(file, 'utf8')) as { text: string }[];
-    expect(stills).toHaveLength(beats.length);
-    for (const [i, { text }] of stills.entries()) {
-      await page.keyboard.press('PageDown');
-      await expect(caption(page)).toHaveText(text);
-      for (const size of i % 2 === 0 ? PROJECTORS : PROJECTORS.toReversed()) {
-        await page.setViewportSize(size);
-        await expect(page.locator('.stage')).toHaveCSS('--zoom', String(size.width / 1200));
-        await expectToBeReadable(page, `${name}, beat ${i + 1}, ${size.width} px`);
-        if (folder && size.width === 1920)
-          await page.screenshot({ path: `${folder}/${name}-${i + 1}.png` });
+for (const { name, beats } of DEMOS) {
+  test(
+    `${name} can be read from the last row`,
+    inGateIf(name === DEMOS[0]!.name),
+    async ({ page }) => {
+      const folder = process.env['DRYDOCK_SHOTS'];
+      await page.goto(`./?stage=${name}`);
+      await started(page);
+      // The gallery's still images come from the same deterministic run, so their captions must match the live
+      // demo's.
+      const file = new URL(`../../src/ui/demos/gallery/stills/${name}.json`, import.meta.url);
+      const stills = JSON.parse(readFileSync(file, 'utf8')) as { text: string }[];
+      expect(stills).toHaveLength(beats.length);
+      for (const [i, { text }] of stills.entries()) {
+        await page.keyboard.press('PageDown');
+        await expect(caption(page)).toHaveText(text);
+        for (const size of i % 2 === 0 ? PROJECTORS : PROJECTORS.toReversed()) {
+          await page.setViewportSize(size);
+          await expect(page.locator('.stage')).toHaveCSS('--zoom', String(size.width / 1200));
+          await expectToBeReadable(page, `${name}, beat ${i + 1}, ${size.width} px`);
+          if (folder && size.width === 1920)
+            await page.screenshot({ path: `${folder}/${name}-${i + 1}.png` });
+        }
       }
-    }
-  });
+    },
+  );
 }
 
 const WITH_WHAT_IF = DEMOS.filter(({ whatIf }) => whatIf !== '');
-const ONE_WHAT_IF = { oneIn: WITH_WHAT_IF.length, oneInFull: WITH_WHAT_IF.length };
-for (const { name } of sample('what-ifs in the browser', WITH_WHAT_IF, ONE_WHAT_IF)) {
-  test(`the what-if of ${name} can be read from the last row`, FULL_ONLY, async ({ page }) => {
-    await page.goto(`./?demos=${name}&whatif`);
-    const sides = page.locator('.what-if section');
-    await expect(sides.locator('.scene-picture')).toHaveCount(2, { timeout: 120_000 });
-    for (const size of PROJECTORS) {
-      await page.setViewportSize(size);
-      const options = { minPx: MIN_TYPE * size.width, hasObjects: false };
-      await expect.poll(() => layoutProblems(page, '.what-if', options)).toEqual([]);
-    }
-    for (const text of await sides.allInnerTexts())
-      expect(text.match(/\S*\w\S*/g)!.length, text).toBeLessThanOrEqual(MAX_WORDS);
-  });
+for (const { name } of WITH_WHAT_IF) {
+  test(
+    `the what-if of ${name} can be read from the last row`,
+    inGateIf(name === WITH_WHAT_IF[0]!.name),
+    async ({ page }) => {
+      await page.goto(`./?demos=${name}&whatif`);
+      const sides = page.locator('.what-if section');
+      await expect(sides.locator('.scene-picture')).toHaveCount(2, { timeout: 120_000 });
+      for (const size of PROJECTORS) {
+        await page.setViewportSize(size);
+        const options = { minPx: MIN_TYPE * size.width, hasObjects: false };
+        await expect.poll(() => layoutProblems(page, '.what-if', options)).toEqual([]);
+      }
+      for (const text of await sides.allInnerTexts())
+        expect(text.match(/\S*\w\S*/g)!.length, text).toBeLessThanOrEqual(MAX_WORDS);
+    },
+  );
 }
 
 const OWN_DEMO = `---
@@ -97,53 +102,52 @@ chaos crash node1
 Say that it is **off**.
 `;
 
-test(
-  "a teacher's demo is dropped, presented with notes, and exported",
-  FULL_ONLY,
-  async ({ page, context }) => {
-    await openPage(page, './?nodes=1');
-    await prompt(page);
-    await drop(page, 'mine', { 'mine.md': OWN_DEMO }, 'mine.md');
-    await started(page);
-    await expect(page.getByRole('heading', { level: 2 })).toHaveText('My <b>demo</b>');
-    const opened = context.waitForEvent('page');
-    await page.keyboard.press('n');
-    const notes = await opened;
-    await expect(notes.getByText('Next: Nobody leads.')).toBeVisible();
-    await notes.keyboard.press('PageDown');
-    await expect(caption(page)).toContainText('"no manager leads" didn\'t come true');
-    await notes.keyboard.press('PageDown');
-    await expect(caption(page)).toHaveText('node1 crashes.');
-    await expect(page.locator('[data-object="node:node1"]')).toHaveAttribute('data-power', 'off');
-    await expect(notes.locator('strong')).toHaveText('off');
-    await notes.close();
-    await accessible(page);
+test("a teacher's demo is dropped, presented with notes, and exported", async ({
+  page,
+  context,
+}) => {
+  await openPage(page, './?nodes=1');
+  await prompt(page);
+  await drop(page, 'mine', { 'mine.md': OWN_DEMO }, 'mine.md');
+  await started(page);
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText('My <b>demo</b>');
+  const opened = context.waitForEvent('page');
+  await page.keyboard.press('n');
+  const notes = await opened;
+  await expect(notes.getByText('Next: Nobody leads.')).toBeVisible();
+  await notes.keyboard.press('PageDown');
+  await expect(caption(page)).toContainText('"no manager leads" didn\'t come true');
+  await notes.keyboard.press('PageDown');
+  await expect(caption(page)).toHaveText('node1 crashes.');
+  await expect(page.locator('[data-object="node:node1"]')).toHaveAttribute('data-power', 'off');
+  await expect(notes.locator('strong')).toHaveText('off');
+  await notes.close();
+  await accessible(page);
 
-    const save = async (button: string) => {
-      await page.getByRole('button', { name: 'Share this moment' }).click();
-      const saved = page.waitForEvent('download', { timeout: 120_000 });
-      await page.getByRole('button', { name: button }).click();
-      return {
-        name: (await saved).suggestedFilename(),
-        bytes: readFileSync(await (await saved).path()),
-      };
+  const save = async (button: string) => {
+    await page.getByRole('button', { name: 'Share this moment' }).click();
+    const saved = page.waitForEvent('download', { timeout: 120_000 });
+    await page.getByRole('button', { name: button }).click();
+    return {
+      name: (await saved).suggestedFilename(),
+      bytes: readFileSync(await (await saved).path()),
     };
-    const image = await save('Export image');
-    expect([image.bytes.toString('latin1', 1, 4), image.bytes.readUInt32BE(16)]).toEqual([
-      'PNG',
-      1920,
-    ]);
-    const video = await save('Export the whole demo');
-    expect(video.name).toMatch(/\.(mp4|webm)$/);
-    expect(video.bytes.length).toBeGreaterThan(10_000);
-    await expect(caption(page)).toHaveText('node1 crashes.');
+  };
+  const image = await save('Export image');
+  expect([image.bytes.toString('latin1', 1, 4), image.bytes.readUInt32BE(16)]).toEqual([
+    'PNG',
+    1920,
+  ]);
+  const video = await save('Export the whole demo');
+  expect(video.name).toMatch(/\.(mp4|webm)$/);
+  expect(video.bytes.length).toBeGreaterThan(10_000);
+  await expect(caption(page)).toHaveText('node1 crashes.');
 
-    // The address contains the demo, so it can be shared.
-    const other = await context.newPage();
-    await other.goto(page.url());
-    await started(other);
-  },
-);
+  // The address contains the demo, so it can be shared.
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await started(other);
+});
 
 test('the gallery works on a phone, without a cluster', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -162,77 +166,72 @@ test('the gallery works on a phone, without a cluster', async ({ page }) => {
   expect(page.workers()).toEqual([]);
 });
 
-test(
-  "a demo's what-if is dragged, repeated with other seeds, and shared",
-  FULL_ONLY,
-  async ({ page }) => {
-    await page.setViewportSize(PROJECTORS[0]);
-    await page.goto('./?demos=leader-crash');
-    await page.getByRole('button', { name: 'What if…' }).click();
-    const outage = async (title: string) =>
-      parseInt(
-        await page.getByRole('region', { name: title }).getByText('without a leader').innerText(),
-      );
-    const [usual, short] = [await outage('10s timeout'), await outage('3s timeout')];
-    expect(short).toBeLessThan(usual);
-    const options = { minPx: 28, hasObjects: false };
-    expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
-    await accessible(page, 'all');
-    await page.getByRole('slider', { name: 'timeout' }).fill('25');
-    expect(await outage('25s timeout')).toBeGreaterThanOrEqual(24);
-    await page.getByRole('button', { name: 'Many seeds' }).click();
-    await expect(page.getByRole('region', { name: '25s timeout' })).toContainText(
-      /\(([2-9]|1\d) of 12/,
+test("a demo's what-if is dragged, repeated with other seeds, and shared", async ({ page }) => {
+  await page.setViewportSize(PROJECTORS[0]);
+  await page.goto('./?demos=leader-crash');
+  await page.getByRole('button', { name: 'What if…' }).click();
+  const outage = async (title: string) =>
+    parseInt(
+      await page.getByRole('region', { name: title }).getByText('without a leader').innerText(),
     );
-    await page.getByRole('button', { name: 'Copy a link' }).click();
-    await page.goto(await page.getByLabel('Link to this what-if').inputValue());
-    expect(await outage('10s timeout')).toBe(usual);
-    await expect(page.getByRole('slider', { name: 'timeout' })).toHaveValue('25');
-    await expect(page.locator('.what-if-caption')).toContainText(
-      `chaos crash node1Seconds without a leader: ${usual} without the change`,
-    );
-  },
-);
+  const [usual, short] = [await outage('10s timeout'), await outage('3s timeout')];
+  expect(short).toBeLessThan(usual);
+  const options = { minPx: 28, hasObjects: false };
+  expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
+  await accessible(page, 'all');
+  await page.getByRole('slider', { name: 'timeout' }).fill('25');
+  expect(await outage('25s timeout')).toBeGreaterThanOrEqual(24);
+  await page.getByRole('button', { name: 'Many seeds' }).click();
+  await expect(page.getByRole('region', { name: '25s timeout' })).toContainText(
+    /\(([2-9]|1\d) of 12/,
+  );
+  await page.getByRole('button', { name: 'Copy a link' }).click();
+  await page.goto(await page.getByLabel('Link to this what-if').inputValue());
+  expect(await outage('10s timeout')).toBe(usual);
+  await expect(page.getByRole('slider', { name: 'timeout' })).toHaveValue('25');
+  await expect(page.locator('.what-if-caption')).toContainText(
+    `chaos crash node1Seconds without a leader: ${usual} without the change`,
+  );
+});
 
-test(
-  "a lab's what-if forks the learner's cluster, and its link opens at that moment",
-  FULL_ONLY,
-  async ({ page, context }) => {
-    await openPage(page, './?nodes=1');
-    await prompt(page);
-    const setup = 'docker swarm init\ndocker service create -q --name web -p 80:80 nginx';
-    const whatIf =
-      'Nothing | Removed\nchaos traffic 80 5\nchange node1$ docker service rm web\nwait 10s';
-    const lab = `---\nnodes: 1\n---\n~~~setup\n${setup}\n~~~\n## Compare\n~~~whatif\n${whatIf}\n~~~\n`;
-    await drop(page, 'mine', { 'mine.md': lab }, 'mine.md');
-    await expect(page.getByRole('button', { name: 'Compare both' })).toBeVisible();
-    await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible();
-    await page.getByRole('button', { name: 'Compare both' }).click();
-    await expect(page.getByRole('region', { name: 'Nothing' })).toContainText(
-      /\d\d answered0 failed/,
-    );
-    const removed = page.getByRole('region', { name: 'Removed' });
-    await expect(removed).toContainText(/[1-9]\d* failed/);
-    await page.getByRole('button', { name: 'Copy a link' }).click();
-    const other = await context.newPage();
-    await other.goto(await page.getByLabel('Link to this what-if').inputValue());
-    await expect(other.getByRole('region', { name: 'Removed' })).toHaveText(
-      (await removed.textContent())!,
-    );
-    await page.keyboard.press('Escape');
-    await type(page, 'node1', 'docker service ls', /web +replicated +1\/1/);
+test("a lab's what-if forks the learner's cluster, and its link opens at that moment", async ({
+  page,
+  context,
+}) => {
+  await openPage(page, './?nodes=1');
+  await prompt(page);
+  const setup = 'docker swarm init\ndocker service create -q --name web -p 80:80 nginx';
+  const whatIf =
+    'Nothing | Removed\nchaos traffic 80 5\nchange node1$ docker service rm web\nwait 10s';
+  const lab = `---\nnodes: 1\n---\n~~~setup\n${setup}\n~~~\n## Compare\n~~~whatif\n${whatIf}\n~~~\n`;
+  await drop(page, 'mine', { 'mine.md': lab }, 'mine.md');
+  await expect(page.getByRole('button', { name: 'Compare both' })).toBeVisible();
+  await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible();
+  await page.getByRole('button', { name: 'Compare both' }).click();
+  await expect(page.getByRole('region', { name: 'Nothing' })).toContainText(
+    /\d\d answered0 failed/,
+  );
+  const removed = page.getByRole('region', { name: 'Removed' });
+  await expect(removed).toContainText(/[1-9]\d* failed/);
+  await page.getByRole('button', { name: 'Copy a link' }).click();
+  const other = await context.newPage();
+  await other.goto(await page.getByLabel('Link to this what-if').inputValue());
+  await expect(other.getByRole('region', { name: 'Removed' })).toHaveText(
+    (await removed.textContent())!,
+  );
+  await page.keyboard.press('Escape');
+  await type(page, 'node1', 'docker service ls', /web +replicated +1\/1/);
 
-    // A rehearsal leaves a saved run, whose notice must stay off the stage.
-    await other.close();
-    await page.reload();
-    await expect(page.getByText('Restored your run')).toBeVisible();
-    await page.goto(page.url().replace('?', '?stage&'));
-    await expect(page.locator('.stage [data-object="task:web.1"]').first()).toBeAttached();
-    await expect(page.locator('.run-line')).toHaveCount(0);
-    await page.keyboard.press('w');
-    await page.getByRole('radio', { name: 'Scale web' }).check();
-    await accessible(page);
-    await page.getByRole('button', { name: 'Compare', exact: true }).click();
-    await expect(page.getByRole('region', { name: 'web scaled to 3' })).toContainText('web 3/3');
-  },
-);
+  // A rehearsal leaves a saved run, whose notice must stay off the stage.
+  await other.close();
+  await page.reload();
+  await expect(page.getByText('Restored your run')).toBeVisible();
+  await page.goto(page.url().replace('?', '?stage&'));
+  await expect(page.locator('.stage [data-object="task:web.1"]').first()).toBeAttached();
+  await expect(page.locator('.run-line')).toHaveCount(0);
+  await page.keyboard.press('w');
+  await page.getByRole('radio', { name: 'Scale web' }).check();
+  await accessible(page);
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  await expect(page.getByRole('region', { name: 'web scaled to 3' })).toContainText('web 3/3');
+});

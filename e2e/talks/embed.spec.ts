@@ -5,7 +5,6 @@ import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { accessible } from '../helpers/accessible';
 import { embed } from '../helpers/cluster';
 import { Site } from '../helpers/site';
-import { FULL_ONLY } from '../helpers/thirds';
 
 const COURSE = readFileSync('docs/examples/course-page.html', 'utf8');
 
@@ -19,7 +18,7 @@ test.afterEach(() => site.close());
 const cluster = (page: Page, at: number) => page.locator('drydock-cluster').nth(at);
 const frame = (page: Page, at: number) => cluster(page, at).locator('iframe').contentFrame();
 
-test('a course page embeds three clusters', FULL_ONLY, async ({ page }) => {
+test('a course page embeds three clusters', async ({ page }) => {
   await page.goto(site.put('course.html', COURSE));
   const [first, managers, service] = [0, 1, 2].map((at) => cluster(page, at));
 

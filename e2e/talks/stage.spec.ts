@@ -7,7 +7,6 @@ import { expect, test, type Page } from '@playwright/test';
 import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { accessible } from '../helpers/accessible';
 import { openPage, shows } from '../helpers/terminal';
-import { FULL_ONLY } from '../helpers/thirds';
 import { chooseFromMenu } from '../helpers/menu';
 
 const TALK = `# One machine
@@ -23,7 +22,7 @@ docker run -d --name db redis
 \`\`\`
 `;
 
-test('a talk steps through its moments and back', FULL_ONLY, async ({ page }) => {
+test('a talk steps through its moments and back', async ({ page }) => {
   await page.route('**/talk.md', (route) =>
     route.fulfill({ body: TALK, contentType: 'text/markdown' }),
   );
@@ -142,42 +141,38 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await expect(page).toHaveURL(/\?nodes=1&lab=%2Flab\.md$/);
 });
 
-test(
-  'a moment of a failure can be shared as a link and as a video',
-  FULL_ONLY,
-  async ({ page, context }) => {
-    test.setTimeout(480_000);
-    const words = 'Who <b>leads</b> now?';
-    await page.goto('./?nodes=3&stage=leader-crash');
-    await expect(page.getByText('Press → to start')).toBeVisible({ timeout: 120_000 });
-    await press(page, ...Array<string>(5).fill('PageDown'));
-    await expect(caption(page)).toContainText(/node[23] times out/);
-    await expect(page.locator('.stage-skipped')).toHaveText(/\+\d+s/);
-    await accessible(page);
-    await press(page, 's');
-    await page.getByLabel('Caption').fill(words);
-    await expect(page.getByLabel('Link to this run')).toHaveValue(/#run=/);
-    const link = await page.getByLabel('Link to this run').inputValue();
+test('a moment of a failure can be shared as a link and as a video', async ({ page, context }) => {
+  test.setTimeout(480_000);
+  const words = 'Who <b>leads</b> now?';
+  await page.goto('./?nodes=3&stage=leader-crash');
+  await expect(page.getByText('Press → to start')).toBeVisible({ timeout: 120_000 });
+  await press(page, ...Array<string>(5).fill('PageDown'));
+  await expect(caption(page)).toContainText(/node[23] times out/);
+  await expect(page.locator('.stage-skipped')).toHaveText(/\+\d+s/);
+  await accessible(page);
+  await press(page, 's');
+  await page.getByLabel('Caption').fill(words);
+  await expect(page.getByLabel('Link to this run')).toHaveValue(/#run=/);
+  const link = await page.getByLabel('Link to this run').inputValue();
 
-    const saved = page.waitForEvent('download', { timeout: 120_000 });
-    await page.getByRole('button', { name: 'Export video' }).click();
-    const film = readFileSync(await (await saved).path()).toString('base64');
-    const { width, change } = await page.evaluate(watch, film);
-    expect(width).toBe(1280);
-    expect(change).toBeGreaterThan(1000);
-    await expect(caption(page)).toContainText(/node[23] times out/);
-    await page.close();
+  const saved = page.waitForEvent('download', { timeout: 120_000 });
+  await page.getByRole('button', { name: 'Export video' }).click();
+  const film = readFileSync(await (await saved).path()).toString('base64');
+  const { width, change } = await page.evaluate(watch, film);
+  expect(width).toBe(1280);
+  expect(change).toBeGreaterThan(1000);
+  await expect(caption(page)).toContainText(/node[23] times out/);
+  await page.close();
 
-    const other = await context.newPage();
-    await other.goto(link);
-    await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
-    await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
-    await expect(other.locator('.raft-manager[data-role="leader"]')).toContainText('term 3', {
-      timeout: 120_000,
-    });
-    await expect(other.locator('.stage-time')).toContainText('Paused');
-  },
-);
+  const other = await context.newPage();
+  await other.goto(link);
+  await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
+  await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
+  await expect(other.locator('.raft-manager[data-role="leader"]')).toContainText('term 3', {
+    timeout: 120_000,
+  });
+  await expect(other.locator('.stage-time')).toContainText('Paused');
+});
 
 /**
  * Opens a video in the page. Returns its width and the number of color values that differ between its first

@@ -2,7 +2,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { drop } from '../helpers/folder-drop';
 import { openPage, prompt } from '../helpers/terminal';
-import { FULL_ONLY } from '../helpers/thirds';
 
 const ALL = ['node1', 'node2', 'node3'];
 
@@ -55,60 +54,58 @@ const countsIn = (page: Page, root: string, ...selectors: string[]) =>
     ),
   );
 
-test(
-  'the stage, the Overview and the Raft view agree on leader, quorum and tasks',
-  FULL_ONLY,
-  async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await openPage(page, './?nodes=3');
-    await prompt(page);
-    await drop(page, 'agreement', { 'agreement.md': DEMO }, 'agreement.md');
-    await expect(page.getByText('Press → to start')).toBeVisible({ timeout: 120_000 });
-    const next = async (caption: string) => {
-      await page.keyboard.press('0');
-      await page.keyboard.press('PageDown');
-      await expect(page.locator('.stage-beat')).toHaveText(caption);
-    };
-    for (const [i, { hasLeader, quorum, without, tasks }] of STATES.entries()) {
-      const leaders = hasLeader ? ['node1'] : [];
-      await next(`Managers ${i}.`);
-      await expect(page.locator('.scene-picture [data-object^="partition:"]')).toHaveText(quorum);
-      expect(await nodesIn(page, '.scene-picture [data-role="leader"]')).toEqual(leaders);
-      if (hasLeader)
-        expect(await nodesIn(page, '.scene-picture [data-role]:has-text("no quorum")')).toEqual(
-          without,
-        );
-      await next(`Tasks ${i}.`);
-      const staged = await countsIn(
-        page,
-        '.scene-picture',
-        '[data-object="task:running"]',
-        '[data-object="task:stale"]',
-      );
-      expect(staged.map((counts) => counts.reduce((a, b) => a + b))).toEqual(tasks);
-
-      await page.keyboard.press('1');
-      await expect
-        .poll(() =>
-          countsIn(
-            page,
-            '.swarm',
-            '.swarm-tile[data-disc="running"]:not([data-mark="stale"])',
-            '.swarm-tile[data-mark="stale"]',
-          ),
-        )
-        .toEqual(staged);
-      expect(await nodesIn(page, '.node-box[data-rank="leader"]')).toEqual(leaders);
-      expect(await nodesIn(page, '.node-box:has(.node-name[aria-label*="no quorum"])')).toEqual(
+test('the stage, the Overview and the Raft view agree on leader, quorum and tasks', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openPage(page, './?nodes=3');
+  await prompt(page);
+  await drop(page, 'agreement', { 'agreement.md': DEMO }, 'agreement.md');
+  await expect(page.getByText('Press → to start')).toBeVisible({ timeout: 120_000 });
+  const next = async (caption: string) => {
+    await page.keyboard.press('0');
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.stage-beat')).toHaveText(caption);
+  };
+  for (const [i, { hasLeader, quorum, without, tasks }] of STATES.entries()) {
+    const leaders = hasLeader ? ['node1'] : [];
+    await next(`Managers ${i}.`);
+    await expect(page.locator('.scene-picture [data-object^="partition:"]')).toHaveText(quorum);
+    expect(await nodesIn(page, '.scene-picture [data-role="leader"]')).toEqual(leaders);
+    if (hasLeader)
+      expect(await nodesIn(page, '.scene-picture [data-role]:has-text("no quorum")')).toEqual(
         without,
       );
+    await next(`Tasks ${i}.`);
+    const staged = await countsIn(
+      page,
+      '.scene-picture',
+      '[data-object="task:running"]',
+      '[data-object="task:stale"]',
+    );
+    expect(staged.map((counts) => counts.reduce((a, b) => a + b))).toEqual(tasks);
 
-      await page.keyboard.press('2');
-      await expect(page.locator('.raft-partition').first()).toHaveAccessibleName(
-        new RegExp(`${quorum.replace('/', ' of ')}$`),
-      );
-      expect(await nodesIn(page, '.raft-manager[data-role="leader"]')).toEqual(leaders);
-      expect(await nodesIn(page, '.raft-manager[data-standing="no-quorum"]')).toEqual(without);
-    }
-  },
-);
+    await page.keyboard.press('1');
+    await expect
+      .poll(() =>
+        countsIn(
+          page,
+          '.swarm',
+          '.swarm-tile[data-disc="running"]:not([data-mark="stale"])',
+          '.swarm-tile[data-mark="stale"]',
+        ),
+      )
+      .toEqual(staged);
+    expect(await nodesIn(page, '.node-box[data-rank="leader"]')).toEqual(leaders);
+    expect(await nodesIn(page, '.node-box:has(.node-name[aria-label*="no quorum"])')).toEqual(
+      without,
+    );
+
+    await page.keyboard.press('2');
+    await expect(page.locator('.raft-partition').first()).toHaveAccessibleName(
+      new RegExp(`${quorum.replace('/', ' of ')}$`),
+    );
+    expect(await nodesIn(page, '.raft-manager[data-role="leader"]')).toEqual(leaders);
+    expect(await nodesIn(page, '.raft-manager[data-standing="no-quorum"]')).toEqual(without);
+  }
+});

@@ -4,13 +4,12 @@
  * selects views.
  */
 import { test, type Page } from '@playwright/test';
-import { sample } from '../../src/testing/sample';
 import { accessible } from '../helpers/accessible';
 import { SIZES, expectToFit } from '../helpers/layout';
 import { chooseFromMenu } from '../helpers/menu';
 import { SCENES } from '../helpers/scenes';
-import { FULL_ONLY } from '../helpers/thirds';
 import { VIEWS, openView, showPicture } from '../helpers/views';
+import { inGateIf } from '../helpers/gate';
 
 const { DRYDOCK_SHOTS: folder, DRYDOCK_VIEWS: wanted } = process.env;
 const views = VIEWS.filter((view) => wanted?.includes(view) ?? true);
@@ -24,36 +23,38 @@ async function saveScreenshots(page: Page, name: string): Promise<void> {
   }
 }
 
-const ALL = Object.keys(SCENES).flatMap((scene) =>
-  SIZES.map((size) => ({ scene, size, shown: views })),
-);
-const sampled = sample('layout scenes and sizes', ALL, {
-  oneIn: ALL.length,
-  oneInFull: ALL.length,
-});
-/** Besides the sample, each view is always checked on a laptop, with a cluster that gives it something to show. */
-const ALWAYS = [
-  { scene: 'swarm-3', size: SIZES[0], shown: views.filter((view) => view !== 'Compose') },
-  { scene: 'compose', size: SIZES[0], shown: views.filter((view) => view === 'Compose') },
-].filter(({ scene, size }) => !sampled.some((each) => each.scene === scene && each.size === size));
+/** The gate checks each view on a laptop, with a cluster that gives it something to show. */
+const isInGate = (scene: string, size: (typeof SIZES)[number], view: string) =>
+  size === SIZES[0] && scene === (view === 'Compose' ? 'compose' : 'swarm-3');
 
-for (const [scene, prepare] of Object.entries(SCENES)) {
-  const layouts = [...ALWAYS, ...sampled].filter((each) => each.scene === scene);
+const TESTS = Object.entries(SCENES).flatMap(([scene, prepare]) =>
+  [true, false].map((inGate) => ({ scene, prepare, inGate })),
+);
+
+for (const { scene, prepare, inGate } of TESTS) {
+  const layouts = SIZES.map((size) => ({
+    size,
+    shown: views.filter((view) => isInGate(scene, size, view) === inGate),
+  })).filter(({ shown }) => shown.length > 0);
   if (layouts.length === 0) continue;
-  test(`every view fits: ${scene}`, FULL_ONLY, async ({ page }) => {
-    test.slow();
-    await prepare(page);
-    for (const { size, shown } of layouts) {
-      await page.setViewportSize(size);
-      await showPicture(page);
-      for (const view of shown) {
-        await openView(page, view);
-        // A view loads its code and its data after it opens.
-        await page.waitForTimeout(500);
-        await expectToFit(page, `${view} at ${size.width}x${size.height}`);
-        if (folder) await saveScreenshots(page, `${scene}-${view}-${size.width}`);
-        await accessible(page, 'all');
+  test(
+    `every view fits${inGate ? ' a laptop' : ''}: ${scene}`,
+    inGateIf(inGate),
+    async ({ page }) => {
+      test.slow();
+      await prepare(page);
+      for (const { size, shown } of layouts) {
+        await page.setViewportSize(size);
+        await showPicture(page);
+        for (const view of shown) {
+          await openView(page, view);
+          // A view loads its code and its data after it opens.
+          await page.waitForTimeout(500);
+          await expectToFit(page, `${view} at ${size.width}x${size.height}`);
+          if (folder) await saveScreenshots(page, `${scene}-${view}-${size.width}`);
+          await accessible(page, 'all');
+        }
       }
-    }
-  });
+    },
+  );
 }

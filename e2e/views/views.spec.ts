@@ -4,7 +4,6 @@ import { accessible } from '../helpers/accessible';
 import { embed } from '../helpers/cluster';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage, prompt, shows, speed, type } from '../helpers/terminal';
-import { inThird } from '../helpers/thirds';
 import { openView } from '../helpers/views';
 
 test.beforeEach(skipPreloading);
@@ -142,63 +141,57 @@ test('a dropped archive is loaded, and a bad one is rejected', async ({ page }) 
   await expect(page.locator('.file-pane pre')).toContainText('hello from outside');
 });
 
-test(
-  'raft: a preset failure, its safety properties and its elections',
-  inThird(0),
-  async ({ page }) => {
-    await openPage(page);
-    await prompt(page);
-    await page.getByRole('tab', { name: 'Failures' }).click();
-    await accessible(page);
-    await speed(page, '10×');
-    await page.getByRole('button', { name: 'Network partition' }).click();
-    await expect(page.locator('.failures-state').getByText('Finished')).toBeVisible();
-    await expect(page.locator('.raft-manager[data-role="leader"]')).toHaveCount(1);
-    await expect(page.locator('.raft-partition')).toHaveText('3 of 3: quorum');
-    await page.locator('.raft [data-object="node:node1"]').click();
-    await expect(page.getByRole('region', { name: 'Manager node1' })).toContainText('Match index');
-    await accessible(page);
-    await page.keyboard.press('Escape');
-    await page
-      .getByRole('list', { name: 'Log of node1' })
-      .getByRole('button', { name: /label node\d demo=write-2, committed/ })
-      .click();
-    await expect(page.locator('.inspector')).toContainText('Raft log');
-    const details = page.getByRole('tablist', { name: 'Raft details' });
-    await details.getByRole('tab', { name: 'Events' }).click();
-    await expect(page.locator('.raft-events')).toContainText('node1 steps down as the leader');
-    await details.getByRole('tab', { name: 'Safety' }).click();
-    await expect(page.locator('.raft-safety li[data-broken="false"]')).toHaveCount(6);
-    await details.getByRole('tab', { name: 'Messages' }).click();
-    await page.getByLabel('Messages to show').selectOption({ index: 1 });
-    await expect(page.locator('.ladder-message').last()).toContainText('vote yes');
-    await accessible(page);
-    // After switching from a view's tab to a node's tab, keystrokes go to the node.
-    await openView(page, 'Services');
-    await type(page, 'node2', 'hostname', /\nnode2/);
-  },
-);
+test('raft: a preset failure, its safety properties and its elections', async ({ page }) => {
+  await openPage(page);
+  await prompt(page);
+  await page.getByRole('tab', { name: 'Failures' }).click();
+  await accessible(page);
+  await speed(page, '10×');
+  await page.getByRole('button', { name: 'Network partition' }).click();
+  await expect(page.locator('.failures-state').getByText('Finished')).toBeVisible();
+  await expect(page.locator('.raft-manager[data-role="leader"]')).toHaveCount(1);
+  await expect(page.locator('.raft-partition')).toHaveText('3 of 3: quorum');
+  await page.locator('.raft [data-object="node:node1"]').click();
+  await expect(page.getByRole('region', { name: 'Manager node1' })).toContainText('Match index');
+  await accessible(page);
+  await page.keyboard.press('Escape');
+  await page
+    .getByRole('list', { name: 'Log of node1' })
+    .getByRole('button', { name: /label node\d demo=write-2, committed/ })
+    .click();
+  await expect(page.locator('.inspector')).toContainText('Raft log');
+  const details = page.getByRole('tablist', { name: 'Raft details' });
+  await details.getByRole('tab', { name: 'Events' }).click();
+  await expect(page.locator('.raft-events')).toContainText('node1 steps down as the leader');
+  await details.getByRole('tab', { name: 'Safety' }).click();
+  await expect(page.locator('.raft-safety li[data-broken="false"]')).toHaveCount(6);
+  await details.getByRole('tab', { name: 'Messages' }).click();
+  await page.getByLabel('Messages to show').selectOption({ index: 1 });
+  await expect(page.locator('.ladder-message').last()).toContainText('vote yes');
+  await accessible(page);
+  // After switching from a view's tab to a node's tab, keystrokes go to the node.
+  await openView(page, 'Services');
+  await type(page, 'node2', 'hostname', /\nnode2/);
+});
 
-test(
-  'services: explains why a task is pending and how to fix it, and shows a hint',
-  inThird(0),
-  async ({ page }) => {
-    await openPage(page, ONE);
-    await speed(page, 'max');
-    await type(page, 'node1', 'docker swarm init', 'is now a manager');
-    const create = 'docker service create -d --name db --constraint disk==ssd redis';
-    await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
-    await expect(page.getByRole('note')).toContainText('matches 0 of 1 node');
-    await openView(page, 'Services');
-    await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
-    await accessible(page);
-    await page.locator('.why').getByRole('button', { name: 'Run on node1' }).click();
-    await expect(page.locator('.loop[data-closed="true"]')).toContainText('1 desired, 1 running');
-    await page.locator('.service').getByRole('button', { name: 'Tasks' }).click();
-    await page.getByRole('button', { name: 'Scale up docker service scale -d db=2' }).click();
-    await expect(page.locator('.slots li')).toHaveCount(2);
-  },
-);
+test('services: explains why a task is pending and how to fix it, and shows a hint', async ({
+  page,
+}) => {
+  await openPage(page, ONE);
+  await speed(page, 'max');
+  await type(page, 'node1', 'docker swarm init', 'is now a manager');
+  const create = 'docker service create -d --name db --constraint disk==ssd redis';
+  await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
+  await expect(page.getByRole('note')).toContainText('matches 0 of 1 node');
+  await openView(page, 'Services');
+  await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
+  await accessible(page);
+  await page.locator('.why').getByRole('button', { name: 'Run on node1' }).click();
+  await expect(page.locator('.loop[data-closed="true"]')).toContainText('1 desired, 1 running');
+  await page.locator('.service').getByRole('button', { name: 'Tasks' }).click();
+  await page.getByRole('button', { name: 'Scale up docker service scale -d db=2' }).click();
+  await expect(page.locator('.slots li')).toHaveCount(2);
+});
 
 test('request: traces each hop and shows where a request stopped', async ({ page }) => {
   const { cluster, view } = await embed(page, { view: 'request', speed: '20' });

@@ -5,7 +5,6 @@ import { accessible } from '../helpers/accessible';
 import { listenToCluster, plantFaults, plantScreen } from '../helpers/faults';
 import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
-import { inThird } from '../helpers/thirds';
 import { openView } from '../helpers/views';
 
 const MYSQL = { scope: 'program', where: 'mysql', message: 'nested too deeply' } as const;
@@ -78,7 +77,7 @@ test('a crashed node reports the crash and powers on with one click', async ({ p
   await shows(page, /\nnode1\n/);
 });
 
-test('takes screenshots of internal errors', inThird(0), async ({ page }) => {
+test('takes screenshots of internal errors', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await listenToCluster(page);
   await openPage(page);

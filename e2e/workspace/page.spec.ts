@@ -6,7 +6,6 @@ import { expect, test } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
-import { inThird } from '../helpers/thirds';
 import { focusButton, openView } from '../helpers/views';
 import { chooseFromMenu } from '../helpers/menu';
 
@@ -18,7 +17,7 @@ const SIZES = [
 const THEMES = ['dark', 'light'] as const;
 const FIRST_STEP = ownLab('01-swarm').steps[0]!;
 
-test('first visit at every size, both themes', inThird(2), async ({ page }) => {
+test('first visit at every size, both themes', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' });
   await openPage(page, '/?lab=01-swarm');
   await expect(page.getByRole('heading', { name: FIRST_STEP.title })).toBeVisible();

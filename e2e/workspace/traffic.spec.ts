@@ -4,9 +4,8 @@ import { accessible } from '../helpers/accessible';
 import { SIZES, expectToFit } from '../helpers/layout';
 import { openPage, type } from '../helpers/terminal';
 import { showPicture } from '../helpers/views';
-import { inThird } from '../helpers/thirds';
 
-test('sends traffic to a port, and rewinds to a failed request', inThird(1), async ({ page }) => {
+test('sends traffic to a port, and rewinds to a failed request', async ({ page }) => {
   await openPage(page);
   await type(page, 'node1', 'docker run -d --name web -p 8080:80 nginx:1.25', /\n\w{64}\n/);
   const strip = page.getByRole('region', { name: 'Requests to port 8080' });

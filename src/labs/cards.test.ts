@@ -145,7 +145,6 @@ const WITH_COMMANDS = allLabs().filter(({ steps }) =>
 );
 
 // If a command is meant to fail, write `run fails`.
-test.each(sample('cards of the labs', WITH_COMMANDS, { oneIn: 25, oneInFull: 25 }))(
-  'the solution of $id opens every card',
-  async (lab) => expect(await heldCards(lab)).toEqual([]),
+test.each(sample(WITH_COMMANDS, 25))('the solution of $id opens every card', async (lab) =>
+  expect(await heldCards(lab)).toEqual([]),
 );

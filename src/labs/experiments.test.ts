@@ -22,7 +22,7 @@ test('every built-in experiment has a lesson', () => {
   expect(labs.map(({ id }) => id)).toEqual(Object.keys(LESSONS));
 });
 
-test.each(sample('experiments', labs, { oneIn: 5, oneInFull: 5 }))('$id', async (lab) => {
+test.each(sample(labs, 5))('$id', async (lab) => {
   const results = await playExperiment(lab, versionNamed(lab.engine)!);
   const holds = LESSONS[lab.id]!(
     results.map(({ left }) => left),

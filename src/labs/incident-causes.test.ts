@@ -5,7 +5,6 @@ import { verifyAll } from '../bin/labs/inline-machines';
 import { InlineCluster } from '../host/inline';
 import { explain, linkText } from '../model/why';
 import { ownPlays } from '../testing/own-labs';
-import { sample } from '../testing/sample';
 import { sourceOf } from '../testing/why-cases';
 import { allLabs } from './every-lab';
 import { isIncident } from './lab';
@@ -47,12 +46,7 @@ const VARIATIONS = allLabs()
   .filter(({ name }) => /^variation \d+$/.test(name))
   .map(({ name, lab }) => [lab.id, name, lab] as const);
 
-test.each(
-  sample('causes of incidents', VARIATIONS, {
-    oneIn: 12,
-    pathOf: ([id]) => `src/labs/content/${id}`,
-  }),
-)('%s, %s', async (id, name, lab) => {
+test.each(VARIATIONS)('%s, %s', async (id, name, lab) => {
   const { seed, nodes, engine = '28', steps } = lab;
   const cluster = new InlineCluster({
     seed,

@@ -36,7 +36,7 @@ test('a seed always draws the same incident, and the seeds cover every variation
 });
 
 const CASES = PLAYS.map(({ name, lab }) => ({ ...lab, name }));
-const PLAYED = sampleEngines('variations and alternative fixes of incidents', CASES, 59).map(
+const PLAYED = sampleEngines(CASES).map(
   ([lab, engine]) => [lab.id, lab.name, engine, lab] as const,
 );
 

@@ -21,9 +21,7 @@ function withSequel(lab: Lab): Lab {
   return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };
 }
 
-const PLAYED = sampleEngines('lab and challenge solutions', LABS, 19).map(
-  ([lab, engine]) => [lab.id, engine, lab] as const,
-);
+const PLAYED = sampleEngines(LABS).map(([lab, engine]) => [lab.id, engine, lab] as const);
 
 it.each(PLAYED)('%s can be played with Docker %s', async (_id, engine, first) => {
   const lab = withSequel(first);

@@ -1,47 +1,28 @@
 import { expect, test } from 'vitest';
-import { shard } from './sample';
+import { sample } from './sample';
 
-const cases = (count: number) => Array.from({ length: count }, (_, i) => `labs/${i}`);
-const CASES = cases(55);
+const CASES = [0, 1, 2, 3, 4, 5, 6];
 
-test.each([
-  [55, 3],
-  [55, 24],
-  [5, 40],
-  [1, 6],
-])('consecutive shards run each of %i cases once, one in %i at a time', (count, oneIn) => {
-  const turns = Array.from({ length: Math.min(count, oneIn) }, (_, i) => String(1000 + i));
-  const shards = turns.map((DRYDOCK_TURN) => shard(cases(count), { oneIn }, { DRYDOCK_TURN }, []));
-  expect(shards.flat().sort()).toEqual(cases(count).sort());
-  expect(shards.filter((each) => each.length === 0)).toEqual([]);
+test('a file that is run by itself has all its cases', () => {
+  expect(sample(CASES, 3, {})).toEqual(CASES);
 });
 
 test.each([
-  {},
-  { DRYDOCK_TURN: '2', DRYDOCK_FULL: '1' },
-  { DRYDOCK_TURN: '2', DRYDOCK_SHARE: 'all' },
-])('all cases run with %o', (env) => expect(shard(CASES, { oneIn: 9 }, env, [])).toEqual(CASES));
-
-test('a group that rotates in the full suite is complete with DRYDOCK_SHARE=all', () => {
-  const sampling = { oneIn: 55, oneInFull: 11 };
-  const env = { DRYDOCK_TURN: '0', DRYDOCK_FULL: '1' };
-  expect(shard(CASES, sampling, env, [])).toHaveLength(5);
-  expect(shard(CASES, sampling, { ...env, DRYDOCK_SHARE: 'all' }, [])).toEqual(CASES);
+  [3, {}, [0, 3, 6]],
+  [1, {}, CASES],
+  [99, {}, [0]],
+  [3, { DRYDOCK_SHARE: 'all' }, [0, 3, 6]],
+  [3, { DRYDOCK_TURN: '7' }, [1, 4]],
+  [3, { DRYDOCK_TURN: '7', DRYDOCK_SHARE: '2' }, [2, 5]],
+  [99, { DRYDOCK_TURN: '9' }, [2]],
+])('the gate has one in %i with %j, and the rest has the others', (oneIn, env, gate) => {
+  expect(sample(CASES, oneIn, { ...env, DRYDOCK_CASES: 'gate' })).toEqual(gate);
+  expect(sample(CASES, oneIn, { ...env, DRYDOCK_CASES: 'rest' })).toEqual(
+    CASES.filter((each) => !gate.includes(each)),
+  );
 });
 
-test('DRYDOCK_SHARE=2 selects a different sample', () => {
-  const played = (env: object) => shard(CASES, { oneIn: 55 }, { ...env }, []);
-  expect(played({ DRYDOCK_TURN: '7' })).toEqual(['labs/7']);
-  expect(played({ DRYDOCK_TURN: '7', DRYDOCK_SHARE: '2' })).toEqual(['labs/8']);
-  expect(played({ DRYDOCK_SHARE: '3' })).toEqual(['labs/2']);
-});
-
-test('changed cases run in every shard', () => {
-  const changed = ['labs/2/lab.md', 'labs/31', 'README.md'];
-  const played = shard(CASES, { oneIn: 55, pathOf: String }, { DRYDOCK_TURN: '7' }, changed);
-  expect(played).toEqual(['labs/2', 'labs/7', 'labs/31']);
-});
-
-test('a mistyped setting is rejected instead of running nothing', () => {
-  expect(() => shard(CASES, { oneIn: 3 }, { DRYDOCK_SHARE: 'ALL' }, [])).toThrow('whole number');
+test('a mistyped setting is refused', () => {
+  const env = { DRYDOCK_CASES: 'gate', DRYDOCK_SHARE: 'ALL' };
+  expect(() => sample(CASES, 3, env)).toThrow('whole number');
 });

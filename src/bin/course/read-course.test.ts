@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { scenarioOf } from '../../labs/class/run-checks';
 import { parseLab } from '../../labs/format/read-lab';
-import { sample } from '../../testing/sample';
+import { IS_GATE, sample } from '../../testing/sample';
 import { findCourses, findLabs } from '../labs/find';
 import { verifyAll } from '../labs/inline-machines';
 import { playSlides } from './play-slides';
@@ -111,15 +111,12 @@ it.each([
 });
 
 const decks = new Map(shipped.flatMap(({ talks }) => [...talks]));
-it.each(sample('slide decks', [...decks.keys()], { oneIn: 16, oneInFull: 8 }))(
-  '%s plays',
-  async (file) => {
-    expect(await playSlides(file, decks.get(file)!)).toEqual([]);
-  },
-);
+it.each(sample([...decks.keys()], 8))('%s plays', async (file) => {
+  expect(await playSlides(file, decks.get(file)!)).toEqual([]);
+});
 
 // Its goals play many failures, which takes too long for every commit.
-it.runIf(process.env['DRYDOCK_SHARE'] === 'all')('the final project can be solved', async () => {
+it.skipIf(IS_GATE)('the final project can be solved', async () => {
   const lab = parseLab(
     'project',
     readFileSync('src/labs/courses/orchestration/12-project/project.md', 'utf8'),

@@ -13,7 +13,6 @@ import { resetSafetyChecks, checkSafety } from '../../ui/state/safety';
 import { modelOf } from '../../model';
 import { InlineCluster } from '.';
 
-const SAMPLING = { oneIn: 9, pathOf: () => 'src/sim/loop/demos' };
 /** The maximum duration of one step (beat) of a built-in demo, in virtual time. */
 const LONGEST_BEAT_US = 90_000_000;
 
@@ -41,7 +40,7 @@ describe('a built-in demo', () => {
     }
   });
 
-  it.each(sample('failure demos', DEMOS, SAMPLING))('goes as scripted: $name', (demo) => {
+  it.each(sample(DEMOS, 1))('goes as scripted: $name', (demo) => {
     resetSafetyChecks();
     const broken = new Set<string>();
     const onTick = (cluster: InlineCluster) => {
@@ -69,16 +68,12 @@ describe('a built-in demo', () => {
   });
 
   const seeded = [2, 3, 4, 5].flatMap((seed) => DEMOS.map((demo) => ({ ...demo, seed })));
-  const sampling = { oneIn: seeded.length, oneInFull: 24 };
-  it.each(sample('further seeds of failure demos', seeded, sampling))(
-    'goes as scripted with seed $seed: $name',
-    (demo) => expectAsScripted(playDemo(demo, {}), demo),
+  it.each(sample(seeded, 24))('goes as scripted with seed $seed: $name', (demo) =>
+    expectAsScripted(playDemo(demo, {}), demo),
   );
 
   const older = DEMOS.flatMap((demo) => demo.otherEngines!.map((engine) => ({ ...demo, engine })));
-  it.each(
-    sample('failure demos on other Docker versions', older, { oneIn: older.length, oneInFull: 13 }),
-  )('goes as scripted with Docker $engine: $name', (demo) =>
+  it.each(sample(older, 13))('goes as scripted with Docker $engine: $name', (demo) =>
     expectAsScripted(playDemo(demo, {}), demo),
   );
 });

@@ -5,7 +5,6 @@ import { parseRun } from '../../host';
 import { doAssignment, handIn } from '../../testing/class/scripted-student';
 import { examOf, SMALL_EXAM } from '../../testing/class/small-exam';
 import { SMALL_LAB } from '../../testing/class/small-lab';
-import { sample } from '../../testing/sample';
 import { premisesOf } from '../assumptions/derive';
 import { LAB_CATALOG } from '../catalog';
 import { parseLab } from '../format/read-lab';
@@ -195,7 +194,7 @@ const STACKS = [
   { replicas: 1, state: 'unconfirmed' },
 ];
 
-it.each(sample('survival exams', STACKS, { oneIn: 2 }))(
+it.each(STACKS)(
   'tests the claim that $replicas replicas survive a failure',
   async ({ replicas, state }) => {
     // The student's page accepts any stack, so the verdict is the grader's alone.

@@ -313,8 +313,7 @@ it('grades the golden files of format 1', async () => {
 describe('a student’s variant of a built-in lab', () => {
   // A lab that starts as a swarm can't be assigned.
   const ids = LAB_CATALOG.filter(({ managers }) => !managers).map(({ id }) => id);
-  const few = { oneIn: ids.length, oneInFull: ids.length };
-  it.each(sample('variants of labs, graded', ids, few))('%s', async (id) => {
+  it.each(sample(ids, ids.length))('%s', async (id) => {
     const files = [...(await builtInFiles(id))];
     const variation = await grading.chooseVariation(files, async (lab) => {
       const results = await verifyAll(lab, new InlineCluster(grading.scenarioOf(lab)));

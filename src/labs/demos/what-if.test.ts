@@ -2,7 +2,6 @@ import { afterAll, expect, test } from 'vitest';
 import { NEWEST_VERSION } from '../../api/versions';
 import { DEMOS, demoNamed } from '../../host';
 import { createHost } from '../../host/create';
-import { sample } from '../../testing/sample';
 import type { Fork } from '../../model';
 import { Problems } from '../format/problems';
 import { damageOf, playSide, prepareDemo } from './play-what-if';
@@ -50,7 +49,7 @@ test('every built-in what-if has a lesson', () => {
   expect(names).toEqual(Object.keys(LESSONS));
 });
 
-test.each(sample('what-ifs', Object.keys(LESSONS), { oneIn: 9 }))('%s', async (name) => {
+test.each(Object.keys(LESSONS))('%s', async (name) => {
   const [left, right] = await play(name);
   expect(LESSONS[name]!(left, right), `${damage(left)} and ${damage(right)}`).toBe(true);
 });

@@ -125,7 +125,7 @@ const STEPS = allLabs()
   .filter(({ path, nodes }) => path === 'containers' && nodes === 1)
   .flatMap((lab) => lab.steps.map(({ id }, i) => [lab.id, id, lab, i] as const));
 
-test.each(sample('beginner steps with slips', STEPS, { oneIn: STEPS.length, oneInFull: 80 }))(
+test.each(sample(STEPS, 80))(
   '%s survives the slips in %s',
   async (_lab, _step, lab, i) => expect((await search(lab, [i])).map(findingText)).toEqual([]),
   600_000,

@@ -142,9 +142,8 @@ test('the model agrees with real writes and with docker ps', () => {
     expect(writes.filter((each) => each === outcome).length).toBeGreaterThan(15);
 });
 
-test.each(sample('random faults of the model', MORE_SEEDS, { oneIn: 24, oneInFull: 12 }))(
-  'the model agrees with seed %i',
-  (seed) => expect(disagreements(play(seed))).toEqual([]),
+test.each(sample(MORE_SEEDS, 12))('the model agrees with seed %i', (seed) =>
+  expect(disagreements(play(seed))).toEqual([]),
 );
 
 const { reaches } = network;

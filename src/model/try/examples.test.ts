@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sample } from '../../testing/sample';
+import { IS_GATE } from '../../testing/sample';
 import { exampleStack, inlinePool, planOf } from '../../testing/stack-trials';
 import { isWorse, StackTrial } from '.';
 
@@ -16,10 +16,10 @@ const EXAMPLES = [
   ['stuck-update', 'down-until-someone-acts', 'feed', 'update-stuck', ['stop-first']],
 ] as const;
 
-/** All failures of an example take up to a minute, so most runs play only those that show the weaknesses. */
-const PLAYED = process.env['DRYDOCK_SHARE'] === 'all' ? /./ : /killed|lost|update$|500/;
+/** All failures of an example take up to a minute, so the gate plays only those that show the weaknesses. */
+const PLAYED = IS_GATE ? /killed|lost|update$|500/ : /./;
 
-it.each(sample('example stacks', EXAMPLES, { oneIn: 9, oneInFull: 9 }))(
+it.each(IS_GATE ? EXAMPLES.slice(1, 2) : EXAMPLES)(
   'gives %s the verdict %s, and removes a weakness with its advice',
   async (name, verdict, service, kind, changes) => {
     const trial = new StackTrial(planOf(exampleStack(name)), inlinePool());

@@ -140,8 +140,4 @@ const CASES: Record<string, () => Promise<void>> = {
   },
 };
 
-it.each(sample('stack trials', Object.entries(CASES), { oneIn: 8, oneInFull: 4 }))(
-  '%s',
-  (_name, check) => check(),
-  120_000,
-);
+it.each(sample(Object.entries(CASES), 4))('%s', (_name, check) => check(), 120_000);

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { isFull } from '../../testing/sample';
+import { IS_GATE } from '../../testing/sample';
 import { RELEASES, packsOfRelease, repack } from './archive';
 
 const WITH_PACKS = RELEASES.map(([name]) => name).filter((name) => packsOfRelease(name).length > 0);
@@ -11,7 +11,7 @@ test('the release of 332bc3f9 lists its packs', () => {
   );
 });
 
-test.runIf(isFull()).each(WITH_PACKS)(
+test.skipIf(IS_GATE).each(WITH_PACKS)(
   'release %s regenerates its npm packs byte for byte',
   { timeout: 900_000 },
   (name) => {

@@ -8,7 +8,6 @@ import { installWorkers } from '../../host/node/worker-threads';
 import type { SimulatedHost } from '../../host/sim-host';
 import { readRun } from '../../ui/state/run/read-run';
 import type { SharedRun } from '../../ui/state/run/run-link';
-import { sample } from '../sample';
 import { expectedOf, goldenPath, readGolden, runsOf } from './golden';
 
 type Lists = Readonly<Record<string, readonly string[]>>;
@@ -120,24 +119,19 @@ async function open(link: string) {
   return { host, told };
 }
 
-test.each(sample('golden runs of 752ef0b', runsOf('752ef0b'), { oneIn: 8 }))(
-  '752ef0b: %s',
-  async (name) => {
-    const { host, told } = await open(readGolden('752ef0b', name, 'link.txt'));
-    const { state, traceHash } = JSON.parse(
-      readGolden('752ef0b', name, 'expected.json'),
-    ) as Expected;
-    expect(await host.traceHash()).toBe(traceHash);
-    expect([...told]).toEqual(expect.arrayContaining([...(EXPECTED_DETAILS[name] ?? [])]));
-    const files = readdirSync(goldenPath('752ef0b', name));
-    for (const file of files.filter((each) => each.endsWith('.screen')).sort())
-      expect(await printedIn(host, file.split('.')[0]!), file).toBe(
-        readGolden('752ef0b', name, file),
-      );
-    for (const [node, lists] of Object.entries(state))
-      expect(await stateOf(host, node), node).toEqual(lists);
-  },
-);
+test.each(runsOf('752ef0b'))('752ef0b: %s', async (name) => {
+  const { host, told } = await open(readGolden('752ef0b', name, 'link.txt'));
+  const { state, traceHash } = JSON.parse(readGolden('752ef0b', name, 'expected.json')) as Expected;
+  expect(await host.traceHash()).toBe(traceHash);
+  expect([...told]).toEqual(expect.arrayContaining([...(EXPECTED_DETAILS[name] ?? [])]));
+  const files = readdirSync(goldenPath('752ef0b', name));
+  for (const file of files.filter((each) => each.endsWith('.screen')).sort())
+    expect(await printedIn(host, file.split('.')[0]!), file).toBe(
+      readGolden('752ef0b', name, file),
+    );
+  for (const [node, lists] of Object.entries(state))
+    expect(await stateOf(host, node), node).toEqual(lists);
+});
 
 /** The exports of My runs, and the runs that they show. */
 const EXPORTED = { '332bc3f9': '05-lab-half-done', '7d17cb3f': '02-lab-with-answers' };
@@ -147,16 +141,13 @@ for (const [release, exported] of Object.entries(EXPORTED)) {
     ...runsOf(release).map((name) => [`${name}/link.txt`, name] as const),
     ['browser/my-runs-export.txt', exported] as const,
   ];
-  test.each(sample(`golden runs of ${release}`, links, { oneIn: links.length }))(
-    `${release}: %s`,
-    async (file, name) => {
-      const { host } = await open(readGolden(release, file));
-      const { shows, traceHash } = expectedOf(release, name);
-      expect(await host.traceHash()).toBe(traceHash);
-      for (const [node, lines] of Object.entries(shows)) {
-        const screen = stripVTControlCharacters(await printedIn(host, node));
-        for (const line of lines) expect(screen).toContain(line);
-      }
-    },
-  );
+  test.each(links)(`${release}: %s`, async (file, name) => {
+    const { host } = await open(readGolden(release, file));
+    const { shows, traceHash } = expectedOf(release, name);
+    expect(await host.traceHash()).toBe(traceHash);
+    for (const [node, lines] of Object.entries(shows)) {
+      const screen = stripVTControlCharacters(await printedIn(host, node));
+      for (const line of lines) expect(screen).toContain(line);
+    }
+  });
 }

@@ -1,16 +1,10 @@
 /** Tests that `docker compose config` prints what real Compose printed for the same files. */
 import { describe, expect, test } from 'vitest';
-import { sample } from '../sample';
 import { allCases, keyOf, readAnswers } from './answers';
 import { answerText, knownDifference } from './compare';
 import { runConfig } from './run-config';
 
 const CASES_MIN = 500;
-
-const PLAYED = sample('recordings, compose config', allCases(), {
-  oneIn: 5,
-  pathOf: () => 'e2e/recordings/compose',
-});
 
 describe.each(['28', '29'] as const)('Docker %s', (release) => {
   const { answers } = readAnswers(release);
@@ -21,7 +15,7 @@ describe.each(['28', '29'] as const)('Docker %s', (release) => {
     expect(cases.map(keyOf).filter((key) => !(key in answers))).toEqual([]);
   });
 
-  test.each(PLAYED)('$name', (each) => {
+  test.each(allCases())('$name', (each) => {
     const ours = answerText(each, runConfig(each, release));
     const seen = answers[keyOf(each)]!;
     if (!seen.includes(ours) && knownDifference(each, release) === undefined)

@@ -1,6 +1,6 @@
 /** Conformance tests against recordings of real builders, layers and the kernel's union filesystem. */
 import { playRecordings } from './testdata/play-recordings';
 
-playRecordings('dockerfile', { files: 6 });
-playRecordings('layers', { files: 6 });
-playRecordings('overlayfs', { files: 6 });
+playRecordings('dockerfile');
+playRecordings('layers');
+playRecordings('overlayfs');

@@ -2,5 +2,5 @@
 import { playRecordings } from './testdata/play-recordings';
 
 // Timing and gossip results are compared as distributions, measured over many seeds.
-playRecordings('timing', { cases: 48, casesInFull: 16 });
-playRecordings('gossip', { cases: 16, casesInFull: 8 });
+playRecordings('timing', { cases: 16 });
+playRecordings('gossip', { cases: 8 });

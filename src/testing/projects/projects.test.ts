@@ -1,13 +1,7 @@
 import { expect, test } from 'vitest';
-import { sample } from '../sample';
 import { ALL_PROJECTS, mistakes, newMachine } from './play';
 
-const PLAYED = sample('files of sample projects', ALL_PROJECTS, {
-  oneIn: 3,
-  pathOf: ([file]) => `e2e/projects/${file}`,
-});
-
-test.each(PLAYED)('projects build and respond: %s', (_file, projects) => {
+test.each(ALL_PROJECTS)('projects build and respond: %s', (_file, projects) => {
   const cluster = newMachine();
   expect(projects.flatMap((project) => mistakes(cluster, project))).toEqual([]);
 });

@@ -1,15 +1,12 @@
 /** Runs the option tests in e2e/support. */
 import { describe, expect, test } from 'vitest';
 import type { InlineCluster } from '../../host/inline';
-import { sample } from '../sample';
 import { readSuites } from './cases';
 import { prepare, runCase } from './run';
 
 describe.each(readSuites())('$file', (suite) => {
   let base: InlineCluster | undefined;
-  const pathOf = () => `e2e/support/${suite.file}`;
-  const cases = sample(`option tests in ${suite.file}`, suite.cases, { oneIn: 6, pathOf });
-  for (const each of cases)
+  for (const each of suite.cases)
     test(`line ${each.line}: ${each.scope} ${each.options.map(({ name }) => name).join(' ')}`, () => {
       expect(runCase((base ??= prepare(suite)), suite, each)).toBeUndefined();
     }, 120_000);

@@ -1,4 +1,3 @@
-import { sample } from '../../../testing/sample';
 import { whyCases, type WhyCase } from '../../../testing/why-cases';
 
 const BUILD_AND_RUN = 'docker build -qt app . && docker run -d --name app app; sleep 2';
@@ -164,4 +163,4 @@ const CASES: WhyCase[] = [
   },
 ];
 
-whyCases(sample('explanations of builds', CASES, { oneIn: 6 }));
+whyCases(CASES);

@@ -1,4 +1,3 @@
-import { sample } from '../../../testing/sample';
 import { whyCases, type WhyCase } from '../../../testing/why-cases';
 
 const UP = 'docker compose up -d; sleep 5';
@@ -99,4 +98,4 @@ const CASES: WhyCase[] = [
   },
 ];
 
-whyCases(sample('explanations of servers', CASES, { oneIn: 6 }));
+whyCases(CASES);

@@ -1,5 +1,4 @@
 /** Explanations of mistakes with ports, names and networks on one host. */
-import { sample } from '../../../testing/sample';
 import { whyCases, type WhyCase } from '../../../testing/why-cases';
 
 const web = (flags = '') => `docker run -d --name web ${flags} nginx:alpine; sleep 2`;
@@ -362,4 +361,4 @@ const CASES: WhyCase[] = [
   },
 ];
 
-whyCases(sample('explanations of network mistakes', CASES, { oneIn: 4 }));
+whyCases(CASES);

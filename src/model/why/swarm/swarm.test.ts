@@ -1,7 +1,6 @@
 /** Explanations of failures in a swarm. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../../host/inline';
-import { sample } from '../../../testing/sample';
 import { sourceOf, whyCases, type WhyCase } from '../../../testing/why-cases';
 import { explain, linkText, type Source } from '..';
 import { Inquiry } from '../inquiry';
@@ -251,7 +250,7 @@ const CASES: WhyCase[] = [
 ];
 
 whyCases(
-  sample('explanations of swarm failures', CASES, { oneIn: 4 }).map((each) => ({
+  CASES.map((each) => ({
     ...each,
     nodes: 2,
   })),

@@ -21,12 +21,12 @@ function swarmFor(seed: number): FormedSwarm {
   return swarm;
 }
 
-test.each(sample('cluster fuzzing seeds', SEEDS, { oneIn: 6, oneInFull: 6 }))('seed %i', (seed) => {
+test.each(sample(SEEDS, 6))('seed %i', (seed) => {
   const { violation, story } = new ClusterRun(swarmFor(seed), seed).run();
   expect(violation?.message, story.join('\n')).toBeUndefined();
 });
 
-test.each(sample('planted bugs', MUTANTS, { oneIn: 6 }))('is caught: $name', (mutant) => {
+test.each(MUTANTS)('is caught: $name', (mutant) => {
   const { caughtBy, seed } = mutant;
   const seeds = [seed, ...Array.from({ length: MORE_SEEDS }, (_, i) => i + 1)];
   const seen = seeds.some((each) => {

@@ -16,7 +16,7 @@ const TEXTS = 8;
 const DEEP_TEXTS = 3;
 /** A generous timeout for busy computers; each test takes a few seconds. */
 const PATIENCE = { timeout: 900_000 };
-const PLAYED = sample('kinds of fuzzed input', [...KINDS.entries()], { oneIn: 6, oneInFull: 6 });
+const PLAYED = sample([...KINDS.entries()], 6);
 
 it('any input ends only the program that read it', PATIENCE, () => {
   const machines = new Machines(formMachines());

@@ -7,37 +7,19 @@ import { play, recordingsOf } from '../recordings';
 /** The largest file takes minutes on a busy machine. */
 const PATIENCE = { timeout: 1_800_000 };
 
-/** The sample of recordings that `npm test` plays without `--full`. */
-export interface Share {
-  /** The sampling interval for files: 4 plays one file in four. */
-  readonly files?: number;
-  /** Replaces `files` under `npm test -- --full`. */
-  readonly filesInFull?: number;
-  /** The sampling interval for the cases in each file, for folders with a few long files: 4 plays one case in four. */
-  readonly cases?: number;
-  /** Replaces `cases` under `npm test -- --full`. Only for recordings that are generated or compared over many seeds. */
-  readonly casesInFull?: number;
-}
+/** The gate's part of the recordings: one in so many files or, for a folder with a few long files, cases. */
+type Share = { readonly files: number } | { readonly cases: number };
 
-export function playRecordings(
-  kind: string,
-  { files = 1, filesInFull = 1, cases = 1, casesInFull = 1 }: Share,
-): void {
-  const pathOf = (file: string) => `e2e/recordings/${kind}/${basename(file)}`;
-  const played = sample(`recordings, ${kind}`, recordingsOf(kind), {
-    oneIn: files,
-    oneInFull: filesInFull,
-    pathOf,
-  });
+export function playRecordings(kind: string, share: Share = { files: 1 }): void {
+  const played = 'files' in share ? sample(recordingsOf(kind), share.files) : recordingsOf(kind);
   test.each(played.map((file) => [basename(file), file]))(
     `${kind} %s`,
     PATIENCE,
-    async (name, file) => {
+    async (_name, file) => {
       const said: string[] = [];
-      const sampling = { oneIn: cases, oneInFull: casesInFull, pathOf: () => pathOf(file) };
       const result = await play(kind, file, {
         only: [],
-        pick: (all) => sample(`recordings, ${kind}/${name}`, all, sampling),
+        pick: (all) => ('cases' in share ? sample(all, share.cases) : [...all]),
         write: undefined,
         print: (line) => said.push(line),
       });

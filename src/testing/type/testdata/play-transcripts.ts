@@ -2,7 +2,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { sample } from '../../sample';
 import { readTranscript } from '../transcript';
 import { playTranscript } from '../play';
 
@@ -14,9 +13,7 @@ const PATIENCE = { timeout: 900_000 };
 /** Runs one shard (`part`, from 1 to `parts`). Each shard has its own test file, so the shards run in parallel. */
 export function playTranscripts(part: number, parts: number): void {
   const names = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
-  const pathOf = (name: string) => `e2e/transcripts/${name}`;
-  const played = sample('transcript tests', names.sort(), { oneIn: 3, pathOf });
-  test.each(played.filter((_, i) => i % parts === part - 1))('%s', PATIENCE, async (name) => {
+  test.each(names.sort().filter((_, i) => i % parts === part - 1))('%s', PATIENCE, async (name) => {
     const conversation = readTranscript(readFileSync(join(FOLDER, name), 'utf8'));
     const options = { settings: {}, folder: FOLDER, show: () => undefined };
     const { passed, failures } = await playTranscript(conversation, options);

@@ -3,17 +3,12 @@ import { scenarioOf } from '../../../labs/class';
 import { allLabs } from '../../../labs/every-lab';
 import { inlineMachines } from '../../../bin/labs/inline-machines';
 import { InlineCluster } from '../../../host/inline';
-import { sample } from '../../../testing/sample';
 import { countSolution } from './count';
 import { BUILT_IN_COUNTS } from './solution-count';
 
 const challenges = allLabs().filter(({ path }) => path === 'challenges');
-const played = sample('command counts of challenges', challenges, {
-  oneIn: 8,
-  pathOf: ({ id }) => `src/labs/content/${id}`,
-});
 
-test.each(played)('the solution of $id has its stated count', async (lab) => {
+test.each(challenges)('the solution of $id has its stated count', async (lab) => {
   const cluster = new InlineCluster(scenarioOf(lab));
   const count = await countSolution(lab, inlineMachines(cluster), () => cluster.commands());
   expect(count).toBe(BUILT_IN_COUNTS.get(lab.id));

@@ -109,15 +109,12 @@ function projectOf(seed: number) {
 
 const SEEDS = Array.from({ length: 600 }, (_, seed) => seed);
 
-test.each(sample('Compose layouts', SEEDS, { oneIn: 11, oneInFull: 7 }))(
-  'the project of seed %i can be read on a laptop',
-  (seed) => {
-    const project = projectOf(seed);
-    const layout = place(model(project));
-    expect(problemsOf(layout, LAPTOP)).toEqual([]);
-    expect(layout.model.containers).toHaveLength(project.containers.length);
-  },
-);
+test.each(sample(SEEDS, 7))('the project of seed %i can be read on a laptop', (seed) => {
+  const project = projectOf(seed);
+  const layout = place(model(project));
+  expect(problemsOf(layout, LAPTOP)).toEqual([]);
+  expect(layout.model.containers).toHaveLength(project.containers.length);
+});
 
 test('three tiers are large cards in overlapping regions, from left to right', () => {
   const containers = [

@@ -39,7 +39,7 @@ const PAIRS = [
   { change: 'nothing', fault: 'reboot', setup: 'docker run -d -p 8080:80 nginx' },
 ];
 
-test.each(sample('what-if choices', PAIRS, { oneIn: 6, oneInFull: 3 }))(
+test.each(sample(PAIRS, 3))(
   '$change makes a difference to $fault',
   async ({ change, fault, setup }) => {
     const { cluster, choices } = clusterAfter(setup);
