@@ -39,7 +39,10 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
     /blocked: exit 28[^]*\n8c53364e10d7167f\n$/,
   ],
   ['npm run replay -- e2e/golden/752ef0b/07-back-in-time/link.txt', /^529c0eb403658f65\n$/m],
-  ['npm run labs -- src/labs/content/01-first-container --engine 28', /^1 proved, 0 failed$/m],
+  [
+    'npm run labs -- src/labs/content/1-containers/01-first-container --engine 28',
+    /^1 proved, 0 failed$/m,
+  ],
   [`${DRYDOCK} labs e2e/golden/next/my-course`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
   ['npm run test:transcript -- e2e/transcripts/build-cache.txt --check', PASSED],
   ['npm run test:conformance -- transcript svc-01-basics', PASSED],

@@ -28,7 +28,8 @@ export class Installed {
       'src',
       'src/lib/base',
       'src/labs/content',
-      'src/labs/content/01-swarm',
+      'src/labs/content/2-swarm',
+      'src/labs/content/2-swarm/01-swarm-basics',
     ])
       writeFileSync(join(clone, folder, '.DS_Store'), '\0');
     return clone;

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type FrameLocator, type Page } from '@playwright/test';
 import { LANGUAGES } from '../../src/i18n';
+import { ownLabFolder } from '../../src/testing/own-labs';
 import { readPo } from '../../src/i18n/po';
 
 export type Place = Page | FrameLocator;
@@ -33,7 +34,7 @@ export async function expectLanguage(place: Place, language: string): Promise<vo
 }
 
 export async function expectFirstStep(page: Page, language: string, lab: string): Promise<void> {
-  const folder = `src/labs/content/${lab}`;
+  const folder = ownLabFolder(lab);
   const [, title] = /^## ([^{\n]+)/m.exec(readFileSync(`${folder}/lab.md`, 'utf8'))!;
   await expect(page.locator('.guide h1')).toHaveText(
     say(language, title!.trim(), `${folder}/${language}.po`),

@@ -6,7 +6,6 @@
 import { expect, test } from '@playwright/test';
 import { ownLab, ownLabIds } from '../../src/testing/own-labs';
 import { isIncident, type Lab } from '../../src/labs/lab';
-import { inPathOrder } from '../../src/labs/lab-order';
 import { SEQUELS } from '../../src/labs/sequels';
 import { Learner, type Hands } from '../helpers/learner';
 import { inGateIf } from '../helpers/gate';
@@ -20,7 +19,7 @@ function handsFor({ id, path }: Lab): Hands[] {
 }
 
 const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } };
-const LABS = inPathOrder(ownLabIds().map(ownLab));
+const LABS = ownLabIds().map(ownLab);
 /** The start of the beginner path. */
 const ON_A_PHONE = [
   '01-first-container',

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { LANGUAGES } from '../../src/i18n';
+import { ownLabFolder } from '../../src/testing/own-labs';
 import { parseLab } from '../../src/labs/format/read-lab';
 import type { LabStep } from '../../src/labs/lab';
 import { demoOverlayOf, overlayOf } from '../../src/labs/translation/overlay';
@@ -13,7 +14,7 @@ import { enter, openPage, prompt } from '../helpers/terminal';
 import { inGateIf } from '../helpers/gate';
 
 const read = (path: string) => readFileSync(path, 'utf8');
-const FOLDER = 'src/labs/content/01-first-container';
+const FOLDER = ownLabFolder('01-first-container');
 const LAB = parseLab('01-first-container', read(`${FOLDER}/lab.md`));
 const OWN = 'e2e/golden/next/translated-lab';
 const SCREENS = [

@@ -1,6 +1,8 @@
 /** All built-in labs, loaded eagerly for tests. The page loads them one at a time. */
+import { LAB_FILE } from './format/problems';
+import { parseLab } from './format/read-lab';
 import type { Lab } from './lab';
-import { labOfFiles } from './library';
+import { entriesOfLab, labAt } from './lab-id';
 
 const FILES = import.meta.glob<string>(['./content/*/**', '!**/*.po'], {
   query: '?raw',
@@ -8,8 +10,15 @@ const FILES = import.meta.glob<string>(['./content/*/**', '!**/*.po'], {
   eager: true,
 });
 
-/** Returns all labs, sorted by name. Throws `LabError` if a lab is malformed. */
+/** Returns all labs, in teaching order. Throws `LabError` if a lab is malformed. */
 export function allLabs(): readonly Lab[] {
-  const ids = new Set(Object.keys(FILES).map((path) => path.split('/')[2]!));
-  return [...ids].sort().map((id) => labOfFiles(id, Object.entries(FILES)));
+  const ids = new Set(
+    Object.keys(FILES)
+      .sort()
+      .flatMap((path) => labAt(path)?.id ?? []),
+  );
+  return [...ids].map((id) => {
+    const files = entriesOfLab(id, FILES);
+    return parseLab(id, files.get(LAB_FILE) ?? '', files);
+  });
 }

@@ -1,16 +1,13 @@
 /** The built-in labs, for commands. A checkout has them as files, and the installed package has them bundled. */
-import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { existsSync } from 'node:fs';
 import type { LabFiles } from '../../labs/format/read-lab';
-import { findLabs } from './find';
+import { builtInFolders, CONTENT, labFilesIn } from './content';
 
-const CONTENT = fileURLToPath(new URL('../../labs/content', import.meta.url));
+let folders: ReadonlyMap<string, string> | undefined;
 
 /** An unknown lab has no files. */
 export async function readBuiltIn(id: string): Promise<LabFiles> {
   if (!existsSync(CONTENT)) return (await import('../../labs/library')).builtInFiles(id);
-  const files = readdirSync(CONTENT).includes(id) ? findLabs(join(CONTENT, id))[0]!.beside : [];
-  // Translations would change the lab's hash in short links.
-  return new Map([...files].filter(([path]) => !path.endsWith('.po')));
+  const folder = (folders ??= builtInFolders()).get(id);
+  return folder === undefined ? new Map() : labFilesIn(folder);
 }

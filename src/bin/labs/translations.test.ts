@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { siteLabFiles } from '../../scripts/build/site-lab-files';
+import { ownLabFolder } from '../../testing/own-labs';
 import { unpackTexts } from '../../ui/guide/workshop/unpack';
 import { readBuiltIn } from './built-in';
 import { verifyLabs } from './main';
@@ -68,8 +69,8 @@ test("a site carries a lab's translations, but short links don't depend on them"
 });
 
 test("the catalog translates a built-in lab's title and summary, until they are edited", async () => {
-  const folder = join(root, '03-dockerignore');
-  cpSync('src/labs/content/03-dockerignore', folder, { recursive: true });
+  const folder = join(root, 'content/1-containers/09-dockerignore');
+  cpSync(ownLabFolder('03-dockerignore'), folder, { recursive: true });
   const complete = await labs(folder, '--translate', 'es');
   expect(complete).toMatch(/es.po: (\d+) of \1 passages/);
   expect(complete).not.toContain('to do');

@@ -1,10 +1,11 @@
 /** The part of `drydock labs` that updates and verifies a lab's translations. */
 import { existsSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { formatList, LANGUAGES } from '../../i18n';
 import { mergePo, PoError, readPo } from '../../i18n/po';
 import { LAB_FILE } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
+import { labAt } from '../../labs/lab-id';
 import { headPassages, passagesIn } from '../../labs/translation/passages';
 import { languageOfFile, poFile } from '../../labs/translation/po-files';
 import { reviewTranslations } from '../../labs/translation/review';
@@ -65,7 +66,7 @@ export async function judgeTranslations(
     beside,
   } = isMain ? findLabs(dirname(found.path))[0]! : found;
   const files = new Map(beside).set(LAB_FILE, text);
-  const inCatalog = await catalogPassages(id);
+  const inCatalog = await catalogPassages(labAt(resolve(folder).replaceAll(sep, '/'))?.id ?? id);
   try {
     if (language && !existsSync(join(folder, main)))
       throw new Error(`to translate this lab, put it in a folder of its own as ${LAB_FILE}`);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseLab, readLab } from '../format/read-lab';
+import { ownLabFolder } from '../../testing/own-labs';
 import type { NodeScreen } from '../../api';
 import { goToStep } from '../progress';
 import { callsIn } from './command-line';
@@ -93,7 +94,7 @@ test('an open question, or a prediction that hasn’t been tested, keeps its pre
 });
 
 test('the .dockerignore lab watches the files that its goals need', () => {
-  const lab = parseLab('a', readFileSync('src/labs/content/03-dockerignore/lab.md', 'utf8'));
+  const lab = parseLab('a', readFileSync(`${ownLabFolder('03-dockerignore')}/lab.md`, 'utf8'));
   for (const step of lab.steps.keys()) {
     const watched = premisesOf(lab, step).assumptions.filter(({ isLasting }) => isLasting);
     for (const file of ['main.sh', 'lib/greet.sh', '.env', 'lib/trace.log'])

@@ -4,6 +4,7 @@ import { pseudo } from '../../i18n/pseudo';
 import { cardTitled } from '../catalog-index';
 import { substitutionsIn, type FileList } from '../class/substitutions';
 import type { Lab } from '../lab';
+import { entriesOfLab } from '../lab-id';
 import { demoOverlayOf, filledFor, overlayOf, type Overlay } from './overlay';
 import { viewsNamedIn } from './passage-problem';
 import { poFile, translationIn } from './po-files';
@@ -35,7 +36,7 @@ export interface Content {
   readonly glossary: Overlay;
 }
 
-const LABS = import.meta.glob<string>('../content/*/*.po', { query: '?raw', import: 'default' });
+const LABS = import.meta.glob<string>('../content/*/*/*.po', { query: '?raw', import: 'default' });
 const SHARED = import.meta.glob<string>('../../i18n/locales/*/{catalog,demos,glossary}.po', {
   query: '?raw',
   import: 'default',
@@ -53,7 +54,9 @@ const ownPo = async (language: string, { files = [], fetchTranslation }: Source 
   translationIn(files, language) ?? (await fetchTranslation?.(language).catch(() => undefined));
 
 const builtInPo = async (lab: Pick<Lab, 'title'>, language: string) =>
-  LABS[`../content/${cardTitled(lab.title)?.id}/${poFile(language)}`]?.().catch(() => undefined);
+  entriesOfLab(cardTitled(lab.title)?.id ?? '', LABS)
+    .get(poFile(language))?.()
+    .catch(() => undefined);
 
 function variedOverlay(po: string, { lab, files = [] }: LabSource): Overlay {
   const fill = filledFor(lab);

@@ -2,10 +2,9 @@
  * The catalog of the labs in `src/labs/content`. It is generated from the labs themselves, so adding a lab takes
  * only a new folder.
  */
-import { readFileSync, readdirSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { require as requireSource } from 'tsx/cjs/api';
-import { normalizePath } from 'vite';
+import type * as Content from '../../bin/labs/content.ts';
 import type { LabEntry } from '../../labs/catalog.ts';
 import type * as LabReader from '../../labs/format/read-lab.ts';
 import type * as LabCards from '../../labs/lab-card.ts';
@@ -17,15 +16,7 @@ const load = (file: string): unknown => requireSource(`../../labs/${file}`, impo
 const { readLab } = load('format/read-lab.ts') as typeof LabReader;
 const { cardOf } = load('lab-card.ts') as typeof LabCards;
 const { RELEASED_STEPS } = load('released-steps.ts') as typeof Released;
-
-function filesIn(folder: string): Map<string, string> {
-  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name));
-  return new Map(
-    paths.map((path) => [normalizePath(relative(folder, path)), readFileSync(path, 'utf8')]),
-  );
-}
+const { builtInFolders, labFilesIn } = load('../bin/labs/content.ts') as typeof Content;
 
 /**
  * Returns the constants for Vite's `define` option: each lab's settings, which the page needs at startup, and
@@ -33,15 +24,10 @@ function filesIn(folder: string): Map<string, string> {
  * don't stop the build; labs/lab.test.ts reports them.
  */
 export function labConstants(root: string) {
-  const content = join(root, 'src/labs/content');
-  const labs = readdirSync(content, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => name)
-    .sort()
-    .flatMap((id) => {
-      const files = filesIn(join(content, id));
-      return readLab(id, files.get('lab.md') ?? '', files).lab ?? [];
-    });
+  const labs = [...builtInFolders(join(root, 'src/labs/content'))].flatMap(([id, folder]) => {
+    const files = labFilesIn(folder);
+    return readLab(id, files.get('lab.md') ?? '', files).lab ?? [];
+  });
   const entries = labs.map(
     ({
       id,

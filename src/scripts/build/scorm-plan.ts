@@ -1,6 +1,7 @@
 /** Builds the two scripts of a SCORM package, and lists the site's files that a package is made from. */
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { PSEUDO } from '../../i18n/languages.ts';
+import { labAt } from '../../labs/lab-id.ts';
 import { PLAN_FILE, type PackagePlan } from '../../ui/class/scorm/plan.ts';
 import { STATIC_SCRIPT } from '../../ui/kit/translation/static-texts.ts';
 import { pythonPackFile } from '../packs/paths.ts';
@@ -11,7 +12,7 @@ type Chunk = Rolldown.OutputChunk;
 const SCRIPTS = ['launch-page', 'framed-page'];
 const PART = /\/src\/guests\/parts\/(\w+)\.ts$/;
 const LAB = /\/src\/labs\/content\//;
-const TRANSLATION = /\/src\/labs\/content\/([^/]+)\/[^/]+\.po\b/;
+const TRANSLATION = /\/src\/labs\/content\/.+\.po\b/;
 const PSEUDO_FILES = `assets/lang.${PSEUDO}.`;
 /** Upload limits are small, so system fonts draw the letters that no shipped language has. */
 const OTHER_FONT = /-(latin-ext|cyrillic|greek|vietnamese)-.*\.woff2$/;
@@ -73,8 +74,8 @@ function planOf(html: string, pageChunks: readonly Chunk[], workerChunks: readon
       .filter((chunk) => LAB.test(sourceOf(chunk)) && !TRANSLATION.test(sourceOf(chunk)))
       .map(({ fileName }) => fileName),
     translations: pageChunks.flatMap((chunk) => {
-      const [, lab] = TRANSLATION.exec(sourceOf(chunk)) ?? [];
-      return lab === undefined ? [] : [[lab, chunk.fileName] as const];
+      const source = sourceOf(chunk);
+      return TRANSLATION.test(source) ? [[labAt(source)!.id, chunk.fileName] as const] : [];
     }),
   } satisfies PackagePlan;
 }

@@ -1,5 +1,6 @@
 /** The built-in content that can be translated, and the PO file of each part. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { builtInFolders } from '../../bin/labs/content';
 import type { Passage } from '../../i18n/po';
 import { readDemo } from '../../labs/demos/read-demo';
 import { LAB_FILE } from '../../labs/format/problems';
@@ -45,20 +46,22 @@ const glossaryPassages = () =>
   ]);
 
 const allDemoPassages = () =>
-  readdirSync(DEMOS).flatMap((file) =>
-    demoPassages(readDemo(file, readFileSync(`${DEMOS}/${file}`, 'utf8'))!.demo!),
-  );
+  readdirSync(DEMOS)
+    .filter((file) => file.endsWith('.md'))
+    .flatMap((file) =>
+      demoPassages(readDemo(file, readFileSync(`${DEMOS}/${file}`, 'utf8'))!.demo!),
+    );
 
 const readLabs = () =>
-  readdirSync(LABS).flatMap((id) => {
-    const source = readFileSync(`${LABS}/${id}/${LAB_FILE}`, 'utf8');
+  [...builtInFolders(LABS)].flatMap(([id, folder]) => {
+    const source = readFileSync(`${folder}/${LAB_FILE}`, 'utf8');
     const { lab } = readLab(id, source);
     if (!lab) return [];
     // The catalog translates a built-in lab's title and summary.
     const passages = passagesIn(new Map([[LAB_FILE, source]])).filter(
       ({ notes = [] }) => notes[0] !== 'Lab title' && notes[0] !== 'Summary',
     );
-    return { lab, passages };
+    return { lab, passages, own: folder };
   });
 let labs: ReturnType<typeof readLabs> | undefined;
 
@@ -78,8 +81,8 @@ export function contentUnits(language: string): ContentUnit[] {
       labs.flatMap(({ lab }) => cardPassages(lab)),
     ),
     unit(`${folder}/demos.po`, allDemoPassages()),
-    ...labs.map(({ lab, passages }) =>
-      unit(`${LABS}/${lab.id}/${language}.po`, passages, SHIPPED_PATHS.includes(lab.path ?? '')),
+    ...labs.map(({ lab, passages, own }) =>
+      unit(`${own}/${language}.po`, passages, SHIPPED_PATHS.includes(lab.path ?? '')),
     ),
   ];
 }

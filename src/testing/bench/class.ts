@@ -11,6 +11,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { WebSocket } from 'ws';
 import { ClassStore } from '../../bin/class/store';
+import { ownLabFolder } from '../own-labs';
 import { findLabs } from '../../bin/labs/find';
 import {
   NO_CELL,
@@ -52,7 +53,9 @@ async function withAssignment<T>(
   try {
     const labs = ids
       .slice(0, effort(3))
-      .map((id) => findLabs(join(checkout, 'src/labs/content', id))[0]!);
+      // The baseline's folders are named after the IDs.
+      .map((id) => (checkout === ROOT ? ownLabFolder(id) : join(checkout, 'src/labs/content', id)))
+      .map((path) => findLabs(path)[0]!);
     const assignment = assignmentOf(labs.map(({ beside }) => [...beside]));
     const file = join(folder, 'assignment.json');
     writeFileSync(file, writeAssignment(assignment));

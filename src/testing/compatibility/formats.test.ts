@@ -1,15 +1,16 @@
 /** The meaning of lab, demo and talk files in each format version. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterEach, expect, test, vi } from 'vitest';
 import { verifyLabs } from '../../bin/labs/main';
 import { readDemo } from '../../labs/demos/read-demo';
 import { readLab } from '../../labs/format/read-lab';
 import { namesOf, VOCABULARY } from '../../labs/format/vocabulary';
 import { readTalk } from '../../ui/embed/talk/read-talk';
+import { ownLabFolder, ownLabIds } from '../own-labs';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const read = (...path: string[]) => readFileSync(join(ROOT, ...path), 'utf8');
+const read = (...path: string[]) => readFileSync(resolve(ROOT, ...path), 'utf8');
 const GOLDEN = 'e2e/golden/format-2';
 const [LAB, DEMO, TALK] = ['lab', 'demo', 'talk'].map((name) => read(GOLDEN, `${name}.md`)) as [
   string,
@@ -43,7 +44,7 @@ test('the vocabulary of format 1 is closed: give a new name format 2', () => {
 
 test('built-in labs and demos have format 2, so they are checked strictly', () => {
   const files = [
-    ...readdirSync(join(ROOT, 'src/labs/content')).map((id) => `src/labs/content/${id}/lab.md`),
+    ...ownLabIds().map((id) => join(ownLabFolder(id), 'lab.md')),
     ...readdirSync(join(ROOT, 'src/sim/loop/demos/content'))
       .filter((name) => name.endsWith('.md'))
       .map((name) => `src/sim/loop/demos/content/${name}`),

@@ -1,0 +1,37 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { LAB_INDEX } from '../../labs/catalog-index';
+import { builtInFolders, labFilesIn } from './content';
+
+function contentWith(...paths: string[]): string {
+  const content = mkdtempSync(join(tmpdir(), 'drydock-content-'));
+  onTestFinished(() => rmSync(content, { recursive: true }));
+  for (const path of paths) {
+    mkdirSync(dirname(join(content, path)), { recursive: true });
+    writeFileSync(join(content, path), '');
+  }
+  return content;
+}
+
+test('each lab is in the folder of its path', () => {
+  const paths = [...builtInFolders().values()].map((folder) => basename(dirname(folder)));
+  expect(paths.map((name) => name.replace(/^\d+-/, ''))).toEqual(LAB_INDEX.map(({ path }) => path));
+});
+
+test('numbers order the labs without changing IDs, and dot files are skipped', () => {
+  const strays = ['.', '1-a', '1-a/01-new', '1-a/02-moved'].map((path) => `${path}/.DS_Store`);
+  const folders = builtInFolders(
+    contentWith('1-a/07-volumes/lab.md', '1-a/01-new/lab.md', ...strays),
+  );
+  expect([...folders.keys()]).toEqual(['new', '04-volumes']);
+  expect([...labFilesIn(folders.get('new')!).keys()]).toEqual(['lab.md']);
+});
+
+test.each([
+  ['01-loose', 'must be named'],
+  ['2-b/01-new', 'another lab has the ID "new"'],
+])('the folder %s is refused', (folder, error) => {
+  expect(() => builtInFolders(contentWith('1-a/01-new/lab.md', `${folder}/lab.md`))).toThrow(error);
+});
