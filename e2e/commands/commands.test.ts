@@ -7,7 +7,7 @@ import about from '../../package.json' with { type: 'json' };
 import { root } from '../../src/scripts/install.mjs';
 import { BENCHMARKS } from '../../src/testing/bench/names';
 import { FUZZERS } from '../../src/testing/fuzz/fuzzers';
-import { sample } from '../../src/testing/sample';
+import { IS_GATE, sample } from '../../src/testing/sample';
 import { Program } from '../helpers/program';
 
 const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
@@ -17,33 +17,22 @@ const CLASS = 'e2e/golden/class-1';
 const PASSED = /^[1-9]\d* passed, 0 failed$/m;
 const HASH = /^[0-9a-f]{16}\n$/m;
 const UP_TO_DATE = /^Up to date\.$/m;
-const A_FIFTH = { oneIn: 5, oneInFull: 5 };
-const OTHER_BENCHMARKS = BENCHMARKS.filter((name) => name !== 'page');
-const SOME_BENCHMARKS = sample('benchmarks', OTHER_BENCHMARKS, A_FIFTH).join(' ');
-const SOME_FUZZERS = sample('fuzzers', FUZZERS, A_FIFTH).join(' ');
 
-/** The slowest commands come first, so that the two parallel lanes finish together. */
-const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: number])[] = [
+type Command = readonly [line: string, prints: RegExp, exitCode?: number];
+
+/**
+ * Commands that only `--all` runs: benchmarks, and other ways to start what the gate tests anyway. The slowest come
+ * first, so that the two parallel lanes finish together.
+ */
+const TOOLS: readonly Command[] = [
   [
-    `npm run bench -- page ${SOME_BENCHMARKS} --quick`,
+    `npm run bench -- ${BENCHMARKS.join(' ')} --quick`,
     /page load to the first prompt, cold +\d+ ms/,
   ],
+  [`npm run test:fuzz -- ${FUZZERS.join(' ')} --seeds 1 --lines 5`, PASSED],
+  ['npm run check -- src/scripts/suite/reports.ts', PASSED],
   ['npm run test:browsers -- chromium', PASSED],
-  [`npm run test:fuzz -- ${SOME_FUZZERS} --seeds 1 --lines 5`, PASSED],
-  ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   ['npm run test:memory -- --hours 0.01', PASSED],
-  [`npm run replay -- ${GOLDEN}/03-npm-express/link.txt`, /^219e35ce70f6279f\n$/m],
-  [`npm run replay -- ${GOLDEN}/05-lab-half-done/link.txt --today --screens`, /5040 notes\/big/],
-  [
-    'npm run replay -- e2e/golden/7d17cb3f/04-firewall-and-daemon-json/link.txt --screens',
-    /blocked: exit 28[^]*\n8c53364e10d7167f\n$/,
-  ],
-  ['npm run replay -- e2e/golden/752ef0b/07-back-in-time/link.txt', /^529c0eb403658f65\n$/m],
-  [
-    'npm run labs -- src/labs/content/1-containers/01-first-container --engine 28',
-    /^1 proved, 0 failed$/m,
-  ],
-  [`${DRYDOCK} labs e2e/golden/next/my-course`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
   ['npm run test:transcript -- e2e/transcripts/build-cache.txt --check', PASSED],
   ['npm run test:conformance -- transcript svc-01-basics', PASSED],
   ['npm run test:projects -- "hello from alpine"', PASSED],
@@ -56,14 +45,30 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ['npm run test:types', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
   ['npm run gen:pictures -- --list', /the animation/],
+  ['npm run gen:stills -- --check leader-crash', UP_TO_DATE],
+];
+
+const COMMANDS: readonly Command[] = [
+  ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
+  [`npm run replay -- ${GOLDEN}/03-npm-express/link.txt`, /^219e35ce70f6279f\n$/m],
+  [`npm run replay -- ${GOLDEN}/05-lab-half-done/link.txt --today --screens`, /5040 notes\/big/],
+  [
+    'npm run replay -- e2e/golden/7d17cb3f/04-firewall-and-daemon-json/link.txt --screens',
+    /blocked: exit 28[^]*\n8c53364e10d7167f\n$/,
+  ],
+  ['npm run replay -- e2e/golden/752ef0b/07-back-in-time/link.txt', /^529c0eb403658f65\n$/m],
+  [
+    'npm run labs -- src/labs/content/1-containers/01-first-container --engine 28',
+    /^1 proved, 0 failed$/m,
+  ],
+  [`${DRYDOCK} labs e2e/golden/next/my-course`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
   ['npm run translations -- es', /es: \d+ missing, \d+ stale, 0 wrong/],
   ['npm run gen:limits -- --check', UP_TO_DATE],
   ['npm run gen:support -- --check', UP_TO_DATE],
   ['npm run gen:engine-api -- --check', UP_TO_DATE],
   ['npm run gen:pip-names -- --check', UP_TO_DATE],
-  ['npm run gen:stills -- --check leader-crash', UP_TO_DATE],
   ['npm run gen:figures -- --no-measure', UP_TO_DATE],
-  ['npm run gen:sources', /preload/],
+  ['npm run gen:sources', /run\.mjs/],
   // These commands test Drydock with real Docker clients, which are rarely installed.
   ['npm run test:clients -- dockerode', /^\d+ passed, 0 failed$/m],
   ['npm run test:compose -- --program no-such-compose', /To install it: /, 2],
@@ -144,7 +149,7 @@ test('every npm script is documented, and every documented one exists and is run
     .filter((file) => file.endsWith('.md'))
     .flatMap((file) => scriptsIn(read(file)));
   expect(named.filter((name) => !scripts.includes(name))).toEqual([]);
-  const run = [...COMMANDS, ...SERVERS].flatMap(([line]) => scriptsIn(line));
+  const run = [...TOOLS, ...COMMANDS, ...SERVERS].flatMap(([line]) => scriptsIn(line));
   expect(scripts.filter((name) => !ELSEWHERE.test(name) && !run.includes(name))).toEqual([]);
 });
 
@@ -162,10 +167,12 @@ async function testServer([line, prints, path, answers]: (typeof SERVERS)[number
 }
 
 // `npm start` runs alone, because it rebuilds the page that other commands read.
-test.for(SERVERS.slice(0, 1))('%s', testServer);
-test.concurrent.for(SERVERS.slice(1))('%s', testServer);
+test.for(sample(SERVERS, 1).slice(0, 1))('%s', testServer);
+test.concurrent.for(sample(SERVERS, 1).slice(1))('%s', testServer);
 
-test.concurrent.for(COMMANDS)('%s', async ([line, prints, exitCode = 0], { expect: check }) => {
+const PLAYED = [...(IS_GATE ? [] : TOOLS), ...sample(COMMANDS, 1)];
+
+test.concurrent.for(PLAYED)('%s', async ([line, prints, exitCode = 0], { expect: check }) => {
   const program = start(line);
   check(await program.ended, program.output).toBe(exitCode);
   check(program.output).toMatch(prints);

@@ -1,41 +1,14 @@
-/**
- * Tests that each lab's solution solves it on every Docker version, and that no step's checks pass before the
- * solution of that step has run.
- */
-import { expect, it } from 'vitest';
-import { verifyAll } from '../bin/labs/inline-machines';
-import { MAX_NODES_PLAYED } from '../testing/own-labs';
+/** Tests that each lab can be solved on every Docker version. */
+import { it } from 'vitest';
 import { sampleEngines } from '../testing/sample-engines';
-import { InlineCluster } from '../host/inline';
-import { versionNamed } from '../api/versions';
-import { allLabs } from './every-lab';
-import { isIncident, type Lab } from './lab';
-import { SEQUELS } from './sequels';
+import { enginesOf } from './engines';
+import { LABS, MAIN_LABS, expectSolvable } from './testdata/solvable';
 
-/** incidents.test.ts plays the incidents. */
-const LABS = allLabs().filter((lab) => !isIncident(lab));
+const PLAYED = sampleEngines(LABS)
+  // main-labs.test.ts plays these.
+  .filter(([lab, engine]) => !(MAIN_LABS.includes(lab.id) && engine === enginesOf(lab)[0]))
+  .map(([lab, engine]) => [lab.id, engine, lab] as const);
 
-/** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
-function withSequel(lab: Lab): Lab {
-  const sequel = LABS.find(({ id }) => id === SEQUELS.get(lab.id)?.id);
-  return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };
-}
-
-const PLAYED = sampleEngines(LABS).map(([lab, engine]) => [lab.id, engine, lab] as const);
-
-it.each(PLAYED)('%s can be played with Docker %s', async (_id, engine, first) => {
-  const lab = withSequel(first);
-  const { seed, managers } = lab;
-  const nodes = Math.min(lab.nodes, MAX_NODES_PLAYED);
-  const engineVersion = versionNamed(engine)!;
-  const machines = new InlineCluster({
-    seed,
-    nodes,
-    ...(managers && { managers }),
-    hub: 'real',
-    engineVersion,
-  });
-  const proofs = await verifyAll(lab, machines);
-  expect(proofs.flatMap(({ failures }) => failures)).toEqual([]);
-  expect(proofs.length).toBe(lab.steps.length);
-});
+it.each(PLAYED)('%s can be played with Docker %s', (_id, engine, lab) =>
+  expectSolvable(lab, engine),
+);

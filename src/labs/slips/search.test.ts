@@ -12,7 +12,7 @@ import type { Lab } from '../lab';
 import { findingText } from './findings';
 import { findSlips, type StepReport } from './search';
 
-async function search(lab: Lab, steps?: number[]) {
+async function search(lab: Lab) {
   const { seed, managers, containerStartUs } = lab;
   const cluster = new InlineCluster({
     seed,
@@ -23,7 +23,7 @@ async function search(lab: Lab, steps?: number[]) {
     engineVersion: versionNamed(enginesOf(lab)[0])!,
   });
   const reports: StepReport[] = [];
-  for await (const report of findSlips(lab, inlineMachines(cluster), steps)) reports.push(report);
+  for await (const report of findSlips(lab, inlineMachines(cluster))) reports.push(report);
   expect(reports).not.toEqual([]);
   return reports.flatMap(({ findings }) => findings);
 }
@@ -121,12 +121,10 @@ test('so is one that is false only while a command runs', async () => {
   expect(found).toEqual(['false-alarm: ## Use']);
 });
 
-const STEPS = allLabs()
-  .filter(({ path, nodes }) => path === 'containers' && nodes === 1)
-  .flatMap((lab) => lab.steps.map(({ id }, i) => [lab.id, id, lab, i] as const));
+const LABS = allLabs().filter(({ path, nodes }) => path === 'containers' && nodes === 1);
 
-test.each(sample(STEPS, 80))(
-  '%s survives the slips in %s',
-  async (_lab, _step, lab, i) => expect((await search(lab, [i])).map(findingText)).toEqual([]),
-  600_000,
+test.each(sample(LABS, LABS.length))(
+  '$id survives the slips in its steps',
+  async (lab) => expect((await search(lab)).map(findingText)).toEqual([]),
+  900_000,
 );

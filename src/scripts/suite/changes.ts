@@ -1,5 +1,8 @@
-/** Git information about the checkout: the changed files, and the test shard that the commit selects. */
+/** Git information about the checkout's files. */
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { root } from '../install.mjs';
 
 function git(...args: readonly string[]): string[] {
@@ -12,21 +15,22 @@ function git(...args: readonly string[]): string[] {
 }
 
 const since = (commit: string) => git('diff', '--name-only', '-z', commit);
+const untracked = () => git('ls-files', '-z', '--others', '--exclude-standard');
 
-/** Uncommitted changes, and commits that the upstream branch lacks. */
-export function unpushedFiles(): string[] {
+/** The files with changes that the upstream branch lacks or, if there are none, those of the last commit. */
+export function changedFiles(): string[] {
   const [base = 'HEAD'] = git('merge-base', 'HEAD', '@{upstream}');
-  return [...since(base), ...git('ls-files', '-z', '--others', '--exclude-standard')];
+  const unpushed = [...since(base), ...untracked()];
+  return unpushed.length > 0 ? unpushed : since('HEAD~1');
 }
 
-/** The unpushed files, plus those changed by the last commit. */
-export const changedFiles = (): string[] => [...new Set([...unpushedFiles(), ...since('HEAD~1')])];
-
-/**
- * Derives a number from the commit hash that selects which sample of the long tests runs. The same commit always
- * runs the same tests.
- */
-export function turnOfCommit(): number {
-  const [hash = '0'] = git('rev-parse', 'HEAD');
-  return parseInt(hash.slice(0, 5), 16);
+/** A digest of the contents of every file that git doesn't ignore. */
+export function checkoutDigest(): string {
+  const hash = createHash('sha256');
+  for (const file of [...git('ls-files', '-z'), ...untracked()].sort()) {
+    const path = join(root, file);
+    if (statSync(path, { throwIfNoEntry: false })?.isFile())
+      hash.update(`${file}\0`).update(readFileSync(path));
+  }
+  return hash.digest('hex');
 }

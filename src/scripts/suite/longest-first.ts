@@ -4,8 +4,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const LONG =
-  /\/(recorded-[\w-]+|typed|play|examples|transcripts-\d|projects|demos|what-if|saved-runs|real-machines|archive|options|incidents|\w+\.fuzz)\.test\.ts$/;
-const LONGEST = /\/(recorded-times|typed|examples)\.test\.ts$/;
+  /\/(recorded-[\w-]+|typed|play|examples|transcripts-\d|projects|demos|what-if|saved-runs|real-machines|archive|options|incidents|search|grade|\w+\.fuzz)\.test\.ts$/;
+const LONGEST = /\/(recorded-(29|times)|search|grade|typed|examples)\.test\.ts$/;
 
 const weightOf = ({ moduleId }: TestSpecification) =>
   Number(LONG.test(moduleId)) + Number(LONGEST.test(moduleId));

@@ -1,5 +1,5 @@
 /** A Playwright reporter that prints progress, and the errors of each failed attempt. */
-import { basename } from 'node:path';
+import { relative } from 'node:path';
 import type { Reporter, Suite, TestCase, TestError, TestResult } from '@playwright/test/reporter';
 import { Progress } from './progress';
 
@@ -12,7 +12,7 @@ export default class PlaywrightProgress implements Reporter {
   }
 
   onTestEnd(test: TestCase, { status, retry, errors }: TestResult): void {
-    const name = `e2e/${basename(test.location.file)}: ${test.title}`;
+    const name = `${relative('.', test.location.file)}: ${test.title}`;
     const hasFailed = status !== test.expectedStatus && status !== 'skipped';
     const isRetried = hasFailed && retry < test.retries;
     if (isRetried) console.log(`   Retrying: ${name}`);

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '../install.mjs';
-import { playwrightOutcome, sampledLines, vitestOutcome } from './reports';
+import { playwrightOutcome, vitestOutcome } from './reports';
 
 test('a browser test that passes only on retry is named', () => {
   const spec = (title: string, status: string) => ({
@@ -26,12 +26,4 @@ test('a test file that fails outside its tests is a failure', () => {
   ];
   const { failed } = vitestOutcome(JSON.stringify({ numPassedTests: 0, testResults }));
   expect(failed).toEqual(['a.test.ts', 'b.test.ts: adds']);
-});
-
-test('only groups with cases left out are reported, once each', () => {
-  const labs = { group: 'labs', played: 6, of: 107 };
-  const records = [labs, { group: 'demos', played: 31, of: 31 }, labs];
-  expect(sampledLines(records.map((each) => `${JSON.stringify(each)}\n`).join(''))).toEqual([
-    'labs: 6 of 107',
-  ]);
 });

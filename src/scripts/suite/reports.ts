@@ -3,7 +3,6 @@ import { relative } from 'node:path';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
 import type { JsonTestResults } from 'vitest/node';
 import { root } from '../install.mjs';
-import type { SampleRecord } from '../../testing/sample';
 
 export interface Outcome {
   readonly passed: number;
@@ -11,6 +10,15 @@ export interface Outcome {
   /** Tests that failed first and passed on retry. They count as passed. */
   readonly flaky: readonly string[];
 }
+
+export const NOTHING: Outcome = { passed: 0, failed: [], flaky: [] };
+
+/** Adds up outcomes. A failure that several of them share, such as a failed build, counts once. */
+export const sum = (outcomes: readonly Outcome[]): Outcome => ({
+  passed: outcomes.reduce((count, { passed }) => count + passed, 0),
+  failed: [...new Set(outcomes.flatMap(({ failed }) => failed))],
+  flaky: outcomes.flatMap(({ flaky }) => flaky),
+});
 
 export function vitestOutcome(json: string): Outcome {
   const { numPassedTests, testResults } = JSON.parse(json) as JsonTestResults;
@@ -40,16 +48,4 @@ export function playwrightOutcome(json: string): Outcome {
     failed: namesIn(suites, 'unexpected'),
     flaky: namesIn(suites, 'flaky'),
   };
-}
-
-/**
- * Returns one line for each test group that ran only some of its cases. Duplicate records, written by workers
- * that load the same test file, are dropped.
- */
-export function sampledLines(records: string): string[] {
-  return [...new Set(records.split('\n').filter(Boolean))]
-    .map((line) => JSON.parse(line) as SampleRecord)
-    .filter(({ played, of }) => played < of)
-    .map(({ group, played, of }) => `${group}: ${played} of ${of}`)
-    .sort();
 }

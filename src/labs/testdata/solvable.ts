@@ -1,0 +1,40 @@
+/** The check that a lab's solution solves it, and that no step's goals are met before its solution has run. */
+import { expect } from 'vitest';
+import { verifyAll } from '../../bin/labs/inline-machines';
+import { MAX_NODES_PLAYED } from '../../testing/own-labs';
+import { InlineCluster } from '../../host/inline';
+import { versionNamed } from '../../api/versions';
+import { allLabs } from '../every-lab';
+import { isIncident, type Lab } from '../lab';
+import { SEQUELS } from '../sequels';
+
+/** The image lab and the Swarm lab, which the quick tests play. */
+export const MAIN_LABS = ['02-images', '01-swarm'];
+
+/** incidents.test.ts plays the incidents. */
+export const LABS = allLabs().filter((lab) => !isIncident(lab));
+
+/** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
+function withSequel(lab: Lab): Lab {
+  const sequel = LABS.find(({ id }) => id === SEQUELS.get(lab.id)?.id);
+  return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };
+}
+
+const PLAYED = sampleEngines(LABS).map(([lab, engine]) => [lab.id, engine, lab] as const);
+
+it.each(PLAYED)('%s can be played with Docker %s', async (_id, engine, first) => {
+  const lab = withSequel(first);
+  const { seed, managers } = lab;
+  const nodes = Math.min(lab.nodes, MAX_NODES_PLAYED);
+  const engineVersion = versionNamed(engine)!;
+  const machines = new InlineCluster({
+    seed,
+    nodes,
+    ...(managers && { managers }),
+    hub: 'real',
+    engineVersion,
+  });
+  const proofs = await verifyAll(lab, machines);
+  expect(proofs.flatMap(({ failures }) => failures)).toEqual([]);
+  expect(proofs.length).toBe(lab.steps.length);
+}

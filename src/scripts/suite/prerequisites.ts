@@ -1,0 +1,32 @@
+/** The things that tests need besides the source. Each is made once in a run, when the first test needs it. */
+import { join } from 'node:path';
+import { findBrowser } from '../../testing/find-browser';
+import { root } from '../install.mjs';
+import { sum, type Outcome } from './reports';
+import { check, script } from './runners';
+
+/** Runs tests once their prerequisite is there. If it can't be made, that is their failure. */
+type Prerequisite = (tests: () => Promise<Outcome>) => Promise<Outcome>;
+
+function prerequisite(make: () => Promise<Outcome>): Prerequisite {
+  let making: Promise<Outcome> | undefined;
+  return async (tests) => {
+    const made = await (making ??= make());
+    return made.failed.length > 0 ? made : tests();
+  };
+}
+
+export const withPacks = prerequisite(() => check('packs', script('src/scripts/generate/all.ts')));
+
+/** The built package, and a browser to open its page in. */
+export const withBuild = prerequisite(async () => {
+  const built = await check('production build', ['src/scripts/package/build.mjs']);
+  process.env['DRYDOCK_DIST'] = join(root, 'dist');
+  try {
+    const browser = await findBrowser();
+    if (browser !== undefined) process.env['DRYDOCK_BROWSER'] = browser;
+    return built;
+  } catch (error) {
+    return sum([built, { passed: 0, failed: [String(error)], flaky: [] }]);
+  }
+});

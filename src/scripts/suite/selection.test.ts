@@ -1,0 +1,46 @@
+/** Tests of which tests `npm test` and `npm run check` select. */
+import { expect, test } from 'vitest';
+import { LAYERS, MODULES } from '../layers';
+import { affectedBy } from './affected';
+import { quickTests } from './quick';
+import { unitTests } from './unit-tests';
+
+test('the quick tests exist, and cover every module', () => {
+  const quick = quickTests();
+  expect(unitTests()).toEqual(expect.arrayContaining(quick));
+  const isCovered = (module: string) => quick.some((file) => file.startsWith(`src/${module}/`));
+  expect([...LAYERS.flat(), ...Object.keys(MODULES)].filter((each) => !isCovered(each))).toEqual(
+    [],
+  );
+});
+
+test.each([
+  ['src/model/why/net/requests.ts', 'src/model/why/net/requests.test.ts'],
+  ['src/cluster/raft/raft.ts', 'src/labs/play.test.ts'],
+  ['src/guests/python/library/new.py', 'src/testing/packages/examples.test.ts'],
+  ['src/labs/courses/new/course.md', 'src/bin/course/read-course.test.ts'],
+  ['src/sim/loop/demos/content/99-new.md', 'src/host/inline/demos.test.ts'],
+  ['src/i18n/locales/es/new.po', 'src/scripts/translations/status.test.ts'],
+  ['src/bin/serve/testdata/new.json', 'src/bin/serve/listen.test.ts'],
+  ['src/ui/new.css', 'src/tidy.test.ts'],
+  ['docs/tour.md', 'src/scripts/manual/sources.test.ts'],
+  ['e2e/golden/new/link.txt', 'src/testing/compatibility/saved-runs.test.ts'],
+  ['e2e/recordings/api-29/new.json', 'src/testing/oracle/recorded-29.test.ts'],
+])('a change to %s runs %s', (file, wanted) => {
+  const { unit } = affectedBy([file]);
+  expect(unit).toContain(wanted);
+  expect(unit).not.toContain('src/testing/sample.test.ts');
+});
+
+test('a changed lab, transcript or browser test is played by itself', () => {
+  const lab = 'src/labs/content/1-containers/03-volumes';
+  const [transcript, spec] = ['e2e/transcripts/curl.txt', 'e2e/own-project/try.spec.ts'];
+  expect(
+    affectedBy([`${lab}/lab.md`, `${lab}/app.py`, transcript, spec, 'e2e/real/lab.spec.ts']),
+  ).toEqual({
+    unit: ['src/labs/lab.test.ts'],
+    labs: [lab],
+    transcripts: [transcript],
+    browser: [spec],
+  });
+});

@@ -1,0 +1,45 @@
+/** The checks that read the code without running it, such as lint and types. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { tool } from '../../testing/tools';
+import { root } from '../install.mjs';
+import { sum, type Outcome } from './reports';
+import { check, script } from './runners';
+
+const STYLED = ['src', 'workers', 'e2e', 'vite.config.ts', 'playwright.config.ts'];
+/** The number of checks that run at the same time. Each check uses one core. */
+const LANES = 2;
+
+function toLint(changed: readonly string[]): string[] {
+  if (changed.some((file) => /^(\.oxlintrc|package-lock)\.json$/.test(file))) return STYLED;
+  const isStyled = (file: string) =>
+    STYLED.includes(file.split('/')[0]!) &&
+    /[.](tsx?|m?js)$/.test(file) &&
+    existsSync(join(root, file));
+  // Always include vite.config.ts, because the linter fails if it is given no files.
+  return ['vite.config.ts', ...changed.filter(isStyled)];
+}
+
+/** Runs every static check. With `changed`, the linter reads only those files. */
+export async function staticChecks(changed?: readonly string[]): Promise<Outcome> {
+  // Run tsc single-threaded: with more threads, each thread would recheck the shared code.
+  const types = (part: string) =>
+    tool('tsc', '--singleThreaded', '-p', `src/tsconfig.${part}.json`);
+  const waiting = Object.entries({
+    lint: tool('oxlint', '--type-aware', '--quiet', ...(changed ? toLint(changed) : STYLED)),
+    'types, node': types('node'),
+    'types, browser': types('browser'),
+    'dead code': tool('knip', '--no-progress'),
+    'types, pure part': types('pure'),
+    'import rule': script('src/scripts/check-imports.ts'),
+    'untranslated text': script('src/scripts/check-messages.ts'),
+    format: tool('oxfmt', '--check', ...STYLED),
+  });
+  const outcomes: Outcome[] = [];
+  const lane = async () => {
+    for (let next = waiting.shift(); next; next = waiting.shift())
+      outcomes.push(await check(...next));
+  };
+  await Promise.all(Array.from({ length: LANES }, lane));
+  return sum(outcomes);
+}
