@@ -43,19 +43,15 @@ interface Intended {
 /** A learner waits as long as the step should take, and then this much more. */
 const MARGIN_US = 20 * SECOND_US;
 
-/** Yields a report for each step, or only for those in `steps`. */
-export async function* findSlips(
-  lab: Lab,
-  cluster: ForkableCluster,
-  steps: readonly number[] = [...lab.steps.keys()],
-): AsyncGenerator<StepReport> {
+/** Yields a report for each step. */
+export async function* findSlips(lab: Lab, cluster: ForkableCluster): AsyncGenerator<StepReport> {
   const path = await playIntended(lab, cluster);
   // Slips prove nothing in a lab that goes wrong by itself.
   const isSound = path.every(({ findings }) => findings.length === 0);
   for (const [i, { start, findings: own }] of path.entries()) {
     const { title } = start.step;
     if (own.length > 0) yield { title, endings: [], findings: own };
-    if (!isSound || !steps.includes(i)) continue;
+    if (!isSound) continue;
     const findings: Finding[] = [];
     const endings: Ending[] = [];
     for await (const finding of weakGoals(start)) findings.push(finding);

@@ -20,9 +20,7 @@ function withSequel(lab: Lab): Lab {
   return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };
 }
 
-const PLAYED = sampleEngines(LABS).map(([lab, engine]) => [lab.id, engine, lab] as const);
-
-it.each(PLAYED)('%s can be played with Docker %s', async (_id, engine, first) => {
+export async function expectSolvable(first: Lab, engine: string): Promise<void> {
   const lab = withSequel(first);
   const { seed, managers } = lab;
   const nodes = Math.min(lab.nodes, MAX_NODES_PLAYED);
