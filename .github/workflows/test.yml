@@ -13,19 +13,23 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  suite:
+  gate:
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 26]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
-          # The test driver reads the history to choose its sample.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: ${{ matrix.node }}
           cache: npm
+      - if: matrix.node == 26
+        run: npm install --global npm@12
       - run: .ci/run
 
   start:

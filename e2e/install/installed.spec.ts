@@ -71,7 +71,7 @@ test('the installed package runs what earlier releases ran', async () => {
 // Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
 
 test('installed from a git URL, it forms a swarm', ALL_ONLY, async ({ page }) => {
-  installed.install(`--prefer-offline "git+${pathToFileURL(ROOT).href}"`);
+  installed.install(`--prefer-offline --allow-git=all "git+${pathToFileURL(ROOT).href}"`);
   await works(page);
 });
 

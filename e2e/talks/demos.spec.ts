@@ -1,6 +1,6 @@
 /**
- * Browser tests for failure demos: on the stage, in the gallery, and written by a teacher. The built-in demos
- * rotate, one per run. `DRYDOCK_SHOTS=FOLDER` saves a screenshot of each beat.
+ * Browser tests for failure demos: on the stage, in the gallery, and written by a teacher.
+ * `DRYDOCK_SHOTS=FOLDER` saves a screenshot of each beat.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';

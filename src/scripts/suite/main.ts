@@ -1,4 +1,4 @@
-/** The test driver. CONTRIBUTING.md#tests describes its four sets of tests. The last line is `N passed, N failed`. */
+/** The test driver. docs/testing.md describes its four sets of tests. The last line is `N passed, N failed`. */
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { sampleOffset } from '../../testing/sample';
