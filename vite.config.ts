@@ -1,26 +1,27 @@
 import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
+import { sourceDigest, writeStamp } from './src/backend/page-build.ts';
 import { adoptedStyles } from './src/scripts/build/adopted-styles.ts';
 import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
 import { cachedWorker } from './src/scripts/build/cached-worker.ts';
 import { catalogs } from './src/scripts/build/catalogs.ts';
 import { classicScripts } from './src/scripts/build/classic-scripts.ts';
-import { compactTranslations } from './src/scripts/build/compact-translations.ts';
 import { nameConstant, sourceConstants } from './src/scripts/build/constants.ts';
 import { courses } from './src/scripts/build/courses.ts';
 import { deferredImports } from './src/scripts/build/deferred-imports.ts';
 import { firstChunks } from './src/scripts/build/first-chunks.ts';
+import { keepAssets } from './src/scripts/build/keep-assets.ts';
 import { manual } from './src/scripts/build/manual.ts';
 import { notices } from './src/scripts/build/notices.ts';
 import { offlinePlan } from './src/scripts/build/offline-plan.ts';
 import { packNotices } from './src/scripts/build/pack-notices.ts';
 import { inlineFromWorker, keepExports } from './src/scripts/build/one-simulator.ts';
+import { packs } from './src/scripts/build/packs.ts';
 import { preloads } from './src/scripts/build/preloads.ts';
 import { scormPlan } from './src/scripts/build/scorm-plan.ts';
 import { siteLabs } from './src/scripts/build/site-labs.ts';
 import { untranslatedCode } from './src/scripts/build/untranslated-code.ts';
-import { makeMissingPacks } from './src/scripts/generate/packs.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 import { v8Flags } from './src/scripts/suite/v8-flags.ts';
@@ -59,31 +60,19 @@ const fetchFirst: Plugin = {
   },
 };
 
-/**
- * Makes the preview server mark built files as immutable, which is safe because their names change with their
- * content. Only then does Chromium also cache their compiled code.
- */
-const keepAssets: Plugin = {
-  name: 'drydock-keep-assets',
-  configurePreviewServer({ middlewares, config }) {
-    middlewares.use((request, response, next) => {
-      if (/^\/(assets|machines|packs)\//.test(request.url ?? ''))
-        response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
-      // The browser tests would spend a second of CPU time each on compressing the simulator.
-      if (config.mode === 'test') delete request.headers['accept-encoding'];
-      next();
-    });
-  },
-};
+/** Generates the files that aren't committed: guest libraries, demos and released simulator builds. */
+const generate: Plugin = { name: 'drydock-generate', config: generateSources };
 
-/** Generates the files that aren't committed: guest libraries, released simulator builds and npm packs. */
-const generate: Plugin = {
-  name: 'drydock-generate',
-  config() {
-    generateSources();
-    if (!process.env['VITEST']) makeMissingPacks();
-  },
-};
+/** Records which sources were built, so that `npm start` can reuse any build. */
+function stampSources(): Plugin {
+  let digest = '';
+  return {
+    name: 'drydock-stamp-sources',
+    apply: 'build',
+    configResolved: ({ root }) => void (digest = sourceDigest(root)),
+    writeBundle: ({ dir }) => writeStamp(dir!, digest),
+  };
+}
 
 const nameMachines: Plugin = {
   name: 'drydock-name-machines',
@@ -100,7 +89,6 @@ export default defineConfig({
   plugins: [
     untranslatedCode,
     react(),
-    compactTranslations,
     catalogs(),
     fetchFirst,
     inlineFromWorker,
@@ -117,6 +105,8 @@ export default defineConfig({
     keepAssets,
     nameMachines,
     generate,
+    packs,
+    stampSources(),
   ],
   base: './',
   define,
@@ -135,6 +125,7 @@ export default defineConfig({
     target: 'es2022',
     chunkSizeWarningLimit: 10_000,
     manifest: true,
+    reportCompressedSize: false,
     modulePreload: { polyfill: false },
     // Don't inline assets as `data:` URLs, which a strict Content-Security-Policy blocks.
     assetsInlineLimit: 0,

@@ -14,6 +14,8 @@ interface Plan {
   readonly entry: string;
   /** All files except the index page, relative to this script's folder. */
   readonly files: readonly string[];
+  /** Files that the server makes after the build. The page also installs without them. */
+  readonly late: readonly string[];
   /** The files that English doesn't need, named `assets/lang.LANGUAGE.HASH.js`. */
   readonly translations: readonly string[];
 }
@@ -152,6 +154,8 @@ async function begin(): Promise<void> {
   await Promise.all(older.slice(0, -1).map((each) => caches.delete(each)));
   await (await caches.open(asked)).delete(wanted);
   await scope.clients.claim();
+  // Don't wait for these, because the page's requests are held until activation ends.
+  void Promise.allSettled(plan.late.map((file) => keptOnceAsked(new Request(place + file))));
 }
 
 /**

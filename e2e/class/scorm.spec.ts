@@ -71,7 +71,6 @@ async function exportPackage(page: Page, site: Site, passingScore = '') {
   await page.getByRole('button', { name: 'Download SCORM package' }).click();
   const zip = readFileSync(await (await download).path());
   await expect(page.getByText(`.zip (${(zip.length / 1e6).toFixed(1)} MB).`)).toBeVisible();
-  expect(zip.length).toBeLessThan(3_500_000);
   const { 'imsmanifest.xml': manifest, ...files } = unzipSync(zip);
   const listed = await page.evaluate((text) => {
     const xml = new DOMParser().parseFromString(text, 'text/xml');

@@ -1,5 +1,7 @@
 /** Browser test: npm packages are downloaded when a node installs them, and cached in the browser. */
 import { expect, test } from '@playwright/test';
+import { readGolden } from '../../src/testing/compatibility/golden';
+import { serveSlowly } from '../../src/testing/slow-site';
 import { Site } from '../helpers/site';
 import { openPage, type } from '../helpers/terminal';
 
@@ -36,4 +38,20 @@ test('the first import of a CPython module works offline', async ({ page }) => {
   await page.reload();
   const command = 'docker run --rm python:3.12-alpine python -m calendar 2024 2';
   await type(page, 'node1', command, /February 2024/);
+});
+
+test('a replay on an archived simulator build names the pack that the site lacks', async ({
+  page,
+}) => {
+  const site = await serveSlowly('dist', Infinity);
+  site.withheld = /\/packs\/express/;
+  try {
+    const { search, hash } = new URL(readGolden('332bc3f9', '03-npm-express/link.txt'));
+    await openPage(page, site.address + search + hash);
+    await expect(page.getByText(/The pack \S+ couldn’t be downloaded/)).toBeVisible({
+      timeout: 60_000,
+    });
+  } finally {
+    site.close();
+  }
 });

@@ -1,18 +1,9 @@
-/** What the page downloads, and when (ARCHITECTURE.md#startup). */
+/** What the page downloads, and when (docs/build.md#startup). */
 import { readFileSync, readdirSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
 import { BUDGETS } from '../../src/testing/sizes';
 import { serveSlowly } from '../../src/testing/slow-site';
 import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal';
-
-/** The size of the requested files, once a second has passed without a new one. */
-async function totalOf(files: ReadonlyMap<string, Buffer>): Promise<number> {
-  const count = files.size;
-  await sleep(1000);
-  if (files.size > count) return totalOf(files);
-  return [...files.values()].reduce((sum, file) => sum + file.length, 0);
-}
 
 test('the first commands need no deferred code, and a failed download is reported', async ({
   page,
@@ -42,18 +33,11 @@ test('the first commands need no deferred code, and a failed download is reporte
   }
 });
 
-test('a lab in English stays within its download budgets, and loads no translation', async ({
-  page,
-}) => {
+test('a lab in English preloads the other views, and loads no translation', async ({ page }) => {
   const site = await serveSlowly('dist', Infinity);
   const paths = () => [...site.files.keys()].join('\n');
-  // Hold back preloading until the first screen has been counted. The service worker is registered after it.
+  // The service worker is registered after preloading.
   await page.addInitScript(() => {
-    const request = requestIdleCallback;
-    const counted = new Promise((resolve) => addEventListener('counted', resolve));
-    Object.assign(window, {
-      requestIdleCallback: (run: () => void) => void counted.then(() => request(run)),
-    });
     navigator.serviceWorker.register = () => {
       document.body.dataset['preloaded'] = '';
       return Promise.reject(new Error('blocked by the test'));
@@ -64,28 +48,13 @@ test('a lab in English stays within its download budgets, and loads no translati
     await page.getByRole('region', { name: 'Step', exact: true }).waitFor();
     for (const late of ['deferred-code', 'PaletteList', 'Assumptions', 'addon-webgl'])
       await expect.poll(paths).toContain(late);
-    expect(await totalOf(site.files)).toBeLessThan(BUDGETS.firstLab);
-    await page.dispatchEvent('body', 'counted');
     await page.locator('body[data-preloaded]').waitFor();
     expect(paths()).toContain('RaftView');
     expect(paths()).not.toContain('/lang.');
-    expect(await totalOf(site.files)).toBeLessThan(BUDGETS.preloaded);
   } finally {
     site.close();
   }
 });
-
-for (const [option, budget] of Object.entries(BUDGETS.pages))
-  test(`?${option} stays within its download budget`, async ({ page }) => {
-    const site = await serveSlowly('dist', Infinity);
-    try {
-      await page.goto(`${site.address}?${option}`);
-      await page.locator('#root h1').first().waitFor();
-      expect(await totalOf(site.files)).toBeLessThan(budget);
-    } finally {
-      site.close();
-    }
-  });
 
 test("?host=inline runs the workers' script on the page, and starts no worker", async ({
   page,

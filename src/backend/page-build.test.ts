@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { buildPage } from './page-build';
+import { buildPage, sourceDigest, writeStamp } from './page-build';
 
 /** A fake Vite script. Like the real build, it generates sources and empties `dist`. */
 const VITE = `const fs = require('fs');
@@ -21,7 +21,10 @@ it('builds the page only when its sources have changed', () => {
   };
   const builds = () => {
     const told: string[] = [];
+    const digest = sourceDigest(root);
     buildPage(root, (text) => told.push(text));
+    // The real build does this itself.
+    writeStamp(join(root, 'dist'), digest);
     return told.join().startsWith('Building the page');
   };
   write('node_modules/vite/bin/vite.js', VITE);
@@ -31,6 +34,10 @@ it('builds the page only when its sources have changed', () => {
   expect(builds()).toBe(false);
   write('src/guests/php/script.ts', 'edited');
   expect([builds(), builds()]).toEqual([true, false]);
+  write('src/guests/php/script.ts', 'edited');
+  expect(builds()).toBe(false);
+  write('site-labs/own.md');
+  expect(builds()).toBe(true);
   rmSync(join(root, 'dist/index.html'));
   expect(builds()).toBe(true);
   write('src/broken.ts');

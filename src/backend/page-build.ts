@@ -8,6 +8,7 @@ const SOURCES = [
   'src',
   'workers',
   'public',
+  'site-labs',
   'index.html',
   'stage.html',
   'LICENSE',
@@ -24,33 +25,35 @@ const SOURCES = [
 ];
 /** Files that the page doesn't use, or that the build itself generates. */
 const SKIPPED =
-  /^src\/backend$|\.test\.tsx?$|^public\/(packs|machines)$|^src\/guests\/.*texts\.json$/;
-/**
- * The file that records which sources were built. Running Vite directly empties `dist` and so removes this
- * file, which makes `buildPage` build again.
- */
-const STAMP = 'dist/.vite/sources';
+  /^src\/backend$|\.test\.tsx?$|^src\/.*\/(testdata|node_modules)$|^public\/(packs|machines)$|^src\/guests\/.*texts\.json$|\/demos\/compiled\.json$/;
+/** The file of a built site that records which sources were built. Every build writes it last (vite.config.ts). */
+const STAMP = '.vite/sources';
+
+export const writeStamp = (site: string, digest: string): void =>
+  writeFileSync(join(site, STAMP), digest);
+
+/** A digest of everything that the page is built from. */
+export function sourceDigest(root: string): string {
+  const hash = createHash('sha256').update(process.env['DRYDOCK_REPOSITORY'] ?? '');
+  const add = (path: string): void => {
+    const file = join(root, path);
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (!stats || SKIPPED.test(path)) return;
+    if (stats.isFile()) hash.update(`${path} ${stats.size}\n`).update(readFileSync(file));
+    if (stats.isDirectory()) for (const name of readdirSync(file).sort()) add(`${path}/${name}`);
+  };
+  SOURCES.forEach(add);
+  return hash.digest('hex');
+}
 
 /** Builds the page if its sources have changed. Throws if the build fails. */
 export function buildPage(root: string, log: (text: string) => void = console.log): void {
-  const stamp = join(root, STAMP);
-  const listing = SOURCES.flatMap((path) => describe(root, path)).join('\n');
-  const digest = createHash('sha256').update(listing).digest('hex');
+  const stamp = join(root, 'dist', STAMP);
   const isBuilt = existsSync(stamp) && existsSync(join(root, 'dist/index.html'));
-  if (isBuilt && readFileSync(stamp, 'utf8') === digest) return;
-  log('Building the page. This can take a few minutes, and is skipped next time ...');
+  if (isBuilt && readFileSync(stamp, 'utf8') === sourceDigest(root)) return;
+  log('Building the page. This can take a minute, and is skipped next time ...');
   rmSync(stamp, { force: true });
-  const vite = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'error'];
+  const vite = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'warn'];
   const { status } = spawnSync(process.execPath, vite, { cwd: root, stdio: 'inherit' });
   if (status !== 0) throw new Error('The page could not be built.');
-  writeFileSync(stamp, digest);
-}
-
-/** Returns one line (path, size and modification time) for each file at or below `path`. */
-function describe(root: string, path: string): string[] {
-  const stats = statSync(join(root, path), { throwIfNoEntry: false });
-  if (!stats || SKIPPED.test(path)) return [];
-  if (!stats.isDirectory()) return [`${path} ${stats.size} ${stats.mtimeMs}`];
-  const names = readdirSync(join(root, path)).sort();
-  return names.flatMap((name) => describe(root, `${path}/${name}`));
 }

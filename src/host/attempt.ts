@@ -2,6 +2,7 @@
 import type { SimulationLoop } from '../sim/loop';
 import { withCopy, type Original } from './copy';
 import { ATTEMPT_US, type AttemptRequest, type ExecAnswer, type ExecRequest } from './messages';
+import { missingPackIn } from './missing-pack';
 
 /** The dry run's exec ID. It can't collide with logged execs, which are numbered from 1. */
 const EXEC = 'x0';
@@ -19,6 +20,7 @@ export function attempt(
 ): Promise<ExecAnswer> {
   return withCopy(original, async (loop, advance) => {
     const startedAt = loop.edge();
+    const lastId = loop.log.newestId();
     const lastStep = stepsOf(loop) + MAX_STEPS;
     const run = async ({ node, command, stdin = '' }: ExecRequest): Promise<ExecAnswer> => {
       const printed = { stdout: '', stderr: '' };
@@ -33,7 +35,9 @@ export function attempt(
           else exitCode = output.exitCode;
         }
       }
-      return { ...printed, exitCode, startedAt, endedAt: loop.now };
+      const answer = { ...printed, exitCode, startedAt, endedAt: loop.now };
+      const missing = missingPackIn(loop.inputs(), lastId);
+      return missing ? { ...answer, missingPack: missing.pack } : answer;
     };
     for (const request of before) {
       const answer = await run(request);

@@ -17,6 +17,7 @@ import type {
   XrayRecord,
 } from '../api';
 import type { Fault, SavedRun } from '../sim/loop';
+import type { MissingPack } from './missing-pack';
 
 /** The features that a cluster supports. If a feature is unsupported, the page tells the user why. */
 export interface Capabilities {
@@ -217,6 +218,8 @@ export interface SeekHandlers {
   readonly branched: (run: string, at: number) => void;
   /** A replay diverged from the saved run at some point before `at`. */
   readonly strayed?: (at: number) => void;
+  /** A replay diverged from the saved run, because a pack couldn't be downloaded. */
+  readonly noPack?: (missing: MissingPack) => void;
   /**
    * Called when `loadRun` is given a saved run whose simulator build is unavailable here. The cluster is
    * unchanged.

@@ -28,6 +28,9 @@ import {
   type ToCluster,
 } from './messages';
 import { FIRST, NoMachines, TODAYS, machinesOf } from './machines';
+import { missingPackIn, type MissingPack } from './missing-pack';
+import { printedPack } from './older/printed-pack';
+import { parseRun } from '../sim/loop/saved-run';
 import type { Ask } from './questions';
 import type { Sandbox } from './sandbox-data';
 import { Subscribers } from './subscribers';
@@ -58,6 +61,8 @@ const SIMULATED: Capabilities = {
   refuses: {},
 };
 
+/** The label of a logged download, in every simulator build. */
+const ANSWER_LABEL = 'answer of the host';
 /** Older builds end a dry run after 4 s of wall time. A second try is faster, because its code is loaded. */
 const OLDER_TRIES = 2;
 /** The builds that were released before what-ifs. */
@@ -76,6 +81,8 @@ export class MessageHost implements SimulatedHost {
   private failure: string | undefined;
   private outgoing: ToCluster[] = [];
   private lastCall = 0;
+  /** The saved run that was loaded, until new input branches it. */
+  private loaded: string | undefined;
   private onCopyProgress: ((elapsedUs: number) => void) | undefined;
   copyHeardMs = -Infinity;
   pendingLooks = 0;
@@ -265,7 +272,9 @@ export class MessageHost implements SimulatedHost {
     const { timeoutUs = ATTEMPT_US } = request;
     for (let tries = 1; ; tries++) {
       const answer = await this.control.attempt(request);
-      const { exitCode, startedAt, endedAt } = answer;
+      const { exitCode, startedAt, endedAt, stdout, stderr } = answer;
+      const missingPack = this.isOlder && exitCode !== 0 && printedPack(stdout + stderr);
+      if (missingPack) return { ...answer, missingPack };
       if (!this.isOlder || exitCode !== undefined || endedAt >= startedAt + timeoutUs)
         return answer;
       if (tries === OLDER_TRIES) return { ...answer, isCutShort: true };
@@ -345,7 +354,29 @@ export class MessageHost implements SimulatedHost {
       // missing, so load an empty run to let them start.
       return this.control.load('');
     }
+    this.loaded = run;
     return this.control.load(run, at);
+  }
+
+  async missingPack(): Promise<(MissingPack & { readonly isAfterEnd: boolean }) | undefined> {
+    const { loaded } = this;
+    if (loaded === undefined) return undefined;
+    const { inputs } = (await this.control.saveRest(0, 0)).run;
+    const saved = missingPackIn(inputs, 0) && loaded === this.loaded && parseRun(loaded);
+    if (!saved) return undefined;
+    const missing = missingPackIn(
+      inputs,
+      saved.inputs.reduce((last, { id }) => Math.max(last, id), 0),
+    );
+    return missing && { ...missing, isAfterEnd: missing.at > saved.until };
+  }
+
+  private async reportMissingPack(): Promise<void> {
+    if (![...this.seekHandlers].some(({ noPack }) => noPack)) return;
+    // A cluster that can't answer has stopped, or reports its own failure.
+    const missing = await this.missingPack().catch(() => undefined);
+    if (missing && !missing.isAfterEnd)
+      for (const { noPack } of this.seekHandlers) noPack?.(missing);
   }
 
   /** Whether the cluster uses an earlier release's simulator build, because a saved run requires that build. */
@@ -406,6 +437,8 @@ export class MessageHost implements SimulatedHost {
           break;
         case 'update':
           if (!this.subscribers.take(message.update)) void this.connection?.control.resend();
+          if (message.update.inputs.some(({ label }) => label === ANSWER_LABEL))
+            void this.reportMissingPack();
           break;
         case 'notice':
           for (const listener of this.noticeListeners) listener(message.text, !!message.offline);
@@ -416,8 +449,10 @@ export class MessageHost implements SimulatedHost {
         case 'arrived':
           this.lastCall = Math.max(this.lastCall, message.lastCall);
           this.showTerminals(message.terminals);
+          void this.reportMissingPack();
           break;
         case 'way-left':
+          this.loaded = undefined;
           for (const { branched } of this.seekHandlers) branched(message.run, message.at);
           break;
         case 'strayed':

@@ -206,6 +206,8 @@ export interface ExecAnswer {
   readonly endedAt: number;
   /** An older simulator build ended the dry run because this computer was too slow. The answer proves nothing. */
   readonly isCutShort?: boolean;
+  /** A pack that the dry run couldn't download. The answer proves nothing. */
+  readonly missingPack?: string;
 }
 
 /** Control interface of a cluster. Each call resolves once it has been carried out. */

@@ -26,6 +26,8 @@ export interface SandboxState {
   readonly stdout: string;
   /** The output of the command that failed, and so ended the step. */
   readonly error: string | undefined;
+  /** A pack that the step couldn't download. */
+  readonly missingPack?: string | undefined;
   /** The run so far, if the step asked for it. */
   readonly run: string | undefined;
 }

@@ -3,6 +3,7 @@ import { deepClone, encodeUtf8, SECOND_US, english } from '../lib/base';
 import { serialiseRun, type SimulationLoop } from '../sim/loop';
 import type { Fleet } from './fleet';
 import { TODAYS } from './machines';
+import { missingPackIn } from './missing-pack';
 import { reportOf } from './node-states';
 import type { Sandbox, SandboxState, SandboxStep } from './sandbox-data';
 
@@ -32,6 +33,7 @@ export class FleetSandbox implements Sandbox {
       this.fleet.restore(markOf(step.restore));
     }
     const { loop } = this;
+    const lastId = loop.log.newestId();
     this.stdout = '';
     const error = await this.apply(step);
     await this.runTo(loop.edge() + (step.forUs ?? 0));
@@ -51,6 +53,7 @@ export class FleetSandbox implements Sandbox {
       traffic: Object.fromEntries(traffic),
       stdout: this.stdout,
       error,
+      missingPack: missingPackIn(loop.inputs(), lastId)?.pack,
       run: step.saves ? serialiseRun({ ...loop.save(), machines: TODAYS }) : undefined,
     };
   }

@@ -6,6 +6,7 @@ import type { ClockState, ClusterHost } from './cluster-host';
 import type { ForkRecording, ForkRequest, ForkWatch } from './fork-data';
 import type { AttemptRequest, ExecAnswer, ExecRequest } from './messages';
 import type { Ask } from './questions';
+import type { MissingPack } from './missing-pack';
 import type { Sandbox } from './sandbox-data';
 
 export type { AttemptRequest, ExecAnswer, ExecRequest };
@@ -32,6 +33,8 @@ export interface SimulatedHost extends ClusterHost {
   refresh(): Promise<void>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
+  /** The first pack that has failed to download since a run was loaded, apart from failures that the run recorded. */
+  missingPack(): Promise<MissingPack | undefined>;
   /** Ends the cluster's worker without waiting for it, unlike `stop`. */
   kill(): void;
   /** If assigned, receives the output of every terminal, including those of a loaded run that nobody has opened. */

@@ -1,8 +1,16 @@
 /** Installs the dependencies if they are missing. Plain JavaScript, because it runs before tsx is installed. */
-import { execSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { installPinned } from '../testing/install-pinned.mjs';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 
@@ -21,8 +29,27 @@ export function installPackages() {
   const isThere = (path) => found[path] === wanted[path] && existsSync(join(root, path));
   if (Object.keys(wanted).every(isThere)) return;
   console.log('Installing packages ...');
-  // Run npm through a shell, because it is a batch file on Windows. The flags undo what an outer `npm pack
-  // --dry-run` or `npm install --global` passes down, and keep `prepare` from starting another build.
-  const flags = '--ignore-scripts --include=dev --no-global --no-dry-run --no-audit --no-fund';
-  execSync(`npm ci ${flags} --loglevel=error`, { cwd: root, stdio: 'inherit' });
+  // Install in another folder, because the lock file is rewritten there with the registry's URLs.
+  const folder = join(root, '.cache/install');
+  mkdirSync(folder, { recursive: true });
+  try {
+    installPinned(root, folder);
+  } catch (error) {
+    console.error(`${error.stderr ?? error}\nThe dependencies could not be installed.`);
+    process.exit(1);
+  }
+  const [installed, target] = [folder, root].map((each) => join(each, 'node_modules'));
+  // Move the contents, because `node_modules` may be a mount point.
+  mkdirSync(target, { recursive: true });
+  for (const name of readdirSync(target)) rmSync(join(target, name), { recursive: true });
+  for (const name of readdirSync(installed)) move(join(installed, name), join(target, name));
+  rmSync(folder, { recursive: true });
+}
+
+function move(from, to) {
+  try {
+    renameSync(from, to);
+  } catch {
+    cpSync(from, to, { recursive: true, verbatimSymlinks: true });
+  }
 }

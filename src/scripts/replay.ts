@@ -56,6 +56,11 @@ async function replay(run: string, screens: boolean): Promise<void> {
   try {
     await Promise.race([host.start(), failed]);
     await Promise.race([host.loadRun(run), failed]);
+    const missing = await host.missingPack();
+    if (missing)
+      throw new Error(
+        `This run needs the pack ${missing.pack}. See "Missing packs" in docs/troubleshooting.md.`,
+      );
     const hash = await host.traceHash();
     if (screens) await printScreens(host, run);
     console.log(hash);
@@ -84,9 +89,7 @@ async function main(): Promise<number> {
   const isOurs =
     values.today || machinesOf(run) === nameOfFiles(join(import.meta.dirname, '../..'));
   try {
-    // Build any missing npm package archives (packs). Without them, a run that used `npm install` would end
-    // with a different trace hash.
-    makeMissingPacks();
+    await makeMissingPacks();
     await replay(isOurs ? onTodaysMachines(run) : run, values.screens);
     return 0;
   } catch (error) {

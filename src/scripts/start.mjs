@@ -1,5 +1,4 @@
-/** `npm start [-- --port N --host ADDRESS]`: installs what is missing, builds, serves the production build. */
-import { spawnSync } from 'node:child_process';
+/** `npm start [-- --port N --host ADDRESS]`: installs what is missing, builds what has changed, and serves the page. */
 import { join } from 'node:path';
 import { installPackages, root } from './install.mjs';
 
@@ -14,23 +13,32 @@ Options:
   process.exit(0);
 }
 installPackages();
-const vite = join(root, 'node_modules/vite/bin/vite.js');
-const built = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn'], {
-  cwd: root,
-  stdio: 'inherit',
-});
-if (built.status !== 0) process.exit(built.status ?? 1);
+// Import Vite first, because every import is slower once tsx is registered.
+const { preview } = await import('vite');
+await import('../host/node/load-typescript.mjs');
+const { buildPage } = await import('../backend/page-build.ts');
+const { keepAssets } = await import('./build/keep-assets.ts');
+const { latePacks } = await import('./build/packs.ts');
 const flag = (name) => {
   const at = process.argv.indexOf(name);
   return at < 0 ? undefined : process.argv[at + 1];
 };
 const port = flag('--port');
 const host = flag('--host') ?? '127.0.0.1';
-const { preview } = await import('vite');
-const server = await preview({
-  root,
-  preview: { host, port: Number(port ?? 4173), strictPort: port !== undefined },
-  logLevel: 'warn',
-});
-const { local, network } = server.resolvedUrls;
-console.log(`Drydock is ready at ${[...network, ...local][0]}`);
+try {
+  process.env.DRYDOCK_PACKS_LATER = '1';
+  buildPage(root);
+  const server = await preview({
+    root,
+    // The configuration takes seconds to load, and only the build needs it.
+    configFile: false,
+    plugins: [keepAssets, latePacks(join(root, 'dist'))],
+    preview: { host, port: Number(port ?? 4173), strictPort: port !== undefined },
+    logLevel: 'warn',
+  });
+  const { local, network } = server.resolvedUrls;
+  console.log(`Drydock is ready at ${[...network, ...local][0]}`);
+} catch (error) {
+  console.error(error.message);
+  process.exit(1);
+}

@@ -96,7 +96,7 @@ async function compare(names: string[], file: string | undefined, folder: string
     return 2;
   }
 
-  makeMissingPacks();
+  await makeMissingPacks();
   installWorkers();
   const machines = nameOfFiles(ROOT);
   const shared = file === undefined ? await newRun(machines) : runIn(file);

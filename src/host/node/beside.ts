@@ -8,7 +8,7 @@ import { hashHere } from '../../sim/node';
 import { provideAll } from '../../sim/node/whole';
 import { packsAnswer } from '../packs';
 import { NOT_ALLOWED } from '../questions';
-import { PAGE } from './page-folder';
+import { PAGE, WHY_NO_PACK } from './page-folder';
 
 provideAll();
 
@@ -21,7 +21,8 @@ export function computeHere(job: unknown): unknown {
   if ('fetch' in (job as object)) return NOT_ALLOWED;
   if (!('packs' in (job as object))) return hashHere(job);
   const asked = job as PacksJob;
-  return packsAnswer(asked, asked.packs.map(readPack), hashHere);
+  const answer = packsAnswer(asked, asked.packs.map(readPack), hashHere);
+  return 'missing' in answer ? { ...answer, why: WHY_NO_PACK } : answer;
 }
 
 function readPack(name: string): Uint8Array | undefined {

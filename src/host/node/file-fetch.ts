@@ -4,7 +4,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { PAGE } from './page-folder';
+import { PAGE, WHY_NO_PACK } from './page-folder';
 
 export function fetchFiles(): void {
   const { fetch: fetchOthers } = globalThis;
@@ -17,6 +17,7 @@ export function fetchFiles(): void {
  * package archives are when the code runs unbundled.
  */
 async function answer(file: URL): Promise<Response> {
+  if (basename(file.pathname) === 'left-out.json') return Response.json({ why: WHY_NO_PACK });
   for (const place of [file, new URL(`packs/${basename(file.pathname)}`, PAGE)]) {
     try {
       return new Response(new Uint8Array(await readFile(place)));

@@ -8,3 +8,7 @@ export const PAGE = new URL(
   TODAYS === UNRELEASED ? '../../../public/' : '../../../dist/',
   import.meta.url,
 );
+
+/** The reason that simulated programs print when a pack isn't among those files. */
+export const WHY_NO_PACK =
+  'its pack is missing; run "npm run build" in the Drydock checkout, with access to the npm registry';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { verifyAll } from '../../bin/labs/inline-machines';
-import { parseRun } from '../../host';
+import { parseRun, serialiseRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
 import { installWorkers } from '../../host/node/worker-threads';
 import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
@@ -325,5 +325,28 @@ describe('a student’s variant of a built-in lab', () => {
     const { rows } = await gradeAll(assignment, { a: handIn(assignment, 'Ann', work) });
     expect(rows[0]!.cells.filter(({ state }) => state !== 'passed')).toEqual([]);
     expect(rows[0]!.notes).toEqual([]);
+  });
+});
+
+describe('without packs', () => {
+  const IMPORT = 'docker run --rm python:3.12-alpine python -c "import shlex"';
+
+  it.each([
+    ['the run', 'docker exec web touch'],
+    ['a check', 'docker exec web test'],
+  ])('gives no grade if %s needs one', async (_what, command) => {
+    const assignment = assignmentOf([
+      [['lab.md', SMALL_LAB.replace(command, `${IMPORT} || true; $&`)]],
+    ]);
+    const [part] = (await doAssignment(assignment, 'Ann')) as [SubmittedPart];
+    // The student had the pack, even if this checkout doesn't.
+    const run = parseRun(part.run)!;
+    const inputs = run.inputs.filter(({ action }) => action.kind !== 'answer');
+    const a = handIn(assignment, 'Ann', [{ ...part, run: serialiseRun({ ...run, inputs }) }]);
+    const offline = vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('offline'));
+    onTestFinished(() => offline.mockRestore());
+    const { rows, states } = await gradeAll(assignment, { a });
+    expect(states['Ann']).toBe('ungraded ungraded ungraded');
+    expect(rows[0]!.notes).toEqual([expect.stringContaining('because the pack cpython couldn’t')]);
   });
 });

@@ -164,6 +164,7 @@ class Grader {
     const replayer = (this.replayer ??= new Replayer(this.options.host));
     const examination = new Examination(part, submitted, run, replayer);
     const build = machinesOf(submitted.run)!;
+    let pack: string | undefined;
     const replay = async () => {
       if (!(await replayer.load(submitted.run))) {
         if (!this.options.usesToday) return false;
@@ -171,6 +172,7 @@ class Grader {
         await replayer.load(onTodaysMachines(submitted.run));
       }
       await examination.replay();
+      pack = await replayer.missingPack();
       return true;
     };
     try {
@@ -179,6 +181,10 @@ class Grader {
         found.missingBuilds.push(build);
         return skip(english`${title}: not replayed, because simulator build ${build} is missing.`);
       }
+      if (pack !== undefined)
+        return skip(
+          english`${title}: not graded, because the pack ${pack} couldn’t be downloaded. See “Missing packs” in the manual.`,
+        );
       if (replayer.strayedAt !== undefined)
         note(english`${title}: the replay’s output differs from what the student saw.`);
     } catch (error) {

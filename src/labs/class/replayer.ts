@@ -1,6 +1,6 @@
 /** A simulated cluster in a worker that replays one saved run after another, and reports its state on the way. */
 import { english, inEnglish } from '../../i18n';
-import type { ClusterUpdate, SimulatedHost } from '../../host';
+import type { ClusterUpdate, Sandbox, SimulatedHost } from '../../host';
 import { createHost, type HostKind } from '../../host/create';
 import type { LabView } from '../../sim/conditions/view';
 import type { LabScript } from '../lab';
@@ -12,6 +12,8 @@ export class OutOfTime extends Error {}
 export class Replayer {
   /** The virtual time from which the output differs from what the student saw. */
   strayedAt: number | undefined;
+  /** A pack that a check couldn't download in its copy of the cluster. */
+  private missingInCopy: string | undefined;
   private readonly host: SimulatedHost;
   private readonly started: Promise<void>;
   private screens: LabView['screens'] = {};
@@ -68,7 +70,7 @@ export class Replayer {
 
   /** Goes to the start of a run. Resolves to false if the run's simulator build is missing. */
   load(run: string): Promise<boolean> {
-    this.strayedAt = undefined;
+    this.strayedAt = this.missingInCopy = undefined;
     return this.host.loadRun(run, 0);
   }
 
@@ -96,6 +98,7 @@ export class Replayer {
   /** Runs a script in a copy of the cluster. */
   async attempt({ node, text }: LabScript) {
     const answer = await this.host.attempt({ node, command: scriptCommand(text) });
+    this.missingInCopy ??= answer.missingPack;
     if (answer.isCutShort)
       throw new Error(
         english`a check took too long on this computer for the run’s older simulator build`,
@@ -103,8 +106,21 @@ export class Replayer {
     return answer;
   }
 
-  sandbox() {
-    return this.host.sandbox();
+  async sandbox(): Promise<Sandbox> {
+    const sandbox = await this.host.sandbox();
+    return {
+      close: () => sandbox.close(),
+      step: async (step) => {
+        const state = await sandbox.step(step);
+        this.missingInCopy ??= state.missingPack;
+        return state;
+      },
+    };
+  }
+
+  /** A pack that the replay or a check needed, and that this computer couldn't download. */
+  async missingPack(): Promise<string | undefined> {
+    return this.missingInCopy ?? (await this.host.missingPack())?.pack;
   }
 
   /** The cause of a command's failure, if **Why?** can establish one. */

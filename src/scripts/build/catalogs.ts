@@ -5,7 +5,7 @@ import { LANGUAGES, PSEUDO } from '../../i18n/languages.ts';
 import type * as Compiler from '../translations/compile.ts';
 import type { SourceMessage } from '../translations/extract.ts';
 
-export const CATALOG = 'virtual:catalog/';
+const CATALOG = 'virtual:catalog/';
 const TRANSLATION = /(?:virtual:catalog\/|\/locales\/)([\w-]+)|\/([\w-]+)\.po\b/;
 const TRANSLATOR = /\/src\/(i18n\/catalog|labs\/translation\/load)\.ts$/;
 

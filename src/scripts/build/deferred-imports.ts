@@ -4,7 +4,7 @@
  * - `// deferred` moves the imported code to the deferred chunk. Use the names only inside functions.
  * - `// precomputed` replaces the imported constants with their values, which must be JSON data.
  *
- * See ARCHITECTURE.md#startup.
+ * See docs/build.md#startup.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -4,7 +4,6 @@
  */
 import { resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
-import { laterGroups } from './later-chunks.ts';
 
 /** Modules that load on every visit but are kept out of the first script, which has to start the cluster. */
 export const SOON = ['src/ui/app/draw.tsx'];
@@ -62,7 +61,10 @@ export function firstChunks(): Plugin {
       strictExecutionOrder: true,
       codeSplitting: {
         includeDependenciesRecursively: false,
-        groups: [{ name: (id) => chunkOf.get(id), tags: ['$initial'] }, ...laterGroups()],
+        groups: [
+          { name: (id) => chunkOf.get(id), tags: ['$initial'] },
+          { name: 'icons', test: /lucide-react/, minShareCount: 2 },
+        ],
       },
     }),
   };

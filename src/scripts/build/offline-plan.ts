@@ -71,6 +71,7 @@ export function offlinePlan(): Plugin {
           version: hash.digest('hex').slice(0, 12),
           entry,
           files: files.filter((file) => !isTranslation(file)).map(encodeURI),
+          late: [pythonPackFile()].filter((file) => !contents.has(file)),
           translations: files.filter(isTranslation),
         };
         script.code = script.code.replace('OFFLINE_PLAN', () => JSON.stringify(plan));

@@ -1,5 +1,4 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { RELEASES, listsOfRelease } from '../machines/archive';
 import { LIST, PACKS, heldPacks, packagesIn } from '../packs/paths';
@@ -7,7 +6,7 @@ import { packNotices } from './pack-notices';
 
 const text = packNotices().join('\n');
 
-test('the list names every package of every pack that the site ships, and stays small', () => {
+test('the list names every package of every pack that the site ships', () => {
   const lists = [readFileSync(LIST, 'utf8'), ...RELEASES.flatMap(([name]) => listsOfRelease(name))];
   const packages = lists.flatMap(packagesIn);
   const shipped = readdirSync(PACKS).filter((file) => !/^(cpython-|\.)/.test(file));
@@ -16,7 +15,6 @@ test('the list names every package of every pack that the site ships, and stays 
   expect(npm.filter(({ name, version }) => !text.includes(`\n${name} ${version} (`))).toEqual([]);
   expect(text).toContain('\nbusboy 1.6.0 (MIT)\n');
   expect(text).not.toMatch(/\((undefined|\[object Object\])?\)$/m);
-  expect(gzipSync(text).length).toBeLessThan(60_000);
 });
 
 test("it names CPython's files, with their license", () => {

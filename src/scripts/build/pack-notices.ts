@@ -1,17 +1,23 @@
 /** The third-party list's entries for the packs: the npm packages and CPython's files that simulated nodes load. */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { require as requireSource } from 'tsx/cjs/api';
 import type * as TarReader from '../../lib/go-compat/tar-reader.ts';
 import { RELEASES, listsOfRelease } from '../machines/archive.ts';
-import { LIST, PACKS, PYTHON_LIST, packagesIn, type PackedPackage } from '../packs/paths.ts';
+import {
+  LIST,
+  PYTHON_LIST,
+  fileOf,
+  isMissing,
+  packagesIn,
+  type PackedPackage,
+} from '../packs/paths.ts';
 
 /** The text files of a pack whose paths match. */
 function filesIn(pack: string, wanted: (path: string) => boolean): Map<string, string> {
   // Loaded at run time, for the reason given in lab-catalog.ts.
   const reader = requireSource('../../lib/go-compat/tar-reader.ts', import.meta.url);
-  const archive = gunzipSync(readFileSync(join(PACKS, `${pack}.pack`)));
+  const archive = gunzipSync(readFileSync(fileOf(pack)));
   const entries = (reader as typeof TarReader).readTar(archive).filter(({ name }) => wanted(name));
   return new Map(entries.map(({ name, data }) => [name, new TextDecoder().decode(data)]));
 }
@@ -19,12 +25,15 @@ function filesIn(pack: string, wanted: (path: string) => boolean): Map<string, s
 /** Old packages have a `licenses` array instead of a `license` field. A few have only a license file. */
 function licenseOf({ name, version, pack, license }: PackedPackage): string {
   if (license !== undefined) return license;
+  if (isMissing(pack)) return 'see its license file';
   const [about] = filesIn(pack, (path) => path === `${name}@${version}/package.json`).values();
   const { licenses } = JSON.parse(about!) as { readonly licenses?: readonly { type: string }[] };
   return licenses?.map(({ type }) => type).join(' OR ') ?? 'see its license file';
 }
 
 function cpythonNotice({ version, pack }: PackedPackage): string {
+  if (isMissing(pack))
+    return `CPython ${version} (PSF-2.0)\n\nThe modules and their license are in packs/${pack}.pack.`;
   const files = filesIn(pack, () => true);
   const modules = [...files.keys()].filter((name) => name !== 'LICENSE');
   return `CPython ${version} (PSF-2.0)\n\n${modules.join('\n')}\n\n${files.get('LICENSE')!.trim()}`;

@@ -6,4 +6,7 @@ import { makeMissingPacks } from './packs.ts';
 import { generateSources } from './sources.ts';
 
 generateSources();
-makeMissingPacks();
+if (!(await makeMissingPacks())) {
+  console.error('This command needs every pack. "npm start" works without them.');
+  process.exitCode = 1;
+}

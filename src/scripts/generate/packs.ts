@@ -2,43 +2,44 @@
  * The packs (archives of npm packages) that simulated npm installs from, for the current simulator build and
  * for every released one.
  */
-import { execFileSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { RELEASES, packsOfRelease, repack } from '../machines/archive.ts';
-import { PACKS, currentPacks } from '../packs/paths.ts';
-import { writeAtomically } from './write.ts';
+import { basename, join } from 'node:path';
+import { RELEASES, packsOfRelease } from '../machines/archive.ts';
+import { PACKS, currentPacks, isMissing, someOf, withoutDigest } from '../packs/paths.ts';
 
-const fileOf = (pack: string) => join(PACKS, `${pack}.pack`);
-const isMissing = (pack: string) => !existsSync(fileOf(pack));
+/** A pack's name ends in its digest, so releases share identical packs. */
+export const allPacks = (): readonly string[] => [
+  ...new Set([...currentPacks(), ...RELEASES.flatMap(([name]) => packsOfRelease(name))]),
+];
 
-/**
- * Builds any missing packs (archives of npm packages for simulated nodes), which needs the npm registry. A
- * pack's name ends in its digest, so releases share identical packs.
- */
-export function makeMissingPacks(): void {
-  if (currentPacks().some(isMissing)) {
-    console.error('Packing the packages that simulated npm installs ...');
-    const make = join(import.meta.dirname, '../packs/make.ts');
-    execFileSync(process.execPath, ['--import', 'tsx', make], {
+/** Makes the missing packs in another process, and warns of any that it can't make. Resolves to whether all exist. */
+export async function makeMissingPacks(only?: readonly string[]): Promise<boolean> {
+  const all = allPacks();
+  const wanted = (only ?? all).filter(isMissing);
+  const { length } = wanted;
+  if (length > 0) {
+    console.error(
+      `Making ${length} of the ${all.length} packs that simulated npm and Python use ...`,
+    );
+    const child = spawn(process.execPath, ['../run.mjs', '../packs/make-missing.ts', ...wanted], {
       cwd: import.meta.dirname,
-      stdio: 'inherit',
+      stdio: ['ignore', 'ignore', 'inherit'],
     });
+    const stop = () => child.kill();
+    process.once('exit', stop);
+    await once(child, 'exit');
+    process.off('exit', stop);
   }
-  const wanted = new Set(currentPacks());
-  for (const [name] of RELEASES) {
-    const packs = packsOfRelease(name);
-    for (const pack of packs) wanted.add(pack);
-    if (!packs.some(isMissing)) continue;
-    console.error(`Packing the npm packages of release ${name} ...`);
-    for (const [pack, bytes] of repack(name)) writeAtomically(fileOf(pack), bytes);
-    const lost = packs.filter(isMissing);
-    if (lost.length > 0)
-      throw new Error(
-        `Release ${name} needs ${lost.join(', ')}, which could not be rebuilt identically.`,
-      );
-  }
-  for (const file of readdirSync(PACKS))
-    if (file.endsWith('.pack') && !wanted.has(file.slice(0, -'.pack'.length)))
+  for (const file of existsSync(PACKS) ? readdirSync(PACKS) : [])
+    if (file.endsWith('.pack') && !all.includes(basename(file, '.pack')))
       rmSync(join(PACKS, file), { force: true });
+  const missing = all.filter(isMissing).map(withoutDigest);
+  if (missing.length > 0)
+    console.error(
+      `Missing packs: ${someOf(missing)}. See "Missing packs" in docs/troubleshooting.md.`,
+    );
+  else if (length > 0) console.error('All packs are ready.');
+  return missing.length === 0;
 }

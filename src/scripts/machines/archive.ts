@@ -46,6 +46,10 @@ export function extract(name: string, prefix: string, folder: string): string[] 
     });
 }
 
+/** The text of the lock file that a release's packs were made from. */
+export const lockOfRelease = (name: string): string =>
+  strFromU8(read(name, (path) => basename(path) === 'package-lock.json')[0]![1]);
+
 /** The texts of a release's pack lists. */
 export const listsOfRelease = (name: string): readonly string[] =>
   read(name, (path) => basename(path) === PACK_LIST).map(([, bytes]) => strFromU8(bytes));

@@ -37,8 +37,8 @@ function build([program, ...args]) {
 
 // Install the dependencies first, because `npm pack` in a fresh clone doesn't install them.
 installPackages();
-// The parallel builds below read the generated files, so generate those first.
-await build(['tsx/dist/cli.mjs', 'src/scripts/generate/all.ts']);
+// The parallel builds below read the generated files, so generate those first. The script explains its failures.
+await build(['tsx/dist/cli.mjs', 'src/scripts/generate/all.ts']).catch(() => process.exit(1));
 
 /**
  * Run two builds at a time, since each leaves a core idle now and then. The single-file page is built after

@@ -11,12 +11,14 @@ Copyright (c) 2001-2023 Python Software Foundation; All Rights Reserved
 
 `;
 
-/** Reads the modules and their license from the folder where the pinned packages are installed. */
-export function cpythonFiles(folder: string): TarEntry[] {
-  const read = (path: string) => readFileSync(join(folder, 'node_modules', path));
-  const library = unzipSync(read('pyodide/python_stdlib.zip'));
+/** The npm packages that contain the modules and their license. */
+export const CPYTHON_SOURCES = ['pyodide', 'argparse'];
+
+/** Reads the modules and their license from the folders of `CPYTHON_SOURCES`. */
+export function cpythonFiles([pyodide, argparse]: readonly string[]): TarEntry[] {
+  const library = unzipSync(readFileSync(join(pyodide!, 'python_stdlib.zip')));
   // Pyodide omits Python's license. npm's argparse, a port of Python's, has the full text.
-  const license = Buffer.concat([Buffer.from(NOTICE), read('argparse/LICENSE')]);
+  const license = Buffer.concat([Buffer.from(NOTICE), readFileSync(join(argparse!, 'LICENSE'))]);
   const entry = (name: string, data: Uint8Array | undefined): TarEntry => {
     if (!data) throw new Error(`Pyodide's standard library has no ${name}`);
     return { name, type: 'file', mode: 0o644, uid: 0, gid: 0, mtimeSeconds: 0, data };

@@ -1,9 +1,9 @@
 /** Paths of the pinned package versions, the packs (archives of npm packages) and the pack index. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../../..');
-export const PINNED = join(ROOT, 'src/scripts/packs/npm');
+export const LOCK = join(ROOT, 'src/scripts/packs/npm/package-lock.json');
 /** The folder for packs (archives of npm packages), which is served next to the page. */
 export const PACKS = join(ROOT, 'public/packs');
 export const LIST = join(ROOT, 'src/guests/javascript/packages/packed.json');
@@ -74,6 +74,15 @@ export const heldFirst = (wanted: readonly string[]): readonly string[] => [
 /** The file name prefix for a pack (an archive of npm packages). The pack's digest follows the prefix. */
 export const titleOf = (wanted: string): string => wanted.replace(/^@/, '').replaceAll('/', '-');
 
+export const withoutDigest = (pack: string): string => pack.replace(/-[0-9a-f]{16}$/, '');
+
+export const fileOf = (pack: string): string => join(PACKS, `${pack}.pack`);
+export const isMissing = (pack: string): boolean => !existsSync(fileOf(pack));
+
+/** The start of a long list of packs or packages, for a message. */
+export const someOf = (names: readonly string[]): string =>
+  names.slice(0, 5).join(', ') + (names.length > 5 ? ` and ${names.length - 5} more` : '');
+
 export interface PackedPackage {
   readonly name: string;
   readonly version: string;
@@ -106,5 +115,5 @@ export const currentPacks = (): readonly string[] =>
 /** Names of the packs (archives of npm packages) that are embedded in the single-file build of the page. */
 export function heldPacks(): readonly string[] {
   const titles = new Set([...HELD.map(titleOf), 'cpython']);
-  return currentPacks().filter((pack) => titles.has(pack.replace(/-[0-9a-f]{16}$/, '')));
+  return currentPacks().filter((pack) => titles.has(withoutDigest(pack)));
 }

@@ -78,15 +78,3 @@ export function heldMessages(file: string): HeldMessages {
   }
   return held;
 }
-
-/** The current translations in every language's `NAME.po`, by English text and language. */
-export function sharedPassages(name: string): Map<string, Record<string, string>> {
-  const passages = new Map<string, Record<string, string>>();
-  for (const language of Object.keys(LANGUAGES)) {
-    const entries = readPo(readIfThere(`src/i18n/locales/${language}/${name}.po`));
-    for (const { source, translation, isStale } of entries)
-      if (translation && !isStale)
-        passages.set(source, { ...passages.get(source), [language]: translation });
-  }
-  return passages;
-}

@@ -7,6 +7,14 @@ import { keyOf, pluralKeyOf } from '../../i18n/keys';
 import type { Passage } from '../../i18n/po';
 import { proseProblem } from '../../i18n/verify';
 
+const parsed = new Map<string, Tokens>();
+
+/** Cached, because a build reads each English message several times for every language. */
+function parse(text: string): Tokens {
+  if (!parsed.has(text)) parsed.set(text, compileMessageOrThrow(text));
+  return parsed.get(text)!;
+}
+
 /** The forms of a plural, by category. */
 const formsOf = (token: Tokens[number] = '') =>
   Object.entries(typeof token === 'string' ? {} : (token[2] ?? {})).filter(
@@ -28,7 +36,7 @@ const textsOf = (tokens: Tokens) =>
     .split('\0');
 
 export function keyOfPassage({ source, context }: Passage): string {
-  const tokens = compileMessageOrThrow(source);
+  const tokens = parse(source);
   const [one, other] = formsOf(tokens[0]).map(([, form]) => textsOf(form));
   return one && other ? pluralKeyOf(one, other) : keyOf(textsOf(tokens), context);
 }
@@ -54,8 +62,8 @@ const COMMAND =
 /** Why a message's translation can't be used, if there is a reason. */
 export function messageProblem(source: string, translation: string): string | undefined {
   try {
-    const english = compileMessageOrThrow(source);
-    const tokens = compileMessageOrThrow(translation);
+    const english = parse(source);
+    const tokens = parse(translation);
     const unknown = namesOf(tokens).find((name) => !namesOf(english).includes(name));
     if (unknown) return `The translation adds the placeholder {${unknown}}`;
     const lost = source.match(COMMAND)?.find((command) => !translation.includes(command));
@@ -74,7 +82,7 @@ export function messageProblem(source: string, translation: string): string | un
 
 /** Compiles a translation, with its placeholders named as `Catalog` describes. */
 export function compile(source: string, text: string, map?: (text: string) => string): Tokens {
-  const names = namesOf(compileMessageOrThrow(source));
+  const names = namesOf(parse(source));
   const renamed = (tokens: Tokens): Tokens =>
     tokens.map((token) => {
       if (typeof token === 'string') return token;
@@ -82,5 +90,5 @@ export function compile(source: string, text: string, map?: (text: string) => st
       const forms = formsOf(token).map(([category, form]) => [category, renamed(form)]);
       return [`count${names.indexOf(token[0])}`, token[1], Object.fromEntries(forms)];
     });
-  return renamed(compileMessageOrThrow(text, map));
+  return renamed(map ? compileMessageOrThrow(text, map) : parse(text));
 }

@@ -33,9 +33,10 @@ export function walk(
   const enter = (node: Node) => {
     if (visit(node, ancestors) === false) return;
     ancestors.unshift(node);
-    for (const key of visitorKeys[node.type] ?? [])
-      for (const child of [Reflect.get(node, key) as Node | Node[] | null].flat())
-        if (child) enter(child);
+    for (const key of visitorKeys[node.type] ?? []) {
+      const value = Reflect.get(node, key) as Node | (Node | null)[] | null;
+      for (const child of Array.isArray(value) ? value : [value]) if (child) enter(child);
+    }
     ancestors.shift();
   };
   enter(parseSync(file, text, { preserveParens: false }).program);

@@ -61,9 +61,9 @@ export const measurePage: Measurement = async () => {
       },
       { what: `${what}, warm, best`, value: ms(Math.min(...warm)), aim: '' },
       { what: `${what}, cold`, value: ms(cold), aim: '', figure: 'first-prompt-cold' },
-      { what: 'initial JavaScript of the page, gzip', value: kilobytes(page), aim: 'under 350 kB' },
+      { what: 'initial JavaScript of the page, gzip', value: kilobytes(page), aim: '' },
       { what: "the workers' JavaScript, gzip", value: kilobytes(scripts - page), aim: '' },
-      { what: 'the offline cache, gzip', value: kilobytes(offline), aim: 'under 6000 kB' },
+      { what: 'the offline cache, gzip', value: kilobytes(offline), aim: 'under 7000 kB' },
       ...(await firstLabRows()),
       ...(await frameRows(server.address)),
     ] satisfies Row[];

@@ -12,7 +12,7 @@ import { formatClock } from '../state/virtual-time';
 import './run-machines.css';
 
 export function RunMachines() {
-  const { isOlder, homeless, strayedAt, underway } = useSeek();
+  const { isOlder, homeless, strayedAt, missingPack, underway } = useSeek();
   const isNews = homeless !== undefined || strayedAt !== undefined;
   // A new warning opens the panel. The user's choice holds until the next one.
   const news = `${isOlder} ${strayedAt} ${homeless?.machines}`;
@@ -47,7 +47,9 @@ export function RunMachines() {
       {strayedAt !== undefined && (
         <p role="alert">
           <strong>{t`This replay differs from the saved run.`}</strong>{' '}
-          {t`From about ${formatClock(strayedAt).slice(0, 8)} on, the terminal output is different.`}
+          {missingPack
+            ? t`The pack ${missingPack} couldn’t be downloaded. See “Missing packs” in the manual.`
+            : t`From about ${formatClock(strayedAt).slice(0, 8)} on, the terminal output is different.`}
         </p>
       )}
       {homeless && (

@@ -40,6 +40,8 @@ interface SeekState {
   readonly homeless: Homeless | undefined;
   /** The time from which the replay's output differs from the saved run's. */
   readonly strayedAt: number | undefined;
+  /** The pack whose failed download made the replay differ. */
+  readonly missingPack: string | undefined;
 }
 
 interface Homeless {
@@ -56,6 +58,7 @@ export const useSeek = create<SeekState>(() => ({
   isOlder: false,
   homeless: undefined,
   strayedAt: undefined,
+  missingPack: undefined,
 }));
 
 /** Sets `underway` for the duration of a replay. */
@@ -80,9 +83,11 @@ export function followSeeks(): void {
         isOlder: host().isOlder,
         homeless: undefined,
         strayedAt: undefined,
+        missingPack: undefined,
       });
     },
     strayed: (strayedAt) => useSeek.setState({ strayedAt }),
+    noPack: ({ pack, at }) => useSeek.setState({ strayedAt: at, missingPack: pack }),
     noMachines: (machines, run, at) => useSeek.setState({ homeless: { machines, run, at } }),
     branched: (run, leftAt) => {
       const { later } = useSeek.getState();

@@ -1,0 +1,82 @@
+/** Packing: turns published packages, unchanged and with their licenses, into reproducible archives. */
+import { createHash } from 'node:crypto';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'fflate';
+import { writeTar, type TarEntry } from '../../lib/go-compat';
+import { writeAtomically } from '../generate/write';
+import { cpythonFiles } from './cpython';
+import { download } from './download';
+import { specOf, type Locked, type Pinned } from './lock';
+import { PACKS, someOf } from './paths';
+
+/** Yields the files of a package, without the nested packages that npm installed in it. */
+function* filesOf(folder: string, title: string, { bin = {} }: Locked): Generator<TarEntry> {
+  const programs = new Set(Object.values(bin).map((path) => path.replace(/^\.\//, '')));
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => !path.startsWith('node_modules/'));
+  for (const path of paths.sort())
+    yield {
+      name: `${title}/${path}`,
+      type: 'file',
+      mode: programs.has(path) ? 0o755 : 0o644,
+      uid: 0,
+      gid: 0,
+      mtimeSeconds: 0,
+      data: readFileSync(join(folder, path)),
+    };
+}
+
+/** Throws unless the package has a license file or a license field in its package.json. */
+function checkLicence(folder: string): void {
+  const about = readFileSync(join(folder, 'package.json'), 'utf8');
+  const hasFile = readdirSync(folder).some((file) => /^(licen[cs]e|copying)/i.test(file));
+  if (!hasFile && !/"licen[cs]es?"/.test(about)) throw new Error(`${folder} has no license file`);
+}
+
+function entriesOf(
+  title: string,
+  packages: readonly Pinned[],
+  folders: readonly string[],
+): TarEntry[] {
+  if (title === 'cpython') return cpythonFiles(folders);
+  folders.forEach(checkLicence);
+  return packages.flatMap((each, i) => [...filesOf(folders[i]!, specOf(each), each)]);
+}
+
+/**
+ * Writes the packs whose packages are all available, and prints the packages that aren't. Returns the names of the
+ * written packs, by title.
+ */
+export function writePacks(
+  recipes: ReadonlyMap<string, readonly Pinned[]>,
+  target = PACKS,
+): ReadonlyMap<string, string> {
+  const written = new Map<string, string>();
+  if (recipes.size === 0) return written;
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-packs-'));
+  try {
+    const wanted = [...recipes.values()].flat();
+    const found = download(wanted, folder);
+    const lost = wanted.map(specOf).filter((spec) => !found.has(spec));
+    if (lost.length > 0)
+      console.error(
+        `npm could not download ${someOf(lost)}. To see why, run "npm cache add ${lost[0]}".`,
+      );
+    for (const [title, packages] of recipes) {
+      const folders = packages.flatMap((each) => found.get(specOf(each)) ?? []);
+      if (folders.length < packages.length) continue;
+      const bytes = gzipSync(writeTar(entriesOf(title, packages, folders)), { level: 6, mtime: 0 });
+      const name = `${title}-${createHash('sha256').update(bytes).digest('hex').slice(0, 16)}`;
+      writeAtomically(join(target, `${name}.pack`), bytes);
+      written.set(title, name);
+    }
+    return written;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
