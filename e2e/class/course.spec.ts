@@ -15,7 +15,7 @@ const drydock = (...args: string[]) =>
   execFileSync(process.execPath, ['src/bin/command.js', ...args], { encoding: 'utf8' });
 
 test('a published course has a plan, slides and progress for each term', async ({ page }, info) => {
-  drydock('site', info.outputPath('site'), '--course', 'e2e/golden/next/my-course');
+  drydock('site', info.outputPath('site'), '--course', 'e2e/golden/samples/my-course');
   const site = new Site(info.outputPath('site'));
   await site.open();
   try {

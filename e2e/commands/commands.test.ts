@@ -89,7 +89,7 @@ const COMMANDS: readonly Command[] = [
   [`${DRYDOCK} try docs/stacks/no-restart.yml --nodes 1 --fail-on outage`, /never comes back/i, 1],
   [`${DRYDOCK} real --help`, /--sessions/],
   [`${DRYDOCK} grade ${CLASS}/assignment.json ${CLASS}/ann.json --today`, /^Ann +3\/3 /m],
-  [`${DRYDOCK} grades e2e/golden/next/gradebook.jsonl`, /^Ana Núñez +8 /m],
+  [`${DRYDOCK} grades e2e/golden/samples/gradebook.jsonl`, /^Ana Núñez +8 /m],
   [`${DRYDOCK} labs ${GOLDEN}/own-lab --read`, /^2 read, 0 failed$/m],
   [`${DRYDOCK} labs src/sim/loop/demos/content/01-leader-crash.md`, /^1 proved, 0 failed$/m],
   [`${DRYDOCK} site "${scratch}/site"`, /\d+ files/],

@@ -8,7 +8,7 @@ test('goals fill in, the run judges a click, and a slider changes an experiment'
 }) => {
   await page.route(
     ({ pathname }) => pathname === '/lab.md',
-    (route) => route.fulfill({ path: 'e2e/golden/next/picture-lab.md' }),
+    (route) => route.fulfill({ path: 'e2e/golden/samples/picture-lab.md' }),
   );
   await openPage(page, '/?nodes=1&lab=./lab.md');
   const next = page.locator('.guide-next', { hasText: /Next|Finish/ });

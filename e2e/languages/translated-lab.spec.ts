@@ -16,7 +16,7 @@ import { inGateIf } from '../helpers/gate';
 const read = (path: string) => readFileSync(path, 'utf8');
 const FOLDER = ownLabFolder('01-first-container');
 const LAB = parseLab('01-first-container', read(`${FOLDER}/lab.md`));
-const OWN = 'e2e/golden/next/translated-lab';
+const OWN = 'e2e/golden/samples/translated-lab';
 const SCREENS = [
   { width: 1366, height: 657 },
   { width: 390, height: 844 },

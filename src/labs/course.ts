@@ -45,6 +45,8 @@ export interface CourseEntry {
 export interface Course extends CourseEntry {
   /** The default school term, or ''. */
   readonly term: string;
+  /** The release whose built-in labs are assigned, from the URL. The default is the first that had courses. */
+  readonly release?: string | undefined;
   /** The teacher's notes on the whole course. */
   readonly plan: readonly PlanSection[];
   readonly weeks: readonly Week[];

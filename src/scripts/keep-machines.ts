@@ -1,7 +1,8 @@
 /**
  * `npm run gen:release -- COMMIT`: builds and archives a release's simulator, so that every later release can
  * replay that release's saved runs exactly. COMMIT may also be the simulator build name recorded in a saved
- * run; the Git history is then searched for the matching commit. See CONTRIBUTING.md#release.
+ * run; the Git history is then searched for the matching commit. It also archives the release's labs.
+ * See CONTRIBUTING.md#release.
  */
 import { execFileSync, execSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -9,15 +10,18 @@ import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { build, type Rolldown } from 'vite';
 import { FIRST } from '../host/machines';
+import { LAB_RELEASES } from '../labs/released/releases';
+import { archiveLabs } from './machines/archive-labs';
 import { PACKER, PACK_LIST, writeArchive } from './machines/archive';
 import { nameOfCommit } from './machines/name';
 import { exitOnHelp } from '../testing/usage';
 
 const root = join(import.meta.dirname, '../..');
 const LIST = join(root, 'src/host/older/kept.json');
+const LABS = 'src/labs/released';
 const USAGE = `Usage:  npm run gen:release -- COMMIT
 
-Archive the simulator build of a commit, so that its saved runs keep replaying`;
+Archive the simulator build and the labs of a commit, so that its saved runs and assignments keep working`;
 
 type File = readonly [path: string, bytes: Uint8Array];
 
@@ -98,6 +102,10 @@ async function packingFiles(commit: string, checkout: string): Promise<File[]> {
   ];
 }
 
+/** An earlier commit is archived only to replay a run, and must not become the latest release of the labs. */
+const hasNewerLabs = (commit: string) =>
+  git('rev-list', '-1', `${LAB_RELEASES.at(-1)!.name}..${commit}`, '--', 'src/labs/content') !== '';
+
 async function keep(commit: string, messages: number): Promise<string> {
   const name = commit.startsWith(FIRST) ? FIRST : nameOfCommit(root, commit);
   const checkout = mkdtempSync(join(tmpdir(), 'drydock-machines-'));
@@ -116,6 +124,8 @@ async function keep(commit: string, messages: number): Promise<string> {
     const list = JSON.parse(readFileSync(LIST, 'utf8')) as Record<string, unknown>;
     list[name] = { commit, entry: scripts[0], messages };
     writeFileSync(LIST, `${JSON.stringify(list, undefined, 2)}\n`);
+    if (hasNewerLabs(commit) && archiveLabs(checkout, commit.slice(0, 8), join(root, LABS)))
+      console.log(`Commit ${LABS}.`);
     return name;
   } finally {
     git('worktree', 'remove', '--force', checkout);

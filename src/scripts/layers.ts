@@ -128,6 +128,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/markdown.ts',
   'src/labs/real-limits.ts',
   'src/labs/released-steps.ts',
+  'src/labs/released/index.ts',
   'src/labs/texts.ts',
   'src/labs/translation/graded.ts',
   'src/labs/translation/review.ts',

@@ -11,7 +11,7 @@ import { verifyAll } from '../labs/inline-machines';
 import { playSlides } from './play-slides';
 import { courseFiles, readCourse } from './read-course';
 
-const GOLDEN = 'e2e/golden/next/my-course';
+const GOLDEN = 'e2e/golden/samples/my-course';
 
 function changed(file: string, change: (text: string) => string): string {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-course-'));

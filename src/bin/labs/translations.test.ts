@@ -8,7 +8,7 @@ import { unpackTexts } from '../../ui/guide/workshop/unpack';
 import { readBuiltIn } from './built-in';
 import { verifyLabs } from './main';
 
-const GOLDEN = 'e2e/golden/next/translated-lab';
+const GOLDEN = 'e2e/golden/samples/translated-lab';
 const PO = readFileSync(`${GOLDEN}/es.po`, 'utf8');
 
 let root: string;

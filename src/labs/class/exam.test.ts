@@ -94,7 +94,7 @@ describe('the students’ copy', () => {
 it('gives a student of the golden exam the same variation and order', () => {
   for (const copy of ['teacher', 'student']) {
     const lab = labFor(
-      readAssignment(readFileSync(`e2e/golden/next/exam-${copy}.json`, 'utf8')),
+      readAssignment(readFileSync(`e2e/golden/samples/exam-${copy}.json`, 'utf8')),
       'Ann',
     );
     expect(outlineOf(lab)).toMatchObject({

@@ -37,7 +37,7 @@ test('the golden short link opens', async () => {
     readFileSync(new URL(`../../../e2e/golden/${name}`, import.meta.url), 'utf8');
   const whole = readAssignment(read('class-1/assignment.json'));
   const files = () => Promise.resolve(new Map(whole.labs[0]!.files));
-  expect(await openAssignment(read('next/short-link.txt'), files)).toEqual(whole);
+  expect(await openAssignment(read('samples/short-link.txt'), files)).toEqual(whole);
 });
 
 test.each([

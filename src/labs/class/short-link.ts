@@ -46,7 +46,7 @@ export function shortHash(whole: Assignment, ids: readonly (string | undefined)[
  */
 export async function openAssignment(
   text: string,
-  builtInFiles: (id: string) => Promise<ReadonlyMap<string, string>>,
+  builtInVersion: (id: string, digest?: string) => Promise<ReadonlyMap<string, string>>,
   kept?: (id: string) => Assignment | undefined,
 ): Promise<Assignment> {
   const { data } = SHORT.safeParse(assignmentJson(text));
@@ -57,7 +57,7 @@ export async function openAssignment(
     const [id, digest] = builtIn[i] ?? [];
     if (id === undefined) continue;
     lab.files = known?.labs[i]?.files ?? [];
-    if (filesDigest(lab.files) !== digest) lab.files = [...(await builtInFiles(id))];
+    if (filesDigest(lab.files) !== digest) lab.files = [...(await builtInVersion(id, digest))];
     if (filesDigest(lab.files) !== digest)
       throw new Error(
         english`the link needs another release’s version of the lab “${id}”. Use the assignment’s file instead`,

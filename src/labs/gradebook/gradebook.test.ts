@@ -273,7 +273,7 @@ describe('a gradebook file', () => {
   });
 
   it('of format 1 opens whole', () => {
-    const text = readFileSync('e2e/golden/next/gradebook.jsonl', 'utf8');
+    const text = readFileSync('e2e/golden/samples/gradebook.jsonl', 'utf8');
     expect(tableOf(new Gradebook(gradebook.readGradebook(text)))).toEqual([
       'Aaron Copy|8',
       'Ana Núñez|8',

@@ -58,16 +58,28 @@ const builtInPo = async (lab: Pick<Lab, 'title'>, language: string) =>
     .get(poFile(language))?.()
     .catch(() => undefined);
 
-function variedOverlay(po: string, { lab, files = [] }: LabSource): Overlay {
+/** The current translation lacks the passages that were edited after an assignment copied the lab. */
+async function builtInPos({ lab, files }: Source & { lab: Pick<Lab, 'title'> }, language: string) {
+  const earlier =
+    files === undefined
+      ? []
+      : await import('../released')
+          .then(({ earlierTranslations }) => earlierTranslations(lab.title, language, files))
+          .catch(() => []);
+  return [(await builtInPo(lab, language)) ?? '', ...earlier];
+}
+
+function variedOverlay(pos: string | readonly string[], { lab, files = [] }: LabSource): Overlay {
   const fill = filledFor(lab);
   const changes = substitutionsIn(files)?.map((change) => (text: string) => fill(change(text)));
-  return overlayOf(po, changes ?? [fill]);
+  const overlays = [pos].flat().map((po) => overlayOf(po, changes ?? [fill]));
+  return (text) => overlays.map((find) => find(text)).find((found) => found !== undefined);
 }
 
 /** Downloads what is needed to translate any variant of the labs with these titles. */
 export async function labOverlays(titles: readonly string[], language: string) {
   const downloads = [...new Set(titles)].map(
-    async (title) => [title, await builtInPo({ title }, language)] as const,
+    async (title) => [title, await builtInPos({ lab: { title }, files: [] }, language)] as const,
   );
   const builtIn = new Map(await Promise.all(downloads));
   return (source: LabSource): Overlay => {
@@ -89,8 +101,9 @@ async function labOverlay(language: string, source: Sources['lab']) {
   if (!source) return undefined;
   const { lab } = source;
   // An assigned copy of a built-in lab uses the built-in translation. An exam brings its own, which has no hints.
-  const po = (await ownPo(language, source)) ?? (lab.isExam ? '' : await builtInPo(lab, language));
-  return { find: variedOverlay(po ?? '', source), isEnglish: cardTitled(lab.title) !== undefined };
+  const po =
+    (await ownPo(language, source)) ?? (lab.isExam ? '' : await builtInPos(source, language));
+  return { find: variedOverlay(po, source), isEnglish: cardTitled(lab.title) !== undefined };
 }
 
 export async function contentOf(language: string, sources: Sources): Promise<Content> {

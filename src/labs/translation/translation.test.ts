@@ -10,7 +10,7 @@ import { demoOverlayOf, filledFor, overlayOf } from './overlay';
 import { passageProblem } from './passage-problem';
 import { labPassages } from './passages';
 
-const golden = (name: string) => readFileSync(`e2e/golden/next/translated-lab/${name}`, 'utf8');
+const golden = (name: string) => readFileSync(`e2e/golden/samples/translated-lab/${name}`, 'utf8');
 const [TEXT, PO] = [golden('lab.md'), golden('es.po')];
 const poOf = (source: string, translation: string) => writePo([{ source, translation }], 'es');
 

@@ -11,7 +11,7 @@ type Chunk = Rolldown.OutputChunk;
 
 const SCRIPTS = ['launch-page', 'framed-page'];
 const PART = /\/src\/guests\/parts\/(\w+)\.ts$/;
-const LAB = /\/src\/labs\/content\//;
+const LAB = /\/src\/labs\/(content\/|released\/.*\.gz\b)/;
 const TRANSLATION = /\/src\/labs\/content\/.+\.po\b/;
 const PSEUDO_FILES = `assets/lang.${PSEUDO}.`;
 /** Upload limits are small, so system fonts draw the letters that no shipped language has. */

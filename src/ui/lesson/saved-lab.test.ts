@@ -108,7 +108,7 @@ describe('work in a lab that was edited since', () => {
 });
 
 test('the golden lab with cards opens at its saved card', () => {
-  const golden = (name: string) => readFileSync(`e2e/golden/next/${name}`, 'utf8');
+  const golden = (name: string) => readFileSync(`e2e/golden/samples/${name}`, 'utf8');
   const lab = parseLab('', golden('cards-lab.md'));
   expect(readSavedLab(JSON.parse(golden('lab-state.json')), lab, true)).toMatchObject({
     progress: { step: 0, cards: { open: 1 } },

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { readStack } from '../../../model/stack';
 import { LINK, unpackStack } from './stack-link';
 
-const packed = readFileSync('e2e/golden/next/stack-link.txt', 'utf8').trim().split(LINK)[1]!;
+const packed = readFileSync('e2e/golden/samples/stack-link.txt', 'utf8').trim().split(LINK)[1]!;
 
 test('a shared stack opens with its corrections', () => {
   expect(readStack(unpackStack(packed)!)).toMatchObject({

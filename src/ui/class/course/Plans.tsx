@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { inContext, t } from '../../../i18n';
 import { linkWarnings, type Assignment } from '../../../labs/class';
 import { TERM_MAX, type Course, type PlanSection } from '../../../labs/course';
+import { LAB_RELEASES } from '../../../labs/released';
 import { pageAddress, setAssignment } from '../teacher/teach-store';
 import { courseUrl } from './address';
 import type { CourseWork } from './assignments';
@@ -12,6 +13,7 @@ import { WorkButton } from './WorkButton';
 export function TeacherOverview({ course }: { readonly course: Course }) {
   const [term, setTerm] = useState(course.term);
   const link = pageAddress() + courseUrl(course);
+  const latest = LAB_RELEASES.at(-1)!.name;
   return (
     <>
       <h1>{course.title}</h1>
@@ -19,7 +21,7 @@ export function TeacherOverview({ course }: { readonly course: Course }) {
         className="course-term"
         onSubmit={(event) => {
           event.preventDefault();
-          location.assign(courseUrl({ id: course.id, term }, ''));
+          location.assign(courseUrl({ ...course, term }, ''));
         }}
       >
         <label className="class-field">
@@ -34,6 +36,13 @@ export function TeacherOverview({ course }: { readonly course: Course }) {
         <button type="submit" className="class-button">{t`Set the term`}</button>
       </form>
       <p>{t`Each term has its own assignments, which refuse work from other terms. Set the term first, and bookmark this page.`}</p>
+      {(course.release ?? LAB_RELEASES[0]!.name) !== latest && (
+        <p>
+          <a
+            href={courseUrl({ ...course, release: latest }, '')}
+          >{t`Start over with new assignments that use the latest labs`}</a>
+        </p>
+      )}
       {term === course.term && (
         <label className="class-field">
           {t`Link for your students`}

@@ -1,6 +1,7 @@
 /** The assignments of a course. The student's page and the teacher's derive the same ones, so no file has to travel. */
 import type { Assignment } from '../../../labs/class';
 import type { Course, CourseLab, Week } from '../../../labs/course';
+import { builtInVersion, digestIn } from '../../../labs/released';
 import { Fingerprint } from '../../../lib/base';
 
 /** A week's assignment or, with `practice`, one of the course's own labs. */
@@ -10,17 +11,20 @@ export interface CourseWork {
   readonly practice?: CourseLab;
 }
 
-/** The ID doesn't depend on the labs' text, so a correction keeps the students' work. A new term changes it. */
+/** The ID doesn't depend on the labs' text, so a correction keeps the students' work. A new term or release changes it. */
 export const assignmentId = ({ course, week, practice }: CourseWork): string =>
   new Fingerprint()
-    .text(JSON.stringify([course.id, course.term.toLowerCase(), week.id, practice?.id]))
+    .text(
+      JSON.stringify([course.id, course.term.toLowerCase(), week.id, practice?.id]) +
+        (course.release ?? ''),
+    )
     .digest();
 
 export async function assignmentOf(work: CourseWork): Promise<Assignment> {
   const { course, week, practice } = work;
-  const { makeAssignment, pickBuiltIn, picked } = await import('../teacher/make-assignment');
+  const { makeAssignment, picked } = await import('../teacher/make-assignment');
   const picks = (practice ? [practice] : week.assignment).map(async ({ id, files }) =>
-    files ? picked(id, new Map(files)) : pickBuiltIn(id),
+    picked(id, files ? new Map(files) : await builtInVersion(id, digestIn(course.release, id))),
   );
   const choices = {
     title: (practice ?? week).title,

@@ -28,7 +28,8 @@ export async function draw(place: HTMLElement): Promise<void> {
   const id = query.get('course')!;
   const written = COURSE_ID.test(id) ? await fetchJson<Course>(courseFile(id)) : undefined;
   const term = query.get('term')?.trim().slice(0, TERM_MAX);
-  const course = written && { ...written, term: term || written.term };
+  const release = query.get('release') || undefined;
+  const course = written && { ...written, term: term || written.term, release };
   const plan = query.get('plan');
   const page = await (course ? pageOf(course, plan) : listPage(id));
   printInLightTheme();

@@ -4,7 +4,7 @@ import { english, t } from '../../../i18n';
 import * as grading from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
 import * as gradebook from '../../../labs/gradebook';
-import { builtInFiles } from '../../../labs/texts';
+import { builtInVersion } from '../../../labs/released';
 import { gatherFiles } from '../../kit/dropped-files';
 import { setAssignment, useTeach } from '../teacher/teach-store';
 import { keepSubmissions } from './book-db';
@@ -97,7 +97,7 @@ async function takeGradebook(file: File): Promise<void> {
 /** A student could send an assignment too, so it never changes the grading without a question. */
 async function takeAssignment(file: File): Promise<void> {
   const text = await readTextFile(file.slice(0, 4 * grading.ASSIGNMENT_MAX_BYTES));
-  const offered = await grading.openAssignment(text, builtInFiles, (id) => book.assignment(id));
+  const offered = await grading.openAssignment(text, builtInVersion, (id) => book.assignment(id));
   const own = book.assignment(offered.id);
   const trial = new gradebook.Gradebook(book.all('assignment')).addAssignment(offered);
   const rules = (each: grading.Assignment) =>

@@ -10,7 +10,7 @@ import {
 } from '../../../labs/class';
 import type { Assignment, Cell, Part } from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
-import { builtInFiles } from '../../../labs/texts';
+import { builtInVersion } from '../../../labs/released';
 import { useLab } from '../../lesson/lab-store';
 import { requestPersistence } from '../../runs/persistence';
 import { loadRecords } from './record-storage';
@@ -58,7 +58,7 @@ export function takeAssignment(offered: Assignment, name = keptName(offered.id))
 async function takeAssignmentText(text: string): Promise<void> {
   try {
     await loadRecords();
-    takeAssignment(await openAssignment(text, builtInFiles, keptAssignment));
+    takeAssignment(await openAssignment(text, builtInVersion, keptAssignment));
   } catch (error) {
     const trouble = t`This assignment can’t be opened: ${translated((error as Error).message)}.`;
     useDesk.setState({ assignment: undefined, trouble });

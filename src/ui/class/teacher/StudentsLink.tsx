@@ -11,6 +11,7 @@ import {
   studentCopy,
   type Assignment,
 } from '../../../labs/class';
+import { RELEASED_LABS } from '../../../labs/released';
 import { builtInFiles } from '../../../labs/texts';
 import { copyText } from '../../kit/clipboard';
 import { useClass } from './class-store';
@@ -19,9 +20,12 @@ import { pageAddress } from './teach-store';
 async function hashesOf(assignment: Assignment) {
   const copy = studentCopy(assignment);
   const ids = partsOf(copy, '').map(async ({ lab }, i) => {
+    const digest = filesDigest(copy.labs[i]!.files);
+    const released = RELEASED_LABS.find((each) => each.digest === digest);
+    if (released) return released.id;
     const id = LAB_INDEX.find(({ title }) => title === lab.title)?.id;
     const files = id === undefined ? [] : await builtInFiles(id).catch(() => []);
-    return filesDigest([...files]) === filesDigest(copy.labs[i]!.files) ? id : undefined;
+    return filesDigest([...files]) === digest ? id : undefined;
   });
   return {
     assignment,
@@ -57,7 +61,7 @@ export function StudentsLink({ assignment }: { readonly assignment: Assignment }
       {short !== whole && (
         <label>
           <input type="checkbox" checked={isWhole} onChange={() => setWhole(!isWhole)} />{' '}
-          {t`Include the labs’ text. A short link stops working if an update of this site changes its labs.`}
+          {t`Include the labs’ text. A short link works only on sites that have this version of its labs.`}
         </label>
       )}
       <div className="class-row">
