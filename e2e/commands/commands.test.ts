@@ -61,7 +61,7 @@ const COMMANDS: readonly Command[] = [
     'npm run labs -- src/labs/content/1-containers/01-first-container --engine 28',
     /^1 proved, 0 failed$/m,
   ],
-  [`${DRYDOCK} labs e2e/golden/next/my-course`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
+  [`${DRYDOCK} labs e2e/golden/samples/my-course`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
   ['npm run translations -- es', /es: \d+ missing, \d+ stale, 0 wrong/],
   ['npm run gen:limits -- --check', UP_TO_DATE],
   ['npm run gen:support -- --check', UP_TO_DATE],

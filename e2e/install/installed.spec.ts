@@ -56,7 +56,11 @@ test('the installed package runs what earlier releases ran', async () => {
   const tarball = installed.pack(ROOT, '--ignore-scripts');
   expect(statSync(tarball).size).toBeLessThan(BUDGETS.package);
   installed.installTarball(tarball);
-  for (const [release, labCount] of Object.entries({ '332bc3f9': 2, '7d17cb3f': 3 })) {
+  for (const [release, labCount] of Object.entries({
+    '332bc3f9': 2,
+    '7d17cb3f': 3,
+    '7b020bd7': 1,
+  })) {
     installed.copy(goldenPath(release, 'program.test.mjs'), `${release}.test.mjs`);
     const report = installed.node('--test', '--test-reporter=tap', `${release}.test.mjs`);
     expect(report).toContain('# pass 3\n# fail 0');

@@ -7,6 +7,7 @@ import * as grading from '../../src/labs/class';
 import { expectedOf, goldenPath, readGolden, runsOf } from '../../src/testing/compatibility/golden';
 import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { replacementOf } from '../helpers/first-edition';
+import { openLink, openStorage } from '../helpers/golden';
 import { skipPreloading } from '../helpers/preloading';
 import { front, openPage, prompt, shows, type } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
@@ -15,50 +16,6 @@ import { inGateIf } from '../helpers/gate';
 test.beforeEach(skipPreloading);
 
 const REPLAY = { timeout: 180_000 };
-
-interface Stored {
-  readonly localStorage: Record<string, string>;
-  readonly indexedDB: {
-    readonly name: string;
-    readonly version: number;
-    readonly stores: Record<
-      string,
-      { keyPath: string | null; records: { key: IDBValidKey; value: unknown }[] }
-    >;
-  };
-}
-
-/** Restores the saved localStorage and IndexedDB contents. Runs in the browser. */
-async function restore(json: string): Promise<void> {
-  const stored = JSON.parse(json, (_key, value: { $bytes?: string } | null) =>
-    value?.$bytes === undefined
-      ? value
-      : Uint8Array.from(atob(value.$bytes), (c) => c.charCodeAt(0)),
-  ) as Stored;
-  for (const [key, value] of Object.entries(stored.localStorage)) localStorage.setItem(key, value);
-  const opening = indexedDB.open(stored.indexedDB.name, stored.indexedDB.version);
-  opening.onupgradeneeded = () => {
-    for (const [name, { keyPath, records }] of Object.entries(stored.indexedDB.stores)) {
-      const store = opening.result.createObjectStore(name, { keyPath });
-      for (const { key, value } of records) store.put(value, keyPath === null ? key : undefined);
-    }
-  };
-  await new Promise((resolve, reject) =>
-    Object.assign(opening, { onsuccess: resolve, onerror: reject }),
-  );
-  opening.result.close();
-}
-
-async function openLink(page: Page, release: string, file: string): Promise<void> {
-  const { search, hash } = new URL(readGolden(release, file));
-  await openPage(page, `/${search}${hash}`);
-}
-
-async function openStorage(page: Page, release: string): Promise<void> {
-  await page.goto('/notices.txt');
-  await page.evaluate(restore, readGolden(release, 'browser/storage.json'));
-  await openPage(page, '/');
-}
 
 async function openTalk(page: Page, release: string, place = ''): Promise<void> {
   await page.route('**/talk.md', (route) =>

@@ -1,9 +1,8 @@
 /** Tests that a teacher's files from 7d17cb3f still give the results in e2e/golden/7d17cb3f/class/README.md. */
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { runGrade } from '../../bin/class/grade';
 import { runGrades } from '../../bin/class/grades';
@@ -12,31 +11,11 @@ import { ClassStore } from '../../bin/class/store';
 import { verifyLabs } from '../../bin/labs/main';
 import * as grading from '../../labs/class';
 import { canvasSheet, moodleWorksheet } from '../class/lms-files';
+import { outputOf, scratchFolder } from './commands';
 import { goldenPath, readGolden } from './golden';
 
 const pathOf = (...path: string[]) => goldenPath('7d17cb3f', 'class', ...path);
 const read = (file: string) => readGolden('7d17cb3f', 'class', file);
-
-function scratchFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-golden-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  return folder;
-}
-
-/** Runs a command, which must succeed, and returns its output. */
-async function outputOf(command: () => Promise<void>): Promise<string> {
-  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
-  const errors = vi.spyOn(console, 'error').mockImplementation(() => undefined);
-  try {
-    await command();
-    const output = log.mock.calls.join('\n');
-    expect(process.exitCode ?? 0, `${output}\n${errors.mock.calls.join('\n')}`).toBe(0);
-    return output;
-  } finally {
-    process.exitCode = undefined;
-    for (const spy of [log, errors]) spy.mockRestore();
-  }
-}
 
 test('the lab is verified on each Docker version', async () => {
   const output = await outputOf(() => verifyLabs([pathOf('shop-lab.md')], 'drydock labs'));

@@ -134,12 +134,16 @@ test.each(runsOf('752ef0b'))('752ef0b: %s', async (name) => {
 });
 
 /** The exports of My runs, and the runs that they show. */
-const EXPORTED = { '332bc3f9': '05-lab-half-done', '7d17cb3f': '02-lab-with-answers' };
+const EXPORTED = {
+  '332bc3f9': '05-lab-half-done',
+  '7d17cb3f': '02-lab-with-answers',
+  '7b020bd7': undefined,
+};
 
 for (const [release, exported] of Object.entries(EXPORTED)) {
   const links = [
     ...runsOf(release).map((name) => [`${name}/link.txt`, name] as const),
-    ['browser/my-runs-export.txt', exported] as const,
+    ...(exported ? [['browser/my-runs-export.txt', exported] as const] : []),
   ];
   test.each(links)(`${release}: %s`, async (file, name) => {
     const { host } = await open(readGolden(release, file));

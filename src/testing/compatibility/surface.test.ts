@@ -10,6 +10,7 @@ import about from '../../../package.json' with { type: 'json' };
 import { readOptions } from '../../backend/options';
 import { ENGINE_ROUTES } from '../../docker/engine';
 import { InlineCluster } from '../../host/inline';
+import { LANGUAGES, PSEUDO } from '../../i18n';
 import { readCollection } from '../../labs/collection';
 import { allLabs } from '../../labs/every-lab';
 import { SEQUELS } from '../../labs/sequels';
@@ -21,6 +22,7 @@ import { embedOptions } from '../../ui/embed/options';
 import { optionsFromAddress, type SessionOptions } from '../../ui/state/cluster';
 import { readServeOptions } from '../../bin/serve/options';
 import { readGolden } from './golden';
+import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 
 interface Offered {
   readonly scripts: readonly string[];
@@ -50,7 +52,7 @@ const third = JSON.parse(fileOf('7d17cb3f.json')) as Readonly<
 >;
 
 it('every npm script', () => {
-  const scripts = [...offered.scripts, ...second.scripts, ...third.scripts];
+  const scripts = [...offered.scripts, ...second.scripts, ...third.scripts, ...fourth.scripts];
   expect(Object.keys(about.scripts)).toEqual(expect.arrayContaining(scripts));
 });
 
@@ -85,6 +87,10 @@ it('every flag of serve', () => {
     address: '0.0.0.0',
   });
   expect(readServeOptions(['--nodes', '5000'])).toMatchObject({ nodes: 5000 });
+  expect(readServeOptions(['--container-start=2s', '--engine-version=29'])).toMatchObject({
+    containerStartUs: 2_000_000,
+    engineVersion: '29.7.2',
+  });
   expect(readServeOptions([])).toMatchObject({ nodes: 3, port: 2375, seed: 1, kind: 'inline' });
 });
 
@@ -133,13 +139,16 @@ it.each([
   ['scripts/test-browsers.ts', 'link'],
   ['testing/bench.ts', 'quick'],
   ['testing/real/labs.ts', 'plays'],
-  ['bin/labs/main.ts', 'engine read type write'],
-  ['bin/class/main.ts', 'host port state cert key no-open'],
-  ['bin/class/grade.ts', 'csv today limit'],
+  ['bin/labs/main.ts', 'engine read type write slips translate'],
+  ['bin/class/main.ts', 'host port state cert key no-open name'],
+  ['bin/class/grade.ts', 'csv today limit book points'],
+  ['bin/class/grades.ts', 'csv feedback sheet out column term'],
+  ['bin/site.ts', 'course'],
+  ['bin/try/options.ts', 'advise env fail-on html json managers name nodes'],
 ])('%s accepts the flags %s', (file, flags) => {
   const source = readFileSync(join(import.meta.dirname, '../..', file), 'utf8');
   for (const flag of flags.split(' '))
-    expect(source).toMatch(new RegExp(`[ ']${flag}'?: \\{ type: |'--${flag}'`));
+    expect(source).toMatch(new RegExp(`[ ']${flag}'?: (\\{ type: |(\\{ \\.{3})?TEXT)|'--${flag}'`));
 });
 
 it('every route of the Engine API', () => {
@@ -166,14 +175,31 @@ it.each(offered.chaos.map((lines) => [lines.join('; '), lines] as const))(
   },
 );
 
-it('every chaos command of 7d17cb3f', () => {
+it('every chaos command of 7d17cb3f, and the traffic options of 7b020bd7', () => {
   // Racks and zones need more than 25 nodes.
   const cluster = new InlineCluster({ seed: 1, nodes: 26, hub: 'real' });
   cluster.runFor(1_000_000);
-  for (const line of third.chaos) {
+  const target =
+    'traffic add a port=80 service=web protocol=http host=a.test path=/ rate=5 expect=200 timeout=2s slow=1s keep-alive';
+  for (const line of [...third.chaos, target]) {
     const { exitCode, text } = cluster.chaos(line);
     expect.soft(exitCode, `${line}: ${text}`).toBe(0);
   }
+});
+
+it.each(fourth.checks)('the check sentence %s', (sentence) => {
+  const text = `---\nformat: 2\nnodes: 3\n---\n## One\n~~~check\n${sentence}\n~~~\n`;
+  expect(parseLab('x', text).steps[0]!.checks).toMatchObject([{ sentence }]);
+});
+
+it('the URL options of 7b020bd7', () => {
+  const search = '?engine=29&container-start=2s';
+  const options = { engineVersion: '29.7.2', containerStartUs: 2_000_000 };
+  expect(optionsFromAddress(search)).toMatchObject(options);
+  expect(embedOptions({ search, hash: '' }).session).toMatchObject(options);
+  expect([...Object.keys(LANGUAGES), PSEUDO]).toEqual(
+    expect.arrayContaining(['es', 'pt-BR', 'zh-CN', 'en-XA']),
+  );
 });
 
 it('every ready-made failure', () => {

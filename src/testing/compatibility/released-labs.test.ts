@@ -1,0 +1,82 @@
+/** Tests that released short links and course weeks keep their labs, whatever the built-in labs are today. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readCourse } from '../../bin/course/read-course';
+import { filesDigest, openAssignment, readAssignment } from '../../labs/class';
+import { builtInVersion, RELEASED_LABS } from '../../labs/released';
+import {
+  archiveFile,
+  labVersion,
+  unpackArchive,
+  type LabStore,
+} from '../../labs/released/releases';
+import { parseLab } from '../../labs/texts';
+import { assignmentOf } from '../../ui/class/course/assignments';
+import { goldenPath, readGolden } from './golden';
+import released from './testdata/7b020bd7.json' with { type: 'json' };
+
+const WEEK_1 = readAssignment(readGolden('7b020bd7', 'class/week1/assignment.json'));
+const LINK = readGolden('7b020bd7', 'class/week1/short.link.txt');
+
+const openWith = (store: LabStore) =>
+  openAssignment(LINK, (id, digest) => labVersion(store, id, digest));
+const edited = () => Promise.resolve(new Map([['lab.md', 'Edited']]));
+const offline = () => Promise.reject(new Error('offline'));
+
+test('the short link opens after its labs were edited', async () => {
+  const archive = (release: string) =>
+    Promise.resolve(unpackArchive(readFileSync(`src/labs/released/${archiveFile(release)}`)));
+  expect(await openWith({ current: edited, archive })).toEqual(WEEK_1);
+});
+
+test('only an edited lab needs a download', async () => {
+  const current = (id: string) =>
+    Promise.resolve(new Map(WEEK_1.labs[id === '01-environment' ? 0 : 1]!.files));
+  expect(await openWith({ current, archive: offline })).toEqual(WEEK_1);
+  await expect(openWith({ current: edited, archive: offline })).rejects.toThrow(
+    '“01-environment” couldn’t be downloaded',
+  );
+});
+
+async function firstWeek(folder: string, fromUrl: { term?: string; release?: string } = {}) {
+  const { course } = await readCourse(folder);
+  return assignmentOf({ course: { ...course, ...fromUrl }, week: course.weeks[0]! });
+}
+
+test('a week keeps its assignment, unless the link names a release', async () => {
+  const [folder, term] = ['src/labs/courses/orchestration', 'Spring 2027'];
+  expect(await firstWeek(folder, { term })).toMatchObject({
+    id: '13afc1bcfa2d78f6',
+    labs: WEEK_1.labs,
+  });
+  expect((await firstWeek(folder, { term, release: RELEASED_LABS.at(-1)!.release })).id).not.toBe(
+    WEEK_1.id,
+  );
+  await expect(firstWeek(folder, { release: 'unknown' })).rejects.toThrow('newer release');
+  expect((await firstWeek(goldenPath('7b020bd7', 'course/mini'))).id).toBe('5a7a4b056e7125ab');
+});
+
+test('every released week assigns the same labs', async () => {
+  const assigned: Record<string, string> = {};
+  for (const name of ['orchestration', 'workshop']) {
+    const { course } = await readCourse(`src/labs/courses/${name}`);
+    for (const { id, assignment } of course.weeks)
+      assigned[`${name}/${id}`] = assignment.map((lab) => lab.id).join(', ');
+  }
+  expect(assigned).toMatchObject(released.weeks);
+});
+
+test('every released lab is still valid, and keeps its ID and the IDs of its steps', async () => {
+  for (const { id, digest } of RELEASED_LABS) {
+    const [then, now] = [await builtInVersion(id, digest), await builtInVersion(id)].map((files) =>
+      parseLab(id, files.get('lab.md') ?? '', files).steps.map((step) => step.id),
+    );
+    expect(now, id).toEqual(expect.arrayContaining(then!));
+  }
+});
+
+test("the course's own project, which isn't archived, changes only with a revision", async () => {
+  const { course } = await readCourse('src/labs/courses/orchestration');
+  const { revision, assignment } = course.weeks.find(({ id }) => id === '12-project')!;
+  expect([revision, filesDigest(assignment[0]!.files!)]).toEqual([0, 'b29294983af9ef76']);
+});
