@@ -1,6 +1,6 @@
 /**
- * Detection of a pack that a run had, but that its replay lacks. Every simulator build logs a failed download as an
- * input, so this also works for archived builds.
+ * Detection of a pack that a run had, but that its replay lacks. Every simulator build logs a failed download
+ * as an input, so this also works for archived builds.
  */
 import type { OutsideInput } from '../sim/loop';
 

@@ -36,7 +36,8 @@ export const staticScript = (): Promise<string> =>
 export const classicScripts = (): Plugin => ({
   name: 'drydock-classic-scripts',
   apply: 'build',
-  async buildStart() {
+  // At the start of the build, reading the messages would keep the bundler's other threads idle.
+  async renderStart() {
     const files = {
       'embed.js': await buildScript('src/ui/embed/drydock-cluster.ts'),
       'embed.d.ts': readFileSync(join(ROOT, 'src/ui/embed/embed-api.ts'), 'utf8'),
