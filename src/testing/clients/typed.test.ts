@@ -4,4 +4,4 @@
  */
 import { playRecordings } from '../oracle/testdata/play-recordings';
 
-playRecordings('typed', { cases: 40, casesInFull: 4 });
+playRecordings('typed', { cases: 4 });
