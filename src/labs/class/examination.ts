@@ -26,9 +26,10 @@ import { shortened, stepAt, type StepError, type StepWork } from './work';
 
 /**
  * The times at which to evaluate a check, in seconds relative to when the student's page says it passed. Most
- * are later, because the page's clock lags behind the cluster's, especially at high speeds.
+ * are later, because the page's clock lags behind the cluster's, especially at high speeds. One is a microsecond
+ * earlier, because the next step's setup can undo a goal at the instant when it passed, as on a paused cluster.
  */
-const LOOKS = [0, -0.5, 0.25, 1, 4, 16, 64, 256];
+const LOOKS = [0, -0.5, -1 / SECOND_US, 0.25, 1, 4, 16, 64, 256];
 /** How many seconds after the student enters a command to look for an error message in its output. */
 const ERROR_LOOK = 2;
 /** The number of seconds that the replay continues after the student's last input. */

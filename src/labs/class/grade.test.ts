@@ -313,7 +313,8 @@ it('grades the golden files of format 1', async () => {
 describe('a student’s variant of a built-in lab', () => {
   // A lab that starts as a swarm can't be assigned.
   const ids = LAB_CATALOG.filter(({ managers }) => !managers).map(({ id }) => id);
-  it.each(sample(ids, ids.length))('%s', async (id) => {
+  // The gate has the lab whose steps reset the request counts that the goal before them needs.
+  it.each(sample([...new Set(['07-no-gap', ...ids])], ids.length))('%s', async (id) => {
     const files = [...(await builtInFiles(id))];
     const variation = await grading.chooseVariation(files, async (lab) => {
       const results = await verifyAll(lab, new InlineCluster(grading.scenarioOf(lab)));
