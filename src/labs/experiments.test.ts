@@ -19,7 +19,7 @@ const LESSONS: Readonly<Record<string, (left: number[], right: number[]) => bool
 };
 
 test('every built-in experiment has a lesson', () => {
-  expect(labs.map(({ id }) => id)).toEqual(Object.keys(LESSONS));
+  expect(labs.map(({ id }) => id).sort()).toEqual(Object.keys(LESSONS).sort());
 });
 
 test.each(sample(labs, 5))('$id', async (lab) => {

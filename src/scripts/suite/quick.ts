@@ -4,7 +4,8 @@ import { testsReaching, unitTests } from './unit-tests';
 /** A test that imports one of these modules can run whole simulated nodes, which takes seconds. */
 const WHOLE_NODE = ['src/sim/node/machine.ts', 'src/sim/node/programs.ts'];
 /** Other tests that are slow, or that need packs. */
-const GATE_ONLY = /[.]fuzz[.]test[.]ts$|^src\/testing\/(oracle|compatibility)\//;
+const GATE_ONLY =
+  /[.]fuzz[.]test[.]ts$|^src\/testing\/(oracle|compatibility)\/|\/(pack-notices|write-packs)[.]/;
 
 /** The quick tests that run whole nodes. */
 export const ON_WHOLE_NODES: readonly string[] = ['src/labs/main-labs.test.ts'];

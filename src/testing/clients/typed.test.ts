@@ -4,4 +4,4 @@
  */
 import { playRecordings } from '../oracle/testdata/play-recordings';
 
-playRecordings('typed', { cases: 4 });
+playRecordings('typed', { cases: { '1.json.br': 12, 'compose.json.br': 8 } });

@@ -7,19 +7,26 @@ import { play, recordingsOf } from '../recordings';
 /** The largest file takes minutes on a busy machine. */
 const PATIENCE = { timeout: 1_800_000 };
 
-/** The gate's part of the recordings: one in so many files or, for a folder with a few long files, cases. */
-type Share = { readonly files: number } | { readonly cases: number };
+/** The gate's part of the recordings. */
+interface Share {
+  /** One in so many files. */
+  readonly files?: number;
+  /** Long files, of which the gate has one in so many cases instead. */
+  readonly cases?: Readonly<Record<string, number>>;
+}
 
-export function playRecordings(kind: string, share: Share = { files: 1 }): void {
-  const played = 'files' in share ? sample(recordingsOf(kind), share.files) : recordingsOf(kind);
+export function playRecordings(kind: string, { files = 1, cases = {} }: Share = {}): void {
+  const long = recordingsOf(kind).filter((file) => basename(file) in cases);
+  const others = recordingsOf(kind).filter((file) => !long.includes(file));
+  const played = [...long, ...sample(others, files)];
   test.each(played.map((file) => [basename(file), file]))(
     `${kind} %s`,
     PATIENCE,
-    async (_name, file) => {
+    async (name, file) => {
       const said: string[] = [];
       const result = await play(kind, file, {
         only: [],
-        pick: (all) => ('cases' in share ? sample(all, share.cases) : [...all]),
+        pick: (all) => (name in cases ? sample(all, cases[name]!) : [...all]),
         write: undefined,
         print: (line) => said.push(line),
       });
