@@ -4,16 +4,21 @@ import { testsReaching, unitTests } from './unit-tests';
 /** A test that imports one of these modules can run whole simulated nodes, which takes seconds. */
 const WHOLE_NODE = ['src/sim/node/machine.ts', 'src/sim/node/programs.ts'];
 /** Other tests that are slow, or that need packs. */
-const GATE_ONLY =
-  /[.]fuzz[.]test[.]ts$|^src\/testing\/(oracle|compatibility)\/|\/(pack-notices|write-packs)[.]/;
+const GATE_ONLY = [
+  /\bfuzz[.]test[.]ts$/,
+  /^src\/testing\/(oracle|compatibility)\//,
+  /\/(exec\/rounds|tools\/help|traffic\/traffic|pack-notices|write-packs)[.]test[.]ts$/,
+];
 
 /** The quick tests that run whole nodes. */
-export const ON_WHOLE_NODES: readonly string[] = ['src/labs/main-labs.test.ts'];
+const ON_WHOLE_NODES: readonly string[] = ['src/labs/main-labs.test.ts'];
 
 export function quickTests(): string[] {
   const slow = new Set(testsReaching(WHOLE_NODE));
   return [
     ...ON_WHOLE_NODES,
-    ...unitTests().filter((test) => !slow.has(test) && !GATE_ONLY.test(test)),
+    ...unitTests().filter(
+      (test) => !slow.has(test) && !GATE_ONLY.some((pattern) => pattern.test(test)),
+    ),
   ];
 }
