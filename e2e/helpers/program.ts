@@ -5,7 +5,7 @@ import { stripVTControlCharacters } from 'node:util';
 const IS_WINDOWS = process.platform === 'win32';
 /** Variables set by the surrounding npm, test runner and test driver. A user's shell has none of them. */
 const OURS =
-  /^(npm_(?!config_(registry|cache|userconfig)$)|VITEST|NODE_ENV$|DRYDOCK_(?!(BROWSER|DIST)$))/i;
+  /^(npm_(?!config_(registry|cache|userconfig)$)|VITEST|NODE_ENV$|FORCE_COLOR$|DRYDOCK_(?!(BROWSER|DIST)$))/i;
 
 export const USER_ENV = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !OURS.test(name)),

@@ -7,6 +7,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
+import { USER_ENV } from '../helpers/program';
 
 /**
  * Each entry has a snippet of the example, a mistake someone could have written there, and the resulting test
@@ -26,9 +27,9 @@ const EXAMPLES = [
 const run = promisify(execFile);
 
 async function play(file: string): Promise<string> {
-  const { stdout } = await run(process.execPath, ['--test-reporter=tap', file]).catch(
-    (error: unknown) => error as { readonly stdout: string },
-  );
+  const { stdout } = await run(process.execPath, ['--test-reporter=tap', file], {
+    env: USER_ENV,
+  }).catch((error: unknown) => error as { readonly stdout: string });
   return stdout;
 }
 

@@ -7,6 +7,8 @@ import { takeFaults } from '../lib/base';
 import { rehearseReplays } from '../linux/kernel';
 
 rehearseReplays();
+// Node 26 has Web Storage, and warns when the page's code reads it. Tests that need it bring their own.
+for (const name of ['localStorage', 'sessionStorage']) Reflect.deleteProperty(globalThis, name);
 
 afterEach(() => {
   expect(takeFaults().faults.map(({ where, stack }) => `${where}: ${stack}`)).toEqual([]);
