@@ -1,11 +1,8 @@
-/** Compares the download sizes of what `npm run package` has built with their budgets. */
-import { execSync } from 'node:child_process';
+/** Compares the built page's download sizes with their budgets. e2e/install/installed.spec.ts measures the package. */
 import { BUDGETS, downloadSizes } from './sizes';
 
-const report = execSync('npm pack --dry-run --json --ignore-scripts', { encoding: 'utf8' });
-const [tarball] = Object.values(JSON.parse(report) as Record<string, { readonly size: number }>);
-const sizes = { ...downloadSizes('dist'), package: tarball!.size };
-for (const name of ['firstPrompt', 'offline', 'package'] as const) {
+const sizes = downloadSizes('dist');
+for (const name of ['firstPrompt', 'offline'] as const) {
   console.log(`${name}: ${(sizes[name] / 1000).toFixed(1)} of ${BUDGETS[name] / 1000} kB`);
   if (sizes[name] > BUDGETS[name]) process.exitCode = 1;
 }

@@ -26,14 +26,13 @@ With --full or --all:
   --shard NAME   Run only this shard (can be repeated)
   --resume       Skip the shards that have passed`;
 
-const SWITCH = { type: 'boolean' } as const;
 const { values, positionals } = parseCommandLine(USAGE, {
   options: {
-    fast: SWITCH,
-    full: SWITCH,
-    all: SWITCH,
-    list: SWITCH,
-    resume: SWITCH,
+    fast: { type: 'boolean' },
+    full: { type: 'boolean' },
+    all: { type: 'boolean' },
+    list: { type: 'boolean' },
+    resume: { type: 'boolean' },
     shard: { type: 'string', multiple: true },
   },
   allowPositionals: true,

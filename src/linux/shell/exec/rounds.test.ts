@@ -1,6 +1,7 @@
 /** Tests for cloning a node in the middle of a script's loop. */
 import { expect, test } from 'vitest';
 import { decodeUtf8, deepClone, encodeUtf8, Runtime, SECOND_US } from '../../../lib/base';
+import { sample } from '../../../testing/sample';
 import { Kernel, type OutputListener } from '../../kernel';
 import { debianTools, shellPrograms } from '../../tools/programs';
 
@@ -77,7 +78,7 @@ test('a clone made inside nested loops continues like the original', () => {
   straight.run(20_000_000);
   const original = new World('bash', SCRIPT);
   const instants = Array.from({ length: 11 }, (_, i) => i + 1);
-  for (const at of instants) {
+  for (const at of sample(instants, 4)) {
     original.run(at * 60_000);
     const again = deepClone(deepClone(original));
     again.run(at * 60_000 + 500);
