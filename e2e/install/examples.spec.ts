@@ -8,6 +8,7 @@ import { dirname, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { USER_ENV } from '../helpers/program';
+import { ALL_ONLY } from '../helpers/gate';
 
 /**
  * Each entry has a snippet of the example, a mistake someone could have written there, and the resulting test
@@ -38,7 +39,7 @@ for (const [name, right, wrong, said] of EXAMPLES) {
   test(`${name} passes`, async () => {
     expect(await play(file)).toContain('# fail 0');
   });
-  test(`${name} catches the bug that it guards against`, async () => {
+  test(`${name} catches the bug that it guards against`, ALL_ONLY, async () => {
     const text = readFileSync(file, 'utf8');
     expect(text).toContain(right);
     // The file must be inside the package, so that importing the package by name resolves.

@@ -47,7 +47,7 @@ async function works(page: Page): Promise<void> {
   expect(installed.node('--input-type=module', '--eval', TEST).trim()).toBe('node1');
 }
 
-test('installed from a tarball, it forms a swarm', async ({ page }) => {
+test('installed from a tarball, it forms a swarm', ALL_ONLY, async ({ page }) => {
   installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
   await works(page);
 });

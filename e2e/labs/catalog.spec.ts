@@ -2,6 +2,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
+import { ALL_ONLY } from '../helpers/gate';
 
 const catalogOf = (page: Page) => page.getByRole('dialog', { name: 'Labs' });
 const cardOf = (page: Page, id: string) => page.locator(`.lab-card:has(h2 [href="?lab=${id}"])`);
@@ -31,7 +32,7 @@ test('a new visitor finds a lab by path and by search', async ({ page }) => {
   await expect(page.getByText('1 node, simulated')).toBeVisible();
 });
 
-test('the catalog remembers progress, on a phone too', async ({ page }) => {
+test('the catalog remembers progress, on a phone too', ALL_ONLY, async ({ page }) => {
   const { id, steps, requires } = ownLab('02-images');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`/?lab=${id}`);

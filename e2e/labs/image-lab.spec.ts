@@ -2,6 +2,9 @@
 import { expect, test } from '@playwright/test';
 import { edit, enter, openPage, prompt, rows, shows, speed, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const app = (greeting: string) => `from flask import Flask
 

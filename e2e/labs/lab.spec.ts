@@ -1,6 +1,9 @@
 /** Browser test that types the Swarm lab into xterm, with one worker per node. */
 import { expect, test } from '@playwright/test';
 import { front, openPage, prompt, rows, shows, speed, type } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.html,type=bind,ro';
 

@@ -7,6 +7,9 @@ import { ownLab } from '../../src/testing/own-labs';
 import { mockBackend } from '../helpers/mock-backend';
 import { enter, openPage, prompt } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const F = '```';
 const LAB = `---

@@ -2,6 +2,9 @@
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { openPage, prompt, type } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const block = (kind: string, ...lines: string[]) => `~~~${kind}\n${lines.join('\n')}\n~~~`;
 const LAB = [

@@ -1,7 +1,10 @@
 /** Browser tests that skip every step of the built-in labs. */
 import { expect, test } from '@playwright/test';
 import { labAddress, ownLab, ownLabIds } from '../../src/testing/own-labs';
+import { skipPreloading } from '../helpers/preloading';
 import { inGateIf } from '../helpers/gate';
+
+test.beforeEach(skipPreloading);
 
 const ALL = ownLabIds().map(ownLab);
 
@@ -10,7 +13,7 @@ test.use({ viewport: { width: 1366, height: 657 } });
 for (const lab of ALL) {
   test(
     `${lab.id} can be skipped step by step`,
-    inGateIf(lab.id === '04-volumes'),
+    inGateIf(lab.id === '01-first-container'),
     async ({ page }) => {
       const errors: string[] = [];
       page.on('pageerror', (error) => errors.push(error.message));
@@ -38,11 +41,15 @@ for (const lab of ALL) {
   );
 
   // Unlike the Skip button, a link to a step runs the earlier steps' solutions with no pause between them.
-  test(`${lab.id} opens at its last step`, inGateIf(lab.id === '04-volumes'), async ({ page }) => {
-    await page.goto(`${labAddress(lab)}&step=${lab.steps.at(-1)!.id}`);
-    const failure = page.locator('.guide [role="alert"]');
-    const last = page.locator('.guide-progress li:last-child [aria-current]');
-    await last.or(failure).first().waitFor({ timeout: 200_000 });
-    expect(await failure.allTextContents()).toEqual([]);
-  });
+  test(
+    `${lab.id} opens at its last step`,
+    inGateIf(lab.id === '01-first-container'),
+    async ({ page }) => {
+      await page.goto(`${labAddress(lab)}&step=${lab.steps.at(-1)!.id}`);
+      const failure = page.locator('.guide [role="alert"]');
+      const last = page.locator('.guide-progress li:last-child [aria-current]');
+      await last.or(failure).first().waitFor({ timeout: 200_000 });
+      expect(await failure.allTextContents()).toEqual([]);
+    },
+  );
 }

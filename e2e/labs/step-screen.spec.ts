@@ -3,6 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { enter, openPage, prompt } from '../helpers/terminal';
+import { ALL_ONLY } from '../helpers/gate';
 
 const TAUGHT_IN = ownLab('01-first-container').steps[1]!.title;
 const LAB = `---
@@ -51,18 +52,22 @@ async function openLab(page: Page, body = LAB): Promise<void> {
   await prompt(page);
 }
 
-test('the guide offers to scroll to a question until its end is visible', async ({ page }) => {
-  const choices = Array.from({ length: 30 }, (_, i) => `- [${i === 0 ? 'x' : ' '}] Port ${i}\n`);
-  await openLab(
-    page,
-    `---\nnodes: 1\n---\n## Ports\n~~~question\nWhich?\n${choices.join('')}~~~\n`,
-  );
-  const offer = page.getByRole('button', { name: 'Answer the question' });
-  await expect(page.locator('.question legend')).toBeInViewport();
-  await expect(offer).toBeVisible();
-  await page.getByRole('button', { name: 'Check answer' }).scrollIntoViewIfNeeded();
-  await expect(offer).toBeHidden();
-});
+test(
+  'the guide offers to scroll to a question until its end is visible',
+  ALL_ONLY,
+  async ({ page }) => {
+    const choices = Array.from({ length: 30 }, (_, i) => `- [${i === 0 ? 'x' : ' '}] Port ${i}\n`);
+    await openLab(
+      page,
+      `---\nnodes: 1\n---\n## Ports\n~~~question\nWhich?\n${choices.join('')}~~~\n`,
+    );
+    const offer = page.getByRole('button', { name: 'Answer the question' });
+    await expect(page.locator('.question legend')).toBeInViewport();
+    await expect(offer).toBeVisible();
+    await page.getByRole('button', { name: 'Check answer' }).scrollIntoViewIfNeeded();
+    await expect(offer).toBeHidden();
+  },
+);
 
 const START = 'docker run -d --name web alpine sleep infinity';
 

@@ -11,7 +11,7 @@ import { button, downloaded, shot } from '../helpers/class-steps';
 import { layoutProblems } from '../helpers/layout';
 import { Site } from '../helpers/site';
 import { enter, openPage, prompt } from '../helpers/terminal';
-import { inGateIf } from '../helpers/gate';
+import { ALL_ONLY, inGateIf } from '../helpers/gate';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 const FOLDER = ownLabFolder('01-first-container');
@@ -107,24 +107,28 @@ for (const { language, screen } of PLAYS) {
   });
 }
 
-test("a teacher's hosted lab fetches a translation only when it's chosen", async ({ page }) => {
-  const fetched: string[] = [];
-  page.on('request', (request) => fetched.push(request.url()));
-  for (const file of ['lab.md', 'es.po'])
-    await page.route(`/own/${file}`, (route) => route.fulfill({ body: read(`${OWN}/${file}`) }));
-  await page.goto('./?nodes=1&lab=own/lab.md');
-  const guide = page.locator('.guide-body');
-  await guide.locator('.question-choice').last().click();
-  expect(fetched.join('\n')).not.toMatch(/\.po$|assets\/lang\./m);
-  await choose(page, 'Español');
-  await expect(guide).toContainText('Inicia shop en el puerto 8080.');
-  await expect(guide).toContainText('This sentence is new.');
-  await expect(guide.getByLabel('Ninguna')).toBeChecked();
-  await expect(page.locator('.check')).toContainText('El servidor está en ejecución');
-  await shot(page, 'own-lab-es');
-  await choose(page, 'English');
-  await expect(guide.locator('h1')).toHaveText('Start the server');
-});
+test(
+  "a teacher's hosted lab fetches a translation only when it's chosen",
+  ALL_ONLY,
+  async ({ page }) => {
+    const fetched: string[] = [];
+    page.on('request', (request) => fetched.push(request.url()));
+    for (const file of ['lab.md', 'es.po'])
+      await page.route(`/own/${file}`, (route) => route.fulfill({ body: read(`${OWN}/${file}`) }));
+    await page.goto('./?nodes=1&lab=own/lab.md');
+    const guide = page.locator('.guide-body');
+    await guide.locator('.question-choice').last().click();
+    expect(fetched.join('\n')).not.toMatch(/\.po$|assets\/lang\./m);
+    await choose(page, 'Español');
+    await expect(guide).toContainText('Inicia shop en el puerto 8080.');
+    await expect(guide).toContainText('This sentence is new.');
+    await expect(guide.getByLabel('Ninguna')).toBeChecked();
+    await expect(page.locator('.check')).toContainText('El servidor está en ejecución');
+    await shot(page, 'own-lab-es');
+    await choose(page, 'English');
+    await expect(guide.locator('h1')).toHaveText('Start the server');
+  },
+);
 
 test('a built-in lab without a translation says that it is in English', async ({ page }) => {
   await page.goto('./?lab=11-port-taken&lang=es');

@@ -6,6 +6,9 @@ import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { dropFolder } from '../helpers/folder-drop';
 import { enter, openPage, prompt } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const DOCKERFILE = `FROM ruby:3.2
 COPY . .

@@ -3,6 +3,7 @@ import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { dropFolder } from '../helpers/folder-drop';
 import { enter, openPage, prompt, shows, speed } from '../helpers/terminal';
+import { ALL_ONLY } from '../helpers/gate';
 
 const FILES = {
   'compose.yaml': `services:
@@ -127,7 +128,7 @@ test('a React front end reaches the database through a placeholder', async ({ pa
   await expect(frame.getByRole('listitem')).toContainText('failed for user "shop"');
 });
 
-test('a notice offers a placeholder for an unknown image', async ({ page }) => {
+test('a notice offers a placeholder for an unknown image', ALL_ONLY, async ({ page }) => {
   await openPage(page, '/?nodes=2');
   await prompt(page);
   await speed(page, '10×');

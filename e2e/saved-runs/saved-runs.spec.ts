@@ -5,7 +5,10 @@ import { accessible } from '../helpers/accessible';
 import { readRun } from '../../src/ui/state/run/read-run';
 import { addressOf, type SharedRun } from '../../src/ui/state/run/run-link';
 import { front, openPage, prompt, rows, shows, type } from '../helpers/terminal';
-import { inGateIf } from '../helpers/gate';
+import { skipPreloading } from '../helpers/preloading';
+import { ALL_ONLY, inGateIf } from '../helpers/gate';
+
+test.beforeEach(skipPreloading);
 
 const FOLDER = 'e2e/golden/752ef0b';
 const RUNS = readdirSync(FOLDER).filter((name) => !name.includes('.'));
@@ -50,7 +53,7 @@ for (const name of RUNS)
     },
   );
 
-test('an old run can be opened with the current simulator build', async ({ page }) => {
+test('an old run can be opened with the current simulator build', ALL_ONLY, async ({ page }) => {
   await openPage(page, `/${hashOf(linkIn(PAST))}`);
   const older = page.getByRole('button', { name: 'Earlier simulator version' });
   await older.click({ timeout: 90_000 });
@@ -65,7 +68,7 @@ test('an old run can be opened with the current simulator build', async ({ page 
   await expect(older).toBeHidden();
 });
 
-test('a run whose simulator build is missing explains what to do', async ({ page }) => {
+test('a run whose simulator build is missing explains what to do', ALL_ONLY, async ({ page }) => {
   const { run, lines } = readRun(linkIn(PAST)) as SharedRun;
   const other = { run: run.replace('{', '{"machines":"ab12",'), lines };
   await openPage(page, addressOf('/', other));

@@ -9,7 +9,7 @@ import { accessible } from '../helpers/accessible';
 import { drop } from '../helpers/folder-drop';
 import { layoutProblems } from '../helpers/layout';
 import { openPage, prompt, type } from '../helpers/terminal';
-import { inGateIf } from '../helpers/gate';
+import { ALL_ONLY, inGateIf } from '../helpers/gate';
 
 const MAX_WORDS = 40;
 /** The minimum font size, as a fraction of the screen's width: 28 px at 1920x1080. */
@@ -166,33 +166,37 @@ test('the gallery works on a phone, without a cluster', async ({ page }) => {
   expect(page.workers()).toEqual([]);
 });
 
-test("a demo's what-if is dragged, repeated with other seeds, and shared", async ({ page }) => {
-  await page.setViewportSize(PROJECTORS[0]);
-  await page.goto('./?demos=leader-crash');
-  await page.getByRole('button', { name: 'What if…' }).click();
-  const outage = async (title: string) =>
-    parseInt(
-      await page.getByRole('region', { name: title }).getByText('without a leader').innerText(),
+test(
+  "a demo's what-if is dragged, repeated with other seeds, and shared",
+  ALL_ONLY,
+  async ({ page }) => {
+    await page.setViewportSize(PROJECTORS[0]);
+    await page.goto('./?demos=leader-crash');
+    await page.getByRole('button', { name: 'What if…' }).click();
+    const outage = async (title: string) =>
+      parseInt(
+        await page.getByRole('region', { name: title }).getByText('without a leader').innerText(),
+      );
+    const [usual, short] = [await outage('10s timeout'), await outage('3s timeout')];
+    expect(short).toBeLessThan(usual);
+    const options = { minPx: 28, hasObjects: false };
+    expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
+    await accessible(page, 'all');
+    await page.getByRole('slider', { name: 'timeout' }).fill('25');
+    expect(await outage('25s timeout')).toBeGreaterThanOrEqual(24);
+    await page.getByRole('button', { name: 'Many seeds' }).click();
+    await expect(page.getByRole('region', { name: '25s timeout' })).toContainText(
+      /\(([2-9]|1\d) of 12/,
     );
-  const [usual, short] = [await outage('10s timeout'), await outage('3s timeout')];
-  expect(short).toBeLessThan(usual);
-  const options = { minPx: 28, hasObjects: false };
-  expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
-  await accessible(page, 'all');
-  await page.getByRole('slider', { name: 'timeout' }).fill('25');
-  expect(await outage('25s timeout')).toBeGreaterThanOrEqual(24);
-  await page.getByRole('button', { name: 'Many seeds' }).click();
-  await expect(page.getByRole('region', { name: '25s timeout' })).toContainText(
-    /\(([2-9]|1\d) of 12/,
-  );
-  await page.getByRole('button', { name: 'Copy a link' }).click();
-  await page.goto(await page.getByLabel('Link to this what-if').inputValue());
-  expect(await outage('10s timeout')).toBe(usual);
-  await expect(page.getByRole('slider', { name: 'timeout' })).toHaveValue('25');
-  await expect(page.locator('.what-if-caption')).toContainText(
-    `chaos crash node1Seconds without a leader: ${usual} without the change`,
-  );
-});
+    await page.getByRole('button', { name: 'Copy a link' }).click();
+    await page.goto(await page.getByLabel('Link to this what-if').inputValue());
+    expect(await outage('10s timeout')).toBe(usual);
+    await expect(page.getByRole('slider', { name: 'timeout' })).toHaveValue('25');
+    await expect(page.locator('.what-if-caption')).toContainText(
+      `chaos crash node1Seconds without a leader: ${usual} without the change`,
+    );
+  },
+);
 
 test("a lab's what-if forks the learner's cluster, and its link opens at that moment", async ({
   page,

@@ -6,6 +6,9 @@ import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { openPage, speed, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test('the More views step down to runc, compare three orchestrators, and show a LinuxKit system', async ({
   page,

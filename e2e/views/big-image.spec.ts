@@ -6,8 +6,9 @@ import { expect, test } from '@playwright/test';
 import { dropBigImage } from '../helpers/big-image';
 import { layoutProblems } from '../helpers/layout';
 import { openPage, prompt } from '../helpers/terminal';
+import { ALL_ONLY } from '../helpers/gate';
 
-test('a large image opens and only the visible rows are rendered', async ({ page }) => {
+test('a large image opens and only the visible rows are rendered', ALL_ONLY, async ({ page }) => {
   await openPage(page);
   await prompt(page);
   // This helper worker computes some of the layer digests.

@@ -4,6 +4,9 @@ import { accessible } from '../helpers/accessible';
 import { SIZES, expectToFit } from '../helpers/layout';
 import { openPage, type } from '../helpers/terminal';
 import { showPicture } from '../helpers/views';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test('sends traffic to a port, and rewinds to a failed request', async ({ page }) => {
   await openPage(page);

@@ -7,7 +7,6 @@ import { withBuild, withPacks } from './prerequisites';
 import { quickTests } from './quick';
 import { sum, type Outcome } from './reports';
 import { check, playwright, script, vitest } from './runners';
-import { ALL_ONLY } from './shards';
 import { staticChecks } from './static-checks';
 
 /** Prebuilding the tests (build/built-tests.ts) pays off from this number of files. */
@@ -33,10 +32,6 @@ export async function checkFiles(files: readonly string[]): Promise<Outcome> {
       await withPacks(() => check(file, script('src/testing/type.ts', file, '--check'))),
     );
   if (browser.some(exists))
-    outcomes.push(
-      await withBuild(() =>
-        playwright('affected-browser', ['--grep-invert', ALL_ONLY, ...browser]),
-      ),
-    );
+    outcomes.push(await withBuild(() => playwright('affected-browser', browser)));
   return sum(outcomes);
 }

@@ -10,7 +10,7 @@ import { testsReaching } from './unit-tests';
 type Cases = 'gate' | 'rest';
 
 /** The tag of the browser tests outside the gate (e2e/helpers/gate.ts). */
-export const ALL_ONLY = '@all-only';
+const ALL_ONLY = '@all-only';
 const LAB_SHARDS = 6;
 const JOURNEY_SHARDS = 4;
 
