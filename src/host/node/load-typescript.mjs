@@ -1,5 +1,6 @@
 /** Lets the current thread import our TypeScript sources. A worker doesn't inherit that from its parent. */
 import Module from 'node:module';
+import satisfies from 'semver/functions/satisfies.js';
 import { register } from 'tsx/esm/api';
 import { load, resolve } from './source-hooks.mjs';
 
@@ -8,7 +9,7 @@ const forImports = (hook) => (name, context, next) =>
   [...context.conditions].includes('import') ? hook(name, context, next) : next(name, context);
 
 register();
-// Node 26 deprecates `register`. Node 20 lacks its successor, which has bugs in early releases of 22 and 24.
-if (parseInt(process.versions.node, 10) >= 26)
+// Use the same kind of hooks as tsx does, or its hooks would run before ours. Node 26 deprecates the older kind.
+if (satisfies(process.versions.node, '^22.22.3 || ^24.11.1 || >=25.1'))
   Module.registerHooks({ resolve: forImports(resolve), load: forImports(load) });
 else Module.register('./source-hooks.mjs', import.meta.url);
