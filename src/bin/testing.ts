@@ -109,7 +109,11 @@ export interface Explanation {
     readonly commands: readonly NodeCommand[];
     /** The command that fails without the change, and succeeds with it. */
     readonly probe: NodeCommand;
+    /** Its side effects, such as lost files, in English. */
+    readonly costs: readonly string[];
   };
+  /** The best candidate, if the cluster can't be copied to try it. */
+  readonly untriedFix?: Omit<NonNullable<Explanation['fix']>, 'costs'>;
 }
 
 /** Starts a cluster. Resolves once it is fully ready. */

@@ -1,5 +1,5 @@
 /** Types for a sandbox: a copy of the cluster that its caller advances step by step, and can reset to snapshots. */
-import type { TargetReport } from '../api';
+import type { LookAnswer, TargetReport } from '../api';
 import type { ClusterReport } from './cluster-host';
 
 /** The parts of a step take effect in this order. */
@@ -15,6 +15,8 @@ export interface SandboxStep {
   /** How far back the reported traffic goes. */
   readonly trafficUs?: number;
   readonly saves?: boolean;
+  /** Reads without side effects, as `ClusterHost.look` makes them. */
+  readonly looks?: readonly { node: string; path: string }[];
 }
 
 export interface SandboxState {
@@ -30,6 +32,8 @@ export interface SandboxState {
   readonly missingPack?: string | undefined;
   /** The run so far, if the step asked for it. */
   readonly run: string | undefined;
+  /** The answers to the step's `looks`. Older simulator builds give none. */
+  readonly answers?: readonly LookAnswer[];
 }
 
 export interface Sandbox {

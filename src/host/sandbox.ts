@@ -1,4 +1,5 @@
 /** The simulator's side of a sandbox. It borrows the fleet's nodes, and restores them when it closes. */
+import { jsonRequest } from '../api';
 import { deepClone, encodeUtf8, SECOND_US, english } from '../lib/base';
 import { serialiseRun, type SimulationLoop } from '../sim/loop';
 import type { Fleet } from './fleet';
@@ -46,6 +47,10 @@ export class FleetSandbox implements Sandbox {
       ({ target, seconds }) =>
         [target.name, seconds.filter(({ second }) => second >= first)] as const,
     );
+    const answers = (step.looks ?? []).map(async ({ node, path }) => {
+      const { index } = loop.nodes.find(({ config }) => config.name === node)!;
+      return this.fleet.look(index, jsonRequest('GET', path), loop.now);
+    });
     return {
       now: loop.now,
       epochUs: loop.scenario.epochUs,
@@ -55,6 +60,7 @@ export class FleetSandbox implements Sandbox {
       error,
       missingPack: missingPackIn(loop.inputs(), lastId)?.pack,
       run: step.saves ? serialiseRun({ ...loop.save(), machines: TODAYS }) : undefined,
+      answers: await Promise.all(answers),
     };
   }
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { InlineCluster, type InlineOptions } from '../host/inline';
 import { commandFacts, modelOf } from '../model';
-import { explain, linkText, type Chain, type Source, parseSubject } from '../model/why';
+import { explain, harmTexts, linkText, parseSubject, type Chain, type Source } from '../model/why';
 import { tryFixes } from '../model/why/try-fix';
 import type { Fact } from '../model/why/words';
 import { versionNamed } from '../api/versions';
@@ -25,6 +25,10 @@ export interface WhyCase {
   readonly says?: string;
   /** A fix must work on a copy. A string is text that the fix contains. */
   readonly cures?: boolean | string;
+  /** Text in the announced side effects of that fix. */
+  readonly costs?: string;
+  /** Text that no candidate fix contains. */
+  readonly never?: RegExp;
 }
 
 export function sourceOf(cluster: InlineCluster): Source {
@@ -32,19 +36,6 @@ export function sourceOf(cluster: InlineCluster): Source {
     model: modelOf(cluster.report()),
     commands: cluster.commands().map(commandFacts),
     look: async (node, request) => cluster.machine(node).look!(request, cluster.now),
-  };
-}
-
-export function copierOf(cluster: InlineCluster): Parameters<typeof tryFixes>[0] {
-  return {
-    async attempt({ before = [], node, command }) {
-      const copy = cluster.clone();
-      for (const step of before) {
-        const result = copy.exec(step.node, step.command);
-        if (result.exitCode !== 0) return result;
-      }
-      return copy.exec(node, command, { timeoutUs: 600_000_000 });
-    },
   };
 }
 
@@ -78,9 +69,11 @@ async function check({ name, nodes = 1, options, files = {}, run, ask, ...wanted
   expect(chain.verdict, report).toBe(wanted.verdict ?? 'cause');
   expect(text).not.toMatch(/undefined|NaN|``/);
   if (wanted.says) expect(text, report).toContain(wanted.says);
+  if (wanted.never) expect(JSON.stringify(chain.fixes)).not.toMatch(wanted.never);
   if (!wanted.cures) return;
-  const fix = await tryFixes(copierOf(cluster), chain.fixes);
+  const fix = await tryFixes(cluster, chain.fixes);
   expect(fix, report).toBeDefined();
+  if (wanted.costs) expect(harmTexts(fix!.costs).join(' ')).toContain(wanted.costs);
   const lines = [
     ...fix!.edits.flatMap(({ after }) => after),
     ...fix!.commands.map(({ command }) => command),

@@ -1,8 +1,16 @@
 /** Explanations for `GET /_drydock/why` and `swarm.why`. */
-import { MAX_COPIED_NODES } from '../../api';
 import type { SimulatedHost } from '../../host';
 import type { ClusterModel } from '../../model';
-import { explain, linkText, sourceOn, tryFixes, VERDICT_TEXT, type Subject } from '../../model/why';
+import {
+  VERDICT_TEXT,
+  canTryFixes,
+  explain,
+  harmTexts,
+  linkText,
+  sourceOn,
+  tryFixes,
+  type Subject,
+} from '../../model/why';
 import type { Explanation } from '../testing';
 
 /** Resolves to undefined if the subject doesn't exist, and left no evidence. */
@@ -14,14 +22,15 @@ export async function explainOn(
   const { model } = source;
   const { subject, verdict, links, fixes } = await explain(source, asked);
   if (verdict === 'no-failure' && isAbsent(subject, model)) return undefined;
-  const canCopy = !host.isOlder && model.nodes.length <= MAX_COPIED_NODES;
+  const canCopy = canTryFixes(host, model);
   const fix = canCopy ? await tryFixes(host, fixes) : undefined;
   return {
     subject,
     verdict,
     text: [...links.map(linkText), VERDICT_TEXT[verdict]].join('\n').trim(),
     links: links.map((link) => ({ ...link, fact: { ...link.fact }, text: linkText(link) })),
-    ...(fix && { fix }),
+    ...(fix && { fix: { ...fix, costs: harmTexts(fix.costs) } }),
+    ...(!canCopy && fixes[0] && { untriedFix: fixes[0] }),
   };
 }
 

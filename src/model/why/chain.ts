@@ -49,13 +49,17 @@ export interface Edit {
   readonly after: readonly string[];
 }
 
-/** A change that follows from the cause. It is offered only after it has worked on a copy of the cluster. */
+/** A change that follows from the cause. It is a candidate until `tryFixes` has tried it. */
 export interface Fix {
   readonly edits: readonly Edit[];
   /** The commands that the user would type after making the edits. */
   readonly commands: readonly NodeCommand[];
   /** A command that fails as long as the symptom lasts. */
   readonly probe: NodeCommand;
+  /** The last command replaces the one that failed. `probe` is that command in a form that needs no terminal. */
+  readonly isRetry?: boolean;
+  /** The user asked for something that can't be had without stopping what runs, such as removing its image. */
+  readonly isDisruptive?: boolean;
 }
 
 export interface Chain<Fact extends Message = Message> {

@@ -22,3 +22,6 @@ export function follow(
     return { links: [...links, { ...first, relation }], fixes: [], isCause: false };
   return { ...next, links: [...links, { ...first, relation }, ...rest] };
 }
+
+export const disruptive = (fixes: readonly Fix[]): Fix[] =>
+  fixes.map((fix) => ({ ...fix, isDisruptive: true }));

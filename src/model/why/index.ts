@@ -1,6 +1,8 @@
 /** Explanations of failures. A separate entry point, so that the page loads it on demand. */
 export * from './chain';
-export { tryFixes } from './try-fix';
+export { canTryFixes, tryFixes, type TriedFix } from './try-fix';
+export { harmBetween, harmTexts } from './harm';
+export { readVitals } from './vitals';
 export { explain } from './explain';
 export type { Source } from './inquiry';
 export { factText, linkText, relationText } from './words';

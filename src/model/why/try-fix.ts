@@ -1,31 +1,85 @@
 /** Trials of fixes on a copy of the cluster. */
-import { singleQuote } from '../../lib/base';
-import type { SimulatedHost } from '../../host';
+import { MAX_COPIED_NODES } from '../../api';
+import type { Sandbox, SimulatedHost } from '../../host';
+import { SECOND_US, singleQuote } from '../../lib/base';
+import type { ClusterModel } from '../cluster/facts';
 import type { Edit, Fix, NodeCommand } from './chain';
+import { harmBetween, worksIn, type Harm } from './harm';
+import { readVitals, type Vitals } from './vitals';
 
 /** The pause before each run of the probe, in seconds. The first lets a container that crashes at once do so. */
 const PAUSES = [3, 7, 20];
-const TIMEOUT_US = 600_000_000;
+/** The pause before each search for harm. The second lets a rolling update finish. */
+const SETTLING = [10, 40];
+/** The sandbox's snapshots. */
+const [START, CURED] = [0, 1];
 
-type Copier = Pick<SimulatedHost, 'attempt'>;
-
-/**
- * The first fix that cures the symptom. A fix gets no credit for a symptom that goes away by itself, and a
- * trial that doesn't finish proves nothing.
- */
-export async function tryFixes(host: Copier, fixes: readonly Fix[]): Promise<Fix | undefined> {
-  for (const fix of fixes) {
-    const change = [...editCommands(fix.edits), ...fix.commands];
-    if ((await probeAfter(host, change, fix.probe)) !== 0) continue;
-    if ((await probeAfter(host, [], fix.probe)) === 1) return fix;
-  }
-  return undefined;
+export interface TriedFix extends Fix {
+  /** Its side effects, which must be shown with it. */
+  readonly costs: readonly Harm[];
 }
 
-async function probeAfter(host: Copier, before: readonly NodeCommand[], probe: NodeCommand) {
-  const command = `for s in ${PAUSES.join(' ')}; do sleep $s; (\n${probe.command}\n) && exit 0; done; exit 1`;
-  const answer = await host.attempt({ before, node: probe.node, command, timeoutUs: TIMEOUT_US });
-  return answer.exitCode;
+/** Whether a simulated cluster can be copied for a trial. */
+export const canTryFixes = (
+  host: Pick<SimulatedHost, 'isOlder'>,
+  { nodes }: ClusterModel,
+): boolean => !host.isOlder && nodes.length <= MAX_COPIED_NODES;
+
+/** The first fix that cures the symptom and breaks nothing else. One that loses data is the last resort. */
+export async function tryFixes(
+  host: { sandbox(): Sandbox | Promise<Sandbox> },
+  fixes: readonly Fix[],
+): Promise<TriedFix | undefined> {
+  if (fixes.length === 0) return undefined;
+  const sandbox = await host.sandbox();
+  try {
+    const start = await readVitals(sandbox);
+    let costly: TriedFix | undefined;
+    for (const fix of fixes) {
+      const costs = await costsOf(sandbox, start, fix);
+      if (costs?.length === 0) return { ...fix, costs };
+      costly ??= costs && { ...fix, costs };
+    }
+    return costly;
+  } finally {
+    await sandbox.close();
+  }
+}
+
+/** Undefined if the fix fails. It gets neither credit nor blame for what also happens without it. */
+async function costsOf(sandbox: Sandbox, start: Vitals, fix: Fix): Promise<Harm[] | undefined> {
+  const { edits, probe, isRetry, isDisruptive } = fix;
+  const commands = [
+    ...editCommands(edits),
+    ...(isRetry ? fix.commands.with(-1, probe) : fix.commands),
+  ];
+  if ((await sandbox.step({ restore: START, commands })).error !== undefined) return undefined;
+  if (!isRetry && !(await passes(sandbox, probe))) return undefined;
+  await sandbox.step({ keep: CURED });
+  await sandbox.step({ restore: START });
+  if (!isRetry && (await passes(sandbox, probe)) !== false) return undefined;
+  const control = await readVitals(sandbox);
+  const before = { ...start, working: start.working.filter((each) => worksIn(control, each)) };
+  await sandbox.step({ restore: CURED });
+  let harms: Harm[] = [];
+  for (const seconds of SETTLING) {
+    await sandbox.step({ forUs: seconds * SECOND_US });
+    harms = harmBetween(before, await readVitals(sandbox));
+    if (harms.every(({ kind }) => kind !== 'breaks')) return harms;
+  }
+  return isDisruptive ? harms : undefined;
+}
+
+/** Undefined if the probe doesn't finish, which proves nothing. */
+async function passes(sandbox: Sandbox, { node, command }: NodeCommand) {
+  for (const seconds of PAUSES) {
+    const { stdout, error, missingPack } = await sandbox.step({
+      commands: [{ node, command: `sleep ${seconds}; (\n${command}\n) >/dev/null; echo $?` }],
+    });
+    if (error !== undefined || missingPack) return undefined;
+    if (stdout === '0\n') return true;
+  }
+  return false;
 }
 
 /** Edits from the bottom up, so that line numbers hold, and in place, so that mounts and modes do. */

@@ -1,7 +1,7 @@
 /** Commands that failed. */
 import type { Evidence, EvidenceOf } from '../../../api';
 import type { ApiFailure, CommandFacts, DockerCall } from '../../commands/facts';
-import { follow, type Finding } from '../finding';
+import { disruptive, follow, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { commandLine } from '../recreate';
 import { resolvePath } from '../settings';
@@ -163,7 +163,7 @@ async function explainApiError(
         own,
         { kind: 'remove-running', name },
         'docker ps',
-        commandFix({ ...site, probe: site.shows }, [`docker stop ${name}`]),
+        disruptive(commandFix({ ...site, probe: site.shows }, [`docker stop ${name}`])),
       );
     if (action === 'rename' || container?.State.Status === 'running') return undefined;
     return because(
@@ -185,7 +185,9 @@ async function explainApiError(
     return (image?.RepoTags?.length ?? 0) > 1
       ? cause(site, { kind: 'image-has-tags', name }, 'docker images')
       : undefined;
-  const fixes = commandFix({ ...site, probe: site.shows }, [`docker rm -f ${users.join(' ')}`]);
+  const fixes = disruptive(
+    commandFix({ ...site, probe: site.shows }, [`docker rm -f ${users.join(' ')}`]),
+  );
   return cause(
     site,
     { kind: `${object}-in-use`, name, user: users[0] },

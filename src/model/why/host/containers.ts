@@ -309,7 +309,7 @@ async function explainSlowStop(outer: ContainerSite, session: number | undefined
     hasHandler,
     children: [child],
   } = entry.fact;
-  const probe = `docker start ${name} && sleep 2 && docker stop ${name} && ${inspect(container, 'State.ExitCode')} | grep -qv 137`;
+  const probe = `docker start ${name} && sleep 2 && docker stop ${name} && ${inspect(container, 'State.ExitCode')} | grep -qv 137 && docker start ${name}`;
   const site = {
     ...outer,
     at: entry.at,

@@ -9,6 +9,7 @@ import { explainLostData, storageOf } from './data';
 import { explainNotInImage, showLines, stageAt } from './dockerfile';
 import { argvFix, changeFix, commandFix, dockerfileFix, optionFix } from './fixes';
 import { explainStaleImage } from './images';
+import { isOwnData, isStandardFolder } from './ownership';
 import {
   because,
   cause,
@@ -173,10 +174,7 @@ async function explainDenied(
   const isOverridden = user && user !== (await q.image(node, container.Image))?.Config?.User;
   const asImage: RunChange = { drop: (flag) => flag === '-u' };
   if (onHost && !(isOverridden && mount.Name && owner !== 0)) {
-    const first = [
-      commandLine(mount.RW ? ['chown', '-R', String(uid), onHost] : ['chmod', 'o+rX', onHost]),
-    ];
-    const fixes = site.role === 'main' ? await changeFix(site, { first }) : commandFix(site, first);
+    const fixes = await accessFixes(site, file, onHost, mount.RW);
     return because(
       found,
       cause(
@@ -200,15 +198,40 @@ async function explainDenied(
   return owner === 0 ? explainUserInstruction(site, found, path) : found;
 }
 
+/** Opens a mounted path to the container's user or, if others need it as it is, runs the container as its owner. */
+async function accessFixes(
+  site: Site,
+  { uid, reached }: PathFacts,
+  path: string,
+  isWritable: boolean,
+) {
+  if (await isOwnData(site, path)) {
+    const first = [
+      commandLine(isWritable ? ['chown', '-R', String(uid), path] : ['chmod', 'o+rX', path]),
+    ];
+    return site.role === 'main' ? changeFix(site, { first }) : commandFix(site, first);
+  }
+  // Running as root would hand the directory to the container just the same.
+  if (reached.uid === 0) return [];
+  const owner = String(reached.uid);
+  return optionFix(
+    site,
+    { drop: (flag) => flag === '-u', add: [['-u', owner]] },
+    'user',
+    `"${owner}"`,
+  );
+}
+
 async function explainUserInstruction(site: Site, found: Finding, path: string): Answer {
   const place = (await stageAt(site)).before.findLast((each) => instructionOf(each) === 'USER');
   if (!place) return found;
   const text = place.text.trim();
   const [step] = site.step ?? [];
   const isSystem = /^\/($|etc|lib|bin|var\/(lib|cache)|usr\/(?!src))/.test(path);
-  const edit = isSystem
-    ? step && rewrite(step, 'USER root', step.text, text)
-    : rewrite(place, `RUN chown -R ${text.split(/\s+/)[1]} ${path}`, text);
+  const edit =
+    isSystem || isStandardFolder(path)
+      ? step && rewrite(step, 'USER root', step.text, text)
+      : rewrite(place, `RUN chown -R ${text.split(/\s+/)[1]} ${path}`, text);
   return because(
     found,
     cause(

@@ -15,6 +15,7 @@ import {
 import { explainHidden, explainMissing, explainSource, octal } from './files';
 import { argvFix, changeFix, dockerfileFix, optionFix, originOf } from './fixes';
 import { explainStaleImage } from './images';
+import { isSystemPath } from './ownership';
 import {
   because,
   cause,
@@ -188,8 +189,9 @@ export async function explainExec(site: Site, { argv, file, needs, format }: Exe
   const rebuilds = origin?.rebuilds ?? false;
   if ((reached.mode & (uid === 0 ? 0o111 : uid === reached.uid ? 0o100 : 0o001)) === 0) {
     const fixes =
-      origin &&
-      (await changeFix(site, { first: [commandLine(['chmod', '+x', origin.path])], rebuilds }));
+      origin && !isSystemPath(origin.path)
+        ? await changeFix(site, { first: [commandLine(['chmod', '+x', origin.path])], rebuilds })
+        : [];
     const found = cause(
       site,
       { kind: 'not-executable', path, mode: octal(reached.mode) },

@@ -12,7 +12,7 @@ import { useCluster, useModel } from '../../state/cluster-store';
 import { seekToPresent } from '../../state/seek';
 import { formatTime } from '../../state/virtual-time';
 import { useFocus } from '../../views/use-focus';
-import { TriedFix } from './TriedFix';
+import { OfferedFix } from './OfferedFix';
 import { useAnswer, type Answer } from './use-answer';
 import './why.css';
 
@@ -93,7 +93,7 @@ function Body({
       {fix === 'trying' ? (
         <p className="why-note">{t`Trying a fix on a copy of the cluster…`}</p>
       ) : (
-        fix && <TriedFix fix={fix} />
+        fix && <OfferedFix fix={fix} />
       )}
       <p className="why-note">
         {t`As of ${formatTime(at)}.`}{' '}

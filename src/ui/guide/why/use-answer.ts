@@ -1,8 +1,14 @@
 /** The answer to a question: first the chain, and then the result of trying its fixes. */
 import { useEffect, useState } from 'react';
-import { MAX_COPIED_NODES } from '../../../api';
 import { commandFacts } from '../../../model';
-import { explain, tryFixes, type Chain, type Fix } from '../../../model/why';
+import {
+  canTryFixes,
+  explain,
+  tryFixes,
+  type Chain,
+  type Fix,
+  type TriedFix,
+} from '../../../model/why';
 import type { Question } from '../../lesson/why-store';
 import { currentMode, host, simulated } from '../../state/cluster';
 import { currentModel, useCluster } from '../../state/cluster-store';
@@ -13,7 +19,8 @@ export interface Answer {
   readonly chain: Chain;
   /** The virtual time that the answer describes. */
   readonly at: number;
-  readonly fix: Fix | 'trying' | undefined;
+  /** It is untried if the cluster can't be copied. */
+  readonly fix: TriedFix | Fix | 'trying' | undefined;
 }
 
 export function useAnswer(question: Question): Answer | undefined {
@@ -28,10 +35,9 @@ export function useAnswer(question: Question): Answer | undefined {
         question.chain ??
         (await explain({ model, commands, look: host().look.bind(host()) }, question.subject));
       if (!isOpen) return;
-      const canCopy =
-        currentMode() === 'simulated' && !host().isOlder && model.nodes.length <= MAX_COPIED_NODES;
+      const canCopy = currentMode() === 'simulated' && canTryFixes(simulated(), model);
       const tries = canCopy && chain.fixes.length > 0;
-      setAnswer({ question, chain, at, fix: tries ? 'trying' : undefined });
+      setAnswer({ question, chain, at, fix: tries ? 'trying' : chain.fixes[0] });
       if (!tries) return;
       const fix = await tryFixes(simulated(), chain.fixes);
       if (isOpen) setAnswer({ question, chain, at, fix });

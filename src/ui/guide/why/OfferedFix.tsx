@@ -1,16 +1,18 @@
-/** A fix that worked on a copy of the cluster. The learner makes the change. */
+/** A fix, and the result of its trial. The learner makes the change. */
 import { CircleCheck } from 'lucide-react';
 import { useState } from 'react';
+import { CodeText } from '../../kit/CodeText';
 import { rich } from '../../kit/language';
 import { inContext, t } from '../../../i18n';
-import type { Edit, Fix } from '../../../model/why';
+import { harmTexts, type Edit, type Fix, type TriedFix } from '../../../model/why';
 import { copyText } from '../../kit/clipboard';
 import { useModel } from '../../state/cluster-store';
 import { showCard } from '../../state/page-store';
 import { openFile } from '../../terminal/editor/editor-store';
 import { shortPath } from '../step-files';
 
-export function TriedFix({ fix: { edits, commands, probe } }: { readonly fix: Fix }) {
+export function OfferedFix({ fix }: { readonly fix: Fix | TriedFix }) {
+  const { edits, commands } = fix;
   const hasOneNode = useModel((m) => m.nodes.length === 1);
   const added = edits.flatMap(({ after }) => after);
   const open = () => {
@@ -29,14 +31,11 @@ export function TriedFix({ fix: { edits, commands, probe } }: { readonly fix: Fi
           </code>
         ))}
       </div>
-      <details>
-        <summary>
-          <CircleCheck size={18} aria-hidden /> {t`Tried on a copy: the failure is gone.`}
-        </summary>
-        <p>
-          {rich`This test fails without the change, and passes with it: ${<code>{probe.command}</code>}`}
-        </p>
-      </details>
+      {'costs' in fix ? (
+        <Trial fix={fix} />
+      ) : (
+        <p className="why-note">{t`Untried: this cluster can't be copied. Check what the change stops or deletes before you make it.`}</p>
+      )}
       <div className="why-actions">
         {edits.length > 0 && <button type="button" onClick={open}>{t`Open the file`}</button>}
         {added.length > 0 ? (
@@ -48,6 +47,30 @@ export function TriedFix({ fix: { edits, commands, probe } }: { readonly fix: Fi
         )}
       </div>
     </section>
+  );
+}
+
+function Trial({ fix: { probe, costs, isRetry } }: { readonly fix: TriedFix }) {
+  return (
+    <>
+      <details>
+        <summary>
+          <CircleCheck size={18} aria-hidden /> {t`Tried on a copy: the failure is gone.`}
+        </summary>
+        <p>
+          {isRetry ? (
+            <code>{probe.command}</code>
+          ) : (
+            rich`This test fails without the change, and passes with it: ${<code>{probe.command}</code>}`
+          )}
+        </p>
+      </details>
+      {costs.length > 0 && (
+        <p>
+          <b>{t`Side effects:`}</b> <CodeText text={harmTexts(costs).join(' ')} />
+        </p>
+      )}
+    </>
   );
 }
 
