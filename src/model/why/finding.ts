@@ -1,5 +1,5 @@
 /** Parts of an explanation, and how they are joined. */
-import type { Fix, Link } from './chain';
+import type { Fix, Link, NodeCommand, Subject } from './chain';
 import type { Fact } from './words';
 
 /** A chain without its subject. The first link is the symptom. */
@@ -25,3 +25,37 @@ export function follow(
 
 export const disruptive = (fixes: readonly Fix[]): Fix[] =>
   fixes.map((fix) => ({ ...fix, isDisruptive: true }));
+
+export function link(fact: Fact, node: string, command: string, about?: Subject): Link<Fact> {
+  return { fact, relation: 'symptom', shownBy: { node, command }, about };
+}
+
+export const cause = (last: Link<Fact>, fixes: readonly Fix[] = []): Finding => ({
+  links: [last],
+  fixes,
+  isCause: true,
+});
+
+/** A fact whose own cause is unknown. */
+export const open = (last: Link<Fact>): Finding => ({ links: [last], fixes: [], isCause: false });
+
+/** Adds the deeper cause, if one is known. A bare link explains nothing by itself. */
+export function because(start: Finding | Link<Fact>, deeper: Finding | undefined): Finding {
+  const first = 'links' in start ? start : open(start);
+  if (!deeper) return first;
+  const joined = follow(first.links, 'because', deeper);
+  return { ...joined, fixes: [...joined.fixes, ...first.fixes] };
+}
+
+/** A fix that consists of commands on one node. Without a probe, nothing could show that it works. */
+export function fixBy(probe: NodeCommand | undefined, node: string, ...commands: string[]): Fix[] {
+  return probe
+    ? [{ edits: [], commands: commands.map((command) => ({ node, command })), probe }]
+    : [];
+}
+
+/** Makes fixes prove themselves against an outer symptom. */
+export const probedBy = (probe: NodeCommand, finding: Finding): Finding => ({
+  ...finding,
+  fixes: finding.fixes.map((fix) => ({ ...fix, probe })),
+});

@@ -1,9 +1,10 @@
 /** The reason for a server's HTTP error. */
 import { SECOND_US } from '../../../lib/base';
+import { because } from '../finding';
 import type { Inquiry, Inspected } from '../inquiry';
 import { explainReason } from './reasons';
 import { explainRefusalBefore } from './servers';
-import { because, cause, evidenceAt, siteOf, type Answer } from './site';
+import { causeAt, evidenceAt, siteOf, type Answer } from './site';
 
 /** `probe` repeats the request. */
 export async function explainAnswer(
@@ -33,6 +34,6 @@ export async function explainAnswer(
   const lacksIndex =
     fact.kind === 'file-failed' && fact.errno === 'ENOENT' && /\/index\.\w+$/.test(fact.path);
   return status === 403 && lacksIndex && program?.startsWith('nginx')
-    ? because(cause(site, { kind: 'no-index' }), found)
+    ? because(causeAt(site, { kind: 'no-index' }), found)
     : found;
 }

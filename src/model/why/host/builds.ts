@@ -1,23 +1,14 @@
 /** Builds that failed, or that lost their cache. */
 import type { EvidenceOf } from '../../../api';
 import { baseOf, dirOf, joinPath } from '../../../lib/go-compat';
-import { follow, type Finding } from '../finding';
+import { because, follow, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { commandLine } from '../recreate';
 import { buildOf, replaceIn, type Build } from '../settings';
 import { explainIgnored, explainScope, showLines, variablesIn } from './dockerfile';
 import { commandFix, copyOf, dockerfileFix } from './fixes';
 import { explainProcess, explainReason } from './reasons';
-import {
-  because,
-  cause,
-  excerpt,
-  messageOf,
-  observed,
-  statOf,
-  type Answer,
-  type Site,
-} from './site';
+import { causeAt, excerpt, messageOf, observed, statOf, type Answer, type Site } from './site';
 
 export async function explainBuild(
   q: Inquiry,
@@ -62,7 +53,7 @@ export async function explainBuild(
     const isStage =
       !/[/:]/.test(name) &&
       (from === name || build?.dockerfile.some((place) => copyOf(place)?.from === name));
-    if (isStage) found = cause(site, { kind: 'stage-as-image', name }, showLines(build!.path));
+    if (isStage) found = causeAt(site, { kind: 'stage-as-image', name }, showLines(build!.path));
   } else if (!reason && /^\s*FROM/i.test(text) && variablesIn(text).length > 0) {
     const [name] = variablesIn(text);
     const head = build!.dockerfile.slice(
@@ -71,7 +62,7 @@ export async function explainBuild(
     );
     const declared = head.find((place) => place.text.split(/[\s=]+/).includes(name!));
     if (!declared || !`${declared.text} ${build!.command}`.includes(`${name}=`))
-      found = cause(site, { kind: 'blank-base', subject: name! });
+      found = causeAt(site, { kind: 'blank-base', subject: name! });
   }
   found ??= reason && (await explainReason(site, reason));
   return found
@@ -118,27 +109,27 @@ async function explainCopy(site: Site, build: Build, missing: string): Answer {
   const path = joinPath('/', missing).slice(1);
   // Without the instruction, the source may be the context or a stage.
   if (!build.isLocal || !step) {
-    const absent = cause(site, { kind: 'copy-source-missing', path });
+    const absent = causeAt(site, { kind: 'copy-source-missing', path });
     return build.isPiped
-      ? follow(absent.links, 'after', cause(site, { kind: 'piped-context' }))
+      ? follow(absent.links, 'after', causeAt(site, { kind: 'piped-context' }))
       : absent;
   }
   if (sources.some((each) => each.startsWith('#')))
-    return cause(
+    return causeAt(
       site,
       { kind: 'inline-comment' },
       showLines(build.path),
       await dockerfileFix(site, replaceIn(step, /\s+#.*/, '')),
     );
   if (stage)
-    return cause(site, { kind: 'not-in-stage', stage, path: `/${path}` }, showLines(build.path));
+    return causeAt(site, { kind: 'not-in-stage', stage, path: `/${path}` }, showLines(build.path));
   const given = sources.find((each) => joinPath('/', each) === `/${path}`) ?? path;
   const shows = commandLine(['ls', '-a', context]);
   if (
     joinPath(given).startsWith('..') ||
     (given.startsWith('/') && !given.startsWith(`${context}/`) && (await statOf(site, given)))
   )
-    return cause(site, { kind: 'outside-context', path: given, context }, shows);
+    return causeAt(site, { kind: 'outside-context', path: given, context }, shows);
   if (await statOf(site, `${context}/${path}`)) return explainIgnored(site, build, path);
   const beside = joinPath(dirOf(build.path), path);
   const near = (await statOf(site, beside))
@@ -146,7 +137,7 @@ async function explainCopy(site: Site, build: Build, missing: string): Answer {
     : (await site.q.folder(site.node, context))?.find(
         ({ name }) => name.toLowerCase() === baseOf(path).toLowerCase(),
       )?.name;
-  return cause(
+  return causeAt(
     site,
     { kind: 'not-in-context', context, path },
     shows,
@@ -160,8 +151,8 @@ async function explainDockerfile(site: Site, { path }: Build): Answer {
     (entry) => /docker.?file/i.test(entry.name) && entry.name !== baseOf(path),
   )?.name;
   const shows = commandLine(['ls', folder]);
-  if (!name) return cause(site, { kind: 'dockerfile-missing', path }, shows);
-  return cause(
+  if (!name) return causeAt(site, { kind: 'dockerfile-missing', path }, shows);
+  return causeAt(
     site,
     { kind: 'dockerfile-misnamed', path, name },
     shows,
@@ -185,7 +176,7 @@ export async function explainCacheMiss(
   };
   const { cause: change, rerun } = miss;
   const step = excerpt(miss.step);
-  const found = cause(
+  const found = causeAt(
     site,
     change.kind === 'files'
       ? {

@@ -1,7 +1,7 @@
 /** Commands that failed. */
 import type { Evidence, EvidenceOf } from '../../../api';
 import type { ApiFailure, CommandFacts, DockerCall } from '../../commands/facts';
-import { disruptive, follow, type Finding } from '../finding';
+import { because, disruptive, follow, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { commandLine } from '../recreate';
 import { resolvePath } from '../settings';
@@ -10,7 +10,7 @@ import { explainVolume } from './data';
 import { explainMissing } from './files';
 import { commandFix } from './fixes';
 import { explainProcess, explainReason } from './reasons';
-import { because, cause, excerpt, messageOf, observed, type Answer, type Site } from './site';
+import { causeAt, excerpt, messageOf, observed, type Answer, type Site } from './site';
 
 /** The part of a command that failed. A later success, as in `docker ... | tail`, doesn't undo it. */
 export function failedPart({ docker, lines }: CommandFacts) {
@@ -96,11 +96,11 @@ function explainUsage(
 ): Finding | undefined {
   const help = commandLine(['docker', ...command.split(' ').filter(Boolean), '--help']);
   const pasted = (usage || isBadImage) && words.find((text) => /^[–—]|[“”‘’]/.test(text));
-  if (pasted) return cause(site, { kind: 'typographic-character', word: pasted });
+  if (pasted) return causeAt(site, { kind: 'typographic-character', word: pasted });
   const [image = ''] = args;
   const value = flags.at(-1)?.[1] ?? '';
   if (isBadImage && image.includes(':/') && flags.at(-1)?.[0] === 'volume' && !value.includes(':'))
-    return cause(site, { kind: 'split-argument', value, word: image });
+    return causeAt(site, { kind: 'split-argument', value, word: image });
   const named = command.endsWith('build')
     ? flags.find(([name]) => name === 'tag')?.[1]
     : /^image (tag|pull|push)$/.test(command)
@@ -109,12 +109,13 @@ function explainUsage(
         ? image
         : undefined;
   if (named && /^[\w./-]*[A-Z][\w./-]*(:[\w.-]+)?$/.test(named))
-    return cause(site, { kind: 'uppercase-name', word: named });
+    return causeAt(site, { kind: 'uppercase-name', word: named });
   if (usage?.kind === 'unknown-command')
-    return cause(site, { kind: 'unknown-subcommand', word: usage.word }, help);
-  if (usage?.kind === 'bad-flag' && output) return cause(site, { kind: 'bad-flag', output }, help);
+    return causeAt(site, { kind: 'unknown-subcommand', word: usage.word }, help);
+  if (usage?.kind === 'bad-flag' && output)
+    return causeAt(site, { kind: 'bad-flag', output }, help);
   if (usage?.kind !== 'argument-count') return undefined;
-  return cause(
+  return causeAt(
     site,
     command.endsWith('build') && args.length === 0
       ? { kind: 'no-build-context' }
@@ -135,14 +136,14 @@ async function explainApiError(
     if (object === 'container') return explainNoContainer(site, name, call);
     if (object === 'volume' && call.command.startsWith('volume'))
       return because(
-        cause(site, { kind: 'no-volume', node, name }, 'docker volume ls'),
+        causeAt(site, { kind: 'no-volume', node, name }, 'docker volume ls'),
         await explainVolume(site, name),
       );
     if (object === 'image' && action !== 'pull' && call.command.startsWith('image'))
-      return cause(site, { kind: 'no-local-image', node, name }, 'docker images');
+      return causeAt(site, { kind: 'no-local-image', node, name }, 'docker images');
   }
   if (status === 400 && object === 'container' && action === 'create')
-    return cause(site, { kind: 'bad-value', subject: messageOf(message) });
+    return causeAt(site, { kind: 'bad-value', subject: messageOf(message) });
   if (status !== 409) return undefined;
   if (object === 'container') {
     const container = await q.container(node, name);
@@ -151,7 +152,7 @@ async function explainApiError(
       const probe = `${commandLine(['docker', 'inspect', '-f', '{{.Id}}', name])} | grep -v ${container?.Id} | grep -q .`;
       const isDetached =
         call.command === 'container run' && call.flags.some(([flag]) => flag === 'detach');
-      return cause(
+      return causeAt(
         own,
         { kind: 'name-taken', name },
         'docker ps -a',
@@ -159,7 +160,7 @@ async function explainApiError(
       );
     }
     if (action === 'remove')
-      return cause(
+      return causeAt(
         own,
         { kind: 'remove-running', name },
         'docker ps',
@@ -167,7 +168,7 @@ async function explainApiError(
       );
     if (action === 'rename' || container?.State.Status === 'running') return undefined;
     return because(
-      cause(own, { kind: 'needs-running' }, 'docker ps -a'),
+      causeAt(own, { kind: 'needs-running' }, 'docker ps -a'),
       await q.explain({ type: 'container', name, node }),
     );
   }
@@ -183,12 +184,12 @@ async function explainApiError(
     .map(({ Names }) => Names[0]!.slice(1));
   if (!users[0])
     return (image?.RepoTags?.length ?? 0) > 1
-      ? cause(site, { kind: 'image-has-tags', name }, 'docker images')
+      ? causeAt(site, { kind: 'image-has-tags', name }, 'docker images')
       : undefined;
   const fixes = disruptive(
     commandFix({ ...site, probe: site.shows }, [`docker rm -f ${users.join(' ')}`]),
   );
-  return cause(
+  return causeAt(
     site,
     { kind: `${object}-in-use`, name, user: users[0] },
     `docker ps -a -f ${image ? 'ancestor' : 'volume'}=${name}`,
@@ -205,7 +206,7 @@ async function explainNoContainer(site: Site, name: string, { command, args }: D
       command === 'container cp' &&
       args[0]!.startsWith(`${name}:`) &&
       args[0]!.slice(name.length + 1);
-    if (path && path.includes('*')) return cause(site, { kind: 'cp-wildcard' });
+    if (path && path.includes('*')) return causeAt(site, { kind: 'cp-wildcard' });
     return path
       ? explainMissing({ ...site, container: known }, { path: resolvePath('/', path), cwd: '/' })
       : undefined;
@@ -213,28 +214,28 @@ async function explainNoContainer(site: Site, name: string, { command, args }: D
   if (known)
     return known.HostConfig.AutoRemove
       ? because(
-          cause(site, { kind: 'auto-removed', name }, shows),
+          causeAt(site, { kind: 'auto-removed', name }, shows),
           await q.explain({ type: 'container', name, node }),
         )
-      : cause(site, { kind: 'container-deleted', name }, shows);
+      : causeAt(site, { kind: 'container-deleted', name }, shows);
   const member = (await q.containers(node)).find(
     ({ Labels }) =>
       (Labels['com.docker.compose.service'] ?? Labels['com.docker.swarm.service.name']) === name,
   );
   if (member)
-    return cause(
+    return causeAt(
       site,
       { kind: 'service-not-container', name, container: member.Names[0]!.slice(1) },
       shows,
     );
   for (const other of q.nodes)
     if ((await q.container(other, name))?.isRemoved === false)
-      return cause(
+      return causeAt(
         { ...site, node: other },
         { kind: 'container-elsewhere', name, node: other },
         shows,
       );
-  return cause(
+  return causeAt(
     site,
     (await q.image(node, name))
       ? { kind: 'image-not-container', name }
@@ -263,7 +264,7 @@ async function explainRefusal(
     rejected ?? (isBuilt || /^(service|stack) /.test(call.command) ? undefined : registry);
   const found = stated
     ? stated.fact.kind === 'registry-plain'
-      ? cause(site, stated.fact, 'docker info')
+      ? causeAt(site, stated.fact, 'docker info')
       : await explainReason(site, stated.fact)
     : error && (await explainApiError({ ...site, node: error.node }, call, error));
   if (found) return found;
@@ -272,7 +273,7 @@ async function explainRefusal(
     unset &&
     command.apiErrors.some(({ object, name }) => object === 'image' && /^\/|:$/.test(name))
   )
-    return cause(
+    return causeAt(
       site,
       { kind: 'image-variable-unset', name: unset.fact.name },
       'docker compose config',

@@ -1,7 +1,7 @@
 /** Containers that didn't start, exited, are unhealthy, or were slow to stop. */
 import type { EvidenceOf } from '../../../api';
 import { baseOf } from '../../../lib/go-compat';
-import { follow, type Finding } from '../finding';
+import { because, follow, type Finding } from '../finding';
 import type { Inquiry, Inspected } from '../inquiry';
 import { commandLine, projectOf } from '../recreate';
 import { showEvents } from '../removed';
@@ -18,8 +18,7 @@ import {
 } from './programs';
 import { explainMemory, explainProcess, explainReason } from './reasons';
 import {
-  because,
-  cause,
+  causeAt,
   evidenceAt,
   excerpt,
   inspect,
@@ -42,7 +41,7 @@ export async function explainContainer(q: Inquiry, container: Inspected): Answer
   const site = { ...siteOf(q, container, 'main'), container };
   const exit = (await evidenceAt(site, 'container-exited')).at(-1);
   if (State.Status === 'paused')
-    return cause(
+    return causeAt(
       site,
       { kind: 'container-paused', name },
       'docker ps',
@@ -94,7 +93,7 @@ async function explainStart(outer: ContainerSite): Promise<Finding> {
 
 async function explainCreated(site: ContainerSite): Promise<Finding> {
   const { q, node, container } = site;
-  const symptom = cause(
+  const symptom = causeAt(
     site,
     { kind: 'never-started', name: shortName(container) },
     'docker ps -a',
@@ -154,7 +153,7 @@ async function explainExit(
     ]);
     return because(
       symptom,
-      cause(
+      causeAt(
         site,
         command ? { kind: 'stopped-by-command', command } : { kind: 'stopped-on-request', name },
         showEvents(container),
@@ -166,7 +165,7 @@ async function explainExit(
     const policy = HostConfig.RestartPolicy.Name || 'no';
     return because(
       symptom,
-      cause(
+      causeAt(
         site,
         { kind: `stopped-with-${by}`, name, node, policy },
         inspect(container, 'HostConfig.RestartPolicy'),
@@ -175,10 +174,10 @@ async function explainExit(
   }
   if (State.OOMKilled && status === 137) return because(symptom, await explainMemory(site));
   if (!exit && container.isRemoved)
-    return cause(site, { kind: 'container-deleted', name }, 'docker ps -a');
+    return causeAt(site, { kind: 'container-deleted', name }, 'docker ps -a');
   if (!exit) return symptom;
   if ((await evidenceAt(site, 'chaos-killed')).some(({ session }) => session === exit.session))
-    return because(symptom, cause(site, { kind: 'chaos-killed', name }, showEvents(container)));
+    return because(symptom, causeAt(site, { kind: 'chaos-killed', name }, showEvents(container)));
   if (status === 0)
     return because(symptom, await explainFinish({ ...site, probe: stateIs(container, 'running') }));
   const failure = (await evidenceAt(site, 'process-failed')).findLast(
@@ -207,23 +206,23 @@ async function explainFinish(site: ContainerSite): Answer {
         : given.map((text, i) =>
             given[i - 1] === '--daemonize' ? 'no' : text.replace(/\s*&\s*$/, ''),
           );
-    return cause(site, { kind: 'daemonized', program }, shows, await argvFix(site, foreground));
+    return causeAt(site, { kind: 'daemonized', program }, shows, await argvFix(site, foreground));
   }
   if (isShell(given[0]) && given[1] === '-c' && given.length > 3 && !/[ $]/.test(given[2]!))
-    return cause(
+    return causeAt(
       site,
       { kind: 'shell-takes-one-word', script: given[2]! },
       shows,
       await argvFix(site, [given[0]!, '-c', given.slice(2).join(' ')]),
     );
   if (isInteractive(argv) && !container.Config.OpenStdin)
-    return cause(
+    return causeAt(
       site,
       { kind: 'no-stdin', program: argv[0]! },
       inspect(container, 'Config.OpenStdin'),
       await optionFix(site, { add: [['-it']] }, 'stdin_open', 'true'),
     );
-  const finished = cause(
+  const finished = causeAt(
     site,
     { kind: 'main-finished', command: excerpt(commandLine(argv)) },
     shows,
@@ -234,7 +233,7 @@ async function explainFinish(site: ContainerSite): Answer {
     (place) => instructionOf(place) === 'CMD' && !/^\s/.test(place.text),
   );
   if (second && !isReplaced)
-    return because(finished, cause(site, { kind: 'last-cmd-wins' }, showLines(first!.path)));
+    return because(finished, causeAt(site, { kind: 'last-cmd-wins' }, showLines(first!.path)));
   const dropped =
     (await explainUnusedCommand(site, argv)) ??
     (await explainDroppedWords(site)) ??
@@ -246,7 +245,7 @@ async function explainFinish(site: ContainerSite): Answer {
   const fixes = await optionFix(site, { command: [] }, 'command', undefined);
   return because(
     finished,
-    cause(
+    causeAt(
       site,
       { kind: 'command-replaced', command: excerpt(commandLine(image.Cmd)) },
       shows,
@@ -278,7 +277,7 @@ async function explainHealth(outer: ContainerSite): Promise<Finding> {
   if (probe?.fact.isTimeout)
     return because(
       symptom,
-      cause(site, { kind: 'probe-timeout', seconds: (check?.Timeout || 30e9) / 1e9 }),
+      causeAt(site, { kind: 'probe-timeout', seconds: (check?.Timeout || 30e9) / 1e9 }),
     );
   const failure =
     probe &&
@@ -329,14 +328,14 @@ async function explainSlowStop(outer: ContainerSite, session: number | undefined
     container.Config.Tty &&
     signal === 'TERM'
   )
-    return because(symptom, cause(site, { kind: 'interactive-pid-1', program }));
+    return because(symptom, causeAt(site, { kind: 'interactive-pid-1', program }));
   if (hasHandler)
-    return because(symptom, cause(site, { kind: 'handler-too-slow', program, signal }));
+    return because(symptom, causeAt(site, { kind: 'handler-too-slow', program, signal }));
   const init = await optionFix(site, { add: [['--init']] }, 'init', 'true');
   if (!isShell(program) || !child)
     return because(
       symptom,
-      cause(site, { kind: 'no-signal-handler', program, signal }, undefined, init),
+      causeAt(site, { kind: 'no-signal-handler', program, signal }, undefined, init),
     );
   const direct =
     argv[1] === '-c' && /^[\w ./:=-]+$/.test(argv[2] ?? '')
@@ -344,7 +343,7 @@ async function explainSlowStop(outer: ContainerSite, session: number | undefined
       : [];
   return because(
     symptom,
-    cause(site, { kind: 'shell-is-pid-1', program: child, signal }, undefined, [
+    causeAt(site, { kind: 'shell-is-pid-1', program: child, signal }, undefined, [
       ...direct,
       ...init,
     ]),
@@ -364,10 +363,10 @@ async function explainUnusedCommand(site: ContainerSite, argv: readonly string[]
   const last = lines.findLast(({ text }) => text);
   if (!Cmd?.length)
     return argv.length === 2 && /^exec "?\$\{?@\}?"?\s*$/.test(last?.text ?? '')
-      ? cause(site, { kind: 'no-command-to-exec' }, inspect(container, 'Config.Cmd'))
+      ? causeAt(site, { kind: 'no-command-to-exec' }, inspect(container, 'Config.Cmd'))
       : undefined;
   if (script && last && !lines.some(({ text }) => /\$\{?[@*1]/.test(text)))
-    return cause(
+    return causeAt(
       site,
       { kind: 'command-not-run', command: excerpt(commandLine(Cmd)) },
       showLines(script.path),

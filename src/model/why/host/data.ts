@@ -1,11 +1,11 @@
 /** Data that is gone: a comparison of a container with the ones that came before it. */
 import type { ContainerDetails, StorageXray } from '../../../api';
 import { parseRfc3339 } from '../../../lib/go-compat';
+import { because } from '../finding';
 import type { Inspected } from '../inquiry';
 import { commandLine, isAnonymous } from '../recreate';
 import {
-  because,
-  cause,
+  causeAt,
   excerpt,
   inspect,
   isWithin,
@@ -38,7 +38,7 @@ export async function explainVolume(site: Site, name: string, since = 0): Answer
   );
   if (!entry) return undefined;
   const command = commandAt(site, entry);
-  return cause(
+  return causeAt(
     { ...site, at: entry.at },
     command ? { kind: 'volume-deleted-by', name, command } : { kind: 'volume-deleted', name },
     'docker events --since 24h --until 0s -f type=volume',
@@ -85,13 +85,13 @@ export async function explainLostData(site: Site, wanted?: string): Answer {
   if (!container) return undefined;
   const mounts = inspect(container, 'Mounts');
   const gone = (path: string) =>
-    cause(site, { kind: 'data-gone', name: container.name, path }, mounts);
+    causeAt(site, { kind: 'data-gone', name: container.name, path }, mounts);
   const misplaced = async (path: string) => {
     for (const mount of container.Mounts) {
       if (isAnonymous(mount) || !mount.RW || mount === mountAt(container, path)) continue;
       const entries = await site.q.folder(site.node, mount.Source);
       if (entries?.every(({ name }) => isWithin(path, `${mount.Destination}/${name}`)))
-        return cause(
+        return causeAt(
           site,
           { kind: 'wrong-mount-path', source: sourceName(mount), target: mount.Destination, path },
           mounts,
@@ -122,13 +122,13 @@ export async function explainLostData(site: Site, wanted?: string): Answer {
       if (!isAnonymous(before))
         return because(
           gone(path),
-          cause(
+          causeAt(
             site,
             { kind: 'other-volume', before: before.Name, source: sourceName(now) },
             'docker volume ls',
           ),
         );
-      const anonymous = cause(
+      const anonymous = causeAt(
         site,
         { kind: 'anonymous-volume', volume: sourceName(before) },
         'docker volume ls',
@@ -143,8 +143,8 @@ export async function explainLostData(site: Site, wanted?: string): Answer {
     const name = details.Name.slice(1);
     const layer =
       removedAt === undefined
-        ? cause(site, { kind: 'layer-of-other', name }, `docker diff ${name}`)
-        : cause(site, { kind: 'layer-removed', name }, mounts);
+        ? causeAt(site, { kind: 'layer-of-other', name }, `docker diff ${name}`)
+        : causeAt(site, { kind: 'layer-removed', name }, mounts);
     const found = because(layer, await misplaced(path));
     return wanted ? found : because(gone(path), found);
   }

@@ -9,7 +9,7 @@ import {
 import { baseOf, joinPath } from '../../../lib/go-compat';
 import { instructionOf, linesOf, rewrite, type Build, type Place } from '../settings';
 import { copyOf, dockerfileFix, originOf } from './fixes';
-import { buildAt, cause, isWithin, type Answer, type Site } from './site';
+import { buildAt, causeAt, isWithin, type Answer, type Site } from './site';
 
 export const showLines = (path: string): string => `cat -n ${path}`;
 
@@ -43,7 +43,7 @@ export async function explainIgnored(site: Site, { context }: Build, path: strin
     site,
     place.text === path ? rewrite(place) : rewrite(place, place.text, `!${path}`),
   );
-  return cause(
+  return causeAt(
     site,
     { kind: 'dockerignored', pattern: place.text.trim(), line: place.line, path },
     showLines(place.path),
@@ -73,7 +73,7 @@ export async function explainNotInImage(
   ) {
     const kept = /^\s*RUN\s+cd\s+\S+\s*$/i.test(moved.text) ? [] : [moved.text];
     const edit = rewrite(moved, ...kept, `WORKDIR ${moved.text.trim().split(/\s+/).at(-1)}`);
-    return cause(
+    return causeAt(
       site,
       { kind: 'cd-forgotten', line: moved.line },
       shows,
@@ -100,7 +100,7 @@ export async function explainNotInImage(
   if (earlier)
     return site.container
       ? undefined
-      : cause(
+      : causeAt(
           site,
           {
             kind: 'copied-by',
@@ -113,7 +113,7 @@ export async function explainNotInImage(
           fixes,
         );
   const later = after.find(copies);
-  return cause(
+  return causeAt(
     site,
     later ? { kind: 'copied-later', line: later.line } : { kind: 'not-copied', source },
     shows,
@@ -131,7 +131,7 @@ export async function explainOtherStage(site: Site, name: string): Answer {
         .slice(2)
         .includes(name),
   );
-  return place && cause(site, { kind: 'other-stage', line: place.line }, showLines(place.path));
+  return place && causeAt(site, { kind: 'other-stage', line: place.line }, showLines(place.path));
 }
 
 /** A variable that the Dockerfile sets, but not for the failed step or for the container. */
@@ -144,7 +144,7 @@ export async function explainScope(site: Site, name: string): Answer {
   const own = before.find(sets('ARG'));
   if (own && !site.container) return undefined;
   if (own)
-    return cause(
+    return causeAt(
       site,
       { kind: 'arg-at-runtime', name, line: own.line },
       shows,
@@ -152,7 +152,7 @@ export async function explainScope(site: Site, name: string): Answer {
     );
   const outer = outside.find(sets('ARG'));
   if (outer)
-    return cause(
+    return causeAt(
       site,
       { kind: site.container ? 'arg-at-runtime' : 'arg-out-of-scope', name, line: outer.line },
       shows,
@@ -163,7 +163,7 @@ export async function explainScope(site: Site, name: string): Answer {
   );
   if (!exported) return undefined;
   const edit = rewrite(exported, exported.text.replace(/RUN\s+export/i, 'ENV'));
-  return cause(
+  return causeAt(
     site,
     { kind: 'export-forgotten', name, line: exported.line },
     shows,

@@ -1,7 +1,7 @@
 /** Causes of a failed file operation. */
 import type { FileFailure, MountPoint, PathFacts } from '../../../api';
 import { baseOf, dirOf } from '../../../lib/go-compat';
-import type { Finding } from '../finding';
+import { because, type Finding } from '../finding';
 import type { Inspected } from '../inquiry';
 import { commandLine, isAnonymous, projectOf, type RunChange } from '../recreate';
 import { findSetting, instructionOf, rewrite, serviceKey } from '../settings';
@@ -11,8 +11,7 @@ import { argvFix, changeFix, commandFix, dockerfileFix, optionFix } from './fixe
 import { explainStaleImage } from './images';
 import { isOwnData, isStandardFolder } from './ownership';
 import {
-  because,
-  cause,
+  causeAt,
   imagePaths,
   inside,
   inspect,
@@ -45,20 +44,20 @@ export async function explainFile(site: Site, failure: FileFailure, program = 'd
     if (target)
       return because(
         unwritten,
-        cause(site, { kind: 'tmpfs-full', target }, inside(site, 'df', '-h', target)),
+        causeAt(site, { kind: 'tmpfs-full', target }, inside(site, 'df', '-h', target)),
       );
     return isWithin(path, '/dev')
       ? unwritten
       : because(
           unwritten,
-          cause(site, { kind: 'disk-full', node }, 'df -h /var/lib/docker; docker system df'),
+          causeAt(site, { kind: 'disk-full', node }, 'df -h /var/lib/docker; docker system df'),
         );
   }
   if (!file) return undefined;
   switch (errno) {
     case 'ENOENT':
       if (file.brokenLink && (container || site.build))
-        return cause(
+        return causeAt(
           site,
           { kind: 'broken-link', target: file.brokenLink },
           inside(site, 'ls', '-l', file.reached.path),
@@ -66,13 +65,13 @@ export async function explainFile(site: Site, failure: FileFailure, program = 'd
       return file.reached.path === path ? undefined : explainMissing(site, file);
     case 'EISDIR':
       return because(
-        cause(site, { kind: 'is-directory', path }),
+        causeAt(site, { kind: 'is-directory', path }),
         await explainSource(site, mount?.Destination === path ? mount : undefined),
       );
     case 'ENOTDIR':
-      return cause(site, { kind: 'not-directory', path: file.reached.path });
+      return causeAt(site, { kind: 'not-directory', path: file.reached.path });
     case 'EBUSY':
-      return cause(site, { kind: 'mount-point-busy', path }, inside(site, 'cat', '/proc/mounts'));
+      return causeAt(site, { kind: 'mount-point-busy', path }, inside(site, 'cat', '/proc/mounts'));
     case 'EROFS':
       return because(unwritten, await explainReadOnly(site, file, mount));
     case 'EACCES':
@@ -123,7 +122,7 @@ async function explainReadOnly(site: Site, file: PathFacts, mount: MountPoint | 
   const { container } = site;
   if (!container) return undefined;
   if (mount && !mount.RW)
-    return cause(
+    return causeAt(
       site,
       { kind: 'read-only-mount', target: mount.Destination },
       inspect(container, 'Mounts'),
@@ -131,9 +130,9 @@ async function explainReadOnly(site: Site, file: PathFacts, mount: MountPoint | 
     );
   const target = ['/proc/sys', '/sys', '/run/secrets'].find((each) => isWithin(file.path, each));
   if (target)
-    return cause(site, { kind: 'read-only-mount', target }, inside(site, 'cat', '/proc/mounts'));
+    return causeAt(site, { kind: 'read-only-mount', target }, inside(site, 'cat', '/proc/mounts'));
   if (mount || !container.HostConfig.ReadonlyRootfs) return undefined;
-  return cause(
+  return causeAt(
     site,
     { kind: 'read-only-root' },
     inspect(container, 'HostConfig.ReadonlyRootfs'),
@@ -153,7 +152,7 @@ async function explainDenied(
     const capability = errno === 'EACCES' ? 'DAC_OVERRIDE' : CAPABILITIES.get(call);
     if (!capability || !container || (call !== 'mount' && !container.HostConfig.CapDrop?.length))
       return undefined;
-    return cause(
+    return causeAt(
       site,
       { kind: 'no-capability', capability },
       inside(site, 'grep', 'Cap', '/proc/self/status'),
@@ -166,9 +165,9 @@ async function explainDenied(
   const shows = onHost ? commandLine(['ls', '-ldn', onHost]) : inside(site, 'ls', '-ldn', path);
   if (uid === owner)
     return errno === 'EACCES' && call !== 'unlink'
-      ? cause(site, { kind: 'wrong-mode', path, mode }, shows)
+      ? causeAt(site, { kind: 'wrong-mode', path, mode }, shows)
       : undefined;
-  const found = cause(site, { kind: 'wrong-owner', uid, owner, path, mode }, shows);
+  const found = causeAt(site, { kind: 'wrong-owner', uid, owner, path, mode }, shows);
   if (!container && site.role !== 'build') return explainWriter({ ...site, shows }, found, path);
   const user = container?.Config.User;
   const isOverridden = user && user !== (await q.image(node, container.Image))?.Config?.User;
@@ -177,7 +176,7 @@ async function explainDenied(
     const fixes = await accessFixes(site, file, onHost, mount.RW);
     return because(
       found,
-      cause(
+      causeAt(
         site,
         { kind: 'owner-from-mount', source: sourceName(mount) },
         inspect(container!, 'Mounts'),
@@ -192,7 +191,7 @@ async function explainDenied(
     ];
     return because(
       found,
-      cause(site, { kind: 'user-setting', user }, inspect(container, 'Config.User'), fixes),
+      causeAt(site, { kind: 'user-setting', user }, inspect(container, 'Config.User'), fixes),
     );
   }
   return owner === 0 ? explainUserInstruction(site, found, path) : found;
@@ -234,7 +233,7 @@ async function explainUserInstruction(site: Site, found: Finding, path: string):
       : rewrite(place, `RUN chown -R ${text.split(/\s+/)[1]} ${path}`, text);
   return because(
     found,
-    cause(
+    causeAt(
       site,
       { kind: 'user-instruction', line: place.line, text },
       showLines(place.path),
@@ -256,7 +255,7 @@ async function explainWriter(site: Site, found: Finding, path: string): Answer {
   );
   return because(
     found,
-    writer && cause(site, { kind: 'written-by-container', name: writer.Name.slice(1) }, shows),
+    writer && causeAt(site, { kind: 'written-by-container', name: writer.Name.slice(1) }, shows),
   );
 }
 
@@ -271,7 +270,7 @@ export async function explainSource(
   if (name) {
     const path = `/root/${name}`;
     if (isAnonymous(mount) || !(await statOf(site, path))) return undefined;
-    return cause(
+    return causeAt(
       site,
       { kind: 'volume-not-path', source: name, path },
       container && inspect(container, 'Mounts'),
@@ -281,7 +280,11 @@ export async function explainSource(
     ({ fact }) => fact.path === source,
   );
   if (!isCreated || (await q.folder(node, source))?.length !== 0) return undefined;
-  return cause(site, { kind: 'source-created', source }, commandLine(['ls', '-l', dirOf(source)]));
+  return causeAt(
+    site,
+    { kind: 'source-created', source },
+    commandLine(['ls', '-l', dirOf(source)]),
+  );
 }
 
 export async function explainStaleMount(site: Site, path?: string): Answer {
@@ -305,8 +308,8 @@ export async function explainStaleMount(site: Site, path?: string): Answer {
   const kind =
     type === 'file' ? 'file-replaced' : type === 'dir' ? 'directory-replaced' : 'symlink-moved';
   return because(
-    cause(site, { kind: 'stale-mount', name, source, target }, inspect(container, 'Mounts')),
-    cause(site, { kind, source }, `${outer}; ${inner}`, fixes),
+    causeAt(site, { kind: 'stale-mount', name, source, target }, inspect(container, 'Mounts')),
+    causeAt(site, { kind, source }, `${outer}; ${inner}`, fixes),
   );
 }
 
@@ -324,7 +327,7 @@ export async function explainHidden(site: Site, path: string): Answer {
     ...(await mountFix(site, mount)),
   ];
   return because(
-    cause(
+    causeAt(
       site,
       { kind: mount.Name ? 'volume-outdated' : 'mount-hides', ...values },
       inspect(site.container!, 'Mounts'),
@@ -339,9 +342,9 @@ export async function explainMissing(
   file: Pick<PathFacts, 'path' | 'cwd'>,
 ): Promise<Finding> {
   const { path } = file;
-  if (path.endsWith('\r')) return cause(site, { kind: 'crlf-word', word: path.trim() });
+  if (path.endsWith('\r')) return causeAt(site, { kind: 'crlf-word', word: path.trim() });
   return because(
-    cause(site, { kind: 'file-missing', path }, inside(site, 'ls', '-la', dirOf(path))),
+    causeAt(site, { kind: 'file-missing', path }, inside(site, 'ls', '-la', dirOf(path))),
     await whereItIs(site, file),
   );
 }
@@ -367,7 +370,7 @@ async function whereItIs(site: Site, file: Pick<PathFacts, 'path' | 'cwd'>): Ans
       source: sourceName(mount),
       rest: path.slice(mount.Destination.length + 1),
     };
-    return cause(
+    return causeAt(
       site,
       { kind: inImage.includes(path) ? 'mount-lacks' : 'not-in-mount', ...values },
       commandLine(['ls', '-la', mount.Source]),
@@ -375,7 +378,7 @@ async function whereItIs(site: Site, file: Pick<PathFacts, 'path' | 'cwd'>): Ans
   }
   const target = mount?.Destination ?? tmpfsAt(site, path);
   if (target)
-    return cause(site, { kind: 'tmpfs-emptied', target }, inside(site, 'cat', '/proc/mounts'));
+    return causeAt(site, { kind: 'tmpfs-emptied', target }, inside(site, 'cat', '/proc/mounts'));
   const others = inImage.filter(
     (each) =>
       each !== path && !/\/(lib|node_modules|share\/doc)\//.test(each) && !mountAt(container, each),
@@ -398,7 +401,7 @@ async function whereItIs(site: Site, file: Pick<PathFacts, 'path' | 'cwd'>): Ans
           'working_dir',
           dirOf(other),
         );
-    return cause(
+    return causeAt(
       site,
       { kind: 'file-elsewhere', path: other, cwd },
       inside(site, 'find', '/', '-iname', name),
@@ -422,9 +425,9 @@ async function explainOnHost(
     (cwd === '/' || isWithin(path, cwd)) &&
     (await statOf(site, source))?.type === 'file'
   )
-    return cause(site, { kind: 'only-in-project', source }, commandLine(['ls', '-l', source]));
+    return causeAt(site, { kind: 'only-in-project', source }, commandLine(['ls', '-l', source]));
   const isUsers = /^\/(root|home|srv|opt|mnt|tmp|data)\//.test(path);
   return isUsers && (await statOf(site, path))
-    ? cause(site, { kind: 'host-path' }, inspect(container, 'Mounts'))
+    ? causeAt(site, { kind: 'host-path' }, inspect(container, 'Mounts'))
     : undefined;
 }

@@ -4,7 +4,7 @@ import { baseOf, joinPath } from '../../../lib/go-compat';
 import type { Finding } from '../finding';
 import { buildOfImage } from '../settings';
 import { changeFix } from './fixes';
-import { cause, inspect, statOf, type Answer, type Site } from './site';
+import { causeAt, inspect, statOf, type Answer, type Site } from './site';
 
 export async function explainRegistry(
   site: Site,
@@ -20,16 +20,16 @@ export async function explainRegistry(
       why === 'no-repository' &&
       !tags.includes(image) &&
       tags.find((tag) => baseOf(repository(tag)) === baseOf(name));
-    if (local) return cause(site, { kind: 'other-local-tag', local, image }, 'docker images');
+    if (local) return causeAt(site, { kind: 'other-local-tag', local, image }, 'docker images');
     if (
       why === 'no-repository' &&
       (await q.containers(node)).some(({ Names }) => Names.includes(`/${name}`))
     )
-      return cause(site, { kind: 'container-not-image', name }, 'docker ps -a');
-    if (mayExist) return cause(site, { kind: 'registry-lacks', image }, `docker pull ${image}`);
+      return causeAt(site, { kind: 'container-not-image', name }, 'docker ps -a');
+    if (mayExist) return causeAt(site, { kind: 'registry-lacks', image }, `docker pull ${image}`);
   }
   const isOfficial = kind === 'push-failed' && why === 'no-login' && !image.includes('/');
-  return cause(site, { kind: `registry-${isOfficial ? 'other-account' : why}`, image });
+  return causeAt(site, { kind: `registry-${isOfficial ? 'other-account' : why}`, image });
 }
 
 /** Whether a name now stands for other content. With the containerd image store, even a cached build has a new ID. */
@@ -50,7 +50,7 @@ export async function explainStaleImage(site: Site, file?: string): Answer {
   const shows = inspect(container, 'Image');
   const renewed = { ...site, probe: site.probe ?? `${shows} | grep -qv ${container.Image}` };
   if (!file && (await isReplaced(site, image, container.Image)))
-    return cause(site, { kind: 'old-image', name, image }, shows, await changeFix(renewed, {}));
+    return causeAt(site, { kind: 'old-image', name, image }, shows, await changeFix(renewed, {}));
   const build = await buildOfImage(q, container);
   if (!build) return undefined;
   const paths = (file ? [file] : build.files).map((each) => joinPath(build.context, each));
@@ -65,7 +65,7 @@ export async function explainStaleImage(site: Site, file?: string): Answer {
       !isLive &&
       !/compose.*\.ya?ml$/.test(path)
     )
-      return cause(
+      return causeAt(
         site,
         { kind: 'not-rebuilt', path, image },
         `ls -l ${path}; docker images ${image}`,

@@ -8,7 +8,7 @@ import { explainContainer, isInteractive } from './containers';
 import { explainLostData, explainVolume } from './data';
 import { explainReason } from './reasons';
 import { explainRefusal } from './servers';
-import { cause, siteOf, type Answer, type Site } from './site';
+import { causeAt, siteOf, type Answer, type Site } from './site';
 import { explainOddRun } from './surprises';
 
 /** The exit statuses of a command that the user interrupted or suspended. */
@@ -53,7 +53,7 @@ export const HOST_RULES: Rules = {
     const { fact, at } = entry;
     const site: Site = { q, node, role: 'other', at, shows: 'journalctl -u docker' };
     if (fact.kind === 'login-refused') return explainRefusal(site, node, { ...entry, fact });
-    if (fact.kind === 'registry-plain') return cause(site, fact, 'docker info');
+    if (fact.kind === 'registry-plain') return causeAt(site, fact, 'docker info');
     return fact.kind === 'pull-failed' || fact.kind === 'rejected'
       ? explainReason(site, fact)
       : undefined;

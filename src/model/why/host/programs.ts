@@ -1,7 +1,7 @@
 /** Programs and modules that can't be loaded, and mistakes in a container's command. */
 import type { EvidenceOf, ExecFailure } from '../../../api';
 import { baseOf } from '../../../lib/go-compat';
-import type { Finding } from '../finding';
+import { because, type Finding } from '../finding';
 import { commandLine, projectOf, type RunFlag } from '../recreate';
 import { linesOf, replaceIn, resolvePath, rewrite, serviceKey } from '../settings';
 import { explainLostData } from './data';
@@ -17,8 +17,7 @@ import { argvFix, changeFix, dockerfileFix, optionFix, originOf } from './fixes'
 import { explainStaleImage } from './images';
 import { isSystemPath } from './ownership';
 import {
-  because,
-  cause,
+  causeAt,
   excerpt,
   imagePaths,
   inside,
@@ -56,7 +55,7 @@ export async function explainLateFlag(site: Site, isFatal = false): Answer {
     add: words.slice(0, count).map((text): RunFlag => [text]),
     command: words.slice(count),
   };
-  return cause(
+  return causeAt(
     site,
     { kind: 'flag-after-image', flag },
     commandShown(site),
@@ -100,7 +99,7 @@ export async function explainArguments(site: Site, argv: readonly string[], path
           (path !== undefined && /^~|\*/.test(text))),
     );
   if (word)
-    return cause(
+    return causeAt(
       site,
       { kind: 'needs-shell', word },
       commandShown(site),
@@ -113,7 +112,7 @@ export async function explainArguments(site: Site, argv: readonly string[], path
   // The entrypoint of the Node.js images runs anything that isn't a program as JavaScript.
   if (argv[0] === 'node' && argv[1] === first && entrypoint?.[0] === 'docker-entrypoint.sh') {
     if (path === undefined && first.endsWith('.sh'))
-      return cause(
+      return causeAt(
         site,
         { kind: 'run-as-javascript', program: first },
         inside(site, 'ls', '-l', first),
@@ -134,7 +133,7 @@ export async function explainArguments(site: Site, argv: readonly string[], path
     command: excerpt(commandLine(command)),
     entrypoint: excerpt(commandLine(entrypoint)),
   };
-  return cause(
+  return causeAt(
     site,
     { kind: 'entrypoint-plus-command', ...values },
     inspect(container, 'Config.Entrypoint'),
@@ -147,7 +146,7 @@ export async function explainDroppedWords(site: Site): Answer {
   const text = role === 'main' && (await serviceKey(q, container!, 'command'))?.value.value.trim();
   const word = text && /&&|[;|>&]/.exec(text.replace(/"(\\.|[^"\\])*"|'[^']*'|\\./gs, ''))?.[0];
   if (!word) return undefined;
-  return cause(
+  return causeAt(
     site,
     { kind: 'compose-no-shell', word },
     commandShown(site),
@@ -163,7 +162,7 @@ export async function explainCrlf(site: Site, path: string): Promise<Finding> {
       first: [commandLine(['sed', '-i', 's/\\r$//', origin.path])],
       rebuilds: origin.rebuilds,
     }));
-  return cause(
+  return causeAt(
     site,
     { kind: 'crlf', path },
     origin ? commandLine(['cat', '-v', origin.path]) : inside(site, 'cat', '-v', path),
@@ -182,7 +181,7 @@ export async function explainExec(site: Site, { argv, file, needs, format }: Exe
   const mount = mountAt(container, path);
   if (reached.type === 'dir')
     return because(
-      cause(site, { kind: 'is-directory', path }, inside(site, 'ls', '-ld', path)),
+      causeAt(site, { kind: 'is-directory', path }, inside(site, 'ls', '-ld', path)),
       await explainSource(site, mount),
     );
   const origin = await originOf(site, path);
@@ -192,7 +191,7 @@ export async function explainExec(site: Site, { argv, file, needs, format }: Exe
       origin && !isSystemPath(origin.path)
         ? await changeFix(site, { first: [commandLine(['chmod', '+x', origin.path])], rebuilds })
         : [];
-    const found = cause(
+    const found = causeAt(
       site,
       { kind: 'not-executable', path, mode: octal(reached.mode) },
       inside(site, 'ls', '-l', path),
@@ -202,7 +201,7 @@ export async function explainExec(site: Site, { argv, file, needs, format }: Exe
       found,
       mount &&
         origin &&
-        cause(
+        causeAt(
           site,
           { kind: 'mode-from-host', source: origin.path },
           commandLine(['ls', '-l', origin.path]),
@@ -210,14 +209,14 @@ export async function explainExec(site: Site, { argv, file, needs, format }: Exe
     );
   }
   if (format === 'foreign')
-    return cause(
+    return causeAt(
       site,
       { kind: 'wrong-platform', path },
       container && `docker image inspect -f '{{.Architecture}}' ${container.Config.Image}`,
     );
   if (needs?.endsWith('\r')) return explainCrlf(site, path);
   if (format === 'binary')
-    return needs ? cause(site, { kind: 'no-loader', path, needs }) : undefined;
+    return needs ? causeAt(site, { kind: 'no-loader', path, needs }) : undefined;
   if (!needs && format !== 'text') return undefined;
   const [head] = origin ? await linesOf(q, node, origin.path) : [];
   const edit =
@@ -225,7 +224,7 @@ export async function explainExec(site: Site, { argv, file, needs, format }: Exe
     (needs
       ? rewrite(head, isShell(needs) ? '#!/bin/sh' : `#!/usr/bin/env ${baseOf(needs)}`)
       : rewrite(head, '#!/bin/sh', head.text));
-  return cause(
+  return causeAt(
     site,
     needs ? { kind: 'no-interpreter', path, needs } : { kind: 'no-shebang', path },
     inside(site, 'head', '-1', path),
@@ -238,13 +237,13 @@ async function explainName(site: Site, argv: readonly string[]): Answer {
   const [program = ''] = argv;
   const shows = commandShown(site);
   if (program.endsWith('\r'))
-    return cause(site, { kind: 'crlf-word', word: program.trim() || '\\r' });
+    return causeAt(site, { kind: 'crlf-word', word: program.trim() || '\\r' });
   if (!site.container && site.role !== 'build') return undefined;
   if (/[“”‘’–—]/.test(program))
-    return cause(site, { kind: 'typographic-character', word: program }, shows);
+    return causeAt(site, { kind: 'typographic-character', word: program }, shows);
   if (/^(source|\[\[|pushd|shopt|declare)$/.test(program)) {
     const [step] = site.step ?? [];
-    return cause(
+    return causeAt(
       site,
       { kind: 'bash-builtin', program },
       shows,
@@ -253,11 +252,12 @@ async function explainName(site: Site, argv: readonly string[]): Answer {
   }
   if (program.startsWith('[')) return explainJsonForm(site);
   if (program.startsWith('-')) {
-    if (site.role === 'other') return cause(site, { kind: 'flag-after-container', flag: program });
+    if (site.role === 'other')
+      return causeAt(site, { kind: 'flag-after-container', flag: program });
     if (configuredCommand(site)[0] !== program) return undefined;
     return (
       (await explainLateFlag(site, true)) ??
-      cause(site, { kind: 'argument-as-command', flag: program }, shows)
+      causeAt(site, { kind: 'argument-as-command', flag: program }, shows)
     );
   }
   const inShell = ['sh', '-c', argv.join(' ')];
@@ -265,7 +265,7 @@ async function explainName(site: Site, argv: readonly string[]): Answer {
     const words = /[$&|;<>'"*]/.test(program)
       ? inShell
       : [...program.split(/ +/), ...argv.slice(1)];
-    return cause(
+    return causeAt(
       site,
       { kind: 'one-word-command', program: excerpt(program) },
       shows,
@@ -274,7 +274,7 @@ async function explainName(site: Site, argv: readonly string[]): Answer {
   }
   if (!/^(cd|export|exec|exit|eval|set|unset|trap|umask|ulimit)$|[$=]/.test(program))
     return undefined;
-  return cause(site, { kind: 'needs-shell', word: program }, shows, await argvFix(site, inShell));
+  return causeAt(site, { kind: 'needs-shell', word: program }, shows, await argvFix(site, inShell));
 }
 
 export async function explainJsonForm(site: Site): Answer {
@@ -284,7 +284,12 @@ export async function explainJsonForm(site: Site): Answer {
     text.matchAll(/"([^"]*)"|'([^']*)'|[^\s,[\]]+/g),
     (match) => match[1] ?? match[2] ?? match[0],
   );
-  return cause(site, { kind: 'invalid-json-form' }, commandShown(site), await argvFix(site, words));
+  return causeAt(
+    site,
+    { kind: 'invalid-json-form' },
+    commandShown(site),
+    await argvFix(site, words),
+  );
 }
 
 async function explainNotFound(site: Site, [name = '', ...args]: readonly string[]): Answer {
@@ -293,9 +298,9 @@ async function explainNotFound(site: Site, [name = '', ...args]: readonly string
   const program = baseOf(name);
   const shows = inside(site, 'which', program);
   if (!container && role !== 'build')
-    return cause(site, { kind: 'not-on-host', node, program }, shows);
+    return causeAt(site, { kind: 'not-on-host', node, program }, shows);
   if (/^(apt(-get)?|apk|yum|dnf)$/.test(program))
-    return cause(
+    return causeAt(
       site,
       { kind: 'other-package-manager', program },
       inside(site, 'cat', '/etc/os-release'),
@@ -320,7 +325,7 @@ async function explainNotFound(site: Site, [name = '', ...args]: readonly string
     return (
       (await explainHidden(site, path)) ??
       because(
-        cause(
+        causeAt(
           site,
           { kind: 'not-in-path', program, path },
           inside(site, 'printenv', 'PATH'),
@@ -331,7 +336,7 @@ async function explainNotFound(site: Site, [name = '', ...args]: readonly string
     );
   }
   if (program === 'bash' && (await imagePaths(site, 'bin/sh')).length > 0)
-    return cause(
+    return causeAt(
       site,
       { kind: 'no-bash' },
       shows,
@@ -345,7 +350,7 @@ async function explainNotFound(site: Site, [name = '', ...args]: readonly string
     (await explainOtherStage(site, program)) ??
     (await explainLostData(site, `/usr/bin/${program}`)) ??
     (container ? undefined : await explainScope(site, 'PATH'));
-  return because(cause(site, { kind: 'not-installed', program }, shows, fixes), deeper);
+  return because(causeAt(site, { kind: 'not-installed', program }, shows, fixes), deeper);
 }
 
 export async function explainModule(
@@ -355,7 +360,7 @@ export async function explainModule(
   const cwd = site.container?.Config.WorkingDir || '/';
   if (name.startsWith('/'))
     return (await explainName(site, [baseOf(name)])) ?? explainMissing(site, { path: name, cwd });
-  const missing = cause(site, { kind: 'module-missing', name });
+  const missing = causeAt(site, { kind: 'module-missing', name });
   const isLocal = name.startsWith('.');
   const stem =
     language === 'python' ? name.replaceAll('.', '/') : name.replace(/^[./]+|\.js$/g, '');
@@ -369,7 +374,7 @@ export async function explainModule(
     const [path] = await imagePaths(site, file);
     const found = path
       ? ((await explainHidden(site, path)) ??
-        cause(site, { kind: 'module-elsewhere', path }, inside(site, 'ls', '-d', path)))
+        causeAt(site, { kind: 'module-elsewhere', path }, inside(site, 'ls', '-d', path)))
       : !file.startsWith('node_modules') &&
         !mountAt(site.container, cwd) &&
         (await explainNotInImage(site, { path: resolvePath(cwd, file), cwd }));
@@ -382,7 +387,7 @@ export async function explainModule(
     (await explainOtherStage(site, name));
   return because(
     missing,
-    because(cause(site, { kind: 'module-not-installed', name }, shows), deeper),
+    because(causeAt(site, { kind: 'module-not-installed', name }, shows), deeper),
   );
 }
 

@@ -1,7 +1,7 @@
 /** From a failed process to the reason for which it gave up. */
 import { rejection, type EvidenceOf, type FatalReason } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
-import { follow, type Finding } from '../finding';
+import { because, follow, type Finding } from '../finding';
 import { commandLine } from '../recreate';
 import { resolvePath, serviceKey } from '../settings';
 import { explainFile } from './files';
@@ -18,8 +18,7 @@ import {
 import { explainRejection } from './rejections';
 import { explainConfig, explainRefusalBefore } from './servers';
 import {
-  because,
-  cause,
+  causeAt,
   evidenceAt,
   excerpt,
   inspect,
@@ -70,7 +69,7 @@ export async function explainProcess(
   )
     return because(
       symptom,
-      because(cause(site, { kind: 'init-failed' }), { ...ended, isCause: true }),
+      because(causeAt(site, { kind: 'init-failed' }), { ...ended, isCause: true }),
     );
   const isRelevant =
     path !== undefined ||
@@ -118,7 +117,7 @@ async function requestBefore(
     last.fact.kind === 'request-failed' &&
     last.fact.outcome === 'no-socket'
   )
-    return cause(site, { kind: 'server-at-build' });
+    return causeAt(site, { kind: 'server-at-build' });
   const { argv } = failure.fact;
   const misread =
     last.fact.kind === 'request-failed' &&
@@ -159,20 +158,20 @@ export async function explainReason(site: Site, reason: FatalReason, program?: s
       return (
         (await explainJsonForm(site)) ??
         because(
-          cause(site, { kind: 'script-syntax', script, line }),
-          isForBash ? cause(site, { kind: 'needs-bash', script }) : undefined,
+          causeAt(site, { kind: 'script-syntax', script, line }),
+          isForBash ? causeAt(site, { kind: 'needs-bash', script }) : undefined,
         )
       );
     }
     case 'exception': {
       const error = messageOf([reason.type || 'Error', reason.message].filter(Boolean).join(': '));
-      const found = { ...cause(site, { kind: 'uncaught', error }), isCause: reason.isPlain };
+      const found = { ...causeAt(site, { kind: 'uncaught', error }), isCause: reason.isPlain };
       const lacksInput =
         reason.type === 'EOFError' && site.role === 'main' && !site.container?.Config.OpenStdin;
       if (!lacksInput) return found;
       return because(
         found,
-        cause(
+        causeAt(
           site,
           { kind: 'no-input' },
           inspect(site.container!, 'Config.OpenStdin'),
@@ -189,7 +188,7 @@ async function explainOwnStatus(
   site: Site,
   { command, line }: EvidenceOf<'script-exit'>['fact'],
 ): Answer {
-  const found = cause(site, {
+  const found = causeAt(site, {
     kind: isTest(command) ? 'script-test' : 'script-exit',
     command: excerpt(command),
     line,
@@ -203,11 +202,11 @@ export async function explainMemory(site: Site): Promise<Finding> {
   const { container, node } = site;
   const mebibytes = Math.round((container?.HostConfig.Memory ?? 0) / 2 ** 20);
   const shows = container && inspect(container, 'State.OOMKilled');
-  if (mebibytes === 0) return cause(site, { kind: 'host-memory', node }, shows);
+  if (mebibytes === 0) return causeAt(site, { kind: 'host-memory', node }, shows);
   const limit = `${Math.max(512, 4 * mebibytes)}m`;
   const nested = 'deploy.resources.limits.memory';
   const key = (await serviceKey(site.q, container!, nested)) ? nested : 'mem_limit';
-  return cause(
+  return causeAt(
     site,
     { kind: 'memory-limit', mebibytes },
     shows,

@@ -1,23 +1,14 @@
 /** The deeper causes of a refusal, and its fixes. */
 import type { Rejection } from '../../../api';
 import { baseOf } from '../../../lib/go-compat';
-import { follow, type Finding } from '../finding';
+import { because, follow, type Finding } from '../finding';
 import { projectOf } from '../recreate';
 import { replaceIn } from '../settings';
 import { explainNotInImage } from './dockerfile';
 import { explainSource, mountFix } from './files';
 import { commandFix, dockerfileFix, optionFix, variableFix } from './fixes';
 import { explainLateFlag } from './programs';
-import {
-  because,
-  cause,
-  inspect,
-  messageOf,
-  mountAt,
-  observed,
-  type Answer,
-  type Site,
-} from './site';
+import { causeAt, inspect, messageOf, mountAt, observed, type Answer, type Site } from './site';
 import { explainVariable } from './variables';
 import type { HostFact } from './words';
 
@@ -28,7 +19,7 @@ export async function explainRejection(site: Site, rejected: Rejection): Answer 
     subject: messageOf(subject),
     other,
   } as HostFact;
-  const found = cause(site, fact);
+  const found = causeAt(site, fact);
   return (
     (await ofContainer(site, rejected, found)) ??
     (await ofInstaller(site, rejected, found)) ??
@@ -57,7 +48,7 @@ async function ofContainer(site: Site, { why, subject, other }: Rejection, found
       if (!user) return found;
       return because(
         found,
-        cause(
+        causeAt(
           site,
           { kind: 'user-setting', user },
           inspect(container, 'Config.User'),
@@ -128,13 +119,13 @@ async function ofClient(site: Site, { why, subject }: Rejection, fact: HostFact)
         container &&
         !container.Mounts.some(({ Destination }) => Destination.endsWith('/docker.sock'))
       )
-        return cause(site, { kind: 'socket-not-mounted' }, inspect(container, 'Mounts'));
+        return causeAt(site, { kind: 'socket-not-mounted' }, inspect(container, 'Mounts'));
       const calls = q.source.commands?.flatMap(({ docker }) => docker);
       const upAt = calls?.findLast((call) => call.node === node && call.status === 0)?.at ?? 0;
       const config = (await q.evidenceOf(node, 'rejected')).findLast(
         (entry) => entry.fact.why === 'daemon-config' && entry.at > upAt,
       );
-      const down = cause(
+      const down = causeAt(
         site,
         fact,
         'systemctl status docker',
@@ -143,25 +134,25 @@ async function ofClient(site: Site, { why, subject }: Rejection, fact: HostFact)
       return config ? follow(down.links, 'after', await explainRejection(site, config.fact)) : down;
     }
     case 'daemon-config':
-      return cause(site, fact, 'journalctl -u docker');
+      return causeAt(site, fact, 'journalctl -u docker');
     case 'socket-denied':
-      return cause(site, fact, 'id; ls -l /var/run/docker.sock');
+      return causeAt(site, fact, 'id; ls -l /var/run/docker.sock');
     case 'service-down': {
       const named = await q.container(node, subject);
       if (named && projectOf(named)?.service !== subject)
-        return cause(site, { kind: 'no-service', subject }, 'docker compose ps');
+        return causeAt(site, { kind: 'no-service', subject }, 'docker compose ps');
       const own = (await q.containers(node)).find(
         ({ Labels }) => Labels['com.docker.compose.service'] === subject,
       );
       return because(
-        cause(site, fact),
+        causeAt(site, fact),
         own && (await q.explain({ type: 'container', name: own.Id, node })),
       );
     }
     case 'dependency-failed': {
       const awaited = await q.container(node, subject);
       if (awaited?.State.Health?.Status === 'healthy' && awaited.RestartCount === 0)
-        return cause(
+        return causeAt(
           { ...site, container: awaited },
           { kind: 'probe-too-early', name: awaited.name },
           inspect(awaited, 'State.Health'),

@@ -2,15 +2,14 @@
 import type { Evidence, EvidenceOf, SandboxXray } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { baseOf } from '../../../lib/go-compat';
-import type { Finding } from '../finding';
+import { because, type Finding } from '../finding';
 import { buildOfImage, linesOf, rewrite } from '../settings';
 import { explainLostData } from './data';
 import { showLines } from './dockerfile';
 import { explainSource, mountFix } from './files';
 import { changeFix, originOf, variableFix } from './fixes';
 import {
-  because,
-  cause,
+  causeAt,
   evidenceAt,
   imagePaths,
   inspect,
@@ -34,7 +33,7 @@ export async function explainConfig(
   fact: EvidenceOf<'config-invalid'>['fact'],
 ): Promise<Finding> {
   const message = messageOf(fact.message);
-  if (!fact.path.startsWith('/')) return cause(site, { kind: 'config-invalid', message });
+  if (!fact.path.startsWith('/')) return causeAt(site, { kind: 'config-invalid', message });
   const origin = await originOf(site, fact.path);
   const { line } = fact;
   const path = origin?.path ?? fact.path;
@@ -43,17 +42,17 @@ export async function explainConfig(
   if (line === 0) {
     const tab = lines.find(({ text }) => /^ *\t/.test(text));
     return because(
-      cause(site, { kind: 'config-file', path, message }),
-      tab && cause(site, { kind: 'yaml-tab', line: tab.line }, `cat -nT ${path}`),
+      causeAt(site, { kind: 'config-file', path, message }),
+      tab && causeAt(site, { kind: 'yaml-tab', line: tab.line }, `cat -nT ${path}`),
     );
   }
   const isNginx = isWithin(fact.path, '/etc/nginx');
   const open = isNginx && lines.slice(0, line - 1).findLast(({ text }) => /^\s*[^#\s]/.test(text));
-  const found = cause(site, { kind: 'config-line', path, line, message }, shows);
+  const found = causeAt(site, { kind: 'config-line', path, line, message }, shows);
   if (open && !/[;{}'"]\s*(#.*)?$/.test(open.text))
     return because(
       found,
-      cause(
+      causeAt(
         site,
         { kind: 'no-semicolon', line: open.line },
         shows,
@@ -75,7 +74,7 @@ export async function explainConfig(
     ));
   return because(
     found,
-    cause(site, { kind: isSite ? 'site-as-main-config' : 'main-config-as-site' }, shows, fixes),
+    causeAt(site, { kind: isSite ? 'site-as-main-config' : 'main-config-as-site' }, shows, fixes),
   );
 }
 
@@ -108,7 +107,7 @@ export async function explainSkippedScripts(site: Site, name = ''): Answer {
       paths.push(`${build!.context}/${file}`);
   const texts = await Promise.all(paths.map((path) => q.file(node, path)));
   if (!texts.some((text) => text?.toLowerCase().includes(name.toLowerCase()))) return undefined;
-  return cause(site, { kind: 'init-skipped', name: shortName(container!), source });
+  return causeAt(site, { kind: 'init-skipped', name: shortName(container!), source });
 }
 
 type Refusal = EvidenceOf<'login-refused' | 'table-missing'>;
@@ -152,11 +151,11 @@ export async function explainRefusal(
   const name = shortName(server);
   if (fact.kind === 'table-missing')
     return because(
-      cause(site, { ...fact, name }),
+      causeAt(site, { ...fact, name }),
       (await explainSkippedScripts(site, fact.table)) ?? (await explainLostData(site)),
     );
   const { why, user, database = '', stored } = fact;
-  const refused = cause(site, { kind: `login-${why}`, name, user, database });
+  const refused = causeAt(site, { kind: `login-${why}`, name, user, database });
   const setting = (pattern: RegExp) => {
     const variable = namesOf(site).find(
       (each) => /^(POSTGRES|MYSQL|MARIADB|MONGO_INITDB)_/.test(each) && pattern.test(each),
@@ -169,7 +168,7 @@ export async function explainRefusal(
   if (why === 'user' || why === 'database') {
     const [wanted, set] = why === 'user' ? [user, owner] : [database, setting(/_(DB|DATABASE)$/)];
     if (set?.value === wanted && source)
-      return because(refused, cause(site, { kind: 'old-data', variable: set.variable, source }));
+      return because(refused, causeAt(site, { kind: 'old-data', variable: set.variable, source }));
     const deeper =
       (await explainSkippedScripts(site, wanted)) ??
       (set && (await explainVariable(site, set.variable)));
@@ -177,7 +176,7 @@ export async function explainRefusal(
       refused,
       deeper ??
         (set && set.value !== wanted
-          ? cause(site, { kind: 'configured-name', ...set }, shows)
+          ? causeAt(site, { kind: 'configured-name', ...set }, shows)
           : await explainLostData(site)),
     );
   }
@@ -190,7 +189,7 @@ export async function explainRefusal(
       : undefined;
   if (!set) return refused;
   if (why === 'password' && source && set.value !== stored)
-    return because(refused, cause(site, { kind: 'old-data', variable: set.variable, source }));
+    return because(refused, causeAt(site, { kind: 'old-data', variable: set.variable, source }));
   const [variable, second] =
     client.container?.Id === id ? [] : namesOf(client).filter((each) => /PASS|_PWD$/.test(each));
   const quoted = await explainVariable(site, set.variable);
@@ -200,7 +199,7 @@ export async function explainRefusal(
   return because(
     refused,
     (await explainVariable(client, variable)) ??
-      cause(
+      causeAt(
         client,
         { kind: 'passwords-differ', ...values },
         inspect(client.container!, 'Config.Env'),

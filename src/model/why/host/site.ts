@@ -1,7 +1,7 @@
 /** The place where something failed, and helpers that build findings for it. */
 import type { EvidenceFact, MountPoint } from '../../../api';
-import type { Fix, Link } from '../chain';
-import { follow, type Finding } from '../finding';
+import type { Fix } from '../chain';
+import { cause, link, type Finding } from '../finding';
 import type { Inquiry, Inspected } from '../inquiry';
 import { commandLine, isAnonymous } from '../recreate';
 import { buildOfImage, type Build, type Place } from '../settings';
@@ -36,36 +36,22 @@ export function siteOf(q: Inquiry, container: Inspected, role: Site['role']): Si
 export const shortName = ({ name, Config }: Inspected): string =>
   name.replace(`.${Config.Labels?.['com.docker.swarm.task.id']}`, '');
 
-export function link(
+/** A cause that lies at the site, with the command that shows it. */
+export function causeAt(
   { node, container, shows, at }: Site,
   fact: HostFact,
   command = shows,
-): Link<HostFact> {
-  const about = container && ({ type: 'container', name: shortName(container), node } as const);
-  return { fact, relation: 'symptom', shownBy: { node, command }, about, at };
-}
-
-export function cause(
-  site: Site,
-  fact: HostFact,
-  command?: string,
-  fixes: readonly Fix[] = [],
+  fixes?: readonly Fix[],
 ): Finding {
-  return { links: [link(site, fact, command)], fixes, isCause: true };
+  const about = container && ({ type: 'container', name: shortName(container), node } as const);
+  return cause({ ...link(fact, node, command, about), at }, fixes);
 }
 
 /** A fact that explains nothing by itself. */
 export const observed = (site: Site, fact: HostFact, command?: string): Finding => ({
-  ...cause(site, fact, command),
+  ...causeAt(site, fact, command),
   isCause: false,
 });
-
-/** Adds the deeper cause, if one is known. */
-export function because(first: Finding, deeper: Finding | undefined): Finding {
-  if (!deeper) return first;
-  const joined = follow(first.links, 'because', deeper);
-  return { ...joined, fixes: [...joined.fixes, ...first.fixes] };
-}
 
 /** The evidence of some kinds about the site's container. */
 export async function evidenceAt<Kind extends EvidenceFact['kind']>(

@@ -10,7 +10,7 @@ import { configuredCommand, explainArguments, explainLateFlag } from './programs
 import { explainRefusal, explainSkippedScripts, namesOf } from './servers';
 import {
   buildAt,
-  cause,
+  causeAt,
   evidenceAt,
   excerpt,
   inspect,
@@ -65,7 +65,7 @@ async function explainIgnoredInput(site: Site): Answer {
     Cmd?.length &&
     !/\$\{?[@*\d]/.test(Entrypoint[2]!)
   )
-    return cause(
+    return causeAt(
       site,
       { kind: 'shell-entrypoint', command: excerpt(commandLine(Cmd)) },
       inspect(container, 'Config.Entrypoint'),
@@ -93,7 +93,7 @@ async function changedSettings(site: Site): Answer {
     .flatMap(({ containers }) => containers)
     .find(({ id }) => id === Id)?.changes[0]?.key;
   return key
-    ? cause(site, { kind: 'settings-changed', key, name }, `${project!.command} up --dry-run -d`)
+    ? causeAt(site, { kind: 'settings-changed', key, name }, `${project!.command} up --dry-run -d`)
     : undefined;
 }
 
@@ -106,7 +106,7 @@ async function coveredFiles(site: Site): Answer {
     const mount = mountAt(container, path)!;
     if (!build?.dockerfile.some(({ text }) => text.includes(mount.Destination))) return undefined;
     if (isMissing) return explainHidden(site, path);
-    return cause(
+    return causeAt(
       site,
       { kind: 'volume-outdated', path, source: sourceName(mount), target: mount.Destination },
       inspect(container, 'Mounts'),
@@ -126,7 +126,7 @@ async function survivedFailure(site: Site): Answer {
   const lock = (await evidenceAt(site, 'rejected')).findLast(
     ({ fact }) => fact.why === 'data-locked',
   );
-  if (lock) return cause(site, { kind: 'data-locked', subject: lock.fact.subject });
+  if (lock) return causeAt(site, { kind: 'data-locked', subject: lock.fact.subject });
   const created = await q.json<{ cause?: number }>(node, `/xray/containers/${container!.Id}`);
   const file = (await evidenceAt(site, 'file-failed')).findLast(
     (entry) => entry.fact.errno !== 'ENOENT' && (entry.count > 2 || entry.cause !== created?.cause),
@@ -153,7 +153,7 @@ async function bypassedFirewall(site: Site): Answer {
   const rules = (await q.json<string[]>(node, '/xray/firewall')) ?? [];
   const allows = new RegExp(`^-A (INPUT|ufw-user-input) .*--dport ${port} .*ACCEPT`);
   return rules.includes('-P INPUT DROP') && !rules.some((rule) => allows.test(rule))
-    ? cause(site, { kind: 'firewall-bypassed', node, port }, 'iptables -t nat -S DOCKER')
+    ? causeAt(site, { kind: 'firewall-bypassed', node, port }, 'iptables -t nat -S DOCKER')
     : undefined;
 }
 
@@ -164,7 +164,7 @@ async function bufferedOutput(site: Site): Answer {
   );
   if (!isBuffered || (await storageOf(site, Id))?.hasOutput) return undefined;
   const probe = `docker logs ${name} 2>/dev/null | grep -q .`;
-  return cause(
+  return causeAt(
     site,
     { kind: 'output-buffered' },
     undefined,

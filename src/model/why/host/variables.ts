@@ -1,9 +1,10 @@
 /** Causes of a variable that is missing or has an unexpected value. */
+import { because } from '../finding';
 import { projectOf } from '../recreate';
 import { findSetting, linesOf, serviceKey, type Place } from '../settings';
 import { explainScope, showLines, variablesIn } from './dockerfile';
 import { optionFix, variableFix } from './fixes';
-import { because, cause, inspect, variableOf, type Answer, type Site } from './site';
+import { causeAt, inspect, variableOf, type Answer, type Site } from './site';
 
 /** A variable on one of these lines of a Compose file that was unset. By default, the service's lines. */
 export async function explainUnset(site: Site, lines?: readonly Place[]): Answer {
@@ -17,7 +18,7 @@ export async function explainUnset(site: Site, lines?: readonly Place[]): Answer
   for (const { text, path, line } of lines ?? (await serviceKey(q, container, ''))?.lines ?? []) {
     const name = variablesIn(text).find((each) => unset.some(({ fact }) => fact.name === each));
     if (!name) continue;
-    const found = cause(
+    const found = causeAt(
       site,
       { kind: 'variable-unset', name, path, line },
       `${project.command} config`,
@@ -25,7 +26,7 @@ export async function explainUnset(site: Site, lines?: readonly Place[]): Answer
     return variableOf(container, name)
       ? because(
           found,
-          cause(site, { kind: 'env-file-too-late', name }, inspect(container, 'Config.Env')),
+          causeAt(site, { kind: 'env-file-too-late', name }, inspect(container, 'Config.Env')),
         )
       : found;
   }
@@ -38,7 +39,7 @@ export async function explainVariable(site: Site, name: string): Answer {
   const value = variableOf(container, name);
   if (value) {
     if (!/^(["']).*\1$/.test(value)) return undefined;
-    return cause(
+    return causeAt(
       site,
       { kind: 'quotes-in-value', name },
       inspect(container, 'Config.Env'),
@@ -54,7 +55,7 @@ export async function explainVariable(site: Site, name: string): Answer {
       text.startsWith(`${name}=`),
     );
   if (!dotenv) return explainScope(site, name);
-  return cause(
+  return causeAt(
     site,
     { kind: 'dotenv-not-passed', name },
     showLines(dotenv.path),

@@ -1,13 +1,12 @@
 /** Requests that reached a container, but no socket in it. */
 import type { ContainerXray, Listening, Stop } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
-import { follow, type Finding } from '../finding';
+import { because, cause, follow, link, open, type Finding } from '../finding';
 import { storageOf } from '../host/data';
 import { explainHidden } from '../host/files';
 import { siteOf } from '../host/site';
 import { commandLine } from '../recreate';
 import { editSource, publish, redirect, replaceValue, rerun, waitForHealth } from './fixes';
-import { because, cause, link, open } from './links';
 import {
   about,
   exposes,

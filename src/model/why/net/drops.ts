@@ -2,9 +2,8 @@
 import type { DropCause } from '../../../api';
 import { nodeNamed } from '../../cluster/find';
 import type { NodeCommand } from '../chain';
-import type { Finding } from '../finding';
+import { because, cause, fixBy, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
-import { because, cause, fixBy, link } from './links';
 
 export async function droppedPacket(
   q: Inquiry,

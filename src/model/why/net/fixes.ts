@@ -1,5 +1,6 @@
 /** Candidate fixes for failed requests. */
 import type { Edit, Fix, NodeCommand } from '../chain';
+import { fixBy } from '../finding';
 import type { Inquiry, Inspected } from '../inquiry';
 import { commandLine, projectOf, recreate, type RunChange } from '../recreate';
 import {
@@ -11,7 +12,6 @@ import {
   rewrite,
   serviceKey,
 } from '../settings';
-import { fixBy } from './links';
 import { hasDns, networksOf, serviceOf, type Peer, type Request } from './peers';
 
 type Trial = Pick<Request, 'q' | 'probe'> & Partial<Pick<Request, 'client'>>;

@@ -1,11 +1,10 @@
 /** Requests to a closed port of a host. */
 import { nodeNamed } from '../../cluster/find';
-import type { Finding } from '../finding';
+import { because, cause, link, type Finding } from '../finding';
 import { blockedGossip, withoutTasks } from '../swarm/mesh';
 import { nodeOutage } from '../swarm/nodes';
 import type { ClosedPort } from './container-ports';
 import { publish, rerun } from './fixes';
-import { because, cause, link } from './links';
 import {
   NOT_HTTP,
   about,

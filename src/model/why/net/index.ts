@@ -2,14 +2,13 @@
 import type { Evidence, FailedRequest } from '../../../api';
 import type { CommandFacts } from '../../commands/facts';
 import type { Subject } from '../chain';
-import type { Finding } from '../finding';
+import { cause, link, type Finding } from '../finding';
 import type { Failure, Inquiry, Rules } from '../inquiry';
 import { failedJoin, swarmCommand } from '../swarm/commands';
 import { explainNode } from '../swarm/nodes';
 import { explainService, strandedData, swarmFailures } from '../swarm/services';
 import { explainTask, findTask, hasEnded } from '../swarm/tasks';
 import { failedTraffic, trafficFailures } from '../swarm/traffic';
-import { cause, link } from './links';
 import { refusedNetwork, refusedPort, refusedSubnet } from './refusals';
 import { failedRequest, isOvercome, stopsOf, targetOf } from './requests';
 

@@ -1,11 +1,10 @@
 /** Names that don't resolve. */
 import type { ServiceFacts } from '../../cluster/facts';
-import type { Finding } from '../finding';
+import { cause, fixBy, link, type Finding } from '../finding';
 import { projectOf } from '../recreate';
 import { linesOf, yamlKey } from '../settings';
 import { blockedGossip, withoutTasks } from '../swarm/mesh';
 import { addHostAlias, redirect, shareNetwork } from './fixes';
-import { cause, fixBy, link } from './links';
 import {
   about,
   hasDns,

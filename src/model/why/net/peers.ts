@@ -1,10 +1,11 @@
 /** A node's containers as the network saw them at one moment. */
 import type { Dial, Evidence, FailedRequest, SandboxXray } from '../../../api';
 import { nodeNamed } from '../../cluster/find';
-import type { NodeCommand } from '../chain';
+import type { Link, NodeCommand } from '../chain';
+import { link } from '../finding';
 import type { Inquiry, Inspected } from '../inquiry';
 import { commandLine, projectOf } from '../recreate';
-import { link, type NetLink } from './links';
+import type { Fact } from '../words';
 import type { NetFact } from './words';
 
 export interface Peer extends Inspected {
@@ -128,7 +129,7 @@ export function about(
   { node, name }: Inspected,
   shown: keyof typeof SHOWN_BY,
   fact: NetFact,
-): NetLink {
+): Link<Fact> {
   return link(fact, node, SHOWN_BY[shown](name), {
     type: 'container',
     name: name.replace(/\.[0-9a-z]{25}$/, ''),

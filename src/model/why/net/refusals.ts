@@ -1,10 +1,9 @@
 /** Ports, networks and subnets that the kernel or the daemon refused. */
 import type { EvidenceOf, NetEvidence, NetworkResource } from '../../../api';
-import type { Finding } from '../finding';
+import { because, cause, fixBy, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { commandLine } from '../recreate';
 import { publish, replaceValue, worksProbe } from './fixes';
-import { because, cause, fixBy, link } from './links';
 import { about, mappingsOf, nodeNetworks, sandboxesOf } from './peers';
 
 type FactOf<Kind> = NetEvidence & { readonly kind: Kind };

@@ -3,7 +3,7 @@ import type { Dial, Evidence, EvidenceOf, FailedRequest, Stop } from '../../../a
 import { splitVersion } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import type { NodeCommand } from '../chain';
-import { follow, type Finding } from '../finding';
+import { because, cause, fixBy, follow, link, open, probedBy, type Finding } from '../finding';
 import { explainAnswer } from '../host/answers';
 import type { Inquiry } from '../inquiry';
 import { commandLine } from '../recreate';
@@ -13,7 +13,6 @@ import { closedInContainer, missingSocket, type ClosedPort } from './container-p
 import { droppedPacket } from './drops';
 import { worksProbe } from './fixes';
 import { closedOnHost } from './host-ports';
-import { because, cause, fixBy, link, open, probedBy } from './links';
 import { unresolvedName } from './names';
 import {
   NOT_HTTP,

@@ -1,8 +1,7 @@
 /** Servers that a client can't reach: stopped, moved, or on another network. */
-import { follow, type Finding } from '../finding';
+import { because, cause, fixBy, follow, link, type Finding } from '../finding';
 import { projectOf } from '../recreate';
 import { shareNetwork } from './fixes';
-import { because, cause, fixBy, link } from './links';
 import {
   about,
   isNamed,

@@ -3,10 +3,9 @@ import { managerNamed, nodeNamed } from '../../cluster/find';
 import { reaches } from '../../cluster/network';
 import { majorityOf } from '../../cluster/quorum';
 import type { NodeCommand } from '../chain';
-import type { Finding } from '../finding';
+import { because, cause, fixBy, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { droppedBetween } from '../net/drops';
-import { because, cause, fixBy, link } from '../net/links';
 
 /** The best node for commands about the swarm. */
 export const managerOf = ({ model, nodes }: Inquiry): string =>

@@ -1,9 +1,8 @@
 /** Services that lack replicas, failed to update, or left their data behind. */
 import type { ServiceFacts } from '../../cluster/facts';
 import { flagValues } from '../../commands/facts';
-import type { Finding } from '../finding';
+import { because, cause, link, type Finding } from '../finding';
 import type { Failure, Inquiry } from '../inquiry';
-import { because, cause, link } from '../net/links';
 import type { NetFact } from '../net/words';
 import { managerOf } from './nodes';
 import { updateFix } from './placement';

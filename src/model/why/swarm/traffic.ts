@@ -2,9 +2,8 @@
 import { APP_HEADERS, type SandboxXray, type TrafficTarget } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { nodeNamed } from '../../cluster/find';
-import { follow, type Finding } from '../finding';
+import { because, cause, follow, link, probedBy, type Finding } from '../finding';
 import type { Failure, Inquiry } from '../inquiry';
-import { because, cause, link, probedBy } from '../net/links';
 import { sandboxesOf, type Request } from '../net/peers';
 import { failedRequest, stoppedAt, stopsOf, type Stopped } from '../net/requests';
 import { commandLine } from '../recreate';
