@@ -120,21 +120,18 @@ test('only the newest container of a task is drawn, with its version', () => {
 });
 
 test.each([
-  ['a closed port of the host', [], { deadEnd: '81', to: undefined }],
+  ['a closed port of the host', [], { deadEnd: '81', to: undefined, outcome: 'refused' }],
   [
     'a closed port behind docker-proxy',
     [{ step: 'published-port', by: 'docker-proxy', port: 81 }],
-    { publishedPort: 81, to: 'container:id-web' },
+    { publishedPort: 81, to: 'container:id-web', outcome: 'reset' },
   ],
 ])('a request fails at %s', (_, between, expected) => {
   const connect = { step: 'connect', in: 'node1', to: '127.0.0.1', port: 81 };
   const hops = [connect, ...between, { step: 'refused' }].map((hop) => ({ ...hop, node: 'node1' }));
   const flow = { hops, outcome: between.length > 0 ? 'answered' : 'refused' } as unknown as Flow;
   const containers = [container('web', { Ports: [{ PublicPort: 81 }] })];
-  expect(requestOf(flow, node({ containers }), [])).toMatchObject({
-    ...expected,
-    outcome: 'refused',
-  });
+  expect(requestOf(flow, node({ containers }), [])).toMatchObject(expected);
 });
 
 test('a service says what it is waiting for, unless no command is going to start it', () => {

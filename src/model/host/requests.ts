@@ -29,7 +29,7 @@ export interface HostRequest {
   readonly deadEnd?: string | undefined;
   /** The closed port of the container `to`, and the sockets that it listened on instead, if those are known. */
   readonly refusal?: { readonly port: number; readonly listening?: readonly string[] } | undefined;
-  readonly outcome: RequestOutcome | 'connected' | 'connecting';
+  readonly outcome: RequestOutcome | 'reset' | 'connected' | 'connecting';
   /** The status of an HTTP error. */
   readonly status?: number | undefined;
 }
@@ -90,13 +90,13 @@ export function mainRequest(
   return own.find(({ from }) => from === undefined) ?? own[0];
 }
 
-/** docker-proxy accepts a connection even if the container then refuses it. */
+/** docker-proxy accepts a connection, and resets it if the container then refuses it. */
 function outcomeOf({ hops, outcome }: Connection): HostRequest['outcome'] {
   const proxy = hops.findLastIndex(
     (hop) => hop.step === 'published-port' && hop.by === 'docker-proxy',
   );
   return proxy >= 0 && hops.slice(proxy).some(({ step }) => step === 'refused')
-    ? 'refused'
+    ? 'reset'
     : OUTCOMES[outcome];
 }
 
@@ -163,7 +163,7 @@ function withEvidence(
 ): HostRequest {
   const since = evidence.filter((entry) => entry.at >= at);
   const closed = hops.findLast((hop) => hop.step === 'refused' && hop.why === 'no-listener');
-  if (request.outcome === 'refused' && closed)
+  if ((request.outcome === 'refused' || request.outcome === 'reset') && closed)
     return { ...request, refusal: { port: closed.port }, ...refusalIn(since, matches) };
   // An older connection must not get the failure of a later one.
   const failure = since

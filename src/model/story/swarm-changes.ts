@@ -8,15 +8,26 @@ import type { Change, Happening } from './facts';
 import { resourceChanges } from './node-changes';
 import { changedPairs } from './pairs';
 
-export function* managerChanges(before: ClusterModel, after: ClusterModel): Generator<Change> {
+/** An election takes milliseconds, so one update can hold all of it. */
+const ELECTION: readonly Happening['kind'][] = [
+  'campaigns',
+  'steps-down',
+  'votes',
+  'wins',
+  'commits',
+];
+
+export function managerChanges(before: ClusterModel, after: ClusterModel): Change[] {
+  const changes: Change[] = [];
   const nameOf = (id: string) => after.managers.find(({ raft }) => raft.raftId === id)?.name ?? id;
   for (const [was, is] of changedPairs(before.managers, after.managers, ({ name }) => name)) {
     // A manager's first state, after a reload or a reboot, holds the results of earlier elections.
     if (!was || !is || was.state === 'off' || was.state === 'stopped' || !isRunningManager(is))
       continue;
     for (const fact of raftFacts(was.raft, is.raft, nameOf))
-      yield { fact, names: [is.name], topic: 'cluster' };
+      changes.push({ fact, names: [is.name], topic: 'cluster' });
   }
+  return changes.sort((a, b) => ELECTION.indexOf(a.fact.kind) - ELECTION.indexOf(b.fact.kind));
 }
 
 function* raftFacts(

@@ -123,7 +123,7 @@ export class Lan {
           kind,
           cause,
           sentAt: at,
-          arrivesAt: arrivals[0],
+          arrivesAt: target.isHostUp ? arrivals[0] : undefined,
         })
       : 0;
     for (let copy = 0; copy < arrivals.length; copy++) {

@@ -25,6 +25,25 @@ test('a node has the state that the largest partition lists, with the first time
   expect(gossipOf(factsOf(NODES, links), viewers, 'node3').nodes[2]!.entry?.state).toBe('alive');
 });
 
+test('the rumor comes from the partition whose states are shown', () => {
+  const viewers = [
+    viewer('node1', { state: 'dead', heardAt: 8 * SECOND }),
+    viewer('node2', {}),
+    viewer('node3', {}),
+    viewer('node4', { state: 'dead', heardAt: 9 * SECOND }),
+    viewer('node5', {}),
+  ];
+  const nodes = nodesOf(5);
+  const minority = ['node1', 'node4'];
+  const others = nodes.filter(({ name }) => !minority.includes(name));
+  const facts = factsOf(
+    nodes,
+    minority.flatMap((name) => cutOff(name, others)),
+  );
+  expect(gossipOf(facts, viewers).rumor?.about.state).toBe('alive');
+  expect(gossipOf(facts, viewers, 'node1').rumor?.about.state).toBe('dead');
+});
+
 test('a higher incarnation refutes a death', () => {
   const viewers = [viewer('node1', { state: 'dead' }), viewer('node2', { incarnation: 2 })];
   expect(gossipOf(factsOf(NODES), viewers).nodes[2]!.entry?.state).toBe('alive');

@@ -41,6 +41,9 @@ export function gossipOf(
   const largest = partitions.map(activeIn).sort((a, b) => b.length - a.length)[0] ?? [];
   const chosen = viewers.filter(({ name }) => name === seenBy);
   const observers = chosen.length > 0 ? chosen : largest;
+  // The other side of a partition spreads rumors that contradict the states shown.
+  const side =
+    partitions.find((group) => observers.some(({ name }) => group.includes(name))) ?? names;
   const byAddress = new Map(all.map(({ name, address }) => [address, name]));
   const cuts = names.flatMap((a, i) =>
     names.slice(i + 1).flatMap((b) => (areLinked(network, a, b) ? [] : [[a, b] as const])),
@@ -50,7 +53,7 @@ export function gossipOf(
     viewers,
     partitions,
     cuts,
-    rumor: latestRumor(viewers.filter(({ name }) => !lost.has(name))),
+    rumor: latestRumor(viewers.filter(({ name }) => !lost.has(name) && side.includes(name))),
     nameAt: (address) => byAddress.get(address) ?? address,
   };
 }

@@ -62,6 +62,7 @@ const OUTCOMES: Readonly<Record<Exclude<HostRequest['outcome'], 'http'>, string>
     connected: t`connected`,
     connecting: t`connecting`,
     refused: t`connection refused`,
+    reset: t`connection reset`,
     timeout: t`timed out`,
     'unknown-name': t`name not found`,
     'no-dns': t`no DNS response`,

@@ -50,7 +50,7 @@ export function Side({ title, fork, progress, frame, from }: Props) {
                 <rect key={i} x={i} width={1.1} height={1} data-ok={scene.acceptsWrites} />
               ))}
             </svg>
-            <span>{t`${secondsWithoutLeader(past)}s without a leader`}</span>
+            <span>{t`${secondsWithoutLeader(past)}s without a working leader so far`}</span>
             <span>{lastCommand(fork, from, from + frame * FRAME_US)}</span>
           </div>
         )}

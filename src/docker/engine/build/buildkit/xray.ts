@@ -43,7 +43,13 @@ export class BuildXray {
     if (op.kind === 'image') return story.done(step);
     const facts = factsOf(vertex);
     if (vertex.cached) story.hit(step, facts);
-    else story.missed(step, layer?.size ?? 0, facts, vertex.node.ignoreCache);
+    else
+      story.missed(
+        step,
+        layer ? this.job.core.disk.images.layerSize(layer) : 0,
+        facts,
+        vertex.node.ignoreCache,
+      );
   }
 
   canceled(vertex: Vertex): void {

@@ -58,7 +58,9 @@ export class ClassicStory {
     if (step === '') return;
     const facts = { parent, variables, files };
     if (cached) return this.story.hit(step, facts);
-    const bytes = this.core.disk.images.images.get(image)?.layers.at(-1)?.size ?? 0;
+    const store = this.core.disk.images;
+    const layer = store.images.get(image)?.layers.at(-1);
+    const bytes = layer ? store.layerSize(layer) : 0;
     this.story.missed(step, bytes, facts, disabled);
   }
 
