@@ -66,8 +66,15 @@ export function lastingDamage(course: Course): { verdict: Verdict; cause: Cause 
     return isHarmless ? undefined : needsAction({ kind: 'no-rollback', service });
   }
   if (recording.hasQuorum && wanted.length < goal) {
-    const kind = lastEnded(after)?.phase === 'complete' ? 'clean-exit' : 'not-restarted';
-    return { verdict: 'never-comes-back', cause: { kind, service } };
+    const ended = lastEnded(after);
+    const condition = ended?.record.Spec.RestartPolicy?.Condition ?? 'any';
+    const isClean = ended?.phase === 'complete';
+    return {
+      verdict: 'never-comes-back',
+      cause: isClean
+        ? { kind: 'clean-exit', service, condition }
+        : { kind: 'not-restarted', service },
+    };
   }
   if (working.length > 0) return undefined;
   if (!recording.hasQuorum) return needsAction({ kind: 'no-quorum', service });

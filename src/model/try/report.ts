@@ -40,12 +40,12 @@ export interface Variant {
 }
 
 export type Cause = { readonly service: string } & (
+  | { readonly kind: 'clean-exit'; readonly condition: string }
   | { readonly kind: 'volume-left'; readonly from: string; readonly to: string }
   | { readonly kind: 'no-node' | 'task-fails' | 'task-logs' | 'no-answer'; readonly error: string }
   | {
       readonly kind:
         | 'no-volume'
-        | 'clean-exit'
         | 'not-restarted'
         | 'no-quorum'
         | 'no-image'

@@ -36,7 +36,10 @@ const CASES: Record<string, () => Promise<void>> = {
     const deploy =
       'deploy: {restart_policy: {condition: on-failure}, placement: {constraints: [node.role == manager]}}';
     const { first } = await play(web(deploy), /rebooted:node1/);
-    expect(first).toMatchObject({ verdict: 'never-comes-back', cause: { kind: 'clean-exit' } });
+    expect(first).toMatchObject({
+      verdict: 'never-comes-back',
+      cause: { kind: 'clean-exit', condition: 'on-failure' },
+    });
     expect(first.dependsOn).toEqual({ sigterm: 'graceful' });
   },
 

@@ -44,8 +44,8 @@ const CAUSES: Wording<Cause> = {
   'task-logs': ({ service, error }) =>
     english`The tasks of ${service} exit, and their log says: "${error}"`,
   'no-answer': ({ service, error }) => english`${service} runs, but requests to it fail: ${error}`,
-  'clean-exit': ({ service }) =>
-    english`A task of ${service} exits with code 0, and its restart policy doesn't replace it.`,
+  'clean-exit': ({ service, condition }) =>
+    english`A task of ${service} exits with code 0, and its restart policy (${condition}) doesn't replace it.`,
   'not-restarted': ({ service }) =>
     english`A task of ${service} ends, and its restart policy allows no further attempt.`,
   'no-quorum': ({ service }) =>
