@@ -165,6 +165,8 @@ export interface LoginFailure {
   readonly peer: string;
   /** The password in the server's data, to compare with the container's settings. It is never shown. */
   readonly stored?: string | undefined;
+  /** The client sent the right password, followed by a newline. */
+  readonly hasNewline?: boolean;
 }
 
 export type HostEvidence =
@@ -196,6 +198,8 @@ export type HostEvidence =
       readonly hasHandler: boolean;
       readonly children: Words;
     }
+  /** `wasStarting`: no check had passed yet. `seconds` count from the container's start. */
+  | { readonly kind: 'turned-unhealthy'; readonly wasStarting: boolean; readonly seconds: number }
   | { readonly kind: 'chaos-killed' }
   | { readonly kind: 'registry-plain'; readonly registry: string }
   | { readonly kind: 'init-failed' }
@@ -213,6 +217,18 @@ export type HostEvidence =
       readonly details: ContainerDetails;
       readonly written: Words;
     }
+  /** A container that ended unasked, for the time when its daemon can't describe it. */
+  | { readonly kind: 'container-ended'; readonly details: ContainerDetails }
+  /** A commit, which made `image`, or an export. Neither includes the contents of the mounts. */
+  | {
+      readonly kind: 'container-copied';
+      readonly name: string;
+      readonly image: string | undefined;
+      readonly argv: Words;
+      readonly mounts: ContainerDetails['Mounts'];
+    }
+  /** The files that nginx read when it started or reloaded. The kernel fills in the time. */
+  | { readonly kind: 'config-loaded'; readonly files: Words; readonly unixUs?: number }
   | { readonly kind: 'output-buffered' }
   | { readonly kind: 'volume-removed' | 'variable-unset'; readonly name: string }
   /** Docker created a missing bind source, or a database's entrypoint found data and skipped its setup. */

@@ -79,6 +79,14 @@ export type NetEvidence =
   | { readonly kind: 'app-starting'; readonly ports: readonly number[]; readonly startUs: number }
   /** A proxy answered 404, because it had dropped the route of a service without tasks. */
   | { readonly kind: 'route-dropped'; readonly service: string }
+  /** Traefik answered 404, because no router matched. `isOpen`: it needs no `traefik.enable` label. */
+  | {
+      readonly kind: 'no-router';
+      readonly host: string;
+      readonly path: string;
+      readonly provider: string | undefined;
+      readonly isOpen: boolean;
+    }
   /** A proxy learns of a swarm's tasks only at this interval. */
   | { readonly kind: 'proxy-polls'; readonly seconds: number }
   /** A connection succeeded, after a request to the same host and port had failed. */

@@ -107,6 +107,8 @@ export interface Explanation {
       readonly after: readonly string[];
     }[];
     readonly commands: readonly NodeCommand[];
+    /** Set if the last command replaces the one that failed. `probe` is then that command, as it was tried. */
+    readonly isRetry?: boolean;
     /** The command that fails without the change, and succeeds with it. */
     readonly probe: NodeCommand;
     /** Its side effects, such as lost files, in English. */

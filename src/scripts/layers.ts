@@ -102,6 +102,7 @@ export const MODULES: Readonly<Record<string, readonly string[]>> = {
  * it.
  */
 export const ENTRY_POINTS: readonly string[] = [
+  'src/docker/cli/commands/container/run-flags.ts',
   'src/docker/cli/stack/loader.ts',
   'src/host/create.ts',
   'src/host/outside.ts',
@@ -145,6 +146,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/model/try/survival.ts',
   'src/model/try/words.ts',
   'src/model/why/index.ts',
+  'src/model/why/saved.ts',
   'src/guests/whole.ts',
   'src/sim/conditions/view.ts',
   'src/sim/loop/demos/catalog.ts',

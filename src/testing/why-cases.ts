@@ -2,7 +2,15 @@
 import { expect, test } from 'vitest';
 import { InlineCluster, type InlineOptions } from '../host/inline';
 import { commandFacts, modelOf } from '../model';
-import { explain, harmTexts, linkText, parseSubject, type Chain, type Source } from '../model/why';
+import {
+  explain,
+  focusOf,
+  harmTexts,
+  linkText,
+  parseSubject,
+  type Chain,
+  type Source,
+} from '../model/why';
 import { tryFixes } from '../model/why/try-fix';
 import type { Fact } from '../model/why/words';
 import { versionNamed } from '../api/versions';
@@ -15,7 +23,7 @@ export interface WhyCase {
   readonly files?: Readonly<Record<string, string>>;
   /** Command lines for node1, or for another node after a prefix such as `node2: `. */
   readonly run: readonly string[];
-  /** A subject such as `container:web@node2`. By default, the latest failure. */
+  /** A subject such as `container:web@node2`, or `last` for the last command. By default, the latest failure. */
   readonly ask?: string;
   /** Kinds that the chain has in this order. The last of them ends the chain. */
   readonly kinds: readonly Fact['kind'][];
@@ -29,6 +37,8 @@ export interface WhyCase {
   readonly costs?: string;
   /** Text that no candidate fix contains. */
   readonly never?: RegExp;
+  /** The objects that stand out in the picture. */
+  readonly focus?: readonly string[];
 }
 
 export function sourceOf(cluster: InlineCluster): Source {
@@ -56,7 +66,9 @@ async function check({ name, nodes = 1, options, files = {}, run, ask, ...wanted
     output += stdout + stderr;
   }
   const hash = cluster.traceHash();
-  const chain = await explain(sourceOf(cluster), ask === undefined ? undefined : parseSubject(ask));
+  const source = sourceOf(cluster);
+  const subject = ask === 'last' ? `command:${source.commands!.at(-1)!.id}` : ask;
+  const chain = await explain(source, subject === undefined ? undefined : parseSubject(subject));
   expect(cluster.traceHash()).toBe(hash);
   const text = chain.links.map((link) => `${linkText(link)}  $ ${link.shownBy.command}`).join('\n');
   if (process.env['WHY_SHOW']) process.stdout.write(`## ${name} (${chain.verdict})\n${text}\n`);
@@ -69,6 +81,7 @@ async function check({ name, nodes = 1, options, files = {}, run, ask, ...wanted
   expect(chain.verdict, report).toBe(wanted.verdict ?? 'cause');
   expect(text).not.toMatch(/undefined|NaN|``/);
   if (wanted.says) expect(text, report).toContain(wanted.says);
+  if (wanted.focus) expect(focusOf(chain, source.model)).toEqual(wanted.focus);
   if (wanted.never) expect(JSON.stringify(chain.fixes)).not.toMatch(wanted.never);
   if (!wanted.cures) return;
   const fix = await tryFixes(cluster, chain.fixes);

@@ -60,9 +60,10 @@ export class EvidenceLog {
     if (slots.length > MAX_PER_KIND) slots.splice(mostRedundant(slots), 1);
   }
 
-  mentions(container: string): boolean {
-    for (const slots of this.kinds.values())
-      if (slots.some(({ entry }) => entry.container === container)) return true;
+  mentions(container: string, ignoredKind: string): boolean {
+    for (const [kind, slots] of this.kinds)
+      if (kind !== ignoredKind && slots.some(({ entry }) => entry.container === container))
+        return true;
     return false;
   }
 

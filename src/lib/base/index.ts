@@ -13,6 +13,7 @@ export * from './heap';
 export * from './json';
 export * from './descent';
 export * from './diff';
+export { nearest } from './near';
 export * from './nesting';
 export * from './parse-date';
 export * from './radix';

@@ -55,6 +55,7 @@ function completed(process: Process, fact: EvidenceFact): EvidenceFact {
   if (fact.kind === 'file-failed') return { ...fact, file: describePath(walker, fact.path) };
   if (fact.kind === 'exec-failed')
     return { ...describeExec(walker, fact.argv, process.env), ...fact };
+  if (fact.kind === 'config-loaded') return { ...fact, unixUs: kernel.wallClock.now() };
   if (fact.kind !== 'build-started') return fact;
   return {
     ...fact,

@@ -60,6 +60,8 @@ export interface Fix {
   readonly isRetry?: boolean;
   /** The user asked for something that can't be had without stopping what runs, such as removing its image. */
   readonly isDisruptive?: boolean;
+  /** The cure waits for a server that takes long to start. */
+  readonly isSlow?: boolean;
 }
 
 export interface Chain<Fact extends Message = Message> {

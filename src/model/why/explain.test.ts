@@ -78,6 +78,6 @@ test('a large cluster is searched only where something happened', async () => {
     asked.add(node);
     return whole.look(node, request);
   };
-  expect(await kindsOf({ ...whole, look })).toEqual(['exited', 'file-missing', 'cause']);
+  expect(await kindsOf({ ...whole, look })).toEqual(['exited', 'file-missing', 'unknown']);
   expect(asked.size).toBeLessThanOrEqual(24);
 });

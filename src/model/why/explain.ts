@@ -1,6 +1,7 @@
 /** The entry point of explanations. */
 import type { Chain, Subject } from './chain';
 import type { Finding } from './finding';
+import { withHistory } from './history';
 import { HOST_RULES } from './host';
 import { Inquiry, type Source } from './inquiry';
 import { NET_RULES } from './net';
@@ -10,6 +11,19 @@ import type { Fact } from './words';
 const RULES = [HOST_RULES, NET_RULES];
 /** The most candidates for the latest failure that are examined. Some may have recovered. */
 const MAX_CANDIDATES = 8;
+/** Facts that only say the error in other words. They lead to a cause, but aren't one. */
+const RESTATEMENTS = new Set<Fact['kind']>([
+  'file-missing',
+  'is-directory',
+  'not-directory',
+  'module-missing',
+  'login-password',
+  'login-user',
+  'login-database',
+  'table-missing',
+  'needs-running',
+  'service-down',
+]);
 
 /** Explains a subject, or the latest failure. It only reads, so it never changes a run. */
 export async function explain(source: Source, subject?: Subject): Promise<Chain<Fact>> {
@@ -33,7 +47,9 @@ async function chainOf(
   finding: Finding | undefined,
 ): Promise<Chain<Fact>> {
   if (!finding) return { subject, verdict: 'no-failure', links: [], fixes: [] };
-  const { fixes, isCause } = finding;
-  const links = await Promise.all(finding.links.map((link) => withUsableCommand(q, link)));
+  const isRestated = RESTATEMENTS.has(finding.links.at(-1)!.fact.kind);
+  const whole = await withHistory(q, isRestated ? { ...finding, isCause: false } : finding);
+  const { fixes, isCause } = whole;
+  const links = await Promise.all(whole.links.map((link) => withUsableCommand(q, link)));
   return { subject, verdict: isCause ? 'cause' : 'unknown', links, fixes };
 }

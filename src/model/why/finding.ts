@@ -8,6 +8,8 @@ export interface Finding {
   readonly fixes: readonly Fix[];
   /** Whether the last link is an established cause. */
   readonly isCause: boolean;
+  /** The test of the symptom, for fixes that are added later. */
+  readonly probe?: NodeCommand;
 }
 
 /** Continues `links` with another finding, whose symptom gets the given relation. */
@@ -57,5 +59,13 @@ export function fixBy(probe: NodeCommand | undefined, node: string, ...commands:
 /** Makes fixes prove themselves against an outer symptom. */
 export const probedBy = (probe: NodeCommand, finding: Finding): Finding => ({
   ...finding,
+  probe,
   fixes: finding.fixes.map((fix) => ({ ...fix, probe })),
+});
+
+/** Adds a fact that may matter to a finding whose cause is unknown. A trial decides about its fixes. */
+export const alsoSeen = (finding: Finding, other: Finding): Finding => ({
+  ...finding,
+  links: finding.isCause ? finding.links : follow(finding.links, 'evidence', other).links,
+  fixes: [...finding.fixes, ...other.fixes],
 });

@@ -8,3 +8,5 @@ export type { Source } from './inquiry';
 export { factText, linkText, relationText } from './words';
 export { parseSubject, VERDICT_TEXT } from './subject';
 export { sourceOn } from './source-on';
+export { savedFact, type SavedFact } from './saved';
+export { focusOf } from './focus';

@@ -4,7 +4,7 @@ import type { ApiRequest, ContainerDetails, ContainerSummary, LookAnswer } from 
 import type { Evidence, EvidenceFact, EvidenceOf, InheritedConfig } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import type { ClusterModel } from '../cluster/facts';
-import type { CommandFacts } from '../commands/facts';
+import type { CommandFacts, DockerCall } from '../commands/facts';
 import type { Subject } from './chain';
 import type { Finding } from './finding';
 
@@ -42,6 +42,7 @@ interface InspectedImage {
   readonly RootFS?: { readonly Layers?: readonly string[] };
   readonly Id: string;
   readonly Architecture: string;
+  readonly Comment?: string;
   readonly Config: InheritedConfig | null;
 }
 
@@ -152,19 +153,45 @@ export class Inquiry {
     return (await this.json<ContainerSummary[]>(node, '/containers/json?all=1')) ?? [];
   }
 
-  /** Finds a container by name or ID. A removed one is found if there is evidence about it. */
+  /** Finds a container by name or ID. One that is removed, or whose node is down, is found if there is evidence about it. */
   async container(node: string, name: string | undefined): Promise<Inspected | undefined> {
     if (!name) return undefined;
     const path = `/containers/${encodeURIComponent(name)}/json`;
     const live = await this.json<ContainerDetails>(node, path);
-    const details =
-      live ??
-      (await this.evidenceOf(node, 'container-removed'))
-        .map(({ fact }) => fact.details)
-        .findLast(
-          ({ Id, Name }) => Name === `/${name}` || (name.length >= 12 && Id.startsWith(name)),
-        );
-    return details && { ...details, node, name: details.Name.slice(1), isRemoved: !live };
+    if (live) return { ...live, node, name: live.Name.slice(1), isRemoved: false };
+    const kept = (await this.evidenceOf(node, 'container-removed', 'container-ended'))
+      .map(({ fact }) => fact)
+      .findLast(
+        ({ details: { Id, Name } }) =>
+          Name === `/${name}` || (name.length >= 12 && Id.startsWith(name)),
+      );
+    const isRemoved = kept?.kind === 'container-removed';
+    if (!kept || (!isRemoved && (await this.isUp(node)))) return undefined;
+    const { details } = kept;
+    const State = isRemoved ? details.State : { ...details.State, Status: 'exited' as const };
+    return { ...details, State, node, name: details.Name.slice(1), isRemoved };
+  }
+
+  /** If a node's daemon is down, an image or a container that isn't found may exist all the same. */
+  async isUp(node: string): Promise<boolean> {
+    return (await this.read(node, '/containers/json?all=1')) !== undefined;
+  }
+
+  /** The command that created a container. */
+  async creatorOf({ node, Id }: Inspected): Promise<CommandFacts | undefined> {
+    const xray = await this.json<{ cause?: number }>(node, `/xray/containers/${Id}`);
+    return this.source.commands?.find(({ id }) => id === xray?.cause);
+  }
+
+  /** The latest `docker` calls, oldest first. */
+  get calls(): DockerCall[] {
+    return this.source.commands?.flatMap(({ docker }) => docker) ?? [];
+  }
+
+  /** The working directory of a call. */
+  folderOf(call: DockerCall): string {
+    const lines = this.source.commands?.find(({ docker }) => docker.includes(call))?.lines;
+    return lines?.findLast(({ at }) => at <= call.at)?.directory ?? '/root';
   }
 
   image(node: string, name: string): Promise<InspectedImage | undefined> {

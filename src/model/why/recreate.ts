@@ -43,7 +43,7 @@ export interface RunChange {
 
 /**
  * The commands that replace a container. For a Compose service, `change` doesn't apply: edit its file. A task's
- * container can't be recreated by hand, so it gets no commands.
+ * container can't be recreated by hand, so its service is updated.
  */
 export async function recreate(
   q: Inquiry,
@@ -51,11 +51,39 @@ export async function recreate(
   change: RunChange = {},
 ): Promise<NodeCommand[]> {
   const { node, name, Config } = container;
-  if (Config.Labels?.['com.docker.swarm.task.id']) return [];
+  const service = Config.Labels?.['com.docker.swarm.service.name'];
+  if (service) return serviceUpdate(q.model.leader ?? node, service, change);
   const project = projectOf(container);
   if (project) return [{ node, command: `${project.command} up -d` }];
   const run = { node, command: await runLine(q, container, change) };
   return container.isRemoved ? [run] : [{ node, command: `docker rm -f ${name}` }, run];
+}
+
+/** The flags of `docker service update` that correspond to those of `docker run`. */
+const UPDATE_FLAGS = new Map([
+  ['-e', '--env-add'],
+  ['-m', '--limit-memory'],
+  ['-it', '--tty'],
+  ['--add-host', '--host-add'],
+  ...['-u', '-w', '--init', '--cap-add', '--health-cmd', '--health-start-period'].map(
+    (flag) => [flag, flag] as const,
+  ),
+]);
+
+function serviceUpdate(
+  node: string,
+  service: string,
+  { add = [], image, command }: RunChange,
+): NodeCommand[] {
+  if (add.some(([flag]) => !UPDATE_FLAGS.has(flag))) return [];
+  const flags = [
+    ...add.flatMap(([flag, value]) => [UPDATE_FLAGS.get(flag)!].concat(value ?? [])),
+    ...(image ? ['--image', image] : []),
+    ...(command ? ['--args', commandLine(command)] : []),
+  ];
+  return flags.length > 0
+    ? [{ node, command: commandLine(['docker', 'service', 'update', '-d', ...flags, service]) }]
+    : [];
 }
 
 /** The command that repeats a container's run in the foreground, and leaves no container behind. */

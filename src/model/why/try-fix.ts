@@ -9,6 +9,7 @@ import { readVitals, type Vitals } from './vitals';
 
 /** The pause before each run of the probe, in seconds. The first lets a container that crashes at once do so. */
 const PAUSES = [3, 7, 20];
+const SLOW_PAUSES = [...PAUSES, 60, 90];
 /** The pause before each search for harm. The second lets a rolling update finish. */
 const SETTLING = [10, 40];
 /** The sandbox's snapshots. */
@@ -54,10 +55,10 @@ async function costsOf(sandbox: Sandbox, start: Vitals, fix: Fix): Promise<Harm[
     ...(isRetry ? fix.commands.with(-1, probe) : fix.commands),
   ];
   if ((await sandbox.step({ restore: START, commands })).error !== undefined) return undefined;
-  if (!isRetry && !(await passes(sandbox, probe))) return undefined;
+  if (!isRetry && !(await passes(sandbox, fix))) return undefined;
   await sandbox.step({ keep: CURED });
   await sandbox.step({ restore: START });
-  if (!isRetry && (await passes(sandbox, probe)) !== false) return undefined;
+  if (!isRetry && (await passes(sandbox, fix)) !== false) return undefined;
   const control = await readVitals(sandbox);
   const before = { ...start, working: start.working.filter((each) => worksIn(control, each)) };
   await sandbox.step({ restore: CURED });
@@ -71,8 +72,8 @@ async function costsOf(sandbox: Sandbox, start: Vitals, fix: Fix): Promise<Harm[
 }
 
 /** Undefined if the probe doesn't finish, which proves nothing. */
-async function passes(sandbox: Sandbox, { node, command }: NodeCommand) {
-  for (const seconds of PAUSES) {
+async function passes(sandbox: Sandbox, { probe: { node, command }, isSlow }: Fix) {
+  for (const seconds of isSlow ? SLOW_PAUSES : PAUSES) {
     const { stdout, error, missingPack } = await sandbox.step({
       commands: [{ node, command: `sleep ${seconds}; (\n${command}\n) >/dev/null; echo $?` }],
     });

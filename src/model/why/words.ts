@@ -21,6 +21,6 @@ const RELATIONS: Readonly<Record<Link['relation'], string>> = localized(() => ({
 export const relationText = ({ relation }: Link): string => RELATIONS[relation];
 
 /** A link's fact in whole sentences, without the label. */
-export const factText = ({ fact }: Link): string => word(WORDS, fact as Fact);
+export const factText = ({ fact }: Pick<Link, 'fact'>): string => word(WORDS, fact as Fact);
 
 export const linkText = (link: Link): string => `${relationText(link)} ${factText(link)}`.trim();

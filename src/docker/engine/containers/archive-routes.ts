@@ -20,6 +20,7 @@ import { emptyConfig, type ContainerConfig } from '../../content';
 import { mergeSettings } from './create';
 import type { Container } from './container';
 import { changedConfig } from './config-changes';
+import { recordCopy } from './evidence';
 import { exportArchive } from './export';
 import { CREATE_SHAPE } from './host-config';
 import { queryList } from './query-list';
@@ -110,6 +111,7 @@ function exportContainer(core: EngineCore, call: ApiCall, container: Container):
   call.begin(200, { 'Content-Type': 'application/octet-stream' });
   call.write(exportArchive(container.fs));
   core.containerEvent(container, 'export');
+  recordCopy(core, container);
   call.end();
 }
 

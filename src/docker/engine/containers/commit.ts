@@ -29,6 +29,7 @@ import { noSpaceError } from '../images/disk-space';
 import { writtenIn } from '../files/upper-tree';
 import type { Container } from './container';
 import { withOciManifest } from '../containerd/content'; // deferred
+import { recordCopy } from './evidence';
 
 interface CommitOptions {
   /**
@@ -61,8 +62,9 @@ export class Commit implements LayersTaker {
     const { core, call, container } = this;
     const image = commitContainer(core, container, this.options, layer);
     if (this.pauses) core.containerEvent(container, 'unpause');
-    if (isApiError(image)) call.fail(image);
-    else call.json(201, { Id: image.id });
+    if (isApiError(image)) return call.fail(image);
+    recordCopy(core, container, image.id);
+    call.json(201, { Id: image.id });
   }
 }
 

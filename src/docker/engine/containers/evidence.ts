@@ -8,17 +8,36 @@ import { inspectContainer } from './view';
 
 const isTask = ({ config }: Container) => config.Labels?.['com.docker.swarm.task.id'] !== undefined;
 
-export function recordExit(
-  { runtime }: EngineCore,
-  container: Container,
-  isShutdown: boolean,
-): void {
+const detailsOf = (core: EngineCore, container: Container) =>
+  JSON.parse(JSON.stringify(inspectContainer(core, container, false, false))) as ContainerDetails;
+
+export function recordEnd(core: EngineCore, container: Container): void {
+  const details = detailsOf(core, container);
+  recordEvidence(core.runtime, { kind: 'container-ended', details }, { container: container.id });
+}
+
+/** Without an image, the copy is an export. */
+export function recordCopy(core: EngineCore, container: Container, image?: string): void {
+  const { Name, Path, Args, Mounts: mounts } = detailsOf(core, container);
+  recordEvidence(core.runtime, {
+    kind: 'container-copied',
+    name: Name.slice(1),
+    image,
+    argv: [Path, ...Args],
+    mounts,
+  });
+}
+
+export function recordExit(core: EngineCore, container: Container, isShutdown: boolean): void {
   const { id, exitCode: status, running } = container;
   const by = isShutdown ? 'daemon' : container.restartCanceled ? 'request' : 'itself';
-  if (container.isBuildStep || (by === 'request' && (container.removing || isTask(container))))
-    return;
+  if (container.isBuildStep) return;
+  const isUnasked = by === 'itself' && (status !== 0 || isTask(container));
+  if (isUnasked || container.health?.Log.some(({ ExitCode }) => ExitCode !== 0))
+    recordEnd(core, container);
+  if (by === 'request' && (container.removing || isTask(container))) return;
   recordEvidence(
-    runtime,
+    core.runtime,
     { kind: 'container-exited', status, by },
     { container: id, session: running?.pid },
   );
@@ -49,9 +68,8 @@ export function recordRemoval(core: EngineCore, container: Container): void {
   if (container.isBuildStep) return;
   const written = writtenFiles(container);
   const hasData = written.length > 0 || container.mounts.some(({ kind }) => kind === 'volume');
-  if (!hasData && !core.runtime.evidence.mentions(container.id)) return;
-  const inspected = JSON.stringify(inspectContainer(core, container, false, false));
-  const details = JSON.parse(inspected) as ContainerDetails;
+  if (!hasData && !core.runtime.evidence.mentions(container.id, 'config-loaded')) return;
+  const details = detailsOf(core, container);
   recordEvidence(
     core.runtime,
     { kind: 'container-removed', details, written },

@@ -143,6 +143,14 @@ export class HealthMonitor implements Wakeable, ExecListener {
         health.FailingStreak++;
         if (health.FailingStreak >= (check.Retries || RETRIES)) health.Status = 'unhealthy';
       }
+      if (health.Status !== before) {
+        const seconds = Math.round(sinceStart / 1_000_000);
+        recordEvidence(
+          core.runtime,
+          { kind: 'turned-unhealthy', wasStarting: before === 'starting', seconds },
+          witness,
+        );
+      }
     }
     if (health.Status !== before) {
       core.containerEvent(container, `health_status: ${health.Status}`);

@@ -21,7 +21,7 @@ import { endBackground } from '../background';
 import { setHealthMonitor, stopHealthMonitor, type HealthMonitor } from './health';
 import type { Container, ExitWaiter } from './container';
 import { isLaunchFailure, launch, networkFailure } from './launch'; // deferred
-import { recordExit, recordRemoval, recordStopTimeout } from './evidence'; // deferred
+import { recordEnd, recordExit, recordRemoval, recordStopTimeout } from './evidence'; // deferred
 import { logQuota } from './log'; // deferred
 import { LogFiles, removeContainerFolder, writeLogFile } from './log-file';
 import { delayOfRestart, forgetRestarts, wantsRestart } from './restart-policy';
@@ -161,6 +161,7 @@ export class Lifecycle implements Wakeable {
       const fact = { kind: 'start-failed', reason: result.error.evidence } as const;
       recordEvidence(this.core.runtime, fact, { container: container.id });
       container.restarting = false;
+      recordEnd(this.core, container);
       this.core.networks.stopContainer(container.id);
       if (container.hostConfig.AutoRemove) this.removeNow(container, undefined);
       return result.error;

@@ -280,7 +280,15 @@ function* admit(
     return { session: { noise, expected, login }, reply: switchTo(method, noise) };
   const variables = { ...variablesOf(flavour, host), ...given };
   const record = (why: LoginFailure['why']) =>
-    sys.evidence({ kind: 'login-refused', why, user, database, peer: client.peer, stored: known });
+    sys.evidence({
+      kind: 'login-refused',
+      why,
+      user,
+      database,
+      peer: client.peer,
+      stored: known,
+      hasNewline: why === 'password' && secret === secretOf(`${known}\n`, noise, login.method),
+    });
   // One more connection is reserved for an administrator.
   if (others >= Number(variables['@@max_connections']) + Number(user === 'root'))
     return { reply: failure({ code: 1040, state: '08004', text: 'Too many connections' }) };

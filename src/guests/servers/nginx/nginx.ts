@@ -197,6 +197,7 @@ function* master(start: ProcessStart, version: string, file: string): Sys<number
   if (!state) {
     const settings = yield* orExitCode(loadConfig(file, start.argv));
     if (typeof settings === 'number') return settings;
+    yield* sys.evidence({ kind: 'config-loaded', files: settings.startup.files });
     const detached = start.image as Detached | undefined;
     const listeners = [...(detached?.listeners ?? [])];
     for (const port of detached ? [] : settings.ports) {
@@ -284,6 +285,7 @@ function* reload(start: ProcessStart, state: MasterState): Sys<MasterState> {
     yield* sys.waitpid(state.worker);
   }
   const worker = yield* startWorker(start, settings, state.version, listeners);
+  yield* sys.evidence({ kind: 'config-loaded', files: settings.startup.files });
   return { ...state, worker, listeners, ports: settings.ports };
 }
 

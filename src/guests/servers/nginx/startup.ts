@@ -12,6 +12,8 @@ export interface Startup {
   readonly directories: readonly string[];
   readonly logs: readonly string[];
   readonly errorLog: string;
+  /** The configuration files that have directives. */
+  readonly files: readonly string[];
 }
 
 const TEMP_KINDS = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
@@ -42,6 +44,7 @@ export function* readStartup(main: readonly Directive[]): Sys<Startup> {
     directories: [...directories, ...paths('proxy_cache_path'), ...paths('fastcgi_cache_path')],
     logs: [...paths('error_log'), ...paths('access_log')].filter(isFile),
     errorLog: isFile(errorLog) ? errorLog : ERROR_LOG,
+    files: [...new Set(directives.map(({ file }) => file))],
   };
 }
 

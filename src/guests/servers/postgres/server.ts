@@ -181,8 +181,9 @@ function* answerMessages(begun: World, client: Client, others: number): Sys<Turn
       }
     } else if (type === 'X') return { world, reply, held, isOver: true };
     else if (type === 'p' && !session.isKnown) {
-      const isRight = unpacked(body).slice(0, -1) === world.cluster.roles[session.user];
-      const welcome = yield* (isRight ? letIn : refuse)(world, session, client);
+      const password = unpacked(body).slice(0, -1);
+      const isRight = password === world.cluster.roles[session.user];
+      const welcome = yield* (isRight ? letIn : refuse)(world, session, client, password);
       if (welcome.startsWith('E')) return { world, reply: welcome, held, isOver: true };
       reply += welcome;
       session = { ...session, isKnown: true };
@@ -236,6 +237,7 @@ function recordRefusal(
   { user, database }: Session,
   { peer }: Client,
   why: LoginFailure['why'],
+  password?: string,
 ): Sys<void> {
   const stored = Object.hasOwn(roles, user) ? roles[user] : undefined;
   return sys.evidence({
@@ -245,11 +247,12 @@ function recordRefusal(
     database,
     peer,
     stored,
+    hasNewline: password === `${stored}\n`,
   });
 }
 
-function* refuse(world: World, session: Session, client: Client): Sys<string> {
-  yield* recordRefusal(world, session, client, 'password');
+function* refuse(world: World, session: Session, client: Client, password: string): Sys<string> {
+  yield* recordRefusal(world, session, client, 'password', password);
   return yield* fatal(
     session,
     '28P01',

@@ -148,6 +148,11 @@ function* answer(request: HttpRequest, options: Options, memory: Memory): Sys<Ht
     if (router) given = yield* route(request, router, routes, options, memory);
     const dropped = !router && routes.dropped?.find(({ rule }) => ruleOf(rule)?.(request));
     if (dropped) yield* sys.evidence({ kind: 'route-dropped', service: dropped.service });
+    else if (!router) {
+      const { provider, isOpen } = options;
+      const host = request.headers['host'] ?? '';
+      yield* sys.evidence({ kind: 'no-router', host, path: request.target, provider, isOpen });
+    }
   } else if (options.hasApi) given = apiAnswer(request.target, options, routes);
   if (options.hasAccessLog) {
     const line = `"${request.method} ${request.target} ${request.version}"`;

@@ -65,6 +65,10 @@ export const COMMAND_WORDS = {
   'needs-running': () => t`The command needs a running container.`,
   'no-container': ({ node, name }: Values<'node' | 'name'>) =>
     t`\`${node}\` has no container named \`${name}\`.`,
+  'name-typo': ({ name, meant }: Values<'name' | 'meant'>) =>
+    t`\`${name}\` wasn't found. The closest name is \`${meant}\`.`,
+  'not-listed': ({ name, command }: Values<'name' | 'command'>) =>
+    t`The swarm has no \`${name}\`. \`${command}\` lists the names that exist.`,
   'image-not-container': ({ name }: Values<'name'>) =>
     t`\`${name}\` is an image, and this command needs a container's name or ID.`,
   'service-not-container': ({ name, container }: Values<'name' | 'container'>) =>

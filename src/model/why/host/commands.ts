@@ -1,9 +1,12 @@
 /** Commands that failed. */
-import type { Evidence, EvidenceOf } from '../../../api';
+import type { ContainerSummary, Evidence, EvidenceOf, ExecFailure } from '../../../api';
+import { nearest } from '../../../lib/base';
 import type { ApiFailure, CommandFacts, DockerCall } from '../../commands/facts';
 import { because, disruptive, follow, type Finding } from '../finding';
+import { explainImport } from '../history/copies';
 import type { Inquiry } from '../inquiry';
-import { commandLine } from '../recreate';
+import { commandLine, inFolder } from '../recreate';
+import { retryFix, unattended, withArgument } from '../retry';
 import { resolvePath } from '../settings';
 import { explainBuild } from './builds';
 import { explainVolume } from './data';
@@ -11,6 +14,7 @@ import { explainMissing } from './files';
 import { commandFix } from './fixes';
 import { explainProcess, explainReason } from './reasons';
 import { causeAt, excerpt, messageOf, observed, type Answer, type Site } from './site';
+import { explainSwarmName, explainTypo, meantImage } from './typos';
 
 /** The part of a command that failed. A later success, as in `docker ... | tail`, doesn't undo it. */
 export function failedPart({ docker, lines }: CommandFacts) {
@@ -37,6 +41,9 @@ export async function explainCommand(q: Inquiry, command: CommandFacts): Answer 
   const inPlace = async (entry: Evidence): Promise<Site> => ({
     ...site,
     container: await q.container(node, entry.container),
+    probe: call?.command.endsWith(' exec')
+      ? inFolder(q.folderOf(call), unattended(call))
+      : undefined,
   });
   const ofProcess = async (entry: EvidenceOf<'process-failed'>) =>
     explainProcess(await inPlace(entry), symptom, entry);
@@ -52,21 +59,8 @@ export async function explainCommand(q: Inquiry, command: CommandFacts): Answer 
       rejected?.fact.kind === 'rejected' && rejected.fact.why === 'bad-reference',
     );
     if (usage) return because(symptom, usage);
-    const build = (await q.evidenceOf(node, 'build-failed')).find(isOwn);
-    if (build) return explainBuild(q, node, build);
-    const ended = (await q.evidenceOf(node, 'start-failed', 'container-exited')).findLast(
-      (entry) =>
-        isOwn(entry) &&
-        (entry.fact.kind === 'start-failed' ||
-          (!rejected &&
-            entry.fact.status === call.status &&
-            command.docker.some(
-              (each) => each.status && / (run|start|up|attach)$/.test(each.command),
-            ))),
-    );
-    const container =
-      ended && (await q.explain({ type: 'container', name: ended.container, node }));
-    if (container) return container;
+    const made = await explainMade(site, command, call, rejected !== undefined);
+    if (made) return made;
     if (command.docker.some((each) => each.status && each.command.endsWith(' exec'))) {
       const process = failures.findLast(
         (entry) => entry.container && entry.fact.status === call.status,
@@ -75,7 +69,8 @@ export async function explainCommand(q: Inquiry, command: CommandFacts): Answer 
       const exec = (await q.evidenceOf(node, 'exec-failed')).findLast(
         (entry) => isOwn(entry) && entry.pid === undefined,
       );
-      if (exec) return because(symptom, await explainReason(await inPlace(exec), exec.fact));
+      if (exec)
+        return because(symptom, await explainUnstarted(await inPlace(exec), call, exec.fact));
     }
     const found = await explainRefusal(site, command, call, rejected);
     if (found) return because(symptom, found);
@@ -86,6 +81,53 @@ export async function explainCommand(q: Inquiry, command: CommandFacts): Answer 
   return output
     ? follow(symptom.links, 'evidence', observed(site, { kind: 'command-output', output }))
     : symptom;
+}
+
+/** A call that failed with the build or the container that it started. */
+async function explainMade(
+  { q, node }: Site,
+  command: CommandFacts,
+  call: DockerCall,
+  isRejected: boolean,
+): Answer {
+  const isOwn = (entry: Evidence) => entry.cause === command.id && entry.at >= call.at;
+  const build = (await q.evidenceOf(node, 'build-failed')).find(isOwn);
+  if (build) return explainBuild(q, node, build);
+  const ended = (await q.evidenceOf(node, 'start-failed', 'container-exited')).findLast(
+    (entry) =>
+      isOwn(entry) &&
+      (entry.fact.kind === 'start-failed' ||
+        (!isRejected &&
+          entry.fact.status === call.status &&
+          command.docker.some(
+            (each) => each.status && / (run|start|up|attach)$/.test(each.command),
+          ))),
+  );
+  return ended && (await q.explain({ type: 'container', name: ended.container, node }));
+}
+
+async function explainUnstarted(site: Site, call: DockerCall, failure: ExecFailure): Answer {
+  const found = await explainReason(site, failure);
+  if (found?.links[0]!.fact.kind !== 'no-bash') return found;
+  return {
+    ...found,
+    fixes: retryFix(site.q, call, { words: withArgument(call, failure.argv[0]!, 'sh') }),
+  };
+}
+
+/** Another name keeps a running container. A stopped one is usually an earlier attempt. */
+async function nameFixes({ q, node, container }: Site, call: DockerCall, name: string) {
+  if (!call.command.startsWith('container ')) return [];
+  const replace = disruptive(retryFix(q, call, { first: [`docker rm -f ${name}`] }));
+  let number = 2;
+  while (await q.container(node, `${name}${number}`)) number++;
+  const words = call.words.map((word, i) =>
+    word === `--name=${name}` || (word === name && call.words[i - 1] === '--name')
+      ? word + number
+      : word,
+  );
+  const rename = retryFix(q, call, { words });
+  return container?.State.Status === 'running' ? [...rename, ...replace] : [...replace, ...rename];
 }
 
 function explainUsage(
@@ -130,7 +172,6 @@ async function explainApiError(
   { object, action, name, status, message }: ApiFailure,
 ): Answer {
   const { q, node } = site;
-  const containers = await q.containers(node);
   // Clients expect some 404s, so one counts only if it is about a name that the user gave.
   if (status === 404 && call.args.some((text) => text === name || text.startsWith(`${name}:`))) {
     if (object === 'container') return explainNoContainer(site, name, call);
@@ -148,17 +189,13 @@ async function explainApiError(
   if (object === 'container') {
     const container = await q.container(node, name);
     const own = { ...site, container };
-    if (action === 'create') {
-      const probe = `${commandLine(['docker', 'inspect', '-f', '{{.Id}}', name])} | grep -v ${container?.Id} | grep -q .`;
-      const isDetached =
-        call.command === 'container run' && call.flags.some(([flag]) => flag === 'detach');
+    if (action === 'create')
       return causeAt(
         own,
         { kind: 'name-taken', name },
         'docker ps -a',
-        isDetached ? commandFix({ ...site, probe }, [`docker rm -f ${name}`, site.shows]) : [],
+        await nameFixes(own, call, name),
       );
-    }
     if (action === 'remove')
       return causeAt(
         own,
@@ -168,11 +205,22 @@ async function explainApiError(
       );
     if (action === 'rename' || container?.State.Status === 'running') return undefined;
     return because(
-      causeAt(own, { kind: 'needs-running' }, 'docker ps -a'),
+      causeAt(
+        own,
+        { kind: 'needs-running' },
+        'docker ps -a',
+        retryFix(q, call, { first: [`docker start ${name}`] }),
+      ),
       await q.explain({ type: 'container', name, node }),
     );
   }
   if (action !== 'remove' || (object !== 'image' && object !== 'volume')) return undefined;
+  return explainInUse(site, object, name);
+}
+
+async function explainInUse(site: Site, object: 'image' | 'volume', name: string): Answer {
+  const { q, node } = site;
+  const containers = await q.containers(node);
   const image =
     object === 'image'
       ? await q.json<{ Id: string; RepoTags: string[] | null }>(node, `/images/${name}/json`)
@@ -197,7 +245,8 @@ async function explainApiError(
   );
 }
 
-async function explainNoContainer(site: Site, name: string, { command, args }: DockerCall): Answer {
+async function explainNoContainer(site: Site, name: string, call: DockerCall): Answer {
+  const { command, args } = call;
   const { q, node } = site;
   const known = await q.container(node, name);
   const shows = 'docker ps -a';
@@ -218,15 +267,20 @@ async function explainNoContainer(site: Site, name: string, { command, args }: D
           await q.explain({ type: 'container', name, node }),
         )
       : causeAt(site, { kind: 'container-deleted', name }, shows);
-  const member = (await q.containers(node)).find(
+  const all = await q.containers(node);
+  const nameOf = ({ Names }: ContainerSummary) => Names[0]!.slice(1);
+  const retryWith = (meant: ContainerSummary) =>
+    retryFix(q, call, { words: withArgument(call, name, nameOf(meant)) });
+  const member = all.find(
     ({ Labels }) =>
       (Labels['com.docker.compose.service'] ?? Labels['com.docker.swarm.service.name']) === name,
   );
   if (member)
     return causeAt(
       site,
-      { kind: 'service-not-container', name, container: member.Names[0]!.slice(1) },
+      { kind: 'service-not-container', name, container: nameOf(member) },
       shows,
+      retryWith(member),
     );
   for (const other of q.nodes)
     if ((await q.container(other, name))?.isRemoved === false)
@@ -234,13 +288,19 @@ async function explainNoContainer(site: Site, name: string, { command, args }: D
         { ...site, node: other },
         { kind: 'container-elsewhere', name, node: other },
         shows,
+        retryFix(q, call, { node: other }),
       );
-  return causeAt(
-    site,
-    (await q.image(node, name))
-      ? { kind: 'image-not-container', name }
-      : { kind: 'no-container', node, name },
-    shows,
+  const instance = all.find(({ Image }) => Image === name || Image.startsWith(`${name}:`));
+  if (instance || (await q.image(node, name)))
+    return causeAt(
+      site,
+      { kind: 'image-not-container', name },
+      shows,
+      instance && retryWith(instance),
+    );
+  return (
+    explainTypo(site, call, [name, nearest(name, all.map(nameOf))], shows) ??
+    causeAt(site, { kind: 'no-container', node, name }, shows)
   );
 }
 
@@ -267,7 +327,9 @@ async function explainRefusal(
       ? causeAt(site, stated.fact, 'docker info')
       : await explainReason(site, stated.fact)
     : error && (await explainApiError({ ...site, node: error.node }, call, error));
-  if (found) return found;
+  if (found) return because(found, await explainImageName(site, call, found));
+  if (call.command === 'inspect' && error?.status === 404)
+    return explainNoContainer(site, call.args.at(-1)!, call);
   const unset = (await q.evidenceOf(node, 'variable-unset')).find(isOwn);
   if (
     unset &&
@@ -278,5 +340,16 @@ async function explainRefusal(
       { kind: 'image-variable-unset', name: unset.fact.name },
       'docker compose config',
     );
-  return undefined;
+  return explainSwarmName(site, call);
+}
+
+/** The deeper cause of a refusal that is about the image in a call's first argument. */
+async function explainImageName(site: Site, call: DockerCall, { links }: Finding): Answer {
+  const { kind } = links.at(-1)!.fact;
+  const [image] = call.args;
+  if (!image || !/^(container|image) /.test(call.command)) return undefined;
+  if (kind === 'no-command') return explainImport(site, call);
+  return ['registry-no-repository', 'registry-lacks', 'no-local-image'].includes(kind)
+    ? explainTypo(site, call, [image, meantImage(site.q, image)], 'docker images')
+    : undefined;
 }

@@ -9,29 +9,21 @@ import { instructionOf, linesOf, resolvePath, rewrite } from '../settings';
 import { commandAt } from './data';
 import { showLines, stageAt } from './dockerfile';
 import { argvFix, changeFix, commandFix, optionFix, originOf } from './fixes';
-import {
-  configuredCommand,
-  explainDroppedWords,
-  explainExec,
-  explainJsonForm,
-  isShell,
-} from './programs';
+import { explainHealth, isKilledAsUnhealthy } from './health';
+import { configuredCommand, explainDroppedWords, explainJsonForm, isShell } from './programs';
 import { explainMemory, explainProcess, explainReason } from './reasons';
 import {
   causeAt,
   evidenceAt,
   excerpt,
   inspect,
-  messageOf,
   observed,
   shortName,
   siteOf,
   type Answer,
-  type Site,
+  type ContainerSite,
 } from './site';
 import { explainOddRun, explainSurprise } from './surprises';
-
-type ContainerSite = Site & { readonly container: Inspected };
 
 const stateIs = ({ name }: Inspected, states: string) =>
   `docker inspect -f '{{.State.Status}} {{.State.ExitCode}} {{.RestartCount}}' ${name} | grep -qE '^(${states}) 0 0$'`;
@@ -47,6 +39,7 @@ export async function explainContainer(q: Inquiry, container: Inspected): Answer
       'docker ps',
       commandFix({ ...site, probe: stateIs(container, 'running') }, [`docker unpause ${name}`]),
     );
+  if (!exit && (await isKilledAsUnhealthy(q, container))) return explainHealth(site);
   const failed = { ...site, at: exit?.at, probe: stateIs(container, 'running|exited') };
   if (State.Status === 'running') {
     if (State.Health?.FailingStreak) return explainHealth(site);
@@ -57,14 +50,7 @@ export async function explainContainer(q: Inquiry, container: Inspected): Answer
   }
   if (State.Error) return explainStart(failed);
   if (State.StartedAt.startsWith('0001')) return explainCreated(site);
-  // A swarm stops a task's container when it becomes unhealthy.
-  const isTask = shortName(container) !== name;
-  if (
-    isTask &&
-    !exit &&
-    (State.Health?.FailingStreak ?? 0) >= (container.Config.Healthcheck?.Retries || 3)
-  )
-    return explainHealth(site);
+
   return (await explainSlowStop(site, exit?.session)) ?? explainExit(failed, exit);
 }
 
@@ -162,6 +148,12 @@ async function explainExit(
     );
   }
   if (by === 'daemon' || by === 'host') {
+    // Swarm replaces a task by the service's policy. The container's own is always `no`.
+    if (name !== container.name)
+      return because(
+        symptom,
+        causeAt(site, { kind: 'task-stopped-with-node', node, name }, 'journalctl -u docker'),
+      );
     const policy = HostConfig.RestartPolicy.Name || 'no';
     return because(
       symptom,
@@ -252,45 +244,6 @@ async function explainFinish(site: ContainerSite): Answer {
       fixes,
     ),
   );
-}
-
-async function explainHealth(outer: ContainerSite): Promise<Finding> {
-  const { container } = outer;
-  const {
-    State: { Health: health },
-    Config: { Healthcheck: check },
-  } = container;
-  const probe = (await evidenceAt(outer, 'probe-failed')).at(-1);
-  const site: Site = {
-    ...outer,
-    role: 'probe',
-    at: probe?.at,
-    shows: inspect(container, 'State.Health'),
-    probe: `sleep 1; ${inspect(container, 'State.Health.Status')} | grep -qw healthy`,
-  };
-  const command = excerpt(check?.Test?.slice(1).join(' ') ?? '');
-  const symptom = observed(site, {
-    kind: health?.Status === 'unhealthy' ? 'unhealthy' : 'probe-failing',
-    name: shortName(container),
-    command,
-  });
-  if (probe?.fact.isTimeout)
-    return because(
-      symptom,
-      causeAt(site, { kind: 'probe-timeout', seconds: (check?.Timeout || 30e9) / 1e9 }),
-    );
-  const failure =
-    probe &&
-    (await evidenceAt(site, 'process-failed')).findLast(({ session }) => session === probe.session);
-  if (failure) return explainProcess(site, symptom, failure);
-  const unstarted = (await evidenceAt(site, 'exec-failed')).findLast(
-    ({ fact }) => fact.argv[0] === (check?.Test?.[0] === 'CMD' ? check.Test[1] : '/bin/sh'),
-  );
-  if (unstarted) return because(symptom, await explainExec(site, unstarted.fact));
-  const output = messageOf(health?.Log?.at(-1)?.Output ?? '');
-  return output
-    ? follow(symptom.links, 'evidence', observed(site, { kind: 'probe-output', output }))
-    : symptom;
 }
 
 async function explainSlowStop(outer: ContainerSite, session: number | undefined): Answer {

@@ -2,6 +2,7 @@
 import type { ContainerDetails, StorageXray } from '../../../api';
 import { parseRfc3339 } from '../../../lib/go-compat';
 import { because } from '../finding';
+import { explainLeftOut } from '../history/copies';
 import type { Inspected } from '../inquiry';
 import { commandLine, isAnonymous } from '../recreate';
 import {
@@ -83,22 +84,12 @@ async function predecessors(site: Site, container: Inspected) {
 export async function explainLostData(site: Site, wanted?: string): Answer {
   const { container } = site;
   if (!container) return undefined;
+  const leftOut = await explainLeftOut(site, wanted);
+  if (leftOut) return leftOut;
   const mounts = inspect(container, 'Mounts');
   const gone = (path: string) =>
     causeAt(site, { kind: 'data-gone', name: container.name, path }, mounts);
-  const misplaced = async (path: string) => {
-    for (const mount of container.Mounts) {
-      if (isAnonymous(mount) || !mount.RW || mount === mountAt(container, path)) continue;
-      const entries = await site.q.folder(site.node, mount.Source);
-      if (entries?.every(({ name }) => isWithin(path, `${mount.Destination}/${name}`)))
-        return causeAt(
-          site,
-          { kind: 'wrong-mount-path', source: sourceName(mount), target: mount.Destination, path },
-          mounts,
-        );
-    }
-    return undefined;
-  };
+
   const own = (await storageOf(site, container.Id))?.written ?? [];
   const earlier = await predecessors(site, container);
   for (const { details, written, removedAt } of wanted ? earlier : earlier.slice(0, 1)) {
@@ -133,7 +124,7 @@ export async function explainLostData(site: Site, wanted?: string): Answer {
         { kind: 'anonymous-volume', volume: sourceName(before) },
         'docker volume ls',
       );
-      return because(gone(path), because(anonymous, await misplaced(path)));
+      return because(gone(path), because(anonymous, await misplacedMount(site, container, path)));
     }
     const path = wanted
       ? written.find((each) => isWithin(each, wanted))
@@ -145,8 +136,23 @@ export async function explainLostData(site: Site, wanted?: string): Answer {
       removedAt === undefined
         ? causeAt(site, { kind: 'layer-of-other', name }, `docker diff ${name}`)
         : causeAt(site, { kind: 'layer-removed', name }, mounts);
-    const found = because(layer, await misplaced(path));
+    const found = because(layer, await misplacedMount(site, container, path));
     return wanted ? found : because(gone(path), found);
+  }
+  return undefined;
+}
+
+/** An empty mount that was probably meant for the data at `path`. */
+async function misplacedMount(site: Site, container: Inspected, path: string): Answer {
+  for (const mount of container.Mounts) {
+    if (isAnonymous(mount) || !mount.RW || mount === mountAt(container, path)) continue;
+    const entries = await site.q.folder(site.node, mount.Source);
+    if (entries?.every(({ name }) => isWithin(path, `${mount.Destination}/${name}`)))
+      return causeAt(
+        site,
+        { kind: 'wrong-mount-path', source: sourceName(mount), target: mount.Destination, path },
+        inspect(container, 'Mounts'),
+      );
   }
   return undefined;
 }

@@ -34,6 +34,7 @@ whyCases([
     name: 'a refused connection before a missing file',
     run: ['docker run -d --name app alpine sh -c "wget 127.0.0.1:9; cat /none"; sleep 2'],
     kinds: ['file-missing'],
+    verdict: 'unknown',
   },
   {
     name: 'a caught error before another exception',

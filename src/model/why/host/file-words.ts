@@ -3,6 +3,10 @@ import { t } from '../../../i18n';
 import type { Values } from './values';
 
 export const FILE_WORDS = {
+  'rename-in-layer': ({ path }: Values<'path'>) =>
+    t`The program tried to rename \`${path}\`, a directory from an image layer. OverlayFS refuses that with EXDEV. Copy and delete it instead, as \`mv\` does.`,
+  'rename-across-mounts': ({ path }: Values<'path'>) =>
+    t`The program tried to rename or link \`${path}\` across two mounts. Linux refuses that with EXDEV. Copy it instead.`,
   'file-missing': ({ path }: Values<'path'>) => t`\`${path}\` doesn't exist.`,
   'file-denied': ({ program, path }: Values<'program' | 'path'>) =>
     t`\`${program}\` was denied access to \`${path}\`.`,

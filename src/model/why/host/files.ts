@@ -4,10 +4,10 @@ import { baseOf, dirOf } from '../../../lib/go-compat';
 import { because, type Finding } from '../finding';
 import type { Inspected } from '../inquiry';
 import { commandLine, isAnonymous, projectOf, type RunChange } from '../recreate';
-import { findSetting, instructionOf, rewrite, serviceKey } from '../settings';
+import { findSetting, instructionOf, replaceIn, rewrite, serviceKey } from '../settings';
 import { explainLostData, storageOf } from './data';
 import { explainNotInImage, showLines, stageAt } from './dockerfile';
-import { argvFix, changeFix, commandFix, dockerfileFix, optionFix } from './fixes';
+import { argvFix, changeFix, commandFix, copyOf, dockerfileFix, optionFix } from './fixes';
 import { explainStaleImage } from './images';
 import { isOwnData, isStandardFolder } from './ownership';
 import {
@@ -72,6 +72,8 @@ export async function explainFile(site: Site, failure: FileFailure, program = 'd
       return causeAt(site, { kind: 'not-directory', path: file.reached.path });
     case 'EBUSY':
       return causeAt(site, { kind: 'mount-point-busy', path }, inside(site, 'cat', '/proc/mounts'));
+    case 'EXDEV':
+      return explainRename(site, file);
     case 'EROFS':
       return because(unwritten, await explainReadOnly(site, file, mount));
     case 'EACCES':
@@ -83,6 +85,20 @@ export async function explainFile(site: Site, failure: FileFailure, program = 'd
     default:
       return undefined;
   }
+}
+
+async function explainRename(site: Site, { path, reached }: PathFacts): Answer {
+  const isInImage =
+    reached.type === 'dir' &&
+    !mountAt(site.container, path) &&
+    (await imagePaths(site, path.slice(1))).includes(path);
+  // A build step has no mounts of its own, but every earlier step is a layer.
+  const isLower = isInImage || (site.role === 'build' && reached.type === 'dir');
+  return causeAt(
+    site,
+    { kind: isLower ? 'rename-in-layer' : 'rename-across-mounts', path },
+    inside(site, 'cat', '/proc/mounts'),
+  );
 }
 
 const tmpfsAt = ({ container }: Site, path: string) =>
@@ -106,6 +122,16 @@ export async function mountFix(site: Site, mount: MountPoint, change?: (text: st
   return place
     ? changeFix(site, { edits: [change ? rewrite(place, change(place.text)) : rewrite(place)] })
     : [];
+}
+
+/** Changes the path at which a file or directory is mounted, or to which it is copied. */
+export async function moveFix(site: Site, from: string, to: string) {
+  const mount = mountAt(site.container, from);
+  if (mount) return mountFix(site, mount, (text) => text.replace(`:${from}`, `:${to}`));
+  const place = (await stageAt(site)).before.findLast((each) =>
+    [from, `${dirOf(from)}/`].includes(copyOf(each)?.target ?? ''),
+  );
+  return dockerfileFix(site, place && replaceIn(place, copyOf(place)!.target!, to));
 }
 
 /** Servers usually also write a PID file, so the second candidate adds /run. */
@@ -170,7 +196,8 @@ async function explainDenied(
   const found = causeAt(site, { kind: 'wrong-owner', uid, owner, path, mode }, shows);
   if (!container && site.role !== 'build') return explainWriter({ ...site, shows }, found, path);
   const user = container?.Config.User;
-  const isOverridden = user && user !== (await q.image(node, container.Image))?.Config?.User;
+  const isOverridden =
+    user && (await q.isUp(node)) && user !== (await q.image(node, container.Image))?.Config?.User;
   const asImage: RunChange = { drop: (flag) => flag === '-u' };
   if (onHost && !(isOverridden && mount.Name && owner !== 0)) {
     const fixes = await accessFixes(site, file, onHost, mount.RW);
@@ -194,7 +221,7 @@ async function explainDenied(
       causeAt(site, { kind: 'user-setting', user }, inspect(container, 'Config.User'), fixes),
     );
   }
-  return owner === 0 ? explainUserInstruction(site, found, path) : found;
+  return owner === 0 ? explainUserInstruction(site, found, file) : found;
 }
 
 /** Opens a mounted path to the container's user or, if others need it as it is, runs the container as its owner. */
@@ -221,15 +248,35 @@ async function accessFixes(
   );
 }
 
-async function explainUserInstruction(site: Site, found: Finding, path: string): Answer {
-  const place = (await stageAt(site)).before.findLast((each) => instructionOf(each) === 'USER');
-  if (!place) return found;
-  const text = place.text.trim();
-  const [step] = site.step ?? [];
+async function explainUserInstruction(
+  site: Site,
+  found: Finding,
+  { uid, reached: { path } }: PathFacts,
+): Answer {
+  const { from, before } = await stageAt(site);
+  const place = before.findLast((each) => instructionOf(each) === 'USER');
+  const text = place?.text.trim() ?? `USER ${uid}`;
+  const step = site.step?.map((each) => each.text) ?? [];
+  const asRoot = site.step?.[0] && {
+    ...rewrite(site.step[0], 'USER root', ...step, text),
+    before: step,
+  };
+  if (!place)
+    return because(
+      found,
+      from &&
+        asRoot &&
+        causeAt(
+          site,
+          { kind: 'user-from-base', line: from.line },
+          showLines(from.path),
+          await dockerfileFix(site, asRoot),
+        ),
+    );
   const isSystem = /^\/($|etc|lib|bin|var\/(lib|cache)|usr\/(?!src))/.test(path);
   const edit =
     isSystem || isStandardFolder(path)
-      ? step && rewrite(step, 'USER root', step.text, text)
+      ? asRoot
       : rewrite(place, `RUN chown -R ${text.split(/\s+/)[1]} ${path}`, text);
   return because(
     found,

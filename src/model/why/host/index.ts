@@ -1,6 +1,7 @@
 /** The rules for commands, containers, builds and volumes. */
 import type { EvidenceOf } from '../../../api';
 import type { Subject } from '../chain';
+import { explainEffects } from '../effects';
 import type { Failure, Inquiry, Inspected, Rules } from '../inquiry';
 import { explainBuild, explainCacheMiss } from './builds';
 import { explainCommand, failedPart } from './commands';
@@ -66,7 +67,7 @@ async function explainInput(q: Inquiry, id: number): Answer {
   const found = command && (await q.explainCommand(command));
   if (found || !command) return found;
   const effect = (await failuresOn(q, command.node)).find((failure) => failure.cause === id);
-  return effect && q.explain(effect.subject);
+  return (effect && (await q.explain(effect.subject))) ?? explainEffects(q, command);
 }
 
 /** Also finds a container by its Compose service, or by its task's name. */

@@ -1,9 +1,12 @@
 /** Programs and modules that can't be loaded, and mistakes in a container's command. */
 import type { EvidenceOf, ExecFailure } from '../../../api';
+import { parseRunFlags } from '../../../docker/cli/commands/container/run-flags';
 import { baseOf } from '../../../lib/go-compat';
 import { because, type Finding } from '../finding';
-import { commandLine, projectOf, type RunFlag } from '../recreate';
-import { linesOf, replaceIn, resolvePath, rewrite, serviceKey } from '../settings';
+import { explainImport, explainSavedArchive } from '../history/copies';
+import { worksProbe } from '../net/fixes';
+import { commandLine, projectOf, type RunChange } from '../recreate';
+import { instructionOf, linesOf, replaceIn, resolvePath, rewrite, serviceKey } from '../settings';
 import { explainLostData } from './data';
 import {
   explainNotInImage,
@@ -30,36 +33,38 @@ import {
 
 export const isShell = (program = ''): boolean => /^(b?a|da|z)?sh$/.test(baseOf(program));
 
-/** Flags of `docker run`, with values that tell them from a program's own flags. */
-const RUN_FLAG =
-  /^((-p|--publish)[ =][\d.]+:\d|(-e|--env)[ =][A-Z_]+=|(-v|--volume)[ =]\S+:\/|--(network|env-file|restart|mount|entrypoint)[ =]|(-it|--rm) )/;
+/** Programs have flags such as `-p`, `-e` and `--name` too, but not with these meanings and values. */
+const ONLY_DOCKERS =
+  /^(publish=[\d.]+:\d|env=[A-Z_]+=|volume=\S+:\/|(network|env-file|restart|mount|entrypoint|rm)=)/;
 
 const commandShown = ({ container, role, shows }: Site) =>
   container && role !== 'other'
     ? inspect(container, role === 'probe' ? 'Config.Healthcheck' : 'Config.Cmd')
     : shows;
 
+/** `isFatal`: the container failed on its first argument, so that can't have been meant for its program. */
 export async function explainLateFlag(site: Site, isFatal = false): Answer {
   const { container } = site;
   const words = container?.Config.Cmd ?? [];
-  const [flag = '', value = ''] = words;
-  const isDockers =
-    RUN_FLAG.test(`${flag} ${value}`) ||
-    (isFatal && /^(-[dit]+|--name(=.*)?|--detach)$/.test(flag));
-  if (!isDockers || site.role !== 'main' || projectOf(container!)) return undefined;
-  const end = words.findIndex(
-    (text, i) => text[0] !== '-' && !/^-(?![dit]+$|-rm$)[^=]*$/.test(words[i - 1]!),
+  const [flag = ''] = words;
+  const parsed = parseRunFlags(words);
+  const isDockers = parsed?.flags.texts.some(
+    (given) => isFatal || flag === '-it' || ONLY_DOCKERS.test(given.join('=')),
   );
-  const count = end < 0 ? words.length : end;
-  const run = {
-    add: words.slice(0, count).map((text): RunFlag => [text]),
-    command: words.slice(count),
+  if (!parsed || !isDockers || site.role !== 'main' || projectOf(container!)) return undefined;
+  const run: RunChange = {
+    drop: (own) => own === '--name' && parsed.flags.changed('name'),
+    add: words.slice(0, words.length - parsed.args.length).map((text) => [text]),
+    command: parsed.args,
   };
+  // The new container may have another name.
+  const name = parsed.flags.text('name') || container!.name;
+  const probe = `${worksProbe({ ...container!, name }).command} && docker inspect -f '{{.Id}}' ${name} | grep -qv ${container!.Id}`;
   return causeAt(
     site,
     { kind: 'flag-after-image', flag },
     commandShown(site),
-    await changeFix(site, { run }),
+    await changeFix({ ...site, probe }, { run }),
   );
 }
 
@@ -108,7 +113,12 @@ export async function explainArguments(site: Site, argv: readonly string[], path
   const { Entrypoint: entrypoint, Cmd: command } = container.Config;
   const first = command?.[0];
   if (role !== 'main' || !first || !counts(first)) return undefined;
-  if (first.startsWith('-')) return explainLateFlag(site, true);
+  // The program may have failed for another reason, so a flag with a value could well be its own.
+  if (first.startsWith('-'))
+    return explainLateFlag(
+      site,
+      first.startsWith('--name') || parseRunFlags([first])?.flags.bool('detach'),
+    );
   // The entrypoint of the Node.js images runs anything that isn't a program as JavaScript.
   if (argv[0] === 'node' && argv[1] === first && entrypoint?.[0] === 'docker-entrypoint.sh') {
     if (path === undefined && first.endsWith('.sh'))
@@ -173,7 +183,7 @@ export async function explainCrlf(site: Site, path: string): Promise<Finding> {
 export async function explainExec(site: Site, { argv, file, needs, format }: ExecFailure): Answer {
   const { q, node, container } = site;
   if (!file || file.reached.path !== file.path) {
-    const misread = await explainName(site, argv);
+    const misread = (await explainSavedArchive(site)) ?? (await explainName(site, argv));
     if (misread) return misread;
     return file && !isShell(argv[0]) ? explainMissing(site, file) : explainNotFound(site, argv);
   }
@@ -331,7 +341,7 @@ async function explainNotFound(site: Site, [name = '', ...args]: readonly string
           inside(site, 'printenv', 'PATH'),
           fixes,
         ),
-        await explainScope(site, 'PATH'),
+        (await explainImport(site)) ?? (await explainScope(site, 'PATH')),
       )
     );
   }
@@ -380,7 +390,7 @@ export async function explainModule(
         (await explainNotInImage(site, { path: resolvePath(cwd, file), cwd }));
     if (found) return because(missing, found);
   }
-  if (isLocal || !site.container) return missing;
+  if (isLocal || !site.container || !(await site.q.isUp(site.node))) return missing;
   const shows = language === 'python' ? inside(site, 'pip', 'list') : inside(site, 'npm', 'ls');
   const deeper =
     (await explainStaleImage(site, language === 'python' ? 'requirements.txt' : 'package.json')) ??
@@ -400,7 +410,19 @@ async function installFixes(site: Site, program: string, args: readonly string[]
   const fixes = url
     ? await argvFix(site, ['wget', '-q', '--spider', url.replace('localhost', '127.0.0.1')])
     : [];
-  const { from } = await stageAt(site);
+  const { from, outside } = await stageAt(site);
+  const stages = outside.filter((place) => instructionOf(place) === 'FROM');
+  if (from && stages.length > 0) {
+    // pip and npm put a package's programs here, apart from its modules.
+    const path = `/usr/local/bin/${program}`;
+    const stage = /\sAS\s+(\S+)/i.exec(stages.at(-1)!.text)?.[1] ?? stages.length - 1;
+    fixes.push(
+      ...(await dockerfileFix(
+        site,
+        rewrite(from, from.text, `COPY --from=${stage} ${path} ${path}`),
+      )),
+    );
+  }
   const install = from?.text.includes('alpine')
     ? 'apk add --no-cache'
     : 'apt-get update && apt-get install -y';

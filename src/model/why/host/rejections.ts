@@ -2,6 +2,7 @@
 import type { Rejection } from '../../../api';
 import { baseOf } from '../../../lib/go-compat';
 import { because, follow, type Finding } from '../finding';
+import { explainImport } from '../history/copies';
 import { projectOf } from '../recreate';
 import { replaceIn } from '../settings';
 import { explainNotInImage } from './dockerfile';
@@ -37,7 +38,7 @@ async function ofContainer(site: Site, { why, subject, other }: Rejection, found
         (await explainLateFlag(site)) ?? (await explainVariable(site, subject)),
       );
     case 'no-variable':
-      return because(found, await explainVariable(site, subject));
+      return because(found, (await explainVariable(site, subject)) ?? (await explainImport(site)));
     case 'data-version': {
       const image =
         container?.Config.Image.replace(/(:(latest|[\d.]+))?(-\w+)?$/, `:${subject}$3`) ?? '';
@@ -120,8 +121,7 @@ async function ofClient(site: Site, { why, subject }: Rejection, fact: HostFact)
         !container.Mounts.some(({ Destination }) => Destination.endsWith('/docker.sock'))
       )
         return causeAt(site, { kind: 'socket-not-mounted' }, inspect(container, 'Mounts'));
-      const calls = q.source.commands?.flatMap(({ docker }) => docker);
-      const upAt = calls?.findLast((call) => call.node === node && call.status === 0)?.at ?? 0;
+      const upAt = q.calls.findLast((call) => call.node === node && call.status === 0)?.at ?? 0;
       const config = (await q.evidenceOf(node, 'rejected')).findLast(
         (entry) => entry.fact.why === 'daemon-config' && entry.at > upAt,
       );

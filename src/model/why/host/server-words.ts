@@ -56,6 +56,8 @@ export const SERVER_WORDS = {
     name,
   }: Values<'variable' | 'client' | 'other' | 'name'>) =>
     t`\`${variable}\` of \`${client}\` differs from \`${other}\` of \`${name}\`.`,
+  'password-newline': () =>
+    t`The client sent the right password with a newline at its end. \`echo\` and editors add one to a secret's file, so write it with \`printf\`.`,
   'init-failed': () =>
     t`A script in \`/docker-entrypoint-initdb.d\` failed or exited, which ends the entrypoint.`,
   'server-at-build': () =>

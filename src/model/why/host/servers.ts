@@ -3,11 +3,13 @@ import type { Evidence, EvidenceOf, SandboxXray } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { baseOf } from '../../../lib/go-compat';
 import { because, type Finding } from '../finding';
+import { explainLeftOut } from '../history/copies';
+import { commandLine } from '../recreate';
 import { buildOfImage, linesOf, rewrite } from '../settings';
 import { explainLostData } from './data';
 import { showLines } from './dockerfile';
-import { explainSource, mountFix } from './files';
-import { changeFix, originOf, variableFix } from './fixes';
+import { explainSource, moveFix } from './files';
+import { changeFix, commandFix, originOf, variableFix } from './fixes';
 import {
   causeAt,
   evidenceAt,
@@ -66,12 +68,7 @@ export async function explainConfig(
   const isSite = !isWhole && lines.some(({ text }) => /^\s*server\s*\{/.test(text));
   if (!(isSite && fact.path === NGINX_MAIN) && !(isWhole && isWithin(fact.path, NGINX_SITES)))
     return found;
-  const mount = mountAt(site.container, fact.path);
-  const fixes =
-    mount &&
-    (await mountFix(site, mount, (text) =>
-      text.replace(`:${fact.path}`, `:${isSite ? `${NGINX_SITES}/default.conf` : NGINX_MAIN}`),
-    ));
+  const fixes = await moveFix(site, fact.path, isSite ? `${NGINX_SITES}/default.conf` : NGINX_MAIN);
   return because(
     found,
     causeAt(site, { kind: isSite ? 'site-as-main-config' : 'main-config-as-site' }, shows, fixes),
@@ -147,7 +144,11 @@ export async function explainRefusal(
 ): Answer {
   const server = await client.q.container(node, id);
   if (!server) return undefined;
-  const site = { ...siteOf(client.q, server, 'other'), at };
+  // A client that has given up must try again before a change to the server can show.
+  const again =
+    client.role === 'main' ? `docker start ${client.container!.name} && sleep 3 && ` : '';
+  const probe = client.probe && client.node === node ? again + client.probe : undefined;
+  const site = { ...siteOf(client.q, server, 'other'), at, probe };
   const name = shortName(server);
   if (fact.kind === 'table-missing')
     return because(
@@ -156,21 +157,18 @@ export async function explainRefusal(
     );
   const { why, user, database = '', stored } = fact;
   const refused = causeAt(site, { kind: `login-${why}`, name, user, database });
-  const setting = (pattern: RegExp) => {
-    const variable = namesOf(site).find(
-      (each) => /^(POSTGRES|MYSQL|MARIADB|MONGO_INITDB)_/.test(each) && pattern.test(each),
-    );
-    return variable ? { variable, value: variableOf(server, variable)! } : undefined;
-  };
+
   const source = await oldData(site);
   const shows = inspect(server, 'Config.Env');
-  const owner = setting(/_USER(NAME)?$/);
+  const owner = settingOf(site, /_USER(NAME)?$/);
   if (why === 'user' || why === 'database') {
-    const [wanted, set] = why === 'user' ? [user, owner] : [database, setting(/_(DB|DATABASE)$/)];
+    const [wanted, set] =
+      why === 'user' ? [user, owner] : [database, settingOf(site, /_(DB|DATABASE)$/)];
     if (set?.value === wanted && source)
       return because(refused, causeAt(site, { kind: 'old-data', variable: set.variable, source }));
     const deeper =
       (await explainSkippedScripts(site, wanted)) ??
+      (await explainLeftOut(site)) ??
       (set && (await explainVariable(site, set.variable)));
     return because(
       refused,
@@ -181,11 +179,12 @@ export async function explainRefusal(
     );
   }
   if (why !== 'password' && why !== 'no-password') return refused;
+  if (fact.hasNewline) return because(refused, await explainNewline(client, stored!));
   const isOwner = user === (owner?.value ?? 'postgres');
   const set = isOwner
-    ? setting(/^([A-Z]+|MONGO.*)_PASSWORD$/)
+    ? settingOf(site, /^([A-Z]+|MONGO.*)_PASSWORD$/)
     : user === 'root'
-      ? setting(/ROOT_PASSWORD$/)
+      ? settingOf(site, /ROOT_PASSWORD$/)
       : undefined;
   if (!set) return refused;
   if (why === 'password' && source && set.value !== stored)
@@ -206,6 +205,30 @@ export async function explainRefusal(
         await variableFix(client, variable, set.value),
       ),
   );
+}
+
+/** One of the variables with which a database's image is set up. */
+function settingOf(site: Site, pattern: RegExp) {
+  const variable = namesOf(site).find(
+    (each) => /^(POSTGRES|MYSQL|MARIADB|MONGO_INITDB)_/.test(each) && pattern.test(each),
+  );
+  return variable ? { variable, value: variableOf(site.container!, variable)! } : undefined;
+}
+
+/** A password that was read from a file, with the newline that `echo` and editors add. */
+async function explainNewline(client: Site, password: string): Promise<Finding> {
+  const { q, node, container } = client;
+  const fact = { kind: 'password-newline' } as const;
+  for (const { Source } of container?.Mounts ?? []) {
+    if ((await q.file(node, Source)) !== `${password}\n`) continue;
+    const file = commandLine([Source]);
+    const fixes = commandFix(client, [
+      `printf %s "$(cat ${file})" > ${file}`,
+      `docker restart ${container!.name}`,
+    ]);
+    return causeAt(client, fact, `od -c ${file}`, fixes);
+  }
+  return causeAt(client, fact);
 }
 
 export const namesOf = ({ container }: Site): string[] =>

@@ -23,6 +23,8 @@ export interface Site {
   readonly at?: number | undefined;
 }
 
+export type ContainerSite = Site & { readonly container: Inspected };
+
 export type Answer = Promise<Finding | undefined>;
 
 export const inspect = ({ name }: Inspected, field: string): string =>
@@ -71,6 +73,12 @@ export const mountAt = (
   container?.Mounts.filter(({ Destination }) => isWithin(path, Destination)).sort(
     (a, b) => b.Destination.length - a.Destination.length,
   )[0];
+
+/** The host's path for a mounted path of a container. */
+export function hostPathOf(container: Inspected, path: string): string | undefined {
+  const mount = mountAt(container, path);
+  return mount?.Source ? mount.Source + path.slice(mount.Destination.length) : undefined;
+}
 
 export const sourceName = (mount: MountPoint): string =>
   isAnonymous(mount) ? mount.Name!.slice(0, 12) : mount.Name || mount.Source || mount.Type;

@@ -1,6 +1,6 @@
 /** Containers that run, but not with the files, settings or data that the user gave them. */
-import type { ProjectsXray } from '../../../api';
-import { commandLine, projectOf } from '../recreate';
+import { unappliedChanges } from '../history/changes';
+import { commandLine } from '../recreate';
 import { explainLostData, storageOf } from './data';
 import { variablesIn } from './dockerfile';
 import { explainFile, explainHidden, explainSource, explainStaleMount } from './files';
@@ -34,8 +34,7 @@ export function explainSurprise(site: Site): Answer {
   const rules = [
     explainStaleMount,
     explainLateFlag,
-    changedSettings,
-    explainStaleImage,
+    unappliedChange,
     coveredFiles,
     survivedFailure,
     explainSkippedScripts,
@@ -81,20 +80,8 @@ async function explainIgnoredInput(site: Site): Answer {
   );
 }
 
-async function changedSettings(site: Site): Answer {
-  const { Id, name } = site.container!;
-  const project = projectOf(site.container!);
-  const xray =
-    project &&
-    (await site.q.json<ProjectsXray>(site.node, `/xray/projects?project=${project.name}`));
-  // The preview doesn't have the variables of the user's shell.
-  if (xray?.shown?.unset.length !== 0) return undefined;
-  const key = xray.shown.services
-    .flatMap(({ containers }) => containers)
-    .find(({ id }) => id === Id)?.changes[0]?.key;
-  return key
-    ? causeAt(site, { kind: 'settings-changed', key, name }, `${project!.command} up --dry-run -d`)
-    : undefined;
+async function unappliedChange(site: Site): Answer {
+  return (await unappliedChanges({ ...site, container: site.container! }))[0]?.found;
 }
 
 /** Only the user's own files count: a mount is meant to replace those of a stock image. */

@@ -1,5 +1,6 @@
 /** Facts about one host. A fact has the values that its sentence takes. */
 import type { Wording } from '../../../lib/base';
+import { HISTORY_WORDS } from '../history/words';
 import { BUILD_WORDS } from './build-words';
 import { COMMAND_WORDS } from './command-words';
 import { CONTAINER_WORDS } from './container-words';
@@ -11,6 +12,7 @@ const WORDS = {
   ...COMMAND_WORDS,
   ...CONTAINER_WORDS,
   ...FILE_WORDS,
+  ...HISTORY_WORDS,
   ...SERVER_WORDS,
 };
 

@@ -5,6 +5,7 @@ import { because, cause, follow, link, open, type Finding } from '../finding';
 import { storageOf } from '../host/data';
 import { explainHidden } from '../host/files';
 import { siteOf } from '../host/site';
+import type { Inquiry } from '../inquiry';
 import { commandLine } from '../recreate';
 import { editSource, publish, redirect, replaceValue, rerun, waitForHealth } from './fixes';
 import {
@@ -13,6 +14,7 @@ import {
   isLoopback,
   listensOn,
   mappingsOf,
+  peerOf,
   peersOf,
   sandboxesOf,
   serviceOf,
@@ -20,6 +22,7 @@ import {
   type Peer,
   type Request,
 } from './peers';
+import { absentSidecar } from './sidecars';
 
 export type ClosedPort = Extract<Stop, { why: 'no-listener' }>;
 
@@ -49,6 +52,8 @@ export async function closedInContainer(
       await redirect(request, { host: '127.0.0.1' }),
     );
   if (same) return isLoopback(same.address) ? loopbackOnly(request, server, same) : undefined;
+  const sidecar = await absentSidecar(request, server, port);
+  if (sidecar) return sidecar;
   const isProbe = request.entry?.cause === 0 && Boolean(server.Config.Healthcheck);
   const other = isLoopback(address) && !isProbe && (await meantAnother(request, server, port));
   return other || otherPort(request, server, { ...stop, listening: sockets }, isProbe);
@@ -299,3 +304,24 @@ const publishedBy = (request: Request, server: Peer) =>
       isRandom: false,
     })) ?? [],
   );
+
+/** A mapping whose two ports are swapped, before any request has failed on it. */
+export async function swappedPorts(
+  q: Inquiry,
+  node: string,
+  id: string,
+): Promise<Finding | undefined> {
+  const server = await peerOf(q, node, id, Number.MAX_VALUE);
+  const mapping =
+    server &&
+    mappingsOf(server).find(
+      ({ outer, inner, isTcp }) => isTcp && listensOn(server, outer) && !listensOn(server, inner),
+    );
+  if (!mapping) return undefined;
+  const { outer, inner } = mapping;
+  const probe = { node, command: `nc -z 127.0.0.1 ${inner}` };
+  return cause(
+    about(server, 'ports', { kind: 'ports-swapped', server: server.label, outer, inner }),
+    await publish({ q, probe }, server, inner, outer, `${outer}:${inner}`),
+  );
+}

@@ -1,15 +1,17 @@
 /** Dropped packets. */
 import type { DropCause } from '../../../api';
 import { nodeNamed } from '../../cluster/find';
-import type { NodeCommand } from '../chain';
+import type { Fix, NodeCommand } from '../chain';
 import { because, cause, fixBy, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
+import type { Inquiry, Inspected } from '../inquiry';
+import { networksOf, nodeNetworks } from './peers';
 
 export async function droppedPacket(
   q: Inquiry,
   node: string,
   drop: DropCause,
   probe: NodeCommand | undefined,
+  client?: Inspected,
 ): Promise<Finding> {
   const about = { type: 'node', name: node } as const;
   if (drop.by === 'ipvs')
@@ -42,7 +44,7 @@ export async function droppedPacket(
       ),
       fixBy(probe, node, ...kinds.map((each) => `chaos unblock ${node} ${each}`)),
     );
-  return blockedByRule(q, node, drop, probe);
+  return blockedByRule(q, node, drop, probe, client);
 }
 
 function partsOf(traffic: string) {
@@ -60,6 +62,7 @@ async function blockedByRule(
   node: string,
   { rule, traffic }: DropCause & { by: 'iptables' },
   probe: NodeCommand | undefined,
+  client: Inspected | undefined,
 ) {
   const { port, protocol, protocols, isGossip } = partsOf(traffic);
   const about = { type: 'node', name: node } as const;
@@ -72,8 +75,17 @@ async function blockedByRule(
   } as const;
   const rules = await rulesOf(q, node);
   const hasUfw = rules.some((each) => each.startsWith('-A ufw-'));
-  // Open the port to the node's own subnet only.
-  const subnet = nodeNamed(q.model, node)!.address.replace(/\d+$/, '0/24');
+  const isOverlay = traffic === 'esp' || port === '4789';
+  const bridge =
+    client &&
+    !isOverlay &&
+    nodeNetworks(q, node).find(
+      ({ Name, Driver }) => Driver === 'bridge' && networksOf(client).includes(Name),
+    );
+  // Open the port only to the network of the node's own container, or else to the node's subnet.
+  const subnet =
+    (bridge && bridge.IPAM.Config?.[0]?.Subnet) ||
+    nodeNamed(q.model, node)!.address.replace(/\d+$/, '0/24');
   const matches = protocol
     ? protocols.map((each) => `-p ${each} --dport ${port}`)
     : [`-p ${traffic}`];
@@ -83,16 +95,21 @@ async function blockedByRule(
         `iptables -I ${name} ${name === 'OUTPUT' ? '-d' : '-s'} ${subnet} ${match} -j ACCEPT`,
     );
   const shownBy = hasUfw ? 'ufw status verbose' : `iptables -nvL ${chain}`;
-  const fixes = [
-    ...(hasUfw && protocol
-      ? fixBy(
-          probe,
-          node,
-          ...protocols.map((each) => `ufw allow from ${subnet} to any port ${port} proto ${each}`),
-        )
-      : []),
-    ...fixBy(probe, node, ...(isGossip ? ['INPUT', 'OUTPUT'] : [chain]).flatMap(allow)),
+  const byUfw = protocol
+    ? protocols.map((each) => `port ${port} proto ${each}`)
+    : [`proto ${traffic}`];
+  const changes = [
+    ...(hasUfw ? [byUfw.map((match) => `ufw allow from ${subnet} to any ${match}`)] : []),
+    (isGossip ? ['INPUT', 'OUTPUT'] : [chain]).flatMap(allow),
   ];
+  // Nodes answer each other on the same port, so every node with this rule needs the change.
+  const nodes = [node];
+  for (const other of isOverlay || isGossip ? q.nodes : [])
+    if (other !== node && (await rulesOf(q, other)).includes(rule)) nodes.push(other);
+  const fixes = changes.flatMap((lines): Fix[] => {
+    const commands = nodes.flatMap((each) => lines.map((command) => ({ node: each, command })));
+    return probe ? [{ edits: [], commands, probe }] : [];
+  });
   const miss = nearMiss(rules, rule, traffic);
   const blocked = link(fact, node, shownBy, about);
   return miss

@@ -14,7 +14,7 @@ import {
 } from '../settings';
 import { hasDns, networksOf, serviceOf, type Peer, type Request } from './peers';
 
-type Trial = Pick<Request, 'q' | 'probe'> & Partial<Pick<Request, 'client'>>;
+export type Trial = Pick<Request, 'q' | 'probe'> & Partial<Pick<Request, 'client'>>;
 
 /** Succeeds if a container runs without restarts and is healthy, or has finished without an error. */
 export function worksProbe({ node, name }: Inspected): NodeCommand {
@@ -145,7 +145,7 @@ export async function editSource(
   const context = (await buildOfImage(q, container))?.context;
   const entries = (context && (await q.folder(container.node, context))) || [];
   for (const { name } of entries
-    .filter((each) => /\.(py|[cm]?js|conf|sh|go)$/.test(each.name))
+    .filter((each) => /\.(py|[cm]?js|conf|sh|go|php|rb)$/.test(each.name))
     .slice(0, MAX_SOURCES)) {
     const place = (await linesOf(q, container.node, `${context}/${name}`)).find(
       ({ text }) => pattern.test(text) && !/^\s*(#|\/\/)/.test(text),
@@ -230,6 +230,15 @@ export async function addHostAlias(trial: Trial, client: Inspected): Promise<Fix
   return changed(trial, client, await addItem(trial.q, client, 'extra_hosts', entry), {
     add: [['--add-host', entry]],
   });
+}
+
+/** Adds a network that leads outside, and leaves the internal one as it is for its other containers. */
+export async function addOpenNetwork(trial: Trial, container: Inspected): Promise<Fix[]> {
+  const { node, name } = container;
+  if (serviceOf(trial.q, container)) return [];
+  return projectOf(container)
+    ? changed(trial, container, await addItem(trial.q, container, 'networks', 'default'))
+    : fixBy(trial.probe, node, `docker network connect bridge ${name}`, `docker restart ${name}`);
 }
 
 export async function shareNetwork(trial: Trial, client: Peer, server: Peer): Promise<Fix[]> {

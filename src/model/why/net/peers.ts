@@ -119,6 +119,7 @@ const SHOWN_BY = {
   // Few images include `ss`, so borrow the host's.
   sockets: (name: string) => `nsenter -n -t $(docker inspect -f '{{.State.Pid}}' ${name}) ss -ltn`,
   networks: (name: string) => `docker inspect -f '{{json .NetworkSettings.Networks}}' ${name}`,
+  labels: (name: string) => `docker inspect -f '{{json .Config.Labels}}' ${name}`,
   ports: (name: string) => `docker port ${name}`,
   state: (name: string) => commandLine(['docker', 'ps', '-a', '--no-trunc', '-f', `name=${name}`]),
   logs: (name: string) => `docker logs -t ${name}`,

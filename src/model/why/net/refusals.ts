@@ -1,9 +1,10 @@
 /** Ports, networks and subnets that the kernel or the daemon refused. */
 import type { EvidenceOf, NetEvidence, NetworkResource } from '../../../api';
 import { because, cause, fixBy, link, type Finding } from '../finding';
-import type { Inquiry } from '../inquiry';
+import type { Inquiry, Inspected } from '../inquiry';
 import { commandLine } from '../recreate';
-import { publish, replaceValue, worksProbe } from './fixes';
+import { managerOf } from '../swarm/nodes';
+import { publish, replaceValue, rerun, worksProbe, type Trial } from './fixes';
 import { about, mappingsOf, nodeNetworks, sandboxesOf } from './peers';
 
 type FactOf<Kind> = NetEvidence & { readonly kind: Kind };
@@ -26,6 +27,8 @@ export async function refusedPort(
       ? about(container, 'logs', said)
       : link(said, node, 'ss -ltnp');
   const trial = container && { q, probe: worksProbe(container) };
+  const vip = !holder && trial && (await virtualIp(trial, container, address));
+  if (vip) return because(symptom, vip);
   if (!holder)
     return because(
       symptom,
@@ -47,6 +50,16 @@ export async function refusedPort(
   const other =
     (isPublish || holder.container !== who.container) &&
     (await q.container(node, holder.container));
+  const service =
+    isPublish && !other && q.model.services.find(({ ports }) => ports.includes(port))?.name;
+  if (service)
+    return because(
+      symptom,
+      cause(
+        link({ kind: 'service-port-taken', service, port }, managerOf(q), 'docker service ls'),
+        fixes,
+      ),
+    );
   const process = { kind: 'port-held-by-process', program: holder.program, place, port } as const;
   if (other)
     return because(
@@ -62,9 +75,34 @@ export async function refusedPort(
   );
 }
 
-async function freePort(q: Inquiry, node: string, near: number): Promise<number> {
+/** A server that listens on its service's name. */
+async function virtualIp(trial: Trial, container: Inspected, address: string) {
+  const { q } = trial;
+  const service = q.model.services.find(({ record }) =>
+    record.Endpoint?.VirtualIPs?.some(({ Addr }) => Addr?.startsWith(`${address}/`)),
+  );
+  if (!service) return undefined;
+  const { name, shortName } = service;
+  const fixes = Array.from(new Set([name, shortName, address]), (host) =>
+    replaceValue(trial, container, host, '0.0.0.0'),
+  );
+  return cause(
+    link(
+      { kind: 'binds-virtual-ip', address, service: name },
+      managerOf(q),
+      `docker service inspect -f '{{json .Endpoint.VirtualIPs}}' ${name}`,
+      { type: 'service', name },
+    ),
+    (await Promise.all(fixes)).flat(),
+  );
+}
+
+export async function freePort(q: Inquiry, node: string, near: number): Promise<number> {
   const host = (await sandboxesOf(q, node)).find(({ container }) => !container);
-  const taken = new Set(host?.listening.map(({ port }) => port));
+  const taken = new Set([
+    ...(host?.listening.map(({ port }) => port) ?? []),
+    ...q.model.services.flatMap(({ ports }) => ports),
+  ]);
   let port = near < 1024 ? near + 8000 : near + 1;
   while (taken.has(port)) port++;
   return port;
@@ -80,6 +118,7 @@ export async function refusedNetwork(
   if (why === 'not-attachable')
     return cause(
       link(fact, q.model.leader ?? node, `docker network inspect -f '{{.Attachable}}' ${network}`),
+      await attachableFix(q, node, network),
     );
   const list = 'docker network ls';
   if (why === 'local-scope') return cause(link(fact, node, list));
@@ -100,6 +139,32 @@ export async function refusedNetwork(
         `docker start ${container.name}`,
       ),
   );
+}
+
+/** A network can't be made attachable later, and can't be removed while services use it, so they get a second one. */
+async function attachableFix(q: Inquiry, node: string, network: string) {
+  const user = (await q.containers(node)).find(
+    ({ HostConfig }) => HostConfig.NetworkMode === network,
+  );
+  const container = await q.container(node, user?.Id);
+  if (!container) return [];
+  const id = q.model.records?.networks.find(({ Spec }) => Spec.Name === network)?.ID;
+  const services = q.model.services.filter(({ record }) =>
+    record.Spec.TaskTemplate.Networks?.some(({ Target }) => Target === id),
+  );
+  const second = `${network}-attachable`;
+  const first = [
+    `docker network create -d overlay --attachable ${second}`,
+    ...services.map(
+      ({ name, shortName }) =>
+        `docker service update --network-add name=${second},alias=${shortName} ${name}`,
+    ),
+  ].map((command) => ({ node: managerOf(q), command }));
+  const fixes = await rerun({ q, probe: worksProbe(container) }, container, {
+    drop: (flag) => flag === '--network',
+    add: [['--network', second]],
+  });
+  return fixes.map((fix) => ({ ...fix, commands: [...first, ...fix.commands] }));
 }
 
 export function refusedSubnet(

@@ -6,13 +6,15 @@ import type { NodeCommand } from '../chain';
 import { because, cause, fixBy, follow, link, open, probedBy, type Finding } from '../finding';
 import { explainAnswer } from '../host/answers';
 import type { Inquiry } from '../inquiry';
-import { commandLine } from '../recreate';
+import { commandLine, inFolder } from '../recreate';
+import { unattended } from '../retry';
 import { silentPeer, withoutTasks } from '../swarm/mesh';
 import { cutBetween, nodeOutage } from '../swarm/nodes';
 import { closedInContainer, missingSocket, type ClosedPort } from './container-ports';
 import { droppedPacket } from './drops';
 import { worksProbe } from './fixes';
 import { closedOnHost } from './host-ports';
+import { unreadLabels, unroutedAt } from './labels';
 import { unresolvedName } from './names';
 import {
   NOT_HTTP,
@@ -25,6 +27,7 @@ import {
   type Peer,
   type Request,
 } from './peers';
+import { strandedSidecar } from './sidecars';
 import { sealed, staleAddress, unreachedAddress } from './targets';
 
 type Failed = Evidence<FailedRequest>;
@@ -83,7 +86,7 @@ async function stopOf(
 }
 
 /** A command that repeats a request. */
-function repetition({ fact: { dial, path, outcome }, program }: Failed): string {
+function repetition({ fact: { dial, path, outcome }, program }: Failed, host?: string): string {
   if (outcome === 'no-socket') return commandLine(['ls', '-l', dial.host]);
   if (dial.port === 0)
     return commandLine(
@@ -93,17 +96,22 @@ function repetition({ fact: { dial, path, outcome }, program }: Failed): string 
   if (path === undefined && program !== 'curl' && program !== 'wget')
     return commandLine(['nc', '-zv', '-w', '2', dial.host, String(dial.port)]);
   const url = `http://${targetOf(dial)}${path ?? ''}`;
-  return commandLine(
-    dial.container ? ['wget', '-qO-', '-T', '5', url] : ['curl', '-fsS', '-m', '5', url],
-  );
+  const tool = dial.container ? ['wget', '-qO-', '-T', '5'] : ['curl', '-fsS', '-m', '5'];
+  return commandLine([...tool, ...(host ? ['--header', `Host: ${host}`] : []), url]);
 }
 
-function probeOf(q: Inquiry, entry: Failed, client: Peer | undefined): NodeCommand {
+function probeOf(q: Inquiry, entry: Failed, client: Peer | undefined, again: string): NodeCommand {
   if (client && client.State.Status !== 'running') return worksProbe(client);
+  const exec = q.source.commands
+    ?.find(({ id }) => id === entry.cause)
+    ?.docker.findLast(({ command }) => command.endsWith(' exec'));
+  // The cure for a missing socket is not to use it, which only the client itself can show.
+  if (exec && entry.fact.outcome === 'no-socket')
+    return { node: exec.node, command: inFolder(q.folderOf(exec), unattended(exec)) };
   // The client's image may have no network tools.
   const once = client
-    ? `docker run --rm --network container:${client.name} alpine ${repetition(entry)}`
-    : repetition(entry);
+    ? `docker run --rm --network container:${client.name} alpine ${again}`
+    : again;
   const replicas =
     q.model.services.find(({ ports }) => ports.includes(entry.fact.dial.port))?.desired ?? 1;
   return {
@@ -119,24 +127,30 @@ export async function failedRequest(q: Inquiry, given: Failed, depth = 0): Promi
   const { dial, outcome, status = 0 } = fact;
   const { node } = dial;
   const client = await peerOf(q, node, dial.container, at);
-  const request: Request = { q, dial, at, entry, client, probe: probeOf(q, entry, client) };
+  const again = repetition(
+    entry,
+    status === 404 ? (await unroutedAt(q, at))?.fact.host : undefined,
+  );
+  const request: Request = { q, dial, at, entry, client, probe: probeOf(q, entry, client, again) };
+  const stop = await stopOf(q, entry);
   const said = {
     kind: 'request-failed',
     client: client?.label ?? entry.program ?? node,
     target: targetOf(dial),
-    outcome,
+    // docker-proxy accepts a connection, and resets it when the container refuses.
+    outcome: outcome === 'closed' && stop?.fact.stop.why === 'no-listener' ? 'reset' : outcome,
     status,
   } as const;
   const inside = client?.State.Status === 'running' ? `docker exec ${client.name} ` : '';
   const symptom = {
     ...(client && !(entry.isByCommand && inside)
       ? about(client, 'logs', said)
-      : link(said, node, inside + repetition(entry))),
+      : link(said, node, inside + again)),
     at,
   };
   if (outcome === 'no-socket') return because(symptom, await missingSocket(request));
-  const stop = await stopOf(q, entry);
   const found =
+    (outcome === 'http' ? undefined : await strandedSidecar(request, client)) ??
     (dial.address ? await staleAddress(request) : await unresolvedName(request)) ??
     (stop ? await stoppedAt(request, stop, depth) : await withoutStop(request, entry));
   if (
@@ -153,7 +167,7 @@ export async function failedRequest(q: Inquiry, given: Failed, depth = 0): Promi
     !client && found && outcome === 'http' && 'status' in found.links[0]!.fact
       ? found
       : because(symptom, found);
-  return client ? finding : probedBy(request.probe, finding);
+  return client ? { ...finding, probe: request.probe } : probedBy(request.probe, finding);
 }
 
 /** If a client tried both of localhost's addresses, the IPv4 attempt is the one that matters. */
@@ -219,7 +233,9 @@ export async function stoppedAt(
       const { drop } = stop;
       // Docker's own rules keep bridge networks apart.
       const apart = drop.by === 'iptables' && (await unreachedAddress(then, node, dial.address));
-      const found = apart || (await droppedPacket(q, node, drop, probe));
+      const found =
+        apart ||
+        (await droppedPacket(q, node, drop, probe, client?.node === node ? client : undefined));
       if (!('traffic' in drop) || !['4789/udp', 'esp'].includes(drop.traffic)) return found;
       return because(
         link({ kind: 'overlay-blocked', node, traffic: drop.traffic }, node, 'ss -lun'),
@@ -297,8 +313,14 @@ async function errorResponse(
   const server = await peerOf(q, node, container, at);
   const said = { kind: 'server-answered', server: server?.label ?? node, status } as const;
   const answered = { ...(server ? about(server, 'logs', said) : link(said, node, 'ss -ltnp')), at };
+  // The network never sees a request to a Unix socket, so `upstream` doesn't name one.
+  const isLocal = (each: Failed) =>
+    status >= 500 &&
+    each.fact.outcome === 'no-socket' &&
+    each.container === container &&
+    at - each.at < SECOND_US / 10;
   const failed = (await q.evidenceOf(node, 'request-failed')).findLast(
-    ({ fact, firstAt }) => firstAt <= at && isSame(fact, upstream),
+    (each) => each.firstAt <= at && (upstream ? isSame(each.fact, upstream) : isLocal(each)),
   );
   if (failed && depth < MAX_PROXIES) {
     const isRelayed = (status >= 502 && status <= 504) || status === failed.fact.status;
@@ -325,7 +347,10 @@ async function errorResponse(
       answered,
       cause(about(server, 'state', { kind: 'broken-version', server: server.label, image })),
     );
-  const dropped = server && status === 404 && (await droppedRoute(request, server));
+  const dropped =
+    server &&
+    status === 404 &&
+    ((await droppedRoute(request, server)) ?? (await unreadLabels(request, server)));
   if (dropped) return because(answered, dropped);
   return follow(
     [answered],

@@ -1,7 +1,7 @@
 /** Servers that a client can't reach: stopped, moved, or on another network. */
 import { because, cause, fixBy, follow, link, type Finding } from '../finding';
 import { projectOf } from '../recreate';
-import { shareNetwork } from './fixes';
+import { addOpenNetwork, shareNetwork } from './fixes';
 import {
   about,
   isNamed,
@@ -30,7 +30,10 @@ export async function stoppedServer({ q, at, probe }: Request, server: Peer): Pr
 }
 
 /** A container without any network that leads outside. */
-export function sealed({ q }: Request, peer: Peer | undefined): Finding | undefined {
+export async function sealed(
+  { q, probe }: Request,
+  peer: Peer | undefined,
+): Promise<Finding | undefined> {
   if (!peer || peer.HostConfig.NetworkMode.startsWith('container:')) return undefined;
   const { node, label: container } = peer;
   const [network] = networksOf(peer);
@@ -44,6 +47,7 @@ export function sealed({ q }: Request, peer: Peer | undefined): Finding | undefi
       node,
       `docker network inspect -f '{{.Internal}}' ${network}`,
     ),
+    await addOpenNetwork({ q, probe }, peer),
   );
 }
 

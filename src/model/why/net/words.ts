@@ -4,10 +4,10 @@ import type { RequestOutcome } from '../../../api';
 import { SWARM_WORDS } from '../swarm/words';
 import { list, names, type FactsOf, type Values } from './values';
 
-type Failed = Values<'client' | 'target', 'status'> & { outcome: RequestOutcome };
+type Failed = Values<'client' | 'target', 'status'> & { outcome: RequestOutcome | 'reset' };
 type Ports = { ports: readonly number[] };
 
-const OUTCOMES: Readonly<Record<RequestOutcome, (f: Failed) => string>> = {
+const OUTCOMES: Readonly<Record<Failed['outcome'], (f: Failed) => string>> = {
   'unknown-name': (f) => t`\`${f.client}\` couldn't resolve the name \`${f.target}\`.`,
   'no-dns': (f) => t`\`${f.client}\` got no DNS answer for \`${f.target}\`.`,
   'no-socket': (f) => t`\`${f.client}\` found no Unix socket at \`${f.target}\`.`,
@@ -17,6 +17,7 @@ const OUTCOMES: Readonly<Record<RequestOutcome, (f: Failed) => string>> = {
   timeout: (f) => t`\`${f.client}\` timed out trying to reach \`${f.target}\`.`,
   closed: (f) =>
     t`\`${f.client}\` connected to \`${f.target}\`, but the connection closed without a response.`,
+  reset: (f) => t`The connection from \`${f.client}\` to \`${f.target}\` was reset.`,
   silent: (f) => t`\`${f.client}\` connected to \`${f.target}\`, but no complete response arrived.`,
   'not-tls': (f) => t`\`${f.client}\` couldn't open a TLS connection to \`${f.target}\`.`,
   http: (f) => t`\`${f.client}\` got HTTP status ${f.status} from \`${f.target}\`.`,
@@ -41,6 +42,14 @@ const REQUEST_WORDS = {
     t`\`${f.server}\` runs \`${f.image}\`, a version that is broken on purpose.`,
   'route-dropped': (f: Values<'proxy' | 'service'>) =>
     t`\`${f.proxy}\` had no route to \`${f.service}\`, which had no running task when the proxy last polled Swarm.`,
+  'no-router': (f: Values<'proxy' | 'target'>) =>
+    t`\`${f.proxy}\` has no router that matches \`${f.target}\`.`,
+  'labels-on-containers': (f: Values<'name'>) =>
+    t`The routing labels of \`${f.name}\` are on its containers. In a swarm, Traefik reads the service's labels, which go under \`deploy\` in a stack file.`,
+  'provider-missing': (f: Values<'name' | 'provider'>) =>
+    t`Traefik doesn't read the labels of \`${f.name}\`, because its \`${f.provider}\` provider isn't enabled.`,
+  'not-enabled': (f: Values<'name'>) =>
+    t`Traefik skips \`${f.name}\`, which lacks the label \`traefik.enable=true\`.`,
   'proxy-polls': (f: Values<'proxy', 'seconds'>) =>
     t`\`${f.proxy}\` asks Swarm for the running tasks only every ${f.seconds} s, so its routes can be out of date.`,
   'target-paused': (f: Values<'server'>) =>
@@ -118,6 +127,8 @@ const PORT_WORDS = {
     t`The container \`${f.holder}\` was already using port ${f.port}. Only one container or process can have it at a time.`,
   'port-held-by-process': (f: Values<'program' | 'place', 'port'>) =>
     t`The process \`${f.program}\` was already listening on port ${f.port} of \`${f.place}\`.`,
+  'binds-virtual-ip': (f: Values<'address' | 'service'>) =>
+    t`${f.address} is the virtual IP of the service \`${f.service}\`. It belongs to the load balancer, so a task can't listen on it. Use 0.0.0.0.`,
   'foreign-address': (f: Values<'address' | 'place'>) =>
     t`${f.address} isn't an address of \`${f.place}\`. Use 0.0.0.0 for all of its addresses.`,
 };
@@ -125,6 +136,8 @@ const PORT_WORDS = {
 const NETWORK_WORDS = {
   'no-network': (f: Values<'container'>) =>
     t`\`${f.container}\` isn't connected to any network. It has only a loopback interface.`,
+  'network-owner-restarted': (f: Values<'sidecar' | 'owner'>) =>
+    t`\`${f.owner}\` was restarted or recreated, and got a new network namespace. \`${f.sidecar}\` is still in the old one, which has no network.`,
   'internal-network': (f: Values<'container' | 'network'>) =>
     t`\`${f.container}\` is on the internal network \`${f.network}\`, which no traffic can enter or leave.`,
   'default-bridge': (f: Values<'client'>) =>

@@ -1,13 +1,14 @@
 /** Swarm and network commands that failed. */
 import type { EvidenceOf } from '../../../api';
-import { nodeNamed } from '../../cluster/find';
-import type { CommandFacts } from '../../commands/facts';
-import type { NodeCommand } from '../chain';
+import type { CommandFacts, DockerCall } from '../../commands/facts';
 import { because, cause, fixBy, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { nodeNetworks } from '../net/peers';
+import { freePort } from '../net/refusals';
 import { commandLine } from '../recreate';
-import { lostQuorum, managerOf, nodeOutage, unreachableNode, wrongAdvertiseAddress } from './nodes';
+import { retryFix } from '../retry';
+import { wrongRole } from './membership';
+import { lostQuorum, managerOf, unreachableNode, wrongAdvertiseAddress } from './nodes';
 
 const NEEDS_SWARM = /^((service|stack|node|secret|config|swarm) |network create$)/;
 const UNAVAILABLE = 503;
@@ -39,6 +40,8 @@ export async function swarmCommand(
       )
     ).findLast((one) => one.cause === id && one.at >= call.at);
     const found = entry && (await q.explainEvidence(each, entry));
+    if (found && entry.fact.kind === 'service-port-taken')
+      return because(failed, { ...found, fixes: await otherPortFix(q, call, entry.fact.port) });
     if (found) return entry.fact.kind === 'join-failed' ? found : because(failed, found);
   }
   if (!NEEDS_SWARM.test(command)) return undefined;
@@ -46,7 +49,7 @@ export async function swarmCommand(
     (each) => each.cause === id,
   );
   if (error?.status === UNAVAILABLE || (isForeseen && !call.isRemote)) {
-    const found = wrongRole(q, node, command, probe);
+    const found = wrongRole(q, node, call);
     if (found) return because(failed, found);
   }
   if (error?.object === 'network' && error.status === 404 && command.startsWith('service ')) {
@@ -128,22 +131,9 @@ export async function failedJoin(
   );
 }
 
-function wrongRole(
-  q: Inquiry,
-  node: string,
-  command: string,
-  probe: NodeCommand,
-): Finding | undefined {
-  const { role, membership } = nodeNamed(q.model, node) ?? {};
-  const state = (kind: 'already-in-swarm' | 'not-in-swarm' | 'not-a-manager') =>
-    link({ kind, node }, node, 'docker info');
-  if (membership === 'locked') return nodeOutage(q, node);
-  if (command === 'swarm init' || command === 'swarm join')
-    return membership === 'active' ? cause(state('already-in-swarm')) : undefined;
-  if (role === 'worker') return cause(state('not-a-manager'));
-  if (role !== 'standalone') return undefined;
-  return cause(
-    state('not-in-swarm'),
-    q.model.managers.length > 0 ? [] : fixBy(probe, node, 'docker swarm init'),
-  );
+async function otherPortFix(q: Inquiry, call: DockerCall, port: number) {
+  const free = String(await freePort(q, call.node, port));
+  const published = new RegExp(`(?<=^|=|^-p)${port}(?=:\\d)|(?<=published=)${port}\\b`);
+  const words = call.words.map((word) => word.replace(published, free));
+  return String(words) === String(call.words) ? [] : retryFix(q, call, { words });
 }

@@ -7,6 +7,8 @@ import { because, cause, fixBy, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { droppedBetween } from '../net/drops';
 
+export const INIT = 'docker swarm init --advertise-addr eth0';
+
 /** The best node for commands about the swarm. */
 export const managerOf = ({ model, nodes }: Inquiry): string =>
   model.managers.find(({ standing }) => standing === 'commits')?.name ??
@@ -91,7 +93,18 @@ export async function lostQuorum(q: Inquiry, node: string): Promise<Finding | un
   const reasons = await Promise.all(
     listed.map(({ name }) => unreachableNode(q, node, name, probe)),
   );
-  return because(link(fact, node, probe.command, { type: 'node', name: node }), together(reasons));
+  const found = because(
+    link(fact, node, probe.command, { type: 'node', name: node }),
+    together(reasons),
+  );
+  // Managers that have left never return.
+  if (total - listed.filter(({ membership }) => membership === 'left').length < majorityOf(total))
+    return { ...found, fixes: fixBy(probe, node, `${INIT} --force-new-cluster`) };
+  // One manager's return may not be enough.
+  const commands = reasons.flatMap((each) => each?.fixes[0]?.commands ?? []);
+  return commands.length > 1
+    ? { ...found, fixes: [...found.fixes, { edits: [], commands, probe }] }
+    : found;
 }
 
 /** Joins causes that hold side by side. */

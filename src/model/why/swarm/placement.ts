@@ -118,12 +118,27 @@ async function rejected(
         ),
       );
     case 'host ports':
-      return cause(link({ kind: 'host-port-busy', nodes }, manager, ofService));
+      return cause(
+        link({ kind: 'host-port-busy', nodes }, manager, ofService),
+        meshFix(q, service),
+      );
     case 'plugins':
       return cause(link({ kind: 'plugin-missing', nodes }, manager, ofNode));
     case 'platform':
       return cause(link({ kind: 'platform-unmet', nodes }, manager, ofNode));
   }
+}
+
+/** Publishes a service's host-mode ports through the routing mesh, which has no limit per node. */
+function meshFix(q: Inquiry, service: ServiceFacts) {
+  const flags = (service.record.Spec.EndpointSpec?.Ports ?? [])
+    .filter(({ PublishMode, PublishedPort }) => PublishMode === 'host' && PublishedPort)
+    .map(
+      ({ PublishedPort, TargetPort, Protocol }) =>
+        `published=${PublishedPort},target=${TargetPort},protocol=${Protocol}`,
+    )
+    .flatMap((port) => ['--publish-rm', `${port},mode=host`, '--publish-add', port]);
+  return updateFix(q, service, ...flags);
 }
 
 const CONSTRAINT_KEY =
@@ -148,8 +163,12 @@ function unmetConstraint(
   const drop = ['--constraint-rm', written];
   const fixes = updateFix(q, service, ...drop);
   if (!CONSTRAINT_KEY.test(key)) {
-    if (nodes.some((node) => labelOf(node, key)))
-      fixes.push(...updateFix(q, service, ...drop, '--constraint-add', `node.labels.${written}`));
+    const name = key.replace(/^(node\.)?(labels?\.)?/i, '');
+    const meant = CONSTRAINT_KEY.test(`node.${name}`)
+      ? `node.${name}`
+      : nodes.some((node) => labelOf(node, name)) && `node.labels.${name}`;
+    if (meant)
+      fixes.push(...updateFix(q, service, ...drop, '--constraint-add', meant + operator + value));
     return because(unmet, cause(about(first, { kind: 'constraint-key-unknown', key }), fixes));
   }
   const label = operator === '==' && /^node\.labels\.(.+)/.exec(key)?.[1];

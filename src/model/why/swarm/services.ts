@@ -67,13 +67,11 @@ export async function explainService(
 }
 
 function isRolledBackByHand(q: Inquiry, { name, stack }: ServiceFacts): boolean {
-  const last = q.source.commands
-    ?.flatMap(({ docker }) => docker)
-    .findLast(({ command, args: [first] }) =>
-      command === 'stack deploy'
-        ? first === stack
-        : ['service update', 'service rollback'].includes(command) && first === name,
-    );
+  const last = q.calls.findLast(({ command, args: [first] }) =>
+    command === 'stack deploy'
+      ? first === stack
+      : ['service update', 'service rollback'].includes(command) && first === name,
+  );
   return (
     last !== undefined &&
     (last.command === 'service rollback' || flagValues(last, 'rollback').length > 0)

@@ -4,9 +4,11 @@ import { SECOND_US } from '../../../lib/base';
 import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
 import { nodeNamed, serviceWithId } from '../../cluster/find';
 import { because, cause, fixBy, follow, link, open, probedBy, type Finding } from '../finding';
+import { meantImage } from '../host/typos';
 import type { Inquiry } from '../inquiry';
 import type { NetFact } from '../net/words';
 import { commandLine } from '../recreate';
+import type { Fact } from '../words';
 import { explainNode, lostQuorum, managerOf } from './nodes';
 import { convergedProbe, unallocated, unplaced, updateFix } from './placement';
 
@@ -42,18 +44,26 @@ export async function explainTask(q: Inquiry, task: TaskFacts): Promise<Finding 
       { kind: 'task-pending', task: name },
       (await lostQuorum(q, manager)) ?? (await unplaced(q, service, task)),
     );
-  if (believed === 'rejected' || believed === 'failed')
-    return explained(
-      { kind: `task-${believed}`, task: name, node },
-      (await unprepared(q, service, task)) ?? (await inContainer()),
-    );
-  if (believed === 'complete') {
-    if (service.mode === 'job') return undefined;
-    const fact = { kind: 'task-finished', task: name } as const;
-    const found = await inContainer();
+  if (believed === 'complete' && service.mode === 'job') return undefined;
+  if (hasEnded(task)) {
+    const found =
+      (believed === 'complete' ? undefined : await unprepared(q, service, task)) ??
+      (await inContainer());
+    const has = (kind: Fact['kind']) => found?.links.some(({ fact }) => fact.kind === kind);
+    if (has('task-stopped-with-node')) {
+      const policy = notReplaced(q, service, task);
+      return explained(
+        { kind: 'task-ended', task: name, node },
+        policy ? follow(found!.links, 'and', policy) : found,
+      );
+    }
     // A server that is stopped for being unhealthy may well exit with status 0.
-    if ((await q.container(node, id))?.State.Health?.FailingStreak)
-      return explained({ kind: 'task-failed', task: name, node }, found);
+    if (believed !== 'complete' || has('killed-unhealthy'))
+      return explained(
+        { kind: believed === 'rejected' ? 'task-rejected' : 'task-failed', task: name, node },
+        found,
+      );
+    const fact = { kind: 'task-finished', task: name } as const;
     return found?.isCause ? explained(fact, found) : cause(say(fact));
   }
   if (['lost', 'stale', 'unknown'].includes(phase) || !task.isWanted) {
@@ -72,6 +82,25 @@ export async function explainTask(q: Inquiry, task: TaskFacts): Promise<Finding 
         { kind: 'task-starting', task: name, node },
         task.actual === 'running' ? await inContainer() : undefined,
       );
+}
+
+/** The restart condition that leaves the slot of an ended task empty. */
+function notReplaced(q: Inquiry, service: ServiceFacts, task: TaskFacts): Finding | undefined {
+  const condition = task.record.Spec.RestartPolicy?.Condition;
+  const applies =
+    condition === 'none' || (condition === 'on-failure' && task.believed === 'complete');
+  if (!applies || service.history.findLast(({ name }) => name === task.name)?.id !== task.id)
+    return undefined;
+  const { name } = service;
+  return cause(
+    link(
+      { kind: `restart-${condition}`, service: name },
+      managerOf(q),
+      `docker service inspect -f '{{json .Spec.TaskTemplate.RestartPolicy}}' ${name}`,
+      { type: 'service', name },
+    ),
+    updateFix(q, service, '--restart-condition', 'any'),
+  );
 }
 
 /** Something that a task needs before its container can start, in the order in which a node checks. */
@@ -152,7 +181,7 @@ async function failedPull(
     ...link({ kind: 'task-pull-failed', node, image }, node, 'journalctl -u docker'),
     at: entry.at,
   };
-  const say = (fact: NetFact) => link(fact, node, `docker pull ${image}`);
+  const say = (fact: Fact) => link(fact, node, `docker pull ${image}`);
   const request = (await q.evidenceOf(node, 'request-failed')).findLast(
     ({ program, at, firstAt, fact: { dial, outcome } }) =>
       program === 'dockerd' &&
@@ -189,19 +218,38 @@ async function failedPull(
         : undefined,
     );
   }
+  return because(failed, await unpublishedImage(q, service, { node, image }, entry.fact.image));
+}
+
+/** An image that the registry lacks. `reference` may include a digest. */
+async function unpublishedImage(
+  q: Inquiry,
+  service: ServiceFacts,
+  { node, image }: Record<'node' | 'image', string>,
+  reference: string,
+): Promise<Finding> {
   const nodes: string[] = [];
-  for (const each of q.nodes) if (await q.image(each, entry.fact.image)) nodes.push(each);
+  for (const each of q.nodes) if (await q.image(each, reference)) nodes.push(each);
   const [source] = nodes;
-  if (!source) return because(failed, cause(say({ kind: 'image-not-in-registry' })));
+  if (!source) {
+    const say = (fact: Fact) => link(fact, node, `docker pull ${image}`);
+    const missing = cause(say({ kind: 'image-not-in-registry' }));
+    const meant = meantImage(q, image);
+    if (!meant) return missing;
+    return because(
+      missing,
+      cause(
+        say({ kind: 'name-typo', name: image, meant }),
+        updateFix(q, service, '--image', meant),
+      ),
+    );
+  }
   const copies = q.nodes
     .filter((each) => !nodes.includes(each) && nodeNamed(q.model, each)?.membership === 'active')
     .map((each) => `docker save ${image} | ssh ${each} docker load`);
-  return because(
-    failed,
-    cause(
-      link({ kind: 'image-only-local', nodes }, source, 'docker image ls'),
-      fixBy(convergedProbe(q, service), source, ...copies),
-    ),
+  return cause(
+    link({ kind: 'image-only-local', nodes }, source, 'docker image ls'),
+    fixBy(convergedProbe(q, service), source, ...copies),
   );
 }
 

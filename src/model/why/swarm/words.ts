@@ -53,6 +53,11 @@ export const SWARM_WORDS = {
     t`The task \`${f.task}\` is still starting on \`${f.node}\`.`,
   'task-finished': (f: Values<'task'>) =>
     t`The command of \`${f.task}\` finished with status 0. A service needs a command that keeps running.`,
+  'task-ended': (f: Values<'task' | 'node'>) => t`The task \`${f.task}\` ended on \`${f.node}\`.`,
+  'restart-on-failure': (f: Values<'service'>) =>
+    t`The restart condition of \`${f.service}\` is \`on-failure\`. The task shut down with status 0, so Swarm doesn't replace it.`,
+  'restart-none': (f: Values<'service'>) =>
+    t`The restart condition of \`${f.service}\` is \`none\`, so Swarm doesn't replace the task.`,
   'task-abandoned': (f: Values<'task' | 'node'>) =>
     t`The swarm has lost the task \`${f.task}\` on \`${f.node}\`.`,
   'task-error': (f: Values<'error'>) => t`Docker reports: \`${f.error}\``,
@@ -123,6 +128,10 @@ export const SWARM_WORDS = {
     t`\`${f.node}\` is a worker. Only managers can read or change the swarm's state.`,
   'already-in-swarm': (f: Values<'node'>) =>
     t`\`${f.node}\` is already part of a swarm, and a node can be in only one.`,
+  'two-swarms': (f: Values<'node' | 'leader'>) =>
+    t`\`${f.node}\` and \`${f.leader}\` are in two separate swarms. Each \`docker swarm init\` creates a new one.`,
+  'manager-left': (f: Values<'node'>) =>
+    t`\`${f.node}\` has left the swarm, but counts toward the quorum until it is demoted.`,
   'join-failed': (f: Values<'node'>) => t`\`${f.node}\` couldn't become part of a swarm.`,
   'join-live-restore': () =>
     t`\`live-restore\` is on in the daemon's configuration, and swarm mode doesn't support it.`,

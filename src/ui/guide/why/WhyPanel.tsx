@@ -2,13 +2,20 @@
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { localized, t } from '../../../i18n';
-import { factText, relationText, VERDICT_TEXT, type Link, type Subject } from '../../../model/why';
+import {
+  VERDICT_TEXT,
+  factText,
+  focusOf,
+  relationText,
+  type Link,
+  type Subject,
+} from '../../../model/why';
 import { CodeText } from '../../kit/CodeText';
 import { useReturnFocus } from '../../kit/controls/use-return-focus';
 import { runCommand } from '../../lesson/run-command';
 import { askWhy, closeWhy, type Question } from '../../lesson/why-store';
 import { currentMode, host } from '../../state/cluster';
-import { useCluster, useModel } from '../../state/cluster-store';
+import { currentModel, useCluster, useModel } from '../../state/cluster-store';
 import { seekToPresent } from '../../state/seek';
 import { formatTime } from '../../state/virtual-time';
 import { useFocus } from '../../views/use-focus';
@@ -76,7 +83,7 @@ function Body({
   readonly canRun: boolean;
 }) {
   const isPast = useCluster((s) => s.knownUntil !== undefined);
-  useFocus(chain.links.flatMap(({ about }) => (about?.name ? `${about.type}:${about.name}` : [])));
+  useFocus(focusOf(chain, currentModel()));
   const isLimited = currentMode() === 'real' || host().isOlder;
   return (
     <>

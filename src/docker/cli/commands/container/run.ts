@@ -10,7 +10,7 @@ import { line, type Invocation } from '../../invocation';
 import { inRelease } from '../../release';
 import { createBody, type CreateBody } from './config';
 import { createContainer, runError, type Created } from './create';
-import { CONTAINER_FLAGS } from './flags';
+import { RUN_FLAGS } from './run-flags';
 import { attachTo, openWait, waitedCode, type Session } from './session';
 import { checkDetachKeys } from './detach-keys';
 
@@ -19,32 +19,7 @@ export const containerRun: Command = {
   name: 'run',
   usage: '[OPTIONS] IMAGE [COMMAND] [ARG...]',
   summary: 'Run a command in a new container',
-  flags: [
-    ...CONTAINER_FLAGS,
-    {
-      name: 'detach',
-      short: 'd',
-      type: 'bool',
-      help: 'Run container in background and print container ID',
-    },
-    {
-      name: 'detach-keys',
-      type: 'string',
-      help: 'Override the key sequence for detaching a container',
-    },
-    {
-      name: 'pull',
-      type: 'string',
-      help: 'Pull image before running ("always"|"missing"|"never") (default "missing")',
-      preset: 'missing',
-    },
-    {
-      name: 'sig-proxy',
-      type: 'bool',
-      help: 'Proxy received signals to the process (default true)',
-      preset: 'true',
-    },
-  ],
+  flags: RUN_FLAGS,
   flagsEndAtArgs: true,
   args: atLeast(1),
   completes: ['image', 'none'],

@@ -1,0 +1,48 @@
+/** Commands that succeeded, but left something behind that doesn't work. */
+import { flagValues, type CommandFacts, type DockerCall } from '../commands/facts';
+import type { Finding } from './finding';
+import { explainLateFlag } from './host/programs';
+import { siteOf } from './host/site';
+import type { Inquiry } from './inquiry';
+import { swappedPorts } from './net/container-ports';
+import { leftAsManager, secondSwarm } from './swarm/membership';
+import { hasEnded, isSuperseded } from './swarm/tasks';
+
+export async function explainEffects(
+  q: Inquiry,
+  command: CommandFacts,
+): Promise<Finding | undefined> {
+  for (const call of command.docker.filter(({ status, isRemote }) => !status && !isRemote)) {
+    const found = await effectOf(q, command, call);
+    if (found?.isCause) return found;
+  }
+  return undefined;
+}
+
+async function effectOf(q: Inquiry, { id }: CommandFacts, call: DockerCall) {
+  const { command, node, args } = call;
+  if (command === 'swarm init') return secondSwarm(q, call);
+  if (command === 'swarm leave') return leftAsManager(q, node);
+  const [given] = flagValues(call, 'name');
+  if (command === 'container run') {
+    const container = await q.container(node, given ?? (await q.containers(node))[0]?.Id);
+    if (!container || (await q.creatorOf(container))?.id !== id) return undefined;
+    return (
+      (await explainLateFlag(siteOf(q, container, 'main'))) ?? swappedPorts(q, node, container.Id)
+    );
+  }
+  if (!/^(service (create|update|scale)|stack deploy)$/.test(command)) return undefined;
+  const names =
+    command === 'service create'
+      ? [given ?? q.model.services.at(-1)?.name]
+      : args.map((arg) => arg.split('=')[0]);
+  const stuck = q.model.services.find(
+    (service) =>
+      names.includes(command === 'stack deploy' ? service.stack : service.name) &&
+      service.running < service.desired &&
+      service.history.some(
+        (task) => task.phase === 'pending' || (hasEnded(task) && !isSuperseded(service, task)),
+      ),
+  );
+  return stuck && q.explain({ type: 'service', name: stuck.name });
+}

@@ -1,0 +1,25 @@
+/** A change that never took effect, and tests of its bearing on a failure. */
+import type { Finding } from '../finding';
+import { shortName, type ContainerSite } from '../host/site';
+
+export interface Unapplied {
+  readonly found: Finding;
+  /** A change counts as a cause only if it touches what failed. */
+  readonly bearsOn: (failure: Finding) => boolean;
+}
+
+export const wordsOf = (text = ''): string[] => text.match(/[\w.-]+/g) ?? [];
+
+/** Whether any of the words is in a name, address or path that a finding states. */
+export const mentions = ({ links }: Finding, words: readonly string[]): boolean =>
+  links
+    .flatMap(({ fact }) => Object.entries(fact))
+    // An exit status or a line number would match any setting of 0 or 1.
+    .filter(([key]) => !['kind', 'status', 'line'].includes(key))
+    .some(([, value]) => wordsOf(String(value)).some((word) => words.includes(word)));
+
+/** Whether a failure ends in the site's container, with one of these kinds of fact. */
+export function endsIn({ links }: Finding, { container }: ContainerSite, kinds: RegExp): boolean {
+  const { about, fact } = links.findLast(({ relation }) => relation !== 'evidence')!;
+  return about?.name === shortName(container) && kinds.test(fact.kind);
+}

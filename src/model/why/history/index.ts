@@ -1,0 +1,53 @@
+/** The last pass over a finding: changes that the user made, but that never reached a container in the chain. */
+import { nodeNamed } from '../../cluster/find';
+import { alsoSeen, because, follow, type Finding } from '../finding';
+import { siteOf } from '../host/site';
+import type { Inquiry, Inspected } from '../inquiry';
+import { worksProbe } from '../net/fixes';
+import { unappliedChanges } from './changes';
+
+export async function withHistory(q: Inquiry, finding: Finding): Promise<Finding> {
+  let result = finding;
+  for (const container of await containersIn(q, finding)) {
+    const probe =
+      finding.probe ??
+      finding.fixes.find(({ isRetry }) => !isRetry)?.probe ??
+      worksProbe(container);
+    const site = { ...siteOf(q, container, 'main'), container, probe: probe.command };
+    for (const { found, bearsOn } of await unappliedChanges(site)) {
+      const { kind } = found.links[0]!.fact;
+      if (finding.links.some(({ fact }) => fact.kind === kind)) return finding;
+      const change = { ...found, fixes: found.fixes.map((fix) => ({ ...fix, probe })) };
+      if (bearsOn(finding)) return joined(finding, change);
+      result = alsoSeen(result, change);
+    }
+  }
+  return result;
+}
+
+function joined({ links, fixes, isCause }: Finding, change: Finding): Finding {
+  // The user has made this edit already.
+  const others = fixes.filter(({ edits }) =>
+    edits.every(({ before, after }) => String(before) !== String(after)),
+  );
+  if (isCause) return { ...follow(links, 'and', change), fixes: [...change.fixes, ...others] };
+  return because(
+    { links: links.filter(({ relation }) => relation !== 'evidence'), fixes: others, isCause },
+    change,
+  );
+}
+
+/** Those nearest to the cause come first. */
+async function containersIn(q: Inquiry, { links }: Finding): Promise<Inspected[]> {
+  const found = new Map<string, Inspected>();
+  for (const { about } of links.toReversed()) {
+    if (about?.type !== 'container' || !about.node) continue;
+    // Links name a task's container without the task's ID.
+    const listed = nodeNamed(q.model, about.node)?.engine?.containers.find(
+      ({ name }) => name === about.name,
+    );
+    const container = await q.container(about.node, listed?.id);
+    if (container) found.set(container.Id, container);
+  }
+  return [...found.values()];
+}

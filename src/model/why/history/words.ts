@@ -1,0 +1,30 @@
+/** The text of facts about what came before a failure, and what a server skipped. */
+import { t } from '../../../i18n';
+import type { Values } from '../host/values';
+
+export const HISTORY_WORDS = {
+  'env-file-changed': ({ key, path, name }: Values<'key' | 'path' | 'name'>) =>
+    t`\`${key}\` has changed in \`${path}\` since \`${name}\` was created. Docker reads an env file only when it creates a container.`,
+  'changed-since-start': ({ path, name }: Values<'path' | 'name'>) =>
+    t`\`${path}\` has changed since \`${name}\` started. Most programs read such a file only at startup.`,
+  'not-reloaded': ({ path, name }: Values<'path' | 'name'>) =>
+    t`\`${path}\` has changed since nginx in \`${name}\` loaded its configuration. A change needs a reload.`,
+  'config-unread': ({ path }: Values<'path'>) =>
+    t`nginx never read \`${path}\`, because no \`include\` matches it. The official image includes only \`/etc/nginx/conf.d/*.conf\`.`,
+  'default-site': ({ path }: Values<'path'>) =>
+    t`The image's \`default.conf\` is still in use beside \`${path}\`, and takes requests for \`localhost\` on port 80.`,
+  'mount-left-out': ({ command, path, name }: Values<'command' | 'path' | 'name'>) =>
+    t`The image came from \`${command}\`, which leaves out volumes and bind mounts. \`${name}\` kept \`${path}\` in one.`,
+  'saved-then-imported': ({ image }: Values<'image'>) =>
+    t`\`${image}\` was imported from an archive of \`docker save\`, so its layers were never unpacked. Use \`docker load\` for such an archive.`,
+  'import-lacks-settings': ({ image }: Values<'image'>) =>
+    t`\`${image}\` came from \`docker import\`, which restores only files. Settings such as CMD, ENTRYPOINT and ENV are lost.`,
+  'killed-unhealthy': ({ name, command }: Values<'name' | 'command'>) =>
+    t`Swarm stopped \`${name}\`, because its health check, \`${command}\`, kept failing.`,
+  'start-period-over': ({ name, seconds, period }: Values<'name' | 'seconds' | 'period'>) =>
+    t`\`${name}\` became unhealthy ${seconds} s after it started, before any check had passed. Its start period is ${period} s, and must cover the whole startup.`,
+  'task-stopped-with-node': ({ node, name }: Values<'node' | 'name'>) =>
+    t`\`${node}\` or its Docker daemon went down, which stopped \`${name}\`.`,
+  'user-from-base': ({ line }: Values<'line'>) =>
+    t`The base image on line ${line} sets a USER, so later steps don't run as root.`,
+};

@@ -1,0 +1,75 @@
+/** Names that are one or two keystrokes away from an existing one. */
+import { nearest } from '../../../lib/base';
+import { managerNamed, nodeNamed } from '../../cluster/find';
+import type { DockerCall } from '../../commands/facts';
+import type { Finding } from '../finding';
+import type { Inquiry } from '../inquiry';
+import { retryFix, withArgument } from '../retry';
+import { causeAt, type Site } from './site';
+
+/** Images that beginners use. */
+// untranslated: image names
+const WELL_KNOWN = (
+  'nginx ubuntu mysql node postgres redis alpine mongo python php mariadb wordpress debian rabbitmq ' +
+  'golang httpd registry tomcat traefik busybox docker ruby memcached hello-world haproxy fedora'
+).split(' ');
+
+/** The image that a misspelled reference stands for, with the same tag. */
+export function meantImage({ model }: Inquiry, image: string): string | undefined {
+  const repository = (text: string) => text.replace(/:[^:/]*$/, '');
+  const local = model.detailed
+    .flatMap(({ engine }) => engine?.images ?? [])
+    .flatMap(({ RepoTags }) => RepoTags ?? []);
+  const name = repository(image);
+  const meant = nearest(name, [...local.map(repository), ...WELL_KNOWN]);
+  return meant && meant !== name ? meant + image.slice(name.length) : undefined;
+}
+
+export function explainTypo(
+  site: Site,
+  call: DockerCall,
+  [name, meant]: readonly [string, string | undefined],
+  shows: string,
+): Finding | undefined {
+  if (meant === undefined || meant === name) return undefined;
+  return causeAt(
+    site,
+    { kind: 'name-typo', name, meant },
+    shows,
+    retryFix(site.q, call, { words: withArgument(call, name, meant) }),
+  );
+}
+
+/** A service or a node that a manager doesn't list. */
+export function explainSwarmName(site: Site, call: DockerCall): Finding | undefined {
+  const { model } = site.q;
+  const type = /^(service|node) (?!create|ls)/.exec(call.command)?.[1];
+  if (!type || call.isRemote || managerNamed(model, call.node)?.standing !== 'commits')
+    return undefined;
+  const known =
+    type === 'service'
+      ? model.services.flatMap((service) => [service, ...service.history])
+      : [
+          { name: 'self', id: '' },
+          ...model.nodes.flatMap(({ name, record }) => (record ? { name, id: record.ID } : [])),
+        ];
+  const name = call.args
+    .map((arg) => arg.split('=')[0]!)
+    .findLast((word) => !known.some((each) => each.name === word || each.id.startsWith(word)));
+  if (!name) return undefined;
+  const shows = `docker ${type} ls`;
+  const inStack =
+    type === 'service' ? model.services.find(({ shortName }) => shortName === name) : undefined;
+  // A node that hasn't joined isn't a misspelling of its neighbor.
+  const meant = nodeNamed(model, name)
+    ? undefined
+    : (inStack?.name ??
+      nearest(
+        name,
+        known.map((each) => each.name),
+      ));
+  return (
+    explainTypo(site, call, [name, meant], shows) ??
+    causeAt(site, { kind: 'not-listed', name, command: shows }, shows)
+  );
+}
