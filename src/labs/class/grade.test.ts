@@ -75,6 +75,7 @@ it('passes what the replay confirms, and finds the first error', async () => {
   expect(rows.flatMap(({ notes }) => notes)).toEqual([]);
   expect(rows[1]!.cells[1]!.failing).toMatch(/^nginx answered/);
   expect(rows[1]!.cells[1]!.cause!.text).toContain('8080');
+  expect(JSON.stringify(rows[1]!.cells[1]!.cause!.values)).toContain('8080');
   expect(rows[2]!.cells[2]!.error).toMatchObject({
     command: 'docker exec wb touch /note',
     message: expect.stringContaining('No such container: wb'),

@@ -1,7 +1,8 @@
 /** A simulated cluster in a worker that replays one saved run after another, and reports its state on the way. */
-import { english, inEnglish } from '../../i18n';
+import { english } from '../../i18n';
 import type { ClusterUpdate, Sandbox, SimulatedHost } from '../../host';
 import { createHost, type HostKind } from '../../host/create';
+import type { SavedFact } from '../../model/why';
 import type { LabView } from '../../sim/conditions/view';
 import type { LabScript } from '../lab';
 import { scriptCommand } from '../script';
@@ -124,14 +125,12 @@ export class Replayer {
   }
 
   /** The cause of a command's failure, if **Why?** can establish one. */
-  async causeOf(input: number): Promise<{ kind: string; text: string } | undefined> {
-    const { explain, factText, sourceOn } = await import('../../model/why');
+  async causeOf(input: number): Promise<SavedFact | undefined> {
+    const { explain, savedFact, sourceOn } = await import('../../model/why');
     const subject = { type: 'command', name: String(input) } as const;
     const { verdict, links } = await explain(await sourceOn(this.host), subject);
     const last = links.at(-1);
-    return verdict === 'cause' && last
-      ? { kind: last.fact.kind, text: inEnglish(() => factText(last)).replaceAll('`', '') }
-      : undefined;
+    return verdict === 'cause' && last ? savedFact(last) : undefined;
   }
 
   /** Also rejects the job that is running. */

@@ -25,7 +25,13 @@ export const CELL = z.object({
   misses: count,
   error: z.optional(STEP_ERROR),
   /** The established cause of `error`, as **Why?** gives it. */
-  cause: z.optional(z.object({ kind: z.string(), text: z.string() })),
+  cause: z.optional(
+    z.object({
+      kind: z.string(),
+      text: z.string(),
+      values: z.optional(z.record(z.string(), z.unknown())),
+    }),
+  ),
   failing: z.optional(z.string().check(z.maxLength(TEXT_MAX))),
   /** The virtual time at which the student's run opens when the teacher selects this cell. */
   at: z.optional(count),

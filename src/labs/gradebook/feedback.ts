@@ -1,5 +1,6 @@
 /** Feedback pages: one self-contained HTML file for each student. A page never names another student. */
-import { language, t, translated, translatedSentence } from '../../i18n';
+import { language, t, translated } from '../../i18n';
+import { savedText } from '../../model/why/saved';
 import {
   assignedColumns,
   fileName,
@@ -86,7 +87,7 @@ function section(
       ),
       tag('p', goal && t`Not met: ${goal}`),
       tag('pre', error && `$ ${error.command}\n${error.message}`),
-      tag('p', cause && t`Cause: ${translatedSentence(cause.text)}`),
+      tag('p', cause && t`Cause: ${savedText(cause)}`),
     ];
     const score = tag('td', `${pointsText(earned[i])} / ${pointsText(stepPoints[i])}`);
     return `<tr>${tag('td', words.title(columns[i]!))}<td>${escapeHtml(STATE_LABELS[state])}${details.join('')}</td>${score}</tr>`;

@@ -7,6 +7,7 @@ export interface Obstacle {
   readonly kind: 'cause' | 'error' | 'check' | 'unknown';
   /** The text for the first of the students. Names and numbers may differ for the others. */
   readonly text: string;
+  readonly cause: Cell['cause'];
   readonly first: Row;
   readonly names: readonly string[];
 }
@@ -40,8 +41,9 @@ export function stuckOn(rows: readonly Row[], column: number): StuckStep {
   const middle = (seconds.length - 1) / 2;
   const obstacles = [...groupBy(stuck, ({ cell }) => obstacleOf(cell).key).values()].map(
     (group) => {
-      const { kind, text } = obstacleOf(group[0]!.cell);
-      return { kind, text, first: group[0]!.row, names: group.map(({ row }) => row.name) };
+      const { cell, row: first } = group[0]!;
+      const { kind, text } = obstacleOf(cell);
+      return { kind, text, cause: cell.cause, first, names: group.map(({ row }) => row.name) };
     },
   );
   return {

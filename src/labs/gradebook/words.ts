@@ -1,6 +1,7 @@
 /** The gradebook's messages, and their English text. A flag states a fact, and never says who copied. */
-import { english, form, formatNumber, plural, t, translatedSentence } from '../../i18n';
+import { english, form, formatNumber, plural, t } from '../../i18n';
 import { word, type Wording } from '../../lib/base';
+import { savedText } from '../../model/why/saved';
 import type { Obstacle, StuckStep } from './stuck';
 
 export type Flag =
@@ -101,11 +102,11 @@ export function stuckText({ started, stuck, medianSeconds, longestSeconds }: Stu
 
 const OBSTACLES: Wording<Obstacle> = {
   // translators: count is a number of students.
-  cause: ({ names: { length: count }, text }) =>
+  cause: ({ names: { length: count }, cause }) =>
     plural(
       count,
-      form`${count} had this cause: ${translatedSentence(text)}`,
-      form`${count} had a cause like this: ${translatedSentence(text)}`,
+      form`${count} had this cause: ${savedText(cause!)}`,
+      form`${count} had a cause like this: ${savedText(cause!)}`,
     ),
   error: ({ names: { length: students }, text }) =>
     plural(

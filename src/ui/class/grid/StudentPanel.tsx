@@ -1,8 +1,9 @@
 /** The panel beside the class grid: one student's step, or else the most common errors. */
+import { savedText } from '../../../model/why/saved';
 import { useGradeWords } from './grade-words';
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { t, translated, translatedSentence } from '../../../i18n';
+import { t, translated } from '../../../i18n';
 import {
   commonErrors,
   errorKind,
@@ -83,7 +84,7 @@ export function StudentPanel({ columns, rows, row, column, onSelect, picture, ch
       {cell.cause && (
         <section>
           <h3>{t`Cause`}</h3>
-          <p>{translatedSentence(cell.cause.text)}</p>
+          <p>{savedText(cell.cause)}</p>
         </section>
       )}
       {failing !== undefined && (
