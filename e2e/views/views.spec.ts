@@ -186,7 +186,11 @@ test('services: explains why a task is pending and how to fix it, and shows a hi
   await openView(page, 'Services');
   await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
   await accessible(page);
-  await page.locator('.why').getByRole('button', { name: 'Run on node1' }).click();
+  await page.locator('.service').getByRole('button', { name: 'Why?' }).click();
+  const fix = 'docker service update -d --constraint-rm disk==ssd db';
+  await expect(page.locator('.why-change')).toHaveText(fix);
+  await page.getByRole('button', { name: 'Close the explanation' }).click();
+  await type(page, 'node1', fix, /\ndb\n/);
   await expect(page.locator('.loop[data-closed="true"]')).toContainText('1 desired, 1 running');
   await page.locator('.service').getByRole('button', { name: 'Tasks' }).click();
   await page.getByRole('button', { name: 'Scale up docker service scale -d db=2' }).click();

@@ -71,7 +71,7 @@ export function TaskFacts({ id }: { readonly id: string }) {
         <SelectionWhy selection={{ kind: 'task', task: id }} />
       </p>
       <Facts facts={facts} />
-      {!task.NodeID && Status.Err && <WhyPending task={id} service={name} />}
+      {!task.NodeID && Status.Err && <WhyPending task={id} />}
       <Cause id={events[0]?.cause} />
       {events.length > 0 && (
         <>

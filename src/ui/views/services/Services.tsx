@@ -6,6 +6,7 @@ import { select } from '../../state/page-store';
 import { imageColor } from '../image-look';
 import { highlightService } from '../overview/highlight';
 import { selectScene, type ServiceModel } from '../overview/model';
+import { WhyButton } from '../why/WhyButton';
 import { Loop } from './Loop';
 import './services.css';
 import { WhyPending } from './WhyPending';
@@ -82,7 +83,8 @@ function ServiceCard({ service, isChosen, toggle }: CardProps) {
         >{t`Tasks`}</button>
       </header>
       <Loop service={service} />
-      {waiting && <WhyPending task={waiting.id} service={name} />}
+      {waiting && <WhyPending task={waiting.id} />}
+      {waiting && <WhyButton subject={{ type: 'task', name: waiting.id }} />}
     </section>
   );
 }

@@ -1,15 +1,11 @@
-/** The reason that a task is pending: the scheduler's filters that reject each node, and a command that helps. */
+/** The reason that a task is pending: the scheduler's filters that reject each node. */
 import { useEffect, useState } from 'react';
 import { formatList, inContext, localized, t, translated } from '../../../i18n';
 import { jsonRequest, type Objection, type FilterName, type PlacementXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { groupBy } from '../../../model';
-import { isTaskNear, useLab } from '../../lesson/lab-store';
 import { useModel } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
 import { host } from '../../state/cluster';
-import { commandAction } from '../overview/actions';
-import { remedyOf } from './remedy';
 import './services.css';
 
 const MEANINGS: Readonly<Record<FilterName, string>> = localized(() => ({
@@ -42,17 +38,11 @@ function objectionText({ text, constraint: unmet }: Objection): string {
 interface Props {
   /** The task's ID. */
   readonly task: string;
-  readonly service: string;
 }
 
-export function WhyPending({ task, service }: Props) {
+export function WhyPending({ task }: Props) {
   const placement = usePlacement(task);
-  const isGuided = usePage((s) => s.guide === 'lab');
-  const hasTask = useLab(isTaskNear);
-  const node = useModel(({ leader }) => leader);
   if (!placement) return null;
-  // The remedy could give away the solution.
-  const remedy = isGuided && hasTask ? undefined : remedyOf(placement, service);
   const groups = groupBy(placement.nodes, ({ objections }) => JSON.stringify(objections));
   return (
     <div className="why">
@@ -64,19 +54,6 @@ export function WhyPending({ task, service }: Props) {
           ))}
         </tbody>
       </table>
-      {remedy && (
-        <p>
-          {remedy.why} <code>{remedy.command}</code>{' '}
-          {node !== undefined && (
-            <button
-              type="button"
-              onClick={() => commandAction(remedy.command, node, remedy.command).run()}
-            >
-              {t`Run on ${node}`}
-            </button>
-          )}
-        </p>
-      )}
     </div>
   );
 }
