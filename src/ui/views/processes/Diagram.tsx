@@ -99,9 +99,9 @@ function Sides({
           {shortName(node, 12)}
         </b>
       </p>
-      <p title={`${name}: ${status}`}>
+      <p>
         <small>{inside}</small>{' '}
-        <b translate="no" data-object={`container:${name}`}>
+        <b translate="no" title={`${name}: ${status}`} data-object={`container:${name}`}>
           {fitText(name, room, nameWidth, shortName)}
         </b>{' '}
         {isWide && room > 10 + nameWidth(name) + textWidth(status) && (
