@@ -45,6 +45,7 @@ const TOOLS: readonly Command[] = [
   ['npm run test:types', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
   ['npm run gen:pictures -- --list', /the animation/],
+  ['npm run gen:rehearsals -- --check 01-first-container', UP_TO_DATE],
   ['npm run gen:stills -- --check leader-crash', UP_TO_DATE],
 ];
 

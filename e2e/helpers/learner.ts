@@ -129,7 +129,7 @@ export class Learner {
    * Asserts that the lab guide marks no prediction as off track, since this learner follows the instructions.
    */
   private async expectOnTrack({ title }: LabStep): Promise<void> {
-    const troubles = await this.guide.locator('.guide-trouble').allTextContents();
+    const troubles = await this.page.locator('.adviser[data-kind="trouble"]').allTextContents();
     expect.soft(troubles, `false assumptions in "${title}"`).toEqual([]);
     const blamed = await this.guide.locator('[data-verdict="off-track"] legend').allTextContents();
     expect.soft(blamed, `predictions that are off track in "${title}"`).toEqual([]);

@@ -21,13 +21,12 @@ test('text about a result waits for that result, and a learner can always read o
   const run = step.getByRole('button', { name: 'Run on node1' });
   const result = step.getByText('last line is the container');
   await run.click();
-  await expect(step.getByText('The command failed')).toBeInViewport();
+  await expect(page.locator('.adviser')).toContainText('needs the name web');
   await expect(result).toHaveCount(0);
 
+  await step.getByRole('button', { name: 'Read ahead' }).click();
   await enter(page, 'docker start web; docker ps');
   await shows(page, /^[\da-f]{12} +nginx .*8080->80\/tcp +web$/m);
-
-  await step.getByRole('button', { name: 'Read ahead' }).click();
   await expect(result).toBeInViewport();
   await expect(run).toBeHidden();
   await accessible(page);

@@ -15,7 +15,9 @@ const READY = '.guide-next[aria-disabled="false"]';
 test('the picture hides the cause until the incident is resolved', async ({ page }) => {
   await openPage(page, './?lab=36-rollback-failed&variation=4');
   await expect(page.locator('.board')).toContainText('tickets 0/1');
-  await expect(page.locator('.canvas-views, .canvas-foot, .remark')).toHaveCount(0);
+  await expect(
+    page.locator('.canvas-views, .canvas-foot, .adviser[data-kind="advice"]'),
+  ).toHaveCount(0);
   expect(await page.locator('.app').innerHTML()).not.toContain('license');
   await accessible(page);
   await page.locator('.xterm-helper-textarea').focus();

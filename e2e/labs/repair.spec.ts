@@ -25,7 +25,7 @@ const LAB = [
 ].join('\n');
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const notice = (page: Page) => page.getByRole('region', { name: 'Problem with this step' });
+const notice = (page: Page) => page.getByRole('note', { name: 'Problem with this step' });
 
 async function repair(page: Page, ...texts: string[]): Promise<void> {
   for (const text of texts) await expect(notice(page)).toContainText(text);

@@ -182,7 +182,7 @@ test('services: explains why a task is pending and how to fix it, and shows a hi
   await type(page, 'node1', 'docker swarm init', 'is now a manager');
   const create = 'docker service create -d --name db --constraint disk==ssd redis';
   await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
-  await expect(page.getByRole('note')).toContainText('matches 0 of 1 node');
+  await expect(page.getByRole('note')).toContainText('--constraint-rm disk==ssd');
   await openView(page, 'Services');
   await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
   await accessible(page);

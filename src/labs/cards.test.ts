@@ -1,69 +1,20 @@
 /** Tests of a step's cards, with real commands on a simulated cluster. */
 import { expect, test } from 'vitest';
 import type { TracedEvent } from '../api';
-import { versionNamed } from '../api/versions';
 import { ShellMarks } from '../backend/server/shell-marks';
-import { inlineMachines } from '../bin/labs/inline-machines';
-import { InlineCluster } from '../host/inline';
 import { commandFacts } from '../model';
-import { MAX_NODES_PLAYED } from '../testing/own-labs';
-import { sample } from '../testing/sample';
-import { cardsOf, cardsReached, followCards, nextCard, openCard, revealedParts } from './cards';
-import { allLabs } from './every-lab';
+import { cardsReached, followCards, nextCard, openCard, revealedParts } from './cards';
 import { parseLab } from './format/read-lab';
 import type { Lab } from './lab';
-import { answerPart, evaluateStep, goToStep, noteEntered, notePrinted, startLab } from './progress';
-import { verifyLab, type LabCluster, type LabTerminal } from './verify';
+import { answerPart, noteEntered, startLab } from './progress';
+import { learnerAt, moves } from './testdata/learner';
 
-/** Plays a lab's solution with every question answered. Returns where each step's cards stopped, if they did. */
-async function heldCards(lab: Lab): Promise<string[]> {
-  const { seed, managers, engine } = lab;
-  const cluster = new InlineCluster({
-    seed,
-    nodes: Math.min(lab.nodes, MAX_NODES_PLAYED),
-    hub: 'real',
-    ...(managers && { managers }),
-    ...(engine && { engineVersion: versionNamed(engine)! }),
-  });
-  let [progress, start] = [{ ...startLab(lab), step: -1 }, 0];
-  const inline = inlineMachines(cluster);
-  const terminals = new Map<LabTerminal, { node: string; read: number }>();
-  const machines = Object.assign(inlineMachines(cluster), {
-    openTerminal(node, cols, rows) {
-      const terminal = inline.openTerminal(node, cols, rows);
-      terminals.set(terminal, { node, read: 0 });
-      return terminal;
-    },
-    type(terminal, keys) {
-      const entered = { ...terminals.get(terminal)!, lines: keys, at: cluster.now };
-      progress = noteEntered(lab.steps[progress.step]!, progress, entered);
-      inline.type(terminal, keys);
-    },
-  } satisfies Partial<LabCluster>);
-  const steps = verifyLab(lab, machines, ({ step, results }) => {
-    for (const [{ text }, seen] of terminals) {
-      progress = notePrinted(progress, seen.node, text.slice(seen.read));
-      seen.read = text.length;
-    }
-    if (step !== progress.step) {
-      progress = { ...goToStep(lab, step), answered: [...lab.steps[step]!.parts.keys()] };
-      start = cluster.now;
-    }
-    const screens = Object.fromEntries(cluster.nodes.map((node) => [node, cluster.screen(node)]));
-    const traces = cluster.commands().filter((trace) => commandFacts(trace).at >= start);
-    progress = evaluateStep(lab, { ...progress, results }, screens, {}, cluster.requests(), traces);
-    progress = followCards(lab, progress, traces.map(commandFacts));
-  });
-  const held = [];
-  for await (const { title, failures } of steps) {
-    const step = lab.steps[progress.step]!;
-    // Verification stops at a failure, which would leave the later steps untested.
-    if (step !== lab.steps.at(-1)) expect(failures, title).toEqual([]);
-    const open = openCard(step, progress);
-    if (open < cardsOf(step).length - 1)
-      held.push(`${title}: card ${open + 1} is ${progress.cards?.hold}`);
-  }
-  return held;
+/** Types lines in a lab's first step, with every question answered. Returns where its cards stopped, or ''. */
+async function heldCard(lab: Lab, lines: readonly string[]): Promise<string> {
+  const learner = await learnerAt(lab, 1);
+  await learner.follow(moves(lines));
+  await learner.look(true);
+  return learner.hold?.replace(/ at .*/, '') ?? '';
 }
 
 const block = (fence: string, text: string) => `\n~~~${fence}\n${text}\n~~~\n`;
@@ -91,22 +42,20 @@ test.each([
   [TWICE, ['ls', 'touch a', 'ls'], ''],
   [WEB, ['docker container run --name web --detach nginx'], ''],
   [WEB, ['docker run -d --name=web nginx:latest'], ''],
-  [WEB, ['docker run -d --name web nginx:alpine'], 'card 1 is untried'],
-  [WEB, ['docker run -d --rm --name web nginx'], 'card 1 is untried'],
+  [WEB, ['docker run -d --name web nginx:alpine'], ''],
+  [WEB, ['docker run -d --rm --name web nginx'], ''],
   [PAIR, ['ls', 'touch notes'], 'card 1 is untried'],
   [PAIR, ['ls', 'touch notes', 'ls'], ''],
   [block('predict', 'Well?\n= yes') + run('cat a'), ['touch a && cat a'], ''],
   [WEB, ['docker run -d --name other nginx'], 'card 1 is untried'],
-  [WEB, ['docker run --name web nginx >/dev/null 2>&1 &'], 'card 1 is untried'],
   [run('ls') + block('check', 'node1 printed "notes"'), ['ls'], 'card 1 is pending'],
 ])('case %#: the text after a command waits for its result', async (text, typed, held) => {
-  const solution = block('solution', typed.map((line) => `node1$ ${line}`).join('\n'));
-  expect((await heldCards(labOf(text + solution))).join()).toBe(held && `Step: ${held}`);
+  expect(await heldCard(labOf(text), typed)).toBe(held);
 });
 
 test('in format 1, a failure that reaches the goals is intended', async () => {
   const text = run('cat a') + block('check', 'node1 printed "No such file"');
-  expect(await heldCards(labOf(text, 1))).toEqual([]);
+  expect(await heldCard(labOf(text, 1), ['cat a'])).toBe('');
 });
 
 test('a question holds the next card back, and a learner can read past a command', () => {
@@ -139,12 +88,3 @@ test.each([
   const facts = commandFacts({ id: 1, events, changeCount: 0 });
   expect(openCard(step, followCards(lab, entered, [facts]))).toBe(open);
 });
-
-const WITH_COMMANDS = allLabs().filter(({ steps }) =>
-  steps.some(({ parts }) => parts.slice(0, -1).some(({ kind }) => kind === 'command')),
-);
-
-// If a command is meant to fail, write `run fails`.
-test.each(sample(WITH_COMMANDS, 25))('the solution of $id opens every card', async (lab) =>
-  expect(await heldCards(lab)).toEqual([]),
-);

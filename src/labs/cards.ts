@@ -46,7 +46,7 @@ const goalsMet = ({ results }: LabProgress) => results.filter(({ done }) => done
 /** Opens the next card, whatever holds it back. */
 export function nextCard(progress: LabProgress): LabProgress {
   const open = (progress.cards?.open ?? 0) + 1;
-  return { ...progress, cards: { open, goals: goalsMet(progress) } };
+  return { ...progress, cards: { open } };
 }
 
 /** The cards of work that an earlier release saved: the learner had read as far as their answers and commands go. */
@@ -58,7 +58,7 @@ export function cardsReached(step: LabStep, progress: LabProgress): CardProgress
   const open = cards.findIndex(
     (card) => card.includes(last) || unansweredIn(step, card, progress) !== undefined,
   );
-  return { open: open < 0 ? cards.length - 1 : open, goals };
+  return { open: open < 0 ? cards.length - 1 : open };
 }
 
 /**
@@ -78,7 +78,7 @@ export function followCards(
   // A command counts only if it came after those of the earlier cards.
   let after = -1;
   for (const [index, card] of cards.entries()) {
-    const { open = 0, goals = 0 } = next.cards ?? {};
+    const { open = 0 } = next.cards ?? {};
     const predictions = card.filter(
       (i) => step.parts[i]!.kind === 'prediction' && commandsAfter(step, i).length > 0,
     );
@@ -90,7 +90,6 @@ export function followCards(
         commands,
         after,
         run: next.runs?.[i],
-        acceptsVariant: index === open && goalsMet(next) > goals,
         // Labs of format 1 can't say that a command is meant to fail.
         acceptsFailure: predictions.length > 0 ? isKnown : isSolved && (lab.format ?? 1) < 2,
         keepsRunning: keepsRunning(step, part.command),
@@ -114,7 +113,7 @@ export function followCards(
         : 'unanswered';
     const isSame = hold === next.cards?.hold && heldAt === next.cards?.heldAt;
     if (hold !== 'done' && (hold || !following))
-      return isSame ? next : { ...next, cards: { open, goals, hold, heldAt } };
+      return isSame ? next : { ...next, cards: { open, hold, heldAt } };
     next = nextCard(next);
   }
   return next;
@@ -129,7 +128,7 @@ function staleIn(
 ) {
   const part = attempts.at(-1)?.part ?? -1;
   const [last, run] = [parts[part], runs[part]];
-  if (last?.kind !== 'command' || last.command.text.startsWith('chaos ')) return [];
+  if (last?.kind !== 'command' || run?.basis || last.command.text.startsWith('chaos ')) return [];
   const isLater = (other: CommandRun | undefined) =>
     other?.node === run!.node && other.at > run!.at;
   const isStale = run ? attempts.some((each) => isLater(runs[each.part])) : !isKnown;

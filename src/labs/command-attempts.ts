@@ -1,4 +1,4 @@
-/** The learner's attempts at one of a lab's commands, found in the traces of what really ran. */
+/** The learner's attempts at a lab's command as it is printed. Other ways are recognized in effects/follow.ts. */
 import { failureOf, type CommandFacts, type ShellLine } from '../model';
 import type { LabCommand } from './lab';
 import { hasFinished, squeeze, type CardHold, type CommandRun } from './progress';
@@ -11,10 +11,8 @@ interface Evidence {
   readonly after: number;
   /** The terminal's record, for lines that have no trace, such as those typed into `psql`. */
   readonly run: CommandRun | undefined;
-  /** Whether another spelling counts, because it has reached a goal. */
-  readonly acceptsVariant: boolean;
-  readonly acceptsFailure: boolean;
-  readonly keepsRunning: boolean;
+  readonly acceptsFailure?: boolean;
+  readonly keepsRunning?: boolean;
 }
 
 /** Commands that run until interrupted. Running the next command interrupts them. */
@@ -22,8 +20,6 @@ const ENDLESS = /^(watch|top|tail -f|ping|docker (events|stats|(service |contain
 export const isEndless = (line: string): boolean => ENDLESS.test(line);
 
 const MAX_PIECES = 50;
-
-const wordsOf = (text: string) => text.split(/\s+/).map(squeeze).filter(Boolean);
 
 export const isSameCommand = (a: string, b: string): boolean => squeeze(a) === squeeze(b);
 
@@ -44,36 +40,16 @@ function completes(typed: string, text: string): boolean {
 const isRunOf = (text: string, { programs: [argv] }: CommandFacts, run: CommandRun | undefined) =>
   run !== undefined && !!argv?.every((word) => squeeze(text).includes(squeeze(word)));
 
-/** Parts of an image's name, a URL or a path that can be left out. */
-const DEFAULTS = /:latest\b|http:\/\/|(?<=localhost):80\b|\.\/(?=\w)|\/(?=\s|$)/g;
-
-/** The same program or `docker` command, with as many flags and the same values. */
-function isVariant(typed: string, text: string): boolean {
-  const nameOf = (line: string) =>
-    /^(docker (compose |image |network |node |service |stack |swarm |volume )?)?\S+/.exec(
-      wordsOf(line).join(' ').replace('docker container ', 'docker '),
-    )?.[0];
-  const flagsIn = (line: string) => wordsOf(line).filter((word) => word.startsWith('-')).length;
-  const valuesIn = (line: string) =>
-    wordsOf(line.replace(DEFAULTS, '').replaceAll('127.0.0.1', 'localhost').replaceAll('=', ' '))
-      .filter((word) => !word.startsWith('-') && word !== 'container')
-      .sort()
-      .join(' ');
-  if (nameOf(typed) !== nameOf(text)) return false;
-  // An address has several spellings, and a name or an ID may stand in for what the lab's command looks up.
-  if (/^docker swarm |[$]/.test(text)) return flagsIn(typed) >= flagsIn(text);
-  return flagsIn(typed) === flagsIn(text) && valuesIn(typed) === valuesIn(text);
-}
-
 /** Whether the command has opened the prompt of a container, a program or another node. */
 const isInProgram = (run: CommandRun) =>
   hasFinished(run) && !run.output.split('\n').at(-1)!.includes(`[${run.node}]`);
 
 /** The state of the first attempt that went as the lab intends, with its time, or else that of the latest one. */
 export function attemptAt(command: LabCommand, evidence: Evidence): { state: Attempt; at: number } {
-  const { commands, run, acceptsVariant } = evidence;
+  const { commands, run } = evidence;
   const after = run?.isRetry ? Math.max(evidence.after, run.at - 1) : evidence.after;
   if (run?.lacksFiles) return { state: 'unwritten', at: after };
+  if (run?.basis) return { state: 'done', at: Math.max(after, run.at - 1) };
   const { text, node } = command;
   let state: Attempt = 'untried';
   for (const facts of commands ?? []) {
@@ -85,7 +61,7 @@ export function attemptAt(command: LabCommand, evidence: Evidence): { state: Att
     for (const line of facts.lines) {
       if (line.at <= after || (line.node !== node && facts.within === undefined)) continue;
       const isIt = line.text === '' ? isRunOf(text, facts, run) : completes(line.text, text);
-      if (!isIt && !(acceptsVariant && isVariant(line.text, text))) continue;
+      if (!isIt) continue;
       state = stateOf(line.text === '' ? facts : line, facts, command, evidence);
       if (state === 'done') return { state, at: line.at };
     }

@@ -15,7 +15,6 @@ export * from '../sim/conditions/view';
 export * from '../sim/script/prompt';
 export * from '../sim/script/values';
 export { isEndless } from './command-attempts';
-export { distance, nearest } from './format/near';
 export { explain, type Operation } from './linearizable';
 export * from './raft-safety';
 export * from './screen-names';

@@ -270,6 +270,16 @@ export interface Lab extends LabSettings {
 export const isIncident = ({ path }: { readonly path?: string | undefined }): boolean =>
   path === 'incidents';
 
+/** Whether a lab starts out broken, and allows any route to its goal. */
+export const isChallenge = (lab: Pick<Lab, 'path'>): boolean =>
+  lab.path === 'challenges' || isIncident(lab);
+
+/** The command line of a solution's line, or '' if it has none. */
+export function textOf(line: SolutionLine): string {
+  if (line.kind === 'chaos') return `chaos ${line.line}`;
+  return line.kind === 'command' ? line.command.text : '';
+}
+
 /**
  * Returns the file that a line of the lab's solution writes. A step may offer several versions of a file,
  * which are used in order; any further writes repeat the last version.

@@ -6,7 +6,7 @@ export { firstContent } from './format/front-matter';
 export { escapeHtml, markdownHtml } from './format/markdown-html';
 export { checkFences, markdownNodes, type Fence } from './format/markdown-nodes';
 export { splitMarkdown } from './format/markdown-split';
-export { nearest } from './format/near';
+export { nearest } from '../lib/base';
 export { plainPath } from './format/paths';
 export { plainText } from './format/plain-text';
 export { LAB_FILE, Problems, type LabProblem } from './format/problems';

@@ -4,6 +4,7 @@
  */
 import type { NodeScreen } from '../api';
 import { SECOND_US } from '../lib/base';
+import type { CommandFacts } from '../model/commands/facts';
 import { areRightChoices, isRightAnswer } from './answers';
 import { NOT_YET, type LabView, type CheckResult } from '../sim/conditions/view';
 import { stripControls } from '../sim/script/prompt';
@@ -20,6 +21,11 @@ export interface FirstAnswer {
 
 /** The learner's latest run of one of the step's commands. */
 export interface CommandRun {
+  /**
+   * Set if the learner took another way (effects/follow.ts). `effect`: it did what the command does, and met the
+   * goals so far, or it met all goals. `signs`: less is known, so a verdict still needs the expected output.
+   */
+  readonly basis?: 'effect' | 'signs' | undefined;
   /** Whether a file above the command hadn't been written. Such a run isn't the one that the text describes. */
   readonly lacksFiles?: boolean | undefined;
   /** Whether an earlier run lacked files, so that only this one counts. */
@@ -44,8 +50,6 @@ export type CardHold =
 export interface CardProgress {
   /** The index of the open card. */
   readonly open: number;
-  /** The number of goals that were met when it opened. */
-  readonly goals: number;
   readonly hold?: CardHold | undefined;
   /** The index of the command that `hold` is about. */
   readonly heldAt?: number | undefined;
@@ -78,6 +82,8 @@ export interface LabProgress {
   readonly cards?: CardProgress | undefined;
   /** True while one of the step's premises is false. No prediction gets a verdict then. */
   readonly isOffTrack?: boolean;
+  /** The time of the last command before a repair. Predictions must be tested again after it. */
+  readonly voidedAt?: number | undefined;
   /** The goals that must be met before the prediction at index `part` gets its verdict. */
   readonly grounds?: { readonly part: number; readonly goals: readonly number[] } | undefined;
   /** For each prediction on the picture: the right objects, as they were when its outcome became known. */
@@ -113,8 +119,12 @@ export function notePrinted(progress: LabProgress, node: string, text: string): 
 }
 
 /** Whether the output ends in a prompt. A bare `> ` doesn't count, since it is the continuation prompt. */
-export const hasFinished = ({ output }: CommandRun) =>
-  /\n.*([#$]|\S>) $/.test(output.replaceAll('\r', ''));
+export const hasFinished = ({ output, basis }: CommandRun) =>
+  basis !== undefined || /\n.*([#$]|\S>) $/.test(output.replaceAll('\r', ''));
+
+/** Whether a command was typed, or is a fault that was injected in the picture, unlike a setup script. */
+export const isByLearner = ({ isTyped, lines, faults }: CommandFacts): boolean =>
+  isTyped || (lines.length === 0 && faults.length > 0);
 
 /** Strips whitespace, quotes, backslashes and join tokens, so that commands can be compared loosely. */
 export const squeeze = (text: string) => text.replace(/\{\w+-token\}|SWMTKN\S+|[\s\\'"]/g, '');
@@ -231,10 +241,27 @@ const isFault = (part: LabPart) =>
 const lacksGrounds = ({ grounds, results }: LabProgress, at: number) =>
   grounds?.part === at && grounds.goals.some((goal) => !results[goal]?.done);
 
+export const openPredictions = ({ parts }: LabStep, { outcomes }: LabProgress): number[] =>
+  parts.flatMap(({ kind }, i) => (kind === 'prediction' && outcomes?.[i] !== 'known' ? i : []));
+
+const isAboutOutput = ({ expect }: LabQuestion) =>
+  /^\w+ (printed|ran|got .* printed) /.test(expect?.sentence ?? '');
+
+/** Whether the learner has tested a prediction with their own commands, which may word the result differently. */
+function isTestedOtherwise(step: LabStep, { runs = {} }: LabProgress, at: number): boolean {
+  const last = commandsAfter(step, at).at(-1) ?? -1;
+  return (
+    runs[last]?.basis === 'effect' &&
+    isAboutOutput(questionAt(step, at)) &&
+    step.parts.slice(0, last).every(({ kind }, i) => kind !== 'command' || runs[i])
+  );
+}
+
 function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabView) {
   const before = progress.outcomes?.[at];
   if (before === 'known' || isUnfounded(progress) || lacksGrounds(progress, at)) return before;
   const { expect } = questionAt(step, at);
+  if (isTestedOtherwise(step, progress, at)) return 'known';
   if (expect && !expect.evaluate(view).done) return 'unmet';
   const [command] = commandsAfter(step, at);
   if (command === undefined)
@@ -311,8 +338,9 @@ export function predictionState(
   if (!runs.every(hasFinished)) return 'waiting';
   if (runs.length < commands.length) return 'run';
   if (lacksGrounds(progress, at)) return 'early';
-  const isAboutOutput = question.expect?.sentence.includes(' printed ');
-  return isAboutOutput || runs.every((run) => now > run.at + SETTLE_US) ? 'off-track' : 'waiting';
+  return isAboutOutput(question) || runs.every((run) => now > run.at + SETTLE_US)
+    ? 'off-track'
+    : 'waiting';
 }
 
 /**

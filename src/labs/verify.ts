@@ -9,7 +9,7 @@ import { commandFacts } from '../model';
 import { playSurvivals } from './checks/survival-runs';
 import { clickAnswers } from './click-answers';
 import { fileOf, isIncident, shellName } from './lab';
-import type { Check, Lab, LabAct, LabShell, LabStep } from './lab';
+import type { Check, Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
 import { hasObject } from './objects';
 import * as way from './progress';
 import { scriptCommand, scriptKey } from './script';
@@ -152,7 +152,7 @@ export class Learner {
 
   constructor(
     protected readonly lab: Lab,
-    private readonly machines: LabCluster,
+    protected readonly machines: LabCluster,
     private readonly onLook?: (progress: way.LabProgress) => void,
   ) {
     this.progress = way.startLab(lab);
@@ -176,10 +176,7 @@ export class Learner {
     }
     for (const line of step.solution) {
       if (this.failures.length > 0) break;
-      if (line.kind === 'write') {
-        const { node, path, text } = fileOf(step, line)!;
-        await this.machines.writeFile(node, path, text);
-      } else if (line.kind !== 'step') await this.play(line, step.line);
+      await this.playLine(step, line);
       await this.look(false);
     }
     if (this.failures.length === 0)
@@ -190,6 +187,13 @@ export class Learner {
   next(): void {
     this.progress = way.nextStep(this.lab, this.progress);
     this.lastShell = undefined;
+  }
+
+  protected async playLine(step: LabStep, line: SolutionLine): Promise<void> {
+    if (line.kind === 'write') {
+      const { node, path, text } = fileOf(step, line)!;
+      await this.machines.writeFile(node, path, text);
+    } else if (line.kind !== 'step') await this.play(line, step.line);
   }
 
   protected async setUp(step: LabStep): Promise<void> {
@@ -380,7 +384,7 @@ export class Learner {
     const screens = Object.fromEntries(machines.nodes.map((n) => [n, machines.screen(n)]));
     const commands = machines
       .commands?.()
-      .filter((trace) => trace.id > this.lastCommand && commandFacts(trace).isTyped);
+      .filter((trace) => trace.id > this.lastCommand && way.isByLearner(commandFacts(trace)));
     return { screens, commands, printed: progress.printed, requests: machines.requests?.() };
   }
 

@@ -93,7 +93,7 @@ export const MODULES: Readonly<Record<string, readonly string[]>> = {
   host: [BASE, API, CONDITIONS, SCRIPT, LOOP, NODE],
   i18n: [BASE],
   model: [BASE, GO, VERSIONS, API, CLI, CONDITIONS, LOOP, 'host', 'i18n'],
-  labs: [BASE, GO, VERSIONS, API, CONDITIONS, SCRIPT, LOOP, 'host', 'i18n', 'model'],
+  labs: [BASE, GO, VERSIONS, API, SHELL, CLI, CONDITIONS, SCRIPT, LOOP, 'host', 'i18n', 'model'],
   ui: [BASE, GO, VERSIONS, API, CONTENT, EXPERIMENTS, 'host', 'i18n', 'model', 'labs'],
 };
 
@@ -114,6 +114,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/i18n/standalone.ts',
   'src/i18n/verify.ts',
   'src/i18n/words.ts',
+  'src/labs/advice/index.ts',
   'src/labs/assumptions/index.ts',
   'src/labs/catalog-index.ts',
   'src/labs/check-words.ts',
@@ -123,6 +124,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/class/lab-report.ts',
   'src/labs/class/terms.ts',
   'src/labs/course.ts',
+  'src/labs/effects/stored.ts',
   'src/labs/files/index.ts',
   'src/labs/gradebook/index.ts',
   'src/labs/import/index.ts',
@@ -134,6 +136,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/translation/graded.ts',
   'src/labs/translation/review.ts',
   'src/labs/writing.ts',
+  'src/linux/shell/syntax/script-commands.ts',
   // The demos' compiler needs this without the simulator, which imports the compiled demos.
   'src/model/commands/facts.ts',
   'src/model/stack/index.ts',

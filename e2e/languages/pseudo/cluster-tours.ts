@@ -125,9 +125,9 @@ export async function limits(tour: Tour): Promise<void> {
     "printf 'FROM alpine:3.18\\nRUN wget https://example.com/data\\n' > Dockerfile",
     '! docker build -qt job .',
   );
-  await tour.stop('offer of a placeholder', '.terminal-notice');
+  await tour.stop('offer of a placeholder', '.adviser[data-kind="notice"]');
   await run(page, 'chaos placeholder on && docker build -qt job .');
-  await tour.stop('notes of an image', '.terminal-notice:has-text("Image job")');
+  await tour.stop('notes of an image', '.adviser[data-kind="notice"]:has-text("Image job")');
   await page.getByTitle('Show all effects').click();
   await tour.stop('inspector of a command', '.inspector');
   await tour.click('Edit a file');

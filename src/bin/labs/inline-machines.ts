@@ -3,6 +3,7 @@ import type { InlineCluster, TypedTerminal } from '../../host/inline';
 import type { Lab } from '../../labs/lab';
 import type { ForkableCluster } from '../../labs/slips/careless-learner';
 import { verifyLab, type StepResult } from '../../labs/verify';
+import { commandFacts, modelOf } from '../../model';
 
 export function inlineMachines(cluster: InlineCluster): ForkableCluster {
   return {
@@ -13,6 +14,11 @@ export function inlineMachines(cluster: InlineCluster): ForkableCluster {
       return cluster.nodes;
     },
     fork: () => inlineMachines(cluster.clone()),
+    source: () => ({
+      model: modelOf(cluster.report()),
+      commands: cluster.commands().map(commandFacts),
+      look: (node, request) => Promise.resolve(cluster.machine(node).look!(request, cluster.now)),
+    }),
     adopt: (terminal) => cluster.terminal((terminal as TypedTerminal).terminal)!,
     runFor: (us) => cluster.runFor(us),
     runUntil: (condition, limitUs) => cluster.runUntil(condition, limitUs),

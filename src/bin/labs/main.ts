@@ -28,6 +28,7 @@ import { findCourses, findLabs, type FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
 import { print, printError } from './print';
 import { printSlips } from './print-slips';
+import { printWays } from './print-ways';
 import { judgeTranslations } from './translations';
 import { playDemo, playWhatIf } from './verify-demo';
 import { playExperiment } from './verify-experiment';
@@ -50,6 +51,8 @@ Options:
   --type             Run every command without verifying checks, and report
                      those that fail or don't exit. Use this for imported
                      lessons, which have no checks
+  --ways             Play each step with other correct commands. Report stalled
+                     cards, refused goals, missing verdicts and unwanted advice
   --write FOLDER     Write the labs to FOLDER, one file each, with a catalog.
                      Converts Katacoda and Killercoda scenarios, Play with
                      Docker posts and container.training chapters, including
@@ -62,6 +65,7 @@ interface Options {
   readonly slips: boolean;
   readonly translate?: string | undefined;
   readonly type: boolean;
+  readonly ways: boolean;
   readonly write?: string | undefined;
 }
 
@@ -116,11 +120,12 @@ function optionsOf(args: readonly string[]): Options | string {
         slips: { type: 'boolean', default: false },
         translate: { type: 'string' },
         type: { type: 'boolean', default: false },
+        ways: { type: 'boolean', default: false },
         write: { type: 'string' },
         help: { type: 'boolean', short: 'h', default: false },
       },
     });
-    const { engine, read, slips, type, write, help } = values;
+    const { engine, read, slips, type, ways, write, help } = values;
     if (help) return '';
     const translate = values.translate && languageOfFile(poFile(values.translate));
     if (values.translate !== undefined && !translate)
@@ -128,11 +133,22 @@ function optionsOf(args: readonly string[]): Options | string {
     if (translate && (slips || type))
       return `--translate can't be used with ${slips ? '--slips' : '--type'}`;
     if (slips && (read || type)) return `--slips can't be used with ${read ? '--read' : '--type'}`;
+    const rival = (['read', 'slips', 'translate', 'type'] as const).find((name) => values[name]);
+    if (ways && rival) return `--ways can't be used with --${rival}`;
     if (engine !== undefined && versionNamed(engine) === undefined)
       return `unknown Docker version "${engine}": use a version such as 28 or 29`;
     return positionals.length === 0
       ? 'at least one PATH is required'
-      : { paths: positionals, engine, read: read || !!translate, slips, translate, type, write };
+      : {
+          paths: positionals,
+          engine,
+          read: read || !!translate,
+          slips,
+          translate,
+          type,
+          ways,
+          write,
+        };
   } catch (error) {
     return (error as Error).message;
   }
@@ -172,7 +188,7 @@ async function judgeCourse(
 
 async function judge(
   { path, id, file, text, beside, left, fault }: FoundLab,
-  { engine, read, slips, type }: Options,
+  { engine, read, slips, type, ways }: Options,
 ): Promise<boolean> {
   if (fault !== undefined) {
     print(`\n${path}\n  WRONG  ${fault}`);
@@ -185,6 +201,7 @@ async function judge(
     const { demo } = reading;
     if (!demo || read) return demo !== undefined;
     if (slips) print('  a demo has no learner, so it is verified without slips');
+    if (ways) print('  a demo has no learner, so it is verified as it is written');
     let isRight = true;
     for (const name of engine ? [engine] : enginesOf(demo))
       isRight = (await verifyDemo(demo, name).catch(failed)) && isRight;
@@ -203,9 +220,9 @@ async function judge(
   }
   if (read) return true;
   let isRight = true;
-  for (const name of engine ? [engine] : enginesOf(lab).slice(0, slips ? 1 : undefined))
-    for (const play of type || slips ? plays.slice(0, 1) : plays)
-      isRight = (await prove(play, name, { slips, type }).catch(failed)) && isRight;
+  for (const name of engine ? [engine] : enginesOf(lab).slice(0, slips || ways ? 1 : undefined))
+    for (const play of type || slips || ways ? plays.slice(0, 1) : plays)
+      isRight = (await prove(play, name, { slips, type, ways }).catch(failed)) && isRight;
   return isRight;
 }
 
@@ -224,7 +241,7 @@ const problemLine = ({ file, line, text, isError }: LabProblem, main: string) =>
 async function prove(
   { name, lab }: LabPlay,
   engine: string,
-  mode: Pick<Options, 'slips' | 'type'>,
+  mode: Pick<Options, 'slips' | 'type' | 'ways'>,
 ): Promise<boolean> {
   print(`  Docker ${engine}${name && `, ${name}`}`);
   const { seed, nodes, managers, containerStartUs } = lab;
@@ -250,6 +267,7 @@ async function prove(
   if (lacks !== '') print(`    not available: ${lacks.replaceAll('\n', ', ')}`);
   if (mode.type) return typeAll(lab, cluster);
   if (mode.slips) return printSlips(lab, cluster);
+  if (mode.ways) return printWays(lab, cluster);
   for await (const { title, proved, failures } of verifyLab(lab, inlineMachines(cluster))) {
     const checks = `${proved} ${proved === 1 ? 'check' : 'checks'}`;
     print(`    ${failures.length === 0 ? 'ok    ' : 'FAILED'} ${title} (${checks})`);

@@ -1,11 +1,10 @@
 /** Tests of the assumptions that steps derive and state, and of the choice of repairs. */
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseLab, readLab } from '../format/read-lab';
-import { ownLabFolder } from '../../testing/own-labs';
+import { rehearsalOf } from '../testdata/learner';
+import { ownLab } from '../../testing/own-labs';
 import type { NodeScreen } from '../../api';
 import { goToStep } from '../progress';
-import { callsIn } from './command-line';
 import { premisesOf } from './derive';
 import { repairsFor } from './repair';
 import { NEW_WATCH, watchStep } from './watch';
@@ -21,10 +20,12 @@ const labOf = (...steps: string[]) =>
   parseLab('a', START + steps.map((text, i) => `## Step ${i}\n${text}`).join(''));
 
 /** What the last step assumes throughout, apart from the node's power. */
-const lasting = (...steps: string[]) =>
-  premisesOf(labOf(...steps), steps.length)
+const lasting = async (...steps: string[]) => {
+  const lab = labOf(...steps);
+  return premisesOf(lab, await rehearsalOf(lab), steps.length)
     .assumptions.filter(({ object, isLasting }) => isLasting && object?.kind !== 'host')
     .map(({ check }) => check.sentence);
+};
 
 test.each([
   [['docker logs web'], [EXISTS, RUNNING]],
@@ -35,23 +36,23 @@ test.each([
   [['docker stop web'], [EXISTS]],
   [['docker container rm --force web', 'docker logs web'], []],
   [['docker rm -f $(docker ps -q)', 'docker logs web'], []],
-  [['docker ps -q | xargs docker stop', 'docker logs web'], []],
-  [['./clean.sh', 'docker logs web'], []],
+  [['docker ps -q | xargs docker stop', 'docker logs web'], [EXISTS]],
+  [['echo docker rm -f web > a; sh a', 'docker logs web'], []],
   [
     ['cat > a <<EOF\ndocker stop web\nEOF', 'docker logs web'],
     [EXISTS, RUNNING],
   ],
-])('the last of %j assumes %j', (commands, assumed) => {
-  expect(lasting(...commands.map((text) => block('run', text)))).toEqual(assumed);
+])('the last of %j assumes %j', async (commands, assumed) => {
+  expect(await lasting(...commands.map((text) => block('run', text)))).toEqual(assumed);
 });
 
-test('a step assumes a container that only its prose names', () => {
-  expect(lasting('Port 80 in `web` is its own.')).toEqual([EXISTS, RUNNING]);
-  expect(lasting('A web server has a port.')).toEqual([]);
+test('a step assumes a container that only its prose names', async () => {
+  expect(await lasting('Port 80 in `web` is its own.')).toEqual([EXISTS, RUNNING]);
+  expect(await lasting('A web server has a port.')).toEqual([]);
 });
 
-test('an exercise whose solution is withheld may change anything', () => {
-  expect(lasting(block('task', 'Get rid of `web`.'))).toEqual([]);
+test('an exercise whose solution is withheld may change anything', async () => {
+  expect(await lasting(block('task', 'Get rid of `web`.'))).toEqual([]);
 });
 
 test('a step can’t assume output', () => {
@@ -59,16 +60,12 @@ test('a step can’t assume output', () => {
   expect(problems).toMatchObject([{ line: 13, isError: true }]);
 });
 
-test('a container’s own arguments aren’t flags', () => {
-  expect(callsIn('docker run -it \\\n --name=a alpine ls -l 2>&1')).toMatchObject([
-    { flags: [{ name: '-it' }, { name: '--name', value: 'a' }], args: ['alpine', 'ls', '-l'] },
-  ]);
-});
-
-test('a container that was changed is made again by commands only if there is no other way', () => {
+test('a container that was changed is made again by commands only if there is no other way', async () => {
   const touch = 'docker exec web touch a';
   const lab = labOf(block('run', touch), block('run', 'docker diff web'));
-  const assumption = premisesOf(lab, 2).assumptions.find(({ check }) => check.sentence === EXISTS)!;
+  const assumption = premisesOf(lab, await rehearsalOf(lab), 2).assumptions.find(
+    ({ check }) => check.sentence === EXISTS,
+  )!;
   const view = { screens: {}, printed: {} };
   const trouble = { kind: 'false', assumption, result: assumption.check.evaluate(view) } as const;
   const repairs = (canReplay: boolean) =>
@@ -79,24 +76,49 @@ test('a container that was changed is made again by commands only if there is no
   ]);
 });
 
-test('an open question, or a prediction that hasn’t been tested, keeps its premise watched', () => {
-  const containers = [{ Names: ['/web'], State: 'exited', Status: 'Exited (0)' }];
-  const view = { screens: { node1: { containers } as unknown as NodeScreen }, printed: {} };
-  const broken = (text: string, runs = {}) => {
+test('an open question, or a prediction that hasn’t been tested, keeps its premise watched', async () => {
+  const containers = [
+    {
+      Names: ['/web'],
+      State: 'exited',
+      Status: 'Exited (0)',
+      Labels: {},
+      Image: '',
+      Ports: [],
+      Mounts: [],
+      NetworkSettings: {},
+    },
+  ];
+  const view = {
+    screens: { node1: { containers, images: [], networks: [] } as unknown as NodeScreen },
+    printed: {},
+  };
+  const broken = async (text: string, runs = {}) => {
     const lab = labOf(text);
-    const situation = { lab, progress: { ...goToStep(lab, 1), runs }, view, isTouched: true };
+    const situation = {
+      lab,
+      rehearsal: await rehearsalOf(lab),
+      progress: { ...goToStep(lab, 1), runs },
+      view,
+      isTouched: true,
+    };
     return watchStep(NEW_WATCH, situation).broken.map(({ check }) => check.sentence);
   };
-  const stop = block('predict', 'Well?\n= yes') + block('run', 'docker stop web');
-  expect(broken(block('question', 'Is `web` up?\n= yes'))).toContain(RUNNING);
-  expect(broken(stop)).toContain(RUNNING);
-  expect(broken(stop, { 1: { node: 'node1', at: 0, output: '' } })).not.toContain(RUNNING);
+  const stop =
+    block('predict', 'Well?\n= yes') +
+    block('run', 'docker top web') +
+    block('run', 'docker stop web');
+  expect(await broken(block('question', 'Is `web` up?\n= yes'))).toContain(RUNNING);
+  expect(await broken(stop)).toContain(RUNNING);
+  expect(await broken(stop, { 1: { node: 'node1', at: 0, output: '' } })).not.toContain(RUNNING);
 });
 
-test('the .dockerignore lab watches the files that its goals need', () => {
-  const lab = parseLab('a', readFileSync(`${ownLabFolder('03-dockerignore')}/lab.md`, 'utf8'));
+test('the .dockerignore lab watches the files that its goals need', async () => {
+  const lab = ownLab('03-dockerignore');
   for (const step of lab.steps.keys()) {
-    const watched = premisesOf(lab, step).assumptions.filter(({ isLasting }) => isLasting);
+    const watched = premisesOf(lab, await rehearsalOf(lab), step).assumptions.filter(
+      ({ isLasting }) => isLasting,
+    );
     for (const file of ['main.sh', 'lib/greet.sh', '.env', 'lib/trace.log'])
       expect(watched.map(({ object }) => object?.name)).toContain(`/root/app/${file}`);
   }

@@ -1,36 +1,23 @@
 /**
- * The assumptions of each step. A step assumes what the earlier steps' goals and solutions established about the
+ * The assumptions of each step. A step assumes what the earlier steps established, in their rehearsal, about the
  * objects that it mentions, and what its `assume` blocks state.
- * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import { isLarge, MAX_COPIED_NODES } from '../../api';
-import { isAboutTerminal } from '../check';
-import { fileOf, isIncident, shownSolution } from '../lab';
-import type { Check, Lab, LabAct, LabFile, LabPart, LabStep, SolutionLine } from '../lab';
-import {
-  callsIn,
-  flagValues,
-  FORCE,
-  hasFlag,
-  isChange,
-  publishedPorts,
-  textOf,
-} from './command-line';
+import { MAX_COPIED_NODES } from '../../api';
+import { partsOfLines, playedLines } from '../effects/rehearsal';
+import type { Effect, Rehearsal, StepRehearsal } from '../effects/rehearsal';
+import { idOf, KINDS, readKey, type LabObject } from '../effects/state';
+import { fileOf, isChallenge, textOf } from '../lab';
+import type { Check, Lab, LabPart, LabStep } from '../lab';
 import { commandsAfter, type LabProgress } from '../progress';
-import { applyCall, type Context } from './effects';
-import { containerExists, fileExists, isInSwarm, topicOf } from './facts';
-import { forget, KINDS, know, Ledger, type Entry, type Kind } from './ledger';
-
-export interface LabObject {
-  readonly kind: Kind;
-  readonly name: string;
-  readonly node: string;
-}
+import { topicOf, VERBATIM } from './facts';
+import { Ledger, type Entry } from './ledger';
 
 export interface Assumption {
   readonly check: Check;
   /** False if the step itself may change this, so that it only has to hold at the start. */
   readonly isLasting: boolean;
+  /** Whether it must also hold until the step's first command has tested a prediction. */
+  readonly isTested?: boolean;
   /** Whether it can be judged only while the swarm has a leader. */
   readonly needsLeader?: boolean;
   /** The index of the step's own goal that this is. It must stay true from when it's met until the verdict. */
@@ -52,149 +39,97 @@ export interface Premises {
 }
 
 const NONE: Premises = { assumptions: [], claims: [], objects: [] };
-/** The work grows with the square of a lab's length. */
-const LINES_MAX = 2000;
-const derived = new WeakMap<Lab, readonly Premises[]>();
+/** A line that hasn't been rehearsed may do anything. */
+const UNKNOWN: Effect = { isChange: true, isDisruptive: true };
+const derived = new WeakMap<StepRehearsal | LabStep, Premises>();
 
-export function premisesOf(lab: Lab, step: number): Premises {
-  if (!derived.has(lab)) derived.set(lab, derive(lab));
-  return derived.get(lab)![step] ?? NONE;
+export function premisesOf(lab: Lab, rehearsal: Rehearsal, index: number): Premises {
+  const [step, played] = [lab.steps[index], rehearsal[index]];
+  if (!step) return NONE;
+  if (!played && !derived.has(step)) derived.set(step, statedIn(lab, step, undefined));
+  if (played && !derived.has(played)) {
+    const ledger = new Ledger();
+    for (const [i, each] of rehearsal.entries()) {
+      const premises = derive(lab, lab.steps[i]!, each, ledger);
+      if (!derived.has(each)) derived.set(each, premises);
+    }
+  }
+  return derived.get(played ?? step)!;
 }
 
-function derive(lab: Lab): Premises[] {
-  const lines = lab.steps.reduce((sum, s) => sum + 1 + s.solution.length + s.checks.length, 0);
-  // A challenge starts out broken, and any route to its goal is allowed.
-  if (lab.isExam || lab.path === 'challenges' || isIncident(lab) || lines > LINES_MAX)
-    return lab.steps.map((step) => ({
-      ...NONE,
-      assumptions: statedIn(step),
-      grounds: groundsOf(lab, step),
+function derive(lab: Lab, step: LabStep, played: StepRehearsal, ledger: Ledger): Premises {
+  const stated = statedIn(lab, step, played);
+  if (lab.isExam || isChallenge(lab)) return stated;
+  setUp(ledger, lab, step, played);
+  const objects = ledger.known();
+  const before = (step.assumesNothingElse ? [] : neededIn(step, played, objects)).map((fact) => ({
+    ...fact,
+    object: { ...fact.entry },
+  }));
+  solve(ledger, step, played);
+  const first = played.lines.filter(({ actions }) => actions).slice(0, 1);
+  const changed = played.lines.flatMap(({ changes = {} }) => Object.keys(changes).map(readKey));
+  // Another route through an exercise may make an object again, or pick another node.
+  const isAtStake = (entry: Entry) =>
+    /host|node/.test(entry.kind)
+      ? changed.some(({ kind }) => /host|node/.test(kind)) ||
+        played.lines.some((line) => line.isDisruptive)
+      : changed.map(idOf).includes(idOf(entry));
+  const assumptions = before
+    .filter(({ check }) => !check.script || lab.nodes <= MAX_COPIED_NODES)
+    .map(({ entry, aspect, check, object }) => ({
+      check,
+      object,
+      isLasting: entry.facts.get(aspect) === check && !(isExercise(step) && isAtStake(entry)),
+      isTested: entry.kind === 'container' && !isStoppedBy(first, entry),
+      // A node knows by itself whether it's a member.
+      needsLeader:
+        ledger.hasFaults && aspect !== 'member' && !/host|traffic/.test(entry.kind) && !entry.node,
     }));
-  const ledger = new Ledger();
-  const hosts = lab.run !== undefined || isLarge(lab.nodes) ? 0 : lab.nodes;
-  for (let i = 1; i <= hosts; i++)
-    know(ledger.entry('host', `node${i}`), 'power', `node${i} is switched on`);
-  setUp(ledger, lab.setup);
-  return lab.steps.map((written) => {
-    // An assignment can withhold the solutions.
-    const isWithheld = written.solution.length === 0;
-    const step = isWithheld ? { ...written, solution: shownSolution(written) } : written;
-    setUp(ledger, step.setup);
-    ledger.beginStep();
-    noteExecs(ledger, step);
-    if (hosts > 0 && !lab.managers) noteNewcomers(ledger, step);
-    const known = ledger.all().filter(({ facts }) => facts.size > 0);
-    const claims = claimsOf(step, ledger);
-    const before = (step.assumesNothingElse ? [] : mentionedIn(step, known)).flatMap((entry) => {
-      const object = { ...entry, recipe: [...entry.recipe] };
-      return [...entry.facts].map(([aspect, check]) => ({ entry, aspect, check, object }));
-    });
-    solve(ledger, step);
-    if (isWithheld && isExercise(step)) ledger.loseTrack(KINDS);
-    for (const check of step.checks) noteGoal(ledger, check);
-    const assumptions = before
-      .filter(({ check }) => !check.script || lab.nodes <= MAX_COPIED_NODES)
-      .map(({ entry, aspect, check, object }) => ({
-        check,
-        object,
-        isLasting: entry.facts.get(aspect) === check,
-        // A node knows by itself whether it's a member.
-        needsLeader:
-          ledger.hasFaults && aspect !== 'member' && /node|service|secret|config/.test(entry.kind),
-      }));
-    const grounds = groundsOf(lab, step);
-    const own = (grounds?.goals ?? []).flatMap((goal) => {
-      const check = step.checks[goal]!;
-      const [kind, name = '', aspect = '', node] = topicOf(check) ?? [];
-      const isKept =
-        kind === 'container' &&
-        ledger.find(kind, name, node)?.facts.get(aspect)?.sentence === check.sentence;
-      return isKept ? { check, goal, isLasting: true } : [];
-    });
-    return {
-      assumptions: [...assumptions, ...statedIn(step), ...own],
-      grounds,
-      claims,
-      objects: known,
-    };
+  const own = (stated.grounds?.goals ?? []).flatMap((goal) => {
+    const check = step.checks[goal]!;
+    const isKept =
+      topicOf(check)?.[0] === 'container' && !played.lapsed[1].includes(check.sentence);
+    return isKept && !/healthy|gone/.test(check.sentence) ? { check, goal, isLasting: true } : [];
   });
+  return {
+    assumptions: [...assumptions, ...stated.assumptions, ...own],
+    grounds: stated.grounds,
+    claims: claimsOf(step, played),
+    objects,
+  };
 }
 
 const isExercise = ({ parts, checks, solution }: LabStep) =>
   parts.some(({ kind }) => kind === 'task') || (checks.length > 0 && solution.length === 0);
 
-function statedIn({ assumes = [], solution }: LabStep): Assumption[] {
-  const isLasting = !solution.some((line) => line.kind === 'write' || isChange(textOf(line)));
-  const calls = solution.flatMap((line) => callsIn(textOf(line)));
-  return assumes.map((check) => {
+const isStoppedBy = (effects: readonly Effect[], { name }: LabObject) =>
+  effects.some(({ isDisruptive, writes }) => isDisruptive ?? writes?.includes(`container ${name}`));
+
+function statedIn(lab: Lab, step: LabStep, played: StepRehearsal | undefined): Premises {
+  const effects = played?.lines ?? playedLines(step).map(() => UNKNOWN);
+  const onlyLooks =
+    !effects.some(({ isChange }) => isChange) &&
+    !step.solution.some(({ kind }) => kind === 'write');
+  const assumptions = (step.assumes ?? []).map((check, i): Assumption => {
+    // Another route through an exercise may break it for a while, and so may the engine during a change.
+    const isCalm = !isExercise(step) && !effects.some((each) => each.isDisruptive ?? each.writes);
+    const isLasting = onlyLooks || (isCalm && played?.kept.includes(i) === true);
     const [kind, name = '', , node = ''] = topicOf(check) ?? [];
     if (kind !== 'container' || check.goal || check.statement!.values[1] !== 'running')
       return { check, isLasting };
-    const ledger = new Ledger();
-    const entry = ledger.entry(kind, name, node);
-    know(entry, 'state', check);
-    for (const call of calls)
-      applyCall(call, {
-        ledger,
-        node,
-        line: undefined,
-        isPrescribed: () => false,
-        succeeds: () => false,
-      });
-    return {
-      check,
-      isLasting: entry.facts.has('state') && entry.changes === 0 && !entry.isMade,
-      object: entry,
-    };
+    const object = { kind, name, node, recipe: [], isPristine: false };
+    return { check, object, isLasting: !isStoppedBy(effects, object) };
   });
-}
-
-function setUp(ledger: Ledger, acts: readonly LabAct[]): void {
-  for (const act of acts) {
-    if (act.kind === 'file') {
-      noteFile(ledger, act.file);
-      continue;
-    }
-    const isScript = act.kind === 'script';
-    const isPrescribed = () => isScript || act.after === 0;
-    const context = {
-      ledger,
-      node: isScript ? act.node : '',
-      line: undefined,
-      isPrescribed,
-      succeeds: () => true,
-    };
-    for (const call of callsIn(isScript ? act.text : `chaos ${act.line}`)) applyCall(call, context);
-  }
-}
-
-/** A node can join a swarm only if it isn't in one. */
-function noteNewcomers(ledger: Ledger, { solution }: LabStep): void {
-  for (const line of solution) {
-    if (line.kind !== 'command' || ledger.isPartial) continue;
-    const { node, text } = line.command;
-    const entry = ledger.entry('node', node);
-    const joins = callsIn(text).some(({ name }) => name === 'swarm join');
-    if (joins && !entry.isMade) know(entry, 'member', isInSwarm(node, false));
-  }
-}
-
-/** A container must be running for `docker exec`. */
-function noteExecs(ledger: Ledger, { solution }: LabStep): void {
-  for (const line of solution) {
-    if (line.kind !== 'command') continue;
-    const { node, text } = line.command;
-    for (const { name, args } of callsIn(text)) {
-      if (/^container (rm|start|restart)$/.test(name)) return;
-      const entry = name === 'container exec' && ledger.find('container', args[0] ?? '', node);
-      if (entry && entry.isStarted && !entry.facts.has('state'))
-        know(entry, 'state', `container ${entry.name} is running on ${node}`);
-    }
-  }
+  return { ...NONE, assumptions, grounds: groundsOf(lab, step, effects) };
 }
 
 /** The goals that the work above a prediction reaches, since no work below it can. */
-function groundsOf({ format = 1, isExam }: Lab, step: LabStep): Premises['grounds'] {
+function groundsOf(
+  { format = 1, isExam }: Lab,
+  step: LabStep,
+  effects: readonly Effect[],
+): Premises['grounds'] {
   // Labs of format 1 are graded as they always were. An exam gives no verdicts.
   if (format === 1 || isExam) return undefined;
   const { parts, checks, solution } = step;
@@ -205,7 +140,7 @@ function groundsOf({ format = 1, isExam }: Lab, step: LabStep): Premises['ground
     return { part, goals: [...checks.keys()] };
   const isWork = (each: LabPart, i: number) =>
     each.kind === 'command'
-      ? !tests.includes(i) || isChange(each.command.text)
+      ? !tests.includes(i) || (effects[partsOfLines(step).indexOf(i)] ?? UNKNOWN).isChange
       : each.kind === 'task' || each.kind === 'file';
   if (part < 0 || tests.length === 0 || solution.some(({ kind }) => kind === 'keys'))
     return undefined;
@@ -221,82 +156,49 @@ function groundsOf({ format = 1, isExam }: Lab, step: LabStep): Premises['ground
   return { part, goals: checks.flatMap((check, i) => (isGround(check) ? i : [])) };
 }
 
-function noteFile(ledger: Ledger, { node, path, text }: LabFile, line?: SolutionLine): void {
-  if (!/^[\w./-]+$/.test(path)) return;
-  const entry = ledger.entry('file', path, node);
-  know(entry, 'exists', fileExists(path, node));
-  const [name = '', folder = ''] = path.split('/').toReversed();
-  entry.text = text;
-  entry.words.add(name);
-  if (folder !== 'root') entry.words.add(folder);
-  entry.recipe.splice(0, Infinity, ...(line ? [line] : []));
-  entry.isPristine = line !== undefined;
+function setUp(ledger: Ledger, lab: Lab, step: LabStep, { setup, lapsed }: StepRehearsal): void {
+  const acts = [...(step === lab.steps[0] ? lab.setup : []), ...step.setup];
+  const script = acts.map((act) => ('text' in act ? act.text : 'line' in act ? act.line : ''));
+  // An image that was only pulled ahead of time can be pulled again.
+  const words = wordsIn(script.join('\n').replace(/docker pull .*/g, '')).add(VERBATIM);
+  // A lab may also continue on the cluster of the lab before it, which has only what the setup names.
+  ledger.apply(setup, (word) => words.has(word) || /^(node\d+|swarm)$/.test(word));
+  for (const act of acts) if (act.kind === 'file') ledger.noteFile(act.file);
+  if (acts.some((act) => act.kind === 'chaos' && act.after > 0))
+    ledger.forget(({ kind }, aspect) => kind === 'host' || /^(tasks|state|port)/.test(aspect));
+  ledger.forget((_entry, _aspect, { sentence }) => lapsed[0].includes(sentence));
 }
 
-function solve(ledger: Ledger, step: LabStep): void {
-  const shown = wordsIn(shownText(step));
-  const succeeds = successIn(step);
-  // Nothing verifies a step without goals, whose commands may be optional or meant to fail.
+function solve(ledger: Ledger, step: LabStep, { lines, lapsed, isSolved }: StepRehearsal): void {
+  const [shown, parts] = [wordsIn(shownText(step)), partsOfLines(step)];
+  // Nothing verifies a step without goals, whose commands may be optional.
   const isVerified = step.checks.length > 0;
-  for (const line of step.solution) {
-    const text = textOf(line);
+  for (const [i, line] of playedLines(step).entries()) {
+    const [effect = {}, text] = [lines[i], textOf(line)];
     const words = wordsIn(text);
-    const calls = callsIn(text);
-    for (const entry of ledger.all()) {
-      const isStale = line.kind === 'write' || words.has('cd') || words.has('build');
-      if ((isStale && entry.kind !== 'file') || isMentioned(entry, words)) entry.isPristine = false;
-    }
-    const file = line.kind === 'write' ? fileOf(step, line) : undefined;
-    if (file && isVerified) noteFile(ledger, file, line);
-    const context: Context = {
-      ledger,
-      node: line.kind === 'command' ? line.command.node : '',
+    const isStale = line.kind === 'write' || words.has('cd') || words.has('build');
+    for (const entry of ledger.all())
+      if ((isStale && entry.kind !== 'file') || isMentioned(entry, withPorts(words, [effect])))
+        entry.isPristine = false;
+    if (line.kind === 'write' && isVerified) ledger.noteFile(fileOf(step, line)!, line);
+    ledger.apply(
+      effect,
+      (word) => isVerified && (word === VERBATIM ? parts[i]! >= 0 : shown.has(word)),
       line,
-      isPrescribed: (word) => isVerified && shown.has(word),
-      succeeds,
-    };
-    for (const call of calls) applyCall(call, context);
-    if (calls.length > 1 || text.includes('$'))
+    );
+    if (/[$;|&]/.test(text) || words.has('compose') || words.has('stack'))
       for (const entry of ledger.all()) if (entry.recipe[0] === line) entry.isPristine = false;
   }
-}
-
-/** A step that looks for output may be showing an error. Then only its other goals and its highlights vouch for an object. */
-function successIn({ checks, parts, show }: LabStep): (name: string) => boolean {
-  const mayFail =
-    parts.some((part) => part.kind === 'prediction' || ('command' in part && part.command.fails)) ||
-    checks.some((check) => isAboutTerminal(check) && / (printed|tried) /.test(check.sentence));
-  const states = checks.filter((check) => !isAboutTerminal(check));
-  const words = wordsIn(shownText({ checks: states, parts: [], ...(show && { show }) }));
-  return (name) => !mayFail || words.has(name);
-}
-
-function noteGoal(ledger: Ledger, check: Check): void {
-  const topic = topicOf(check);
-  if (!topic) return;
-  const [kind, name, aspect, node = ''] = topic;
-  const entry = ledger.entry(kind, name, node);
-  const values = check.statement!.values.slice(1);
-  if (values.some((value) => /^(is gone.*|gone|no)$/.test(value))) return forget(entry);
-  if (entry.changes > 1) return;
-  if (kind === 'service' && !values.includes('0')) know(entry, 'exists', `service ${name} exists`);
-  if (ledger.unsettled.has(kind)) return;
-  if (kind === 'project') entry.words.add('compose');
-  if (kind === 'service') entry.words.add(name.split('_')[0]!);
-  if (kind === 'container') {
-    know(entry, 'exists', containerExists(name, node));
-    if (values[0] === 'exited') forget(entry, /^port/);
-    // Health changes without any command.
-    if (aspect.startsWith('port') || values[0]?.endsWith('healthy'))
-      know(entry, 'state', `container ${name} is running on ${node}`);
-    if (values[0]?.endsWith('healthy')) return;
-  }
-  // A proviso is about another object, whose changes this entry doesn't follow.
-  know(entry, aspect, check.sentence.split(' while ')[0]!);
+  const isWithheld = step.solution.length === 0 && isExercise(step);
+  if (isWithheld || !isSolved) ledger.forget(() => true);
+  else
+    for (const check of step.checks)
+      if (!lapsed[1].includes(check.sentence)) ledger.noteGoal(check);
+  ledger.forget((_entry, _aspect, { sentence }) => lapsed[1].includes(sentence));
 }
 
 /** The step's text that names objects: commands, files, goals, highlights, exercises and code in questions. */
-function shownText({ parts, checks, show }: Pick<LabStep, 'parts' | 'checks' | 'show'>): string {
+function shownText({ parts, checks, show }: LabStep): string {
   const texts = parts.flatMap((part) => {
     if (part.kind === 'command') return part.command.text;
     if (part.kind === 'file') return part.file.text;
@@ -312,69 +214,79 @@ function shownText({ parts, checks, show }: Pick<LabStep, 'parts' | 'checks' | '
 
 function wordsIn(text: string): Set<string> {
   const whole = text.match(/\w([\w./:-]*\w)?/g) ?? [];
-  const words = new Set([...whole, ...whole.flatMap((word) => word.split(/[/:]/))]);
-  if (words.has('curl') && !/:\d/.test(text.slice(text.indexOf('curl')).split('\n')[0]!))
-    words.add('80');
-  return words;
+  return new Set([...whole, ...whole.flatMap((word) => word.split(/[/:]/))]);
 }
 
 const isMentioned = (entry: Entry, words: ReadonlySet<string>) =>
   [...entry.words].some((word) => words.has(word));
 
-function mentionedIn(step: LabStep, entries: readonly Entry[]): Entry[] {
-  const texts = step.solution.map(textOf);
-  const calls = texts.flatMap(callsIn);
+/** A request names its port even if its command doesn't. */
+function withPorts(words: ReadonlySet<string>, effects: readonly Effect[]): Set<string> {
+  const requests = effects.flatMap(({ actions = [] }) =>
+    actions.filter((a) => a.verb === 'request'),
+  );
+  return new Set([...words, ...requests.map(({ terms }) => terms[0]!.split(':').at(-1)!)]);
+}
+
+/** The facts that a step depends on, in the order of repair. */
+function neededIn(step: LabStep, { lines }: StepRehearsal, entries: readonly Entry[]) {
+  const texts = playedLines(step).map(textOf);
+  const actions = lines.flatMap((line) => line.actions ?? []);
   // An exercise that cleans up doesn't need what it removes, and neither does `docker rm -f`.
   const needed = texts.filter(
-    (text) => !callsIn(text).some(({ name }) => / (stop|rm)$/.test(name)),
+    (_, i) => !lines[i]?.actions?.some((a) => / (stop|rm)$/.test(a.verb)),
   );
-  const words = wordsIn([shownText(step), ...needed].join('\n'));
-  const described = new Set(
-    step.parts.flatMap((part) => (part.kind === 'prose' && part.markdown.match(/`[^`]+`/g)) || []),
-  );
-  const isReplaced = ({ kind, name }: Entry) => {
+  const words = withPorts(wordsIn([shownText(step), ...needed].join('\n')), lines);
+  const prose = step.parts.map((part) => (part.kind === 'prose' ? part.markdown : '')).join();
+  const isReplaced = (entry: Entry) => {
+    const { kind, name, facts } = entry;
     if (kind === 'file') return step.solution.some((l) => l.kind === 'write' && l.path === name);
-    const first = calls.find(({ args }) => args.includes(name));
-    return first?.name === `${kind} rm` && hasFlag(first, FORCE);
+    const first = lines.find((_, i) => wordsIn(texts[i]!).has(name));
+    return first?.changes?.[`${idOf(entry)}|exists`] === '' && facts.has('state');
   };
-  const readsFiles = calls.some(({ name }) => /^(image build|compose |stack deploy)/.test(name));
+  const readsFiles =
+    words.has('compose') || actions.some(({ verb }) => / (build|deploy)$/.test(verb));
   const isNeeded = (entry: Entry) =>
-    entry.kind === 'host' ||
-    entry.kind === 'node' ||
+    /host|node/.test(entry.kind) ||
     (entry.kind === 'file' && readsFiles) ||
     // A request may pass through any service on an overlay network.
     (entry.facts.has('--network') && (words.has('curl') || words.has('port'))) ||
-    (entry.kind === 'container' && described.has(`\`${entry.name}\``)) ||
+    (entry.kind === 'container' && prose.includes(`\`${entry.name}\``)) ||
     isMentioned(entry, words);
+  const isAssumed = (entry: Entry, aspect: string, { sentence }: Check) => {
+    const { kind, name, isServer } = entry;
+    // A node can join a swarm only if it isn't in one.
+    if (sentence.endsWith(' yet'))
+      return actions.some(
+        ({ verb, terms }) => verb === 'swarm join' && terms.includes(`on ${name}`),
+      );
+    const isEntered = actions.some(({ terms }) => terms.includes(`in ${name}`));
+    return kind !== 'container' || aspect !== 'state' || isServer || isEntered;
+  };
   return entries
     .filter((entry) => isNeeded(entry) && !isReplaced(entry))
-    .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+    .sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind))
+    .flatMap((entry) => [...entry.facts].map(([aspect, check]) => ({ entry, aspect, check })))
+    .filter(({ entry, aspect, check }) => isAssumed(entry, aspect, check));
 }
 
-function claimsOf(step: LabStep, ledger: Ledger): Claim[] {
-  const { solution } = step;
-  const succeeds = successIn(step);
-  const claims = solution.flatMap((line) =>
-    callsIn(textOf(line)).flatMap((call): Claim[] => {
-      const kind = /^(container|service|network|secret|config) (?:run|create)$/.exec(
-        call.name,
-      )?.[1];
-      if (!kind || line.kind !== 'command') return [];
-      const [name = ''] = /container|service/.test(kind) ? flagValues(call, /^--name$/) : call.args;
-      return [{ kind: kind as Kind, name, node: line.command.node, ports: publishedPorts(call) }];
-    }),
-  );
-  const removed = solution
-    .flatMap((line) => callsIn(textOf(line)))
-    .flatMap(({ name, args }) => (name.endsWith(' rm') ? args : []));
-  // A conflict that the solution itself runs into is part of the lesson.
-  const isIntended = (claim: Claim) =>
-    !succeeds(claim.name) ||
-    claims.some((other) => other !== claim && other.name === claim.name) ||
-    (ledger.find(claim.kind, claim.name, claim.node)?.isMade && !removed.includes(claim.name));
-  return claims.filter((claim) =>
-    claim.name === ''
-      ? claim.ports.some(succeeds)
-      : /^[\w.-]+$/.test(claim.name) && !isIntended(claim),
-  );
+function claimsOf(step: LabStep, { lines }: StepRehearsal): Claim[] {
+  const failed = lines.flatMap(({ actions = [] }) => actions.filter(({ failure }) => failure));
+  return playedLines(step).flatMap((line, i) => {
+    const { changes = {}, actions = [] } = lines[i] ?? {};
+    const creation = actions.find(({ verb, isChange }) => isChange && / (run|create)$/.test(verb));
+    const made = Object.keys(changes)
+      .filter((key) => changes[key] !== '')
+      .map(readKey)
+      .filter(({ kind }) => creation?.verb.startsWith(kind));
+    const name = made.find(({ aspect }) => aspect === 'exists')?.name ?? '';
+    // A conflict that the solution itself runs into is part of the lesson.
+    const isIntended = failed.some(
+      ({ verb, terms }) =>
+        verb === creation?.verb && (terms[0] === name || terms.includes(`--name=${name}`)),
+    );
+    if (!made[0] || line.kind !== 'command' || isIntended) return [];
+    const ports = new Set(made.flatMap(({ aspect }) => /^port (\d+)/.exec(aspect)?.[1] ?? []));
+    return { kind: made[0].kind, name, node: line.command.node, ports: [...ports] };
+  });
 }

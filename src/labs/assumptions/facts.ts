@@ -1,16 +1,18 @@
-/** Facts for the ledger: those that a goal states, and those that no check sentence can state. */
+/** The checks that a step can assume: those of earlier goals, and those of the facts that a rehearsal found. */
 import { english } from '../../i18n';
+import { oncePer } from '../../lib/base';
 import type { ContainerSummary } from '../../api';
-import { serviceNamed, type LabView } from '../../sim/conditions';
+import type { LabView } from '../../sim/conditions';
+import { parseCheck } from '../check';
+import { readKey, stateOf, type Kind } from '../effects/state';
 import type { Check } from '../lab';
 import { commandCheck } from '../script';
-import type { Kind } from './ledger';
 
 type Topic = readonly [kind: Kind, name: string, aspect: string, node?: string];
 type Values = readonly [string, string, string, string, string];
 
 /** The goals that stay true until something changes their object, by the kind of their statement. */
-// untranslated: keys of the ledger
+// untranslated: aspects of facts
 const TOPICS: Readonly<Record<string, (values: Values) => Topic>> = {
   'container web is running on node1': ([name, , node]) => ['container', name, 'state', node],
   'container web publishes port 8080 on node1': ([name, port, node]) => [
@@ -65,33 +67,67 @@ export const containerOnPort = (
 ): ContainerSummary | undefined =>
   screens[node]?.containers.find(({ Ports }) => Ports.some((p) => p.PublicPort === Number(port)));
 
-function fact(sentence: string, holds: (view: LabView) => unknown): Check {
-  return { sentence, evaluate: (view) => ({ done: Boolean(holds(view)), begun: false }) };
+/** Stands among a fact's words if only a printed command prescribes it. An exercise leaves such ports open. */
+export const VERBATIM = '';
+
+const stateIn = oncePer(stateOf);
+
+/** A fact's check, and the words that a lab must show to prescribe it. Undefined if steps don't assume it. */
+export function checkOf(key: string, value: string): [Check | undefined, ...string[]] | undefined {
+  const { kind, name, node, aspect } = readKey(key);
+  const [topic = '', port = ''] = aspect.split(' ');
+  const [option, count] = [aspect, value];
+  const fact = (
+    sentence: string,
+    holds = (found?: string): boolean => found !== undefined,
+  ): Check => ({
+    sentence,
+    evaluate: (view) => ({ done: holds(stateIn(view)[key]), begun: false }),
+  });
+  if (name.startsWith(':'))
+    return port
+      ? [fact(english`a running container publishes port ${port} on ${node}`), port]
+      : undefined;
+  if (topic.startsWith('--'))
+    return [
+      fact(english`service ${name} has the option ${option}`),
+      name,
+      topic.slice(2),
+      VERBATIM,
+    ];
+  if (topic === 'member') {
+    const sentence =
+      value === 'yes' ? english`${name} is in the swarm` : english`${name} is not in a swarm yet`;
+    // While the node's daemon is down, either holds.
+    return [fact(sentence, (found = value) => found === value), 'swarm'];
+  }
+  if (topic === 'replicas' && value !== '1')
+    return [
+      fact(english`service ${name} is scaled to ${count}`, (n) => n === value),
+      name,
+      value,
+      VERBATIM,
+    ];
+  if (topic === 'exists' && kind === 'container')
+    return [fact(english`container ${name} exists on ${node}`), name];
+  if (topic === 'exists' && kind === 'network' && !node)
+    return [fact(english`network ${name} exists in the swarm`), name];
+  // untranslated: part of a check sentence
+  const place = node && ` on ${node}`;
+  // untranslated: check sentences are lab syntax
+  const [sentence, ...words] =
+    {
+      power: [`${name} is switched ${value}`, name],
+      role: [`${name} is a ${value}`, 'swarm'],
+      exists: [`${kind} ${name} exists${place}`, name],
+      port: [`${kind} ${name} publishes port ${port}${place}`, name, port],
+      state:
+        kind === 'traffic'
+          ? [`traffic is flowing to port ${value}`, value]
+          : [value === 'running' ? `container ${name} is running${place}` : '', name],
+    }[topic] ?? [];
+  return sentence ? [parseCheck(sentence), ...words] : undefined;
 }
-
-export const containerExists = (name: string, node: string): Check =>
-  fact(english`container ${name} exists on ${node}`, (view) => containerNamed(view, node, name));
-
-export const portIsPublished = (port: string, node: string): Check =>
-  fact(english`a running container publishes port ${port} on ${node}`, (view) =>
-    containerOnPort(view, node, port),
-  );
-
-export const hasReplicas = (name: string, count: string): Check =>
-  fact(
-    english`service ${name} is scaled to ${count}`,
-    (view) => serviceNamed(view, name)?.Spec.Mode.Replicated?.Replicas === Number(count),
-  );
-
-/** The node's own view, since the managers go on listing a node that has left. While its daemon is down, either holds. */
-export const isInSwarm = (node: string, isMember: boolean): Check =>
-  fact(
-    isMember ? english`${node} is in the swarm` : english`${node} is not in a swarm yet`,
-    ({ screens }) => {
-      const state = screens[node]?.info?.Swarm?.LocalNodeState;
-      return state === undefined || (state !== 'inactive') === isMember;
-    },
-  );
 
 export const fileExists = (path: string, node: string): Check =>
   commandCheck({ node, text: `test -e ${path}` }, english`the file ${path} exists on ${node}`);

@@ -5,7 +5,7 @@
 import { SECOND_US } from '../../lib/base';
 import { leaderOf, type LabView } from '../../sim/conditions';
 import type { SolutionLine } from '../lab';
-import type { LabObject } from './derive';
+import type { LabObject } from '../effects/state';
 import { stateOf, type Trouble, type Watch } from './watch';
 
 export type Repair =

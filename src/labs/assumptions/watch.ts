@@ -5,10 +5,11 @@
 import { clusterOf, leaderOf, serviceNamed } from '../../sim/conditions';
 import type { CheckResult, LabView } from '../../sim/conditions';
 import type { Check, Lab, LabCommand, LabStep } from '../lab';
-import { commandsAfter, stepDone, type LabProgress } from '../progress';
+import { commandsAfter, openPredictions, stepDone, type LabProgress } from '../progress';
 import { scriptKey } from '../script';
-import { isChange } from './command-line';
-import { premisesOf, type Assumption, type Claim, type LabObject, type Premises } from './derive';
+import { partsOfLines, type Rehearsal } from '../effects/rehearsal';
+import type { LabObject } from '../effects/state';
+import { premisesOf, type Assumption, type Claim, type Premises } from './derive';
 import { containerNamed, containerOnPort, topicOf } from './facts';
 
 export type Trouble =
@@ -31,14 +32,13 @@ export const NEW_WATCH: Watch = { held: [], broken: [] };
 
 export interface Situation {
   readonly lab: Lab;
+  /** The steps that have been rehearsed so far. */
+  readonly rehearsal: Rehearsal;
   readonly progress: LabProgress;
   readonly view: LabView;
   /** Whether the learner has begun to work on the step. */
   readonly isTouched: boolean;
 }
-
-const openPredictions = ({ parts }: LabStep, { outcomes }: LabProgress) =>
-  parts.flatMap(({ kind }, i) => (kind === 'prediction' && outcomes?.[i] !== 'known' ? i : []));
 
 /** Whether the step opens with a prediction whose command hasn't run, so that nothing should have changed yet. */
 function awaitsFirstTest(step: LabStep, progress: LabProgress): boolean {
@@ -53,16 +53,15 @@ function awaitsFirstTest(step: LabStep, progress: LabProgress): boolean {
 
 function watched(
   watch: Watch,
-  { lab, progress, isTouched }: Omit<Situation, 'view'>,
+  { lab, rehearsal, progress, isTouched }: Omit<Situation, 'view'>,
 ): Assumption[] {
   const step = lab.steps[progress.step];
   if (!step) return [];
   const isSolved = isTouched && stepDone(step, progress);
   if (isSolved && openPredictions(step, progress).length === 0) return [];
-  const isPremise = ({ object }: Assumption) =>
-    (object?.kind === 'container' || object?.kind === 'image') && awaitsFirstTest(step, progress);
+  const isPremise = ({ isTested }: Assumption) => isTested && awaitsFirstTest(step, progress);
   const isDue = ({ goal }: Assumption) => goal === undefined || progress.results[goal]?.done;
-  return premisesOf(lab, progress.step)
+  return premisesOf(lab, rehearsal, progress.step)
     .assumptions.filter(isDue)
     .filter(
       (each) =>
@@ -78,7 +77,7 @@ export const watchedScripts = (watch: Watch, situation: Omit<Situation, 'view'>)
   watched(watch, situation).flatMap(({ check }) => (check.script ? check : []));
 
 export function watchStep(watch: Watch, situation: Situation): Watch {
-  const { lab, progress, view } = situation;
+  const { lab, rehearsal, progress, view } = situation;
   const step = lab.steps[progress.step];
   if (!step) return NEW_WATCH;
   const all = watched(watch, situation);
@@ -90,7 +89,8 @@ export function watchStep(watch: Watch, situation: Situation): Watch {
   const [assumption] = broken;
   const trouble: Trouble | undefined = assumption
     ? { kind: 'false', assumption, result: assumption.check.evaluate(view) }
-    : (obstacleIn(step, premisesOf(lab, progress.step), situation) ?? skippedIn(step, progress));
+    : (obstacleIn(step, premisesOf(lab, rehearsal, progress.step), situation) ??
+      skippedIn(step, situation));
   return { held, broken, trouble, hasHadTrouble: watch.hasHadTrouble || trouble !== undefined };
 }
 
@@ -101,30 +101,34 @@ function canJudge({ check: { script }, needsLeader, object }: Assumption, view: 
 }
 
 /** Withholds verdicts during trouble. Afterward, the commands that test an open prediction must run again. */
-export function withTrouble(lab: Lab, before: LabProgress, { trouble }: Watch): LabProgress {
-  const { grounds } = premisesOf(lab, before.step);
+export function withTrouble(situation: Situation, { trouble }: Watch): LabProgress {
+  const { lab, rehearsal, progress: before, view } = situation;
+  const { grounds } = premisesOf(lab, rehearsal, before.step);
   const progress = before.grounds === grounds ? before : { ...before, grounds };
   const step = lab.steps[progress.step];
   if (!step || Boolean(progress.isOffTrack) === Boolean(trouble)) return progress;
   if (trouble) return { ...progress, isOffTrack: true };
   const stale = openPredictions(step, progress).flatMap((at) => commandsAfter(step, at));
   const runs = Object.entries(progress.runs ?? {}).filter(([at]) => !stale.includes(Number(at)));
-  return { ...progress, isOffTrack: false, runs: Object.fromEntries(runs) };
+  const voidedAt = view.commands?.at(-1)?.events[0]!.at;
+  return { ...progress, isOffTrack: false, voidedAt, runs: Object.fromEntries(runs) };
 }
 
-function skippedIn(step: LabStep, progress: LabProgress): Trouble | undefined {
+function skippedIn(step: LabStep, { progress, rehearsal }: Situation): Trouble | undefined {
   const { runs = {}, results } = progress;
-  // The learner may have made the same change with a command of their own.
+  // The learner may have made the change in a way that only the goals can see.
   const effects = results.filter((_, i) => step.checks[i]!.script ?? topicOf(step.checks[i]!));
   if (effects.length > 0 && effects.every(({ done }) => done)) return undefined;
+  const changes = partsOfLines(step).filter((_, i) => rehearsal[progress.step]?.lines[i]?.isChange);
   for (const at of openPredictions(step, progress)) {
-    const tested = commandsAfter(step, at).findLast((i) => runs[i]) ?? 0;
+    // Changes can be made in any order.
+    const tests = commandsAfter(step, at).filter(
+      (i, n, all) => n === all.length - 1 || !changes.includes(i),
+    );
+    const tested = tests.findLast((i) => runs[i]) ?? 0;
     for (const [i, part] of step.parts.slice(0, tested).entries()) {
-      if (part.kind !== 'command' || runs[i]) continue;
-      const { command } = part;
-      // A fault can also be injected with the mouse.
-      if (isChange(command.text) && !/^chaos [^;]*$/.test(command.text))
-        return { kind: 'skipped', command };
+      if (part.kind === 'command' && !runs[i] && changes.includes(i))
+        return { kind: 'skipped', command: part.command };
     }
   }
   return undefined;

@@ -52,7 +52,7 @@ export const COMMAND_SENTENCES: typeof SENTENCES = [
     ([node = '', verb, commands = '', output], view) => {
       const typed = commands.split('" or "');
       const outcomesIn = (trace: CommandTrace) =>
-        typed.flatMap((command) => runOutcomes(trace, node, command));
+        typed.flatMap((command) => runOutcomes(trace, node, command, view));
       // The expected output may be an error, or come from a command that never ends, such as `docker logs -f`.
       const mustSucceed = verb === 'ran' && output === undefined;
       return yes(isDone({ node, outcomesIn, mustSucceed, output, typed }, view));

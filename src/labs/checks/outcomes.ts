@@ -9,10 +9,17 @@ import {
   type CommandFacts,
   type DockerCall,
 } from '../../model/commands/facts';
+import type { LabView } from '../../sim/conditions/view';
+import {
+  asRestart,
+  baseName,
+  familyOf,
+  inCommonForm,
+  isSwarmWide,
+  portsIn,
+} from '../effects/synonyms';
 
 export type Outcome = 'running' | 'succeeded' | 'failed';
-
-const baseName = (path: string) => path.slice(path.lastIndexOf('/') + 1);
 
 const hasAll = (words: readonly string[], wanted: readonly string[]) =>
   wanted.every((each) => words.some((word) => word === each || baseName(word) === each));
@@ -49,6 +56,8 @@ function isCall(
   { command, words, flags, args, usage }: DockerCall,
   wanted: readonly string[],
 ): boolean {
+  if (command === 'inspect' && wanted[1] === 'inspect')
+    return !usage && hasAll(args, wanted.slice(2));
   const isAnyInspect = wanted[0] === 'inspect' && command.endsWith(' inspect');
   const name = isAnyInspect ? ['inspect'] : (SYNONYMS.get(command) ?? command).split(' ');
   const given = [...words, ...flags.map(([flag]) => `--${flag}`)];
@@ -60,25 +69,55 @@ function isCall(
   return !usage && isNamed && areOwn && hasAll(given, rest);
 }
 
+/** Whether a program does the wanted one's job. Any viewer can show a file, but in a pipe it's only a filter. */
+function standsIn(name: string, wanted: string, { lines }: CommandFacts): boolean {
+  if (familyOf(name) !== familyOf(wanted)) return false;
+  return (
+    familyOf(name) !== 'cat' || (wanted === 'cat' && !lines.some(({ text }) => /\||<</.test(text)))
+  );
+}
+
+/** Whether two managers follow the same leader, so that it makes no difference which of them is asked. */
+function areAlike(a: string, b: string, { screens }: LabView): boolean {
+  const [first, second] = [a, b].map((node) => screens[node]?.raft?.leader);
+  return Boolean(first) && first === second;
+}
+
 /** `command` is a program or a `docker` subcommand, followed by arguments that it must have, in any order. */
-export function runOutcomes(trace: CommandTrace, node: string, command: string): Outcome[] {
+export function runOutcomes(
+  trace: CommandTrace,
+  node: string,
+  command: string,
+  view: LabView,
+): Outcome[] {
   const facts = commandFacts(trace);
   const [program = '', ...args] = command.trim().split(/\s+/);
   const isReal = isFromRealShell(facts);
   const started = (matches: (argv: readonly string[]) => boolean) =>
     programsOn(trace, node).flatMap((argv) => (matches(argv) ? lineOutcome(facts) : []));
+  // A fault has the same effect from any node, and with the mouse.
+  if (
+    program === 'chaos' &&
+    args.length > 1 &&
+    facts.faults.some((fault) => hasAll([fault.verb, ...fault.args], args))
+  )
+    return ['succeeded'];
+  const isProgram = (name: string) => baseName(name) === program || standsIn(name, program, facts);
   if (program !== 'docker')
     return started(([name = '', ...rest]) =>
       isReal && name === 'docker'
         ? hasAll(rest, [program, ...args]) && rest.some((word) => /^(exec|run)$/.test(word))
-        : baseName(name) === program && hasAll(rest, args),
+        : isProgram(name) && hasAll(rest, args),
     );
   const wanted = args.length > 0 ? inFull(args) : [];
   // A real shell can't parse a `docker` command whose arguments it has yet to expand.
   if (isReal && facts.docker.length === 0)
     return started(([name, ...rest]) => name === program && hasAll(inFull(rest), wanted));
   return facts.docker
-    .filter((call) => call.node === node && isCall(call, wanted))
+    .filter((call) => call.node === node || (isSwarmWide(call) && areAlike(call.node, node, view)))
+    .filter((call) =>
+      [call, inCommonForm(call), ...asRestart(call, facts)].some((each) => isCall(each, wanted)),
+    )
     .map(({ status }) => (status === 0 ? 'succeeded' : status ? 'failed' : lineOutcome(facts)));
 }
 
@@ -95,19 +134,4 @@ export function requestOutcomes(trace: CommandTrace, node: string, port: number)
       if (isAnswered) return 'succeeded';
       return facts.status === undefined ? 'running' : 'failed';
     });
-}
-
-const DEFAULT_PORTS: ReadonlyMap<string, number> = new Map([
-  ['curl', 80],
-  ['wget', 80],
-  ['redis-cli', 6379],
-]);
-
-/** The ports that a client's arguments name, or else its default port. */
-function portsIn(argv: readonly string[]): number[] {
-  const at = argv[0] === 'docker' ? argv.findIndex((word) => DEFAULT_PORTS.has(word)) : 0;
-  const standard = DEFAULT_PORTS.get(argv[at] ?? '');
-  if (standard === undefined) return [];
-  const named = argv.slice(at).flatMap((word) => /:(\d+)(?:\/|$)/.exec(word)?.[1] ?? []);
-  return named.length > 0 ? named.map(Number) : [standard];
 }

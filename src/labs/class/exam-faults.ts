@@ -1,8 +1,8 @@
 /** Faults in an exam. A crash can move tasks or stop a container, and so meet a goal without the work. */
 import type { CommandTrace } from '../../api';
 import { commandFacts } from '../../model';
-import { callsIn, textOf } from '../assumptions/command-line';
-import type { Lab, LabStep } from '../lab';
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
+import { textOf, type Lab, type LabStep } from '../lab';
 import { squeeze } from '../progress';
 
 /** The times of the `chaos` actions that weren't the lab's own, whether typed or not. Traffic isn't a fault. */
@@ -21,5 +21,5 @@ export function addedFaults(lab: Lab, traces: readonly CommandTrace[]): number[]
 /** Whether injecting or repairing a fault is part of the step's work. */
 export const asksForFault = ({ solution }: LabStep): boolean =>
   solution
-    .flatMap((line) => callsIn(textOf(line)))
-    .some(({ name }) => name.startsWith('chaos ') && name !== 'chaos traffic');
+    .flatMap((line) => commandsOfScript(textOf(line)))
+    .some(({ words }) => words[0] === 'chaos' && words[1] !== 'traffic');

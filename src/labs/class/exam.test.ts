@@ -77,7 +77,7 @@ describe('the students’ copy', () => {
       );
       expect(questionsOf(lab).filter(({ sealed, after }) => !sealed || after)).toEqual([]);
       expect(goalObjects(lab, startLab(lab))).toEqual([]);
-      expect(lab.steps.flatMap((_, i) => premisesOf(lab, i).assumptions)).toEqual([]);
+      expect(lab.steps.flatMap((_, i) => premisesOf(lab, [], i).assumptions)).toEqual([]);
     },
   );
 

@@ -14,7 +14,7 @@ import type { SavedRun } from '../../sim/loop';
 import { goalOf, reasonText } from '../check-words';
 import { playSurvivals } from '../checks/survival-runs';
 import type { Check, LabStep } from '../lab';
-import { isRightGiven, notePrinted, startLab, type LabProgress } from '../progress';
+import { isByLearner, isRightGiven, notePrinted, startLab, type LabProgress } from '../progress';
 import type { Part } from './assignment';
 import { errorMessage, type Failure } from './errors';
 import { addedFaults, asksForFault } from './exam-faults';
@@ -222,8 +222,8 @@ export class Examination {
     return check.evaluate({
       ...this.replayer.view,
       commands: this.replayer.traces?.filter((trace) => {
-        const { isTyped, at } = commandFacts(trace);
-        return isTyped && at >= startedAt;
+        const facts = commandFacts(trace);
+        return isByLearner(facts) && facts.at >= startedAt;
       }),
       printed: this.printed.get(step)?.printed ?? {},
     });

@@ -66,14 +66,14 @@ it('removes the help that an assignment rules out', () => {
   ]);
 });
 
-it('varies names only in code, and ports and nodes everywhere', () => {
+it('varies names only in code, and ports and nodes everywhere', async () => {
   const text = `${SMALL_LAB.replace('nodes: 1', 'nodes: 3').replaceAll('~~~run', '~~~run node1')}
 ## Break it
 node2 (192.168.0.12) fails.
 ~~~chaos
 crash node2
 ~~~`;
-  const variation = grading.candidatesIn(parseLab('', text));
+  const variation = await grading.candidatesIn(parseLab('', text));
   expect(variation).toEqual({ names: ['web'], ports: [8080], nodes: [2, 3] });
   const [[, varied]] = grading.varyFiles([['lab.md', text]], variation, '00000201') as [
     [string, string],

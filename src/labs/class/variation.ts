@@ -3,9 +3,10 @@
  * may hit a different node. A variant is made by text substitution, which can break a lab, so `chooseVariation`
  * tests that a sample variant is still solvable.
  */
+import type { Call } from '../command-calls';
 import { LAB_FILE } from '../format/problems';
 import { readLab } from '../format/read-lab';
-import { solutionOf, type Lab } from '../lab';
+import { solutionOf, textOf, type Lab } from '../lab';
 import { languageOfFile } from '../translation/po-files';
 import { MAX_VARIED, substitutionsOf, type FileList, type Variation } from './substitutions';
 
@@ -48,26 +49,35 @@ function inCode(markdown: string, change: (code: string) => string): string {
 }
 
 /** Finds the object names, ports and nodes in a lab that look safe to change for each student. */
-export function candidatesIn(lab: Lab): Variation {
-  const acts = [lab, ...lab.steps].flatMap(({ setup }) => setup);
-  const scripts = acts.flatMap((act) => (act.kind === 'script' ? act.text : []));
-  const code = [
-    ...scripts,
-    ...acts.flatMap((act) => (act.kind === 'chaos' ? `chaos ${act.line}` : [])),
-    ...solutionOf(lab).flatMap((line) => {
-      if (line.kind === 'chaos') return `chaos ${line.line}`;
-      return line.kind === 'command' ? line.command.text : [];
-    }),
-  ].join('\n');
-  const found = (pattern: RegExp) => [...new Set([...code.matchAll(pattern)].map(([, it]) => it!))];
+export async function candidatesIn(lab: Lab): Promise<Variation> {
+  // The parser is the whole `docker` client, which only a teacher's page needs.
+  const { callsIn, hostPortOf } = await import('../command-calls');
+  const texts = [
+    ...[lab, ...lab.steps]
+      .flatMap(({ setup }) => setup)
+      .flatMap((act) =>
+        act.kind === 'file' ? [] : act.kind === 'script' ? act.text : textOf(act),
+      ),
+    ...solutionOf(lab).map(textOf),
+  ];
+  const [code, calls] = [texts.join('\n'), texts.flatMap(callsIn)];
+  const found = (pattern: RegExp, pick: (call: Call) => readonly (string | undefined)[]) =>
+    [...new Set(calls.flatMap(pick))].flatMap((word = '') => pattern.exec(word)?.[0] ?? []);
+  const images = found(/^[^:]+/, ({ name, args }) =>
+    /^(container|service) (run|create)$/.test(name) ? [args[0]] : [],
+  );
   // Don't vary a name that is also used for an image, for a directory or within a longer name, because those
   // uses would be renamed too.
   const isAmbiguous = (name: string) =>
     new RegExp(`[^/]/${name}\\b|_${name}\\b|\\b${name}(_|:latest|:\\d+\\.)`).test(code) ||
-    new RegExp(`--name ${name} (-\\S+ (\\S*[\\d=:]\\S* )?)*${name}(:|\\s|$)`).test(code);
-  const names = found(/(?:--name[ =]|(?:volume|network) create )([a-z][a-z\d-]{1,30})(?=\s|$)/g);
-  const ports = found(/(?:-p |--publish(?:-add)?[ =])(?:published=)?([1-9]\d{3})[:,]/g);
-  const hit = found(/chaos (?:crash|freeze|cut|partition|disk-full)\b.*?\bnode([2-9])\b/g)[0];
+    images.includes(name);
+  const names = found(/^[a-z][a-z\d-]{1,30}$/, ({ name, flags, args }) =>
+    /^(volume|network) create$/.test(name) ? args : [new Map(flags).get('name')],
+  );
+  const ports = found(/^[1-9]\d{3}$/, ({ flags }) => flags.map(hostPortOf));
+  const [hit] = found(/(?<=\bnode)[2-9]\b/, ({ name, args }) =>
+    /^chaos (crash|freeze|cut|partition|disk-full)$/.test(name) ? args : [],
+  );
   const peer = hit === '2' ? 3 : 2;
   return {
     names: names.filter((name) => !isAmbiguous(name)).slice(0, MAX_VARIED),
@@ -91,7 +101,7 @@ export async function chooseVariation(
   const none: Variation = { names: [], ports: [], nodes: [] };
   const written = read(files).lab!;
   // Vary nothing if the lab starts from a saved run, because that run contains the original names.
-  const all = written.run === undefined ? candidatesIn(written) : none;
+  const all = written.run === undefined ? await candidatesIn(written) : none;
   const tried = new Set([JSON.stringify(none)]);
   for (const variation of [all, { ...all, nodes: [] }, { ...all, names: [] }]) {
     if (tried.has(JSON.stringify(variation))) continue;

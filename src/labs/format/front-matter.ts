@@ -2,11 +2,11 @@
  * A lab's front matter: the settings between two `---` lines at the top. All are optional.
  * Untranslated: its messages are for lab authors.
  */
+import { nearest } from '../../lib/base';
 import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api';
 import { versionNamed } from '../../api/versions';
 import type { LabSettings } from '../lab';
 import { CONTROL_NAMES, VIEW_NAMES } from '../screen-names';
-import { nearest } from './near';
 import { Problems } from './problems';
 import { settingValue, type ValueKind } from './setting-value';
 import { listOf, unknownWord, viewNamed } from './show';

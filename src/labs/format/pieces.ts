@@ -3,9 +3,9 @@
  * Blocks in any other language are prose.
  * Untranslated: its messages are for lab authors.
  */
+import { distance, nearest } from '../../lib/base';
 import { checkFences, type Heading, type MarkdownNode } from './markdown-nodes';
 import { splitMarkdown, type Prose } from './markdown-split';
-import { distance, nearest } from './near';
 import { AS_CODE, Problems } from './problems';
 import { formatOf, isKnown, LATEST_FORMAT, namesOf, newerName, type Name } from './vocabulary';
 

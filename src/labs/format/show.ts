@@ -2,11 +2,11 @@
  * Parser for the `show` block, which sets a step's view, pane sizes and highlighted objects.
  * Untranslated: its messages are for lab authors.
  */
+import { nearest } from '../../lib/base';
 import { parseCheck, plainSentence } from '../check';
 import { objectsOf } from '../goal-objects';
 import type { LabShow } from '../lab';
 import { FORMER_VIEW_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../screen-names';
-import { nearest } from './near';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 import { namesOf, newerName } from './vocabulary';

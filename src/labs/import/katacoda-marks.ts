@@ -4,7 +4,7 @@
  * and mark each line of a multi-line block separately.
  * Untranslated: its messages are for lab authors.
  */
-import { nearest } from '../format/near';
+import { nearest } from '../../lib/base';
 import { enclosed, splitEnclosed } from './enclosed';
 import { pathIn } from './folders';
 import { fileOfBlock, takeForEditor } from './katacoda-files';

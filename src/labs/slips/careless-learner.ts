@@ -2,17 +2,24 @@
 import { isLarge } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts } from '../../model';
+import type { Source } from '../../model/why';
 import { keysOfLine } from '../../sim/script';
 import { playAction } from '../../host/play-script';
+import { adviceOn, typedOf, type Advice } from '../advice/advise';
+import { fixFor } from '../advice/goal-fix';
 import {
+  awaitedProbes,
+  followEffects,
   NEW_WATCH,
   repairsFor,
   repairStep,
   watchedScripts,
   watchStep,
   withTrouble,
+  type Rehearsal,
 } from '../assumptions';
 import type { Trouble } from '../assumptions/watch';
+import { cardsOf, followCards, heldCommand, openCard } from '../cards';
 import {
   fileOf,
   shellName,
@@ -30,6 +37,7 @@ import { statesOf } from './states';
 
 export interface ForkableCluster extends LabCluster {
   fork(): ForkableCluster;
+  source(): Source;
   /** This cluster's copy of a terminal that was opened before the fork. */
   adopt(terminal: LabTerminal): LabTerminal;
 }
@@ -65,6 +73,7 @@ export class CarelessLearner extends Learner {
   constructor(
     lab: Lab,
     readonly cluster: ForkableCluster,
+    readonly rehearsal: Rehearsal,
   ) {
     super(lab, cluster);
   }
@@ -81,9 +90,33 @@ export class CarelessLearner extends Learner {
     return this.watch.trouble;
   }
 
+  /** What keeps the step's last card from opening, if anything does. */
+  get hold(): string | undefined {
+    const { lab, step, progress } = this;
+    const open = openCard(step, progress);
+    if (open === cardsOf(step).length - 1) return undefined;
+    const text = heldCommand(lab, progress)?.text.replace(/\s*\\?\n\s*/g, ' ');
+    // untranslated: for lab authors
+    return `card ${open + 1} is ${progress.cards?.hold}${text ? ` at "${text}"` : ''}`;
+  }
+
+  /** What the adviser says about the latest command. */
+  async advice(): Promise<Advice | undefined> {
+    const source = this.cluster.source();
+    const last = source.commands!.findLast(({ isTyped, within }) => isTyped && !within);
+    const situation = { ...this.situation(), view: this.view() };
+    return last && adviceOn({ source, last: typedOf(last), situation });
+  }
+
+  /** The fix that comes with a piece of advice. */
+  fix(advice: Advice) {
+    const situation = { ...this.situation(), view: this.view() };
+    return fixFor({ sandbox: () => this.cluster.sandbox!() }, advice, situation);
+  }
+
   fork(): CarelessLearner {
     const cluster = this.cluster.fork();
-    const copy = new CarelessLearner(this.lab, cluster);
+    const copy = new CarelessLearner(this.lab, cluster, this.rehearsal);
     for (const [name, { node, terminal }] of this.terminals)
       copy.terminals.set(name, { node, terminal: cluster.adopt(terminal) });
     const { progress, lastCommand, watch, isTouched, patienceUs } = this;
@@ -126,7 +159,7 @@ export class CarelessLearner extends Learner {
       if (this.cluster.now - start > HASTE_US) this.slow.add(move);
       const isOk = move.kind !== 'command' || !this.hasFailed();
       this.played.set(move, isOk || this.played.get(move) === true);
-      if (this.awaitsVerdict()) await this.inspect();
+      if (this.awaitsVerdict() || this.probes().length > 0) await this.inspect();
       else await this.look(false);
     }
   }
@@ -183,7 +216,7 @@ export class CarelessLearner extends Learner {
   /** Evaluates the assumptions and the goals, including those that are scripts. */
   async inspect(): Promise<void> {
     const scripts: Record<string, number> = {};
-    for (const { script } of watchedScripts(this.watch, this.situation())) {
+    for (const { script } of [...watchedScripts(this.watch, this.situation()), ...this.probes()]) {
       const command = scriptCommand(await this.fill(script!.text));
       const { exitCode } = await this.cluster.attempt(script!.node, command, SCRIPT_US);
       if (exitCode !== undefined) scripts[scriptKey(script!)] = exitCode;
@@ -194,6 +227,11 @@ export class CarelessLearner extends Learner {
   override async look(withScripts: boolean, scripts = {}): Promise<void> {
     const view = this.watchPremises(scripts);
     await this.evaluate(view, withScripts);
+    const { lab, step, progress } = this;
+    // The goals that have just been met can vouch for a command.
+    this.progress = followEffects(step, this.rehearsal[progress.step], progress, view);
+    if (this.progress !== progress) await this.evaluate(this.watchPremises(scripts), false);
+    this.progress = followCards(lab, this.progress, view.commands?.map(commandFacts));
     for (const [at, outcome] of Object.entries(this.progress.outcomes ?? {})) {
       if (outcome !== 'known' || this.verdicts.has(Number(at))) continue;
       this.verdicts.set(Number(at), { states: statesOf(view), played: new Map(this.played) });
@@ -244,9 +282,11 @@ export class CarelessLearner extends Learner {
   private watchPremises(scripts = {}) {
     this.readTerminals();
     const view = { ...this.view(), scripts };
+    const { step, progress } = this;
+    this.progress = followEffects(step, this.rehearsal[progress.step], progress, view);
     this.watch = watchStep(this.watch, { ...this.situation(), view });
     this.alarm ??= this.trouble;
-    this.progress = withTrouble(this.lab, this.progress, this.watch);
+    this.progress = withTrouble({ ...this.situation(), view }, this.watch);
     return view;
   }
 
@@ -271,7 +311,13 @@ export class CarelessLearner extends Learner {
     return this.step.parts.some(({ kind }, i) => kind === 'prediction' && !this.verdicts.has(i));
   }
 
+  private probes(): Check[] {
+    const { step, progress, isTouched } = this;
+    return isTouched ? awaitedProbes(step, this.rehearsal[progress.step], progress) : [];
+  }
+
   private situation() {
-    return { lab: this.lab, progress: this.progress, isTouched: this.isTouched };
+    const { lab, rehearsal, progress, isTouched } = this;
+    return { lab, rehearsal, progress, isTouched };
   }
 }

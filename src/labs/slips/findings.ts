@@ -1,8 +1,8 @@
 /** The findings of `drydock labs --slips`, and their wording. Untranslated: its messages are for lab authors. */
 import { word, type Wording } from '../../lib/base';
-import { textOf } from '../assumptions/command-line';
 import type { Trouble } from '../assumptions/watch';
 import { oneLine, troubleText } from '../assumptions/words';
+import { textOf } from '../lab';
 import type { Slip } from './slips';
 
 export type Finding = { readonly line: number } & (

@@ -1,11 +1,7 @@
 /** Tests that `drydock labs --slips` finds planted faults, and none in the beginner path's one-node labs. */
 import { expect, test } from 'vitest';
-import { versionNamed } from '../../api/versions';
-import { inlineMachines } from '../../bin/labs/inline-machines';
-import { InlineCluster } from '../../host/inline';
-import { MAX_NODES_PLAYED } from '../../testing/own-labs';
+import { labCluster } from '../../testing/lab-cluster';
 import { sample } from '../../testing/sample';
-import { enginesOf } from '../engines';
 import { allLabs } from '../every-lab';
 import { parseLab } from '../format/read-lab';
 import type { Lab } from '../lab';
@@ -13,17 +9,8 @@ import { findingText } from './findings';
 import { findSlips, type StepReport } from './search';
 
 async function search(lab: Lab) {
-  const { seed, managers, containerStartUs } = lab;
-  const cluster = new InlineCluster({
-    seed,
-    nodes: Math.min(lab.nodes, MAX_NODES_PLAYED),
-    ...(managers && { managers }),
-    ...(containerStartUs && { containerStartUs }),
-    hub: 'real',
-    engineVersion: versionNamed(enginesOf(lab)[0])!,
-  });
   const reports: StepReport[] = [];
-  for await (const report of findSlips(lab, inlineMachines(cluster))) reports.push(report);
+  for await (const report of findSlips(lab, labCluster(lab))) reports.push(report);
   expect(reports).not.toEqual([]);
   return reports.flatMap(({ findings }) => findings);
 }
@@ -114,11 +101,26 @@ test('so is one that is false only while a command runs', async () => {
     block('run', 'docker run -d --name web nginx'),
     block('check', 'container web is running on node1'),
     '## Use',
-    // The guide doesn't read command substitutions, so it expects web to keep running.
-    block('run', 'echo $(docker pause web; sleep 1; docker unpause web)'),
-    block('check', 'node1 ran "docker unpause"'),
+    // A rehearsal doesn't look at the cluster during a command, and takes this one for a query.
+    block('assume', 'node1 runs no containers of alpine'),
+    block('run', 'docker run --rm alpine sleep 1'),
+    block('check', 'node1 ran "docker run"'),
   );
   expect(found).toEqual(['false-alarm: ## Use']);
+});
+
+test('a flag’s value isn’t taken for a name', async () => {
+  const create = (name: string) => [
+    `## Create ${name}`,
+    block('run', `docker network create -d overlay ${name}`),
+    block('check', `network ${name} exists on node1`),
+  ];
+  const found = await planted(
+    block('setup', 'docker swarm init'),
+    ...create('back'),
+    ...create('front'),
+  );
+  expect(found).toEqual([]);
 });
 
 const LABS = allLabs().filter(({ path, nodes }) => path === 'containers' && nodes === 1);

@@ -4,12 +4,13 @@
  */
 import { SECOND_US } from '../../lib/base';
 import { leaderOf } from '../../sim/conditions';
-import { callsIn, textOf, type Call } from '../assumptions/command-line';
 import { premisesOf } from '../assumptions/derive';
-import type { Lab, LabStep } from '../lab';
+import { callsIn, type Call } from '../command-calls';
+import { rehearse } from '../effects/rehearse';
+import { textOf, type Lab, type LabStep } from '../lab';
 import { CarelessLearner, type ForkableCluster, type Verdict } from './careless-learner';
 import type { Finding } from './findings';
-import { isChanging, slipsIn, undoingsOf, type Slip } from './slips';
+import { slipsIn, undoingsOf, type Slip } from './slips';
 import { fingerprintOf } from './states';
 import { weakGoals } from './weak-goals';
 
@@ -62,7 +63,7 @@ export async function* findSlips(lab: Lab, cluster: ForkableCluster): AsyncGener
 }
 
 async function playIntended(lab: Lab, cluster: ForkableCluster): Promise<Intended[]> {
-  const learner = new CarelessLearner(lab, cluster);
+  const learner = new CarelessLearner(lab, cluster, await rehearse(lab, cluster.fork()));
   learner.watchesClosely = true;
   await learner.begin();
   const path: Intended[] = [];
@@ -98,12 +99,19 @@ async function playIntended(lab: Lab, cluster: ForkableCluster): Promise<Intende
 
 function slipsAt(lab: Lab, path: readonly Intended[], index: number): Slip[] {
   const { before, start, verdicts, slow } = path[index]!;
-  const { step } = start;
+  const { step, rehearsal } = start;
   const view = before.view();
   const manager = leaderOf(view.screens)?.name ?? start.cluster.nodes[0]!;
-  const lines = index === 0 ? [] : undoingsOf(view, premisesOf(lab, index).objects, manager);
+  const lines =
+    index === 0 ? [] : undoingsOf(view, premisesOf(lab, rehearsal, index).objects, manager);
   const undoings = lines.flatMap((line): Slip[] => {
-    const early = { kind: 'undo', isEarly: true, line, moves: step.solution } as const;
+    const early = {
+      kind: 'undo',
+      isEarly: true,
+      isChange: true,
+      line,
+      moves: step.solution,
+    } as const;
     // Reset takes back whatever happens inside a step, but not a verdict that the learner has read.
     const late = { ...early, isEarly: false, moves: [line, ...step.solution] };
     return verdicts.size > 0 ? [early, late] : [early];
@@ -111,7 +119,7 @@ function slipsAt(lab: Lab, path: readonly Intended[], index: number): Slip[] {
   // For the same reason, a slip inside the last step can only harm a prediction.
   if (index === path.length - 1 && verdicts.size === 0) return undoings;
   const running = start.cluster.nodes.filter((node) => view.screens[node]?.power === 'on');
-  const slips = slipsIn(step, running).filter(
+  const slips = slipsIn(step, rehearsal[index]!.lines, running).filter(
     ({ kind, line }) => kind !== 'interrupt' || slow.has(line),
   );
   return [...slips, ...undoings];
@@ -124,10 +132,10 @@ const VISIBLE =
 const REPEATABLE =
   /^(image |network |volume |secret |config |compose (up|down)|container run|chaos )/;
 
-function mayHide({ kind, line }: Slip): boolean {
+function mayHide({ kind, line, isChange }: Slip): boolean {
   const isPlain = ({ name }: Call) =>
     VISIBLE.test(name) || (kind === 'twice' && REPEATABLE.test(name));
-  return line.kind === 'write' || (isChanging(line) && !callsIn(textOf(line)).every(isPlain));
+  return line.kind === 'write' || (isChange && !callsIn(textOf(line)).every(isPlain));
 }
 
 const keyOf = ({ line }: Slip) => JSON.stringify(line);
@@ -236,7 +244,7 @@ function unfoundedLine(
   );
   const isLeftOut =
     slip.kind === 'skip' &&
-    isChanging(slip.line) &&
+    slip.isChange &&
     intended.played.has(slip.line) &&
     !actual.played.has(slip.line);
   const isUnfounded =

@@ -1,9 +1,10 @@
 /** The slips that beginners make, as changed copies of a step's solution. */
 import type { LabView } from '../../sim/conditions';
 import { clusterOf } from '../../sim/conditions';
-import { callsIn, hostPortOf, isChange, PUBLISH, textOf } from '../assumptions/command-line';
-import type { LabObject } from '../assumptions/derive';
-import type { LabStep, SolutionLine } from '../lab';
+import { callsIn, flagText, hostPortOf, rewritten, type Call } from '../command-calls';
+import type { Effect } from '../effects/rehearsal';
+import type { LabObject } from '../effects/state';
+import { textOf, type LabStep, type SolutionLine } from '../lab';
 
 type Command = Extract<SolutionLine, { kind: 'command' }>;
 
@@ -20,6 +21,8 @@ export type Mistake =
 export type Slip = Mistake & {
   /** The line that the slip is about. */
   readonly line: SolutionLine;
+  /** Whether that line may leave something behind, and doesn't just look. */
+  readonly isChange: boolean;
   /** What the learner does instead of the solution. */
   readonly moves: readonly Move[];
 };
@@ -29,52 +32,57 @@ export const typed = (node: string, text: string): Command => ({
   command: { node, text },
 });
 
-export const isChanging = (line: SolutionLine): boolean =>
-  line.kind === 'write' || isChange(textOf(line));
-
 /** Slips in a command that only looks can't break anything, so they matter only to a prediction. */
-export function slipsIn({ solution, parts }: LabStep, nodes: readonly string[]): Slip[] {
+export function slipsIn(
+  { solution, parts }: LabStep,
+  effects: readonly Effect[],
+  nodes: readonly string[],
+): Slip[] {
   const hasPrediction = parts.some(({ kind }) => kind === 'prediction');
-  return solution.flatMap((line, i) =>
-    (hasPrediction || isChanging(line) ? [...mistakesIn(line, nodes)] : []).map(
-      ([mistake, ...moves]) => ({
-        ...mistake,
-        line,
-        moves: [...solution.slice(0, i), ...moves, ...solution.slice(i + 1)],
-      }),
-    ),
-  );
+  return solution.flatMap((line, i) => {
+    const isChange = line.kind === 'write' || effects[i]?.isChange === true;
+    const matters = hasPrediction || isChange || !effects[i]?.actions;
+    return (matters ? [...mistakesIn(line, isChange, nodes)] : []).map(([mistake, ...moves]) => ({
+      ...mistake,
+      line,
+      isChange,
+      moves: [...solution.slice(0, i), ...moves, ...solution.slice(i + 1)],
+    }));
+  });
 }
 
 function* mistakesIn(
   line: SolutionLine,
+  isChange: boolean,
   nodes: readonly string[],
 ): Generator<[Mistake, ...Move[]]> {
   if (line.kind === 'write' || textOf(line) !== '') yield [{ kind: 'skip' }];
   if (line.kind !== 'command' || (line.typed ?? 'shell') !== 'shell') return;
   const { command } = line;
   const { text } = command;
-  if (isChanging(line)) yield [{ kind: 'twice' }, line, line];
+  if (isChange) yield [{ kind: 'twice' }, line, line];
   if (text.startsWith('chaos ')) return;
   yield [{ kind: 'interrupt' }, { kind: 'interrupt', line }];
   const node = nodes.find((each) => each !== command.node);
   if (node) yield [{ kind: 'node', wrong: node }, typed(node, text)];
-  const spliced = (from: number, to: number, middle: string): Command => ({
-    ...line,
-    command: { ...command, text: text.slice(0, from) + middle + text.slice(to) },
-  });
   for (const call of callsIn(text)) {
-    for (const { name, value, from, to } of call.flags) {
-      yield [{ kind: 'no-flag', flag: text.slice(from, to) }, spliced(from, to, '')];
-      const port = PUBLISH.test(name) && hostPortOf(value);
+    const changed = (change: Partial<Call>): Command => ({
+      ...line,
+      command: { ...command, text: rewritten(call, change) },
+    });
+    for (const [i, flag] of call.flags.entries()) {
+      const [name, value] = flag;
+      const rest = changed({ flags: call.flags.toSpliced(i, 1) });
+      yield [{ kind: 'no-flag', flag: flagText(call, flag) }, rest];
+      const port = hostPortOf(flag);
       const wrong = port ? value.replace(port, String(Number(port) + 1)) : `${value}2`;
-      if (port || (/^(--name|-t|--tag)$/.test(name) && value !== ''))
-        yield [{ kind: port ? 'port' : 'name', wrong }, spliced(from, to, `${name} ${wrong}`)];
+      const flags = call.flags.with(i, [name, wrong]);
+      if (port || name === 'name' || name === 'tag')
+        yield [{ kind: port ? 'port' : 'name', wrong }, changed({ flags })];
     }
-    const [name] = call.args;
-    const at = text.search(new RegExp(`(?<= )${name?.replace(/\W/g, '.')}(?= |$)`));
-    if (name && at > 0 && /^((network|volume|secret|config) create|stack deploy)$/.test(call.name))
-      yield [{ kind: 'name', wrong: `${name}2` }, spliced(at, at + name.length, `${name}2`)];
+    const wrong = `${call.args[0]}2`;
+    if (call.args[0] && /^((network|volume|secret|config) create|stack deploy)$/.test(call.name))
+      yield [{ kind: 'name', wrong }, changed({ args: call.args.with(0, wrong) })];
   }
 }
 

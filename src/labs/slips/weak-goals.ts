@@ -3,9 +3,9 @@
  * Untranslated: its messages are for lab authors.
  */
 import { SECOND_US, singleQuote } from '../../lib/base';
-import { callsIn, textOf } from '../assumptions/command-line';
 import { isAboutTerminal } from '../check';
-import type { Check } from '../lab';
+import { callsIn } from '../command-calls';
+import { textOf, type Check } from '../lab';
 import type { CarelessLearner } from './careless-learner';
 import type { Finding } from './findings';
 import { typed, type Move } from './slips';

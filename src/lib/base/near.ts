@@ -14,7 +14,7 @@ export function nearest(typed: string, words: Iterable<string>): string | undefi
 }
 
 /** Edit distance: counts substitutions, insertions, deletions and swaps of adjacent characters. */
-function distance(a: string, b: string): number {
+export function distance(a: string, b: string): number {
   let older: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {

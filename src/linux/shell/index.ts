@@ -15,4 +15,3 @@ export { MemoryExhausted, checkedLength, checkedElementCount, withinMemoryLimit 
 export { RegexFault } from './posix-regex-fault';
 export { behindBracket, compileRegex, linearRegex, translateRegex } from './posix-regex';
 export { UTC, type Zone, formatTime, isTime, timeFields } from './time-format';
-export { Lexer, Parser, SyntaxFault, parseNested, type Node, type SimpleNode } from './syntax';

@@ -19,6 +19,6 @@ export {
   type Account,
 } from './net/ssh/admission';
 export { APT_OF_IMAGES } from './system/docker-packages';
-export { commandsOfScript } from './script-commands';
+export { commandsOfScript } from '../shell/syntax/script-commands';
 export { ABSENT as ABSENT_TOOLS } from './host-programs';
 export { shellProgram } from '../shell';

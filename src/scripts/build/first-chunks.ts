@@ -11,7 +11,7 @@ const GUIDE = ['src/ui/guide/LabGuide.tsx', 'src/labs/texts.ts'];
 const HOST = ['src/ui/views/host/HostScene.tsx'];
 const EFFECTS = [
   'src/ui/views/overview/MotionLayer.tsx',
-  'src/ui/guide/remarks/RemarkNote.tsx',
+  'src/ui/guide/adviser/Adviser.tsx',
   'src/ui/workspace/story/StoryRow.tsx',
 ];
 

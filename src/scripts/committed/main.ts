@@ -27,6 +27,11 @@ const GENERATORS: Readonly<Record<string, Generator>> = {
     description: 'Update the list of bundled Python packages and their programs (own.json).',
     generate: async () => (await import('./pip-names')).pipNamesFiles(),
   },
+  rehearsals: {
+    description: 'Play built-in labs (all by default), and update what their commands do.',
+    operands: '[LAB...]',
+    generate: async (ids) => (await import('./rehearsals')).rehearsalFiles(ids),
+  },
   stills: {
     description: 'Play demos (all by default), and update the scenes that the gallery draws.',
     operands: '[DEMO...]',

@@ -2,7 +2,8 @@
 import { english, language, translated } from '../../i18n';
 import { memoized } from '../../lib/base';
 import { splitList, wordsOf } from '../../i18n/words';
-import { distance, nearest, labText } from '../../labs';
+import { labText } from '../../labs';
+import { distance, nearest } from '../../lib/base';
 import { commandsIn, LAB_INDEX, type LabCard } from '../../labs/catalog-index';
 import { ERROR_MESSAGES, SYNONYMS } from './search-terms';
 

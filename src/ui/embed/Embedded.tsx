@@ -6,6 +6,7 @@ import { t, translated } from '../../i18n';
 import { Canvas } from '../workspace/Canvas';
 import { Boundary } from '../errors/Boundary';
 import { lazyPart } from '../errors/lazy-part';
+import { AdviserPlace } from '../guide/adviser/AdviserPlace';
 import { Why } from '../guide/why/Why';
 import { LazyInspector } from '../views/inspector/LazyInspector';
 import { WaitingNote } from '../sharing/StallNotice';
@@ -45,6 +46,7 @@ export function Embedded({ options }: { readonly options: EmbedOptions }) {
             </Boundary>
           </div>
         )}
+        {!view && <AdviserPlace />}
         <WaitingNote />
       </main>
       {failure !== undefined && (

@@ -21,7 +21,13 @@ const LONG_ALONE = 27;
 /** Longer words may be broken anywhere. */
 const LONG_WORD = 30;
 
-export function CommandBlock({ command }: { readonly command: LabCommand }) {
+interface Props {
+  readonly command: LabCommand;
+  /** Whether to interrupt the terminal's command, which a fix can't wait for. */
+  readonly takesOver?: boolean;
+}
+
+export function CommandBlock({ command, takesOver = false }: Props) {
   // Beginners tend to type the node's name too, so hide it when there is only one node.
   const isOnly = useModel((model) => model.nodes.length === 1) && !command.slot;
   const isWaiting = useLab(isBusy);
@@ -33,7 +39,7 @@ export function CommandBlock({ command }: { readonly command: LabCommand }) {
     noteStarted();
     const files = await unwrittenFiles(currentLab(), command);
     setOffer(files.length > 0 ? { command, files } : undefined);
-    if (files.length === 0) await runCommand(command);
+    if (files.length === 0) await runCommand(command, takesOver);
   };
   return (
     <div className="command" data-long={text.length > (isOnly ? LONG_ALONE : LONG)}>

@@ -1,5 +1,5 @@
 /** A lab in the guide, one step at a time. */
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { t, translated } from '../../i18n';
 import { revealedParts, type Lab, labText } from '../../labs';
 import { lazyPart } from '../errors/lazy-part';
@@ -15,14 +15,13 @@ import { StepHelp, StepText } from './StepText';
 import { useCardInView } from './use-card-in-view';
 import { useUnread } from './use-unread';
 
-const Assumptions = lazyPart(() => import('./repair/Assumptions').then((m) => m.Assumptions));
 const Finished = lazyPart(() => import('./Finished').then((m) => m.Finished));
 const Elsewhere = lazyPart(() => import('./workshop/Elsewhere').then((m) => m.Elsewhere));
 const Lacks = lazyPart(() => import('./workshop/Lacks').then((m) => m.Lacks));
 const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Preparation));
 const RealLimit = lazyPart(() => import('./RealLimit').then((m) => m.RealLimit));
 
-export function LabGuide() {
+export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
   const lab = useLab((s) => s.lab);
   const progress = useLab((s) => s.progress);
   const preparation = useLab((s) => s.preparation);
@@ -32,6 +31,10 @@ export function LabGuide() {
   useEffect(() => {
     if (body.current) body.current.scrollTop = 0;
   }, [lab, progress.step]);
+  useEffect(() => {
+    // Without the watcher, only printed commands and goals count.
+    if (isStarted) import('./repair/run-repair').catch(console.warn);
+  }, [isStarted, progress.step]);
   const step = lab.steps[progress.step];
   useDirectedScreen(lab, step);
   useSpotlight(body);
@@ -47,7 +50,6 @@ export function LabGuide() {
       <Announcer body={body} />
       <Steps lab={lab} current={progress.step} />
       <div className="guide-body" ref={body} tabIndex={0} role="region" aria-label={t`Step`}>
-        {step && isStarted && <Assumptions />}
         {currentMode() === 'real' && <RealLimit />}
         {preparation !== undefined && <Preparation />}
         {isForeign && lab.id !== DRAFT && progress.step === 0 && step && <Lacks lab={lab} />}
@@ -58,6 +60,7 @@ export function LabGuide() {
         {step && <StepHelp lab={lab} step={step} progress={progress} />}
         {!step && (lab.steps.length > 0 ? <Finished lab={lab} /> : <NoText />)}
       </div>
+      {adviser}
       <StepActions body={body} hasMore={step !== undefined && isTextUnread} />
     </>
   );

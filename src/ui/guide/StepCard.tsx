@@ -1,11 +1,11 @@
 /** One card of a lab step. A finished card collapses to a line, and the open one says what it is waiting for. */
 import { ChevronRight } from 'lucide-react';
 import { useState, type MouseEvent, type ReactNode } from 'react';
+import { joinLines } from '../../lib/base';
 import { localized, t } from '../../i18n';
 import { heldCommand, nextCard, type CardHold, type LabPart, labText } from '../../labs';
 import { isBusy, recordProgress, useLab } from '../lesson/lab-store';
 import { CodeText } from '../kit/CodeText';
-import { joinLines } from '../terminal/typed-line';
 import { host } from '../state/cluster';
 import { resetStep } from './catch-up';
 import { lookSoon } from './lab-checks';

@@ -9,7 +9,8 @@ import {
   notePrinted,
   stepDone,
   type Check,
-  type LabStep,
+  type LabCommand,
+  type LabProgress,
 } from '../../labs';
 import { commandFacts } from '../../model';
 import { useCluster } from '../state/cluster-store';
@@ -36,8 +37,11 @@ const printed = new Map<string, string>();
 /** Whether there was output since the script checks were last asked for. */
 let hasNewOutput = false;
 const LOOK_MS = 150;
+/** A card should open as soon as a command ends. */
+const PROMPT_MS = 20;
 const LATER_MS = 1000;
 let looking: ReturnType<typeof setTimeout> | undefined;
+let dueMs = Infinity;
 
 onSurvivalTest(lookSoon);
 onPrinted((node, text) => {
@@ -51,10 +55,7 @@ onEntered((node, lines) => {
   const { lab, progress } = useLab.getState();
   const [step, at] = [lab.steps[progress.step], useCluster.getState().clock.now];
   if (!step) return;
-  const next = noteEntered(step, progress, { node, lines, at });
-  recordProgress(next);
-  const part = step.parts.findIndex((_, i) => next.runs?.[i] !== progress.runs?.[i]);
-  if (!isBusy()) void checkFiles(step, part);
+  recordProgress(withFilesChecked(progress, noteEntered(step, progress, { node, lines, at })));
 });
 useLab.subscribe(({ lab, progress, isForeign, done, assisted }, before) => {
   // Record completion now: many users close the page without pressing Next.
@@ -72,7 +73,8 @@ useLab.subscribe((state, before) => {
   if (state.progress.answered.length > before.progress.answered.length) lookSoon();
 });
 useCommands.subscribe(({ traces }, before) => {
-  if (traces !== before.traces) lookSoon();
+  if (traces !== before.traces)
+    lookSoon(traces?.at(-1)?.events.at(-1)?.event.kind === 'line-end' ? PROMPT_MS : LOOK_MS);
 });
 useCluster.subscribe((state, before) => {
   if (state.model !== before.model || state.requests !== before.requests) lookSoon();
@@ -81,16 +83,25 @@ useCluster.subscribe((state, before) => {
 });
 
 /** A command's result counts only once the files above it are known to have been written. */
-async function checkFiles({ parts }: LabStep, at: number): Promise<void> {
-  const part = parts[at];
-  if (part?.kind !== 'command' || !parts.slice(0, at).some(({ kind }) => kind === 'file')) return;
-  const { lab, progress } = useLab.getState();
+function withFilesChecked(before: LabProgress, after: LabProgress): LabProgress {
+  const { parts = [] } = useLab.getState().lab.steps[after.step] ?? {};
+  let progress = after;
+  for (const [at, part] of parts.entries()) {
+    const isNew = after.runs?.[at] && after.runs[at] !== before.runs?.[at] && !isBusy();
+    if (part.kind !== 'command' || !isNew || !parts.slice(0, at).some((each) => 'file' in each))
+      continue;
+    progress = noteFiles(progress, at, true);
+    void checkFiles(part.command, at);
+  }
+  return progress;
+}
+
+async function checkFiles(command: LabCommand, at: number): Promise<void> {
   const asked = entered;
-  recordProgress(noteFiles(progress, at, true));
-  const files = await unwrittenFiles(lab, part.command);
+  const files = await unwrittenFiles(useLab.getState().lab, command);
   if (asked !== entered || files.length > 0) return;
   recordProgress(noteFiles(useLab.getState().progress, at, false));
-  lookSoon();
+  lookSoon(0);
 }
 
 /** Reevaluates the checks as if there were new output, after script permissions change. */
@@ -100,8 +111,11 @@ export function refresh(): void {
 }
 
 export function lookSoon(afterMs = LOOK_MS): void {
-  looking ??= setTimeout(() => {
-    looking = undefined;
+  if (performance.now() + afterMs >= dueMs) return;
+  dueMs = performance.now() + afterMs;
+  clearTimeout(looking);
+  looking = setTimeout(() => {
+    dueMs = Infinity;
     look();
   }, afterMs);
 }
@@ -137,7 +151,11 @@ export function evaluateChecks(scripts: Readonly<Record<string, number>> = {}): 
   const { screens, requests } = checkView();
   const commands = stepCommands();
   const results = { ...scripts, ...survivalResults };
-  const checked = evaluateStep(lab, watched(before), screens, results, requests, commands);
+  const followed = withFilesChecked(before, watched(before));
+  const checked = evaluateStep(lab, followed, screens, results, requests, commands);
+  // The goals that have just been met can vouch for a command.
+  if (checked.results.some(({ done }, i) => done && !before.results[i]?.done) && !isGradedPast())
+    lookSoon(0);
   const progress = followCards(lab, checked, commands?.map(commandFacts));
   if (progress !== before && !isGradedPast()) recordProgress(progress);
   const { checks = [] } = lab.steps[progress.step] ?? {};

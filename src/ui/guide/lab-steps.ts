@@ -2,7 +2,6 @@
 import { goToStep, isThrough, stepDone, type LabAct, type LabProgress } from '../../labs';
 import { tabRun } from '../state/run/tab-run';
 import { currentMode } from '../state/cluster';
-import { useCommands } from '../state/command-store';
 import { forgetOutput, lookSoon } from './lab-checks';
 import { noteLab, readRecords } from '../lesson/lab-records';
 import {
@@ -75,9 +74,8 @@ export function showStep(step: number): void {
 export function enterStep(change: Partial<LabWork> & Pick<LabWork, 'progress'>): void {
   forgetOutput();
   if (change.isTouched === false) recordWatch(undefined);
-  const lastBefore = useCommands.getState().commands.at(-1)?.id ?? 0;
   const { isForeign } = useLab.getState();
-  startAttempt(change, lastBefore);
+  startAttempt(change);
   if (!isForeign) noteProgress(change.progress);
   lookSoon();
   prepareStep();

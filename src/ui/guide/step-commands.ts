@@ -1,5 +1,6 @@
-/** The commands that the learner has typed in the current attempt at a step. */
+/** The commands that the learner has typed or clicked in the current attempt at a step. */
 import type { CommandTrace } from '../../api';
+import { isByLearner } from '../../labs';
 import { commandFacts } from '../../model';
 import { useLab } from '../lesson/lab-store';
 import { useCommands } from '../state/command-store';
@@ -18,7 +19,11 @@ export function stepCommands(): CommandTrace[] | undefined {
   // A reload replays the commands of all steps. In the first step, typing may start before the lab has loaded.
   const start = progress.step > 0 || lab.run !== undefined ? starts[progress.step] : undefined;
   return useCommands.getState().traces?.filter((trace) => {
-    const { id, at, isTyped } = commandFacts(trace);
-    return isTyped && earlier.get(id) !== at && (!start || id > start.input || at > start.at);
+    const { id, at } = commandFacts(trace);
+    return (
+      isByLearner(commandFacts(trace)) &&
+      earlier.get(id) !== at &&
+      (!start || id > start.input || at > start.at)
+    );
   });
 }

@@ -55,8 +55,6 @@ export interface LabState extends LabWork {
   readonly preparation: 'asks' | 'runs' | Error | undefined;
   /** The status of Skip, "Do it for me" or "Reset this step". */
   readonly catchUp: CatchUp | undefined;
-  /** The ID of the last command typed before this step started, or 0. */
-  readonly lastBefore: number;
   /** The step reached on an earlier visit, or 0. */
   readonly earlier: number;
 }
@@ -79,7 +77,6 @@ function beginning(lab: Lab, isForeign: boolean) {
     trouble: '',
     preparation: undefined,
     catchUp: undefined,
-    lastBefore: 0,
     progress: startLab(lab),
     visited: {},
     reached: 0,
@@ -232,10 +229,9 @@ export const creditStepsBefore = (step: number): void =>
 /** Makes the work match a cluster that was rewound or replaced. */
 export const rewindWork = (work: Partial<LabWork>): void => useLab.setState(work);
 
-export function startAttempt(change: Partial<LabWork>, lastBefore: number): void {
+export function startAttempt(change: Partial<LabWork>): void {
   useLab.setState(({ catchUp }) => ({
     ...change,
-    lastBefore,
     earlier: 0,
     isStarted: true,
     preparation: undefined,

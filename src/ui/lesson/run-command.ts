@@ -17,7 +17,7 @@ const PATIENCE_MS = 3000;
 export const reportNoToken = (): void =>
   showError(t`This command needs a join token, but there is no swarm yet to issue one.`);
 
-export async function runCommand(command: LabCommand): Promise<void> {
+export async function runCommand(command: LabCommand, takesOver = false): Promise<void> {
   await new Promise<void>(whenInputIsOpen);
   const text = await fillTokens(command.text, command.of);
   if (lacksToken(text)) return reportNoToken();
@@ -28,7 +28,7 @@ export async function runCommand(command: LabCommand): Promise<void> {
   const isBlank = cursorX + cursorY === 0;
   const isNew =
     !session.isUsed && (isBlank || command.slot !== undefined || currentMode() === 'real');
-  await (isNew ? promptOf(session) : clearTheWay(command.node, session));
+  await (isNew ? promptOf(session) : clearTheWay(command.node, session, takesOver));
   session.type(`${text.replaceAll('\n', '\r')}\r`);
   // An on-screen keyboard would cover the result.
   if (!matchMedia('(pointer: coarse)').matches) session.terminal.focus();
@@ -61,12 +61,16 @@ export function interrupt(node: string): void {
 }
 
 /** Presses Ctrl-C first if the command would be lost in `watch`, a half-typed line or an open quote. */
-async function clearTheWay(node: string, session: TerminalSession): Promise<void> {
+async function clearTheWay(
+  node: string,
+  session: TerminalSession,
+  takesOver: boolean,
+): Promise<void> {
   const { commands } = useCommands.getState();
   const running =
     session.lastLine ?? commands.findLast((command) => command.node === node)?.text ?? '';
   const isHeld = isEndless(running) || (hasOpenQuote(running) && session.wantsMore());
-  if (session.atPrompt() || !(isHeld || session.hasBegunLine())) return;
+  if (session.atPrompt() || !(takesOver || isHeld || session.hasBegunLine())) return;
   session.type('\x03');
   await promptOf(session);
 }

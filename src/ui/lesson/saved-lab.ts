@@ -89,11 +89,12 @@ const PROGRESS = z.object({
       at: z.number(),
       output: z.string(),
       lacksFiles: z.optional(z.boolean()),
+      basis: optional(z.enum(['effect', 'signs'])),
       isRetry: z.optional(z.boolean()),
     }),
   ),
   outcomes: byIndex(z.optional(z.enum(['unmet', 'known']))),
-  cards: optional(z.object({ open: count, goals: count })),
+  cards: optional(z.object({ open: count })),
   found: optional(z.record(z.string(), z.array(z.string()))),
   finished: flag,
 });

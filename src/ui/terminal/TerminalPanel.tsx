@@ -13,7 +13,6 @@ import { useNodeNames } from '../state/cluster-store';
 import { setFinding, setShells, usePage } from '../state/page-store';
 import { frontShell, shellsOn } from '../state/shells';
 import { FindBar } from './FindBar';
-import { Notices } from './Notices';
 import { Panes } from './Panes';
 import { hasTouch } from './TerminalScreen';
 import { TerminalTabs } from './TerminalTabs';
@@ -64,7 +63,6 @@ export function TerminalPanel() {
         />
       </div>
       <div>
-        <Notices />
         {finding && (
           <FindBar
             find={(text, way) => frontTerminal().find(text, way)}

@@ -5,6 +5,7 @@
 import { FitAddon } from '@xterm/addon-fit';
 import type { SearchAddon } from '@xterm/addon-search';
 import { Terminal } from '@xterm/xterm';
+import { joinLines } from '../../lib/base';
 import { t } from '../../i18n';
 import type { HostTerminal, TerminalSize, TerminalState } from '../../host';
 import { currentMode, host } from '../state/cluster';
@@ -21,7 +22,7 @@ import { loadExtras } from './extras';
 import { whenInputIsOpen } from './input-gate';
 import { TERMINAL_THEMES } from './themes';
 import { scrollByTouch } from './touch-scroll';
-import { joinLines, TypedLine } from './typed-line';
+import { TypedLine } from './typed-line';
 import { wantsEditor } from './wants-editor';
 
 const shellEnded = () =>

@@ -2,6 +2,7 @@
  * Tracks the command being typed at a prompt. It follows keystrokes, because the echo may lag. After history,
  * completion or cursor keys it reads the screen instead.
  */
+import { joinLines } from '../../lib/base';
 type ReadLine = () => string | undefined;
 
 export class TypedLine {
@@ -42,10 +43,6 @@ export class TypedLine {
     return line && joinLines(line);
   }
 }
-
-/** Joins each line that ends in a backslash with the next one, as a shell does. */
-export const joinLines = (text: string): string =>
-  text.replace(/ *\\[\r\n] */g, (gap) => (gap.includes(' ') ? ' ' : ''));
 
 /** Whether a shell would show a continuation prompt for this line. */
 export function hasOpenQuote(line: string): boolean {

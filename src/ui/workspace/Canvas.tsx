@@ -7,7 +7,7 @@ import { hidesCause, useLab } from '../lesson/lab-store';
 import '../views/view.css';
 import { COMPONENTS } from '../views/components';
 import { VIEW_KEYS } from '../state/view-names';
-import { RemarkNote } from '../guide/remarks/place';
+import { AdviserPlace } from '../guide/adviser/AdviserPlace';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 import { ViewBar, useViewTitle } from './ViewBar';
@@ -66,8 +66,8 @@ export function Canvas({ first, isFixed = false }: Props) {
 function Footer({ first }: Pick<Props, 'first'>) {
   return (
     <footer className="canvas-foot">
+      <AdviserPlace isFallback />
       <Boundary name={t`The story`} isHidden>
-        <RemarkNote />
         <WhatHappened first={first} />
       </Boundary>
     </footer>

@@ -9,7 +9,7 @@ import { causeAt, type Site } from './site';
 
 /** Images that beginners use. */
 // untranslated: image names
-const WELL_KNOWN = (
+export const WELL_KNOWN = (
   'nginx ubuntu mysql node postgres redis alpine mongo python php mariadb wordpress debian rabbitmq ' +
   'golang httpd registry tomcat traefik busybox docker ruby memcached hello-world haproxy fedora'
 ).split(' ');

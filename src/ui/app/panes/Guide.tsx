@@ -1,7 +1,7 @@
 /** The guide beside the canvas. It shows a lab or the failure scenarios. */
 import { localized, t } from '../../../i18n';
 import type { LabStep } from '../../../labs';
-import { RemarkNote } from '../../guide/remarks/place';
+import { AdviserPlace } from '../../guide/adviser/AdviserPlace';
 import { Tabs } from '../../kit/controls/Tabs';
 import { lazyPart } from '../../errors/lazy-part';
 import { useIsPhone } from '../../kit/use-is-phone';
@@ -44,11 +44,12 @@ export function Guide() {
   const isInFront = usePage((s) => s.card === 'guide');
   const isFreePlay = useOffer() === undefined;
   const isQuiz = useLab(({ lab }) => lab.steps.length > 0 && lab.steps.every(isOnlyQuestions));
-  const LabTab = useLab(hasNoLab) ? FreePlay : LabGuide;
+  const hasLab = !useLab(hasNoLab) && shown === 'lab';
   const isInAssignment = useLab(isAssigned);
   // On a phone the guide can't be collapsed.
   if (!open && !phone) return null;
   if (!host().can.own) return <Visit />;
+  const adviser = (!phone || isInFront) && <AdviserPlace />;
   return (
     <aside
       className="guide"
@@ -66,8 +67,8 @@ export function Guide() {
         />
       )}
       {shown === 'lab' && isInAssignment && <AssignmentBar />}
-      {shown === 'lab' ? <LabTab /> : <Failures />}
-      {phone && isInFront && <RemarkNote />}
+      {!hasLab && (shown === 'lab' ? <FreePlay /> : <Failures />)}
+      {hasLab ? <LabGuide adviser={adviser} /> : adviser}
     </aside>
   );
 }

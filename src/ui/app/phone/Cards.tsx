@@ -7,7 +7,7 @@ import { Boundary } from '../../errors/Boundary';
 import { Guide } from '../panes/Guide';
 import { Why } from '../../guide/why/Why';
 import { LazyInspector } from '../../views/inspector/LazyInspector';
-import { RemarkNote } from '../../guide/remarks/place';
+import { AdviserPlace } from '../../guide/adviser/AdviserPlace';
 import { showCard, usePage, type Card } from '../../state/page-store';
 import { KeyRow, TerminalPanel } from '../../terminal/TerminalPanel';
 import './phone.css';
@@ -45,9 +45,7 @@ export function Cards() {
           <Boundary name={t`The terminals`}>
             <TerminalPanel />
           </Boundary>
-          <Boundary name={t`The hint`} isHidden>
-            {card === 'terminal' && <RemarkNote />}
-          </Boundary>
+          {card === 'terminal' && <AdviserPlace />}
           <Boundary name={t`The key row`}>
             <KeyRow />
           </Boundary>

@@ -2,11 +2,11 @@
  * Splits a lab into moments: one for each action in its solution, with the paragraph that introduces it, and one
  * for every other paragraph. A question is shown first without its answer, and a task without its solution.
  */
+import { joinLines } from '../../../lib/base';
 import { YOUR_TURN } from './show-text';
 import { conditionOf } from '../../guide/condition';
 import { t } from '../../../i18n';
 import type { Lab, LabPart, LabQuestion, LabStep, SolutionLine } from '../../../labs';
-import { joinLines } from '../../terminal/typed-line';
 import type { CaptionLine, ShowMoment } from '../../lesson/show';
 
 export interface LabMoment extends ShowMoment {

@@ -1,7 +1,7 @@
 /** The state of the step's assumptions. The code that watches them loads later (watcher.ts). */
 import { create } from 'zustand';
 import type { LabProgress } from '../../../labs';
-import type { Watch } from '../../../labs/assumptions';
+import type { Situation, Watch } from '../../../labs/assumptions';
 import { useLab } from '../../lesson/lab-store';
 
 interface TroubleState {
@@ -9,6 +9,9 @@ interface TroubleState {
   readonly watch?: Watch | undefined;
   /** Looks at the assumptions, and returns the progress with its verdicts withheld or allowed. */
   readonly watcher?: (progress: LabProgress) => LabProgress;
+  readonly situation?: () => Situation;
+  /** Resolves once the results of the running scripts are part of the progress. */
+  readonly settled?: () => Promise<unknown>;
   /** Makes the repairs that only take commands, before the guide plays a solution. */
   readonly repairGently?: () => Promise<void>;
 }
@@ -17,8 +20,9 @@ export const useTrouble = create<TroubleState>(() => ({}));
 
 export const recordWatch = (watch: Watch | undefined): void => useTrouble.setState({ watch });
 
-export const installWatcher = (watcher: NonNullable<TroubleState['watcher']>): void =>
-  useTrouble.setState({ watcher });
+export const installWatcher = (
+  means: Pick<TroubleState, 'watcher' | 'situation' | 'settled'>,
+): void => useTrouble.setState(means);
 
 export const installRepair = (repairGently: () => Promise<void>): void =>
   useTrouble.setState({ repairGently });

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { CodeText } from '../../kit/CodeText';
 import { rich } from '../../kit/language';
 import { inContext, t } from '../../../i18n';
+import { trialText, type AdvisedFix } from '../../../labs/advice';
 import { harmTexts, type Edit, type Fix, type TriedFix } from '../../../model/why';
 import { copyText } from '../../kit/clipboard';
 import { useModel } from '../../state/cluster-store';
@@ -50,15 +51,15 @@ export function OfferedFix({ fix }: { readonly fix: Fix | TriedFix }) {
   );
 }
 
-function Trial({ fix: { probe, costs, isRetry } }: { readonly fix: TriedFix }) {
+function Trial({ fix: { probe, costs, isRetry, isForStep } }: { readonly fix: AdvisedFix }) {
   return (
     <>
       <details>
         <summary>
-          <CircleCheck size={18} aria-hidden /> {t`Tried on a copy: the failure is gone.`}
+          <CircleCheck size={18} aria-hidden /> {trialText({ isForStep })}
         </summary>
         <p>
-          {isRetry ? (
+          {isRetry || isForStep ? (
             <code>{probe.command}</code>
           ) : (
             rich`This test fails without the change, and passes with it: ${<code>{probe.command}</code>}`

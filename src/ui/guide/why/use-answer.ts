@@ -1,5 +1,6 @@
 /** The answer to a question: first the chain, and then the result of trying its fixes. */
 import { useEffect, useState } from 'react';
+import { fixFor } from '../../../labs/advice';
 import { commandFacts } from '../../../model';
 import {
   canTryFixes,
@@ -13,6 +14,7 @@ import type { Question } from '../../lesson/why-store';
 import { currentMode, host, simulated } from '../../state/cluster';
 import { currentModel, useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
+import { labSituation, useAdvice } from '../adviser/advice-store';
 
 export interface Answer {
   readonly question: Question;
@@ -21,6 +23,21 @@ export interface Answer {
   readonly at: number;
   /** It is untried if the cluster can't be copied. */
   readonly fix: TriedFix | Fix | 'trying' | undefined;
+}
+
+/** The adviser's message, if it's about the same cause. */
+function adviceLike({ links }: Chain) {
+  const { advice } = useAdvice.getState().spoken ?? {};
+  const kind = advice?.kind === 'finding' && advice.chain.links.at(-1)?.fact.kind;
+  return kind === links.at(-1)?.fact.kind ? advice : undefined;
+}
+
+/** In a lab, the explanation must not offer other commands than the adviser does. */
+async function fixOf(chain: Chain) {
+  const [advice, situation] = [adviceLike(chain), labSituation()];
+  if (!advice || !situation) return tryFixes(simulated(), chain.fixes);
+  const editing = chain.fixes.filter(({ edits }) => edits.length > 0);
+  return (await fixFor(simulated(), advice, situation)) ?? tryFixes(simulated(), editing);
 }
 
 export function useAnswer(question: Question): Answer | undefined {
@@ -36,10 +53,10 @@ export function useAnswer(question: Question): Answer | undefined {
         (await explain({ model, commands, look: host().look.bind(host()) }, question.subject));
       if (!isOpen) return;
       const canCopy = currentMode() === 'simulated' && canTryFixes(simulated(), model);
-      const tries = canCopy && chain.fixes.length > 0;
+      const tries = canCopy && (chain.fixes.length > 0 || adviceLike(chain));
       setAnswer({ question, chain, at, fix: tries ? 'trying' : chain.fixes[0] });
       if (!tries) return;
-      const fix = await tryFixes(simulated(), chain.fixes);
+      const fix = await fixOf(chain);
       if (isOpen) setAnswer({ question, chain, at, fix });
     };
     ask().catch((error: Error) => isOpen && setAnswer(error));

@@ -1,0 +1,56 @@
+/** Browser tests of a learner who types their own commands, and of the one adviser who answers a mistake. */
+import { expect, test, type Page } from '@playwright/test';
+import { accessible } from '../helpers/accessible';
+import { ALL_ONLY } from '../helpers/gate';
+import { skipPreloading } from '../helpers/preloading';
+import { openPage, type } from '../helpers/terminal';
+
+test.use({ viewport: { width: 1366, height: 657 } });
+test.beforeEach(skipPreloading);
+
+const next = (page: Page) => page.getByRole('button', { name: 'Next step' }).click();
+
+test('other commands open the cards, and a mistake gets one fix that suits the step', async ({
+  page,
+}) => {
+  const [step, adviser] = [page.locator('.guide-body'), page.locator('.adviser')];
+  await openPage(page, '/?lab=01-first-container');
+  await type(page, 'node1', 'docker create --name=web nginx:latest && docker start web');
+  await expect(step).toContainText('last line is the container');
+  await next(page);
+  await type(page, 'node1', 'docker container ls');
+  await expect(step).toContainText('Each row is one container');
+  await next(page);
+  await page.getByRole('radio', { name: 'nginx sends its welcome page' }).check();
+  await page.getByRole('button', { name: 'Confirm prediction' }).click();
+  await type(page, 'node1', 'wget -qO- 127.0.0.1');
+  await expect(step).toContainText('Your prediction was wrong.');
+  await expect(step).toContainText('It never reaches');
+  await expect(adviser).toHaveCount(0);
+  await next(page);
+
+  await type(page, 'node1', 'docker run -d --name site -p 80:8080 nginx');
+  await type(page, 'node1', 'curl localhost:80');
+  await expect(adviser).toContainText('docker rm -f site && docker run -d --name site -p 8080:80');
+  await expect(adviser).toContainText('it does what this step needs');
+  await accessible(page);
+  await adviser.getByRole('button', { name: 'Why, step by step' }).click();
+  await expect(page.locator('.why-fix')).toContainText('-p 8080:80');
+  await page.keyboard.press('Escape');
+  await adviser.getByRole('button', { name: 'Run on node1' }).click();
+  await expect(step).toContainText('Where does the request stop?');
+  await expect(adviser).toHaveCount(0);
+});
+
+test('a teacher’s lab is rehearsed in the page', ALL_ONLY, async ({ page }) => {
+  const body = '---\nnodes: 1\n---\n## Write\n~~~run\necho hi > notes\n~~~\nThere it is.';
+  await page.route(
+    ({ pathname }) => pathname === '/write.md',
+    (route) => route.fulfill({ body }),
+  );
+  await openPage(page, '/?nodes=1&lab=./write.md');
+  await type(page, 'node1', 'echo ho > notes');
+  await expect(page.locator('.guide-body')).toContainText('after you run this');
+  await type(page, 'node1', 'sed -i s/o/i/ /root/notes');
+  await expect(page.locator('.guide-body')).toContainText('There it is.');
+});

@@ -1,0 +1,26 @@
+/** The report of `drydock labs --ways` for one lab. */
+import type { InlineCluster } from '../../host/inline';
+import { rehearse } from '../../labs/effects/rehearse';
+import type { Lab } from '../../labs/lab';
+import { findWays } from '../../labs/ways/search';
+import { inlineMachines } from './inline-machines';
+import { print } from './print';
+
+/** Resolves to true if nothing was found. */
+export async function printWays(lab: Lab, cluster: InlineCluster): Promise<boolean> {
+  const rehearsal = await rehearse(lab, inlineMachines(cluster.clone()));
+  let isClean = true;
+  for await (const { title, reports } of findWays(lab, inlineMachines(cluster), rehearsal)) {
+    const failed = reports.filter(({ findings }) => findings.length > 0);
+    const count = `${reports.length} ${reports.length === 1 ? 'way' : 'ways'}`;
+    print(`    ${failed.length === 0 ? 'ok    ' : 'FAILED'} ${title} (${count})`);
+    for (const { way, commands, findings } of failed) {
+      print(`           with ${way}:`);
+      for (const command of commands) print(`             | ${command}`);
+      for (const { line, kind, about } of findings)
+        print(`           line ${line}: ${kind}: ${about}`);
+    }
+    isClean &&= failed.length === 0;
+  }
+  return isClean;
+}

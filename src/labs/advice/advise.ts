@@ -1,0 +1,124 @@
+/**
+ * The one piece of advice about the learner's latest command: a typing tip, a difference from the lab's command,
+ * or the short form of a Why? finding. Correct work gets none.
+ */
+import { failureOf, type CommandFacts } from '../../model';
+import { explain, factText, type Chain, type Source } from '../../model/why';
+import type { Situation } from '../assumptions/watch';
+import { isChallenge } from '../lab';
+import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
+import { isIntended, lessonOf, onOtherDirectory, onOtherEffect, onStepLine } from './lesson';
+import { linesOf, type Known, type Remark, type Rule, type Typed } from './rule';
+import { tipText } from './tip-words';
+import {
+  onCapital,
+  onDashes,
+  onPlaceholder,
+  onPrompt,
+  onUnknownWord,
+  withoutDocker,
+} from './typed';
+
+export type Advice = { readonly about: Typed } & (
+  | { readonly kind: 'tip'; readonly remark: Remark }
+  | { readonly kind: 'finding'; readonly chain: Chain }
+);
+
+export interface Occasion extends Pick<Known, 'unread'> {
+  readonly source: Source;
+  readonly last: Typed;
+  /** Undefined in free play. */
+  readonly situation?: Situation | undefined;
+  /** False in an assignment that turns Why? off. */
+  readonly allowsWhy?: boolean;
+}
+
+const TRAPS = [onOpenQuote, onContainerShell, onHeldTerminal];
+const TYPOS = [onPrompt, onPlaceholder, onCapital, withoutDocker, onUnknownWord, onDashes];
+
+/** Whether the terminal accepts no commands, so that nothing else could help. */
+export const isUrgent = (advice: Advice): boolean =>
+  advice.kind === 'tip' &&
+  (advice.remark.interrupts !== undefined ||
+    /^(container-shell|ignores-interrupt)$/.test(advice.remark.tip.kind));
+
+export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> {
+  const { source, last, situation, unread, allowsWhy = true } = occasion;
+  if (situation?.lab.isExam) return undefined;
+  const { model, commands = [] } = source;
+  const lesson = situation && lessonOf(situation, last.node);
+  const inner = commands.findLast(
+    ({ within }) => within !== undefined && within === last.facts?.id,
+  );
+  const tip = (rules: readonly Rule[], about = last): Advice | undefined => {
+    const known = { model, inner, unread, lesson };
+    const [remark] = linesOf(about).flatMap((line) =>
+      rules.flatMap((rule) => rule(line, known) ?? []),
+    );
+    return remark && { kind: 'tip', about, remark };
+  };
+  const finding = async (about: Typed): Promise<Advice | undefined> => {
+    if (!about.facts || !mayHaveFailed(about.facts)) return undefined;
+    const chain = await explain(source, { type: 'command', name: String(about.facts.id) });
+    const isTypo = chain.links.at(-1)?.fact.kind === 'name-typo' && failureOf(about.facts);
+    // Anywhere else, a diagnosis is a hint that the learner has to ask for.
+    const mayDiagnose = allowsWhy && !(situation && isChallenge(situation.lab));
+    if (chain.verdict !== 'cause' || !(mayDiagnose || isTypo)) return undefined;
+    return { kind: 'finding', about, chain };
+  };
+  const isOwn = (facts: CommandFacts | undefined) =>
+    !situation || !facts || situation.view.commands?.some(({ id }) => id === facts.id);
+  const isDue = (about: Typed) =>
+    isOwn(about.facts) && !(situation && isIntended(about, situation));
+  // What a change has left behind is still there after the learner has looked around.
+  const change = commands.findLast(
+    (each) => each.isTyped && (each.changeCount > 0 || each.mayWrite),
+  );
+  const earlier = change && change.id !== last.facts?.id && typedOf(change);
+  const onEarlier = async () => {
+    if (!earlier || !isDue(earlier) || !startsSomething(change)) return undefined;
+    const isRefused = change.changeCount === 0 && failureOf(change);
+    return isRefused ? undefined : ((await finding(earlier)) ?? tip([onOtherEffect], earlier));
+  };
+  if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? onEarlier();
+  return (
+    tip([...TYPOS, onOtherDirectory]) ??
+    (isMisread(last.facts) ? tip([onStepLine]) : undefined) ??
+    (await finding(last)) ??
+    tip([onOtherEffect, onStepLine]) ??
+    onEarlier()
+  );
+}
+
+const startsSomething = ({ docker }: CommandFacts) =>
+  /^swarm |^service (create|update|scale)$| (run|start|up|deploy)$/.test(
+    docker.at(-1)?.command ?? '',
+  );
+
+/** A container that the learner has stopped or interrupted hasn't failed, though Why? can explain its end. */
+const mayHaveFailed = (facts: CommandFacts) =>
+  // A silent failure, as of `grep` or `test`, is an answer.
+  (failureOf(facts) && (facts.error !== '' || facts.isAction || facts.apiErrors.length > 0)) ||
+  facts.requests.some(({ httpError }) => httpError) ||
+  (startsSomething(facts) && !facts.writes.some(({ action }) => action === 'kill'));
+
+/** Whether the shell or the client didn't understand a line. */
+const isMisread = (facts: CommandFacts | undefined) =>
+  facts && (facts.notFound.length > 0 || facts.docker.some(({ usage }) => usage));
+
+export const typedOf = (facts: CommandFacts): Typed => ({
+  node: facts.node,
+  text: facts.lines.at(-1)?.text ?? '',
+  facts,
+});
+
+/** One sentence for a tip. A finding has its symptom and its cause. */
+export function adviceTexts(advice: Advice): string[] {
+  if (advice.kind === 'tip') return [tipText(advice.remark)];
+  const links = advice.chain.links.filter(({ relation }) => relation !== 'evidence');
+  const at = links.findLastIndex(({ relation }) => relation !== 'and');
+  // A cause that names nothing refers to the link before it.
+  const from = factText(links[at]!).includes('`') ? at : at - 1;
+  const cause = links.slice(Math.max(1, from), at + 1).map(factText);
+  return [factText(links[0]!), cause.join(' ')].filter(Boolean);
+}

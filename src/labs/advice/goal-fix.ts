@@ -1,0 +1,183 @@
+/**
+ * The fix that goes with a piece of advice. In a lab, it is the one that gets the step further, which isn't always
+ * the one that ends the symptom. Each is tried on a copy of the cluster.
+ * Untranslated: the strings are commands.
+ */
+import type { Sandbox } from '../../host';
+import { withTokens } from '../../host/play-script';
+import { joinLines, SECOND_US, singleQuote } from '../../lib/base';
+import {
+  harmBetween,
+  readVitals,
+  tryFixes,
+  type Fix,
+  type NodeCommand,
+  type TriedFix,
+} from '../../model/why';
+import { leaderOf } from '../../sim/conditions';
+import { tokenCommand } from '../../sim/script';
+import { premisesOf } from '../assumptions/derive';
+import type { Situation } from '../assumptions/watch';
+import { isAboutTerminal } from '../check';
+import { isEndless } from '../command-attempts';
+import { wantedChanges, type Effect } from '../effects/rehearsal';
+import { hasChanges, idOf, readKey, stateOf } from '../effects/state';
+import { isChallenge, type LabScript } from '../lab';
+import { scriptCommand } from '../script';
+import type { Advice } from './advise';
+import { actionsIn, awaitedIn, type Awaited } from './lesson';
+
+type Copier = Parameters<typeof tryFixes>[0];
+
+export interface AdvisedFix extends TriedFix {
+  /** Whether it was tried against the step, and not only against the symptom. */
+  readonly isForStep?: true;
+}
+
+/** The pause before each look at the result, in seconds. The first lets a container that crashes at once do so. */
+const PAUSES = [3, 20];
+
+export async function fixFor(
+  host: Copier,
+  advice: Advice,
+  situation: Situation | undefined,
+): Promise<AdvisedFix | undefined> {
+  const fixes =
+    advice.kind === 'finding' ? advice.chain.fixes.map((fix) => withRemoval(fix, advice)) : [];
+  if (!situation || !concernsStep(advice, situation)) return tryFixes(host, fixes);
+  const awaited = awaitedIn(situation);
+  const cures = fixes.filter(({ edits }) => edits.length === 0).map(({ commands }) => commands);
+  const sandbox = await host.sandbox();
+  try {
+    const trial = new Trial(sandbox, situation, advice.about.facts?.lines.at(-1)?.directory);
+    // An exercise's own command stays hidden until the learner asks for it.
+    for (const commands of awaited ? candidatesFor(awaited, cures, situation) : cures) {
+      const costs = await trial.costsOf(commands, awaited?.effect);
+      if (costs) return { edits: [], commands, probe: commands.at(-1)!, costs, isForStep: true };
+    }
+    return undefined;
+  } finally {
+    await sandbox.close();
+  }
+}
+
+/** One click should finish a removal that Docker refused, and not only clear its way. */
+function withRemoval(fix: Fix, { about: { facts, node, text } }: Advice): Fix {
+  const isRemoval = facts?.docker.length === 1 && facts.docker[0]!.command.endsWith(' rm');
+  if (!isRemoval || fix.isRetry) return fix;
+  const probe = { node, command: text };
+  return { ...fix, commands: [...fix.commands, probe], probe, isRetry: true };
+}
+
+/** False if the step is done, or if the learner was only looking at something else. */
+function concernsStep({ about }: Advice, situation: Situation): boolean {
+  const { lab, progress } = situation;
+  const awaited = awaitedIn(situation);
+  if (isChallenge(lab) || (!awaited && progress.results.every(({ done }) => done))) return false;
+  const names = Object.keys(awaited?.effect.changes ?? {}).map((key) => readKey(key).name);
+  const actions = actionsIn(about, situation);
+  return (
+    actions.length === 0 ||
+    actions.some(
+      ({ verb, terms }) =>
+        /request|^(swarm|stack) | (run|create|update|scale|build|up)$/.test(verb) ||
+        awaited?.effect.actions?.some((wanted) => wanted.verb === verb) ||
+        terms.some((term) => names.includes(term.replace(/^in /, ''))),
+    )
+  );
+}
+
+/** The command that the card waits for: alone, after clearing its way, and after each cure for the symptom. */
+function candidatesFor(
+  { command, effect }: Awaited,
+  cures: readonly (readonly NodeCommand[])[],
+  situation: Situation,
+): (readonly NodeCommand[])[] {
+  const { node, text, byHand } = command;
+  if (byHand || isEndless(text) || effect.actions?.some(({ failure }) => failure)) return [];
+  const own = { node, command: joinLines(text) };
+  const removals = obstaclesTo(effect, situation).map(({ kind, name }) => ({
+    node,
+    command: kind === 'container' ? `docker rm -f ${name}` : `docker ${kind} rm ${name}`,
+  }));
+  return [removals, ...cures].map((first) => [...first, own]);
+}
+
+/** The learner's own objects that have a name or a port which a line needs. */
+function obstaclesTo(effect: Effect, { lab, rehearsal, progress, view }: Situation) {
+  const changes = wantedChanges(effect);
+  const wanted = Object.keys(changes)
+    .filter((key) => changes[key] !== '')
+    .map(readKey);
+  const kept = premisesOf(lab, rehearsal, progress.step).objects.map(idOf);
+  const found = Object.keys(stateOf(view))
+    .map(readKey)
+    .filter(({ kind, name }) => kind !== 'image' && !name.startsWith(':'))
+    .filter((fact) =>
+      wanted.some(({ kind, node, name, aspect }) => {
+        if (kind !== fact.kind || node !== fact.node || aspect !== fact.aspect) return false;
+        if (aspect === 'exists') return name === fact.name;
+        return aspect.startsWith('port ') && !kept.includes(idOf(fact));
+      }),
+    );
+  return [...new Map(found.map((fact) => [idOf(fact), fact])).values()];
+}
+
+class Trial {
+  constructor(
+    private readonly sandbox: Sandbox,
+    private readonly situation: Situation,
+    private readonly directory = '/root',
+  ) {}
+
+  /** The side effects of commands that get the step further. Undefined if they don't, or break the lab's work. */
+  async costsOf(commands: readonly NodeCommand[], effect: Effect | undefined) {
+    const { sandbox } = this;
+    const { lab, rehearsal, progress } = this.situation;
+    await sandbox.step({ restore: 0 });
+    const before = await readVitals(sandbox);
+    for (const { node, command } of commands)
+      if (!(await this.succeeds({ node, text: `cd ${singleQuote(this.directory)}; ${command}` })))
+        return undefined;
+    if (!(await this.isFurther(effect))) return undefined;
+    const costs = harmBetween(before, await readVitals(sandbox));
+    const needed = premisesOf(lab, rehearsal, progress.step).assumptions.flatMap(
+      ({ isLasting, object }) =>
+        (isLasting &&
+          !effect?.writes?.includes(`${object?.kind} ${object?.name}`) &&
+          object?.name) ||
+        [],
+    );
+    const breaksLab = costs.some(({ kind, name }) => kind === 'breaks' && needed.includes(name));
+    return breaksLab && !effect?.isDisruptive ? undefined : costs;
+  }
+
+  /** Whether the awaited command has had its effect or, without one, whether another goal holds. */
+  private async isFurther(effect: Effect | undefined): Promise<boolean> {
+    const { lab, progress } = this.situation;
+    const goals = lab.steps[progress.step]!.checks.filter(
+      (check, i) => !effect && !progress.results[i]?.done && !isAboutTerminal(check),
+    );
+    for (const seconds of PAUSES) {
+      const { report } = await this.sandbox.step({ forUs: seconds * SECOND_US });
+      const view = { ...report, printed: {} };
+      if (effect && hasChanges(stateOf(view), wantedChanges(effect)))
+        return !effect.probe || this.succeeds(effect.probe);
+      for (const goal of goals)
+        if (goal.script ? await this.succeeds(goal.script) : goal.evaluate(view).done) return true;
+    }
+    return false;
+  }
+
+  private async succeeds({ node, text }: LabScript): Promise<boolean> {
+    const run = (on: string, command: string) =>
+      this.sandbox.step({ commands: [{ node: on, command }] });
+    const { screens } = this.situation.view;
+    const leader = leaderOf(screens)?.name ?? node;
+    if (screens[node]?.power !== 'on') return false;
+    const filled = await withTokens(text, async (token) =>
+      (await run(leader, tokenCommand(token))).stdout.trim(),
+    );
+    return (await run(node, scriptCommand(filled))).error === undefined;
+  }
+}

@@ -1,0 +1,55 @@
+/** Tips about a terminal that is held by a long-running program or by another shell. */
+import { containersOn, hasFlag, onDocker, type Line, type Rule } from './rule';
+
+/** The name of the line's program, if that program never ends by itself. */
+function endlessProgram({ facts, call }: Line): string | undefined {
+  const [name] =
+    facts?.programs.find(([program, ...args]) => {
+      if (program === 'tail') return args.some((arg) => /^-[a-zA-Z]*f/.test(arg));
+      if (program === 'ping') return !args.some((arg) => arg.startsWith('-c'));
+      return program === 'watch' || program === 'top';
+    }) ?? [];
+  if (name !== undefined || !call || call.status !== undefined) return name;
+  const isEndless =
+    / (events|stats|attach)$/.test(call.command) ||
+    hasFlag(call, 'follow') ||
+    (call.command === 'compose up' && !hasFlag(call, 'detach', 'wait', 'no-start'));
+  return isEndless ? `docker ${call.command.replace(/^(container|system) /, '')}` : undefined;
+}
+
+export const onHeldTerminal: Rule = (line, known) => {
+  const { node, facts, call } = line;
+  if (!facts || facts.status !== undefined) return undefined;
+  const endless = known.unread === node ? endlessProgram(line) : undefined;
+  if (endless !== undefined) return { tip: { kind: 'endless', name: endless }, interrupts: node };
+  if (!call || call.status !== undefined || hasFlag(call, 'detach', 'interactive', 'tty'))
+    return undefined;
+  const started = facts.writes.findLast(({ action }) => action === 'start')?.name;
+  // A real node doesn't report its writes, but lists the newest container first.
+  const made = containersOn(known.model, node).find(
+    ({ id }) => id === started || !facts.lines[0]?.text,
+  );
+  if (call.command !== 'container run' || made?.state !== 'running') return undefined;
+  const { name } = made;
+  // The client passes Ctrl-C on as a signal.
+  if (facts.writes.some(({ action, at }) => action === 'kill' && at > call.at))
+    return {
+      tip: { kind: 'ignores-interrupt', name },
+      command: { node, slot: 1, text: `docker kill ${name}` },
+    };
+  return { tip: { kind: 'attached', name }, interrupts: node };
+};
+
+export const onOpenQuote: Rule = ({ node, facts }) =>
+  facts?.hasOpenQuote ? { tip: { kind: 'open-quote' }, interrupts: node } : undefined;
+
+/** Commands that suggest that the user wants to leave. */
+const WANTS_OUT = /^(docker|exit|quit|q|leave|close|end|stop|bye)$/i;
+
+export const onContainerShell = onDocker(/ (run|exec)$/, ({ node, facts }, { inner }) => {
+  const wantsOut =
+    (facts.promptInterruptAt ?? -1) > (inner?.at ?? -1) ||
+    inner?.notFound.some(([name = '']) => WANTS_OUT.test(name));
+  if (facts.status !== undefined || !wantsOut) return undefined;
+  return { tip: { kind: 'container-shell', node }, command: { node, text: 'exit' } };
+});

@@ -1,0 +1,90 @@
+/** Tests of the advice in a lab, whose action must get the step further. */
+import { expect, test } from 'vitest';
+import { ownLab } from '../../testing/own-labs';
+import { parseLab } from '../format/read-lab';
+import type { Lab } from '../lab';
+import { learnerAt, moves } from '../testdata/learner';
+import { summaryOf } from './testdata/terminals';
+
+async function after(lab: Lab, step: number, ...lines: string[]): Promise<string> {
+  const learner = await learnerAt(lab, step);
+  await learner.follow(moves(lines.flatMap((line) => [line, 'wait 2'])));
+  const advice = await learner.advice();
+  return summaryOf(advice, advice && (await learner.fix(advice)));
+}
+
+const offer = (said: string) => said.split(' | ')[1];
+const FIRST = ownLab('01-first-container');
+const WEB = 'docker run -d --name web nginx';
+const SITE = 'docker run -d --name site -p 8080:80 nginx';
+
+test.each([
+  'docker run',
+  'docker run -d --name web',
+  'docker run -D --name web nginx',
+  'dockerrun -d --name web nginx',
+  'docker run -d -- name web nginx',
+  'docker run -d --nameweb nginx',
+  'docker run -d --name web NGINX',
+])('%s leads to the step’s command', async (slip) => {
+  expect(offer(await after(FIRST, 1, slip))).toBe(WEB);
+});
+
+test.each([
+  [SITE, 'curl localhost:8080'],
+  [`docker rm -f site && ${SITE}`, 'docker run -d --name site nginx'],
+  [`docker rm -f Site && ${SITE}`, 'docker run -d --name Site -p 8080:80 nginx'],
+  [`docker rm -f site && ${SITE}`, 'docker run -d --name site nginx -p 8080:80'],
+  [
+    `docker rm -f site && ${SITE}`,
+    'docker run -d --name site -p 80:8080 nginx',
+    'curl localhost:80',
+  ],
+  ['curl localhost:8080', SITE, 'curl localhost8080'],
+])('the fix is %s after %s', async (fix, ...lines) => {
+  expect(offer(await after(FIRST, 4, ...lines))).toBe(fix);
+});
+
+test('trying something else, or the same thing twice, gets no advice', async () => {
+  expect(await after(FIRST, 4, 'docker run -d --name mine nginx')).toBe('');
+  expect(await after(FIRST, 4, SITE, SITE)).toBe('');
+});
+
+test('advice doesn’t give away the solution of an exercise', async () => {
+  const done = [SITE, 'curl localhost:8080'];
+  for (const slip of ['docker run -D --name shop -p 9090:80 nginx', 'curl localhost:9091'])
+    expect(offer(await after(FIRST, 4, ...done, slip)), slip).toBeUndefined();
+});
+
+const SWARM = ownLab('01-swarm-at-work');
+
+test('a mistyped tag leads to the step’s image, and not to a rollback', async () => {
+  expect(offer(await after(SWARM, 5, 'docker service update --image nginx:1.299 nginx1'))).toBe(
+    'docker service update --image nginx:1.29 nginx1',
+  );
+});
+
+test('leaving on the wrong node asks for a repair', async () => {
+  const learner = await learnerAt(SWARM, 8);
+  await learner.follow(moves(['node2$ docker swarm leave']));
+  expect(learner.trouble).toMatchObject({ assumption: { object: { name: 'node2' } } });
+});
+
+test('a command on another node or in another directory is offered where it belongs', async () => {
+  const labOf = (command: string) =>
+    parseLab(
+      'a',
+      `---\nformat: 2\nnodes: 2\n---\n~~~setup node1\necho a > f\n~~~\n## A\n~~~run node1\n${command}\n~~~\nSo.`,
+    );
+  expect(await after(labOf('cat f'), 1, 'cd /srv', 'cat f')).toBe(
+    'other-directory | cd /root && cat f',
+  );
+  expect(await after(labOf(WEB), 1, `node2$ ${WEB}`)).toBe(`other-node | ${WEB}`);
+});
+
+test('a challenge gets only tips about typing, and an exam gets none', async () => {
+  const lab = parseLab('a', '---\nformat: 2\nnodes: 1\npath: challenges\n---\n## A\nFix it.');
+  expect(await after(lab, 1, 'curl localhost')).toBe('');
+  expect(await after(lab, 1, 'Docker ps')).toBe('capital | docker ps');
+  expect(await after({ ...lab, isExam: true }, 1, 'Docker ps')).toBe('');
+});

@@ -1,0 +1,193 @@
+/** Comparisons of the learner's command with the lab: it is what the step intends, or it nearly is. */
+import { distance, joinLines, nearest } from '../../lib/base';
+import { failureOf } from '../../model';
+import type { Situation } from '../assumptions/watch';
+import { heldCommand } from '../cards';
+import { isSameCommand } from '../command-attempts';
+import { actionsOf, covers, refusalsIn, type Action } from '../effects/actions';
+import { partsOfLines, playedLines, wantedChanges, type Effect } from '../effects/rehearsal';
+import { hasChanges, readKey, stateOf } from '../effects/state';
+import { textOf, type LabCommand, type LabStep } from '../lab';
+import { plainLine, type Lesson, type Line, type Rule, type Typed } from './rule';
+import type { Difference } from './tips';
+
+export interface Awaited {
+  readonly command: LabCommand;
+  readonly effect: Effect;
+}
+
+/** The command that the open card waits for. */
+export function awaitedIn({ lab, rehearsal, progress }: Situation): Awaited | undefined {
+  const command = heldCommand(lab, progress);
+  if (!command || progress.cards!.hold === 'unwritten') return undefined;
+  const line = partsOfLines(lab.steps[progress.step]!).indexOf(progress.cards!.heldAt!);
+  const effect = rehearsal[progress.step]?.lines[line];
+  return effect && { command, effect };
+}
+
+export const actionsIn = ({ facts }: Typed, { view }: Situation): Action[] =>
+  facts ? actionsOf(facts, [], view) : [];
+
+const isAkin = (a: Action, b: Action) =>
+  a.verb === b.verb || a.terms.some((term) => /^in \w/.test(term) && b.terms.includes(term));
+
+/** Whether a command did what one of the step's lines does, even if that is to fail or to break something. */
+export function isIntended(typed: Typed, situation: Situation): boolean {
+  const { lab, rehearsal, progress, view } = situation;
+  const [step, { facts }] = [lab.steps[progress.step], typed];
+  if (!step || !facts) return false;
+  const hasFailed = failureOf(facts) !== undefined || facts.requests.some((each) => each.httpError);
+  const isSolved = step.checks.length > 0 && progress.results.every(({ done }) => done);
+  if (isSolved && !hasFailed) return true;
+  const [given, state] = [actionsIn(typed, situation), stateOf(view)];
+  const words = facts.docker.flatMap((call) => [call.node, ...call.words.join('=').split('=')]);
+  // A lookup's action has no outcome.
+  const actsAlike = ({ actions = [] }: Effect) =>
+    actions
+      .filter(({ verb, failure }) => Boolean(failure) === hasFailed || verb === 'nslookup')
+      .some((wanted) => given.some((each) => covers(each, wanted)));
+  const failsAlike = ({ actions = [], goals, refusals = [] }: Effect) =>
+    refusalsIn(facts, view).some((refusal) => refusals.includes(refusal)) ||
+    (goals?.every((goal) => progress.results[goal]?.done) &&
+      actions.some((wanted) => wanted.failure && given.some((each) => isAkin(each, wanted))));
+  const endsAlike = (effect: Effect) => {
+    const changes = wantedChanges(effect);
+    // Running a change twice fails, but does no harm.
+    const isRepeat = effect.actions?.some(({ verb }) => verb === given.at(-1)?.verb);
+    const isNamed = Object.keys(changes).some((key) => words.includes(readKey(key).name));
+    return (!hasFailed || isRepeat) && isNamed && !effect.probe && hasChanges(state, changes);
+  };
+  return playedLines(step).some((line, i) => {
+    const effect = rehearsal[progress.step]?.lines[i] ?? {};
+    const isPrinted =
+      'command' in line &&
+      line.command.node === typed.node &&
+      isSameCommand(textOf(line), typed.text);
+    if (isPrinted && !(hasFailed && effect.actions)) return true;
+    return actsAlike(effect) || (hasFailed && failsAlike(effect)) || endsAlike(effect);
+  });
+}
+
+/** The lab's commands for one node. */
+export function lessonOf(situation: Situation, node: string): Lesson {
+  const [{ steps, format = 1 }, at] = [situation.lab, situation.progress.step];
+  const linesOf = (items: LabStep['parts'] | LabStep['solution'] = []) =>
+    items.flatMap((item) =>
+      item.kind === 'command' && item.command.node === node ? joinLines(item.command.text) : [],
+    );
+  const solved = steps.slice(0, at + 1).flatMap(({ solution }) => linesOf(solution));
+  return {
+    situation,
+    // An older or imported lab may ask for a `cd` in its prose.
+    directory: format > 1 ? directoryAfter(solved) : undefined,
+    shown: linesOf(steps[at]?.parts),
+    solution: linesOf(steps[at]?.solution),
+  };
+}
+
+function directoryAfter(lines: readonly string[]): string | undefined {
+  const last = lines.findLast((line) => /\b(cd|pushd)\b/.test(line)) ?? 'cd ~';
+  return /^cd ([~/][\w/.-]*?)\/?$/.exec(last)?.[1]!.replace('~', '/root');
+}
+
+/** One of the step's commands failed in a directory other than the step's. */
+export const onOtherDirectory: Rule = (line, { lesson }) => {
+  const ran = line.facts?.lines.at(-1);
+  const [word, meant] = [ran?.directory, lesson?.directory];
+  if (!ran?.status || !word || !meant || word === meant) return undefined;
+  if (line.facts!.within !== undefined) return undefined;
+  // A request or a container fails alike in every directory.
+  if (line.facts!.requests.length > 0 || /^container (?!cp)/.test(line.call?.command ?? ''))
+    return undefined;
+  const at = lesson!.solution.map(plainLine).indexOf(plainLine(line.text));
+  if (at < 0 || lesson!.solution.slice(at).some((text) => text.startsWith('cd '))) return undefined;
+  return {
+    tip: { kind: 'other-directory', word, meant },
+    command: { node: line.node, text: `cd ${meant} && ${line.text}` },
+  };
+};
+
+/** The command succeeded and resembles the awaited one, but it ran elsewhere or made something else. */
+export const onOtherEffect: Rule = (line, { lesson }) => {
+  const awaited = lesson && awaitedIn(lesson.situation);
+  const wanted = awaited?.effect.actions?.at(-1);
+  const given =
+    wanted && actionsIn(line, lesson!.situation).findLast(({ verb }) => verb === wanted.verb);
+  if (!awaited || !given || given.failure || wanted.failure) return undefined;
+  const { command } = awaited;
+  const only = (a: Action, b: Action) => a.terms.filter((term) => !b.terms.includes(term));
+  const [own, step] = [only(given, wanted), only(wanted, given)];
+  if (line.node !== command.node)
+    return own.length > 0 &&
+      own.map((term) => term.replace(line.node, command.node)).join() === step.join()
+      ? { tip: { kind: 'other-node', word: line.node, meant: command.node }, command }
+      : undefined;
+  const nameOf = ({ terms }: Action) =>
+    terms
+      .find((term) => term.startsWith('--name='))
+      ?.slice('--name='.length)
+      .toLowerCase();
+  const [name, meant] = [nameOf(given), nameOf(wanted)];
+  const isAttempt =
+    name && meant
+      ? nearest(name, [meant])
+      : given.terms[0] === wanted.terms[0] || wanted.verb === 'image build';
+  // A service can get the rest of its settings in a later update.
+  const isPartial = wanted.verb.startsWith('service ') && own.length === 0 && name === meant;
+  if (
+    !wanted.isChange ||
+    !wanted.verb.includes(' ') ||
+    !isAttempt ||
+    isPartial ||
+    step.length === 0
+  )
+    return undefined;
+  const text = (terms: string[]) => terms.map((term) => term.replace(/=true$/, '')).join(' ');
+  const kind = own.length === 0 ? 'step-also-has' : 'step-differs';
+  return { tip: { kind, own: text(own), step: text(step) }, needsFix: true };
+};
+
+/** Whether a failure may come from a typo. A valid request that the engine refuses doesn't. */
+const mayBeTypo = ({ facts }: Line): boolean =>
+  facts !== undefined &&
+  (failureOf(facts) !== undefined || facts.notFound.length > 0) &&
+  facts.apiErrors.every(({ status }) => status === 400 || status === 404);
+
+/** The fraction of a command that may differ. */
+const SLIPPED = 0.25;
+
+const wordsOf = (text: string) => plainLine(text).split(' ');
+/** Excludes commands with tokens, which are filled in, and multiline commands, which are typed line by line. */
+const isLiteral = (text: string) => !/\n|-token\}/.test(text);
+
+export const onStepLine: Rule = (line, { lesson }) => {
+  if (!lesson || line.facts?.status === undefined || !mayBeTypo(line)) return undefined;
+  const typed = plainLine(line.text);
+  const all = [...lesson.shown, ...lesson.solution];
+  if (all.some((text) => `&& ${typed}`.endsWith(`&& ${plainLine(text)}`))) return undefined;
+  const meant = closest(typed, all.filter(isLiteral));
+  // An attempt at the step's task isn't a mistyped example, and the task's command stays hidden.
+  if (meant === undefined || !lesson.shown.includes(meant)) return undefined;
+  return { tip: difference(typed, meant), command: { node: line.node, text: meant } };
+};
+
+function closest(typed: string, commands: readonly string[]): string | undefined {
+  const far = (text: string) => distance(typed.toLowerCase(), plainLine(text).toLowerCase());
+  const isPart = (whole: string, part: string) =>
+    whole.startsWith(`${part} `) || whole.endsWith(` ${part}`);
+  const isLike = (text: string) =>
+    isPart(text, typed) || typed.startsWith(`${text} `) || far(text) <= SLIPPED * text.length;
+  return commands.filter(isLike).toSorted((a, b) => far(a) - far(b))[0];
+}
+
+/** Describes the words that differ, ignoring the common prefix and suffix. */
+function difference(typed: string, meant: string): Difference {
+  const [own, other] = [wordsOf(typed), wordsOf(meant)];
+  const alike = (at: number) => own.length > 0 && own.at(at) === other.at(at);
+  while (alike(0)) for (const words of [own, other]) words.shift();
+  if (own.length === 0) return { kind: 'step-continues', own: '', step: other.join(' ') };
+  while (alike(-1)) for (const words of [own, other]) words.pop();
+  const kind =
+    own.length === 0 ? 'step-also-has' : other.length === 0 ? 'step-lacks' : 'step-differs';
+  return { kind, own: own.join(' '), step: other.join(' ') };
+}

@@ -1,0 +1,58 @@
+/** The sentences of tips. Text in backticks is shown as code. */
+import { t } from '../../i18n';
+import { word, type Wording } from '../../lib/base';
+import type { Remark } from './rule';
+import type { Tip } from './tips';
+
+const TIP_WORDS: Wording<Tip> = {
+  'open-quote': () =>
+    t`A quote or parenthesis is still open, so the \`>\` prompt is waiting for the rest. Press Ctrl-C and try again.`,
+  'container-shell': ({ node }) =>
+    t`This shell is inside the container, and Docker runs outside it. Type \`exit\` to return to ${node}:`,
+  endless: ({ name }) =>
+    t`\`${name}\` runs until you stop it, and ignores what you type. Press Ctrl-C to stop it.`,
+  'ignores-interrupt': ({ name }) =>
+    t`PID 1 in ${name} ignores Ctrl-C. A third Ctrl-C frees this terminal but leaves the container running. You can kill it from a second terminal:`,
+  attached: ({ name }) =>
+    t`This terminal is attached to ${name}. Press Ctrl-C to stop it. Use -d to run a container in the background.`,
+
+  'pasted-prompt': () =>
+    t`The start of that line is the prompt, which the terminal prints. Type only what follows it:`,
+  placeholder: ({ name }) =>
+    t`${name} is a placeholder. Replace it with your own value, without the brackets.`,
+  'placeholder-example': ({ word, meant }) =>
+    t`${word} is a placeholder. Replace it with your own value, such as ${meant}:`,
+  'token-without-swarm': ({ name }) =>
+    t`${name} is a placeholder for a join token. Create a swarm first to get one:`,
+  token: ({ name, leader }) =>
+    t`${name} is a placeholder for the join token that ${leader} issues. Here is the full command:`,
+  capital: () => t`Commands are case-sensitive, and \`docker\` is all lowercase:`,
+  'without-docker': ({ name }) => t`\`${name}\` is a subcommand of \`docker\`, not a program:`,
+  'missing-space': ({ word, meant }) => t`A space is missing between ${meant} and ${word}:`,
+  'unknown-command': ({ group, word, meant }) =>
+    t`\`${group}\` has no command ${word}. Did you mean ${meant}?`,
+  'one-dash': ({ meant }) => t`A long flag starts with two dashes, as in \`${meant}\`:`,
+  'typographic-dash': ({ word, meant }) =>
+    t`${word} starts with a typographic dash. Type \`${meant}\` with the hyphen key:`,
+
+  'other-directory': ({ word, meant }) =>
+    t`Your shell is in \`${word}\`, but this step works in \`${meant}\`:`,
+  'other-node': ({ word, meant }) => t`You ran that on ${word}, but this step runs it on ${meant}:`,
+  'step-continues': ({ step }) =>
+    t`The step's command continues with \`${step}\` on the same line:`,
+  'step-also-has': ({ step }) => t`The step's command also has \`${step}\`:`,
+  'step-lacks': ({ own }) => t`The step's command doesn't have \`${own}\`:`,
+  'step-differs': ({ own, step }) =>
+    t`The step's command has \`${step}\` where yours has \`${own}\`:`,
+};
+
+/** A final colon introduces the suggested command, so it becomes a period if there is none. */
+export function tipText({ tip, command }: Remark): string {
+  const text = word(TIP_WORDS, tip);
+  return command ? text : text.replace(/:$/, '.').replace(/：$/, '。');
+}
+
+export const trialText = ({ isForStep }: { readonly isForStep?: boolean | undefined }): string =>
+  isForStep
+    ? t`Tried on a copy: it does what this step needs.`
+    : t`Tried on a copy: the failure is gone.`;

@@ -1,0 +1,137 @@
+/** Tips about commands that aren't understood: copied placeholders, a missing `docker`, and typos. */
+import { nearest } from '../../lib/base';
+import { nodeNamed } from '../../model';
+import { containersOn, corrected, hasFailed, withWord } from './rule';
+import type { Known, Line, Remark, Rule } from './rule';
+import type { Tip } from './tips';
+
+/**
+ * Matches `<token>`, `{worker-token}` and `[SERVICE]`, but not `{{.Name}}` or the redirection `<file`. The shell
+ * rejects `<token>` before any program sees it, so only the failed line itself can show it.
+ */
+const PLACE =
+  /(?<=\bdocker\b.*[ =])(<[a-z][\w -]*>|\{[a-z][\w-]*\}|\[[a-z][\w -]*\])(?=(:\d+)?(\s|$))/i;
+
+export const onPlaceholder: Rule = (line, known) => {
+  const { node, text, facts } = line;
+  const name = facts && hasFailed(facts) ? PLACE.exec(text)?.[0] : undefined;
+  if (name === undefined) return undefined;
+  if (/\bswarm join /.test(text)) return onToken(line, name, known);
+  const meant = exampleOf(line, known);
+  if (meant === undefined) return { tip: { kind: 'placeholder', name } };
+  return {
+    tip: { kind: 'placeholder-example', word: name, meant },
+    command: { node, text: text.replace(name, meant) },
+  };
+};
+
+function onToken({ node, text }: Line, name: string, { model }: Known): Remark {
+  const { leader } = model;
+  if (leader === undefined) {
+    const other = model.nodes.find((each) => each.name !== node)?.name ?? node;
+    return {
+      tip: { kind: 'token-without-swarm', name },
+      command: { node: other, text: 'docker swarm init --advertise-addr eth0' },
+    };
+  }
+  const role = /manager.?token/i.test(text) ? 'manager' : 'worker';
+  const address = `${nodeNamed(model, leader)!.address}:2377`;
+  return {
+    tip: { kind: 'token', name, leader },
+    command: { node, text: `docker swarm join --token {${role}-token} ${address}`, of: leader },
+  };
+}
+
+function exampleOf({ node, text }: Line, { model }: Known): string | undefined {
+  const [place = ''] = PLACE.exec(text) ?? [];
+  const type = /service|node|image/i.exec(place) ?? /(?<=docker )(service|node|image)/.exec(text);
+  if (!type) return containersOn(model, node)[0]?.name;
+  const examples = {
+    service: model.services[0]?.name,
+    node: model.nodes.at(-1)?.name,
+    image: 'nginx',
+  };
+  return examples[type[0].toLowerCase() as keyof typeof examples];
+}
+
+/** Subcommands that take arguments. A test compares them with the CLI. */
+// untranslated: commands
+export const SUBCOMMANDS = (
+  'builder compose config container context image manifest network node plugin pull push rmi run secret ' +
+  'service stack swarm system volume'
+).split(' ');
+/** `node` and `service` are also the names of programs, which take other arguments. */
+const SWARM_VERB =
+  /^(create|demote|inspect|list|logs|ls|promote|ps|remove|rm|rollback|scale|update)$/;
+
+export const withoutDocker: Rule = (line) => {
+  const { facts } = line;
+  if (!facts) return undefined;
+  const tried = [...facts.notFound, ...(hasFailed(facts) ? facts.programs : [])];
+  const [name] =
+    tried.find(([first = '', second = '']) => {
+      if (first === 'node' || first === 'service') return SWARM_VERB.test(second);
+      return first === 'images' || (SUBCOMMANDS.includes(first) && second !== '');
+    }) ?? [];
+  if (name === undefined) return undefined;
+  return { tip: { kind: 'without-docker', name }, command: withWord(line, name, `docker ${name}`) };
+};
+
+export const onCapital: Rule = (line) => {
+  const [name] = line.facts?.notFound.find(([first]) => first?.toLowerCase() === 'docker') ?? [];
+  if (name === undefined || name === 'docker') return undefined;
+  return { tip: { kind: 'capital' }, command: withWord(line, name, 'docker') };
+};
+
+/** `[node1] ~ # `, or the `$ ` or `# ` in documentation. After `#`, the shell sees a comment and runs nothing. */
+const PROMPT = /^(?:\[\w+\] *~ *[#$] *|[#$] *(?=docker ))(\S.*)$/;
+
+export const onPrompt: Rule = ({ node, text, call }) => {
+  const command = call ? undefined : PROMPT.exec(text)?.[1];
+  if (command === undefined) return undefined;
+  return { tip: { kind: 'pasted-prompt' }, command: { node, text: command } };
+};
+
+export const onUnknownWord: Rule = (line, { lesson }) => {
+  const { call } = line;
+  if (call?.usage?.kind !== 'unknown-command') return undefined;
+  const { word, known } = call.usage;
+  const [, head = '', flag = ''] = /^(\w+)(--?\w.*)$/.exec(word) ?? [];
+  if (known.includes(head))
+    return {
+      tip: { kind: 'missing-space', word: flag, meant: head },
+      command: withWord(line, word, `${head} ${flag}`),
+    };
+  // On a tie, prefer the word in the step's command.
+  const asked = lesson?.shown.flatMap((text) => text.split(' ')) ?? [];
+  const likely = [...asked.filter((each) => known.includes(each)), ...known.toSorted()];
+  const meant = nearest(word.toLowerCase(), likely);
+  if (meant === undefined) return undefined;
+  const group = `docker ${call.command}`.trim();
+  return {
+    tip: { kind: 'unknown-command', group, word, meant },
+    command: withWord(line, word, meant),
+  };
+};
+
+export const onDashes: Rule = (line) => {
+  const { call } = line;
+  if (!call || !hasFailed(call)) return undefined;
+  const { words, args, flags, usage } = call;
+  // After the image or the container, flags belong to another program: `find -name`.
+  const end = /^\w/.test(args[0] ?? '') ? words.length - args.length : undefined;
+  let { text } = line;
+  let tip: Tip | undefined;
+  for (const word of words.slice(0, / (run|exec|create)$/.test(call.command) ? end : undefined)) {
+    const [, dash, name = ''] = /^([-–—])(\w.*)$/.exec(word) ?? [];
+    const isLong = /^(rm|[a-z][a-z-]{3,})(=|$)/.test(name);
+    // The client reads `-publish` as `-p ublish`.
+    const isMisread = usage?.kind === 'bad-flag' || flags.some(([long]) => long === name);
+    if (dash === undefined || (dash === '-' && !(isLong && isMisread))) continue;
+    const meant = `${isLong ? '--' : '-'}${name}`;
+    // Explain the first mistake, and fix all of them.
+    tip ??= { kind: dash === '-' ? 'one-dash' : 'typographic-dash', word, meant };
+    text = withWord({ ...line, text }, word, meant)?.text ?? text;
+  }
+  return tip && { tip, command: corrected(line, text) };
+};

@@ -1,0 +1,158 @@
+/** Tests that the guide follows other correct commands, and no wrong ones. */
+import { describe, expect, test } from 'vitest';
+import { ownLab } from '../../testing/own-labs';
+import { parseLab } from '../format/read-lab';
+import { learnerAt, moves } from '../testdata/learner';
+import { findingsOf } from '../ways/search';
+
+const PAGE = '/usr/share/nginx/html';
+
+const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
+  '01-first-container': [
+    [2, 'docker container ls', 'nginx -v'],
+    [3, 'curl localhost'],
+    [3, 'curl http://127.0.0.1'],
+    [3, 'wget -qO- 192.168.0.11'],
+    [
+      4,
+      'docker run -dp 8080:80 --name site nginx',
+      'wait 1',
+      'curl -I localhost:8080',
+      'docker run -dp 9090:80 nginx',
+    ],
+    [7, 'docker rm -f $(docker ps -qf name=web)'],
+  ],
+  '04-volumes': [
+    [
+      2,
+      'docker stop web',
+      'docker rm web',
+      'docker run -d --name web -p 80:80 nginx:1.29',
+      'wait 1',
+      'curl localhost',
+    ],
+    [
+      3,
+      `docker rm -f web && docker run -d --name web -p 80:80 --mount type=volume,src=pages,dst=${PAGE} nginx:1.28`,
+      `echo Open at nine > page; docker cp page web:${PAGE}/index.html`,
+    ],
+    [6, 'docker run -d --name store redis:7-alpine', 'docker rm -f store', 'docker volume list'],
+  ],
+  '04-networks': [
+    [
+      5,
+      'docker network create -d bridge street',
+      'docker run --net street redis redis-cli -h store info',
+    ],
+  ],
+  '04-debugging': [[2, 'docker exec -it web sh', 'docker logs web']],
+  '03-dockerignore': [[2, 'docker buildx build -t app:2 app/', 'docker run --rm app:2 ls -RA']],
+  '12-secrets': [
+    [
+      1,
+      'docker service create --env=REDIS_PASSWORD=salt-and-tar --name db redis:7-alpine',
+      'docker service inspect --pretty db',
+    ],
+  ],
+  '03-copy-on-write': [
+    [3, 'docker exec one sh -c "rm /etc/issue; date > /note"', 'docker exec two cat /note'],
+    [1, 'docker image build . --tag large'],
+    [2, 'for n in two one; do docker run -d --name $n large; done', 'docker ps --size'],
+    [5, 'docker exec one echo >> /large', 'docker exec one sh -c "echo >>/large"', 'docker ps -s'],
+    [5, 'docker exec -it one sh', 'echo >> /large', 'exit', 'docker container ls -as'],
+  ],
+  '01-swarm-at-work': [
+    [1, 'docker service update --replicas 5 nginx1', 'docker service ps --no-trunc nginx1'],
+  ],
+  '03-quorum': [
+    [5, 'click crash node1', 'wait 40', 'node3$ docker node ls'],
+    [9, 'node2$ chaos crash node3 node1 && docker service scale -d web=4', 'click start node3'],
+  ],
+};
+
+describe.each(Object.keys(OWN_WAYS).map(ownLab))('$id', (lab) => {
+  test.each(OWN_WAYS[lab.id]!)('step %i follows %s', async (step, ...lines) => {
+    const learner = await learnerAt(lab, step);
+    const files = learner.step.solution.filter(({ kind }) => kind === 'write');
+    expect(await findingsOf(learner, [...files, ...moves(lines)])).toEqual([]);
+  });
+});
+
+test('a request that one step accepts is also accepted in the logs', async () => {
+  const learner = await learnerAt(ownLab('01-first-container'), 4);
+  await learner.follow(
+    moves(['docker run -dp 8080:80 --name site nginx', 'wait 1', 'curl -I localhost:8080']),
+  );
+  learner.next();
+  await learner.open();
+  expect(await findingsOf(learner, learner.step.solution)).toEqual([]);
+});
+
+test('writing in the wrong container is named at once', async () => {
+  const learner = await learnerAt(ownLab('03-copy-on-write'), 3);
+  await learner.follow(moves(['docker exec two touch /note']));
+  expect(learner.trouble).toMatchObject({
+    assumption: { check: { sentence: 'two is unchanged' } },
+  });
+});
+
+const SETUP =
+  'docker run -d --name web -p 80:80 nginx:alpine; docker run -d --name box alpine sleep 1d; echo x > f';
+
+// These steps have no goals, so only the effect can open the card.
+test.each([
+  [
+    'docker ps -a',
+    ['docker container list --all -q'],
+    ['docker ps', 'echo docker ps -a', 'docker ps -a --help'],
+  ],
+  [
+    'docker logs web',
+    ['docker logs -t $(docker ps -qf name=web)'],
+    ['docker logs box', 'docker logs wbe', 'docker top web'],
+  ],
+  [
+    'curl localhost',
+    ['wget -qO- node1:80'],
+    ['curl localhost:81', 'docker exec web wget -qO- localhost'],
+  ],
+  ['cat f', ['head /root/f'], ['ls f', 'echo x', 'cat /etc/hostname']],
+  ['sed -i s/x/y/ f', ['echo y > f'], ['sed s/x/y/ f', 'sed -i s/x/z/ f']],
+  [
+    'docker exec web touch /n',
+    ['docker exec web sh -c ": > /n"'],
+    ['docker exec box touch /n', 'touch /n'],
+  ],
+  [
+    'docker stop web',
+    ['docker kill web'],
+    ['docker pause web', 'docker restart web', 'docker kill box'],
+  ],
+  ['docker rm web', ['docker container rm web'], ['docker rm new', 'docker rm -f web']],
+  [
+    'docker run -d --name new -e A=1 -p 81:80 nginx:alpine',
+    ['echo A=1 > e; docker create --env-file e -p 81:80 --name new nginx:alpine; docker start new'],
+    [
+      'docker run -d --name new -e A=2 -p 81:80 nginx:alpine',
+      'docker run -d --name new -e A=1 -p 81:81 nginx:alpine',
+      'docker create --name new -e A=1 -p 81:80 nginx:alpine',
+    ],
+  ],
+  [
+    'docker network create n\n~~~\n~~~run\ndocker network rm n',
+    ['docker network create n; docker network remove n'],
+    ['ls', 'docker network create -d bridge n'],
+  ],
+])('%j is told from other commands by its effect', async (command, right, wrong) => {
+  const lab = parseLab(
+    'x',
+    `---\nnodes: 1\n---\n~~~setup\n${SETUP}\n~~~\n## Step\n~~~run\n${command}\n~~~\nSo.`,
+  );
+  const accepted = [];
+  for (const line of [...right, ...wrong]) {
+    const learner = await learnerAt(lab, 1);
+    await learner.follow(moves([line, 'wait 1']));
+    if (!learner.hold) accepted.push(line);
+  }
+  expect(accepted).toEqual(right);
+});

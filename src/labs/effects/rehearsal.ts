@@ -1,0 +1,91 @@
+/** A rehearsal: the record of what each line of a lab's solution did when it was played. */
+import { Fingerprint } from '../../lib/base';
+import { isSameCommand } from '../command-attempts';
+import { isChallenge, shownSolution, textOf } from '../lab';
+import type { Lab, LabScript, LabStep, SolutionLine } from '../lab';
+import type { Action } from './actions';
+import type { State } from './state';
+
+/** Empty fields are left out. */
+export interface Effect {
+  readonly changes?: State;
+  readonly actions?: readonly Action[];
+  /** A script that succeeds while the line's changes to files and settings are there. */
+  readonly probe?: LabScript;
+  /** The indexes of the goals that the line brought about. */
+  readonly goals?: readonly number[];
+  /** The objects that the engine was asked to change, as `KIND NAME`. A prune has no name. */
+  readonly writes?: readonly string[];
+  /** The requests that the engine refused, although the line's main actions succeeded. */
+  readonly refusals?: readonly string[];
+  /** Set if the line may have left something behind, and didn't just look. */
+  readonly isChange?: true;
+  /** Set if it injected a fault, or signaled a process or a daemon. Anything may then stop for a while. */
+  readonly isDisruptive?: true;
+  readonly removesFiles?: true;
+}
+
+export interface StepRehearsal {
+  /** The first step's setup includes the lab's, and the state of the new cluster. */
+  readonly setup: Effect;
+  /** One for each of `playedLines`. */
+  readonly lines: readonly Effect[];
+  /** The sentences of goals so far that had become false by the step's start, and by its end. */
+  readonly lapsed: readonly [readonly string[], readonly string[]];
+  /** The indexes of the step's `assume` checks that held after every line. */
+  readonly kept: readonly number[];
+  readonly isSolved: boolean;
+}
+
+export type Rehearsal = readonly StepRehearsal[];
+
+/** The changes that any route must make. A fault's side effects depend on timing. */
+export function wantedChanges({ changes = {}, actions = [], isChange }: Effect): State {
+  const isFault = actions.some(({ verb }) => verb.startsWith('chaos '));
+  const isWanted = (key: string) => isChange && (!isFault || /^traffic|\|power$/.test(key));
+  return Object.fromEntries(Object.entries(changes).filter(([key]) => isWanted(key)));
+}
+
+/** An assignment can withhold the solutions. */
+export const playedLines = (step: LabStep): readonly SolutionLine[] =>
+  step.solution.length > 0 ? step.solution : shownSolution(step);
+
+/** For each of `playedLines`, the index of the step's part that shows it, or -1. */
+export function partsOfLines(step: LabStep): number[] {
+  const found: number[] = [];
+  for (const line of playedLines(step)) {
+    const at = step.parts.findIndex(
+      (part, i) =>
+        part.kind === 'command' &&
+        !found.includes(i) &&
+        (line.kind !== 'command' || line.command.node === part.command.node) &&
+        isSameCommand(part.command.text, textOf(line)),
+    );
+    found.push(at);
+  }
+  return found;
+}
+
+/** The time that a rehearsal takes grows with the square of a lab's length. */
+const MAX_LINES = 2000;
+
+/** Whether the guide has any use for a rehearsal: the lab shows commands, or its steps build on each other. */
+export function needsRehearsal(lab: Lab): boolean {
+  const { length } = lab.steps.flatMap(playedLines);
+  const hasCards = lab.steps.some(({ parts }) => parts.some(({ kind }) => kind === 'command'));
+  return length > 0 && length <= MAX_LINES && (hasCards || !(lab.isExam || isChallenge(lab)));
+}
+
+/** A digest of everything in a lab that its rehearsal depends on. Prose isn't included. */
+export function playDigest({ seed, nodes, managers, setup, run, steps }: Lab): string {
+  const played = steps.map((step) => [
+    step.setup,
+    step.parts.flatMap((part) => ('file' in part ? part.file : [])),
+    partsOfLines(step).map((part) => part >= 0),
+    playedLines(step).map((line) => ('command' in line ? line.command : line.kind + textOf(line))),
+    [...step.checks, ...(step.assumes ?? [])].map(({ script, sentence }) => script ?? sentence),
+  ]);
+  return new Fingerprint()
+    .text(JSON.stringify([seed, nodes, managers, setup, run, played]))
+    .digest();
+}

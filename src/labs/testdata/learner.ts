@@ -1,0 +1,42 @@
+/** A simulated learner at one step of a lab, who types lines of a test's choice. */
+import { labCluster } from '../../testing/lab-cluster';
+import { rehearse } from '../effects/rehearse';
+import { storedRehearsal } from '../effects/stored';
+import type { Lab, SolutionLine } from '../lab';
+import { CarelessLearner } from '../slips/careless-learner';
+import { typed } from '../slips/slips';
+
+export const rehearsalOf = async (lab: Lab) =>
+  (await storedRehearsal(lab)) ?? rehearse(lab, labCluster(lab));
+
+/** The learner at the start of each step so far, which tests fork. */
+const starts = new Map<Lab, CarelessLearner[]>();
+
+/** `step` counts from 1. */
+export async function learnerAt(lab: Lab, step: number): Promise<CarelessLearner> {
+  const known = starts.get(lab) ?? [];
+  starts.clear();
+  starts.set(lab, known);
+  while (known.length < step) {
+    const learner =
+      known.at(-1)?.fork() ?? new CarelessLearner(lab, labCluster(lab), await rehearsalOf(lab));
+    if (known.length === 0) await learner.begin();
+    else {
+      await learner.follow(learner.step.solution);
+      await learner.finish();
+      learner.next();
+    }
+    await learner.open();
+    known.push(learner);
+  }
+  return known[step - 1]!.fork();
+}
+
+/** Lines are typed on node1 unless they start with `nodeN$`. `wait N` pauses, and `click LINE` injects a fault. */
+export const moves = (lines: readonly string[]): SolutionLine[] =>
+  lines.map((line) => {
+    const [first = '', ...rest] = line.split(' ');
+    if (first === 'wait') return { kind: 'pause', seconds: Number(rest[0]) };
+    if (first === 'click') return { kind: 'chaos', line: rest.join(' ') };
+    return first.endsWith('$') ? typed(first.slice(0, -1), rest.join(' ')) : typed('node1', line);
+  });

@@ -1,0 +1,102 @@
+/**
+ * The search behind `drydock labs --ways`. It plays each step again on a copy, with other correct commands, and
+ * reports whatever the guide then does worse than for the solution.
+ * Untranslated: its messages are for lab authors.
+ */
+import { SECOND_US } from '../../lib/base';
+import { adviceTexts } from '../advice';
+import { oneLine, troubleText } from '../assumptions';
+import { isSameCommand } from '../command-attempts';
+import type { Rehearsal } from '../effects/rehearsal';
+import { textOf, type Lab, type SolutionLine } from '../lab';
+import { CarelessLearner, type ForkableCluster } from '../slips/careless-learner';
+import { WAYS } from './ways';
+
+export interface WayFinding {
+  readonly kind: 'stalled card' | 'refused goal' | 'missing verdict' | 'unwanted advice';
+  readonly line: number;
+  readonly about: string;
+}
+
+export interface WayReport {
+  readonly way: string;
+  /** The commands that differ from the solution's. */
+  readonly commands: readonly string[];
+  readonly findings: readonly WayFinding[];
+}
+
+/** A learner waits as long as the step should take, and then this much more. */
+const MARGIN_US = 60 * SECOND_US;
+
+/** Plays the open step to its end. */
+export async function findingsOf(learner: CarelessLearner, lines: readonly SolutionLine[]) {
+  const { step } = learner;
+  const advice = new Set<string>();
+  for (const line of lines) {
+    await learner.follow([line]);
+    const given = line.kind === 'command' ? await learner.advice() : undefined;
+    if (given) advice.add(adviceTexts(given).join(' '));
+  }
+  await learner.finish();
+  const { alarm, unmet, verdicts, hold } = learner;
+  if (alarm) advice.add(troubleText(alarm));
+  const finding = (kind: WayFinding['kind'], about: string, line = step.line) => ({
+    kind,
+    about,
+    line,
+  });
+  return [
+    ...(hold ? [finding('stalled card', hold)] : []),
+    ...unmet.map(({ sentence, line }) => finding('refused goal', sentence, line)),
+    ...step.parts.flatMap((part, i) =>
+      part.kind === 'prediction' && !verdicts.has(i)
+        ? finding('missing verdict', oneLine(part.question.ask), part.question.expect?.line)
+        : [],
+    ),
+    ...[...advice].map((about) => finding('unwanted advice', about)),
+  ];
+}
+
+const managersOf = (learner: CarelessLearner) =>
+  Object.values(learner.view().screens).flatMap(({ name, raft }) => (raft?.leader ? name : []));
+
+/** Yields the reports of each step. The first is about the solution as it is written. */
+export async function* findWays(lab: Lab, cluster: ForkableCluster, rehearsal: Rehearsal) {
+  const learner = new CarelessLearner(lab, cluster, rehearsal);
+  await learner.begin();
+  for (const [index, { title, solution }] of lab.steps.entries()) {
+    await learner.open();
+    const start = learner.fork();
+    const own = await findingsOf(learner, solution);
+    const reports: WayReport[] = [{ way: 'the solution', commands: [], findings: own }];
+    const { lines: effects } = rehearsal[index]!;
+    const isCalm = !effects.some(({ isDisruptive }) => isDisruptive);
+    const managers = managersOf(start).filter(
+      (node) => isCalm && managersOf(learner).includes(node),
+    );
+    for (const [way, instead] of Object.entries(own.length === 0 ? WAYS : {})) {
+      const lines = solution.flatMap((line, i) => {
+        if (line.kind !== 'command' || line.typed === 'program') return line;
+        const other = instead(line, { effect: effects[i]!, managers });
+        const isSame = other.every(
+          (each) =>
+            'command' in each &&
+            each.command.node === line.command.node &&
+            isSameCommand(textOf(each), textOf(line)),
+        );
+        return isSame ? line : other;
+      });
+      const commands = lines
+        .filter((line) => !solution.includes(line))
+        .map(textOf)
+        .map(oneLine);
+      if (commands.length === 0) continue;
+      const copy = start.fork();
+      copy.patienceUs = cluster.now - start.cluster.now + MARGIN_US;
+      reports.push({ way, commands, findings: await findingsOf(copy, lines) });
+    }
+    yield { title, reports };
+    if (learner.unmet.length > 0) return;
+    learner.next();
+  }
+}

@@ -1,0 +1,22 @@
+/** The stored rehearsals of the built-in labs (labs/effects/stored.ts). */
+import { needsRehearsal, playDigest } from '../../labs/effects/rehearsal';
+import { rehearse } from '../../labs/effects/rehearse';
+import { labCluster } from '../../testing/lab-cluster';
+import { ownLab, ownLabIds } from '../../testing/own-labs';
+import type { Files } from './generator';
+
+const rows = (items: readonly string[]) => `[\n${items.join(',\n')}\n]`;
+
+export async function rehearsalFiles(ids: readonly string[]): Promise<Files> {
+  const files: Record<string, string> = {};
+  for (const lab of (ids.length > 0 ? ids : ownLabIds()).map(ownLab).filter(needsRehearsal)) {
+    // One row for each played line keeps diffs readable.
+    const steps = (await rehearse(lab, labCluster(lab))).map(({ lines, ...rest }) => {
+      const played = rows(lines.map((line) => `  ${JSON.stringify(line)}`));
+      return `${JSON.stringify(rest).slice(0, -1)},"lines":${played}}`;
+    });
+    files[`src/labs/effects/rehearsals/${lab.id}.json`] =
+      `{"digest":"${playDigest(lab)}","steps":${rows(steps)}}\n`;
+  }
+  return files;
+}

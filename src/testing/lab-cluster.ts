@@ -1,0 +1,20 @@
+/** A new cluster on this thread, as a lab asks for it. */
+import { versionNamed } from '../api/versions';
+import { inlineMachines } from '../bin/labs/inline-machines';
+import { InlineCluster } from '../host/inline';
+import type { Lab } from '../labs';
+import { enginesOf } from '../labs/engines';
+import { MAX_NODES_PLAYED } from './own-labs';
+
+export function labCluster(lab: Lab) {
+  const { seed, managers, containerStartUs } = lab;
+  const cluster = new InlineCluster({
+    seed,
+    nodes: Math.min(lab.nodes, MAX_NODES_PLAYED),
+    ...(managers && { managers }),
+    ...(containerStartUs && { containerStartUs }),
+    hub: 'real',
+    engineVersion: versionNamed(enginesOf(lab)[0])!,
+  });
+  return inlineMachines(cluster);
+}

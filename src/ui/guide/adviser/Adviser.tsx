@@ -1,0 +1,111 @@
+/** The adviser: one message and one main action at a time. Notices wait behind a count. */
+import { X } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
+import { t } from '../../../i18n';
+import { lazyPart } from '../../errors/lazy-part';
+import { isBusy, useLab } from '../../lesson/lab-store';
+import { useWhy } from '../../lesson/why-store';
+import { usePage } from '../../state/page-store';
+import { frontTerminal } from '../../terminal/terminal-session';
+import { useTrouble } from '../repair/trouble-store';
+import { dismissAdvice, labSituation, useAdvice } from './advice-store';
+import './adviser.css';
+import { Notice } from './Notice';
+import { dismissNotices, isFromLastCommand, noticeKey, useNotices } from './notice-store';
+
+const Diagnosis = lazyPart(() => import('./Diagnosis').then((m) => m.Diagnosis));
+const Trouble = lazyPart(() => import('./Trouble').then((m) => m.Trouble));
+
+interface Message {
+  readonly key: string;
+  readonly kind: 'trouble' | 'advice' | 'notice';
+  readonly label: string;
+  readonly body: ReactNode;
+  readonly dismiss?: { readonly label: string; readonly run: () => void };
+}
+
+/** A repair restores what the whole step needs, so only a blocked terminal comes before it. */
+function useDiagnosis(): Message | undefined {
+  const spoken = useAdvice((s) => (s.spoken?.key === s.dismissed ? undefined : s.spoken));
+  const isGuided = usePage((s) => s.guide === 'lab');
+  const isAtWork = useLab(
+    (s) => s.isStarted && s.progress.step === s.reached && !s.progress.finished && !isBusy(s),
+  );
+  const hasTrouble = useTrouble(({ watch }) => watch?.trouble !== undefined);
+  if (hasTrouble && isGuided && isAtWork && !spoken?.isUrgent)
+    return { key: 'trouble', kind: 'trouble', label: t`Problem with this step`, body: <Trouble /> };
+  return (
+    spoken && {
+      key: spoken.key,
+      kind: 'advice',
+      label: t`Tip`,
+      body: <Diagnosis spoken={spoken} />,
+      dismiss: { label: t`Dismiss the tip`, run: () => dismissAdvice(spoken) },
+    }
+  );
+}
+
+function useMessages(): Message[] {
+  const [diagnosis, notices] = [useDiagnosis(), useNotices()];
+  const hasFix = useAdvice(
+    ({ spoken }) => spoken?.advice.kind === 'tip' || typeof spoken?.fix === 'object',
+  );
+  const messages = notices.map((notice): Message => ({
+    key: noticeKey(notice),
+    kind: 'notice',
+    label: t`Simulation notice`,
+    body: <Notice notice={notice} />,
+    dismiss: { label: t`Dismiss notices`, run: () => dismissNotices() },
+  }));
+  if (!diagnosis) return messages;
+  // In free play, a limit of the simulator may be the very reason for the failure.
+  const isCause = notices[0] && isFromLastCommand(notices[0]) && !hasFix && !labSituation();
+  return isCause ? [...messages, diagnosis] : [diagnosis, ...messages];
+}
+
+export function Adviser() {
+  const messages = useMessages();
+  const isExplaining = useWhy((s) => s.question !== undefined);
+  const [paging, setPaging] = useState({ keys: '', at: 0 });
+  const [keys, count] = [messages.map(({ key }) => key).join(), messages.length];
+  const at = paging.keys === keys ? paging.at : 0;
+  const shown = messages[at];
+  // Screen readers announce changes only in a live region that already exists.
+  return (
+    <div className="adviser-place" aria-live="polite" data-covered={isExplaining}>
+      {shown && (
+        <section
+          className="adviser"
+          role="note"
+          aria-label={shown.label}
+          data-kind={shown.kind}
+          tabIndex={0}
+        >
+          {shown.dismiss && (
+            <button
+              type="button"
+              className="adviser-close"
+              aria-label={shown.dismiss.label}
+              onClick={() => {
+                shown.dismiss!.run();
+                frontTerminal().terminal.focus();
+              }}
+            >
+              <X size={14} aria-hidden />
+            </button>
+          )}
+          <div key={shown.key} className="adviser-message">
+            {shown.body}
+          </div>
+          {count > 1 && (
+            <button
+              type="button"
+              className="adviser-next"
+              onClick={() => setPaging({ keys, at: (at + 1) % count })}
+            >{t`Next (${at + 1}/${count})`}</button>
+          )}
+        </section>
+      )}
+    </div>
+  );
+}

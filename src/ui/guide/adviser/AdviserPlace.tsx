@@ -1,0 +1,27 @@
+/** A place for the adviser. It speaks in the guide, and below the picture or terminal only if that is hidden. */
+import { useLayoutEffect } from 'react';
+import { create } from 'zustand';
+import { t } from '../../../i18n';
+import { Boundary } from '../../errors/Boundary';
+import { lazyPart } from '../../errors/lazy-part';
+import { afterFirstPrompt } from '../../state/first-prompt';
+
+const Adviser = lazyPart(() => afterFirstPrompt(() => import('./Adviser').then((m) => m.Adviser)));
+
+const useMainPlaces = create(() => 0);
+const count = (change: number) => useMainPlaces.setState((places) => places + change, true);
+
+export function AdviserPlace({ isFallback = false }: { readonly isFallback?: boolean }) {
+  const isElsewhere = useMainPlaces((places) => isFallback && places > 0);
+  useLayoutEffect(() => {
+    if (isFallback) return undefined;
+    count(1);
+    return () => count(-1);
+  }, [isFallback]);
+  if (isElsewhere) return null;
+  return (
+    <Boundary name={t`The hint`} isHidden>
+      <Adviser />
+    </Boundary>
+  );
+}

@@ -1,0 +1,70 @@
+/** The adviser's message about a command, with its one action. */
+import { CircleCheck } from 'lucide-react';
+import { t } from '../../../i18n';
+import { adviceTexts, trialText } from '../../../labs/advice';
+import { harmTexts } from '../../../model/why';
+import { CodeText } from '../../kit/CodeText';
+import { useLab } from '../../lesson/lab-store';
+import { interrupt } from '../../lesson/run-command';
+import { allowsWhy, askWhy, isWhyAHint } from '../../lesson/why-store';
+import { CommandBlock } from '../CommandBlock';
+import type { Spoken } from './advice-store';
+
+export function Diagnosis({ spoken: { advice, fix } }: { readonly spoken: Spoken }) {
+  const mayAsk = useLab((s) => allowsWhy(s) && !isWhyAHint(s));
+  const [text = '', title] = adviceTexts(advice).toReversed();
+  const { command, interrupts } = advice.kind === 'tip' ? advice.remark : {};
+  return (
+    <>
+      {title && (
+        <h2>
+          <CodeText text={title} />
+        </h2>
+      )}
+      <p>
+        <CodeText text={text} />
+      </p>
+      {command && <CommandBlock command={command} />}
+      {interrupts !== undefined && (
+        <button
+          type="button"
+          className="adviser-action"
+          translate="no"
+          onClick={() => interrupt(interrupts)}
+        >
+          Ctrl C <span className="visually-hidden">{interrupts}</span>
+        </button>
+      )}
+      <FixToRun fix={fix} />
+      {advice.kind === 'finding' && mayAsk && (
+        <button
+          type="button"
+          className="adviser-why"
+          onClick={() => askWhy(advice.chain.subject)}
+        >{t`Why, step by step`}</button>
+      )}
+    </>
+  );
+}
+
+/** A fix that edits a file or needs several nodes takes more than one click, so only the explanation shows it. */
+function FixToRun({ fix }: Pick<Spoken, 'fix'>) {
+  if (fix === 'trying') return <small>{t`Trying a fix on a copy of the cluster…`}</small>;
+  const node = fix?.commands[0]?.node;
+  if (!fix || !node || fix.edits.length > 0 || fix.commands.some((each) => each.node !== node))
+    return null;
+  const text = fix.commands.map(({ command }) => command).join(' && ');
+  return (
+    <>
+      <CommandBlock command={{ node, text }} takesOver />
+      {'costs' in fix ? (
+        <small>
+          <CircleCheck size={14} aria-hidden /> {trialText(fix)}{' '}
+          <CodeText text={harmTexts(fix.costs).join(' ')} />
+        </small>
+      ) : (
+        <small>{t`Untried: this cluster can't be copied. Check what the change stops or deletes before you make it.`}</small>
+      )}
+    </>
+  );
+}

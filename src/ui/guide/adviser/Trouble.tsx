@@ -1,0 +1,59 @@
+/** The adviser's message that one of the step's assumptions is false, with its repair. */
+import { localized, t } from '../../../i18n';
+import { fileOf, type SolutionLine } from '../../../labs';
+import { oneLine, troubleText, type Repair } from '../../../labs/assumptions';
+import { useLab } from '../../lesson/lab-store';
+import { host } from '../../state/cluster';
+import { describeLine } from '../perform';
+import { currentRepairs, repair } from '../repair/run-repair';
+import { useTrouble } from '../repair/trouble-store';
+
+const PLANS: Record<Repair['kind'], string> = localized(() => ({
+  // translators: A verb. The commands that the Repair button runs follow it.
+  commands: t`Runs:`,
+  rewind: t`Rewinds the cluster to the start of this step, and keeps your answers.`,
+  replay: t`Repeats the earlier steps on new nodes, and keeps your answers.`,
+}));
+
+export function Trouble() {
+  const trouble = useTrouble(({ watch }) => watch?.trouble);
+  if (!trouble) return null;
+  const [first] = currentRepairs();
+  return (
+    <>
+      <p>{troubleText(trouble)}</p>
+      {first ? (
+        <>
+          <p>
+            {PLANS[first.kind]}{' '}
+            {first.kind === 'commands' && <code>{first.lines.map(listed).join('\n')}</code>}
+          </p>
+          <button
+            type="button"
+            className="adviser-action"
+            onClick={() => {
+              // The button is about to disappear.
+              document.querySelector<HTMLElement>('.guide-body')?.focus();
+              void repair(first);
+            }}
+          >{t`Repair`}</button>
+        </>
+      ) : (
+        <p>{t`Go back to the step that set this up, and repeat its commands.`}</p>
+      )}
+    </>
+  );
+}
+
+/** A line in full, since clicking Repair is the approval to run it on real nodes. */
+function listed(line: SolutionLine): string {
+  const { lab } = useLab.getState();
+  const isReal = !host().can.rewind;
+  if (line.kind === 'command') {
+    const { node, text } = line.command;
+    return `${lab.nodes > 1 ? `${node}: ` : ''}${isReal ? text : oneLine(text)}`;
+  }
+  const step = lab.steps.find(({ solution }) => solution.includes(line));
+  const file = isReal && line.kind === 'write' && fileOf(step, line);
+  return file ? `${describeLine(line)}\n${file.text}` : describeLine(line);
+}

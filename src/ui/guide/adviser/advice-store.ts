@@ -1,0 +1,118 @@
+/** The advice about the latest command. It is derived again whenever its cause may have come or gone. */
+import { create } from 'zustand';
+import type { Advice, AdvisedFix } from '../../../labs/advice';
+import { commandFacts, type ClusterModel } from '../../../model';
+import type { Fix } from '../../../model/why';
+import { hidesCause, isBusy, useLab } from '../../lesson/lab-store';
+import { allowsWhy } from '../../lesson/why-store';
+import { currentMode, host, simulated } from '../../state/cluster';
+import { currentModel, useCluster } from '../../state/cluster-store';
+import { useCommands } from '../../state/command-store';
+import { usePage } from '../../state/page-store';
+import { useTrouble } from '../repair/trouble-store';
+
+export interface Spoken {
+  readonly advice: Advice;
+  /** Tells it from other advice. */
+  readonly key: string;
+  readonly isUrgent: boolean;
+  /** It is untried if the cluster can't be copied. */
+  readonly fix?: AdvisedFix | Fix | 'trying' | undefined;
+}
+
+export const useAdvice = create<{ spoken?: Spoken | undefined; dismissed?: string }>(() => ({}));
+
+export const dismissAdvice = ({ key }: Spoken): void => useAdvice.setState({ dismissed: key });
+
+/** Long enough for the guide to recognize correct work first. */
+const DELAY_MS = 400;
+/** The cluster waits during a trial. In a larger one, fixes are tried only when the learner asks why. */
+const MAX_NODES_TRIED = 12;
+
+/** The open lab's step, unless the learner is doing something else. */
+export function labSituation() {
+  const { isStarted, lab, progress } = useLab.getState();
+  const isGuided = isStarted && usePage.getState().guide === 'lab' && lab.steps[progress.step];
+  return isGuided ? useTrouble.getState().situation?.() : undefined;
+}
+
+async function advise(): Promise<void> {
+  await useTrouble.getState().settled?.();
+  const [{ commands, traces, unread }, lab] = [useCommands.getState(), useLab.getState()];
+  const last = commands.at(-1);
+  const isPast = useCluster.getState().knownUntil !== undefined;
+  // Failure scenarios have their own narration.
+  if (
+    last?.did !== 'type' ||
+    last.by !== undefined ||
+    isPast ||
+    isBusy(lab) ||
+    hidesCause(lab) ||
+    lab.lab.isExam
+  )
+    return useAdvice.setState({ spoken: undefined });
+  const { adviceOn, fixFor, isUrgent } = await import('../../../labs/advice');
+  const [model, situation] = [currentModel(), labSituation()];
+  const source = { model, commands: traces?.map(commandFacts), look: host().look.bind(host()) };
+  const advice = await adviceOn({ source, last, unread, situation, allowsWhy: allowsWhy(lab) });
+  if (!advice) return useAdvice.setState({ spoken: undefined });
+  const { kind } = advice.kind === 'tip' ? advice.remark.tip : advice.chain.links.at(-1)!.fact;
+  const key = `${advice.about.facts?.at ?? last.at} ${kind}`;
+  if (key === useAdvice.getState().spoken?.key) return;
+  const spoken = { advice, key, isUrgent: isUrgent(advice) };
+  if (currentMode() === 'real' || host().isOlder) {
+    const fix = advice.kind === 'finding' && !situation ? advice.chain.fixes[0] : undefined;
+    return useAdvice.setState({ spoken: { ...spoken, fix } });
+  }
+  const tries =
+    model.nodes.length <= MAX_NODES_TRIED && (advice.kind === 'finding' || advice.remark.needsFix);
+  useAdvice.setState({ spoken: { ...spoken, fix: tries ? 'trying' : undefined } });
+  if (!tries) return;
+  const fix = await fixFor(simulated(), advice, situation);
+  if (useAdvice.getState().spoken?.key === key) useAdvice.setState({ spoken: { ...spoken, fix } });
+}
+
+let isAdvising = false;
+let isStale = false;
+
+function adviseSoon(): void {
+  isStale = true;
+  if (isAdvising) return;
+  isAdvising = true;
+  setTimeout(() => {
+    isStale = false;
+    void advise()
+      // Nobody asked, so a cluster that has gone away is no reason for an error message.
+      .catch((error: unknown) => {
+        console.warn(error);
+        useAdvice.setState({ spoken: undefined });
+      })
+      .then(() => {
+        isAdvising = false;
+        if (isStale) adviseSoon();
+      });
+  }, DELAY_MS);
+}
+
+/** The states that a failure can come and go with. The model also changes with every heartbeat. */
+const healthOf = ({ leader, services, detailed }: ClusterModel) =>
+  JSON.stringify([
+    leader,
+    services.map(({ running, history }) => [running, history.at(-1)?.phase, history[0]?.phase]),
+    detailed.map(({ engine }) => engine?.containers.map(({ state, health }) => [state, health])),
+  ]);
+
+let health = '';
+useCommands.subscribe(adviseSoon);
+useCluster.subscribe(({ model, knownUntil }, before) => {
+  const known = health;
+  if (model !== before.model) health = healthOf(model);
+  if (health !== known || knownUntil !== before.knownUntil) adviseSoon();
+});
+useLab.subscribe(({ progress: { step, cards, results } }, { progress }) => {
+  if (step !== progress.step || cards?.open !== progress.cards?.open)
+    useAdvice.setState({ spoken: undefined });
+  if (step !== progress.step || cards !== progress.cards || results !== progress.results)
+    adviseSoon();
+});
+adviseSoon();

@@ -1,0 +1,48 @@
+/** The "not simulated" notices that are still open. `chaos limits` lists all of them. */
+import { create } from 'zustand';
+import { PLACEHOLDER_OFFER, type RaisedNotice } from '../../../api';
+import { useLab } from '../../lesson/lab-store';
+import { useCluster } from '../../state/cluster-store';
+import { lastChange, useCommands } from '../../state/command-store';
+
+export const noticeKey = ({ subject, text }: RaisedNotice): string => `${subject}\n${text}`;
+
+const useDismissed = create<ReadonlySet<string>>(() => new Set<string>());
+/** The ID of the latest command at the time of each notice. */
+const raisedBy = new Map<string, number>();
+
+const raised = () => useCluster.getState().notices ?? [];
+const lastId = () => useCommands.getState().commands.at(-1)?.id ?? 0;
+
+export function dismissNotices(notices = raised()): void {
+  useDismissed.setState((keys) => new Set([...keys, ...notices.map(noticeKey)]), true);
+}
+
+/** The newest comes first. */
+export function useNotices(): RaisedNotice[] {
+  const [all = [], dismissed] = [useCluster((s) => s.notices), useDismissed()];
+  return all.filter((notice) => !dismissed.has(noticeKey(notice))).reverse();
+}
+
+export const isFromLastCommand = (notice: RaisedNotice): boolean =>
+  (raisedBy.get(noticeKey(notice)) ?? lastId()) === lastId();
+
+useCluster.subscribe(({ notices = [] }) => {
+  // The same update may bring the command.
+  for (const key of notices.map(noticeKey))
+    if (!raisedBy.has(key)) queueMicrotask(() => raisedBy.set(key, lastId()));
+});
+// A learner who has gone on without a placeholder no longer needs the offer.
+useCommands.subscribe(({ commands }) => {
+  const { id = 0, facts } = lastChange(commands) ?? {};
+  const offers = raised().filter(
+    (notice) =>
+      notice.text.endsWith(PLACEHOLDER_OFFER) &&
+      (raisedBy.get(noticeKey(notice)) ?? id) < id &&
+      !useDismissed.getState().has(noticeKey(notice)),
+  );
+  if (offers.length > 0 && facts?.status === 0 && facts.docker.length > 0) dismissNotices(offers);
+});
+useLab.subscribe(({ progress }, before) => {
+  if (progress.step !== before.progress.step) dismissNotices();
+});
