@@ -4,7 +4,7 @@ import type { Advice, AdvisedFix } from '../../../labs/advice';
 import { commandFacts, type ClusterModel } from '../../../model';
 import type { Fix } from '../../../model/why';
 import { hidesCause, isBusy, useLab } from '../../lesson/lab-store';
-import { allowsWhy } from '../../lesson/why-store';
+import { allowsWhy, isWhyAHint } from '../../lesson/why-store';
 import { currentMode, host, simulated } from '../../state/cluster';
 import { currentModel, useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
@@ -54,7 +54,9 @@ async function advise(): Promise<void> {
   const { adviceOn, fixFor, isUrgent } = await import('../../../labs/advice');
   const [model, situation] = [currentModel(), labSituation()];
   const source = { model, commands: traces?.map(commandFacts), look: host().look.bind(host()) };
-  const advice = await adviceOn({ source, last, unread, situation, allowsWhy: allowsWhy(lab) });
+  // A challenge keeps its rules while the guide shows something else.
+  const mayExplain = allowsWhy(lab) && !isWhyAHint(lab);
+  const advice = await adviceOn({ source, last, unread, situation, allowsWhy: mayExplain });
   if (!advice) return useAdvice.setState({ spoken: undefined });
   const { kind } = advice.kind === 'tip' ? advice.remark.tip : advice.chain.links.at(-1)!.fact;
   const key = `${advice.about.facts?.at ?? last.at} ${kind}`;
