@@ -111,9 +111,12 @@ test('a class is assigned, followed live, and graded from files', async ({
   await test.step('Cy works while the server is away', async () => {
     const assets = await (await fetch(`http://127.0.0.1:${port}${FILES_PATH}`)).json();
     const cy = await joinAs('Cy');
-    const cached = cy.waitForResponse(`**/${(assets as string[]).at(-1)}`, { timeout: 120_000 });
+    const uncached = new Set((assets as string[]).filter((file) => !file.includes('/lang.')));
+    cy.on('requestfinished', (request) =>
+      uncached.delete(new URL(request.url()).pathname.slice(1)),
+    );
     const own = await startServing(cy);
-    await cached;
+    await expect.poll(() => [...uncached], { timeout: 120_000 }).toEqual([]);
     await server.stop();
     await expect(cy.getByText('Class offline')).toBeVisible();
     await finish(cy, own);
