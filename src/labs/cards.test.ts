@@ -4,10 +4,11 @@ import type { TracedEvent } from '../api';
 import { ShellMarks } from '../backend/server/shell-marks';
 import { commandFacts } from '../model';
 import { cardsReached, followCards, nextCard, openCard, revealedParts } from './cards';
+import { followEffects } from './effects/follow';
 import { parseLab } from './format/read-lab';
 import type { Lab } from './lab';
 import { answerPart, noteEntered, startLab } from './progress';
-import { learnerAt, moves } from './testdata/learner';
+import { learnerAt, moves, rehearsalOf } from './testdata/learner';
 
 /** Types lines in a lab's first step, with every question answered. Returns where its cards stopped, or ''. */
 async function heldCard(lab: Lab, lines: readonly string[]): Promise<string> {
@@ -87,4 +88,22 @@ test.each([
   const entered = noteEntered(step, startLab(lab), { node: 'node1', lines, at: 0 });
   const facts = commandFacts({ id: 1, events, changeCount: 0 });
   expect(openCard(step, followCards(lab, entered, [facts]))).toBe(open);
+});
+
+test.each([
+  ['docker ps -a', 'docker container list --all', 0, true],
+  ['docker ps -a', 'docker ps', 0, false],
+  ['curl localhost:80', 'wget 127.0.0.1', 4, true],
+  ['curl localhost:80', 'curl localhost:81', 7, false],
+])('on a real node, %s is compared with %s', async (command, typed, status, counts) => {
+  const lab = labOf(run(command));
+  const events: TracedEvent[] = [];
+  const marks = new ShellMarks('key', (_, pid, event) =>
+    events.push({ at: 1, node: 'node1', pid, event }),
+  );
+  marks.take(`\x1b]7717;key;run;;${typed}\x07\x1b]7717;key;end;${status}\x07`);
+  const view = { screens: {}, printed: {}, commands: [{ id: 1, events, changeCount: 0 }] };
+  const [played] = await rehearsalOf(lab);
+  const { runs } = followEffects(lab.steps[0]!, played, startLab(lab), view);
+  expect(runs !== undefined).toBe(counts);
 });

@@ -29,7 +29,7 @@ const progressAt = (step: number, finished = false) => ({
   first: { 0: { answer: [0], isRight: false } },
   outcomes: { 0: 'known' },
   runs: {},
-  cards: { open: 0, goals: 0 },
+  cards: { open: 0 },
 });
 const start = { at: 5, input: 2, due: [] };
 const WORK = {
