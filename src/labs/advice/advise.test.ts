@@ -14,7 +14,7 @@ async function transcript({ type }: ReturnType<typeof terminals>, lines: readonl
     const [, node = 'node1', text = ''] = /^(?:(node\d)\$ )?(.*)$/s.exec(line)!;
     said.push(`${line}\n  ${(await type(text, { node })) || 'no advice'}`);
   }
-  return said.join('\n').replace(/^(?=.{95})(.{1,90}) /gm, '$1\n    ');
+  return said.join('\n').replace(/(?=.{92})(.{1,90}) /g, '$1\n  ');
 }
 
 test('typing mistakes', async () => {
@@ -156,9 +156,9 @@ test('mistakes with swarms and services', async () => {
       already-in-swarm
     node2$ docker swarm init
       two-swarms | node2$ docker swarm leave --force && docker swarm join --token $(ssh node1
-        docker swarm join-token -q worker) 192.168.0.11:2377
+      docker swarm join-token -q worker) 192.168.0.11:2377
     node2$ docker swarm leave -f; docker swarm join --token $(ssh node1 docker swarm
-        join-token -q worker) node1
+      join-token -q worker) node1
       no advice
     node2$ docker node ls
       not-a-manager | docker node ls
@@ -176,7 +176,8 @@ test('mistakes with swarms and services', async () => {
       constraint-key-unknown | docker service update -d --constraint-rm disk==ssd c
     docker service create -d --name d --replicas 3 -p mode=host,published=81,target=80 nginx
       host-port-busy | docker service update -d --publish-rm
-        published=81,target=80,protocol=tcp,mode=host --publish-add published=81,target=80,protocol=tcp d
+      published=81,target=80,protocol=tcp,mode=host --publish-add
+      published=81,target=80,protocol=tcp d
     docker node promote node2
       no advice
     chaos crash node2; sleep 20
