@@ -67,7 +67,7 @@ export const containerOnPort = (
 ): ContainerSummary | undefined =>
   screens[node]?.containers.find(({ Ports }) => Ports.some((p) => p.PublicPort === Number(port)));
 
-/** Stands among a fact's words if only a printed command prescribes it. An exercise leaves such ports open. */
+/** Marks a fact that only a printed command can prescribe. An exercise leaves such details to the learner. */
 export const VERBATIM = '';
 
 const stateIn = oncePer(stateOf);

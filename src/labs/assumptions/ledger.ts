@@ -30,7 +30,7 @@ export class Ledger {
     return [...this.entries.values()];
   }
 
-  /** The objects that have facts. A port stands for its container only if the lab doesn't name that. */
+  /** The objects that have facts. A container is identified by its port only if the lab doesn't name it. */
   known(): Entry[] {
     const all = this.all().filter(({ facts }) => facts.size > 0);
     const isNamed = ({ name, node }: Entry) =>

@@ -36,7 +36,7 @@ const DECISIVE = ['container run detach', 'compose up detach', 'service update f
 /** Programs that only start others, or print what they are given. */
 const CARRIERS = /^(docker|sudo|ssh|xargs|watch|time|timeout|sleep|echo|printf|true|clear|seq)$/;
 
-/** The name of the object that a word stands for. The containers of a service are interchangeable. */
+/** The name of the object that a word refers to. The containers of a service are interchangeable. */
 export function nameOf(word: string, node: string, view: LabView): string {
   const isId = (id: string) => word.length > 2 && id.replace('sha256:', '').startsWith(word);
   const { containers = [], images = [] } = view.screens[node] ?? {};

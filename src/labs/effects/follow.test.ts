@@ -143,7 +143,7 @@ test.each([
     ['docker network create n; docker network remove n'],
     ['ls', 'docker network create -d bridge n'],
   ],
-])('%j is told from other commands by its effect', async (command, right, wrong) => {
+])('%j is recognized by its effect, not its text', async (command, right, wrong) => {
   const lab = parseLab(
     'x',
     `---\nnodes: 1\n---\n~~~setup\n${SETUP}\n~~~\n## Step\n~~~run\n${command}\n~~~\nSo.`,

@@ -69,7 +69,7 @@ export function partsOfLines(step: LabStep): number[] {
 /** The time that a rehearsal takes grows with the square of a lab's length. */
 const MAX_LINES = 2000;
 
-/** Whether the guide has any use for a rehearsal: the lab shows commands, or its steps build on each other. */
+/** Whether the guide needs a rehearsal: the lab shows commands, or its steps build on each other. */
 export function needsRehearsal(lab: Lab): boolean {
   const { length } = lab.steps.flatMap(playedLines);
   const hasCards = lab.steps.some(({ parts }) => parts.some(({ kind }) => kind === 'command'));

@@ -18,7 +18,7 @@ interface Span {
   readonly stateAfter: number;
 }
 
-/** The learner's own commands in a step. Each of their actions stands in for only one of the lab's. */
+/** The learner's own commands in a step. Each of their actions matches only one of the lab's. */
 export class Work {
   readonly commands: readonly CommandFacts[];
   private readonly own: readonly CommandFacts[];
