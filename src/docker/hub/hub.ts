@@ -6,7 +6,7 @@
  * Known difference: our digests don't match those of the real images, so a tag with an unknown digest
  * resolves to that tag's image.
  */
-import { DEFAULT_DOMAIN, type ImageReference } from '../../api';
+import { HUB_DOMAINS, publicRepository, type ImageReference } from '../../api';
 import { buildManifest, type CatalogueImage } from './catalogue';
 import type { Manifest } from '../content';
 import { offersByRule, offersIn } from './images'; // deferred
@@ -49,9 +49,6 @@ export interface Hub {
   readonly isDeleted?: (path: string, tag: string) => boolean;
 }
 
-/** Docker Hub's host names. The client adds `library/` only for the first. */
-const HUB_DOMAINS = [DEFAULT_DOMAIN, 'registry-1.docker.io', 'registry.hub.docker.com'];
-
 const PUBLIC_HUB: Hub = Object.freeze({
   isRegistry: (domain: string) => HUB_DOMAINS.includes(domain) || isPublicRegistry(domain),
   offersOf: (path: string) => offersIn(path),
@@ -90,7 +87,7 @@ function manifestOf(offer: Offered): Manifest {
 export function findManifest(hub: Hub, reference: ImageReference): Manifest | HubRefusal {
   if (!hub.isRegistry(reference.domain)) return 'denied';
   if (isGone(hub, reference)) return 'manifest-unknown';
-  const repository = repositoryOf(reference);
+  const repository = publicRepository(reference);
   const offers = hub.offersOf(repository);
   if (offers.length === 0) return 'denied';
   const { tag, digest } = reference;
@@ -108,29 +105,26 @@ export function findManifest(hub: Hub, reference: ImageReference): Manifest | Hu
 /** Whether a reference depends on a deleted tag. The image can still be pulled by its digest. */
 export const isGone = (hub: Hub, reference: ImageReference): boolean =>
   reference.digest === undefined &&
-  hub.isDeleted?.(repositoryOf(reference), reference.tag ?? 'latest') === true;
+  hub.isDeleted?.(publicRepository(reference), reference.tag ?? 'latest') === true;
 
 /** Whether an image that this Hub doesn't have may exist in the real registry. */
 export const mayLack = (hub: Hub, reference: ImageReference): boolean =>
   hub.isPartial === true &&
   hub.isRegistry(reference.domain) &&
   !isGone(hub, reference) &&
-  mayExist(repositoryOf(reference));
+  mayExist(publicRepository(reference));
 
 const SUBSTITUTES = new Map<string, Manifest>();
 
 /** The manifest of a labeled substitute for an image that the Hub lacks. */
 export function substituteManifest(reference: ImageReference): Manifest {
   const { tag = 'latest', digest } = reference;
-  const key = `${repositoryOf(reference)}:${tag}`;
+  const key = `${publicRepository(reference)}:${tag}`;
   const manifest =
-    SUBSTITUTES.get(key) ?? buildManifest(substituteImage(repositoryOf(reference), tag));
+    SUBSTITUTES.get(key) ?? buildManifest(substituteImage(publicRepository(reference), tag));
   SUBSTITUTES.set(key, manifest);
   return digest === undefined ? manifest : Object.freeze({ ...manifest, digest });
 }
-
-const repositoryOf = ({ domain, path }: ImageReference) =>
-  HUB_DOMAINS.includes(domain) ? path : `${domain}/${path}`;
 
 /** True for a repository in the Hub's built-in catalog. */
 export function isHubRepository(hub: Hub, path: string): boolean {
@@ -139,7 +133,7 @@ export function isHubRepository(hub: Hub, path: string): boolean {
 
 /** The tags of a Hub repository, sorted. */
 export function hubTags(hub: Hub, reference: ImageReference): readonly string[] {
-  const repository = repositoryOf(reference);
+  const repository = publicRepository(reference);
   const offers = [...hub.offersOf(repository), ...hub.offersByRule(repository)];
   return [...new Set(offers.flatMap(({ tags }) => tags))]
     .filter((tag) => !hub.isDeleted?.(repository, tag))

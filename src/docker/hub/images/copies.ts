@@ -1,44 +1,4 @@
-/**
- * Repositories that serve another repository's images: Hub mirrors, vendor registries, per-architecture
- * official images, and base images that courses republish under their own names.
- *
- * Known difference: an image for another architecture is really the amd64 image; typical hosts emulate the
- * other architectures.
- */
-
-/**
- * Patterns for repository names, each with the repository that provides the images. `$1` is the captured
- * group.
- */
-const REPOSITORIES: readonly (readonly [RegExp, string])[] = [
-  [/^public\.ecr\.aws\/docker\/library\/([^/]+)$/, 'library/$1'],
-  [/^mirror\.gcr\.io\/(.+)$/, '$1'],
-  [/^(?:amd64|i386|arm32v[5-7]|arm64v8|ppc64le|s390x)\/([^/]+)$/, 'library/$1'],
-  [/^docker\.elastic\.co\/(elasticsearch|kibana|logstash)\/\1$/, 'library/$1'],
-  [/^quay\.io\/prometheus\/(\w+(?:-\w+)?)$/, 'prom/$1'],
-  [/^grafana\/grafana-(?:oss|enterprise)$/, 'grafana/grafana'],
-  [/^quay\.io\/(minio\/minio)$/, '$1'],
-  [/^quay\.io\/(jupyter\/.+)$/, '$1'],
-  [/^public\.ecr\.aws\/(bitnami\/.+)$/, '$1'],
-  [/^public\.ecr\.aws\/nginx\/nginx$/, 'library/nginx'],
-  [/^public\.ecr\.aws\/amazonlinux\/amazonlinux$/, 'library/amazonlinux'],
-  [/^gcr\.io\/(?:google-containers|google_containers)\/cadvisor$/, 'google/cadvisor'],
-  [/^gcr\.io\/cadvisor\/cadvisor$/, 'google/cadvisor'],
-  [/^k8s\.gcr\.io\/(.+)$/, 'registry.k8s.io/$1'],
-  [/^lscr\.io\/(linuxserver\/.+)$/, '$1'],
-  [/^ghcr\.io\/(linuxserver\/.+)$/, '$1'],
-  [/^mcr\.microsoft\.com\/dotnet\/core\/(.+)$/, 'mcr.microsoft.com/dotnet/$1'],
-];
-
-/**
- * If a repository is a copy of another one, returns the original's name. Otherwise returns the name
- * unchanged.
- */
-export function originalOf(repository: string): string {
-  for (const [pattern, original] of REPOSITORIES)
-    if (pattern.test(repository)) return originalOf(repository.replace(pattern, original));
-  return repository;
-}
+/** Base images that courses republish under their own names. */
 
 /** Tags that point to other images. Each line is a repository followed by `tag=image` pairs. */
 const TAGS = `

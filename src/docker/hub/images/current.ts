@@ -5,9 +5,9 @@
  * Known difference: an image without a table keeps its older tags.
  */
 import { memoized, wordTable } from '../../../lib/base';
+import { originalOf, removalOf } from '../../../api';
 import { officialImagesOf, type OfficialImage } from '../official';
 import { officialOffers, type Edition } from './by-rule';
-import { originalOf } from './copies';
 import { baseNamed, familiesOf, offerNamed, offersByRule, offersIn } from './index';
 import { withLaterChanges } from './later-changes';
 import { offersOf, type Offered } from './recipe';
@@ -39,18 +39,8 @@ const PINNED: Readonly<Record<string, RegExp>> = wordTable({
   sonarqube: /^[4-7]\./,
 });
 
-/** Tags that their publishers have deleted. */
-const DELETED = [
-  // Only exact versions and prereleases remain (docker-library/openjdk, pull request 550).
-  /^library\/openjdk:(?!\d+[.ub]\d|\d+-(ea|rc|b\d))/,
-  /^library\/java:/,
-  /^library\/(centos|rockylinux|oraclelinux|elasticsearch|kibana|logstash|jenkins|consul|vault):latest$/,
-  // The other tags moved to `bitnamilegacy` (bitnami/containers, issue 83267).
-  /^bitnami\/(kafka:|minio:|[^:]+:(?!latest$))/,
-];
-
 export const isDeleted = (repository: string, tag: string): boolean =>
-  DELETED.some((pattern) => pattern.test(`${originalOf(repository)}:${tag}`));
+  removalOf(repository, tag) !== undefined;
 
 const CURRENT: Edition = {
   has: (name) => currentNamed(name) !== undefined,

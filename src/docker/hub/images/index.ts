@@ -6,7 +6,8 @@
 import { assert, wordTable } from '../../../lib/base';
 import type { CatalogueImage } from '../catalogue';
 import { BASES } from './bases';
-import { copiedTags, originalOf } from './copies';
+import { originalOf } from '../../../api';
+import { copiedTags } from './copies';
 import { COURSES } from './courses';
 import { DATABASES } from './databases';
 import { DISTROLESS } from './distroless';
