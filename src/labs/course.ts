@@ -31,6 +31,8 @@ export interface Week {
   readonly demos: readonly { readonly title: string; readonly url: string }[];
   readonly labs: readonly CourseLab[];
   readonly assignment: readonly CourseLab[];
+  /** The assignment is an exam. The site publishes its solutions, so it can only be a sample. */
+  readonly isExam?: true;
   readonly revision: number;
   readonly slidesUrl: string | undefined;
   readonly plan: readonly PlanSection[];

@@ -3,11 +3,12 @@
  * pull in the lab parser or the built-in labs.
  */
 export { firstContent } from './format/front-matter';
-export { escapeHtml, markdownHtml } from './format/markdown-html';
+export { escapeHtml, htmlWithTables, markdownHtml } from './format/markdown-html';
 export { checkFences, markdownNodes, type Fence } from './format/markdown-nodes';
 export { splitMarkdown } from './format/markdown-split';
 export { nearest } from '../lib/base';
 export { plainPath } from './format/paths';
+export { readPicture } from './format/picture';
 export { plainText } from './format/plain-text';
 export { LAB_FILE, Problems, type LabProblem } from './format/problems';
 export { settingValue } from './format/setting-value';

@@ -3,6 +3,7 @@ import { languageOfFile, poFile } from '../../labs/translation/po-files';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isGradable } from '../../labs/class/assignment';
+import { examFlaws } from '../../labs/class/exam';
 import { COURSES, type CourseLab, type Week } from '../../labs/course';
 import { readDemo } from '../../labs/demos/read-demo';
 import { decodeTextFile } from '../../labs/files';
@@ -14,8 +15,9 @@ import { demoNamed } from '../../sim/loop/demos/catalog';
 import { readTalk } from '../../ui/embed/talk/read-talk';
 import { readBuiltIn } from '../labs/built-in';
 import { findLabs, usedFiles, type FoundLab } from '../labs/find';
+import { withLabDiagrams } from './lab-diagrams';
 
-const SLIDES_FILE = 'slides.md';
+export const SLIDES_FILE = 'slides.md';
 const FILE_MAX_BYTES = 20_000_000;
 /** Matches code too, so that a link in a code sample can be left alone. */
 const LINK = /(`+|~{3,})[^]*?\1|(?<=\]\(|^\[[^\]\n]{1,200}\]: )[^\s()]+/gm;
@@ -36,6 +38,7 @@ export class Findings {
   ) {}
 }
 
+type LabUse = 'practice' | 'assignment' | 'exam';
 type Fail = (text: string) => undefined;
 
 export class CourseFolder {
@@ -68,12 +71,13 @@ export class CourseFolder {
   async slides(): Promise<string | undefined> {
     if (!this.has(SLIDES_FILE)) return undefined;
     const { text, problems } = await this.read(SLIDES_FILE);
-    const talk = readTalk(text);
+    const talk = readTalk(text, true);
     this.slideCount = talk.slides.length;
     if (this.slideCount === 0) problems.error(1, 'this file has no slides');
     this.report(talk.problems, () => SLIDES_FILE);
     this.found.talks.set(posix.join(this.name, SLIDES_FILE), text);
-    return `stage.html?talk=${this.publish(SLIDES_FILE, text)}`;
+    const whole = await withLabDiagrams(text, talk, (id) => this.labNamed(id), problems);
+    return `stage.html?talk=${this.publish(SLIDES_FILE, whole)}`;
   }
 
   demo(name: string, fail: Fail): Week['demos'][number] | undefined {
@@ -94,7 +98,8 @@ export class CourseFolder {
     return { title, url: `?demos=${name}` };
   }
 
-  async lab(id: string, isAssigned: boolean, fail: Fail): Promise<CourseLab | undefined> {
+  async lab(id: string, use: LabUse, fail: Fail): Promise<CourseLab | undefined> {
+    const isAssigned = use !== 'practice';
     const own = this.ownLab(id);
     if (own?.fault !== undefined) return fail(own.fault);
     const files = own ? usedFiles(own) : await readBuiltIn(id);
@@ -109,7 +114,15 @@ export class CourseFolder {
       return fail(`"${id}" starts as a ready-made swarm, which can't be graded`);
     if ((own || isAssigned) && !lab.steps.some(isGradable))
       return fail(`"${id}" needs a check or a question`);
+    if (use === 'exam' && examFlaws([...files]).every(Boolean))
+      return fail(`"${id}" has no step that can count in an exam`);
     return { id, title: lab.title, minutes: lab.minutes, ...(own && { files: [...files] }) };
+  }
+
+  private async labNamed(id: string) {
+    const own = this.ownLab(id);
+    const files = own ? usedFiles(own) : await readBuiltIn(id);
+    return readLab(id, files.get(LAB_FILE) ?? '', files).lab;
   }
 
   private ownLab(name: string): FoundLab | undefined {

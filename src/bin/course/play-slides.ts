@@ -10,7 +10,7 @@ import { Learner } from '../../labs/verify';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts, failureOf } from '../../model';
 import { parseScript, problemText, type Action } from '../../sim/script';
-import { readTalk, type StageCluster } from '../../ui/embed/talk/read-talk';
+import { isCluster, readTalk, type StageCluster } from '../../ui/embed/talk/read-talk';
 import { inlineMachines } from '../labs/inline-machines';
 
 class Speaker extends Learner {
@@ -47,9 +47,7 @@ export async function playSlides(
   const fences = markdownNodes(text.split('\n'), new Problems('')).filter(
     (node) => node.kind === 'fence' && node.word.toLowerCase() === 'cluster',
   );
-  const clusters = readTalk(text)
-    .slides.flat()
-    .filter((piece) => typeof piece !== 'string');
+  const clusters = readTalk(text).slides.flat().filter(isCluster);
   for (const [i, piece] of clusters.entries()) {
     const { start = 0, end = 0 } = fences[i] ?? {};
     if ('run' in piece.attributes)

@@ -6,12 +6,15 @@ import { InlineCluster } from '../../host/inline';
 import { scenarioOf } from '../../labs/class/run-checks';
 import { parseLab } from '../../labs/format/read-lab';
 import { IS_GATE, sample } from '../../testing/sample';
+import { readTalk } from '../../ui/embed/talk/read-talk';
+import { readBuiltIn } from '../labs/built-in';
 import { findCourses, findLabs } from '../labs/find';
 import { verifyAll } from '../labs/inline-machines';
 import { playSlides } from './play-slides';
 import { courseFiles, readCourse } from './read-course';
 
 const GOLDEN = 'e2e/golden/samples/my-course';
+const FORMAT_2 = '---\nformat: 2\n---\n';
 
 function changed(file: string, change: (text: string) => string): string {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-course-'));
@@ -60,6 +63,15 @@ it.each([
   ['1-start/plan.md', 'slides.md#2', '?puzzle=nope', '3: there is no puzzle'],
   ['1-start/plan.md', 'slides.md#2', 'handout.pdf', '3: the link'],
   ['1-start/slides.md', 'terminal', 'termnal', '5: there is no view'],
+  ['1-start/slides.md', '# Start', `${FORMAT_2}~~~picture lab=nope\n~~~`, '4: "nope" is neither'],
+  [
+    '1-start/slides.md',
+    '# Start',
+    `${FORMAT_2}~~~picture lab=homework.md\n~~~`,
+    '4: "homework.md" has no',
+  ],
+  ['1-start/week.md', 'labs:', 'exam:', '3: a week has either'],
+  ['1-start/week.md', 'assignment:', 'exam:', '4: "homework.md" has no step that can count'],
   ['1-start/homework.md', 'exists on', 'is on', '15: unknown check'],
 ])('reports the line in %s when “%s” becomes “%s”', async (file, from, to, message) => {
   const root = changed(file, (text) => text.replace(from, to));
@@ -80,6 +92,18 @@ it('publishes only the files that the course names', async () => {
   );
   await expect(courseFiles([root, GOLDEN])).rejects.toThrow('another course');
   expect(findLabs(root)).toEqual([]);
+});
+
+it('publishes slides with the diagram of the lab that they name', async () => {
+  const block = '> ~~~picture lab=21-sick-service caption="Your goal"\n> ~~~\n\n';
+  const files = await courseFiles([
+    changed('1-start/slides.md', (text) => FORMAT_2 + block + text),
+  ]);
+  const { slides, problems } = readTalk(String(files.get('courses/my-course/1-start/slides.md')));
+  const { steps } = parseLab('lab', (await readBuiltIn('21-sick-service')).get('lab.md')!);
+  const { rows } = steps[0]!.parts.find((part) => part.kind === 'picture')!;
+  expect(problems).toEqual([]);
+  expect(slides[0]![0]).toEqual({ caption: 'Your goal', rows });
 });
 
 it('reports the lines of slides that go wrong', async () => {

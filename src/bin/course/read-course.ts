@@ -53,10 +53,13 @@ async function readWeek(found: Findings, id: string, minutes: number | undefined
   const { text, problems } = await folder.read(WEEK_FILE);
   const { settings, title, markdown, hasList } = readDocument(
     text,
-    ['demos', 'labs', 'assignment', 'revision'],
+    ['demos', 'labs', 'assignment', 'exam', 'revision'],
     problems,
   );
   if (!COURSE_ID.test(id)) problems.error(1, RENAME);
+  const exam = settings.get('exam');
+  if (exam && settings.has('assignment'))
+    problems.error(exam.line, 'a week has either an assignment or an exam');
   if (!hasList)
     problems.advise(1, 'this week has no outcomes: list what students will be able to do');
   const list = async <T>(
@@ -77,8 +80,11 @@ async function readWeek(found: Findings, id: string, minutes: number | undefined
     markdown,
     slidesUrl,
     demos: await list('demos', (name, fail) => folder.demo(name, fail)),
-    labs: await list('labs', (name, fail) => folder.lab(name, false, fail)),
-    assignment: await list('assignment', (name, fail) => folder.lab(name, true, fail)),
+    labs: await list('labs', (name, fail) => folder.lab(name, 'practice', fail)),
+    assignment: exam
+      ? await list('exam', (name, fail) => folder.lab(name, 'exam', fail))
+      : await list('assignment', (name, fail) => folder.lab(name, 'assignment', fail)),
+    ...(exam && { isExam: true }),
     revision: wholeNumber(settings.get('revision'), problems) ?? 0,
     plan: await planIn(folder, minutes),
   };

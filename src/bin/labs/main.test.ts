@@ -52,3 +52,16 @@ test("each error names its file, and a broken scenario doesn't stop the others",
   expect(output).toMatch(/c\.md: Grüße\s+1 read, 2 failed$/);
   expect(code).toBe(1);
 });
+
+test('a talk is verified as a talk, with the lines that its slides can’t render', async () => {
+  const slide = '# A\n\n~~~picture\na -> b\n~~~\n\n| a | b |\n| 1 | 2 |\n';
+  const { output, code } = await run(
+    { 'slides.md': slide, 'talk.md': '# B\n\n~~~cluster rfat\n~~~\n' },
+    '--read',
+  );
+  expect(output).toContain('advice slides.md, line 3: "picture" has no effect in format 1');
+  expect(output).toContain('advice slides.md, line 7: this table is shown as text');
+  expect(output).toContain('WRONG  talk.md, line 3: there is no view "rfat"');
+  expect(output).toContain('1 read, 1 failed');
+  expect(code).toBe(1);
+});

@@ -2,7 +2,7 @@
  * `drydock labs PATH...`: parses labs and plays their solutions on simulated nodes, to verify that each check
  * fails before its step and passes after it. Exits with code 1 if a lab fails, and 2 on a usage error.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseRun, type Demo } from '../../host';
@@ -21,10 +21,12 @@ import { languageOfFile, poFile } from '../../labs/translation/po-files';
 import { verifyLab, type VerifyFailure } from '../../labs/verify';
 import { scriptCommand } from '../../labs/script';
 import { versionNamed } from '../../api/versions';
+import { isCluster, readTalk } from '../../ui/embed/talk/read-talk';
+import { SLIDES_FILE } from '../course/course-folder';
 import { playSlides } from '../course/play-slides';
 import { readCourse, type CourseReading } from '../course/read-course';
 import { typeBlocks } from './blocks';
-import { findCourses, findLabs, type FoundLab } from './find';
+import { findCourses, findLabs, WEEK_FILE, type FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
 import { print, printError } from './print';
 import { printSlips } from './print-slips';
@@ -37,8 +39,9 @@ const usage = (command: string) => `Usage:  ${command} [OPTIONS] PATH...
 
 Check labs and verify their solutions on a simulated cluster. Each check must
 fail before its step and pass after it. PATH is a Markdown file, a lab folder,
-a folder of labs, or a course. In a failure demo, each beat must go as scripted.
-In a course, the links, timings, slides and its own labs are verified.
+a folder of labs, a talk or a course. In a failure demo, each beat must go as
+scripted. In a talk, the clusters are played, and what a slide can't render is
+reported. In a course, the links, timings, slides and its own labs are verified.
 
 Options:
   --engine VERSION   Use only this Docker version, such as 28 or 29
@@ -167,22 +170,26 @@ function writeLabs(folder: string, labs: readonly FoundLab[]): void {
   writeFileSync(join(folder, CATALOGUE_FILE), writeCollection('Labs', entries));
 }
 
+/** Prints the problems of a course or talk, and returns whether they are only warnings. */
+function report(found: readonly LabProblem[]): boolean {
+  for (const problem of found) print(problemLine(problem, LAB_FILE));
+  return !found.some(({ isError }) => isError);
+}
+
+async function judgeSlides(file: string, text: string, engine: string | undefined) {
+  const isPlayed = await playSlides(file, text, engine).then(report, failed);
+  print(`  ${isPlayed ? 'ok    ' : 'FAILED'} ${file}`);
+  return isPlayed;
+}
+
 async function judgeCourse(
   { root, course, talks, problems }: CourseReading,
   { engine, read }: Options,
 ) {
-  const report = (found: readonly LabProblem[]) => {
-    for (const problem of found) print(problemLine(problem, LAB_FILE));
-    return !found.some(({ isError }) => isError);
-  };
   print(`\n${root}: ${course.title}`);
   let isRight = report(problems);
   if (!isRight || read) return isRight;
-  for (const [file, text] of talks) {
-    const isPlayed = await playSlides(file, text, engine).then(report, failed);
-    print(`  ${isPlayed ? 'ok    ' : 'FAILED'} ${file}`);
-    isRight &&= isPlayed;
-  }
+  for (const [file, text] of talks) isRight = (await judgeSlides(file, text, engine)) && isRight;
   return isRight;
 }
 
@@ -206,6 +213,12 @@ async function judge(
     for (const name of engine ? [engine] : enginesOf(demo))
       isRight = (await verifyDemo(demo, name).catch(failed)) && isRight;
     return isRight;
+  }
+  const talk = readTalk(text, existsSync(join(path, '..', WEEK_FILE)));
+  if (file === SLIDES_FILE || talk.slides.flat().some(isCluster)) {
+    print(`\n${path}: ${talk.title}`);
+    const isRight = report(talk.problems.map((problem) => ({ ...problem, file })));
+    return isRight && (read || judgeSlides(file, text, engine));
   }
   const { lab, problems } = readLab(id, text, beside);
   print(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);

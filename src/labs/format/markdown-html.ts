@@ -49,3 +49,13 @@ export function markdownHtml(markdown: string, translate?: Translate): string {
     return `<pre translate="no">${escapeHtml(markdown)}</pre>`;
   }
 }
+
+/** For slides and courses. Labs have no tables, because their translations go by paragraph. */
+export function htmlWithTables(markdown: string): string {
+  parser.enable('table');
+  try {
+    return markdownHtml(markdown);
+  } finally {
+    parser.disable('table');
+  }
+}

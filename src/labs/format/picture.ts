@@ -11,7 +11,10 @@ const BETWEEN = / (\||->|-[^ >-][^>|]{0,40}?->) /;
 const BOX = /^([^(]*?)(?: \(([^()]*)\))?(?:: (.*))?$/;
 const [ROWS_MAX, LINE_MAX] = [20, 200];
 
-export function readPicture({ line, lines }: Block, problems: Problems): PictureBox[][] {
+export function readPicture(
+  { line, lines }: Pick<Block, 'line' | 'lines'>,
+  problems: Problems,
+): PictureBox[][] {
   const rows = lines.flatMap((text, i) =>
     text.trim() === '' ? [] : { text: text.trim(), at: line + 1 + i },
   );

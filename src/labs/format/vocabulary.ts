@@ -62,7 +62,7 @@ export const VOCABULARY = {
     'container-start': 2,
   },
   showSetting: { view: 1, split: 1, inside: 1, highlight: 1, goal: 2 },
-  talkBlock: { cluster: 1 },
+  talkBlock: { cluster: 1, picture: 2 },
   talkSetting: { format: 1, title: 1 },
   clusterAttribute: {
     nodes: 1,

@@ -3,7 +3,7 @@ import { labText, demoText } from '../../../labs';
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { inContext, t } from '../../../i18n';
-import { assignmentHash, type Assignment } from '../../../labs/class';
+import { assignmentHash, studentCopy, type Assignment } from '../../../labs/class';
 import type { Course } from '../../../labs/course';
 import { word, type Wording } from '../../../lib/base';
 import type { CourseWork } from './assignments';
@@ -53,13 +53,13 @@ export function Syllabus({
 }
 
 function openAssignment(assignment: Assignment): void {
-  const hash = assignmentHash(assignment);
+  const hash = assignmentHash(studentCopy(assignment));
   if (!hash) throw new Error(t`it is too large for a link. Ask your teacher for its file`);
   location.assign(location.pathname + hash);
 }
 
 function Materials({ work, progress }: { readonly work: CourseWork; readonly progress: Progress }) {
-  const { title, slidesUrl, demos, labs, assignment } = work.week;
+  const { title, slidesUrl, demos, labs, assignment, isExam } = work.week;
   const minutes = assignment.reduce((sum, lab) => sum + lab.minutes, 0);
   return (
     <ul className="course-materials">
@@ -92,7 +92,9 @@ function Materials({ work, progress }: { readonly work: CourseWork; readonly pro
       ))}
       {assignment.length > 0 && (
         <li>
-          <small>{t`Assignment, ${minutes} min`}</small>
+          <small>
+            {isExam ? t`Public sample exam, ${minutes} min` : t`Assignment, ${minutes} min`}
+          </small>
           <WorkButton work={work} open={openAssignment}>
             {assignment.map((lab) => (
               <span key={lab.id}>{labText(lab.title)}</span>

@@ -31,7 +31,7 @@ export async function assignmentOf(work: CourseWork): Promise<Assignment> {
     allowsHints: true,
     allowsSolutions: practice !== undefined,
     varies: false,
-    isExam: false,
+    isExam: !practice && week.isExam === true,
   };
   return {
     ...(await makeAssignment(await Promise.all(picks), choices, () => undefined)),

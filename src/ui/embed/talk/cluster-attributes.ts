@@ -47,6 +47,13 @@ const RULES: Readonly<Record<Name<'clusterAttribute'>, Rule>> = {
 const WORD =
   /([^\s=]+)(?:\s*=(?:\s*(?:"([^"]*)"|'([^']*)'|[“„]([^“”„]*)[”“]|‘([^‘’]*)’)|(\S*)))?|=/g;
 
+export const wordsOf = (info: string) =>
+  [...info.matchAll(WORD)].map(([, written = '=', double, single, curly, curlySingle, bare]) => ({
+    written,
+    value: double ?? single ?? curly ?? curlySingle ?? bare,
+    isUnclosed: /^["'“„‘]/.test(bare ?? ''),
+  }));
+
 /** Parses the attributes for `<drydock-cluster>`. Invalid ones are reported and skipped. */
 export function readAttributes(
   info: string,
@@ -55,9 +62,8 @@ export function readAttributes(
 ): Record<string, string> {
   const attributes: Record<string, string> = {};
   const views: string[] = [];
-  for (const [, written = '=', double, single, curly, curlySingle, bare] of info.matchAll(WORD)) {
+  for (const { written, value, isUnclosed } of wordsOf(info)) {
     const name = written.toLowerCase();
-    const value = double ?? single ?? curly ?? curlySingle ?? bare;
     const rule = isKnown('clusterAttribute', name, format) ? RULES[name] : undefined;
     const newer = newerName('clusterAttribute', name, format);
     if (newer) report(newer);
@@ -69,7 +75,7 @@ export function readAttributes(
       }
     } else if (!rule)
       report(unknown('attribute', written, ['view', ...namesOf('clusterAttribute', format)]));
-    else if (/^["'“„‘]/.test(bare ?? '')) report(`the quote after ${name}= is never closed`);
+    else if (isUnclosed) report(`the quote after ${name}= is never closed`);
     else if (value === '' && rule !== ANY) report(`${name} needs a value, with no space after =`);
     else if (!rule[0](value)) report(`${name} must be ${rule[1]}, not "${value}"`);
     else {

@@ -1,8 +1,9 @@
 /** A talk's slide deck. Moments play one at a time, and going back rewinds the cluster. */
 import { inContext, language, onLanguageChange, t } from '../../../i18n';
-import { markdownHtml } from '../../../labs/markdown';
+import { htmlWithTables } from '../../../labs/markdown';
 import type { DrydockCluster } from '../embed-api';
-import type { Moment, Piece, StageCluster, Talk } from './read-talk';
+import { drawDiagram } from './draw-diagram';
+import { isCluster, type Moment, type Piece, type StageCluster, type Talk } from './read-talk';
 import { problemList } from './talk-problems';
 
 /** A moment with the cluster that it belongs to. */
@@ -142,12 +143,18 @@ function slideOf(pieces: readonly Piece[]): Slide {
   caption.setAttribute('aria-live', 'polite');
   const clusters: DrydockCluster[] = [];
   const steps: Step[] = [];
+  const boxes = pieces.flatMap((piece) =>
+    typeof piece === 'string' || isCluster(piece) ? [] : piece.rows.flat(),
+  );
+  const items = [...new Set(boxes.flatMap(({ holds }) => holds))];
   for (const piece of pieces) {
     if (typeof piece === 'string') {
-      const prose = document.createElement('div');
       // Raw HTML in it stays text.
-      prose.innerHTML = markdownHtml(piece);
-      place.append(prose);
+      place.insertAdjacentHTML('beforeend', htmlWithTables(piece));
+    } else if (!isCluster(piece)) {
+      if (place.lastElementChild?.className !== 'diagrams')
+        place.append(Object.assign(document.createElement('div'), { className: 'diagrams' }));
+      place.lastElementChild!.append(drawDiagram(piece, items));
     } else {
       const cluster = elementOf(piece);
       clusters.push(cluster);
@@ -160,11 +167,20 @@ function slideOf(pieces: readonly Piece[]): Slide {
   return { place, caption, clusters, steps, done: 0 };
 }
 
+/** The default zoom grows with the window, as the slide's text does. Views with more to show get less of it. */
+function zoomOf({ puzzle, view = '' }: StageCluster['attributes']): string {
+  const isDense = /layers|processes|containers|beyond|services|request|compose| /.test(view);
+  const least = puzzle ? 1 : 1.4;
+  const at1080 = puzzle ? 1.5 : isDense ? 1.6 : 1.9;
+  return Math.max(least, at1080 * Math.min(innerWidth / 1920, innerHeight / 1080)).toFixed(2);
+}
+
 function elementOf({ attributes }: StageCluster): DrydockCluster {
   const element = document.createElement('drydock-cluster');
-  const zoom = 'puzzle' in attributes ? '1' : '1.4';
-  const all = { turns: 'yes', height: '100%', zoom, ...attributes };
+  const all = { turns: 'yes', height: '100%', zoom: zoomOf(attributes), ...attributes };
   for (const [name, value] of Object.entries(all)) element.setAttribute(name, value);
+  if (!('zoom' in attributes))
+    addEventListener('resize', () => element.setAttribute('zoom', zoomOf(attributes)));
   return element;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../lib/base';
-import { readTalk } from './read-talk';
+import { isCluster, readTalk } from './read-talk';
 
 const TALK = `# Why three
 
@@ -52,7 +52,7 @@ const problemsOf = (text: string) =>
   readTalk(text).problems.map(({ line, text: message }) => `${line}: ${message}`);
 const attributesOf = (info: string) => {
   const [[cluster] = []] = readTalk(`${F}cluster ${info}\n${F}`).slides;
-  return typeof cluster === 'object' ? cluster.attributes : undefined;
+  return cluster && isCluster(cluster) ? cluster.attributes : undefined;
 };
 
 test.each([
@@ -128,6 +128,61 @@ test.each([
   expect(problemsOf(text)).toEqual([expect.stringContaining(message)]);
 });
 
+const FORMAT_2 = '---\nformat: 2\n---\n';
+
+test('a picture block is a diagram', () => {
+  const text = `${FORMAT_2}${F}Picture caption="A shop"\nweb -sql-> db (gone): a, b\n${F}`;
+  const boxes = [
+    { name: 'web', note: '', holds: [] },
+    { arrow: 'sql', name: 'db', note: 'gone', holds: ['a', 'b'] },
+  ];
+  for (const saved of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`])
+    expect(readTalk(saved)).toMatchObject({
+      slides: [[{ caption: 'A shop', rows: [boxes] }]],
+      problems: [],
+    });
+  expect(problemsOf(text.slice(FORMAT_2.length))).toEqual([
+    expect.stringContaining('1: "picture" has no effect in format 1'),
+  ]);
+});
+
+test.each([
+  [`${F}picture\na\n(b)\n${F}`, '6: this block is shown as code: a box must have'],
+  [`${F}picture\n${F}`, '4: this block is shown as code: this picture block is empty'],
+  [`${F}picture title=A\na\n${F}`, '4: this block is shown as code: there is no attribute'],
+  [`${F}picture caption="A\na\n${F}`, '4: this block is shown as code: the quote'],
+  [`${F}picture lab=04-networks\n${F}`, '4: this block is shown as code: only the slides of'],
+  [`${F}pictrue\na\n${F}`, '4: unknown block type "pictrue"; did you mean "picture"?'],
+  [`${F}mermaid\ngraph TD\n${F}`, '4: this mermaid block is shown as code'],
+  [`${F}question\nWhy?\n${F}`, '4: this question block is shown as code'],
+  ['Text\n| a | b |\n| 1 | 2 |', '5: this table is shown as text'],
+  ['a | b\n--|--|--\n1 | 2', '4: this table is shown as text'],
+  ['| a | b |\n|---|---|\n\n| 1 | 2 |', '7: this table is shown as text'],
+  ['| a | b |\n|---|---|\n| `ps | wc` | 2 |', '6: this row has more cells than the header'],
+  ['- One\n  <img src="a.png">', '5: HTML is shown as text'],
+  ['# One<br>two', '4: HTML is shown as text'],
+  ['![A](data:image/png;base64,AA)', '4: an image in a data: URL'],
+  ['It takes $\\log n$ rounds', '4: a formula'],
+  ['Raft[^1]', '4: a footnote'],
+  ['Not ~~this~~', '4: strikethrough'],
+  ['::: notes', '4: columns and ::: blocks'],
+])('%j can’t be rendered, and is reported with its line', (text, message) => {
+  expect(problemsOf(FORMAT_2 + text)).toEqual([expect.stringContaining(message)]);
+  expect(readTalk(FORMAT_2 + text)).toMatchObject({
+    slides: [[text]],
+    problems: [{ isError: false }],
+  });
+});
+
+test.each([
+  '| a | b |\n|:--|--:|\n| `ps \\| wc` | 2 |\n| 3 |',
+  'Text\na | b\n--- | ---\n1 | 2',
+  'Type `<br>` or `echo $$`, on <node>, for $5 or $6. Pipe a | b.',
+  `${F}html\n<br>\n| a | b |\n${F}`,
+])('%j gets no warning', (text) => {
+  expect(problemsOf(text)).toEqual([]);
+});
+
 test('fuzz: any text is read, and each problem names one of its lines', () => {
   const parts = [
     '\n',
@@ -154,10 +209,16 @@ test('fuzz: any text is read, and each problem names one of its lines', () => {
     '=',
     'raft ',
     '===',
+    `${F}picture `,
+    'lab=',
+    '|',
+    '|-|\n',
+    ' -> ',
   ];
   for (let seed = 1; seed <= 1000; seed++) {
     const random = new RandomStream(seed, 'talk');
-    const text = Array.from({ length: random.below(30) }, () => random.pick(parts)).join('');
+    const body = Array.from({ length: random.below(30) }, () => random.pick(parts)).join('');
+    const text = seed % 2 === 0 ? FORMAT_2 + body : body;
     const { slides, problems } = readTalk(text);
     const last = text.split('\n').length;
     expect(

@@ -1,6 +1,7 @@
 /**
  * The talk reader. A talk is Markdown whose slides are separated by lines `---`. A `cluster` block is a live
  * cluster: first what is typed before the slide is shown, then its moments, each below a line `> caption`.
+ * A `picture` block is a diagram.
  * Untranslated: syntax errors are for authors.
  */
 import {
@@ -21,6 +22,8 @@ import {
   type Name,
 } from '../../../labs/markdown';
 import { readAttributes } from './cluster-attributes';
+import { readDiagram, type Diagram } from './read-diagram';
+import { adviseOnUnrendered } from './unrendered';
 
 export interface Moment {
   readonly caption: string;
@@ -33,8 +36,11 @@ export interface StageCluster {
   readonly moments: readonly Moment[];
 }
 
-/** A slide is prose and clusters, in their order. */
-export type Piece = string | StageCluster;
+/** A slide is prose, clusters and diagrams, in their order. */
+export type Piece = string | StageCluster | Diagram;
+
+export const isCluster = (piece: Piece): piece is StageCluster =>
+  typeof piece !== 'string' && 'moments' in piece;
 
 export interface Talk {
   readonly title: string;
@@ -44,13 +50,14 @@ export interface Talk {
 
 type Cut =
   | { readonly kind: 'break' }
-  | { readonly kind: 'cluster'; readonly cluster: StageCluster };
+  | { readonly kind: 'block'; readonly block: StageCluster | Diagram };
 
 const BREAK = /^ {0,3}-{3,}\s*$/;
 /** Quarto's front matter has a `format` too, which names the kind of output or is followed by a list of them. */
 const QUARTO_FORMAT = /^(([\w-]+-)?(revealjs|beamer|pptx|html|pdf)|)$/i;
 
-export function readTalk(source: string): Talk {
+/** `isInCourse`: the caller fills in the diagrams that come from labs. */
+export function readTalk(source: string, isInCourse = false): Talk {
   const problems = new Problems('');
   const lines = plainText(source, problems).split('\n');
   const top = firstContent(lines);
@@ -69,7 +76,11 @@ export function readTalk(source: string): Talk {
   const pieces = splitMarkdown<Cut | { kind: 'prose'; markdown: string }>(lines, nodes, (node) => {
     const { start, end, kind, parent } = node;
     if (!checkFences(node, lines, isLive, problems)) return undefined;
-    if (kind === 'fence') return clusterOf(node, format, problems);
+    adviseOnUnrendered(node, problems);
+    if (kind === 'fence') {
+      const block = blockOf(node, format, isInCourse, problems);
+      return block && [{ kind: 'block', block }];
+    }
     const isBreak =
       !parent && (kind === 'rule' || kind === 'heading') && BREAK.test(lines[end - 1]!);
     if (!isBreak) {
@@ -84,7 +95,7 @@ export function readTalk(source: string): Talk {
   const slides: Piece[][] = [[]];
   for (const piece of pieces) {
     if (piece.kind === 'break') slides.push([]);
-    else slides.at(-1)!.push(piece.kind === 'prose' ? piece.markdown : piece.cluster);
+    else slides.at(-1)!.push(piece.kind === 'prose' ? piece.markdown : piece.block);
   }
   return {
     title: title || 'Talk',
@@ -154,19 +165,27 @@ function adviseOnUnused(keys: readonly Key[], problems: Problems): void {
   if (keys[0]) problems.advise(keys[0].line, `this front matter has no effect here: ${names}`);
 }
 
+function blockOf(fence: Fence, format: number, isInCourse: boolean, problems: Problems) {
+  const { word, start } = fence;
+  const name = word.toLowerCase();
+  if (isKnown('talkBlock', name, format))
+    return name === 'picture'
+      ? readDiagram(fence, isInCourse, problems)
+      : clusterOf(fence, format, problems);
+  const newer = newerName('talkBlock', name, format);
+  const misspelled = (meant: string) => `unknown block type "${word}"; did you mean "${meant}"?`;
+  if (newer) problems.advise(start + 1, newer);
+  if (nearest(name, ['cluster']) || name.startsWith('cluster'))
+    problems.error(start + 1, misspelled('cluster'));
+  else if (!newer && nearest(name, ['picture'])) problems.advise(start + 1, misspelled('picture'));
+  return undefined;
+}
+
 function clusterOf(
-  { word, rest, start, lines }: Fence,
+  { rest, start, lines }: Fence,
   format: number,
   problems: Problems,
-): Cut[] | undefined {
-  const name = word.toLowerCase();
-  if (!isKnown('talkBlock', name, format)) {
-    const newer = newerName('talkBlock', name, format);
-    if (newer) problems.advise(start + 1, newer);
-    if (nearest(name, ['cluster']) || name.startsWith('cluster'))
-      problems.error(start + 1, `unknown block type "${word}"; did you mean "cluster"?`);
-    return undefined;
-  }
+): StageCluster {
   const attributes = readAttributes(rest, format, (text) => problems.error(start + 1, text));
   // A saved run brings its own nodes.
   const nodes = 'run' in attributes ? Infinity : Number(attributes['nodes'] ?? 3);
@@ -179,9 +198,7 @@ function clusterOf(
   }
   const [first, ...later] = moments;
   const commands = first!.commands.trim() === '' ? {} : { commands: first!.commands };
-  return [
-    { kind: 'cluster', cluster: { attributes: { ...attributes, ...commands }, moments: later } },
-  ];
+  return { attributes: { ...attributes, ...commands }, moments: later };
 }
 
 /** For a line of a cluster that would fail in front of the audience. */
