@@ -275,9 +275,11 @@ export abstract class Classes extends Session {
             preset ? kept(yield* this.eval(preset, this.scopeOf(class_))) : null,
           );
   }
-  /** Where an exception was made, and by which calls. */
+  /** Where an exception was made, and by which calls. The library stands for PHP's C code, which has no lines. */
   placeError(object: PhpObject): void {
-    const frames = this.calls.map(({ name, file, line, args }) => {
+    const calls = this.calls.filter(({ file }) => !file.startsWith('library/'));
+    const { file, line } = this.file.startsWith('library/') ? (calls.at(-1) ?? this) : this;
+    const frames = calls.map(({ name, file, line, args }) => {
       const [, owner, kind, method] = /^(.*?)(::|->)(.*)$/.exec(name) ?? [];
       const place = { file, line, function: method ?? name };
       return record({
@@ -286,8 +288,8 @@ export abstract class Classes extends Session {
         args: arrayOf(args),
       });
     });
-    object.set('file', this.file);
-    object.set('line', this.line);
+    object.set('file', file);
+    object.set('line', line);
     object.set('trace', arrayOf(frames.reverse()));
   }
   /** An error of PHP's own. */

@@ -3,7 +3,7 @@
  * Apache there are the folder of its site, its index files, and rules that lead to `index.php`.
  */
 import { bytesOfText, textOfBytes, wordTable } from '../../lib/base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { SysError, errnoText, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   catchSignals,
   httpDate,
@@ -17,7 +17,7 @@ import {
 } from '../servers/http-server';
 import { reportIgnored } from '../servers/ignored-settings';
 import { fastcgiResponse, readFastcgiRequest } from '../servers/nginx/fastcgi';
-import { converse, type Client, type SocketServer } from '../servers/socket-server';
+import { bindAddress, converse, type Client, type SocketServer } from '../servers/socket-server';
 import { runScript, type Page } from './script';
 import { setUpProcess } from '../servers/apache/process-setup';
 import { errorOf, isRoot, switchUser } from '../servers/privileges';
@@ -235,12 +235,12 @@ function timeText(unixUs: number): string {
 
 function* listen(site: Site, address: string, port: number): Sys<number> {
   yield* catchSignals(['TERM', 'INT', 'QUIT', 'WINCH']);
-  const listener = yield* sys.attempt(sys.listen(address, port));
+  const listener = yield* sys.attempt(sys.listen(yield* bindAddress(address), port));
   if (listener instanceof SysError) {
     yield* sys.write(
       2,
       site.kind === 'own'
-        ? `Failed to listen on ${address}:${port} (reason: Address already in use)\n`
+        ? `Failed to listen on ${address}:${port} (reason: ${errnoText(listener.errno)})\n`
         : `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\n`,
     );
     return 1;

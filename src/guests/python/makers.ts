@@ -343,6 +343,7 @@ export function installMakers(): void {
       names.set('errno', args.length > 1 ? args[0]! : null);
       names.set('strerror', args[1] ?? null);
       names.set('filename', args[2] ?? null);
+      names.set('filename2', args[4] ?? null);
       return null;
     },
   });

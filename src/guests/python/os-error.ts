@@ -19,12 +19,13 @@ const CLASSES: Partial<Record<Errno, string>> = {
   ETIMEDOUT: 'TimeoutError',
   EAGAIN: 'BlockingIOError',
 };
-export function osError(errno: Errno, path?: Value): PyObject {
+export function osError(errno: Errno, path?: Value, otherPath?: Value): PyObject {
   const number = ERRNO_NUMBERS[errno] ?? 5;
   const made = makeException(exceptionType(CLASSES[errno] ?? 'OSError'), number, errnoText(errno));
   made.names.set('errno', number);
   made.names.set('strerror', errnoText(errno));
   made.names.set('filename', path ?? null);
+  made.names.set('filename2', otherPath ?? null);
   return made;
 }
 

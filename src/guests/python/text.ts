@@ -243,7 +243,9 @@ function* errorText(vm: Vm, v: PyObject): Sys<string> {
   }
   if (v.names.has('strerror') && args.length >= 2) {
     const file = v.names.get('filename');
-    const tail = file === null || file === undefined ? '' : `: ${yield* repr(vm, file)}`;
+    const other = v.names.get('filename2') ?? null;
+    let tail = file === null || file === undefined ? '' : `: ${yield* repr(vm, file)}`;
+    if (tail && other !== null) tail += ` -> ${yield* repr(vm, other)}`;
     return `[Errno ${yield* str(vm, args[0]!)}] ${yield* str(vm, args[1]!)}${tail}`;
   }
   if (args.length === 0) return '';

@@ -19,6 +19,7 @@ import {
 } from './http-server';
 import { challenge, isAllowed, readKeyPair, type Users } from './registry-access';
 import { registryRoute, uuidOf, type RegistryAnswer, type RegistryConfig } from './registry-routes';
+import { bindAddress } from './socket-server';
 
 const VERSION = '2.8.3';
 const GO = 'go1.20.8';
@@ -115,7 +116,7 @@ function* begin(start: ProcessStart, path: string): Sys<State | number> {
   yield* log(config, 'info', `Starting upload purge in ${minutes}m0s`);
   yield* log(config, 'info', 'using inmemory blob descriptor cache');
   const [, host = '', port = '5000'] = /^(.*):(\d+)$/.exec(address) ?? [];
-  const bound = host === '' || host === '[::]' ? '0.0.0.0' : host;
+  const bound = host === '' || host === '[::]' ? '0.0.0.0' : yield* bindAddress(host);
   const listener = yield* sys.attempt(sys.listen(bound === '0.0.0.0' ? '::' : bound, Number(port)));
   if (listener instanceof SysError) {
     const reason = `listen tcp ${address}: bind: address already in use`;

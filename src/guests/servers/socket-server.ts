@@ -65,12 +65,23 @@ export interface SocketServer<World> {
   readonly world: World;
 }
 
-/** Opens one socket for a list of addresses. If any of them isn't loopback, the socket takes all interfaces. */
+/** The address that a server binds for a host in its settings. A name that doesn't resolve stays, and fails to bind. */
+export function* bindAddress(host: string): Sys<string> {
+  if (!/^(?!localhost$)[\w.-]*[a-z][\w.-]*$/i.test(host)) return host;
+  const found = yield* sys.attempt(sys.resolve(host), 'ENOTFOUND', 'EAI_AGAIN');
+  return found instanceof SysError ? host : (found.addresses[0] ?? host);
+}
+
+/** Opens one socket for a list of hosts. With several, of which one isn't loopback, it takes all interfaces. */
 export function* listenOn(hosts: readonly string[], port: number, all = '*'): Sys<number> {
   const outer = hosts.filter((host) => !/^(127\.0\.0\.1|localhost|-?::1|)$/.test(host));
-  // Fails for an address that isn't the container's.
-  for (const host of outer)
-    if (/^[1-9][\d.]+$/.test(host)) yield* sys.close(yield* sys.listen(host, port));
+  for (const host of outer) {
+    if (!/^[1-9a-z][\w.-]*$/i.test(host)) continue;
+    // Fails for an address that isn't the container's.
+    const fd = yield* sys.listen(yield* bindAddress(host), port);
+    if (hosts.length === 1) return fd;
+    yield* sys.close(fd);
+  }
   return yield* sys.listen(outer.length > 0 ? all : '127.0.0.1', port);
 }
 

@@ -198,8 +198,9 @@ class Server extends EventEmitter {
           port +
           ').',
       );
-    const address = typeof host === 'string' ? host : '::';
+    let address = typeof host === 'string' && host !== '' ? host : '::';
     try {
+      if (address !== 'localhost' && !isIP(address)) address = $.resolve(address)[0];
       const wanted = typeof port === 'function' ? 0 : +port || 0;
       const at = address === 'localhost' ? '127.0.0.1' : address;
       let own = wanted;

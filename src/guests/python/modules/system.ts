@@ -33,11 +33,11 @@ import { lineOf, type Vm } from '../vm';
 import { traceObjects, frameOf } from '../trace-objects';
 
 /** A failed call as the OSError that names the path. */
-export function* about<T>(vm: Vm, path: Value, make: () => Sys<T>): Sys<T> {
+export function* about<T>(vm: Vm, path: Value, make: () => Sys<T>, otherPath?: Value): Sys<T> {
   yield* settle(vm);
   const result = yield* sys.attemptExcept(vm.wait(make), 'EINTR');
   if (!(result instanceof SysError)) return result;
-  throw new Raised(osError(result.errno, path));
+  throw new Raised(osError(result.errno, path, otherPath));
 }
 
 export const text = pathText;
@@ -222,11 +222,12 @@ const OS_QUICK: Record<string, Native> = wordTable({
   },
 });
 
-const done = (call: (args: readonly string[]) => Sys<unknown>): Native =>
+/** A call without a result. Its error names the first path, and with `hasTwoPaths` the second too. */
+const done = (call: (args: readonly string[]) => Sys<unknown>, hasTwoPaths = false): Native =>
   function* (vm, args): Sys<Value> {
     const texts: string[] = [];
     for (const arg of args) texts.push(typeof arg === 'number' ? '' : text(arg));
-    yield* about(vm, args[0]!, () => call(texts));
+    yield* about(vm, args[0]!, () => call(texts), hasTwoPaths ? args[1] : undefined);
     return null;
   };
 
@@ -261,9 +262,9 @@ const OS_WORKS: Record<string, Native> = wordTable({
   rmdir: done(([path]) => sys.rmdir(path!)),
   remove: done(([path]) => sys.unlink(path!)),
   unlink: done(([path]) => sys.unlink(path!)),
-  rename: done(([from, to]) => sys.rename(from!, to!)),
-  replace: done(([from, to]) => sys.rename(from!, to!)),
-  symlink: done(([from, to]) => sys.symlink(from!, to!)),
+  rename: done(([from, to]) => sys.rename(from!, to!), true),
+  replace: done(([from, to]) => sys.rename(from!, to!), true),
+  symlink: done(([from, to]) => sys.symlink(from!, to!), true),
   *readlink(vm, [path]) {
     return yield* about(vm, path!, () => sys.readlink(text(path)));
   },

@@ -4,6 +4,7 @@
  */
 import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { refuse } from '../../builders/stand-in';
+import { bindAddress } from '../socket-server';
 
 /** Descriptors to read from and to write to. */
 type End = readonly [from: number, to: number];
@@ -107,7 +108,7 @@ export function* socat(start: ProcessStart): Sys<number> {
     const end = yield* open(first);
     return yield* typeof end === 'string' ? fail(end) : join(end, second);
   }
-  const address = /,bind=([\d.]+)/.exec(options)?.[1] ?? '0.0.0.0';
+  const address = yield* bindAddress(/,bind=([\w.-]+)/.exec(options)?.[1] ?? '0.0.0.0');
   const listener = yield* sys.attempt(sys.listen(address, Number(port)));
   if (listener instanceof SysError)
     return yield* fail(`bind(5, {AF=2 ${address}:${port}}, 16): ${errnoText(listener.errno)}`);

@@ -30,13 +30,19 @@ function* nameOf(address: string): Sys<string> {
   return found instanceof SysError ? address : (found.addresses[0] ?? address);
 }
 
-function* listen(tool: Context, port: number, flags: ReadonlySet<string>, rules: RelayRules) {
+function* listen(
+  tool: Context,
+  host: string,
+  port: number,
+  flags: ReadonlySet<string>,
+  rules: RelayRules,
+) {
   const listener = yield* sys.listen(
-    flags.has('6') ? '::' : '0.0.0.0',
+    host === '0.0.0.0' && flags.has('6') ? '::' : host,
     port,
     flags.has('u') ? 'udp' : 'tcp',
   );
-  if (flags.has('v')) yield* tool.say(`Listening on 0.0.0.0 ${port}\n`);
+  if (flags.has('v')) yield* tool.say(`Listening on ${host} ${port}\n`);
   do {
     const { fd, peer } = yield* sys.accept(listener);
     if (!flags.has('k')) yield* sys.close(listener);
@@ -61,8 +67,8 @@ function* runNetcat(tool: Context): Sys<number> {
   if (text === undefined) return yield* complain(tool, 'nc: missing port number\n');
   const ports = portsOf(text);
   if (!ports) return yield* complain(tool, `nc: port number invalid: ${text}\n`);
-  if (flags.has('l')) return yield* listen(tool, ports[0]!, flags, rules);
   const address = yield* addressOf(tool, host, text);
+  if (flags.has('l')) return yield* listen(tool, address, ports[0]!, flags, rules);
   const shown = address === host ? host : `${host} (${address})`;
   const us = values.has('w') ? Number(values.get('w')) * 1e6 : undefined;
   const protocol = flags.has('u') ? 'udp' : 'tcp';
