@@ -3,7 +3,7 @@
  * a docker-proxy per published port. The engine's own code does their work. These only occupy the process
  * table, but killing one stops the work it represents.
  */
-import { sys, SysError, type ProcessStart, type Sys } from '../../linux/kernel';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 
 export const BACKGROUND_PROGRAM = 'engine-process';
 
@@ -21,10 +21,17 @@ export function* background({ image, argv }: ProcessStart): Sys<number> {
     yield* sys.write(2, (image as LastWords).lastWords);
     return 1;
   }
-  if (argv[0]?.endsWith('/dockerd')) yield* sys.sigaction('HUP', 'catch');
+  // A Go program survives the user-defined signals.
+  const isDockerd = argv[0]?.endsWith('/dockerd');
+  yield* sys.sigaction('USR1', isDockerd ? 'catch' : 'ignore');
+  yield* sys.sigaction('USR2', 'ignore');
+  if (isDockerd) yield* sys.sigaction('HUP', 'catch');
   for (;;) {
-    const interrupted = yield* sys.attempt(sys.poll([]), 'EINTR');
-    if (interrupted instanceof SysError && (yield* sys.sigpending()).includes('HUP'))
-      yield* sys.attempt(sys.service({ action: 'reload' }), 'EINTR');
+    yield* sys.attempt(sys.poll([]), 'EINTR');
+    for (const signal of yield* sys.sigpending())
+      yield* sys.attempt(
+        sys.service({ action: signal === 'HUP' ? 'reload' : 'dump-stacks' }),
+        'EINTR',
+      );
   }
 }

@@ -24,7 +24,7 @@ export interface ClockState {
  */
 export type ServiceRequest =
   | { readonly action: 'start' | 'stop' | 'restart' | 'reload-files' | 'show' | 'wait' }
-  | { readonly action: 'reload' | 'enable' | 'disable' | 'reset-failed' }
+  | { readonly action: 'reload' | 'dump-stacks' | 'enable' | 'disable' | 'reset-failed' }
   | { readonly action: 'run'; readonly args: readonly string[] }
   | {
       readonly action: 'install';

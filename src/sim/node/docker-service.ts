@@ -24,6 +24,7 @@ import {
   valuesOf,
   type Unit,
 } from './dockerd/unit';
+import { dumpStacks } from './dockerd/stack-dump'; // deferred
 import { startErrors } from './dockerd/validate'; // deferred
 import { CONFIG_FILE, socketConfig } from './socket/daemon-config';
 import { installTool } from './host-files';
@@ -312,6 +313,9 @@ export class DockerService implements Completion {
       case 'reload':
         if (this.daemon) this.reload(this.daemon);
         return this.answer(token, this.daemon !== undefined);
+      case 'dump-stacks':
+        dumpStacks(this.system.kernel);
+        break;
       case 'reload-files':
         this.loadUnit();
         break;

@@ -29,7 +29,7 @@ function* runPgrep(tool: Context): Sys<number> {
   const kill = tool.name === 'pkill';
   let signal = signalByName('TERM')!;
   const args = tool.args.filter((a) => {
-    const named = kill && /^-([A-Z]+|\d+)$/.exec(a) ? signalByName(a.slice(1)) : undefined;
+    const named = kill && /^-[A-Z\d]+$/.exec(a) ? signalByName(a.slice(1)) : undefined;
     if (named === undefined) return true;
     signal = named as typeof signal;
     return false;
