@@ -56,12 +56,18 @@ export type Stop =
       readonly listening: readonly Listening[];
     }
   | { readonly why: 'no-neighbor' | 'isolated' | 'no-icc' | 'no-route'; readonly address: string }
-  | { readonly why: 'no-forwarding' | 'no-masquerade' | 'internet' }
+  /** `namespace` is the file of a load balancer's network namespace. `setting` is the sysctl that is 0. */
+  | {
+      readonly why: 'no-forwarding';
+      readonly namespace?: string | undefined;
+      readonly setting?: string;
+    }
+  | { readonly why: 'no-masquerade' | 'internet' }
   | { readonly why: 'no-dns-server'; readonly server: string }
   | { readonly why: 'hung'; readonly container: string | undefined }
   | { readonly why: 'no-task'; readonly service: string }
   /** The node passed the request on to the node at `peer`, which never accepted it. */
-  | { readonly why: 'unanswered'; readonly peer: string }
+  | { readonly why: 'unanswered'; readonly peer: string; readonly isTunnel?: boolean }
   | { readonly why: 'dropped'; readonly drop: DropCause }
   | {
       readonly why: 'http';
@@ -71,7 +77,14 @@ export type Stop =
       readonly upstream: FailedRequest | undefined;
     };
 
-export type JoinRefusal = 'live-restore' | 'token' | 'other-swarm' | 'clock' | 'no-answer';
+/** With `no-callback`, the leader couldn't reach the new manager, whose address is the evidence's `remote`. */
+export type JoinRefusal =
+  | 'live-restore'
+  | 'token'
+  | 'other-swarm'
+  | 'clock'
+  | 'no-answer'
+  | 'no-callback';
 
 export type NetEvidence =
   | FailedRequest

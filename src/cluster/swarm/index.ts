@@ -5,5 +5,5 @@ export * from './seams';
 export * from './store';
 export * from './template';
 export { SWARM_ROUTES } from './api-routes';
-export { rejection, splitHostPort } from './rpc/rpc';
-export { NO_LIVE_RESTORE } from './cluster/texts';
+export { refusedConnection, rejection, splitHostPort } from './rpc/rpc';
+export { NO_CALLBACK, NO_LIVE_RESTORE } from './cluster/texts';

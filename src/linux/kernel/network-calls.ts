@@ -14,6 +14,7 @@ export interface NetworkNamespace {
   readonly id: number;
   /** The namespace's /proc/sys/net values, keyed by path such as "net/ipv4/ip_forward". */
   readonly settings: Map<string, string>;
+  set(name: string, value: string): void;
   /** Facts that only explanations use. */
   readonly history?: { hungContainer: string | undefined };
 }

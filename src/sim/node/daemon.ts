@@ -111,7 +111,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.engine = new Engine(runtime, kernel, options, disk.engine);
     const networks = made[0]!;
     this.networks = networks;
-    this.gossip = new GossipAgent(runtime, lan, networks, address, disk.gossipBaseline);
+    this.gossip = new GossipAgent(runtime, lan, networks, disk.gossipBaseline);
     const executor = new TaskExecutor(runtime, this.engine, name);
     executor.listener = this;
     const host = new MachineForSwarm(system, networks, this.gossip, this.engine.core);
@@ -159,7 +159,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     const { host } = this.system.stack;
     host.filterTable?.restoreDockerRules();
     host.natTable = undefined;
-    host.settings.delete('net/ipv4/ip_forward');
+    host.set('net/ipv4/ip_forward', '1');
   }
 
   get resolvConf(): string {

@@ -52,8 +52,8 @@ class Box implements LanPort, GossipLan {
       host: { resolvConf: '' },
     });
     this.net.boot();
-    this.gossip = new GossipAgent(runtime, this, this.net, address);
-    this.gossip.start(['192.168.0.11']);
+    this.gossip = new GossipAgent(runtime, this, this.net);
+    this.gossip.start(address, ['192.168.0.11']);
     this.net.setNodeAttachments([{ network: INGRESS, address: `10.0.0.${1 + index}/24` }]);
   }
   claim(): void {}

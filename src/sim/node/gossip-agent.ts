@@ -31,27 +31,28 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
   private db: NetworkDb | undefined;
   private fanout: number | undefined;
   private remotes: readonly string[] = [];
+  /** The address that this node advertises. */
+  private address = '';
 
   constructor(
     private readonly runtime: Runtime,
     private readonly lan: GossipLan,
     private readonly networks: NetworkController,
-    /** LAN address of this node. */
-    private readonly address: string,
     /** The gossip state that a large swarm starts with. The node contacts no peers while it is pending. */
     private baseline?: Baseline | 'pending',
   ) {}
 
   /**
-   * Starts gossip once the node is in a swarm. `remotes` are manager addresses to join through, without
-   * ports.
+   * Starts gossip once the node is in a swarm. The others will send to `address`, whether or not it is this
+   * node's. `remotes` are manager addresses to join through, without ports.
    */
-  start(remotes: readonly string[] = []): void {
+  start(address: string, remotes: readonly string[]): void {
     if (this.db) return this.join(remotes);
+    this.address = address;
     let name = '';
     for (const byte of this.runtime.random('gossip/names').bytes(6))
       name += byte.toString(16).padStart(2, '0');
-    const { runtime, address } = this;
+    const { runtime } = this;
     this.db = new NetworkDb({ runtime, transport: this, listener: this, name, address });
     if (this.baseline !== 'pending') this.db.baseline = this.baseline;
     if (this.fanout) this.setFanout(this.fanout);

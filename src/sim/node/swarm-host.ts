@@ -92,6 +92,10 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
     return found;
   }
 
+  hasAddress(address: string): boolean {
+    return this.system.stack.host.holder(address) !== undefined;
+  }
+
   resolveName(name: string): { readonly address: string } | { readonly reason: string } {
     const { kernel } = this.system;
     for (const line of readHostFile(kernel, '/etc/hosts').split('\n')) {
@@ -114,9 +118,15 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
   }
 
   swarmStarted(_nodeId: string): void {
-    const { identity } = this.system.disk.swarm;
+    const { advertiseAddress, dataPathAddress, remotes } = this.system.disk.swarm.identity!;
+    const hostOf = (address: string) => address.split(':')[0]!;
+    const advertised = hostOf(advertiseAddress);
+    this.networks.address = dataPathAddress || advertised;
     this.system.lan.ports.open('gossip');
-    this.gossip.start((identity?.remotes ?? []).map(({ address }) => address.split(':')[0]!));
+    this.gossip.start(
+      advertised,
+      remotes.map(({ address }) => hostOf(address)),
+    );
   }
 
   managerListens(isListening: boolean): void {

@@ -35,11 +35,15 @@ export class SwarmPorts implements Wakeable {
   /** When a gossip datagram last passed the firewall, by peer. */
   private readonly datagramAt = new Map<string, number>();
 
+  /** True if `--listen-addr` names an address that isn't on the LAN, such as 127.0.0.1. */
+  private isHidden = false;
+
   constructor(private readonly system: System) {}
 
   open(role: Role): void {
     if (this.sockets.some((each) => each.role === role)) return;
     const [host, port] = this.listenAddress;
+    this.isHidden = host !== '0.0.0.0' && this.system.stack.host.holder(host)?.kind !== 'ethernet';
     // Go listens on both IPv4 and IPv6 when it's given a wildcard address.
     const address = host === '0.0.0.0' ? '::' : host;
     if (role === 'manager') this.listen(role, address, Number(port), 'tcp');
@@ -54,7 +58,9 @@ export class SwarmPorts implements Wakeable {
     for (const { role, socket } of this.sockets) if (role === (only ?? role)) socket.close();
     this.sockets = this.sockets.filter(({ socket }) => !socket.closed);
     this.connected.INPUT.clear();
-    if (!only) this.connected.OUTPUT.clear();
+    if (only) return;
+    this.connected.OUTPUT.clear();
+    this.isHidden = false;
   }
 
   disconnect(peer: string): void {
@@ -65,13 +71,23 @@ export class SwarmPorts implements Wakeable {
   /** Returns whether the firewall lets a message from or to `peer` pass. */
   passes(way: Direction, peer: string, channel: Channel, payload: unknown): boolean {
     const { filter } = this.system.stack;
-    if (channel === 'gossip')
-      return !filter || this.passesGossip(way, peer, payload as GossipMessage);
+    const isUnheard = this.isHidden && way === 'INPUT';
+    if (channel === 'gossip') {
+      const message = payload as GossipMessage;
+      if (isUnheard && !isStreamReply(message)) return false;
+      return !filter || this.passesGossip(way, peer, message);
+    }
     const wire = payload as Wire;
     if (!isRequest(wire))
       return (
         !filter || !this.check(way, peer, 'tcp', this.managerPort(way === 'OUTPUT', peer), 'REPLY')
       );
+    if (isUnheard) {
+      this.reject(way, peer, Number(wire.port ?? this.listenAddress[1]), wire, {
+        errno: 'ECONNREFUSED',
+      });
+      return false;
+    }
     const connected = this.connected[way];
     if (filter) {
       // A request for the root certificate is the first message of a join, so it always opens a new connection.
@@ -89,11 +105,8 @@ export class SwarmPorts implements Wakeable {
   }
 
   private passesGossip(way: Direction, peer: string, message: GossipMessage): boolean {
-    if (!('news' in message)) {
-      const isReply =
-        message.kind === 'stream-ack' || (message.kind === 'push-pull' && message.answer);
-      return !this.check(way, peer, 'tcp', GOSSIP_PORT, isReply ? 'REPLY' : 'NEW');
-    }
+    if (!('news' in message))
+      return !this.check(way, peer, 'tcp', GOSSIP_PORT, isStreamReply(message) ? 'REPLY' : 'NEW');
     // Datagrams go from port 7946 to port 7946, so conntrack treats both directions as one connection.
     const { now } = this.system.runtime;
     const isTracked = now - (this.datagramAt.get(peer) ?? -Infinity) < UDP_TIMEOUT_US;
@@ -177,4 +190,8 @@ function isRequest({ rpc, kind, way, logs }: Wire): boolean {
   if (way) return way === 'up';
   if (kind) return kind === 'raft' || kind === 'health' || kind === 'resolve';
   return rpc === 'request' || logs === 'open' || logs === 'close';
+}
+
+function isStreamReply(message: GossipMessage): boolean {
+  return message.kind === 'stream-ack' || (message.kind === 'push-pull' && message.answer);
 }

@@ -35,23 +35,30 @@ export interface NodeAddresses {
   readonly advertise: string;
 }
 
-/** Validates the data path address, as moby's `resolveDataPathAddr` does. Returns the error, if any. */
-export function checkDataPath(
+/** Resolves the data path address, as moby's `resolveDataPathAddr` does. It is '' if none is given. */
+export function resolveDataPath(
   given: string,
   interfaces: readonly NetworkInterface[],
-): ApiError | undefined {
-  const isGood = isIpv4(given) ? given !== '0.0.0.0' : interfaces.some((one) => one.name === given);
-  if (given === '' || isGood) return undefined;
+): { readonly dataPathAddress: string } | ApiError {
+  const address = interfaces.find(({ name }) => name === given)?.address ?? given;
+  if (address === '' || (isIpv4(address) && address !== '0.0.0.0'))
+    return { dataPathAddress: address };
   return invalid(
     'data path address must be a non-zero IP address or network interface (without a port number)',
   );
 }
 
 /** Returns an error if the manager can't open its port. */
-export function checkListening(listen: string): ApiError | undefined {
-  const port = listen.slice(listen.lastIndexOf(':') + 1);
-  if (Number(port) < 65_536) return undefined;
-  const why = `listen tcp: address ${port}: invalid port`;
+export function checkListening(
+  listen: string,
+  hasAddress: (address: string) => boolean,
+): ApiError | undefined {
+  const [host, port] = split(listen);
+  const isPort = Number(port) < 65_536;
+  if (isPort && (host === '0.0.0.0' || hasAddress(host))) return undefined;
+  const why = isPort
+    ? `listen tcp ${listen}: bind: cannot assign requested address`
+    : `listen tcp: address ${port}: invalid port`;
   const message = `manager stopped: failed to listen on remote API address: ${why}`;
   return { status: 500, message };
 }

@@ -16,13 +16,18 @@ export interface NodeCertificate {
   readonly issuerPublicKey: string;
 }
 
-export interface NodeIdentity {
-  nodeId: string;
-  /** The role in the node's current certificate. */
-  role: NodeRole;
+export interface OwnAddresses {
   /** The address that the node advertised to the others, such as "192.168.0.11:2377". */
   advertiseAddress: string;
   listenAddress: string;
+  /** The address for overlay traffic, if `--data-path-addr` gave one. */
+  dataPathAddress?: string;
+}
+
+export interface NodeIdentity extends OwnAddresses {
+  nodeId: string;
+  /** The role in the node's current certificate. */
+  role: NodeRole;
   availability: NodeAvailability;
   remotes: readonly Remote[];
   /** The public part of the root CA, in text form. */

@@ -2,6 +2,6 @@ export type { NetworkInterface } from './addresses';
 export { isHeartbeat } from './agent-routes';
 export type { ClusterEvent } from './cluster-events';
 export { SwarmDisk, type NodeIdentity } from './identity';
-export type { SwarmHost } from './node-life';
+export type { SwarmHost } from './swarm-host';
 export type { StatusReceiver } from './status';
 export { SwarmNode } from './swarm-node';

@@ -5,7 +5,6 @@
 import {
   recordEvidence,
   type JoinRefusal,
-  NOTICES,
   isApiError,
   queryBool,
   route,
@@ -22,9 +21,9 @@ import { INIT_REQUEST, JOIN_REQUEST, UNLOCK_REQUEST } from '../control'; // defe
 import { ERR_TOKEN } from '../ca';
 import { toApiError, type Failure, type RpcReply } from '../rpc';
 import { newId } from '../store';
-import { checkDataPath, checkListening, isIpv4, resolveAddresses } from './addresses';
+import { checkListening, isIpv4, resolveAddresses, resolveDataPath } from './addresses';
 import type { NewClusterSettings } from './become-leader';
-import type { NodeIdentity } from './identity';
+import type { NodeIdentity, OwnAddresses } from './identity';
 import { NodeLife, type ReadyWaiter } from './node-life'; // deferred
 import { checkPools } from './pools';
 import type { LocalNode } from './local-node';
@@ -79,14 +78,15 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
     owner.parts.host.interfaces(),
   );
   if (isApiError(addresses)) return call.fail(addresses);
-  const badPath = checkDataPath(body.DataPathAddr ?? '', owner.parts.host.interfaces());
-  if (badPath) return call.fail(badPath);
+  const dataPath = resolveDataPath(body.DataPathAddr ?? '', owner.parts.host.interfaces());
+  if (isApiError(dataPath)) return call.fail(dataPath);
   const availability = readAvailability(body.Availability);
   if (isApiError(availability)) return call.fail(availability);
   const settings = clusterSettings(body);
   if (isApiError(settings)) return call.fail(settings);
   const { listen, advertise } = addresses;
-  if (force && canForce(owner)) return forceNewCluster(owner, call, listen, advertise);
+  const own = { listenAddress: listen, advertiseAddress: advertise, ...dataPath };
+  if (force && canForce(owner)) return forceNewCluster(owner, call, own);
   if (owner.life) return call.fail(texts.ERR_SWARM_EXISTS);
   // A failed `init --force-new-cluster` with autolock on leaves encrypted state on disk. The next init fails
   // too, but erases that state.
@@ -94,14 +94,13 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
     owner.leave();
     return call.fail(texts.ERR_LOCKED);
   }
-  const notListening = checkListening(listen);
+  const notListening = checkListening(listen, (address) => owner.parts.host.hasAddress(address));
   if (notListening) return call.fail(notListening);
   const nodeId = newId(owner.parts.runtime.random('ids'));
   const identity: NodeIdentity = {
     nodeId,
     role: 'manager',
-    advertiseAddress: advertise,
-    listenAddress: listen,
+    ...own,
     availability,
     remotes: [{ nodeId, address: advertise }],
     root: { CACert: '', CACertHash: '', IssuerSubject: '', IssuerPublicKey: '' },
@@ -111,7 +110,6 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
   owner.life = life;
   const spec = initSpec(body);
   noticeSwarmSpec(owner.parts.runtime, spec);
-  if (body.DataPathAddr) owner.parts.runtime.notice('--data-path-addr', NOTICES.dataPath);
   life.initialise(identity, settings);
   life.waitReady(new InitWaiter(owner, call, life, spec));
 }
@@ -160,7 +158,7 @@ function canForce(owner: LocalNode): boolean {
   return disk.identity?.role === 'manager' && consensus.hasState();
 }
 
-function forceNewCluster(owner: LocalNode, call: ApiCall, listen: string, advertise: string): void {
+function forceNewCluster(owner: LocalNode, call: ApiCall, own: OwnAddresses): void {
   const identity = owner.parts.disk.identity!;
   owner.life?.stop();
   // A forced init restarts the node from disk without the unlock key, so it fails if autolock is on.
@@ -168,9 +166,8 @@ function forceNewCluster(owner: LocalNode, call: ApiCall, listen: string, advert
     owner.life = undefined;
     return call.fail(texts.ERR_LOCKED);
   }
-  identity.listenAddress = listen;
-  identity.advertiseAddress = advertise;
-  identity.remotes = [{ nodeId: identity.nodeId, address: advertise }];
+  Object.assign(identity, own);
+  identity.remotes = [{ nodeId: identity.nodeId, address: own.advertiseAddress }];
   const life = new NodeLife(owner.parts);
   owner.life = life;
   life.resume(identity, true);
@@ -220,6 +217,7 @@ class InitWaiter implements ReadyWaiter, RpcReply {
 interface JoinBody {
   readonly ListenAddr?: string;
   readonly AdvertiseAddr?: string;
+  readonly DataPathAddr?: string;
   readonly RemoteAddrs?: readonly string[];
   readonly JoinToken?: string;
   readonly Availability?: string;
@@ -241,12 +239,13 @@ function joinSwarm(owner: LocalNode, call: ApiCall): void {
     body.AdvertiseAddr || (owner.parts.host.defaultAdvertise ?? ''),
     interfaces,
   );
-  // Fall back to the first interface if the advertise address is invalid. That is harmless, because the
-  // manager being joined sees the connection's source address.
+  // If the advertise address is invalid, Docker uses the address from which it reaches the manager.
   const addresses = isApiError(advertised)
     ? resolveAddresses(listenAddr, '', interfaces.slice(0, 1))
     : advertised;
   if (isApiError(addresses)) return call.fail(addresses);
+  const dataPath = resolveDataPath(body.DataPathAddr ?? '', interfaces);
+  if (isApiError(dataPath)) return call.fail(dataPath);
   const availability = readAvailability(body.Availability);
   if (isApiError(availability)) return call.fail(availability);
   const remotes = remoteAddresses(owner, body.RemoteAddrs ?? []);
@@ -260,8 +259,7 @@ function joinSwarm(owner: LocalNode, call: ApiCall): void {
   life.join({
     remotes,
     token,
-    listen: addresses.listen,
-    advertise: addresses.advertise,
+    own: { listenAddress: addresses.listen, advertiseAddress: addresses.advertise, ...dataPath },
     availability,
   });
   life.waitReady(new JoinWaiter(owner, call, life));
@@ -301,7 +299,8 @@ class JoinWaiter implements ReadyWaiter {
   failed(error: Failure): void {
     // After a timeout, the join continues in the background. After a rejection, it is undone completely.
     if (error !== texts.ERR_JOIN_TIMEOUT && this.owner.life === this.life) {
-      this.life.stop();
+      if (this.life.nodeId !== '') this.owner.leave();
+      else this.life.stop();
       this.owner.life = undefined;
     }
     this.call.fail(toApiError(error));
@@ -317,7 +316,7 @@ function unlockSwarm(owner: LocalNode, call: ApiCall): void {
   const key = parseUnlockKey(body.UnlockKey ?? '');
   if (key === undefined) return call.fail({ status: 400, message: 'invalid key string' });
   if (key !== life.identity.unlockKey) return call.fail(texts.ERR_INVALID_KEY);
-  life.unlock();
+  life.restart();
   life.waitReady(new UnlockWaiter(call));
 }
 

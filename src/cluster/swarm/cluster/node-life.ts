@@ -30,49 +30,20 @@ import {
   type SwarmClock,
 } from '../store';
 import type { AgentWire } from './agent-routes';
-import type { NetworkInterface } from './addresses';
 import type { NewClusterSettings } from './become-leader';
-import type { NodeIdentity, SwarmDisk } from './identity';
+import type { NodeIdentity, OwnAddresses, SwarmDisk } from './identity';
 import { JoinAttempt, type JoinOwner } from './join-attempt';
 import { REQUEST_TIMEOUT_US } from './leader-calls';
 import { CertificateRenewer, certificateFiles, type RenewerOwner } from './certificate-renewer';
 import type { ClusterEvent } from './cluster-events';
 import { Manager, hostOf, type JoinedRaft, type ManagerHost } from './manager';
 import { RoleChanges, type RoleOwner } from './role-changes';
+import type { SwarmHost } from './swarm-host';
 import { ERR_JOIN_TIMEOUT, ERR_LOCKED } from './texts';
 import type { Handshake } from './validity';
 
 /** How long to wait for the node to become ready (moby `swarmConnectTimeout`). */
 const READY_TIMEOUT_US = 20_000_000;
-
-/** The interface that a node's swarm component needs from its host, in addition to time, disk and network. */
-export interface SwarmHost {
-  readonly hasLiveRestore?: boolean;
-  /** The address to advertise if `swarm init` or `swarm join` gives none. */
-  readonly defaultAdvertise?: string;
-  /** Describes the node's hostname, platform, resources and plugins. The caller adds the certificate fields. */
-  describe(): NodeDescription;
-  interfaces(): readonly NetworkInterface[];
-  /** Resolves another node's name to its address, or returns the reason that the lookup failed. */
-  resolveName(name: string): { readonly address: string } | { readonly reason: string };
-  /** Generates a random name, like those that the engine gives to containers. */
-  newName(): string;
-  localNetwork(name: string): 'predefined' | 'local' | undefined;
-  /** Called when the node starts or stops running in a swarm, so that swarm networks are added or removed. */
-  swarmStarted(nodeId: string): void;
-  swarmLeft(): void;
-  /** Called when the node starts or stops listening on the manager's port. */
-  managerListens(isListening: boolean): void;
-  /** Writes the given files, keyed by file name, to /var/lib/docker/swarm/certificates. */
-  keepCertificates(files: Readonly<Record<string, string>>): void;
-  /**
-   * Called when the dispatcher session delivers this node's own node object, along with the networks in which
-   * the node has addresses.
-   */
-  nodeUpdated(node: StoredNode, networks: readonly StoredNetwork[], dataPathPort?: number): void;
-  /** Reports an event about a swarm object, for `docker events`. Called only on managers. */
-  clusterEvent(event: ClusterEvent): void;
-}
 
 export interface LifeParts {
   readonly runtime: Runtime;
@@ -95,8 +66,7 @@ export interface ReadyWaiter {
 export interface JoinSettings {
   readonly remotes: readonly string[];
   readonly token: string;
-  readonly listen: string;
-  readonly advertise: string;
+  readonly own: OwnAddresses;
   readonly availability: NodeAvailability;
 }
 
@@ -177,8 +147,8 @@ export class NodeLife
     this.proceed(forceNewCluster);
   }
 
-  /** Called when the correct unlock key was given. */
-  unlock(): void {
+  /** Starts the node again: after the correct unlock key was given, or after it exited with an error. */
+  restart(): void {
     this.status = 'pending';
     this.proceed(false);
   }
@@ -207,8 +177,7 @@ export class NodeLife
     this.hold({
       nodeId: issued.nodeId,
       role: issued.role,
-      advertiseAddress: settings.advertise,
-      listenAddress: settings.listen,
+      ...settings.own,
       availability: settings.availability,
       // The node learns the managers' advertised addresses only from its first session.
       remotes: [{ nodeId: '', address }],
@@ -233,6 +202,14 @@ export class NodeLife
   joinedRaft(joined: JoinedRaft): void {
     if (this.stopped || this.manager) return;
     this.startManager(new Manager(this, { kind: 'join', ...joined }));
+  }
+
+  /** The whole swarm component exits with its manager. Unless `swarm join` is waiting, it restarts. */
+  raftJoinFailed(message: string): void {
+    this.agent?.stop();
+    this.agent = undefined;
+    this.agentReady = false;
+    this.joinFailed({ status: 500, message });
   }
 
   private startManager(manager: Manager): void {
@@ -426,6 +403,7 @@ export class NodeLife
     }
     this.roles.stopJoining();
     this.dropManager();
+    this.checkReady();
   }
 
   managerRemoved(): void {

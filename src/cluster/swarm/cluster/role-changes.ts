@@ -5,16 +5,20 @@
  * Known difference: the node sends these requests to any manager. A real node sends them to the manager that
  * it joined through, until its daemon restarts.
  */
-import type { NodeRole } from '../../../api';
+import { recordEvidence, type NodeRole } from '../../../api';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import type { IssuedCertificate } from '../ca';
 import { toApiError, type Failure, type RpcHub, type RpcReply } from '../rpc';
 import type { JoinedRaft } from './manager';
+import { NO_CALLBACK } from './texts';
 
 const RENEW_RETRY_US = 2_000_000;
 const JOIN_RETRY_US = 1_000_000;
 /** swarmkit's `reqTimeout` for a join: 5 s plus two election timeouts. */
 const JOIN_TIMEOUT_US = 25_000_000;
+/** moby's `initialReconnectDelay`, which doubles with each restart, and `maxReconnectDelay`. */
+const RESTART_US = 100_000;
+const RESTART_MAX_US = 30_000_000;
 const RENEW_TIMEOUT_US = 5_000_000;
 /**
  * How long a manager that was removed from Raft waits to learn its new role (swarmkit's `roleChangeTimeout`). It
@@ -40,12 +44,15 @@ export interface RoleOwner {
   certificateIssued(issued: IssuedCertificate): void;
   roleRenewed(role: NodeRole): void;
   joinedRaft(joined: JoinedRaft): void;
+  raftJoinFailed(message: string): void;
+  restart(): void;
 }
 
 export class RoleChanges implements Wakeable {
   private renewal: Renewal | undefined;
   private join: RaftJoin | undefined;
   private waiting: TimerHandle | undefined;
+  private restartUs = RESTART_US;
   private removed = false;
   private stopped = false;
 
@@ -61,7 +68,7 @@ export class RoleChanges implements Wakeable {
     this.renewal.begin();
   }
 
-  /** Asks a manager to add this node to the Raft cluster, retrying until one does. */
+  /** Asks a manager to add this node to the Raft cluster, retrying until one does or can't call back. */
   joinRaft(): void {
     if (this.join || this.stopped) return;
     this.join = new RaftJoin(this);
@@ -100,7 +107,8 @@ export class RoleChanges implements Wakeable {
 
   wake(tag: string, data: unknown): void {
     if (this.stopped) return;
-    if (tag === 'role') {
+    if (tag === 'restart') this.owner.restart();
+    else if (tag === 'role') {
       this.setRoleTimer('rejoin');
       this.renew();
     } else if (tag === 'rejoin') {
@@ -131,8 +139,18 @@ export class RoleChanges implements Wakeable {
     this.join = undefined;
     this.owner.joinedRaft(joined);
   }
-  joinFailed(from: RaftJoin): void {
-    if (this.join === from) this.owner.runtime.setTimer(JOIN_RETRY_US, this, 'join', from);
+  joinFailed(from: RaftJoin, error = ''): void {
+    if (this.join !== from) return;
+    const { runtime, advertiseAddress: remote } = this.owner;
+    if (!error.includes(NO_CALLBACK))
+      return void runtime.setTimer(JOIN_RETRY_US, this, 'join', from);
+    this.join = undefined;
+    recordEvidence(runtime, { kind: 'join-failed', why: 'no-callback', remote });
+    this.owner.raftJoinFailed(`manager stopped: can't initialize raft node: ${error}`);
+    if (this.stopped) return;
+    this.restartUs = Math.min(2 * this.restartUs, RESTART_MAX_US);
+    runtime.log('warning', `Restarting swarm in ${(this.restartUs / 1e6).toFixed(2)} seconds`);
+    runtime.setTimer(this.restartUs, this, 'restart');
   }
 }
 
@@ -172,7 +190,7 @@ class RaftJoin implements RpcReply {
   answered(value: unknown): void {
     this.changes.joined(this, value as JoinedRaft);
   }
-  failed(_error: Failure): void {
-    this.changes.joinFailed(this);
+  failed(error: Failure): void {
+    this.changes.joinFailed(this, toApiError(error).message);
   }
 }

@@ -34,7 +34,8 @@ import type { LocalNode } from './local-node';
 import { LOCAL_ROUTES } from './local-routes';
 import { LOG_ROUTES } from './log-routes';
 import { LogStreams } from './log-streams';
-import { NodeLife, type LifeParts, type SwarmHost } from './node-life'; // deferred
+import { NodeLife, type LifeParts } from './node-life'; // deferred
+import type { SwarmHost } from './swarm-host';
 import { StatusRequest, type StatusReceiver } from './status';
 import * as texts from './texts';
 

@@ -92,3 +92,6 @@ export function leaveUnknown(): ApiError {
       '`--force-new-cluster`. Use `--force` to suppress this message.',
   );
 }
+
+export const NO_CALLBACK =
+  'could not connect to prospective new cluster member using its advertised address';

@@ -86,7 +86,7 @@ export interface NetworkOptions {
   readonly clock: WallClock;
   readonly containers: ContainerDirectory;
   readonly events: NetworkEventSink;
-  /** The node's LAN address without prefix length; also its VTEP. */
+  /** The node's LAN address without prefix length. */
   readonly address: string;
   /** Provides the current contents of the host's /etc/resolv.conf. */
   readonly host: { readonly resolvConf: string };
@@ -107,7 +107,8 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
   readonly pools: PoolBook;
   readonly ports: PortBook;
   readonly namespaceFiles: NamespaceFiles | undefined;
-  readonly address: string;
+  /** The address that other nodes send this node's overlay traffic to (its VTEP). */
+  address: string;
   /** Set by the code in sim/node once the swarm components are ready. */
   swarm: SwarmNetworks | undefined;
   tables: EndpointTables | undefined;

@@ -33,7 +33,7 @@ export interface OverlayServices {
 export interface OverlayHost extends SandboxHost {
   readonly networks: Map<string, NetworkRecord>;
   readonly pools: PoolBook;
-  /** LAN address of this node. */
+  /** This node's VTEP. */
   readonly address: string;
   readonly tables: EndpointTables | undefined;
   readonly services: OverlayServices;

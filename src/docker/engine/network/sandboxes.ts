@@ -58,7 +58,7 @@ const NAMESPACE_DIRECTORY = '/var/run/docker/netns';
 /** Gives a namespace a file that `nsenter` can open. Returns the path. */
 export function bindNamespace(on: SandboxHost, ns: NetNamespace, name: string): string {
   on.namespaceFiles?.bind(NAMESPACE_DIRECTORY, name, ns);
-  return `${NAMESPACE_DIRECTORY}/${name}`;
+  return (ns.file = `${NAMESPACE_DIRECTORY}/${name}`);
 }
 
 export function deleteNamespace(on: SandboxHost, id: number): void {

@@ -11,7 +11,7 @@ import type { Internet } from './internet';
 import type { NetNamespace } from './namespace';
 import type { Peer } from './packet-filter';
 import type { PathHost, Verdict } from './path';
-import { HOP_US, bridgeForward, walkInput, walkOutput, walkToService } from './path'; // deferred
+import { HOP_US, bridgeForward, isForwarded, walkInput, walkOutput, walkToService } from './path'; // deferred
 import { lacksMasquerade } from './nat';
 import { PendingConnect, type ConnectHost } from './pending-connect'; // deferred
 import { HEADER_BYTES, VXLAN_BYTES, type NetPayload, type Packet, type Segment } from './segment';
@@ -282,8 +282,9 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       this.runtime.setTimer(SECOND_US * 2 ** drops, this, 'segment', { ...due, drops: drops + 1 });
   }
 
-  /** Applies the IPVS idle timeout and the packet filter. Called once for each segment on each node. */
+  /** Applies IP forwarding, the IPVS idle timeout and the packet filter. Called once for each segment on each node. */
   private passes(track: Track, toServer: boolean, segment: Segment): boolean {
+    if (!this.isStillForwarded(track, toServer)) return false;
     const isExpired = this.isExpired(track, toServer);
     const denial = isExpired ? undefined : this.on.filter?.segment(track, toServer, segment);
     if (!isExpired && !denial) return true;
@@ -294,6 +295,15 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       this.runtime.setTimer(track.costUs, this, 'reset', due);
     }
     return false;
+  }
+
+  private isStillForwarded({ packet }: Track, toServer: boolean): boolean {
+    const { on } = this;
+    const { forwarded, balanced } = packet;
+    if (forwarded && !isForwarded(on, on.host, toServer ? forwarded.in : forwarded.out, packet))
+      return false;
+    const balancer = balanced && !toServer && on.namespaceOf(balanced.namespace);
+    return !balancer || isForwarded(on, balancer, 'eth0', packet);
   }
 
   private isExpired(track: Track, reports: boolean): boolean {
@@ -364,7 +374,11 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     }
     if (end.kind === 'lan') {
       if (toServer && segment.kind === 'reset' && !track.isHeard)
-        recordStop(this.runtime, track.packet, { why: 'unanswered', peer: end.address });
+        recordStop(this.runtime, track.packet, {
+          why: 'unanswered',
+          peer: end.address,
+          isTunnel: end.vni !== undefined,
+        });
       if (!isChecked && !this.passes(track, toServer, segment)) return;
       const bytes = segment.kind === 'data' ? segment.data.length : 0;
       const label = segment.kind === 'data' && bytes > 0 ? `data ${bytes} B` : segment.kind;

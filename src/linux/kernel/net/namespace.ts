@@ -58,6 +58,13 @@ export interface OverlayNeighbour {
 }
 
 const EVERYWHERE = { prefix: { base: 0, length: 0 } };
+const FORWARDING = [
+  'ip_forward',
+  'conf/all/forwarding',
+  'conf/default/forwarding',
+  'conf/eth0/forwarding',
+  'conf/lo/forwarding',
+].map((name) => `net/ipv4/${name}`);
 const IPVS_TIMEOUTS: readonly number[] = Object.freeze([900, 120, 300]);
 
 export class NetNamespace implements NetworkNamespace {
@@ -86,8 +93,8 @@ export class NetNamespace implements NetworkNamespace {
   readonly ipvs = new Map<number, IpvsService>();
   readonly listeners = new Set<ListenSocket>();
   readonly sockets = new Set<StreamSocket>();
-  /** True for the host, which forwards packets unless `ip_forward` is turned off. */
-  isRouter = false;
+  /** The path that `nsenter` opens; undefined for the host. */
+  file: string | undefined;
   /** The DNS server at 127.0.0.11. */
   nameServer: NameServer | undefined;
   nextPort = 32768;
@@ -149,9 +156,19 @@ export class NetNamespace implements NetworkNamespace {
     return this.dockerNatRules.filter((rule) => isInstalled(rule, lines));
   }
 
-  /** Whether the namespace forwards packets between its interfaces. */
-  get forwarding(): boolean {
-    return this.isRouter && this.settings.get('net/ipv4/ip_forward') !== '0';
+  /** Whether the namespace forwards the packets that arrive on a device. */
+  forwards(device: string): boolean {
+    if (this.settings.size === 0) return true;
+    const own = this.settings.get(`net/ipv4/conf/${device}/forwarding`);
+    return (own ?? this.settings.get('net/ipv4/ip_forward')) !== '0';
+  }
+
+  /** Writes a sysctl. `ip_forward` and `conf/all/forwarding` are one setting, and a change reaches every device. */
+  set(name: string, value: string): void {
+    const { settings } = this;
+    if (!FORWARDING.slice(0, 2).includes(name)) settings.set(name, value);
+    else if (value !== (settings.get(name) ?? '1'))
+      for (const each of FORWARDING) settings.set(each, value);
   }
 
   /** True if a sysctl has removed ::1. */

@@ -67,6 +67,12 @@ export class PacketFilter {
     return this.check(ns, hook, { ...headerOf(packet), in: from, out: to }, packet);
   }
 
+  /** Checks the reply to a connection's first packet, as a load balancer forwards it from `device`. */
+  forwardedReply(ns: NetNamespace, packet: Packet, device: string): Denial | undefined {
+    // A REJECT rule would answer the task, so the client only sees silence.
+    return this.check(ns, 'FORWARD', reverse({ ...headerOf(packet), out: device }), packet) && {};
+  }
+
   /** Checks a connection's first packet, or an echo request, where it enters or leaves the node. */
   passesFirst(way: Direction, peer: Peer, packet: Packet): boolean {
     return this.crosses(way, peer, headerOf(packet), packet);

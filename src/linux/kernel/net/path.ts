@@ -89,10 +89,23 @@ function stopped(
   on: PathHost,
   packet: Packet,
   kind: 'dropped' | 'no-route' | 'no-neighbour',
-  why: 'no-route' | 'no-forwarding' | 'isolated' | 'no-icc' | 'no-neighbor',
+  why: 'no-route' | 'isolated' | 'no-icc' | 'no-neighbor',
 ): Verdict {
-  recordStop(on.runtime, packet, why === 'no-forwarding' ? { why } : { why, address: packet.dst });
+  recordStop(on.runtime, packet, { why, address: packet.dst });
   return { kind };
+}
+
+/** Whether `ns` forwards what arrives on `device`. If not, records that as the packet's end. */
+export function isForwarded(
+  on: PathHost,
+  ns: NetNamespace,
+  device: string,
+  packet: Packet,
+): boolean {
+  if (ns.forwards(device)) return true;
+  const setting = ns.forwards('all') ? `net.ipv4.conf.${device}.forwarding` : 'net.ipv4.ip_forward';
+  recordStop(on.runtime, packet, { why: 'no-forwarding', namespace: ns.file, setting });
+  return false;
 }
 
 function denied({ errno }: Denial): Verdict {
@@ -119,7 +132,9 @@ export function walkInput(
     if (balanced === 'sent') return walkBalanced(on, ns, packet, depth);
     return walkLocal(on, ns, packet, depth);
   }
-  if (!ns.forwarding) return stopped(on, packet, 'dropped', 'no-forwarding');
+  // No route leads through a container, and Docker's own namespaces have no way out.
+  if (ns !== on.host) return stopped(on, packet, 'dropped', 'no-route');
+  if (!isForwarded(on, ns, device.name, packet)) return { kind: 'dropped' };
   packet.ttl--;
   if (packet.ttl <= 0) return { kind: 'dropped' };
   const route = ns.lookup(packet.dst);
@@ -251,7 +266,14 @@ function walkBalanced(on: PathHost, ns: NetNamespace, packet: Packet, depth: num
     packet.srcPort = ns.takePort();
   }
   const route = ns.lookup(packet.dst);
-  return route ? leave(on, ns, packet, route, depth) : { kind: 'no-route' };
+  if (!route) return { kind: 'no-route' };
+  // IPVS sends the packet on through OUTPUT, and the task's replies come back through FORWARD.
+  const denial =
+    on.filter?.first(ns, 'OUTPUT', packet, undefined, route.device) ??
+    on.filter?.forwardedReply(ns, packet, route.device);
+  if (denial) return denied(denial);
+  if (!isForwarded(on, ns, route.device, packet)) return { kind: 'dropped' };
+  return leave(on, ns, packet, route, depth);
 }
 
 /** Delivers a packet addressed to this namespace. */

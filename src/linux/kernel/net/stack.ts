@@ -119,7 +119,6 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     this.host = new NetNamespace(options.hostNamespaceId, options.name);
     this.host.startLoopback();
     this.host.addLoopback6();
-    this.host.isRouter = true;
     this.namespaces.set(this.host.id, this.host);
     this.connections = new Connections(this);
     this.echoes = new Echoes(this, this.connections);

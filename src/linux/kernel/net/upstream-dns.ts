@@ -43,7 +43,7 @@ function outageOf(
   const isKnown = server === (stack.nameServer ?? server) || stack.isGateway(server);
   if (PRIVATE.test(server) && !isKnown) return { waitUs: TIMEOUT_US, notice: NO_SERVER };
   const { host, filter } = stack;
-  if (!filter && !host.natTable && host.forwarding) return undefined;
+  if (!filter && !host.natTable && host.forwards('docker0')) return undefined;
   const query: Packet = {
     kind: 'connect',
     protocol: 'udp',

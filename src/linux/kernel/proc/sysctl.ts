@@ -5,6 +5,7 @@
 import { wordTable } from '../../../lib/base';
 import type { Kernel } from '../kernel';
 import type { Namespaces } from '../namespaces';
+import type { NetworkNamespace } from '../network-calls';
 import { SysError } from '../syscalls';
 import { UNAME } from '../uname';
 import { NETWORK_SETTINGS as NETWORK } from './network-settings';
@@ -71,10 +72,14 @@ export function writeSysctl(kernel: Kernel, name: string, text: string): void {
   else if (name === 'kernel/domainname') uts.domainname = value;
   else if (['kernel/osrelease', 'kernel/ostype', 'kernel/version'].includes(name))
     throw new SysError('EACCES');
-  else setNumbers(storeOf(kernel, name), name, value);
+  else setNumbers(name in NETWORK ? readerOf(kernel).net : storeOf(kernel, name), name, value);
 }
 
-function setNumbers(store: Map<string, string> | undefined, name: string, value: string): void {
+function setNumbers(
+  store: Pick<NetworkNamespace, 'set'> | undefined,
+  name: string,
+  value: string,
+): void {
   if (!/^-?\d+([ \t]+-?\d+)*$/.test(value)) throw new SysError('EINVAL');
   store?.set(name, value.replace(/[ \t]+/g, '\t'));
 }
@@ -85,7 +90,7 @@ export function presetSysctl(
   name: string,
   value: string,
 ): void {
-  if (name in NETWORK) setNumbers(net?.settings, name, value.trim());
+  if (name in NETWORK) setNumbers(net, name, value.trim());
   else if (name in IPC) setNumbers(ipc.settings, name, value.trim());
   else throw new SysError('ENOENT');
 }

@@ -1,5 +1,5 @@
 /** Dropped packets. */
-import type { DropCause } from '../../../api';
+import type { DropCause, Stop } from '../../../api';
 import { nodeNamed } from '../../cluster/find';
 import type { Fix, NodeCommand } from '../chain';
 import { because, cause, fixBy, link, type Finding } from '../finding';
@@ -163,4 +163,21 @@ export async function droppedBetween(
     if (entry) return droppedPacket(q, node, entry.fact.drop, probe);
   }
   return undefined;
+}
+
+/** IP forwarding that is off on a node, or in the namespace of one of its load balancers. */
+export function noForwarding(
+  node: string,
+  { namespace, setting = 'net.ipv4.ip_forward' }: Stop & { why: 'no-forwarding' },
+  probe: NodeCommand | undefined,
+): Finding {
+  const sysctl = namespace ? `nsenter --net=${namespace} sysctl` : 'sysctl';
+  return cause(
+    link(
+      { kind: namespace ? 'balancer-no-forwarding' : 'no-forwarding', node },
+      node,
+      `${sysctl} ${setting}`,
+    ),
+    fixBy(probe, node, `${sysctl} -w ${setting}=1`),
+  );
 }

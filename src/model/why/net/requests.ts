@@ -11,7 +11,7 @@ import { unattended } from '../retry';
 import { silentPeer, withoutTasks } from '../swarm/mesh';
 import { cutBetween, nodeOutage } from '../swarm/nodes';
 import { closedInContainer, missingSocket, type ClosedPort } from './container-ports';
-import { droppedPacket } from './drops';
+import { droppedPacket, noForwarding } from './drops';
 import { worksProbe } from './fixes';
 import { closedOnHost } from './host-ports';
 import { unreadLabels, unroutedAt } from './labels';
@@ -208,9 +208,10 @@ export async function stoppedAt(
     case 'no-route':
       return (await unreachedAddress(then, node, stop.address)) ?? sealed(request, client);
     case 'no-icc':
-    case 'no-forwarding':
     case 'no-masquerade':
       return hostSetting(request, node, stop.why);
+    case 'no-forwarding':
+      return noForwarding(node, stop, request.probe);
     case 'no-dns-server':
       return cause(
         link(
@@ -228,7 +229,7 @@ export async function stoppedAt(
       return server && cause(about(server, 'state', { kind: 'target-hung', server: server.label }));
     }
     case 'unanswered':
-      return silentPeer(request, node, stop.peer);
+      return silentPeer(request, node, stop.peer, stop.isTunnel);
     case 'dropped': {
       const { drop } = stop;
       // Docker's own rules keep bridge networks apart.
@@ -401,16 +402,11 @@ async function withoutStop(request: Request, { fact }: Failed): Promise<Finding 
 function hostSetting(
   { client, probe }: Request,
   node: string,
-  why: 'no-icc' | 'no-forwarding' | 'no-masquerade',
+  why: 'no-icc' | 'no-masquerade',
 ): Finding {
   switch (why) {
     case 'no-icc':
       return cause(link({ kind: 'no-icc' }, node, 'iptables -S'));
-    case 'no-forwarding':
-      return cause(
-        link({ kind: why, node }, node, 'sysctl net.ipv4.ip_forward'),
-        fixBy(probe, node, 'sysctl -w net.ipv4.ip_forward=1'),
-      );
     case 'no-masquerade':
       return cause(
         link({ kind: why, node }, node, 'iptables -t nat -S POSTROUTING'),

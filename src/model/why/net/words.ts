@@ -173,6 +173,8 @@ const NETWORK_WORDS = {
     t`No DNS server answers at the configured address, ${f.server}.`,
   'no-forwarding': (f: Values<'node'>) =>
     t`IP forwarding is off on \`${f.node}\`, so it doesn't route its containers' packets.`,
+  'balancer-no-forwarding': (f: Values<'node'>) =>
+    t`IP forwarding is off in the load balancer's network namespace on \`${f.node}\`, so the tasks' replies don't get back.`,
   'no-masquerade': (f: Values<'node'>) =>
     t`Docker's \`MASQUERADE\` rule is missing on \`${f.node}\`, so replies can't find their way back to containers.`,
   'firewall-rule': (f: Values<'node' | 'traffic' | 'rule'>) =>

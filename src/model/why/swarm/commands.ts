@@ -8,7 +8,7 @@ import { freePort } from '../net/refusals';
 import { commandLine } from '../recreate';
 import { retryFix } from '../retry';
 import { wrongRole } from './membership';
-import { lostQuorum, managerOf, unreachableNode, wrongAdvertiseAddress } from './nodes';
+import { lostQuorum, managerOf, noCallback, unreachableNode, wrongAdvertiseAddress } from './nodes';
 
 const NEEDS_SWARM = /^((service|stack|node|secret|config|swarm) |network create$)/;
 const UNAVAILABLE = 503;
@@ -107,6 +107,8 @@ export async function failedJoin(
         fixBy(probe, node, 'timedatectl set-ntp true'),
       ),
     );
+  if (why === 'no-callback')
+    return because(symptom, await noCallback(q, node, remote, probe, call?.at ?? firstAt));
   if (why !== 'no-answer')
     return because(symptom, cause(link({ kind: `join-${why}` }, managerOf(q), token)));
   const [address, port] = remote.split(':');

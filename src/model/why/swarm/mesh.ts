@@ -108,10 +108,14 @@ export function silentPeer(
   { q, probe }: Request,
   from: string,
   address: string,
+  isTunnel = false,
 ): Finding | undefined {
-  const peer = q.model.nodes.find(
-    (each) => each.address === address || each.engine?.info.Swarm.NodeAddr === address,
-  );
+  const peer =
+    q.model.nodes.find(
+      (each) => each.address !== address && each.engine?.info.Swarm.NodeAddr === address,
+    ) ?? q.model.nodes.find((each) => each.address === address);
+  if (!peer && isTunnel)
+    return cause(link({ kind: 'tunnel-to-nobody', from, address }, from, `ping -c 1 ${address}`));
   if (!peer || peer.name === from) return undefined;
   const to = peer.name;
   const found =

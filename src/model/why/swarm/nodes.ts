@@ -7,6 +7,8 @@ import { because, cause, fixBy, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { droppedBetween } from '../net/drops';
 
+/** How long the leader waits for a new manager to answer its call. */
+const CALLBACK_US = 6_000_000;
 export const INIT = 'docker swarm init --advertise-addr eth0';
 
 /** The best node for commands about the swarm. */
@@ -50,9 +52,12 @@ export function cutBetween(
   );
 }
 
-export function wrongAdvertiseAddress(q: Inquiry, node: string): Finding | undefined {
-  const { address, engine } = nodeNamed(q.model, node) ?? {};
-  const advertised = engine?.info.Swarm.NodeAddr;
+export function wrongAdvertiseAddress(
+  q: Inquiry,
+  node: string,
+  advertised = nodeNamed(q.model, node)?.engine?.info.Swarm.NodeAddr,
+): Finding | undefined {
+  const address = nodeNamed(q.model, node)?.address;
   if (!address || !advertised || advertised === address) return undefined;
   return cause(
     link(
@@ -75,6 +80,23 @@ export async function unreachableNode(
     nodeOutage(q, to, probe) ??
     cutBetween(q, from, to, probe) ??
     (await droppedBetween(q, to, from, 'control', probe, since))
+  );
+}
+
+/** The reason that the leader couldn't call a new manager back at the address that it `advertised`. */
+export async function noCallback(
+  q: Inquiry,
+  node: string,
+  advertised: string,
+  probe: NodeCommand | undefined,
+  since: number,
+): Promise<Finding> {
+  const leader = q.model.leader ?? managerOf(q);
+  return because(
+    link({ kind: 'join-no-callback', node, advertised }, node, 'journalctl -u docker'),
+    wrongAdvertiseAddress(q, node, advertised.split(':')[0]) ??
+      cutBetween(q, leader, node, probe) ??
+      (await droppedBetween(q, node, leader, 'control', probe, since)),
   );
 }
 
@@ -135,6 +157,10 @@ export async function explainNode(q: Inquiry, name: string): Promise<Finding | u
   };
   const quorum = await lostQuorum(q, node);
   if (quorum) return quorum;
+  const refusal = (await q.evidenceOf(node, 'join-failed')).at(-1);
+  const state = facts.engine?.info.Swarm.LocalNodeState;
+  if (refusal?.fact.why === 'no-callback' && (state === 'error' || state === 'pending'))
+    return noCallback(q, node, refusal.fact.remote, probe, refusal.firstAt - CALLBACK_US);
   if (isDown)
     return because(
       link({ kind: 'node-down', node }, manager, 'docker node ls', about),
@@ -149,7 +175,5 @@ export async function explainNode(q: Inquiry, name: string): Promise<Finding | u
       link({ kind: 'node-drained', node, availability }, manager, 'docker node ls', about),
       fixBy(probe, manager, `docker node update --availability active ${node}`),
     );
-  const refusal =
-    membership === 'active' ? undefined : (await q.evidenceOf(node, 'join-failed')).at(-1);
-  return refusal && q.explainEvidence(node, refusal);
+  return refusal && membership !== 'active' ? q.explainEvidence(node, refusal) : undefined;
 }

@@ -198,6 +198,41 @@ const CASES: WhyCase[] = [
     kinds: ['wrong-advertise-address'],
   },
   {
+    name: "a worker's dead advertise address",
+    run: [INIT, `${join()} --advertise-addr 10.77.0.5`, web(`-p 8080:80 ${ON_2}`), CURL],
+    kinds: ['wrong-advertise-address'],
+  },
+  {
+    name: "a worker that advertises the manager's address",
+    run: [INIT, `${join()} --advertise-addr 192.168.0.11`, web(`-p 8080:80 ${ON_2}`), CURL],
+    kinds: ['wrong-advertise-address'],
+  },
+  {
+    name: 'a dead data path address',
+    run: [INIT, `${join()} --data-path-addr 10.77.0.5`, web(`-p 8080:80 ${ON_2}`), CURL],
+    kinds: ['tunnel-to-nobody'],
+  },
+  {
+    name: 'a new manager behind a firewall',
+    run: [INIT, 'node2: ufw --force enable', join('manager')],
+    kinds: ['join-no-callback', 'firewall-policy'],
+  },
+  {
+    name: "a new manager's dead advertise address",
+    run: [INIT, `${join('manager')} --advertise-addr 10.77.0.5`],
+    kinds: ['join-no-callback', 'wrong-advertise-address'],
+  },
+  {
+    name: 'no IP forwarding in the load balancer',
+    run: [
+      INIT,
+      web('-p 8080:80'),
+      'nsenter --net=/var/run/docker/netns/ingress_sbox sysctl -w net.ipv4.ip_forward=0',
+      CURL,
+    ],
+    kinds: ['balancer-no-forwarding'],
+  },
+  {
     name: 'a join at the wrong port',
     run: [INIT, join('worker', '192.168.0.11:2376')],
     kinds: ['join-wrong-address'],

@@ -119,6 +119,8 @@ export const SWARM_WORDS = {
   'quorum-lost': (f: Values<'node', 'reachable' | 'total' | 'needed'>) =>
     t`\`${f.node}\` has no quorum. It reaches ${f.reachable} of ${f.total} managers, including itself, and needs ${f.needed}.`,
   'no-leader': (f: Values<'node'>) => t`\`${f.node}\` can't reach a leader.`,
+  'tunnel-to-nobody': (f: Values<'from' | 'address'>) =>
+    t`\`${f.from}\` sends the overlay traffic to ${f.address}, which another node advertises for it. No node has that address.`,
   'wrong-advertise-address': (f: Values<'node' | 'advertised' | 'address'>) =>
     t`\`${f.node}\` advertises the address ${f.advertised}, but other nodes reach it at ${f.address}.`,
   'swarm-command-failed': (f: Values<'command' | 'node'>) =>
@@ -139,5 +141,7 @@ export const SWARM_WORDS = {
   'join-other-swarm': () => t`The join token doesn't belong to this manager's swarm.`,
   'join-clock': (f: Values<'node'>) =>
     t`The clocks of \`${f.node}\` and the manager disagree, so the swarm's certificates aren't valid on \`${f.node}\`.`,
+  'join-no-callback': (f: Values<'node' | 'advertised'>) =>
+    t`The leader calls a new manager back before adding it, and couldn't reach \`${f.node}\` at ${f.advertised}.`,
   'join-wrong-address': (f: Values<'remote'>) => t`No manager listens at ${f.remote}.`,
 };

@@ -4,6 +4,7 @@
  * five-second timeout). Attempts to reconnect to a peer use the same check.
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
+import { NO_CALLBACK, refusedConnection, rpcText } from '../../../cluster/swarm';
 import type { ConsensusPorts, HealthPurpose } from './ports';
 
 const VOTE_TIMEOUT_US = 2_000_000;
@@ -49,7 +50,8 @@ export class HealthChecks implements Wakeable {
   }
 
   reset(address: string): void {
-    for (const [id, check] of Array.from(this.open)) if (check.address === address) this.fail(id);
+    for (const [id, check] of Array.from(this.open))
+      if (check.address === address) this.fail(id, true);
   }
 
   stop(): void {
@@ -61,16 +63,15 @@ export class HealthChecks implements Wakeable {
     this.fail(id as number);
   }
 
-  private fail(id: number): void {
+  private fail(id: number, isRefused = false): void {
     const check = this.take(id);
     if (check?.purpose.kind === 'connect') this.owner.connectFailed(check.purpose.raftId);
     if (check?.purpose.kind !== 'join') return;
-    check.purpose.reply.failed({
-      code: 'Unknown',
-      desc:
-        'could not connect to prospective new cluster member using its advertised address: ' +
-        'rpc error: code = DeadlineExceeded desc = context deadline exceeded',
-    });
+    const { member, reply } = check.purpose;
+    const reason = isRefused
+      ? rpcText(refusedConnection(member.address))
+      : 'rpc error: code = DeadlineExceeded desc = context deadline exceeded';
+    reply.failed({ code: 'Unknown', desc: `${NO_CALLBACK}: ${reason}` });
   }
 
   private take(id: number): Check | undefined {

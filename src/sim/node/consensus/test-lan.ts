@@ -137,6 +137,9 @@ export class TestMachine implements SwarmHost, SwarmTransport, ConsensusPorts {
     return undefined;
   }
   keepCertificates(): void {}
+  hasAddress(address: string): boolean {
+    return address === this.address;
+  }
   swarmStarted(): void {}
   managerListens(): void {}
   swarmLeft(): void {}

@@ -25,7 +25,6 @@ export const swarmJoin: Command = {
     },
     {
       name: 'data-path-addr',
-      notice: 'dataPath',
       type: 'string',
       help: 'Address or interface to use for data path traffic (format: <ip|interface>)',
     },
