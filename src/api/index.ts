@@ -37,6 +37,7 @@ export * from './notices';
 export * from './xray';
 export * from './grpc';
 export * from './topology';
+export * from './traefik';
 export * from './drop-cause';
 export * from './command-trace';
 export * from './entry-change';

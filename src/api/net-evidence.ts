@@ -1,5 +1,6 @@
 /** Evidence about requests, networks and swarms. */
 import type { DropCause } from './drop-cause';
+import type { TraefikProblem } from './traefik';
 
 /** A client and the address that it asked for. It travels with the first packet, so every node can cite it. */
 export interface Dial {
@@ -86,6 +87,13 @@ export type JoinRefusal =
   | 'no-answer'
   | 'no-callback';
 
+/** The reason why Traefik lacks the router that a request was meant for. */
+export type RouteRefusal =
+  | TraefikProblem
+  | { readonly kind: 'unhealthy' | 'no-network'; readonly workload: string }
+  | { readonly kind: 'no-engine'; readonly error: string }
+  | { readonly kind: 'api-too-old'; readonly api: string; readonly replacement: string };
+
 export type NetEvidence =
   | FailedRequest
   /** A placeholder will listen on these ports after its start time. */
@@ -99,6 +107,15 @@ export type NetEvidence =
       readonly path: string;
       readonly provider: string | undefined;
       readonly isOpen: boolean;
+      readonly refusal?: RouteRefusal | undefined;
+    }
+  /** Traefik connects to a workload's address in a network that it isn't attached to. `label` would prevent that. */
+  | {
+      readonly kind: 'route-ambiguous';
+      readonly workload: string;
+      readonly address: string;
+      readonly network: string;
+      readonly label: string;
     }
   /** A proxy learns of a swarm's tasks only at this interval. */
   | { readonly kind: 'proxy-polls'; readonly seconds: number }

@@ -17,7 +17,7 @@ const PARTS = {
   ruby: 'ruby/60000/20480 irb/60000/20480 gem bundle ruby-program/60000/20480',
   web:
     'nginx//2560 nginx-worker nginx-entrypoint nginx-entrypoint-part httpd//5120 apachectl apache2 apache2ctl htpasswd ' +
-    'traefik traefik-3 wordpress httpbin',
+    'traefik wordpress httpbin',
   stores:
     'redis-server//7168 redis-cli memcached rabbitmq-entrypoint rabbitmq-server rabbitmq-management rabbitmqctl ' +
     'rabbitmq-diagnostics rabbitmq-plugins',

@@ -7,7 +7,7 @@ import { httpbin } from '../servers/httpbin';
 import { nginxEntrypoint, nginxEntrypointPart } from '../servers/nginx/entrypoint';
 import { nginx } from '../servers/nginx/nginx';
 import { nginxWorker } from '../servers/nginx/worker';
-import { traefik, traefik3 } from '../servers/traefik/traefik';
+import { traefik } from '../servers/traefik/traefik';
 import { wordpress } from '../servers/wordpress/wordpress';
 
 export const programs: ProgramTable = new Map<string, Program>([
@@ -21,7 +21,6 @@ export const programs: ProgramTable = new Map<string, Program>([
   ['apache2ctl', packagedControl],
   ['htpasswd', htpasswd],
   ['traefik', traefik],
-  ['traefik-3', traefik3],
   ['wordpress', wordpress],
   ['httpbin', httpbin],
 ]);

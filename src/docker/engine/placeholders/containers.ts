@@ -30,7 +30,7 @@ const RUNTIME = /^(node|np[mx]|yarn|python|ruby|bundle|php|java|dotnet|cargo|bui
  * Simulated servers that a placeholder replaces if their configuration isn't supported. Unlike apps, they have no
  * source code in which to look for the port to listen on.
  */
-const PROXY = /^(traefik(-3)?|nginx|httpd|registry)$/;
+const PROXY = /^(traefik|nginx|httpd|registry)$/;
 const SERVER =
   /\b(\w+corn|daphne|uwsgi|waitress|streamlit|jupyter|celery|php-fpm|apache2|(run)?server?|start)\b|^init$/;
 /** Commands that prepare an app and exit. They are skipped, so that the server after them starts. */

@@ -127,14 +127,13 @@ export function familyOf(line: string): Family {
   const isServer = open.length > 0 && !TOOLS.includes(name) && SIMULATED[name] === undefined;
   // By default, give the executable a placeholder implementation. Otherwise it would run any simulated
   // program that happens to have the same name.
-  const real = name === 'traefik' ? program : SIMULATED[name];
+  const real = name === 'traefik' ? '&traefik' : SIMULATED[name];
   const own = real ?? `${program}=${name.replace(/.*\//, '')}-image`;
   const isShell = SHELLS.test(program) && !isServer;
   const copy = `COPY . ${program.slice(0, program.lastIndexOf('/') + 1)}`;
   const recipe = [
-    name === 'traefik' ? `until 2: ${copy}` : copy,
+    copy,
     `  rest ${isServer ? '&server' : isShell ? '' : own}`,
-    ...(name === 'traefik' ? [`since 3: ${copy}`, `  rest ${program}=traefik-3`] : []),
     ...(isServer && !name.endsWith('/nginx-proxy')
       ? [`LABEL ${NOTES_LABEL}=${incomplete(`${name} is a placeholder`)}`]
       : []),
@@ -148,7 +147,11 @@ export function familyOf(line: string): Family {
   return {
     name,
     flavours: { on: { base, endings: [''], recipe } },
-    fills: { server: (layer) => layer.server(program, name, open) },
+    fills: {
+      server: (layer) => layer.server(program, name, open),
+      // The simulated Traefik reads its version from its executable's second line.
+      traefik: (layer, { V = '' }) => layer.file(program, `#!drydock traefik\n${V.replace(/^v/, '')}\n`, 0o755),
+    },
     releases: [`${tags}; ${date}; on: ${sizes}`, ...seriesOf(name, sizes)].join('\n'),
   };
 }

@@ -1,16 +1,18 @@
 /**
  * Traefik's own log: logrus lines in version 2, and zerolog lines in version 3.
  *
- * Known differences: there are no colors, and versions 3.0 to 3.1.1 really log to stderr.
+ * Known differences: there are no colors, a conflict doesn't list its containers, and versions 3.0 to 3.1.1 really log to stderr.
  */
+import { normalName, traefikMajor, type TraefikProblem } from '../../../api';
 import { sys, type Sys } from '../../../linux/kernel';
 import type { Options } from './options';
 
-export interface ProviderError {
-  readonly error: string;
+export interface LogEntry {
+  readonly error?: string;
   /** What failed, and the text with which version 2 joins that to the error. */
   readonly context?: readonly [message: string, separator: string];
-  readonly container?: string;
+  /** By default, only the provider's name. */
+  readonly fields?: Fields;
 }
 
 type Fields = Readonly<Record<string, string | undefined>>;
@@ -36,27 +38,57 @@ export function* logFlagsLoaded({ major }: Options): Sys<void> {
   yield* sys.write(1, `${pairs(fields)}\n`);
 }
 
-function errorLine(
-  options: Options,
-  { error, context, container }: ProviderError,
-  time: string,
-): string {
+function errorLine(options: Options, { error, context, ...entry }: LogEntry, time: string): string {
   const { major, providerName, logsJson } = options;
+  const { fields = { providerName } } = entry;
   const level = 'error';
   if (major === 2) {
-    const msg = `${context?.join('') ?? ''}${error}`;
+    const msg = `${context?.join('') ?? ''}${error ?? ''}`;
     return logsJson
-      ? JSON.stringify({ container, level, msg, providerName, time })
-      : pairs({ time, level, msg, container, providerName });
+      ? JSON.stringify({ level, msg, ...fields, time })
+      : pairs({ time, level, msg, ...fields });
   }
   const message = context?.[0];
   return logsJson
-    ? JSON.stringify({ level, providerName, container, error, time, message })
-    : `${time} ERR ${message ? `${message} ` : ''}${pairs({ error, container, providerName })}`;
+    ? JSON.stringify({ level, ...fields, error, time, message })
+    : `${time} ERR ${message ? `${message} ` : ''}${pairs({ error, ...fields })}`;
 }
 
-export function* logError(options: Options, error: ProviderError): Sys<void> {
-  yield* sys.write(1, `${errorLine(options, error, yield* now())}\n`);
+export function* logError(options: Options, entry: LogEntry): Sys<void> {
+  yield* sys.write(1, `${errorLine(options, entry, yield* now())}\n`);
+}
+
+/** The lines that Traefik logs for a problem. `ids` are the workload's containers or tasks. */
+export function entriesFor(
+  { kind, workload, subject, error, router }: TraefikProblem,
+  ids: readonly string[],
+  { providerName, entries }: Options,
+): LogEntry[] {
+  const routerName = `${router}@${providerName}`;
+  const context = [error, ''] as const;
+  if (kind === 'ambiguous-network') return [];
+  if (kind === 'no-entry-point') return [{ context, fields: { entryPointName: subject, routerName } }];
+  if (kind === 'many-services') return [{ context, fields: { providerName, routerName: router } }];
+  if (kind === 'conflict') {
+    const field = `${/router|service|middleware/.exec(error.toLowerCase())![0]}Name`;
+    return [{ context, fields: { providerName, [field]: subject } }];
+  }
+  if (router) return [{ error, fields: { entryPointName: entries[0]!.name, routerName } }];
+  if (kind !== 'no-port' && !/^traefik\.http/i.test(subject))
+    return [{ error, context: [`Skip container ${workload}`, ': '] }];
+  return ids.map((id) => ({ error, fields: { container: `${normalName(workload)}-${id}`, providerName } }));
+}
+
+/** Reports a setting that doesn't exist, before Traefik exits. */
+export function* logUnknownField(version: string, source: string, field: string): Sys<void> {
+  const reason = `field not found, node: ${field}`;
+  const error = `command traefik error: ${source === 'file' ? '' : `failed to decode configuration from ${source}: `}${reason}`;
+  const time = yield* now();
+  const line =
+    traefikMajor(version) === 3
+      ? JSON.stringify({ level: 'error', error, time, message: 'Command error' })
+      : `${time.replaceAll('-', '/').replace('T', ' ').slice(0, -1)} ${error}`;
+  yield* sys.write(2, `${line}\n`);
 }
 
 /** Version 3 prints these lines before it applies its log settings, and exits. */

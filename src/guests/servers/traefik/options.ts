@@ -1,4 +1,5 @@
 /** The flags of traefik, versions 2 and 3, as far as they are simulated. */
+import { pinnedClientOf, traefikMajor, traefikProvider } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 
 interface EntryPoint {
@@ -11,7 +12,10 @@ interface EntryPoint {
 }
 
 export interface Options {
+  readonly version: string;
   readonly major: 2 | 3;
+  /** The Engine API version that it insists on. Without one, it negotiates. */
+  readonly apiVersion: string | undefined;
   /** The provider's name in logs, and after the `@` in the names of routers and services. */
   readonly providerName: 'docker' | 'swarm';
   readonly logsJson: boolean;
@@ -24,15 +28,31 @@ export interface Options {
   /** Containers without `traefik.enable` are served too. */
   readonly isOpen: boolean;
   readonly network: string | undefined;
-  /** The interval at which it polls a swarm. */
+  /** Enabled providers that aren't simulated. */
+  readonly otherProviders: readonly string[];
+  /** The interval at which it lists containers or services. */
   readonly refreshUs: number;
-  /** Whether version 3 was given `swarmMode`, which it refuses. */
-  readonly hasRemovedOption: boolean;
   /** Set after `chaos placeholder apps`: the flags that aren't simulated, which then cause only a notice. */
   readonly ignored: readonly string[] | undefined;
 }
 
 export const API_PORT = 8080;
+
+/** A substitute for following the engine's events. */
+const CONTAINER_REFRESH_US = 3 * SECOND_US;
+
+/** Options for swarms that belong to the other major version. The group is the part that Traefik rejects. */
+const FOREIGN = {
+  2: /^--?providers\.(?:(swarm)\b|docker\.(refreshseconds))/i,
+  3: /^--?providers\.(?:(?:docker|swarm)\.(swarmmoderefreshseconds)|swarm\.(swarmmode)|docker\.(refreshseconds))/i,
+};
+
+/** Version 3 explains that it has removed this option. */
+export const hasRemovedOption = (flags: readonly string[], version: string) =>
+  traefikMajor(version) === 3 && flags.some((flag) => /^--?providers\.docker\.swarmmode(=|$)/i.test(flag));
+
+export const unknownField = (flags: readonly string[], version: string) =>
+  flags.flatMap((flag) => FOREIGN[traefikMajor(version)].exec(flag)?.slice(1) ?? []).find(Boolean);
 
 /** Parses a duration such as `5s`. A bare number means seconds. */
 export function durationOf(text = ''): number | undefined {
@@ -49,8 +69,9 @@ const QUIET =
 /** Options; a text is the flag that is not simulated. */
 export function optionsOf(
   args: readonly string[],
-  major: Options['major'],
-  isLenient = false,
+  version: string,
+  env: Readonly<Record<string, string>>,
+  isLenient: boolean,
 ): Options | string {
   const flags = new Map<string, string>();
   for (const arg of args) {
@@ -89,15 +110,20 @@ export function optionsOf(
     )
       ignored.push(`--${name}`);
   }
-  const hasRemovedOption = major === 3 && flags.has('providers.docker.swarmmode');
-  if (ignored[0] && !isLenient && !hasRemovedOption) return ignored[0];
+  if (ignored[0] && !isLenient) return ignored[0];
   const pingEntry = flags.get('ping.entrypoint')?.toLowerCase() ?? 'traefik';
   const isSwarm = has('providers.swarm') || isOn('providers.docker.swarmmode');
   const of = (option: string) =>
     flags.get(`providers.docker.${option}`) ?? flags.get(`providers.swarm.${option}`);
+  const providerName = traefikProvider({ version, isSwarm });
+  const providers = [...flags.keys()].flatMap((name) => /^providers\.(\w+)/.exec(name)?.[1] ?? []);
+  const pollUs = durationOf(of('refreshseconds') ?? of('swarmmoderefreshseconds')) ?? 15 * SECOND_US;
   return {
-    major,
-    providerName: isSwarm && major === 3 ? 'swarm' : 'docker',
+    version,
+    major: traefikMajor(version),
+    apiVersion: pinnedClientOf('library/traefik', version)?.api ?? env['DOCKER_API_VERSION'],
+    providerName,
+    otherProviders: [...new Set(providers)].filter((name) => name !== providerName),
     logsJson: flags.get('log.format') === 'json',
     logLevel: flags.get('log.level')?.toUpperCase() ?? 'ERROR',
     entries: entries.length > 0 ? entries : [{ name: 'http', port: 80 }],
@@ -106,8 +132,7 @@ export function optionsOf(
       isOn('ping') || has('ping.')
         ? (entries.find(({ name }) => name === pingEntry)?.port ?? API_PORT)
         : undefined,
-    refreshUs: durationOf(of('refreshseconds') ?? of('swarmmoderefreshseconds')) ?? 15 * SECOND_US,
-    hasRemovedOption,
+    refreshUs: isSwarm ? pollUs : CONTAINER_REFRESH_US,
     ignored: isLenient
       ? ignored.filter((flag) => !/\.http\.(tls$|redirections)/.test(flag))
       : undefined,

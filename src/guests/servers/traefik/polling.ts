@@ -1,10 +1,10 @@
-/** Traefik's background work in a swarm: polling the manager for tasks, and checking the health of servers. */
+/** Traefik's background work: polling for containers or tasks, and checking the health of servers. */
 import { SECOND_US, decodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../../linux/kernel';
 import type { Memory } from '../coroutine';
 import { logError } from './log';
 import { durationOf, type Options } from './options';
-import { findRoutes, serviceOption, type Routes } from './provider';
+import { findRoutes, type Routes } from './provider';
 
 export interface Kept {
   readonly routes: Routes;
@@ -20,17 +20,28 @@ export function keep(memory: Memory, change: Partial<Kept>): void {
   memory.value = Object.freeze({ ...keptIn(memory), ...change });
 }
 
-/** If the manager doesn't answer, the last routes stay in use. */
+/** Lists the workloads again, and logs the errors that are new. If the manager doesn't answer, the last routes stay. */
+export function* reload(options: Options, memory: Memory): Sys<Routes> {
+  const routes = yield* findRoutes(options);
+  const isSwarm = options.provider === 'swarm';
+  const known = keptIn(memory).routes.errors.map((entry) => JSON.stringify(entry));
+  if (!isSwarm || !routes.failure) keep(memory, { routes });
+  for (const entry of routes.errors) {
+    // The swarm provider repeats its own errors at every poll.
+    const repeats = isSwarm && (!entry.fields || 'providerName' in entry.fields);
+    if (repeats || !known.includes(JSON.stringify(entry))) yield* logError(options, entry);
+  }
+  return routes;
+}
+
 export function* refresh(options: Options, memory: Memory): Sys<void> {
   yield* sys.poll([], options.refreshUs);
-  const routes = yield* findRoutes(options);
-  for (const error of routes.errors) yield* logError(options, error);
-  if (!routes.errors.some(({ context }) => context)) keep(memory, { routes });
+  yield* reload(options, memory);
 }
 
 const checksOf = (routes: Routes) =>
-  [...routes.services].flatMap(([name, servers]) => {
-    const option = (key: string) => serviceOption(routes, name, `loadbalancer.healthcheck.${key}`);
+  [...routes.servers].flatMap(([name, servers]) => {
+    const option = (key: string) => routes.services.get(name)?.get(`loadbalancer.healthcheck.${key}`);
     const path = option('path');
     const intervalUs = durationOf(option('interval')) ?? 30 * SECOND_US;
     const timeoutUs = durationOf(option('timeout')) ?? 5 * SECOND_US;

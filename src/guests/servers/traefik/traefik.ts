@@ -1,13 +1,13 @@
 /**
  * traefik, the proxy that finds its routes on containers and services by their labels.
  *
- * Simulated: HTTP, rules of Host, Path, PathPrefix, Method and Header, StripPrefix, Retry, the API's lists.
+ * Simulated: HTTP, labels and rules (api/traefik), StripPrefix, Retry, the API's lists.
  * Certificates, files of configuration, other middlewares and the dashboard say that they are not.
  * After `chaos placeholder apps`, it reads its static configuration from any source, and skips with a notice what
  * it lacks. TLS routers take the requests that `chaos traffic` marks as HTTPS.
  */
-import { APP_HEADERS, HttpReader, parseHead } from '../../../api';
-import { SECOND_US, concatBytes, deepFreeze, encodeUtf8, memoized } from '../../../lib/base';
+import { APP_HEADERS, HttpReader, parseHead, type TraefikRouter } from '../../../api';
+import { SECOND_US, concatBytes, deepFreeze, encodeUtf8 } from '../../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import {
   catchSignals,
@@ -19,39 +19,52 @@ import {
   type Memory,
   type ServerState,
 } from '../http-server';
-import { logError, logFlagsLoaded, logRemovedOption } from './log';
-import { API_PORT, optionsOf, type Options } from './options';
-import { findRoutes, type Router, type Routes } from './provider';
-import { checkServers, isHealthy, keep, keptIn, refresh, type Kept } from './polling';
+import { logError, logFlagsLoaded, logRemovedOption, logUnknownField } from './log';
+import { API_PORT, hasRemovedOption, optionsOf, unknownField, type Options } from './options';
+import { findRoutes, type Routes } from './provider';
+import { checkServers, isHealthy, keep, keptIn, refresh, reload, type Kept } from './polling';
 import { CONFIG_FILES, staticConfig } from './static-config';
-import { parseRule } from './rule';
+import { isMatch, recordUnrouted } from './unrouted';
 import { reportIgnored, variablesMatching } from '../ignored-settings';
 
 const DIAL_TIMEOUT_US = 30 * SECOND_US;
 const MAX_ATTEMPTS = 100;
-const ruleOf = memoized(256, parseRule);
 
-export const traefik = (start: ProcessStart) => run(start, 2);
-export const traefik3 = (start: ProcessStart) => run(start, 3);
+/** The second line of the executable (docker/hub/images/others.ts). */
+function* ownVersion(): Sys<string> {
+  return (yield* sys.readText('/proc/self/exe')).split('\n')[1] || '2';
+}
 
-function* run(start: ProcessStart, major: Options['major']): Sys<number> {
+/** Logs the error, if the settings belong to another major version. */
+function* refusesSettings(start: ProcessStart, args: readonly string[], version: string): Sys<boolean> {
+  const flags = yield* staticConfig(args, start.env);
+  if (typeof flags === 'string') return false;
+  const field = unknownField(flags, version);
+  const isRemoved = hasRemovedOption(flags, version);
+  const hasVariables = args.length === 0 && variablesMatching(start.env, /^TRAEFIK_/).length > 0;
+  const source = flags === args ? 'flags' : hasVariables ? 'environment variables' : 'file';
+  if (isRemoved) yield* logRemovedOption();
+  else if (field) yield* logUnknownField(version, source, field);
+  return isRemoved || field !== undefined;
+}
+
+export function* traefik(start: ProcessStart): Sys<number> {
   const args = start.argv.slice(start.argv[1] === 'traefik' ? 2 : 1);
   const isCheck = args[0] === 'healthcheck';
   if (isCheck) args.shift();
+  const version = yield* ownVersion();
+  if (yield* refusesSettings(start, args, version)) return 1;
   const isLenient = yield* sys.runsApps();
   const flags = isLenient ? yield* staticConfig(args, start.env) : args;
-  const options = typeof flags === 'string' ? flags : optionsOf(flags, major, isLenient);
+  const options = typeof flags === 'string' ? flags : optionsOf(flags, version, start.env, isLenient);
   if (typeof options === 'string') {
     yield* sys.write(2, `traefik: not simulated: ${options}\n`);
     return 125;
   }
   if (isCheck) return yield* checkPing(options);
-  if (options.hasRemovedOption) {
-    yield* logRemovedOption();
-    return 1;
-  }
   const ignored = [...(options.ignored ?? variablesMatching(start.env, /^TRAEFIK_/))];
   for (const path of isLenient ? [] : CONFIG_FILES) if (yield* sys.exists(path)) ignored.push(path);
+  if (options.otherProviders.includes('docker')) ignored.push('--providers.docker');
   if (options.logLevel !== 'ERROR') ignored.push('--log.level');
   yield* reportIgnored('traefik', ignored);
   yield* catchSignals(['TERM', 'INT']);
@@ -91,7 +104,7 @@ function* proxy({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
   const { options } = resume as State;
   yield* serveOn(resume as State, options, answer, true, {
     drainsOn: ['TERM', 'INT'],
-    background: options.provider === 'swarm' ? [refresh, checkServers] : [],
+    background: options.provider === 'swarm' ? [refresh, checkServers] : options.provider ? [refresh] : [],
   });
   return 0;
 }
@@ -130,29 +143,23 @@ const DASHBOARD: Answer = {
 
 function* answer(request: HttpRequest, options: Options, memory: Memory): Sys<HttpResponse> {
   const { unixUs } = yield* sys.clock();
-  const routes = options.provider === 'swarm' ? keptIn(memory).routes : yield* findRoutes(options);
+  const routes = options.provider === 'swarm' ? keptIn(memory).routes : yield* reload(options, memory);
   const { port } = request.local;
   const entry = options.entries.find((one) => one.port === port);
-  let router: Router | undefined;
+  let router: TraefikRouter | undefined;
   let given = NOT_FOUND;
   const hasTls = APP_HEADERS.tls in request.headers;
   if (port === options.pingPort && request.target === '/ping') given = plain('200 OK', 'OK');
   else if (entry?.redirects) given = toHttps(request);
   else if (entry) {
     router = routes.routers.find(
-      ({ rule, entries, isTls }) =>
+      ({ rule, syntax, entries, isTls }) =>
         (isTls || entry.isTls === true) === hasTls &&
         (entries?.includes(entry.name) ?? true) &&
-        ruleOf(rule)?.(request) === true,
+        isMatch(rule, syntax, request),
     );
     if (router) given = yield* route(request, router, routes, options, memory);
-    const dropped = !router && routes.dropped?.find(({ rule }) => ruleOf(rule)?.(request));
-    if (dropped) yield* sys.evidence({ kind: 'route-dropped', service: dropped.service });
-    else if (!router) {
-      const { provider, isOpen } = options;
-      const host = request.headers['host'] ?? '';
-      yield* sys.evidence({ kind: 'no-router', host, path: request.target, provider, isOpen });
-    }
+    else yield* recordUnrouted(request, routes, options);
   } else if (options.hasApi) given = apiAnswer(request.target, options, routes);
   if (options.hasAccessLog) {
     const line = `"${request.method} ${request.target} ${request.version}"`;
@@ -180,15 +187,15 @@ const toHttps = ({ headers, target }: HttpRequest): Answer => ({
 /** Applies the router's middlewares, and forwards the request to the next server of its service. */
 function* route(
   request: HttpRequest,
-  { service, middlewares }: Router,
-  { services, labels }: Routes,
+  { service, middlewares }: TraefikRouter,
+  routes: Routes,
   { ignored }: Options,
   memory: Memory,
 ): Sys<Answer> {
   let path = request.target;
   let attempts = 1;
   for (const name of middlewares) {
-    const option = (key: string) => labels[`traefik.http.middlewares.${name.toLowerCase()}.${key}`];
+    const option = (key: string) => routes.middlewares.get(name)?.get(key);
     const prefixes = option('stripprefix.prefixes')?.split(',');
     if (prefixes) {
       const prefix = prefixes.find((one) => path.startsWith(one)) ?? '';
@@ -204,12 +211,14 @@ function* route(
   const { nodename } = yield* sys.uname();
   for (;;) {
     const { turns, down } = keptIn(memory);
-    const servers = (services.get(service) ?? []).filter((server) => !down.includes(server));
+    const servers = (routes.servers.get(service) ?? []).filter((server) => !down.includes(server));
     if (servers.length === 0) return plain('503 Service Unavailable', 'no available server\n');
     const turn = turns.get(service) ?? 0;
     keep(memory, { turns: new Map(turns).set(service, turn + 1) });
     const server = servers[turn % servers.length]!;
     const [address = '', port] = server.split(':');
+    const stray = routes.strays.find((each) => each.address === address);
+    if (stray) yield* sys.evidence(stray);
     const fd = yield* sys.attemptExcept(
       sys.connect(address, Number(port), DIAL_TIMEOUT_US),
       'EINTR',
@@ -279,7 +288,7 @@ function apiAnswer(target: string, { entries, providerName }: Options, routes: R
     `${name}@${providerName}`,
     { entryPoints: own ?? using, service, rule, status: 'enabled', using: own ?? using },
   ]);
-  const services = [...routes.services].map(([name, servers]) => {
+  const services = [...routes.servers].map(([name, servers]) => {
     const urls = servers.map((server) => `http://${server}`);
     const loadBalancer = { servers: urls.map((url) => ({ url })), passHostHeader: true };
     const serverStatus = Object.fromEntries(urls.map((url) => [url, 'UP']));

@@ -13,6 +13,7 @@ import { indentOf, linesOf, resolvePath, rewrite, yamlKey } from '../settings';
 import { managerOf } from '../swarm/nodes';
 import { updateFix } from '../swarm/placement';
 import { about, peersOf, serviceOf, type Peer, type Request } from './peers';
+import { refusedRoute } from './routers';
 import { stoppedServer } from './targets';
 import type { NetFact } from './words';
 
@@ -41,7 +42,7 @@ export async function unreadLabels(request: Request, proxy: Peer): Promise<Findi
   const entry = await unroutedAt(q, at);
   if (entry?.container !== proxy.Id) return undefined;
   const { fact } = entry;
-  let found = await ofContainers(request, proxy, fact);
+  let found = fact.refusal ? await refusedRoute(q, proxy, fact.refusal, probe) : await ofContainers(request, proxy, fact);
   for (const service of q.model.services) found ??= await ofService(q, service, fact);
   return probedBy(
     probe,

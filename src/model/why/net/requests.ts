@@ -14,6 +14,7 @@ import { closedInContainer, missingSocket, type ClosedPort } from './container-p
 import { droppedPacket, noForwarding } from './drops';
 import { worksProbe } from './fixes';
 import { closedOnHost } from './host-ports';
+import { ambiguousNetwork } from './routers';
 import { unreadLabels, unroutedAt } from './labels';
 import { unresolvedName } from './names';
 import {
@@ -151,6 +152,7 @@ export async function failedRequest(q: Inquiry, given: Failed, depth = 0): Promi
   if (outcome === 'no-socket') return because(symptom, await missingSocket(request));
   const found =
     (outcome === 'http' ? undefined : await strandedSidecar(request, client)) ??
+    (await ambiguousNetwork(request, outcome)) ??
     (dial.address ? await staleAddress(request) : await unresolvedName(request)) ??
     (stop ? await stoppedAt(request, stop, depth) : await withoutStop(request, entry));
   if (

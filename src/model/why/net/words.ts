@@ -50,6 +50,38 @@ const REQUEST_WORDS = {
     t`Traefik doesn't read the labels of \`${f.name}\`, because its \`${f.provider}\` provider isn't enabled.`,
   'not-enabled': (f: Values<'name'>) =>
     t`Traefik skips \`${f.name}\`, which lacks the label \`traefik.enable=true\`.`,
+  'traefik-no-engine': (f: Values<'error'>) =>
+    t`Traefik can't read any labels, because its request to Docker failed: \`${f.error}\``,
+  'traefik-api-too-old': (f: Values<'image' | 'api' | 'replacement'>) =>
+    t`\`${f.image}\` only uses Engine API ${f.api}, which this engine rejects as too old, so Traefik can't read any labels. Use \`${f.replacement}\`.`,
+  'traefik-unhealthy': (f: Values<'workload'>) =>
+    t`Traefik skips \`${f.workload}\` until its health check passes.`,
+  'traefik-no-network': (f: Values<'workload'>) =>
+    t`Traefik skips \`${f.workload}\`, which has no network. Attach both to the same overlay network.`,
+  'traefik-bad-label': (f: Values<'workload' | 'subject' | 'error'>) =>
+    t`Traefik skips all labels of \`${f.workload}\`, because \`${f.subject}\` is invalid: \`${f.error}\``,
+  'traefik-both-providers': (f: Values<'workload'>) =>
+    t`Traefik skips \`${f.workload}\`, which has both \`traefik.docker\` and \`traefik.swarm\` labels. Keep only the \`traefik.swarm\` ones.`,
+  'traefik-no-port': (f: Values<'workload' | 'subject'>) =>
+    t`Traefik skips \`${f.workload}\`, because it doesn't know its port. Add the label \`traefik.http.services.${f.subject}.loadbalancer.server.port\`.`,
+  'traefik-bad-port': (f: Values<'workload' | 'subject'>) =>
+    t`The labels of \`${f.workload}\` give the port \`${f.subject}\`, which isn't a number.`,
+  'traefik-many-services': (f: Values<'workload' | 'router'>) =>
+    t`\`${f.workload}\` defines several Traefik services, so the router needs the label \`traefik.http.routers.${f.router}.service\`.`,
+  'traefik-conflict': (f: Values<'workload' | 'subject'>) =>
+    t`\`${f.workload}\` and another container define \`${f.subject}\` in different ways, so Traefik drops both definitions. Give each its own name.`,
+  'traefik-bad-rule': (f: Values<'router' | 'error'>) =>
+    t`Traefik drops the router \`${f.router}\`, because its rule is invalid: \`${f.error}\``,
+  'traefik-no-entry-point': (f: Values<'router' | 'subject'>) =>
+    t`Traefik drops the router \`${f.router}\`, because there is no entry point named \`${f.subject}\`.`,
+  'traefik-no-middleware': (f: Values<'router' | 'subject'>) =>
+    t`Traefik drops the router \`${f.router}\`, because nothing defines the middleware \`${f.subject}\`.`,
+  'traefik-bad-middleware': (f: Values<'router' | 'subject'>) =>
+    t`Traefik drops the router \`${f.router}\`, because the middleware \`${f.subject}\` has more than one type. Define one middleware for each.`,
+  'traefik-no-service': (f: Values<'router' | 'subject'>) =>
+    t`Traefik drops the router \`${f.router}\`, because no label defines the Traefik service \`${f.subject}\`.`,
+  'route-ambiguous': (f: Values<'workload' | 'network' | 'label'>) =>
+    t`\`${f.workload}\` has several networks, and Traefik picks one at random. It picked \`${f.network}\`, which it isn't attached to. Add the label \`${f.label}\`.`,
   'proxy-polls': (f: Values<'proxy', 'seconds'>) =>
     t`\`${f.proxy}\` asks Swarm for the running tasks only every ${f.seconds} s, so its routes can be out of date.`,
   'target-paused': (f: Values<'server'>) =>
