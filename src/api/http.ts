@@ -125,6 +125,8 @@ export class ApiCall {
   receiver: ApiReceiver | undefined;
   /** Handles internal simulator errors during this call. Set by the daemon that accepts the call. */
   guard: CallGuard | undefined;
+  /** The daemon's `min-api-version`, if it has that setting. */
+  minimumVersion: string | undefined;
   readonly engineHeaders: Readonly<Record<string, string>>;
   private state: 'open' | 'begun' | 'ended' = 'open';
 

@@ -145,7 +145,8 @@ export function answerNotFound(call: ApiCall): void {
 /** Rejects a call whose API version the engine doesn't support. Returns true if it rejected the call. */
 function refuseVersion(call: ApiCall): boolean {
   const { 'Docker-Experimental': _experimental, ...headers } = call.engineHeaders;
-  const { version, minimum } = call.inRelease(API);
+  const { version } = call.inRelease(API);
+  const minimum = call.minimumVersion ?? call.inRelease(API).minimum;
   const tooOld = `client version ${call.version} is too old. Minimum supported API version is ${minimum}, please upgrade your client to a newer version`;
   const isOld = compareVersions(call.version, minimum) < 0;
   // Errors are JSON since API 1.24.

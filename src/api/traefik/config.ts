@@ -72,14 +72,21 @@ function merged(
     if (fingerprint(all.get(name) ?? settings) !== fingerprint(settings)) conflicts.add(name);
     all.set(name, settings);
   }
-  const noun = traefikMajor(version) === 3 ? `HTTP ${kind}` : kind[0]!.toUpperCase() + kind.slice(1);
+  const noun =
+    traefikMajor(version) === 3 ? `HTTP ${kind}` : kind[0]!.toUpperCase() + kind.slice(1);
   const error = `${noun} defined multiple times with different configurations`;
   for (const subject of conflicts) {
     all.delete(subject);
     const router = kind === 'router' && { router: subject };
     for (const each of workloads)
       if (each[`${kind}s`].has(subject))
-        problems.push({ kind: 'conflict', workload: each.workload.name, subject, error, ...router });
+        problems.push({
+          kind: 'conflict',
+          workload: each.workload.name,
+          subject,
+          error,
+          ...router,
+        });
   }
   return all;
 }
@@ -109,23 +116,40 @@ function routerProblem(
   const { entryPoints, otherProviders, version } = setup;
   const provider = traefikProvider(setup);
   const full = (name: string) => (name.includes('@') ? name : `${name}@${provider}`);
-  const isForeign = (name: string) => ['internal', ...otherProviders].includes(name.split('@')[1] ?? '');
+  const isForeign = (name: string) =>
+    ['internal', ...otherProviders].includes(name.split('@')[1] ?? '');
   if (entries && entryPoints && !entries.some((name) => entryPoints.includes(name))) {
     const subject = entries[0]!;
-    const error = traefikMajor(version) === 3 ? "EntryPoint doesn't exist" : `entryPoint "${subject}" doesn't exist`;
+    const error =
+      traefikMajor(version) === 3
+        ? "EntryPoint doesn't exist"
+        : `entryPoint "${subject}" doesn't exist`;
     return { kind: 'no-entry-point', subject, error };
   }
   if (!services.has(service) && !isForeign(service))
-    return { kind: 'no-service', subject: service, error: `the service "${full(service)}" does not exist` };
+    return {
+      kind: 'no-service',
+      subject: service,
+      error: `the service "${full(service)}" does not exist`,
+    };
   const port = services.get(service)?.get(PORT_OPTION) ?? '';
   if (/\D/.test(port))
-    return { kind: 'bad-port', subject: port, error: `error parsing server URL: invalid port ":${port}" after host` };
+    return {
+      kind: 'bad-port',
+      subject: port,
+      error: `error parsing server URL: invalid port ":${port}" after host`,
+    };
   // A chain adds its members to the set while the loop runs.
   const names = new Set(used);
   for (const subject of names) {
     if (isForeign(subject)) continue;
     const settings = middlewares.get(subject.replace(`@${provider}`, ''));
-    if (!settings) return { kind: 'no-middleware', subject, error: `middleware "${full(subject)}" does not exist` };
+    if (!settings)
+      return {
+        kind: 'no-middleware',
+        subject,
+        error: `middleware "${full(subject)}" does not exist`,
+      };
     const types = new Set([...settings.keys()].map((key) => key.split('.')[0]));
     if (types.size > 1) return { kind: 'bad-middleware', subject, error: MULTI_TYPE };
     for (const member of listOf(settings.get('chain.middlewares'))) names.add(member);

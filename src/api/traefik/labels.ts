@@ -106,9 +106,13 @@ export function namedIn(
 ): Map<string, Settings> {
   const found = new Map<string, Map<string, string>>();
   for (const [label, value] of Object.entries(labels)) {
-    const [, own = '', name = '', option = ''] = /^traefik\.http\.(\w+)\.([^.]+)\.(.+)$/i.exec(label) ?? [];
+    const [, own = '', name = '', option = ''] =
+      /^traefik\.http\.(\w+)\.([^.]+)\.(.+)$/i.exec(label) ?? [];
     if (own.toLowerCase() === kind)
-      found.set(name, (found.get(name) ?? new Map<string, string>()).set(option.toLowerCase(), value));
+      found.set(
+        name,
+        (found.get(name) ?? new Map<string, string>()).set(option.toLowerCase(), value),
+      );
   }
   return found;
 }

@@ -45,7 +45,10 @@ const equals =
 function matches(name: string, part: Part, source: string): RequestTest | string {
   const flags = source.includes('(?i)') ? 'i' : '';
   try {
-    const pattern = new LinearRegExp(source.replaceAll('(?i)', '').replaceAll('(?P<', '(?<'), flags);
+    const pattern = new LinearRegExp(
+      source.replaceAll('(?i)', '').replaceAll('(?P<', '(?<'),
+      flags,
+    );
     return (request) => {
       const text = part(request);
       return text !== undefined && pattern.test(text);
@@ -62,7 +65,9 @@ function matches(name: string, part: Part, source: string): RequestTest | string
 /** Combines the tests for several values, or returns the first error. */
 function combined(tests: readonly (RequestTest | string)[], how: 'some' | 'every') {
   const error = tests.find((test) => typeof test === 'string');
-  return error ?? ((request: RoutedRequest) => (tests as RequestTest[])[how]((test) => test(request)));
+  return (
+    error ?? ((request: RoutedRequest) => (tests as RequestTest[])[how]((test) => test(request)))
+  );
 }
 
 const anyOf =
@@ -81,7 +86,10 @@ const allPairs =
         );
 
 const taking =
-  (counts: readonly number[], matcher: (first: string, second: string) => RequestTest | string): Matcher =>
+  (
+    counts: readonly number[],
+    matcher: (first: string, second: string) => RequestTest | string,
+  ): Matcher =>
   (words) =>
     counts.includes(words.length)
       ? matcher(words[0]!, words[1] ?? '')
@@ -90,7 +98,8 @@ const taking =
 const host = (name: string) => equals(hostOf, name.toLowerCase().replace(/\.$/, ''));
 const method = (name: string) => equals((request) => request.method, name.toUpperCase());
 const header = (name: string, value: string) => equals(headerOf(name), value);
-const headerRegexp = (name: string, source: string) => matches('HeaderRegexp', headerOf(name), source);
+const headerRegexp = (name: string, source: string) =>
+  matches('HeaderRegexp', headerOf(name), source);
 
 const bitsOf = (address: string) =>
   address
@@ -131,19 +140,28 @@ export const MATCHERS: Readonly<Record<2 | 3, Readonly<Record<string, Matcher>>>
   2: {
     Host: anyOf(host),
     HostHeader: anyOf(host),
-    HostRegexp: anyOf((name) => matches('HostRegexp', hostOf, `(?i)^${templateSource(name, '[^.]+')}$`)),
+    HostRegexp: anyOf((name) =>
+      matches('HostRegexp', hostOf, `(?i)^${templateSource(name, '[^.]+')}$`),
+    ),
     ClientIP: anyOf(clientIp),
     Path: anyOf(pathTemplate('$')),
     PathPrefix: anyOf(pathTemplate('')),
     Method: anyOf(method),
     Headers: allPairs(header),
     HeadersRegexp: allPairs(headerRegexp),
-    Query: (words) => allPairs((key, value) => equals(queryOf(key), value))(words.flatMap((word) => word.split('='))),
+    Query: (words) =>
+      allPairs((key, value) => equals(queryOf(key), value))(
+        words.flatMap((word) => word.split('=')),
+      ),
   },
   3: {
     Host: taking([1], (name) =>
       name.startsWith('*')
-        ? matches('Host', hostOf, name === '*' ? '' : `(?i)^${templateSource(`{any}${name.slice(1)}`, '[^.]+')}$`)
+        ? matches(
+            'Host',
+            hostOf,
+            name === '*' ? '' : `(?i)^${templateSource(`{any}${name.slice(1)}`, '[^.]+')}$`,
+          )
         : host(name),
     ),
     HostRegexp: taking([1], (source) => matches('HostRegexp', hostOf, source)),

@@ -53,7 +53,8 @@ test('long rules work, and deep ones are refused', () => {
 });
 
 test('every prefix of a rule gives a result or an error', () => {
-  const rule = '!(Host(`a`, "b\\"") || HostRegexp(`{a:(?P<n>[x)}`)) && Query(`a`) && ClientIP(`::1`)';
+  const rule =
+    '!(Host(`a`, "b\\"") || HostRegexp(`{a:(?P<n>[x)}`)) && Query(`a`) && ClientIP(`::1`)';
   for (let end = 0; end <= rule.length; end++)
     for (const syntax of [2, 3] as const) expect(result(rule.slice(0, end), syntax)).toBeDefined();
 });

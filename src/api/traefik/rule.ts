@@ -99,12 +99,17 @@ class RuleParser {
       throw this.token ? this.unexpected("'EOF'") : new RuleError(`${written} is not defined`);
     const words = this.arguments();
     const [name, matcher] =
-      Object.entries(MATCHERS[this.syntax]).find(([own]) => spellingsOf(own).includes(written)) ?? [];
+      Object.entries(MATCHERS[this.syntax]).find(([own]) => spellingsOf(own).includes(written)) ??
+      [];
     if (!matcher) throw new RuleError(`unsupported function: ${written}`);
     const fail = (doing: string, message: string) =>
-      new RuleError(this.syntax === 2 ? message : `error while ${doing} rule ${name}: ${message}`, 'adding');
+      new RuleError(
+        this.syntax === 2 ? message : `error while ${doing} rule ${name}: ${message}`,
+        'adding',
+      );
     if (words.length === 0) throw fail('checking', `no args for matcher ${name}`);
-    if (words.includes('')) throw fail('checking', `empty args for matcher ${name}, [${words.join(' ')}]`);
+    if (words.includes(''))
+      throw fail('checking', `empty args for matcher ${name}, [${words.join(' ')}]`);
     const test = matcher(words);
     if (typeof test === 'string') throw fail('adding', test);
     return test;

@@ -67,21 +67,29 @@ export const traefikMajor = (version: string): 2 | 3 => (Number.parseInt(version
 export const traefikProvider = ({ version, isSwarm }: Pick<TraefikSetup, 'version' | 'isSwarm'>) =>
   isSwarm && traefikMajor(version) === 3 ? 'swarm' : 'docker';
 
-export const normalName = (name: string) => name.replace(/[^a-zA-Z0-9]+/g, '-').replace(/^-|-$/g, '');
+export const normalName = (name: string) =>
+  name.replace(/[^a-zA-Z0-9]+/g, '-').replace(/^-|-$/g, '');
 
 /** The `traefik.swarm.*` labels are new in 3.2.2. A partial version means its latest release. */
 const hasSwarmLabels = (version: string) => compareVersions(`${version}.99`, '3.2.2') >= 0;
 
 /** The start of the provider's own labels, such as `network` and `lbswarm`, for a workload that has `labels`. */
-export const traefikLabelPrefix = (labels: TraefikWorkload['labels'], { version, isSwarm }: Pick<TraefikSetup, 'version' | 'isSwarm'>) =>
-  isSwarm && hasSwarmLabels(version) && !Object.keys(labels).some((label) => /^traefik\.docker\./i.test(label))
+export const traefikLabelPrefix = (
+  labels: TraefikWorkload['labels'],
+  { version, isSwarm }: Pick<TraefikSetup, 'version' | 'isSwarm'>,
+) =>
+  isSwarm &&
+  hasSwarmLabels(version) &&
+  !Object.keys(labels).some((label) => /^traefik\.docker\./i.test(label))
     ? 'traefik.swarm'
     : 'traefik.docker';
 
 /** Whether a swarm service's only server is its virtual IP. */
 export function usesVirtualIp(labels: TraefikWorkload['labels'], version: string): boolean {
   const wanted = `${traefikLabelPrefix(labels, { version, isSwarm: true })}.lbswarm`;
-  return Object.entries(labels).some(([label, value]) => label.toLowerCase() === wanted && isTrue(value));
+  return Object.entries(labels).some(
+    ([label, value]) => label.toLowerCase() === wanted && isTrue(value),
+  );
 }
 
 type Refusal = Pick<TraefikProblem, 'kind' | 'subject' | 'error'>;
@@ -98,14 +106,21 @@ function badLabel(labels: Entries, { version }: TraefikSetup, prefix = ''): Refu
 /** Reads the labels that are meant for the provider itself. */
 function providerLabels({ labels }: TraefikWorkload, setup: TraefikSetup) {
   const isNew = hasSwarmLabels(setup.version);
-  const pattern = isNew && setup.isSwarm ? /^traefik\.(enable|docker\.|swarm\.)/i : /^traefik\.(enable|docker\.)/i;
+  const pattern =
+    isNew && setup.isSwarm
+      ? /^traefik\.(enable|docker\.|swarm\.)/i
+      : /^traefik\.(enable|docker\.)/i;
   const own = Object.entries(labels).filter(([label]) => pattern.test(label));
   const find = (part: string) => own.find(([label]) => label.toLowerCase().includes(part));
   const prefix = isNew ? `decoding ${setup.isSwarm ? 'Swarm' : 'Docker'} labels: ` : '';
   let refusal = badLabel(own, setup, prefix);
   const [old] = find('.docker.') ?? [];
   if (old && find('.swarm.'))
-    refusal ??= { kind: 'both-providers', subject: old, error: 'both Docker and Swarm labels are defined' };
+    refusal ??= {
+      kind: 'both-providers',
+      subject: old,
+      error: 'both Docker and Swarm labels are defined',
+    };
   const enable = find('.enable');
   return {
     refusal,
@@ -129,7 +144,8 @@ export function workloadConfig(
   const http = labels.filter(([label]) => /^traefik\.http/i.test(label));
   const bad = badLabel(http, setup);
   if (bad) return report(bad);
-  if (http.length === 0 && labels.some(([label]) => /^traefik\.(tcp|udp)\./i.test(label))) return undefined;
+  if (http.length === 0 && labels.some(([label]) => /^traefik\.(tcp|udp)\./i.test(label)))
+    return undefined;
 
   const own = normalName(workload.name);
   const services = namedIn(workload.labels, 'services');
@@ -138,7 +154,11 @@ export function workloadConfig(
     const port = settings.get(PORT_OPTION) || workload.port;
     if (port) services.set(name, new Map(settings).set(PORT_OPTION, port));
     else if (!settings.has('loadbalancer.server.url'))
-      return report({ kind: 'no-port', subject: name, error: `service "${name}" error: port is missing` });
+      return report({
+        kind: 'no-port',
+        subject: name,
+        error: `service "${name}" error: port is missing`,
+      });
   }
 
   const routers = namedIn(workload.labels, 'routers');
@@ -160,8 +180,7 @@ export function workloadConfig(
   const networks = network && workload.networks.includes(network) ? [network] : workload.networks;
   const apart = networks.filter((name) => !setup.networks.includes(name));
   const isShared = networks.some((name) => name !== 'ingress' && !apart.includes(name));
-  if (apart[0] && isShared)
-    report({ kind: 'ambiguous-network', subject: apart[0], error: '' });
+  if (apart[0] && isShared) report({ kind: 'ambiguous-network', subject: apart[0], error: '' });
   const middlewares = namedIn(workload.labels, 'middlewares');
   return { workload, routers, services, middlewares, networks };
 }

@@ -8,6 +8,13 @@ export const API: ByRelease<{ readonly version: string; readonly minimum: string
   '29': { version: '1.55', minimum: '1.40' },
 };
 
+/** Where the oldest supported API version can be changed: `DOCKER_MIN_API_VERSION`, and daemon.json. */
+export const MINIMUM_API_SOURCES: ByRelease<readonly ('variable' | 'file')[]> = {
+  '20.10': [],
+  '28': ['variable'],
+  '29': ['variable', 'file'],
+};
+
 /** The default builder for clients that don't choose one; '' if the engine leaves it to the client. */
 export const BUILDER_VERSION: ByRelease<'' | '2'> = { '20.10': '', '28': '2' };
 

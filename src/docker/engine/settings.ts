@@ -18,6 +18,7 @@ type TextKey =
   | 'log-format'
   | 'log-level'
   | 'metrics-addr'
+  | 'min-api-version'
   | 'no-proxy'
   | 'swarm-default-advertise-addr'
   | 'tlscacert'

@@ -234,6 +234,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   handle(call: ApiCall): void {
     const guard = new RequestGuard(this.system.runtime, call);
     call.guard = guard;
+    call.minimumVersion = this.engine.core.settings['min-api-version'];
     guard.run(() => this.route(call, guard));
   }
 

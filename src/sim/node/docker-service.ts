@@ -3,6 +3,7 @@
  * and keeps its systemd journal. Models as much of systemd as an administrator of this one unit sees
  * (`src/core/service.c`). Differs: there are no other units, and a failed start isn't retried.
  */
+import { MINIMUM_API_SOURCES, releaseOf, valueIn } from '../../api/versions';
 import { english } from '../../lib/base';
 import { recordEvidence, rejection } from '../../api';
 import { readHostFile, type Completion, type DaemonSettings } from '../../docker/engine';
@@ -25,7 +26,7 @@ import {
   type Unit,
 } from './dockerd/unit';
 import { dumpStacks } from './dockerd/stack-dump'; // deferred
-import { startErrors } from './dockerd/validate'; // deferred
+import { minimumApiError, startErrors } from './dockerd/validate'; // deferred
 import { CONFIG_FILE, socketConfig } from './socket/daemon-config';
 import { installTool } from './host-files';
 import { clientTools } from './programs';
@@ -99,14 +100,17 @@ export class DockerService implements Completion {
     this.startAgain = this.stopping;
     if (this.daemon) return true;
     const environment = environmentOf(this.system.kernel, this.unit);
-    const proxies: DaemonSettings = {};
+    const defaults: DaemonSettings = {};
     for (const key of ['http-proxy', 'https-proxy', 'no-proxy'] as const) {
       const name = key.replace('-', '_');
       const value = environment.get(name.toUpperCase()) ?? environment.get(name);
-      if (value) proxies[key] = value;
+      if (value) defaults[key] = value;
     }
+    const minimum = environment.get('DOCKER_MIN_API_VERSION');
+    const sources = valueIn(releaseOf(this.system.disk.engineVersion), MINIMUM_API_SOURCES);
+    if (minimum && sources.includes('variable')) defaults['min-api-version'] = minimum;
     if (this.commands.length !== 1 || !this.canSpawn()) return false;
-    const isStarted = this.start(argumentsOf(this.unit, environment), proxies);
+    const isStarted = this.start(argumentsOf(this.unit, environment), defaults);
     if (this.hasHostsInFile && hasPackagedCommand(this.unit))
       this.system.runtime.notice('dockerd hosts', HOSTS_CONFLICT);
     return isStarted;
@@ -185,13 +189,15 @@ export class DockerService implements Completion {
 
   private configure(defaults: DaemonSettings): DaemonSettings | string {
     const { kernel, runtime } = this.system;
-    // Skip parsing if dockerd has only its default flags, no proxy variables, and an empty or missing daemon.json.
+    // Skip parsing if dockerd has only its default flags, no variables, and an empty or missing daemon.json.
     // The browser downloads the parser's code lazily, and a new node shouldn't have to wait for that download to
     // boot.
     const isPlain = this.args.join(' ') === DEFAULT_ARGUMENTS && Object.keys(defaults).length === 0;
     if (isPlain && readHostFile(kernel, CONFIG_FILE) === '') return defaults;
     const loaded = loadSettings(kernel, this.args);
     if (typeof loaded === 'string') return loaded;
+    const invalid = minimumApiError(defaults, loaded, releaseOf(this.system.disk.engineVersion));
+    if (invalid) return invalid;
     const settings = { ...defaults, ...loaded };
     const [error] = startErrors(settings);
     if (error) return `failed to start daemon: ${error}`;

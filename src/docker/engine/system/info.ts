@@ -170,6 +170,7 @@ const LIMITS = {
 export function systemVersion(core: EngineCore): Record<string, unknown> {
   const version = core.engineVersion;
   const api = core.inRelease(API);
+  const minimum = core.settings['min-api-version'] ?? api.minimum;
   const { platform, commit, built, go, containerd, runc, initCommit } = core.inRelease(BUILDS);
   return {
     Platform: { Name: platform },
@@ -185,7 +186,7 @@ export function systemVersion(core: EngineCore): Record<string, unknown> {
           GitCommit: commit,
           GoVersion: go,
           KernelVersion: UNAME.release,
-          MinAPIVersion: api.minimum,
+          MinAPIVersion: minimum,
           ...core.inRelease(MODULE_DETAILS),
           Os: 'linux',
         },
@@ -200,7 +201,7 @@ export function systemVersion(core: EngineCore): Record<string, unknown> {
     ],
     Version: version,
     ApiVersion: api.version,
-    MinAPIVersion: api.minimum,
+    MinAPIVersion: minimum,
     GitCommit: commit,
     GoVersion: go,
     Os: 'linux',

@@ -150,7 +150,8 @@ export function familyOf(line: string): Family {
     fills: {
       server: (layer) => layer.server(program, name, open),
       // The simulated Traefik reads its version from its executable's second line.
-      traefik: (layer, { V = '' }) => layer.file(program, `#!drydock traefik\n${V.replace(/^v/, '')}\n`, 0o755),
+      traefik: (layer, { V = '' }) =>
+        layer.file(program, `#!drydock traefik\n${V.replace(/^v/, '')}\n`, 0o755),
     },
     releases: [`${tags}; ${date}; on: ${sizes}`, ...seriesOf(name, sizes)].join('\n'),
   };

@@ -67,7 +67,8 @@ export function entriesFor(
   const routerName = `${router}@${providerName}`;
   const context = [error, ''] as const;
   if (kind === 'ambiguous-network') return [];
-  if (kind === 'no-entry-point') return [{ context, fields: { entryPointName: subject, routerName } }];
+  if (kind === 'no-entry-point')
+    return [{ context, fields: { entryPointName: subject, routerName } }];
   if (kind === 'many-services') return [{ context, fields: { providerName, routerName: router } }];
   if (kind === 'conflict') {
     const field = `${/router|service|middleware/.exec(error.toLowerCase())![0]}Name`;
@@ -76,7 +77,10 @@ export function entriesFor(
   if (router) return [{ error, fields: { entryPointName: entries[0]!.name, routerName } }];
   if (kind !== 'no-port' && !/^traefik\.http/i.test(subject))
     return [{ error, context: [`Skip container ${workload}`, ': '] }];
-  return ids.map((id) => ({ error, fields: { container: `${normalName(workload)}-${id}`, providerName } }));
+  return ids.map((id) => ({
+    error,
+    fields: { container: `${normalName(workload)}-${id}`, providerName },
+  }));
 }
 
 /** Reports a setting that doesn't exist, before Traefik exits. */

@@ -49,7 +49,8 @@ const FOREIGN = {
 
 /** Version 3 explains that it has removed this option. */
 export const hasRemovedOption = (flags: readonly string[], version: string) =>
-  traefikMajor(version) === 3 && flags.some((flag) => /^--?providers\.docker\.swarmmode(=|$)/i.test(flag));
+  traefikMajor(version) === 3 &&
+  flags.some((flag) => /^--?providers\.docker\.swarmmode(=|$)/i.test(flag));
 
 export const unknownField = (flags: readonly string[], version: string) =>
   flags.flatMap((flag) => FOREIGN[traefikMajor(version)].exec(flag)?.slice(1) ?? []).find(Boolean);
@@ -117,7 +118,8 @@ export function optionsOf(
     flags.get(`providers.docker.${option}`) ?? flags.get(`providers.swarm.${option}`);
   const providerName = traefikProvider({ version, isSwarm });
   const providers = [...flags.keys()].flatMap((name) => /^providers\.(\w+)/.exec(name)?.[1] ?? []);
-  const pollUs = durationOf(of('refreshseconds') ?? of('swarmmoderefreshseconds')) ?? 15 * SECOND_US;
+  const pollUs =
+    durationOf(of('refreshseconds') ?? of('swarmmoderefreshseconds')) ?? 15 * SECOND_US;
   return {
     version,
     major: traefikMajor(version),

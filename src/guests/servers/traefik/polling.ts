@@ -41,7 +41,8 @@ export function* refresh(options: Options, memory: Memory): Sys<void> {
 
 const checksOf = (routes: Routes) =>
   [...routes.servers].flatMap(([name, servers]) => {
-    const option = (key: string) => routes.services.get(name)?.get(`loadbalancer.healthcheck.${key}`);
+    const option = (key: string) =>
+      routes.services.get(name)?.get(`loadbalancer.healthcheck.${key}`);
     const path = option('path');
     const intervalUs = durationOf(option('interval')) ?? 30 * SECOND_US;
     const timeoutUs = durationOf(option('timeout')) ?? 5 * SECOND_US;

@@ -35,7 +35,8 @@ export interface Routes extends TraefikConfig {
 }
 
 /** Labels that are valid, but have no effect here. */
-const UNSIMULATED = /^traefik\.((tcp|udp)\.|http\.services\..*\.(server\.url|weighted|mirroring|failover))/i;
+const UNSIMULATED =
+  /^traefik\.((tcp|udp)\.|http\.services\..*\.(server\.url|weighted|mirroring|failover))/i;
 
 function* setupOf(options: Options, listed: readonly Workload[]): Sys<TraefikSetup> {
   const { version, provider, isOpen, network, otherProviders, entries, hasApi, pingPort } = options;
@@ -44,9 +45,20 @@ function* setupOf(options: Options, listed: readonly Workload[]): Sys<TraefikSet
     .flatMap(({ instances }) => instances[0]?.addresses ?? [])
     .filter(({ address }) => own.some((range) => isInRange(address, range)))
     .map((each) => each.network);
-  const entryPoints = [...entries.map(({ name }) => name), ...(hasApi || pingPort ? ['traefik'] : [])];
+  const entryPoints = [
+    ...entries.map(({ name }) => name),
+    ...(hasApi || pingPort ? ['traefik'] : []),
+  ];
   const isSwarm = provider === 'swarm';
-  return { version, isSwarm, exposedByDefault: isOpen, network, networks, entryPoints, otherProviders };
+  return {
+    version,
+    isSwarm,
+    exposedByDefault: isOpen,
+    network,
+    networks,
+    entryPoints,
+    otherProviders,
+  };
 }
 
 /** Go's maps have a random order, which changes at every poll of a swarm. A container keeps its pick. */
@@ -69,13 +81,17 @@ function* serversOf({ workloads, services, problems }: TraefikConfig, setup: Tra
     const wanted = shared.find((each) => each !== 'ingress');
     const label = `${traefikLabelPrefix(labels, setup)}.network=${wanted}`;
     const isAmbiguous =
-      wanted !== undefined && problems.some((each) => each.kind === 'ambiguous-network' && each.workload === name);
+      wanted !== undefined &&
+      problems.some((each) => each.kind === 'ambiguous-network' && each.workload === name);
     if (isAmbiguous && Object.keys(labels).some((key) => key.startsWith('traefik.')))
       yield* sys.notice(
         'traefik',
         english`Traefik picks a network of ${name} at random, and can't reach some of them. Add the label ${label}.`,
       );
-    yield* reportIgnored('traefik', Object.keys(labels).filter((key) => UNSIMULATED.test(key)));
+    yield* reportIgnored(
+      'traefik',
+      Object.keys(labels).filter((key) => UNSIMULATED.test(key)),
+    );
     for (const instance of instances) {
       const picked = yield* pickAddress(instance, networks, setup);
       if (!picked) continue;
@@ -83,7 +99,10 @@ function* serversOf({ workloads, services, problems }: TraefikConfig, setup: Tra
         strays.push({ kind: 'route-ambiguous', workload: name, ...picked, label });
       for (const [service, settings] of own)
         if (services.has(service) && settings.has(PORT_OPTION))
-          servers.set(service, [...(servers.get(service) ?? []), `${picked.address}:${settings.get(PORT_OPTION)}`]);
+          servers.set(service, [
+            ...(servers.get(service) ?? []),
+            `${picked.address}:${settings.get(PORT_OPTION)}`,
+          ]);
     }
   }
   return { servers, strays };
@@ -93,11 +112,26 @@ export function* findRoutes(options: Options): Sys<Routes> {
   const found = options.provider ? yield* listWorkloads(options) : [];
   const [listed, failed] = 'length' in found ? [found] : [[], found];
   const setup = yield* setupOf(options, listed);
-  const config = traefikConfig(listed.filter(({ ignored }) => !ignored), setup);
+  const config = traefikConfig(
+    listed.filter(({ ignored }) => !ignored),
+    setup,
+  );
   const entries = config.problems.flatMap((problem) => {
     const { instances } = listed.find(({ name }) => name === problem.workload)!;
-    return entriesFor(problem, instances.map(({ id }) => id), options);
+    return entriesFor(
+      problem,
+      instances.map(({ id }) => id),
+      options,
+    );
   });
-  const errors = failed ? [failed] : [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()];
-  return { ...config, ...(yield* serversOf(config, setup)), listed, errors, failure: failed?.error };
+  const errors = failed
+    ? [failed]
+    : [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()];
+  return {
+    ...config,
+    ...(yield* serversOf(config, setup)),
+    listed,
+    errors,
+    failure: failed?.error,
+  };
 }

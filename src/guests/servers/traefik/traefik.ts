@@ -36,7 +36,11 @@ function* ownVersion(): Sys<string> {
 }
 
 /** Logs the error, if the settings belong to another major version. */
-function* refusesSettings(start: ProcessStart, args: readonly string[], version: string): Sys<boolean> {
+function* refusesSettings(
+  start: ProcessStart,
+  args: readonly string[],
+  version: string,
+): Sys<boolean> {
   const flags = yield* staticConfig(args, start.env);
   if (typeof flags === 'string') return false;
   const field = unknownField(flags, version);
@@ -56,7 +60,8 @@ export function* traefik(start: ProcessStart): Sys<number> {
   if (yield* refusesSettings(start, args, version)) return 1;
   const isLenient = yield* sys.runsApps();
   const flags = isLenient ? yield* staticConfig(args, start.env) : args;
-  const options = typeof flags === 'string' ? flags : optionsOf(flags, version, start.env, isLenient);
+  const options =
+    typeof flags === 'string' ? flags : optionsOf(flags, version, start.env, isLenient);
   if (typeof options === 'string') {
     yield* sys.write(2, `traefik: not simulated: ${options}\n`);
     return 125;
@@ -104,7 +109,8 @@ function* proxy({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
   const { options } = resume as State;
   yield* serveOn(resume as State, options, answer, true, {
     drainsOn: ['TERM', 'INT'],
-    background: options.provider === 'swarm' ? [refresh, checkServers] : options.provider ? [refresh] : [],
+    background:
+      options.provider === 'swarm' ? [refresh, checkServers] : options.provider ? [refresh] : [],
   });
   return 0;
 }
@@ -143,7 +149,8 @@ const DASHBOARD: Answer = {
 
 function* answer(request: HttpRequest, options: Options, memory: Memory): Sys<HttpResponse> {
   const { unixUs } = yield* sys.clock();
-  const routes = options.provider === 'swarm' ? keptIn(memory).routes : yield* reload(options, memory);
+  const routes =
+    options.provider === 'swarm' ? keptIn(memory).routes : yield* reload(options, memory);
   const { port } = request.local;
   const entry = options.entries.find((one) => one.port === port);
   let router: TraefikRouter | undefined;

@@ -1,5 +1,11 @@
 /** Evidence about a request that no router matched. */
-import { TRAEFIK_RULES, namedIn, normalName, pinnedClientOf, type RouteRefusal } from '../../../api';
+import {
+  TRAEFIK_RULES,
+  namedIn,
+  normalName,
+  pinnedClientOf,
+  type RouteRefusal,
+} from '../../../api';
 import { sys, type Sys } from '../../../linux/kernel';
 import type { HttpRequest } from '../http-server';
 import type { Options } from './options';
@@ -17,13 +23,18 @@ function isMeantFor(rule: string, { major }: Options, request: HttpRequest): boo
   const host = request.headers['host']?.split(':')[0];
   return rule
     .split(/[^\w./-]+/)
-    .some((word) => word === host || (word.length > 1 && request.target.startsWith(word.replace(/^\/?/, '/'))));
+    .some(
+      (word) =>
+        word === host || (word.length > 1 && request.target.startsWith(word.replace(/^\/?/, '/'))),
+    );
 }
 
 function rulesOf({ name, labels }: Workload, router?: string): string[] {
   const own = router && namedIn(labels, 'routers').get(router)?.get('rule');
   if (own) return [own];
-  const rules = Object.entries(labels).flatMap(([key, rule]) => (/^traefik\..*\.rules?$/i.test(key) ? rule : []));
+  const rules = Object.entries(labels).flatMap(([key, rule]) =>
+    /^traefik\..*\.rules?$/i.test(key) ? rule : [],
+  );
   return rules.length > 0 && !router ? rules : [`Host(\`${normalName(name)}\`)`];
 }
 
@@ -42,10 +53,15 @@ export function* recordUnrouted(request: HttpRequest, routes: Routes, options: O
     ? engineRefusal(failure, options)
     : problems.find(
         ({ kind, workload, router }) =>
-          kind !== 'ambiguous-network' && isFor(listed.find(({ name }) => name === workload)!, router),
+          kind !== 'ambiguous-network' &&
+          isFor(
+            listed.find(({ name }) => name === workload)!,
+            router,
+          ),
       );
   const { ignored, name = '' } = listed.find((each) => each.ignored && isFor(each)) ?? {};
-  if (!refusal && ignored === 'no-task') return yield* sys.evidence({ kind: 'route-dropped', service: name });
+  if (!refusal && ignored === 'no-task')
+    return yield* sys.evidence({ kind: 'route-dropped', service: name });
   if (ignored && ignored !== 'no-task') refusal ??= { kind: ignored, workload: name };
   const { provider, isOpen } = options;
   const host = request.headers['host'] ?? '';

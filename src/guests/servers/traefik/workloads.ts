@@ -1,6 +1,12 @@
 /** The containers or swarm services that Traefik lists through the Engine API. */
 import { decodeGoJson, recordOf } from '../../../lib/base';
-import { usesVirtualIp, type ContainerSummary, type Service, type Task, type TraefikWorkload } from '../../../api';
+import {
+  usesVirtualIp,
+  type ContainerSummary,
+  type Service,
+  type Task,
+  type TraefikWorkload,
+} from '../../../api';
 import type { Sys } from '../../../linux/kernel';
 import { DOCKER_SOCKET, askDocker } from '../docker-socket';
 import type { LogEntry } from './log';
@@ -39,7 +45,9 @@ export function* listWorkloads(options: Options): Sys<readonly Workload[] | LogE
 function* ask<T>({ apiVersion }: Options, path: string): Sys<readonly T[] | string> {
   const answered = yield* askDocker(apiVersion ? `/v${apiVersion}${path}` : path);
   if (typeof answered === 'string') return NO_DAEMON;
-  const value = answered.text.startsWith('client') ? { message: answered.text } : decodeGoJson(answered.text);
+  const value = answered.text.startsWith('client')
+    ? { message: answered.text }
+    : decodeGoJson(answered.text);
   return Array.isArray(value)
     ? value
     : `Error response from daemon: ${String(recordOf(value)['message'])}`;
@@ -92,7 +100,9 @@ function* swarmServices(options: Options): Sys<readonly Workload[] | string> {
     }));
     const labels = Labels ?? {};
     const all = usesVirtualIp(labels, options.version) ? [{ id, addresses: vips }] : instances;
-    const networks = [...new Set(all.flatMap(({ addresses }) => addresses.map(({ network }) => network)))];
+    const networks = [
+      ...new Set(all.flatMap(({ addresses }) => addresses.map(({ network }) => network))),
+    ];
     const ignored = all.length === 0 ? 'no-task' : networks.length === 0 ? 'no-network' : undefined;
     return { name, labels, networks, instances: all, ignored };
   });

@@ -42,7 +42,9 @@ export async function unreadLabels(request: Request, proxy: Peer): Promise<Findi
   const entry = await unroutedAt(q, at);
   if (entry?.container !== proxy.Id) return undefined;
   const { fact } = entry;
-  let found = fact.refusal ? await refusedRoute(q, proxy, fact.refusal, probe) : await ofContainers(request, proxy, fact);
+  let found = fact.refusal
+    ? await refusedRoute(q, proxy, fact.refusal, probe)
+    : await ofContainers(request, proxy, fact);
   for (const service of q.model.services) found ??= await ofService(q, service, fact);
   return probedBy(
     probe,

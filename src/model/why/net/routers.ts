@@ -53,7 +53,8 @@ export async function ambiguousNetwork(
       (each) =>
         each.firstAt <= at &&
         at - each.at <= DIAL_TIMEOUT_US + SECOND_US &&
-        (outcome === 'silent' || (each.container === dial.container && each.fact.address === dial.address)),
+        (outcome === 'silent' ||
+          (each.container === dial.container && each.fact.address === dial.address)),
     );
     const proxy = entry && (await peerOf(q, node, entry.container, at));
     if (!entry || !proxy) continue;

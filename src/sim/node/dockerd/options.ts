@@ -159,6 +159,11 @@ export const DAEMON_OPTIONS: Readonly<Record<string, DaemonOption>> = wordTable(
   'max-concurrent-uploads': { type: 'int', reloads: true, notice: TRANSFERS, preset: 5 },
   'max-download-attempts': { type: 'int', reloads: true, notice: TRANSFERS, preset: 5 },
   'metrics-addr': { type: 'string', test: 'e2e/transcripts/lesson-machine.txt' },
+  'min-api-version': {
+    type: 'string',
+    flag: '',
+    test: 'e2e/transcripts/incident-old-traefik-on-29.txt',
+  },
   mtu: { type: 'int', test: NETWORK },
   'network-control-plane-mtu': {
     type: 'int',

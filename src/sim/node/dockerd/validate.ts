@@ -1,8 +1,11 @@
 /** Checks of the daemon's settings, with dockerd's error messages. */
+import { compareVersions } from '../../../api';
+import { API, MINIMUM_API_SOURCES, valueIn, type Release } from '../../../api/versions';
 import { logConfigOf, validateLogging, type DaemonSettings } from '../../../docker/engine';
 import { parseRamSize } from '../../../lib/go-compat';
 import { parseCidr } from '../../../linux/kernel';
 import { LOG_LEVELS } from '../journal';
+import { CONFIG_FILE } from '../socket/daemon-config';
 
 /** Yields an error for each invalid setting, for `dockerd --validate` and reloads (moby `config.Validate`). */
 export function* settingsErrors(settings: DaemonSettings): Generator<string, void> {
@@ -63,4 +66,30 @@ export function* startErrors(settings: DaemonSettings): Generator<string, void> 
   for (const key of ['bip', 'fixed-cidr'] as const)
     if (settings[key] && !parseCidr(settings[key]))
       yield `${network} parse ${key} failed: invalid CIDR address: ${settings[key]}`;
+}
+
+const LOWEST_API = '1.24';
+
+function apiVersionError(version: string | undefined, release: Release): string | undefined {
+  const highest = valueIn(release, API).version;
+  if (version === undefined) return undefined;
+  if (/^v/i.test(version)) return 'API version must be provided without "v" prefix';
+  if (compareVersions(version, LOWEST_API) < 0)
+    return `minimum supported API version is ${LOWEST_API}: ${version}`;
+  return compareVersions(version, highest) > 0
+    ? `maximum supported API version is ${highest}: ${version}`
+    : undefined;
+}
+
+/** The error in `DOCKER_MIN_API_VERSION` or `min-api-version` (moby `ValidateMinAPIVersion`). */
+export function minimumApiError(
+  { 'min-api-version': variable }: DaemonSettings,
+  { 'min-api-version': setting }: DaemonSettings,
+  release: Release,
+): string | undefined {
+  const ofVariable = apiVersionError(variable, release);
+  if (ofVariable) return `invalid DOCKER_MIN_API_VERSION: ${ofVariable}`;
+  if (setting !== undefined && !valueIn(release, MINIMUM_API_SOURCES).includes('file'))
+    return `unable to configure the Docker daemon with file ${CONFIG_FILE}: the following directives don't match any configuration option: min-api-version`;
+  return apiVersionError(setting, release);
 }
