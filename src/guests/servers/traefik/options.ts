@@ -67,6 +67,25 @@ export function durationOf(text = ''): number | undefined {
 const QUIET =
   /^(api|api\.(dashboard|debug)|log|log\.(level|format)|global\..*|providers\.(docker|swarm)\.(endpoint|watch|swarmmoderefreshseconds|refreshseconds))$/;
 
+function providerOptions(flags: ReadonlyMap<string, string>, version: string) {
+  const providers = new Set(
+    [...flags.keys()].flatMap((name) => /^providers\.(\w+)/.exec(name)?.[1] ?? []),
+  );
+  const isSwarm =
+    providers.has('swarm') || (flags.get('providers.docker.swarmmode') ?? 'false') !== 'false';
+  const providerName = traefikProvider({ version, isSwarm });
+  const of = (option: string) => flags.get(`providers.${providerName}.${option}`);
+  const pollUs = durationOf(of('refreshseconds') ?? of('swarmmoderefreshseconds'));
+  return {
+    provider: isSwarm ? 'swarm' : providers.has('docker') ? 'containers' : undefined,
+    providerName,
+    otherProviders: [...providers].filter((name) => name !== providerName),
+    refreshUs: isSwarm ? (pollUs ?? 15 * SECOND_US) : CONTAINER_REFRESH_US,
+    isOpen: of('exposedbydefault') !== 'false',
+    network: of('network'),
+  } as const;
+}
+
 /** Options; a text is the flag that is not simulated. */
 export function optionsOf(
   args: readonly string[],
@@ -113,19 +132,10 @@ export function optionsOf(
   }
   if (ignored[0] && !isLenient) return ignored[0];
   const pingEntry = flags.get('ping.entrypoint')?.toLowerCase() ?? 'traefik';
-  const isSwarm = has('providers.swarm') || isOn('providers.docker.swarmmode');
-  const of = (option: string) =>
-    flags.get(`providers.docker.${option}`) ?? flags.get(`providers.swarm.${option}`);
-  const providerName = traefikProvider({ version, isSwarm });
-  const providers = [...flags.keys()].flatMap((name) => /^providers\.(\w+)/.exec(name)?.[1] ?? []);
-  const pollUs =
-    durationOf(of('refreshseconds') ?? of('swarmmoderefreshseconds')) ?? 15 * SECOND_US;
   return {
     version,
     major: traefikMajor(version),
     apiVersion: pinnedClientOf('library/traefik', version)?.api ?? env['DOCKER_API_VERSION'],
-    providerName,
-    otherProviders: [...new Set(providers)].filter((name) => name !== providerName),
     logsJson: flags.get('log.format') === 'json',
     logLevel: flags.get('log.level')?.toUpperCase() ?? 'ERROR',
     entries: entries.length > 0 ? entries : [{ name: 'http', port: 80 }],
@@ -134,13 +144,10 @@ export function optionsOf(
       isOn('ping') || has('ping.')
         ? (entries.find(({ name }) => name === pingEntry)?.port ?? API_PORT)
         : undefined,
-    refreshUs: isSwarm ? pollUs : CONTAINER_REFRESH_US,
     ignored: isLenient
       ? ignored.filter((flag) => !/\.http\.(tls$|redirections)/.test(flag))
       : undefined,
     hasAccessLog: isOn('accesslog'),
-    provider: isSwarm ? 'swarm' : has('providers.docker') ? 'containers' : undefined,
-    isOpen: of('exposedbydefault') !== 'false',
-    network: of('network'),
+    ...providerOptions(flags, version),
   };
 }

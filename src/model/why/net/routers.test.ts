@@ -76,6 +76,6 @@ whyCases([
       `for i in 1 2 3 4; do curl -f -m ${seconds} -H "Host: shop.test" 127.0.0.1 || break; done`,
     ],
     kinds: ['route-ambiguous' as const],
-    cures: 'traefik.swarm.network=shop_default',
+    says: 'traefik.swarm.network=shop_default',
   })),
 ]);

@@ -2,13 +2,12 @@
 import type { RequestOutcome, RouteRefusal } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import type { NodeCommand } from '../chain';
-import { cause, probedBy, type Finding } from '../finding';
+import { cause, type Finding } from '../finding';
 import { optionFix } from '../host/fixes';
 import { messageOf, siteOf } from '../host/site';
 import type { Inquiry } from '../inquiry';
-import { projectOf } from '../recreate';
 import { updateFix } from '../swarm/placement';
-import { about, peerOf, peersOf, serviceOf, type Peer, type Request } from './peers';
+import { about, peerOf, serviceOf, type Peer, type Request } from './peers';
 import type { NetFact } from './words';
 
 /** How long Traefik waits for a server to accept a connection. */
@@ -47,7 +46,7 @@ export async function ambiguousNetwork(
   request: Request,
   outcome: RequestOutcome,
 ): Promise<Finding | undefined> {
-  const { q, dial, at, probe } = request;
+  const { q, dial, at } = request;
   for (const node of q.nodes) {
     const entry = (await q.evidenceOf(node, 'route-ambiguous')).findLast(
       (each) =>
@@ -57,18 +56,8 @@ export async function ambiguousNetwork(
           (each.container === dial.container && each.fact.address === dial.address)),
     );
     const proxy = entry && (await peerOf(q, node, entry.container, at));
-    if (!entry || !proxy) continue;
-    const { workload, label } = entry.fact;
-    const service = q.model.services.find(({ name }) => name === workload);
-    const server = (await peersOf(request, node)).find((peer) => {
-      const project = projectOf(peer);
-      return workload === (project ? `${project.service}-${project.name}` : peer.name);
-    });
-    const site = server && { ...siteOf(q, server, 'main'), probe: probe.command };
-    const fixes = service
-      ? updateFix(q, service, '--label-add', label)
-      : site && (await optionFix(site, { add: [['--label', label]] }, 'labels', [label]));
-    return probedBy(probe, cause(about(proxy, 'networks', entry.fact), fixes));
+    // There is no fix to try, because a trial can succeed by luck.
+    if (entry && proxy) return cause(about(proxy, 'networks', entry.fact));
   }
   return undefined;
 }
