@@ -78,11 +78,19 @@ test('going on call draws an incident that its seed opens again', async ({ page 
 
 test('real nodes are cleared only with consent, and the setup stays folded', async ({ page }) => {
   const heard = await mockBackend(page, 1);
+  await page.route('/reset?*', (route) => {
+    if (route.request().method() === 'POST') heard.push('reset');
+    return route.fulfill({ json: { isNeeded: !heard.includes('reset') } });
+  });
   await openPage(page, '/?nodes=1&lab=36-rollback-failed');
   const request = page.locator('.guide-body [role="alert"]');
-  await expect(request).toContainText('deletes');
-  await expect(request.getByText('docker secret rm')).toBeHidden();
+  await expect(page.getByText('Clearing deletes everything')).toBeVisible();
+  await expect(request).toBeHidden();
   expect(heard).toEqual([]);
-  await request.getByRole('button', { name: 'Clear the nodes and set up' }).click();
-  await expect.poll(() => heard.join()).toMatch(/swarm leave.*swarm init.*secret rm/s);
+  await page.getByRole('button', { name: 'Clear the nodes' }).click();
+  await expect(request).toContainText('breaks something');
+  await expect(request.getByText('docker secret rm')).toBeHidden();
+  expect(heard).toEqual(['reset']);
+  await request.getByRole('button', { name: 'Allow setup' }).click();
+  await expect.poll(() => heard.join()).toMatch(/swarm init.*secret rm/s);
 });

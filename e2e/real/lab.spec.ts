@@ -5,7 +5,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { openPage, type } from '../helpers/terminal';
 import { joinLink } from './address';
-import { play, playSequel } from './play';
+import { clearNodes, play, playSequel } from './play';
 import { openView } from '../helpers/views';
 import { chooseHelp, chooseOnTimeline } from '../helpers/menu';
 
@@ -37,9 +37,11 @@ test('the stack lab on real engines', async ({ page }) => {
 });
 
 test('two incidents in a row on the same real nodes', async ({ page }) => {
-  for (const lab of ['41-requests-hang&variation=6', '39-one-node-missing&variation=2']) {
+  const labs = ['41-requests-hang&variation=6', '39-one-node-missing&variation=2'];
+  for (const lab of labs) {
     await openPage(page, `${joinLink()}&lab=${lab}`);
-    await page.getByRole('button', { name: 'Clear the nodes and set up' }).click();
+    if (lab !== labs[0]) await clearNodes(page);
+    await page.getByRole('button', { name: 'Allow setup' }).click();
     await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible({
       timeout: 300_000,
     });
@@ -56,7 +58,7 @@ test('a returning member gets the same cluster', async ({ page }) => {
     page,
     'node1',
     'echo here >/root/mark; docker version -f {{.Server.Version}}',
-    '20.10',
+    /\n\d+\.\d+\.\d+/,
   );
   await page.reload();
   await type(page, 'node1', 'cat /root/mark', /\nhere\n/);

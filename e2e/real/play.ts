@@ -29,6 +29,13 @@ export async function play(page: Page, id: string): Promise<void> {
   await expect(heading('Lab finished')).toBeVisible();
 }
 
+/** Accepts the guide's offer of clean nodes, and waits for the page to come back with them. */
+export async function clearNodes(page: Page): Promise<void> {
+  const reloaded = page.waitForEvent('load', { timeout: STEP_MS });
+  await page.getByRole('button', { name: 'Clear the nodes' }).click();
+  await reloaded;
+}
+
 /** Continues from the end of a lab into its sequel, on the same nodes, and plays it. */
 export async function playSequel(page: Page, id: string): Promise<void> {
   await page.locator('.guide-on').click();

@@ -72,5 +72,8 @@ export const PLACEHOLDER_PATH = '/usr/local/bin/placeholder';
 /** The label that marks a container with a running placeholder. Only the page sees it, not the Engine API. */
 export const PLACEHOLDER_LABEL = 'drydock.placeholder';
 
+/** Marks the containers that a lab's check runs on real nodes. The page doesn't show them. */
+export const CHECK_LABEL = 'drydock.check';
+
 /** A query parameter that makes a pull fail instead of getting a placeholder, so Compose builds the image. */
 export const BUILDABLE = 'drydock-buildable';

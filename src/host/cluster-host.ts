@@ -216,6 +216,7 @@ export interface SeekHandlers {
 }
 
 export interface TerminalHandlers {
+  readonly purpose?: 'check' | 'setup';
   /**
    * Receives terminal output. A slow terminal can return a promise that resolves when it has finished
    * drawing; the cluster waits for it.

@@ -12,7 +12,7 @@ export * from './cluster-host';
 export { readContentPolicy } from './content-policy';
 export type { SimulatedHost } from './sim-host';
 export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './messages';
-export type { FromCluster, RawUpdate, ToCluster } from './messages';
+export type { FromCluster, RawUpdate, TerminalPurpose, ToCluster } from './messages';
 export { machinesOf, onTodaysMachines } from './machines';
 export * from './fork-data';
 export type * from './sandbox-data';

@@ -201,7 +201,9 @@ export class MessageHost implements SimulatedHost {
     const known = this.unopened.get(terminal);
     this.unopened.delete(terminal);
     if (known) queueMicrotask(() => handlers.rewound?.(known.text, known.state, known.size));
-    this.post({ kind: known ? 'terminal-resize' : 'terminal-open', node, terminal, cols, rows });
+    const { purpose } = handlers;
+    const kind = known ? 'terminal-resize' : 'terminal-open';
+    this.post({ kind, node, terminal, cols, rows, ...(purpose && { purpose }) });
     return {
       write: (data) => this.post({ kind: 'terminal-data', node, terminal, data }),
       resize: (width, height) =>

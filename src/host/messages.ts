@@ -29,6 +29,9 @@ import type { TerminalText } from './terminal-log';
  */
 export const MESSAGES = 2;
 
+/** In real mode, the guide runs a lab's scripts in hidden shells. What they run isn't the user's doing. */
+export type TerminalPurpose = 'check' | 'setup';
+
 /** From the page to the cluster. */
 export type ToCluster =
   | {
@@ -37,6 +40,7 @@ export type ToCluster =
       readonly terminal: string;
       readonly cols: number;
       readonly rows: number;
+      readonly purpose?: TerminalPurpose | undefined;
     }
   | {
       readonly kind: 'terminal-data';

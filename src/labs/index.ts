@@ -1,7 +1,6 @@
 export * from './answers';
 export * from './cards';
 export * from './catalog';
-export * from './clear-nodes';
 export * from './editions';
 export type { GoalObject, HostGoal } from './goal-objects';
 export { goalObjects } from './unmet-goals';

@@ -158,6 +158,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/model/stack/index.ts',
   'src/model/stack/paths.ts',
   'src/model/story/index.ts',
+  'src/model/host/image-archive.ts',
   'src/model/host/index.ts',
   'src/model/messages/words.ts',
   'src/model/puzzles/index.ts',

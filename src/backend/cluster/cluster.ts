@@ -155,6 +155,9 @@ export class ManagedCluster {
   private lastNumber = 0;
   /** The number of changes to the cluster's nodes that are in progress. */
   private changing = 0;
+  /** A cluster that was resumed counts as used. */
+  private isUsed = true;
+  private resetting: Promise<void> | undefined;
   /** Called when the data needed to resume the cluster (its `ClusterRecord`) changes. */
   onChange: (() => void) | undefined;
 
@@ -177,6 +180,7 @@ export class ManagedCluster {
 
   static async create(plan: ClusterPlan, driver: Driver, nodes: number): Promise<ManagedCluster> {
     const managed = new ManagedCluster(plan, driver, await driver.openLan(plan.id));
+    managed.isUsed = false;
     const machines = Array.from({ length: nodes }, () => managed.add());
     const parts = [managed.hub.become('up'), managed.startHttpServer(), ...machines];
     // Wait for all startup tasks even if one fails, so that cleanup doesn't run while something is still
@@ -394,6 +398,31 @@ export class ManagedCluster {
     this.chaos.forget(name);
     this.version++;
     await this.change(() => member.machine.destroy());
+  }
+
+  noteUse(): void {
+    this.isUsed = true;
+  }
+
+  needsReset(nodes: number): boolean {
+    return this.isUsed || this.members.length < Math.min(nodes, this.plan.nodesMax);
+  }
+
+  /** Replaces all nodes with new ones, and ends all faults. The registry keeps its images. */
+  reset(nodes: number): Promise<void> {
+    this.resetting ??= this.change(async () => {
+      this.traffic.stop();
+      this.traffic.plan = undefined;
+      await Promise.all(this.nodes.map(({ name }) => this.remove(name)));
+      await Promise.all([this.breakLinks(), this.turnHub('up')]);
+      this.lastNumber = 0;
+      const count = Math.min(nodes, this.plan.nodesMax);
+      const added = Array.from({ length: count }, () => this.add());
+      await Promise.allSettled(added);
+      await Promise.all(added);
+      this.isUsed = false;
+    }).finally(() => (this.resetting = undefined));
+    return this.resetting;
   }
 
   /** Runs one chaos command. Resolves once it has been applied. */

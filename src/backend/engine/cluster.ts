@@ -65,6 +65,12 @@ export interface RealCluster {
   requests?(): RequestReport | undefined;
   add(): Promise<string>;
   remove(name: string): Promise<void>;
+  /** Records that someone may have changed a node. */
+  noteUse?(): void;
+  /** Whether the nodes have been used, or are fewer than a lab needs. */
+  needsReset?(nodes: number): boolean;
+  /** Replaces all nodes with new ones. An attached swarm can't be reset. */
+  reset?(nodes: number): Promise<void>;
   /** The `chaos` subcommands that don't work on this cluster, with the reasons. */
   readonly refuses: Refusals;
   /** Runs one chaos command. Resolves once it has been applied. */

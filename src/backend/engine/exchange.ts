@@ -10,7 +10,7 @@ import { encodeUtf8 } from '../../lib/base';
 import type { ApiExchange, ApiHandlers } from '../../host';
 import { messageOf } from '../faults';
 
-const ANSWER_MAX_BYTES = 256 << 20;
+export const ANSWER_MAX_BYTES = 256 << 20;
 /** Headers from the browser side that aren't forwarded to the engine. */
 const DROPPED = ['host', 'connection', 'content-length', 'transfer-encoding', 'trailer', 'expect'];
 
@@ -19,10 +19,27 @@ export function plain(bytes: Buffer): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
+export function json(status: number, value: unknown): LookAnswer {
+  const headers = { 'Content-Type': 'application/json' };
+  return { status, headers, body: encodeUtf8(JSON.stringify(value)) };
+}
+
 /** An engine's response to a malformed request. */
-export function badRequest(thrown: unknown): LookAnswer {
-  const body = encodeUtf8(JSON.stringify({ message: messageOf(thrown) }));
-  return { status: 400, headers: { 'Content-Type': 'application/json' }, body };
+export const badRequest = (thrown: unknown): LookAnswer =>
+  json(400, { message: messageOf(thrown) });
+
+export function get(socketPath: string, path: string, timeoutMs: number): Promise<LookAnswer> {
+  return ask(socketPath, { method: 'GET', path, headers: {}, body: new Uint8Array() }, timeoutMs);
+}
+
+/** Undefined if the engine refuses the query, or doesn't respond in time. */
+export async function getJson<T>(
+  socketPath: string,
+  path: string,
+  timeoutMs = 8000,
+): Promise<T | undefined> {
+  const { status, body } = await get(socketPath, path, timeoutMs);
+  return status === 200 ? (JSON.parse(Buffer.from(body).toString()) as T) : undefined;
 }
 
 /**

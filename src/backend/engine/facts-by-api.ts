@@ -3,16 +3,15 @@
  * run programs. `docker top`, `docker stats` and `docker inspect` report most of what the kernel would.
  * Anything they omit is 0 or empty.
  */
-import {
-  jsonRequest,
-  type ContainerXray,
-  type MountPoint,
-  type NamespaceIds,
-  type XrayInterface,
-  type XrayMount,
-  type XrayProcess,
+import type {
+  ContainerXray,
+  MountPoint,
+  NamespaceIds,
+  XrayInterface,
+  XrayMount,
+  XrayProcess,
 } from '../../api';
-import { ask } from './exchange';
+import { getJson } from './exchange';
 
 /** The fields used from `GET /containers/X/json`. */
 export interface Inspected {
@@ -45,7 +44,6 @@ interface Top {
   readonly Processes: readonly (readonly string[])[];
 }
 
-const ANSWER_MS = 8000;
 /** Columns for `ps`; the last one may contain spaces. */
 const COLUMNS = 'pid,ppid,uid,stat,rss,time,pidns,mntns,netns,utsns,ipcns,userns,args';
 /** The columns that BusyBox's ps also supports, as on Alpine. */
@@ -61,18 +59,13 @@ export async function factsByApi(socket: string, container: Inspected): Promise<
   const { Id, State } = container;
   if (State.Pid === 0) return factsOf(container, undefined, undefined, at);
   const topWith = (flags: string) =>
-    get<Top>(socket, `/containers/${Id}/top?ps_args=${encodeURIComponent(flags)}`);
+    getJson<Top>(socket, `/containers/${Id}/top?ps_args=${encodeURIComponent(flags)}`);
   const [top, stats, info] = await Promise.all([
     topWith(`-o ${COLUMNS}`).then((all) => all ?? topWith(`-o ${FEW_COLUMNS}`)),
-    get<Stats>(socket, `/containers/${Id}/stats?stream=0&one-shot=1`),
-    get<{ CgroupDriver?: string }>(socket, '/info'),
+    getJson<Stats>(socket, `/containers/${Id}/stats?stream=0&one-shot=1`),
+    getJson<{ CgroupDriver?: string }>(socket, '/info'),
   ]);
   return factsOf(container, top, stats, at, info?.CgroupDriver);
-}
-
-async function get<T>(socket: string, path: string): Promise<T | undefined> {
-  const { status, body } = await ask(socket, jsonRequest('GET', path), ANSWER_MS);
-  return status === 200 ? (JSON.parse(Buffer.from(body).toString()) as T) : undefined;
 }
 
 export function factsOf(

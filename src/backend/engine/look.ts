@@ -9,12 +9,15 @@ import {
   type FolderEntry,
   type LookAnswer,
 } from '../../api';
-import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import { decodeUtf8 } from '../../lib/base';
 import { askAnyEngine } from './api-version';
 import { READ_FACTS, containerFacts } from './container-facts';
 import type { RealMachine } from './cluster';
-import { ask, plain } from './exchange';
+import { ask, json, plain } from './exchange';
 import { factsByApi, type Inspected } from './facts-by-api';
+import { lookAtImage } from './image-listings';
+import { lookAtPlacement } from './placement';
+import { lookAtSandboxes } from './sandboxes';
 
 const ANSWER_MS = 60_000;
 const FILE_MAX_BYTES = 4 << 20;
@@ -41,8 +44,12 @@ export async function lookAt(
   }
   const call = new ApiCall(request, { head: () => {}, data: () => {}, end: () => {} });
   if (call.path === '/xray/files') return readFile(machine, call.query.get('path') ?? '/');
-  const container = /^\/xray\/containers\/([\w.-]+)$/.exec(call.path)?.[1];
-  if (container !== undefined) return lookAtContainer(machine, container);
+  if (call.path === '/xray/sandboxes') return lookAtSandboxes(machine);
+  const [, kind, name = ''] = /^\/xray\/(\w+)\/([\w.:-]+)$/.exec(call.path) ?? [];
+  if (kind === 'containers') return lookAtContainer(machine, name);
+  if (kind === 'tasks') return lookAtPlacement(machine.socket, name);
+  if (kind === 'images')
+    return lookAtImage(machine.socket, name, call.query.get('layer'), call.query.get('path'));
   if (call.path.startsWith('/xray/')) return json(404, { message: 'not available in real mode' });
   return askAnyEngine(machine.socket, request, ANSWER_MS);
 }
@@ -79,11 +86,6 @@ function entriesOf(text: string): FolderEntry[] {
     if (name.length === 0) return [];
     return [{ name: name.join('/'), type: TYPES[type] ?? 'other', size: Number(size) }];
   });
-}
-
-function json(status: number, value: unknown): LookAnswer {
-  const headers = { 'Content-Type': 'application/json' };
-  return { status, headers, body: encodeUtf8(JSON.stringify(value)) };
 }
 
 /** Creates or replaces a file as the node's root user, including its parent folders. */

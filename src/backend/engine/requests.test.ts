@@ -4,11 +4,14 @@ import { RequestFinder } from './requests';
 
 const WEB = {
   Id: 'c0ffee',
+  Names: ['/web'],
+  Labels: {},
   Ports: [{ PrivatePort: 80, PublicPort: 8080, Type: 'tcp' }],
   NetworkSettings: { Networks: { bridge: { IPAddress: '172.17.0.2', Gateway: '172.17.0.1' } } },
 };
 const TASK = {
   Id: 'beef',
+  Names: ['/nginx1.1'],
   Ports: [],
   State: 'running',
   Labels: { 'com.docker.swarm.service.name': 'nginx1' },
@@ -68,6 +71,13 @@ it('follows a request from another node to the container', () => {
 it("merges docker-proxy's two connections into one request", () => {
   const way = ['node1 connect', 'node1 published-port', 'node1 accept', 'node1 answer'];
   expect(told(['', ''], [PROXIED, ''])).toEqual(way);
+});
+
+it("doesn't take docker-proxy's handshake for the container's answer", () => {
+  const toProxy = (state: string) => `${PROXIED.split('\n')[0]!.replace('TIME_WAIT', state)}\n`;
+  const way = ['node1 connect', 'node1 published-port', 'node1 refused'];
+  expect(told(['', ''], [toProxy('CLOSE'), ''])).toEqual(way);
+  expect(told(['', ''], [toProxy('ESTABLISHED'), ''])).toEqual([]);
 });
 
 it('reports an unanswered request once it is clear that no reply is coming', () => {

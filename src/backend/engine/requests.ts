@@ -6,6 +6,7 @@
 import type { ContainerSummary, HopRecord, HopStep, NodeScreen } from '../../api';
 import { BRIDGE_ADDRESS } from '../cluster/lan';
 import type { ConnectionTables } from './cluster';
+import { shortNameOf } from './screen';
 
 /** One TCP connection as a node's kernel saw it. */
 export interface Tracked {
@@ -22,6 +23,7 @@ export interface Tracked {
   readonly seenFrom: string;
   readonly seenPort: number;
   readonly answered: boolean;
+  readonly isOpen: boolean;
 }
 
 export interface FoundHop {
@@ -56,6 +58,7 @@ export function readConnections(table: string): Tracked[] {
         seenFrom: seenFrom!,
         seenPort: Number(seenPort),
         answered: !between!.includes('UNREPLIED'),
+        isOpen: line.includes(' ESTABLISHED '),
       },
     ];
   });
@@ -153,7 +156,13 @@ class Way {
       const way = isLed
         ? ({ by: 'iptables', port, to: answeredBy, toPort: answeredPort } as const)
         : ({ by: 'docker-proxy', port, to: '', toPort: inside } as const);
-      return this.hopsFor([{ step: 'published-port', ...way }], served, addressOf(served), inside);
+      const published = { step: 'published-port', ...way } as const;
+      const address = addressOf(served);
+      if (isLed || this.reaches(served, inside))
+        return this.hopsFor([published], served, address, inside);
+      // docker-proxy accepts before it connects to the container, and the kernel forgets a refused connection.
+      const refused = { step: 'refused', why: 'no-listener', to: address, port: inside } as const;
+      return this.connection.isOpen ? [] : this.hopsFor([published, refused], undefined, '', 0);
     }
     if (!isLed) return [];
     return this.throughMesh();
@@ -195,13 +204,27 @@ class Way {
     const hop = (step: HopStep, node = this.screen.name): FoundHop => {
       return { node, asker: asker.name, record: { kind: 'hop', flow, ...step } };
     };
-    const taken = { in: '', to: takenAt, port: takenPort, from: '' };
+    const taken = container && {
+      in: shortNameOf(container),
+      container: container.Id,
+      to: takenAt,
+      port: takenPort,
+      from: '',
+    };
+    const isRefused = steps.at(-1)?.step === 'refused';
     return [
       hop({ step: 'connect', in: '', program: '', to: target, port }, asker.name),
       ...steps.map((step) => hop(step)),
-      ...(container ? [hop({ step: 'accept', ...taken, container: container.Id }, takenOn)] : []),
-      hop({ step: 'answer', in: from, to, port }, asker.name),
+      ...(taken ? [hop({ step: 'accept', ...taken }, takenOn)] : []),
+      ...(isRefused ? [] : [hop({ step: 'answer', in: from, to, port }, asker.name)]),
     ];
+  }
+
+  /** Whether the container has just answered a connection to this port. */
+  private reaches({ Id }: ContainerSummary, port: number): boolean {
+    return this.fresh.some(
+      (other) => other.answered && other.port === port && this.containerAt(other.to)?.Id === Id,
+    );
   }
 
   private containerAt(address: string): ContainerSummary | undefined {

@@ -4,6 +4,7 @@
  * the Raft log and its indexes, is empty or absent.
  */
 import type {
+  ContainerSummary,
   GossipScreen,
   Network,
   NetworkResource,
@@ -57,6 +58,10 @@ export function screenOf(known: Known): NodeScreen {
     gossip: isMember && gossip ? { members: gossip } : undefined,
   };
 }
+
+/** A container's name as the simulator reports it, which for a task lacks the task's ID. */
+export const shortNameOf = ({ Names, Labels }: ContainerSummary): string =>
+  Names[0]!.slice(1).replace(`.${Labels['com.docker.swarm.task.id']}`, '');
 
 /** Converts a network from the Engine API to the form in which a manager stores it. */
 export function swarmNetworkOf(network: NetworkResource): Network {

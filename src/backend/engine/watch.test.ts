@@ -1,7 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { CHECK_LABEL } from '../../api';
 import { EngineWatch } from './watch';
 
 const MESSAGES = [
@@ -35,5 +37,36 @@ test.runIf(process.platform === 'linux')(
     watch.start();
     await vi.waitUntil(() => watch.raft?.term === 48, 20_000);
     expect([...roles]).toEqual(['follower']);
+  },
+);
+
+test.runIf(process.platform === 'linux')(
+  "a booting node shows neither its containers from before, nor later those of a lab's check",
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'drydock-watch-'));
+    const socket = join(folder, 'api.sock');
+    const answers: Record<string, unknown> = {
+      '/info': { Swarm: { NodeID: '' } },
+      '/containers/json?all=1': [
+        { Id: 'web', Labels: {} },
+        { Id: 'check', Labels: { [CHECK_LABEL]: '1' } },
+      ],
+    };
+    const engine = createServer(({ url }, answer) =>
+      answer.end(JSON.stringify(answers[url!] ?? [])),
+    );
+    await new Promise<void>((resolve) => engine.listen(socket, resolve));
+    onTestFinished(() => {
+      engine.close();
+      rmSync(folder, { recursive: true, force: true });
+    });
+    const plan = { name: 'node1', address: '' };
+    const watch = new EngineWatch({ plan, power: 'on', socket }, () => undefined);
+    const shown = () => watch.screen(new Map()).containers.map(({ Id }) => Id);
+    watch.start();
+    await vi.waitUntil(() => shown().length > 0, 20_000);
+    expect(shown()).toEqual(['web']);
+    watch.stop();
+    expect(shown()).toEqual([]);
   },
 );

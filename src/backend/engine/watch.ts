@@ -6,10 +6,10 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { request, type ClientRequest } from 'node:http';
 import { createInterface } from 'node:readline';
-import { jsonRequest, type NodeScreen, type SystemInfo } from '../../api';
+import { CHECK_LABEL, type NodeScreen, type SystemInfo } from '../../api';
 import { logFault } from '../faults';
 import { DETACHED, endProgram } from '../cluster/command';
-import { ask } from './exchange';
+import { getJson } from './exchange';
 import { membersOf, readGossipLine, type GossipState } from './gossip-log';
 import { readRaftLine, type RaftState } from './raft-log';
 import { NO_ANSWERS, screenOf, swarmNetworkOf, type Answers, type Cluster } from './screen';
@@ -63,6 +63,8 @@ export class EngineWatch {
   private events: ClientRequest | undefined;
   private log: ChildProcess | undefined;
   private running = false;
+  /** Whether the containers have been listed since the engine started. */
+  private hasListed = false;
 
   /**
    * `changed` is called whenever a change in the engine's state is detected, and `taskChanged` as soon as
@@ -100,8 +102,8 @@ export class EngineWatch {
     this.running = true;
     // The last node list may still name this node as the leader.
     this.answers = NO_ANSWERS;
-    this.raft = undefined;
-    this.gossip = new Map();
+    this.hasListed = false;
+    this.forgetSwarm();
     this.follow();
     this.listen();
     this.askSoon(0);
@@ -117,9 +119,18 @@ export class EngineWatch {
 
   screen(raftIds: ReadonlyMap<string, string>): NodeScreen {
     const { plan, power } = this.machine;
-    const { answers, raft } = this;
+    const { raft } = this;
+    // A node that boots has power before its engine responds. Its containers from before are no longer running.
+    const answers = this.running && this.hasListed ? this.answers : NO_ANSWERS;
     const gossip = this.gossip.size > 0 ? membersOf(this.gossip, Date.now()) : undefined;
     return screenOf({ ...plan, power, answers, raft, raftIds, gossip });
+  }
+
+  private forgetSwarm(): void {
+    const { cluster: _cluster, ...rest } = this.answers;
+    this.answers = rest;
+    this.raft = undefined;
+    this.gossip = new Map();
   }
 
   private askSoon(delayMs: number): void {
@@ -141,6 +152,8 @@ export class EngineWatch {
     try {
       const found = await this.askDue(lane);
       if (!this.running) return;
+      if (this.nodeId !== '' && found.info?.Swarm.LocalNodeState === 'inactive') this.forgetSwarm();
+      this.hasListed ||= found.containers !== undefined;
       this.answers = { ...this.answers, ...found };
       this.changed();
     } catch (error) {
@@ -173,7 +186,8 @@ export class EngineWatch {
       this.get<Answers['containers']>('/containers/json?all=1'),
       this.get<Answers['images']>('/images/json'),
     ]);
-    return { ...(containers ? { containers } : {}), ...(images ? { images } : {}) };
+    const shown = containers?.filter(({ Labels }) => !Labels?.[CHECK_LABEL]);
+    return { ...(shown ? { containers: shown } : {}), ...(images ? { images } : {}) };
   }
 
   private async askSwarm(): Promise<Partial<Answers>> {
@@ -211,10 +225,8 @@ export class EngineWatch {
     };
   }
 
-  private async get<T>(path: string): Promise<T | undefined> {
-    const call = jsonRequest('GET', encodeURI(path));
-    const { status, body } = await ask(this.machine.socket, call, ANSWER_MS);
-    return status === 200 ? (JSON.parse(Buffer.from(body).toString()) as T) : undefined;
+  private get<T>(path: string): Promise<T | undefined> {
+    return getJson(this.machine.socket, encodeURI(path), ANSWER_MS);
   }
 
   /** Any event triggers a new poll. */

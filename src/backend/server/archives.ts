@@ -25,7 +25,9 @@ export function serveArchives(server: FastifyInstance, { access, clusters, optio
       return reply.code(403).send({ message: 'open your join link first' });
     if (headers['content-type'] !== TAR)
       return reply.code(415).send({ message: `Content-Type must be ${TAR}` });
-    const machine = (await clusters.visit(ownerFor(member, query)))?.machine(params.node);
+    const cluster = await clusters.visit(ownerFor(member, query));
+    const machine = cluster?.machine(params.node);
+    cluster?.noteUse?.();
     const answer = machine?.power === 'on' && (await load(machine.socket, request.raw));
     if (!answer) return reply.code(502).send({ message: 'the node is not responding' });
     return reply.code(answer.statusCode!).type('application/json').send(answer);

@@ -20,6 +20,7 @@ import { keepAlive, partWithAll } from './heartbeat';
 import { metricsOf } from './metrics';
 import { turnAway } from './notice-page';
 import { PageLink } from './page-link';
+import { serveReset } from './reset';
 import { WebSites } from './web-sites';
 
 export interface HttpSetup {
@@ -70,6 +71,7 @@ export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance
   ).serve(server);
   serveFiles(server, setup);
   serveArchives(server, setup);
+  serveReset(server, setup);
   serveClass(server, setup);
   serveState(server, setup);
   await server.listen({ port, host: listen });

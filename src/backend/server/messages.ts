@@ -20,6 +20,7 @@ const toCluster = z.discriminatedUnion('kind', [
     terminal: name,
     cols: size,
     rows: size,
+    purpose: z.enum(['check', 'setup']).optional(),
   }),
   z.object({ kind: z.literal('terminal-data'), node: name, terminal: name, data: z.string() }),
   z.object({

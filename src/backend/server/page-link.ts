@@ -13,21 +13,21 @@ import {
   type FromBackend,
   type FromCluster,
   type LoggedInput,
+  type TerminalPurpose,
   type ToCluster,
-  type XrayEvent,
 } from '../../host';
 import { CommandLog } from '../../sim/loop';
 import { openAtAnyEngine } from '../engine/api-version';
 import type { RealCluster } from '../engine/cluster';
 import { badRequest } from '../engine/exchange';
 import { lookAt, writeFile } from '../engine/look';
-import { RequestFinder } from '../engine/requests';
 import { TaskEvents } from '../engine/task-events';
 import { logFault, logged, messageOf } from '../faults';
 import { endProgram } from '../cluster/command';
 import { relativeTo } from '../traffic/traffic';
 import { readArguments, readMessage, type Subject, type Unreadable } from './messages';
 import { NO_TRAFFIC, PacketFlights } from './packet-flights';
+import { RequestWatch } from './request-watch';
 import { ShellMarks } from './shell-marks';
 
 /** The session interface that a page needs. */
@@ -53,10 +53,6 @@ const TERMINALS_MAX = 40;
 const EXCHANGES_MAX = 200;
 /** The interval at which packet counters are read and nodes are polled for new network requests. */
 const PACKETS_MS = 1000;
-/**
- * The time to keep polling for network requests after someone types. Each poll runs a program on every node.
- */
-const REQUESTS_US = 15_000_000;
 
 export class PageLink {
   private cluster: RealCluster | undefined;
@@ -83,15 +79,14 @@ export class PageLink {
   private isStarted = false;
   private readonly packets = new PacketFlights();
   private seen: ReturnType<PacketFlights['since']> | undefined;
-  private readonly requests = new RequestFinder();
-  private hops: XrayEvent[] = [];
+  private readonly requests = new RequestWatch(this.commands, () => this.cluster!.screens());
   private readonly tasks = new TaskEvents();
   /** The results of `chaos traffic` that the page already has. */
   private report: RequestReport | undefined;
   /** The time at which the page's clock showed zero, in microseconds since the Unix epoch. */
   private origin: number | undefined;
-  /** The last press of Enter on each node. HTTP requests from that node are attributed to it. */
-  private readonly returns = new Map<string, LoggedInput>();
+  /** The shells in which the guide runs its scripts. */
+  private readonly purposes = new Map<string, TerminalPurpose>();
 
   constructor(
     private readonly socket: PageSocket,
@@ -176,7 +171,7 @@ export class PageLink {
       this.cluster = cluster;
       this.timer = setInterval(() => this.update(), UPDATE_MS);
       this.lookAtPackets(cluster).catch(logged('packets'));
-      this.lookAtRequests(cluster).catch(logged('requests'));
+      this.pollRequestsIn(0);
       for (const message of this.early.splice(0)) this.attempt(message);
       return this.cluster.refuses;
     }
@@ -210,6 +205,7 @@ export class PageLink {
       }
       case 'writeFile': {
         const [node, path, data, mode] = readArguments('writeFile', args);
+        cluster.noteUse?.();
         return writeFile(cluster.machine(node), path, data, mode);
       }
       default:
@@ -259,6 +255,7 @@ export class PageLink {
     terminal,
     cols,
     rows,
+    purpose,
   }: ToCluster & { kind: 'terminal-open' }): void {
     if (this.terminals.has(terminal)) throw new Error('this terminal is already open');
     const machine = this.cluster?.machine(node);
@@ -270,7 +267,8 @@ export class PageLink {
     });
     const shell = machine.openTerminal(cols, rows, way?.variable);
     this.terminals.set(terminal, shell);
-    if (way) this.marks.set(terminal, this.marksOf(node, way.variable));
+    if (purpose) this.purposes.set(terminal, purpose);
+    if (way) this.marks.set(terminal, this.marksOf(node, way.variable, purpose));
     shell.onData((output) => {
       const data = this.marks.get(terminal)?.take(output) ?? output;
       if (data === '') return;
@@ -281,17 +279,25 @@ export class PageLink {
     shell.onExit(() => {
       this.terminals.delete(terminal);
       this.marks.delete(terminal);
+      this.purposes.delete(terminal);
       this.flowControl.forget(terminal);
       way?.leave();
       closed();
     });
   }
 
-  private marksOf(node: string, variable: string): ShellMarks {
+  private marksOf(node: string, variable: string, purpose?: TerminalPurpose): ShellMarks {
     return new ShellMarks(variable.slice(-12), (id, pid, event) => {
       this.hasMarks = true;
-      this.commands.add(id, { at: this.session.ageMs() * 1000, node, pid, event });
+      if (purpose) return;
+      const at = this.nowUs();
+      this.commands.add(id, { at, node, pid, event });
+      if (this.requests.noteEvent(node, id, at, event) && this.requestTimer) this.pollRequestsIn(0);
     });
+  }
+
+  private nowUs(): number {
+    return this.session.ageMs() * 1000;
   }
 
   private resize({ terminal, cols, rows }: ToCluster & { kind: 'terminal-resize' }): void {
@@ -330,17 +336,31 @@ export class PageLink {
   }
 
   private noteKeys({ node, terminal, data }: ToCluster & { kind: 'terminal-data' }): void {
+    const purpose = this.purposes.get(terminal);
+    if (purpose === 'check') return this.requests.noteCheck(node, this.nowUs());
+    if (purpose === 'setup') return this.noteSetup(node, data);
     this.note(node, data.includes('\r') ? 'return' : 'keys', `type ${JSON.stringify(data)}`);
     const marks = this.marks.get(terminal);
     if (marks && data.includes('\r')) marks.input = this.lastInput;
   }
 
+  /** A setup isn't the user's command, but its trace keeps its effects out of the stories of earlier ones. */
+  private noteSetup(node: string, data: string): void {
+    const [id, place] = [++this.lastInput, { at: this.nowUs(), node, pid: 0 }];
+    this.commands.add(id, { ...place, event: { kind: 'line', text: '', isExec: true } });
+    this.commands.add(id, { ...place, event: { kind: 'attempt' } });
+    this.commands.add(id, { ...place, event: { kind: 'line-end', status: 0, error: '' } });
+    this.cluster!.noteUse?.();
+    this.session.touch(`type ${JSON.stringify(data)}`);
+  }
+
   /** Records a user action for the page's timeline. */
   private note(node: string, kind: LoggedInput['kind'], label: string): void {
-    const at = this.session.ageMs() * 1000;
+    const at = this.nowUs();
     const input = { id: ++this.lastInput, at, kind, node, label };
     this.inputs.push(input);
-    if (kind === 'return') this.returns.set(node, input);
+    if (kind === 'return') this.requests.noteReturn(node, input.id, at);
+    if (kind !== 'keys') this.cluster?.noteUse?.();
     this.session.touch(label);
   }
 
@@ -355,7 +375,7 @@ export class PageLink {
   private postUpdate(cluster: RealCluster): void {
     const { inputs } = this;
     const { flights = [], traffic = NO_TRAFFIC } = this.seen ?? {};
-    const { hops } = this;
+    const hops = this.requests.take();
     const commands = this.hasMarks ? this.traces.take(this.version < 0) : undefined;
     const news = inputs.length + flights.length + hops.length + (commands?.length ?? 0);
     const same =
@@ -365,10 +385,9 @@ export class PageLink {
     this.version = cluster.version;
     this.inputs = [];
     this.seen = undefined;
-    this.hops = [];
     const screens = cluster.screens();
     const patches = screens.flatMap((screen) => this.source.patch(screen.name, screen) ?? []);
-    const clock = { now: this.session.ageMs() * 1000, speed: 1, paused: false };
+    const clock = { now: this.nowUs(), speed: 1, paused: false };
     const { nodes, links } = cluster;
     const xray = [...hops, ...this.tasks.since(screens, clock.now)];
     const requests = this.takeReport(cluster);
@@ -388,26 +407,30 @@ export class PageLink {
   private async lookAtPackets(cluster: RealCluster): Promise<void> {
     const talks = await cluster.packets?.().catch(() => undefined);
     if (!talks || this.isClosed) return;
-    this.seen = this.packets.since(talks, this.session.ageMs() * 1000, cluster.links);
+    this.seen = this.packets.since(talks, this.nowUs(), cluster.links);
     this.packetTimer = setTimeout(
       () => void this.lookAtPackets(cluster).catch(logged('packets')),
       PACKETS_MS,
     );
   }
 
-  private async lookAtRequests(cluster: RealCluster, isFirst = true): Promise<void> {
-    const at = this.session.ageMs() * 1000;
-    const typedAt = Math.max(...[...this.returns.values()].map((input) => input.at));
-    if (isFirst || at - typedAt < REQUESTS_US) {
-      const tables = await cluster.connections?.().catch(() => undefined);
-      if (!tables || this.isClosed) return;
-      for (const { node, asker, record } of this.requests.find(tables, cluster.screens())) {
-        this.hops.push({ at, node, cause: this.returns.get(asker)?.id ?? 0, record });
-      }
-    }
+  /** `requestTimer` is undefined during a poll, so that polls don't overlap. */
+  private pollRequestsIn(delayMs: number): void {
+    clearTimeout(this.requestTimer);
     this.requestTimer = setTimeout(
-      () => void this.lookAtRequests(cluster, false).catch(logged('requests')),
-      PACKETS_MS,
+      () => void this.pollRequests().catch(logged('requests')),
+      delayMs,
     );
+  }
+
+  private async pollRequests(): Promise<void> {
+    this.requestTimer = undefined;
+    const at = this.nowUs();
+    if (this.requests.isDue(at)) {
+      // A poll fails if a node loses power in the middle of it.
+      const tables = await this.cluster!.connections?.().catch(() => undefined);
+      if (tables) this.requests.notePoll(tables, at);
+    }
+    if (!this.isClosed && this.cluster!.connections) this.pollRequestsIn(PACKETS_MS);
   }
 }

@@ -3,12 +3,15 @@
  * (see disk/root/.bashrc), which is removed from the output. Scripts, subshells, remote shells and API writes
  * aren't visible.
  */
-import { isDockerQuery, type CommandEvent } from '../../api';
+import { isDockerQuery, type CommandEvent, type DockerLine } from '../../api';
 import { readDockerLine } from '../../docker/cli';
+import { stripControls } from '../../sim/script';
 import { logFault } from '../faults';
+import { apiErrorIn, ERROR_LINE } from './api-errors';
 
 const MAX_MARK_LENGTH = 5000;
-const MAX_OUTPUT_LENGTH = 600;
+/** The end of a command's output that is searched for its error, and the part that is reported. */
+const [MAX_OUTPUT_LENGTH, MAX_ERROR_LENGTH] = [4000, 600];
 /** The characters that are read for one input, and the number that each command adds to its own. */
 const [MAX_REPORTED, MARK_COST] = [5000, 100];
 const NOT_FOUND = 127;
@@ -26,13 +29,28 @@ function wordsOf(command: string): string[] {
     .map((word) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
 }
 
+/** A terminal doesn't tell stderr from stdout, so this is Docker's error, or else the end of the output. */
+function errorIn(output: string): string {
+  const text = stripControls(output).replace(/\r+\n/g, '\n').replace(/^.*\r/gm, '').trim();
+  const isLong = text.length > MAX_ERROR_LENGTH;
+  const start = ERROR_LINE.exec(text)?.index ?? (isLong ? text.lastIndexOf('\n') + 1 : 0);
+  return text.slice(start, start + MAX_ERROR_LENGTH);
+}
+
+interface Running {
+  readonly id: number;
+  readonly argv: readonly string[];
+  output: string;
+  line?: DockerLine;
+}
+
 export class ShellMarks {
   /** The ID of the latest input that ended a line. */
   input = 0;
   private readonly opening: string;
   /** The start of a mark whose end hasn't arrived yet. */
   private held = '';
-  private running: { readonly id: number; argv: readonly string[]; output: string } | undefined;
+  private running: Running | undefined;
   /** A made-up PID, which pairs the start of a `docker` command with its end. */
   private count = 0;
   private reported: { readonly input: number; length: number } | undefined;
@@ -54,7 +72,7 @@ export class ShellMarks {
       const text = rest.slice(0, start);
       shown += text;
       if (this.running && text !== '') {
-        this.running.output = (this.running.output + text).slice(0, MAX_OUTPUT_LENGTH);
+        this.running.output = (this.running.output + text).slice(-MAX_OUTPUT_LENGTH);
         this.record(this.running.id, 0, { kind: 'output', text });
       }
       if (end < 0 || end - start > MAX_MARK_LENGTH) {
@@ -101,8 +119,10 @@ export class ShellMarks {
     const line = argv[0] === 'docker' ? readDockerLine(argv.slice(1)) : undefined;
     // Bash reports a command before it expands it, so the arguments of such a command are unknown.
     const isLiteral = !/[$`*~\\]/.test(command.replace(/'[^']*'/g, ''));
-    if (line && isLiteral)
-      report({ kind: 'docker', line: { ...line, isRemote: isRemote || line.isRemote } });
+    if (line && isLiteral) {
+      this.running.line = { ...line, isRemote: isRemote || line.isRemote };
+      report({ kind: 'docker', line: this.running.line });
+    }
     const mayWrite = line
       ? !(line.usage && isLiteral) && !isDockerQuery(line.command)
       : OPAQUE.test(argv[0] ?? '');
@@ -111,12 +131,14 @@ export class ShellMarks {
 
   private end(status: number): void {
     if (!this.running || !Number.isInteger(status)) return;
-    const { id, argv, output } = this.running;
+    const { id, argv, output, line } = this.running;
     this.running = undefined;
-    // A terminal doesn't tell stderr from stdout.
-    const error = status === 0 ? '' : output.trim();
+    const error = status === 0 ? '' : errorIn(output);
+    const refusal = line && apiErrorIn(error, line);
+    if (refusal) this.record(id, 0, refusal);
     if (argv[0] === 'docker') this.record(id, this.count, { kind: 'docker-end', status, error });
-    else if (status === NOT_FOUND) this.record(id, 0, { kind: 'not-found', argv });
+    else if (status === NOT_FOUND && error.includes(`bash: ${argv[0]}: `))
+      this.record(id, 0, { kind: 'not-found', argv });
     this.record(id, 0, { kind: 'line-end', status, error });
   }
 }

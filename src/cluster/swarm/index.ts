@@ -1,6 +1,8 @@
 export * from './cluster';
 export * from './leader';
 export { toApiError, type Failure, type RpcReply } from './rpc';
+export { placementOf } from './scheduler/filters';
+export { NodeInfo } from './scheduler/node-info';
 export * from './seams';
 export * from './store';
 export * from './template';

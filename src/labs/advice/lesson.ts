@@ -7,7 +7,7 @@ import { isSameCommand } from '../command-attempts';
 import { actionsOf, covers, refusalsIn, type Action } from '../effects/actions';
 import { partsOfLines, playedLines, wantedChanges, type Effect } from '../effects/rehearsal';
 import { hasChanges, readKey, stateOf } from '../effects/state';
-import { textOf, type LabCommand, type LabStep } from '../lab';
+import { textOf, type Check, type LabCommand, type LabStep } from '../lab';
 import { plainLine, type Lesson, type Line, type Rule, type Typed } from './rule';
 import type { Difference } from './tips';
 
@@ -168,7 +168,11 @@ export const onStepLine: Rule = (line, { lesson }) => {
   const meant = closest(typed, all.filter(isLiteral));
   // An attempt at the step's task isn't a mistyped example, and the task's command stays hidden.
   if (meant === undefined || !lesson.shown.includes(meant)) return undefined;
-  return { tip: difference(typed, meant), command: { node: line.node, text: meant } };
+  const tip = difference(typed, meant);
+  const { lab, progress } = lesson.situation;
+  const isInGoal = ({ script }: Check) => script?.text.split(/\s+/).includes(tip.own);
+  if (lab.steps[progress.step]?.checks.some(isInGoal)) return undefined;
+  return { tip, command: { node: line.node, text: meant } };
 };
 
 function closest(typed: string, commands: readonly string[]): string | undefined {

@@ -6,6 +6,7 @@ import { fullCommandName, type CommandTrace } from '../../api';
 import {
   commandFacts,
   failureOf,
+  isFromRealShell,
   type CommandFacts,
   type DockerCall,
 } from '../../model/commands/facts';
@@ -38,9 +39,6 @@ const programsOn = ({ events }: CommandTrace, on: string) =>
   events.flatMap(({ node, event }) =>
     node === on && event.kind === 'program' ? [event.argv] : [],
   );
-
-/** A real shell reports neither the text of its lines, nor connections, nor programs inside containers. */
-const isFromRealShell = ({ lines }: CommandFacts) => lines[0]?.text === '';
 
 /** Expands a shortcut: `ps -a` becomes `container ls -a`. */
 const inFull = ([first = '', ...rest]: readonly string[]) => [

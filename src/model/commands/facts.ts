@@ -180,6 +180,9 @@ function requestsOf(hops: readonly Traced<'hop'>[]): CommandRequest[] {
   );
 }
 
+/** A real shell reports neither the text of its lines, nor API writes, nor programs inside containers. */
+export const isFromRealShell = ({ lines }: CommandFacts): boolean => lines[0]?.text === '';
+
 /** The values of a flag, by its long name. */
 export const flagValues = ({ flags }: DockerLine, ...names: string[]): string[] =>
   flags.flatMap(([name, value]) => (names.includes(name) ? value : []));

@@ -2,7 +2,7 @@
 import type { XrayEvent } from '../../host';
 import type { ClusterModel } from '../cluster/facts';
 import { nodeNamed } from '../cluster/find';
-import { flagValues, type ApiWrite, type CommandFacts } from '../commands/facts';
+import { flagValues, isFromRealShell, type ApiWrite, type CommandFacts } from '../commands/facts';
 import { causesOf, FAULTS, HALTS, isBoot, perObject, REPAIRS } from './causes';
 import type { ClusterEvent, Happening } from './facts';
 
@@ -90,8 +90,8 @@ function isForeign(event: ClusterEvent, facts: CommandFacts | undefined): boolea
   const isCause = facts && writeFor(event, facts);
   if (!facts || !isCause || facts.writes.some(isCause)) return false;
   const { at, writes, apiErrors, mayWrite } = facts;
-  // Real mode reports neither writes nor their refusal.
-  if (mayWrite && writes.length + apiErrors.length === 0) return false;
+  // Real mode doesn't report writes.
+  if (mayWrite && (isFromRealShell(facts) || writes.length + apiErrors.length === 0)) return false;
   const mayBeOlder = event.since < at;
   if (!event.topic.startsWith('image:')) return mayBeOlder && !isClusterWide(facts);
   // A task pulls its image without a write.
@@ -166,6 +166,7 @@ export function eventsAfter(source: StorySource): ClusterEvent[] {
     if (Math.max(mine, theirs) >= 0) return mine >= theirs;
     const cause = causes.get(event);
     if (cause && own.has(cause)) return true;
+    if (!mayBeEffect(event, facts)) return false;
     const isOpen = !cause || (isUnseen && mayHaveOtherCause(event, cause));
     return isOpen && guessed.has(event);
   };
@@ -180,6 +181,15 @@ export function eventsAfter(source: StorySource): ClusterEvent[] {
       ? { ...event, fact: { kind: 'task-reported' } }
       : event,
   );
+}
+
+/** Without traced writes, timing alone mustn't blame a `docker` command for an outage, or a refused one for anything. */
+function mayBeEffect({ topic }: ClusterEvent, facts: CommandFacts | undefined): boolean {
+  if (!facts || !isFromRealShell(facts) || facts.docker.length === 0) return true;
+  // A container that fails to start has been pulled and created.
+  const isRefused =
+    facts.programs.length === 1 && facts.apiErrors.some(({ action }) => action !== 'start');
+  return topic !== 'traffic' && !isRefused;
 }
 
 /** Swarm's decisions about tasks have certain causes, and so has the silence of a node that is off. */

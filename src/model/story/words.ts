@@ -47,7 +47,7 @@ const ASIDE = /^((Run|See) 'docker .*--help'|(Usage:)?\s+docker |Status: |$)/;
 
 /** A long Go error ends with its cause, so the outer parts are left out first. */
 function gistOf(error: string): string {
-  const lines = error.trim().split('\n');
+  const lines = error.trim().split(/\r*\n/);
   const parts = (lines.findLast((line) => !ASIDE.test(line)) ?? '').split(': ');
   while (parts.length > 1 && parts.join(': ').length > MAX_ERROR) parts.shift();
   return parts.join(': ');

@@ -10,7 +10,7 @@ import type { Finding } from './finding';
 
 export interface Source {
   readonly model: ClusterModel;
-  /** The latest commands, oldest first. Real mode and older simulator builds have none. */
+  /** The latest commands, oldest first. Older simulator builds have none. */
   readonly commands?: readonly CommandFacts[] | undefined;
   look(node: string, request: ApiRequest): Promise<LookAnswer>;
 }
@@ -126,6 +126,11 @@ export class Inquiry {
     return this.values.get(answer) as T;
   }
 
+  /** Empty if the query fails. */
+  async bytes(node: string, path: string): Promise<Uint8Array> {
+    return (await this.read(node, path))?.body ?? new Uint8Array();
+  }
+
   /** The text of a file on a node. */
   async file(node: string, path: string): Promise<string | undefined> {
     const answer = await this.read(node, filesPath(path));
@@ -134,6 +139,11 @@ export class Inquiry {
 
   folder(node: string, path: string): Promise<readonly FolderEntry[] | undefined> {
     return this.json(node, filesPath(path));
+  }
+
+  /** Real nodes and older simulator builds record no evidence. */
+  async isRecorded(node: string): Promise<boolean> {
+    return (await this.read(node, '/xray/evidence')) !== undefined;
   }
 
   /** Oldest first. */

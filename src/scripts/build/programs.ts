@@ -12,6 +12,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 const FOLDER = 'programs';
 /** Scripts that are launched rather than imported, so each needs its own output file. */
 const STARTED = [
+  'src/backend/engine/image-thread.ts',
   'src/bin/drydock.ts',
   'src/bin/testing.ts',
   'src/host/node/thread-entry.ts',

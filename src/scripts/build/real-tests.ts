@@ -10,12 +10,14 @@ const ROOT = join(import.meta.dirname, '../../..');
 const STARTED = [
   ...['seed', 'kernel', 'isolation', 'power-cut'].map((name) => `src/testing/real/${name}.ts`),
   'src/backend/main.ts',
+  'src/backend/engine/image-thread.ts',
+  'src/host/node/thread-entry.ts',
 ];
 /**
  * Worker scripts that the page's client code references, but never starts when it is connected to real
  * engines.
  */
-const NAMED = ['src/host/node/thread-entry.ts', 'workers/cluster.ts', 'workers/hash.ts'];
+const NAMED = ['workers/cluster.ts', 'workers/hash.ts'];
 
 export default defineConfig({
   ...programs,

@@ -20,6 +20,7 @@ const Finished = lazyPart(() => import('./Finished').then((m) => m.Finished));
 const Elsewhere = lazyPart(() => import('./workshop/Elsewhere').then((m) => m.Elsewhere));
 const Lacks = lazyPart(() => import('./workshop/Lacks').then((m) => m.Lacks));
 const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Preparation));
+const CleanStart = lazyPart(() => import('./CleanStart').then((m) => m.CleanStart));
 const RealLimit = lazyPart(() => import('./RealLimit').then((m) => m.RealLimit));
 
 export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
@@ -45,6 +46,7 @@ export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
   const verdicts = Object.values(progress.outcomes ?? {}).filter((each) => each === 'known').length;
   const text = `${lab.id} ${step?.title} ${shown} ${verdicts}`;
   const [textEnd, isTextUnread] = useUnread(body, text);
+  const setup = preparation !== undefined && <Preparation />;
   return (
     <>
       {isForeign && <ForeignNote isDraft={lab.id === DRAFT} />}
@@ -52,7 +54,7 @@ export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
       <Steps lab={lab} current={progress.step} />
       <div className="guide-body" ref={body} tabIndex={0} role="region" aria-label={t`Step`}>
         {currentMode() === 'real' && <RealLimit />}
-        {preparation !== undefined && <Preparation />}
+        {currentMode() === 'real' ? <CleanStart>{setup}</CleanStart> : setup}
         {isForeign && lab.id !== DRAFT && progress.step === 0 && step && <Lacks lab={lab} />}
         {step && (
           <StepText key={`${lab.id} ${progress.step}`} lab={lab} step={step} progress={progress} />

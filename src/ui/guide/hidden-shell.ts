@@ -3,8 +3,8 @@
  * them in a hidden shell.
  */
 import { t } from '../../i18n';
-import { MAX_COPIED_NODES } from '../../api';
-import type { HostTerminal } from '../../host';
+import { CHECK_LABEL, MAX_COPIED_NODES } from '../../api';
+import type { HostTerminal, TerminalPurpose } from '../../host';
 import { scriptCommand, type LabScript } from '../../labs';
 import { currentMode, host, simulated } from '../state/cluster';
 import { currentModel } from '../state/cluster-store';
@@ -21,13 +21,20 @@ export interface ScriptAnswer {
 /** The timeout for a script on a real node. */
 const PATIENCE_MS = 20_000;
 
+/** Labels the containers that a check runs, so that the page can leave them out. */
+// untranslated: a command
+const LABELING = `docker() { [ "$1" = run ] && shift && set -- run -l ${CHECK_LABEL}=1 "$@"; command docker "$@"; }`;
+
+export const setUpRealNode = ({ node, text }: LabScript, timeoutUs: number) =>
+  askRealShell(node, 'setup', text, timeoutUs / 1000);
+
 /** Runs a check's script. Its changes are discarded, except on real nodes. */
 export async function tryScript(
   { node, text }: LabScript,
   timeoutUs?: number,
 ): Promise<ScriptAnswer> {
   if (currentMode() === 'real')
-    return askRealShell(node, text, timeoutUs ? timeoutUs / 1000 : PATIENCE_MS);
+    return askRealShell(node, 'check', `${LABELING}; ${text}`, PATIENCE_MS);
   if (currentModel().nodes.length > MAX_COPIED_NODES) {
     showError(t`This step can be checked only in a cluster of at most ${MAX_COPIED_NODES} nodes.`);
     return { exitCode: undefined, stdout: '' };
@@ -48,20 +55,27 @@ interface Shell {
 const shells = new Map<string, Shell>();
 let asked = 0;
 
-function askRealShell(node: string, text: string, patienceMs: number): Promise<ScriptAnswer> {
-  const shell = shells.get(node) ?? openShell(node);
+function askRealShell(
+  node: string,
+  purpose: TerminalPurpose,
+  text: string,
+  patienceMs: number,
+): Promise<ScriptAnswer> {
+  const shell = shells.get(`${node} ${purpose}`) ?? openShell(node, purpose);
   const answer = shell.busy.then(() => ask(shell, text, patienceMs));
   shell.busy = answer;
   return answer;
 }
 
-function openShell(node: string): Shell {
+function openShell(node: string, purpose: TerminalPurpose): Shell {
+  const key = `${node} ${purpose}`;
   const line = host().openTerminal(node, 200, 50, {
+    purpose,
     data: (text) => void (shell.printed += text),
-    closed: () => void shells.delete(node),
+    closed: () => void shells.delete(key),
   });
   const shell: Shell = { line, printed: '', busy: Promise.resolve() };
-  shells.set(node, shell);
+  shells.set(key, shell);
   // The guide's scripts must not show up in the learner's shell history.
   // untranslated: a command
   line.write('unset HISTFILE; stty -echo\r');

@@ -16,6 +16,7 @@ import { afterFirstPrompt } from '../state/first-prompt';
 import { offerAll } from '../state/screen-store';
 import { forgetOutput, lookSoon } from './lab-checks';
 import { LAST_LAB, noteLab, readRecords, store } from '../lesson/lab-records';
+import { keepNodes } from './kept-nodes';
 import { prepareStep } from './lab-steps';
 import {
   DRAFT,
@@ -214,6 +215,7 @@ export function chooseLab(id: string): void {
 function showLab(entry: LabEntry): void {
   forgetOutput();
   restored = undefined;
+  keepNodes(false);
   switchLab(withoutText(entry), false);
   offerAll(false);
   void loadText();
@@ -223,8 +225,15 @@ function showLab(entry: LabEntry): void {
 export function goOnWithLab(id: string): void {
   chooseLab(id);
   notePrepared([-1]);
+  keepNodes(true);
+  followInUrl(id);
+}
+
+function followInUrl(id: string): void {
   const address = new URL(location.href);
   if (!address.searchParams.has('lab')) return;
+  if (id !== urlOption('lab'))
+    for (const name of ['oncall', 'variation']) address.searchParams.delete(name);
   address.searchParams.set('lab', id);
   history.replaceState(history.state, '', address);
 }
@@ -237,9 +246,14 @@ export function beginLab(id: string): void {
   restartLab(id);
 }
 
-/** Reloads the page to give the lab a new cluster. In real mode the cluster stays. */
+/** Gives the lab a new cluster. In real mode the cluster stays, until the guide has asked about it. */
 export function restartLab(id: string): void {
-  if (currentMode() === 'real') return chooseLab(id);
+  if (currentMode() !== 'real') return reloadWithLab(id);
+  chooseLab(id);
+  if (!foreignId()) followInUrl(id);
+}
+
+export function reloadWithLab(id: string): void {
   const address = new URL(location.href);
   address.searchParams.set('lab', id);
   if (id !== urlOption('lab'))

@@ -1,5 +1,5 @@
 /** Entering a step: its setup, and the progress that is stored for the next visit. */
-import { goToStep, isThrough, stepDone, type LabAct, type LabProgress } from '../../labs';
+import { goToStep, isThrough, stepDone, type LabProgress } from '../../labs';
 import { tabRun } from '../state/run/tab-run';
 import { currentMode } from '../state/cluster';
 import { forgetOutput, lookSoon } from './lab-checks';
@@ -18,11 +18,8 @@ import type { LabWork } from '../lesson/saved-lab';
 import { recordWatch } from './repair/trouble-store';
 import { markStart } from './step-clock';
 
-/** Runs the step's setup (files, commands and faults) unless it has already run. `first` runs before it. */
-export function prepareStep(
-  isAllowed = currentMode() === 'simulated',
-  first: readonly LabAct[] = [],
-): void {
+/** Runs the step's setup (files, commands and faults) unless it has already run. */
+export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
   const { lab, progress, prepared } = useLab.getState();
   const setups = [-1, progress.step].filter((step) => !prepared.includes(step));
   if (setups.length === 0 || lab.steps.length === 0) return;
@@ -35,7 +32,7 @@ export function prepareStep(
   if (isEmpty) return void markStart().catch(() => undefined);
   startSetup();
   void import('./prepare').then(
-    ({ prepare }) => prepare([...first, ...acts], run),
+    ({ prepare }) => prepare(acts, run),
     (error: Error) => endSetup(error),
   );
 }

@@ -22,7 +22,7 @@ import { scriptReads } from '../lesson/script-reads';
 import { host, simulated } from '../state/cluster';
 import { checkView } from '../state/check-view';
 import { stepCommands } from './step-commands';
-import { tryScript } from './hidden-shell';
+import { setUpRealNode } from './hidden-shell';
 import { exitCodesOf } from './script-checks';
 import { writeStepFile } from './step-files';
 
@@ -92,7 +92,7 @@ export const labDriver = (pace: Pace): ScriptDriver => ({
     }
     const { exitCode, stdout } = host().can.pacing
       ? await simulated().exec({ node, command: scriptCommand(text) })
-      : await tryScript({ node, text }, SETUP_US);
+      : await setUpRealNode({ node, text }, SETUP_US);
     return { isOk: exitCode === 0, exitCode, text: stdout };
   },
   chaos: ({ line }) => chaos(line),

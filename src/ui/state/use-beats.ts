@@ -1,22 +1,25 @@
 /** A command's story, updated as the cluster changes. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { commandFacts, type Beat } from '../../model';
+import { commandFacts, isFromRealShell, type Beat, type CommandFacts } from '../../model';
 import { beatsOf, protocolBeats } from '../../model/story';
 import { useCluster } from './cluster-store';
 import { useCommands, type CommandRecord } from './command-store';
 import { usePage } from './page-store';
 
+/** A lab's checks use `docker exec` to read. */
+function isChange(facts: CommandFacts): boolean {
+  const { faults, writes, mayWrite, apiErrors, docker } = facts;
+  if (isFromRealShell(facts))
+    return mayWrite && apiErrors.length === 0 && docker.at(-1)?.command !== 'container exec';
+  return (
+    faults.length > 0 || writes.some(({ object, action }) => object !== 'exec' && action !== 'exec')
+  );
+}
+
 export function useBeats(command: CommandRecord): readonly Beat[] {
   const commands = useCommands(
-    useShallow(({ traces = [] }) =>
-      traces.map(commandFacts).filter(
-        ({ faults, writes }) =>
-          // A lab's checks use `docker exec` to read.
-          faults.length > 0 ||
-          writes.some(({ object, action }) => object !== 'exec' && action !== 'exec'),
-      ),
-    ),
+    useShallow(({ traces = [] }) => traces.map(commandFacts).filter(isChange)),
   );
   const until = commands.find(({ id }) => id > command.id)?.at;
   const [model, events, builds, copyUps] = useCluster(

@@ -23,18 +23,25 @@ export function failedPart({ docker, lines }: CommandFacts) {
   return { line, call: last?.status ? last : undefined };
 }
 
-export async function explainCommand(q: Inquiry, command: CommandFacts): Answer {
+/** The first link of a failed command's chain. */
+export function commandFailed(q: Inquiry, command: CommandFacts) {
   const { line, call } = failedPart(command);
   const part = call ?? line;
   if (!part) return undefined;
-  const { node, at } = part;
-  const text = call ? commandLine(['docker', ...call.words]) : line!.text;
-  const site: Site = { q, node, role: 'other', at, shows: text };
-  const symptom = observed(site, {
-    kind: 'command-failed',
-    command: excerpt(text),
-    status: part.status!,
-  });
+  // A real shell reports a line's programs instead of its text. The line's status is that of the last one.
+  const text = call
+    ? commandLine(['docker', ...call.words])
+    : line!.text || commandLine(command.programs.at(-1) ?? []);
+  const site = { q, node: part.node, role: 'other', at: part.at, shows: text } as const;
+  const fact = { kind: 'command-failed', command: excerpt(text), status: part.status! } as const;
+  return { site, symptom: observed(site, fact) };
+}
+
+export async function explainCommand(q: Inquiry, command: CommandFacts): Answer {
+  const failed = commandFailed(q, command);
+  if (!failed) return undefined;
+  const [{ site, symptom }, { line, call }] = [failed, failedPart(command)];
+  const { node, at } = site;
   const output = messageOf(line?.error.split('\n')[0] ?? '');
   const isOwn = (entry: Evidence) => entry.cause === command.id && entry.at >= at;
   const failures = (await q.evidenceOf(node, 'process-failed')).filter(isOwn);

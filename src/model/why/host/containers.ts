@@ -6,6 +6,7 @@ import type { Inquiry, Inspected } from '../inquiry';
 import { commandLine, projectOf } from '../recreate';
 import { showEvents } from '../removed';
 import { instructionOf, linesOf, resolvePath, rewrite } from '../settings';
+import { takenPort } from '../unrecorded/ports';
 import { commandAt } from './data';
 import { showLines, stageAt } from './dockerfile';
 import { argvFix, changeFix, commandFix, optionFix, originOf } from './fixes';
@@ -67,7 +68,7 @@ async function explainStart(outer: ContainerSite): Promise<Finding> {
   const reason = entry?.fact.reason;
   const found = reason
     ? await explainReason(site, reason)
-    : network && (await q.explainEvidence(node, network));
+    : await (network ? q.explainEvidence(node, network) : takenPort(q, container));
   return found
     ? because(symptom, found)
     : follow(

@@ -166,7 +166,7 @@ async function failuresOn(q: Inquiry, node: string): Promise<Failure[]> {
   const last = await q.container(node, finished?.container);
   if (last && (await explainOddRun(siteOf(q, last, 'main'), finished!.fact.argv)))
     add(last.name, -1);
-  const isRecorded = (await q.json(node, '/xray/evidence')) !== undefined;
+  const isRecorded = await q.isRecorded(node);
   for (const { Id, Names } of own.slice(0, isRecorded ? MAX_RUNNING : undefined)) {
     const state = (await q.container(node, Id))?.State;
     if (!isRecorded && (state?.ExitCode || state?.Health?.FailingStreak))

@@ -1,10 +1,11 @@
 /** The place where something failed, and helpers that build findings for it. */
-import type { EvidenceFact, MountPoint } from '../../../api';
+import type { EvidenceFact, EvidenceOf, MountPoint } from '../../../api';
 import type { Fix } from '../chain';
 import { cause, link, type Finding } from '../finding';
 import type { Inquiry, Inspected } from '../inquiry';
 import { commandLine, isAnonymous } from '../recreate';
 import { buildOfImage, type Build, type Place } from '../settings';
+import { inferredEvidence } from '../unrecorded/containers';
 import type { HostFact } from './words';
 
 export interface Site {
@@ -60,6 +61,10 @@ export async function evidenceAt<Kind extends EvidenceFact['kind']>(
   { q, node, container }: Site,
   ...kinds: Kind[]
 ) {
+  if (container && !(await q.isRecorded(node)))
+    return (await inferredEvidence(q, container)).filter((entry): entry is EvidenceOf<Kind> =>
+      kinds.includes(entry.fact.kind as Kind),
+    );
   return (await q.evidenceOf(node, ...kinds)).filter((entry) => entry.container === container?.Id);
 }
 

@@ -1,6 +1,7 @@
 /** The actions that search offers. */
 import { labText, demoText } from '../../../labs';
 import { t } from '../../../i18n';
+import { canResetNodes, offerReset } from '../../guide/kept-nodes';
 import { type NodeFacts } from '../../../model';
 import { applicable, hintOf, type Action } from '../../kit/controls/action';
 import { allowsWhy, askWhy } from '../../lesson/why-store';
@@ -253,6 +254,12 @@ function pageActions(): Action[] {
       run: () => setScreenReader(!screenReader),
     },
     { label: t`My assignments`, applies: isSimulated, run: () => setDesk('open') },
+    {
+      label: t`Start over on clean nodes…`,
+      keywords: t`reset`,
+      applies: canResetNodes,
+      run: offerReset,
+    },
     { label: t`Start a new run`, applies: isSimulated, run: () => openTabRun('fresh') },
   ];
 }

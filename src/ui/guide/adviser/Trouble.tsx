@@ -4,6 +4,7 @@ import { fileOf, type SolutionLine } from '../../../labs';
 import { oneLine, troubleText, type Repair } from '../../../labs/assumptions';
 import { useLab } from '../../lesson/lab-store';
 import { host } from '../../state/cluster';
+import { canResetNodes, offerReset } from '../kept-nodes';
 import { describeLine } from '../perform';
 import { currentRepairs, repair } from '../repair/run-repair';
 import { useTrouble } from '../repair/trouble-store';
@@ -39,7 +40,16 @@ export function Trouble() {
           >{t`Repair`}</button>
         </>
       ) : (
-        <p>{t`Go back to the step that set this up, and repeat its commands.`}</p>
+        <>
+          <p>{t`Go back to the step that set this up, and repeat its commands.`}</p>
+          {canResetNodes() && (
+            <button
+              type="button"
+              className="adviser-action"
+              onClick={offerReset}
+            >{t`Start over on clean nodes…`}</button>
+          )}
+        </>
       )}
     </>
   );

@@ -5,7 +5,7 @@ import { useLanguage } from '../../kit/language';
 import { t } from '../../../i18n';
 import { sizeText } from '../../../model/host';
 import { commandOf, MAX_EDITED } from './file-commands';
-import { findNode, type Version } from './file-tree';
+import { findNode } from './file-tree';
 import { factsOf, runHere } from './FileTools';
 import { focusOn } from './focus';
 import { openPane, useLayers } from './layers-store';
@@ -13,6 +13,7 @@ import { diffLines, type DiffLine } from './line-diff';
 import { visibleVersion } from './overlay';
 import { modeText, textOf } from './texts';
 import { versionOf } from './upper';
+import { useContents } from './use-model';
 import type { Scene } from './use-scene';
 
 interface Props {
@@ -28,7 +29,7 @@ function close(): void {
 }
 
 export function FilePane({ scene, path }: Props) {
-  const { image, models, live, container } = scene;
+  const { node, image, models, live, container } = scene;
   const { file, pane } = useLayers();
   const layer = pane === 'edit' ? undefined : file?.layer;
   const own = useMemo(() => live && versionOf(live), [live]);
@@ -39,6 +40,8 @@ export function FilePane({ scene, path }: Props) {
   const now = versions.at(-1);
   const other = layer !== undefined && models.find((each) => each !== image);
   const before = other ? visibleVersion(other, path) : versions.at(-2);
+  const contents = useContents(node, image!, path, pane === 'edit' ? undefined : now);
+  const earlier = useContents(node, other || image!, path, pane === 'edit' ? undefined : before);
   return (
     <section className="file-pane" aria-label={t`File ${path}`} data-scrolls>
       <header>
@@ -64,7 +67,7 @@ export function FilePane({ scene, path }: Props) {
       {pane === 'edit' && container ? (
         <Editor scene={scene} path={path} />
       ) : (
-        <Content now={now} before={before} />
+        <Content now={contents} before={earlier} />
       )}
     </section>
   );
@@ -95,14 +98,14 @@ function Editor({ scene, path }: Props) {
 }
 
 interface ContentProps {
-  readonly now: Version | undefined;
-  readonly before: Version | undefined;
+  readonly now: ReturnType<typeof useContents>;
+  readonly before: ReturnType<typeof useContents>;
 }
 
 function Content({ now, before }: ContentProps) {
   const language = useLanguage();
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the result may be a message
-  const lines = useMemo(() => linesOf(now, before), [now, before, language]);
+  const lines = useMemo(() => linesOf({ now, before }), [now, before, language]);
   if (typeof lines === 'string') return <p>{lines}</p>;
   return (
     <pre tabIndex={0}>
@@ -117,10 +120,10 @@ function Content({ now, before }: ContentProps) {
   );
 }
 
-function linesOf(
-  now: Version | undefined,
-  before: Version | undefined,
-): readonly DiffLine[] | string {
+function linesOf({ now, before }: ContentProps): readonly DiffLine[] | string {
+  if (now === 'loading' || before === 'loading') return t`Loading…`;
+  if (now instanceof Error) return now.message;
+  if (before instanceof Error) return before.message;
   if (!now || (now.whiteout && !before)) return t`no such file`;
   if (now.type === 'dir') return t`A directory.`;
   if (now.type === 'symlink') return t`A symbolic link to ${now.target}`;

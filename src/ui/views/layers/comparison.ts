@@ -44,6 +44,6 @@ function shown(node: FileNode, top: number): Version | undefined {
 function equal(a: Version, b: Version): boolean {
   if (a === b) return true;
   if (a.type !== b.type || a.size !== b.size || a.target !== b.target) return false;
-  if (a.mode !== b.mode || a.owner !== b.owner) return false;
+  if (a.mode !== b.mode || a.owner !== b.owner || a.digest !== b.digest) return false;
   return a.data === b.data || (a.data ?? []).every((byte, i) => byte === b.data?.[i]);
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { jsonRequest } from '../../../api';
 import { InlineCluster } from '../../../host/inline';
 import { findNode } from './file-tree';
-import { modelOf } from './image-model';
+import { contentsOfArchive, modelOf } from './image-model';
 
 function builtApp() {
   const cluster = new InlineCluster({ nodes: 1, engineVersion: '29.7.2' });
@@ -21,7 +21,7 @@ test("a container's layers can be read after a rebuild has deleted its image", (
     jsonRequest('GET', `/images/${id}/get`),
     cluster.now,
   );
-  const { root, layers } = modelOf(id, [], body);
+  const { root, layers } = modelOf(id, [], contentsOfArchive(body));
   expect(layers).toHaveLength(2);
   expect(findNode(root, '/first')).toBeDefined();
   expect(run(`docker image inspect ${id}`)).toBe('[]');

@@ -1,6 +1,6 @@
 /** The files of all layers in one tree. Each path has a version for every layer that contains it. */
 import { descend, down, type Descent } from '../../../lib/base';
-import type { TarFile } from './tar';
+import { barePath, type TarFile } from '../../../model/host/image-archive';
 
 /** A path's entry in one layer. */
 export interface Version {
@@ -12,7 +12,9 @@ export interface Version {
   readonly owner: string;
   readonly mtime: number;
   readonly target: string;
+  /** In real mode, an image's files have only a `digest` until they are opened. */
   readonly data: Uint8Array | undefined;
+  readonly digest?: string | undefined;
   /** The entry deletes the path in this layer and those above. */
   readonly whiteout: boolean;
 }
@@ -58,7 +60,7 @@ export function emptyTree(): FileNode {
 export function addLayer(root: FileNode, layer: number, files: readonly TarFile[]): void {
   const folders = new Map<string, FileNode>([['', root]]);
   for (const file of files) {
-    const whole = bare(file.name);
+    const whole = barePath(file.name);
     if (whole === '' || whole === '.') continue;
     const slash = whole.lastIndexOf('/');
     const above = slash < 0 ? '' : whole.slice(0, slash);
@@ -75,22 +77,16 @@ export function addLayer(root: FileNode, layer: number, files: readonly TarFile[
   }
 }
 
-/** Strips a leading `./` and a trailing `/`. */
-function bare(name: string): string {
-  const plain = !/^[./]|\/$/.test(name);
-  return plain ? name : name.replace(/^(?:\.?\/)+|\/+$/g, '');
-}
-
 export function whiteout(layer: number): Version {
   const none = { size: 0, mode: 0, owner: '', mtime: 0, target: '', data: undefined };
   return { layer, type: 'other', ...none, whiteout: true };
 }
 
 function versionOf(root: FileNode, layer: number, file: TarFile): Version {
-  const { type, size, mode, mtime, target, data, uid, gid } = file;
+  const { type, size, mode, mtime, target, data, digest, uid, gid } = file;
   const owner = uid === 0 && gid === 0 ? '0:0' : `${uid}:${gid}`;
   if (type !== 'link') {
-    return { layer, type, size, mode, owner, mtime, target, data, whiteout: false };
+    return { layer, type, size, mode, owner, mtime, target, data, digest, whiteout: false };
   }
   const first = nodeAt(root, target).versions.find((version) => version.layer === layer);
   // A hard link takes no space of its own.
@@ -103,6 +99,7 @@ function versionOf(root: FileNode, layer: number, file: TarFile): Version {
     mtime,
     target,
     data: first?.data,
+    digest: first?.digest,
     whiteout: false,
   };
 }

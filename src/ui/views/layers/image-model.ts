@@ -1,9 +1,14 @@
-/** An image's layers and files, parsed from its `docker save` archive and its history. */
+/** An image's layers and files, with the instructions that made them. */
 import { gunzipSync } from 'fflate';
-import { decodeUtf8 } from '../../../lib/base';
 import { instructionOf } from '../../../model';
+import {
+  isGzip,
+  readImageArchive,
+  readTar,
+  type ImageConfig,
+  type TarFile,
+} from '../../../model/host/image-archive';
 import { addLayer, emptyTree, type FileNode } from './file-tree';
-import { readTar } from './tar';
 
 export interface LayerInfo {
   readonly diffId: string;
@@ -32,48 +37,34 @@ export interface HistoryLine {
   readonly Comment: string;
   readonly Size: number;
 }
-interface ManifestItem {
-  readonly Config: string;
-  readonly Layers: readonly string[];
-}
-interface ConfigFile {
-  readonly history?: readonly { readonly empty_layer?: boolean; readonly created_by?: string }[];
-  readonly rootfs: { readonly diff_ids: readonly string[] };
+
+export interface ImageContents {
+  readonly config: ImageConfig;
+  /** Each layer's entries, lowest layer first. */
+  readonly listings: readonly (readonly TarFile[])[];
 }
 
-/** The model of the first image of an archive. */
+export function contentsOfArchive(archive: Uint8Array): ImageContents {
+  const { config, layers } = readImageArchive(archive);
+  return {
+    config,
+    listings: layers.map((data) => readTar(isGzip(data) ? gunzipSync(data) : data)),
+  };
+}
+
 export function modelOf(
   id: string,
   history: readonly HistoryLine[],
-  archive: Uint8Array,
+  { config, listings }: ImageContents,
 ): Omit<ImageModel, 'openedInMs'> {
-  const files = new Map(readTar(archive).map((file) => [file.name, file]));
-  const json = <T>(name: string) => JSON.parse(decodeUtf8(files.get(name)!.data)) as T;
-  const item = json<readonly ManifestItem[]>('manifest.json')[0]!;
-  const config = json<ConfigFile>(item.Config);
-  const { layers, settings } = layersOf(config, history.toReversed());
   const root = emptyTree();
-  let count = 0;
-  item.Layers.forEach((path, at) => {
-    // The containerd image store saves layers as it downloaded them.
-    const data = layerData(files, path);
-    const entries = readTar(data[0] === 0x1f && data[1] === 0x8b ? gunzipSync(data) : data);
-    count += entries.length;
-    addLayer(root, at, entries);
-  });
-  return { id, layers, settings, root, files: count };
-}
-
-/** A layer that occurs twice in an archive is a link to its first occurrence. */
-function layerData(files: ReadonlyMap<string, ReturnType<typeof readTar>[number]>, path: string) {
-  const file = files.get(path);
-  if (!file) return new Uint8Array(0);
-  if (file.type !== 'symlink') return file.data;
-  return files.get(file.target.replace(/^(\.\.\/)+/, ''))?.data ?? file.data;
+  listings.forEach((entries, at) => addLayer(root, at, entries));
+  const files = listings.reduce((sum, { length }) => sum + length, 0);
+  return { id, ...layersOf(config, history.toReversed()), root, files };
 }
 
 /** Matches instructions to layers. `lines` is the engine's history, oldest first. */
-function layersOf(config: ConfigFile, lines: readonly HistoryLine[]) {
+function layersOf(config: ImageConfig, lines: readonly HistoryLine[]) {
   const diffIds = config.rootfs.diff_ids;
   const layers: LayerInfo[] = [];
   const settings: { text: string; after: number }[] = [];

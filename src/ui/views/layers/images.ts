@@ -1,13 +1,20 @@
-/** Image loading through `docker history` and `docker save`. Images are immutable, so all nodes share a cache. */
+/**
+ * Image loading. The simulator hands over the `docker save` archive. Real mode's backend sends only listings, and a
+ * file's contents when they are asked for. Images and layers are immutable, so all nodes share the caches.
+ */
+import { gunzipSync } from 'fflate';
 import { t } from '../../../i18n';
 import { jsonRequest } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
-import { host } from '../../state/cluster';
-import { modelOf, type HistoryLine, type ImageModel } from './image-model';
-
-/** The number of cached images. Each holds its whole archive in memory. */
-const KEEP = 12;
-const known = new Map<string, Promise<ImageModel>>();
+import type { ImageConfig, TarFile } from '../../../model/host/image-archive';
+import { currentMode, host } from '../../state/cluster';
+import {
+  contentsOfArchive,
+  modelOf,
+  type HistoryLine,
+  type ImageContents,
+  type ImageModel,
+} from './image-model';
 
 export class LookError extends Error {}
 
@@ -21,25 +28,48 @@ export async function lookJson<T>(node: string, path: string): Promise<T> {
   return JSON.parse(decodeUtf8(await look(node, path))) as T;
 }
 
-export function openImage(node: string, id: string): Promise<ImageModel> {
-  const had = known.get(id);
-  if (had) {
-    known.delete(id);
-    known.set(id, had);
-    return had;
-  }
-  const opened = readImage(node, id);
-  known.set(id, opened);
-  opened.catch(() => known.delete(id));
-  for (const old of [...known.keys()].slice(0, -KEEP)) known.delete(old);
-  return opened;
+/** Keeps the `size` most recently used results, unless they fail. */
+function cacheOf<T>(size: number) {
+  const known = new Map<string, Promise<T>>();
+  return (key: string, read: () => Promise<T>): Promise<T> => {
+    const result = known.get(key) ?? read();
+    known.delete(key);
+    known.set(key, result);
+    result.catch(() => known.delete(key));
+    for (const old of [...known.keys()].slice(0, -size)) known.delete(old);
+    return result;
+  };
 }
 
-async function readImage(node: string, id: string): Promise<ImageModel> {
-  const start = performance.now();
-  const [history, archive] = await Promise.all([
-    lookJson<readonly HistoryLine[]>(node, `/images/${id}/history`),
-    look(node, `/images/${id}/get`),
-  ]);
-  return { ...modelOf(id, history, archive), openedInMs: performance.now() - start };
+/** A simulated image holds its whole archive in memory. */
+const images = cacheOf<ImageModel>(12);
+const listings = cacheOf<readonly TarFile[]>(100);
+const files = cacheOf<Uint8Array>(20);
+
+export const openImage = (node: string, id: string): Promise<ImageModel> =>
+  images(id, async () => {
+    const start = performance.now();
+    const [history, contents] = await Promise.all([
+      lookJson<readonly HistoryLine[]>(node, `/images/${id}/history`),
+      currentMode() === 'real'
+        ? listedContents(node, id)
+        : look(node, `/images/${id}/get`).then(contentsOfArchive),
+    ]);
+    return { ...modelOf(id, history, contents), openedInMs: performance.now() - start };
+  });
+
+async function listedContents(node: string, id: string): Promise<ImageContents> {
+  const read = async <T>(query: string) =>
+    JSON.parse(decodeUtf8(gunzipSync(await look(node, `/xray/images/${id}${query}`)))) as T;
+  const config = await read<ImageConfig>('');
+  const layers = config.rootfs.diff_ids.map((layer) =>
+    listings(layer, () => read(`?layer=${layer}`)),
+  );
+  return { config, listings: await Promise.all(layers) };
+}
+
+/** The start of a file in a layer of a real image. */
+export function openStoredFile(node: string, image: string, layer: string, path: string) {
+  const query = `layer=${layer}&path=${encodeURIComponent(path)}`;
+  return files(query, () => look(node, `/xray/images/${image}?${query}`));
 }

@@ -3,7 +3,7 @@ import { addLayer, emptyTree } from './file-tree';
 import { instructionOf } from '../../../model';
 import { diffLines } from './line-diff';
 import { entriesIn, entryAt, totalOf, wastedIn, type Entry } from './entries';
-import type { TarFile } from './tar';
+import type { TarFile } from '../../../model/host/image-archive';
 
 function file(name: string, text = '', type: TarFile['type'] = 'file'): TarFile {
   const data = new TextEncoder().encode(text);

@@ -3,7 +3,7 @@ import { addLayer, emptyTree } from './file-tree';
 import { answerOf, describeRead, overlayOf, resolvePath } from './overlay';
 import { place } from './layout';
 import { bytesOf, columnsIn, layerRows, rowsIn, shareRows } from './rows';
-import type { TarFile } from './tar';
+import type { TarFile } from '../../../model/host/image-archive';
 import type { Change } from './upper';
 
 function file(name: string, size = 1, target = ''): TarFile {

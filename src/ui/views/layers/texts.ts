@@ -1,4 +1,5 @@
 /** Text formatting for file modes, contents and instructions. */
+import { MAX_TEXT_BYTES } from '../../../model/host/image-archive';
 
 /** Formats permissions, such as "rwxr-xr-x". */
 export function modeText(mode: number): string {
@@ -10,8 +11,6 @@ export function modeText(mode: number): string {
 export function briefOf(instruction: string): string {
   return instruction.replace(/^RUN set -\w+\s*(?:;|&&)\s*/, 'RUN ');
 }
-
-export const MAX_TEXT_BYTES = 60_000;
 
 /** The start of a file as text. Undefined for binary data. */
 export function textOf(data: Uint8Array | undefined): string | undefined {

@@ -1,11 +1,10 @@
 /** A container's writable layer: the paths from `docker diff`, with sizes from the archive endpoint. */
 import { jsonRequest } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
+import { MAX_TEXT_BYTES, readTar } from '../../../model/host/image-archive';
 import { host } from '../../state/cluster';
 import { whiteout, type Version } from './file-tree';
 import { look, lookJson } from './images';
-import { MAX_TEXT_BYTES } from './texts';
-import { readTar } from './tar';
 
 /** An item of `GET /containers/X/changes`. */
 export interface Change {
@@ -34,9 +33,11 @@ const GO_SYMLINK = 2 ** 27;
 
 /** Returns `known` if the size and the list of changes still match it. */
 export async function readUpper(node: string, container: string, known?: Upper): Promise<Upper> {
-  const [changes, { SizeRw }] = await Promise.all([
+  const filters = encodeURIComponent(JSON.stringify({ id: [container] }));
+  const [changes, [{ SizeRw } = {}]] = await Promise.all([
     lookJson<readonly Change[] | null>(node, `/containers/${container}/changes`),
-    lookJson<{ SizeRw?: number }>(node, `/containers/${container}/json?size=1`),
+    // This is polled, and an entry of the list is a fraction of the size of `docker inspect`.
+    lookJson<{ SizeRw?: number }[]>(node, `/containers/json?all=1&size=1&filters=${filters}`),
   ]);
   if (known?.bytes === (SizeRw ?? 0) && isSameJson(known.changes, changes ?? [])) return known;
   const asked = (changes ?? []).filter((change) => change.Kind !== 2).slice(0, MAX_STATS);

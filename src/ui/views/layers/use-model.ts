@@ -3,8 +3,9 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { ImageSummary } from '../../../api';
 import { nodeNamed, type ContainerFacts } from '../../../model';
 import { useModel } from '../../state/cluster-store';
+import type { Version } from './file-tree';
 import type { ImageModel } from './image-model';
-import { lookJson, openImage } from './images';
+import { lookJson, openImage, openStoredFile } from './images';
 import { readLiveFile, readUpper, type LiveFile, type Upper } from './upper';
 import { usePoll } from './use-poll';
 
@@ -32,6 +33,32 @@ export function useImages(node: string, ids: string): Loaded {
   return loaded.ids === ids || loaded.models.some(({ id }) => ids.startsWith(id))
     ? loaded
     : NOTHING;
+}
+
+/** A version of a file with its contents, which a real image has to load first. */
+export function useContents(
+  node: string,
+  image: ImageModel,
+  path: string,
+  version: Version | undefined,
+): Version | 'loading' | Error | undefined {
+  const [loaded, setLoaded] = useState<{ of: Version; result: Version | Error }>();
+  const layer = version?.digest && image.layers[version.layer]!.diffId;
+  useEffect(() => {
+    if (!layer) return undefined;
+    let wanted = true;
+    void openStoredFile(node, image.id, layer, path)
+      .then(
+        (data) => ({ ...version, data }),
+        (error: Error) => error,
+      )
+      .then((result) => wanted && setLoaded({ of: version, result }));
+    return () => {
+      wanted = false;
+    };
+  }, [node, image, layer, path, version]);
+  if (!layer) return version;
+  return loaded?.of === version ? loaded.result : 'loading';
 }
 
 const POLL_MS = 500;

@@ -1,0 +1,78 @@
+/** A student who works through labs by hand. The page's text and a screenshot are kept after each action. */
+import { appendFileSync } from 'node:fs';
+import { expect, test, type Page } from '@playwright/test';
+import { enter, front, prompt, rows } from '../helpers/terminal';
+
+/** The time that the adviser and the story take to react to a command. */
+const REACTION_MS = 1200;
+const PROMPTS = /\[node\d+\] ~ #/g;
+
+export class Student {
+  readonly guide;
+  readonly adviser;
+  readonly story;
+  private seen = 0;
+
+  constructor(readonly page: Page) {
+    this.guide = page.getByRole('complementary', { name: 'Guide' });
+    this.adviser = page.locator('.adviser-place');
+    this.story = page.locator('.story');
+  }
+
+  async look(what: string): Promise<void> {
+    const number = String(++this.seen).padStart(3, '0');
+    const text = await this.page.locator('body').innerText();
+    appendFileSync(test.info().outputPath('seen.txt'), `\n=== ${number} ${what}\n${text}\n`);
+    await this.page.screenshot({ path: test.info().outputPath(`${number}.jpg`), quality: 60 });
+  }
+
+  /** Types a line, and returns the terminal's text once the prompt is back. */
+  async run(line: string, node = 'node1'): Promise<string> {
+    await front(this.page, node);
+    await prompt(this.page);
+    await this.page.keyboard.press('Control+l');
+    await expect.poll(() => rows(this.page)).toMatch(/^\[node\d+\] ~ #$/);
+    await enter(this.page, line);
+    const prompts = async () => (await rows(this.page)).match(PROMPTS)?.length;
+    await expect
+      .poll(async () => (await prompts()) !== 1 || (await rows(this.page)).includes('\n'))
+      .toBe(true);
+    await prompt(this.page);
+    await this.page.waitForTimeout(REACTION_MS);
+    await this.look(`${node}$ ${line}`);
+    return rows(this.page);
+  }
+
+  async choose(answer: string): Promise<void> {
+    await this.guide.getByRole('radio', { name: answer }).last().check();
+    await this.guide.getByRole('button', { name: /^(Confirm prediction|Check answer)$/ }).click();
+  }
+
+  /** Asks why the latest command failed, and checks the cause that is named. */
+  async why(cause: RegExp): Promise<void> {
+    const panel = this.page.getByRole('complementary', { name: 'Explanation' });
+    await this.page
+      .getByRole('button', { name: /^Why(\?|, step by step)$/ })
+      .first()
+      .click();
+    await expect(panel).toContainText('As of');
+    await this.look('Why?');
+    const text = await panel.innerText();
+    expect.soft(text).toMatch(cause);
+    expect.soft(text).not.toContain('The cause is unknown');
+    await panel.getByRole('button', { name: 'Close the explanation' }).click();
+  }
+
+  /** Goes on to the next step, which must not take Skip. Every prediction must have come true. */
+  async next(timeout = 15_000): Promise<void> {
+    const heading = this.guide.getByRole('heading', { level: 1 });
+    const title = await heading.innerText();
+    const button = this.guide.locator('.guide-next');
+    await expect.soft(button, title).toHaveText('Next step', { timeout });
+    const open = this.guide.locator('.question:not([data-verdict="right"])');
+    await expect.soft(open, title).toHaveCount(0, { timeout });
+    await this.look(`end of "${title}"`);
+    await button.click();
+    await expect(heading).not.toHaveText(title);
+  }
+}

@@ -1,0 +1,68 @@
+/** Evidence about a container on a node that records none, inferred from what the Engine API still shows. */
+import type { Evidence, EvidenceFact, ExecFailure } from '../../../api';
+import { decodeUtf8 } from '../../../lib/base';
+import type { Inquiry, Inspected } from '../inquiry';
+
+/** The runtime's and a shell's messages for a program that isn't in PATH. */
+const NOT_FOUND = [
+  /exec: \\?"([^"/]+?)\\?": executable file not found/,
+  /^\S*sh: (?:line )?(?:\d+: )?(?:exec: )?([\w.-]+): (?:command )?not found$/m,
+];
+/** A health check's exit code if it timed out or didn't start. */
+const NO_EXIT = -1;
+
+function missingIn(message: string): ExecFailure | undefined {
+  const program = NOT_FOUND.map((pattern) => pattern.exec(message)?.[1]).find(Boolean);
+  return program === undefined ? undefined : { kind: 'exec-failed', argv: [program] };
+}
+
+function failureOf(argv: readonly string[], status: number, printed: string): EvidenceFact {
+  const output = printed.trim().split('\n').at(-1)!;
+  const reason = status === 127 || status === NO_EXIT ? missingIn(output) : undefined;
+  return { kind: 'process-failed', argv, status, output, reason };
+}
+
+export async function inferredEvidence(q: Inquiry, container: Inspected): Promise<Evidence[]> {
+  const entry = (session: number) => (fact: EvidenceFact) =>
+    ({ fact, container: container.Id, session, at: 0, firstAt: 0, count: 1, cause: 0 }) as const;
+  return [...(await mainFacts(q, container)).map(entry(1)), ...probeFacts(container).map(entry(2))];
+}
+
+async function mainFacts(q: Inquiry, container: Inspected): Promise<EvidenceFact[]> {
+  const { node, Id, State, Path, Args } = container;
+  const { Status, ExitCode: status } = State;
+  if (Status === 'running' || Status === 'paused') return [];
+  if (State.Error) return [{ kind: 'start-failed', reason: missingIn(State.Error) }];
+  const events = await eventsOfLastRun(q, container);
+  // The engine keeps only its latest events, and none from before a restart.
+  if (!events.includes('start')) return [];
+  if (events.includes('kill')) return [{ kind: 'container-exited', status, by: 'request' }];
+  const exit = { kind: 'container-exited', status, by: 'itself' } as const;
+  const argv = [Path, ...Args];
+  if (status === 0) return [exit, { kind: 'process-finished', argv, left: [] }];
+  const log = await q.bytes(node, `/containers/${Id}/logs?stdout=1&stderr=1&tail=1`);
+  // Without a terminal, each line has an eight-byte header.
+  return [exit, failureOf(argv, status, decodeUtf8(log.subarray(container.Config.Tty ? 0 : 8)))];
+}
+
+async function eventsOfLastRun(q: Inquiry, { node, Id, State }: Inspected): Promise<string[]> {
+  const finishedMs = Date.parse(State.FinishedAt);
+  if (!(finishedMs > 0)) return [];
+  const filters = encodeURIComponent(JSON.stringify({ container: [Id], event: ['start', 'kill'] }));
+  // The start of a very short run may be reported after its end.
+  const until = (finishedMs / 1000 + 0.5).toFixed(3);
+  const text = decodeUtf8(await q.bytes(node, `/events?since=1&until=${until}&filters=${filters}`));
+  const actions = (text.match(/.+/g) ?? []).map(
+    (line) => (JSON.parse(line) as { Action: string }).Action,
+  );
+  return actions.slice(Math.max(0, actions.lastIndexOf('start')));
+}
+
+function probeFacts({ State, Config }: Inspected): EvidenceFact[] {
+  const { ExitCode: status = 0, Output: output = '' } = State.Health?.Log?.at(-1) ?? {};
+  if (status === 0) return [];
+  const isTimeout = status === NO_EXIT && output.includes('exceeded timeout');
+  const [form, ...test] = Config.Healthcheck?.Test ?? [];
+  const argv = form === 'CMD' ? test : ['/bin/sh', '-c', ...test];
+  return [{ kind: 'probe-failed', isTimeout }, failureOf(argv, status, output)];
+}
