@@ -53,7 +53,7 @@ test.runIf(process.platform === 'linux')(
       ],
     };
     const engine = createServer(({ url }, answer) =>
-      answer.end(JSON.stringify(answers[url!] ?? [])),
+      url === '/events' ? answer.flushHeaders() : answer.end(JSON.stringify(answers[url!] ?? [])),
     );
     await new Promise<void>((resolve) => engine.listen(socket, resolve));
     onTestFinished(() => {

@@ -60,7 +60,9 @@ export class EngineWatch {
   private readonly asking = new Set<Lane>();
   private newsAt = 0;
   private readonly askedAt = { engine: -Infinity, swarm: -Infinity };
+  /** Undefined while the engine is stopped or restarts. */
   private events: ClientRequest | undefined;
+  private retry: NodeJS.Timeout | undefined;
   private log: ChildProcess | undefined;
   private running = false;
   /** Whether the containers have been listed since the engine started. */
@@ -112,6 +114,7 @@ export class EngineWatch {
   stop(): void {
     this.running = false;
     for (const timer of this.timers.values()) clearTimeout(timer);
+    clearTimeout(this.retry);
     this.events?.destroy();
     if (this.log?.pid !== undefined) endProgram(this.log.pid);
     this.changed();
@@ -153,7 +156,8 @@ export class EngineWatch {
       const found = await this.askDue(lane);
       if (!this.running) return;
       if (this.nodeId !== '' && found.info?.Swarm.LocalNodeState === 'inactive') this.forgetSwarm();
-      this.hasListed ||= found.containers !== undefined;
+      if (found.containers) this.hasListed = true;
+      else if (lane === 'engine' && !this.events) this.hasListed = false;
       this.answers = { ...this.answers, ...found };
       this.changed();
     } catch (error) {
@@ -241,6 +245,12 @@ export class EngineWatch {
       answer.on('error', () => undefined);
     });
     events.on('error', () => undefined);
+    events.on('close', () => {
+      if (!this.running || this.events !== events) return;
+      this.events = undefined;
+      this.askSoon(0);
+      this.retry = setTimeout(() => this.listen(), ROUND_MS);
+    });
     events.end();
     this.events = events;
   }

@@ -1,6 +1,7 @@
 /** Explanations from what a real node offers: the Engine API, its sockets, and a shell's shorter trace. */
 import { expect, test } from 'vitest';
 import { explain, factText, type Source } from '..';
+import type { Subject } from '../chain';
 import { InlineCluster } from '../../../host/inline';
 import { encodeUtf8 } from '../../../lib/base';
 import { sourceOf } from '../../../testing/why-cases';
@@ -8,7 +9,7 @@ import { sourceOf } from '../../../testing/why-cases';
 const base = new InlineCluster({ nodes: 1 });
 base.exec('node1', 'docker pull alpine; docker run -d --name web -p 8080:80 nginx; sleep 1');
 
-async function chainAfter(line: string, then = 'sleep 1') {
+async function chainAfter(line: string, then = 'sleep 1', subject?: Subject) {
   const cluster = base.clone();
   cluster.exec('node1', line);
   const { id } = sourceOf(cluster).commands!.at(-1)!;
@@ -27,10 +28,17 @@ async function chainAfter(line: string, then = 'sleep 1') {
       if (!path.startsWith('/events')) return look(node, request);
       // The simulator answers this only to a client.
       const curl = `curl -s --unix-socket /var/run/docker.sock 'http://docker${path}'`;
-      return { status: 200, headers: {}, body: encodeUtf8(cluster.clone().exec(node, curl).stdout) };
+      return {
+        status: 200,
+        headers: {},
+        body: encodeUtf8(cluster.clone().exec(node, curl).stdout),
+      };
     },
   };
-  const { links, verdict } = await explain(source, { type: 'command', name: String(id) });
+  const { links, verdict } = await explain(
+    source,
+    subject ?? { type: 'command', name: String(id) },
+  );
   return `${links.map(factText).join(' ')} (${verdict})`;
 }
 
@@ -51,7 +59,10 @@ test.each([
 });
 
 test('a container that was stopped did not finish by itself', async () => {
-  const chain = await chainAfter('docker run -d --name app nginx', 'sleep 1; docker stop app');
+  const chain = await chainAfter('docker run -d --name app nginx', 'sleep 1; docker stop app', {
+    type: 'container',
+    name: 'app',
+  });
   expect(chain).toContain('asked to stop');
 });
 
