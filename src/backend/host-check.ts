@@ -45,6 +45,10 @@ const PROGRAMS: Needs = [
 const FOR_LABS: Needs = [
   ['/usr/lib/python3/dist-packages/flask', 'python3-flask'],
   ['/usr/share/python-wheels/pip-', 'python3-pip-whl'],
+  ['/usr/lib/python3/dist-packages/redis', 'python3-redis'],
+  ['nginx', 'nginx'],
+  ['pg_ctlcluster', 'postgresql'],
+  ['sshd', 'openssh-server'],
   ['redis-server', 'redis-server'],
   ['docker-registry', 'docker-registry'],
   ['killall', 'psmisc'],

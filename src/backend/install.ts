@@ -6,11 +6,14 @@ import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits';
 
 /**
  * The systemd units of each package. Debian starts them when the package is installed, which exposes the
- * registry to the whole network. Drydock needs only the packages' programs, not the running services.
+ * registry, nginx and SSH to the whole network. Drydock needs only the packages' programs.
  */
 const SERVICES: Readonly<Record<string, readonly string[]>> = {
   'docker.io': ['docker.service', 'docker.socket'],
   containerd: ['containerd.service'],
+  nginx: ['nginx.service'],
+  postgresql: ['postgresql.service', 'postgresql@.service'],
+  'openssh-server': ['ssh.service', 'ssh.socket'],
   'redis-server': ['redis-server.service'],
   'docker-registry': ['docker-registry.service'],
 };

@@ -21,6 +21,7 @@ import { writeWhole, type SessionRecord } from './cluster/handover';
 import { HostDriver } from './cluster/host-driver';
 import { prepareGround } from './cluster/prepare';
 import { reachableName } from './reachable-name';
+import { selfTest } from './self-test';
 import { Access } from './server/access';
 import { Audit } from './server/audit';
 import type { Clusters } from './server/clusters';
@@ -116,6 +117,10 @@ async function offerClusters(asked: Options, audit: Audit, roster: Roster): Prom
       `Not resuming ${countOf(ground.left.length - own.length)} created with another --driver.`,
     );
   sessions.resume(own);
+  // The clusters that are taken over may have reserved all of a swarm's capacity.
+  const mayBeFull = asked.driver === 'swarm' && own.length > 0;
+  if (!asked['delete-clusters'] && !mayBeFull)
+    console.log(`A test container ran on Docker ${await selfTest(driver, seed, options)}.`);
   const end = async (ending: Ending) => {
     if (ending === 'delete') {
       await sessions.endAll(english`The server was stopped, and this cluster was deleted`);

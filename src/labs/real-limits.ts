@@ -14,84 +14,67 @@ export interface RealLimit {
    * ...".
    */
   readonly where?: string;
+  /** The variations that the limit applies to, if not all. Real mode chooses among the others. */
+  readonly variations?: readonly number[];
 }
 
 const lacks = (image: string) => ({
   why: english`it needs the image ${image}`,
   where: english`with the default images`,
 });
-const NO_PROXY = english`the nginx image is a placeholder that cannot proxy requests`;
-const NO_SYSTEMCTL = english`the nodes do not have systemctl`;
+const NO_COMPOSE = {
+  why: english`it needs the docker compose command`,
+  where: english`unless Compose 2 or later is installed on the host`,
+};
 /** A deliberately vague message, because naming the missing software would give away the incident's cause. */
 const NO_SPOILER = english`this incident needs software that the nodes do not have`;
 
 export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
   Object.entries({
-    '01-process': {
-      step: 'look-from-the-host',
-      why: english`the nginx image is a placeholder with different process names`,
-    },
     '03-small-images': { step: 'build-with-the-go-image', ...lacks('golang:1.24') },
-    '04-debugging': {
-      step: 'check-the-status',
-      why: english`the nginx image is a placeholder that reads no configuration`,
-      where: english`with the default images`,
-    },
-    '05-compose': {
-      step: 'start-the-project',
-      why: english`it needs Docker 28 or later with Compose`,
-    },
-    '05-compose-to-swarm': {
-      step: 'scale-a-service',
-      why: english`it needs Docker 28 or later with Compose`,
-    },
+    '05-compose': { step: 'start-the-project', ...NO_COMPOSE },
+    '05-compose-to-swarm': { step: 'scale-a-service', ...NO_COMPOSE },
     '06-upgrade': {
       step: 'upgrade-the-engine',
       why: english`all nodes run the host's Docker Engine and cannot install another version`,
     },
     '08-what-would-break': {
-      step: 'deploy-the-shop',
-      why: english`it needs PostgreSQL, and its later goals are tested on copies of a simulated cluster`,
-    },
-    '09-a-and-b': { step: 'look-at-the-proxy', why: NO_PROXY },
-    '10-one-port': { step: 'route-by-host-name', why: NO_PROXY },
-    '12-restarts-for-ever': { step: 'get-the-database-running', ...lacks('postgres:17-alpine') },
-    '12-rumours': {
-      step: 'watch-the-probes',
-      why: english`the lab creates its swarm over SSH, and the nodes do not run an SSH server`,
+      step: 'survive-a-crash',
+      why: english`its goals are tested on copies of a simulated cluster`,
     },
     '12-scale': {
       step: 'find-a-node',
       why: english`it needs a simulated swarm of at least 100 nodes`,
     },
-    '13-remote': { step: 'listen-on-a-tcp-port', why: NO_SYSTEMCTL },
-    '14-after-the-restart': { step: 'survive-the-nightly-reboot', why: NO_SYSTEMCTL },
-    '14-by-hand': {
-      step: 'find-a-containers-parent-process',
-      why: english`it needs pstree`,
-      where: english`unless the psmisc package is installed on the host`,
-    },
-    '15-front-door': { step: 'route-requests-by-path', why: NO_PROXY },
     '17-linuxkit': {
       step: 'build-a-minimal-system',
       why: english`it needs linuxkit and its images`,
     },
-    '32-after-the-audit': {
-      step: 'bring-the-site-back',
-      why: english`the nginx image is a placeholder`,
-      where: english`with the default images`,
-    },
+    // Containers have an IPv6 loopback address from Docker 26.
     '33-false-alarm': {
       step: 'stop-the-false-alarm',
       why: NO_SPOILER,
-      where: english`in some variations`,
+      where: english`on some hosts`,
+      variations: [1, 3],
     },
-    '34-database-down': { step: 'recover-the-database', ...lacks('postgres') },
-    '40-cannot-join': {
-      step: 'add-the-new-server',
-      why: NO_SPOILER,
-      where: english`in some variations`,
-    },
+    // The host has only one version of PostgreSQL.
+    '34-database-down': { step: 'recover-the-database', why: NO_SPOILER, variations: [1, 3] },
+    // All nodes share the host's clock.
+    '40-cannot-join': { step: 'add-the-new-server', why: NO_SPOILER, variations: [2, 5] },
     'shrink-an-image': { step: 'shrink-the-image', ...lacks('debian:12-slim') },
   }),
 );
+
+/** The limit of one variation of a built-in lab. */
+export function realLimit(id: string, variation = 1): RealLimit | undefined {
+  const limit = REAL_LIMITS.get(id);
+  return limit?.variations?.includes(variation) === false ? undefined : limit;
+}
+
+/** The variation that real mode opens by default: the first without a limit, or else 1. */
+export function realVariation(id: string): number {
+  const limited = REAL_LIMITS.get(id)?.variations ?? [];
+  let variation = 1;
+  while (limited.includes(variation)) variation++;
+  return variation;
+}

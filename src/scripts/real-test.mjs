@@ -24,6 +24,7 @@ installPackages();
 const programs = [
   'sbin/dockerd',
   'sbin/nft',
+  'sbin/nginx',
   'bin/redis-server',
   'lib/python3/dist-packages/flask',
 ];
@@ -36,6 +37,7 @@ if (!programs.every((path) => existsSync(join('/usr', path)))) {
     'docker-registry',
     'redis-server',
     'netcat-openbsd',
+    'nginx',
   );
   run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', ...packages);
 }

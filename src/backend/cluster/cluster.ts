@@ -166,12 +166,12 @@ export class ManagedCluster {
     private readonly driver: Driver,
     private readonly lan: Lan,
   ) {
-    const library = join(plan.seed, 'hub');
+    const seeds = new Set([driver.seed ?? plan.seed, plan.seed]);
     const hubBytes = plan.diskBytes && plan.diskBytes * HUB_PART;
     const hub = {
       maxBytes: hubBytes,
       folder: join(plan.folder, 'hub'),
-      library,
+      libraries: [...seeds].map((seed) => join(seed, 'hub')),
       identity: plan.seed,
     };
     this.hub = new Hub(hub, (port) => lan.listen(port));
@@ -344,7 +344,7 @@ export class ManagedCluster {
     this.members.sort((a, b) => a.machine.plan.number - b.machine.plan.number);
     this.network.add(name);
     try {
-      await machine.install();
+      await machine.install(this.plan.seed);
       if ((await this.shareDisk()) < MACHINE_BYTES) throw new Error(DISK_IS_FULL);
       await machine.boot();
     } catch (error) {

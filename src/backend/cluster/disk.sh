@@ -13,9 +13,11 @@ mkfs.ext4 -q -F -b 4096 -m 0 -O ^has_journal -E lazy_itable_init=1,nodiscard "$f
 mkdir -p "$folder/disk"
 mount -o loop,discard "$folder/disk.img" "$folder/disk"
 cd "$folder/disk"
-mkdir -p etc home mnt opt root srv tmp usr-local/bin usr-local/sbin var/lib/docker var/log var/tmp
+mkdir -p etc/docker home mnt opt root srv tmp usr-local/bin usr-local/sbin var/lib/docker var/log var/tmp
 ln -s /run var/run
 ln -s /run/lock var/lock
+# dockerd starts its own containerd here. Link to that one's data from where a separate service would keep it.
+ln -s docker/containerd/daemon var/lib/containerd
 for path in alternatives bash.bashrc bash_completion.d debian_version ethertypes iproute2 ld.so.cache \
   ld.so.conf ld.so.conf.d localtime mime.types nsswitch.conf os-release profile profile.d protocols rpc \
   services skel terminfo; do
@@ -25,6 +27,15 @@ cp -R "$files/." .
 # Trust only the local Docker Hub's certificate, because the nodes can reach no other TLS server.
 mkdir -p etc/ssl/certs
 cp "$folder/hub.crt" etc/ssl/certs/ca-certificates.crt
+# Let root log in to the cluster's other nodes. All nodes share these keys, which is safe because clusters can't
+# reach each other.
+if command -v ssh-keygen >/dev/null; then
+  mkdir -m 700 root/.ssh
+  ssh-keygen -q -t ed25519 -N '' -C root -f root/.ssh/id_ed25519
+  ssh-keygen -q -t ed25519 -N '' -C node -f etc/ssh/ssh_host_ed25519_key
+  cp root/.ssh/id_ed25519.pub root/.ssh/authorized_keys
+  echo "node*,192.168.0.*,localhost $(cat etc/ssh/ssh_host_ed25519_key.pub)" >etc/ssh/ssh_known_hosts
+fi
 # Use BusyBox for the tools that this host lacks, such as ping and vi.
 for tool in $(busybox --list); do
   if ! [ -e "/usr/bin/$tool" ] && ! [ -e "/usr/sbin/$tool" ]; then

@@ -7,6 +7,9 @@ import type { ProcessMark } from './handover';
 import type { Lan } from './lan';
 import type { MachinePlan } from './machine';
 
+/** The path of services.sh on a node. It is copied there before each `Body.startEngine`. */
+export const SERVICES = '/run/docker.service/services';
+
 /** The data that a restarted backend needs to reattach to a node that an earlier backend process created. */
 export interface BodyRecord {
   /** The node's init process; absent while the node is powered off. */
@@ -50,8 +53,8 @@ export interface Body {
   resume(socket: string): Promise<boolean>;
   /** Closes the resources that this backend holds open for the node. */
   leave?(): void;
-  /** Creates the node, powered off. */
-  install(): Promise<void>;
+  /** Creates the node, powered off. `seed` is the folder with its cluster's template disk (seed.ts). */
+  install(seed: string): Promise<void>;
   /** Powers the node on and connects it to the LAN. */
   powerOn(): Promise<void>;
   /** Kills everything in the node immediately. The disk is kept. */
@@ -80,6 +83,8 @@ export interface Body {
 }
 
 export interface Driver {
+  /** The newest seed (seed.ts). A cluster from an older one gets its images too. */
+  readonly seed?: string;
   /** The `chaos` subcommands that these nodes don't support, with the reasons. */
   readonly refuses: Refusals;
   /** Whether the kernel that runs the nodes has netem, which is needed to delay packets. */

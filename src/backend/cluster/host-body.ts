@@ -13,7 +13,7 @@ import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { DETACHED, childrenOf, run } from './command';
 import type { ControlGroups } from './control-groups';
-import type { Body, BodyRecord } from './driver';
+import { SERVICES, type Body, type BodyRecord } from './driver';
 import { isAlive, markOf } from './handover';
 import type { Lan } from './lan';
 import type { MachinePlan } from './machine';
@@ -51,12 +51,10 @@ export class HostBody implements Body {
   private entrance: string;
   private diskMost = Infinity;
 
-  /** `seed` is the folder that the node's initial disk is copied from. */
   constructor(
     private readonly plan: MachinePlan,
     private readonly ground: Ground,
     private readonly site: Site,
-    private readonly seed: string,
     record?: BodyRecord,
   ) {
     this.pid = record?.process && isAlive(record.process) ? record.process.pid : 0;
@@ -77,11 +75,10 @@ export class HostBody implements Body {
   }
 
   /** Makes a sparse copy of the template disk (seed.ts): only written blocks use space. */
-  async install(): Promise<void> {
+  async install(seed: string): Promise<void> {
     const { folder } = this.plan;
     for (const part of ['root', 'disk']) mkdirSync(join(folder, part), { recursive: true });
-    const seed = join(this.seed, 'disk.img');
-    await run(['cp', '--sparse=always', '--reflink=auto', seed, this.disk]);
+    await run(['cp', '--sparse=always', '--reflink=auto', join(seed, 'disk.img'), this.disk]);
   }
 
   async powerOn(): Promise<void> {
@@ -150,17 +147,14 @@ export class HostBody implements Body {
     // Rename the socket file, because closing this process's listener would delete the file at its original
     // path.
     renameSync(`${socket}.new`, socket);
-    const line =
-      'ulimit -n "$(ulimit -Hn)"; LISTEN_PID=$$ LISTEN_FDS=1 exec dockerd -H fd:// ' +
-      '-H unix:///run/docker.sock --storage-driver overlay2 --insecure-registry 192.168.0.0/24 ' +
-      '>>/var/log/dockerd.log 2>&1';
-    const command = this.inside(['sh', '-c', line]);
-    const daemon = spawn(command[0]!, command.slice(1), {
-      stdio: ['ignore', 'ignore', 'ignore', descriptorOf(listener)],
+    const command = this.inside(['sh', SERVICES]);
+    const services = spawn(command[0]!, command.slice(1), {
+      stdio: ['ignore', 'pipe', 'ignore', descriptorOf(listener)],
       ...DETACHED,
     });
     let ended = false;
-    daemon.once('exit', () => (ended = true));
+    services.once('exit', () => (ended = true));
+    services.stdout!.on('data', () => (ended = true));
     listener.close();
     return () => ended;
   }

@@ -20,7 +20,7 @@ export class HostDriver implements Driver {
   /** `seed` is the folder with the node disk and images that every cluster starts from (seed.ts). */
   constructor(
     private readonly ground: Ground,
-    private readonly seed: string,
+    readonly seed: string,
   ) {}
 
   get netem(): boolean {
@@ -63,7 +63,7 @@ export class HostDriver implements Driver {
 
   body(plan: MachinePlan, _lan: Lan, record?: BodyRecord): HostBody {
     const [session = ''] = plan.group.split('/');
-    return new HostBody(plan, this.ground, this.sites.get(session)!, this.seed, record);
+    return new HostBody(plan, this.ground, this.sites.get(session)!, record);
   }
 
   async halt(session: string): Promise<void> {

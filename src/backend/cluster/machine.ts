@@ -3,13 +3,15 @@
  * provides the implementation.
  */
 import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import type { IPty } from '@lydell/node-pty';
 import { logged } from '../faults';
 import { attempt, type CommandAnswer, type CommandOptions } from './command';
 import type { Limits } from './control-groups';
-import type { Body, BodyRecord } from './driver';
+import { SERVICES, type Body, type BodyRecord } from './driver';
 import { openPty } from './pty';
 
 export interface MachineLimits extends Limits {
@@ -37,6 +39,7 @@ export interface MachineRecord extends BodyRecord {
   readonly frozen: boolean;
 }
 
+const SERVICES_TEXT = readFileSync(fileURLToPath(new URL('services.sh', import.meta.url)));
 const ENGINE_TRIES = 1200;
 const TRY_MS = 25;
 const STOP_MS = 15_000;
@@ -73,8 +76,8 @@ export class Machine {
     return join(this.plan.folder, 'api.sock');
   }
 
-  install(): Promise<void> {
-    return this.body.install();
+  install(seed: string): Promise<void> {
+    return this.body.install(seed);
   }
 
   /** Powers on the node and starts its engine. */
@@ -87,6 +90,9 @@ export class Machine {
 
   async startEngine(): Promise<void> {
     const { socket } = this;
+    // The script isn't on the disk, so that disks from earlier releases get it too.
+    const copy = ['sh', '-c', 'mkdir -p "${0%/*}" && cat >"$0.new" && mv "$0.new" "$0"', SERVICES];
+    await this.execute(copy, { input: SERVICES_TEXT });
     const hasEnded = await this.body.startEngine(socket);
     const ping = ['curl', '-sf', '-m2', '--unix-socket', socket, 'http://d/_ping'];
     for (let tries = 0; tries < ENGINE_TRIES && !hasEnded(); tries++) {

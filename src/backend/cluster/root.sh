@@ -32,6 +32,12 @@ done
 # Share the host's /usr read-only, and mount the writable folders from the node's own disk.
 mount --rbind /usr usr
 mount -o remount,bind,ro usr
+# Hide the host's nginx behind a whiteout, because labs show that only the container has that program.
+if [ -e usr/sbin/nginx ]; then
+  mkdir boot/hidden
+  mknod boot/hidden/nginx c 0 0
+  mount -t overlay -o ro,nosuid,lowerdir=boot/hidden:usr/sbin sbin usr/sbin
+fi
 for path in etc home mnt opt root srv tmp var; do
   mkdir "$path"
   mount --bind "$folder/disk/$path" "$path"

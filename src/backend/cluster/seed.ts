@@ -38,6 +38,7 @@ export interface SeedPlan {
 
 const IMAGES = fileURLToPath(new URL('../images', import.meta.url));
 const FILES = fileURLToPath(new URL('../disk', import.meta.url));
+const NGINX = '/usr/sbin/nginx';
 /** The host programs that the images are built from, if they are installed. */
 const MADE_OF = [
   '/usr/sbin/dockerd',
@@ -47,8 +48,14 @@ const MADE_OF = [
   '/usr/bin/python3',
   '/usr/bin/docker-registry',
   '/usr/bin/redis-server',
+  '/usr/bin/ssh-keygen',
+  NGINX,
   '/usr/lib/python3/dist-packages/flask/__init__.py',
+  '/usr/lib/python3/dist-packages/redis/__init__.py',
+  ...foldersIn('/usr/lib/postgresql').map((major) => `/usr/lib/postgresql/${major}/bin/postgres`),
 ];
+/** The files that hold an engine's ID, in older and newer versions. */
+const IDENTITY = ['/etc/docker/key.json', '/var/lib/docker/engine-id'];
 const LIMITS = { memoryBytes: 2 ** 31, pids: 2000, cpus: 0, diskBytesPerSecond: 0 };
 const BUILD_MS = 600_000;
 
@@ -113,12 +120,12 @@ async function buildImages(folder: string, ground: Ground, archives: readonly st
   const lan = await createLan(groups, 'seed/lan');
   const librarian = { name: 'librarian', password: randomBytes(16).toString('hex') };
   const hub = new Hub(
-    { folder: join(folder, 'hub'), library: '', identity: folder, librarian },
+    { folder: join(folder, 'hub'), libraries: [], identity: folder, librarian },
     (port) => lan.listen(port),
   );
   const base = { name: 'seed', number: 0, address: nodeAddress(0), limits: LIMITS };
   const plan = { ...base, group: 'seed/node', folder };
-  const machine = new Machine(plan, new HostBody(plan, ground, { lan, users }, ''));
+  const machine = new Machine(plan, new HostBody(plan, ground, { lan, users }));
   const must = async (command: readonly string[], input?: Buffer) => {
     const options = { timeoutMs: BUILD_MS, ...(input ? { input } : {}) };
     const { code, stdout, stderr } = await machine.execute(command, options);
@@ -131,12 +138,16 @@ async function buildImages(folder: string, ground: Ground, archives: readonly st
     await must(['mkdir', '/tmp/images']);
     const { stdout } = await attempt(['tar', '-C', IMAGES, '-c', '.']);
     await must(['tar', '-C', '/tmp/images', '--no-same-owner', '-x'], stdout);
+    if (existsSync(NGINX)) {
+      const copy = 'cat >"$0" && chmod 755 "$0"';
+      await must(['sh', '-c', copy, '/tmp/images/host-nginx'], readFileSync(NGINX));
+    }
     const report = await must(['sh', '-c', 'cd /tmp/images && sh build.sh']);
     for (const archive of archives) await must(['docker', 'load', '-q'], readFileSync(archive));
     await must(['sh', '/tmp/images/publish.sh', librarian.name, librarian.password]);
     writeFileSync(join(folder, 'images.txt'), report);
-    // Remove the engine's key from the template disk, so that each node generates its own identity.
-    await must(['rm', '-rf', '/tmp/images', '/etc/docker/key.json', '/root/.docker']);
+    // Remove the engine's ID from the template disk, so that each node generates its own.
+    await must(['rm', '-rf', '/tmp/images', ...IDENTITY, '/root/.docker']);
     await machine.shutdown();
   } finally {
     hub.close();

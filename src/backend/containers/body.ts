@@ -6,7 +6,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { attempt } from '../cluster/command';
 import type { Limits } from '../cluster/control-groups';
-import type { Body, BodyRecord } from '../cluster/driver';
+import { SERVICES, type Body, type BodyRecord } from '../cluster/driver';
 import { openProxy } from '../engine/engine-proxy';
 import type { Cable, Lan } from '../cluster/lan';
 import type { MachinePlan } from '../cluster/machine';
@@ -64,10 +64,9 @@ export interface ContainerPlan {
 
 /** Waits until the node has booted and its dockerd responds. Fails if dockerd exits. */
 const START = `until [ -e /run/booted ]; do sleep 0.05; done
-ulimit -n "$(ulimit -Hn)"
-dockerd --storage-driver overlay2 >>/var/log/dockerd.log 2>&1 &
+sh ${SERVICES} >/run/dockerd.exited 2>/dev/null &
 until curl -sf --unix-socket /run/docker.sock http://d/_ping; do
-  kill -0 $! || exit 1
+  [ -s /run/dockerd.exited ] && exit 1
   sleep 0.1
 done`;
 

@@ -11,7 +11,8 @@ seed=$1 node=$2 own=$(dirname "$(realpath "$0")")
 packages='docker.io docker-cli docker-ce docker-ce-cli containerd containerd.io runc
   iptables nftables iproute2 bash bash-completion coreutils util-linux mount
   findutils grep sed gawk mawk tar gzip xz-utils curl procps less nano iputils-ping busybox-static ncurses-base
-  ncurses-bin libc-bin libc6 dash base-files debianutils diffutils hostname openssl tini patch e2fsprogs'
+  ncurses-bin libc-bin libc6 dash base-files debianutils diffutils hostname openssl tini patch e2fsprogs
+  openssh-client openssh-server'
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 
@@ -28,7 +29,7 @@ cat "$root/named" "$root/chosen" | grep -vE '/(dnet|ovrouter)$' | while read -r 
   if [ -f "/$file" ] || [ -L "/$file" ]; then echo "$file"; fi
 done >"$root/files"
 # Add the shared libraries that the programs need, both the symlinks and their targets.
-grep -E '^usr/(s?bin|lib/.*/xtables|libexec)/|\.so' "$root/files" | sed "s#^#/#; \$a $node" | xargs -r ldd 2>/dev/null |
+grep -E '^usr/(s?bin|lib/.*/xtables|lib/openssh|libexec)/|\.so' "$root/files" | sed "s#^#/#; \$a $node" | xargs -r ldd 2>/dev/null |
   sed -nE 's#.*(=> |^\t)(/[^ ]+) \(0x.*#\2#p' | sort -u |
   while read -r library; do
     realpath -s "$library"

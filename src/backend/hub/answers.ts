@@ -70,7 +70,9 @@ export class Answers {
     request.resume();
   }
 
-  private giveToken({ headers }: IncomingMessage, response: ServerResponse): void {
+  private giveToken({ headers, method }: IncomingMessage, response: ServerResponse): void {
+    // containerd tries OAuth first, with POST. After a 404, it sends the credentials with GET instead.
+    if (method === 'POST') throw new Refusal(404, 'UNSUPPORTED', 'The operation is unsupported.');
     const given = /^Basic (.+)$/.exec(headers.authorization ?? '')?.[1];
     const text = Buffer.from(given ?? '', 'base64').toString();
     const [, name = '', password = ''] = /^([^:]*):([^]*)$/.exec(text) ?? [];

@@ -12,7 +12,7 @@ import { Store } from './store';
 
 const folder = mkdtempSync(join(tmpdir(), 'hub-'));
 const accounts = new Accounts(join(folder, 'accounts.json'), undefined);
-const answers = new Answers(new Store(folder, undefined, 1000), accounts);
+const answers = new Answers(new Store(folder, [], 1000), accounts);
 const server = createServer((request, response) => void answers.answer(request, response));
 let site = '';
 
@@ -79,4 +79,21 @@ it("rejects invalid data, other users' repositories, oversized uploads and inval
   expect(await push('alice', 'alice/app', 'x'.repeat(2000))).not.toBe(201);
   expect((await ask('alice', 'GET', '/v2/alice/%2e%2e/blobs/x')).status).toBe(404);
   expect((await fetch(`${site}/v2/`)).status).toBe(401);
+});
+
+it('makes containerd fall back from OAuth to the token request that the Hub supports', async () => {
+  const body = new URLSearchParams({ grant_type: 'password', username: 'alice' });
+  expect((await fetch(`${site}/token`, { method: 'POST', body })).status).toBe(404);
+  expect(await (await fetch(`${site}/token`)).json()).toHaveProperty('token');
+});
+
+it("serves a tag from the newest library, and still has an older library's digests", () => {
+  const [newer, older] = ['newer', 'older'].map((name) => {
+    const path = join(folder, name);
+    const digest = new Store(path, [], 1000).putManifest('library/nginx', '1', Buffer.from(name));
+    return { path, digest };
+  });
+  const store = new Store(join(folder, 'cluster'), [newer!.path, older!.path], 1000);
+  expect(store.resolve('library/nginx', '1')).toBe(newer!.digest);
+  expect(store.text(older!.digest)).toBe('older');
 });

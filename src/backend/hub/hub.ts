@@ -15,8 +15,8 @@ import { Store } from './store';
 export interface HubPlan {
   /** The folder that stores the images that the cluster pushes. */
   readonly folder: string;
-  /** The folder of preloaded images; '' for none. */
-  readonly library: string;
+  /** The folders of preloaded images. The first one that has a tag decides what it points to. */
+  readonly libraries: readonly string[];
   /** The folder with the Hub's TLS certificate. */
   readonly identity: string;
   /** The total size that a cluster may push. */
@@ -37,11 +37,11 @@ export class Hub {
 
   /** Creates a cluster's Docker Hub. `listen` opens a listening port on the cluster's LAN. */
   constructor(
-    { folder, library, identity, librarian, maxBytes = PUSHED_MAX_BYTES }: HubPlan,
+    { folder, libraries, identity, librarian, maxBytes = PUSHED_MAX_BYTES }: HubPlan,
     private readonly listen: (port: number) => Promise<PortListener>,
   ) {
     mkdirSync(folder, { recursive: true });
-    const store = new Store(folder, library === '' ? undefined : library, maxBytes);
+    const store = new Store(folder, libraries, maxBytes);
     this.answers = new Answers(store, new Accounts(join(folder, 'accounts.json'), librarian));
     const [cert, key] = ['hub.crt', 'hub.key'].map((name) => readFileSync(join(identity, name)));
     this.server = createServer({ cert, key }, (request, response) => {

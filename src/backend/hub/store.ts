@@ -41,10 +41,10 @@ export class Store {
   private readonly uploads = new Map<string, Upload>();
   private used: number;
 
-  /** `below` is a read-only fallback store. */
+  /** `below` lists the read-only fallback stores, in lookup order. */
   constructor(
     private readonly folder: string,
-    private readonly below: string | undefined,
+    private readonly below: readonly string[],
     private readonly maxBytes: number,
   ) {
     rmSync(join(folder, 'uploads'), { recursive: true, force: true });
@@ -156,7 +156,7 @@ export class Store {
   }
 
   private get folders(): string[] {
-    return [this.folder, ...(this.below === undefined ? [] : [this.below])];
+    return [this.folder, ...this.below];
   }
 
   private find(path: string): string | undefined {

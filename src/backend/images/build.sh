@@ -22,13 +22,14 @@ try() {
 
 root=$(mktemp -d)
 mkdir -p "$root/bin" "$root/dev" "$root/etc" "$root/home" "$root/proc" "$root/root" "$root/sbin" "$root/sys" \
-  "$root/tmp" "$root/usr/bin" "$root/usr/sbin" "$root/var/log" "$root/var/tmp"
+  "$root/run" "$root/tmp" "$root/usr/bin" "$root/usr/sbin" "$root/var/log" "$root/var/tmp"
 chmod 1777 "$root/tmp" "$root/var/tmp"
 cp "$(command -v busybox)" "$root/bin/busybox"
 for tool in $(busybox --list); do
   if [ "$tool" != busybox ]; then ln -s busybox "$root/bin/$tool"; fi
 done
 ln -s ../../bin/busybox "$root/usr/bin/env"
+ln -s ../run "$root/var/run"
 echo 'root:x:0:0:root:/root:/bin/sh' >"$root/etc/passwd"
 echo 'nobody:x:65534:65534:nobody:/:/bin/false' >>"$root/etc/passwd"
 printf 'root:x:0:\nnobody:x:65534:\n' >"$root/etc/group"
@@ -45,14 +46,44 @@ tar -C "$root" -c . | docker import --change 'CMD ["/bin/sh"]' \
   --change 'LABEL drydock.stand-in="made from busybox, without apk"' - alpine:3.18
 docker tag alpine:3.18 alpine:latest
 
-for version in 1.12 1.13 1.14 1.15 1.16 1.24 1.25 1.27 1.28 1.29; do
-  docker build -q --build-arg "VERSION=$version" -t "nginx:$version" nginx
-done
-docker tag nginx:1.13 nginx:latest
-docker tag nginx:1.25 nginx:alpine
 rm -rf "$root"
 echo "The local Docker Hub serves these images, built from this host's programs:" >&3
-tell "busybox:1.35, alpine:3.18, and nginx (1.12 to 1.16, 1.24, 1.25, 1.27 to 1.29, alpine) are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
+tell "busybox:1.35 and alpine:3.18 are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
+
+# Builds the folder $1 once for each version of nginx. The command $2 prepares the folder for a version.
+build_nginx() {
+  for version in 1.12 1.13 1.14 1.15 1.16 1.24 1.25 1.27 1.28 1.29; do
+    "$2" $version
+    docker build -q --build-arg "VERSION=$version" -t "nginx:$version" "$1"
+  done
+  docker tag nginx:1.13 nginx:latest
+  docker tag nginx:1.25 nginx:alpine
+  docker tag nginx:1.28 nginx:1.28-alpine
+}
+# Labs tell versions apart by the Server header, so each tag's program reports that tag, such as "1.29.x". The
+# new name must have the old one's length.
+rename_nginx() {
+  name=$(echo "nginx/$1.xxxx" | cut -c "1-${#real}")
+  LC_ALL=C sed "s#$real#$name#g" host-nginx >nginx/nginx
+  chmod 755 nginx/nginx
+}
+tags='nginx (1.12 to 1.16, 1.24, 1.25, 1.27 to 1.29, alpine)'
+# Nodes can't see the host's nginx (cluster/root.sh), so cluster/seed.ts copies it here.
+if [ -e host-nginx ]; then
+  real=$(./host-nginx -v 2>&1 | grep -o 'nginx/[0-9.]*')
+  copy_with_libraries nginx/root host-nginx
+  rm nginx/root/host-nginx
+  page=/usr/share/nginx/html/index.html
+  if ! [ -e $page ]; then page=nginx-placeholder/index.html; fi
+  install -D -m 644 $page nginx/root/usr/share/nginx/html/index.html
+  # nginx doesn't start if it can't open a listed address.
+  if ! [ -e /proc/net/if_inet6 ]; then sed -i '/\[::\]/d' nginx/root/etc/nginx/conf.d/default.conf; fi
+  build_nginx nginx rename_nginx
+  tell "$tags is $real, but reports its tag's version"
+else
+  build_nginx nginx-placeholder true
+  tell "$tags is a placeholder that only serves files, and some labs need more. Run: apt-get install nginx"
+fi
 
 site=/usr/lib/python3/dist-packages
 make_python() {
@@ -93,6 +124,29 @@ make_redis() {
 if [ -x /usr/bin/redis-server ]; then try redis
 else
   tell 'redis is missing, and the stack lab needs it. Run: apt-get install redis-server'
+fi
+
+postgres=$(ls -dv /usr/lib/postgresql/*/bin/postgres 2>/dev/null | tail -n 1)
+make_postgres() {
+  home=${postgres%/bin/*}
+  major=${home##*/}
+  mkdir postgres/root
+  # Leave out the JIT compiler and the procedural languages other than PL/pgSQL, whose libraries are large.
+  copy_with_libraries postgres/root /usr/bin/setpriv \
+    $(ls "$home"/lib/*.so | grep -vE 'llvmjit|plperl|plpython|pltcl') \
+    $(for name in postgres initdb pg_ctl psql pg_isready pg_dump pg_dumpall pg_restore createdb createuser dropdb; do
+      echo "$home/bin/$name"
+    done)
+  tar -C / --exclude man --ignore-failed-read -c "usr/share/postgresql/$major" usr/share/zoneinfo usr/lib/locale/C.utf8 |
+    tar -C postgres/root -x
+  docker build -q --build-arg "MAJOR=$major" -t postgres:17 postgres
+  docker tag postgres:17 postgres:17-alpine
+  docker tag postgres:17 postgres:latest
+  tell "postgres (17, 17-alpine) is $("$postgres" --version | cut -d ' ' -f 2,3 | tr -d '()')"
+}
+if [ -n "$postgres" ]; then try postgres
+else
+  tell 'postgres is missing, and the database labs need it. Run: apt-get install postgresql'
 fi
 
 make_registry() {

@@ -5,7 +5,7 @@ set -e
 root=$(cd "$(dirname "$0")/../../.." && pwd)
 case $1 in
   12) suite=bookworm more= ;;
-  13) suite=trixie more=,docker-cli ;;
+  13) suite=trixie more=,docker-cli,docker-buildx,docker-compose ;;
   *) echo "unsupported Debian version $1: expected 12 or 13" >&2; exit 2 ;;
 esac
 command -v mmdebstrap >/dev/null || { echo 'mmdebstrap is missing: apt-get install mmdebstrap' >&2; exit 1; }
@@ -14,6 +14,7 @@ tree=/var/lib/drydock-kernel/$1/tree
 packages=linux-image-amd64,kmod,iproute2,procps,e2fsprogs,libstdc++6,libatomic1
 packages=$packages,docker.io,nftables,busybox-static,curl,openssl$more
 packages=$packages,psmisc,netcat-openbsd,python3-flask,python3-pip-whl,redis-server,docker-registry
+packages=$packages,python3-redis,nginx,postgresql,openssh-server
 if [ "$(cat "$tree/packages" 2>/dev/null)" != "$packages" ]; then
   rm -rf "$tree" "$tree.new"
   mkdir -p "${tree%/*}"

@@ -5,9 +5,8 @@
  */
 import { cpus, loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
-import { solutionOf } from '../../labs/lab';
 import type { LabPlay } from '../../labs/plays';
-import { REAL_LIMITS } from '../../labs/real-limits';
+import { realLimit, realVariation } from '../../labs/real-limits';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
 import { makeCluster, withGround } from './test-cluster';
@@ -23,7 +22,8 @@ Verify labs on real engines, all of them by default (requires root)
 Options:
   --plays PATTERN   Play the variations and alternative fixes whose names match
                     this regular expression, such as "variation 2$", or "." for
-                    all. By default, only the first variation's solution is played
+                    all. By default, only the solution of real mode's default
+                    variation is played
   --serial          Run one cluster at a time`);
 
 /**
@@ -37,11 +37,12 @@ const { values, positionals: named } = parseArgs({
   allowPositionals: true,
   options: { plays: { type: 'string' }, serial: { type: 'boolean' } },
 });
-const waiting = (named.length > 0 ? named : ownLabIds()).flatMap((id) =>
-  ownPlays(id).filter(({ name }, i) =>
-    values.plays ? new RegExp(values.plays).test(name || id) : i === 0,
-  ),
-);
+const waiting = (named.length > 0 ? named : ownLabIds()).flatMap((id) => {
+  const first = new RegExp(`^(variation ${realVariation(id)})?$`);
+  return ownPlays(id).filter(({ name }) =>
+    values.plays ? new RegExp(values.plays).test(name || id) : first.test(name),
+  );
+});
 let started = 0;
 await withGround(async (ground) => {
   const playOn = async () => {
@@ -56,10 +57,8 @@ checks.end();
 
 async function play(ground: Prepared, { name, lab }: LabPlay): Promise<void> {
   const id = name === '' ? lab.id : `${lab.id}, ${name}`;
-  const limit = REAL_LIMITS.get(lab.id);
+  const limit = realLimit(lab.id, lab.variation?.number);
   const limited = lab.steps.find((step) => step.id === limit?.step)?.title;
-  if (name.includes('accepts') && JSON.stringify(solutionOf(lab)).includes('systemctl'))
-    return console.log(`skip   ${id}: the nodes do not have systemctl`);
   // Run a lab for a large swarm on three nodes, as the page does, because real mode can't start a large swarm.
   const cluster = await makeCluster(ground, `lab-${++started}`, lab.managers ? 3 : lab.nodes);
   try {

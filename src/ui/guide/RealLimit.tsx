@@ -1,14 +1,14 @@
 /** A notice in real mode that names the lab step that can't be done on real engines, and why. */
 import { labText } from '../../labs';
 import { t, translated } from '../../i18n';
-import { REAL_LIMITS } from '../../labs/real-limits';
+import { realLimit } from '../../labs/real-limits';
 import { changeMode } from '../state/mode';
 import { useLab } from '../lesson/lab-store';
 
 export function RealLimit() {
   const { lab, progress, isForeign } = useLab();
   const { step } = progress;
-  const limit = isForeign ? undefined : REAL_LIMITS.get(lab.id);
+  const limit = isForeign ? undefined : realLimit(lab.id, lab.variation?.number);
   const at = lab.steps.findIndex(({ id }) => id === limit?.step);
   if (!limit || at < 0 || (step > 0 && step < at)) return null;
   const [number, { title }] = [at + 1, lab.steps[at]!];

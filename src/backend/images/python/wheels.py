@@ -1,4 +1,4 @@
-"""wheels.py FOLDER: packs Debian's Python packages into wheels for pip, and prints the main package."""
+"""wheels.py FOLDER: packs Debian's Python packages into wheels for pip, and prints the main packages."""
 import pathlib
 import sys
 import zipfile
@@ -17,6 +17,10 @@ if tuple(map(int, metadata.version("flask").split(".")[:2])) >= (2, 3):
     NEEDS["flask"].append("blinker")
     NEEDS["blinker"] = []
 SITE = pathlib.Path("/usr/lib/python3/dist-packages")
+if (SITE / "redis").is_dir():
+    # Only older versions of redis need these two.
+    NEEDS["redis"] = [each for each in ("packaging", "async_timeout") if (SITE / each).is_dir()]
+    NEEDS.update({each: [] for each in NEEDS["redis"]})
 
 
 def files_of(module):
@@ -45,4 +49,4 @@ def pack(name, folder):
 
 
 versions = {name: pack(name, pathlib.Path(sys.argv[1])) for name in NEEDS}
-print(f"Flask {versions['flask']}")
+print(" and ".join(f"{name} {versions[name]}" for name in ("flask", "redis") if name in versions))

@@ -1,17 +1,17 @@
 /** The button that starts a random incident. */
 import { ArrowRight } from 'lucide-react';
 import { drawIncident } from '../../../labs';
-import { REAL_LIMITS } from '../../../labs/real-limits';
+import { realLimit } from '../../../labs/real-limits';
 import { currentLab, urlOption } from '../../lesson/lab-store';
 import { currentMode } from '../../state/cluster';
 import './incident.css';
 import { newSeed } from './resolve-on-call';
 
 function goOnCall(): void {
-  const isSuitable = (id: string) =>
-    id !== currentLab().id && !(currentMode() === 'real' && REAL_LIMITS.has(id));
+  const isSuitable = ({ id, variation }: ReturnType<typeof drawIncident>) =>
+    id !== currentLab().id && !(currentMode() === 'real' && realLimit(id, variation));
   let seed = newSeed();
-  while (!isSuitable(drawIncident(seed).id)) seed = newSeed();
+  while (!isSuitable(drawIncident(seed))) seed = newSeed();
   const query = new URLSearchParams({ oncall: seed });
   // These options choose where the cluster runs. The incident decides everything else.
   for (const name of ['host', 'of']) if (urlOption(name)) query.set(name, urlOption(name)!);

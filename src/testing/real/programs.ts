@@ -1,0 +1,102 @@
+/** `npm run real:programs`: tests the programs that Drydock gives real nodes and their images. */
+import { jsonRequest } from '../../api';
+import { ask } from '../../backend/engine/exchange';
+import { exitOnHelp } from '../usage';
+import { Checks } from './checks';
+import { makeCluster, shell, withGround } from './test-cluster';
+
+exitOnHelp(`Usage:  npm run real:programs
+
+Test ssh, systemctl, nginx and PostgreSQL on real nodes (requires root)`);
+
+const retry = (line: string) => `for i in $(seq 60); do ${line} && break; sleep 0.5; done`;
+const restartWith = (settings: string) =>
+  `echo '${settings}' >/etc/docker/daemon.json; systemctl restart docker`;
+
+type Case = readonly [name: string, line: string, expected: RegExp];
+
+const IMAGES: readonly Case[] = [
+  ["the host's nginx is hidden", 'nginx -v; ls /usr/sbin | grep nginx', /^.*command not found\n$/],
+  [
+    'each nginx tag reports its own version',
+    'for tag in 1.12 1.29; do docker run --rm nginx:$tag nginx -v; done 2>&1',
+    /nginx\/1\.12\.x[^]*nginx\/1\.29\.x/,
+  ],
+  [
+    'PostgreSQL runs its init scripts, and requires the password over the network',
+    `echo 'create table t as select 6 * 7 as n' >init.sql; echo "it's" >password
+    docker run -d --name db -p 5432:5432 -e POSTGRES_PASSWORD_FILE=/password -e POSTGRES_USER=shop \\
+      -v ~/password:/password -v ~/init.sql:/docker-entrypoint-initdb.d/init.sql postgres:17
+    query() { docker exec -e "PGPASSWORD=$1" db psql -h $(docker exec db hostname -i) -U shop -Atc 'table t' 2>&1; }
+    ${retry(`query "it's"`)}; query wrong; docker logs db`,
+    /^42\n.*password authentication failed/m,
+  ],
+  [
+    'a registry on localhost takes a push without TLS',
+    `docker run -d -p 5000:5000 registry:2; docker pull -q busybox; docker tag busybox localhost:5000/b
+    ${retry('docker push localhost:5000/b')}`,
+    /latest: digest: sha256/,
+  ],
+  [
+    'the Hub takes a push after a login',
+    'docker login -u alice -p harbor; docker tag busybox alice/b; docker push alice/b',
+    /latest: digest: sha256/,
+  ],
+  ['ssh runs a command', 'ssh node2 hostname', /^node2\n$/],
+  ['ssh opens a terminal', 'ssh -tt 192.168.0.12 tty', /\/dev\/pts\//],
+  ['scp copies a file', 'scp node2:/etc/hostname copy; cat copy', /^node2\n$/],
+  ['docker connects over ssh', 'docker -H ssh://node2 info -f {{.Name}}', /^node2\n$/],
+];
+
+const DAEMON: readonly Case[] = [
+  [
+    'a published service answers again after a restart',
+    `docker swarm init --advertise-addr eth0; docker service create -q -p 80:80 nginx
+    ${retry('curl -sfm1 localhost >/dev/null')}; systemctl restart docker; ${retry('curl -sfm1 localhost')}
+    docker swarm leave -f`,
+    /Welcome to nginx/,
+  ],
+  [
+    'a stopped daemon stays stopped',
+    'systemctl stop docker; systemctl is-active docker; docker ps',
+    /^inactive\n.*(Cannot connect|failed to connect)/,
+  ],
+  [
+    'a broken daemon.json fails the start, and status says why',
+    `${restartWith('{"debug": }')}; echo $?; systemctl status docker`,
+    /^1\n[^]*Active: failed[^]*invalid character/,
+  ],
+  [
+    "daemon.json's insecure registries replace the default ones",
+    `${restartWith('{"insecure-registries": ["own:5000"]}')}; docker info`,
+    /own:5000/,
+  ],
+  [
+    "daemon.json's hosts take effect",
+    `${restartWith('{"tls": false, "hosts": ["fd://", "tcp://127.0.0.1:2375"]}')}
+    docker -H tcp://127.0.0.1:2375 info -f {{.Name}}`,
+    /^node2\n/,
+  ],
+  ['other units are refused', 'systemctl restart cron; echo $?', /^1\n.*cron is not supported/],
+];
+
+const checks = new Checks();
+await withGround(async (ground) => {
+  const cluster = await makeCluster(ground, 'programs', 2);
+  const play = async (node: string, cases: readonly Case[]) => {
+    for (const [name, line, expected] of cases) {
+      const output = await shell(cluster, node, line, 120);
+      checks.check(name, expected.test(output), output);
+    }
+  };
+  try {
+    await play('node1', IMAGES);
+    await play('node2', DAEMON);
+    const { socket } = cluster.machine('node2')!;
+    const { status } = await ask(socket, jsonRequest('GET', '/_ping'), 4000);
+    checks.check('the backend still reaches the engine', status === 200, String(status));
+  } finally {
+    await cluster.end();
+  }
+});
+checks.end();
