@@ -13,6 +13,7 @@ export * from './format/wanted';
 export * from './library';
 export * from './import/scenario-file';
 export * from './needs';
+export { realVariation } from './real-limits';
 export { stepToResume } from './released-steps';
 export { SENTENCES } from '../sim/conditions';
 export { parseScript, problemText } from '../sim/script';

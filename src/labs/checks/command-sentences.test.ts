@@ -61,6 +61,10 @@ test.each([
   ['got an answer from port 8080', 'curl localhost:8080/a', 0, true],
   ['got an answer from port 80', 'curl localhost', 7, false],
   ['sent a request to port 80', 'curl localhost', 7, true],
+  ['got an answer from port 80 and printed "own"', 'sh visit.sh', 0, true],
+  ['got an answer from port 80 and printed "own"', 'echo own', 0, false],
+  ['got an answer from port 80 and printed "other"', './visit.sh', 0, false],
+  ['got an answer from port 80', 'sh visit.sh', 0, false],
 ])('in a real shell, node1 %s, after `%s` with status %i: %s', (sentence, line, status, done) => {
   const log = new CommandLog();
   const marks = new ShellMarks('key', (_, pid, event) =>

@@ -62,7 +62,8 @@ export const COMMAND_SENTENCES: typeof SENTENCES = [
     'node1 got an answer from port 8080',
     new RegExp(String.raw`^(\w+) (got an answer from|sent a request to) port (\d+)${OUTPUT}$`),
     ([node = '', verb, port, output], view) => {
-      const outcomesIn = (trace: CommandTrace) => requestOutcomes(trace, node, Number(port));
+      const outcomesIn = (trace: CommandTrace) =>
+        requestOutcomes(trace, node, Number(port), output !== undefined);
       const mustSucceed = verb === 'got an answer from';
       return yes(isDone({ node, outcomesIn, mustSucceed, output, typed: ['curl', 'wget'] }, view));
     },

@@ -115,12 +115,22 @@ export function runOutcomes(
     .map(({ status }) => (status === 0 ? 'succeeded' : status ? 'failed' : lineOutcome(facts)));
 }
 
-/** A request succeeds if the server sends anything but an HTTP error. */
-export function requestOutcomes(trace: CommandTrace, node: string, port: number): Outcome[] {
+const isScript = ([name = '']: readonly string[]) => /^((ba)?sh|\.?\/.*\.sh)$/.test(name);
+
+/**
+ * A request succeeds if the server sends anything but an HTTP error. A real shell doesn't report what a script
+ * runs, so any script counts there if the check also `knowsAnswer`, and so looks for it in the output.
+ */
+export function requestOutcomes(
+  trace: CommandTrace,
+  node: string,
+  port: number,
+  knowsAnswer: boolean,
+): Outcome[] {
   const facts = commandFacts(trace);
   if (isFromRealShell(facts))
     return programsOn(trace, node).flatMap((argv) =>
-      portsIn(argv).includes(port) ? lineOutcome(facts) : [],
+      portsIn(argv).includes(port) || (knowsAnswer && isScript(argv)) ? lineOutcome(facts) : [],
     );
   return facts.requests
     .filter((request) => request.node === node && request.port === port)

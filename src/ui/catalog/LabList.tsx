@@ -3,6 +3,8 @@ import { form, inContext, localized, plural, t } from '../../i18n';
 import { labText } from '../../labs';
 import { Circle, CircleCheck, CircleDashed } from 'lucide-react';
 import { labCard, type LabCard } from '../../labs/catalog-index';
+import { realLimit, realVariation } from '../../labs/real-limits';
+import { currentMode } from '../state/cluster';
 import type { LabRecords } from '../lesson/lab-records';
 import './lab-list.css';
 import { LabLink } from './LabLink';
@@ -59,6 +61,7 @@ export function LabList({ items, records, isPath = false }: Props) {
               <b>{KINDS[lab.kind]}</b>
             )}
             <span>{t`${lab.minutes} min`}</span>
+            {currentMode() === 'real' && <RealMark id={lab.id} />}
             <Prerequisites lab={lab} records={records} />
           </div>
         </li>
@@ -88,6 +91,13 @@ function Progress({ lab, records }: LabProps) {
       <CircleDashed size={14} aria-hidden /> {formatStep(record)}
     </b>
   );
+}
+
+/** A label on the labs that real engines can't finish. The lab's first step says why. */
+function RealMark({ id }: { readonly id: string }) {
+  const limit = realLimit(id, realVariation(id));
+  if (!limit) return null;
+  return <b>{limit.where ? t`May need the simulator` : t`Simulator only`}</b>;
 }
 
 function Prerequisites({ lab, records }: LabProps) {

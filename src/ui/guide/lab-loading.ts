@@ -57,9 +57,11 @@ export async function loadText(): Promise<void> {
     const { lab, files, demo, fetchTranslation }: OpenedLab = isForeign
       ? await (await import('./workshop/foreign')).openForeignLab(asked.id, savedFiles)
       : {
-          lab: await afterFirstPrompt(async () =>
-            (await import('../../labs/texts')).openLab(asked.id, variationOf(asked.id, saved)),
-          ),
+          lab: await afterFirstPrompt(async () => {
+            const { openLab, realVariation } = await import('../../labs/texts');
+            const first = currentMode() === 'real' ? realVariation(asked.id) : 1;
+            return openLab(asked.id, variationOf(asked.id, saved, first));
+          }),
         };
     // Otherwise the first step could be used while the code for `?step=` is still loading.
     if (urlOption('step') !== null) await import('./catch-up');
@@ -82,9 +84,9 @@ export async function loadText(): Promise<void> {
 }
 
 /** The variation of a built-in lab that a saved run used, or else the one in the URL. */
-function variationOf(id: string, saved: Partial<SavedLab> | undefined): number {
+function variationOf(id: string, saved: Partial<SavedLab> | undefined, first: number): number {
   const linked = urlOption('lab') === id ? urlOption('variation') : null;
-  const asked = (saved ? saved.variation : linked) ?? 1;
+  const asked = (saved ? saved.variation : linked) ?? first;
   const [number, count] = [Number(asked), entryOf(id)?.variations ?? 1];
   if (Number.isInteger(number) && number >= 1 && number <= count) return number;
   throw new Error(english`its variation must be a number from 1 to ${count}`);
