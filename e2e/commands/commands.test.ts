@@ -91,6 +91,7 @@ const COMMANDS: readonly Command[] = [
   [`${DRYDOCK} --version`, new RegExp(`^${about.version.replaceAll('.', '\\.')}\n$`)],
   [`${DRYDOCK} try docs/stacks/no-restart.yml --nodes 1 --fail-on outage`, /never comes back/i, 1],
   [`${DRYDOCK} real --help`, /--sessions/],
+  [`${DRYDOCK} compare no-such-lab`, /no such file, folder or built-in lab/, 2],
   [`${DRYDOCK} grade ${CLASS}/assignment.json ${CLASS}/ann.json --today`, /^Ann +3\/3 /m],
   [`${DRYDOCK} grades e2e/golden/samples/gradebook.jsonl`, /^Ana Núñez +8 /m],
   [`${DRYDOCK} labs ${GOLDEN}/own-lab --read`, /^2 read, 0 failed$/m],

@@ -15,7 +15,7 @@ export async function launch(
  * Reports that node-pty is missing. It is the only native dependency, and npm skips it where it isn't
  * available.
  */
-function tellMissing(error: NodeJS.ErrnoException): never {
+export function tellMissing(error: NodeJS.ErrnoException): never {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
   console.error(
     'Real mode requires the optional package @lydell/node-pty. Reinstall Drydock with optional dependencies.',

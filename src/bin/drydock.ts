@@ -10,14 +10,15 @@ A Docker Swarm that you can see into and break, in a browser tab.
 Without a command, serves the page and opens it in your browser.
 
 Commands:
-  serve   Run a headless simulated cluster for Docker clients and tests
-  real    Serve the page with real Docker engines (requires root on Linux)
-  site    Export the page as a static site or a single HTML file
-  try     Find out which failures would break a stack
-  labs    Check labs and verify their solutions
-  class   Run a live class, and watch your students' progress
-  grade   Grade students' submissions by replaying them
-  grades  Show a gradebook, and fill in a Moodle or Canvas grade sheet
+  serve    Run a headless simulated cluster for Docker clients and tests
+  real     Serve the page with real Docker engines (requires root on Linux)
+  site     Export the page as a static site or a single HTML file
+  try      Find out which failures would break a stack
+  labs     Check labs and verify their solutions
+  compare  Play a lab or a saved run on the simulator and on real engines
+  class    Run a live class, and watch your students' progress
+  grade    Grade students' submissions by replaying them
+  grades   Show a gradebook, and fill in a Moodle or Canvas grade sheet
 
 Options:
       --host ADDRESS   Address to listen on (default 127.0.0.1)
@@ -43,6 +44,7 @@ async function main([word = '', ...rest]: readonly string[]): Promise<void> {
     const { verifyLabs } = await import('./labs/main');
     return verifyLabs(rest, 'drydock labs');
   }
+  if (word === 'compare') return (await import('./compare/main')).runCompare(rest);
   if (word === 'try') return (await import('./try/main')).runTry(rest);
   if (word === 'class') return (await import('./class/main')).runClass(rest);
   if (word === 'grade') return (await import('./class/grade')).runGrade(rest);

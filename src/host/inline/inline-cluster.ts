@@ -360,6 +360,13 @@ export class InlineCluster {
     return copy;
   }
 
+  /** A copy in which the rest of the run that is being replayed never happens. */
+  fork(): InlineCluster {
+    const copy = this.clone();
+    copy.local.loop.log.takeAhead(Infinity);
+    return copy;
+  }
+
   sandbox(): Sandbox {
     return new FleetSandbox(this.local.loop, LocalFleet.copying(this.local));
   }

@@ -7,7 +7,7 @@ import { cpus, loadavg, totalmem } from 'node:os';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
 import { makeCluster, withGround } from './test-cluster';
-import { realMachines } from './real-machines';
+import { realMachines } from '../../bin/compare/real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { ownLab } from '../own-labs';

@@ -10,7 +10,7 @@ import { realLimit, realVariation } from '../../labs/real-limits';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
 import { makeCluster, withGround } from './test-cluster';
-import { realMachines } from './real-machines';
+import { realMachines } from '../../bin/compare/real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import { ownLabIds, ownPlays } from '../own-labs';
 import { exitOnHelp } from '../usage';
