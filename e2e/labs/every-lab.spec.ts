@@ -4,7 +4,7 @@
  * `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each step.
  */
 import { expect, test } from '@playwright/test';
-import { ownLab, ownLabIds } from '../../src/testing/own-labs';
+import { ownLab, pathLabIds } from '../../src/testing/own-labs';
 import { isIncident, type Lab } from '../../src/labs/lab';
 import { SEQUELS } from '../../src/labs/sequels';
 import { Learner, type Hands } from '../helpers/learner';
@@ -19,7 +19,7 @@ function handsFor({ id, path }: Lab): Hands[] {
 }
 
 const SCREENS = { laptop: { width: 1366, height: 657 }, phone: { width: 390, height: 844 } };
-const LABS = ownLabIds().map(ownLab);
+const LABS = pathLabIds().map(ownLab);
 /** The start of the beginner path. */
 const ON_A_PHONE = [
   '01-first-container',

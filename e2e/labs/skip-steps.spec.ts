@@ -1,12 +1,12 @@
 /** Browser tests that skip every step of the built-in labs. */
 import { expect, test } from '@playwright/test';
-import { labAddress, ownLab, ownLabIds } from '../../src/testing/own-labs';
+import { labAddress, ownLab, pathLabIds } from '../../src/testing/own-labs';
 import { skipPreloading } from '../helpers/preloading';
 import { inGateIf } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
-const ALL = ownLabIds().map(ownLab);
+const ALL = pathLabIds().map(ownLab);
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

@@ -3,7 +3,7 @@
  * build extracts it from each lab's front matter (scripts/build/lab-catalog.ts). Titles and summaries load later,
  * from catalog-index.ts.
  */
-import { isIncident } from './lab';
+import { isIncident, isPractice } from './lab';
 
 export interface LabEntry {
   readonly id: string;
@@ -28,7 +28,7 @@ export const LAB_CATALOG: readonly LabEntry[] = DRYDOCK_LABS;
 
 /**
  * Whether a lab opens only when the user asks for it. The page normally reopens the lab from the last visit, but
- * not an incident or a lab that needs a large cluster.
+ * not an incident, a practice task or a lab that needs a large cluster.
  */
 export const startsOnRequest = (lab: LabEntry | undefined): boolean =>
-  lab !== undefined && (lab.managers !== undefined || isIncident(lab));
+  lab !== undefined && (lab.managers !== undefined || isIncident(lab) || isPractice(lab));

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { LAB_INDEX, LAB_PATHS } from './catalog-index';
+import { LAB_INDEX, LAB_PATHS, PRACTICE_TASKS } from './catalog-index';
 import { allLabs } from './every-lab';
 import { parseLab } from './format/read-lab';
 import { cardOf, commandsIn } from './lab-card';
 
 test('the catalog has the card of every lab', () => {
-  expect(new Set(LAB_INDEX)).toEqual(new Set(allLabs().map(cardOf)));
+  expect(new Set([...LAB_INDEX, ...PRACTICE_TASKS])).toEqual(new Set(allLabs().map(cardOf)));
 });
 
 test('each learning path ends with a project and a review quiz', () => {

@@ -2,12 +2,12 @@
  * A lab's card: the text, search terms and thumbnail data that the build extracts for the catalog.
  * Untranslated: its strings are lab syntax.
  */
-import { isIncident, solutionOf, type Lab, type PictureBox } from './lab';
+import { isChallenge, isIncident, isPractice, solutionOf, type Lab, type PictureBox } from './lab';
 
 export interface LabCard {
   readonly id: string;
   readonly title: string;
-  readonly kind: 'lesson' | 'challenge' | 'project' | 'review';
+  readonly kind: 'lesson' | 'challenge' | 'project' | 'review' | 'practice';
   readonly path: string;
   readonly minutes: number;
   readonly summary: string;
@@ -43,11 +43,16 @@ export interface LabSketch {
   readonly picture?: readonly (readonly PictureBox[])[];
 }
 
+function kindOf(id: string, path: string): LabCard['kind'] {
+  if (isPractice({ path })) return 'practice';
+  if (isChallenge({ path })) return 'challenge';
+  return (['project', 'review'] as const).find((word) => id.endsWith(`-${word}`)) ?? 'lesson';
+}
+
 export function cardOf(lab: Lab): LabCard {
   const { id, title, minutes, summary = '', keywords = [], requires = [] } = lab;
   const path = lab.path?.toLowerCase() ?? 'more';
-  const ending = (['project', 'review'] as const).find((word) => id.endsWith(`-${word}`));
-  const kind = path === 'challenges' || isIncident(lab) ? 'challenge' : (ending ?? 'lesson');
+  const kind = kindOf(id, path);
   const parts = lab.steps.flatMap((step) => step.parts);
   const lines = [
     ...parts.flatMap((part) => (part.kind === 'command' ? part.command.text : [])),

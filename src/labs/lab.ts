@@ -272,9 +272,13 @@ export interface Lab extends LabSettings {
 export const isIncident = ({ path }: { readonly path?: string | undefined }): boolean =>
   path === 'incidents';
 
-/** Whether a lab starts out broken, and allows any route to its goal. */
+/** Whether a lab is a single task that tests one skill (docs/practice.md). */
+export const isPractice = ({ path }: { readonly path?: string | undefined }): boolean =>
+  path === 'practice';
+
+/** Whether a lab gives only a goal, and leaves the route to the learner. */
 export const isChallenge = (lab: Pick<Lab, 'path'>): boolean =>
-  lab.path === 'challenges' || isIncident(lab);
+  lab.path === 'challenges' || isIncident(lab) || isPractice(lab);
 
 /** The puzzle that a step asks for, and the index of its question among the step's parts. */
 export const puzzleIn = (step: Pick<LabStep, 'parts'> | undefined) =>

@@ -158,11 +158,13 @@ export class Learner {
     this.progress = way.startLab(lab);
   }
 
-  async begin(): Promise<void> {
+  /** Resolves to the failures of the lab's setup. */
+  async begin(): Promise<readonly VerifyFailure[]> {
     await this.machines.runFor(SECOND);
     for (const node of this.machines.nodes) this.terminalOf({ node });
     await this.pass(() => false, SECOND);
     await this.prepare(this.lab.setup, 1);
+    return this.failures;
   }
 
   async playStep(step: LabStep): Promise<readonly VerifyFailure[]> {

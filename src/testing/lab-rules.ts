@@ -1,5 +1,12 @@
 /** The rules that every built-in lab follows, beyond being valid (CONTRIBUTING.md#add-a-built-in-lab). */
-import { isIncident, type Lab, type LabPart, type LabStep } from '../labs/lab';
+import {
+  isChallenge,
+  isIncident,
+  isPractice,
+  type Lab,
+  type LabPart,
+  type LabStep,
+} from '../labs/lab';
 
 /** The pace of a careful learner, for estimating a lab's duration: words read and actions done per minute. */
 const WORDS_A_MINUTE = 130;
@@ -12,14 +19,17 @@ const wordsIn = (text: string) => text.match(/\S+/g)?.length ?? 0;
 const textsOf = (parts: readonly LabPart[]) =>
   parts.flatMap((part) => ('markdown' in part ? part.markdown : []));
 
-/** Whether a lab is a review quiz, which has nothing but text and questions. */
-export const isQuiz = ({ steps }: Lab): boolean =>
-  steps.every(({ solution, checks }) => solution.length + checks.length === 0);
+/** Whether a lab is a review quiz, which has questions and then tasks. */
+export const isQuiz = ({ id }: Lab): boolean => id.endsWith('-review');
+
+const predictsBeforeTask = ({ parts }: LabStep) =>
+  /prediction.*task/.test(parts.map(({ kind }) => kind).join());
 
 /** Returns the rules that `lab` breaks. `labs` are all built-in labs. */
 export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
+  if (isPractice(lab)) return broken(practiceRules(lab, labs));
   const parts = lab.steps.flatMap((step) => step.parts);
-  const has = (kind: LabPart['kind']) => isQuiz(lab) || parts.some((part) => part.kind === kind);
+  const has = (kind: LabPart['kind']) => parts.some((part) => part.kind === kind);
   const minutes =
     wordsIn([lab.intro, ...textsOf(parts)].join(' ')) / WORDS_A_MINUTE +
     parts.filter(({ kind }) => kind !== 'prose').length / ACTIONS_PER_MINUTE;
@@ -36,9 +46,12 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
       ? incidentRules(lab)
       : {
           'says in its introduction what you will be able to do': /\bable to\b/.test(lab.intro),
-          'has a prediction': has('prediction'),
+          'has a prediction': isQuiz(lab) || has('prediction'),
         }),
     'has a task': has('task'),
+    // An open prediction hides what follows it.
+    'shows each task of a challenge before its prediction':
+      !isChallenge(lab) || !lab.steps.some(predictsBeforeTask),
     'has a recap': isQuiz(lab) || lab.recap !== undefined,
     'takes 5 to 15 minutes': lab.minutes >= 5 && lab.minutes <= 15,
     [`declares at least its estimated ${Math.ceil(minutes)} minutes`]: minutes <= lab.minutes,
@@ -70,6 +83,26 @@ function incidentRules({ steps, setup, variation, recap = '' }: Lab) {
     'has a debrief': /Cause:[^]*Evidence:[^]*Prevention:/.test(recap),
     'uses no chaos fault, which `chaos list` would give away':
       !JSON.stringify(setup).includes('chaos'),
+  };
+}
+
+function practiceRules(
+  { steps, requires = [], variation, ending, minutes }: Lab,
+  labs: readonly Lab[],
+) {
+  const { parts, checks, hints, alternatives = [] } = steps[0]!;
+  const kinds = parts.map(({ kind }) => kind).filter((kind) => kind !== 'prose');
+  return {
+    'has one step, with only text and a task': steps.length === 1 && kinds.join() === 'task',
+    'names the labs that teach it':
+      requires.length > 0 && requires.every((id) => labs.some((lab) => lab.id === id)),
+    'has a single check script': checks.length === 1 && checks[0]!.script !== undefined,
+    'hints at the idea, and then at a command with blanks':
+      hints.length === 2 && !hints[0]!.includes('`docker ') && hints[1]!.includes('___'),
+    'has five variations': variation?.count === 5,
+    'accepts another route, and rejects a wrong one':
+      new Set(alternatives.map(({ mustFail }) => mustFail)).size === 2,
+    'has an ending, and takes at most 3 minutes': ending !== '' && minutes <= 3,
   };
 }
 

@@ -2,12 +2,16 @@
 import { builtInFolders, labFilesIn } from '../bin/labs/content';
 import type { Lab } from '../labs';
 import { parseLab } from '../labs/format/read-lab';
+import { isPractice } from '../labs/lab';
 import { playsOf, type LabPlay } from '../labs/plays';
 
 const FOLDERS = builtInFolders();
 
 /** In teaching order. */
 export const ownLabIds = (): string[] => [...FOLDERS.keys()];
+
+/** Without the practice tasks, which have tests of their own and run only in the simulator. */
+export const pathLabIds = (): string[] => ownLabIds().filter((id) => !isPractice(ownLab(id)));
 
 export function ownLabFolder(id: string): string {
   const folder = FOLDERS.get(id);

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { LAB_INDEX } from '../../labs/catalog-index';
+import { LAB_CATALOG } from '../../labs';
 import { builtInFolders, labFilesIn } from './content';
 
 function contentWith(...paths: string[]): string {
@@ -17,7 +17,9 @@ function contentWith(...paths: string[]): string {
 
 test('each lab is in the folder of its path', () => {
   const paths = [...builtInFolders().values()].map((folder) => basename(dirname(folder)));
-  expect(paths.map((name) => name.replace(/^\d+-/, ''))).toEqual(LAB_INDEX.map(({ path }) => path));
+  expect(paths.map((name) => name.replace(/^\d+-/, ''))).toEqual(
+    LAB_CATALOG.map(({ path }) => path),
+  );
 });
 
 test('numbers order the labs without changing IDs, and dot files are skipped', () => {

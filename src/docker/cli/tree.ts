@@ -97,7 +97,9 @@ function changedGroup(group: Group, words: string, changes: Changes): Group {
       const long = longNames?.get(item.run) ?? own;
       const change = changes[long];
       if (change?.isMissing) continue;
-      const here = change ? changed(item, change) : item;
+      // A shortcut such as `docker rm` doesn't have the aliases of its long form.
+      const aliases = long === own && change?.aliases && { aliases: change.aliases };
+      const here = change ? { ...changed(item, change), ...aliases } : item;
       commands.push(listsWays ? withWays(here, long, changes) : here);
     }
   }

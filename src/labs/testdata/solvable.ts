@@ -5,14 +5,14 @@ import { MAX_NODES_PLAYED } from '../../testing/own-labs';
 import { InlineCluster } from '../../host/inline';
 import { versionNamed } from '../../api/versions';
 import { allLabs } from '../every-lab';
-import { isIncident, type Lab } from '../lab';
+import { isIncident, isPractice, type Lab } from '../lab';
 import { SEQUELS } from '../sequels';
 
 /** The image lab and the Swarm lab, which the quick tests play. */
 export const MAIN_LABS = ['02-images', '01-swarm'];
 
-/** incidents.test.ts plays the incidents. */
-export const LABS = allLabs().filter((lab) => !isIncident(lab));
+/** incidents.test.ts plays the incidents, and practice.test.ts the practice tasks. */
+export const LABS = allLabs().filter((lab) => !isIncident(lab) && !isPractice(lab));
 
 /** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
 function withSequel(lab: Lab): Lab {

@@ -16,6 +16,7 @@ import type { BENCHMARKS } from './names';
 import { measureLayersView } from './layers-view';
 import { measurePage } from './page';
 import { measurePuzzles } from './puzzles';
+import { measurePractice } from './practice';
 import { measurePreview } from './preview';
 import { measureQueue } from './queue';
 import { measureRaft } from './raft';
@@ -47,6 +48,7 @@ const MEASUREMENTS: Readonly<
   'first-run': measureFirstRun,
   embed: measureEmbed,
   puzzles: measurePuzzles,
+  practice: measurePractice,
   'layers-view': measureLayersView,
   fork: measureFork,
   why: measureWhy,

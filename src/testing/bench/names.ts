@@ -20,6 +20,7 @@ export const BENCHMARKS = [
   'first-run',
   'embed',
   'puzzles',
+  'practice',
   'layers-view',
   'reload',
   'serve',

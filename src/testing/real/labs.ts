@@ -12,7 +12,7 @@ import { Checks } from './checks';
 import { makeCluster, withGround } from './test-cluster';
 import { realMachines } from '../../bin/compare/real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
-import { ownLabIds, ownPlays } from '../own-labs';
+import { pathLabIds, ownPlays } from '../own-labs';
 import { exitOnHelp } from '../usage';
 
 exitOnHelp(`Usage:  npm run real:labs -- [OPTIONS] [LAB...]
@@ -37,7 +37,7 @@ const { values, positionals: named } = parseArgs({
   allowPositionals: true,
   options: { plays: { type: 'string' }, serial: { type: 'boolean' } },
 });
-const waiting = (named.length > 0 ? named : ownLabIds()).flatMap((id) => {
+const waiting = (named.length > 0 ? named : pathLabIds()).flatMap((id) => {
   const first = new RegExp(`^(variation ${realVariation(id)})?$`);
   return ownPlays(id).filter(({ name }) =>
     values.plays ? new RegExp(values.plays).test(name || id) : first.test(name),

@@ -3,7 +3,9 @@ import { form, plural, t } from '../../i18n';
 import { splitList } from '../../i18n/words';
 import { Search, X } from 'lucide-react';
 import { useRef, useState, type RefObject } from 'react';
-import { LAB_INDEX, labCard } from '../../labs/catalog-index';
+import { labText } from '../../labs';
+import { LAB_INDEX, labCard, PRACTICE_TASKS } from '../../labs/catalog-index';
+import { taskUrl } from '../guide/practice/links';
 import { Dialog } from '../kit/controls/Dialog';
 import { readRecords, type LabRecords } from '../lesson/lab-records';
 import { useIsPhone } from '../kit/use-is-phone';
@@ -79,7 +81,9 @@ export function Catalog() {
 
 /** The path of the lab that the learner chose, or else of the suggested lab. */
 function firstPath(records: LabRecords): string {
-  const chosen = labCard(chosenLab() ?? '');
+  const open = labCard(chosenLab() ?? '');
+  // A practice task is listed under the path that teaches it.
+  const chosen = open?.kind === 'practice' ? labCard(open.requires[0]!) : open;
   return (chosen ?? leftLab(records) ?? nextLab(records) ?? LAB_INDEX[0]!).path;
 }
 
@@ -172,13 +176,20 @@ function Results({ query, records, search }: SearchProps & { readonly records: L
           <button type="button" onClick={() => search('')}>{t`Show all labs`}</button>
         </div>
       )}
-      <OtherPages query={query} />
+      <OtherPages query={query} records={records} />
     </section>
   );
 }
 
-function OtherPages({ query }: Pick<SearchProps, 'query'>) {
-  const pages = [...pagesMatching(mainPages(), query), ...useFoundPages(query)];
+function OtherPages({ query, records }: { readonly query: string; readonly records: LabRecords }) {
+  const tasks = PRACTICE_TASKS.map(({ id, title, minutes }) => ({
+    group: t`Practice tasks`,
+    label: labText(title),
+    url: taskUrl(id, records),
+    keywords: `${t`Practice tasks`} ${t`Skills`}`,
+    detail: t`${minutes} min`,
+  }));
+  const pages = [...pagesMatching([...mainPages(), ...tasks], query), ...useFoundPages(query)];
   return (
     <div className="catalog-pages">
       <div aria-live="polite">{pages.length > 0 && <h2>{t`Courses and other pages`}</h2>}</div>

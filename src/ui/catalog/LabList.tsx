@@ -30,6 +30,7 @@ const KINDS = localized(() => ({
   challenge: t`Challenge`,
   project: t`Project`,
   review: t`Review quiz`,
+  practice: '',
 }));
 
 export function LabList({ items, records, isPath = false }: Props) {

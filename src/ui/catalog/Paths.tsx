@@ -9,6 +9,7 @@ import { Tabs } from '../kit/controls/Tabs';
 import type { LabRecords } from '../lesson/lab-records';
 import { GoOnCall } from '../guide/incident/GoOnCall';
 import { LabList } from './LabList';
+import { Skills } from './Skills';
 import { formatMinutes, statusOf } from '../guide/next-lab';
 
 interface Props {
@@ -40,6 +41,7 @@ export function Paths({ records, selected, onSelect }: Props) {
           />
         )}
         <LabList items={labs.map((lab) => ({ lab }))} records={records} isPath />
+        <Skills path={selected} records={records} />
         {selected === SERIES_PATH && hasManual() && (
           <PuzzleList records={records} target="_blank" />
         )}

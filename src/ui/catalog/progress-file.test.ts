@@ -38,6 +38,26 @@ test('a file with step IDs keeps them', async () => {
   expect(exportProgress()).toBe(golden);
 });
 
+test('a version 3 file keeps its practice, and the later attempt wins', async () => {
+  const golden = readFileSync('e2e/golden/samples/lab-progress-3.json', 'utf8');
+  browserWith({});
+  await importText(golden);
+  expect(exportProgress()).toBe(golden);
+  const later = { at: 1799900000000, variation: 3, isUnaided: true, level: 1 };
+  browserWith({
+    'publish-a-port': { practice: later, edition: EDITION },
+    'recover-quorum': { practice: { ...later, at: 5 }, edition: EDITION },
+  });
+  await importText(golden);
+  expect(readRecords()).toMatchObject({
+    'publish-a-port': { practice: later },
+    'recover-quorum': { practice: { level: 2 } },
+  });
+  await expect(importText(golden.replace('"level": 2', '"level": 9'))).rejects.toThrow(
+    'lab "recover-quorum" has an invalid "practice"',
+  );
+});
+
 test('a version 1 file is renumbered, and its export is not renumbered again', async () => {
   const entry = (id: string) => LAB_CATALOG.find((lab) => lab.id === id)!;
   const { renumbered, stepCount } = entry('01-first-container');
@@ -87,7 +107,7 @@ test.each([
   ['{"name": "web"}', 'not a lab progress file'],
   ['', 'not a lab progress file'],
   [GOLDEN.slice(0, 200), 'incomplete or not valid JSON'],
-  [GOLDEN.replace('"version": 2', '"version": 3'), 'newer Drydock (format version 3)'],
+  [GOLDEN.replace('"version": 2', '"version": 4'), 'newer Drydock (format version 4)'],
   [GOLDEN.replace('"version": 2', '"version": "2"'), '"version" is missing or invalid'],
   [GOLDEN.replace('"labs"', '"lab"'), '"labs" is missing or invalid'],
   [GOLDEN.replace('"fewest": 3', '"fewest": -3'), 'lab "24-dead-leader" has an invalid "fewest"'],
@@ -108,7 +128,16 @@ test('an import that the browser does not store is an error', async () => {
 
 test('whatever the browser has stored, the export imports', async () => {
   const field = fc.oneof(fc.nat(9), fc.jsonValue({ maxDepth: 1 }));
-  const name = fc.constantFrom('step', 'title', 'steps', 'isDone', 'fewest', 'touched', 'run');
+  const name = fc.constantFrom(
+    'step',
+    'title',
+    'steps',
+    'isDone',
+    'fewest',
+    'touched',
+    'run',
+    'practice',
+  );
   const id = fc.oneof(fc.constantFrom('01-swarm', '04-stack', 'constructor'), fc.string());
   await fc.assert(
     fc.asyncProperty(fc.dictionary(id, fc.dictionary(name, field)), async (labs) => {

@@ -8,13 +8,14 @@ import {
   type LabRecord,
   type LabRecords,
 } from '../lesson/lab-records';
+import { isPracticeRecord, practiceIn } from '../guide/practice/schedule';
 import { readTextFile } from '../../labs/files';
 import { labCard } from '../../labs/catalog-index';
 import { storedStep } from '../../labs/released-steps';
 
 const FORMAT = 'drydock-lab-progress';
-/** Version 1 has the same fields, but counts the steps of the labs' first edition. */
-const VERSION = 2;
+/** Version 2 has no practice. Version 1 also counts the steps of the labs' first edition. */
+const VERSION = 3;
 export const PROGRESS_FILE = `${FORMAT}.json`;
 const FILE_MAX_BYTES = 1_000_000;
 const LAB_ID = /^[a-z\d][\w.-]{0,99}$/i;
@@ -31,6 +32,7 @@ const FIELDS = Object.entries({
   steps: isCount,
   isDone: (value: unknown) => typeof value === 'boolean',
   fewest: (value: unknown) => value === undefined || isCount(value),
+  practice: (value: unknown) => value === undefined || isPracticeRecord(value),
   touched: Number.isSafeInteger,
 } satisfies Record<Exclude<keyof LabRecord, 'run' | 'edition'>, unknown>);
 
@@ -41,7 +43,9 @@ export const looksLikeProgress = (text: string): boolean =>
 export function exportProgress(): string {
   const valid = Object.entries(readRecords()).filter(([id, record]) => !flawOf(id, record));
   const labs = Object.fromEntries(valid.map(([id, record]) => [id, portable(record)]));
-  return `${JSON.stringify({ format: FORMAT, version: VERSION, labs }, null, 2)}\n`;
+  // Earlier releases would drop the practice, so they must refuse a file that has any.
+  const version = valid.some(([, { practice }]) => practice) ? VERSION : 2;
+  return `${JSON.stringify({ format: FORMAT, version, labs }, null, 2)}\n`;
 }
 
 /** Merges a file into this browser's progress and returns a summary. If it throws, nothing has changed. */
@@ -73,9 +77,10 @@ function parseProgress(text: string): LabRecords {
   const { version, labs } = file;
   if (typeof version === 'number' && version > VERSION)
     throw new Error(t`it is from a newer Drydock (format version ${version})`);
-  if (version !== 1 && version !== VERSION) throw new Error(t`its "version" is missing or invalid`);
+  if (version !== 1 && version !== 2 && version !== VERSION)
+    throw new Error(t`its "version" is missing or invalid`);
   if (!isObject(labs)) throw new Error(t`its "labs" is missing or invalid`);
-  const edition = version === VERSION && { edition: EDITION };
+  const edition = version !== 1 && { edition: EDITION };
   const records = Object.fromEntries(
     Object.entries(labs).map(([id, record]) => {
       const flaw = flawOf(id, record);
@@ -94,19 +99,25 @@ function flawOf(id: string, record: unknown): string | undefined {
   return field && t`lab "${lab}" has an invalid "${field}"`;
 }
 
-function portable({ step, stepId, title, steps, isDone, fewest, touched }: LabRecord): LabRecord {
-  return { step, stepId, title, steps, isDone, ...(fewest !== undefined && { fewest }), touched };
+function portable(record: LabRecord): LabRecord {
+  const { step, stepId, title, steps, isDone, fewest, practice, touched } = record;
+  const results = { ...(fewest !== undefined && { fewest }), ...(practice && { practice }) };
+  return { step, stepId, title, steps, isDone, ...results, touched };
 }
 
-/** The best of both: the later step, done if either is, and the better score. */
+/** The best of both: the later step, done if either is, the better score, and the later practice. */
 function merge(id: string, ours: LabRecord, theirs: LabRecord): LabRecord {
   const ids = labCard(id)?.stepIds;
   const stepOf = (record: LabRecord) => (ids ? storedStep(id, ids, record) : record.step);
   const fewest = Math.min(ours.fewest ?? Infinity, theirs.fewest ?? Infinity);
+  const [practice] = [ours, theirs]
+    .flatMap((record) => practiceIn(record) ?? [])
+    .sort((a, b) => b.at - a.at);
   return {
     ...(stepOf(theirs) > stepOf(ours) ? theirs : ours),
     isDone: ours.isDone || theirs.isDone,
     ...(fewest < Infinity && { fewest }),
+    ...(practice && { practice }),
     touched: Math.max(ours.touched, theirs.touched),
   };
 }

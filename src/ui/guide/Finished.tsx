@@ -1,9 +1,9 @@
 /** The end of a lab: its summary and recap, and what to do next. */
 import { ArrowRight } from 'lucide-react';
 import { t } from '../../i18n';
-import { isIncident, isThrough, SEQUELS, type Lab, labText } from '../../labs';
+import { isIncident, isPractice, isThrough, SEQUELS, type Lab } from '../../labs';
 import { labCard } from '../../labs/catalog-index';
-import { formatMinutes, nextLab } from './next-lab';
+import { nextLab } from './next-lab';
 import { ExperimentCard } from './ExperimentCard';
 import { GoOnCall } from './incident/GoOnCall';
 import { ReplayCause } from './incident/ReplayCause';
@@ -11,13 +11,19 @@ import { setCatalog, setDesk, writeLab } from '../state/page-store';
 import { readRecords } from '../lesson/lab-records';
 import { beginLab, goOnWithLab } from './lab-loading';
 import { isAssigned, urlOption, useLab } from '../lesson/lab-store';
+import { AskAgain } from './practice/AskAgain';
+import { ClosingTask } from './practice/Offers';
+import { TaskEnding } from './practice/TaskEnding';
 import { Prose } from './Prose';
+import { UpNext } from './UpNext';
 
 export function Finished({ lab }: { readonly lab: Lab }) {
   const { id, ending, recap, path } = lab;
   const isInAssignment = useLab(isAssigned);
   const heading = isIncident({ path }) ? t`Debrief` : t`Recap`;
   const isSkipped = useLab((s) => !s.isForeign && !isThrough(s.lab, s.done));
+  const isForeign = useLab((s) => s.isForeign);
+  if (isPractice(lab) && !isForeign) return <TaskEnding lab={lab} />;
   return (
     <>
       <h1>{t`Lab finished`}</h1>
@@ -25,6 +31,8 @@ export function Finished({ lab }: { readonly lab: Lab }) {
       {isSkipped && !readRecords()[id]?.isDone && (
         <p>{t`You skipped most of the steps, so the lab isn’t marked as done.`}</p>
       )}
+      <AskAgain lab={lab} />
+      {!isForeign && <ClosingTask lab={id} />}
       <ExperimentCard lab={lab} />
       {recap !== undefined && (
         <section className="guide-recap" aria-label={heading}>
@@ -50,18 +58,15 @@ function NextSteps({ id, isSkipped }: { readonly id: string; readonly isSkipped:
   const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
   const next = sequel ?? nextLab(readRecords(), isSkipped ? id : undefined);
   const isOnCall = urlOption('oncall') !== null && urlOption('lab') === id;
-  const goOn = sequel ? goOnWithLab : beginLab;
   return (
     <>
       {isOnCall && <GoOnCall title={t`Take another incident`} />}
       {next && !isOnCall && (
-        <>
-          <h2>{sequel ? t`Up next, on this cluster` : t`Up next, on a new cluster`}</h2>
-          <button type="button" className="guide-on" onClick={() => goOn(next.id)}>
-            <strong>{labText(next.title)}</strong> <span>{formatMinutes(next.minutes)}</span>
-            <ArrowRight size={16} aria-hidden />
-          </button>
-        </>
+        <UpNext
+          heading={sequel ? t`Up next, on this cluster` : t`Up next, on a new cluster`}
+          lab={next}
+          open={sequel ? goOnWithLab : beginLab}
+        />
       )}
       <ul className="guide-ways">
         <li>

@@ -3,8 +3,8 @@ import { conditionOf } from './condition';
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { t } from '../../i18n';
-import { fileOf, type LabStep, type SolutionLine } from '../../labs';
-import { noteHinted } from '../lesson/lab-store';
+import { fileOf, isPractice, type LabStep, type SolutionLine } from '../../labs';
+import { noteHinted, useLab } from '../lesson/lab-store';
 import { nameOf } from '../state/shells';
 import { CommandBlock } from './CommandBlock';
 import { FileBlock } from './FileBlock';
@@ -68,9 +68,11 @@ function hiddenSolution({ parts, solution }: LabStep): readonly SolutionLine[] {
 }
 
 function Line({ line, step }: { readonly line: SolutionLine; readonly step: LabStep }) {
-  if (line.kind === 'command') return <CommandBlock command={line.command} />;
+  const byHand = useLab((s) => isPractice(s.lab));
+  if (line.kind === 'command')
+    return <CommandBlock command={byHand ? { ...line.command, byHand } : line.command} />;
   if (line.kind === 'chaos')
-    return <CommandBlock command={{ node: 'node1', text: `chaos ${line.line}` }} />;
+    return <CommandBlock command={{ node: 'node1', text: `chaos ${line.line}`, byHand }} />;
   if (line.kind === 'keys' && line.keys.includes('\x03'))
     return <p>{t`Press Ctrl-C on ${nameOf(line)}.`}</p>;
   const file = line.kind === 'write' ? fileOf(step, line) : undefined;

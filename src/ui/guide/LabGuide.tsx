@@ -10,6 +10,7 @@ import { useDirectedScreen } from './direct-screen';
 import { beginLab, loadText } from './lab-loading';
 import { DRAFT, FIRST, isAssigned, useLab } from '../lesson/lab-store';
 import { moveStep } from './move-step';
+import './practice/record-attempts';
 import { useSpotlight } from './spotlight';
 import { StepActions } from './StepActions';
 import { StepHelp, StepText } from './StepText';

@@ -181,7 +181,7 @@ function Answer(props: AnswerProps & Omit<Props, 'step'> & { readonly hasVerdict
   );
 }
 
-function TypedAnswer({ answer, change }: AnswerProps) {
+export function TypedAnswer({ answer, change }: AnswerProps) {
   return (
     <input
       type="text"
@@ -203,7 +203,7 @@ interface FeedbackProps {
   readonly isWrong: boolean;
 }
 
-function Feedback({ question, answer, isAnswered, isWrong }: FeedbackProps) {
+export function Feedback({ question, answer, isAnswered, isWrong }: FeedbackProps) {
   const { choices, answers, after, see } = question;
   const picked =
     typeof answer === 'string'

@@ -2,7 +2,14 @@
 import { ChevronDown, Ellipsis } from 'lucide-react';
 import { useEffect, useState, type ReactNode, type RefObject } from 'react';
 import { inContext, t } from '../../i18n';
-import { cardsOf, lastShownCard, stepDone, unansweredIn, type LabStep } from '../../labs';
+import {
+  cardsOf,
+  isPractice,
+  lastShownCard,
+  stepDone,
+  unansweredIn,
+  type LabStep,
+} from '../../labs';
 import { lazyPart } from '../errors/lazy-part';
 import { applicable } from '../kit/controls/action';
 import { MenuButton } from '../kit/controls/Menu';
@@ -86,7 +93,7 @@ function MoreHelp({ step, reset }: { readonly step: LabStep; readonly reset: () 
     { label: t`Reset the step`, applies: () => hasWork && host().can.rewind, run: reset },
     {
       label: t`Do it for me`,
-      applies: () => hasSolution && needsSolution(state),
+      applies: () => hasSolution && needsSolution(state) && !isPractice(state.lab),
       run: () => void solveStep(),
     },
   ]);

@@ -8,6 +8,7 @@ import {
   openCard,
   revealedParts,
   unansweredIn,
+  isChallenge,
   isIncident,
   NOT_YET,
   type Lab,
@@ -29,11 +30,14 @@ import { htmlOf, ProseHtml } from './Prose';
 import { Question } from './Question';
 import { RealScripts } from './RealScripts';
 import { HeldNote, StepCard } from './StepCard';
-import { DRAFT, useLab } from '../lesson/lab-store';
+import { DRAFT, urlOption, useLab } from '../lesson/lab-store';
 import { WhatIfButton } from './WhatIfButton';
 import { WhileOnTrack } from './WhileOnTrack';
 
 const IncidentLine = lazyPart(() => import('./incident/IncidentLine').then((m) => m.IncidentLine));
+const PlacementNote = lazyPart(() =>
+  import('./practice/PlacementNote').then((m) => m.PlacementNote),
+);
 const Score = lazyPart(() => import('./challenge/Score').then((m) => m.Score));
 
 interface Props {
@@ -57,6 +61,7 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
         <p className="guide-earlier" role="note">{t`This lab is in English.`}</p>
       )}
       {isIncident(lab) && <IncidentLine />}
+      {urlOption('placement') !== null && <PlacementNote id={lab.id} />}
       {intro !== '' && (
         <div className="guide-intro">
           <ProseHtml html={intro!} />
@@ -91,12 +96,12 @@ interface PartProps {
 }
 
 function Part({ step, at, html }: PartProps) {
-  const isChallenge = useLab((s) => s.lab.path === 'challenges' || isIncident(s.lab));
+  const isGoal = useLab((s) => isChallenge(s.lab));
   const part = step.parts[at]!;
   if (part.kind === 'prose') return <ProseHtml html={html} />;
   if (part.kind === 'command') return <CommandBlock command={part.command} />;
   if (part.kind === 'file') return <FileBlock file={part.file} />;
-  if (part.kind === 'picture') return <Picture rows={part.rows} isGoal={isChallenge} />;
+  if (part.kind === 'picture') return <Picture rows={part.rows} isGoal={isGoal} />;
   if (part.kind === 'whatif') return <WhatIfButton text={part.text} />;
   if (part.kind === 'question' && part.question.puzzle)
     return (

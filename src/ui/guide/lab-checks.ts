@@ -3,6 +3,7 @@ import {
   evaluateStep,
   followCards,
   isIncident,
+  isPractice,
   isThrough,
   noteEntered,
   noteFiles,
@@ -121,18 +122,18 @@ export function lookSoon(afterMs = LOOK_MS): void {
 }
 
 function look(): void {
-  if (isBusy() || isBeforeIncident()) return takePrinted();
+  if (isBusy() || isBeforeSetup()) return takePrinted();
   const open = evaluateChecks();
   if (open.length > 0) void askScripts(open, hasNewOutput);
   hasNewOutput = false;
 }
 
-/** An incident's check could pass before its setup has broken anything, also after a rewind. */
-function isBeforeIncident(): boolean {
+/** The check of an incident or a practice task could pass before its setup has run, also after a rewind. */
+function isBeforeSetup(): boolean {
   const { lab, preparation, starts } = useLab.getState();
   const { clock, knownUntil } = useCluster.getState();
   const isRewound = knownUntil !== undefined && clock.now < (starts[0]?.at ?? 0);
-  return isIncident(lab) && (preparation !== undefined || isRewound);
+  return (isIncident(lab) || isPractice(lab)) && (preparation !== undefined || isRewound);
 }
 
 function takePrinted(): void {

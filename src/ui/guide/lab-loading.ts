@@ -259,7 +259,7 @@ export function reloadWithLab(id: string): void {
   const address = new URL(location.href);
   address.searchParams.set('lab', id);
   if (id !== urlOption('lab'))
-    for (const name of ['oncall', 'variation']) address.searchParams.delete(name);
+    for (const name of ['oncall', 'variation', 'placement']) address.searchParams.delete(name);
   const { managers } = entryOf(id) ?? {};
   const isResized = id !== urlOption('lab') && (managers || address.searchParams.has('managers'));
   if (useLab.getState().isForeign || isResized)

@@ -2,6 +2,17 @@
 import { EDITION, LAB_CATALOG, renumberStep, SEQUELS } from '../../labs';
 import type { TabRun } from '../state/run/tab-run';
 
+/** The latest attempt at a practice task. */
+export interface PracticeRecord {
+  /** Unix time in milliseconds. */
+  readonly at: number;
+  readonly variation: number;
+  /** Whether the learner solved it without a hint, Why? or the solution. */
+  readonly isUnaided: boolean;
+  /** The task's place in the schedule. Help resets it to 0. */
+  readonly level: number;
+}
+
 export interface LabRecord {
   /** The last step visited, starting at 0. */
   readonly step: number;
@@ -15,6 +26,7 @@ export interface LabRecord {
   readonly isDone: boolean;
   /** For a challenge: the fewest commands it has been solved with. */
   readonly fewest?: number;
+  readonly practice?: PracticeRecord | undefined;
   /** Unix time in milliseconds. */
   readonly touched: number;
   /** The lab's saved run, if any. */

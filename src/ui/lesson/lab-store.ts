@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import { english } from '../../i18n';
 import {
+  isChallenge,
   isIncident,
   LAB_CATALOG,
   noteAnswer,
@@ -133,13 +134,11 @@ export const showsPuzzle = (state: LabState): boolean =>
 const hasTask = (step?: LabStep) => step?.parts.some(({ kind }) => kind === 'task') ?? false;
 
 /** Whether the learner is looking for a command, or will be in the next step. Views then hold back their advice. */
-export function isTaskNear({
-  lab: { path, steps, isExam },
-  progress: { step, results },
-}: LabState): boolean {
+export function isTaskNear({ lab, progress: { step, results } }: LabState): boolean {
+  const { steps, isExam } = lab;
   if (isExam) return true;
   const isOpen = hasTask(steps[step]) && results.some(({ done }) => !done);
-  return path === 'challenges' || isIncident({ path }) || isOpen || hasTask(steps[step + 1]);
+  return isChallenge(lab) || isOpen || hasTask(steps[step + 1]);
 }
 
 /** Whether the checks of the lab's last step have passed, or the learner is past that step. */

@@ -1,6 +1,6 @@
 /** The open Why? question, and the questions that have counted as hints. */
 import { create } from 'zustand';
-import { isIncident, type LabStep } from '../../labs';
+import { isChallenge, type LabStep } from '../../labs';
 import { termsIn } from '../../labs/class/terms';
 import type { Subject } from '../../model';
 import type { Chain } from '../../model/why';
@@ -32,7 +32,7 @@ export function allowsWhy({ files }: LabState): boolean {
 }
 
 export const isWhyAHint = (state: LabState): boolean =>
-  (state.lab.path === 'challenges' || isIncident(state.lab)) && !isResolved(state);
+  isChallenge(state.lab) && !isResolved(state);
 
 export const whyHintsIn = (step: LabStep | undefined, { hints } = useWhy.getState()): number =>
   hints.step === step ? hints.subjects.size : 0;

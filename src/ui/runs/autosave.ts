@@ -2,6 +2,7 @@
  * Autosave for the current run. It writes new inputs shortly after they arrive, and the cluster's time periodically.
  * An unused cluster is not saved.
  */
+import { isPractice } from '../../labs';
 import { t } from '../../i18n';
 import type { RunPart } from '../../host';
 import { LAST_LAB, store } from '../lesson/lab-records';
@@ -273,8 +274,10 @@ export class Autosave {
 
   private tellTab({ id, picture }: KeptRun): void {
     const lab = useLab.getState();
+    // A practice task is never resumed by itself: the first page offers it again when it is due.
+    const isOver = lab.progress.finished || (isPractice(lab.lab) && !lab.isForeign);
     // A student comes back to a finished assignment to hand it in.
-    const isFinished = lab.lab.steps.length > 0 && lab.progress.finished && !isAssigned(lab);
+    const isFinished = lab.lab.steps.length > 0 && isOver && !isAssigned(lab);
     const key = `${id} ${picture.length} ${isFinished}`;
     if (key === this.told) return;
     this.told = key;

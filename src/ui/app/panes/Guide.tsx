@@ -10,7 +10,7 @@ import { useCluster } from '../../state/cluster-store';
 import { afterFirstPrompt } from '../../state/first-prompt';
 import { setGuide, usePage } from '../../state/page-store';
 import '../../guide/guide.css';
-import { hasNoLab, isAssigned, useLab } from '../../lesson/lab-store';
+import { hasNoLab, isAssigned, useLab, type LabState } from '../../lesson/lab-store';
 
 const Failures = lazyPart(() => import('../../demos/list/Failures').then((m) => m.Failures));
 const LabGuide = lazyPart(() =>
@@ -29,6 +29,12 @@ const isOnlyQuestions = ({ parts, checks }: LabStep) =>
   parts.some(({ kind }) => kind === 'question') &&
   parts.every(({ kind }) => kind === 'question' || kind === 'prose');
 
+/** A quiz may end with tasks, which need the room for the picture and the terminal. */
+const isInQuiz = ({ lab: { steps }, progress }: LabState) =>
+  steps.length > 0 &&
+  steps.slice(0, progress.step + 1).every(isOnlyQuestions) &&
+  steps.every(({ parts }) => parts.every(({ kind }) => kind !== 'command'));
+
 /** Free play has no guide, unless the user opens the failure demos. */
 export function useHasGuide(): boolean {
   const hasLab = useLab((s) => s.isStarted || s.lab.steps.length > 0);
@@ -40,7 +46,7 @@ export function Guide() {
   const shown = usePage((s) => s.guide);
   const phone = useIsPhone();
   const isInFront = usePage((s) => s.card === 'guide');
-  const isQuiz = useLab(({ lab }) => lab.steps.length > 0 && lab.steps.every(isOnlyQuestions));
+  const isQuiz = useLab(isInQuiz);
   const hasLab = !useLab(hasNoLab) && shown === 'lab';
   const isInAssignment = useLab(isAssigned);
   if (!host().can.own) return <Visit />;

@@ -3,6 +3,10 @@ import { ChevronDown, Power, Zap } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { form, plural, t } from '../../../i18n';
 import { nodeNamed } from '../../../model';
+import { Boundary } from '../../errors/Boundary';
+import { lazyPart } from '../../errors/lazy-part';
+import { placementUrl } from '../../guide/practice/links';
+import { readRecords } from '../../lesson/lab-records';
 import { Why } from '../../guide/why/Why';
 import { COMPONENTS } from '../../views/components';
 import { LazyMenu } from '../../views/overview/LazyMenu';
@@ -19,6 +23,7 @@ import { MenuButton } from '../../kit/controls/Menu';
 import { Header } from './Header';
 import { Topics } from './Topics';
 
+const DueTasks = lazyPart(() => import('../../guide/practice/Offers').then((m) => m.DueTasks));
 const Overview = COMPONENTS.topology;
 /** The speed after the crash. At normal speed, an election outlasts a visitor's patience. */
 const QUICK = 2;
@@ -62,12 +67,29 @@ export function Opening({ play, resume }: Props) {
               {t`Just play`} <ChevronDown size={16} aria-hidden />
             </MenuButton>
           </nav>
+          <Practice />
         </div>
         <LiveSwarm play={play} />
         <Topics />
       </main>
       <Why isFloating />
     </div>
+  );
+}
+
+/** The due tasks for a learner who returns, and the placement round for a new one. */
+function Practice() {
+  const [records] = useState(readRecords);
+  if (Object.keys(records).length > 0)
+    return (
+      <Boundary name={t`The first page`} isHidden>
+        <DueTasks heading={t`Welcome back`} records={records} />
+      </Boundary>
+    );
+  return (
+    <p className="opening-placement">
+      {t`Know some Docker already?`} <a href={placementUrl(records)}>{t`Find your level`}</a>
+    </p>
   );
 }
 

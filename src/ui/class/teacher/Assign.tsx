@@ -3,7 +3,7 @@ import { labText, puzzleIn } from '../../../labs';
 import { X } from 'lucide-react';
 import { useMemo, useState, type FormEvent } from 'react';
 import { localized, t, translated } from '../../../i18n';
-import { LAB_PATHS, labCard } from '../../../labs/catalog-index';
+import { LAB_PATHS, labCard, PRACTICE_TASKS } from '../../../labs/catalog-index';
 import { examFlaws, isGradable, MAX_LABS, type ExamFlaw } from '../../../labs/class';
 import { SERIES, SERIES_PATH, seriesLab } from '../../../labs/puzzle-labs';
 import { LAB_FILE } from '../../../labs/texts';
@@ -149,7 +149,9 @@ const KINDS = {
   challenge: (minutes: number) => t`challenge · ${minutes} min`,
   project: (minutes: number) => t`project · ${minutes} min`,
   review: (minutes: number) => t`review · ${minutes} min`,
+  practice: (minutes: number) => t`practice · ${minutes} min`,
 };
+const PRACTICE = 'practice';
 
 function seriesMatching(query: string) {
   return SERIES.flatMap((series) => {
@@ -165,7 +167,10 @@ function LabPicker({ picks, onPick }: PickerProps) {
   const [path, setPath] = useState('');
   const inPath = LAB_PATHS.flatMap(({ id, labs }) => (path === '' || id === path ? labs : []));
   const found = query.trim() === '' ? inPath : searchLabs(query).map(({ lab }) => lab);
-  const builtIn = found.filter(({ id }) => inPath.some((lab) => lab.id === id));
+  const tasks = (path === '' || path === PRACTICE ? PRACTICE_TASKS : []).filter(({ title }) =>
+    `${labText(title)} ${t`Practice tasks`}`.toLowerCase().includes(query.trim().toLowerCase()),
+  );
+  const builtIn = [...found.filter(({ id }) => inPath.some((lab) => lab.id === id)), ...tasks];
   const labs = [
     ...linksOf(useSiteLabs(query)).map(({ title, url }) => ({
       id: url,
@@ -230,6 +235,7 @@ function PathFilter({ onChange }: { readonly onChange: (path: string) => void })
           {title}
         </option>
       ))}
+      <option value={PRACTICE}>{t`Practice tasks`}</option>
     </select>
   );
 }

@@ -1,7 +1,7 @@
 /** The link of an assignment, with the reasons why it may not work for students. */
 import { useEffect, useState } from 'react';
 import { t } from '../../../i18n';
-import { LAB_INDEX } from '../../../labs/catalog-index';
+import { cardTitled } from '../../../labs/catalog-index';
 import {
   assignmentHash,
   filesDigest,
@@ -23,7 +23,7 @@ async function hashesOf(assignment: Assignment) {
     const digest = filesDigest(copy.labs[i]!.files);
     const released = RELEASED_LABS.find((each) => each.digest === digest);
     if (released) return released.id;
-    const id = LAB_INDEX.find(({ title }) => title === lab.title)?.id;
+    const id = cardTitled(lab.title)?.id;
     const files = id === undefined ? [] : await builtInFiles(id).catch(() => []);
     return filesDigest([...files]) === digest ? id : undefined;
   });

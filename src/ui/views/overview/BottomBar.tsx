@@ -2,6 +2,8 @@
 import { t } from '../../../i18n';
 import { groupBy } from '../../../model';
 import { textWidth } from '../../kit/measure-text';
+import { useLab } from '../../lesson/lab-store';
+import { isWhyAHint } from '../../lesson/why-store';
 import { useModel } from '../../state/cluster-store';
 import { setView } from '../../state/page-store';
 import { pendingBecause } from '../services/pending-words';
@@ -59,7 +61,10 @@ function Pending({ service, width }: { readonly service: ServiceModel; readonly 
   const { name, pending, constraints } = service;
   const { error, why } = pending.find((tile) => tile.error !== '') ?? pending[0]!;
   const label = pending.length > 1 ? `${service.label} ×${pending.length}` : labelOf(pending[0]!);
-  const reason = [pendingBecause(error, constraints), pendingBecause(error)].find(
+  // Where finding the cause is the task, only Why? gives it, and counts as a hint.
+  const isSpoiler = useLab((s) => isWhyAHint(s) || s.lab.isExam === true);
+  const reasons = isSpoiler ? [] : [pendingBecause(error, constraints), pendingBecause(error)];
+  const reason = reasons.find(
     (text) => textWidth(label + t`Pending` + text) + PENDING_EXTRA <= width,
   );
   return (

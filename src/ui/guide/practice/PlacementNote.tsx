@@ -1,0 +1,13 @@
+/** The introduction to a task of the placement round. */
+import { t } from '../../../i18n';
+import { PLACEMENT } from './links';
+
+export function PlacementNote({ id }: { readonly id: string }) {
+  const [place, count] = [PLACEMENT.indexOf(id) + 1, PLACEMENT.length];
+  if (place === 0) return null;
+  return (
+    <p className="guide-earlier" role="note">
+      {t`Task ${place} of ${count}`}. {t`If this is new to you, choose Skip to see where to start.`}
+    </p>
+  );
+}

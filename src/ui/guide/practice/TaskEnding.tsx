@@ -1,0 +1,107 @@
+/** The end of a practice task: when it comes back, and what to do next. */
+import type { ReactNode } from 'react';
+import { form, plural, t } from '../../../i18n';
+import { isIncident, labText, type Lab } from '../../../labs';
+import { LAB_INDEX, labCard, type LabCard } from '../../../labs/catalog-index';
+import { readRecords, type LabRecords } from '../../lesson/lab-records';
+import { urlOption } from '../../lesson/lab-store';
+import { setCatalog } from '../../state/page-store';
+import { beginLab } from '../lab-loading';
+import { nextLab } from '../next-lab';
+import { Prose } from '../Prose';
+import { UpNext } from '../UpNext';
+import { dueTasks } from './choose';
+import { PLACEMENT, placementUrl, taskUrl } from './links';
+import { DueTasks, Offer } from './Offers';
+import { dayOf, dueDay, practiceIn } from './schedule';
+
+interface Props {
+  readonly lab: Lab;
+  readonly records: LabRecords;
+  readonly isUnaided: boolean;
+}
+
+export function TaskEnding({ lab }: Pick<Props, 'lab'>) {
+  const records = readRecords();
+  const practice = practiceIn(records[lab.id]);
+  const isUnaided = practice?.variation === lab.variation?.number && practice?.isUnaided === true;
+  const isPlacement = urlOption('placement') !== null && PLACEMENT.includes(lab.id);
+  const Next = isPlacement ? NextInPlacement : NextInPractice;
+  return (
+    <>
+      <h1>{isUnaided ? t`Done unaided` : t`Done with help`}</h1>
+      <Prose markdown={lab.ending} />
+      <Next lab={lab} records={records} isUnaided={isUnaided} />
+    </>
+  );
+}
+
+const teacherOf = ({ requires = [] }: Lab): LabCard => labCard(requires[0]!)!;
+
+function returnText(days: number): string {
+  if (days <= 1) return t`This task comes back tomorrow, in another variation.`;
+  return plural(
+    days,
+    form`This task comes back in ${days} day.`,
+    form`This task comes back in ${days} days.`,
+  );
+}
+
+function NextInPractice({ lab, records, isUnaided }: Props) {
+  const practice = practiceIn(records[lab.id]);
+  const days = practice ? dueDay(practice) - dayOf(Date.now()) : 0;
+  const next = dueTasks(records).length > 0 ? undefined : nextLab(records);
+  const teacher = teacherOf(lab);
+  return (
+    <>
+      {days > 0 && <p className="practice-note">{returnText(days)}</p>}
+      <DueTasks heading={t`Still due today`} records={records} />
+      {next && <UpNext heading={t`Up next, on a new cluster`} lab={next} open={beginLab} />}
+      <Ways>
+        {!isUnaided && (
+          <li>
+            <button type="button" onClick={() => beginLab(teacher.id)}>
+              {t`Review this in the lab “${labText(teacher.title)}”`}
+            </button>
+          </li>
+        )}
+        <li>
+          <button type="button" onClick={() => location.assign(taskUrl(lab.id, records))}>
+            {t`Try another variation`}
+          </button>
+        </li>
+      </Ways>
+    </>
+  );
+}
+
+function NextInPlacement({ lab, records, isUnaided }: Props) {
+  const place = PLACEMENT.indexOf(lab.id) + 1;
+  const next = isUnaided ? labCard(PLACEMENT[place] ?? '') : undefined;
+  const start = isUnaided ? LAB_INDEX.find(isIncident)! : teacherOf(lab);
+  return (
+    <>
+      {next ? (
+        <Offer
+          url={placementUrl(records, next.id)}
+          heading={t`Task ${place + 1} of ${PLACEMENT.length}`}
+          text={labText(next.title)}
+        />
+      ) : (
+        <UpNext heading={t`A good place for you to start`} lab={start} open={beginLab} />
+      )}
+      <Ways />
+    </>
+  );
+}
+
+function Ways({ children }: { readonly children?: ReactNode }) {
+  return (
+    <ul className="guide-ways">
+      {children}
+      <li>
+        <button type="button" onClick={() => setCatalog(true)}>{t`All labs`}</button>
+      </li>
+    </ul>
+  );
+}

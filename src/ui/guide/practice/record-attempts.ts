@@ -1,0 +1,20 @@
+/** Records how a practice task went: at the first help, or when it is solved without any. */
+import { isPractice } from '../../../labs';
+import { noteLab, readRecords } from '../../lesson/lab-records';
+import { isResolved, urlOption, useLab, type LabState } from '../../lesson/lab-store';
+import { afterAttempt, practiceIn } from './schedule';
+
+const isAided = ({ isHinted, assisted }: LabState) => isHinted || assisted.length > 0;
+const isDecided = (state: LabState) => isAided(state) || isResolved(state);
+
+useLab.subscribe((state, before) => {
+  const { lab, isForeign } = state;
+  // A saved run brings its lab and its result together, and isn't a new attempt.
+  if (!isPractice(lab) || isForeign || lab !== before.lab) return;
+  if (isDecided(before) || !isDecided(state)) return;
+  const [earlier, isUnaided] = [practiceIn(readRecords()[lab.id]), !isAided(state)];
+  // The placement round asks about skills that the learner may never have met.
+  if (!isUnaided && !earlier && urlOption('placement') !== null) return;
+  const attempt = { at: Date.now(), variation: lab.variation?.number ?? 1, isUnaided };
+  noteLab(lab.id, { practice: afterAttempt(earlier, attempt) });
+});
