@@ -13,7 +13,7 @@ import { UpNext } from '../UpNext';
 import { dueTasks } from './choose';
 import { PLACEMENT, placementUrl, taskUrl } from './links';
 import { DueTasks, Offer } from './Offers';
-import { dayOf, dueDay, practiceIn } from './schedule';
+import { daysUntilDue, practiceIn } from './schedule';
 
 interface Props {
   readonly lab: Lab;
@@ -49,7 +49,7 @@ function returnText(days: number): string {
 
 function NextInPractice({ lab, records, isUnaided }: Props) {
   const practice = practiceIn(records[lab.id]);
-  const days = practice ? dueDay(practice) - dayOf(Date.now()) : 0;
+  const days = practice ? daysUntilDue(practice) : 0;
   const next = dueTasks(records).length > 0 ? undefined : nextLab(records);
   const teacher = teacherOf(lab);
   return (

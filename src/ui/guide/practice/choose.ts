@@ -6,7 +6,7 @@ import { dayOf, dueDay, FIRST_GAP, practiceIn } from './schedule';
 const TASKS_A_DAY = 5;
 
 /** The day on which a task is due. Infinity until the learner has tried it, or finished a lab that teaches it. */
-export function dueDayOf({ id, requires }: LabCard, records: LabRecords): number {
+function dueDayOf({ id, requires }: LabCard, records: LabRecords): number {
   const practice = practiceIn(records[id]);
   if (practice) return dueDay(practice);
   const finished = requires.flatMap((lab) => (records[lab]?.isDone ? records[lab].touched : []));

@@ -12,6 +12,8 @@ export const dayOf = (time: number): number =>
 
 export const dueDay = ({ at, level }: PracticeRecord): number => dayOf(at) + GAPS[level]!;
 
+export const daysUntilDue = (record: PracticeRecord): number => dueDay(record) - dayOf(Date.now());
+
 export function isPracticeRecord(value: unknown): value is PracticeRecord {
   const { at, level, variation, isUnaided } = (value ?? {}) as PracticeRecord;
   return (
