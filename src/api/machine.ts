@@ -90,6 +90,8 @@ export type Input =
       readonly from: string;
       readonly channel: Channel;
       readonly payload: unknown;
+      /** The size in the sender's envelope. */
+      readonly bytes?: number;
     }
   /** The host at address `from` has closed its connections, or only those of its Docker daemon. */
   | { readonly kind: 'reset'; readonly from: string; readonly daemonOnly?: boolean }

@@ -4,17 +4,30 @@
  */
 import type { Dial } from './net-evidence';
 
+/** The addresses and ports in a packet's headers. */
+export interface Endpoints {
+  src: string;
+  srcPort: number;
+  dst: string;
+  dstPort: number;
+}
+
+/** A packet's way through one network namespace, with its addresses before that namespace's NAT rules. */
+export interface NamespaceVisit extends Endpoints {
+  readonly namespace: number;
+  /** The index of the input interface; undefined where the packet was created. */
+  readonly in: number | undefined;
+  /** The index of the output interface; undefined where the packet ended. */
+  out: number | undefined;
+}
+
 /** A packet being routed through namespaces. Rules modify it in place. */
-export interface NetPacket {
+export interface NetPacket extends Endpoints {
   readonly kind: 'connect' | 'echo';
   readonly protocol: 'tcp' | 'udp';
   /** Connection ID, the same on every node. */
   readonly flow: string;
   readonly dial?: Dial | undefined;
-  src: string;
-  srcPort: number;
-  dst: string;
-  dstPort: number;
   ttl: number;
   /** The latency that the packet has accumulated so far while being routed inside this node. */
   costUs: number;
@@ -41,10 +54,14 @@ export interface NetPacket {
   mtu?: number | undefined;
   /** The size of an echo request, including its headers. */
   bytes?: number;
+  /** An echo request's identifier and sequence number. Undefined for another probe that is simulated as a ping. */
+  readonly echo?: { readonly id: number; readonly seq: number } | undefined;
+  /** The namespaces that the packet has entered on this node. */
+  visits?: NamespaceVisit[] | undefined;
   /** The destination before this node forwarded a published port. */
   original?: { readonly address: string; readonly port: number };
   /** The packet as this node's FORWARD chain saw it, for filtering later segments. */
-  forwarded?: Pick<NetPacket, 'src' | 'srcPort' | 'dst' | 'dstPort'> & { in: string; out: string };
+  forwarded?: Endpoints & { in: string; out: string };
 }
 
 /**

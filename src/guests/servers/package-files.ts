@@ -15,7 +15,7 @@ export type Manager = 'apk' | 'apt' | 'yum';
 export type Files = Readonly<Record<string, string>>;
 
 const SBIN =
-  /^(nginx|sshd|cron|crond|apache2|apache2ctl|apachectl|httpd|haproxy|iptables|ipvsadm|ipset|nft|ethtool|brctl|setcap|getcap|capsh|locale-gen|update-locale|update-ca-certificates|useradd|userdel|usermod|groupadd|groupdel|groupmod|squid|varnishd|vsftpd)$/;
+  /^(nginx|sshd|cron|crond|apache2|apache2ctl|apachectl|httpd|haproxy|iptables|ipvsadm|conntrack|ipset|nft|ethtool|brctl|setcap|getcap|capsh|locale-gen|update-locale|update-ca-certificates|useradd|userdel|usermod|groupadd|groupdel|groupmod|squid|varnishd|vsftpd)$/;
 /** Alpine has /bin and /sbin as folders of their own. */
 const ALPINE_ROOT: Readonly<Record<string, string>> = wordTable({
   bash: '/bin',

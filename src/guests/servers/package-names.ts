@@ -72,6 +72,7 @@ ca-certificates: update-ca-certificates
 fontconfig: fc-cache fc-list
 libcap libcap-utils libcap2-bin: capsh setcap getcap
 bridge bridge-utils: brctl
+conntrack conntrack-tools: conntrack
 imagemagick graphicsmagick: convert identify gm
 ffmpeg: ffmpeg ffprobe
 bzip2: bzip2 bunzip2 bzcat

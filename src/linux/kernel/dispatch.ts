@@ -5,6 +5,7 @@
 import { unreachable } from '../../lib/base';
 import * as files from './file-calls';
 import type { Kernel } from './kernel';
+import { syslog } from './kernel-log';
 import * as loops from './loop-calls';
 import { setns, unshare } from './namespace-calls';
 import * as outside from './outside-calls';
@@ -93,6 +94,7 @@ const TABLE: { readonly [K in Dispatched]: Handler<K> } = {
   unshare,
   sethostname: processes.sethostname,
   uname: processes.uname,
+  syslog,
   ptrace,
   traced,
   clock: time.clock,
@@ -111,6 +113,9 @@ const TABLE: { readonly [K in Dispatched]: Handler<K> } = {
   ping: sockets.ping,
   netinfo: sockets.netinfo,
   netfilter: sockets.netfilter,
+  netflows: sockets.netflows,
+  capture: sockets.capture,
+  captured: sockets.captured,
   netconfig: sockets.netconfig,
   keepalive: sockets.keepalive,
   api: outside.api,

@@ -37,7 +37,10 @@ const INTERPRETERS = /^(python|node|php|ruby)/;
 const CAPABILITIES: Partial<Record<Syscall['call'], Capability>> = {
   netconfig: 'NET_ADMIN',
   netfilter: 'NET_ADMIN',
+  netflows: 'NET_ADMIN',
+  capture: 'NET_RAW',
   ping: 'NET_RAW',
+  syslog: 'SYSLOG',
   sethostname: 'SYS_ADMIN',
   unshare: 'SYS_ADMIN',
   setuid: 'SETUID',

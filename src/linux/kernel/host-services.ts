@@ -62,7 +62,9 @@ export interface ServiceState {
 
 export interface JournalLine {
   readonly unixUs: number;
-  readonly program: 'systemd' | 'dockerd';
+  readonly program: 'systemd' | 'dockerd' | 'kernel';
+  /** A kernel message's syslog priority. */
+  readonly priority?: number | undefined;
   readonly text: string;
   readonly seq: number;
   readonly boot: number;

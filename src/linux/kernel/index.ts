@@ -38,6 +38,7 @@ export { closeUnix, listenUnix, mountCgroups } from './host-files';
 export { Kernel } from './kernel';
 export type { KernelOutside, ProcessInfo, StartOptions } from './kernel-options';
 export { IpcNamespace, type Namespaces, PidNamespace } from './namespaces';
+export type { KernelMessage } from './kernel-log';
 export * from './net';
 export type * from './network-calls';
 export type { OpenFile, Readiness } from './open-file';

@@ -8,6 +8,7 @@ import type { Cgroup } from './cgroup';
 import type { Confinement } from './confinement';
 import type { FileSystem } from './files/filesystem';
 import type { Namespaces } from './namespaces';
+import type { KernelMessage } from './kernel-log';
 import type { NetworkCalls, NetworkNamespace } from './network-calls';
 import type { OpenFile } from './open-file';
 import type { ProcessListener, Process } from './process';
@@ -37,6 +38,8 @@ export interface KernelOutside {
   compute(job: unknown, token: number): void;
   /** Decides whether a container's process that is about to fail becomes a placeholder, or succeeds instead. */
   rescue?(process: Process, exitCode: number): ReplacedApp | 'skip' | undefined;
+  /** Passes a kernel message to the journal and the log files. */
+  logKernel?(message: KernelMessage): void;
   /** Answers `sys.placeholder`. */
   describeContainer?(process: Process): PlaceholderContainer | 'refused' | undefined;
 }

@@ -23,6 +23,7 @@ import {
   type MountOptions,
   type VfsPath,
 } from './files/mounts';
+import { KernelLog } from './kernel-log';
 import { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe';
 import { Pipe } from './files/pipe';
 import { type Walker, find, pathOf, walk } from './files/walk';
@@ -95,6 +96,7 @@ export class Kernel {
   readonly unixListeners = new Map<Inode, UnixListener>();
   readonly namespaceFiles: NamespaceFiles = new NamespaceFiles(this);
   readonly bootedAt: number;
+  readonly log = new KernelLog(this);
   placeholders: PlaceholderSettings = { allowed: false, faults: [] };
   /** Total processes created, for /proc/stat and loadavg. */
   forks = 0;

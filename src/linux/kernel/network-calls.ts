@@ -3,7 +3,9 @@
  * process's network namespace. Calls that take time return a `PendingCall`.
  */
 import type { Witness } from '../../lib/base';
+import type { CaptureRequest } from './net/capture';
 import type { FilterChain } from './net/filter-table';
+import type { NetFlows } from './net/flows';
 import type { OpenFile } from './open-file';
 import type { NetInfo } from './syscalls';
 import type { WaitQueue } from './wait-queue';
@@ -67,6 +69,7 @@ export interface PingRequest {
   readonly bytes: number;
   readonly ttl: number;
   readonly dontFragment?: boolean;
+  readonly echo?: { readonly id: number; readonly seq: number } | undefined;
   readonly timeoutUs: number;
 }
 
@@ -102,6 +105,9 @@ export interface NetworkCalls {
     witness?: Witness,
   ): PendingCall<{ readonly roundTripUs: number; readonly ttl: number; readonly from: string }>;
   netinfo(namespace: NetworkNamespace): NetInfo;
+  flows(namespace: NetworkNamespace): NetFlows;
+  /** Opens a packet socket. Throws ENODEV if the interface doesn't exist. */
+  capture(namespace: NetworkNamespace, request: CaptureRequest): OpenFile;
   filterChains(namespace: NetworkNamespace): readonly FilterChain[];
   /** Throws ENXIO if the change names a link that doesn't exist. */
   configure(namespace: NetworkNamespace, change: NetworkChange): void;
@@ -113,4 +119,6 @@ export type NetworkChange =
   | { readonly chains: readonly FilterChain[] }
   /** Replaces the nat table. Only Docker's rules have an effect there. */
   | { readonly natChains: readonly FilterChain[] }
+  /** Resets the counters of the IPVS services with these firewall marks. */
+  | { readonly zeroIpvs: readonly number[] }
   | { readonly ipvsTimeouts: readonly number[] };

@@ -24,7 +24,7 @@ export function checkMemory(kernel: Kernel, process: Process): void {
       at,
       (each) => each.memoryBytes + (each.confinement.oomScoreAdjust * limit) / 1000,
     );
-    if (victim) oomKill(kernel, victim);
+    if (victim) oomKill(kernel, victim, at.parent !== undefined);
     return;
   }
   let hostBytes = 0;
@@ -46,7 +46,7 @@ export function refuseAllocation(
   for (let at: Cgroup | undefined = process.cgroup; at; at = at.parent) {
     const limit = at.limits.memoryBytes ?? 0;
     if (limit <= 0 || at.memoryBytes + bytes <= limit) continue;
-    countOomKill(process);
+    countOomKill(process, true);
     return kernel.lifecycle.exit(process, { termSignal: 'KILL' });
   }
   kernel.complain(process, `${process.comm}: ${message}\n`);
@@ -66,8 +66,8 @@ function biggestIn(
   return biggest;
 }
 
-function oomKill(kernel: Kernel, victim: Process): void {
-  countOomKill(victim);
+function oomKill(kernel: Kernel, victim: Process, isLimited = false): void {
+  countOomKill(victim, isLimited);
   victim.heldBytes = 0;
   victim.hostBytes = 0;
   kernel.signalling.send(victim, 'KILL');
@@ -79,6 +79,7 @@ export function killForMemory(kernel: Kernel, cgroup: Cgroup): void {
   const members = [...cgroup.members].sort((a, b) => b.memoryBytes - a.memoryBytes);
   for (const process of members) {
     process.oomKilled = true;
+    logKill(process, true);
     kernel.signalling.send(process, 'KILL');
   }
 }
@@ -87,8 +88,19 @@ export function killForMemory(kernel: Kernel, cgroup: Cgroup): void {
  * Counts an OOM kill in the victim's cgroup and its ancestors (except the root), because the daemon reads the
  * count from the container's cgroup.
  */
-function countOomKill(victim: Process): void {
+function countOomKill(victim: Process, isLimited: boolean): void {
   victim.oomKilled = true;
   witness(victim, { kind: 'oom-killed' });
+  logKill(victim, isLimited);
   for (let at: Cgroup | undefined = victim.cgroup; at?.parent; at = at.parent) at.oomKills++;
+}
+
+/** Logs the last line of Linux's OOM report. `isLimited` is true if a cgroup's limit caused the kill. */
+function logKill(victim: Process, isLimited: boolean): void {
+  const { kernel, globalPid, comm, memoryBytes, credentials, confinement } = victim;
+  kernel.log.write(
+    3,
+    `${isLimited ? 'Memory cgroup out' : 'Out'} of memory: Killed process ${globalPid} (${comm}) ` +
+      `anon-rss:${Math.round(memoryBytes / 1024)}kB, UID:${credentials.uid} oom_score_adj:${confinement.oomScoreAdjust}`,
+  );
 }

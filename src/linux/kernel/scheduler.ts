@@ -57,6 +57,7 @@ const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
   'connect',
   'resolve',
   'ping',
+  'captured',
   'accept',
 ]);
 

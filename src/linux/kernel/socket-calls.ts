@@ -7,6 +7,7 @@ import { find } from './files/walk';
 import type { Kernel } from './kernel';
 import { walkerOf } from './lifecycle';
 import type { NetworkCalls, NetworkNamespace, PendingCall, SocketOwner } from './network-calls';
+import { CaptureSocket } from './net/capture'; // deferred
 import { ConnectingSocket } from './net/connecting-socket'; // deferred
 import type { OpenFile } from './open-file';
 import { make } from './path-calls';
@@ -169,8 +170,9 @@ export function ping(kernel: Kernel, process: Process, call: Call<'ping'>): unkn
   // Docker allows for all groups (`ping_group_range`).
   if (process.credentials.uid === 0) requireCapability(process.credentials, 'NET_RAW');
   const [stack, namespace] = stackOf(kernel, process);
-  const { address, bytes, ttl, timeoutUs, dontFragment } = call;
-  const request = { address, bytes, ttl, timeoutUs, dontFragment };
+  const { address, bytes, ttl, timeoutUs, dontFragment, seq } = call;
+  const echo = seq === undefined ? undefined : { id: process.globalPid, seq: seq % 65536 };
+  const request = { address, bytes, ttl, timeoutUs, dontFragment, echo };
   const state = awaitResult(process, () => stack.ping(namespace, request, ownerOf(process)));
   return typeof state === 'symbol' ? state : state.done;
 }
@@ -183,6 +185,27 @@ export function netinfo(kernel: Kernel, process: Process): NetInfo {
 export function netfilter(kernel: Kernel, process: Process): unknown {
   const [stack, namespace] = stackOf(kernel, process);
   return stack.filterChains(namespace);
+}
+
+export function netflows(kernel: Kernel, process: Process): unknown {
+  requireCapability(process.credentials, 'NET_ADMIN');
+  const [stack, namespace] = stackOf(kernel, process);
+  return stack.flows(namespace);
+}
+
+export function capture(kernel: Kernel, process: Process, call: Call<'capture'>): number {
+  requireCapability(process.credentials, 'NET_RAW');
+  const [stack, namespace] = stackOf(kernel, process);
+  return addSocket(process, stack.capture(namespace, call.request));
+}
+
+export function captured(kernel: Kernel, process: Process, call: Call<'captured'>): unknown {
+  const { file } = process.descriptors.get(call.fd);
+  if (!(file instanceof CaptureSocket)) throw new SysError('EINVAL');
+  if (file.queue.length === 0) return waitOn(process, file.waitQueue);
+  const epochUs = kernel.wallClock.now() - kernel.runtime.now;
+  const sightings = file.queue.splice(0).map((one) => ({ ...one, atUs: epochUs + one.atUs }));
+  return { sightings, dropped: file.dropped };
 }
 
 export function netconfig(kernel: Kernel, process: Process, call: Call<'netconfig'>): void {

@@ -12,7 +12,10 @@ import type {
 } from '../../api';
 import type { ResourceLimit, ResourceName } from './confinement';
 import { SysError } from './syscalls';
+import type { KernelMessage } from './kernel-log';
+import type { CaptureRequest, Sighting } from './net/capture';
 import type { FilterChain } from './net/filter-table';
+import type { NetFlows } from './net/flows';
 import type { KeepaliveOptions } from './net/keepalive';
 import type { NetworkChange } from './network-calls';
 import type * as T from './syscalls';
@@ -288,6 +291,9 @@ export const ptrace = (pid: number, follows: boolean) =>
   call<void>({ call: 'ptrace', pid, follows });
 /** Resumes the tracees until there are events to report. Throws ECHILD when none are left. */
 export const traced = () => call<readonly TraceEvent[]>({ call: 'traced' });
+/** Reads the kernel's messages after a sequence number. Requires CAP_SYSLOG (`kernel.dmesg_restrict`). */
+export const syslog = (after: number, clears = false) =>
+  call<readonly KernelMessage[]>({ call: 'syslog', after, clears });
 export const uname = () =>
   call<{ sysname: string; nodename: string; release: string; version: string; machine: string }>({
     call: 'uname',
@@ -343,13 +349,17 @@ export const shutdown = (fd: number) => call<void>({ call: 'shutdown', fd });
 /** Resolves a name through /etc/hosts and the namespace's resolver. Throws ENOTFOUND. */
 export const resolve = (name: string, type: 'A' | 'AAAA' | 'PTR' | 'host' = 'host') =>
   call<{ addresses: readonly string[]; server: string }>({ call: 'resolve', name, type });
-/** Round-trip time of one echo request in microseconds. Throws ETIMEDOUT, EHOSTUNREACH. */
+/**
+ * Round-trip time of one echo request in microseconds. Throws ETIMEDOUT, EHOSTUNREACH. Without `seq`, the request
+ * stands for another kind of probe, so captures and conntrack don't show it.
+ */
 export const ping = (
   address: string,
   bytes: number,
   ttl: number,
   timeoutUs: number,
   dontFragment = false,
+  seq?: number,
 ) =>
   call<{ roundTripUs: number; ttl: number; from: string; mtu?: number }>({
     call: 'ping',
@@ -357,6 +367,7 @@ export const ping = (
     bytes,
     ttl,
     dontFragment,
+    seq,
     timeoutUs,
   });
 /** Creates a Unix stream socket that every user may connect to. Throws EEXIST if the path is taken. */
@@ -373,6 +384,13 @@ export const netconfig = (change: NetworkChange) => call<void>({ call: 'netconfi
 /** The chains of the iptables filter table. */
 export const netfilter = () => call<readonly FilterChain[]>({ call: 'netfilter' });
 export const netinfo = () => call<T.NetInfo>({ call: 'netinfo' });
+/** The connections that conntrack and IPVS know. Requires CAP_NET_ADMIN. */
+export const netflows = () => call<NetFlows>({ call: 'netflows' });
+/** Starts a packet capture and returns its descriptor. Requires CAP_NET_RAW. Throws ENODEV. */
+export const capture = (request: CaptureRequest) => call<number>({ call: 'capture', request });
+/** Waits for packets, with their Unix times. `dropped` counts all that the caller was too slow to take. */
+export const captured = (fd: number) =>
+  call<{ sightings: readonly Sighting[]; dropped: number }>({ call: 'captured', fd });
 
 // --- simulator calls that Linux doesn't have
 /**

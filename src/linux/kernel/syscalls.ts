@@ -9,6 +9,7 @@
  * started with `start.resume = state`. A loop deeper in the call stack calls `turn(key, state)` instead,
  * which discards what was recorded since the loop started.
  */
+import type { CaptureRequest } from './net/capture';
 import type { KeepaliveOptions } from './net/keepalive';
 import type { NetworkChange } from './network-calls';
 import type { ApiRequest, CommandEvent, EvidenceFact, ReplacedApp } from '../../api';
@@ -370,6 +371,7 @@ export type Syscall =
   | { call: 'unshare'; kinds: readonly NamespaceKind[] }
   | { call: 'sethostname'; name: string }
   | { call: 'uname' }
+  | { call: 'syslog'; after: number; clears: boolean }
   | { call: 'ptrace'; pid: number; follows: boolean }
   | { call: 'traced' }
   // --- system calls for time and randomness
@@ -404,9 +406,13 @@ export type Syscall =
       ttl: number;
       timeoutUs: number;
       dontFragment: boolean;
+      seq: number | undefined;
     }
   | { call: 'netinfo' }
   | { call: 'netfilter' }
+  | { call: 'netflows' }
+  | { call: 'capture'; request: CaptureRequest }
+  | { call: 'captured'; fd: number }
   | { call: 'netconfig'; change: NetworkChange }
   | { call: 'keepalive'; fd: number; options: KeepaliveOptions | undefined }
   // --- simulator-specific calls that Linux doesn't have

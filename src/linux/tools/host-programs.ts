@@ -22,14 +22,11 @@ import { perl } from './text/perl';
 import { type Context, type Tool } from './tool';
 import { TIME_TOOLS } from './system/time-sync';
 
-const CAPTURING = 'packet capture; the Overview shows the traffic between nodes';
-
 /** Programs that are not simulated, each with a suggested alternative. */
 export const ABSENT: Readonly<Record<string, string>> = wordTable({
   man: "manual pages; try 'docker COMMAND --help'",
   htop: "the interactive display; try 'top' or 'docker stats'",
-  tcpdump: CAPTURING,
-  ngrep: CAPTURING,
+  ngrep: "the contents of packets; try 'tcpdump'",
   gcc: 'compilers',
 });
 

@@ -3,6 +3,7 @@ import { AMUSEMENTS } from './text/amusements';
 import { bridge } from './net/bridge';
 import { brctl } from './net/brctl';
 import { capsh } from './system/capsh';
+import { conntrack } from './net/conntrack';
 import { cpio } from './files/cpio';
 import { cron } from './system/cron';
 import { figlet } from './text/figlet';
@@ -33,6 +34,7 @@ export const PACKAGED_TOOLS: readonly Tool[] = [
   brctl,
   bridge,
   capsh,
+  conntrack,
   cpio,
   cron,
   envsubst,

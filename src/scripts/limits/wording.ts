@@ -327,7 +327,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     "bridge: commands other than 'fdb show' and 'link show'":
       '`bridge` commands other than `fdb show` and `link show`',
     'firewall: rules in tables other than filter': '`iptables` rules in tables other than `filter`',
-    'journalctl: -k': '`journalctl -k`',
     'journalctl: with match arguments': '`journalctl` with match arguments',
     'machine-tools: an offset past the end of the file':
       '`fallocate` with an offset past the end of the file',

@@ -49,8 +49,14 @@ export class OutputRouter {
       case 'gossip-report':
         return formation?.addReport(output.report);
       case 'send': {
-        const { to, channel, payload } = output.envelope;
-        const input: Input = { kind: 'message', from: node.config.address, channel, payload };
+        const { to, channel, payload, bytes } = output.envelope;
+        const input: Input = {
+          kind: 'message',
+          from: node.config.address,
+          channel,
+          payload,
+          bytes,
+        };
         const origin = { node, at, seq, cause: output.cause };
         this.lan.send(origin, to, input, output.envelope);
         return;

@@ -1,9 +1,9 @@
 /**
- * The systemd journal of docker.service. Only the newest entries are kept. They are frozen, so snapshots share
+ * The systemd journal of docker.service and the kernel. Only the newest entries are kept. They are frozen, so snapshots share
  * them, and they aren't formatted until `journalctl` reads them.
  */
 import type { LogFields, Logger, LogLevel } from '../../lib/base';
-import type { JournalLine, WallClock } from '../../linux/kernel';
+import type { JournalLine, KernelMessage, WallClock } from '../../linux/kernel';
 import type { Disk } from './disk';
 
 export const LOG_LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'panic'];
@@ -42,7 +42,20 @@ export class Journal implements Logger {
     this.write('dockerd', message, { level, fields, nodeId, isJson: this.isJson });
   }
 
-  write(program: JournalLine['program'], text: string, record?: JournalLine['record']): void {
+  logKernel({ priority, text }: KernelMessage): void {
+    const { journal } = this.disk;
+    // A busy firewall must not push all of dockerd's entries out.
+    const own = journal.filter(({ program }) => program === 'kernel');
+    if (own.length >= LINES_MAX / 2) journal.splice(journal.indexOf(own[0]!), 1);
+    this.write('kernel', text, undefined, priority);
+  }
+
+  write(
+    program: JournalLine['program'],
+    text: string,
+    record?: JournalLine['record'],
+    priority?: number,
+  ): void {
     const { journal, gossipBaseline, swarm } = this.disk;
     const { boot, pid } = this;
     journal.push(
@@ -54,6 +67,7 @@ export class Journal implements Logger {
         pid,
         text,
         record,
+        priority,
       }),
     );
     const max = gossipBaseline && swarm.identity?.role !== 'manager' ? FEW_LINES_MAX : LINES_MAX;

@@ -55,7 +55,7 @@ export class Lan implements LanPort, SwarmTransport {
   }
 
   post({ to, channel, label, content, bytes, payload }: Envelope): void {
-    if (!this.ports.passes('OUTPUT', to, channel, payload)) return;
+    if (!this.ports.passes('OUTPUT', to, channel, payload, bytes)) return;
     const kind = kindOf(channel, payload);
     this.outbox.put({
       kind: 'send',

@@ -1,6 +1,7 @@
 /**
  * Swarm's ports on one node. Swarm and gossip messages don't travel over simulated sockets, so this class opens
- * sockets that tools can list and probe, and presents each message to the firewall as the packet it would be.
+ * sockets that tools can list and probe, and presents each message to the firewall and to captures as the packet
+ * it would be.
  */
 import type { Channel } from '../../api';
 import type { GossipMessage } from '../../cluster/gossip';
@@ -22,6 +23,8 @@ const GOSSIP_PORT = 7946;
 const UDP_TIMEOUT_US = 120 * SECOND_US;
 /** The size that iptables counts for each message. */
 const MESSAGE_BYTES = 128;
+/** The sizes of the IP and transport headers. */
+const HEADER_BYTES = { udp: 28, push: 52, syn: 60 };
 
 type Direction = 'INPUT' | 'OUTPUT';
 type Role = 'manager' | 'gossip' | 'vxlan';
@@ -69,7 +72,73 @@ export class SwarmPorts implements Wakeable {
   }
 
   /** Returns whether the firewall lets a message from or to `peer` pass. */
-  passes(way: Direction, peer: string, channel: Channel, payload: unknown): boolean {
+  passes(way: Direction, peer: string, channel: Channel, payload: unknown, bytes: number): boolean {
+    if (!this.system.stack.captures) return this.allows(way, peer, channel, payload);
+    if (channel === 'gossip') {
+      const passes = this.allows(way, peer, channel, payload);
+      if (passes || way === 'INPUT')
+        this.captureGossip(way, peer, payload as GossipMessage, bytes, passes);
+      return passes;
+    }
+    const wire = payload as Wire;
+    const isNew = this.isNew(way, peer, wire);
+    // A capture sees an incoming message before the firewall, which may answer it.
+    if (way === 'INPUT') this.captureHandshake(way, peer, wire, isNew);
+    const passes = this.allows(way, peer, channel, payload);
+    if (way === 'OUTPUT' && passes) this.captureHandshake(way, peer, wire, isNew);
+    return passes;
+  }
+
+  private captureGossip(
+    way: Direction,
+    peer: string,
+    message: GossipMessage,
+    bytes: number,
+    passes: boolean,
+  ): void {
+    const isReply = isStreamReply(message);
+    const kind = 'news' in message ? 'udp' : passes || isReply ? 'push' : 'syn';
+    const size = HEADER_BYTES[kind] + (kind === 'syn' ? 0 : bytes);
+    this.capture(way, peer, GOSSIP_PORT, isReply, kind, size);
+  }
+
+  /** Shows the first request on a connection to a manager as its SYN, and the first reply as the answer to that. */
+  private captureHandshake(way: Direction, peer: string, wire: Wire, isNew: boolean): void {
+    const { unanswered } = this.system.stack.captures!;
+    const isReply = !isRequest(wire);
+    const isServer = isReply === (way === 'OUTPUT');
+    const key = `${isServer} ${peer}`;
+    if (isReply ? !unanswered.delete(key) : !isNew) return;
+    if (!isReply) unanswered.add(key);
+    const isRefusal =
+      wire.rpc === 'closed' || (wire.rpc === 'failure' && /dial tcp/.test(JSON.stringify(wire)));
+    const kind = isRefusal ? 'reset' : isReply ? 'syn-ack' : 'syn';
+    const port = Number(wire.port ?? this.managerPort(isServer, peer));
+    this.capture(way, peer, port, isReply, kind, HEADER_BYTES.syn);
+  }
+
+  private capture(
+    way: Direction,
+    peer: string,
+    port: number,
+    isReply: boolean,
+    kind: 'udp' | 'push' | 'syn' | 'syn-ack' | 'reset',
+    bytes: number,
+  ): void {
+    const { captures, filter } = this.system.stack;
+    const protocol = kind === 'udp' ? kind : 'tcp';
+    if (way === 'INPUT' && !isReply && filter?.blocked.includes(`${port}/${protocol}`)) return;
+    const ends = this.endpoints(way, peer, protocol, port, isReply);
+    const frame = { ...ends, kind, bytes, flow: isReply ? ends.dst : ends.src };
+    captures?.crossed(way, { address: peer, vni: undefined }, frame, true);
+  }
+
+  /** A request for the root certificate is the first message of a join, so it always opens a new connection. */
+  private isNew(way: Direction, peer: string, wire: Wire): boolean {
+    return !this.connected[way].has(peer) || wire.service === 'ca.root';
+  }
+
+  private allows(way: Direction, peer: string, channel: Channel, payload: unknown): boolean {
     const { filter } = this.system.stack;
     const isUnheard = this.isHidden && way === 'INPUT';
     if (channel === 'gossip') {
@@ -90,8 +159,7 @@ export class SwarmPorts implements Wakeable {
     }
     const connected = this.connected[way];
     if (filter) {
-      // A request for the root certificate is the first message of a join, so it always opens a new connection.
-      const state = connected.has(peer) && wire.service !== 'ca.root' ? 'ORIGINAL' : 'NEW';
+      const state = this.isNew(way, peer, wire) ? 'NEW' : 'ORIGINAL';
       const port = Number(wire.port ?? this.managerPort(way === 'INPUT', peer));
       const denial = this.check(way, peer, 'tcp', port, state);
       if (denial) {
@@ -122,23 +190,23 @@ export class SwarmPorts implements Wakeable {
     port: number,
     state: Header['state'],
   ) {
-    const { stack, disk } = this.system;
-    const [src, dst] = way === 'INPUT' ? [peer, disk.config.address] : [disk.config.address, peer];
+    const ends = this.endpoints(way, peer, protocol, port, state === 'REPLY');
+    const header = { protocol, state, bytes: MESSAGE_BYTES, ...ends };
+    return this.system.stack.filter?.checkHost(way, header, peer);
+  }
+
+  private endpoints(
+    way: Direction,
+    peer: string,
+    protocol: string,
+    port: number,
+    isReply: boolean,
+  ) {
+    const { address } = this.system.disk.config;
+    const [src, dst] = way === 'INPUT' ? [peer, address] : [address, peer];
     const clientPort = protocol === 'udp' ? port : EPHEMERAL_PORT;
-    const [srcPort, dstPort] = state === 'REPLY' ? [port, clientPort] : [clientPort, port];
-    return stack.filter?.checkHost(
-      way,
-      {
-        protocol,
-        src,
-        dst,
-        srcPort,
-        dstPort,
-        state,
-        bytes: MESSAGE_BYTES,
-      },
-      peer,
-    );
+    const [srcPort, dstPort] = isReply ? [port, clientPort] : [clientPort, port];
+    return { src, srcPort, dst, dstPort };
   }
 
   /** Reports a REJECT rule to the sender. */

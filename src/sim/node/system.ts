@@ -2,7 +2,7 @@
  * A powered-on node: its kernel, network stack and daemon, and its open terminals, commands and API calls.
  * All of this is lost on power-off; persistent state is on the `Disk`.
  */
-import type { ApiCall, ApiRequest, ApiSink, Channel, Input, MachineFault } from '../../api';
+import type { ApiCall, ApiRequest, ApiSink, Input, MachineFault } from '../../api';
 import { ApiCall as Call } from '../../api';
 import { readHostFile } from '../../docker/engine';
 import type { Runtime } from '../../lib/base';
@@ -10,6 +10,7 @@ import {
   INTERNET,
   Kernel,
   NetworkStack,
+  type KernelMessage,
   type KernelOutside,
   type HostRequest,
   type Process,
@@ -23,6 +24,7 @@ import { installHostFiles, takeHostFile } from './host-files';
 import { Lan } from './lan';
 import type { Outbox } from './outbox';
 import { hostTools, programs } from './programs';
+import { writeKernelFiles } from './rsyslog'; // deferred
 import { SshServer } from './ssh-server';
 import { Terminals } from './terminals';
 import { Writes } from './writes';
@@ -78,6 +80,7 @@ export class System implements KernelOutside, CallTaker {
       networkNamespace: this.stack.host,
       ...(rootFs ? { rootFs } : {}),
     });
+    this.stack.kernelLog = this.kernel.log;
     disk.engine.mount(this.kernel);
     if (!rootFs) {
       disk.rootFs = this.kernel.rootFs;
@@ -141,7 +144,7 @@ export class System implements KernelOutside, CallTaker {
       case 'shutdown':
         return this.docker.stop();
       case 'message':
-        return this.receive(input.from, input.channel, input.payload);
+        return this.receive(input);
       case 'reset':
         return this.reset(input.from, input.daemonOnly);
       case 'persisted':
@@ -188,10 +191,10 @@ export class System implements KernelOutside, CallTaker {
     }
   }
 
-  private receive(from: string, channel: Channel, payload: unknown): void {
+  private receive({ from, channel, payload, bytes = 0 }: Input & { kind: 'message' }): void {
     if (channel === 'request') return this.stack.receive(from, payload);
     this.stack.heard(from);
-    if (this.lan.ports.passes('INPUT', from, channel, payload))
+    if (this.lan.ports.passes('INPUT', from, channel, payload, bytes))
       this.daemon?.receive(from, channel, payload);
   }
 
@@ -243,6 +246,11 @@ export class System implements KernelOutside, CallTaker {
 
   describeContainer(process: Process) {
     return this.daemon?.engine.describeContainer(process);
+  }
+
+  logKernel(message: KernelMessage): void {
+    this.journal.logKernel(message);
+    writeKernelFiles(this.kernel, message);
   }
 
   edit(terminal: string, path: string): void {

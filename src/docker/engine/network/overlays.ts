@@ -49,6 +49,14 @@ const byAddress = oncePer(({ values }: SharedBase<PeerRecord>) => {
   return new SharedBase(addresses, values);
 });
 
+/** The sysctls of a load balancer's namespace (libnetwork `ApplyOSTweaks` and `addLBBackend`). */
+const IPVS_SETTINGS = {
+  conn_reuse_mode: '0',
+  conntrack: '1',
+  expire_nodest_conn: '1',
+  expire_quiescent_template: '1',
+};
+
 export class Overlays {
   /** The node's own addresses by network id, without prefix length. */
   private readonly balancerAddresses = new Map<string, string>();
@@ -146,6 +154,7 @@ export class Overlays {
     const name = network.ingress ? INGRESS_SANDBOX : `lb-${network.name}`;
     const ns = this.on.stack.makeNamespace(name);
     bindNamespace(this.on, ns, network.ingress ? 'ingress_sbox' : `lb_${network.id.slice(0, 9)}`);
+    for (const [key, value] of Object.entries(IPVS_SETTINGS)) ns.set(`net/ipv4/vs/${key}`, value);
     const sandbox = { namespaceId: ns.id, nextDevice: 0 };
     const endpoint = plug(this.on, sandbox, network, {
       owner: name,

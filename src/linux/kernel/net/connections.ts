@@ -7,14 +7,18 @@ import type { Runtime, Wakeable } from '../../../lib/base';
 import type { Envelope } from '../../../api';
 import type { ConnectRequest, SocketOwner } from '../network-calls';
 import { ClientWatcher, ServerWatcher, errorStatus, recordStop } from './failures';
+import type { Captures } from './capture';
+import { noteRouted, noteSegment } from './flows'; // deferred
+import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding'; // deferred
 import type { Internet } from './internet';
 import type { NetNamespace } from './namespace';
 import type { Peer } from './packet-filter';
 import type { PathHost, Verdict } from './path';
-import { HOP_US, bridgeForward, isForwarded, walkInput, walkOutput, walkToService } from './path'; // deferred
+import { HOP_US, bridgeForward, walkInput, walkOutput, walkToService } from './path'; // deferred
 import { lacksMasquerade } from './nat';
 import { PendingConnect, type ConnectHost } from './pending-connect'; // deferred
-import { HEADER_BYTES, VXLAN_BYTES, type NetPayload, type Packet, type Segment } from './segment';
+import { copyPacket, HEADER_BYTES, VXLAN_BYTES } from './segment';
+import type { NetPayload, Packet, Segment } from './segment';
 import { SiteConnection } from './site'; // deferred
 import { StreamSocket, type SegmentCarrier } from './stream-socket'; // deferred
 import { TrackTable, type Track, type TrackEnd } from './track';
@@ -29,6 +33,7 @@ export interface LanPort {
 /** The parts of the network stack that connections depend on. */
 export interface ConnectionHost extends PathHost {
   readonly lan: LanPort;
+  readonly captures: Captures | undefined;
   takeInode(): number;
   /** True if any traffic has arrived from that LAN address since the node started. */
   isKnownNeighbour(address: string): boolean;
@@ -51,6 +56,7 @@ interface SegmentDue {
 }
 
 const RESET: Segment = Object.freeze({ kind: 'reset', refused: false });
+const REFUSAL = Object.freeze({ kind: 'reset', refused: true });
 /**
  * The maximum number of times to resend a TCP segment that a firewall drops on its way to a socket on this node.
  * The delay starts at one second and doubles, so the retries take 17 minutes. Linux gives up after about 15.
@@ -116,6 +122,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       mtu: undefined,
     };
     const verdict = walkOutput(this.on, namespace, packet);
+    noteRouted(this.on, this.tracks, packet, verdict);
     if (verdict.kind === 'refused')
       pending.failLater(verdict.errno ?? 'ECONNREFUSED', 2 * packet.costUs);
     else if (verdict.kind === 'no-route')
@@ -123,7 +130,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     else if (verdict.kind === 'no-neighbour') pending.expectNeighbour();
     else if (verdict.kind === 'lan' && this.on.isGateway(verdict.to)) this.leave(pending, packet);
     else if (verdict.kind === 'lan' && this.on.isNameServer(verdict.to))
-      pending.failLater('ECONNREFUSED', 600);
+      this.leave(pending, packet);
     else if (verdict.kind !== 'dropped') {
       const client: TrackEnd = { kind: 'pending', pending };
       this.open(flow, 0, packet, client, verdict);
@@ -134,18 +141,24 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     } else if (this.on.filter) pending.startRetries();
   }
 
-  /** Sends a connection attempt out through the LAN's router. */
+  /** Sends a connection attempt to the LAN's DNS server or router, or through the router. */
   private leave(pending: PendingConnect, packet: Packet): void {
     const { request } = pending;
+    const { captures } = this.on;
+    const refuse = (delayUs: number) => {
+      captures?.answeredFromOutside(packet, REFUSAL, delayUs);
+      pending.failLater('ECONNREFUSED', delayUs);
+    };
+    captures?.firstCrossed('OUTPUT', { address: packet.dst, vni: undefined }, packet, true);
+    if (this.on.isNameServer(request.address)) return refuse(600);
     if (lacksMasquerade(this.on, packet)) return;
-    if (this.on.isGateway(request.address)) return pending.failLater('ECONNREFUSED', 600);
+    if (this.on.isGateway(request.address)) return refuse(600);
     // The router forwards a packet for an unknown private address, such as another overlay's, and it gets lost.
     if (this.on.internet && PRIVATE_ADDRESS.test(request.address)) return;
     const found = this.on.internet?.echo(request.address, this.runtime);
     if (!found || request.port !== 80) recordStop(this.runtime, packet, { why: 'internet' });
     if (!found) return pending.failLater('ENETUNREACH', 600);
-    if (request.protocol !== 'tcp' || request.port !== 80)
-      return pending.failLater('ECONNREFUSED', found.roundTripUs);
+    if (request.protocol !== 'tcp' || request.port !== 80) return refuse(found.roundTripUs);
     const { flow } = packet;
     const track: Track = {
       key: TrackTable.key(flow, 0),
@@ -155,6 +168,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       client: { kind: 'pending', pending },
       server: { kind: 'site', site: new SiteConnection() },
       costUs: Math.ceil(found.roundTripUs / 2),
+      state: 'sent',
+      seenAt: this.runtime.now,
       activeAt: 0,
       answered: false,
       clientFin: false,
@@ -184,6 +199,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       costUs: packet.costUs,
       answered: false,
       isHeard: false,
+      state: 'sent',
+      seenAt: this.runtime.now,
       activeAt: this.runtime.now,
       clientFin: false,
       serverFin: false,
@@ -201,7 +218,9 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   }
 
   private sendConnect(track: Track, to: TrackEnd & { kind: 'lan' }): void {
-    if (this.on.filter?.passesFirst('OUTPUT', to, track.packet) === false) return;
+    const passes = this.on.filter?.passesFirst('OUTPUT', to, track.packet) !== false;
+    this.on.captures?.firstCrossed('OUTPUT', to, track.packet, passes);
+    if (!passes) return;
     const packet = copyPacket(track.packet, 0);
     const payload: NetPayload = { net: 'connect', leg: to.leg, vni: to.vni, packet };
     this.sendLan(to, `connect :${packet.dstPort}`, 0, payload);
@@ -237,19 +256,11 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       if (this.on.filter) this.begin(pending, pending.trackKey.split('#')[0]!);
       return;
     }
-    if (this.hasLostDestination(track)) {
+    if (hasLostDestination(this.on, track)) {
       this.tracks.delete(track.key);
       return this.begin(pending, track.flow);
     }
-    if (track.server.kind === 'lan') this.sendConnect(track, track.server);
-  }
-
-  /** IPVS forgets a connection whose destination was removed (`expire_nodest_conn`). */
-  private hasLostDestination(track: Track): boolean {
-    const chosen = track.packet.balanced;
-    if (!chosen) return false;
-    const service = this.on.namespaceOf(chosen.namespace)?.ipvs.get(chosen.mark);
-    return !service?.destinations.some((one) => one.address === chosen.address);
+    if (track.server.kind === 'lan') this.repeatConnect(track);
   }
 
   dropConnect(pending: PendingConnect, timedOut: boolean): void {
@@ -282,10 +293,20 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       this.runtime.setTimer(SECOND_US * 2 ** drops, this, 'segment', { ...due, drops: drops + 1 });
   }
 
-  /** Applies IP forwarding, the IPVS idle timeout and the packet filter. Called once for each segment on each node. */
+  /** Checks a segment, and shows it to conntrack and captures. Called once for each segment on each node. */
   private passes(track: Track, toServer: boolean, segment: Segment): boolean {
-    if (!this.isStillForwarded(track, toServer)) return false;
-    const isExpired = this.isExpired(track, toServer);
+    const { filter, captures } = this.on;
+    if (filter) filter.isLost = false;
+    const passes = this.isAllowed(track, toServer, segment);
+    if (!toServer) captures?.segment(track, segment, passes);
+    if (passes) noteSegment(this.on, track, toServer, segment);
+    return passes;
+  }
+
+  /** Applies IP forwarding, the IPVS idle timeout and the packet filter. */
+  private isAllowed(track: Track, toServer: boolean, segment: Segment): boolean {
+    if (!isStillForwarded(this.on, track, toServer)) return false;
+    const isExpired = hasTimedOut(this.on, track, toServer);
     const denial = isExpired ? undefined : this.on.filter?.segment(track, toServer, segment);
     if (!isExpired && !denial) return true;
     // Once IPVS has forgotten a connection, the client's segments reach a closed port on the virtual IP.
@@ -295,29 +316,6 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       this.runtime.setTimer(track.costUs, this, 'reset', due);
     }
     return false;
-  }
-
-  private isStillForwarded({ packet }: Track, toServer: boolean): boolean {
-    const { on } = this;
-    const { forwarded, balanced } = packet;
-    if (forwarded && !isForwarded(on, on.host, toServer ? forwarded.in : forwarded.out, packet))
-      return false;
-    const balancer = balanced && !toServer && on.namespaceOf(balanced.namespace);
-    return !balancer || isForwarded(on, balancer, 'eth0', packet);
-  }
-
-  private isExpired(track: Track, reports: boolean): boolean {
-    const { balanced, protocol } = track.packet;
-    if (!balanced || protocol !== 'tcp') return false;
-    const seconds = this.on.namespaceOf(balanced.namespace)?.ipvsTimeouts[0] ?? Infinity;
-    const isExpired = this.runtime.now - track.activeAt > seconds * SECOND_US;
-    if (!isExpired) track.activeAt = this.runtime.now;
-    else if (reports && track.activeAt >= 0) {
-      track.activeAt = -Infinity;
-      this.on.hop(track.flow, { step: 'dropped', by: 'ipvs', seconds });
-      recordStop(this.runtime, track.packet, { why: 'dropped', drop: { by: 'ipvs', seconds } });
-    }
-    return isExpired;
   }
 
   /** Handles a connection's first packet when it reaches the listener. */
@@ -353,7 +351,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   }
 
   private refuse(track: Track): void {
-    this.toward(track, false, { kind: 'reset', refused: true });
+    this.toward(track, false, REFUSAL);
     // Delete the conntrack entry only for a remote client. A local client gets the reset from a timer, which needs
     // the entry.
     if (track.client.kind === 'lan') this.tracks.delete(track.key);
@@ -474,20 +472,24 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const { leg, vni } = payload;
     const { flow } = payload.packet;
     const client: TrackEnd = { kind: 'lan', address: from, vni, leg: leg - 1 };
-    if (this.on.filter?.passesFirst('INPUT', client, payload.packet) === false)
-      return this.answerArp(client);
+    const { filter, captures } = this.on;
+    const passes = filter?.passesFirst('INPUT', client, payload.packet) !== false;
+    captures?.firstCrossed('INPUT', client, payload.packet, passes);
+    if (!passes) return this.answerArp(client);
     const known = this.tracks.find(flow, leg);
-    if (known && !this.hasLostDestination(known)) return this.repeatConnect(known);
+    if (known && !hasLostDestination(this.on, known)) return this.repeatConnect(known);
     const packet = copyPacket(payload.packet, HOP_US);
-    if (this.on.filter) packet.early = undefined;
+    if (filter || captures) packet.early = undefined;
     const { service } = payload.packet;
     const verdict = service
       ? walkToService(this.on, service, packet)
       : this.walkArrived(packet, vni);
+    noteRouted(this.on, this.tracks, packet, verdict);
     if (verdict.kind === 'deliver' || verdict.kind === 'lan') {
       this.open(flow, leg, packet, client, verdict);
     } else if (verdict.kind === 'refused') {
-      const segment: Segment = { kind: 'reset', refused: true, errno: verdict.errno };
+      const segment = { ...REFUSAL, errno: verdict.errno };
+      captures?.answerCrossed('OUTPUT', client, packet, segment);
       const answer: NetPayload = { net: 'segment', flow, leg: leg - 1, toServer: false, segment };
       this.sendLan({ address: from, vni }, 'reset', 0, answer);
     } else if (this.on.filter) this.answerArp(client);
@@ -529,6 +531,8 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
    * still in flight.
    */
   private repeatConnect(track: Track): void {
+    track.seenAt = this.runtime.now;
+    this.on.captures?.routed(track.packet);
     if (track.server.kind === 'lan') this.sendConnect(track, track.server);
     else if (track.server.kind === 'socket')
       this.toward(track, false, { kind: 'accepted', mtu: track.packet.mtu });
@@ -562,38 +566,13 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
 
   /** Resets all connections with the host at this address, which is up but has lost its connection state. */
   peerReset(address: string): void {
-    const reset: Segment = { kind: 'reset', refused: true };
     for (const track of Array.from(this.tracks.values())) {
       // Skip overlay (VXLAN) connections: a real host would drop their encapsulated packets without sending a
       // reset.
-      if (leadsTo(track.server, address)) this.deliver(track, false, reset);
-      else if (leadsTo(track.client, address)) this.deliver(track, true, reset);
+      if (leadsTo(track.server, address)) this.deliver(track, false, REFUSAL);
+      else if (leadsTo(track.client, address)) this.deliver(track, true, REFUSAL);
     }
   }
-}
-
-/**
- * Copies a packet to send to another node, omitting state that is local to this node. The fields are copied
- * one by one because V8 is slow to add a field to the result of a spread.
- */
-function copyPacket(packet: Packet, costUs: number): Packet {
-  const { kind, protocol, flow, src, srcPort, dst, dstPort, ttl, reportsImage } = packet;
-  return {
-    kind,
-    protocol,
-    flow,
-    dial: packet.dial,
-    src,
-    srcPort,
-    dst,
-    dstPort,
-    ttl,
-    costUs,
-    accepted: false,
-    mtu: packet.mtu,
-    reportsImage,
-    early: packet.early,
-  };
 }
 
 function leadsTo(end: TrackEnd, address: string): boolean {

@@ -4,6 +4,7 @@
  */
 import type { Witness } from '../../../lib/base';
 import { ClientWatcher } from './failures';
+import { noteRouted } from './flows'; // deferred
 import { NEIGHBOUR_TIMEOUT_US } from './pending-connect'; // deferred
 import type { PendingCall, PingRequest } from '../network-calls';
 import type { ConnectionHost, Connections } from './connections';
@@ -27,6 +28,7 @@ const TTL_FIRST = 64;
 const ECHO_HEADER_BYTES = 42;
 /** The size of the IP and ICMP headers. */
 const ICMP_BYTES = 28;
+const REPLY = Object.freeze({ kind: 'accepted' });
 
 interface PendingEcho {
   readonly pending: PendingAnswer<EchoAnswer>;
@@ -63,6 +65,7 @@ export class Echoes {
       costUs: HOP_US,
       accepted: false,
       bytes: request.bytes + ICMP_BYTES,
+      echo: request.echo,
     };
     const mtu = ns.named(ns.holder(address) ? 'lo' : (ns.lookup(address)?.device ?? ''))?.mtu;
     if (request.dontFragment && mtu && packet.bytes! > mtu) {
@@ -70,7 +73,9 @@ export class Echoes {
       return pending;
     }
     const verdict = walkOutput(this.on, ns, packet);
+    noteRouted(this.on, this.connections.tracks, packet, verdict);
     if (verdict.kind === 'deliver') {
+      this.on.captures?.answered(packet, REPLY);
       const ttl = TTL_FIRST - (request.ttl - packet.ttl);
       pending.answerLater(
         { roundTripUs: 2 * packet.costUs, ttl, from: address },
@@ -95,9 +100,8 @@ export class Echoes {
     { to, vni }: { readonly to: string; readonly vni: number | undefined },
     request: PingRequest,
   ): boolean {
-    const { filter } = this.on;
-    if (!filter) return false;
-    const mtu = filter.sendMtu(vni);
+    const { filter, captures } = this.on;
+    const mtu = filter?.sendMtu(vni) ?? Infinity;
     if (request.dontFragment && packet.bytes! > mtu) {
       // Choose the sender of the ICMP "fragmentation needed" error. That is normally the gateway, but on an
       // overlay network, Linux makes the error appear to come from the address being pinged.
@@ -106,7 +110,10 @@ export class Echoes {
       pending.answerLater({ roundTripUs: 0, ttl: TTL_FIRST, from, mtu }, packet.costUs);
       return true;
     }
-    if (filter.passesFirst('OUTPUT', { address: to, vni }, packet)) return false;
+    const peer = { address: to, vni };
+    const passes = filter?.passesFirst('OUTPUT', peer, packet) !== false;
+    captures?.firstCrossed('OUTPUT', peer, packet, passes);
+    if (passes) return false;
     pending.failLater('ETIMEDOUT', request.timeoutUs);
     return true;
   }
@@ -123,6 +130,8 @@ export class Echoes {
     const own = { roundTripUs: GATEWAY_ROUND_TRIP_US, ttl: TTL_FIRST };
     const echo = address === router ? own : internet?.echo(address, runtime);
     if (echo) {
+      this.on.captures?.answeredFromOutside(packet, REPLY, echo.roundTripUs);
+      this.connections.tracks.remember(packet, 'established', runtime.now);
       const answer = { roundTripUs: echo.roundTripUs, ttl: echo.ttl - (ttl - packet.ttl) };
       pending.answerLater({ ...answer, from: address }, echo.roundTripUs);
     } else if (internet) pending.failLater('ETIMEDOUT', timeoutUs);
@@ -145,7 +154,11 @@ export class Echoes {
     const payload: NetPayload = {
       net: 'echo',
       vni: to.vni,
-      packet: { ...fragmented(packet, this.on.filter?.sendMtu(to.vni)), costUs: 0 },
+      packet: {
+        ...fragmented(packet, this.on.filter?.sendMtu(to.vni)),
+        costUs: 0,
+        visits: undefined,
+      },
       bytes: request.bytes,
     };
     this.sendLan(to.to, to.vni, request.bytes, 'ping', payload);
@@ -170,12 +183,19 @@ export class Echoes {
   receiveEcho(from: string, payload: NetPayload & { net: 'echo' }): void {
     const packet: Packet = { ...payload.packet, costUs: HOP_US };
     const { ttl } = packet;
-    const { filter } = this.on;
+    const { filter, captures } = this.on;
     const peer = { address: from, vni: payload.vni };
-    if (filter?.passesFirst('INPUT', peer, packet) === false) return;
+    const arrives = filter?.passesFirst('INPUT', peer, packet) !== false;
+    captures?.firstCrossed('INPUT', peer, packet, arrives);
+    if (!arrives) return;
     const verdict = this.connections.walkArrived(packet, payload.vni);
+    noteRouted(this.on, this.connections.tracks, packet, verdict);
     if (verdict.kind !== 'deliver') return;
-    if (filter?.passesEchoReply('OUTPUT', peer, verdict.namespace, packet) === false) return;
+    const leaves = filter?.passesEchoReply('OUTPUT', peer, verdict.namespace, packet) !== false;
+    if (leaves) captures?.answered(packet, REPLY);
+    else captures?.answerDropped(packet, REPLY);
+    captures?.answerCrossed('OUTPUT', peer, packet, REPLY, leaves);
+    if (!leaves) return;
     this.sendLan(from, payload.vni, payload.bytes, 'pong', {
       net: 'echo-reply',
       flow: packet.flow,
@@ -192,9 +212,14 @@ export class Echoes {
     this.underWay.delete(payload.flow);
     const peer = { address: from, vni: echo.vni };
     const packet = fragmented(echo.packet, payload.mtu);
-    if (this.on.filter?.passesEchoReply('INPUT', peer, echo.ns, packet) === false) return;
+    const { filter, captures, runtime } = this.on;
+    const arrives = filter?.passesEchoReply('INPUT', peer, echo.ns, packet) !== false;
+    captures?.answerCrossed('INPUT', peer, packet, REPLY, arrives);
+    if (!arrives) return;
+    captures?.answered(packet, REPLY);
+    this.connections.tracks.remember(packet, 'established', runtime.now);
     const own = 2 * (echo.costUs + payload.costUs);
-    const roundTripUs = this.on.runtime.now - echo.pending.startedAt + own;
+    const roundTripUs = runtime.now - echo.pending.startedAt + own;
     const answer = { roundTripUs, ttl: payload.ttl, from: echo.address };
     if (!echo.pending.isSettled) echo.pending.answerLater(answer, own);
   }

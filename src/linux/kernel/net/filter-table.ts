@@ -2,6 +2,7 @@
  * The iptables filter or nat table of a network namespace, with Docker's rules and the user's. A namespace gets
  * one when its rules are first changed. Until then, path.ts applies Docker's rules directly and counts nothing.
  */
+import { SECOND_US, wordTable } from '../../../lib/base';
 import { printFilterRules } from './filter-rules';
 import type { NetNamespace } from './namespace';
 import { printNatRules } from './nat';
@@ -15,6 +16,8 @@ export interface FilterRule extends Counters {
   /** The rule as `iptables -S` prints it, without "-A CHAIN". */
   readonly text: string;
   readonly options: readonly RuleOption[];
+  /** For `-m limit`: the time at which the whole burst is available again. */
+  refilledAt?: number;
 }
 export interface FilterChain extends Counters {
   readonly name: string;
@@ -24,6 +27,20 @@ export interface FilterChain extends Counters {
 }
 
 export type Hook = 'INPUT' | 'FORWARD' | 'OUTPUT';
+
+/** The clock of `-m limit`, and the destination of `-j LOG`. */
+export interface RuleHost {
+  readonly now: number;
+  log(ns: NetNamespace, level: number, prefix: string, header: Header): void;
+}
+
+/** The units of `--limit`, in seconds. */
+export const RATE_UNITS: Readonly<Record<string, number>> = wordTable({
+  sec: 1,
+  min: 60,
+  hour: 3600,
+  day: 86_400,
+});
 
 /** The reason that a packet didn't pass. */
 export interface Denial {
@@ -131,10 +148,10 @@ export class FilterTable {
     ];
   }
 
-  check(hook: Hook, header: Header): Denial | undefined {
+  check(hook: Hook, header: Header, on: RuleHost): Denial | undefined {
     if (hook === 'FORWARD' && header.state === 'NEW') this.update();
     const chain = this.chains.find(({ name }) => name === hook)!;
-    const verdict = this.traverse(chain, header, 0);
+    const verdict = this.traverse(chain, header, on, 0);
     if (verdict !== 'RETURN') return verdict;
     count(chain, header);
     return chain.policy === 'DROP' ? { rule: `-P ${hook} DROP` } : undefined;
@@ -143,21 +160,41 @@ export class FilterTable {
   private traverse(
     chain: FilterChain,
     header: Header,
+    on: RuleHost,
     depth: number,
   ): Denial | 'RETURN' | undefined {
     for (const rule of chain.rules) {
-      if (!matchesRule(rule.options, header)) continue;
+      if (!matchesRule(rule.options, header) || !takeToken(rule, on.now)) continue;
       count(rule, header);
       const target = optionValue(rule.options, '-j');
       if (target === 'ACCEPT') return undefined;
       if (target === 'RETURN') break;
+      if (target === 'LOG') {
+        const prefix = optionValue(rule.options, '--log-prefix') ?? '';
+        const level = Number(optionValue(rule.options, '--log-level') ?? 4);
+        on.log(this.ns, level, prefix.replace(/^"|"$|\\(?=["\\])/g, ''), header);
+      }
       if (target === 'DROP' || target === 'REJECT') return denialOf(chain, rule);
       const next = this.chains.find(({ name }) => name === target);
-      const verdict = next && depth < JUMPS_MAX ? this.traverse(next, header, depth + 1) : 'RETURN';
+      const verdict =
+        next && depth < JUMPS_MAX ? this.traverse(next, header, on, depth + 1) : 'RETURN';
       if (verdict !== 'RETURN') return verdict;
     }
     return 'RETURN';
   }
+}
+
+/** Applies a rule's `--limit`, a token bucket (`xt_limit.c`). */
+function takeToken(rule: FilterRule, now: number): boolean {
+  const limit = optionValue(rule.options, '--limit');
+  if (limit === undefined) return true;
+  const [rate, unit = ''] = limit.split('/');
+  const intervalUs = (RATE_UNITS[unit]! * SECOND_US) / Number(rate);
+  const burst = Number(optionValue(rule.options, '--limit-burst') ?? 5);
+  const refilledAt = Math.max(rule.refilledAt ?? now, now) + intervalUs;
+  if (refilledAt - now > burst * intervalUs) return false;
+  rule.refilledAt = refilledAt;
+  return true;
 }
 
 function count(counters: Counters, { bytes }: Header): void {

@@ -68,9 +68,16 @@ export interface IpvsDestination {
   weight: number;
 }
 
+export type IpvsCounters = Record<
+  'conns' | 'inPackets' | 'outPackets' | 'inBytes' | 'outBytes',
+  number
+>;
+
 /** One IPVS virtual service, with the kernel's round-robin scheduler (`ip_vs_rr.c`). */
 export class IpvsService {
   readonly destinations: IpvsDestination[] = [];
+  /** The counters by destination address, with the service's totals under ''. */
+  readonly counters = new Map<string, IpvsCounters>();
   /** Index of the destination that was last chosen. */
   private last = -1;
 
@@ -91,6 +98,7 @@ export class IpvsService {
     const at = this.destinations.findIndex((one) => one.address === address);
     if (at < 0) return;
     this.destinations.splice(at, 1);
+    this.counters.delete(address);
     if (at <= this.last) this.last--;
   }
 

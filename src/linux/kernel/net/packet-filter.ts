@@ -5,19 +5,17 @@
  * Differs: senders adapt to their own node's MTU at once, without losing a packet to path MTU discovery.
  */
 import { recordEvidence, type DropCause } from '../../../api';
+import { english } from '../../../lib/base';
 import { recordStop } from './failures';
-import type { Denial, Hook } from './filter-table';
+import type { Denial, Hook, RuleHost } from './filter-table';
+import { firewallLine } from './firewall-log';
 import type { NetNamespace } from './namespace';
 import type { Header } from './rule-match';
-import { ESP_BYTES, VXLAN_BYTES, type Packet, type Segment } from './segment';
+import { EPHEMERAL_PORT, ESP_BYTES, SYN_BYTES, TCP_BYTES, VXLAN_BYTES } from './segment';
+import type { Packet, Segment } from './segment';
 import type { NetworkStack } from './stack';
 import type { Track, TrackEnd } from './track';
 
-/** The size of the IP and TCP headers, with timestamps. */
-const TCP_BYTES = 52;
-const SYN_BYTES = 60;
-/** A source port for traffic whose real source port isn't simulated. */
-export const EPHEMERAL_PORT = 49152;
 const REPORTED_MAX = 256;
 
 type Direction = 'INPUT' | 'OUTPUT';
@@ -29,15 +27,33 @@ export interface Peer {
   readonly vni: number | undefined;
 }
 
-export class PacketFilter {
+export class PacketFilter implements RuleHost {
   /** The inbound traffic that the network drops before it reaches the node, such as "4789/udp" or "esp". */
   blocked: readonly string[] = [];
   /** The largest packet that the network carries to or from the node; 0 for no limit. */
   pathMtu = 0;
+  /** Whether the network, rather than the node, dropped the last packet that failed a check. */
+  isLost = false;
+  private logged = 0;
   /** Flows whose drop has been reported, so that retransmissions aren't reported too. */
   private readonly reported = new Set<string>();
 
   constructor(private readonly stack: NetworkStack) {}
+
+  get now(): number {
+    return this.stack.runtime.now;
+  }
+
+  log(ns: NetNamespace, level: number, prefix: string, header: Header): void {
+    const { stack } = this;
+    if (ns === stack.host)
+      stack.kernelLog?.write(level, prefix + firewallLine(stack, header, ++this.logged));
+    else
+      stack.runtime.notice(
+        'iptables -j LOG',
+        english`As on Linux by default, LOG rules write to the kernel log only in the host's network namespace.`,
+      );
+  }
 
   private get linkMtu(): number {
     return this.stack.host.named('eth0')!.mtu;
@@ -175,7 +191,7 @@ export class PacketFilter {
   }
 
   private check(ns: NetNamespace, hook: Hook, header: Header, about: About | undefined) {
-    const denial = header.dst.includes(':') ? undefined : ns.filterTable?.check(hook, header);
+    const denial = header.dst.includes(':') ? undefined : ns.filterTable?.check(hook, header, this);
     if (denial)
       this.report(about, { by: 'iptables', traffic: trafficOf(header), rule: denial.rule! });
     return denial;
@@ -183,6 +199,7 @@ export class PacketFilter {
 
   private report(about: About | undefined, drop: DropCause): void {
     const { runtime } = this.stack;
+    this.isLost = drop.by !== 'iptables';
     if (typeof about === 'string')
       return recordEvidence(runtime, { kind: 'swarm-packet-dropped', peer: about, drop });
     if (!about) return;
@@ -197,10 +214,10 @@ export class PacketFilter {
 }
 
 function headerOf(packet: Packet): Header {
-  const { src, srcPort, dst, dstPort, original } = packet;
+  const { src, srcPort, dst, dstPort, original, echo } = packet;
   const protocol = packet.kind === 'echo' ? 'icmp' : packet.protocol;
   const bytes = Math.min(packet.bytes ?? SYN_BYTES, packet.mtu ?? Infinity);
-  return { protocol, src, srcPort, dst, dstPort, original, state: 'NEW', bytes };
+  return { protocol, src, srcPort, dst, dstPort, original, echo, state: 'NEW', bytes };
 }
 
 function reverse(header: Header): Header {

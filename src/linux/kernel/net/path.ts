@@ -29,7 +29,7 @@ export type Verdict =
       readonly listener: ListenSocket | undefined;
     }
   | { readonly kind: 'lan'; readonly to: string; readonly vni: number | undefined }
-  /** Nothing is listening, IPVS has no destination, or a REJECT rule reports `errno`. */
+  /** A reset, because nothing is listening. With `errno`, an ICMP error from a REJECT rule or from IPVS. */
   | { readonly kind: 'refused'; readonly errno?: Denial['errno'] }
   /** A firewall dropped the packet. */
   | { readonly kind: 'dropped' }
@@ -56,12 +56,13 @@ export interface PathHost {
 /** Routes a packet sent by a process in `ns`. */
 export function walkOutput(on: PathHost, ns: NetNamespace, packet: Packet, depth = 0): Verdict {
   if (depth > HOPS_MAX) return { kind: 'dropped' };
+  enter(packet, ns, undefined);
   if (packet.kind === 'connect' && packet.dst !== '::1') translateOutput(on, ns, packet);
   if (ns.holder(packet.dst)) {
     if (packet.src === '') packet.src = packet.dst;
-    const denial =
-      on.filter?.first(ns, 'OUTPUT', packet, undefined, 'lo') ??
-      on.filter?.first(ns, 'INPUT', packet, 'lo');
+    let denial = on.filter?.first(ns, 'OUTPUT', packet, undefined, 'lo');
+    if (!denial) depart(packet, ns.named('lo')!);
+    denial ??= on.filter?.first(ns, 'INPUT', packet, 'lo');
     return denial ? denied(denial) : walkLocal(on, ns, packet, depth);
   }
   const route = ns.lookup(packet.dst);
@@ -82,6 +83,20 @@ export function walkToService(on: PathHost, name: string, packet: Packet): Verdi
     return walkOutput(on, ns, packet);
   }
   return { kind: 'refused' };
+}
+
+/** Records that a packet arrives in a namespace or, without a `device`, is created there. */
+function enter(packet: Packet, ns: NetNamespace, device: NetInterface | undefined): void {
+  const { src, srcPort, dst, dstPort } = packet;
+  const visit = { namespace: ns.id, in: device?.index, out: undefined, src, srcPort, dst, dstPort };
+  (packet.visits ??= []).push(visit);
+}
+
+/** Records the interface through which a packet leaves its namespace, and the source address that routing chose. */
+function depart(packet: Packet, device: NetInterface): void {
+  const visit = packet.visits!.at(-1)!;
+  visit.out = device.index;
+  visit.src ||= packet.src;
 }
 
 /** Records why a packet gets no further. */
@@ -108,7 +123,8 @@ export function isForwarded(
   return false;
 }
 
-function denied({ errno }: Denial): Verdict {
+function denied({ errno, rule }: Denial): Verdict {
+  if (rule?.endsWith('tcp-reset')) return { kind: 'refused' };
   return errno ? { kind: 'refused', errno } : { kind: 'dropped' };
 }
 
@@ -122,13 +138,14 @@ export function walkInput(
 ): Verdict {
   if (depth > HOPS_MAX) return { kind: 'dropped' };
   packet.costUs += HOP_US;
+  enter(packet, ns, device);
   if (packet.kind === 'connect') translateInput(on, ns, device, packet);
   if (ns.holder(packet.dst)) {
     const denial = on.filter?.first(ns, 'INPUT', packet, device.name);
     if (denial) return denied(denial);
     packet.mtu = Math.min(packet.mtu ?? device.mtu, device.mtu);
     const balanced = balance(on, ns, packet);
-    if (balanced === 'none') return { kind: 'refused' };
+    if (balanced === 'none') return { kind: 'refused', errno: 'ECONNREFUSED' };
     if (balanced === 'sent') return walkBalanced(on, ns, packet, depth);
     return walkLocal(on, ns, packet, depth);
   }
@@ -334,6 +351,7 @@ function leave(
 ): Verdict {
   const device = ns.named(route.device);
   assert(device, 'a route has its device');
+  depart(packet, device);
   if (packet.kind === 'connect' || ns === on.host) translateSource(ns, device, packet);
   packet.mtu ??= device.mtu;
   const nextHop = route.gateway ?? packet.dst;

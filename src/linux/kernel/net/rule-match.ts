@@ -16,6 +16,7 @@ export interface Header {
   /** The connection's destination before DNAT, if DNAT changed it. */
   readonly original?: { readonly address: string; readonly port: number } | undefined;
   readonly bytes: number;
+  readonly echo?: { readonly id: number; readonly seq: number } | undefined;
 }
 
 export interface RuleOption {
@@ -75,7 +76,7 @@ function matches({ name, value }: RuleOption, header: Header): boolean {
     case '--icmp-type':
       return value === 'any' || value === (isReply ? '0' : '8');
     default:
-      // Module names, comments and the target aren't conditions.
+      // Module names, comments and the target aren't conditions. The table applies `--limit`, which has state.
       return true;
   }
 }

@@ -17,6 +17,7 @@ import type {
   ResolveRequest,
   SocketOwner,
 } from '../network-calls';
+import type { KernelLog } from '../kernel-log';
 import type { StreamSocket } from './stream-socket';
 import { SysError, type NetInfo, type SocketAddress } from '../syscalls';
 import {
@@ -27,11 +28,15 @@ import {
   parseCidr,
   subnetOf,
 } from './addresses';
+import type { CaptureRequest, CaptureSocket } from './capture';
+import { Captures } from './capture'; // deferred
 import { Connections, type ConnectionHost, type LanPort } from './connections';
 import { Echoes } from './echo';
 import { ClientWatcher, listeningOf, recordStop, sandboxXray } from './failures';
 import type { FilterChain } from './filter-table';
 import { copyChains, FilterTable } from './filter-table'; // deferred
+import type { NetFlows } from './flows';
+import { describeFlows } from './flows'; // deferred
 import { ListenSocket } from './listen-socket';
 import { nameServersOf, searchHosts, searchListOf } from './names';
 import type { RecordType } from './names';
@@ -100,6 +105,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   /** The simulated Internet behind the LAN's router, if any. */
   readonly internet: Internet | undefined;
   filter: PacketFilter | undefined;
+  captures: Captures | undefined;
+  kernelLog: KernelLog | undefined;
   /** The UDP port of overlay network traffic (`--data-path-port`). */
   vxlanPort = 4789;
   readonly namespaces = new Map<number, NetNamespace>();
@@ -270,6 +277,16 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     return describeNamespace(this, this.mine(namespace));
   }
 
+  flows(namespace: NetworkNamespace): NetFlows {
+    return describeFlows(this, this.connections.tracks, this.mine(namespace));
+  }
+
+  capture(namespace: NetworkNamespace, request: CaptureRequest): CaptureSocket {
+    const ns = this.mine(namespace);
+    if (request.device !== undefined && !ns.named(request.device)) throw new SysError('ENODEV');
+    return (this.captures ??= new Captures(this)).open(ns, request);
+  }
+
   filterChains(namespace: NetworkNamespace): readonly FilterChain[] {
     const ns = this.mine(namespace);
     ns.filterTable?.update();
@@ -284,6 +301,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     } else if ('natChains' in change)
       (ns.natTable ??= new FilterTable(ns, 'nat')).chains = copyChains(change.natChains);
     else if ('ipvsTimeouts' in change) ns.ipvsTimeouts = change.ipvsTimeouts;
+    else if ('zeroIpvs' in change)
+      for (const mark of change.zeroIpvs) ns.ipvs.get(mark)?.counters.clear();
     else {
       const link = ns.named(change.link);
       if (!link) throw new SysError('ENXIO');

@@ -28,12 +28,30 @@ export type TrackEnd =
       readonly leg: number;
     };
 
-export interface Track {
+/** `dropped`, `sent` and `refused` describe the first packet, and the other states what followed it. */
+export type FlowState =
+  | 'dropped'
+  | 'sent'
+  | 'refused'
+  | 'established'
+  | 'client-closed'
+  | 'server-closed'
+  | 'closed'
+  | 'reset';
+
+/** The facts about a connection or a ping that `conntrack` and `ipvsadm` list (flows.ts). */
+export interface Flow {
+  /** The first packet, after this node's rules were applied to it. */
+  readonly packet: Packet;
+  state: FlowState;
+  /** When the last packet passed. */
+  seenAt: number;
+}
+
+export interface Track extends Flow {
   readonly key: string;
   readonly flow: string;
   readonly leg: number;
-  /** The connection's first packet, after this node's rules were applied to it. */
-  readonly packet: Packet;
   client: TrackEnd;
   server: TrackEnd;
   readonly costUs: number;
@@ -56,6 +74,8 @@ export interface Track {
 const LINGER_US = 120 * SECOND_US;
 /** The maximum number of tracked connections (net.netfilter.nf_conntrack_max). */
 const TRACKS_MAX = 65536;
+/** The number of flows that are kept only to be listed. */
+const ENDED_MAX = 1024;
 
 export class TrackTable {
   private readonly tracks = new Map<string, Track>();
@@ -65,6 +85,10 @@ export class TrackTable {
   private expired = 0;
   /** The entry that was used last. Consecutive segments usually belong to the same connection. */
   private last: Track | undefined;
+  /** The recent flows that have no track anymore, oldest first. They are frozen, so snapshots share them. */
+  readonly ended: Flow[] = [];
+  /** When the latest flow that didn't fit in `ended` was last seen. */
+  private overflowAt = -Infinity;
 
   static key(flow: string, leg: number): string {
     return `${flow}#${leg}`;
@@ -90,8 +114,25 @@ export class TrackTable {
   }
 
   delete(key: string): void {
+    const track = this.get(key);
     this.last = undefined;
+    if (!track) return;
     this.tracks.delete(key);
+    this.remember(track.packet, endState(track), track.seenAt);
+  }
+
+  /** Keeps a flow for listing. Its packet must not change anymore. */
+  remember(packet: Packet, state: FlowState, seenAt: number): void {
+    const { ended } = this;
+    if (packet.kind === 'echo' && !packet.echo) return;
+    ended.push(Object.freeze({ packet, state, seenAt }));
+    while (ended[0]!.seenAt + LINGER_US < seenAt) ended.shift();
+    if (ended.length > ENDED_MAX) this.overflowAt = ended.shift()!.seenAt;
+  }
+
+  /** Whether `ended` lacks flows that Linux would still list. */
+  isPartial(now: number): boolean {
+    return now < this.overflowAt + LINGER_US;
   }
 
   /**
@@ -100,6 +141,7 @@ export class TrackTable {
    */
   finish(track: Track, now: number): void {
     const local = track.client.kind !== 'lan' && track.server.kind !== 'lan';
+    track.state = endState(track);
     if (local) this.delete(track.key);
     else this.finished.push({ key: track.key, at: now + LINGER_US });
   }
@@ -115,11 +157,17 @@ export class TrackTable {
   private expire(now: number): void {
     const { finished } = this;
     while (this.expired < finished.length && finished[this.expired]!.at <= now)
-      this.delete(finished[this.expired++]!.key);
+      this.tracks.delete(finished[this.expired++]!.key);
+    this.last = undefined;
     // Remove expired entries only once they fill more than half of the array, because each removal moves all the
     // remaining entries.
     if (2 * this.expired <= finished.length) return;
     finished.splice(0, this.expired);
     this.expired = 0;
   }
+}
+
+/** A connection that ends without a FIN has been reset. */
+function endState({ state }: Track): FlowState {
+  return state === 'established' ? 'reset' : state;
 }

@@ -3,7 +3,7 @@ import { SECOND_US, english } from '../../../lib/base';
 import { isLoopback } from './addresses';
 import type { Dial } from '../../../api';
 import type { NetNamespace } from './namespace';
-import { EPHEMERAL_PORT } from './packet-filter';
+import { EPHEMERAL_PORT } from './segment';
 import { lacksMasquerade } from './nat';
 import { walkOutput } from './path';
 import type { Packet } from './segment';

@@ -28,6 +28,11 @@ const IPV4_INTERFACE =
 const IPV6_INTERFACE =
   'accept_ra=1 accept_redirects=1 accept_source_route=0 autoconf=1 dad_transmits=1 disable_ipv6=0 ' +
   'forwarding=0 hop_limit=64 mtu=1500 proxy_ndp=0 use_tempaddr=0';
+/** `net/netfilter/ipvs/ip_vs_ctl.c`. On Linux, these appear once the first swarm has loaded the module. */
+const IPVS =
+  'am_droprate=10 amemthresh=1024 backup_only=0 cache_bypass=0 conn_reuse_mode=1 conntrack=0 drop_entry=0 ' +
+  'drop_packet=0 expire_nodest_conn=0 expire_quiescent_template=0 ignore_tunneled=0 nat_icmp_send=0 ' +
+  'pmtu_disc=1 schedule_icmp=0 secure_tcp=0 sloppy_sctp=0 sloppy_tcp=0 snat_reroute=1';
 const INTERFACES = ['all', 'default', 'eth0', 'lo'];
 
 function below(folder: string, text: string): (readonly [string, string])[] {
@@ -43,6 +48,7 @@ export const NETWORK_SETTINGS: Readonly<Record<string, string>> = Object.freeze(
     ...below('net/core', CORE),
     ...below('net/ipv4', IPV4),
     ...INTERFACES.flatMap((name) => below(`net/ipv4/conf/${name}`, IPV4_INTERFACE)),
+    ...below('net/ipv4/vs', IPVS),
     ...below('net/ipv6', 'bindv6only=0'),
     ...INTERFACES.flatMap((name) => below(`net/ipv6/conf/${name}`, IPV6_INTERFACE)),
   ]),

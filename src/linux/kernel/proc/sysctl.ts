@@ -2,7 +2,7 @@
  * The sysctls in /proc/sys (`kernel/sysctl.c`, `ipc/ipc_sysctl.c`, `net/core/sysctl_net_core.c`): their
  * names, their defaults, and which are namespaced. Few have any effect here.
  */
-import { wordTable } from '../../../lib/base';
+import { english, wordTable } from '../../../lib/base';
 import type { Kernel } from '../kernel';
 import type { Namespaces } from '../namespaces';
 import type { NetworkNamespace } from '../network-calls';
@@ -67,12 +67,18 @@ export function readSysctl(kernel: Kernel, name: string): string {
 
 export function writeSysctl(kernel: Kernel, name: string, text: string): void {
   const value = text.trim();
+  const isIpvsChange = name.startsWith('net/ipv4/vs/') && value !== readSysctl(kernel, name);
   const { uts } = readerOf(kernel);
   if (name === 'kernel/hostname') uts.hostname = value;
   else if (name === 'kernel/domainname') uts.domainname = value;
   else if (['kernel/osrelease', 'kernel/ostype', 'kernel/version'].includes(name))
     throw new SysError('EACCES');
   else setNumbers(name in NETWORK ? readerOf(kernel).net : storeOf(kernel, name), name, value);
+  if (isIpvsChange)
+    kernel.runtime.notice(
+      `sysctl ${name.replaceAll('/', '.')}`,
+      english`The value is stored, but IPVS keeps working as it does with Docker's settings.`,
+    );
 }
 
 function setNumbers(

@@ -1,11 +1,13 @@
-/** ping, hostname, ipvsadm, and the list of all tools that inspect a network namespace. */
+/** ping, hostname, and the list of all tools that inspect a network namespace. */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { routeFor, runIp } from './ip';
 import { FIREWALL_TOOLS } from './firewall/iptables';
+import { ipvsadm } from './ipvsadm';
 import { lookup, NAME_TOOLS } from './name-tools';
 import { NET_TOOLS } from './net-tools';
 import { PROBE_TOOLS } from './probe-tools';
 import { SOCKET_TOOLS } from './sockets';
+import { tcpdump } from './tcpdump/tcpdump';
 import { type Context, type Tool } from '../tool';
 import { largest } from '../../shell';
 
@@ -192,7 +194,8 @@ function* pingLoop(tool: Context, plan: PingPlan, state: PingState): Sys<void> {
     state.sent++;
     state.lastUs = at;
     const waitUs = state.sent < plan.count ? Math.min(plan.waitUs, plan.intervalUs) : plan.waitUs;
-    const ping = sys.ping(plan.address, plan.bytes, 64, waitUs, plan.dontFragment);
+    const seq = tool.busybox ? state.sent - 1 : state.sent;
+    const ping = sys.ping(plan.address, plan.bytes, 64, waitUs, plan.dontFragment, seq);
     const reply = yield* sys.attemptExcept(ping, 'EINTR', 'EPERM');
     if (!(reply instanceof SysError) && reply.mtu) {
       state.errors++;
@@ -291,39 +294,6 @@ function* runHostname(tool: Context): Sys<number> {
   return 0;
 }
 
-function* runIpvsadm(tool: Context): Sys<number> {
-  const { flags, operands } = yield* tool.options({
-    short: 'lLnS',
-    long: { list: 'l', numeric: 'n', timeout: 'timeout', set: 'set' },
-  });
-  const { ipvs, ipvsTimeouts } = yield* sys.netinfo();
-  if (flags.has('set')) {
-    if (!/^\d+ \d+ \d+$/.test(operands.join(' ')))
-      yield* tool.fail('--set option requires 3 timeout values', 2);
-    yield* sys.netconfig({
-      ipvsTimeouts: ipvsTimeouts.map((old, i) => Number(operands[i]) || old),
-    });
-    return 0;
-  }
-  if (flags.has('timeout')) {
-    yield* tool.print(`Timeout (tcp tcpfin udp): ${ipvsTimeouts.join(' ')}\n`);
-    return 0;
-  }
-  if (tool.args.length > 0 && !flags.has('l') && !flags.has('L') && !flags.has('n'))
-    return yield* tool.notSimulated(tool.args.join(' '));
-  yield* tool.print(
-    'IP Virtual Server version 1.2.1 (size=4096)\nProt LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n',
-  );
-  for (const service of ipvs) {
-    yield* tool.print(`FWM  ${service.mark} ${service.scheduler}\n`);
-    for (const d of service.destinations)
-      yield* tool.print(
-        `  -> ${`${d.address}:0`.padEnd(28)} Masq    ${String(d.weight).padEnd(6)} ${'0'.padEnd(10)} 0         \n`,
-      );
-  }
-  return 0;
-}
-
 export const NETWORK_TOOLS: readonly Tool[] = [
   ...SOCKET_TOOLS,
   ...NET_TOOLS,
@@ -357,5 +327,6 @@ export const NETWORK_TOOLS: readonly Tool[] = [
     run: runHostname,
   },
   ...FIREWALL_TOOLS,
-  { name: 'ipvsadm', folder: 'sbin', run: runIpvsadm, only: 'gnu' },
+  ipvsadm,
+  tcpdump,
 ];

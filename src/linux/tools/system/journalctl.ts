@@ -1,4 +1,4 @@
-/** journalctl, for a journal that has only the entries of docker.service. Models systemd 252. */
+/** journalctl, for a journal that has only the entries of docker.service and the kernel. Models systemd 252. */
 import { LinearRegExp, wordTable } from '../../../lib/base';
 import { compareText, formatFixedTime } from '../../../lib/go-compat';
 import { sys, type JournalLine, type Sys } from '../../kernel';
@@ -38,7 +38,8 @@ export function messageOf({ text, record, unixUs }: JournalLine): string {
  * Returns a journal entry's syslog priority. dockerd logs to stderr, so even its errors get the priority
  * "info".
  */
-function priorityOf({ program, text }: JournalLine): number {
+function priorityOf({ program, text, priority }: JournalLine): number {
+  if (priority !== undefined) return priority;
   if (program === 'dockerd') return 6;
   return /^Failed|Refusing/.test(text) ? 3 : text.includes('Failed') ? 4 : 6;
 }
@@ -48,13 +49,14 @@ export function* journalText(lines: readonly JournalLine[], output = 'short'): S
   const format = (line: JournalLine) => {
     const { unixUs, program } = line;
     const [message, pid] = [messageOf(line), program === 'systemd' ? 1 : line.pid];
+    const isKernel = program === 'kernel';
     if (output === 'cat') return message;
     if (output !== 'json')
-      return `${formatTime(TIME_FORMATS[output]!, unixUs)} ${nodename} ${program}[${pid}]: ${message}`;
+      return `${formatTime(TIME_FORMATS[output]!, unixUs)} ${nodename} ${program}${isKernel ? '' : `[${pid}]`}: ${message}`;
     return JSON.stringify({
       __REALTIME_TIMESTAMP: String(unixUs),
       _HOSTNAME: nodename,
-      _PID: String(pid),
+      _PID: isKernel ? undefined : String(pid),
       PRIORITY: String(priorityOf(line)),
       SYSLOG_IDENTIFIER: program,
       MESSAGE: message,
@@ -93,6 +95,10 @@ function filterOf(flag: string, value: string, nowUs: number, boot: number): Fil
     }
     case 'b':
       return (line) => line.boot === Number(value) + (Number(value) > 0 ? 0 : boot);
+    case 'k':
+      return ({ program }) => program === 'kernel';
+    case 'u':
+      return ({ program }) => program !== 'kernel';
     case 't':
       return ({ program }) => program === value;
     case 'g':
@@ -138,7 +144,7 @@ function readOptions(tool: Context): Sys<Options> {
     'no-pager': 'no-pager',
     utc: 'utc',
   };
-  return tool.options({ short: 'aefklqrxu:n::b::S:U:p:g:o:t:', long, refused: 'k' }, args);
+  return tool.options({ short: 'aefklqrxu:n::b::S:U:p:g:o:t:', long }, args);
 }
 
 function* runJournalctl(tool: Context): Sys<number> {
@@ -155,7 +161,9 @@ function* runJournalctl(tool: Context): Sys<number> {
     !values.has('u') ||
     all.some(([flag, unit = '']) => flag === 'u' && /^docker(\.service|\*)?$/.test(unit));
   const filters: Filter[] = [];
-  for (const [flag, value = ''] of all) {
+  // `-k` implies the current boot.
+  const implied = flags.has('k') && !flags.has('b') ? [['b', '0'] as const] : [];
+  for (const [flag, value = ''] of [...all, ...implied]) {
     const filter = filterOf(flag, value, unixUs, journal.at(-1)?.boot ?? 0);
     if (typeof filter === 'string') {
       yield* tool.say(`${filter}\n`);

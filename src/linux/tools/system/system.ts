@@ -1,5 +1,6 @@
-/** uname, nproc, which, sync, dmesg, man, chaos: small programs that report on the node. */
+/** uname, nproc, which, sync, man, chaos: small programs that report on the node. */
 import { type Sys, SysError, sys } from '../../kernel';
+import { dmesg } from './dmesg';
 import { LOAD_TOOLS } from './load';
 import { statOrNone } from '../files/paths';
 import type { Context, Tool } from '../tool';
@@ -82,12 +83,6 @@ function* runArch(tool: Context): Sys<number> {
   return 0;
 }
 
-/** dmesg prints nothing, because the simulated kernel writes no messages to its ring buffer. */
-function* runDmesg(tool: Context): Sys<number> {
-  yield* tool.options({ short: 'cCHLn:rs:Tw', long: { human: 'H', ctime: 'T', follow: 'w' } });
-  return 0;
-}
-
 /** BusyBox man finds no page, since none are installed. */
 function* runMan(tool: Context): Sys<number> {
   const name = tool.args.find((a) => !a.startsWith('-') && !/^\d$/.test(a));
@@ -144,12 +139,7 @@ export const SYSTEM_TOOLS: readonly Tool[] = [
     readsOwnWords: true,
     run: runSync,
   },
-  {
-    name: 'dmesg',
-    usage: 'dmesg [-cr] [-n LEVEL] [-s SIZE]',
-    gnuUsage: '\nUsage:\n dmesg [options]',
-    run: runDmesg,
-  },
+  dmesg,
   {
     name: 'arch',
     usage: 'arch',

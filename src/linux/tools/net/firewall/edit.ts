@@ -45,11 +45,6 @@ export function* commit(
       tool,
       'Could not fetch rule set generation id: Permission denied (you must be root)\n',
     );
-  if (references(chains, 'LOG') > 0)
-    yield* sys.notice(
-      'iptables -j LOG',
-      english`LOG rules count packets, but write nothing to the kernel log.`,
-    );
   const blocksInternet = ({ text }: FilterRule) =>
     /(^|--dport (53|443) )-j (DROP|REJECT)/.test(text);
   if (

@@ -80,18 +80,29 @@ function listRule({ options, packets, bytes }: FilterRule, flags: Flags): string
     flags.has('v') ? ` ${device('-i')} ${device('-o')} ` : '',
     address('-s'),
     address('-d'),
-    ...options.map((option) => describe(option, isNumeric)).map((text) => text && ` ${text}`),
+    ...options
+      .map((option) => describe(option, options, isNumeric))
+      .map((text) => text && ` ${text}`),
   ].join('');
 }
 
-function describe({ name, value, isNegated }: RuleOption, isNumeric: boolean): string {
+function describe(
+  { name, value, isNegated }: RuleOption,
+  all: readonly RuleOption[],
+  isNumeric: boolean,
+): string {
   const not = isNegated ? '!' : '';
   const ports = isNumeric ? value : value.replace(/\d+/g, (port) => SERVICES[port] ?? port);
   switch (name) {
     case '-m':
       return /^(tcp|udp|multiport)$/.test(value) ? value : '';
     case '-j':
-      return value === 'LOG' ? 'LOG flags 0 level 4' : '';
+      return value === 'LOG' ? `LOG flags 0 level ${optionValue(all, '--log-level') ?? 4}` : '';
+    case '--limit':
+      return `limit: avg ${value} burst ${optionValue(all, '--limit-burst') ?? 5}`;
+    case '--limit-burst':
+    case '--log-level':
+      return '';
     case '--sport':
     case '--dport':
       return `${name[2]!}pt${value.includes(':') ? 's' : ''}:${not}${ports}`;

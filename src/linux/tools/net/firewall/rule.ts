@@ -1,6 +1,7 @@
 /** Parsing of an iptables rule specification into the canonical form that `iptables -S` prints. */
 import { wordTable } from '../../../../lib/base';
-import { formatPrefix, parseAddress, prefixOf, sys, SysError, type Sys } from '../../../kernel';
+import { formatPrefix, parseAddress, prefixOf, RATE_UNITS, sys, SysError } from '../../../kernel';
+import type { Sys } from '../../../kernel';
 import { ToolExit, type Context } from '../../tool';
 import { portOf } from '../services';
 
@@ -55,9 +56,11 @@ const EXTENSIONS: Readonly<Record<string, readonly string[]>> = wordTable({
   conntrack: ['--ctstate', '--ctorigdst', '--ctorigdstport', '--ctdir'],
   iprange: ['--src-range', '--dst-range'],
   comment: ['--comment'],
+  limit: ['--limit', '--limit-burst'],
   REJECT: ['--reject-with'],
   LOG: ['--log-prefix', '--log-level'],
 });
+const LOG_LEVELS = ['emerg', 'alert', 'crit', 'error', 'warning', 'notice', 'info', 'debug'];
 const SYN = ['--tcp-flags', 'FIN,SYN,RST,ACK', 'SYN'];
 
 export function* usageError(tool: Context, text: string, prefix = `${VERSION}: `): Sys<never> {
@@ -92,6 +95,11 @@ export function* parseRule(tool: Context, args: readonly string[]): Sys<string[]
   const target = values.get('-j') ?? '';
   if (target === 'REJECT' && !values.has('--reject-with'))
     values.set('--reject-with', 'icmp-port-unreachable');
+  if (modules.has('limit') && !values.has('--limit')) values.set('--limit', '3/hour');
+  if (negated.has('--limit')) yield* usageError(tool, 'limit does not support invert');
+  // iptables doesn't print these defaults.
+  if (values.get('--limit-burst') === '5') values.delete('--limit-burst');
+  if (values.get('--log-level') === '4') values.delete('--log-level');
   const print = (name: string, value = values.get(name)) => {
     if (negated.has(name)) return [`! ${name} ${value!}`];
     return !value || value === (name === '-p' ? 'all' : '0.0.0.0/0') ? [] : [`${name} ${value}`];
@@ -151,6 +159,18 @@ function* parseValue(tool: Context, name: string, value: string): Sys<string> {
       return REJECT_TYPES.test(value)
         ? value
         : yield* usageError(tool, `unknown reject type "${value}"`);
+    case '--limit':
+      return rateOf(value) ?? (yield* usageError(tool, `bad rate "${value}"'`));
+    case '--limit-burst':
+      if (/^[1-9]\d{0,3}$|^10000$/.test(value)) return value;
+      return yield* usageError(
+        tool,
+        'limit: bad value for option "--limit-burst", or out of range (0-10000).',
+      );
+    case '--log-level': {
+      const level = LOG_LEVELS.findIndex((each, i) => value === `${i}` || each.startsWith(value));
+      return level < 0 ? yield* usageError(tool, `log level "${value}" unknown\n`) : `${level}`;
+    }
     case '--comment':
     case '--log-prefix':
       return /^[\w-]+$/.test(value) ? value : JSON.stringify(value);
@@ -158,6 +178,18 @@ function* parseValue(tool: Context, name: string, value: string): Sys<string> {
       if (!isSimulated(name, value)) yield* tool.notSimulated(`${name} ${value}`);
       return (name === '--icmp-type' && ICMP_TYPES[value]) || value;
   }
+}
+
+/** A rate such as "60/minute", in the smallest unit that gives a whole number: "1/sec". */
+function rateOf(text: string): string | undefined {
+  const [, count, given = 's'] = /^([1-9]\d{0,8})(?:\/([a-z]+))?$/.exec(text.toLowerCase()) ?? [];
+  const unit = ['second', 'minute', 'hour', 'day'].findIndex((name) => name.startsWith(given));
+  const seconds = Object.values(RATE_UNITS)[unit];
+  if (!count || !seconds) return undefined;
+  const rates = Object.entries(RATE_UNITS).map(
+    ([name, length]) => [(Number(count) * length) / seconds, name] as const,
+  );
+  return rates.find(([rate]) => Number.isInteger(rate))!.join('/');
 }
 
 function isSimulated(name: string, value: string): boolean {

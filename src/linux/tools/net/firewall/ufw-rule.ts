@@ -17,6 +17,8 @@ export interface UfwRule {
   readonly from: Side;
   readonly to: Side;
   comment: string;
+  /** "log" for new connections, or "log-all" for all packets. */
+  log?: string | undefined;
   /** The command that added the rule. */
   readonly command: string;
   /**
@@ -52,6 +54,9 @@ export function parseUfwRule(args: readonly string[]): UfwRule | string {
     if (isOut && !isRouted) rule.chain = 'output';
     if (words[0] === 'on') (isOut ? rule.to : rule.from).device = words.splice(0, 2)[1] ?? '';
   }
+  if (/^log(-all)?$/.test(words[0] ?? '') && words.length > 1) rule.log = words.shift();
+  const misplaced = words.find((word) => /^log(-all)?$/.test(word));
+  if (misplaced) return `Option '${misplaced}' not allowed here`;
   if (words.length === 1) {
     const [port = '', protocol = 'any'] = words.pop()!.split('/');
     words.push('proto', protocol, 'to', 'any', 'port', port);
@@ -107,7 +112,16 @@ export function targetOf(action: string): string {
   return action === 'deny' ? '-j DROP' : '-j ACCEPT';
 }
 
-export function iptablesLines({ chain, protocol, from, to, action }: UfwRule): string[] {
+/** The end of a rule that logs with this label, such as BLOCK. */
+export function logTarget(label: string, isLimited = true): string {
+  const limit = isLimited ? '-m limit --limit 3/min --limit-burst 10 ' : '';
+  return `${limit}-j LOG --log-prefix "[UFW ${label}] "`;
+}
+
+export const ONLY_NEW = '-m conntrack --ctstate NEW ';
+
+export function iptablesLines(rule: UfwRule, isLogging: boolean): string[] {
+  const { chain, protocol, from, to, action, log } = rule;
   const option = (name: string, value: string) => value && ` ${name} ${value}`;
   const subnet = ({ address }: Side) => address.replace(/^[^/]+$/, '$&/32');
   const basic =
@@ -115,19 +129,29 @@ export function iptablesLines({ chain, protocol, from, to, action }: UfwRule): s
     option('-d', subnet(to)) +
     option('-i', from.device) +
     option('-o', to.device);
-  return (!protocol && (from.port || to.port) ? ['tcp', 'udp'] : [protocol]).map((each) => {
+  return (!protocol && (from.port || to.port) ? ['tcp', 'udp'] : [protocol]).flatMap((each) => {
     const ports = (name: string, { port }: Side) =>
       option(
         /[,:]/.test(port) ? `-m multiport ${name}s` : `-m ${each} ${name}`,
         port.replace(OPENSSH, '22'),
       );
-    return `-A ufw-user-${chain}${basic}${option('-p', each)}${ports('--sport', from)}${ports('--dport', to)} ${targetOf(action)}`;
+    const match = `${basic}${option('-p', each)}${ports('--sport', from)}${ports('--dport', to)}`;
+    const line = `-A ufw-user-${chain}${match} ${targetOf(action)}`;
+    if (!log || !isLogging) return line;
+    const logging = `ufw-user-logging-${chain}`;
+    const label = { allow: 'ALLOW', limit: 'LIMIT' }[action] ?? 'BLOCK';
+    return [
+      `-A ${logging}${match} ${log === 'log' ? ONLY_NEW : ''}${logTarget(label)}`,
+      `-A ${logging}${match} -j RETURN`,
+      `-A ufw-user-${chain}${match} -j ${logging}`,
+      line,
+    ];
   });
 }
 
 /** `format` is "", "verbose" or "numbered". */
 export function statusRow(
-  { action, chain, protocol, from, to, comment, isV6 }: UfwRule,
+  { action, chain, protocol, from, to, comment, log, isV6 }: UfwRule,
   format: string,
 ): string {
   const column = (side: Side, other: Side) => {
@@ -140,6 +164,9 @@ export function statusRow(
     );
   };
   const direction = { input: format && 'IN', output: 'OUT', forward: 'FWD' }[chain];
-  const note = `${format === 'numbered' && chain === 'output' ? ' (out)' : ''}${comment && ` # ${comment}`}`;
+  const attributes = [log, format === 'numbered' && chain === 'output' && 'out']
+    .filter(Boolean)
+    .join(', ');
+  const note = `${attributes && ` (${attributes})`}${comment && ` # ${comment}`}`;
   return `${column(to, from)} ${`${action.toUpperCase()} ${direction}`.padEnd(12)}${column(from, to)}${note}\n`;
 }

@@ -1,6 +1,6 @@
 /**
  * ufw 0.36, a front end for iptables. Its chains come after Docker's in FORWARD, so published ports bypass it.
- * Differs: it writes fewer chains, logs nothing, and keeps its settings in one JSON file.
+ * Differs: it writes fewer chains, and keeps its settings in one JSON file.
  */
 import { decodeUtf8, wordTable, english } from '../../../../lib/base';
 import { copyChains, mergeRules, newRule, sys, SysError, type Sys } from '../../../kernel';
@@ -8,7 +8,9 @@ import { ToolExit, type Context, type Tool } from '../../tool';
 import { commit } from './edit';
 import {
   iptablesLines,
+  logTarget,
   matchesSameTraffic,
+  ONLY_NEW,
   OPENSSH,
   parseUfwRule,
   statusRow,
@@ -23,6 +25,12 @@ const DIRECTIONS: Readonly<Record<string, UfwRule['chain']>> = wordTable({
   outgoing: 'output',
   routed: 'forward',
 });
+
+/** The chains that each built-in chain jumps to, in order. */
+const STAGES = ['before-logging', 'before', 'after', 'after-logging', 'reject'];
+const LOG_LEVELS = ['off', 'low', 'medium', 'high', 'full'];
+/** Windows networking and DHCP, which ufw's after.rules keeps out of the log. */
+const NOISY_PORTS = ['137/udp', '138/udp', '139/tcp', '445/tcp', '67/udp', '68/udp'];
 
 interface Settings {
   isEnabled: boolean;
@@ -59,7 +67,20 @@ function* load(tool: Context): Sys<Settings> {
   }
 }
 
-function tableOf({ rules, defaults }: Settings): string[] {
+/** The rules of a logging level. Explicit `deny` rules come before them, so they log only with `log`. */
+function loggingRules({ logging, defaults }: Settings, chain: UfwRule['chain']): string[] {
+  const reaches = (level: string) => LOG_LEVELS.indexOf(logging) >= LOG_LEVELS.indexOf(level);
+  const isAllowed = defaults[chain] === 'allow';
+  const audit = (reaches('high') ? '' : ONLY_NEW) + logTarget('AUDIT', !reaches('full'));
+  const policy = logTarget(isAllowed ? 'ALLOW' : 'BLOCK', !reaches('high'));
+  return [
+    ...(reaches('medium') ? [`-A ufw-before-logging-${chain} ${audit}`] : []),
+    ...(reaches(isAllowed ? 'medium' : 'low') ? [`-A ufw-after-logging-${chain} ${policy}`] : []),
+  ];
+}
+
+function tableOf(settings: Settings): string[] {
+  const { rules, defaults, logging } = settings;
   const fixed = CHAINS.flatMap((chain) => {
     const before = [
       ...{ input: ['-i lo'], output: ['-o lo'], forward: [] }[chain],
@@ -69,13 +90,21 @@ function tableOf({ rules, defaults }: Settings): string[] {
     return [
       ...before.map((match) => `-A ufw-before-${chain} ${match} -j ACCEPT`),
       `-A ufw-before-${chain} -j ufw-user-${chain}`,
-      `-N ufw-user-${chain}`,
-      defaults[chain] === 'reject'
-        ? `-A ufw-reject-${chain} ${targetOf('reject')}`
-        : `-N ufw-reject-${chain}`,
+      ...[...STAGES, 'user'].map((stage) => `-N ufw-${stage}-${chain}`),
+      ...loggingRules(settings, chain),
+      ...(defaults[chain] === 'reject' ? [`-A ufw-reject-${chain} ${targetOf('reject')}`] : []),
     ];
   });
-  return [...fixed, ...rules.filter(({ isV6 }) => !isV6).flatMap(iptablesLines)];
+  const unlogged = NOISY_PORTS.map((traffic) => {
+    const [port, protocol] = traffic.split('/');
+    return `-A ufw-after-input -p ${protocol} -m ${protocol} --dport ${port} -j ufw-skip-to-policy-input`;
+  });
+  return [
+    ...fixed,
+    ...unlogged,
+    `-A ufw-skip-to-policy-input ${targetOf(defaults.input)}`,
+    ...rules.flatMap((rule) => (rule.isV6 ? [] : iptablesLines(rule, logging !== 'off'))),
+  ];
 }
 
 function* apply(tool: Context, settings: Settings): Sys<void> {
@@ -85,7 +114,7 @@ function* apply(tool: Context, settings: Settings): Sys<void> {
   for (const name of CHAINS) {
     const chain = chains.find((each) => each.name === name.toUpperCase())!;
     chain.policy = isEnabled && defaults[name] !== 'allow' ? 'DROP' : 'ACCEPT';
-    for (const jump of [`-j ufw-before-${name}`, `-j ufw-reject-${name}`])
+    for (const jump of STAGES.map((stage) => `-j ufw-${stage}-${name}`))
       if (isEnabled && !chain.rules.some(({ text }) => text === jump))
         chain.rules.push(newRule(jump));
   }
@@ -140,12 +169,13 @@ function changeRule(
   const old = rules.find((each) => matchesSameTraffic(each, rule));
   const done = (what: string) => (isEnabled ? `Rule ${what}` : 'Rules updated');
   if (verb === 'delete') {
-    if (old?.action !== rule.action) return 'Could not delete non-existent rule';
+    if (old?.action !== rule.action || old.log !== rule.log)
+      return 'Could not delete non-existent rule';
     rules.splice(rules.indexOf(old), 1);
     return done('deleted');
   }
   if (old && at !== undefined) return 'Skipping inserting existing rule';
-  if (old?.action === rule.action && old.comment === rule.comment)
+  if (old?.action === rule.action && old.log === rule.log && old.comment === rule.comment)
     return 'Skipping adding existing rule';
   if (old) rules[rules.indexOf(old)] = rule;
   else rules.splice(at ?? rules.length, 0, rule);
@@ -194,13 +224,9 @@ function* runCommand(tool: Context, settings: Settings, words: string[]): Sys<st
     return `Default ${direction} policy changed to '${value}'\n(be sure to update your rules accordingly)`;
   }
   if (/^logging (on|off|low|medium|high|full)$/.test(line)) {
-    settings.logging = value === 'on' ? 'low' : value;
-    if (value === 'off') return 'Logging disabled';
-    yield* sys.notice(
-      'ufw logging',
-      english`Blocked packets aren't logged. \`iptables -nvL\` counts them.`,
-    );
-    return 'Logging enabled';
+    if (value !== 'on') settings.logging = value;
+    else if (settings.logging === 'off') settings.logging = 'low';
+    return `Logging ${value === 'off' ? 'disabled' : 'enabled'}`;
   }
   switch (line) {
     case 'enable':
@@ -223,8 +249,7 @@ function* runCommand(tool: Context, settings: Settings, words: string[]): Sys<st
       return `Added user rules (see 'ufw status' for running firewall):\n${added.join('\n') || '(None)'}`;
     }
     default:
-      if (/^(app|show|help|-)/.test(line) || words.includes('log'))
-        return yield* tool.notSimulated(line);
+      if (/^(app|show|help|-)/.test(line)) return yield* tool.notSimulated(line);
       return yield* ruleCommand(tool, settings, words);
   }
 }

@@ -1,0 +1,39 @@
+/** The kernel's ring buffer (`printk`). Differs: only LOG rules and the OOM killer write to it. */
+import { requireCapability } from './capabilities';
+import type { Kernel } from './kernel';
+import type { Process } from './process';
+import type { Syscall } from './syscalls';
+
+export interface KernelMessage {
+  readonly seq: number;
+  /** The time since boot. */
+  readonly monotonicUs: number;
+  /** The syslog priority, from 0 (emerg) to 7 (debug). */
+  readonly priority: number;
+  readonly text: string;
+}
+
+/** About as many firewall messages as fit in Debian's 128 KiB. */
+const MESSAGES_MAX = 500;
+
+export class KernelLog {
+  messages: KernelMessage[] = [];
+  private seq = 0;
+
+  constructor(private readonly kernel: Kernel) {}
+
+  write(priority: number, text: string): void {
+    const { runtime, bootedAt, outside } = this.kernel;
+    const monotonicUs = runtime.now - bootedAt;
+    const message = Object.freeze({ seq: ++this.seq, monotonicUs, priority, text });
+    if (this.messages.push(message) > MESSAGES_MAX) this.messages.shift();
+    outside.logKernel?.(message);
+  }
+}
+
+export function syslog({ log }: Kernel, process: Process, call: Syscall & { call: 'syslog' }) {
+  requireCapability(process.credentials, 'SYSLOG');
+  const messages = log.messages.filter(({ seq }) => seq > call.after);
+  if (call.clears) log.messages = [];
+  return messages;
+}
