@@ -63,3 +63,13 @@ test('servers started through another program respond in a clone', () => {
   for (const copy of [cluster.clone(), cluster])
     expect(copy.exec('node1', asked).stdout).toBe('200 200 200 200 ');
 });
+
+test('a capture continues in a clone, with the packets that it has counted', () => {
+  const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });
+  cluster.exec('node1', 'nohup tcpdump -n icmp >out 2>&1 & sleep 1; ping -c 2 node2');
+  const asked = 'ping -c 1 node2 >/dev/null; pkill tcpdump; sleep 1; cat out';
+  const copied = cluster.clone().exec('node1', asked).stdout;
+  expect(copied.match(/ICMP echo/g)).toHaveLength(6);
+  expect(copied).toContain('6 packets captured');
+  expect(cluster.exec('node1', asked).stdout).toBe(copied);
+});

@@ -387,7 +387,7 @@ export class DockerService implements Completion {
       files: this.unit.files,
       commands: this.commands,
       environment: assignmentsOf(this.unit),
-      journal: this.system.disk.journal.slice(-10),
+      journal: this.system.disk.journal.filter(({ program }) => program !== 'kernel').slice(-10),
       ...more,
     };
     this.system.kernel.answer(token, state);

@@ -1,6 +1,6 @@
 /**
- * The systemd journal of docker.service and the kernel. Only the newest entries are kept. They are frozen, so snapshots share
- * them, and they aren't formatted until `journalctl` reads them.
+ * The systemd journal of docker.service and the kernel. Only the newest entries are kept. They are frozen, so
+ * snapshots share them, and they aren't formatted until `journalctl` reads them.
  */
 import type { LogFields, Logger, LogLevel } from '../../lib/base';
 import type { JournalLine, KernelMessage, WallClock } from '../../linux/kernel';

@@ -98,15 +98,16 @@ export function noteRouted(
 /** Records a segment that has passed the node's firewall. */
 export function noteSegment(on: PathHost, track: Track, toServer: boolean, segment: Segment): void {
   const state = nextState(track, toServer, segment);
-  if (state === 'sent') return;
+  const bytes = segment.kind === 'data' ? segment.data.length : 0;
+  if (track.packet.protocol === 'udp' ? bytes === 0 : state === 'sent') return;
   track.state = state;
   track.seenAt = on.runtime.now;
   if (!track.packet.balanced) return;
-  const bytes = segment.kind === 'data' ? segment.data.length : 0;
   count(on, track.packet, toServer, segment.kind === 'accepted' ? SYN_BYTES : TCP_BYTES + bytes, 0);
 }
 
-function nextState({ state }: Track, toServer: boolean, segment: Segment): FlowState {
+function nextState({ state, packet }: Track, toServer: boolean, segment: Segment): FlowState {
+  if (packet.protocol === 'udp') return toServer ? state : 'established';
   if (state === 'sent') {
     // A client that gives up sends a reset here, but nothing on Linux. An ICMP error changes no state either.
     if (toServer) return state;

@@ -3,7 +3,7 @@ import { SECOND_US } from '../../../lib/base';
 import { TrackTable, type Track } from './track';
 
 const trackOf = (flow: string, leg = 1) =>
-  ({ key: TrackTable.key(flow, leg), flow, leg, client: { kind: 'lan' } }) as Track;
+  ({ key: TrackTable.key(flow, leg), flow, leg, packet: {}, client: { kind: 'lan' } }) as Track;
 
 test('finds each leg of a connection until it is deleted', () => {
   const table = new TrackTable();

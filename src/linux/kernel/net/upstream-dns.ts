@@ -3,10 +3,9 @@ import { SECOND_US, english } from '../../../lib/base';
 import { isLoopback } from './addresses';
 import type { Dial } from '../../../api';
 import type { NetNamespace } from './namespace';
-import { EPHEMERAL_PORT } from './segment';
 import { lacksMasquerade } from './nat';
 import { walkOutput } from './path';
-import type { Packet } from './segment';
+import { EPHEMERAL_PORT, type Packet } from './segment';
 import type { NetworkStack } from './stack';
 
 /** The resolver's default timeout (`RES_TIMEOUT`). */

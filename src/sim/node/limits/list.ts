@@ -94,21 +94,21 @@ xcellenthub/reverse-proxy; zabbix/zabbix-agent2; zabbix/zabbix-server-mysql;
 zabbix/zabbix-web-apache-mysql; zookeeper
 
 programs: 7z; ansible; apt-config; aria2c; at; autoconf; automake; aws; az; bats; chage; chromium;
-chsh; clusterdb; cmatrix; conntrack; consul; containerd; convert; csplit; ctop; dialog; diff3;
-dircolors; dockerfile-frontend; dpkg-divert; dpkg-query; ebtables; ed; emacs; entr; erl; etcd;
-ethtool; expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; fping; gdb; getcap;
-getfacl; gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg; hping3;
-htop; http; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop; iperf; iperf3; ipset;
-jlink; jo; jshell; keepalived; keytool; kmod; ld; locate; login; ltrace; lynx; mc; mongodump;
-mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh; ncdu; neofetch; nft; ngrep;
-nmap; ntp; numactl; objdump; openresty; openvpn; pandoc; parallel; parted; patchelf;
-pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix; privoxy; proftpd; ptx; pv;
-pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake; rclone; redis-benchmark;
-reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; runcon; runit; runuser; rustc; s3cmd; s6;
-screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; sq; sqlite3; squid; ssh-keyscan;
-sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs; tcpdump;
-terraform; tmux; tor; tshark; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m;
-watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
+chsh; clusterdb; cmatrix; consul; containerd; convert; csplit; ctop; dialog; diff3; dircolors;
+dockerfile-frontend; dpkg-divert; dpkg-query; ebtables; ed; emacs; entr; erl; etcd; ethtool;
+expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; fping; gdb; getcap; getfacl;
+gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg; hping3; htop; http;
+hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop; iperf; iperf3; ipset; jlink; jo;
+jshell; keepalived; keytool; kmod; ld; locate; login; ltrace; lynx; mc; mongodump; mongoexport;
+mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh; ncdu; neofetch; nft; ngrep; nmap; ntp;
+numactl; objdump; openresty; openvpn; pandoc; parallel; parted; patchelf; pg_basebackup; pg_ctl;
+picocom; pigz; pinky; pkg-config; postfix; privoxy; proftpd; ptx; pv; pwgen; pydoc; python-config;
+qemu-img; qemu-system-x86_64; rake; rclone; redis-benchmark; reindexdb; rename; rethinkdb; rpm;
+rsync; rsyslog; runcon; runit; runuser; rustc; s3cmd; s6; screen; script; sdiff; setfacl; setpriv;
+slabtop; smartctl; sq; sqlite3; squid; ssh-keyscan; sshfs; start-stop-daemon; stow; stress-ng;
+strip; supervisorctl; svn; swig; tabs; terraform; tmux; tor; tshark; unrar; upnpc; vacuumdb;
+valgrind; varnishd; vault; vsftpd; w3m; watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc;
+yamllint; zstd
 
 system packages: apt-mark commands other than hold, unhold, auto, manual and showmanual; Package
 versions in apk list and apk search; Running a database server installed from a system package
@@ -305,17 +305,18 @@ ab with HTTPS; apt on a node, for most packages other than Docker's; apt on a no
 Docker Engine; arping -D, -U, -A, -b and -s; brctl commands other than show (use ip link or docker
 network); bridge commands other than fdb show and link show; BusyBox's nc -u, -f, -o and -s; cal
 -j; chronyc commands other than tracking and makestep; chroot --userspec with names instead of
-numeric IDs; chrt, ionice and taskset on a running process (-p); cowsay with animals other than
-the default cow; cpio -p; curl --help; dig and host without a name to look up; dockerd --help;
-dpkg queries about the packages of the base system; drill queries other than address lookups;
-fallocate -n, -p, -d and -z; fallocate with an offset past the end of the file; file -i; httping
-with HTTPS; iptables rules in tables other than filter; journalctl -k; journalctl with match
-arguments; ldd with several files, or with a file other than a compiled Go program; linuxkit build
-pulling an image when the node already has a locally built image of the same name; linuxkit build
-with a URL; linuxkit build with some configuration keys; linuxkit commands other than build, and
-booting the result; linuxkit without a running Docker engine; Listing units by running systemctl
-without a command; lsns for a single namespace; mknod for block devices; mountpoint -x; perl
-script files, and one-liners that do more than substitute, transliterate, select or print lines;
-sed scripts that use the e command; sl without a terminal; sysctl -p; useradd -D, -R and -P; xz
---list; zsh syntax
+numeric IDs; chrt, ionice and taskset on a running process (-p); conntrack commands other than -L
+and -C; cowsay with animals other than the default cow; cpio -p; curl --help; dig and host without
+a name to look up; dockerd --help; dpkg queries about the packages of the base system; drill
+queries other than address lookups; fallocate -n, -p, -d and -z; fallocate with an offset past the
+end of the file; file -i; httping with HTTPS; iptables rules in tables other than filter;
+journalctl with match arguments; ldd with several files, or with a file other than a compiled Go
+program; linuxkit build pulling an image when the node already has a locally built image of the
+same name; linuxkit build with a URL; linuxkit build with some configuration keys; linuxkit
+commands other than build, and booting the result; linuxkit without a running Docker engine;
+Listing units by running systemctl without a command; lsns for a single namespace; mknod for block
+devices; mountpoint -x; perl script files, and one-liners that do more than substitute,
+transliterate, select or print lines; sed scripts that use the e command; sl without a terminal;
+sysctl -p; tcpdump -T with a type other than vxlan; tcpdump -ttt; tcpdump -w, -r, -A, -x, -X and
+-e; tcpdump filters of more than 500 words; useradd -D, -R and -P; xz --list; zsh syntax
 `;
