@@ -91,6 +91,12 @@ export interface Rejection {
     | 'bad-value'
     | 'dockerfile-syntax'
     | 'daemon-config'
+    // A suite, a release or a package, and its replacement.
+    | 'release-archived'
+    | 'suite-lost'
+    | 'package-removed'
+    // A UID or GID, and the account that has it.
+    | 'id-taken'
     // A mount's source and target.
     | 'directory-on-file'
     | 'file-on-directory'

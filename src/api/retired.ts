@@ -90,3 +90,137 @@ export const PINNED_CLIENTS: readonly PinnedClient[] = [
     source: 'containrrr/watchtower#2122',
   },
 ];
+
+interface ArchivedRelease extends Dated {
+  /** The distribution's `ID` in /etc/os-release. */
+  readonly id: 'debian' | 'ubuntu' | 'centos';
+  /** Matches apt's suites, such as `buster/updates`, or the version of CentOS. */
+  readonly suites: RegExp;
+  /** Suites that the archive lacks too. */
+  readonly lost?: RegExp;
+  /** The archive's signing keys have expired. */
+  readonly isExpired?: boolean;
+  /** A supported release. */
+  readonly replacement: string;
+}
+
+/** Releases whose packages have moved from the mirrors to the distribution's archive. */
+export const ARCHIVED_RELEASES: readonly ArchivedRelease[] = [
+  {
+    id: 'debian',
+    suites: /^(wheezy|jessie)\b/,
+    lost: /-updates$/,
+    isExpired: true,
+    replacement: 'bookworm',
+    since: '2023-03',
+    source: 'debian-devel-announce',
+  },
+  {
+    id: 'debian',
+    suites: /^stretch\b/,
+    lost: /-updates$/,
+    replacement: 'bookworm',
+    since: '2023-04',
+    source: 'debian-devel-announce',
+  },
+  {
+    id: 'debian',
+    suites: /^buster\b/,
+    replacement: 'bookworm',
+    since: '2025-07',
+    source: 'django-q2/django-q2#324',
+  },
+  {
+    id: 'debian',
+    suites: /^bullseye-backports$/,
+    replacement: 'bookworm',
+    since: '2025-07',
+    source: 'tonistiigi/xx#212',
+  },
+  {
+    id: 'ubuntu',
+    suites:
+      /^(precise|vivid|wily|yakkety|zesty|artful|cosmic|disco|eoan|groovy|hirsute|impish|kinetic|lunar|mantic|oracular)\b/,
+    replacement: 'noble',
+    source: 'tianon/docker-brew-ubuntu-core#116, freeorion/freeorion#5294',
+  },
+  {
+    id: 'centos',
+    suites: /^[678]\b/,
+    replacement: 'rockylinux:9',
+    since: '2024-07',
+    source: 'CentOS/sig-cloud-instance-images#176, pytorch/builder#1905',
+  },
+];
+
+interface RemovedPackage extends Dated {
+  /** Matches the codenames of the releases that lack it. */
+  readonly releases: RegExp;
+  readonly names: RegExp;
+  /** Empty if there is none. `$1` is the group in `names`. */
+  readonly replacement: string;
+  /** No other package refers to it, so apt doesn't know the name. */
+  readonly isUnknown?: boolean;
+}
+
+const SINCE_DEBIAN_12 = {
+  releases: /^(bookworm|trixie|forky)$/,
+  since: '2023-06',
+  source: "Debian 12's package index",
+};
+const SINCE_DEBIAN_13 = { releases: /^(trixie|forky)$/, since: '2025-08' };
+
+/** Packages that Dockerfiles still ask for. */
+export const REMOVED_PACKAGES: readonly RemovedPackage[] = [
+  {
+    ...SINCE_DEBIAN_13,
+    names: /^libgl1-mesa-glx$/,
+    replacement: 'libgl1',
+    source: 'CatchTheTornado/text-extract-api#126',
+  },
+  {
+    ...SINCE_DEBIAN_13,
+    names: /^software-properties-common$/,
+    replacement: '',
+    isUnknown: true,
+    source: 'wallabag/wallabag#8477',
+  },
+  {
+    ...SINCE_DEBIAN_13,
+    names: /^libgconf-2-4$/,
+    replacement: '',
+    isUnknown: true,
+    source: 'browser-use/web-ui#680',
+  },
+  {
+    ...SINCE_DEBIAN_13,
+    names: /^wkhtmltopdf$/,
+    replacement: '',
+    source: 'jamiemcg/Remarkable#433',
+  },
+  {
+    ...SINCE_DEBIAN_13,
+    names: /^libaio1$/,
+    replacement: 'libaio1t64',
+    isUnknown: true,
+    source: "Debian 13's package index",
+  },
+  {
+    ...SINCE_DEBIAN_13,
+    names: /^openjdk-(?:8|11|17)-(j.*)$/,
+    replacement: 'openjdk-21-$1',
+    isUnknown: true,
+    source: 'ibis-project/ibis#11715',
+  },
+  { ...SINCE_DEBIAN_12, names: /^openjdk-(?:8|11)-(j.*)$/, replacement: 'openjdk-17-$1' },
+  { ...SINCE_DEBIAN_12, names: /^netcat$/, replacement: 'netcat-openbsd' },
+  { ...SINCE_DEBIAN_12, names: /^python(-dev|-pip)?$/, replacement: 'python3$1' },
+  { ...SINCE_DEBIAN_12, names: /^(mysql-client|mysql-server)$/, replacement: 'default-$1' },
+  {
+    releases: /^(noble|plucky|questing|resolute|stonking)$/,
+    names: /^libgl1-mesa-glx$/,
+    replacement: 'libgl1',
+    since: '2024-04',
+    source: 'Kaouthia/ComfyUI-Docker#2',
+  },
+];

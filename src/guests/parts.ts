@@ -23,7 +23,7 @@ const PARTS = {
     'rabbitmq-diagnostics rabbitmq-plugins',
   databases:
     'mysql-entrypoint mysqld mariadbd mysql mysqladmin mysqldump postgres-entrypoint postgres psql pg_isready pg_dump ' +
-    'pg_dumpall pg_restore createdb dropdb createuser dropuser',
+    'mariadb-healthcheck pg_dumpall pg_restore createdb dropdb createuser dropuser',
   mongo: 'mongo-entrypoint mongod mongo mongosh mongoimport',
   packages: 'apk apt-in-image yum dnf microdnf',
   placeholder: 'placeholder',

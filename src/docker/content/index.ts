@@ -29,7 +29,7 @@ export {
   busyboxRoot,
   standInTree,
 } from './rootfs/busybox';
-export { debianRoot, redhatRoot } from './rootfs/gnu';
+export { addUbuntuUser, debianRoot, redhatRoot } from './rootfs/gnu';
 export { type DebianPackage, debianPackages, dpkgEntry } from './rootfs/debian-packages';
 export { initScript } from './rootfs/debian-scripts';
 export { zoneFiles } from './rootfs/zones';

@@ -4,6 +4,7 @@ import { mysqladmin } from '../servers/mysql/admin';
 import { mysql } from '../servers/mysql/client';
 import { mysqldump } from '../servers/mysql/dump';
 import { mysqlEntrypoint } from '../servers/mysql/entrypoint';
+import { mariadbHealthcheck } from '../servers/mysql/healthcheck';
 import { mysqld } from '../servers/mysql/server';
 import { pgDump, pgDumpAll, pgRestore } from '../servers/postgres/dump-programs';
 import { postgresEntrypoint } from '../servers/postgres/entrypoint';
@@ -16,6 +17,7 @@ export const programs: ProgramTable = new Map<string, Program>([
   ['mysqld', mysqld],
   ['mariadbd', mysqld],
   ['mysql', mysql],
+  ['mariadb-healthcheck', mariadbHealthcheck],
   ['mysqladmin', mysqladmin],
   ['mysqldump', mysqldump],
   ['postgres-entrypoint', postgresEntrypoint],

@@ -12,7 +12,7 @@ const UBUNTU_LIST_BYTES = 50_000_000;
 /** The databases and logs of dpkg and debconf, which every installation copies up. */
 const DATABASE_BYTES = 950_000;
 
-function* pathsIn(folder: string): Sys<string[]> {
+export function* pathsIn(folder: string): Sys<string[]> {
   const entries = yield* sys.attempt(sys.readdir(folder));
   if (entries instanceof SysError) return [];
   return entries.flatMap(({ name, type }) => (type === 'dir' ? [] : `${folder}/${name}`)).sort();

@@ -25,6 +25,11 @@ import { apkLockError, aptLockError } from './package-locks';
 import { bareName, knownPackages, modulesIn, ownProgramsOf, programsOf } from './package-names';
 import { isInstalled, placePackage, removePackage } from './package-placing';
 import { freeSpace, packagesToAdd, takeSpace } from './package-space';
+import {
+  reportArchivedRepos,
+  reportArchivedSources,
+  reportRemovedPackages,
+} from './retired-packages';
 import { configureTimeZone } from './tzdata';
 
 const pythonModules = onDemand('python', 'python-modules');
@@ -205,6 +210,7 @@ function* aptInstall(apt: Apt, start: ProcessStart, wanted: readonly string[]): 
     for (const name of names) yield* sys.write(2, `E: Unable to locate package ${name}\n`);
     return 100;
   }
+  if (yield* reportRemovedPackages(names.map(bareName))) return 100;
   const code = yield* refuse('apt-get', names);
   if (code !== undefined) return code;
   const named = names.map(bareName);
@@ -261,6 +267,7 @@ function* updateLists(apt: Apt, isQuiet: boolean): Sys<number> {
     );
     return 0;
   }
+  if (yield* reportArchivedSources(isQuiet)) return 100;
   if (!isQuiet)
     yield* say(
       `Get:1 ${url} ${code} InRelease\nGet:2 ${url} ${code}/main amd64 Packages\nReading package lists...`,
@@ -274,6 +281,8 @@ export function* yum(start: ProcessStart): Sys<number> {
   const [verb = '', ...words] = wordsOf(start.argv.slice(1));
   const isCompilers = /^group ?install development.tools$/i.test(`${verb} ${words.join(' ')}`);
   const [command, names] = isCompilers ? ['install', ['gcc', 'git']] : [verb, words];
+  if (/^(install|update|upgrade|makecache)$/.test(command) && (yield* reportArchivedRepos()))
+    return 1;
   if (/^(clean|update|upgrade|makecache|autoremove)$/.test(command)) return 0;
   if (/^(remove|erase)$/.test(command)) {
     for (const name of names) yield* removePackage(name, 'yum');

@@ -60,6 +60,8 @@ export class Session {
   readonly groups = new Set<ProcessGroup>();
   /** Whether the session's latest TCP connection attempt has not succeeded, which explains a failed health check. */
   isUnconnected = false;
+  /** The name of the session's latest lookup, if that has not succeeded. */
+  unresolved: string | undefined;
   constructor(readonly id: PidNumbers) {}
 }
 

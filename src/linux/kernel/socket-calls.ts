@@ -146,12 +146,17 @@ export function shutdown(_kernel: Kernel, process: Process, call: Call<'shutdown
 export function resolve(kernel: Kernel, process: Process, call: Call<'resolve'>): unknown {
   const [stack, namespace] = stackOf(kernel, process);
   const { name, type } = call;
+  const { session } = process.group;
+  const isAddress = type === 'host' || type === 'A';
+  if (isAddress) session.unresolved = name;
   const state = awaitResult(process, () => {
     const hostsFile = textOf(process, '/etc/hosts');
     const resolvConf = textOf(process, '/etc/resolv.conf');
     return stack.resolve(namespace, { name, type, hostsFile, resolvConf }, ownerOf(process));
   });
-  return typeof state === 'symbol' ? state : state.done;
+  if (typeof state === 'symbol') return state;
+  if (isAddress && state.done.addresses.length > 0) session.unresolved = undefined;
+  return state.done;
 }
 
 /** A file's text, or '' if it does not exist. */

@@ -141,6 +141,14 @@ const RED_HAT: Readonly<Record<string, RedHat>> = wordTable({
   },
 });
 
+/** Known difference: the addresses are placeholders. */
+const CENTOS_REPO = `[base]
+name=CentOS-$releasever - Base
+mirrorlist=http://mirrorlist.example/?release=$releasever&arch=$basearch&repo=os
+#baseurl=http://mirror.example/centos/$releasever/os/$basearch/
+gpgcheck=1
+`;
+
 /**
  * Adds the distribution files of CentOS, Fedora and similar systems to a layer. `id` is the ID from
  * /etc/os-release.
@@ -160,5 +168,10 @@ export function redhatFiles(layer: LayerBuilder, id: string, name: string, versi
   const file = own?.file ?? 'redhat-release';
   layer.file(`/etc/${file}`, text).symlink('/etc/system-release', file);
   if (file !== 'redhat-release') layer.symlink('/etc/redhat-release', file);
+  if (id === 'centos')
+    layer.file(
+      `/etc/yum.repos.d/CentOS-${version === '8' ? 'Linux-BaseOS' : 'Base'}.repo`,
+      CENTOS_REPO,
+    );
   layer.file('/etc/issue', '\\S\nKernel \\r on an \\m\n\n');
 }

@@ -81,6 +81,21 @@ export function debianRoot(layer: LayerBuilder, osRelease: string, version: stri
   return layer;
 }
 
+/** Adds the `ubuntu` user, with UID and GID 1000, to Ubuntu's root filesystem. */
+export function addUbuntuUser(layer: LayerBuilder): void {
+  const user = {
+    passwd: ['ubuntu:x:1000:1000:Ubuntu:/home/ubuntu:/bin/bash'],
+    group: ['ubuntu:x:1000:'],
+  };
+  const passwd = passwdOf('debian', user);
+  const memberOf = /^(adm|dialout|cdrom|floppy|sudo|audio|dip|video|plugdev):.*/gm;
+  layer.file('/etc/passwd', passwd).file('/etc/shadow', shadowFile(passwd, 'debian'), 0o640, 0, 42);
+  layer.file('/etc/group', groupOf('debian', user).replace(memberOf, '$&ubuntu'));
+  layer.dir('/home/ubuntu', 0o750, 1000, 1000);
+  layer.file('/home/ubuntu/.bashrc', SKEL_BASHRC, 0o644, 1000, 1000);
+  layer.file('/home/ubuntu/.profile', SKEL_PROFILE, 0o644, 1000, 1000);
+}
+
 function zones(layer: LayerBuilder): void {
   for (const [path, text] of zoneFiles()) layer.file(path, text);
   layer.symlink('/etc/localtime', '/usr/share/zoneinfo/Etc/UTC');

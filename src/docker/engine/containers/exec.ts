@@ -58,7 +58,7 @@ export interface ExecWaiter {
 export class Exec implements ContainerExec, StdioOwner {
   pid = 0;
   /** The Unix session of the command and its children. */
-  session: { readonly isUnconnected: boolean } | undefined;
+  session: { readonly isUnconnected: boolean; readonly unresolved: string | undefined } | undefined;
   running = false;
   exitCode: number | undefined;
   /** True once the exec has been started. It cannot be started a second time. */

@@ -248,7 +248,9 @@ export function describeContainer(
 
 interface Probe {
   readonly container: Container;
-  readonly session: { readonly isUnconnected: boolean } | undefined;
+  readonly session:
+    | { readonly isUnconnected: boolean; readonly unresolved: string | undefined }
+    | undefined;
 }
 
 /** Whether a check would pass against the real app in the placeholder's state, judging by the tools that it uses. */
@@ -267,9 +269,12 @@ function wouldPass(container: Container, { state }: ReplacedApp): boolean {
 const isHung = ({ running }: Container) =>
   [...(running?.cgroup.members ?? [])].some(({ replaces, stopped }) => replaces && stopped);
 
+/** Names that only the cluster can resolve. Others may exist in the real world. */
+const LOCAL_NAME = /^[^.]*\.?$|^tasks\.|\.docker\.internal$/;
+
 /**
  * Whether a failed health check passes anyway, because it needs something that only the real app has.
- * A failed connection, or a tool that the user's own image lacks, still fails.
+ * A failed connection, a local name that doesn't resolve, or a tool that the user's own image lacks, still fails.
  */
 export function excusesProbe(
   core: EngineCore,
@@ -278,6 +283,8 @@ export function excusesProbe(
 ): boolean {
   const app = replacedIn(container);
   if (!app || faultOf(core, container) || session?.isUnconnected) return false;
+  const name = session?.unresolved;
+  if (name !== undefined && LOCAL_NAME.test(name)) return false;
   if (app.state ? !wouldPass(container, app) : isHung(container)) return false;
   const isExcused =
     app.kind === 'image' ||
@@ -287,7 +294,9 @@ export function excusesProbe(
   if (isExcused)
     core.runtime.notice(
       app.name,
-      english`Its health check needs the real app, so the check passes while the placeholder runs.`,
+      name === undefined
+        ? english`Its health check needs the real app, so the check passes while the placeholder runs.`
+        : english`Its health check can't resolve ${name}. That name may exist outside Drydock, so the check passes while the placeholder runs.`,
     );
   return isExcused;
 }

@@ -9,7 +9,7 @@ import { originalOf, removalOf } from '../../../api';
 import { officialImagesOf, type OfficialImage } from '../official';
 import { officialOffers, type Edition } from './by-rule';
 import { baseNamed, familiesOf, offerNamed, offersByRule, offersIn } from './index';
-import { withLaterChanges } from './later-changes';
+import { withLaterChanges, withUbuntuUser } from './later-changes';
 import { offersOf, type Offered } from './recipe';
 
 /** Releases of the images whose tables don't say which version a name such as `stable` refers to. */
@@ -57,7 +57,8 @@ const newerOffers = memoized(256, (repository: string) => {
   const [family] = families;
   if (!family) return { moved: [], others: [] };
   const releases = DISTRIBUTIONS[family.name];
-  if (releases) return { moved: offersOf({ ...family, releases }, CURRENT.named), others: [] };
+  if (releases)
+    return { moved: offersOf({ ...withUbuntuUser(family), releases }, CURRENT.named), others: [] };
 
   const written = new Map(
     offersIn(repository)

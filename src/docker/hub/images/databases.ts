@@ -162,19 +162,6 @@ const mysql: Family = {
 `,
 };
 
-/** The image's health check script. Only `--connect` uses TCP, so only it waits for the init scripts. */
-const HEALTH_CHECK = `#!/bin/sh
-[ $# -gt 0 ] || { echo "At least one argument required" >&2; exit 1; }
-for check; do
-  case "$check" in
-    --connect) mariadb-admin ping --protocol=tcp ;;
-    --innodb_initialized|--innodb_buffer_pool_loaded) mariadb-admin ping ;;
-    --su-mysql|--su=*|--no-defaults|--mariadbupgrade) ;;
-    *) echo "not simulated: healthcheck.sh $check" >&3; exit 125 ;;
-  esac 3>&2 > /dev/null 2>&1 || { echo "healthcheck \${check#--} failed" >&2; exit 1; }
-done
-`;
-
 /** Adds the MySQL command names as symlinks to MariaDB's commands. MariaDB 11 removed these names. */
 function oldNames(layer: LayerBuilder, { V = '' }: Values): void {
   if (Number.parseInt(V, 10) > 10) return;
@@ -209,7 +196,7 @@ mariadb-server="$MARIADB_VERSION" mariadb-backup socat
 ${MYSQL_FOLDERS}
 VOLUME [/var/lib/mysql]
 COPY healthcheck.sh /usr/local/bin/healthcheck.sh
-  8300 2800 &health
+  8300 2800 /usr/local/bin/healthcheck.sh=mariadb-healthcheck
 COPY docker-entrypoint.sh /usr/local/bin/
   24900 7600 /usr/local/bin/docker-entrypoint.sh=mysql-entrypoint
 ENTRYPOINT ["docker-entrypoint.sh"]
@@ -217,10 +204,7 @@ EXPOSE 3306
 CMD ["mariadbd"]`,
     },
   },
-  fills: {
-    names: oldNames,
-    health: (layer) => layer.file('/usr/local/bin/healthcheck.sh', HEALTH_CHECK, 0o755),
-  },
+  fills: { names: oldNames },
   releases: `
 11.1.2 11.1 latest; 2023-10-13; ubuntu:jammy 404.6/121.6; UBU=ubu2204
 11.4.4 11.4 11 lts; 2024-11-05; ubuntu:noble 407.1/119.5; UBU=ubu2404

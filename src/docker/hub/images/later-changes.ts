@@ -1,4 +1,6 @@
 /** Changes that official images made after their last hand-written release. Only current.ts applies them. */
+import { addUbuntuUser, type LayerBuilder } from '../../content';
+import type { Values } from './layer-files';
 import { compareVersions, type Family, type Flavour } from './recipe';
 
 type Change = readonly [image: string, since: string, before: string | RegExp, after: string];
@@ -28,4 +30,14 @@ export function withLaterChanges(family: Family, version: string, base: string):
     ([name, own]) => [name, amended(own)] as const,
   );
   return { ...family, flavours: Object.fromEntries(flavours) };
+}
+
+/** The family with the `ubuntu` user, which Ubuntu's images have had since 23.04. */
+export function withUbuntuUser(family: Family): Family {
+  if (family.name !== 'ubuntu') return family;
+  const root = (layer: LayerBuilder, values: Values) => {
+    family.fills!['root']!(layer, values);
+    if (Number.parseInt(values['V']!, 10) >= 23) addUbuntuUser(layer);
+  };
+  return { ...family, fills: { root } };
 }

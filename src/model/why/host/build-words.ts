@@ -56,6 +56,18 @@ export const BUILD_WORDS = {
     t`The base image doesn't have \`${program}\`. Alpine uses \`apk\`, and Debian and Ubuntu use \`apt-get\`.`,
   'no-apt-lists': ({ subject }: Values<'subject'>) =>
     t`apt has no package lists, so it can't find \`${subject}\`. Run \`apt-get update\` first.`,
+  'release-archived': ({ subject, other }: Values<'subject' | 'other'>) =>
+    t`\`${subject}\` has reached its end of life, and the mirrors no longer have its packages. Use an image based on \`${other}\`, or point the package sources to the distribution's archive.`,
+  'suite-lost': ({ subject }: Values<'subject'>) =>
+    t`The archive doesn't have \`${subject}\`. Delete that line from apt's sources.`,
+  'package-removed': ({ subject, other }: Values<'subject' | 'other'>) =>
+    other
+      ? t`This release of the distribution no longer has the package \`${subject}\`. Install \`${other}\` instead.`
+      : t`This release of the distribution no longer has the package \`${subject}\`. Leave it out, or use an image based on an earlier release.`,
+  'image-removed': ({ image, replacement }: Values<'image' | 'replacement'>) =>
+    t`The publisher has deleted \`${image}\`. Use \`${replacement}\` instead.`,
+  'id-taken': ({ subject, other }: Values<'subject' | 'other'>) =>
+    t`The ID ${subject} already belongs to \`${other}\`. Use that account, delete it first, or choose another ID.`,
   'apt-unconfirmed': () =>
     t`apt asked for confirmation, and there is no terminal to answer. Pass \`-y\`.`,
   'no-lockfile': () =>

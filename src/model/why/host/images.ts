@@ -4,6 +4,7 @@ import { baseOf, joinPath } from '../../../lib/go-compat';
 import type { Finding } from '../finding';
 import { buildOfImage } from '../settings';
 import { changeFix } from './fixes';
+import { explainRemovedImage } from './retired';
 import { causeAt, inspect, statOf, type Answer, type Site } from './site';
 
 export async function explainRegistry(
@@ -11,6 +12,8 @@ export async function explainRegistry(
   { kind, why, image, mayExist }: RegistryFailure,
 ): Promise<Finding> {
   const { q, node } = site;
+  const removed = why === 'no-tag' && (await explainRemovedImage(site, image));
+  if (removed) return removed;
   if (why === 'no-repository' || why === 'no-tag') {
     const repository = (text: string) => text.replace(/:[^:/]*$/, '');
     const name = repository(image);

@@ -9,6 +9,7 @@ import { explainNotInImage } from './dockerfile';
 import { explainSource, mountFix } from './files';
 import { commandFix, dockerfileFix, optionFix, variableFix } from './fixes';
 import { explainLateFlag } from './programs';
+import { retiredFixes } from './retired';
 import { causeAt, inspect, messageOf, mountAt, observed, type Answer, type Site } from './site';
 import { explainVariable } from './variables';
 import type { HostFact } from './words';
@@ -86,9 +87,9 @@ async function ofContainer(site: Site, { why, subject, other }: Rejection, found
   }
 }
 
-async function ofInstaller(site: Site, { why }: Rejection, found: Finding): Answer {
+async function ofInstaller(site: Site, rejected: Rejection, found: Finding): Answer {
   const install = site.step?.find(({ text }) => /\bapt(-get)? .*install/.test(text));
-  switch (why) {
+  switch (rejected.why) {
     case 'no-apt-lists':
       return {
         ...found,
@@ -102,6 +103,9 @@ async function ofInstaller(site: Site, { why }: Rejection, found: Finding): Answ
         ...found,
         fixes: await dockerfileFix(site, install && replaceIn(install, ' install', ' install -y')),
       };
+    case 'release-archived':
+    case 'package-removed':
+      return { ...found, fixes: await retiredFixes(site, rejected) };
     case 'no-lockfile':
       return because(
         found,

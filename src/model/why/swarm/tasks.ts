@@ -4,6 +4,7 @@ import { SECOND_US } from '../../../lib/base';
 import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
 import { nodeNamed, serviceWithId } from '../../cluster/find';
 import { because, cause, fixBy, follow, link, open, probedBy, type Finding } from '../finding';
+import { removedImage } from '../host/retired';
 import { meantImage } from '../host/typos';
 import type { Inquiry } from '../inquiry';
 import type { NetFact } from '../net/words';
@@ -234,6 +235,12 @@ async function unpublishedImage(
   if (!source) {
     const say = (fact: Fact) => link(fact, node, `docker pull ${image}`);
     const missing = cause(say({ kind: 'image-not-in-registry' }));
+    const removed = removedImage(q, node, image);
+    if (removed)
+      return because(
+        missing,
+        cause(say(removed), updateFix(q, service, '--image', removed.replacement)),
+      );
     const meant = meantImage(q, image);
     if (!meant) return missing;
     return because(

@@ -1,4 +1,5 @@
 /** useradd, usermod, userdel, groupadd, groupmod, groupdel, chpasswd and passwd. Models shadow-utils 4.13. */
+import { rejection } from '../../../../api';
 import { sys, type Sys } from '../../../kernel';
 import {
   linesOf,
@@ -106,8 +107,11 @@ function* runUseradd(tool: Context): Sys<number> {
       `group ${name} exists - if you want to add this user to that group, use -g.`,
       9,
     );
-  if (wanted !== undefined && !flags.has('o') && accounts.users.some((u) => u.uid === wanted))
+  const owner = accounts.users.find((u) => u.uid === wanted);
+  if (owner && !flags.has('o')) {
+    yield* sys.evidence(rejection('id-taken', String(wanted), owner.name));
     yield* tool.fail(`UID ${wanted} is not unique`, 4);
+  }
   const uid = wanted ?? accounts.freeId('uid', isSystem);
   const gid = primary?.gid ?? (hasOwn ? ownGroupId(accounts, uid, isSystem) : 100);
   if (wanted !== undefined && !isSystem && (uid < 1000 || uid > 60_000))
@@ -283,8 +287,12 @@ function* runGroupadd(tool: Context): Sys<number> {
     if (flags.has('f')) return 0;
     yield* tool.fail(`group '${name}' already exists`, 9);
   }
-  if (gid !== undefined && !flags.has('o') && accounts.groups.some((group) => group.gid === gid)) {
-    if (!flags.has('f')) yield* tool.fail(`GID '${gid}' already exists`, 4);
+  const owner = accounts.groups.find((group) => group.gid === gid);
+  if (owner && !flags.has('o')) {
+    if (!flags.has('f')) {
+      yield* sys.evidence(rejection('id-taken', String(gid), owner.name));
+      yield* tool.fail(`GID '${gid}' already exists`, 4);
+    }
     gid = undefined;
   }
   accounts.addGroup(name, gid ?? accounts.freeId('gid', flags.has('r')));
