@@ -1,22 +1,21 @@
 /** Removed images, archived releases and removed packages (api/retired.ts), with their replacements. */
 import { imageProblem, type Rejection } from '../../../api';
-import { nodeNamed } from '../../cluster/find';
+import { NEWEST_VERSION } from '../../../api/versions';
 import type { Fix } from '../chain';
-import type { Inquiry } from '../inquiry';
 import { instructionOf, replaceIn, rewrite } from '../settings';
 import { dockerfileFix } from './fixes';
 import { causeAt, type Answer, type Site } from './site';
 
-/** The fact that an image's publisher has deleted it, if that is so. */
-export function removedImage(q: Inquiry, node: string, image: string) {
-  const problem = imageProblem(image, nodeNamed(q.model, node)?.version ?? '');
+/** The fact that the publisher has deleted an image that couldn't be pulled, if that is so. */
+export function removedImage(image: string) {
+  const problem = imageProblem(image, NEWEST_VERSION);
   return problem?.kind === 'removed'
     ? ({ kind: 'image-removed', image, replacement: problem.replacement } as const)
     : undefined;
 }
 
 export async function explainRemovedImage(site: Site, image: string): Answer {
-  const fact = removedImage(site.q, site.node, image);
+  const fact = removedImage(image);
   if (!fact) return undefined;
   const from = site.step?.find((place) => instructionOf(place) === 'FROM');
   const edit = from && replaceIn(from, /(?<=^\s*FROM\s+(--\S+\s+)*)[^-\s]\S*/i, fact.replacement);

@@ -235,7 +235,7 @@ async function unpublishedImage(
   if (!source) {
     const say = (fact: Fact) => link(fact, node, `docker pull ${image}`);
     const missing = cause(say({ kind: 'image-not-in-registry' }));
-    const removed = removedImage(q, node, image);
+    const removed = removedImage(image);
     if (removed)
       return because(
         missing,
