@@ -16,17 +16,21 @@ enable:bool
 Docker network lbswarm:bool +allownonrunning:bool
 Swarm network lbswarm:bool
 http serverstransports:any
-http.routers.*? entrypoints middlewares service rule priority:int +rulesyntax +observability:any +parentrefs
+http.routers.*? entrypoints middlewares service rule priority:int +rulesyntax +observability:any \
++parentrefs
 http.routers.*.TLS? options certresolver domains:any
 http.services.*? +middlewares weighted:any mirroring:any failover:any
-http.services.*.loadbalancer passhostheader:bool serverstransport responseforwarding:any +strategy +passivehealthcheck:any
+http.services.*.loadbalancer passhostheader:bool serverstransport responseforwarding:any \
++strategy +passivehealthcheck:any
 http.services.*.loadbalancer.Server scheme port +url +weight:int +preservepath:bool
 http.services.*.loadbalancer.Sticky?
-http.services.*.loadbalancer.Sticky.Cookie? name secure:bool httponly:bool samesite +maxage:int +path +domain
-http.services.*.loadbalancer.healthcheck scheme path method port:int interval timeout hostname followredirects:bool \
-headers:any +mode +status:int +unhealthyinterval
-http.middlewares.*? errors:any ratelimit:any forwardauth:any inflightreq:any buffering:any circuitbreaker:any \
-compress:any passtlsclientcert:any contenttype:any digestauth:any plugin:any +grpcweb:any +encodedcharacters:any
+http.services.*.loadbalancer.Sticky.Cookie? name secure:bool httponly:bool samesite +maxage:int \
++path +domain
+http.services.*.loadbalancer.healthcheck scheme path method port:int interval timeout hostname \
+followredirects:bool headers:any +mode +status:int +unhealthyinterval
+http.middlewares.*? errors:any ratelimit:any forwardauth:any inflightreq:any buffering:any \
+circuitbreaker:any compress:any passtlsclientcert:any contenttype:any digestauth:any plugin:any \
++grpcweb:any +encodedcharacters:any
 http.middlewares.*.AddPrefix prefix
 http.middlewares.*.StripPrefix prefixes forceslash:bool
 http.middlewares.*.StripPrefixRegex regex
@@ -40,13 +44,15 @@ http.middlewares.*.RedirectScheme scheme port permanent:bool
 http.middlewares.*.BasicAuth users usersfile realm removeheader:bool headerfield
 http.middlewares.*.Retry attempts:int initialinterval +timeout +maxrequestbodybytes +status \
 +disableretryonnetworkerror:bool +retrynonidempotentmethod:bool
-http.middlewares.*.Headers customrequestheaders:any customresponseheaders:any sslproxyheaders:any \
-accesscontrolallowcredentials:bool accesscontrolallowheaders accesscontrolallowmethods accesscontrolalloworiginlist \
-accesscontrolalloworiginlistregex accesscontrolexposeheaders accesscontrolmaxage:int addvaryheader:bool allowedhosts \
-hostsproxyheaders stsseconds:int stsincludesubdomains:bool stspreload:bool forcestsheader:bool framedeny:bool \
-customframeoptionsvalue contenttypenosniff:bool browserxssfilter:bool custombrowserxssvalue contentsecuritypolicy \
-+contentsecuritypolicyreportonly publickey referrerpolicy permissionspolicy featurepolicy isdevelopment:bool \
-sslredirect:bool ssltemporaryredirect:bool sslhost sslforcehost:bool`;
+http.middlewares.*.Headers customrequestheaders:any customresponseheaders:any \
+sslproxyheaders:any accesscontrolallowcredentials:bool accesscontrolallowheaders \
+accesscontrolallowmethods accesscontrolalloworiginlist accesscontrolalloworiginlistregex \
+accesscontrolexposeheaders accesscontrolmaxage:int addvaryheader:bool allowedhosts \
+hostsproxyheaders stsseconds:int stsincludesubdomains:bool stspreload:bool forcestsheader:bool \
+framedeny:bool customframeoptionsvalue contenttypenosniff:bool browserxssfilter:bool \
+custombrowserxssvalue contentsecuritypolicy +contentsecuritypolicyreportonly publickey \
+referrerpolicy permissionspolicy featurepolicy isdevelopment:bool sslredirect:bool \
+ssltemporaryredirect:bool sslhost sslforcehost:bool`;
 
 interface Field {
   readonly name: string;

@@ -7,7 +7,7 @@
 import { LinearRegExp } from '../../lib/base';
 import { addrError, prefixError } from '../../lib/go-compat';
 
-export interface RoutedRequest {
+interface RoutedRequest {
   readonly method: string;
   readonly target: string;
   /** By their lowercase names. */

@@ -1,8 +1,8 @@
 /**
  * The errors of apt and yum for archived releases and removed packages (api/retired.ts).
  *
- * Known differences: an archive is recognized by its subdomain or path, and a third-party source is assumed to have
- * every package. CentOS works once no repository uses a mirror list.
+ * Known differences: an archive is recognized by its subdomain or path. With a source for another release, a
+ * PPA, MySQL or Java, every package exists. CentOS works once no repository uses a mirror list.
  */
 import { ARCHIVED_RELEASES, REMOVED_PACKAGES, rejection } from '../../api';
 import { english } from '../../lib/base';
