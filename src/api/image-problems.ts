@@ -5,7 +5,7 @@ import { isReferenceError, parseReference } from './reference';
 import { PINNED_CLIENTS, REMOVED_IMAGES } from './retired';
 import { API, IS_CURRENT, releaseOf, valueIn } from './versions';
 
-export type ImageProblem = {
+type ImageProblem = {
   /** The image to use instead. */
   readonly replacement: string;
   /** The month of the change, such as `2025-08`, if it's known. */
