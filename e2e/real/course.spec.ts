@@ -47,7 +47,7 @@ async function moveOn(student: Student, id: string): Promise<void> {
   await student.look('the end of the lab');
   await guide.getByRole('button', { name: 'All labs' }).click();
   await page.getByRole('dialog').getByRole('searchbox').fill(title);
-  await page.getByRole('dialog').getByText(title).first().click();
+  await page.keyboard.press('Enter');
   await expect(guide).toContainText('Clearing deletes everything');
   await student.look('the offer of clean nodes');
   await clearNodes(page);
@@ -61,7 +61,7 @@ async function firstContainer(student: Student): Promise<void> {
   await student.run('docker container run --detach --name=web nginx');
   await expect(guide).not.toContainText('simulated');
   await student.run('docker run -d --name web nginx');
-  await expect(story).toContainText('prints');
+  await expect(story).toContainText('prints “Conflict.');
   await student.why(/named web already existed/);
   await student.next();
   await student.run('docker container ls');
@@ -69,7 +69,7 @@ async function firstContainer(student: Student): Promise<void> {
   await student.next();
   await student.choose('The connection fails');
   await student.run('curl localhost:80');
-  await expect(story).toContainText(/refused|fails/);
+  await expect(story).toContainText('is refused');
   await student.next();
   await student.run('docker run -d --name site -p 8080:80 nginx');
   await student.choose('site');
@@ -79,6 +79,7 @@ async function firstContainer(student: Student): Promise<void> {
   await student.run('docker run -d --name shop -p 9090:9090 nginx');
   await student.run('curl localhost:9090');
   await expect(adviser).not.toContainText('8080');
+  await expect(story).not.toContainText('refused');
   await student.why(/Nothing in shop listens on port 9090/);
   await openView(page, 'Request');
   await expect(page.getByText('nothing is listening on port 9090')).toBeVisible();
@@ -122,7 +123,6 @@ async function copyOnWrite(student: Student): Promise<void> {
   await student.next();
   await student.run('docker diff one');
   await student.choose('It wrote a marker');
-  await page.locator('.layers').getByRole('button', { name: /issue/ }).first().click();
   await page.getByRole('button', { name: 'Open file' }).click();
   await expect(page.locator('.file-pane pre')).toContainText('- ');
   await student.look('a deleted file');
@@ -148,11 +148,7 @@ async function copyOnWrite(student: Student): Promise<void> {
 }
 
 async function join(student: Student, role: 'worker' | 'manager'): Promise<void> {
-  const [token] = /SWMTKN-\S+/.exec(
-    (await student.run(`docker swarm join-token -q ${role}`))
-      .replaceAll('\n', '')
-      .replace('[node1]', ' '),
-  )!;
+  const [token] = /SWMTKN-\S+/.exec(await student.run(`docker swarm join-token -q ${role}`))!;
   await student.run(`docker swarm join --token ${token} 192.168.0.11:2377`, 'node2');
   await student.run(`docker swarm join node1:2377 --token=${token}`, 'node3');
 }
@@ -200,6 +196,8 @@ async function quorum(student: Student): Promise<void> {
   const goals = guide.locator('.check[data-state="done"]');
   await student.run('docker swarm init --advertise-addr eth0');
   await student.next();
+  await student.run('docker swarm join --token SWMTKN-1-cut-off node1:2377', 'node2');
+  await student.why(/token/);
   await join(student, 'manager');
   await student.run('docker node ls');
   await student.next();

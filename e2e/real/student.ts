@@ -1,11 +1,10 @@
-/** A student who works through labs by hand. The page's text and a screenshot are kept after each action. */
+/** A student who works through labs by hand. The page's text is kept after each command, and a screenshot after each step. */
 import { appendFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { enter, front, prompt, rows } from '../helpers/terminal';
 
 /** The time that the adviser and the story take to react to a command. */
-const REACTION_MS = 1200;
-const PROMPTS = /\[node\d+\] ~ #/g;
+const REACTION_MS = 1000;
 
 export class Student {
   readonly guide;
@@ -19,11 +18,15 @@ export class Student {
     this.story = page.locator('.story');
   }
 
-  async look(what: string): Promise<void> {
+  private note(what: string, text: string): string {
     const number = String(++this.seen).padStart(3, '0');
-    const text = await this.page.locator('body').innerText();
     appendFileSync(test.info().outputPath('seen.txt'), `\n=== ${number} ${what}\n${text}\n`);
-    await this.page.screenshot({ path: test.info().outputPath(`${number}.jpg`), quality: 60 });
+    return number;
+  }
+
+  async look(what: string): Promise<void> {
+    const number = this.note(what, await this.page.locator('body').innerText());
+    await this.page.screenshot({ path: test.info().outputPath(`${number}.png`) });
   }
 
   /** Types a line, and returns the terminal's text once the prompt is back. */
@@ -33,13 +36,10 @@ export class Student {
     await this.page.keyboard.press('Control+l');
     await expect.poll(() => rows(this.page)).toMatch(/^\[node\d+\] ~ #$/);
     await enter(this.page, line);
-    const prompts = async () => (await rows(this.page)).match(PROMPTS)?.length;
-    await expect
-      .poll(async () => (await prompts()) !== 1 || (await rows(this.page)).includes('\n'))
-      .toBe(true);
+    await expect.poll(() => rows(this.page)).not.toMatch(/^\[node\d+\] ~ #$/);
     await prompt(this.page);
     await this.page.waitForTimeout(REACTION_MS);
-    await this.look(`${node}$ ${line}`);
+    this.note(`${node}$ ${line}`, await this.page.locator('body').innerText());
     return rows(this.page);
   }
 

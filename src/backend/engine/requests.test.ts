@@ -75,7 +75,7 @@ it("merges docker-proxy's two connections into one request", () => {
 
 it("doesn't take docker-proxy's handshake for the container's answer", () => {
   const toProxy = (state: string) => `${PROXIED.split('\n')[0]!.replace('TIME_WAIT', state)}\n`;
-  const way = ['node1 connect', 'node1 published-port', 'node1 refused'];
+  const way = ['node1 connect', 'node1 published-port', 'node1 bridge', 'node1 refused'];
   expect(told(['', ''], [toProxy('CLOSE'), ''])).toEqual(way);
   expect(told(['', ''], [toProxy('ESTABLISHED'), ''])).toEqual([]);
 });

@@ -126,6 +126,13 @@ function addressOf({ NetworkSettings: { Networks } }: ContainerSummary): string 
   return Object.values(Networks)[0]?.IPAddress ?? '';
 }
 
+function bridgeInto(container: ContainerSummary): HopStep {
+  const [name, { NetworkID = '' }] = Object.entries(container.NetworkSettings.Networks)[0]!;
+  const bridge = name === 'bridge' ? 'docker0' : `br-${NetworkID.slice(0, 12)}`;
+  const [to, into] = [addressOf(container), shortNameOf(container)];
+  return { step: 'bridge', bridge, to, into, container: container.Id };
+}
+
 function ingressOf({ NetworkSettings: { Networks }, State }: ContainerSummary): string {
   return State === 'running' ? (Networks['ingress']?.IPAddress ?? '') : '';
 }
@@ -153,16 +160,17 @@ class Way {
     const isLed = answeredBy !== to;
     if (served) {
       const inside = served.Ports.find((each) => each.PublicPort === port)!.PrivatePort;
+      const address = addressOf(served);
       const way = isLed
         ? ({ by: 'iptables', port, to: answeredBy, toPort: answeredPort } as const)
-        : ({ by: 'docker-proxy', port, to: '', toPort: inside } as const);
+        : ({ by: 'docker-proxy', port, to: address, toPort: inside } as const);
       const published = { step: 'published-port', ...way } as const;
-      const address = addressOf(served);
       if (isLed || this.reaches(served, inside))
         return this.hopsFor([published], served, address, inside);
       // docker-proxy accepts before it connects to the container, and the kernel forgets a refused connection.
       const refused = { step: 'refused', why: 'no-listener', to: address, port: inside } as const;
-      return this.connection.isOpen ? [] : this.hopsFor([published, refused], undefined, '', 0);
+      const steps = [published, bridgeInto(served), refused];
+      return this.connection.isOpen ? [] : this.hopsFor(steps, undefined, '', 0);
     }
     if (!isLed) return [];
     return this.throughMesh();

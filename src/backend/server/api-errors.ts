@@ -24,7 +24,7 @@ const KNOWN: readonly Known[] = [
   [/exec: ".*": (?:executable file not found|stat |permission denied)/, 400, 'container', 'start'],
   [START, 500, 'container', 'start'],
   [/not a swarm manager|(?:already|not) part of a swarm|Swarm is encrypted/, 503, 'swarm'],
-  [/rpc error: code = InvalidArgument/, 400, 'swarm'],
+  [/rpc error: code = InvalidArgument|invalid join token/, 400, 'swarm'],
   [/rpc error: code = AlreadyExists/, 409, 'swarm'],
   [/rpc error: code = (?:Unknown|DeadlineExceeded|Unavailable|Canceled)/, 500, 'swarm'],
 ];

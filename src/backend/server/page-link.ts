@@ -76,7 +76,7 @@ export class PageLink {
   private packetTimer: NodeJS.Timeout | undefined;
   private requestTimer: NodeJS.Timeout | undefined;
   private isClosed = false;
-  private isStarted = false;
+  private started: Promise<RealCluster> | undefined;
   private readonly packets = new PacketFlights();
   private seen: ReturnType<PacketFlights['since']> | undefined;
   private readonly requests = new RequestWatch(this.commands, () => this.cluster!.screens());
@@ -164,9 +164,9 @@ export class PageLink {
   private async call(name: string, args: readonly unknown[]): Promise<unknown> {
     if (name === 'start') {
       const [{ scenario }] = readArguments('start', args);
-      if (this.isStarted) throw new Error('the cluster has already been started');
-      this.isStarted = true;
-      const cluster = await this.session.cluster(scenario.nodes);
+      if (this.started) throw new Error('the cluster has already been started');
+      this.started = this.session.cluster(scenario.nodes);
+      const cluster = await this.started;
       if (this.isClosed) throw new Error('the page has disconnected');
       this.cluster = cluster;
       this.timer = setInterval(() => this.update(), UPDATE_MS);
@@ -175,6 +175,8 @@ export class PageLink {
       for (const message of this.early.splice(0)) this.attempt(message);
       return this.cluster.refuses;
     }
+    // The guide may write a file while the nodes are still starting.
+    if (!this.cluster && name !== 'stop') await this.started;
     const { cluster } = this;
     if (!cluster) throw new Error('the cluster has not been started');
     switch (name) {

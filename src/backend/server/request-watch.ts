@@ -120,7 +120,9 @@ export class RequestWatch {
       const record =
         hop.step === 'connect' ? { ...hop, in: node, program, isByCommand: true } : hop;
       this.hops.push({ at, node, cause: id, record });
-      this.commands.addHop(id, at, node, record);
+      // A trace needs docker-proxy's hop to tell a reset from a refusal.
+      if (hop.step === 'published-port') this.commands.add(id, { at, node, pid: 0, event: hop });
+      else this.commands.addHop(id, at, node, record);
     }
   }
 

@@ -18,6 +18,8 @@ const NOT_FOUND = 127;
 const REQUESTS = /^(curl|wget|ping|nslookup|dig|nc)$/;
 /** Programs and scripts that may change something that bash doesn't see. */
 const OPAQUE = /^(docker(-compose)?|ssh|xargs|sudo|(ba)?sh|p?kill|iptables|DOCKER_\w+=.*|\.?\/.*)$/;
+/** Programs start their errors with their own name. */
+const COMPLAINT = /^[a-z][\w./-]*: /;
 const WORD = /(?:[^\s'"]|'[^']*'|"[^"]*")+/g;
 
 /** The words of a simple command as bash prints it, with its redirections last. */
@@ -29,12 +31,14 @@ function wordsOf(command: string): string[] {
     .map((word) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'));
 }
 
-/** A terminal doesn't tell stderr from stdout, so this is Docker's error, or else the end of the output. */
+/** A terminal doesn't tell stderr from stdout, so this picks the part of the output that looks like an error. */
 function errorIn(output: string): string {
   const text = stripControls(output).replace(/\r+\n/g, '\n').replace(/^.*\r/gm, '').trim();
-  const isLong = text.length > MAX_ERROR_LENGTH;
-  const start = ERROR_LINE.exec(text)?.index ?? (isLong ? text.lastIndexOf('\n') + 1 : 0);
-  return text.slice(start, start + MAX_ERROR_LENGTH);
+  const start = ERROR_LINE.exec(text)?.index;
+  if (start !== undefined) return text.slice(start, start + MAX_ERROR_LENGTH);
+  const lines = text.split('\n');
+  const last = lines.findLast((line) => COMPLAINT.test(line));
+  return (last ?? (text.length > MAX_ERROR_LENGTH ? lines.at(-1)! : text)).slice(0, MAX_ERROR_LENGTH);
 }
 
 interface Running {

@@ -186,6 +186,9 @@ export function eventsAfter(source: StorySource): ClusterEvent[] {
 /** Without traced writes, timing alone mustn't blame a `docker` command for an outage, or a refused one for anything. */
 function mayBeEffect({ topic }: ClusterEvent, facts: CommandFacts | undefined): boolean {
   if (!facts || !isFromRealShell(facts) || facts.docker.length === 0) return true;
+  // The classic builder runs each step in a container.
+  if (topic.startsWith('container:') && facts.docker.every(({ command }) => command.endsWith(' build')))
+    return false;
   // A container that fails to start has been pulled and created.
   const isRefused =
     facts.programs.length === 1 && facts.apiErrors.some(({ action }) => action !== 'start');

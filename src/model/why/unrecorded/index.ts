@@ -51,6 +51,11 @@ async function explainCall(q: Inquiry, command: CommandFacts): Answer {
   const failed = commandFailed(q, command);
   if (failed && error?.action === 'pull')
     return because(failed.symptom, await missingImage(failed.site, call, error.name));
+  if (error?.message.includes('invalid join token')) {
+    const fact = { kind: 'join-failed', why: 'token', remote: call.args[0] ?? '' } as const;
+    const { at, node } = call;
+    return q.explainEvidence(node, { fact, at, firstAt: at, count: 1, cause: command.id });
+  }
   if (failed && error?.object === 'swarm' && error.status === 400)
     return because(failed.symptom, takenServicePort(q, error.message));
   if (error && error.action !== 'start') return undefined;
@@ -109,7 +114,7 @@ async function refusedRequest(q: Inquiry, command: CommandFacts): Answer {
   const dial: Dial = { node, container: undefined, host, address, port };
   const probe = { node, command: `curl -fsS -m 5 http://${host}:${port}` };
   // docker-proxy accepts a connection, and resets it when the container refuses.
-  const outcome = isLoopback(hop.to) ? 'refused' : 'reset';
+  const outcome = refused.isReset ? 'reset' : 'refused';
   const said = { kind: 'request-failed', client: program, target: `${host}:${port}` } as const;
   const symptom = { ...link({ ...said, outcome, status: 0 }, node, probe.command), at };
   const sandbox = (await sandboxesOf(q, node)).find(({ container, addresses }) =>

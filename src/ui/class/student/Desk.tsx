@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { t } from '../../../i18n';
 import { Dialog } from '../../kit/controls/Dialog';
 import { currentMode } from '../../state/cluster';
-import { changeMode } from '../../state/mode';
+import { changeMode, hasBackend } from '../../state/mode';
 import { setDesk, usePage } from '../../state/page-store';
 import '../class.css';
 import { followLms, scormPackage } from '../scorm/follow-lms';
@@ -51,6 +51,9 @@ export function Desk() {
             <Worksheet key={assignment.id} />
           ) : (
             <AssignmentList />
+          )}
+          {hasBackend() && (
+            <p>{t`Assignments run in the simulator. Work on real engines can’t be handed in.`}</p>
           )}
           {trouble !== '' && <p role="alert">{trouble}</p>}
         </Dialog>
