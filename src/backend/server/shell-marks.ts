@@ -38,7 +38,10 @@ function errorIn(output: string): string {
   if (start !== undefined) return text.slice(start, start + MAX_ERROR_LENGTH);
   const lines = text.split('\n');
   const last = lines.findLast((line) => COMPLAINT.test(line));
-  return (last ?? (text.length > MAX_ERROR_LENGTH ? lines.at(-1)! : text)).slice(0, MAX_ERROR_LENGTH);
+  return (last ?? (text.length > MAX_ERROR_LENGTH ? lines.at(-1)! : text)).slice(
+    0,
+    MAX_ERROR_LENGTH,
+  );
 }
 
 interface Running {

@@ -187,7 +187,10 @@ export function eventsAfter(source: StorySource): ClusterEvent[] {
 function mayBeEffect({ topic }: ClusterEvent, facts: CommandFacts | undefined): boolean {
   if (!facts || !isFromRealShell(facts) || facts.docker.length === 0) return true;
   // The classic builder runs each step in a container.
-  if (topic.startsWith('container:') && facts.docker.every(({ command }) => command.endsWith(' build')))
+  if (
+    topic.startsWith('container:') &&
+    facts.docker.every(({ command }) => command.endsWith(' build'))
+  )
     return false;
   // A container that fails to start has been pulled and created.
   const isRefused =
