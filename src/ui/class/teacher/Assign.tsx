@@ -10,6 +10,7 @@ import { LAB_FILE } from '../../../labs/texts';
 import { seriesWords } from '../../../model/puzzles';
 import { searchLabs } from '../../catalog/search';
 import { linksOf, useSiteLabs } from '../../guide/workshop/site-labs';
+import { hasBackend } from '../../state/mode';
 import { FileButton } from '../FileButton';
 import { HandOut } from './HandOut';
 import {
@@ -67,6 +68,9 @@ function AssignForm({ onDone }: { readonly onDone: () => void }) {
       <LabPicker picks={picks} onPick={(job) => attempt(job.then(add))} />
       <form onSubmit={(event) => attempt(submit(event))}>
         <h1>{t`New assignment`}</h1>
+        {hasBackend() && (
+          <p>{t`Assignments run in the simulator. Work on real engines can’t be handed in.`}</p>
+        )}
         <label className="class-field">
           {t`Title`}
           <input name="title" maxLength={200} placeholder={picks[0]?.lab.title} />
