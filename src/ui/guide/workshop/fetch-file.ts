@@ -7,11 +7,22 @@ const IS_A_PAGE = {
   stack: (url: string) => english`${url} is a web page, not a stack file`,
 };
 
-/** Converts a GitHub page URL to the raw file's URL, which allows cross-origin reads. */
+const RAW_FILES = 'raw.githubusercontent.com';
+export const RAW_GISTS = 'gist.githubusercontent.com';
+
+/** Converts the URL of a GitHub file, folder, repository or gist to a raw one, which allows cross-origin reads. */
 export function rawAddress(asked: URL): URL {
-  const [, repository, rest] = /^\/([^/]+\/[^/]+)\/(?:blob|tree)\/(.+)$/.exec(asked.pathname) ?? [];
-  if (asked.hostname !== 'github.com' || repository === undefined) return asked;
-  return new URL(`https://raw.githubusercontent.com/${repository}/${rest}`);
+  const [, owner, name, rest = ''] =
+    /^\/([^/]+)\/([^/]+?)(?:\.git)?(?:\/(.*))?$/.exec(asked.pathname) ?? [];
+  if (owner === undefined) return asked;
+  if (asked.hostname === 'gist.github.com')
+    return new URL(
+      `https://${RAW_GISTS}/${owner}/${name}/${rest.startsWith('raw/') ? rest : 'raw/'}`,
+    );
+  // HEAD is the default branch.
+  const path = rest === '' ? 'HEAD/' : /^(?:blob|tree|raw)\/(.+)$/.exec(rest)?.[1];
+  const isGitHub = /^(www\.)?github\.com$/.test(asked.hostname);
+  return isGitHub && path ? new URL(`https://${RAW_FILES}/${owner}/${name}/${path}`) : asked;
 }
 
 /** With `isOptional`, a missing file gives undefined. */
@@ -26,11 +37,19 @@ export async function fetchFile(
   const asked = { credentials, referrerPolicy: 'no-referrer' } as const;
   const response = await fetch(address, asked).catch(() => undefined);
   if (!response) {
-    if (isOptional) return undefined;
+    // Some servers' 404 pages refuse cross-origin reads, but GitHub's don't.
+    if (isOptional && ![RAW_FILES, RAW_GISTS].includes(address.hostname)) return undefined;
     throw new Error(
       english`${address.href} cannot be read: the server is unreachable or doesn’t allow cross-origin requests (CORS)`,
     );
   }
+  // These say nothing about whether the file exists.
+  if (response.status === 429)
+    throw new Error(
+      english`${address.host} is limiting requests from your network (HTTP 429). Try again in a few minutes`,
+    );
+  if (response.status >= 500)
+    throw new Error(english`${address.href} returned HTTP ${response.status}`);
   const isPage = /html/.test(response.headers.get('content-type') ?? '');
   if (!response.ok || isPage) {
     if (isOptional) return undefined;

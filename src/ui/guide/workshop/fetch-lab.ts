@@ -14,7 +14,7 @@ import {
   languageOfFile,
   poFile,
 } from '../../../labs/texts';
-import { fetchFile, rawAddress } from './fetch-file';
+import { fetchFile, RAW_GISTS, rawAddress } from './fetch-file';
 
 const TEXT_MAX = 2_000_000;
 
@@ -43,9 +43,9 @@ export async function fetchLab(
       return fetchScenario(index, text);
   }
   const first = isFolder ? await fetchText(new URL(LAB_FILE, address), true) : undefined;
-  const place = isFolder
-    ? new URL(first === undefined ? CATALOGUE_FILE : LAB_FILE, address)
-    : address;
+  // A gist's own address gives its first file.
+  const fallback = address.hostname === RAW_GISTS ? '' : CATALOGUE_FILE;
+  const place = isFolder ? new URL(first === undefined ? fallback : LAB_FILE, address) : address;
   const text = first ?? (await fetchText(place, false))!;
   const collection = readCollection(text);
   if (collection) return { collection, base: place.href };
@@ -65,10 +65,19 @@ export async function fetchLab(
   return files;
 }
 
-/** Also tries the name that PO editors suggest, such as `pt_BR.po`. */
+/** The names that PO editors and Weblate suggest instead. A web server can't list a folder. */
+const OTHER_NAMES: Readonly<Record<string, readonly string[]>> = {
+  'es.po': ['es_ES.po'],
+  'pt-BR.po': ['pt_BR.po'],
+  'zh-CN.po': ['zh_CN.po', 'zh_Hans.po'],
+};
+
 async function fetchPo(name: string, place: URL): Promise<string | undefined> {
-  const po = await fetchText(new URL(name, place), true).catch(() => undefined);
-  return po === undefined && name.includes('-') ? fetchPo(name.replace('-', '_'), place) : po;
+  for (const each of [name, ...(OTHER_NAMES[name] ?? [])]) {
+    const po = await fetchText(new URL(each, place), true).catch(() => undefined);
+    if (po !== undefined) return po;
+  }
+  return undefined;
 }
 
 async function fetchZip(address: URL): Promise<LabFiles> {

@@ -1,0 +1,51 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { rawAddress } from './fetch-file';
+import { fetchLab } from './fetch-lab';
+
+const RAW = 'https://raw.githubusercontent.com/ann/labs';
+const GIST = 'https://gist.githubusercontent.com/ann/abc/raw/';
+const LAB = '# Shop\n## Start\n~~~run\ndocker ps\n~~~\n';
+
+afterEach(() => void vi.unstubAllGlobals());
+
+/** Answers with a text, or with a status. 0 is a response that the browser refuses to show. */
+function serve(files: Readonly<Record<string, string | number>>): void {
+  vi.stubGlobal('location', { href: 'http://localhost/' });
+  vi.stubGlobal('fetch', async ({ href }: URL) => {
+    const found = files[href] ?? 404;
+    if (found === 0) throw new TypeError('Failed to fetch');
+    return typeof found === 'string' ? new Response(found) : new Response('', { status: found });
+  });
+}
+
+test.each([
+  ['https://github.com/ann/labs/blob/main/a.md?plain=1', `${RAW}/main/a.md`],
+  ['https://www.github.com/ann/labs/raw/refs/heads/main/a.md', `${RAW}/refs/heads/main/a.md`],
+  ['https://github.com/ann/labs', `${RAW}/HEAD/`],
+  ['https://github.com/ann/labs.git/', `${RAW}/HEAD/`],
+  ['https://gist.github.com/ann/abc#file-a-md', GIST],
+  ['https://gist.github.com/ann/abc/raw/12/a.md', `${GIST}12/a.md`],
+  ['https://example.org/ann/labs/raw/a.md', 'https://example.org/ann/labs/raw/a.md'],
+])('%s is read from %s', (url, raw) => {
+  expect(rawAddress(new URL(url)).href).toBe(raw);
+});
+
+test('a repository and a gist open their lab, and a translation may have Weblate’s name', async () => {
+  serve({ [`${RAW}/HEAD/lab.md`]: LAB, [`${RAW}/HEAD/zh_Hans.po`]: '#', [GIST]: LAB });
+  expect(await fetchLab('https://github.com/ann/labs')).toEqual(
+    new Map([
+      ['lab.md', LAB],
+      ['zh-CN.po', '#'],
+    ]),
+  );
+  expect(await fetchLab('https://gist.github.com/ann/abc')).toEqual(new Map([['lab.md', LAB]]));
+});
+
+test.each([
+  [429, 'is limiting requests'],
+  [503, 'returned HTTP 503'],
+  [0, 'cannot be read'],
+])('a file that is answered with %i isn’t taken for a missing one', async (status, message) => {
+  serve({ [`${RAW}/HEAD/lab.md`]: status, [`${RAW}/HEAD/catalogue.md`]: LAB });
+  await expect(fetchLab('https://github.com/ann/labs')).rejects.toThrow(message);
+});
