@@ -9,6 +9,8 @@ export interface Passage {
   readonly context?: string | undefined;
   readonly notes?: readonly string[] | undefined;
   readonly places?: readonly string[] | undefined;
+  /** A flag for translators' tools, such as `icu-message-format`. */
+  readonly flag?: string | undefined;
 }
 
 export interface Entry {
@@ -21,6 +23,8 @@ export interface Entry {
   line: number;
   /** The translator's own comments and flags, as written. */
   comments: string[];
+  /** The lines of its fields, as written. Other tools wrap them in their own ways. */
+  lines: string[];
 }
 
 export class PoError extends Error {
@@ -63,7 +67,7 @@ function readEntries(text: string): Entry[] {
       throw new PoError(i + 1, `Expected ${FOLLOWERS[last][0]}.`);
     if (keyword && last === 'msgstr') {
       const isStale = isObsolete || comments.some((each) => /^#,.*fuzzy/.test(each));
-      entries.push({ source: '', translation: '', isStale, line: 0, comments });
+      entries.push({ source: '', translation: '', isStale, line: 0, comments, lines: [] });
       comments = [];
     }
     const entry = entries.at(-1)!;
@@ -71,6 +75,7 @@ function readEntries(text: string): Entry[] {
       last = keyword as Keyword;
       entry.line = i + 1;
     }
+    entry.lines.push(line);
     const field = FIELDS[last];
     entry[field] = (entry[field] ?? '') + unquote(line.slice(keyword.length).trim(), i + 1);
   }
@@ -87,24 +92,34 @@ export const passageId = ({ source, context = '' }: Passage): string => `${conte
 
 function written(passage: Passage, entry: Partial<Entry> = {}, prefix = ''): string {
   const field = (keyword: Keyword, text = '') =>
-    `${prefix}${keyword} ${text
-      .split(/(?<=\n)/)
-      .map((line) => JSON.stringify(line))
-      .join(`\n${prefix}`)}\n`;
+    text.split(/(?<=\n)/).map((line, i) => (i === 0 ? `${keyword} ` : '') + JSON.stringify(line));
+  const fields = entry.lines ?? [
+    ...(passage.context ? field('msgctxt', passage.context) : []),
+    ...field('msgid', passage.source),
+    ...field('msgstr', entry.translation),
+  ];
+  const { comments = [] } = entry;
+  const own = comments.flatMap((line) => (line.startsWith('#,') ? line.slice(2).split(',') : []));
+  const flags = new Set([...own, passage.flag ?? ''].map((flag) => flag.trim()).filter(Boolean));
+  // This is gettext's order.
   return [
-    ...(entry.comments ?? []).map((comment) => `${comment}\n`),
-    ...(passage.notes ?? []).map((note) => `#. ${note.replace(/\s+/g, ' ')}\n`),
-    ...(passage.places ?? []).map((place) => `#: ${place}\n`),
-    passage.context ? field('msgctxt', passage.context) : '',
-    field('msgid', passage.source),
-    field('msgstr', entry.translation),
-  ].join('');
+    ...comments.filter((line) => !line.startsWith('#,')),
+    ...(passage.notes ?? []).map((note) => `#. ${note.replace(/\s+/g, ' ')}`),
+    ...(passage.places ?? []).map((place) => `#: ${place}`),
+    ...(flags.size > 0 ? [`#, ${[...flags].join(', ')}`] : []),
+    ...fields.map((line) => prefix + line),
+    '',
+  ].join('\n');
 }
 
 /** Updates a file to list `passages`. Translations of text that has changed go to the end, as obsolete entries. */
 export function mergePo(oldText: string, passages: readonly Passage[], language: string): string {
-  const translated = readEntries(oldText).filter(({ translation }) => translation !== '');
-  const old = new Map(translated.map((entry) => [passageId(entry), entry]));
+  const entries = readEntries(oldText);
+  const translated = entries.filter(({ translation }) => translation !== '');
+  const commented = entries.filter(({ comments }) =>
+    comments.some((line) => line.startsWith('# ')),
+  );
+  const old = new Map([...commented, ...translated].map((entry) => [passageId(entry), entry]));
   const header = {
     translation: `Language: ${language}\nContent-Type: text/plain; charset=UTF-8\n`,
   };

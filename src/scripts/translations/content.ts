@@ -47,7 +47,7 @@ const glossaryPassages = () =>
 
 const allDemoPassages = () =>
   readdirSync(DEMOS)
-    .filter((file) => file.endsWith('.md'))
+    .filter((file) => file.endsWith('.md') && !file.startsWith('.'))
     .flatMap((file) =>
       demoPassages(readDemo(file, readFileSync(`${DEMOS}/${file}`, 'utf8'))!.demo!),
     );

@@ -1,20 +1,22 @@
 /** `npm run translations`: lists the translations that are missing, stale or wrong. Only wrong ones make it fail. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { LANGUAGES } from '../../i18n';
 import { mergePo, readPo } from '../../i18n/po';
 import { readIfThere } from './compile';
-import { findingsIn, unitsOf, type Unit } from './status';
+import { findingsIn, templateFiles, unitsOf, type Unit } from './status';
 
 const known = Object.keys(LANGUAGES);
-const USAGE = `Usage: npm run translations -- [${known.join('|')}]... [--update] [--all]
+const USAGE = `Usage: npm run translations -- [${known.join('|')}]... [--update] [--all] [--pot=FOLDER]
 
-  --update  Add entries for new English text to the PO files
-  --all     Include the labs that have no translation yet
+  --update      Add entries for new English text to the PO files
+  --all         Include the labs that have no translation yet
+  --pot=FOLDER  Write templates for gettext, Poedit or Weblate, and do nothing else
 
 To add a language, list it in src/i18n/languages.ts first.`;
 
-const given = process.argv.slice(2);
+const templates = process.argv.find((word) => /^--pot=./.test(word));
+const given = process.argv.slice(2).filter((word) => word !== templates);
 const unknown = given.find((word) => ![...known, '--update', '--all'].includes(word));
 if (unknown !== undefined) {
   console.log(unknown === '--help' ? USAGE : `Unknown language or option: ${unknown}\n\n${USAGE}`);
@@ -27,6 +29,13 @@ function update(unit: Unit, language: string): void {
     return console.log(`${unit.file}: not updated. Correct it first.`);
   mkdirSync(dirname(unit.file), { recursive: true });
   writeFileSync(unit.file, mergePo(po, unit.passages(readPo(po)), language));
+}
+
+if (templates) {
+  const folder = templates.slice('--pot='.length);
+  mkdirSync(folder, { recursive: true });
+  for (const [name, text] of templateFiles()) writeFileSync(join(folder, name), text);
+  process.exit(0);
 }
 
 const chosen = known.filter((language) => given.includes(language));

@@ -1,5 +1,6 @@
 /** Compares a language's PO files with the English text. */
-import { passageId, PoError, readPo, type Entry, type Passage } from '../../i18n/po';
+import { basename } from 'node:path';
+import { mergePo, passageId, PoError, readPo, type Entry, type Passage } from '../../i18n/po';
 import { interfaceFile, sourceMessages, withEntries } from './compile';
 import { contentUnits } from './content';
 import { messageProblem } from './icu';
@@ -17,11 +18,15 @@ export interface Finding {
   readonly text: string;
 }
 
+/** With this flag, Weblate checks the syntax of a plural. */
+const flagged = (message: Passage): Passage =>
+  /^\{\w+, plural,/.test(message.source) ? { ...message, flag: 'icu-message-format' } : message;
+
 export const unitsOf = (language: string): Unit[] => [
   {
     file: interfaceFile(language),
     isShipped: true,
-    passages: (entries) => withEntries(sourceMessages(), entries),
+    passages: (entries) => withEntries(sourceMessages(), entries).map(flagged),
     problem: messageProblem,
   },
   ...contentUnits(language).map((unit) => ({ ...unit, passages: () => unit.passages })),
@@ -50,3 +55,10 @@ export function findingsIn(unit: Unit, po: string): Finding[] {
     return [{ kind: 'wrong', line: error.line, text: error.message }];
   }
 }
+
+/** A template for each PO file. A lab's is named after its folder. */
+export const templateFiles = (): [name: string, text: string][] =>
+  unitsOf('').map(({ file, passages }) => [
+    `${basename(file.replace(/\/?\.po$/, ''))}.pot`,
+    mergePo('', passages([]), ''),
+  ]);

@@ -20,6 +20,7 @@ import { compileCatalog, sourceMessages } from './compile';
 import { extract } from './extract';
 import { keyOfPassage, messageProblem } from './icu';
 import { lint } from './lint';
+import { templateFiles, unitsOf } from './status';
 
 afterEach(() => activate(undefined));
 
@@ -139,6 +140,23 @@ test("an update keeps a translator's work", () => {
     { source: 'c', translation: '' },
     { source: 'b', translation: 'y', isStale: true },
   ]);
+});
+
+test('an update keeps the comment of an untranslated entry, and the wrapping of other tools', () => {
+  const wrapped = 'msgid ""\n"a "\n"b"\nmsgstr ""\n"x "\n"y"\n';
+  const passages = [{ source: 'a b', flag: 'icu-message-format' }, { source: 'c' }];
+  const po = mergePo(`#, fuzzy\n${wrapped}\n# Ask Ana\nmsgid "c"\nmsgstr ""\n`, passages, 'es');
+  expect(po).toContain(`#, fuzzy, icu-message-format\n${wrapped}\n# Ask Ana\nmsgid "c"`);
+  expect(mergePo(po, passages, 'es')).toBe(po);
+});
+
+test('there is a template for each file, and its plurals are flagged', () => {
+  const templates = new Map(templateFiles());
+  expect([...templates.keys()]).toEqual(
+    expect.arrayContaining(['demos.pot', '01-first-container.pot']),
+  );
+  expect(templates.size).toBe(unitsOf('es').length);
+  expect(templates.get('interface.pot')).toMatch(/#, icu-message-format\nmsgid "\{\w+, plural/);
 });
 
 test('a damaged PO file is read, or refused with a line', () => {
