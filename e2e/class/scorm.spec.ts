@@ -80,7 +80,7 @@ async function exportPackage(page: Page, site: Site, passingScore = '') {
   }, strFromU8(manifest!));
   expect(listed).toEqual({ title: TITLE, paths: Object.keys(files).sort() });
   expect(listed.paths.join('\n')).not.toMatch(/^(machines|packs)\/|\/python-/m);
-  expect(/masteryscore>(\d+)/.exec(strFromU8(manifest!))?.[1] ?? '').toBe(passingScore);
+  expect(strFromU8(manifest!)).not.toContain('masteryscore');
   for (const [path, content] of Object.entries(files)) site.put(`course/${path}`, content);
   return site.put('lms.html', '<!doctype html><title>LMS</title>');
 }

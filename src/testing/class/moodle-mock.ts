@@ -1,6 +1,6 @@
 /**
  * A mock of Moodle's SCORM 1.2 player. It posts only changed values, marks them as sent before it posts, turns scores
- * into numbers, and answers "true" after a network error.
+ * into numbers, and answers "true" after a network error. After a final status, a launch is a review without credit.
  */
 
 export interface MoodleServer {
@@ -14,7 +14,12 @@ export interface MoodleServer {
 /** The API of one launch. It uses nothing from outside, because browser tests pass its text to the page. */
 export function moodleApi(server: MoodleServer) {
   const entry = server.stored['cmi.core.lesson_status'] ? 'resume' : 'ab-initio';
-  const values: Record<string, string> = { 'cmi.core.entry': entry, ...server.stored };
+  const isOver = /^(completed|passed|failed)$/.test(server.stored['cmi.core.lesson_status'] ?? '');
+  const values: Record<string, string> = {
+    'cmi.core.entry': entry,
+    'cmi.core.credit': isOver ? 'no-credit' : 'credit',
+    ...server.stored,
+  };
   const sent = { ...values };
   const post = () => {
     const changed = Object.entries(values).filter(([name, value]) => sent[name] !== value);

@@ -56,7 +56,8 @@ export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
         {session.isExam && delivery !== 'failed'
           ? t`Your LMS receives only your completion status, not a score. Your teacher grades the file that you hand in.`
           : SCORE[delivery](passed, steps)}{' '}
-        {session.passingScore !== undefined && t`You need ${session.passingScore}% to pass.`}{' '}
+        {session.passingScore !== undefined &&
+          t`You need ${session.passingScore}% to pass. Click Finish when you’re done, which ends this attempt.`}{' '}
         {!session.hasCredit && NOTES.noCredit} {isFinished && NOTES.finished}
       </p>
       <div className="class-row">

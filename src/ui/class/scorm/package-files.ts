@@ -90,14 +90,8 @@ export function writtenFiles(
   };
 }
 
-function manifestOf(
-  { id, title, exam, passingScore }: Assignment,
-  paths: readonly string[],
-): string {
-  const mastery =
-    passingScore && !exam
-      ? `\n        <adlcp:masteryscore>${passingScore}</adlcp:masteryscore>`
-      : '';
+/** It has no mastery score. With one, Moodle marks anyone who leaves as passed or failed, which ends the attempt. */
+function manifestOf({ id, title }: Assignment, paths: readonly string[]): string {
   return `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="drydock-${id}" version="1"
   xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2"
@@ -110,7 +104,7 @@ function manifestOf(
     <organization identifier="organization">
       <title>${escaped(title)}</title>
       <item identifier="assignment" identifierref="page" isvisible="true">
-        <title>${escaped(title)}</title>${mastery}
+        <title>${escaped(title)}</title>
       </item>
     </organization>
   </organizations>

@@ -93,9 +93,9 @@ test.each(FAILURES)('Finish keeps the session open while the LMS is %s', async (
 });
 
 test.each([
-  [50, '', 'passed', 'passed'],
+  [50, '', 'incomplete', 'passed'],
   [51, '', 'incomplete', 'failed'],
-  [80, '40', 'passed', 'passed'],
+  [80, '40', 'incomplete', 'passed'],
   [undefined, '', 'incomplete', 'incomplete'],
 ])(
   'half of the steps, with passing scores %s and "%s"',
@@ -110,6 +110,17 @@ test.each([
     expect(stored[STATUS]).toBe(after);
   },
 );
+
+test('a student who leaves with a passing score can come back for more', async () => {
+  const { stored, session } = lmsWith({}, { passingScore: 50 });
+  await session.report([true, false]);
+  session.leave();
+  const next = lmsWith(stored, { passingScore: 50 }).session;
+  expect([stored[SCORE], next.hasCredit, next.attempt]).toEqual(['50', true, session.attempt]);
+  await next.report([true, true]);
+  expect(stored).toMatchObject({ [SCORE]: '100', [STATUS]: 'passed' });
+  expect(lmsWith(stored).session.hasCredit).toBe(false);
+});
 
 test('an attempt keeps its identity, and a preview has none', async () => {
   const { stored, session } = lmsWith();

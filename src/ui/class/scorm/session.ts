@@ -161,7 +161,8 @@ export class LmsSession {
     if (this.isExam) return isEnding || status === 'completed' ? 'completed' : 'incomplete';
     if (status === 'passed') return status;
     if (passingScore === undefined) return score === 100 ? 'completed' : 'incomplete';
-    if (score >= passingScore) return 'passed';
+    // Moodle ends the attempt at "passed" or "failed", even with "suspend", so a student could earn no more.
+    if (score === 100 || (isEnding && score >= passingScore)) return 'passed';
     return isEnding || status === 'failed' ? 'failed' : 'incomplete';
   }
 
