@@ -24,9 +24,7 @@ test('grading resumes, and ends in corrected grades, sheets and feedback', async
   test.setTimeout(180_000);
   const click = (name: string | RegExp) => page.getByRole('button', { name }).click();
   const set = async (label: string, text: string) => {
-    await page
-      .getByRole(/^[\d.]+$/.test(text) ? 'spinbutton' : 'textbox', { name: label })
-      .fill(text);
+    await page.getByRole('textbox', { name: label }).fill(text);
     await page.keyboard.press('Enter');
   };
   const shot = async (name: string) => {

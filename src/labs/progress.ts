@@ -6,6 +6,7 @@ import type { NodeScreen } from '../api';
 import { SECOND_US } from '../lib/base';
 import type { CommandFacts } from '../model/commands/facts';
 import { areRightChoices, isRightAnswer } from './answers';
+import type { Reason } from '../sim/conditions';
 import { NOT_YET, type LabView, type CheckResult } from '../sim/conditions/view';
 import { stripControls } from '../sim/script/prompt';
 import { clickAnswers } from './click-answers';
@@ -174,6 +175,18 @@ export function noteFiles(progress: LabProgress, part: number, lacksFiles: boole
 const isUnfounded = ({ isOffTrack, runs = {} }: LabProgress) =>
   isOffTrack || Object.values(runs).some(({ lacksFiles }) => lacksFiles);
 
+/** The reasons that only say why a goal can't be judged yet. Any other may be the answer to an exam's task. */
+const WAITS = new Set<Reason['kind']>([
+  'playing',
+  'unplayable',
+  'not-steady',
+  'no-traffic',
+  'update-not-measured',
+]);
+
+const undiagnosed = ({ reason, ...result }: CheckResult): CheckResult =>
+  reason && WAITS.has(reason.kind) ? { ...result, reason } : result;
+
 /** Reevaluates the checks and predictions against the cluster. Returns the same object if nothing changed. */
 export function evaluateStep(
   lab: Lab,
@@ -190,7 +203,7 @@ export function evaluateStep(
   const results = step.checks.map((check, i) => {
     const before = progress.results[i];
     if (before?.done && !before.isUnsure) return before;
-    const now = check.evaluate(view);
+    const now = lab.isExam ? undiagnosed(check.evaluate(view)) : check.evaluate(view);
     if (before?.done && now.done) {
       changed = true;
       return { ...now, isUnsure: false };

@@ -10,6 +10,7 @@ import * as gradebook from '../../labs/gradebook';
 import { print, printError } from '../labs/print';
 import { bookAt, oneLine } from './book-on-disk';
 import { assignmentAt, causeOf, runCommand, UsageError } from './command';
+import { applyRuling, tallyLines } from './rulings';
 
 const USAGE = `Usage:  drydock grade [OPTIONS] ASSIGNMENT FILES...
 
@@ -20,7 +21,15 @@ a file was refused or handed in twice, or if a step wasn't graded.
 Options:
       --book FILE       Keep the grades in this gradebook, and replay only what
                         it lacks. See 'drydock grades --help'
-      --points LIST     Points for each step, such as 1,1,2.5 (default 1 each)
+      --points LIST     Points for each step, such as 1,1,2.5 or '1;1;2,5'
+                        (default 1 each)
+      --accept-answer STEP=ANSWER
+                        Count this answer as right for everyone (repeatable)
+      --withdraw-answer STEP=ANSWER
+                        Count this answer as wrong for everyone (repeatable)
+      --accept-id ID    Also grade work on this copy of the assignment, such as
+                        another term's (repeatable)
+      --term NAME       The assignment's term in the gradebook
       --csv FILE        Also write the results to FILE
       --today           Use today's simulator for runs whose build is missing
       --limit SECONDS   Stop a lab's replay after this time, and leave its
@@ -51,6 +60,10 @@ export const runGrade = (args: readonly string[]) =>
       options: {
         book: { type: 'string' },
         points: { type: 'string' },
+        'accept-answer': { type: 'string', multiple: true, default: [] },
+        'withdraw-answer': { type: 'string', multiple: true, default: [] },
+        'accept-id': { type: 'string', multiple: true, default: [] },
+        term: { type: 'string' },
         csv: { type: 'string' },
         today: { type: 'boolean', default: false },
         limit: { type: 'string', default: String(grading.REPLAY_LIMIT_SECONDS) },
@@ -64,19 +77,21 @@ export const runGrade = (args: readonly string[]) =>
     const book =
       values.book === undefined ? new gradebook.Gradebook() : bookAt(values.book, 'write');
     const assignment = book.addAssignment(given);
-    const term = book.termOf(assignment.id);
-    if (values.points !== undefined) {
-      const points = pointsIn(values.points, book.pointsOf(assignment).length);
-      book.put({ kind: 'settings', of: assignment.id, id: '', term, points });
-    }
+    const of = assignment.id;
+    if (values.points !== undefined)
+      book.changeSettings(of, {
+        points: pointsIn(values.points, book.pointsOf(assignment).length),
+      });
+    if (values.term !== undefined) book.changeSettings(of, { term: values.term.trim() });
+    for (const id of values['accept-id']) gradebook.acceptCopy(book, of, id);
     const intake = new grading.Intake();
     for (const path of paths) await addPath(intake, path);
-    const { accepted, refused } = gradebook.fileUploads(book, intake, [assignment]);
-    const pending = book.pending(assignment.id, true);
+    const { accepted, refused, misfiled } = gradebook.fileUploads(book, intake, [assignment]);
+    const pending = new Set([...book.pending(of, true), ...book.withoutAnswers(of)]);
     const due = accepted.filter(({ submission }) => pending.delete(submission.checksum));
     let done = 0;
     installWorkers();
-    await gradebook.replayInto(book, assignment.id, due, {
+    await gradebook.replayInto(book, of, due, {
       workers: Math.min(MAX_WORKERS, availableParallelism()),
       usesToday: values.today,
       limitSeconds: Number(values.limit),
@@ -85,18 +100,22 @@ export const runGrade = (args: readonly string[]) =>
         printError(`Replayed ${++done} of ${due.length}`);
       },
     });
-    const page = gradebook.pagesOf(book, term).find((each) => each.assignment === assignment)!;
-    print(report(page, refused));
+    const derive = () =>
+      gradebook.pagesOf(book, book.termOf(of)).find((each) => each.assignment === assignment)!;
+    for (const flag of values['accept-answer']) applyRuling(book, derive(), flag, true);
+    for (const flag of values['withdraw-answer']) applyRuling(book, derive(), flag, false);
+    const page = derive();
+    print(report(page, refused, misfiled));
     if (values.csv !== undefined) writeFileSync(values.csv, gradebook.assignmentCsv(page));
     if (refused.length > 0 || page.rows.some((row) => isUnfinished(row) || isDuplicate(row)))
       process.exitCode = 1;
   });
 
+/** With semicolons between the numbers, a comma is a decimal point. */
 function pointsIn(list: string, steps: number): number[] {
-  const words = list.split(',');
-  const isValid = (each: string) =>
-    /^\d+(\.\d\d?)?$/.test(each.trim()) && Number(each) <= gradebook.MAX_POINTS;
-  if (words.length === steps && words.every(isValid)) return words.map(Number);
+  const words = list.split(list.includes(';') || steps === 1 ? ';' : ',');
+  const points = words.flatMap((each) => gradebook.readPoints(each, gradebook.MAX_POINTS) ?? []);
+  if (words.length === steps && points.length === steps) return points;
   throw new UsageError(
     `invalid points "${list}": expected ${steps} numbers from 0 to ${gradebook.MAX_POINTS}`,
   );
@@ -118,9 +137,11 @@ async function addPath(intake: grading.Intake, path: string, isNamed = true): Pr
 }
 
 function report(
-  { assignment, rows }: gradebook.BookPage,
+  page: gradebook.BookPage,
   refused: readonly grading.Refusal[],
+  misfiled: readonly gradebook.Misfiled[],
 ): string {
+  const { assignment, rows } = page;
   const columns = grading.columnsOf(grading.partsOf(assignment, ''));
   const width = Math.max(4, ...rows.map(({ name }) => name.length));
   const line = (name: string, passed: string, marks: readonly string[]) =>
@@ -132,6 +153,7 @@ function report(
     const step = gradebook.stuckOn(rows, i);
     const causes = step.obstacles.slice(0, ERRORS_SHOWN).map(gradebook.obstacleText);
     const details = step.stuck > 0 ? [gradebook.stuckText(step), ...causes] : [];
+    details.push(...tallyLines(page, i));
     return [`${i + 1}. ${lab}: ${title}`, ...details.map((text) => `     ${text}`)];
   });
   const errors = grading
@@ -147,6 +169,12 @@ function report(
   if (unfinished.some(({ result }) => result?.isOutOfTime))
     notes.push('Use a higher --limit to grade them.');
   const refusals = refused.map(({ file, cause }) => `${file}: ${cause}`);
+  for (const { id, title } of misfiled)
+    refusals.push(
+      title === assignment.title
+        ? `To grade this work here anyway, add --accept-id ${id}`
+        : `Grade the work on "${title}" with that assignment's file.`,
+    );
   return [
     assignment.title,
     '',

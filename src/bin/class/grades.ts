@@ -25,7 +25,12 @@ Options:
       --term NAME              The term (default: that of the latest assignment)`;
 
 const TEXT = { type: 'string' } as const;
-const UNPLACED = new Set<gradebook.Finding['kind']>(['not-in-sheet', 'ambiguous', 'bad-maximum']);
+const UNPLACED = new Set<gradebook.Finding['kind']>([
+  'not-in-sheet',
+  'ambiguous',
+  'other-student',
+  'bad-maximum',
+]);
 const quoted = (names: Iterable<string>) => [...names].map((name) => `"${name}"`).join(', ');
 const printLines = (lines: readonly string[]) => print(lines.map(oneLine).join('\n'));
 
@@ -48,7 +53,8 @@ export const runGrades = (args: readonly string[]) =>
     if ((sheet ?? out ?? column) !== undefined && !(sheet && out))
       throw new UsageError('filling in a sheet needs both --sheet and --out');
     const book = bookAt(positionals[0]!, 'read');
-    const pages = gradebook.pagesOf(book, values.term ?? book.termOf(book.latest?.id));
+    const term = values.term ?? book.termOf(book.latest?.id);
+    const pages = gradebook.pagesOf(book, term);
     if (!book.latest) throw new Error('The gradebook is empty.');
     if (pages.length === 0) {
       const terms = new Set(book.assignments().map(({ id }) => book.termOf(id)));
@@ -58,6 +64,13 @@ export const runGrades = (args: readonly string[]) =>
     const table = gradebook.termTable(pages, students);
     if (sheet && out) await fill(pages, sheet, out, column);
     else printLines(aligned(table));
+    const omitted = gradebook.omittedFrom(book, term).map(gradebook.findingText);
+    if (omitted.length > 0)
+      printLines([
+        '',
+        ...omitted,
+        "Show another term with --term, or move an assignment with 'drydock grade --term'.",
+      ]);
     if (csv !== undefined) writeFileSync(csv, writeCsv(table));
     if (feedback === undefined) return;
     mkdirSync(feedback, { recursive: true });
@@ -99,7 +112,8 @@ async function fill(
       ? `${title} gets a new column.`
       : `${title} goes in "${sheet.header[place]}".`;
   });
-  printLines([...places, ...findings.map(gradebook.findingText), `Grades filled in: ${count}`]);
+  const others = findings.filter(({ kind }) => kind !== 'unplaced');
+  printLines([...places, ...others.map(gradebook.findingText), `Grades filled in: ${count}`]);
   if (findings.some(({ kind }) => UNPLACED.has(kind))) process.exitCode = 1;
 }
 

@@ -4,7 +4,7 @@ import { VALUE } from '../../i18n/keys';
 import { ALL_CONDITIONS } from '../../sim/conditions';
 import { FORMAT_2_SENTENCES, parseCheck } from '../check';
 import { goalOf } from '../check-words';
-import { failingText } from '../class/examination';
+import { failingText } from '../class/shortfall';
 
 /** A language without a catalog shows the messages that translators get. */
 const showMessages = () => activate({ language: 'es', parts: () => undefined, stored: String });

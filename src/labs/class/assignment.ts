@@ -57,6 +57,8 @@ export const ASSIGNMENT = z.object({
         /** The indexes of the lab steps that count toward the grade. */
         counted: z.array(z.int().check(z.nonnegative())),
         varies: z.optional(VARIATION),
+        /** In the students' copy of an exam, for each variation: the steps that call for a fault, if any do. */
+        faultSteps: z.optional(z.array(z.array(z.int()))),
         /**
          * For a lab that starts from a saved run: that run's input count and hash, used to verify that a
          * student's run begins with it.
@@ -76,6 +78,8 @@ export const NAME = z
 /** Two spellings of a name are the same student if they differ only in case and spacing. */
 export const plainName = (name: string): string =>
   name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
+
+export const isSameTerm = (a: string, b: string): boolean => plainName(a) === plainName(b);
 
 /** Whether a lab step can be graded, which requires a check or a question. */
 export const isGradable = ({ checks, parts }: LabStep): boolean =>

@@ -4,6 +4,7 @@ import { commandFacts } from '../../model';
 import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
 import { textOf, type Lab, type LabStep } from '../lab';
 import { squeeze } from '../progress';
+import { stepAt, type WorkByStep } from './work';
 
 /** The times of the `chaos` actions that weren't the lab's own, whether typed or not. Traffic isn't a fault. */
 export function addedFaults(lab: Lab, traces: readonly CommandTrace[]): number[] {
@@ -19,7 +20,35 @@ export function addedFaults(lab: Lab, traces: readonly CommandTrace[]): number[]
 }
 
 /** Whether injecting or repairing a fault is part of the step's work. */
-export const asksForFault = ({ solution }: LabStep): boolean =>
+const asksForFault = ({ solution }: LabStep): boolean =>
   solution
     .flatMap((line) => commandsOfScript(textOf(line)))
     .some(({ words }) => words[0] === 'chaos' && words[1] !== 'traffic');
+
+/** The steps that call for a fault. The lab must have its solutions. */
+export const faultStepsOf = ({ steps }: Lab): number[] =>
+  steps.flatMap((step, i) => (asksForFault(step) ? i : []));
+
+/** The times among `faults` at which the open step didn't call for one. */
+export const unaskedFaults = (
+  faults: readonly number[],
+  steps: WorkByStep,
+  faultSteps: readonly number[],
+): number[] => faults.filter((at) => !faultSteps.includes(stepAt(steps, at)));
+
+/**
+ * Notes each step's first unasked fault in the student's work. `knownFrom` is the time of the oldest command that the
+ * page still has, so a note from before it stays.
+ */
+export function withFaults(
+  steps: WorkByStep,
+  faults: readonly number[],
+  knownFrom: number,
+): WorkByStep {
+  const noted = Object.entries(steps).map(([step, work]) => {
+    const isOld = (work.faultAt ?? Infinity) < knownFrom;
+    const faultAt = isOld ? work.faultAt : faults.find((at) => stepAt(steps, at) === Number(step));
+    return [step, { ...work, faultAt }] as const;
+  });
+  return Object.fromEntries(noted);
+}

@@ -41,11 +41,16 @@ const labIn = (files: ReadonlyMap<string, string>, variation = 1) =>
 const numberOf = (text: string) =>
   Number.parseInt(new Fingerprint().text(text).digest().slice(0, 8), 16);
 
+/** Each variation of the teacher's lab. */
+export function variationsIn(written: FileList): Lab[] {
+  const files = new Map(written);
+  return Array.from({ length: labIn(files).variation?.count ?? 1 }, (_, i) => labIn(files, i + 1));
+}
+
 /** The files that students get. The exam's marker file holds the number of variations. */
 export function sealedFiles(written: FileList): [string, string][] {
   const files = new Map(written);
-  const count = labIn(files).variation?.count ?? 1;
-  const labs = Array.from({ length: count }, (_, i) => labIn(files, i + 1));
+  const labs = variationsIn(written);
   const used = new Set(labs.flatMap(textsUsedBy));
   const papers = labs.map((lab, i): [string, string] => [
     variationFile(i + 1),
@@ -54,7 +59,7 @@ export function sealedFiles(written: FileList): [string, string][] {
   const sealed: [string, string][] = [
     ...papers,
     ...[...files].filter(([, text]) => used.has(text)),
-    [EXAM_FILE, `${count}`],
+    [EXAM_FILE, `${labs.length}`],
   ];
   const translations = [...files].flatMap(([path, po]): [string, string][] => {
     const language = used.has(po) ? undefined : languageOfFile(path);
@@ -88,12 +93,24 @@ const textsUsedBy = ({ run, setup, steps }: Lab) => [
   ),
 ];
 
+/** The number of the lab's variation that a student gets, from either copy. */
+export function variationFor(written: FileList, variant: string): number {
+  const files = new Map(written);
+  const count = Number(files.get(EXAM_FILE) ?? labIn(files).variation?.count ?? 1);
+  return variant === '' ? 1 : 1 + (numberOf(variant) % count);
+}
+
+/** The order in which a student gets a question's choices. It doesn't depend on their text, so a corrected typo keeps it. */
+export function choiceOrder(choices: number, question: number, variant: string): number[] {
+  const rank = (i: number) => (variant ? numberOf(`${i} ${question} ${variant}`) : i);
+  return Array.from({ length: choices }, (_, i) => i).sort((a, b) => rank(a) - rank(b));
+}
+
 /** One student's lab, from either copy. Both give the same steps, parts, checks and order of choices. */
 export function examFiles(written: FileList, variant: string): FileList {
   const files = new Map(written);
   const hasKey = !files.has(EXAM_FILE);
-  const count = (hasKey ? labIn(files).variation?.count : Number(files.get(EXAM_FILE))) ?? 1;
-  const number = variant === '' ? 1 : 1 + (numberOf(variant) % count);
+  const number = variationFor(written, variant);
   if (!hasKey) files.set(LAB_FILE, files.get(variationFile(number)) ?? '');
   const lab = labIn(files, hasKey ? number : 1);
   files.set(LAB_FILE, paperOf(files.get(LAB_FILE)!, lab, { hasKey, variant })).set(EXAM_FILE, '1');
@@ -171,10 +188,8 @@ function questionText(block: Block, number: number, format: number, paper: Paper
   const { ask, choices, answers, asks, sealed, puzzle } = question;
   if (puzzle) return fenced('question', block.lines);
   const hasSeveral = sealed === 'several' || choices.filter(({ isRight }) => isRight).length > 1;
-  // The order doesn't depend on the text, so that a corrected typo keeps it.
-  const listed = choices
-    .map((choice, i) => ({ ...choice, rank: variant ? numberOf(`${i} ${number} ${variant}`) : i }))
-    .sort((a, b) => a.rank - b.rank)
+  const listed = choiceOrder(choices.length, number, variant)
+    .map((i) => choices[i]!)
     .map(({ text, isRight }) => `- [${hasKey && isRight ? 'x' : ' '}] ${withoutComments(text)}`);
   const typed = hasKey ? [...answers, ...(asks ? [`${asks.node}$ ${asks.text}`] : [])] : [];
   // untranslated: lab syntax

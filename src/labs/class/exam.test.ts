@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { parseRun } from '../../host';
+import type { Reason } from '../../sim/conditions';
 import { doAssignment, handIn } from '../../testing/class/scripted-student';
 import { examOf, SMALL_EXAM } from '../../testing/class/small-exam';
 import { SMALL_LAB } from '../../testing/class/small-lab';
@@ -11,8 +12,9 @@ import { parseLab } from '../format/read-lab';
 import { goalObjects } from '../unmet-goals';
 import type { Lab } from '../lab';
 import { builtInFiles } from '../library';
-import { noteAnswer, startLab } from '../progress';
+import { evaluateStep, goToStep, noteAnswer, startLab } from '../progress';
 import { examFlaws, grade, Intake, partsOf, readAssignment, recordWork } from '.';
+import { faultStepsIn, reportedCells, stepAt, unaskedFaults, withFaults } from '.';
 import { studentCopy, variantOf, writeAssignment } from '.';
 import type { Assignment, Cell, SubmittedPart } from '.';
 
@@ -178,7 +180,54 @@ describe('passing without work', () => {
     const parts = await doAssignment(stopping(done), 'Ann');
     const reason = state === 'failed' && { failing: expect.stringContaining('after a fault') };
     expect(await cellsOf(stopping(intended), parts)).toMatchObject([{ state, ...reason }]);
+    // Hand in comes to the same result from the students' copy.
+    const copy = studentCopy(stopping(intended));
+    const [part] = partsOf(copy, variantOf(copy, 'Ann'));
+    const { steps, run } = parts[0]!;
+    const faults = done.includes('chaos') ? [parseRun(run)!.inputs.at(-1)!.at - 1] : [];
+    const unasked = unaskedFaults(faults, steps, faultStepsIn(copy, part!.terms));
+    expect(reportedCells(part!, withFaults(steps, unasked, 0))).toMatchObject([
+      { state, ...reason },
+    ]);
   });
+});
+
+it('a goal gives no diagnosis in an exam, but says what it waits for', () => {
+  const lab = labFor(studentCopy(EXAM), 'Ann');
+  const shown = (reason: Reason, isExam = true) => {
+    const check = {
+      ...lab.steps[0]!.checks[0]!,
+      evaluate: () => ({ done: false, begun: true, reason }),
+    };
+    const steps = [{ ...lab.steps[0]!, checks: [check] }];
+    return evaluateStep({ ...lab, steps, isExam }, startLab(lab), {}).results[0]!.reason;
+  };
+  const fatal = { kind: 'fatal', failure: 'Killed', cause: 'It has one replica' } as const;
+  expect([shown(fatal), shown({ kind: 'availability', value: 'drain' })]).toEqual([
+    undefined,
+    undefined,
+  ]);
+  expect([shown(fatal, false), shown({ kind: 'playing' })]).toEqual([fatal, { kind: 'playing' }]);
+});
+
+it('knows the open step after going back, on a paused clock, and after a rewind', () => {
+  const lab = labFor(studentCopy(EXAM), 'Ann');
+  const record = (...moves: (readonly [step: number, at: number])[]) =>
+    moves.reduce((work, [step, at], i) => {
+      const earlier = moves.slice(0, i).map(([each]) => [each, goToStep(lab, each)] as const);
+      const guide = {
+        lab,
+        progress: goToStep(lab, step),
+        visited: Object.fromEntries(earlier),
+        assisted: [],
+      };
+      return recordWork(work, guide, at);
+    }, {});
+  const back = record([0, 0], [1, 10], [0, 20], [0, 25], [1, 30]);
+  expect([5, 15, 22, 35].map((at) => stepAt(back, at))).toEqual([0, 1, 0, 1]);
+  expect(stepAt(record([0, 0], [1, 10], [0, 10]), 10)).toBe(0);
+  expect(stepAt(record([0, 0], [1, 10], [0, 10], [1, 10]), 10)).toBe(1);
+  expect(stepAt(record([0, 0], [1, 10], [0, 20], [1, 15]), 25)).toBe(1);
 });
 
 const surviving = (goal: string, replicas: number) =>

@@ -5,7 +5,9 @@ import { LAB_FILE } from '../format/problems';
 import { parseLab } from '../format/read-lab';
 import type { LabStep } from '../lab';
 import type { Assignment } from './assignment';
-import { examFiles, sealedFiles } from './exam-paper';
+import { faultStepsOf } from './exam-faults';
+import { examFiles, sealedFiles, variationFor, variationsIn } from './exam-paper';
+import type { Terms } from './terms';
 import type { FileList } from './variation';
 
 /** The settings of the teacher's copy. Why? is off too, because its fixes are solutions. */
@@ -20,13 +22,23 @@ export const EXAM_SETTINGS = {
 /** The assignment as students get it. Only the teacher's copy of an exam changes. */
 export function studentCopy(assignment: Assignment): Assignment {
   if (assignment.exam !== 'teacher') return assignment;
-  const labs = assignment.labs.map(({ files, counted, varies, beginning }) => ({
-    files: sealedFiles(files),
-    counted,
-    ...(varies && { varies }),
-    ...(beginning && { beginning }),
-  }));
+  const labs = assignment.labs.map(({ files, counted, varies, beginning }) => {
+    const faultSteps = variationsIn(files).map(faultStepsOf);
+    return {
+      files: sealedFiles(files),
+      counted,
+      ...(varies && { varies }),
+      ...(faultSteps.flat().length > 0 && { faultSteps }),
+      ...(beginning && { beginning }),
+    };
+  });
   return { ...assignment, ...EXAM_SETTINGS, exam: 'student', labs };
+}
+
+/** The steps of a student's lab that call for a fault, from the students' copy. */
+export function faultStepsIn({ labs }: Assignment, { part, variant }: Terms): number[] {
+  const { files, faultSteps } = labs[part]!;
+  return faultSteps?.[variationFor(files, variant) - 1] ?? [];
 }
 
 export const NEEDS_TEACHER_COPY = english`this is the students’ copy of an exam, which has no answers. Grade with the teacher’s copy`;

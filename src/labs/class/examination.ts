@@ -9,20 +9,23 @@ import { printedError } from '../../host';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts, failureOf } from '../../model';
 import { stripControls } from '../../sim/script';
-import type { CheckResult } from '../../sim/conditions';
 import type { SavedRun } from '../../sim/loop';
-import { goalOf, reasonText } from '../check-words';
+import { goalOf } from '../check-words';
 import { playSurvivals } from '../checks/survival-runs';
 import type { Check, LabStep } from '../lab';
 import { isByLearner, isRightGiven, notePrinted, startLab, type LabProgress } from '../progress';
 import type { Part } from './assignment';
 import { errorMessage, type Failure } from './errors';
-import { addedFaults, asksForFault } from './exam-faults';
+import { addedFaults, faultStepsOf, unaskedFaults } from './exam-faults';
+import { questionsOf, type JudgedAnswer, type StudentAnswer } from './given-answers';
 import type { Replayer } from './replayer';
 import { returnsIn, setupTime, terminalNodes } from './run-checks';
-import { cellOf, isComplete, NO_CELL, type Cell } from './sheet';
+import { cellOf, NO_CELL, type Cell, type Verdict } from './sheet';
+import { AFTER_FAULT, failingText, isComplete, shortfallsOf, WRONG_ANSWER } from './shortfall';
+import type { Shortfall } from './shortfall';
 import type { SubmittedPart } from './submission';
-import { shortened, stepAt, type StepError, type StepWork } from './work';
+import { shortened, stepAt, withLikelyReturns } from './work';
+import type { StepError, StepWork, WorkByStep } from './work';
 
 /**
  * The times at which to evaluate a check, in seconds relative to when the student's page says it passed. Most
@@ -34,7 +37,6 @@ const LOOKS = [0, -0.5, -1 / SECOND_US, 0.25, 1, 4, 16, 64, 256];
 const ERROR_LOOK = 2;
 /** The number of seconds that the replay continues after the student's last input. */
 const TAIL = 30;
-const WRONG_ANSWER = english`The answer to a question is wrong`;
 
 /**
  * A passed check or a correct answer that the submission reports. It is confirmed if `holds` returns true at
@@ -44,7 +46,12 @@ interface Claim {
   readonly step: number;
   times: number[];
   holds(): Promise<boolean>;
-  readonly isAnswer: boolean;
+  /** The description of the claim for when it isn't confirmed. */
+  readonly failing: string;
+  /** For an answer or a puzzle's moves: its index among the step's parts. */
+  readonly answer?: number;
+  /** The output of the question's command at the first look. */
+  output?: string | undefined;
   isConfirmed?: boolean;
   /** In an exam: the goal was met, but after a fault that no task asked for. */
   followsFault?: boolean;
@@ -66,7 +73,10 @@ export class Examination {
    * proves nothing if the container never existed.
    */
   private readonly neverFailed = new Set<Check>();
-  private readonly failing = new Map<number, string>();
+  /** For each step, its first unmet goal when the student last had the step open. */
+  private readonly unmet = new Map<number, string>();
+  /** Tells which step an error belongs to. It may be a guess, so no grade depends on it. */
+  private readonly route: WorkByStep;
   private readonly nodes: ReadonlyMap<string, string>;
   private now = 0;
   /** In an exam, the time of the first fault that no task asked for. */
@@ -79,6 +89,7 @@ export class Examination {
     private readonly replayer: Replayer,
   ) {
     this.nodes = terminalNodes(run);
+    this.route = withLikelyReturns(submitted.steps);
     for (const step of part.counted) {
       const work = submitted.steps[step];
       if (work) this.addClaims(step, work);
@@ -91,7 +102,9 @@ export class Examination {
     const returns = returnsIn(run);
     // Stop the replay just before each step starts, so that output printed at the start time counts toward the
     // new step.
-    const starts = Object.values(submitted.steps).map(({ startedAt }) => startedAt - 1);
+    const starts = Object.values(submitted.steps)
+      .flatMap(({ startedAt, returnedAt = [] }) => [startedAt, ...returnedAt])
+      .map((at) => at - 1);
     const end = Math.min(run.until, (run.inputs.at(-1)?.at ?? 0) + TAIL * SECOND_US);
     const stops = [
       1,
@@ -114,37 +127,80 @@ export class Examination {
       while (returns.length > 0 && returns.at(-1)!.at <= next + 1) {
         const { id, terminal } = returns.pop()!;
         const text = lines.get(id) || (this.commands.get(terminal)?.text ?? '');
-        this.commands.set(terminal, { text, output: '', step: stepAt(this.submitted.steps, next) });
+        this.commands.set(terminal, { text, output: '', step: stepAt(this.route, next) });
       }
     }
   }
 
   /** The grade of each graded step so far. The grades are final once `replay` has finished. */
-  cells(): Cell[] {
+  cells(restate: (step: number, answer: JudgedAnswer) => StudentAnswer): Cell[] {
     const { lab, counted } = this.part;
     return counted.map((index) => {
       const [step, work] = [lab.steps[index]!, this.submitted.steps[index]];
       if (!work) return NO_CELL;
-      const error = this.errors.get(index);
-      const cell = { ...cellOf(step, work), error, cause: this.causes.get(index) };
       const claims = this.claims.filter((claim) => claim.step === index);
-      if (!isComplete(step, work))
-        return { ...cell, failing: this.failing.get(index), at: this.endOf(index) };
-      const at = Math.max(work.startedAt, ...work.passedAt.map((time) => time ?? 0));
-      if (this.setupTime(index) === undefined)
-        return {
-          ...cell,
-          at,
-          state: 'unconfirmed',
-          failing: english`The run lacks this step’s setup`,
-        };
-      const forfeit = lab.isExam && forfeitOf(claims);
-      if (forfeit) return { ...cell, at, state: 'failed', ...forfeit };
-      if (claims.every(({ isConfirmed }) => isConfirmed)) return { ...cell, at };
-      if (claims.every(({ isConfirmed, times }) => isConfirmed || times.length > 0))
-        return { ...cell, at, state: 'ungraded' };
-      return { ...cell, at, state: 'unconfirmed', failing: this.failing.get(index) };
+      const lacks = shortfallsOf(step, work);
+      const { failing: _, ...reported } = cellOf(step, work);
+      const cell: Cell = {
+        ...reported,
+        ...this.verdict(index, claims, lacks),
+        ...(lab.isExam && { misses: claims.filter(isWrongAnswer).length }),
+        error: this.errors.get(index),
+        cause: this.causes.get(index),
+        at:
+          lacks.length > 0
+            ? this.endOf(index)
+            : Math.max(work.startedAt, ...work.passedAt.map((time) => time ?? 0)),
+      };
+      const asked = step.parts.flatMap((part, i) =>
+        part.kind === 'question' && !part.question.puzzle ? i : [],
+      );
+      if (asked.length === 0) return cell;
+      const rest = this.verdict(
+        index,
+        claims.filter(({ answer = -1 }) => !asked.includes(answer)),
+        lacks.filter(({ kind }) => kind !== 'question'),
+      );
+      const answers = asked.flatMap((at) => this.judged(index, at)).map((a) => restate(index, a));
+      return { ...cell, quiz: { questions: asked.length, answers, rest } };
     });
+  }
+
+  private verdict(step: number, claims: readonly Claim[], [lack]: readonly Shortfall[]): Verdict {
+    if (lack) {
+      // With a guessed route, the last reason that the student saw is the better one.
+      const isReplayed = lack.kind === 'goal' && this.route === this.submitted.steps;
+      return { state: 'failed', failing: (isReplayed && this.unmet.get(step)) || lack.text };
+    }
+    if (this.setupTime(step) === undefined)
+      return { state: 'unconfirmed', failing: english`The run lacks this step’s setup` };
+    if (this.part.lab.isExam && claims.some(isWrongAnswer))
+      return { state: 'failed', failing: WRONG_ANSWER };
+    if (claims.some(({ followsFault }) => followsFault))
+      return { state: 'failed', failing: AFTER_FAULT };
+    const refuted = claims.find(isRefuted);
+    if (refuted) return { state: 'unconfirmed', failing: shortened(refuted.failing) };
+    if (!claims.every(({ isConfirmed }) => isConfirmed)) return { state: 'ungraded' };
+    return { state: this.submitted.steps[step]!.isAssisted ? 'assisted' : 'passed' };
+  }
+
+  /** The answers to the question at this index among the step's parts. */
+  private judged(index: number, at: number): JudgedAnswer[] {
+    const { lab } = this.part;
+    const step = lab.steps[index]!;
+    const { first, given } = this.submitted.steps[index]!.answers[at] ?? {};
+    if (first === undefined) return [];
+    const question = step.parts.slice(0, at).filter(({ kind }) => kind === 'question').length;
+    const claim = this.claims.find((each) => each.step === index && each.answer === at);
+    const hasSecond = !lab.isExam && given !== undefined && String(given) !== String(first);
+    return (hasSecond ? [first, given] : [first]).map((answer, i, all) => ({
+      question,
+      given: answer,
+      isRight:
+        isRightGiven(questionsOf(step)[question]!, answer) ||
+        (i === all.length - 1 && claim?.isConfirmed === true),
+      output: claim?.output,
+    }));
   }
 
   /** The time at which the student completed the last graded step; Infinity if one is incomplete. */
@@ -165,20 +221,18 @@ export class Examination {
   private addClaims(index: number, { passedAt, answers }: StepWork): void {
     const { checks, parts }: LabStep = this.part.lab.steps[index]!;
     const earliest = (this.setupTime(index) ?? 0) + 1;
-    const add = (at: number, failing: string, holds: () => Promise<boolean>, looks = LOOKS) => {
-      const times = looks.map((seconds) => Math.max(earliest, at + seconds * SECOND_US));
-      const looked = async () => (await holds()) || (this.failing.set(index, failing), false);
-      this.claims.push({ step: index, times, holds: looked, isAnswer: failing === WRONG_ANSWER });
-    };
+    const timesAround = (at: number, looks = LOOKS) =>
+      looks.map((seconds) => Math.max(earliest, at + seconds * SECOND_US));
     for (const [i, check] of checks.entries()) {
       const at = passedAt[i];
       if (!check.script) this.neverFailed.add(check);
-      if (typeof at === 'number')
-        add(
-          at,
-          inEnglish(() => goalOf(check)),
-          () => this.passes(check, index),
-        );
+      if (typeof at !== 'number') continue;
+      this.claims.push({
+        step: index,
+        times: timesAround(at),
+        holds: () => this.passes(check, index),
+        failing: inEnglish(() => goalOf(check)),
+      });
     }
     for (const [i, part] of parts.entries()) {
       const { first, given: accepted, at = 0 } = answers[i] ?? {};
@@ -187,12 +241,20 @@ export class Examination {
       if (part.kind !== 'question' || given === undefined) continue;
       const { question } = part;
       if (isRightGiven(question, given)) continue;
-      const isRight = async () => {
-        if (question.puzzle) return wins(question.puzzle, String(given));
-        const output = question.asks && (await this.replayer.attempt(question.asks)).stdout;
-        return isRightGiven(question, given, output);
+      const claim: Claim = {
+        step: index,
+        answer: i,
+        times: timesAround(at, question.asks ? LOOKS : [0]),
+        failing: WRONG_ANSWER,
+        holds: async () => {
+          if (question.puzzle) return wins(question.puzzle, String(given));
+          const output = question.asks && (await this.replayer.attempt(question.asks)).stdout;
+          const isRight = isRightGiven(question, given, output);
+          if (isRight || claim.output === undefined) claim.output = output && shortened(output);
+          return isRight;
+        },
       };
-      add(at, WRONG_ANSWER, isRight, question.asks ? LOOKS : [0]);
+      this.claims.push(claim);
     }
   }
 
@@ -257,7 +319,7 @@ export class Examination {
       // A seek stops just before the events of its instant.
       const at = facts.endedAt === undefined ? this.now : facts.endedAt + 1;
       if (!failure) continue;
-      const step = stepAt(this.submitted.steps, facts.at);
+      const step = stepAt(this.route, facts.at);
       this.noteError(failure, step, at);
       // A grade never depends on an explanation.
       if (this.errors.has(step) && !this.causes.has(step))
@@ -291,13 +353,12 @@ export class Examination {
 
   private noteFaults(): void {
     const { lab } = this.part;
-    for (const at of addedFaults(lab, this.replayer.traces ?? [])) {
-      const step = lab.steps[stepAt(this.submitted.steps, at)];
-      // The faults before the setup belong to the saved run that the lab starts from.
-      const isAllowed =
-        at < (setupTime(this.run, lab.setup.slice(0, 1)) ?? 0) || (step && asksForFault(step));
-      if (!isAllowed) this.faultAt = Math.min(this.faultAt, at);
-    }
+    // The faults before the setup belong to the saved run that the lab starts from.
+    const start = setupTime(this.run, lab.setup.slice(0, 1)) ?? 0;
+    const added = addedFaults(lab, this.replayer.traces ?? []).filter((at) => at >= start);
+    if (added.length === 0) return;
+    const unasked = unaskedFaults(added, this.submitted.steps, faultStepsOf(lab));
+    this.faultAt = Math.min(this.faultAt, ...unasked);
   }
 
   private async settleClaims(): Promise<void> {
@@ -306,7 +367,8 @@ export class Examination {
       const later = claim.times.filter((time) => time > this.now);
       if (later.length === claim.times.length) continue;
       claim.isConfirmed = await claim.holds();
-      claim.followsFault = claim.isConfirmed && !claim.isAnswer && this.faultAt < this.now;
+      claim.followsFault =
+        claim.isConfirmed && claim.answer === undefined && this.faultAt < this.now;
       claim.times = claim.isConfirmed ? [] : later;
     }
   }
@@ -316,11 +378,16 @@ export class Examination {
     const step = stepAt(this.submitted.steps, this.now);
     const { passedAt = [] } = this.submitted.steps[step] ?? {};
     const check = this.part.lab.steps[step]?.checks.find((_, i) => typeof passedAt[i] !== 'number');
-    if (check) this.failing.set(step, failingText(check, this.evaluate(check, step)));
+    if (check) this.unmet.set(step, failingText(check, this.evaluate(check, step)));
   }
 
   private endOf(step: number): number {
-    return Math.min(this.submitted.steps[step + 1]?.startedAt ?? Infinity, this.run.until);
+    const entries = ({ startedAt, returnedAt = [] }: StepWork) => [startedAt, ...returnedAt];
+    const last = Math.max(...entries(this.route[step]!));
+    const others = Object.entries(this.route).flatMap(([index, work]) =>
+      entries(work).filter((at) => at > last || (at === last && Number(index) > step)),
+    );
+    return Math.min(...others, this.run.until);
   }
 }
 
@@ -331,16 +398,5 @@ async function wins(name: string, moves: string): Promise<boolean> {
   return isWon && !error;
 }
 
-/** The reason why a completed step of an exam earns nothing. */
-function forfeitOf(claims: readonly Claim[]): Partial<Cell> | undefined {
-  const wrong = claims.filter(
-    (each) => each.isAnswer && !each.isConfirmed && each.times.length === 0,
-  );
-  if (wrong.length > 0) return { failing: WRONG_ANSWER, misses: wrong.length };
-  if (!claims.some(({ followsFault }) => followsFault)) return undefined;
-  return { failing: english`A goal was met after a fault that no task asked for` };
-}
-
-/** The saved description of a failing check: its goal, followed by what is still missing. */
-export const failingText = (check: Check, result: CheckResult): string =>
-  shortened(inEnglish(() => [goalOf(check), reasonText(result)].filter(Boolean).join(': ')));
+const isRefuted = ({ isConfirmed, times }: Claim) => !isConfirmed && times.length === 0;
+const isWrongAnswer = (claim: Claim) => claim.answer !== undefined && isRefuted(claim);

@@ -8,10 +8,12 @@ import type { HostKind } from '../../host/create';
 import { partsOf, variantOf, type Assignment, type Part } from './assignment';
 import { NEEDS_TEACHER_COPY } from './exam';
 import { Examination } from './examination';
+import { restating } from './given-answers';
 import type { Accepted, Refusal } from './intake';
 import { OutOfTime, Replayer } from './replayer';
 import { beginningOf, setupTime, signatureOf } from './run-checks';
-import { cellOf, isComplete, NO_CELL, UNGRADED, type Cell, type Row } from './sheet';
+import { cellOf, NO_CELL, UNGRADED, type Cell, type Row } from './sheet';
+import { isComplete } from './shortfall';
 import { partsIn, type SubmittedPart } from './submission';
 import { stampOf } from './terms';
 import { stepAt } from './work';
@@ -81,7 +83,9 @@ class Grader {
     const submitted = partsIn(source.submission);
     const found: Findings = { notes: [], missingBuilds: [], signatures: [], isOutOfTime: false };
     const cells: Cell[] = [];
-    for (const [i, part] of partsOf(this.assignment, variantOf(this.assignment, name)).entries()) {
+    // The teacher may have accepted work that was made under another ID, which chose its variant and is in its runs.
+    const taken = { ...this.assignment, id: source.submission.assignment };
+    for (const [i, part] of partsOf(taken, variantOf(taken, name)).entries()) {
       this.options.signal?.throwIfAborted();
       const own = submitted[i];
       cells.push(
@@ -113,6 +117,7 @@ class Grader {
       this.options.signal?.throwIfAborted();
       const before = {
         ...this.assignment,
+        id: terms.id,
         labs: labs.with(terms.part, { ...labs[terms.part]!, files }),
       };
       const again = await this.gradePart(
@@ -192,6 +197,6 @@ class Grader {
       found.isOutOfTime ||= error instanceof OutOfTime;
       note(english`${title}: the replay was stopped, because ${(error as Error).message}.`);
     }
-    return examination.cells();
+    return examination.cells(restating(this.assignment, part));
   }
 }

@@ -83,10 +83,17 @@ function entriesOf(zip: string, bytes: Uint8Array, max: number): GivenFile[] {
   if (sizes.size === 0) throw new Error(english`empty: the zip file contains no files`);
   const read = batchReader(bytes, sizes);
   return [...sizes].map(([name, size]) => ({
-    name: `${zip}/${name}`,
+    name: `${zip}/${inUtf8(name)}`,
     size,
     read: async () => read(name),
   }));
+}
+
+/** Some zip tools write names in UTF-8 without saying so, which makes them look like Latin-1. */
+function inUtf8(name: string): string {
+  if (/[\u0100-\uffff]/.test(name)) return name;
+  const text = new TextDecoder().decode(Uint8Array.from(name, (char) => char.charCodeAt(0)));
+  return text.includes('\ufffd') ? name : text;
 }
 
 /** Unpacks neighboring entries together, because each pass reads the zip file's whole directory. */

@@ -3,7 +3,13 @@ import { english } from '../../i18n';
 import { Fingerprint, word, type Wording } from '../../lib/base';
 import { LAB_FILE } from '../format/problems';
 import type { Lab, LabStep } from '../lab';
-import { partsOf, readAssignment, writeAssignment, type Assignment } from './assignment';
+import {
+  isSameTerm,
+  partsOf,
+  readAssignment,
+  writeAssignment,
+  type Assignment,
+} from './assignment';
 import { scenarioOf } from './run-checks';
 
 type Conflict = { readonly kind: 'labs' | 'cluster' | 'steps' | 'step'; readonly title: string };
@@ -110,7 +116,7 @@ export function corrected(
 
 /** The same labs under another ID. Every run contains its assignment's ID, so earlier work doesn't count. */
 export function forNewTerm({ revision: _, ...assignment }: Assignment, term: string): Assignment {
-  if (term === assignment.term)
+  if (isSameTerm(term, assignment.term ?? ''))
     throw new Error(english`The assignment already belongs to this term.`);
   const id = new Fingerprint().text(assignment.id).text(term).digest();
   return { ...assignment, id, term, labs: assignment.labs.map(({ earlier: __, ...lab }) => lab) };

@@ -9,16 +9,24 @@ import type { LabStep } from '../lab';
 import { isRightGiven } from '../progress';
 import type { Part } from './assignment';
 import { errorKind } from './errors';
-import { STEP_ERROR, TEXT_MAX, type StepWork } from './work';
+import { STUDENT_ANSWER } from './given-answers';
+import { AFTER_FAULT, shortfallsOf } from './shortfall';
+import { STEP_ERROR, TEXT_MAX, type StepWork, type WorkByStep } from './work';
 
 const count = z.int().check(z.nonnegative());
 
-export const CELL = z.object({
+const VERDICT = z.object({
   /**
    * `assisted`: solved by "Do it for me". `unconfirmed`: reported as passed, but the replay disagrees. `ungraded`:
    * no replay has reached this step.
    */
   state: z.enum(['none', 'working', 'passed', 'assisted', 'failed', 'unconfirmed', 'ungraded']),
+  /** The reason why the step doesn't count. */
+  failing: z.optional(z.string().check(z.maxLength(TEXT_MAX))),
+});
+export type Verdict = z.infer<typeof VERDICT>;
+
+export const CELL = z.extend(VERDICT, {
   seconds: count,
   hints: count,
   /** The number of questions, not counting predictions, whose first answer was wrong. */
@@ -32,7 +40,16 @@ export const CELL = z.object({
       values: z.optional(z.record(z.string(), z.unknown())),
     }),
   ),
-  failing: z.optional(z.string().check(z.maxLength(TEXT_MAX))),
+  /** For a step with questions. A teacher's ruling on an answer changes the result without another replay. */
+  quiz: z.optional(
+    z.object({
+      questions: count,
+      /** The first answer to each question and, outside an exam, the final one if it differs. */
+      answers: z.array(STUDENT_ANSWER),
+      /** The result if every question is answered correctly. */
+      rest: VERDICT,
+    }),
+  ),
   /** The virtual time at which the student's run opens when the teacher selects this cell. */
   at: z.optional(count),
 });
@@ -69,12 +86,15 @@ export interface Row {
 /** The wording of the text that a grade quotes from its lab. */
 export interface GradeWords {
   title(column: Column): string;
+  /** The text of a question or a choice. */
+  passage(column: Column, text: string): string;
   failing(column: Column, saved: string, student: Pick<Row, 'name' | 'signedAs'>): string;
 }
 
 /** The wording without the labs' translations. */
 export const SAVED_WORDS: GradeWords = {
   title: ({ title }) => title,
+  passage: (_, text) => text,
   failing: (_, saved) => translatedClauses(saved),
 };
 
@@ -90,28 +110,35 @@ export const columnsOf = (parts: readonly Pick<Part, 'lab' | 'counted'>[]): Colu
   );
 
 /**
- * Whether the student's recorded work shows that all of a step's checks passed and all its questions were
- * answered.
- */
-export const isComplete = ({ checks, parts }: LabStep, { passedAt, answers }: StepWork): boolean =>
-  checks.every((_, i) => typeof passedAt[i] === 'number') &&
-  parts.every((part, i) => !('question' in part) || answers[i]?.given !== undefined);
-
-/**
  * Summarizes a student's work on one step for the teacher's progress table. `isCurrent` is true if the
  * student has this step open.
  */
 export function cellOf(step: LabStep, work: StepWork | undefined, isCurrent = false): Cell {
   if (!work) return NO_CELL;
-  const { seconds, hints, error, failing, answers } = work;
+  const { seconds, hints, error, answers } = work;
   const misses = step.parts.filter((part, i) => {
     const { first, given } = answers[i] ?? {};
     if (part.kind !== 'question' || part.question.puzzle || first === undefined) return false;
     return !isRightGiven(part.question, first) && String(first) !== String(given);
   }).length;
-  if (isComplete(step, work))
+  const failing = shortfallsOf(step, work)[0]?.text;
+  if (failing === undefined)
     return { state: work.isAssisted ? 'assisted' : 'passed', seconds, hints, misses };
   return { state: isCurrent ? 'working' : 'failed', seconds, hints, misses, error, failing };
+}
+
+/** The student's own account of a lab's counted steps. `current` is the open step. Only grading confirms it. */
+export function reportedCells(
+  { lab, counted }: Pick<Part, 'lab' | 'counted'>,
+  steps: WorkByStep,
+  current = -1,
+): Cell[] {
+  const faultAt = Math.min(...Object.values(steps).map((work) => work.faultAt ?? Infinity));
+  return counted.map((step) => {
+    const cell = cellOf(lab.steps[step]!, steps[step], step === current);
+    const isForfeit = steps[step]?.passedAt.some((at) => at !== null && at > faultAt);
+    return isForfeit ? { ...cell, state: 'failed', failing: AFTER_FAULT } : cell;
+  });
 }
 
 /** A student is stuck after this many seconds on one step, or sooner if a command has failed. */

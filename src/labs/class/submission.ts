@@ -7,7 +7,7 @@ import * as z from 'zod/mini';
 import { english } from '../../i18n';
 import { encodeUtf8, toHex } from '../../lib/base';
 import { packText, unpackText } from '../files';
-import { MAX_LABS, NAME, type Assignment } from './assignment';
+import { isSameTerm, MAX_LABS, NAME, type Assignment } from './assignment';
 import { LAB_WORK } from './work';
 
 export const SUBMISSION_MAX_BYTES = 20_000_000;
@@ -28,6 +28,8 @@ const PARTS = z.array(z.nullable(SUBMITTED_PART)).check(z.maxLength(MAX_LABS));
 const SUBMISSION = z.object({
   assignment: z.string(),
   title: z.string(),
+  /** Only for messages, like the title. The checksum covers neither. */
+  term: z.optional(z.string()),
   name: NAME,
   handedIn: z.string(),
   checksum: z.string(),
@@ -43,7 +45,7 @@ export const TOO_LARGE = english`too large: a submission can be up to ${SUBMISSI
 
 /** Throws if the grader would refuse the file for its size. */
 export function writeSubmission(
-  { id, title }: Assignment,
+  { id, title, term }: Assignment,
   name: string,
   parts: readonly (SubmittedPart | null)[],
   handedIn: Date,
@@ -52,7 +54,7 @@ export function writeSubmission(
   const work = encodeUtf8(json).length > WORK_MAX_BYTES ? undefined : packText(json);
   if (work === undefined || work.length > SUBMISSION_MAX_BYTES - 2000)
     throw new Error(english`it is ${TOO_LARGE}. Every file that you drop on a node counts`);
-  const head = { assignment: id, title, name, handedIn: handedIn.toISOString() };
+  const head = { assignment: id, title, term, name, handedIn: handedIn.toISOString() };
   const checksum = checksumOf({ ...head, work });
   return JSON.stringify({ drydock: 'submission', version: 1, ...head, checksum, work }, null, 2);
 }
@@ -85,12 +87,14 @@ export function readSubmission(text: string, assignment?: Assignment): Submissio
 /** The reason to refuse a submission that was made for another assignment. */
 export function foreignCause(
   submission: Submission,
-  { id, title }: Assignment,
+  { id, title, term = '' }: Assignment,
 ): string | undefined {
   if (submission.assignment === id) return undefined;
-  return submission.title === title
-    ? english`for another assignment: it has the same title, so it may be from another term`
-    : english`for another assignment: “${submission.title.slice(0, 200)}”`;
+  if (submission.title !== title)
+    return english`for another assignment: “${submission.title.slice(0, 200)}”`;
+  return submission.term && !isSameTerm(submission.term, term)
+    ? english`for another term: “${submission.term.slice(0, 200)}”`
+    : english`for another assignment: it has the same title, so it may be from another term`;
 }
 
 const EDITED = english`edited: the file was changed after it was handed in`;

@@ -16,6 +16,10 @@ export type StepError = z.infer<typeof STEP_ERROR>;
 
 export const STEP_WORK = z.object({
   startedAt: count,
+  /** The times at which the student came back to the step. */
+  returnedAt: z.optional(z.array(count)),
+  /** In an exam, the time of the step's first fault that no task asked for. The grader finds it again. */
+  faultAt: z.optional(count),
   /** For each check, when it passed. */
   passedAt: z.array(z.nullable(count)),
   /**
@@ -59,6 +63,7 @@ export function recordWork(before: WorkByStep, guide: GuideState, now: number): 
       passedAt: [],
       answers: isExam ? old.answers : {},
       startedAt: now,
+      returnedAt: undefined,
     };
   for (const { step, results, first = {}, given = {}, finished } of Object.values(open)) {
     if (finished) continue;
@@ -74,6 +79,8 @@ export function recordWork(before: WorkByStep, guide: GuideState, now: number): 
     work[step] = {
       ...old,
       startedAt: isNew ? now : Math.min(old.startedAt, now),
+      // A return at this very instant is replaced below.
+      returnedAt: old.returnedAt?.filter((at) => at < now),
       passedAt: results.map(({ done }, i) => (done ? (old.passedAt[i] ?? now) : null)),
       answers: { ...Object.fromEntries(answers), ...(isExam && old.answers) },
       // A student who resets a step that the guide solved has still seen its solution.
@@ -81,13 +88,43 @@ export function recordWork(before: WorkByStep, guide: GuideState, now: number): 
       isAssisted,
     };
   }
-  return work;
+  const { step, finished } = guide.progress;
+  const opened = Object.fromEntries(Object.entries(work).filter(([index]) => index in open));
+  return finished || stepAt(opened, now) === step ? work : withReturn(work, step, now);
 }
+
+const withReturn = (steps: WorkByStep, step: number, at: number): WorkByStep => ({
+  ...steps,
+  [step]: { ...steps[step]!, returnedAt: [...(steps[step]!.returnedAt ?? []), at] },
+});
 
 const NO_WORK = { passedAt: [], answers: {}, hints: 0, isAssisted: false, seconds: 0 };
 
-/** The step that the student had most recently started at this time; -1 if none. */
+/** The step that the student had open at this time; -1 if none. */
 export function stepAt(steps: WorkByStep, at: number): number {
-  const started = Object.entries(steps).filter(([, { startedAt }]) => startedAt <= at);
-  return Number(started.sort(([, a], [, b]) => a.startedAt - b.startedAt).at(-1)?.[0] ?? -1);
+  const all = Object.entries(steps);
+  const entered = [
+    ...all.map(([step, { startedAt }]) => ({ step, time: startedAt })),
+    ...all.flatMap(([step, { returnedAt = [] }]) => returnedAt.map((time) => ({ step, time }))),
+  ].filter(({ time }) => time <= at);
+  return Number(entered.sort((a, b) => a.time - b.time).at(-1)?.step ?? -1);
+}
+
+/**
+ * Earlier releases recorded no returns. If an error or a goal shows that the student was back in a step, this assumes
+ * a return right after the last sign of work on another one. Returns the same object if there is nothing to add.
+ */
+export function withLikelyReturns(steps: WorkByStep): WorkByStep {
+  if (Object.values(steps).some(({ returnedAt }) => returnedAt)) return steps;
+  const signs = Object.entries(steps).flatMap(([step, { startedAt, passedAt, answers, error }]) =>
+    [startedAt, ...passedAt, ...Object.values(answers).map(({ at }) => at), error?.at].flatMap(
+      (at) => (typeof at === 'number' && at >= startedAt ? { step: Number(step), at } : []),
+    ),
+  );
+  signs.sort((a, b) => a.at - b.at);
+  return signs.reduce((known, { step, at }, i) => {
+    const last = signs[i - 1]?.at ?? at;
+    const isBack = last < at && ![at - 1, at].some((time) => stepAt(known, time) === step);
+    return isBack ? withReturn(known, step, last + 1) : known;
+  }, steps);
 }

@@ -6,6 +6,8 @@ import { RECORD, type BookRecord } from './records';
 
 export const BOOK_MAX_BYTES = 100_000_000;
 export const BOOK_TOO_LARGE = english`A gradebook file can be up to ${BOOK_MAX_BYTES / 1e6} MB.`;
+/** A reader of version 1 would ignore rulings and scaled corrections, and show other grades. */
+const VERSION = 2;
 const HEADER = z.object({ drydock: z.literal('gradebook'), version: z.number(), records: z.int() });
 
 export const isGradebook = (start: string): boolean =>
@@ -14,7 +16,7 @@ export const isGradebook = (start: string): boolean =>
 export const recordLine = (record: object): string => `${JSON.stringify(record)}\n`;
 
 export const writeGradebook = (records: readonly BookRecord[]): string =>
-  [{ drydock: 'gradebook', version: 1, records: records.length }, ...records]
+  [{ drydock: 'gradebook', version: VERSION, records: records.length }, ...records]
     .map(recordLine)
     .join('');
 
@@ -25,7 +27,7 @@ export function readGradebook(text: string): BookRecord[] {
   const [first, ...lines] = text.trimStart().split('\n');
   const header = attempt(() => HEADER.parse(JSON.parse(first!)));
   if (!header) throw damaged(1);
-  if (header.version > 1)
+  if (header.version > VERSION)
     throw new Error(english`This gradebook needs a newer release of Drydock.`);
   const records = lines.flatMap((line, i) => {
     if (line.trim() === '') return [];

@@ -1,10 +1,13 @@
 /** A gradebook in memory. Its owner saves the changes: the page in IndexedDB, and the command in a file. */
-import { rulesDigest, scoreOf, succeeding, writeAssignment, NEEDS_TEACHER_COPY } from '../class';
+import { isSameTerm, NEEDS_TEACHER_COPY, rulesDigest, scoreOf } from '../class';
+import { succeeding, writeAssignment } from '../class';
 import type { Assignment, Graded } from '../class';
 import type { BookRecord, RecordOf } from './records';
 
 type Kind = BookRecord['kind'];
 type Undated<R> = R extends unknown ? Omit<R, 'at'> : never;
+
+type Settings = Pick<RecordOf<'settings'>, 'term' | 'points' | 'accepts' | 'rulings'>;
 
 export const byName = new Intl.Collator(undefined, { numeric: true }).compare;
 
@@ -60,7 +63,7 @@ export class Gradebook {
   assignments(term?: string): Assignment[] {
     const week = ({ course }: Assignment) => course?.week ?? Number.MAX_SAFE_INTEGER;
     return this.all('assignment')
-      .filter(({ id }) => term === undefined || this.termOf(id) === term)
+      .filter(({ id }) => term === undefined || isSameTerm(this.termOf(id), term))
       .map(({ assignment }) => assignment)
       .sort((a, b) => week(a) - week(b) || byName(a.title, b.title));
   }
@@ -72,8 +75,32 @@ export class Gradebook {
       .at(-1)?.assignment;
   }
 
+  /** Of several spellings of one term, that of the earliest assignment applies. */
   termOf(id = ''): string {
-    return this.get('settings', id)?.term ?? '';
+    const { term } = this.settingsOf(id);
+    const [first] = this.all('assignment')
+      .filter((each) => isSameTerm(this.settingsOf(each.id).term, term))
+      .sort((a, b) => a.at - b.at);
+    return this.settingsOf(first?.id ?? id).term;
+  }
+
+  settingsOf(of: string): Undated<RecordOf<'settings'>> {
+    return this.get('settings', of) ?? { kind: 'settings', of, id: '', term: '', points: [] };
+  }
+
+  changeSettings(of: string, change: Partial<Settings>): void {
+    if (change.points) {
+      // Corrections of format 1 don't say what they were out of.
+      const outOf = this.pointsOf(this.assignment(of)!);
+      for (const old of this.all('correction', of))
+        if (!old.outOf) this.put({ ...old, outOf }, old.at + 1);
+    }
+    this.put({ ...this.settingsOf(of), ...change });
+  }
+
+  /** Whether submissions that were made for the assignment `id` count for the assignment `of`. */
+  accepts(of: string, id: string): boolean {
+    return of === id || (this.settingsOf(of).accepts?.includes(id) ?? false);
   }
 
   /** The points of each graded step. */
@@ -119,6 +146,7 @@ export class Gradebook {
       signatures,
       missingBuilds,
       isOutOfTime,
+      hasAnswers: true,
     });
   }
 
@@ -132,6 +160,12 @@ export class Gradebook {
       return result?.rules !== this.rulesOf(of) || (retries && scoreOf(result.cells) === undefined);
     };
     return new Set(checksums.filter(isPending));
+  }
+
+  /** The checksums of the submissions that an earlier release graded, without keeping their answers. */
+  withoutAnswers(of: string): Set<string> {
+    const old = this.all('result', of).filter(({ hasAnswers }) => !hasAnswers);
+    return new Set(old.map(({ id }) => id));
   }
 
   private table(kind: Kind, of: string): Map<string, BookRecord> {

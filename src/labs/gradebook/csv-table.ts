@@ -13,7 +13,8 @@ export interface Table {
   readonly header: readonly string[];
   /** The rows that aren't empty, each as wide as the header. `row` is the number that a spreadsheet shows. */
   readonly lines: readonly { readonly row: number; readonly cells: readonly string[] }[];
-  readonly isLegacyEncoding: boolean;
+  /** For a file that isn't Unicode: the encoding that was assumed, and some text that depends on it. */
+  readonly guess: { readonly encoding: string; readonly sample: string } | undefined;
 }
 
 function decode(bytes: Uint8Array) {
@@ -21,18 +22,32 @@ function decode(bytes: Uint8Array) {
   if ((first === 0x50 && second === 0x4b && bytes[2] === 3) || (first === 0xd0 && second === 0xcf))
     throw new Error(english`This file is a workbook. Save it as CSV, and add that file.`);
   const encoding = second === 0 ? 'utf-16le' : first === 0 ? 'utf-16be' : encodingOf(bytes);
+  const unicode = strictly(encoding, bytes);
+  if (unicode !== undefined) return { text: unicode, guess: undefined };
+  const chinese = strictly('gb18030', bytes);
+  // Without `stream`, some versions of Node decode Windows-1252 as Latin-1.
+  const [name, text] =
+    chinese !== undefined && looksChinese(chinese)
+      ? ['GBK', chinese]
+      : ['Windows-1252', new TextDecoder('windows-1252').decode(bytes, { stream: true })];
+  const sample =
+    text.split(/["\t\r\n;]|,(?! )/).findLast((field) => /\P{ASCII}/u.test(field)) ?? '';
+  return { text, guess: { encoding: name, sample: sample.slice(0, 40) } };
+}
+
+function strictly(encoding: string, bytes: Uint8Array): string | undefined {
   try {
-    return {
-      text: new TextDecoder(encoding, { fatal: true }).decode(bytes),
-      isLegacyEncoding: false,
-    };
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
-    // Without `stream`, some versions of Node decode this as Latin-1.
-    return {
-      text: new TextDecoder('windows-1252').decode(bytes, { stream: true }),
-      isLegacyEncoding: true,
-    };
+    return undefined;
   }
+}
+
+/** Accented Latin letters can be valid GBK too, but they give single characters in the middle of Latin words. */
+function looksChinese(text: string): boolean {
+  const words = text.match(/[a-z\P{ASCII}]+/giu) ?? [];
+  const foreign = words.filter((word) => /\P{ASCII}/u.test(word));
+  return 2 * foreign.filter((word) => /^\p{sc=Han}+$/u.test(word)).length > foreign.length;
 }
 
 /** Returns undefined if no row is a header. Throws an error for the teacher. */
@@ -41,7 +56,7 @@ export function readTable(
   isHeader: (cells: readonly string[]) => boolean,
 ): Table | undefined {
   if (bytes.length > SHEET_MAX_BYTES) throw new Error(TOO_LARGE);
-  const { text, isLegacyEncoding } = decode(bytes);
+  const { text, guess } = decode(bytes);
   const plain = text.replace(/\r\r?\n|\r/g, '\n');
   for (const delimiter of [',', ';', '\t', '|', ':']) {
     const parse = (preview: number) => Papa.parse(plain, { delimiter, newline: '\n', preview });
@@ -64,7 +79,7 @@ export function readTable(
         throw new Error(english`Row ${i + 1} of the sheet has more fields than the header.`);
       return { row: i + 1, cells: kept.map((column) => cells[column] ?? '') };
     });
-    return { header: kept.map((i) => header[i]!), lines, isLegacyEncoding };
+    return { header: kept.map((i) => header[i]!), lines, guess };
   }
   return undefined;
 }

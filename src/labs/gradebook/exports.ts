@@ -4,14 +4,25 @@
  */
 import { writeCsv } from '../../lib/base';
 import { columnsOf, partsOf, tableOf } from '../class';
+import { answersIn } from './answer-words';
 import { sumOf, type BookPage } from './rows';
+import { counts } from './rulings';
 import type { Student } from './students';
 
 /** New columns go last, because scripts may read the others by position. */
 export function assignmentCsv({ assignment, rows, possible }: BookPage): string {
   const added = [
-    ['Points', 'Points possible', 'LMS ID', 'Name in file', 'File', 'Handed in', 'Comment'],
-    ...rows.map(({ points = '', uploader, upload: { file, submission }, correction }) => [
+    [
+      'Points',
+      'Points possible',
+      'LMS ID',
+      'Name in file',
+      'File',
+      'Handed in',
+      'Comment',
+      'Answers',
+    ],
+    ...rows.map(({ points = '', uploader, upload: { file, submission }, correction, cells }) => [
       points,
       possible,
       uploader?.id ?? '',
@@ -19,6 +30,13 @@ export function assignmentCsv({ assignment, rows, possible }: BookPage): string 
       file,
       submission?.handedIn ?? '',
       correction?.comment ?? '',
+      cells
+        .flatMap((cell, i) =>
+          answersIn(assignment, i, cell).map(
+            ({ text, answer }) => `${i + 1}: ${text} (${counts(answer) ? 'right' : 'wrong'})`,
+          ),
+        )
+        .join(' | '),
     ]),
   ];
   const table = tableOf(columnsOf(partsOf(assignment, '')), rows);

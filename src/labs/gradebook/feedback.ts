@@ -10,6 +10,7 @@ import {
   type GradeWords,
 } from '../class';
 import { escapeHtml } from '../format/markdown-html';
+import { answersIn, verdictText } from './answer-words';
 import { sumOf, type BookPage, type BookRow } from './rows';
 import type { Student } from './students';
 import { flagText, pointsText } from './words';
@@ -70,7 +71,7 @@ export function feedbackPages(
 }
 
 function section(
-  { stepPoints, possible }: BookPage,
+  { assignment, stepPoints, possible }: BookPage,
   columns: readonly Column[],
   [row, other]: readonly BookRow[],
   words: GradeWords,
@@ -78,7 +79,10 @@ function section(
   if (!row) return tag('p', t`No submission is recorded.`);
   if (other) return tag('p', t`Several submissions have this name, so there is no grade yet.`);
   const { points, cells, earned, correction, result, flags } = row;
-  const steps = cells.map(({ state, error, cause, failing }, i) => {
+  const steps = cells.map((cell, i) => {
+    const { state, error, cause, failing } = cell;
+    // The key isn't shown, because an exam may be used again.
+    const answers = answersIn(assignment, i, cell, (text) => words.passage(columns[i]!, text));
     const goal = failing && words.failing(columns[i]!, failing, row);
     const details = [
       tag(
@@ -86,6 +90,9 @@ function section(
         typeof correction?.points[i] === 'number' && t`Your teacher set the points for this step.`,
       ),
       tag('p', goal && t`Not met: ${goal}`),
+      ...answers.map(({ ask, text, answer }) =>
+        tag('p', t`${ask} Your answer: ${text} (${verdictText(answer)})`),
+      ),
       tag('pre', error && `$ ${error.command}\n${error.message}`),
       tag('p', cause && t`Cause: ${savedText(cause)}`),
     ];

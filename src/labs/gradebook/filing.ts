@@ -11,41 +11,107 @@ interface Received {
   readonly cause?: string;
 }
 
+/** Valid work for one other assignment, term or copy than the one that it was handed in for. */
+export interface Misfiled {
+  /** The ID, title and term that the submissions name. */
+  readonly id: string;
+  readonly title: string;
+  readonly term: string | undefined;
+  /** The assignment that refused them. */
+  readonly refusedBy: Assignment;
+  /** The submissions. If a whole download was refused, also its other files, whose uploaders need rows too. */
+  readonly files: Uploads;
+  /** The same for their own assignment, where a participant number from this one would mean nothing. */
+  readonly moved: Uploads;
+}
+
+export type Uploads = Partial<Pick<Intake, 'refused' | 'receipts'>> & {
+  readonly accepted: readonly Accepted[];
+};
+
 /**
  * Files everything under one of these assignments, by default the first. An LMS's download belongs to one
  * assignment, so a student who uploads another week's file there doesn't change that week's grade.
  */
-export function fileUploads(book: Gradebook, intake: Intake, assignments: readonly Assignment[]) {
-  const received: Received[] = [...intake.accepted, ...intake.refused, ...intake.receipts];
+export function fileUploads(book: Gradebook, intake: Uploads, assignments: readonly Assignment[]) {
+  const { refused: unread = [], receipts = [] } = intake;
+  const received: Received[] = [...intake.accepted, ...unread, ...receipts];
   const accepted: Accepted[] = [];
   const refused: Refusal[] = [];
+  const foreign: (Accepted & { home: Assignment; stray: readonly Received[] | false })[] = [];
+  const filedUnder = new Set<string>();
   for (const files of groupBy(received, (each) => originOf(each.file)?.download ?? each).values()) {
-    const ids = files.flatMap(({ submission }) => submission?.assignment ?? []);
-    const counts = groupBy(ids, (id) => id);
-    const count = (id: string) => counts.get(id)?.length ?? 0;
-    const of = assignments.map(({ id }) => id).sort((a, b) => count(b) - count(a))[0]!;
+    const submissions = files.flatMap(({ submission }) => submission ?? []);
+    const count = ({ id }: Assignment) =>
+      submissions.filter(({ assignment }) => book.accepts(id, assignment)).length;
+    const namesakes = ({ title }: Assignment) =>
+      submissions.filter((each) => each.title === title).length;
+    const home = assignments.toSorted(
+      (a, b) => count(b) - count(a) || namesakes(b) - namesakes(a),
+    )[0]!;
+    const of = home.id;
     // A whole download for an unknown assignment is the teacher's slip, and must not add a class of empty rows.
-    const isStray = ids.length > 1 && count(of) === 0;
+    const isStray = submissions.length > 1 && count(home) === 0;
     for (const { file, submission: given, cause } of files) {
-      const refusal = given ? foreignCause(given, book.assignment(of)!) : cause;
+      const isForeign = given && !book.accepts(of, given.assignment);
+      const refusal = isForeign ? foreignCause(withTerm(book, given), home) : cause;
       const uploader = originOf(file)?.uploader;
+      if (isForeign) foreign.push({ file, submission: given, home, stray: isStray && files });
       if (refusal !== undefined) refused.push({ file, cause: refusal });
       else if (given) accepted.push({ file, submission: given });
-      const submission = given && refusal === undefined ? summaryOf(given) : undefined;
+      const submission = given && refusal === undefined ? summaryOf(given, of) : undefined;
+      if (submission) filedUnder.add(of);
       if (isStray || !(uploader ?? submission)) continue;
       // The same upload may come again in a download with another name.
-      const part = uploader ? (given?.checksum ?? file.split(/[\\/]/).at(-1)) : file;
+      const part = uploader ? (given?.checksum ?? baseName(file)) : file;
       const id = `${rowIdOf({ uploader, submission })} ${part}`;
       book.put({ kind: 'upload', of, id, file, uploader, submission, refusal });
     }
   }
-  return { accepted, refused };
+  const groups = groupBy(foreign, ({ home, submission }) => `${home.id} ${submission.assignment}`);
+  const misfiled = [...groups.values()].map((group): Misfiled => {
+    const { assignment: id, title, term } = withTerm(book, group[0]!.submission);
+    const others = new Set([...new Set(group.map(({ stray }) => stray || []))].flat());
+    const rest = {
+      refused: unread.filter((each) => others.has(each)),
+      receipts: receipts.filter((each) => others.has(each)),
+    };
+    const files = group.map(({ file, submission }) => ({ file, submission }));
+    const moved = group.map(({ file, submission, stray }) => ({
+      file: stray ? file : baseName(file).replace(/^.*_assignsubmission_file_/, ''),
+      submission,
+    }));
+    return {
+      id,
+      title,
+      term,
+      refusedBy: group[0]!.home,
+      files: { ...rest, accepted: files },
+      moved: { ...rest, accepted: moved },
+    };
+  });
+  return { accepted, refused, misfiled, filedUnder: [...filedUnder] };
 }
 
-const summaryOf = ({ name, handedIn, checksum }: Submission) => ({
+/** Makes the work on another copy of an assignment count for this one, from now on. */
+export function acceptCopy(book: Gradebook, of: string, id: string): void {
+  if (!book.accepts(of, id))
+    book.changeSettings(of, { accepts: [...(book.settingsOf(of).accepts ?? []), id] });
+}
+
+const baseName = (file: string) => file.split(/[\\/]/).at(-1)!;
+
+/** Files from earlier releases name no term, but the gradebook may know it. */
+const withTerm = (book: Gradebook, submission: Submission): Submission => ({
+  ...submission,
+  term: book.termOf(submission.assignment) || submission.term,
+});
+
+const summaryOf = ({ assignment, name, handedIn, checksum }: Submission, of: string) => ({
   name,
   handedIn: handedIn.slice(0, 30),
   checksum,
+  ...(assignment !== of && { isForeign: true }),
 });
 
 /** Replays submissions, and records each result as soon as it is known. */

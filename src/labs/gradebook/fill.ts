@@ -2,22 +2,23 @@
 import { inertText } from '../../lib/base';
 import { groupBy } from '../../model';
 import { plainName } from '../class';
+import { escapeHtml } from '../format/markdown-html';
+import type { Gradebook } from './book';
 import { writeTable } from './csv-table';
 import type { LmsSheet } from './lms-sheet';
-import { nameKey } from './names';
+import { caveatOf, claiming, matchesIn } from './matching';
 import { rounded, type BookPage, type BookRow } from './rows';
-import { withWork } from './students';
 import type { Finding } from './words';
 
 /** The column that gets each assignment's grades, by assignment ID. */
 export type Placement = ReadonlyMap<string, number | 'new'>;
 
-/** Places assignments by title, or by the participant numbers of a worksheet. An unclear one isn't placed. */
+/** Places assignments by title, or by the participants or groups of a worksheet. An unclear one isn't placed. */
 export function placementIn(sheet: LmsSheet, pages: readonly BookPage[]): Placement {
   const graded = pages.filter(({ rows }) => rows.length > 0);
   if (sheet.kind === 'worksheet') {
-    const ids = new Set(sheet.students.map((student) => student?.id));
-    const isListed = ({ uploader }: BookRow) => uploader?.lms === 'moodle' && ids.has(uploader.id);
+    const claimOf = claiming(sheet);
+    const isListed = (row: BookRow) => ['id', 'group'].includes(claimOf(row).by);
     const [page, other] =
       graded.length === 1 ? graded : graded.filter(({ rows }) => rows.some(isListed));
     return new Map(page && !other ? [[page.assignment.id, sheet.targets[0]!.column]] : []);
@@ -29,6 +30,17 @@ export function placementIn(sheet: LmsSheet, pages: readonly BookPage[]): Placem
       placement.set(same[0]!.assignment.id, targets[0]?.column ?? 'new');
   }
   return placement;
+}
+
+/** The assignments with submissions that a term's table, feedback and sheets leave out, for each other term. */
+export function omittedFrom(book: Gradebook, term: string) {
+  const shown = book.assignments(term);
+  const others = book
+    .assignments()
+    .filter((each) => !shown.includes(each) && book.all('upload', each.id).length > 0);
+  return [...groupBy(others, ({ id }) => book.termOf(id))].map(
+    ([other, assignments]) => ({ kind: 'omitted', term: other, assignments }) as const,
+  );
 }
 
 export interface Filled {
@@ -47,11 +59,16 @@ export function fillSheet(
   const lines = sheet.lines.map(({ cells }) =>
     cells.map((cell, i) => (nameColumns.includes(i) ? inertText(cell) : cell)),
   );
-  const findings: Finding[] = sheet.isLegacyEncoding ? [{ kind: 'legacy-encoding' }] : [];
+  const findings: Finding[] = sheet.guess ? [{ kind: 'legacy-encoding', ...sheet.guess }] : [];
   let count = 0;
   for (const page of pages) {
     const place = placement.get(page.assignment.id);
-    if (place === undefined) continue;
+    if (place === undefined) {
+      // A worksheet is for one assignment.
+      if (page.rows.length > 0 && (kind !== 'worksheet' || placement.size === 0))
+        findings.push({ kind: 'unplaced', title: page.assignment.title });
+      continue;
+    }
     if (place === 'new') {
       header.push(newHeading(header, page.assignment.title));
       // In a new grade item, Moodle takes only a dash for "no grade".
@@ -89,10 +106,26 @@ function fillColumn(
   const columnMax = lines[maxLine]?.[column]?.trim() ?? '';
   const isScaled = maxColumn !== undefined || (columnMax !== '' && numberIn(columnMax) !== 0);
   if (!isScaled) findings.push({ kind: 'unscaled', title, possible });
+  const { commentColumn } = sheet.targets.find((target) => target.column === column) ?? {};
+  const matches = matchesIn(sheet, page, findings);
+  if (
+    commentColumn === undefined &&
+    [...matches.values()].some(({ row }) => row.correction?.comment)
+  )
+    findings.push({ kind: 'no-comment-column', title });
+  if ([...matches.values()].some(({ by }) => by === 'group'))
+    findings.push({ kind: 'by-group', title });
   let count = 0;
-  for (const [i, { points, flags, uploader }] of matches(sheet, page, findings)) {
+  for (const [i, match] of matches) {
+    const { points, flags, correction } = match.row;
     const line = lines[i]!;
     const about = { title, name: sheet.students[i]!.name };
+    if (commentColumn !== undefined && correction?.comment) {
+      const comment = feedbackCell(correction.comment);
+      if (!['', comment].includes(line[commentColumn]!.trim()))
+        findings.push({ kind: 'replaced-comment', ...about });
+      line[commentColumn] = comment;
+    }
     const text = maxColumn === undefined ? columnMax : line[maxColumn]!;
     const max = isScaled ? numberIn(text) : possible;
     const old = line[column]!.trim();
@@ -108,40 +141,17 @@ function fillColumn(
         findings.push({ kind: 'replaced', ...about, old, grade });
       if (flags.some(({ kind }) => kind === 'same-file' || kind === 'same-run'))
         findings.push({ kind: 'shared', ...about });
-      if (!uploader) findings.push({ kind: 'typed-name', ...about });
+      const caveat = caveatOf(match, about.name);
+      if (caveat) findings.push({ kind: caveat, ...about });
     }
   }
   return count;
 }
 
-/** Pairs lines with rows: by ID if both have one from the same LMS, and otherwise by the exact name. */
-function matches(
-  sheet: LmsSheet,
-  { assignment: { title }, rows }: BookPage,
-  findings: Finding[],
-): Map<number, BookRow> {
-  const listed = sheet.students.flatMap((student, line) => (student ? { ...student, line } : []));
-  const [byId, byName] = [
-    groupBy(listed, ({ id }) => id),
-    groupBy(listed, ({ name }) => nameKey(name)),
-  ];
-  const lms = { worksheet: 'moodle', canvas: 'canvas', moodle: undefined }[sheet.kind];
-  const claims = rows.flatMap((row) => {
-    const { uploader, name } = row;
-    const found =
-      uploader && uploader.lms === lms ? byId.get(uploader.id) : byName.get(nameKey(name));
-    if (found?.length === 1) return { row, line: found[0]!.line };
-    findings.push({ kind: found ? 'ambiguous' : 'not-in-sheet', title, name });
-    return [];
-  });
-  const claimed = groupBy(claims, ({ line }) => line);
-  const pairs = new Map<number, BookRow>();
-  for (const { line, name } of listed) {
-    const [row, other] = withWork(claimed.get(line)?.map((claim) => claim.row) ?? []);
-    if (row && !other) pairs.set(line, row);
-    else findings.push({ kind: row ? 'ambiguous' : 'no-submission', title, name });
-  }
-  return pairs;
+/** Moodle reads feedback as HTML. Inside a tag, a spreadsheet can't take a comment for a formula either. */
+function feedbackCell(comment: string): string {
+  const isPlain = inertText(comment) === comment && !/[<>&]/.test(comment);
+  return isPlain ? comment : inertText(`<p>${escapeHtml(comment)}</p>`);
 }
 
 /** Reads "7.5", "7,50" and "1,000.00". "1,000" could be one or a thousand, so it isn't read. */

@@ -8,61 +8,20 @@ import {
   moodleZip,
   zipOf,
 } from '../../testing/class/lms-files';
-import { assignmentOf } from '../../testing/class/scripted-student';
+import {
+  bookOf,
+  filled,
+  pagesOf,
+  ROSTER,
+  rowsOf,
+  studentsOf,
+  tableOf,
+} from '../../testing/class/invented-book';
+import { WEEK1, WEEK2, work } from '../../testing/class/invented-book';
 import { SMALL_LAB } from '../../testing/class/small-lab';
-import { corrected, forNewTerm, Intake, NO_CELL, originOf, writeSubmission } from '../class';
+import { corrected, forNewTerm, NO_CELL, originOf } from '../class';
 import * as gradebook from '.';
 import { Gradebook } from '.';
-
-const WEEK1 = { ...assignmentOf([[['lab.md', SMALL_LAB]]]), title: 'Week 1' };
-const WEEK2 = { ...WEEK1, id: 'homework2', title: 'Week 2' };
-const ROSTER = ['Ana Núñez', 'Bo Li', 'Cy Fox', 'Di Ray'];
-
-/** A submission whose hand-in time, in milliseconds, says how many steps `bookOf` passes. */
-const work = (name: string, passed: number, assignment = WEEK1) =>
-  writeSubmission(assignment, name, [], new Date(passed));
-
-/** Files the uploads, and invents their results. grade.test.ts has real replays. */
-async function bookOf(files: Record<string, string | Uint8Array>, book = new Gradebook()) {
-  const intake = new Intake();
-  for (const [name, content] of Object.entries(files))
-    await intake.add({ name, size: content.length, read: async () => Buffer.from(content) });
-  const assignments = [WEEK1, WEEK2].map((each) => book.addAssignment(each));
-  const { accepted, refused } = gradebook.fileUploads(book, intake, assignments);
-  for (const {
-    submission: { assignment, checksum: id, handedIn },
-  } of accepted) {
-    const cells = [0, 1, 2].map((i) =>
-      i < Date.parse(handedIn) ? ({ ...NO_CELL, state: 'passed' } as const) : NO_CELL,
-    );
-    book.addResult(assignment, book.rulesOf(assignment), {
-      id,
-      cells,
-      notes: [],
-      signatures: [],
-      missingBuilds: [],
-      isOutOfTime: false,
-    });
-  }
-  return Object.assign(book, { refused });
-}
-
-const pagesOf = (book: Gradebook) => gradebook.pagesOf(book, '');
-const rowsOf = (book: Gradebook, page = 0) =>
-  pagesOf(book)[page]!.rows.map(({ name, points, notes }) => [name, points, ...notes]);
-const studentsOf = (book: Gradebook) => gradebook.studentsOf(book, pagesOf(book));
-const tableOf = (book: Gradebook) =>
-  studentsOf(book).map(({ name, points }) => [name, ...points].join('|'));
-
-function filled(book: Gradebook, content: string | Uint8Array) {
-  const [sheet, pages] = [gradebook.readLmsSheet(Buffer.from(content)), pagesOf(book)];
-  const { text, findings } = gradebook.fillSheet(sheet, pages, gradebook.placementIn(sheet, pages));
-  const lines = text.slice(1, -2).split('\r\n');
-  return {
-    lines,
-    found: findings.map((each) => ('name' in each ? `${each.kind} ${each.name}` : each.kind)),
-  };
-}
 
 it.each([
   ['a.zip/Zoë Müller_4711_assignsubmission_file/x.json', 'moodle 4711'],
@@ -70,6 +29,8 @@ it.each([
   ['Al_1_assignsubmission_file_/x.zip/Bo_2_assignsubmission_file/x.json', 'moodle 1'],
   ['cs_101_2027_hw.zip/müllerzoë_LATE_17_900_x.zip/libo_18_901_x.json', 'canvas 17'],
   ['gradebook_1_2_x.zip/Week_1_zm42_attempt_2027-01-05-10-00-00_x.json', 'blackboard zm42'],
+  ['a.zip/LATE_anon_x7Qk2_900_x.json', 'canvas anon_x7Qk2'],
+  ['a.zip/Default group_assignsubmission_file/x.json', 'moodle '],
   ['cs_101_2027_hw.zip/Week-1_Ann.json', undefined],
   ['ann_2027_01_05.json', undefined],
 ])('finds the uploader of %s', (path, expected) => {
@@ -272,6 +233,14 @@ describe('a gradebook file', () => {
     expect(() => gradebook.readGradebook(text.slice(0, -9))).toThrow('end of this gradebook');
   });
 
+  it('of format 2 keeps its rulings and scaled corrections', () => {
+    const text = readFileSync('e2e/golden/samples/gradebook-2.jsonl', 'utf8');
+    expect(tableOf(new Gradebook(gradebook.readGradebook(text)))).toEqual([
+      'Student One|12',
+      'Student Two|6.5',
+    ]);
+  });
+
   it('of format 1 opens whole', () => {
     const text = readFileSync('e2e/golden/samples/gradebook.jsonl', 'utf8');
     expect(tableOf(new Gradebook(gradebook.readGradebook(text)))).toEqual([
@@ -301,12 +270,73 @@ it.each([
   expect(() => corrected(WEEK1, 0, SMALL_LAB.replace(from, to))).toThrow(message);
 });
 
-it('another term’s submission is refused', async () => {
-  const book = await bookOf({ a: work('Ana', 3, forNewTerm(WEEK1, 'Fall')) });
-  expect([rowsOf(book), book.refused[0]!.cause]).toEqual([
-    [],
-    expect.stringContaining('another term'),
-  ]);
+describe('terms', () => {
+  const FALL = forNewTerm(WEEK1, 'Fall');
+
+  it('another term’s download is refused by name, until the teacher accepts it', async () => {
+    const uploads = {
+      'Ana Núñez': work('Ana Núñez', 3, FALL),
+      'Bo Li': work('Bo Li', 1, FALL),
+      'Cy Fox': '',
+    };
+    const files = { 'a.zip': moodleZip(ROSTER, 1, uploads) };
+    const book = await bookOf(files);
+    expect([rowsOf(book), book.refused[0]!.cause]).toEqual([[], 'for another term: “Fall”']);
+    expect(book.misfiled).toMatchObject([
+      {
+        id: FALL.id,
+        term: 'Fall',
+        refusedBy: { id: WEEK1.id },
+        files: { accepted: [{}, {}], refused: [{}] },
+      },
+    ]);
+    gradebook.acceptCopy(book, WEEK1.id, FALL.id);
+    await bookOf(files, book);
+    expect(tableOf(book)).toEqual(['Ana Núñez|3|', 'Bo Li|1|', 'Cy Fox||']);
+    expect(rowsOf(book)[0]![2]).toContain('accepted this work from another term');
+  });
+
+  it('work in another week’s download can move to its own week, without its number', async () => {
+    const uploads = { 'Ana Núñez': work('Ana Núñez', 3), 'Bo Li': work('Bo Li', 1, WEEK2) };
+    const book = await bookOf({ 'a.zip': moodleZip(ROSTER, 1, uploads) });
+    gradebook.fileUploads(book, book.misfiled[0]!.moved, [WEEK2]);
+    expect(pagesOf(book)[1]!.rows).toMatchObject([{ name: 'Bo Li', uploader: undefined }]);
+  });
+
+  it('ignore case, and an assignment outside the term is named', async () => {
+    const book = await bookOf({ a: work('Ana', 1), b: work('Ana', 1, WEEK2) });
+    book.changeSettings(WEEK2.id, { term: 'Spring 2027' });
+    expect(gradebook.omittedFrom(book, 'Spring 2027').map(gradebook.findingText)).toEqual([
+      'Left out, because no term is set: Week 1.',
+    ]);
+    book.changeSettings(WEEK1.id, { term: 'spring  2027' });
+    expect(book.assignments('SPRING 2027')).toHaveLength(2);
+    expect(book.termOf(WEEK1.id)).toBe(book.termOf(WEEK2.id));
+    expect(gradebook.omittedFrom(book, 'Spring 2027')).toEqual([]);
+    expect(() => forNewTerm(FALL, 'fall')).toThrow('already belongs');
+  });
+});
+
+describe('points', () => {
+  it.each([
+    ['a step', { points: [0.5] }, 5],
+    ['the total', { points: [], total: 1.5 }, 6],
+  ])('of %s keep their share when a step’s worth changes', async (_, own, expected) => {
+    const book = await bookOf({ a: work('Ana', 0) });
+    const { id } = pagesOf(book)[0]!.rows[0]!;
+    book.put({ kind: 'correction', of: WEEK1.id, id, comment: '', ...own });
+    const backup = book.records;
+    for (const first of [0, 0.01, 10]) book.changeSettings(WEEK1.id, { points: [first, 1, 1] });
+    book.merge(backup);
+    expect(pagesOf(book)[0]!.rows[0]!.points).toBe(expected);
+  });
+
+  it('are read with a comma or a period, and never as another number', () => {
+    const read = (text: string) => gradebook.readPoints(text, 1000);
+    expect(['0,5', '0.5', ',5', ' ０，５ '].map(read)).toEqual([0.5, 0.5, 0.5, 0.5]);
+    for (const text of ['1,000', '1 0', '-1', '1e2', '0x1', '1,2,3', '1001', '½', ''])
+      expect(read(text), text).toBeUndefined();
+  });
 });
 
 it('counts who was stuck, for how long, and why', () => {

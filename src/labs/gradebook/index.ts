@@ -1,4 +1,5 @@
 /** Entry point for the gradebook, which the teacher's page and the `drydock` command share. See docs/gradebook.md. */
+export * from './answer-words';
 export * from './book';
 export * from './book-file';
 export * from './exports';
@@ -7,7 +8,9 @@ export * from './fill';
 export * from './filing';
 export * from './lms-sheet';
 export * from './records';
+export * from './points';
 export * from './rows';
+export * from './rulings';
 export * from './students';
 export * from './stuck';
 export * from './words';

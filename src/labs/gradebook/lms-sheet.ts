@@ -6,6 +6,7 @@
 import { english } from '../../i18n';
 import { plainName } from '../class';
 import { readTable, type Table } from './csv-table';
+import { MOODLE, MOODLE_ACTIVITY, MOODLE_FEEDBACK, MOODLE_POINTS } from './moodle-headings';
 
 export { SHEET_MAX_BYTES } from './csv-table';
 
@@ -13,6 +14,7 @@ export interface SheetStudent {
   readonly name: string;
   /** The ID that the paths of uploads have too. Moodle's gradebook export has none. */
   readonly id: string | undefined;
+  readonly group?: string | undefined;
 }
 
 export interface LmsSheet extends Table {
@@ -22,7 +24,13 @@ export interface LmsSheet extends Table {
   readonly students: readonly (SheetStudent | undefined)[];
   readonly nameColumns: readonly number[];
   /** The columns that can take grades, with the titles of their assignments. */
-  readonly targets: readonly { readonly column: number; readonly title: string }[];
+  readonly targets: readonly {
+    readonly column: number;
+    readonly title: string;
+    readonly commentColumn?: number | undefined;
+  }[];
+  /** Whether a worksheet's assignment is handed in by groups. */
+  readonly hasGroups?: boolean;
   /** A worksheet's column of maximum grades. */
   readonly maxColumn?: number;
   /** Canvas's lines that describe the columns, and the one among them that has the maximum grades. */
@@ -30,18 +38,6 @@ export interface LmsSheet extends Table {
   readonly maxLine?: number;
 }
 
-/** Moodle writes headings in the teacher's language. These are English, German, French and Spanish. */
-const MOODLE = {
-  participant: /^(identifier|id|identifiant|identificador)$/,
-  fullName: /^(full name|vollständiger name|nom complet|nombre completo)$/,
-  grade: /^(grade|bewertung|note|calificación)$/,
-  maximum: /^(maximum grade|bestwertung|note maximale|calificación máxima)$/,
-  modified: /\((grade|bewertung|note|calificación)\)$/,
-  firstName: /^(first name|vorname|prénom|nombre)$/,
-  lastName: /^(last name|surname|nachname|nom|nom de famille|apellidos?|apellido\(s\))$/,
-  user: /^(email address|id number|username|e-mail-adresse|id-nummer|adresse de courriel|dirección de correo)$/,
-};
-const MOODLE_ITEM = /^(.+?) \((?:real|punkte|brut)\)$/i;
 const CANVAS_START =
   /^(Student|LastName,FirstName),ID,(SIS Login ID,|SIS User ID,SIS Login ID,(Integration ID,)?(Root Account,)?)?Section(,|$)/;
 
@@ -68,7 +64,7 @@ export function readLmsSheet(bytes: Uint8Array): LmsSheet {
   const table = readTable(bytes, (cells) => readerOf(cells) !== undefined);
   if (!table)
     throw new Error(
-      english`No row has the headings of a grade sheet: “Student” and “ID” (Canvas), “Identifier” and “Grade” (Moodle’s worksheet), or “First name”, “Last name” and “Email address” (Moodle’s export).`,
+      english`No row has the headings of a grade sheet: “Student” and “ID” (Canvas), “Identifier” and “Grade” (Moodle’s worksheet), or “First name”, “Last name” and “Email address” (Moodle’s export). Moodle’s may also be in Spanish, Portuguese, Simplified Chinese, German or French. Don’t rename them: switch Moodle to one of these languages, and download the sheet again.`,
     );
   const sheet = readerOf(table.header)!(table);
   if (!sheet.students.some(Boolean))
@@ -95,12 +91,16 @@ function readWorksheet(table: Table): LmsSheet {
     );
   // With anonymous submissions, the worksheet has no names.
   const nameColumns = [only(header, MOODLE.fullName) ?? participant];
+  const groupColumn = only(header, MOODLE.group);
   const students = lines.map(({ cells }) => {
+    const group = groupColumn === undefined ? undefined : cells[groupColumn];
     const [, id] = /^[\p{L}/*:·]+\s*(\d+)$/u.exec(cells[participant]!.trim()) ?? [];
-    return id === undefined ? undefined : { id, name: nameIn(cells, nameColumns) || id };
+    return id === undefined ? undefined : { id, group, name: nameIn(cells, nameColumns) || id };
   });
-  const targets = [{ column: only(header, MOODLE.grade)!, title: '' }];
-  return { ...table, kind: 'worksheet', students, nameColumns, targets, maxColumn };
+  const commentColumn = only(header, MOODLE.comments);
+  const targets = [{ column: only(header, MOODLE.grade)!, title: '', commentColumn }];
+  const hasGroups = groupColumn !== undefined;
+  return { ...table, kind: 'worksheet', students, nameColumns, targets, maxColumn, hasGroups };
 }
 
 function readMoodleExport(table: Table): LmsSheet {
@@ -114,13 +114,11 @@ function readMoodleExport(table: Table): LmsSheet {
     return isUser ? { id: undefined, name: nameIn(cells, nameColumns) } : undefined;
   });
   const targets = header.flatMap((heading, column) => {
-    const [, title] = MOODLE_ITEM.exec(heading) ?? [];
-    return title
-      ? {
-          column,
-          title: title.replace(/^(Assignment|SCORM package|Aufgabe|Devoir|Tarea)\s?:\s*/, ''),
-        }
-      : [];
+    const [, item] = MOODLE_POINTS.exec(heading) ?? [];
+    if (item === undefined) return [];
+    const comments = header.findIndex((other) => MOODLE_FEEDBACK.exec(other)?.[1] === item);
+    const commentColumn = comments < 0 ? undefined : comments;
+    return { column, title: item.replace(MOODLE_ACTIVITY, ''), commentColumn };
   });
   return { ...table, kind: 'moodle', students, nameColumns, targets };
 }

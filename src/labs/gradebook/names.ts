@@ -16,11 +16,20 @@ export function nameKey(name: string): string {
   return keys.get(name)!;
 }
 
-/** Whether a name that a student typed is the one in the LMS's path. */
-export function isNameOf(typed: string, { lms, name }: Uploader): boolean {
-  if (lms !== 'canvas') return nameKey(typed) === nameKey(name);
-  const words = wordsOf(typed);
-  return words.some(
-    (_, i) => [...words.slice(i), ...words.slice(0, i)].join('') === plainName(name),
-  );
+const SPACE_IN_CJK = /(?<=[\p{sc=Han}\p{sc=Hangul}]) (?=[\p{sc=Han}\p{sc=Hangul}])/gu;
+
+/** A name with the given names first, and with the family names first. Chinese and Korean write no space between them. */
+export function ordersOf(name: string): string[] {
+  const words = nameKey(name).split(' ');
+  const orders = words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(' '));
+  return [...new Set(orders.map((order) => order.replace(SPACE_IN_CJK, '')))];
+}
+
+export const isSameName = (a: string, b: string): boolean =>
+  nameKey(a) === nameKey(b) || ordersOf(a).some((order) => ordersOf(b).includes(order));
+
+/** Whether a name is the one in the LMS's path. */
+export function isNameOf(given: string, { lms, name }: Uploader): boolean {
+  if (lms !== 'canvas') return isSameName(given, name);
+  return ordersOf(given).some((order) => order.replaceAll(' ', '') === plainName(name));
 }

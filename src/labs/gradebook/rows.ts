@@ -1,9 +1,18 @@
 /** The rows of one assignment: one for each uploader, and one for each submission that didn't come through an LMS. */
 import { groupBy } from '../../model';
-import { UNGRADED, type Assignment, type Row, type Uploader } from '../class';
+import {
+  isAnonymous,
+  UNGRADED,
+  type Assignment,
+  type Cell,
+  type Row,
+  type Uploader,
+} from '../class';
+import { answersIn } from './answer-words';
 import { byName, type Gradebook } from './book';
 import { isNameOf, nameKey } from './names';
 import type { RecordOf } from './records';
+import { counts, ruled } from './rulings';
 import { flagText, type Flag } from './words';
 
 type Upload = RecordOf<'upload'>;
@@ -22,6 +31,7 @@ interface Entry {
 
 export interface BookRow extends Row, Entry {
   readonly flags: readonly Flag[];
+  /** Scaled to the steps' current points. */
   readonly correction: RecordOf<'correction'> | undefined;
   /** The points for each step; undefined for one that is neither graded nor corrected. */
   readonly earned: readonly (number | undefined)[];
@@ -54,15 +64,19 @@ export function pagesOf(book: Gradebook, term: string): BookPage[] {
     const stepPoints = book.pointsOf(assignment);
     const entries = entriesOf(book, assignment.id, shared);
     const compare = comparing(entries);
+    const rulings = groupBy(book.settingsOf(assignment.id).rulings ?? [], ({ step }) => step);
     const rows = entries.map((entry): BookRow => {
       const { id, upload, result } = entry;
       // A loose file keeps its correction when the same submission arrives through the LMS.
       const earlier = entry.uploads.some(({ uploader }) => !uploader)
         ? upload.submission?.checksum
         : id;
-      const correction =
+      const saved =
         book.get('correction', assignment.id, id) ?? book.get('correction', assignment.id, earlier);
-      const cells = stepPoints.map((_, i) => result?.cells[i] ?? UNGRADED);
+      const correction = saved && scaled(saved, stepPoints);
+      const cells = stepPoints.map((_, i) =>
+        ruled(result?.cells[i] ?? UNGRADED, rulings.get(i) ?? []),
+      );
       const earned = cells.map(({ state }, i) => {
         const own = correction?.points[i];
         if (typeof own === 'number') return Math.min(own, stepPoints[i]!);
@@ -73,6 +87,7 @@ export function pagesOf(book: Gradebook, term: string): BookPage[] {
       const total = correction?.total;
       if (total !== undefined || correction?.points.some((each) => each !== null))
         flags.push({ kind: 'corrected' });
+      if (rulings.size > 0) flags.push(...rulingFlags(assignment, cells));
       const notes = [...(result?.notes ?? []), ...flags.map(flagText)];
       const sum = earned.includes(undefined) ? undefined : sumOf(earned);
       const points = total === undefined ? sum : Math.min(total, sumOf(stepPoints));
@@ -83,6 +98,31 @@ export function pagesOf(book: Gradebook, term: string): BookPage[] {
   });
 }
 
+/** Half credit stays half credit when the points change. */
+function scaled(correction: RecordOf<'correction'>, stepPoints: readonly number[]) {
+  const { points, total, outOf = stepPoints } = correction;
+  const scale = (own: number, from = 0, to = 0) => (from === 0 ? own : rounded((own / from) * to));
+  return {
+    ...correction,
+    points: points.map((own, i) => (own === null ? own : scale(own, outOf[i], stepPoints[i]))),
+    total: total === undefined ? total : scale(total, sumOf(outOf), sumOf(stepPoints)),
+  };
+}
+
+const rulingFlags = (assignment: Assignment, cells: readonly Cell[]): Flag[] =>
+  cells.flatMap((cell, i) =>
+    (cell.quiz?.answers.some(({ isOverruled }) => isOverruled)
+      ? answersIn(assignment, i, cell)
+      : []
+    )
+      .filter(({ answer }) => answer.isOverruled)
+      .map(({ answer, text }): Flag => ({
+        kind: counts(answer) ? 'accepted' : 'withdrawn',
+        step: i + 1,
+        answer: text,
+      })),
+  );
+
 /** The names that several Moodle participants have. Nothing in the files tells them apart across assignments. */
 function sharedNames(uploads: readonly Upload[]): string[] {
   const uploaders = uploads.flatMap(({ uploader }) => (uploader?.lms === 'moodle' ? uploader : []));
@@ -92,7 +132,16 @@ function sharedNames(uploads: readonly Upload[]): string[] {
 }
 
 const isOwn = ({ uploader, submission }: Upload) =>
-  !!uploader && !!submission && isNameOf(submission.name, uploader);
+  !!uploader && !!submission && (isAnonymous(uploader) || isNameOf(submission.name, uploader));
+
+/** The LMS's name for a student, unless it is hidden or is only Canvas's spelling of the typed one. */
+function nameIn(upload: Upload): string {
+  const { uploader, submission } = upload;
+  if (!uploader) return submission?.name ?? '';
+  if (!isAnonymous(uploader))
+    return uploader.lms === 'canvas' && isOwn(upload) ? submission!.name : uploader.name;
+  return submission?.name ?? [...new Set([uploader.name, uploader.id])].join(' ');
+}
 
 function entriesOf(book: Gradebook, of: string, shared: ReadonlySet<string>): Entry[] {
   const all = book.all('upload', of);
@@ -105,11 +154,11 @@ function entriesOf(book: Gradebook, of: string, shared: ReadonlySet<string>): En
     uploads.sort((a, b) => byName(handedIn(b), handedIn(a)) || +!a.uploader - +!b.uploader);
     const upload = uploads[0]!;
     const { uploader, submission } = upload;
-    const isTyped = !uploader || (uploader.lms === 'canvas' && isOwn(upload));
-    const known = isTyped ? (submission?.name ?? '') : uploader.name;
+    const isHidden = !!uploader && isAnonymous(uploader);
+    const known = nameIn(upload);
     const key = nameKey(known);
-    const named = shared.has(key) ? `row:${of}:${id}` : `name:${key}`;
-    const person = uploader && uploader.lms !== 'moodle' ? id : named;
+    const named = isHidden || shared.has(key) ? `row:${of}:${id}` : `name:${key}`;
+    const person = uploader && uploader.lms !== 'moodle' && !isHidden ? id : named;
     const name = book.get('name', '', person)?.name || known;
     return {
       id,
@@ -180,6 +229,7 @@ function ownFlags({ name, uploader, uploads, upload, result }: Entry, rules: str
   );
   if (!submission) return flags.length > 0 ? flags : [{ kind: 'no-submission' }];
   if (result && result.rules !== rules) flags.push({ kind: 'outdated' });
+  if (submission.isForeign) flags.push({ kind: 'foreign' });
   if (!uploader)
     return uploads.length > 1
       ? [...flags, { kind: 'repeated', files: uploads.map(({ file }) => file) }]
@@ -189,6 +239,7 @@ function ownFlags({ name, uploader, uploads, upload, result }: Entry, rules: str
   if (!isKnownName) flags.push({ kind: 'other-name', name: submission.name });
   const count = uploads.filter((each) => each.submission && each.uploader).length;
   if (count > 1) flags.push({ kind: 'several', count });
+  if (isAnonymous(uploader)) flags.push({ kind: 'anonymous' });
   if (uploader.isLate) flags.push({ kind: 'late' });
   return flags;
 }

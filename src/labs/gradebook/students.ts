@@ -1,5 +1,6 @@
 /** The students of a term, each with their rows in all assignments. */
 import { groupBy } from '../../model';
+import { isAnonymous } from '../class';
 import { byName, type Gradebook } from './book';
 import { nameKey } from './names';
 import { sumOf, type BookPage, type BookRow } from './rows';
@@ -25,7 +26,9 @@ export function studentsOf(book: Gradebook, pages: readonly BookPage[]): Student
     ({ key }) => key,
   );
   const groups = groupBy(all, ({ row, key }) => {
-    const isShared = row.person.startsWith('row:') && !book.get('name', '', row.person)?.name;
+    const isNamed =
+      (row.uploader && isAnonymous(row.uploader)) || book.get('name', '', row.person)?.name;
+    const isShared = row.person.startsWith('row:') && !isNamed;
     if (hasUserId(row) || isShared) return row.person;
     const [user, other] = new Set(users.get(key)?.map((each) => each.row.person));
     return user !== undefined && other === undefined ? user : `name:${key}`;

@@ -2,6 +2,7 @@
 import { english, form, formatNumber, plural, t } from '../../i18n';
 import { word, type Wording } from '../../lib/base';
 import { savedText } from '../../model/why/saved';
+import type { Assignment } from '../class';
 import type { Obstacle, StuckStep } from './stuck';
 
 export type Flag =
@@ -15,7 +16,10 @@ export type Flag =
   | { readonly kind: 'repeated'; readonly files: readonly string[] }
   | { readonly kind: 'other-name'; readonly name: string }
   | { readonly kind: 'several'; readonly count: number }
-  | { readonly kind: 'no-submission' | 'outdated' | 'late' | 'corrected' };
+  | { readonly kind: 'accepted' | 'withdrawn'; readonly step: number; readonly answer: string }
+  | {
+      readonly kind: 'no-submission' | 'outdated' | 'late' | 'corrected' | 'foreign' | 'anonymous';
+    };
 
 /** These are also exported as CSV. */
 const FLAGS: Wording<Flag> = {
@@ -36,13 +40,21 @@ const FLAGS: Wording<Flag> = {
   'no-submission': () => english`No file was uploaded.`,
   outdated: () => english`This grade is from before the lab was corrected.`,
   corrected: () => english`The teacher corrected the points.`,
+  accepted: ({ step, answer }) => english`The teacher accepted “${answer}” in graded step ${step}.`,
+  withdrawn: ({ step, answer }) =>
+    english`The teacher withdrew “${answer}” as a right answer in graded step ${step}.`,
+  foreign: () =>
+    english`The teacher accepted this work from another term or copy of the assignment.`,
+  anonymous: () => english`The upload is anonymous, so the name comes from the file.`,
   late: () => english`Canvas marked this upload as late.`,
 };
 export const flagText = (flag: Flag): string => word(FLAGS, flag);
 
 /** Something to know before importing a filled-in sheet. `title` is an assignment's. */
 export type Finding =
-  | { readonly kind: 'legacy-encoding' }
+  | { readonly kind: 'legacy-encoding'; readonly encoding: string; readonly sample: string }
+  | { readonly kind: 'omitted'; readonly term: string; readonly assignments: readonly Assignment[] }
+  | { readonly kind: 'unplaced' | 'no-comment-column' | 'by-group'; readonly title: string }
   | { readonly kind: 'left-out'; readonly row: number; readonly text: string }
   | { readonly kind: 'unscaled'; readonly title: string; readonly possible: number }
   | ({ readonly title: string; readonly name: string } & (
@@ -54,15 +66,38 @@ export type Finding =
             | 'no-submission'
             | 'excused'
             | 'shared'
-            | 'typed-name';
+            | 'typed-name'
+            | 'anonymous-name'
+            | 'other-upload-name'
+            | 'replaced-comment';
         }
+      | { readonly kind: 'other-student'; readonly listed: string }
       | { readonly kind: 'bad-maximum'; readonly text: string }
       | { readonly kind: 'replaced'; readonly old: string; readonly grade: number }
     ));
 
 const FINDINGS: Wording<Finding> = {
-  'legacy-encoding': () =>
-    t`The sheet isn’t in UTF-8, so it was read as Windows-1252. Check names with accents.`,
+  'legacy-encoding': ({ encoding, sample }) =>
+    t`The sheet isn’t in UTF-8, so it was read as ${encoding}. If “${sample}” is misspelled, save the sheet as CSV UTF-8, and add it again.`,
+  omitted: ({ term, assignments }) => {
+    const titles = assignments.map(({ title }) => title).join(', ');
+    return term === ''
+      ? t`Left out, because no term is set: ${titles}.`
+      : t`Left out, because the term is “${term}”: ${titles}.`;
+  },
+  unplaced: ({ title }) => t`${title} has submissions, but isn’t filled in.`,
+  'by-group': ({ title }) =>
+    t`${title}: each member got the grade of their group. Groups are matched by name, so check that the sheet is for this assignment.`,
+  'no-comment-column': ({ title }) =>
+    t`${title}: the sheet has no column for your comments. They are on the feedback pages.`,
+  'replaced-comment': ({ title, name }) =>
+    t`${title}: your comment replaces the one that the sheet had for ${name}.`,
+  'other-student': ({ title, name, listed }) =>
+    t`${title}: ${name} wasn’t filled in, because the sheet has ${listed} under that number. Check that the sheet is for this assignment. If both are one student, change the name in the gradebook.`,
+  'anonymous-name': ({ title, name }) =>
+    t`${title}: ${name} was matched by the name in the file, because the upload is anonymous.`,
+  'other-upload-name': ({ title, name }) =>
+    t`${title}: ${name} was matched by ID, but the upload has another name. If it’s a group’s, check the other members.`,
   'left-out': ({ row, text }) =>
     t`Row ${row} (“${text}”) doesn’t identify a student, so it was left out.`,
   unscaled: ({ title, possible }) =>

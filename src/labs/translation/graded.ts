@@ -44,6 +44,7 @@ export async function gradeWords(
   };
   return {
     title: (column) => open(column).passage(column.title),
+    passage: (column, text) => open(column).passage(text),
     failing(column, saved, { name, signedAs = name }) {
       const { lab, passage } = open(column, signedAs);
       return reworded(saved, lab.steps[column.step]?.checks ?? [], passage);

@@ -2,7 +2,7 @@
 import { PoError, type Passage } from '../../i18n/po';
 import { LAB_FILE, Problems } from '../format/problems';
 import type { LabFiles } from '../format/read-lab';
-import { readTranslation } from './overlay';
+import { overlayOf, readTranslation } from './overlay';
 import { passageProblem } from './passage-problem';
 import { passagesIn } from './passages';
 import { languageOfFile } from './po-files';
@@ -41,3 +41,14 @@ export function refuseWrongTranslations(files: LabFiles): void {
   const wrong = problems.find(({ isError }) => isError);
   if (wrong) throw new Error(`${wrong.file}, line ${wrong.line}: ${wrong.text}`);
 }
+
+function untranslated(files: LabFiles, path: string): number {
+  const find = overlayOf(files.get(path) ?? '');
+  return passagesIn(files).filter(({ source }) => find(source) === undefined).length;
+}
+
+/** The PO files that cover less of the lab after a change. A translation is found by its exact English text. */
+export const outdatedTranslations = (before: LabFiles, after: LabFiles): string[] =>
+  [...after.keys()].filter(
+    (path) => languageOfFile(path) && untranslated(after, path) > untranslated(before, path),
+  );

@@ -1,11 +1,11 @@
 /** Tests that a teacher's files from 7b020bd7 still give the results in e2e/golden/7b020bd7/class/README.md. */
-import { readFileSync, readdirSync } from 'node:fs';
+import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { assignmentAt } from '../../bin/class/command';
 import { runGrade } from '../../bin/class/grade';
 import { runGrades } from '../../bin/class/grades';
-import { partsOf, variantOf } from '../../labs/class';
+import { forNewTerm, partsOf, variantOf, writeAssignment } from '../../labs/class';
 import { outputOf, scratchFolder } from './commands';
 import { goldenPath, readGolden } from './golden';
 
@@ -73,11 +73,46 @@ test("the students' copy of an exam can't grade", async () => {
 });
 
 test.each([
-  ['exam/teacher.json', 'exam/three-went-back.json', / 2\/4 /],
-  ['week1/short.link.txt', 'week1/wrong-prediction.json', / 1\/6 /],
-  ['week1/assignment.json', 'week1/no-prediction.json', / [01]\/6 /],
-])('%s grades %s', async (assignment, submission, result) => {
-  expect((await grade([assignment, submission])).output).toMatch(result);
+  ['week1/short.link.txt', 'week1/wrong-prediction.json'],
+  ['week1/assignment.json', 'week1/no-prediction.json'],
+])('%s gives the solved challenge in %s its point', async (assignment, submission) => {
+  expect((await grade([assignment, submission])).output).toContain(' 1/6 ');
+});
+
+test('a student who went back gets the true causes', async () => {
+  const { output } = await grade(['exam/teacher.json', 'exam/three-went-back.json']);
+  expect(output).toContain(' 2/4 ');
+  expect(output).toMatch(/1 in step 1: .* already exists/);
+  expect(output).not.toMatch(/no service is named|in step 4/);
+});
+
+test('the teacher sees the answers, and rules on them for the class', async () => {
+  const book = join(scratchFolder(), 'book.jsonl');
+  const files = ['teacher.json', 'submissions/two.json'].map((file) => pathOf('exam', file));
+  const run = (...flags: string[]) =>
+    outputOf(() => runGrade([...files, '--book', book, ...flags]));
+  expect(await run()).toMatch(/join a swarm\?\s+Key: 2377\s+1 answered "2377\/tcp": wrong/);
+  expect(await run('--accept-answer', '4=2377/TCP', '--points', '1;1;1;0,5')).toMatch(
+    / 3\/4 .*"2377\/tcp": accepted by the teacher/s,
+  );
+  expect(await outputOf(() => runGrades([book]))).toMatch(/^Student Two +2\.5 /m);
+  expect(await run('--withdraw-answer', '4=2377/tcp')).toContain(' 2/4 ');
+  await expect(run('--accept-answer', '4=2378')).rejects.toThrow('Nobody answered "2378"');
+});
+
+test("another term's work is refused with a way to accept it, and no term is left out silently", async () => {
+  const folder = scratchFolder();
+  const [book, fall] = [join(folder, 'book.jsonl'), join(folder, 'fall.json')];
+  cpSync(pathOf('gradebook.jsonl'), book);
+  const week = await assignmentAt(pathOf('week1/assignment.json'));
+  writeFileSync(fall, writeAssignment(forNewTerm(week, 'Fall 2027')));
+  const args = [fall, pathOf('week1/wrong-prediction.json'), '--book', book];
+  const refusal = await outputOf(() => runGrade(args), 1);
+  expect(refusal).toMatch(/for another term: “Spring 2027”.*add --accept-id 13afc1bcfa2d78f6/s);
+  expect(await outputOf(() => runGrade([...args, '--accept-id', week.id]))).toContain(' 1/6 ');
+  expect(await outputOf(() => runGrades([book, '--term', 'fall 2027']))).toMatch(
+    /Left out, because the term is “Spring 2027”: .*Homework 1/,
+  );
 });
 
 test('the gradebook has the same totals', async () => {
@@ -94,5 +129,11 @@ test.each([
   await outputOf(() =>
     runGrades([pathOf('gradebook.jsonl'), '--sheet', sheet, '--out', out, ...flags]),
   );
-  expect(readFileSync(out, 'utf8')).toBe(read(`sheets/${lms}_filled.csv`));
+  // That release left the comment out.
+  const comment = '<p>=Right command, &lt;i&gt;wrong&lt;/i&gt; name.</p>';
+  const expected = read(`sheets/${lms}_filled.csv`).replace(
+    /(?<=^Participant 102.*,)$/m,
+    `"${comment}"`,
+  );
+  expect(readFileSync(out, 'utf8')).toBe(expected);
 });

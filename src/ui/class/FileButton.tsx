@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 
 interface Props {
-  readonly accept: string;
+  readonly accept?: string;
   readonly isMultiple?: boolean;
   readonly onFiles: (files: readonly File[]) => unknown;
   readonly children: ReactNode;

@@ -5,6 +5,7 @@ import { linkWarnings, type Assignment } from '../../../labs/class';
 import { TERM_MAX, type Course, type PlanSection } from '../../../labs/course';
 import { LAB_RELEASES } from '../../../labs/released';
 import { pageAddress, setAssignment } from '../teacher/teach-store';
+import { rememberTerm } from '../term';
 import { courseUrl } from './address';
 import type { CourseWork } from './assignments';
 import { CourseText } from './CourseText';
@@ -21,6 +22,7 @@ export function TeacherOverview({ course }: { readonly course: Course }) {
         className="course-term"
         onSubmit={(event) => {
           event.preventDefault();
+          rememberTerm(term);
           location.assign(courseUrl({ ...course, term }, ''));
         }}
       >
@@ -35,7 +37,7 @@ export function TeacherOverview({ course }: { readonly course: Course }) {
         </label>
         <button type="submit" className="class-button">{t`Set the term`}</button>
       </form>
-      <p>{t`Each term has its own assignments, which refuse work from other terms. Set the term first, and bookmark this page.`}</p>
+      <p>{t`Each term has its own assignments, so set the term before you give students the link. This browser remembers it.`}</p>
       {(course.release ?? LAB_RELEASES[0]!.name) !== latest && (
         <p>
           <a

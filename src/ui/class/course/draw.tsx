@@ -1,14 +1,14 @@
 /** Renders the pages of courses (`?course`). They have no cluster of their own. */
 import type { ReactNode } from 'react';
 import { t } from '../../../i18n';
-import { COURSE_ID, COURSE_INDEX, courseFile, TERM_MAX } from '../../../labs/course';
+import { COURSE_ID, COURSE_INDEX, courseFile } from '../../../labs/course';
 import type { Course, CourseEntry } from '../../../labs/course';
 import { Boundary } from '../../errors/Boundary';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import '../class.css';
 import { printInLightTheme } from '../print-theme';
 import '../teacher/teach.css';
-import { courseUrl } from './address';
+import { courseUrl, lastOpened, openCourse } from './address';
 import './course.css';
 import { CourseText } from './CourseText';
 import { TeacherOverview, WeekPlan } from './Plans';
@@ -28,9 +28,7 @@ export async function draw(place: HTMLElement): Promise<void> {
   const query = new URLSearchParams(location.search);
   const id = query.get('course')!;
   const written = COURSE_ID.test(id) ? await fetchJson<Course>(courseFile(id)) : undefined;
-  const term = query.get('term')?.trim().slice(0, TERM_MAX);
-  const release = query.get('release') || undefined;
-  const course = written && { ...written, term: term || written.term, release };
+  const course = written && openCourse(written, query);
   const plan = query.get('plan');
   const page = await (course ? pageOf(course, plan) : listPage(id));
   printInLightTheme();
@@ -90,8 +88,8 @@ function CourseList({ missing, entries }: ListProps) {
           <h2>{title}</h2>
           <CourseText markdown={markdown} />
           <div className="class-row">
-            <a href={courseUrl({ id, term: '' })}>{t`Take this course`}</a>
-            <a href={courseUrl({ id, term: '' }, '')}>{t`Teach this course`}</a>
+            <a href={courseUrl({ id, ...lastOpened(id) })}>{t`Take this course`}</a>
+            <a href={courseUrl({ id, ...lastOpened(id), term: '' }, '')}>{t`Teach this course`}</a>
           </div>
         </section>
       ))}

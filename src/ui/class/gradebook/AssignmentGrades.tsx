@@ -8,17 +8,20 @@ import {
   assignmentCsv,
   MAX_POINTS,
   obstacleText,
+  questionsAt,
   stuckOn,
   stuckText,
   type BookPage,
 } from '../../../labs/gradebook';
 import { download } from '../../kit/download';
+import { EvictionWarning } from '../../runs/EvictionWarning';
 import { ClassGrid, type Selected } from '../grid/ClassGrid';
 import { CommonErrors, StudentPanel } from '../grid/StudentPanel';
 import { submissionCount } from '../grid/words';
 import { columnsFor } from '../teacher/teach-store';
+import { ClassAnswers, StudentAnswers } from './Answers';
 import { book, refuse, removePage } from './book-store';
-import { Button, Field, NoteList } from './controls';
+import { Button, Field, NoteList, PointsField } from './controls';
 import { replay, useReplays } from './replays';
 import { RowActions } from './RowActions';
 
@@ -44,20 +47,10 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
     }));
   }, [page, possible, shownIn]);
   const row = rows.find(({ id }) => id === selected?.id && selected.column < columns.length);
-  const exportCsv = () => download(fileName([title], 'csv'), assignmentCsv(page), 'text/csv');
-  const remove = () =>
-    confirm(t`Remove “${title}” and its grades from this browser?`) && removePage(page);
   return (
     <div className="teach-sheet">
-      <section>
-        <header className="class-row">
-          <h1>{rows.length > 0 ? submissionCount(rows.length) : inContext('verb')`Grade`}</h1>
-          <span>{book.termOf(assignment.id)}</span>
-          <time className="teach-date">{TODAY.toLocaleDateString(dateLocale())}</time>
-          {rows.length > 0 && <Button onClick={exportCsv}>{t`Export CSV`}</Button>}
-          {rows.length > 0 && <Button onClick={() => print()}>{t`Print report`}</Button>}
-          <Button onClick={remove}>{t`Remove assignment`}</Button>
-        </header>
+      <section className="book-aside">
+        <Header page={page} />
         {rows.length > 0 ? (
           <ClassGrid columns={columns} rows={rows} selected={selected} onSelect={onSelect} />
         ) : (
@@ -70,6 +63,7 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
             lines={rows.flatMap(({ name, notes }) => notes.map((note) => [name, note] as const))}
           />
         </div>
+        {rows.length > 0 && <EvictionWarning what={t`your gradebook`} />}
       </section>
       {row && selected && (
         <StudentPanel
@@ -78,6 +72,14 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
           row={row}
           onSelect={onSelect}
           column={selected.column}
+          answers={
+            <StudentAnswers
+              page={page}
+              columns={columns}
+              step={selected.column}
+              cell={row.cells[selected.column]!}
+            />
+          }
         >
           <RowActions
             key={`${row.id} ${selected.column}`}
@@ -96,12 +98,33 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
   );
 }
 
-function Retry({ page: { assignment, rows } }: Pick<Props, 'page'>) {
+function Header({ page }: Pick<Props, 'page'>) {
+  const { assignment, rows } = page;
+  const { title } = assignment;
+  const exportCsv = () => download(fileName([title], 'csv'), assignmentCsv(page), 'text/csv');
+  const remove = () =>
+    confirm(t`Remove “${title}” and its grades from this browser?`) && removePage(page);
+  return (
+    <header className="class-row">
+      <h1>{rows.length > 0 ? submissionCount(rows.length) : inContext('verb')`Grade`}</h1>
+      <span>{book.termOf(assignment.id)}</span>
+      <time className="teach-date">{TODAY.toLocaleDateString(dateLocale())}</time>
+      {rows.length > 0 && <Button onClick={exportCsv}>{t`Export CSV`}</Button>}
+      {rows.length > 0 && <Button onClick={() => print()}>{t`Print report`}</Button>}
+      <Button onClick={remove}>{t`Remove assignment`}</Button>
+    </header>
+  );
+}
+
+function Retry({ page: { assignment, rows, stepPoints } }: Pick<Props, 'page'>) {
   const isBusy = useReplays(({ total, overtime }) => total + overtime > 0);
   const pending = book.pending(assignment.id, true);
-  if (isBusy || pending.size === 0) return null;
-  const retry = async (usesToday: boolean) => {
-    if (!(await replay(assignment.id, pending, usesToday)))
+  const old = book.withoutAnswers(assignment.id);
+  const lacksAnswers =
+    old.size > 0 && stepPoints.some((_, i) => questionsAt(assignment, i).length > 0);
+  if (isBusy || (pending.size === 0 && !lacksAnswers)) return null;
+  const retry = async (checksums: ReadonlySet<string>, usesToday = false) => {
+    if (!(await replay(assignment.id, checksums, usesToday)))
       refuse({
         file: assignment.title,
         cause: english`This browser lacks some submissions. Add their files again.`,
@@ -109,10 +132,16 @@ function Retry({ page: { assignment, rows } }: Pick<Props, 'page'>) {
   };
   return (
     <div className="class-row">
-      <Button onClick={() => retry(false)}>{t`Resume grading`}</Button>
+      {pending.size > 0 && <Button onClick={() => retry(pending)}>{t`Resume grading`}</Button>}
+      {lacksAnswers && (
+        <>
+          <span>{t`An earlier release graded some submissions, and didn’t keep their answers.`}</span>
+          <Button onClick={() => retry(old)}>{t`Grade them again`}</Button>
+        </>
+      )}
       {rows.some(({ result }) => result?.missingBuilds.length) && (
         <Button
-          onClick={() => retry(true)}
+          onClick={() => retry(pending, true)}
         >{t`Replay on today’s simulator (results may differ)`}</Button>
       )}
     </div>
@@ -128,13 +157,6 @@ function Steps({
 }) {
   const { assignment, stepPoints: points, rows } = page;
   const words = useGradeWords(columns);
-  const settings = {
-    kind: 'settings',
-    of: assignment.id,
-    id: '',
-    term: book.termOf(assignment.id),
-    points,
-  } as const;
   return (
     <section className="book-steps" aria-label={t`Steps and points`}>
       <h2>{t`Steps and points`}</h2>
@@ -145,15 +167,15 @@ function Steps({
             ? { ...each, text: words.failing(column, each.text, each.first) }
             : each,
         );
-        const onSave = (text: string) =>
-          book.put({ ...settings, points: points.with(i, Number(text)) });
+        const onSave = (own = 1) =>
+          book.changeSettings(assignment.id, { points: points.with(i, own) });
         return (
           <div key={i}>
-            <Field
+            <PointsField
               label={words.title(column)}
-              value={points[i]!}
+              value={points[i]}
+              fallback={1}
               max={MAX_POINTS}
-              isRequired
               onSave={onSave}
             />
             {rows.length > 0 && <p data-stuck={step.stuck > 0}>{stuckText(step)}</p>}
@@ -163,13 +185,14 @@ function Steps({
                 <bdi translate="no">{obstacle.names.join(', ')}</bdi>
               </details>
             ))}
+            <ClassAnswers page={page} step={i} passage={(text) => words.passage(column, text)} />
           </div>
         );
       })}
       <Field
-        label={inContext('semester')`Term`}
-        value={settings.term}
-        onSave={(term) => book.put({ ...settings, term })}
+        label={t`Move to another term`}
+        value={book.termOf(assignment.id)}
+        onSave={(term) => book.changeSettings(assignment.id, { term })}
       />
     </section>
   );

@@ -7,6 +7,7 @@ import type { BookPage, Finding, LmsSheet, Placement } from '../../../labs/grade
 import { download } from '../../kit/download';
 import { closeSheet } from './book-store';
 import { Button } from './controls';
+import { Omitted } from './Omitted';
 
 const TITLES: Readonly<Record<LmsSheet['kind'], string>> = localized(() => ({
   worksheet: t`Moodle grading worksheet`,
@@ -18,9 +19,10 @@ interface Props {
   readonly file: string;
   readonly sheet: LmsSheet;
   readonly pages: readonly BookPage[];
+  readonly term: string;
 }
 
-export function FillSheet({ file, sheet, pages }: Props) {
+export function FillSheet({ file, sheet, pages, term }: Props) {
   const [chosen, setChosen] = useState<{ sheet: LmsSheet; placement: Placement }>();
   const placement = chosen?.sheet === sheet ? chosen.placement : placementIn(sheet, pages);
   const { text, count, findings } = fillSheet(sheet, pages, placement);
@@ -58,6 +60,7 @@ export function FillSheet({ file, sheet, pages }: Props) {
           </li>
         ))}
       </ul>
+      <Omitted term={term} />
       <div className="class-row">
         {count > 0 && <Button isPrimary onClick={save}>{t`Download the filled-in sheet`}</Button>}
         <Button onClick={closeSheet}>{t`Close`}</Button>

@@ -1,14 +1,14 @@
 /** The Grade tab: a toolbar above one assignment, a whole term, or a dropped grade sheet. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { inContext, t } from '../../../i18n';
-import { writeGradebook } from '../../../labs/gradebook';
+import { form, inContext, plural, t } from '../../../i18n';
+import { writeGradebook, type Misfiled } from '../../../labs/gradebook';
 import { groupBy } from '../../../model';
 import { download } from '../../kit/download';
 import { FileButton } from '../FileButton';
 import type { Selected } from '../grid/ClassGrid';
 import { useTeach } from '../teacher/teach-store';
-import { addFiles } from './add-files';
+import { acceptMisfiled, addFiles, moveMisfiled } from './add-files';
 import { AssignmentGrades } from './AssignmentGrades';
 import { book, closeSheet, showAssignment, showView, useBook } from './book-store';
 import { Button, NoteList } from './controls';
@@ -22,7 +22,7 @@ const saveBook = () =>
 
 export function Grade() {
   const id = useTeach((s) => s.assignment?.id);
-  const { pages, view, dropped, refused, isUnsaved } = useBook(
+  const { pages, view, dropped, refused, misfiled, isUnsaved } = useBook(
     useShallow(({ writes: _, ...state }) => state),
   );
   const [selected, onSelect] = useState<Selected>();
@@ -46,11 +46,8 @@ export function Grade() {
         )}
         {book.latest && <Picker id={shown === 'assignment' ? id : ''} />}
         <Progress />
-        <FileButton
-          accept=".json,.jsonl,.zip,.txt,.csv,.tsv"
-          isMultiple
-          onFiles={addFiles}
-        >{t`Add files`}</FileButton>
+        {/* It takes any file, because an iPad disables extensions that it doesn't know, such as .jsonl. */}
+        <FileButton isMultiple onFiles={addFiles}>{t`Add files`}</FileButton>
         {page && <Button onClick={saveBook}>{t`Save gradebook`}</Button>}
       </div>
       {isUnsaved && (
@@ -64,7 +61,11 @@ export function Grade() {
         <NoteList
           heading={t`Refused files`}
           lines={refused.map(({ file, cause }) => [file, cause])}
-        />
+        >
+          {misfiled.map((each) => (
+            <Offer key={`${each.refusedBy.id} ${each.id}`} misfiled={each} />
+          ))}
+        </NoteList>
       </div>
       {!page && (
         <section className="teach-page">
@@ -72,12 +73,41 @@ export function Grade() {
           <p className="teach-drop">{t`Drop an assignment’s file and its submissions here, or a saved gradebook. Nothing is uploaded.`}</p>
         </section>
       )}
-      {page && dropped && <FillSheet {...dropped} pages={pages} />}
+      {page && dropped && <FillSheet {...dropped} pages={pages} term={book.termOf(id)} />}
       {shown === 'term' && <TermGrades pages={pages} term={book.termOf(id)} onSelect={onSelect} />}
       {page && shown === 'assignment' && (
         <AssignmentGrades key={id} page={page} selected={selected} onSelect={onSelect} />
       )}
     </>
+  );
+}
+
+/** The way to grade valid work that was refused. */
+function Offer({ misfiled }: { readonly misfiled: Misfiled }) {
+  const { id, title, term, refusedBy } = misfiled;
+  const own = book.assignment(id);
+  const count = misfiled.files.accepted.length;
+  const isCopy = title === refusedBy.title;
+  if (!own && !isCopy)
+    return (
+      <p>{t`To grade the work on “${title}”, add that assignment’s file, and then the submissions again.`}</p>
+    );
+  return (
+    <div className="class-row">
+      {plural(
+        count,
+        form`${count} submission is intact, but is from another assignment link: “${title}”.`,
+        form`${count} submissions are intact, but are from another assignment link: “${title}”.`,
+      )}
+      {own && (
+        <Button onClick={() => moveMisfiled(misfiled)}>
+          {term ? t`Grade under “${own.title}” (${term})` : t`Grade under “${own.title}”`}
+        </Button>
+      )}
+      {isCopy && (
+        <Button onClick={() => acceptMisfiled(misfiled)}>{t`Accept for this assignment`}</Button>
+      )}
+    </div>
   );
 }
 

@@ -4,7 +4,7 @@ import { t, translated } from '../../../i18n';
 import type { Column } from '../../../labs/class';
 import type { BookPage, BookRow } from '../../../labs/gradebook';
 import { book, removeRows } from './book-store';
-import { Button, Field } from './controls';
+import { Button, Field, PointsField } from './controls';
 import { openStudentRun } from './open-run';
 
 interface Props {
@@ -31,6 +31,7 @@ export function RowActions({
     id,
     points,
     total: row.correction?.total,
+    outOf: stepPoints,
     comment: row.correction?.comment ?? '',
   } as const;
   const open = (moment: number | undefined) =>
@@ -51,23 +52,19 @@ export function RowActions({
         <Button onClick={() => open(at)}>{t`Open this run at the step’s end`}</Button>
       )}
       {trouble !== '' && <p role="alert">{translated(trouble)}</p>}
-      <Field
+      <PointsField
         label={t`Corrected points for this step (0 to ${stepPoints[step]})`}
-        value={points[step] ?? ''}
-        placeholder={String(row.earned[step] ?? '')}
+        value={points[step] ?? undefined}
+        fallback={row.earned[step]}
         max={stepPoints[step]!}
-        onSave={(text) =>
-          book.put({ ...correction, points: points.with(step, text === '' ? null : Number(text)) })
-        }
+        onSave={(own) => book.put({ ...correction, points: points.with(step, own ?? null) })}
       />
-      <Field
+      <PointsField
         label={t`Corrected total (0 to ${possible})`}
-        value={correction.total ?? ''}
-        placeholder={String(row.points ?? '')}
+        value={correction.total}
+        fallback={row.points}
         max={possible}
-        onSave={(text) =>
-          book.put({ ...correction, total: text === '' ? undefined : Number(text) })
-        }
+        onSave={(total) => book.put({ ...correction, total })}
       />
       <Field
         label={t`Comment for the student`}

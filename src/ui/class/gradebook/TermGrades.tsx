@@ -14,6 +14,7 @@ import {
 } from '../../../labs/gradebook';
 import { writeCsv } from '../../../lib/base';
 import { download } from '../../kit/download';
+import { EvictionWarning } from '../../runs/EvictionWarning';
 import { FileButton } from '../FileButton';
 import type { Selected } from '../grid/ClassGrid';
 import { gradeWordsIn } from '../grid/grade-words';
@@ -21,6 +22,7 @@ import { studentCount, submissionCount, focusOf } from '../grid/words';
 import { addFiles } from './add-files';
 import { book, showAssignment } from './book-store';
 import { Button } from './controls';
+import { Omitted } from './Omitted';
 
 interface Props {
   readonly pages: readonly BookPage[];
@@ -50,7 +52,7 @@ export function TermGrades({ pages, term, onSelect }: Props) {
   };
   return (
     <div className="teach-sheet">
-      <section>
+      <section className="book-aside">
         <header className="class-row">
           <h1>{studentCount(students.length)}</h1>
           <span>{term}</span>
@@ -91,6 +93,8 @@ export function TermGrades({ pages, term, onSelect }: Props) {
           </table>
         </div>
         <p>{t`An asterisk marks a note, and an empty cell means no submission. Click a grade for details.`}</p>
+        <Omitted term={term} />
+        <EvictionWarning what={t`your gradebook`} />
       </section>
     </div>
   );

@@ -7,16 +7,19 @@ import * as gradebook from '../../../labs/gradebook';
 import { builtInVersion } from '../../../labs/released';
 import { gatherFiles } from '../../kit/dropped-files';
 import { setAssignment, useTeach } from '../teacher/teach-store';
+import { rememberedTerm, rememberTerm } from '../term';
 import { keepSubmissions } from './book-db';
 import {
   book,
   clearRefusals,
   loadBook,
+  offer,
   refresh,
   refuse,
   showSheet,
   showView,
   track,
+  withdrawRefusal,
 } from './book-store';
 import { replayPending } from './replays';
 
@@ -41,6 +44,8 @@ export function openGradebook(): void {
   };
   opened = loadBook().then(() => {
     remember();
+    // Earlier releases didn't remember the term.
+    if (rememberedTerm() === undefined && book.latest?.term) rememberTerm(book.latest.term);
     refresh();
     useTeach.subscribe(remember);
     useTeach.subscribe(refresh);
@@ -117,13 +122,40 @@ async function takeUploads(files: readonly File[]): Promise<void> {
   for (const file of files)
     await intake.add({ name: file.name, size: file.size, read: () => bytesOf(file) });
   const term = book.assignments(book.termOf(selected.id));
-  const { accepted, refused } = gradebook.fileUploads(book, intake, [selected, ...term]);
+  await takeIntake(intake, [selected, ...term]);
+}
+
+async function takeIntake(
+  intake: gradebook.Uploads,
+  assignments: readonly grading.Assignment[],
+): Promise<void> {
+  const { accepted, refused, misfiled, filedUnder } = gradebook.fileUploads(
+    book,
+    intake,
+    assignments,
+  );
   refuse(...refused);
+  offer(misfiled);
   track(keepSubmissions(accepted));
-  const [id, other] = new Set(accepted.map(({ submission }) => submission.assignment));
+  const [id = misfiled[0]?.refusedBy.id, other] = filedUnder;
   if (id !== undefined && other === undefined) setAssignment(book.assignment(id));
   showView(other === undefined ? 'assignment' : 'term');
   await replayPending();
+}
+
+/** Grades refused work under the assignment that it was made for. */
+export function moveMisfiled(misfiled: gradebook.Misfiled): Promise<void> {
+  withdrawRefusal(misfiled);
+  return takeIntake(misfiled.moved, [book.assignment(misfiled.id)!]);
+}
+
+/** Grades refused work under the assignment that refused it. An assignment without a term takes the work's. */
+export function acceptMisfiled(misfiled: gradebook.Misfiled): Promise<void> {
+  const { id, term, refusedBy, files } = misfiled;
+  withdrawRefusal(misfiled);
+  gradebook.acceptCopy(book, refusedBy.id, id);
+  if (term && book.termOf(refusedBy.id) === '') book.changeSettings(refusedBy.id, { term });
+  return takeIntake(files, [refusedBy]);
 }
 
 /** Grades whatever is dropped anywhere on the page. */

@@ -8,6 +8,7 @@ import {
   type BookRecord,
   type BookRow,
   type LmsSheet,
+  type Misfiled,
 } from '../../../labs/gradebook';
 import { requestPersistence } from '../../runs/persistence';
 import { setAssignment, useTeach } from '../teacher/teach-store';
@@ -21,6 +22,8 @@ interface BookState {
   readonly dropped: { readonly file: string; readonly sheet: LmsSheet } | undefined;
   /** The refusals of the latest drop. */
   readonly refused: readonly Refusal[];
+  /** The valid work among them. */
+  readonly misfiled: readonly Misfiled[];
   /** The number of writes that are under way, and whether one has failed. */
   readonly writes: number;
   readonly isUnsaved: boolean;
@@ -32,6 +35,7 @@ export const useBook = create<BookState>(() => ({
   view: 'assignment',
   dropped: undefined,
   refused: [],
+  misfiled: [],
   writes: 0,
   isUnsaved: false,
 }));
@@ -87,13 +91,26 @@ export const showView = (view: BookState['view']): void => useBook.setState({ vi
 export const showSheet = (file: string, sheet: LmsSheet): void =>
   useBook.setState({ dropped: { file, sheet } });
 export const closeSheet = (): void => useBook.setState({ dropped: undefined });
-export const clearRefusals = (): void => useBook.setState({ refused: [] });
+export const clearRefusals = (): void => useBook.setState({ refused: [], misfiled: [] });
 export const refuse = (...more: Refusal[]): void =>
   useBook.setState(({ refused }) => ({ refused: [...refused, ...more] }));
 
+export const offer = (more: readonly Misfiled[]): void =>
+  useBook.setState(({ misfiled }) => ({ misfiled: [...misfiled, ...more] }));
+
+export function withdrawRefusal(settled: Misfiled): void {
+  const files = new Set(
+    [...settled.files.accepted, ...(settled.files.refused ?? [])].map(({ file }) => file),
+  );
+  useBook.setState(({ refused, misfiled }) => ({
+    refused: refused.filter(({ file }) => !files.has(file)),
+    misfiled: misfiled.filter((each) => each !== settled),
+  }));
+}
+
 export function showAssignment(id: string): void {
   setAssignment(book.assignment(id));
-  useBook.setState({ view: 'assignment', dropped: undefined, refused: [] });
+  useBook.setState({ view: 'assignment', dropped: undefined, refused: [], misfiled: [] });
 }
 
 /** Also removes the rows' work, unless another row has the same file. */

@@ -1,5 +1,6 @@
 /** Small controls that the gradebook's views share. */
-import { translated } from '../../../i18n';
+import { t, translated } from '../../../i18n';
+import { readPoints } from '../../../labs/gradebook';
 import { useState, type ReactNode } from 'react';
 
 interface ButtonProps {
@@ -23,36 +24,34 @@ export function Button({ onClick, isPrimary, children }: ButtonProps) {
 
 interface FieldProps {
   readonly label: ReactNode;
-  readonly value: string | number;
-  readonly placeholder?: string;
-  /** Makes it a field for points, from 0 to this number. */
-  readonly max?: number;
-  readonly isRequired?: true;
-  readonly onSave: (text: string) => void;
+  readonly value: string;
+  readonly placeholder?: string | undefined;
+  readonly isPoints?: true;
+  /** Returns a message if the text is invalid. */
+  readonly onSave: (text: string) => string | void;
 }
 
 /** A field that saves on Enter, or when it loses the focus. An invalid value is explained, and isn't saved. */
-export function Field({ label, value, placeholder, max, isRequired, onSave }: FieldProps) {
+export function Field({ label, value, placeholder, isPoints, onSave }: FieldProps) {
   const [draft, setDraft] = useState<string>();
   const [trouble, setTrouble] = useState('');
-  const save = ({ validationMessage }: HTMLInputElement) => {
-    setTrouble(validationMessage);
-    if (validationMessage !== '') return;
-    if (draft !== undefined) onSave(draft.trim());
-    setDraft(undefined);
+  const save = () => {
+    const message = (draft !== undefined && onSave(draft.trim())) || '';
+    setTrouble(message);
+    if (message === '') setDraft(undefined);
   };
   return (
     <>
-      <label className="class-field" data-points={max !== undefined}>
+      <label className="class-field" data-points={isPoints}>
         {label}
         <input
-          {...(max !== undefined && { type: 'number', min: 0, max, step: 'any' })}
+          inputMode={isPoints && 'decimal'}
           value={draft ?? value}
           placeholder={placeholder}
-          required={isRequired}
+          aria-invalid={trouble !== ''}
           onChange={({ target }) => setDraft(target.value)}
-          onBlur={({ target }) => save(target)}
-          onKeyDown={({ key, currentTarget }) => key === 'Enter' && save(currentTarget)}
+          onBlur={save}
+          onKeyDown={({ key }) => key === 'Enter' && save()}
         />
       </label>
       {trouble !== '' && <p role="alert">{trouble}</p>}
@@ -60,16 +59,46 @@ export function Field({ label, value, placeholder, max, isRequired, onSave }: Fi
   );
 }
 
+interface PointsProps {
+  readonly label: ReactNode;
+  readonly value: number | undefined;
+  /** The points that apply while the field is empty. */
+  readonly fallback: number | undefined;
+  readonly max: number;
+  readonly onSave: (points: number | undefined) => void;
+}
+
+/** Not `type="number"`, which drops the comma of "0,5" in an English browser. */
+export function PointsField({ label, value, fallback, max, onSave }: PointsProps) {
+  const save = (text: string) => {
+    const points = readPoints(text, max);
+    if (text !== '' && points === undefined)
+      return t`Enter a number from 0 to ${max}, with up to two decimals.`;
+    return onSave(points);
+  };
+  return (
+    <Field
+      label={label}
+      value={String(value ?? '')}
+      placeholder={String(fallback ?? '')}
+      isPoints
+      onSave={save}
+    />
+  );
+}
+
 interface ListProps {
   readonly heading: string;
   readonly lines: readonly (readonly [subject: string, text: string])[];
+  readonly children?: ReactNode;
 }
 
-export function NoteList({ heading, lines }: ListProps) {
+export function NoteList({ heading, lines, children }: ListProps) {
   if (lines.length === 0) return null;
   return (
     <section aria-label={heading}>
       <h2>{heading}</h2>
+      {children}
       {lines.map(([subject, text], i) => (
         <p key={i}>
           <bdi translate="no">{subject}</bdi>: {translated(text)}

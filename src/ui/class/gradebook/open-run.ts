@@ -20,7 +20,8 @@ export async function openStudentRun(
     throw new Error(t`This browser doesn’t have the submission. Add its file again.`);
   const { name } = submission;
   const { run, lines } = grading.partsIn(submission)[column.part]!;
-  const { files } = grading.partsOf(assignment, grading.variantOf(assignment, name))[column.part]!;
+  const taken = { ...assignment, id: submission.assignment };
+  const { files } = grading.partsOf(taken, grading.variantOf(taken, name))[column.part]!;
   const lab = {
     edition: EDITION,
     files: files.filter(([path]) => path !== grading.TERMS_FILE),

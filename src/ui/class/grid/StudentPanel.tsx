@@ -26,6 +26,8 @@ interface Props extends Sheet {
   readonly onSelect: (selected: Selected | undefined) => void;
   /** A picture of the student's cluster. */
   readonly picture?: ReactNode;
+  /** The student's answers in this step. */
+  readonly answers?: ReactNode;
   /** The actions for this student. */
   readonly children: ReactNode;
 }
@@ -39,7 +41,8 @@ function listed(all: readonly string[]): string {
   return others > 0 ? t`${names} and ${others} more` : names;
 }
 
-export function StudentPanel({ columns, rows, row, column, onSelect, picture, children }: Props) {
+export function StudentPanel(props: Props) {
+  const { columns, rows, row, column, onSelect, picture, answers, children } = props;
   const words = useGradeWords(columns);
   const cell = row.cells[column] ?? NO_CELL;
   const { error, failing } = cell;
@@ -89,10 +92,13 @@ export function StudentPanel({ columns, rows, row, column, onSelect, picture, ch
       )}
       {failing !== undefined && (
         <section>
-          <h3>{look === 'unconfirmed' ? t`The replay doesn’t confirm` : t`Check that fails`}</h3>
+          <h3>
+            {look === 'unconfirmed' ? t`The replay doesn’t confirm` : t`Why it doesn’t count`}
+          </h3>
           <p>{words.failing(columns[column]!, failing, row)}</p>
         </section>
       )}
+      {answers}
       {row.notes.map((note, i) => (
         <p key={i} className="class-verdict" data-look="unconfirmed">
           {translated(note)}

@@ -1,14 +1,15 @@
 /** The warning that a fault may cost a student the rest of an exam's lab, while Reset can still undo it. */
 import { t } from '../../../i18n';
-import { addedFaults } from '../../../labs/class';
+import { termsIn } from '../../../labs/class';
 import { useLab } from '../../lesson/lab-store';
 import { useCommands } from '../../state/command-store';
+import { faultsIn } from './exam-faults';
+import { keptWork } from './records';
 
 export function ExamNote() {
-  const lab = useLab((s) => s.lab);
-  const start = useLab((s) => s.starts[0]?.at ?? 0);
+  const terms = useLab((s) => (s.lab.isExam ? termsIn(s.files) : undefined));
   const hasFault = useCommands(
-    ({ traces = [] }) => lab.isExam && addedFaults(lab, traces).some((at) => at >= start),
+    ({ traces = [] }) => terms && faultsIn(traces, keptWork(terms)?.steps ?? {}).length > 0,
   );
   if (!hasFault) return null;
   return (

@@ -20,6 +20,7 @@ import { leaveClass, useLive } from './live';
 import { closeLabOf, openPart } from './parts';
 import { hasUnstored } from './record-storage';
 import { forgetAssignment, keptWork, usualName } from './records';
+import { Shortfalls } from './Shortfalls';
 import { continueFromFile, handIn } from './work-file';
 
 type Failure = (reason: string) => string;
@@ -71,6 +72,9 @@ export function Worksheet() {
       </ul>
       {scormPackage && <LmsStatus bridge={scormPackage} onHandIn={submit} />}
       <p>
+        {assignment!.exam &&
+          t`A question is counted here once you answer it, but earns points only if your answer is right.` +
+            ' '}
         {!assignment!.allowsHints && t`Hints are off.` + ' '}
         {assignment!.allowsSolutions &&
           t`A step that the guide solves for you doesn’t count.` + ' '}
@@ -140,7 +144,8 @@ function NameForm({ close }: { readonly close: () => void }) {
 
 function PartLine({ part }: { readonly part: Part }) {
   const { lab, counted, terms } = part;
-  const passed = passedIn(cellsOf(part));
+  const cells = cellsOf(part);
+  const passed = passedIn(cells);
   const total = counted.length;
   const open = () => {
     setDesk('closed');
@@ -159,6 +164,7 @@ function PartLine({ part }: { readonly part: Part }) {
         {keptWork(terms) ? t`Continue` : t`Start`}
         <span className="visually-hidden"> {labText(lab.title)}</span>
       </button>
+      <Shortfalls part={part} cells={cells} />
     </li>
   );
 }

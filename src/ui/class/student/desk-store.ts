@@ -4,8 +4,8 @@ import { t, translated } from '../../../i18n';
 import {
   ASSIGNMENT_HASH,
   ASSIGNMENT_MAX_BYTES,
-  cellOf,
   openAssignment,
+  reportedCells,
   termsIn,
 } from '../../../labs/class';
 import type { Assignment, Cell, Part } from '../../../labs/class';
@@ -87,7 +87,7 @@ export function isOpenPart({ terms }: Part): boolean {
 export function cellsOf(part: Part): Cell[] {
   const { steps = {} } = keptWork(part.terms) ?? {};
   const current = isOpenPart(part) ? useLab.getState().progress.step : -1;
-  return part.counted.map((step) => cellOf(part.lab.steps[step]!, steps[step], step === current));
+  return reportedCells(part, steps, current);
 }
 
 export const showTrouble = (trouble: string): void => useDesk.setState({ trouble });

@@ -1,15 +1,19 @@
 /** Records and stores a student's work while a lab of an assignment is open. */
+import { MAX_TRACES } from '../../../api';
 import { NOT_YET, type LabProgress } from '../../../labs';
-import { filesDigest, termsIn, type Part } from '../../../labs/class';
+import { filesDigest, termsIn, withFaults, type Part, type WorkByStep } from '../../../labs/class';
+import { commandFacts } from '../../../model';
 import { labToSave, restoreLab } from '../../guide/lab-loading';
 import { prepareStep } from '../../guide/lab-steps';
 import { isBusy, rewindWork, useLab, type LabState } from '../../lesson/lab-store';
 import { currentRun } from '../../runs/go-on';
 import { useCluster } from '../../state/cluster-store';
+import { useCommands } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
 import { useSeek } from '../../state/seek';
 import { recordSteps, type LabRecord } from '../record-steps';
 import { isOpenPart, noteRevision, takeAssignment, useDesk } from './desk-store';
+import { faultsIn } from './exam-faults';
 import { keepWork, keptAssignment, keptWork, passesIn } from './records';
 
 /** The open lab's record. Each tab has its own, because each has its own run. */
@@ -53,6 +57,7 @@ function begin(files: LabState['files']): LabRecord | undefined {
       const isBack =
         usePage.getState().desk === 'closed' && useDesk.getState().assignment?.id !== terms.id;
       if (isBack) takeAssignment(keptAssignment(terms.id) ?? assignment);
+      if (assignment.exam) this.steps = withOpenFaults(this.steps);
       const stored = keptWork(terms);
       const next = { run: currentRun() ?? stored?.run, steps: this.steps };
       const text = JSON.stringify(next);
@@ -64,6 +69,14 @@ function begin(files: LabState['files']): LabRecord | undefined {
       noteRevision();
     },
   };
+}
+
+function withOpenFaults(steps: WorkByStep): WorkByStep {
+  const { traces } = useCommands.getState();
+  // A look at the past lacks the later commands.
+  if (!traces || useCluster.getState().knownUntil !== undefined) return steps;
+  const knownFrom = traces.length < MAX_TRACES ? 0 : commandFacts(traces[0]!).at;
+  return withFaults(steps, faultsIn(traces, steps), knownFrom);
 }
 
 /** Shows a teacher's correction in the open lab, and keeps the cluster and the progress. */

@@ -1,11 +1,11 @@
 /** A student's assignments and work. The runs themselves are in the run store. */
 import * as z from 'zod/mini';
 import {
-  cellOf,
   LAB_WORK,
   partsOf,
   passedIn,
   readAssignment,
+  reportedCells,
   studentCopy,
   variantOf,
   writeAssignment,
@@ -126,10 +126,9 @@ export async function forgetAssignment(id: string): Promise<void> {
 
 /** The student's own account of the counted steps. */
 export function progressIn(assignment: Assignment) {
-  const cells = ownAssignment(assignment).parts.flatMap(({ lab, counted, terms }) => {
-    const { steps = {} } = keptWork(terms) ?? {};
-    return counted.map((step) => cellOf(lab.steps[step]!, steps[step]));
-  });
+  const cells = ownAssignment(assignment).parts.flatMap((part) =>
+    reportedCells(part, keptWork(part.terms)?.steps ?? {}),
+  );
   return { passed: passedIn(cells), of: cells.length };
 }
 

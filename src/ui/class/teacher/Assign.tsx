@@ -2,9 +2,10 @@
 import { labText, puzzleIn } from '../../../labs';
 import { X } from 'lucide-react';
 import { useMemo, useState, type FormEvent } from 'react';
-import { localized, t, translated } from '../../../i18n';
+import { inContext, localized, t, translated } from '../../../i18n';
 import { LAB_PATHS, labCard, PRACTICE_TASKS } from '../../../labs/catalog-index';
 import { examFlaws, isGradable, MAX_LABS, type ExamFlaw } from '../../../labs/class';
+import { TERM_MAX } from '../../../labs/course';
 import { SERIES, SERIES_PATH, seriesLab } from '../../../labs/puzzle-labs';
 import { LAB_FILE } from '../../../labs/texts';
 import { seriesWords } from '../../../model/puzzles';
@@ -12,6 +13,7 @@ import { searchLabs } from '../../catalog/search';
 import { linksOf, useSiteLabs } from '../../guide/workshop/site-labs';
 import { hasBackend } from '../../state/mode';
 import { FileButton } from '../FileButton';
+import { rememberedTerm, rememberTerm } from '../term';
 import { HandOut } from './HandOut';
 import {
   makeAssignment,
@@ -60,7 +62,10 @@ function AssignForm({ onDone }: { readonly onDone: () => void }) {
       isExam,
     };
     const making = makeAssignment(picks, choices, (title) => setStatus(t`Testing “${title}”…`));
-    setAssignment(await making.finally(() => setStatus('')));
+    const made = await making.finally(() => setStatus(''));
+    const term = (form.get('term') as string).trim();
+    rememberTerm(term);
+    setAssignment(term === '' ? made : { ...made, term });
     onDone();
   };
   return (
@@ -71,10 +76,7 @@ function AssignForm({ onDone }: { readonly onDone: () => void }) {
         {hasBackend() && (
           <p>{t`Assignments run in the simulator. Work on real engines can’t be handed in.`}</p>
         )}
-        <label className="class-field">
-          {t`Title`}
-          <input name="title" maxLength={200} placeholder={picks[0]?.lab.title} />
-        </label>
+        <Naming title={picks[0]?.lab.title} />
         {picks.length === 0 && (
           <p>{t`Add labs from the list. Then choose the steps that count.`}</p>
         )}
@@ -101,6 +103,21 @@ function AssignForm({ onDone }: { readonly onDone: () => void }) {
         </div>
         {trouble !== '' && <p role="alert">{trouble}</p>}
       </form>
+    </div>
+  );
+}
+
+function Naming({ title }: { readonly title: string | undefined }) {
+  return (
+    <div className="teach-naming">
+      <label className="class-field">
+        {t`Title`}
+        <input name="title" maxLength={200} placeholder={title} />
+      </label>
+      <label className="class-field">
+        {inContext('semester')`Term`}
+        <input name="term" maxLength={TERM_MAX} defaultValue={rememberedTerm()} />
+      </label>
     </div>
   );
 }

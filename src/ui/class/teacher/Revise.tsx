@@ -1,9 +1,18 @@
 /** Forms that correct a lab of an assignment, and that reuse the assignment in a new term. */
 import { useState, type FormEvent } from 'react';
-import { localized, t, translated } from '../../../i18n';
-import { corrected, forNewTerm, partsOf, type Assignment } from '../../../labs/class';
-import { LAB_FILE } from '../../../labs/texts';
+import { formatList, LANGUAGES, localized, t, translated } from '../../../i18n';
+import { translationsOf } from '../../../labs';
+import {
+  corrected,
+  forNewTerm,
+  partsOf,
+  writtenQuestions,
+  type Assignment,
+} from '../../../labs/class';
+import { LAB_FILE, languageOfFile } from '../../../labs/texts';
+import { outdatedTranslations } from '../../../labs/translation/review';
 import { Button } from '../gradebook/controls';
+import { rememberTerm } from '../term';
 import { setAssignment } from './teach-store';
 
 interface Props {
@@ -14,6 +23,28 @@ const DONE = localized(() => ({
   correct: t`The lab is corrected. Hand out the assignment again. Students keep their work, and earlier submissions still count.`,
   term: t`This is the new term’s assignment. Hand it out, because work from the earlier link or file doesn’t count for it.`,
 }));
+
+/** The effects of a correction that a teacher may not expect. */
+async function warningsFor(old: Assignment, next: Assignment, part: number): Promise<string[]> {
+  const { lab } = partsOf(old, '')[part]!;
+  const builtIn = old.exam ? [] : await translationsOf(lab).catch(() => []);
+  const filesOf = ({ labs }: Assignment) => new Map([...builtIn, ...labs[part]!.files]);
+  const languages = outdatedTranslations(filesOf(old), filesOf(next)).map(
+    (path) => LANGUAGES[languageOfFile(path)!]!.name,
+  );
+  const keysOf = ({ labs }: Assignment) =>
+    String(
+      writtenQuestions(labs[part]!.files, 1)
+        .flat()
+        .map(({ choices, answers }) => [choices.map(({ isRight }) => isRight), answers]),
+    );
+  return [
+    languages.length > 0 &&
+      t`The changed text now appears in English instead of ${formatList(languages)}. If the lab has a .po file, correct the same text there.`,
+    keysOf(old) !== keysOf(next) &&
+      t`Answers that were right before still count. To take one back, click Withdraw on the Grade tab.`,
+  ].filter((text) => text !== false);
+}
 
 const reveal = (form: HTMLElement | null) => void form?.scrollIntoView({ block: 'nearest' });
 
@@ -26,7 +57,7 @@ export function Revise({ assignment }: Props) {
     setStatus(text);
     setTrouble('');
   };
-  const submit = (event: FormEvent<HTMLFormElement>) => {
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const {
       part,
@@ -35,12 +66,17 @@ export function Revise({ assignment }: Props) {
       term = '',
     } = Object.fromEntries(new FormData(event.currentTarget)) as Record<string, string>;
     try {
-      setAssignment(
-        form === 'term'
-          ? forNewTerm(assignment, term.trim())
-          : corrected(assignment, Number(part), text, path),
+      if (form === 'term') {
+        setAssignment(forNewTerm(assignment, term.trim()));
+        rememberTerm(term);
+        return show(undefined, DONE.term);
+      }
+      const next = corrected(assignment, Number(part), text, path);
+      setAssignment(next);
+      show(
+        undefined,
+        [DONE.correct, ...(await warningsFor(assignment, next, Number(part)))].join(' '),
       );
-      show(undefined, DONE[form!]);
     } catch (error) {
       setTrouble(translated((error as Error).message));
     }
@@ -54,7 +90,7 @@ export function Revise({ assignment }: Props) {
       </div>
     );
   return (
-    <form className="class-row book-revise" onSubmit={submit} ref={reveal}>
+    <form className="class-row book-revise" onSubmit={(event) => void submit(event)} ref={reveal}>
       {form === 'correct' ? (
         <LabText assignment={assignment} />
       ) : (

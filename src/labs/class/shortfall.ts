@@ -1,0 +1,38 @@
+/** The rules for a step to count, and the reasons why it doesn't. The student's page and the grader share them. */
+import { english, inEnglish } from '../../i18n';
+import { NOT_YET, type CheckResult } from '../../sim/conditions/view';
+import { goalOf, reasonText } from '../check-words';
+import type { Check, LabStep } from '../lab';
+import { shortened, type StepWork } from './work';
+
+export const WRONG_ANSWER = english`The answer to a question is wrong`;
+export const NO_ANSWER = english`A question is unanswered`;
+export const AFTER_FAULT = english`A goal was met after a fault that no task asked for`;
+
+/** The saved description of a failing check: its goal, followed by what is still missing. */
+export const failingText = (check: Check, result: CheckResult): string =>
+  shortened(inEnglish(() => [goalOf(check), reasonText(result)].filter(Boolean).join(': ')));
+
+export interface Shortfall {
+  readonly kind: 'goal' | 'puzzle' | 'question' | 'prediction';
+  readonly text: string;
+}
+
+/** The work that a step still needs. A prediction is needed only if the step has nothing else to grade. */
+export function shortfallsOf({ checks, parts }: LabStep, work: StepWork): Shortfall[] {
+  const unmet = checks.find((_, i) => typeof work.passedAt[i] !== 'number');
+  const needsPredictions = checks.length === 0 && !parts.some(({ kind }) => kind === 'question');
+  const open = parts.flatMap((part, i): Shortfall | [] => {
+    const answer = work.answers[i];
+    if (!('question' in part) || answer?.given !== undefined) return [];
+    if (part.kind === 'prediction')
+      return needsPredictions ? { kind: 'prediction', text: NO_ANSWER } : [];
+    if (part.question.puzzle) return { kind: 'puzzle', text: english`The puzzle isn’t solved` };
+    return { kind: 'question', text: answer ? WRONG_ANSWER : NO_ANSWER };
+  });
+  if (!unmet) return open;
+  return [{ kind: 'goal', text: work.failing ?? failingText(unmet, NOT_YET) }, ...open];
+}
+
+export const isComplete = (step: LabStep, work: StepWork): boolean =>
+  shortfallsOf(step, work).length === 0;

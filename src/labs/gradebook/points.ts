@@ -1,0 +1,8 @@
+/** Points as teachers type them. */
+
+/** Reads "0.5" and "0,5" in any language. A third decimal could be a thousands separator, so it is refused. */
+export function readPoints(text: string, max: number): number | undefined {
+  const plain = text.normalize('NFKC').trim().replace(',', '.');
+  const isValid = /^(\d+(\.\d\d?)?|\.\d\d?)$/.test(plain) && Number(plain) <= max;
+  return isValid ? Number(plain) : undefined;
+}

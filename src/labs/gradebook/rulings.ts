@@ -1,0 +1,89 @@
+/** The class's answers to each question, and the teacher's rulings on them. A ruling applies to the whole class. */
+import { groupBy } from '../../model';
+import { NO_ANSWER, writtenQuestions, WRONG_ANSWER } from '../class';
+import type { Assignment, Cell, ClassAnswer, Row, StudentAnswer, Verdict } from '../class';
+import type { LabQuestion } from '../lab';
+import type { Gradebook } from './book';
+import type { Ruling } from './records';
+
+const keyOf = ({ question, variation, value, isRight }: ClassAnswer) =>
+  JSON.stringify([question, variation, value, isRight]);
+
+/** Whether an answer counts as right, after the teacher's ruling. */
+export const counts = ({ isRight, isOverruled = false }: StudentAnswer): boolean =>
+  isRight !== isOverruled;
+
+/** Applies the rulings on one step to a student's result. */
+export function ruled(cell: Cell, rulings: readonly Ruling[]): Cell {
+  const { quiz } = cell;
+  if (!quiz || rulings.length === 0 || cell.state === 'ungraded') return cell;
+  const keys = new Set(rulings.map(keyOf));
+  const answers = quiz.answers.map((each) => ({ ...each, isOverruled: keys.has(keyOf(each)) }));
+  if (!answers.some(({ isOverruled }) => isOverruled)) return cell;
+  const firsts = answers.filter(({ question }, i) => question !== answers[i - 1]?.question);
+  const right = new Set(answers.filter(counts).map(({ question }) => question)).size;
+  const isMet = quiz.rest.state === 'passed' || quiz.rest.state === 'assisted';
+  const { state, failing }: Verdict =
+    isMet && right < quiz.questions
+      ? { state: 'failed', failing: right < firsts.length ? WRONG_ANSWER : NO_ANSWER }
+      : quiz.rest;
+  const misses = firsts.filter((each) => !counts(each)).length;
+  return { ...cell, state, failing, misses, quiz: { ...quiz, answers } };
+}
+
+/** Makes an answer count, or not, for everyone who gave it. */
+export function rule(book: Gradebook, of: string, answer: Ruling, shouldCount: boolean): void {
+  const { step, question, variation, value, isRight } = answer;
+  const others = (book.settingsOf(of).rulings ?? []).filter(
+    (each) => each.step !== step || keyOf(each) !== keyOf(answer),
+  );
+  const own = shouldCount === isRight ? [] : [{ step, question, variation, value, isRight }];
+  book.changeSettings(of, { rulings: [...others, ...own] });
+}
+
+/** The questions of a graded step, as the teacher wrote them. */
+export function questionsAt({ labs }: Assignment, step: number, variation = 1): LabQuestion[] {
+  const steps = labs.flatMap(({ files, counted }) => counted.map((index) => ({ files, index })));
+  const { files, index } = steps[step]!;
+  return writtenQuestions(files, variation)[index]!;
+}
+
+/** An answer with the students who gave it. */
+export interface Tallied extends Ruling, Pick<StudentAnswer, 'isOverruled'> {
+  readonly names: string[];
+}
+
+export interface Tally {
+  readonly question: LabQuestion;
+  /** The most common answer comes first. */
+  readonly answers: readonly Tallied[];
+}
+
+/** One tally for each question of a graded step that somebody answered, and for each of its variations. */
+export function talliesOf(assignment: Assignment, rows: readonly Row[], step: number): Tally[] {
+  const all = new Map<string, Tallied>();
+  for (const { name, cells } of rows) {
+    for (const answer of cells[step]?.quiz?.answers ?? []) {
+      if (!all.has(keyOf(answer))) all.set(keyOf(answer), { ...answer, step, names: [] });
+      all.get(keyOf(answer))!.names.push(name);
+    }
+  }
+  const sorted = [...all.values()].sort(
+    (a, b) =>
+      a.question - b.question || a.variation - b.variation || b.names.length - a.names.length,
+  );
+  const asked = groupBy(sorted, ({ question, variation }) => `${question} ${variation}`);
+  return [...asked.values()].flatMap((answers) => {
+    const question = questionFor(assignment, step, answers[0]!);
+    return question ? { question, answers } : [];
+  });
+}
+
+/** Undefined if a correction has removed the answer's variation. */
+export function questionFor(assignment: Assignment, step: number, answer: ClassAnswer) {
+  try {
+    return questionsAt(assignment, step, answer.variation)[answer.question];
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,9 @@
+/** The teacher's current term, which courses and new assignments start with. */
+import { store, stored } from '../lesson/lab-records';
+
+const KEY = 'drydock.term';
+
+/** Undefined if none was ever chosen, and '' if the teacher chose to have none. */
+export const rememberedTerm = (): string | undefined => stored(KEY) ?? undefined;
+
+export const rememberTerm = (term: string): void => store(KEY, term.trim());
