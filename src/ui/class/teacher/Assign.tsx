@@ -33,6 +33,14 @@ export function Assign() {
   return <AssignForm onDone={() => setEditing(false)} />;
 }
 
+const choicesIn = (form: FormData, picks: readonly PickedLab[]) => ({
+  title: (form.get('title') as string).trim() || picks[0]!.lab.title.slice(0, 200),
+  allowsHints: form.has('hints'),
+  allowsWhy: form.has('why'),
+  allowsSolutions: form.has('solutions'),
+  varies: form.has('varies'),
+});
+
 function AssignForm({ onDone }: { readonly onDone: () => void }) {
   const [picks, setPicks] = useState<readonly PickedLab[]>([]);
   const [isExam, setExam] = useState(false);
@@ -53,14 +61,7 @@ function AssignForm({ onDone }: { readonly onDone: () => void }) {
     if (status !== '') return;
     if (picks.length < 1 || picks.length > MAX_LABS) throw new Error(t`add 1 to ${MAX_LABS} labs`);
     const form = new FormData(event.currentTarget);
-    const choices = {
-      title: (form.get('title') as string).trim() || picks[0]!.lab.title.slice(0, 200),
-      allowsHints: form.has('hints'),
-      allowsWhy: form.has('why'),
-      allowsSolutions: form.has('solutions'),
-      varies: form.has('varies'),
-      isExam,
-    };
+    const choices = { ...choicesIn(form, picks), isExam };
     const making = makeAssignment(picks, choices, (title) => setStatus(t`Testing “${title}”…`));
     const made = await making.finally(() => setStatus(''));
     const term = (form.get('term') as string).trim();
