@@ -6,7 +6,7 @@
 /** C0 and C1 control characters except tab and line feed, and Unicode's bidirectional text controls. */
 const CONTROLS = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069]/gu;
 
-function visible(text: string): string {
+export function visible(text: string): string {
   return text.replaceAll('\r\n', '\n').replace(CONTROLS, (character) => {
     const code = character.charCodeAt(0).toString(16);
     return code.length > 2 ? `\\u${code}` : `\\x${code.padStart(2, '0')}`;

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { inlinePool } from '../../testing/stack-trials';
+import { inlinePool, trickyStack } from '../../testing/stack-trials';
 import { runTry } from './main';
 
 const folder = mkdtempSync(join(tmpdir(), 'drydock-try-'));
@@ -54,21 +54,56 @@ it('never passes a stack of which nothing could be tested', async () => {
 }, 60_000);
 
 it('prints an incomplete report on Ctrl-C, and exits with 130', async () => {
+  const { exitCode, stdout } = await runBriefly(WEB, '--json', '--nodes=1');
+  expect(JSON.parse(stdout).complete).toBe(false);
+  expect(exitCode).toBe(130);
+}, 60_000);
+
+/** Stops a run as Ctrl-C would, before its first failure. */
+async function runBriefly(text: string, ...args: string[]) {
   const on = vi
     .spyOn(process, 'on')
     .mockImplementation((event: string | symbol, stop: () => void) => {
       if (event === 'SIGINT') queueMicrotask(stop);
       return process;
     });
-  const { exitCode, stdout } = await run(WEB, '--json', '--nodes=1').finally(() =>
-    on.mockRestore(),
+  return run(text, ...args).finally(() => on.mockRestore());
+}
+
+it('explains a Compose file, and tests a converted copy without overwriting anything', async () => {
+  const [compose, copy] = [trickyStack('compose'), join(folder, 'swarm.yml')];
+  expect(await run(compose)).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringMatching(
+      /must be a list[^]*doesn't build images[^]*--convert \S+swarm.yml/,
+    ),
+  });
+  const { stdout } = await runBriefly(compose, '--json', '--convert', copy);
+  expect(JSON.parse(stdout).warnings).toMatchObject([
+    { kind: 'data-outside-volume', service: 'db' },
+  ]);
+  expect(readFileSync(copy, 'utf8')).not.toContain('service_healthy');
+  expect((await run(compose, '--convert', join(folder, 'stack.yml'))).stderr).toContain(
+    'already exists',
   );
-  expect(JSON.parse(stdout).complete).toBe(false);
-  expect(exitCode).toBe(130);
+}, 60_000);
+
+it('fails on a warning only when asked to', async () => {
+  const text = `${WEB.replace('80:80', '80:81')}    deploy: {placement: {constraints: [node.id == a, node.id != a]}}\n`;
+  const { exitCode, stdout } = await run(text, '--nodes=1', '--fail-on-warnings');
+  expect(stdout).toMatch(
+    /^1 warning[^]*What to do first[^]*Warning \(published-port\)[^]*after the deploy/,
+  );
+  expect([exitCode, (await run(text, '--nodes=1')).exitCode]).toEqual([1, 2]);
 }, 60_000);
 
 it.each([
   [/stack.yml\D+5.*replica/, `${WEB}    replica: 2\n`, []],
+  [
+    /only networks[^]*overlay driver: default[^]*--convert/i,
+    `${WEB}networks: {default: {driver: bridge}}`,
+    ['--nodes=1'],
+  ],
   [/256/, WEB + '#'.repeat(1e6), []],
   [/invalid --fail-on/, WEB, ['--fail-on=bad']],
   [/invalid --nodes/, WEB, ['--nodes=0']],

@@ -1,98 +1,56 @@
 /** `drydock try`: plays failures on a stack file, and prints the verdicts. */
-import {
-  accessSync,
-  constants,
-  createReadStream,
-  readdirSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { availableParallelism } from 'node:os';
-import { basename, dirname, join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
+import { accessSync, constants, writeFileSync } from 'node:fs';
+import { availableParallelism, totalmem } from 'node:os';
+import { dirname } from 'node:path';
 import { installWorkers } from '../../host/node/worker-threads';
-import { errorText, gatherFiles, questionText, readStack, STACK_LIMITS } from '../../model/stack';
-import { headline, isWorse, StackTrial, workerPool } from '../../model/try';
-import type { Advice, Pool, Report } from '../../model/try';
-import { groupsOf } from '../../model/try/groups';
+import { conversionAfterRefusal, type StackPlan } from '../../model/stack';
+import { headline, isWorse, StackTrial, workerPool, workersFor } from '../../model/try';
+import type { Advice, Finding, Pool, Report } from '../../model/try';
+import { groupsOf, worstByService } from '../../model/try/groups';
 import { reportHtml } from '../../model/try/html';
-import { print, printError } from '../labs/print';
+import { print, printError, visible } from '../labs/print';
+import { NoReport, planOf, refusal } from './input';
 import { parseOptions, USAGE, type Options } from './options';
 import { reportJson, reportText } from './output';
 
 const EXIT = { passed: 0, failed: 1, noReport: 2, interrupted: 130 };
 const MAX_WORKERS = 16;
-const USUAL_NAMES = ['docker-stack', 'stack', 'compose', 'docker-compose'].flatMap((name) => [
-  `${name}.yml`,
-  `${name}.yaml`,
-]);
 
 export async function runTry(args: readonly string[], pool?: Pool): Promise<void> {
   if (args.includes('--help') || args.includes('-h')) return print(USAGE);
   try {
-    process.exitCode = await tryStack(parseOptions(args), pool ?? threadPool());
+    process.exitCode = await tryStack(parseOptions(args), pool);
   } catch (error) {
-    const { message, cause } = error as Error;
+    const { message } = error as Error;
     printError(message);
     if (args.includes('--json'))
-      printJson({ error: message, ...(Array.isArray(cause) && { questions: cause }) });
+      printJson({ error: message, ...(error instanceof NoReport && error.details) });
     process.exitCode = EXIT.noReport;
   }
 }
 
-function threadPool(): Pool {
+/** Uses up to half of the computer's memory, or of its container's. */
+function threadPool(plan: StackPlan): Pool {
   installWorkers();
-  return workerPool(Math.min(MAX_WORKERS, availableParallelism()));
+  const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  return workerPool(workersFor(plan, Math.min(MAX_WORKERS, availableParallelism()), memory / 2));
 }
 
+/** The patch for a file with CRLF line endings applies only if it keeps them. */
+const printWithLineEndings = (text: string) =>
+  console.log(text.split('\r\n').map(visible).join('\r\n'));
 const printJson = (value: object) => console.log(JSON.stringify(value, undefined, 2));
-const statOf = (path: string) => statSync(path, { throwIfNoEntry: false });
-
-/** Reads just enough of an oversized file, even in UTF-16, to refuse it. */
-const readStart = (path: string) =>
-  buffer(
-    createReadStream(path, { end: 2 * STACK_LIMITS.bytes + 4, ...(path === '-' && { fd: 0 }) }),
-  );
-
-function stackFileAt(path: string): string {
-  if (path !== '-' && !statOf(path)) throw new Error(`${path}: no such file or directory`);
-  if (!statOf(path)?.isDirectory()) return path;
-  const name = USUAL_NAMES.find((each) => statOf(join(path, each)));
-  if (!name) throw new Error(`${path} has none of these files: ${USUAL_NAMES.join(', ')}`);
-  return join(path, name);
-}
-
-async function planOf({ path, settings }: Options) {
-  const file = stackFileAt(path);
-  const main = file === '-' ? 'stdin' : basename(file);
-  const beside = (name: string) => join(dirname(file), name);
-  const input = await gatherFiles(
-    main,
-    async (name) => {
-      if (name === main) return readStart(file);
-      return statOf(beside(name))?.isFile() ? readStart(beside(name)) : undefined;
-    },
-    (folder) =>
-      statOf(beside(folder))?.isDirectory()
-        ? readdirSync(beside(folder), { recursive: true, encoding: 'utf8' })
-        : [],
-  );
-  const reading = readStack({ ...input, ...settings });
-  if (reading.kind === 'plan') return reading.plan;
-  if (reading.kind === 'error') throw new Error(errorText(reading.error));
-  const questions = reading.questions.map(questionText);
-  throw new Error(questions.join('\n'), { cause: questions });
-}
 
 /** Replaces the progress line, if someone is watching. */
 function showProgress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
 }
 
-async function tryStack(options: Options, pool: Pool): Promise<number> {
-  const { html, failOn } = options;
+async function tryStack(options: Options, pool: Pool | undefined): Promise<number> {
+  const { html, failOn, failOnWarnings } = options;
   if (html !== undefined) accessSync(dirname(html), constants.W_OK);
-  const trial = new StackTrial(await planOf(options), pool);
+  const plan = await planOf(options);
+  const trial = new StackTrial(plan, pool ?? threadPool(plan));
   const stopper = new AbortController();
   const { signal } = stopper;
   const stop = () => stopper.abort();
@@ -101,14 +59,18 @@ async function tryStack(options: Options, pool: Pool): Promise<number> {
     showProgress('Deploying the stack…');
     const report = await trial.play({ signal, onProgress: (r) => showProgress(headline(r)) });
     const advice = options.advise ? await adviseAll(trial, report, signal) : [];
+    const onProgress = (soFar: Report) => showProgress(`With the patch: ${headline(soFar)}`);
+    const isPatched = options.advise && report.isComplete;
+    const patch = isPatched ? await trial.patch(report, advice, { signal, onProgress }) : undefined;
     showProgress('');
-    if (report.error !== undefined) throw new Error(report.error);
-    if (options.json) printJson(reportJson(report, advice));
-    else print(reportText(report, advice));
-    if (html !== undefined) writeFileSync(html, reportHtml(report, advice));
+    if (report.error !== undefined)
+      throw refusal(report.error, conversionAfterRefusal(plan), options.path);
+    if (options.json) printJson(reportJson(report, advice, patch));
+    else printWithLineEndings(reportText(report, advice, patch));
+    if (html !== undefined) writeFileSync(html, reportHtml(report, advice, patch));
     if (signal.aborted) return EXIT.interrupted;
     const fails = failOn && report.findings.some(({ verdict }) => !isWorse(failOn, verdict));
-    if (fails) return EXIT.failed;
+    if (fails || (failOnWarnings && plan.warnings.length > 0)) return EXIT.failed;
     const wasTested = report.findings.some(({ failure }) => failure.kind !== 'deploy');
     return wasTested ? EXIT.passed : EXIT.noReport;
   } finally {
@@ -119,8 +81,18 @@ async function tryStack(options: Options, pool: Pool): Promise<number> {
 
 /** Advises on the worst finding for each cause in each service. */
 async function adviseAll(trial: StackTrial, report: Report, signal: AbortSignal) {
+  // The JSON report can attach advice only to a failure's main finding, so that is preferred.
+  const isMain = ({ id }: Finding) => report.findings.some((each) => each.id === id);
   const firsts = groupsOf(report)
-    .map(([first]) => first)
+    .flatMap((group) =>
+      worstByService(group).map(
+        (worst) =>
+          group.find(
+            (each) =>
+              isMain(each) && each.service === worst.service && each.verdict === worst.verdict,
+          ) ?? worst,
+      ),
+    )
     .filter(({ verdict }) => verdict !== 'unaffected');
   const advice: Advice[] = [];
   for (const finding of firsts) {

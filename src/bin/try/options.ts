@@ -13,9 +13,11 @@ service inspect", or - for standard input. It can have up to ${STACK_LIMITS.byte
 ${STACK_LIMITS.services} services. Press Ctrl-C to stop early with the verdicts so far.
 
 Options:
-      --advise            Try changes against the worst finding of each cause
+      --advise            Try changes against each cause, and print one patch
+      --convert COPY      Write a Compose file's copy for Swarm to COPY, and test it
   -e, --env NAME=VALUE    Set a variable of the file
       --fail-on VERDICT   Exit with code 1 on this verdict or a worse one
+      --fail-on-warnings  Exit with code 1 if the file has a warning
       --html FILE         Also write the report to FILE as a web page
       --json              Print the report as JSON
       --managers N        Number of managers (default: from the file)
@@ -51,8 +53,10 @@ export function parseOptions(args: readonly string[]) {
     allowPositionals: true,
     options: {
       advise: { type: 'boolean' },
+      convert: { type: 'string' },
       env: { type: 'string', short: 'e', multiple: true, default: [] },
       'fail-on': { type: 'string' },
+      'fail-on-warnings': { type: 'boolean' },
       html: { type: 'string' },
       json: { type: 'boolean' },
       managers: { type: 'string' },
@@ -61,7 +65,7 @@ export function parseOptions(args: readonly string[]) {
     },
   });
   if (positionals.length !== 1) throw new Error(`expected one FILE\n\n${USAGE}`);
-  const { advise, html, json, name } = values;
+  const { advise, convert, html, json, name, 'fail-on-warnings': failOnWarnings } = values;
   const settings = {
     name,
     nodes: countOf('--nodes', values.nodes),
@@ -69,7 +73,7 @@ export function parseOptions(args: readonly string[]) {
     variables: Object.fromEntries(values.env.map(variableOf)),
   };
   const failOn = thresholdOf(values['fail-on']);
-  return { path: positionals[0]!, settings, advise, html, json, failOn };
+  return { path: positionals[0]!, settings, advise, convert, html, json, failOn, failOnWarnings };
 }
 
 export type Options = ReturnType<typeof parseOptions>;

@@ -1,17 +1,17 @@
 /** A stack's report as text for a terminal, and as JSON. */
-import { assumptionText, changedLines } from '../../model/stack';
+import { changedLines, warningGroups } from '../../model/stack';
 import type { StackPlan } from '../../model/stack';
-import type { Advice, Finding, Fix, Range, Report } from '../../model/try';
-import { findingLines, groupsOf, otherLossesText } from '../../model/try/groups';
+import { todoOf } from '../../model/try';
+import type { Advice, Finding, Fix, Patch, Range, Report } from '../../model/try';
+import { assumptionsOf, groupLines, groupsOf, hurts, type Group } from '../../model/try/groups';
+import { unifiedDiff } from '../../model/try/patch';
 import * as words from '../../model/try/words';
 
 const sourceOf = ({ input }: StackPlan) => input.files[input.main]!;
 const indented = (lines: readonly string[]) => lines.filter(Boolean).map((line) => `  ${line}`);
 
-const assumptionsOf = ({ plan, notes }: Report) => [
-  ...plan.assumptions.map(assumptionText),
-  ...notes.map(words.noteText),
-];
+const section = (title: string, lines: readonly string[]) =>
+  lines.length === 0 ? [] : ['', title, ...indented(lines)];
 
 function diffOf(plan: StackPlan, fix: Fix): string[] {
   const signs = { context: ' ', removed: '-', added: '+' };
@@ -21,39 +21,69 @@ function diffOf(plan: StackPlan, fix: Fix): string[] {
   );
 }
 
-function adviceText(plan: StackPlan, advice: Advice): string[] {
-  const { fix } = advice;
-  if (!fix) return words.adviceLines(advice);
+/** The advice for a group's first service in full, and for the others only what differs. The patch has the edits. */
+function adviceText(group: Group, all: readonly Advice[]): string[] {
+  const [first, ...others] = all.filter(({ finding }) => group.some(({ id }) => id === finding));
+  if (!first) return [];
+  const { fix } = first;
+  const likewise = others.flatMap((each) => each.fix?.changes.map(words.changeTitle) ?? []);
+  const rest = likewise.length > 0 ? [`For the other services: ${likewise.join('. ')}.`] : [];
+  if (!fix) return [...words.adviceLines(first), ...rest];
   return [
     ...fix.changes.map((each) => `Advice: ${words.changeTitle(each)}. ${words.changeText(each)}`),
-    ...indented(diffOf(plan, fix)),
     `With the change: ${words.findingLabel(fix.after)}. ${words.rangeText(fix.after)}`.trim(),
-    ...words.adviceLines(advice),
+    ...words.adviceLines(first),
+    ...rest,
     `Learn this in the lab at ?lab=${fix.lab}`,
   ];
 }
 
-export function reportText(report: Report, advice: readonly Advice[]): string {
-  const harmless = report.findings.filter(({ cause }) => cause.kind === 'none');
-  const section = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : ['', title, ...indented(lines)];
-  const findings = groupsOf(report)
-    .filter(([finding]) => !harmless.includes(finding))
-    .flatMap(([finding, ...alike]) => {
-      const own = advice.find((each) => each.finding === finding.id);
-      return section(`${words.findingLabel(finding)}: ${words.failureText(finding.failure)}`, [
-        ...findingLines(finding),
-        ...alike.map(({ failure }) => `Same verdict and cause: ${words.failureText(failure)}.`),
-        otherLossesText([finding, ...alike]),
-        ...(own ? adviceText(report.plan, own) : []),
-      ]);
-    });
-  const unaffected = harmless.map(({ failure }) => words.failureText(failure));
+function patchText(plan: StackPlan, patch: Patch): string[] {
+  const left = groupsOf(patch.after)
+    .map(([first]) => first)
+    .filter(hurts)
+    .map((first) => `Still there: ${words.causeText(first.cause)}`);
+  return [
+    ...section('All changes as one patch, tried as a whole:', [
+      ...patch.changes.map((change) => `${words.changeTitle(change)}.`),
+      ...words.patchLines(patch),
+      ...left,
+    ]),
+    '',
+    unifiedDiff(plan, patch.after.plan).replace(/(?<!\r)\n$/, ''),
+  ];
+}
+
+export function reportText(report: Report, advice: readonly Advice[], patch?: Patch): string {
+  const { plan } = report;
+  const warnings = warningGroups(plan.warnings).flatMap(({ kind, facts, effect, remedy }) =>
+    section(`Warning (${kind}): ${remedy}`, [
+      ...facts.map(({ line, text }) => `${plan.input.main}:${line}: ${text}`),
+      effect,
+    ]),
+  );
+  const findings = groupsOf(report).flatMap((group) => {
+    const [first] = group;
+    if (first.cause.kind === 'none') {
+      const failures = group.map(({ failure }) => words.failureText(failure));
+      const reason = first.cause.isLuck ? words.causeText(first.cause) : '';
+      return section(`${words.findingLabel(first)}:`, [reason, ...failures]);
+    }
+    return section(`${words.findingLabel(first)}: ${words.failureText(first.failure)}`, [
+      ...groupLines(group),
+      ...adviceText(group, advice),
+    ]);
+  });
   return [
     words.headline(report),
+    ...section(
+      'What to do first:',
+      todoOf(report).map((item, i) => `${i + 1}. ${item}`),
+    ),
+    ...warnings,
     ...findings,
-    ...section('Unaffected:', unaffected),
     ...section('These results rest on assumptions:', assumptionsOf(report)),
+    ...(patch ? patchText(plan, patch) : []),
   ].join('\n');
 }
 
@@ -93,17 +123,42 @@ function adviceJson(plan: StackPlan, advice: Advice) {
   };
 }
 
-export function reportJson(report: Report, advice: readonly Advice[]) {
+const warningsJson = ({ warnings }: StackPlan) =>
+  warnings.map((warning) => {
+    const { facts, effect, remedy } = warningGroups([warning])[0]!;
+    const { kind, service, line } = warning;
+    return { kind, service, line, message: `${facts[0]!.text} ${effect}`, remedy };
+  });
+
+function patchJson(plan: StackPlan, patch: Patch) {
+  const { changes, after, worse } = patch;
+  return {
+    changes: changes.map(words.changeTitle),
+    notes: words.patchLines(patch),
+    diff: unifiedDiff(plan, after.plan),
+    file: sourceOf(after.plan),
+    complete: after.isComplete,
+    warnings: warningsJson(after.plan),
+    findings: after.findings.map(findingJson),
+    worse: worse.map((each) => ({ before: each.before, ...findingJson(each.after) })),
+  };
+}
+
+export function reportJson(report: Report, advice: readonly Advice[], patch?: Patch) {
   const { plan } = report;
   return {
     stack: plan.name,
     nodes: plan.cluster.nodes,
     managers: plan.cluster.managers,
     complete: report.isComplete,
+    headline: words.headline(report),
+    todo: todoOf(report),
+    warnings: warningsJson(plan),
     findings: report.findings.map((finding) => {
       const own = advice.find((each) => each.finding === finding.id);
       return { ...findingJson(finding), ...(own && { advice: adviceJson(plan, own) }) };
     }),
     assumptions: assumptionsOf(report),
+    ...(patch && { patch: patchJson(plan, patch) }),
   };
 }

@@ -24,6 +24,8 @@ export interface Swarm {
   readonly labels: readonly { readonly node: string; readonly label: string }[];
   /** Each service's constraints, rewritten for the simulated nodes. */
   readonly constraints: ReadonlyMap<string, readonly string[]>;
+  /** The nodes that a service's constraints allow. */
+  readonly nodesOf: (service: PlannedService) => string[];
 }
 
 function constraintsOf({ spec }: PlannedService) {
@@ -197,6 +199,12 @@ function rewriteConstraints(
   });
 }
 
+const isAllowed = (service: PlannedService, { traits }: Node) =>
+  constraintsOf(service).every(
+    ({ key, operator, value }) =>
+      key.startsWith('node.platform.') || (traits.get(key) === value) === (operator === '=='),
+  );
+
 export function swarmFor(
   services: readonly PlannedService[],
   input: StackInput,
@@ -248,6 +256,7 @@ export function swarmFor(
   return {
     cluster: { ...counts, ...sizeOf(services, facts, assumptions) },
     labels,
+    nodesOf: (service) => nodes.filter((node) => isAllowed(service, node)).map(({ name }) => name),
     constraints: new Map(
       services.map((service) => [service.name, rewriteConstraints(service, nodes, assumptions)]),
     ),

@@ -1,6 +1,7 @@
 /** The mounts in which a service keeps data, as opposed to code, settings and parts of the host. */
 import type { Mount } from '../../api';
 import { cleanPath } from '../../lib/go-compat';
+import { databaseFiles } from './embedded';
 import { isSimulated, POSTGRES_HOME, shortImage } from './images';
 import { userPath } from './load';
 import { STACK_FOLDER } from './paths';
@@ -35,8 +36,21 @@ function isOnNetwork({ Type, Source = '', VolumeOptions }: Mount): boolean {
   return !Name.startsWith('local') || NETWORK_STORAGE.test(Object.values(Options).join(' '));
 }
 
+/** The images that keep their data where Drydock expects it, besides those that it simulates. */
+const KNOWN_LAYOUT =
+  /^(rabbitmq|cassandra|couchdb|neo4j|valkey\/valkey|postgis\/postgis|pgvector\/pgvector|timescale\/timescaledb|clickhouse\/clickhouse-server|opensearchproject\/opensearch|(docker\.elastic\.co\/elasticsearch\/)?elasticsearch|mcr\.microsoft\.com\/mssql\/server|bitnami\w*\/(postgresql|mysql|mariadb|mongodb))$/;
+
+/** Whether Redis is meant to keep its contents, in the folder that its image has for that. */
+const isDurableRedis = ({ repository, command, container }: Service) =>
+  /^(redis|valkey\/valkey)$/.test(repository) &&
+  !/\.conf|--dir\b/.test(command) &&
+  (/appendonly["' =]+yes/.test(command) ||
+    container.Mounts?.some(({ Type, Target = '' }) => Type === 'volume' && DATA.test(Target)));
+
 /** The folder that a database writes to. PostgreSQL's image moved its volume up a level in version 18. */
-function dataFolder({ repository, container, env, product }: Service): string | undefined {
+export function dataFolder(service: Service): string | undefined {
+  const { repository, container, env, product } = service;
+  if (isDurableRedis(service)) return '/data';
   if (product.folder && repository.startsWith('bitnami'))
     return `/bitnami/${repository.split('/').at(-1)}`;
   if (product.folder !== POSTGRES_HOME) return product.folder;
@@ -50,15 +64,32 @@ function dataFolder({ repository, container, env, product }: Service): string | 
 function covers(
   { target }: DataMount,
   folder: string | undefined,
-  { repository, command }: Service,
+  { repository, command, env }: Service,
 ): boolean {
-  if (!folder || !isSimulated(repository) || /dbpath|datadir|data_directory/.test(command))
+  const isKnown = isSimulated(repository) || KNOWN_LAYOUT.test(repository);
+  if (!folder || !isKnown || /dbpath|datadir|data_directory/.test(command))
     return !/backup|dump/.test(target);
   const path = cleanPath(target);
+  const overlaps = path.startsWith(folder) || folder.startsWith(path);
+  // A variable can move the data of these images.
+  if (!isSimulated(repository) && folder !== `${POSTGRES_HOME}/data`)
+    return overlaps || Object.values(env).some((value) => value.startsWith(path));
   // The image's own anonymous volume hides a mount further up.
-  if (folder === `${POSTGRES_HOME}/data` || repository !== 'postgres') return path === folder;
-  return path.startsWith(folder) || folder.startsWith(path);
+  return folder === `${POSTGRES_HOME}/data` || repository !== 'postgres'
+    ? path === folder
+    : overlaps;
 }
+
+/** The named volumes and host folders that hold a database server's files. */
+export const storedMounts = (service: Service & { data: readonly DataMount[] }): DataMount[] =>
+  service.data.filter(
+    (mount) => mount.source !== '' && covers(mount, dataFolder(service), service),
+  );
+
+export const hasOldPostgresPath = (service: Service, data: readonly DataMount[]): boolean =>
+  service.repository === 'postgres' &&
+  dataFolder(service) === POSTGRES_HOME &&
+  data.some(({ target }) => cleanPath(target) === `${POSTGRES_HOME}/data`);
 
 export function dataOf(service: Service, assumptions: StackAssumption[]): DataMount[] {
   const { facts, product, container } = service;
@@ -79,9 +110,8 @@ export function dataOf(service: Service, assumptions: StackAssumption[]): DataMo
     data.push({ type, source, target, isShared });
   }
   const folder = dataFolder(service);
-  const hasOldPath = data.some(({ target }) => cleanPath(target) === `${POSTGRES_HOME}/data`);
-  if (service.repository === 'postgres' && folder === POSTGRES_HOME && hasOldPath)
-    assumptions.push({ kind: 'postgres-18', service: service.name });
+  for (const { path, mount } of databaseFiles(service))
+    if (!mount) data.push({ type: 'volume', source: '', target: path, isShared: false });
   const isStored = data.some((mount) => covers(mount, folder, service));
   if (isStored || product.role !== 'store' || facts.data === 'shared') return data;
   if (folder) data.push({ type: 'volume', source: '', target: folder, isShared: false });

@@ -1,7 +1,8 @@
-/** The ports that services listen on and the calls between them, as far as their settings show. */
+/** The calls between services, and the ports that they imply, as far as the settings show. */
 import { strings } from '../../docker/cli/stack/loader';
 import type { Dependency } from './plan';
-import { proxiedPort, traefikRoutes } from './proxies';
+import { ownPorts } from './ports';
+import { traefikRoutes } from './proxies';
 import { isPort, publishedPorts, textOf, unique, type Service } from './service';
 import type { StackAssumption } from './words';
 
@@ -51,38 +52,6 @@ export const addressesOf = (service: Service): Address[] => [
   ...variableAddresses(service).flat(),
   ...addressesIn(`${service.command}\n${textOf(service.attachments)}`),
 ];
-
-/** The ports that a service's own settings name, best guess first. */
-function ownPorts(service: Service): number[] {
-  const { facts, container, env, command, product, settings } = service;
-  const check = /(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?/.exec(
-    container.Healthcheck?.Test?.join(' ') ?? '',
-  );
-  const flag = Number(/(?:--port[= ]|\bport=|\s-p |^-p |0\.0\.0\.0:)(\d+)/.exec(command)?.[1]);
-  const published = publishedPorts(service).map(({ TargetPort }) => TargetPort);
-  if (product.role === 'store')
-    return [
-      facts.port,
-      flag,
-      Number(env['PGPORT'] ?? env['MYSQL_TCP_PORT']),
-      product.port,
-      ...published,
-    ].filter(isPort);
-  const checked = check?.input.includes('http://') ? (check[1] ?? 80) : check?.[1];
-  const proxied = service.repository === 'traefik' ? undefined : proxiedPort(service);
-  const variable = env['PORT'] ?? env['HTTP_PORT'] ?? env['SERVER_PORT'] ?? env['APP_PORT'];
-  return [
-    facts.port,
-    proxied,
-    ...published,
-    checked,
-    flag,
-    variable,
-    ...strings(settings['expose']),
-  ]
-    .map(Number)
-    .filter(isPort);
-}
 
 export const protocolOf = ({ product }: Service): 'http' | 'tcp' =>
   product.role === 'store' ? 'tcp' : 'http';

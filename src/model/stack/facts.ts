@@ -5,6 +5,7 @@ import { parseDuration, parseRamSize } from '../../lib/go-compat';
 import type { ServiceFacts, StackInput } from './plan';
 import { Refusal, STACK_LIMITS, type KeyPath } from './refusal';
 import { dict } from './variables';
+import { WARNING_KINDS, type WarningKind } from './warnings/warning';
 
 const KEY = 'x-drydock';
 
@@ -39,6 +40,14 @@ const NAMES: Setting<string[]> = [
   '[db, cache], []',
 ];
 
+const WARNINGS: Setting<WarningKind[]> = [
+  (value) =>
+    Array.isArray(value) && value.every((each) => WARNING_KINDS.includes(each as WarningKind))
+      ? (value as WarningKind[])
+      : undefined,
+  WARNING_KINDS.map((kind) => `[${kind}]`).join(', '),
+];
+
 export const STACK_NAME = /^[a-zA-Z0-9][\w-]*$/;
 
 const SERVICE = {
@@ -54,6 +63,7 @@ const SERVICE = {
   placeholder: oneOf(true, false),
   job: oneOf(true, false),
   data: oneOf('local', 'shared', 'none'),
+  accept: WARNINGS,
 };
 
 const STACK = {

@@ -45,7 +45,11 @@ const PRODUCTS: readonly (readonly [RegExp, Product])[] = [
 ];
 
 const MONITOR =
-  /\b(prometheus|grafana|alertmanager|cadvisor|exporter|loki|promtail|jaeger\w*|zipkin|otel|opentelemetry|visualizer|portainer|swarmpit|dozzle|watchtower|shepherd|fluentd|telegraf)\b/;
+  /\b(prometheus|grafana|alertmanager|cadvisor|exporter|loki|promtail|jaeger\w*|zipkin|otel|opentelemetry|visualizer|portainer|swarmpit|dozzle|watchtower|shepherd|fluentd|telegraf|\w+_exporter|kibana|netdata|newrelic|datadog|uptime-kuma|adminer|phpmyadmin|pgadmin4?|mongo-express|redis-commander|redisinsight)\b/;
+
+/** A custom build of a monitoring tool usually keeps the tool's name for its service. */
+export const isMonitor = (name: string, { role }: Product): boolean =>
+  role === 'monitor' || (role === 'app' && MONITOR.test(name));
 
 /** The images whose servers Drydock runs in a stack. All others get a placeholder. */
 const SIMULATED =

@@ -1,8 +1,11 @@
 /** Reading of a user's stack file into a plan for deploying it on a simulated swarm. */
+export { composeIntro, composeText } from './compose-words';
 export { changedLines, editStack, type ChangedLine } from './edit';
 export { decodeStackFile, gatherFiles, withFile } from './gather';
 export type * from './plan';
 export { maskDeployedFile, maskInput } from './mask';
-export { planRunning, readStack } from './read';
+export { conversionAfterRefusal, conversionOf, planRunning, readStack } from './read';
 export { STACK_LIMITS } from './refusal';
-export { assumptionText, errorText, messageText, questionText, type StackQuestion } from './words';
+export { WARNING_KINDS } from './warnings/warning';
+export { warningGroups } from './warnings/words';
+export { assumptionLines, errorText, messageText, questionText, type StackQuestion } from './words';

@@ -1,9 +1,10 @@
 /** Masking of the values of a stack's variables, for sharing. Settings that servers need to start are kept. */
 import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader';
 import { toYaml } from './edit';
+import { databasePathIn } from './embedded';
 import { nodePath, parseStack } from './load';
 import type { StackInput, StackPlan } from './plan';
-import { loadServices } from './read';
+import { loadServices, readStack } from './read';
 import { dict, isSecretName, readDotenv, variableUses } from './variables';
 
 const MASK = 'masked';
@@ -29,6 +30,7 @@ function maskServices(services: Dict): Dict {
   const all = Object.values(services).map(dict);
   const isKept = (name: string, value: string) =>
     STRUCTURAL.test(`${name}=${value}`) ||
+    (!isSecretName(name) && /^[\w+:./-]+$/.test(value) && databasePathIn(value) !== undefined) ||
     (!isSecretName(name) && Object.hasOwn(services, value.replace(/^http:\/\/|:\d+\/?$/g, '')));
   const logins = all
     .flatMap(({ environment }) => Object.entries(labelsOf(environment)))
@@ -52,7 +54,7 @@ function maskServices(services: Dict): Dict {
       .replace(/\$\{(\w+):?-[^}]*\}/g, (whole, name: string) =>
         isSecretName(name) ? MASK : whole,
       );
-  const masked = Object.entries(services).map(([key, service]) => {
+  const entries = Object.entries(services).map(([key, service]) => {
     const { environment, command, entrypoint, healthcheck, labels } = dict(service);
     const variables = Object.entries(labelsOf(environment)).map(
       ([name, value]) => [name, isKept(name, value) ? value : MASK] as const,
@@ -67,7 +69,7 @@ function maskServices(services: Dict): Dict {
       },
     ] as const;
   });
-  return Object.fromEntries(masked);
+  return Object.fromEntries(entries);
 }
 
 /** Masks the copy of a stack file that a run contains. */
@@ -77,12 +79,7 @@ export function maskDeployedFile(text: string): string {
 }
 
 /** Also leaves out comments, env files and build arguments. What the values showed is kept as facts. */
-export function maskInput({
-  input,
-  name,
-  services: planned,
-  files: deployed,
-}: StackPlan): StackInput {
+function masked({ input, name, services: planned, files: deployed }: StackPlan): StackInput {
   const { stack, services } = loadServices(input);
   const merged = services.map((service) => {
     const environment = mapStrings(service.env, (value) => value.split('$').join('$$'));
@@ -128,4 +125,15 @@ export function maskInput({
     variables: Object.fromEntries([...variables, ...secrets]),
     facts: { ...input.facts, ...Object.fromEntries(facts) },
   };
+}
+
+/** A masked value may have been the reason that a setting is safe, so warnings that masking adds are accepted. */
+export function maskInput(plan: StackPlan): StackInput {
+  const input = masked(plan);
+  const reading = readStack(input);
+  const facts = { ...input.facts };
+  for (const { kind, service } of reading.kind === 'plan' ? reading.plan.warnings : [])
+    if (!plan.warnings.some((each) => each.kind === kind && each.service === service))
+      facts[service] = { ...facts[service], accept: [...(facts[service]?.accept ?? []), kind] };
+  return { ...input, facts };
 }

@@ -1,5 +1,7 @@
 /** Types for a user's stack, and for the plan that deploys it on a simulated swarm. All are plain data. */
 import type { AppBehavior, ServiceSpec } from '../../api';
+import type { ComposeChange } from './compose-words';
+import type { StackWarning, WarningKind } from './warnings/warning';
 import type { StackAssumption, StackQuestion } from './words';
 
 /** Facts about a service that Drydock can't read from Docker's settings. They are the keys of `x-drydock`. */
@@ -22,6 +24,8 @@ export interface ServiceFacts {
   readonly timeoutUs?: number | undefined;
   readonly slowUs?: number | undefined;
   readonly keepAlive?: boolean | undefined;
+  /** The warnings that the owner has checked, and doesn't want to see again. */
+  readonly accept?: readonly WarningKind[] | undefined;
 }
 
 export interface StackInput {
@@ -64,6 +68,10 @@ export interface PlannedService {
   /** An `app` is the owner's code. A `store` is a database, cache or queue. A `job` is expected to exit. */
   readonly role: 'app' | 'store' | 'proxy' | 'job';
   readonly isPlaceholder: boolean;
+  /** Whether it only observes or manages other services. Reports list these last. */
+  readonly isMonitor: boolean;
+  /** The nodes that its constraints allow. Unknown for a service that is already deployed. */
+  readonly nodes?: readonly string[];
   /** Undefined if unknown. */
   readonly startUs: number | undefined;
   readonly sigterm: ServiceFacts['sigterm'];
@@ -118,6 +126,14 @@ export interface StackPlan {
   readonly services: readonly PlannedService[];
   readonly targets: readonly StackTarget[];
   readonly assumptions: readonly StackAssumption[];
+  /** Worst first, and those of monitoring last. */
+  readonly warnings: readonly StackWarning[];
+}
+
+/** A copy of a Compose file for Swarm, and how it differs. Some files need more than Drydock can do. */
+export interface Conversion {
+  readonly changes: readonly ComposeChange[];
+  readonly text: string | undefined;
 }
 
 export interface StackError {
@@ -130,7 +146,7 @@ export interface StackError {
 export type StackReading =
   | { readonly kind: 'plan'; readonly plan: StackPlan }
   | { readonly kind: 'questions'; readonly questions: readonly StackQuestion[] }
-  | { readonly kind: 'error'; readonly error: StackError };
+  | { readonly kind: 'error'; readonly error: StackError; readonly conversion?: Conversion };
 
 export type EditValue =
   | string

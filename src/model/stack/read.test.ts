@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import {
-  assumptionText,
+  assumptionLines,
   editStack,
   errorText,
   gatherFiles,
@@ -81,7 +81,7 @@ test('what the file lacks is supplied and listed', () => {
   ]);
   expect(plan.cluster.memoryBytes).toBe(12 * 2 ** 30);
   expect(plan.targets[0]).toMatchObject({ port: 8000, host: 'shop.example', isPublic: true });
-  expect(plan.assumptions.map(assumptionText)).toEqual(
+  expect(assumptionLines(plan.assumptions)).toEqual(
     expect.arrayContaining([
       'api runs a placeholder instead of registry.example.com/api:latest.',
       'Going by its settings, api needs db for every request.',

@@ -2,21 +2,26 @@
 import type { ServiceSpec } from '../../api';
 import { encodeUtf8 } from '../../lib/base';
 import { swarmFor } from './cluster';
+import { convertCompose } from './compose';
 import { dataOf } from './data';
 import { addressesOf, CallGraph, protocolOf } from './dependencies';
 import { deploymentOf } from './deployment';
 import { lineFinder } from './edit';
 import { serviceFacts, STACK_NAME, stackFacts } from './facts';
-import { shortImage } from './images';
+import { isMonitor, shortImage } from './images';
 import { inspectToStack, stackFileOf } from './inspect';
 import { loadStack, parseStack, type LoadedStack } from './load';
+import { isLocalName } from './official';
 import { needsPlaceholder, proxyQuestions } from './placeholders';
-import type { PlannedService, StackInput, StackPlan, StackReading } from './plan';
+import type { Conversion, PlannedService, StackInput, StackPlan, StackReading } from './plan';
 import { Refusal, STACK_LIMITS } from './refusal';
 import { describeService, type Service } from './service';
 import { targetsOf } from './targets';
+import { warningsOf } from './warnings';
 
 const DEFAULT_NAME = 'stack';
+/** Settings that matter under Compose, and that `docker stack deploy` passes over with one line of output. */
+const IGNORED = ['network_mode', 'privileged', 'devices', 'pid', 'security_opt', 'shm_size'];
 
 /** Checks the size of the files, and converts `docker service inspect` output. */
 export function asStackFile(input: StackInput): StackInput {
@@ -73,6 +78,10 @@ function planService(
   if (isPlaceholder) stack.assumptions.push({ kind: 'placeholder', service: name, image });
   if (isPlaceholder && !isJob && !container.Healthcheck?.Test)
     stack.assumptions.push({ kind: 'image-check', service: name });
+  if (service.settings['build'] !== undefined || isLocalName(service.repository))
+    stack.assumptions.push({ kind: 'pushed', service: name, name: image });
+  const names = IGNORED.filter((key) => key in service.settings);
+  if (names.length > 0) stack.assumptions.push({ kind: 'ignored', service: name, names });
   return {
     name,
     line,
@@ -80,6 +89,7 @@ function planService(
     spec,
     role: isJob ? 'job' : product.role === 'monitor' ? 'app' : product.role,
     isPlaceholder,
+    isMonitor: isMonitor(name, product),
     startUs: facts.startUs,
     sigterm: facts.sigterm,
     ports: graph.portsOf(service),
@@ -95,11 +105,12 @@ function planStack(input: StackInput, isConverted: boolean): StackReading {
   if (isConverted) assumptions.push({ kind: 'inspect' });
   const graph = new CallGraph(services, assumptions);
   const lineOf = lineFinder(input.files[input.main]!);
-  const planned = services.map((service) =>
+  const unplaced = services.map((service) =>
     planService(service, lineOf(['services', service.name]), stack, graph),
   );
+  const swarm = swarmFor(unplaced, input, facts, assumptions);
+  const planned = unplaced.map((service) => ({ ...service, nodes: swarm.nodesOf(service) }));
   const known = services.map((service, i) => ({ ...service, ...planned[i]! }));
-  const swarm = swarmFor(planned, input, facts, assumptions);
   const targets = targetsOf(known, assumptions);
 
   const questions = services.flatMap((service) => proxyQuestions(service, stack));
@@ -108,6 +119,9 @@ function planStack(input: StackInput, isConverted: boolean): StackReading {
       if (role !== 'job' && ports.length === 0) questions.push({ kind: 'port', service: name });
   if (questions.length > 0) return { kind: 'questions', questions };
 
+  const { nodes, managers } = swarm.cluster;
+  const mayHaveWorkers = managers < nodes || (nodes > 1 && !(input.managers ?? facts.managers));
+  const warnings = warningsOf(known, stack, lineOf, mayHaveWorkers);
   const deployment = deploymentOf(stack, known, swarm);
   // A simulated proxy needs each upstream only for the routes that lead to it.
   const relevant = assumptions.filter(
@@ -126,6 +140,7 @@ function planStack(input: StackInput, isConverted: boolean): StackReading {
       services: planned,
       targets,
       assumptions: [...distinct.values()],
+      warnings,
     },
   };
 }
@@ -148,7 +163,7 @@ export function planRunning(
   return { services: planned, targets: targetsOf(known, []) };
 }
 
-export function readStack(given: StackInput): StackReading {
+function readAsWritten(given: StackInput): StackReading {
   let input = given;
   try {
     input = asStackFile(given);
@@ -159,4 +174,33 @@ export function readStack(given: StackInput): StackReading {
     const line = typeof at === 'object' ? lineFinder(input.files[input.main]!)(at) : at;
     return { kind: 'error', error: { file, line: input === given ? line : undefined, message } };
   }
+}
+
+/** The copy of a Compose file for Swarm. Undefined if the file can't be parsed, or needs no change. */
+export function conversionOf(input: StackInput): Conversion | undefined {
+  try {
+    const conversion = asStackFile(input) === input && convertCompose(input.files[input.main]!);
+    return conversion && conversion.changes.length > 0 ? conversion : undefined;
+  } catch (error) {
+    if (error instanceof Refusal) return undefined;
+    throw error;
+  }
+}
+
+/** The conversion of a file that the client accepted, if it has a Compose setting that the daemon refuses. */
+export function conversionAfterRefusal({ input }: StackPlan): Conversion | undefined {
+  const conversion = conversionOf(input);
+  const helps = conversion?.changes.some(({ kind }) => kind === 'bridge' || kind === 'condition');
+  return helps ? conversion : undefined;
+}
+
+/** An error comes with a conversion if that gets past it. */
+export function readStack(input: StackInput): StackReading {
+  const reading = readAsWritten(input);
+  const conversion = reading.kind === 'error' && conversionOf(input);
+  if (!conversion) return reading;
+  const { text } = conversion;
+  const copy = text && readAsWritten({ ...input, files: { ...input.files, [input.main]: text } });
+  const isInVain = copy && copy.kind === 'error' && copy.error.message === reading.error.message;
+  return isInVain ? reading : { ...reading, conversion };
 }

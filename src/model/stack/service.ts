@@ -62,6 +62,9 @@ function attachmentsOf({ compose, files }: LoadedStack, container: ContainerSpec
 
 const ONE_OFF = /(^|[\W_])(migrat(e|ions?|or)|init|seed(er)?|setup|bootstrap|flyway|liquibase)$/i;
 
+const CLIENT =
+  /\b(pg_dump(all)?|mysqldump|mariadb-dump|mongodump)\b|^(mongosh|mongo|psql|mysql|mariadb|redis-cli) /;
+
 function looksLikeJob(
   name: string,
   command: string,
@@ -88,7 +91,7 @@ export function describeService(stack: LoadedStack, name: string, facts: Service
     container.Mounts?.map(({ Target = '' }) => Target) ?? [],
   );
   // A database's image is also used for its client tools, as in a backup service.
-  const isClient = isJob || /\b(pg_dump(all)?|mysqldump|mariadb-dump|mongodump)\b/.test(command);
+  const isClient = isJob || CLIENT.test(command);
   return {
     name,
     settings,

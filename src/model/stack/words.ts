@@ -1,5 +1,5 @@
 /** Assumptions, questions and errors about a stack, and their sentences. */
-import { english, form, plural, t, translated } from '../../i18n';
+import { english, form, formatList, plural, t, translated } from '../../i18n';
 import { word, type Wording } from '../../lib/base';
 
 type Names = readonly string[];
@@ -16,14 +16,24 @@ export type StackAssumption = Readonly<
   | { kind: 'network' | 'missing-file' | 'host-path' | 'name'; name: string }
   | { kind: 'inspect' }
   | OfService<'placeholder', { image: string }>
-  | OfService<'needs' | 'guessed-needs' | 'outside' | 'members' | 'left-out', { names: Names }>
   | OfService<
-      'unreachable' | 'cycle' | 'shared' | 'local' | 'not-data' | 'proxy-config',
+      'needs' | 'guessed-needs' | 'outside' | 'members' | 'left-out' | 'ignored',
+      { names: Names }
+    >
+  | OfService<
+      | 'unreachable'
+      | 'cycle'
+      | 'shared'
+      | 'local'
+      | 'not-data'
+      | 'proxy-config'
+      | 'accepted'
+      | 'pushed',
       { name: string }
     >
   | OfService<'port' | 'outside-proxy', { port: number }>
   | OfService<'untested-ports', { ports: readonly number[] }>
-  | OfService<'job' | 'postgres-18' | 'worker' | 'cache' | 'only-manager' | 'image-check'>
+  | OfService<'job' | 'worker' | 'cache' | 'only-manager' | 'image-check'>
 >;
 
 /** Something that Drydock can't guess. */
@@ -96,8 +106,11 @@ const ASSUMPTIONS: Wording<StackAssumption> = {
     t`Requests go straight to port ${port} of ${service}, not through its proxy. A proxy that polls for tasks, as Traefik does, can add errors to every update.`,
   'untested-ports': ({ service, ports }) =>
     t`These published ports of ${service} got no requests: ${list(ports)}.`,
-  'postgres-18': ({ service }) =>
-    t`${service} runs PostgreSQL 18 or later, whose image expects its volume at /var/lib/postgresql, not at /var/lib/postgresql/data.`,
+  accepted: ({ service, name }) => t`You accepted the warning ${name} for ${service}.`,
+  pushed: ({ service, name }) =>
+    t`Every node that can run ${service} has ${name}, or can pull it. docker stack deploy doesn't build images.`,
+  ignored: ({ service, names }) =>
+    t`docker stack deploy ignores these settings of ${service}: ${list(names)}.`,
   job: ({ service }) => t`${service} is a job that runs once and exits.`,
   worker: ({ service }) =>
     t`${service} has no known port, so it is treated as a background worker.`,
@@ -141,8 +154,35 @@ const PROBLEMS: Wording<StackProblem> = {
     english`The value of "${key}" isn't valid. Examples of valid values: ${examples}.`,
 };
 
-export const assumptionText = (assumption: StackAssumption): string =>
-  word(ASSUMPTIONS, assumption);
+/** One sentence for several assumptions of a kind, given their services or names. */
+const SUMMARIES: Partial<Record<StackAssumption['kind'], (names: string) => string>> = {
+  placeholder: (names) => t`Placeholders run instead of the images of ${names}.`,
+  'image-check': (names) =>
+    t`The images of ${names} are assumed to have no HEALTHCHECK of their own.`,
+  worker: (names) => t`${names} have no known port, so they are treated as background workers.`,
+  pushed: (names) =>
+    t`Every node that can run ${names} has their images, or can pull them. docker stack deploy doesn't build images.`,
+  'host-path': (names) =>
+    t`These paths exist on every node, or Swarm rejects the task there: ${names}.`,
+  'missing-file': (names) =>
+    t`These files weren't supplied, so their contents are unknown: ${names}.`,
+  variable: (names) => t`These variables aren't set, so Drydock made up values: ${names}.`,
+};
+
+function subjectOf(assumption: StackAssumption): string {
+  if (assumption.kind === 'variable') return `${assumption.name}=${assumption.value}`;
+  return 'service' in assumption ? assumption.service : 'name' in assumption ? assumption.name : '';
+}
+
+export function assumptionLines(assumptions: readonly StackAssumption[]): string[] {
+  const lines = assumptions.map((assumption) => {
+    const alike = assumptions.filter(({ kind }) => kind === assumption.kind);
+    const summary = alike.length > 1 && SUMMARIES[assumption.kind];
+    return summary ? summary(formatList(alike.map(subjectOf))) : word(ASSUMPTIONS, assumption);
+  });
+  return [...new Set(lines)];
+}
+
 export const questionText = (question: StackQuestion): string => word(QUESTIONS, question);
 export const problemText = (problem: StackProblem): string => word(PROBLEMS, problem);
 

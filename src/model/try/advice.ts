@@ -1,17 +1,17 @@
 /** The search for a change that helps against a finding, and for what that change makes worse. */
 import { isEqual } from '../cluster/share';
 import { editStack, readStack } from '../stack';
-import type { StackPlan } from '../stack/plan';
+import type { StackEdit, StackPlan } from '../stack/plan';
 import type { Baseline } from './baseline';
 import { candidatesFor, LABS, type Candidate } from './changes';
 import { neededBy } from './effects';
 import { failuresOf, idOf } from './failures';
 import { effectOn, findingOf, ranked } from './findings';
 import { Refused } from './recording';
-import type { Advice, Failure, Finding, Fix, Report, Run } from './report';
+import type { Advice, Effect, Failure, Finding, Fix, Report, Run } from './report';
 import { playRun, runsOf, SLOW, type Stage } from './runs';
 import type { Stages } from './stages';
-import { isWorse, worstOf } from './verdict';
+import { isWorse, worstOf, type Verdict } from './verdict';
 
 interface Search {
   readonly stages: Stages;
@@ -52,21 +52,31 @@ export async function searchAdvice(search: Search): Promise<void> {
   if (best) await findSideEffects(search, best);
 }
 
-function edited(
-  { input, cluster, services }: StackPlan,
-  { changes, edits }: Candidate,
+/** The plan of the edited file on the same swarm. Undefined if the edits break the file, or add a warning. */
+export function replanned(
+  { input, cluster, warnings }: StackPlan,
+  edits: readonly StackEdit[],
 ): StackPlan | undefined {
   const files = { ...input.files, [input.main]: editStack(input.files[input.main]!, edits) };
   const reading = readStack({ ...input, files, nodes: cluster.nodes, managers: cluster.managers });
   if (reading.kind !== 'plan') return undefined;
+  const isKnown = ({ kind, service }: StackPlan['warnings'][number]) =>
+    // A registry is needed as soon as a task can move, which is the purpose of some changes.
+    kind === 'local-image' ||
+    warnings.some((each) => each.kind === kind && each.service === service);
+  return reading.plan.warnings.every(isKnown) ? reading.plan : undefined;
+}
+
+function edited(original: StackPlan, { changes, edits }: Candidate): StackPlan | undefined {
+  const plan = replanned(original, edits);
   // Through a YAML anchor, an edit could also give a database a second instance.
-  const touchesData = services.some(
+  const touchesData = original.services.some(
     ({ name, role, data, spec }, i) =>
       name !== changes[0]!.service &&
       (role === 'store' || data.length > 0) &&
-      !isEqual(spec, reading.plan.services[i]!.spec),
+      !isEqual(spec, plan?.services[i]!.spec),
   );
-  return touchesData ? undefined : reading.plan;
+  return touchesData ? undefined : plan;
 }
 
 async function tryCandidate(search: Search, original: Baseline, candidate: Candidate) {
@@ -126,7 +136,7 @@ async function playIfBetter(stage: Stage, finding: Finding): Promise<Finding | u
 }
 
 /** The runs of the same kind of failure with the original file, or none if the report stopped before it had all. */
-function earlierRuns({ findings, plan }: Report, failure: Failure): Run[] {
+export function earlierRuns({ findings, plan }: Report, failure: Failure): Run[] {
   const group = findings.filter((each) => groupOf(each.failure) === groupOf(failure));
   return 'node' in failure && group.length < plan.cluster.nodes
     ? []
@@ -145,18 +155,24 @@ function relatedFailures({ report, finding }: Search, baseline: Baseline, after:
   });
 }
 
+/** The worst that earlier runs did to a service, if this effect is worse. */
+export function worseEffect(effect: Effect, earlier: readonly Run[]): Verdict | undefined {
+  const effects = earlier.flatMap((run) => effectOn(run, effect.service) ?? []);
+  for (const key of effects.length > 0 ? (['verdict', 'availability'] as const) : []) {
+    const before = worstOf(effects.map((each) => each[key]));
+    if (isWorse(effect[key], before)) return before;
+  }
+  return undefined;
+}
+
 /** Compares a failure with the worst that the same kind of failure did to each service before. */
 function worsening({ report, finding }: Search, { failure, runs }: Finding): Fix['worse'] {
   const earlier = earlierRuns(report, failure);
   for (const effect of runs[0]!.effects) {
     const { service } = effect;
     if (!neededBy(service, report.plan.services).has(finding.service)) continue;
-    const effects = earlier.flatMap((run) => effectOn(run, service) ?? []);
-    for (const key of ['verdict', 'availability'] as const) {
-      const before = worstOf(effects.map((each) => each[key]));
-      if (effects.length > 0 && isWorse(effect[key], before))
-        return [{ before, after: findingOf(failure, runs, service) }];
-    }
+    const before = worseEffect(effect, earlier);
+    if (before) return [{ before, after: findingOf(failure, runs, service) }];
   }
   return [];
 }

@@ -6,7 +6,7 @@ import { whyDown } from './causes';
 import { Recording, stepOrThrow } from './recording';
 import type { Cause, Note, Variant } from './report';
 import { lastEnded, type ServiceState } from './service-state';
-import { APP_START_US, CONTAINER_START_MS, startUsOf } from './timing';
+import { APP_START_US, CONTAINER_START_MS, healthOf, startUsOf } from './timing';
 
 export const FAST: Variant = { start: 'fast', sigterm: 'graceful' };
 
@@ -23,6 +23,7 @@ export interface Baseline {
   readonly targets: readonly Target[];
   /** The reasons that services don't work to begin with. */
   readonly broken: readonly Cause[];
+  readonly monitors: readonly string[];
   readonly notes: readonly Note[];
 }
 
@@ -119,7 +120,9 @@ export async function takeBaseline(
   const restart = ['traffic stop', 'traffic reset', ...targets.map(({ line }) => line)];
   await recording.step({ chaos: targets.length < tried.length ? restart : [], keep: snapshot });
   const { model, now } = recording;
-  const leftOut = stack.services.filter((each) => !states.some(({ service }) => service === each));
+  const leftOut = stack.services.filter(
+    (each) => !states.some(({ service }) => service.name === each.name),
+  );
   return {
     snapshot,
     at: now,
@@ -128,6 +131,7 @@ export async function takeBaseline(
     states,
     targets,
     broken,
+    monitors: lasting.filter(({ isMonitor }) => isMonitor).map(({ name }) => name),
     notes: [
       ...states.flatMap((state) => notesOn(state, targets)),
       ...leftOut.map(({ name }) => ({ kind: 'left-out', service: name }) as const),
@@ -155,6 +159,8 @@ function notesOn({ service: planned, working, facts }: ServiceState, targets: re
   const startUs = startUsOf(planned, 'slow');
   if (planned.isPlaceholder && planned.startUs === undefined && startUs < APP_START_US.slow)
     notes.push({ kind: 'start-limited', service, startUs });
+  if (healthOf(planned.spec) && !healthOf(facts.record.Spec))
+    notes.push({ kind: 'own-check', service });
   if (working.length < facts.desired)
     notes.push({ kind: 'partly-up', service, running: working.length, desired: facts.desired });
   if (!targets.some((target) => target.service === service))

@@ -30,18 +30,36 @@ export function whyDown(state: ServiceState): Cause {
   return { kind: 'task-fails', service, error: ended.record.Status.Err ?? '' };
 }
 
-export function dataLoss({ before, after }: Course): Cause | undefined {
+/** A node that the scheduler could just as well have chosen, as it prefers those without a task of the service. */
+function freeNode({ recording, failure, before, after }: Course): string | undefined {
+  if (!before.service.spec.Mode.Replicated) return undefined;
+  const isOut = (node: string) =>
+    'node' in failure &&
+    failure.node === node &&
+    failure.kind !== 'rebooted' &&
+    failure.kind !== 'cut-off';
+  return before.service.nodes?.find(
+    (node) =>
+      recording.hasQuorum && !isOut(node) && !after.working.some((task) => task.node === node),
+  );
+}
+
+export function dataLoss(course: Course): Cause | undefined {
+  const { before, after } = course;
   const { name: service, data } = before.service;
   const local = data.filter(({ isShared }) => !isShared);
   if (local.length === 0) return undefined;
+  let luck: Cause | undefined;
   for (const old of before.working) {
     const next = after.working.find(({ record }) => slotOf(record) === slotOf(old.record));
     if (!next || next.id === old.id) continue;
     if (local.some(({ source }) => source === '')) return { kind: 'no-volume', service };
     if (!after.working.some(({ node }) => node === old.node))
       return { kind: 'volume-left', service, from: old.node!, to: next.node! };
+    const to = freeNode(course);
+    if (to) luck = { kind: 'volume-left', service, from: old.node!, to, isLuck: true };
   }
-  return undefined;
+  return luck;
 }
 
 /** Damage that remains once the cluster has settled, whether or not a request happened to show it. */
@@ -76,6 +94,10 @@ export function lastingDamage(course: Course): { verdict: Verdict; cause: Cause 
         : { kind: 'not-restarted', service },
     };
   }
+  const couldRunThere =
+    failure.kind === 'leader-lost' && after.service.nodes?.includes(failure.node);
+  if (couldRunThere && !recording.hasQuorum && facts.desired === 1 && working.length === 1)
+    return needsAction({ kind: 'no-quorum', service, isLuck: true });
   if (working.length > 0) return undefined;
   if (!recording.hasQuorum) return needsAction({ kind: 'no-quorum', service });
   if (goal === 0) return needsAction({ kind: 'no-node', service, error: '' });

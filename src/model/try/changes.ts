@@ -1,5 +1,6 @@
 /** The small changes to a stack file that may help against each cause, and their edits. */
 import { SECOND_US } from '../../lib/base';
+import { looksLikeFile } from '../stack/data';
 import type { EditValue, PlannedService, StackEdit, StackPlan } from '../stack/plan';
 import type { Cause, Change } from './report';
 import { healthOf, startUsOf } from './timing';
@@ -97,7 +98,11 @@ function settingsFor(
       'deploy.placement.constraints': undefined,
     }),
     spread: when(replicas && !MaxReplicas, { 'deploy.placement.max_replicas_per_node': 1 }),
-    volume: when(replicas === 1, {}),
+    // A volume over the folder of a database file could hide the app's code.
+    volume: when(
+      replicas === 1 && !service.data.some((d) => !d.source && looksLikeFile(d.target)),
+      {},
+    ),
     replicas: when(isStateless && replicas === 1, { 'deploy.replicas': 2 }),
     'restart-always': when(Condition !== 'any' || MaxAttempts, {
       ...(Condition !== 'any' && { 'deploy.restart_policy.condition': 'any' }),
@@ -141,8 +146,7 @@ export interface Candidate {
 
 const MAX_CHANGES = 3;
 
-/** The combinations to try, smallest first. `node` is where the service runs now. */
-export function candidatesFor(plan: StackPlan, cause: Cause, node: string): Candidate[] {
+function optionsFor(plan: StackPlan, cause: Cause, node: string) {
   const { service } = cause;
   const planned = plan.services.find(({ name }) => name === service)!;
   const traefik = plan.services.find(
@@ -152,6 +156,18 @@ export function candidatesFor(plan: StackPlan, cause: Cause, node: string): Cand
   );
   const settings = settingsFor(planned, node, traefik !== undefined);
   const kinds = (REMEDIES[cause.kind] ?? []).filter((kind) => settings[kind]);
+  return { planned, traefik, settings, kinds };
+}
+
+/** The changes that may help against a cause, most promising first. */
+export const remediesFor = (plan: StackPlan, cause: Cause): Kind[] =>
+  optionsFor(plan, cause, '').kinds;
+
+/** The combinations to try, smallest first. `node` is where the service runs now. */
+export function candidatesFor(plan: StackPlan, cause: Cause, node: string): Candidate[] {
+  const { service } = cause;
+  const { planned, traefik, settings, kinds } = optionsFor(plan, cause, node);
+  if (cause.kind === 'no-volume' && !settings.volume) return [];
   const subsets = kinds.reduce<Kind[][]>(
     (sets, kind) => [...sets, ...sets.map((set) => [...set, kind])],
     [[]],
@@ -169,8 +185,7 @@ export function candidatesFor(plan: StackPlan, cause: Cause, node: string): Cand
       value,
     }));
   };
-  // A volume alone can seem to help, if the scheduler happens to choose the same node again.
-  return (cause.kind === 'no-volume' ? [kinds] : subsets)
+  return subsets
     .filter(({ length }) => length > 0 && length <= MAX_CHANGES)
     .sort((a, b) => a.length - b.length)
     .map((set) => ({

@@ -30,6 +30,8 @@ const VAGUE: readonly Cause['kind'][] = [
   'none',
 ];
 
+export const isVague = ({ kind }: Cause): boolean => VAGUE.includes(kind);
+
 export function effectsOf(recording: Recording, baseline: Baseline, failure: Failure): Effect[] {
   const services = baseline.states.map(({ service }) => service);
   const effects = services.map((service, i) => {
@@ -57,8 +59,10 @@ export function effectsOf(recording: Recording, baseline: Baseline, failure: Fai
   return effects.sort(
     (a, b) =>
       severityOf(b.verdict) - severityOf(a.verdict) ||
+      Number(a.cause.isLuck ?? 0) - Number(b.cause.isLuck ?? 0) ||
       VAGUE.indexOf(a.cause.kind) - VAGUE.indexOf(b.cause.kind) ||
       Number(isVictim(b)) - Number(isVictim(a)) ||
+      Number(a.isMonitor) - Number(b.isMonitor) ||
       neededBy(a.service, services).size - neededBy(b.service, services).size,
   );
 }
@@ -94,7 +98,7 @@ function uptime({ recording, states, after }: Course): RequestResult[] {
 }
 
 function effectOf(course: Course, series: RequestResult[][], coveredUntil: number): Effect {
-  const service = course.before.service.name;
+  const { name: service, isMonitor } = course.before.service;
   const { results, verdict, outageUs, errorsUs } = series
     .map((each) => ({ results: each, ...judgeRequests(each, coveredUntil) }))
     .sort((a, b) => severityOf(b.verdict) - severityOf(a.verdict) || b.errorsUs - a.errorsUs)[0]!;
@@ -110,13 +114,14 @@ function effectOf(course: Course, series: RequestResult[][], coveredUntil: numbe
     endsInBadLuck(results, course.recording.frames[0]!.at, coveredUntil);
   return {
     service,
+    isMonitor,
     verdict: loss ? 'data-left-behind' : availability,
     availability,
     cause: loss ?? lasting?.cause ?? { kind: isOpen ? 'keeps-failing' : kind, service },
     outageUs,
     errorsUs,
     strip,
-    isPartial: !loss && isWorse(availability, 'outage') && stillAnswers,
+    isPartial: !loss && !lasting?.cause.isLuck && isWorse(availability, 'outage') && stillAnswers,
     at:
       firstFailedAt === undefined
         ? course.recording.now

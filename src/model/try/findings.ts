@@ -1,8 +1,9 @@
 /** Findings: the runs of one failure, summed up as a verdict with ranges. */
+import type { PlannedService } from '../stack/plan';
 import { FAST, type Baseline } from './baseline';
 import { idOf } from './failures';
-import type { Effect, Failure, Finding, Range, Run, Variant } from './report';
-import { severityOf } from './verdict';
+import type { Cause, Effect, Failure, Finding, Range, Run, Variant } from './report';
+import { isWorse, severityOf } from './verdict';
 
 /** Among findings with the same verdict, the plainest failure comes first. */
 const ORDER: readonly Failure['kind'][] = [
@@ -20,19 +21,32 @@ const ORDER: readonly Failure['kind'][] = [
   'registry-down',
 ];
 
+/** The causes that follow a task to whichever node it runs on. */
+const ON_THAT_NODE: readonly Cause['kind'][] = [
+  'volume-left',
+  'no-volume',
+  'only-replica',
+  'same-node',
+  'clean-exit',
+  'not-restarted',
+  'no-image',
+];
+
 const rangeOf = (values: readonly number[]): Range => [Math.min(...values), Math.max(...values)];
 
 export const effectOn = ({ effects }: Run, service: string): Effect | undefined =>
   effects.find((effect) => effect.service === service);
 
 const worstFirst = (a: Effect, b: Effect) =>
-  severityOf(b.verdict) - severityOf(a.verdict) || b.errorsUs - a.errorsUs;
+  severityOf(b.verdict) - severityOf(a.verdict) ||
+  Number(a.cause.isLuck ?? 0) - Number(b.cause.isLuck ?? 0) ||
+  b.errorsUs - a.errorsUs;
 
 /** `about` is the service to report on. By default, it's the one that suffers most. */
 export function findingOf(failure: Failure, played: readonly Run[], about?: string): Finding {
   const mainOf = (run: Run) => (about && effectOn(run, about)) || run.effects[0]!;
   const runs = played.toSorted((a, b) => worstFirst(mainOf(a), mainOf(b)));
-  const { verdict, service, cause, strip, isPartial } = mainOf(runs[0]!);
+  const { verdict, service, isMonitor, cause, strip, isPartial } = mainOf(runs[0]!);
   const own = runs.map((run) => effectOn(run, service)!);
   const recoveries = runs.flatMap(({ recoveryUs }) => recoveryUs ?? []);
   const others = runs
@@ -51,6 +65,7 @@ export function findingOf(failure: Failure, played: readonly Run[], about?: stri
     failure,
     verdict,
     service,
+    isMonitor,
     cause,
     strip,
     isPartial,
@@ -67,7 +82,7 @@ export function findingOf(failure: Failure, played: readonly Run[], about?: stri
 }
 
 /** The findings for the services that don't work even without a failure. */
-export function deployFindings({ broken, at }: Baseline): Finding[] {
+export function deployFindings({ broken, at, monitors }: Baseline): Finding[] {
   const verdict = 'down-until-someone-acts';
   return broken.map((cause) => {
     const { service } = cause;
@@ -75,6 +90,7 @@ export function deployFindings({ broken, at }: Baseline): Finding[] {
     const effects: Effect[] = [
       {
         service,
+        isMonitor: monitors.includes(service),
         verdict,
         availability: verdict,
         cause,
@@ -88,6 +104,29 @@ export function deployFindings({ broken, at }: Baseline): Finding[] {
   });
 }
 
+/** Marks the harmless failures of a node that could just as well have held a task whose node's failure hurts. */
+export function withLuck(
+  findings: readonly Finding[],
+  services: readonly PlannedService[],
+): Finding[] {
+  const kindOf = ({ kind }: Failure) => (kind === 'leader-lost' ? 'node-lost' : kind);
+  const harmful = ranked(findings).filter(
+    ({ verdict, cause }) => isWorse(verdict, 'some-errors') && ON_THAT_NODE.includes(cause.kind),
+  );
+  return findings.map((finding) => {
+    const { failure, cause } = finding;
+    if (cause.kind !== 'none' || !('node' in failure)) return finding;
+    const spared = harmful.find(
+      (other) =>
+        kindOf(other.failure) === kindOf(failure) &&
+        services.find(({ name }) => name === other.service)?.nodes?.includes(failure.node),
+    );
+    return spared
+      ? { ...finding, cause: { ...cause, service: spared.service, isLuck: true } }
+      : finding;
+  });
+}
+
 /** Findings with one verdict can have different labels: down, partly down, or only stuck. */
 function extentOf({ cause, isPartial }: Finding): number {
   if (cause.kind === 'update-stuck') return 0;
@@ -98,6 +137,8 @@ export const ranked = (findings: readonly Finding[]): Finding[] =>
   findings.toSorted(
     (a, b) =>
       severityOf(b.verdict) - severityOf(a.verdict) ||
+      Number(a.isMonitor) - Number(b.isMonitor) ||
+      Number(a.cause.isLuck ?? 0) - Number(b.cause.isLuck ?? 0) ||
       extentOf(b) - extentOf(a) ||
       severityOf(b.atBest) - severityOf(a.atBest) ||
       // The number of managers isn't the file's fault.

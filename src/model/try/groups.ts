@@ -1,24 +1,75 @@
-/** The findings of a report as the page and the HTML report list them. */
+/** The findings of a report as its readers get them: each cause once, with all the services that it hits. */
 import { formatList, t } from '../../i18n';
+import { assumptionLines, type StackPlan } from '../stack';
+import { isVague } from './effects';
+import { findingOf, ranked } from './findings';
 import type { Finding, Report, Strip } from './report';
 import { isWorse } from './verdict';
-import { alsoText, causeText, dependsText, rangeText } from './words';
+import {
+  alsoText,
+  causeText,
+  dependsText,
+  failureKindText,
+  findingLabel,
+  noteText,
+  rangeText,
+} from './words';
+
+/** The findings with one cause. The first is the worst one, unless that concerns only monitoring. */
+export type Group = readonly [Finding, ...Finding[]];
 
 export const hurts = ({ verdict }: Finding): boolean => isWorse(verdict, 'some-errors');
 
 /** The color of a verdict. A swarm without a quorum fails no request, but isn't well. */
 export function toneOf(finding: Finding): Strip[number] {
   if (hurts(finding)) return 'failed';
-  return finding.verdict === 'unaffected' && finding.cause.kind !== 'unmanaged' ? 'ok' : 'some';
+  const { verdict, cause } = finding;
+  return verdict === 'unaffected' && cause.kind !== 'unmanaged' && !cause.isLuck ? 'ok' : 'some';
 }
 
-/** Groups the findings that have the same verdict for the same reason. The worst group comes first. */
-export function groupsOf({ findings }: Report): (readonly [Finding, ...Finding[]])[] {
+/** A node takes several services with it, each for a reason of its own. Only their callers stay "also affected". */
+function byService(finding: Finding): Finding[] {
+  const { failure, runs, alsoAffected, id } = finding;
+  if (!('node' in failure)) return [finding];
+  const others = alsoAffected
+    .map(({ service }) => ({ ...findingOf(failure, runs, service), id: `${id}/${service}` }))
+    .filter(({ cause }) => !isVague(cause));
+  const callers = alsoAffected.filter((each) => !others.some((f) => f.service === each.service));
+  return [
+    { ...finding, alsoAffected: callers },
+    ...others.map((other) => ({ ...other, alsoAffected: [] })),
+  ];
+}
+
+/** The order in which an owner should read findings. It differs from that of verdicts in what matters in practice. */
+function urgencyOf({ services }: StackPlan, finding: Finding): number {
+  const { failure, verdict, cause, isPartial, isMonitor, service } = finding;
+  const hasData = services.some(
+    ({ name, data }) => name === service && data.some((d) => !d.isShared),
+  );
+  const isLasting = isWorse(verdict, 'outage') && !isPartial;
+  const tiers = [
+    failure.kind === 'deploy',
+    verdict === 'data-left-behind',
+    isLasting && hasData && (cause.kind === 'no-node' || cause.kind === 'no-quorum'),
+    isLasting,
+    true,
+  ];
+  if (cause.kind === 'none' || cause.kind === 'no-worse')
+    return 2 * tiers.length + Number(!cause.isLuck);
+  return tiers.indexOf(true) + (isMonitor ? tiers.length : 0);
+}
+
+/** The worst group comes first, and those that concern only monitoring come last. */
+export function groupsOf({ findings, plan }: Report): Group[] {
   const groups = new Map<string, [Finding, ...Finding[]]>();
-  for (const finding of findings) {
-    const { verdict, isPartial, cause } = finding;
-    const key =
-      cause.kind === 'none' ? '' : `${verdict} ${isPartial} ${cause.service} ${cause.kind}`;
+  const sorted = ranked(findings.flatMap(byService)).sort(
+    (a, b) => urgencyOf(plan, a) - urgencyOf(plan, b),
+  );
+  for (const finding of sorted) {
+    const { cause, failure } = finding;
+    const isChance = cause.kind === 'none' && cause.isLuck;
+    const key = failure.kind === 'deploy' ? finding.id : isChance ? 'chance' : cause.kind;
     const group = groups.get(key);
     if (group) group.push(finding);
     else groups.set(key, [finding]);
@@ -26,18 +77,43 @@ export function groupsOf({ findings }: Report): (readonly [Finding, ...Finding[]
   return [...groups.values()];
 }
 
-/** Names the services that lose data in any failure of a group, which its first finding alone would hide. */
-export function otherLossesText(group: readonly Finding[]): string {
-  const losses = group
-    .flatMap(({ alsoAffected }) => alsoAffected)
-    .filter(({ verdict }) => verdict === 'data-left-behind');
-  const services = [...new Set(losses.map(({ service }) => service))].sort();
-  return services.length === 0
-    ? ''
-    : t`The data of ${formatList(services)} can be left behind too.`;
+/** The worst finding of each service in a group. */
+export const worstByService = (group: Group): Finding[] =>
+  group.filter(({ service }, i) => group.findIndex((each) => each.service === service) === i);
+
+/** Names the group's other services, with their verdicts where those differ. */
+export function otherServicesText(group: Group): string {
+  const [first] = group;
+  if (first.verdict === 'unaffected') return '';
+  const names = worstByService(group)
+    .slice(1)
+    .map((each) =>
+      findingLabel(each) === findingLabel(first)
+        ? each.service
+        : `${each.service} (${findingLabel(each)})`,
+    );
+  return names.length === 0 ? '' : t`The same goes for ${formatList(names)}.`;
+}
+
+function otherFailuresText([first, ...others]: Group): string {
+  const kinds = new Set(others.map(({ failure }) => failureKindText(failure)));
+  kinds.delete(failureKindText(first.failure));
+  return kinds.size === 0 ? '' : t`It also shows after ${formatList([...kinds], 'or')}.`;
 }
 
 export const findingLines = (finding: Finding): string[] =>
   [causeText(finding.cause), rangeText(finding), dependsText(finding), alsoText(finding)].filter(
     Boolean,
   );
+
+export const groupLines = (group: Group): string[] =>
+  [...findingLines(group[0]), otherServicesText(group), otherFailuresText(group)].filter(Boolean);
+
+export function assumptionsOf({ plan, notes }: Report): string[] {
+  const hasOwnCheck = (name: string) =>
+    notes.some((note) => note.kind === 'own-check' && note.service === name);
+  const standing = plan.assumptions.filter(
+    (each) => each.kind !== 'image-check' || !hasOwnCheck(each.service),
+  );
+  return [...assumptionLines(standing), ...notes.map(noteText)];
+}

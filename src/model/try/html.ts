@@ -1,8 +1,9 @@
 /** A stack's report as one HTML page, without scripts or external files. */
 import { language, t } from '../../i18n';
-import { assumptionText, changedLines, type ChangedLine } from '../stack';
-import { findingLines, groupsOf, toneOf } from './groups';
-import type { Advice, Finding, Report } from './report';
+import { changedLines, warningGroups, type ChangedLine, type StackPlan } from '../stack';
+import { assumptionsOf, groupLines, groupsOf, toneOf, type Group } from './groups';
+import type { Advice, Change, Finding, Patch, Report } from './report';
+import { todoOf } from './todo';
 import {
   adviceLines,
   changeText,
@@ -10,7 +11,7 @@ import {
   failureText,
   findingLabel,
   headline,
-  noteText,
+  patchLines,
   rangeText,
 } from './words';
 
@@ -22,12 +23,12 @@ body { max-inline-size: 52rem; margin: 2rem auto; padding-inline: 1rem; }
 body { font: 16px/1.5 system-ui, sans-serif; overflow-wrap: anywhere; }
 section { margin-block: 1rem; padding-inline: 1rem; border: 1px solid #8886; border-radius: 10px; }
 article { margin-block: 1rem; break-inside: avoid; }
-article + article { padding-block-start: 1rem; border-block-start: 1px solid #8884; }
 h2, h3, p { margin-block: 0.3rem; }
 article :is(h2, h3) { font-size: 1.05rem; }
 aside { margin-block: 1rem; padding-inline: 1rem; border-inline-start: 3px solid #8886; }
 pre { padding: 0.6rem; background: #8882; white-space: pre-wrap; }
 svg { display: block; inline-size: min(100%, 20rem); block-size: 1.2rem; fill: currentColor; }
+.warning { border-color: var(--some); }
 rect.ok { opacity: 0.45; }
 .ok, .added { color: var(--ok); }
 .some { color: var(--some); }
@@ -56,34 +57,65 @@ function diffLine({ kind, line, text }: ChangedLine): string {
   return `<span class="${kind}">${number} ${SIGNS[kind]} ${escape(shown)}</span>`;
 }
 
-function adviceHtml({ plan: { input } }: Report, advice: Advice): string {
+function changesHtml({ input }: StackPlan, edited: StackPlan, changes: readonly Change[]): string {
+  const diff = changedLines(input.files[input.main]!, edited.input.files[input.main]!).map(
+    diffLine,
+  );
+  // untranslated: markup
+  return `${changes.map((change) => each('h3', [changeTitle(change)]) + each('p', [changeText(change)])).join('\n')}
+<pre translate="no">${diff.join('\n')}</pre>`;
+}
+
+function adviceHtml({ plan }: Report, advice: Advice): string {
   const { fix } = advice;
   const lines = each('p', adviceLines(advice));
   if (!fix) return `<aside>${lines}</aside>`;
-  const diff = changedLines(input.files[input.main]!, fix.plan.input.files[input.main]!).map(
-    diffLine,
-  );
   const lab = `<code>${escape(fix.lab)}</code>`;
   // untranslated: markup
   return `<aside>
-${fix.changes.map((change) => each('h3', [changeTitle(change)]) + each('p', [changeText(change)])).join('\n')}
-<pre translate="no">${diff.join('\n')}</pre>
+${changesHtml(plan, fix.plan, fix.changes)}
 ${each('h3', [t`With the change`])}
 ${outcome(fix.after)}${each('p', [rangeText(fix.after)])}${lines}
 <p>${t`The Drydock lab ${lab} teaches this.`}</p>
 </aside>`;
 }
 
+function warningsHtml({ warnings }: StackPlan): string {
+  const articles = warningGroups(warnings).map(({ facts, effect, remedy }) => {
+    const lines = facts.map(({ line, text }) => t`Line ${line}: ${text}`);
+    // untranslated: markup
+    return `<section class="warning"><article>${each('h2', [t`Warning: ${remedy}`])}${each('p', [...lines, effect])}</article></section>`;
+  });
+  return articles.join('\n');
+}
+
+function groupHtml(report: Report, group: Group, advice: readonly Advice[]): string {
+  const [first] = group;
+  const failures = [...new Set(group.map(({ failure }) => failureText(failure)))];
+  // untranslated: markup
+  const all = `<details>${each('summary', [t`Failures with the same cause`])}<ul>${each('li', failures)}</ul></details>`;
+  // untranslated: markup
+  return `<section><article>${each('h2', failures.slice(0, 1))}
+${outcome(first)}${each('p', groupLines(group))}${failures.length > 1 ? all : ''}
+${advice.map((given) => adviceHtml(report, given)).join('\n')}</article></section>`;
+}
+
 /** Unchanged lines of the file are shown without their values, which may be passwords. */
-export function reportHtml(report: Report, advice: readonly Advice[] = []): string {
-  const { plan, notes, error = '' } = report;
+export function reportHtml(report: Report, advice: readonly Advice[] = [], patch?: Patch): string {
+  const { plan, error = '' } = report;
   const file = plan.input.main;
   const title = t`What would break ${file}?`;
-  const article = (finding: Finding) => {
-    const own = advice.find((given) => given.finding === finding.id);
-    return `<article>${each('h2', [failureText(finding.failure)])}
-${outcome(finding)}${each('p', findingLines(finding))}${own ? adviceHtml(report, own) : ''}</article>`;
-  };
+  const todo = todoOf(report);
+  const groups = groupsOf(report).map((group) => {
+    const own = advice.filter((given) => group.some(({ id }) => id === given.finding));
+    // The patch has every change, so each cause then shows only the first service's.
+    return groupHtml(report, group, patch ? own.slice(0, 1) : own);
+  });
+  const patchHtml =
+    patch &&
+    each('h2', [t`All changes as one patch`]) +
+      changesHtml(plan, patch.after.plan, patch.changes) +
+      each('p', patchLines(patch));
   // untranslated: markup
   return `<!doctype html>
 <html lang="${language()}">
@@ -93,13 +125,14 @@ ${each('title', [title])}
 <style>${STYLE}</style>
 <main>
 ${each('p', [title])}${each('h1', [headline(report)])}${each('pre', [error])}
+${todo.length > 0 ? `${each('h2', [t`What to do first`])}<ol>${each('li', todo)}</ol>` : ''}
+${warningsHtml(plan)}
 ${each('p', [t`Drydock played each failure on a simulated swarm. The bars show the worst run over time.`])}
 <p><a href="#assumptions">${escape(t`Check the assumptions that these results rest on.`)}</a></p>
-${groupsOf(report)
-  .map((group) => `<section>${group.map(article).join('\n')}</section>`)
-  .join('\n')}
+${groups.join('\n')}
 <h2 id="assumptions">${escape(t`Assumptions`)}</h2>
-<ul>${each('li', [...plan.assumptions.map(assumptionText), ...notes.map(noteText)])}</ul>
+<ul>${each('li', assumptionsOf(report))}</ul>
+${patchHtml ?? ''}
 </main>
 </html>
 `;

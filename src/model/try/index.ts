@@ -1,9 +1,18 @@
 /** Failure testing of a user's stack. */
-export { findingLines, groupsOf, hurts, otherLossesText, toneOf } from './groups';
+export {
+  assumptionsOf,
+  findingLines,
+  groupsOf,
+  hurts,
+  otherServicesText,
+  toneOf,
+  type Group,
+} from './groups';
 export { reportHtml } from './html';
-export { workerPool } from './pool';
+export { workerPool, workersFor } from './pool';
 export type * from './report';
 export { APP_START_US } from './timing';
+export { todoOf } from './todo';
 export { StackTrial } from './trial';
 export { isWorse, VERDICTS } from './verdict';
 export * from './words';

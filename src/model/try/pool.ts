@@ -1,7 +1,25 @@
 /** A pool with one worker for each cluster. In Node.js, call `installWorkers` first. */
 import { createHost } from '../../host/create';
 import { scenarioWith } from '../../sim/loop/scenario';
+import type { StackPlan } from '../stack/plan';
 import type { Pool } from './report';
+
+const MIB = 2 ** 20;
+
+/** The number of workers that fit into `memoryBytes`. Each holds a whole cluster and its snapshots. */
+export function workersFor(
+  { cluster, services }: StackPlan,
+  cores: number,
+  memoryBytes: number,
+): number {
+  const tasks = services.reduce(
+    (sum, { spec }) =>
+      sum + (spec.Mode.Global ? cluster.nodes : (spec.Mode.Replicated?.Replicas ?? 1)),
+    0,
+  );
+  const workerBytes = (220 + 15 * cluster.nodes + 4 * tasks) * MIB;
+  return Math.max(1, Math.min(cores, Math.floor(memoryBytes / workerBytes)));
+}
 
 export const workerPool = (size: number, kind: 'pool' | 'inline' = 'pool'): Pool => ({
   size,

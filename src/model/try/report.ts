@@ -39,7 +39,11 @@ export interface Variant {
   readonly sigterm: 'graceful' | 'ignore';
 }
 
-export type Cause = { readonly service: string } & (
+export type Cause = {
+  readonly service: string;
+  /** The run avoided this only through the node that the scheduler happened to choose. */
+  readonly isLuck?: true;
+} & (
   | { readonly kind: 'clean-exit'; readonly condition: string }
   | { readonly kind: 'volume-left'; readonly from: string; readonly to: string }
   | { readonly kind: 'no-node' | 'task-fails' | 'task-logs' | 'no-answer'; readonly error: string }
@@ -79,6 +83,7 @@ export type Strip = readonly ('ok' | 'some' | 'failed')[];
 /** The effect of one run on one service. */
 export interface Effect {
   readonly service: string;
+  readonly isMonitor: boolean;
   readonly verdict: Verdict;
   /** The verdict if data didn't matter. */
   readonly availability: Verdict;
@@ -111,6 +116,7 @@ export interface Finding {
   /** The verdict, service, cause, strip and extent of the worst run. */
   readonly verdict: Verdict;
   readonly service: string;
+  readonly isMonitor: boolean;
   readonly cause: Cause;
   readonly strip: Strip;
   readonly isPartial: boolean;
@@ -133,7 +139,7 @@ export type Note = ServiceNote | { readonly kind: 'variants' | 'balancer' | 'few
 type ServiceNote = { readonly service: string } & (
   | { readonly kind: 'start-limited'; readonly startUs: number }
   | { readonly kind: 'partly-up'; readonly running: number; readonly desired: number }
-  | { readonly kind: 'no-traffic' | 'left-out' }
+  | { readonly kind: 'no-traffic' | 'left-out' | 'own-check' }
 );
 
 export interface Report {
@@ -194,6 +200,14 @@ export interface Advice {
   /** The service didn't come up with the health check that was tried. */
   readonly isCheckUnusable?: boolean;
   readonly isComplete: boolean;
+}
+
+/** All fixes together, and the results of every failure with them. */
+export interface Patch {
+  readonly changes: readonly Change[];
+  /** Its plan has the edited file. */
+  readonly after: Report;
+  readonly worse: Fix['worse'];
 }
 
 /** A finding's worst run, for `loadRun`. */

@@ -3,6 +3,7 @@ import { splitVersion } from '../../api';
 import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts';
 import { hasEnded } from '../cluster/tasks';
 import type { PlannedService } from '../stack/plan';
+import { healthOf } from './timing';
 
 /** The damage that the managers' records don't show. */
 export interface Damage {
@@ -26,6 +27,16 @@ export function isBrokenRelease({ image }: { readonly image: string }): boolean 
   return version === 'exits' || version === '500';
 }
 
+/** Adds an image's own health check to the settings, once a container shows it, so that runs wait for it. */
+function withImageCheck(service: PlannedService, { tasks }: ServiceFacts): PlannedService {
+  if (healthOf(service.spec) || !tasks.some(({ container }) => container?.health)) return service;
+  const { spec } = service;
+  const container = spec.TaskTemplate.ContainerSpec!;
+  const Healthcheck = { ...container.Healthcheck, Test: ['CMD'] };
+  const TaskTemplate = { ...spec.TaskTemplate, ContainerSpec: { ...container, Healthcheck } };
+  return { ...service, spec: { ...spec, TaskTemplate } };
+}
+
 /** `before` stands in for the managers' records while no manager is running. */
 export function stateOf(
   service: PlannedService,
@@ -44,7 +55,7 @@ export function stateOf(
   const wanted = facts.tasks.filter((task) => task.isWanted && !hasEnded(task));
   const running = wanted.filter(({ id, believed }) => believed === 'running' && reachable.has(id));
   return {
-    service,
+    service: withImageCheck(before?.service ?? service, facts),
     facts,
     wanted,
     working: running.filter((task) => task.id !== hungTask && !isBrokenRelease(task)),

@@ -3,7 +3,7 @@ import { parseRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
 import { sample } from '../../testing/sample';
 import { exampleStack, inlinePool, planOf } from '../../testing/stack-trials';
-import { adviceLines, findingLabel, findingLines, groupsOf, otherLossesText, StackTrial } from '.';
+import { adviceLines, findingLabel, findingLines, groupsOf, StackTrial } from '.';
 import { idOf } from './failures';
 
 const web = (...settings: string[]) =>
@@ -44,7 +44,11 @@ const CASES: Record<string, () => Promise<void>> = {
   },
 
   async 'shows a killed database in its callers, and never advises a second one'() {
-    const { first, advise } = await play(exampleStack('unpinned-database'), /killed:db/);
+    const pinned = exampleStack('unpinned-database').replace(
+      'deploy:\n      update_config',
+      'deploy:\n      placement: {constraints: [node.hostname == node2]}\n      update_config',
+    );
+    const { first, advise } = await play(pinned, /killed:db/);
     expect(first.alsoAffected).toEqual([{ service: 'api', verdict: 'outage' }]);
     expect(adviceLines(await advise()).join()).toContain('no small change');
   },
@@ -121,8 +125,8 @@ const CASES: Record<string, () => Promise<void>> = {
       `${app}\n  db: {image: "mongo:7.0"}\nvolumes: {uploads: {}}`,
       /drained/,
     );
-    const group = groupsOf(report).find(([{ service }]) => service === 'db')!;
-    expect(otherLossesText(group)).toBe('The data of web can be left behind too.');
+    const losses = groupsOf(report).filter(([{ verdict }]) => verdict === 'data-left-behind');
+    expect(losses.map(([{ service }]) => service).sort()).toEqual(['db', 'web']);
   },
 
   async "says so when the image can't run the advised health check"() {

@@ -3,9 +3,21 @@ import type { StackPlan } from '../stack/plan';
 import type { Subject } from '../why/chain';
 import { searchAdvice } from './advice';
 import { failuresOf } from './failures';
-import { deployFindings, effectOn, findingOf, ranked } from './findings';
+import { deployFindings, effectOn, findingOf, ranked, withLuck } from './findings';
+import { combine, worseAfter } from './patch';
 import { Refused } from './recording';
-import type { Advice, Cause, Failure, Finding, Pool, Replay, Report, Run, Watch } from './report';
+import type {
+  Advice,
+  Cause,
+  Failure,
+  Finding,
+  Patch,
+  Pool,
+  Replay,
+  Report,
+  Run,
+  Watch,
+} from './report';
 import { playRun, runsOf } from './runs';
 import { Stages } from './stages';
 
@@ -36,13 +48,32 @@ export class StackTrial {
   }
 
   /** Plays every failure, or those that `only` accepts. */
-  async play(
-    { signal, onProgress }: Watch<Report> = {},
+  play(watch: Watch<Report> = {}, only?: (failure: Failure) => boolean): Promise<Report> {
+    return this.playOn(this.plan, watch, only);
+  }
+
+  /** Combines the fixes into one patch, and plays the failures again with it. Undefined if there is no fix. */
+  async patch(
+    report: Report,
+    advice: readonly Advice[],
+    watch: Watch<Report> = {},
+    only?: (failure: Failure) => boolean,
+  ): Promise<Patch | undefined> {
+    const combined = combine(this.plan, advice);
+    if (!combined) return undefined;
+    const after = await this.playOn(combined.plan, watch, only);
+    return { changes: combined.changes, after, worse: worseAfter(report, after) };
+  }
+
+  private async playOn(
+    plan: StackPlan,
+    { signal, onProgress }: Watch<Report>,
     only: (failure: Failure) => boolean = () => true,
   ): Promise<Report> {
-    const { plan, stages } = this;
+    const { stages } = this;
     let report: Report = { plan, findings: [], notes: [], total: 0, isComplete: false };
     let queue: Failure[] | undefined;
+    const played: Finding[] = [];
     const update = (change: Partial<Report>) => {
       report = { ...report, ...change };
       onProgress?.(report);
@@ -52,13 +83,15 @@ export class StackTrial {
         if (!queue) {
           queue = failuresOf(stage.baseline).filter(only);
           const findings = ranked(deployFindings(stage.baseline));
+          played.push(...findings);
           update({ findings, notes: stage.baseline.notes, total: findings.length + queue.length });
         }
         const failure = queue.shift();
         if (!failure) return false;
         const runs: Run[] = [];
         for await (const run of runsOf(stage, failure)) runs.push(run);
-        update({ findings: ranked([...report.findings, findingOf(failure, runs)]) });
+        played.push(findingOf(failure, runs));
+        update({ findings: ranked(withLuck(played, plan.services)) });
         return true;
       });
       return { ...report, isComplete: true };

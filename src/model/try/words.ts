@@ -1,7 +1,18 @@
 /** The wording of a stack's report and its advice. */
 import { english, form, localized, plural, t, translated } from '../../i18n';
 import { SECOND_US, word, type Wording } from '../../lib/base';
-import type { Advice, Cause, Change, Failure, Finding, Fix, Note, Range, Report } from './report';
+import type {
+  Advice,
+  Cause,
+  Change,
+  Failure,
+  Finding,
+  Fix,
+  Note,
+  Patch,
+  Range,
+  Report,
+} from './report';
 import { APP_START_US, CONTAINER_START_MS } from './timing';
 import { isWorse, type Verdict } from './verdict';
 
@@ -30,11 +41,28 @@ const FAILURES: Wording<Failure> = {
     english`The registry is down for a minute while ${node} is drained`,
 };
 
+const FAILURE_KINDS: Readonly<Record<Failure['kind'], string>> = localized(() => ({
+  deploy: t`the deploy`,
+  killed: t`a killed container`,
+  hung: t`a hang`,
+  update: t`a routine update`,
+  'update-exits': t`a broken update`,
+  'update-500': t`a broken update`,
+  'node-lost': t`a lost node`,
+  'leader-lost': t`a lost node`,
+  rebooted: t`a reboot`,
+  drained: t`a drain`,
+  'cut-off': t`a partition`,
+  'registry-down': t`a registry outage`,
+}));
+
 const CAUSES: Wording<Cause> = {
-  'volume-left': ({ service, from, to }) =>
-    english`${service} restarts on ${to}, but the data in its volume stays on ${from}.`,
+  'volume-left': ({ service, from, to, isLuck }) =>
+    isLuck
+      ? english`${service} restarted on ${from} only by chance. Nothing keeps it from starting on ${to}, without the data in its volume.`
+      : english`${service} restarts on ${to}, but the data in its volume stays on ${from}.`,
   'no-volume': ({ service }) =>
-    english`${service} has no named volume for its data, so its new container starts empty.`,
+    english`${service} keeps data outside any named volume, so its new container starts without it.`,
   'no-node': ({ service, error }) =>
     error ? english`No node can run ${service}: "${error}".` : english`No node can run ${service}.`,
   'task-fails': ({ service, error }) =>
@@ -48,8 +76,10 @@ const CAUSES: Wording<Cause> = {
     english`A task of ${service} exits with code 0, and its restart policy (${condition}) doesn't replace it.`,
   'not-restarted': ({ service }) =>
     english`A task of ${service} ends, and its restart policy allows no further attempt.`,
-  'no-quorum': ({ service }) =>
-    english`Without this manager, the swarm has no quorum, so nothing reschedules ${service}.`,
+  'no-quorum': ({ service, isLuck }) =>
+    isLuck
+      ? english`${service} ran on another node only by chance. If it runs on this manager, the swarm has no quorum to reschedule it.`
+      : english`Without this manager, the swarm has no quorum, so nothing reschedules ${service}.`,
   'no-image': ({ service }) =>
     english`${service} moves to a node that lacks its image, and can't start there without the registry.`,
   'hang-unnoticed': ({ service }) =>
@@ -87,7 +117,10 @@ const CAUSES: Wording<Cause> = {
   'all-replaced': ({ service }) =>
     english`The only manager marks the other nodes as down, and replaces their tasks of ${service} all at once.`,
   'no-worse': () => english`Nothing more fails, but part of the stack didn't work to begin with.`,
-  none: () => english`Every service that worked before keeps working.`,
+  none: ({ service, isLuck }) =>
+    isLuck
+      ? english`Nothing fails, but only because ${service} happened to run on another node.`
+      : english`Every service that worked before keeps working.`,
 };
 
 const NOTES: Wording<Note> = {
@@ -108,6 +141,8 @@ const NOTES: Wording<Note> = {
     t`${service} has only ${running}/${desired} replicas running on this cluster, even without a failure.`,
   'no-traffic': ({ service }) =>
     t`${service} got no requests, so its verdicts only say whether it had a working task.`,
+  'own-check': ({ service }) =>
+    t`The image of ${service} has a HEALTHCHECK of its own, which the runs used.`,
   'left-out': ({ service }) => t`${service} doesn't stay running, so its failures weren't played.`,
 };
 
@@ -150,7 +185,7 @@ const CHANGES: Wording<Change, readonly [title: string, text: string]> = {
   ],
   'stop-first': ({ service }) => [
     t`Update ${service} in stop-first order`,
-    t`Stopping the old task makes room for the new one.`,
+    t`The old task then ends before the new one starts, and frees its place and its data.`,
   ],
   rollback: ({ service }) => [
     t`Roll back failed updates of ${service}`,
@@ -172,6 +207,7 @@ const CHANGES: Wording<Change, readonly [title: string, text: string]> = {
 
 export const verdictText = (verdict: Verdict): string => VERDICT_WORDS[verdict];
 export const failureText = (failure: Failure): string => translated(word(FAILURES, failure));
+export const failureKindText = ({ kind }: Failure): string => FAILURE_KINDS[kind];
 export const causeText = (cause: Cause): string => translated(word(CAUSES, cause));
 export const noteText = (note: Note): string => word(NOTES, note);
 export const changeTitle = (change: Change): string => word(CHANGES, change)[0];
@@ -183,7 +219,7 @@ export const storedFinding = ({ failure, cause }: Finding) => ({
   cause: word(CAUSES, cause),
 });
 
-export function headline({ findings, total, isComplete, error }: Report): string {
+function verdictsHeadline({ findings, total, isComplete, error }: Report): string {
   if (error !== undefined) return t`Docker refused to deploy the stack`;
   if (findings.some(({ failure }) => failure.kind === 'deploy'))
     return t`Part of the stack doesn't work, even without a failure`;
@@ -206,6 +242,27 @@ export function headline({ findings, total, isComplete, error }: Report): string
       );
 }
 
+/** While a warning is open, the headline starts with it, and leaves out any good news about the verdicts. */
+export function headline(report: Report): string {
+  const count = report.plan.warnings.length;
+  if (count === 0) return verdictsHeadline(report);
+  const isBad =
+    report.error !== undefined ||
+    report.findings.some(({ verdict }) => isWorse(verdict, 'some-errors'));
+  const verdicts = verdictsHeadline(report);
+  return isBad
+    ? plural(
+        count,
+        form`${count} warning about the file. ${verdicts}`,
+        form`${count} warnings about the file. ${verdicts}`,
+      )
+    : plural(
+        count,
+        form`${count} warning about the file needs your attention`,
+        form`${count} warnings about the file need your attention`,
+      );
+}
+
 /** The verdict, put more exactly if part of the service keeps working. */
 export function findingLabel({
   verdict,
@@ -213,6 +270,7 @@ export function findingLabel({
   isPartial,
 }: Pick<Finding, 'verdict' | 'cause' | 'isPartial'>): string {
   if (verdict === 'unaffected' && cause.kind === 'unmanaged') return t`Running without a quorum`;
+  if (cause.kind === 'none' && cause.isLuck) return t`Unaffected by chance`;
   if (cause.kind === 'update-stuck') return t`Stuck until someone acts`;
   if (isPartial && verdict === 'down-until-someone-acts') return t`Partly down until someone acts`;
   if (isPartial && verdict === 'never-comes-back') return t`A replica never comes back`;
@@ -260,11 +318,19 @@ export function alsoText({ alsoAffected, runs }: Finding): string {
   return list.length === 0 ? '' : t`Also affected: ${list.join(', ')}.`;
 }
 
+const worseText = ({ before, after }: Fix['worse'][number]) =>
+  t`The change makes "${failureText(after.failure)}" worse: ${after.service} goes from "${verdictText(before)}" to "${findingLabel(after)}".`;
+
+/** The results of playing the failures again with a patch. */
+export function patchLines({ after, worse }: Patch): string[] {
+  const result = t`With the patch: ${headline(after)}.`;
+  if (after.error !== undefined) return [result, after.error];
+  if (worse.length > 0) return [result, ...worse.map(worseText)];
+  return after.isComplete ? [result, t`No verdict got worse.`] : [result];
+}
+
 function sideEffectLines({ worse, replayed, total }: Fix): string[] {
-  const lines = worse.map(
-    ({ before, after }) =>
-      t`The change makes "${failureText(after.failure)}" worse: ${after.service} goes from "${verdictText(before)}" to "${findingLabel(after)}".`,
-  );
+  const lines = worse.map(worseText);
   if (replayed < total)
     return [...lines, t`Related failures played again so far: ${replayed} of ${total}.`];
   if (total === 0) return [...lines, t`No other failure was played with the change.`];

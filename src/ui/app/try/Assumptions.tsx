@@ -3,7 +3,6 @@ import { useState } from 'react';
 import { localized, t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import {
-  assumptionText,
   messageText,
   readStack,
   STACK_LIMITS,
@@ -12,7 +11,7 @@ import {
   type StackInput,
   type StackPlan,
 } from '../../../model/stack';
-import { APP_START_US, noteText, type Report } from '../../../model/try';
+import { APP_START_US, assumptionsOf, type Report } from '../../../model/try';
 import { MAX_START_SECONDS } from './stack-link';
 import { tryStack, withFacts } from './try-store';
 
@@ -23,13 +22,14 @@ interface FieldsProps {
   readonly change: (draft: StackInput) => void;
 }
 
-export function Assumptions({ report: { plan, notes } }: { readonly report: Report }) {
+export function Assumptions({ report }: { readonly report: Report }) {
+  const { plan } = report;
   const [draft, setDraft] = useState(plan.input);
   const [name, setName] = useState('');
   const [error, setError] = useState('');
   const apps = plan.services.filter(({ isPlaceholder }) => isPlaceholder);
   const app = apps.find((each) => each.name === name) ?? apps[0];
-  const lines = [...plan.assumptions.map(assumptionText), ...notes.map(noteText)];
+  const lines = assumptionsOf(report);
   return (
     <form
       className="try-assumptions"

@@ -20,7 +20,7 @@ const SIGNS = { context: ' ', added: '+', removed: '-' };
 
 interface Props {
   readonly finding: Finding;
-  /** The findings with the same verdict and cause, including this one. */
+  /** The findings with the same cause, including this one. */
   readonly group: readonly Finding[];
   readonly plan: StackPlan;
 }
@@ -38,21 +38,7 @@ export function Detail({ finding, group, plan }: Props) {
         <p>{findingLines(finding).join(' ')}</p>
         {fix && <Outcome title={t`With the change`} finding={fix.after} />}
         {fix && <p>{`${causeText(fix.after.cause)} ${rangeText(fix.after)}`}</p>}
-        {group.length > 1 && (
-          <nav aria-label={t`Similar findings`}>
-            <h3>{t`Failures with the same result`}</h3>
-            {group.map(({ id, failure }) => (
-              <button
-                key={id}
-                type="button"
-                aria-pressed={id === finding.id}
-                onClick={() => select(id)}
-              >
-                {failureText(failure)}
-              </button>
-            ))}
-          </nav>
-        )}
+        {group.length > 1 && <SameCause finding={finding} group={group} />}
       </div>
       <div role="status" tabIndex={advice ? 0 : undefined} data-worse={!!fix?.worse.length}>
         {advice && adviceLines(advice).map((line, i) => <p key={i}>{line}</p>)}
@@ -92,6 +78,23 @@ export function Detail({ finding, group, plan }: Props) {
         )}
       </footer>
     </section>
+  );
+}
+
+function SameCause({ finding, group }: Omit<Props, 'plan'>) {
+  const hasSeveral = group.some(
+    ({ service, verdict }) => verdict !== 'unaffected' && service !== finding.service,
+  );
+  return (
+    <nav aria-label={t`Similar findings`}>
+      <h3>{t`Failures with the same cause`}</h3>
+      {group.map(({ id, failure, service }) => (
+        <button key={id} type="button" aria-pressed={id === finding.id} onClick={() => select(id)}>
+          {failureText(failure)}
+          {hasSeveral && 'node' in failure && <span translate="no">{` (${service})`}</span>}
+        </button>
+      ))}
+    </nav>
   );
 }
 

@@ -1,5 +1,6 @@
-/** A stack's report: its progress, its findings with the worst first, and the selected finding. */
+/** A stack's report: its progress, what to do first, its warnings and causes, and the selected finding. */
 import { form, plural, t } from '../../../i18n';
+import { conversionAfterRefusal, warningGroups, type StackPlan } from '../../../model/stack';
 import {
   causeText,
   dependsText,
@@ -7,13 +8,15 @@ import {
   groupsOf,
   headline,
   hurts,
-  otherLossesText,
-  type Finding,
+  otherServicesText,
+  todoOf,
+  type Group,
   type Report,
 } from '../../../model/try';
 import { download } from '../../kit/download';
 import { useIsPhone } from '../../kit/use-is-phone';
 import { Assumptions } from './Assumptions';
+import { Converted } from './Converted';
 import { Detail } from './Detail';
 import { Outcome } from './Outcome';
 import { select, stopPlaying, tryStack, undoFix, useTry } from './try-store';
@@ -22,9 +25,10 @@ export function Results({ report }: { readonly report: Report }) {
   const selected = useTry((s) => s.selected);
   const isPhone = useIsPhone();
   const groups = groupsOf(report);
-  const finding = report.findings.find(({ id }) => id === selected) ?? report.findings[0];
+  const finding = groups.flat().find(({ id }) => id === selected) ?? groups[0]?.[0];
   const current = groups.find((group) => finding && group.includes(finding));
   const detail = finding && <Detail finding={finding} group={current!} plan={report.plan} />;
+  const conversion = report.error !== undefined && conversionAfterRefusal(report.plan);
   const mild = groups.filter(([first]) => !hurts(first));
   const cards = (some: typeof groups) =>
     some.map((group) => (
@@ -37,8 +41,11 @@ export function Results({ report }: { readonly report: Report }) {
     <main className="try-results" data-phone={isPhone}>
       <div>
         <Summary report={report} />
-        <div className="try-findings">
+        <div className="try-findings" tabIndex={0}>
           {report.error !== undefined && <pre role="alert">{report.error}</pre>}
+          {conversion && <Converted {...conversion} />}
+          <Todo report={report} />
+          <Warnings plan={report.plan} />
           <ul aria-label={t`Findings`}>{cards(groups.filter(([first]) => hurts(first)))}</ul>
           {mild.length > 0 && (
             <details open={mild.length === groups.length}>
@@ -61,7 +68,9 @@ function Summary({ report }: { readonly report: Report }) {
   return (
     <div className="try-summary">
       <h1 aria-live="polite" aria-busy={isPlaying}>
-        {isPlaying && total === 0 ? t`Deploying your stack…` : headline(report)}
+        {isPlaying && total === 0 && plan.warnings.length === 0
+          ? t`Deploying your stack…`
+          : headline(report)}
       </h1>
       {isPlaying && (
         <p>
@@ -105,8 +114,39 @@ function Summary({ report }: { readonly report: Report }) {
   );
 }
 
+/** It appears once the failures have been played, so that it doesn't change under the reader's eyes. */
+function Todo({ report }: { readonly report: Report }) {
+  const isPlaying = useTry((s) => s.isPlaying);
+  const items = isPlaying ? [] : todoOf(report);
+  if (items.length === 0) return null;
+  return (
+    <section className="try-todo" aria-label={t`What to do first`}>
+      <h2>{t`What to do first`}</h2>
+      <ol>
+        {items.map((item) => (
+          <li key={item}>{item}</li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function Warnings({ plan }: { readonly plan: StackPlan }) {
+  if (plan.warnings.length === 0) return null;
+  return (
+    <ul aria-label={t`Warnings`}>
+      {warningGroups(plan.warnings).map(({ kind, facts, effect, remedy }) => (
+        <li key={kind} className="try-warning">
+          <strong>{t`Warning: ${remedy}`}</strong>
+          <p>{[...facts.map(({ line, text }) => t`Line ${line}: ${text}`), effect].join(' ')}</p>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 interface CardProps {
-  readonly group: readonly [Finding, ...Finding[]];
+  readonly group: Group;
   readonly isSelected: boolean;
 }
 
@@ -126,7 +166,7 @@ function Card({ group, isSelected }: CardProps) {
           <small>{plural(others, form`+${others} similar`, form`+${others} similar`)}</small>
         )}
         <span>
-          {causeText(finding.cause)} {otherLossesText(group)}
+          {causeText(finding.cause)} {otherServicesText(group)}
         </span>
         {dependsText(finding) !== '' && <em>{t`This verdict depends on an assumption.`}</em>}
       </span>

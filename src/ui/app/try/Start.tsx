@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { t } from '../../../i18n';
 import { errorText, questionText, type StackInput, type StackQuestion } from '../../../model/stack';
 import { namesIn } from './Assumptions';
+import { Converted } from './Converted';
 import {
   openFiles,
   openText,
@@ -59,6 +60,7 @@ export function Start() {
           )}
         </div>
       )}
+      {reading?.kind === 'error' && reading.conversion && <Converted {...reading.conversion} />}
       {reading?.kind === 'questions' &&
         reading.questions.map((question) => (
           <Question key={question.service} question={question} input={input!} />

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { SIGTERM_BEHAVIORS } from '../../../api';
 import { packText, unpackText } from '../../../labs/files';
-import type { StackInput } from '../../../model/stack';
+import { WARNING_KINDS, type StackInput } from '../../../model/stack';
 
 export const LINK = '#stack=';
 const STORED = 'drydock.stack';
@@ -17,6 +17,7 @@ const FACTS = z.partial(
     needs: z.array(z.string()),
     port: z.int(),
     placeholder: z.boolean(),
+    accept: z.array(z.enum(WARNING_KINDS)),
   }),
 );
 const INPUT = z.object({

@@ -12,6 +12,7 @@ import {
 import {
   StackTrial,
   workerPool,
+  workersFor,
   type Advice,
   type Finding,
   type Fix,
@@ -22,8 +23,11 @@ import type { Found } from '../../kit/dropped-files';
 import { inputFrom, stackFilesIn, textOf } from './sources';
 import { storeStack } from './stack-link';
 
-/** Each worker holds a whole cluster and its snapshots, so memory is the limit. */
 const MAX_WORKERS = 8;
+/** The share of the device's memory for the workers. The browser and its other tabs need the rest. */
+const MEMORY_SHARE = 1 / 4;
+/** In GiB, for browsers that don't report it. */
+const ASSUMED_MEMORY = 4;
 
 interface TryState {
   readonly input: StackInput | undefined;
@@ -83,7 +87,9 @@ export function stopAdvising(): void {
 
 async function play(plan: StackPlan): Promise<void> {
   const isInline = new URLSearchParams(location.search).get('host') === 'inline';
-  const size = Math.min(navigator.hardwareConcurrency || 2, MAX_WORKERS);
+  const { deviceMemory = ASSUMED_MEMORY } = navigator as { deviceMemory?: number };
+  const cores = Math.min(navigator.hardwareConcurrency || 2, MAX_WORKERS);
+  const size = workersFor(plan, cores, deviceMemory * 2 ** 30 * MEMORY_SHARE);
   trial = new StackTrial(plan, isInline ? workerPool(1, 'inline') : workerPool(size));
   const { signal } = (playing = new AbortController());
   const onProgress = (report: Report) => {
@@ -165,9 +171,18 @@ export async function advise(finding: Finding): Promise<void> {
   if (!signal.aborted) stopAdvising();
 }
 
-export function applyFix({ plan, after }: Fix): void {
+function tryEdited(edited: StackInput): void {
   useTry.setState(({ history, input }) => ({ history: [...history, input!] }));
-  tryStack(plan.input);
+  tryStack(edited);
+}
+
+export function tryConverted(text: string): void {
+  const input = useTry.getState().input!;
+  tryEdited({ ...input, files: { ...input.files, [input.main]: text } });
+}
+
+export function applyFix({ plan, after }: Fix): void {
+  tryEdited(plan.input);
   select(after.id);
 }
 
