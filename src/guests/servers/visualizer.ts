@@ -41,8 +41,11 @@ function* healthCheck(): Sys<number> {
     yield* sys.write(2, `Error: connect ECONNREFUSED 127.0.0.1:${PORT}\n`);
     return 1;
   }
+  // The real script waits for a response, and accepts any status.
+  yield* sys.write(fd, `GET / HTTP/1.1\r\nHost: localhost:${PORT}\r\nConnection: close\r\n\r\n`);
+  const response = yield* sys.attemptExcept(sys.read(fd), 'EINTR');
   yield* sys.close(fd);
-  return 0;
+  return response instanceof SysError || response.length === 0 ? 1 : 0;
 }
 
 function* answer(request: HttpRequest, root: string): Sys<HttpResponse> {
