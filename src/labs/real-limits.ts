@@ -50,13 +50,8 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
       step: 'build-a-minimal-system',
       why: english`it needs linuxkit and its images`,
     },
-    // Containers have an IPv6 loopback address from Docker 26.
-    '33-false-alarm': {
-      step: 'stop-the-false-alarm',
-      why: NO_SPOILER,
-      where: english`on some hosts`,
-      variations: [1, 3],
-    },
+    // Unlike Alpine's wget, the image's also reaches `localhost` if the server listens only on IPv4.
+    '33-false-alarm': { step: 'stop-the-false-alarm', why: NO_SPOILER, variations: [1, 3] },
     // The host has only one version of PostgreSQL.
     '34-database-down': { step: 'recover-the-database', why: NO_SPOILER, variations: [1, 3] },
     // All nodes share the host's clock.
