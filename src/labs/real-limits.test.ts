@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ownLab, ownVariation } from '../testing/own-labs';
+import { ownLab, ownVariation, pathLabIds } from '../testing/own-labs';
 import { REAL_LIMITS, realLimit, realVariation } from './real-limits';
 
 it.each([...REAL_LIMITS])('names a step that exists in %s', (id, { step }) => {
@@ -7,7 +7,7 @@ it.each([...REAL_LIMITS])('names a step that exists in %s', (id, { step }) => {
 });
 
 it('leaves at most eight labs that real nodes may be unable to finish', () => {
-  const limited = [...REAL_LIMITS.keys()].filter((id) => realLimit(id, realVariation(id)));
+  const limited = pathLabIds().filter((id) => realLimit(id, realVariation(id)));
   expect(limited.length).toBeLessThanOrEqual(8);
 });
 

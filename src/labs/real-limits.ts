@@ -57,6 +57,7 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
     // All nodes share the host's clock.
     '40-cannot-join': { step: 'add-the-new-server', why: NO_SPOILER, variations: [2, 5] },
     'shrink-an-image': { step: 'shrink-the-image', ...lacks('debian:12-slim') },
+    'write-a-compose-file': { step: 'add-a-service-to-a-compose-file', ...NO_COMPOSE },
   }),
 );
 
