@@ -124,8 +124,8 @@ async function copyOnWrite(student: Student): Promise<void> {
   await student.run('docker diff one');
   await student.choose('It wrote a marker');
   await page.getByRole('button', { name: 'Open file' }).click();
-  await expect(page.locator('.file-pane pre')).toContainText('- ');
-  await student.look('a deleted file');
+  await expect(page.locator('.file-pane pre')).toContainText('Welcome to Alpine');
+  await student.look('an open file');
   await page.getByRole('button', { name: 'Close file' }).click();
   await student.next();
   await student.choose('By 50 MB');

@@ -4,9 +4,10 @@ import { useEffect, useState } from 'react';
 import { t } from '../../../i18n';
 import { Dialog } from '../../kit/controls/Dialog';
 import { currentMode } from '../../state/cluster';
-import { changeMode, hasBackend } from '../../state/mode';
+import { changeMode } from '../../state/mode';
 import { setDesk, usePage } from '../../state/page-store';
 import '../class.css';
+import { SimulatorNote } from '../SimulatorNote';
 import { followLms, scormPackage } from '../scorm/follow-lms';
 import { LmsNote } from '../scorm/LmsStatus';
 import { AssignmentList, JoinForm } from './Entrance';
@@ -52,9 +53,7 @@ export function Desk() {
           ) : (
             <AssignmentList />
           )}
-          {hasBackend() && (
-            <p>{t`Assignments run in the simulator. Work on real engines can’t be handed in.`}</p>
-          )}
+          <SimulatorNote />
           {trouble !== '' && <p role="alert">{trouble}</p>}
         </Dialog>
       )}

@@ -11,8 +11,8 @@ import { LAB_FILE } from '../../../labs/texts';
 import { seriesWords } from '../../../model/puzzles';
 import { searchLabs } from '../../catalog/search';
 import { linksOf, useSiteLabs } from '../../guide/workshop/site-labs';
-import { hasBackend } from '../../state/mode';
 import { FileButton } from '../FileButton';
+import { SimulatorNote } from '../SimulatorNote';
 import { rememberedTerm, rememberTerm } from '../term';
 import { HandOut } from './HandOut';
 import {
@@ -74,9 +74,7 @@ function AssignForm({ onDone }: { readonly onDone: () => void }) {
       <LabPicker picks={picks} onPick={(job) => attempt(job.then(add))} />
       <form onSubmit={(event) => attempt(submit(event))}>
         <h1>{t`New assignment`}</h1>
-        {hasBackend() && (
-          <p>{t`Assignments run in the simulator. Work on real engines can’t be handed in.`}</p>
-        )}
+        <SimulatorNote />
         <Naming title={picks[0]?.lab.title} />
         {picks.length === 0 && (
           <p>{t`Add labs from the list. Then choose the steps that count.`}</p>

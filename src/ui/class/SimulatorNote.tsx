@@ -1,0 +1,8 @@
+/** A note for pages that real mode serves, where an assignment's link leaves the real engines. */
+import { t } from '../../i18n';
+import { hasBackend } from '../state/mode';
+
+export function SimulatorNote() {
+  if (!hasBackend()) return null;
+  return <p>{t`Assignments run in the simulator. Work on real engines can’t be handed in.`}</p>;
+}
