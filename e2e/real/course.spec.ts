@@ -144,6 +144,9 @@ async function copyOnWrite(student: Student): Promise<void> {
   await expect(guide.locator('.check[data-state="done"]')).toHaveCount(1);
   await expect(story).toContainText('noted');
   await expect(story).not.toContainText('Container');
+  await openView(page, 'Overview');
+  await expect(page.getByText('noted:latest').first()).toBeVisible();
+  await expect(page.getByText('ran, removed')).toBeHidden();
   await student.next();
 }
 

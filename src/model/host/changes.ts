@@ -1,4 +1,5 @@
 /** The effects of the last command on a host, from the state before it and the engine's events since. */
+import { CHECK_LABEL } from '../../api';
 import type { CommandFacts } from '../commands/facts';
 import { isAlive } from './container-state';
 import { BUILT_IN_NETWORKS, groupsOf } from './contents';
@@ -43,6 +44,7 @@ export function eventsIn(
     .split('\n')
     .filter((line) => line !== '')
     .map((line) => JSON.parse(line) as EventLine)
+    .filter(({ Actor }) => !Actor.Attributes?.[CHECK_LABEL])
     .filter((event) => ACTIONS.test(event.Action) || isOwnExec(event))
     .map(({ Type, Action, Actor }) => ({
       key: `${Type}:${Actor.ID}`,

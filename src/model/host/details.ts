@@ -1,7 +1,7 @@
 /** Reading of the details of a host that the cluster model lacks. */
 import type { ContainerDetails, ContainerSummary, Evidence, ProjectsXray } from '../../api';
 import type { ContainerFacts, EngineFacts } from '../cluster/facts';
-import type { CommandFacts } from '../commands/facts';
+import { isFromRealShell, type CommandFacts } from '../commands/facts';
 import { eventsIn } from './changes';
 import { PROJECT_LABEL } from './compose-project';
 import { troubleOf } from './container-state';
@@ -61,7 +61,11 @@ export async function readDetails(
       command && reader.events(command.at),
       reader.json<Evidence[]>('/xray/evidence'),
     ]);
-  const unprobed = engine.containers.filter(({ state, health }) => state === 'running' && !health);
+  // On a real node, a lab's checks use `docker exec` in any container.
+  const isReal = command?.facts && isFromRealShell(command.facts);
+  const unprobed = engine.containers.filter(
+    ({ state, health }) => state === 'running' && !health && !isReal,
+  );
   return {
     layers: Object.fromEntries(layers.flat()),
     writableBytes: Object.fromEntries(sized.map(({ Id, SizeRw = 0 }) => [Id, SizeRw])),
