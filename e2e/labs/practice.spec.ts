@@ -21,7 +21,7 @@ async function solve(page: Page, line: string): Promise<void> {
   await prompt(page);
   await page.locator('.xterm-helper-textarea').first().focus();
   await enter(page, line);
-  await expect(forward(page)).toHaveText('Next step', { timeout: 60_000 });
+  await expect(forward(page)).toHaveText('Next step', { timeout: 30_000 });
 }
 
 /** Waits until the run is saved, and opens the plain address as on another day. */

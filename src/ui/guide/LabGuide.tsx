@@ -10,7 +10,7 @@ import { useDirectedScreen } from './direct-screen';
 import { beginLab, loadText } from './lab-loading';
 import { DRAFT, FIRST, isAssigned, useLab } from '../lesson/lab-store';
 import { moveStep } from './move-step';
-import './practice/record-attempts';
+import { recordAttempt } from './practice/record-attempt';
 import { useSpotlight } from './spotlight';
 import { StepActions } from './StepActions';
 import { StepHelp, StepText } from './StepText';
@@ -23,6 +23,8 @@ const Lacks = lazyPart(() => import('./workshop/Lacks').then((m) => m.Lacks));
 const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Preparation));
 const CleanStart = lazyPart(() => import('./CleanStart').then((m) => m.CleanStart));
 const RealLimit = lazyPart(() => import('./RealLimit').then((m) => m.RealLimit));
+
+useLab.subscribe(recordAttempt);
 
 export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
   const lab = useLab((s) => s.lab);

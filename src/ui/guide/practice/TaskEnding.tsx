@@ -29,7 +29,7 @@ export function TaskEnding({ lab }: Pick<Props, 'lab'>) {
   const Next = isPlacement ? NextInPlacement : NextInPractice;
   return (
     <>
-      <h1>{isUnaided ? t`Done unaided` : t`Done with help`}</h1>
+      <h1>{isUnaided ? t`Done unaided` : t`Task finished`}</h1>
       <Prose markdown={lab.ending} />
       <Next lab={lab} records={records} isUnaided={isUnaided} />
     </>

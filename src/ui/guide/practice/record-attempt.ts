@@ -1,13 +1,13 @@
 /** Records how a practice task went: at the first help, or when it is solved without any. */
 import { isPractice } from '../../../labs';
 import { noteLab, readRecords } from '../../lesson/lab-records';
-import { isResolved, urlOption, useLab, type LabState } from '../../lesson/lab-store';
+import { isResolved, urlOption, type LabState } from '../../lesson/lab-store';
 import { afterAttempt, practiceIn } from './schedule';
 
 const isAided = ({ isHinted, assisted }: LabState) => isHinted || assisted.length > 0;
 const isDecided = (state: LabState) => isAided(state) || isResolved(state);
 
-useLab.subscribe((state, before) => {
+export function recordAttempt(state: LabState, before: LabState): void {
   const { lab, isForeign } = state;
   // A saved run brings its lab and its result together, and isn't a new attempt.
   if (!isPractice(lab) || isForeign || lab !== before.lab) return;
@@ -17,4 +17,4 @@ useLab.subscribe((state, before) => {
   if (!isUnaided && !earlier && urlOption('placement') !== null) return;
   const attempt = { at: Date.now(), variation: lab.variation?.number ?? 1, isUnaided };
   noteLab(lab.id, { practice: afterAttempt(earlier, attempt) });
-});
+}
