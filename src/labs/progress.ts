@@ -370,7 +370,11 @@ export function isRightGiven(question: LabQuestion, answer: GivenAnswer, output?
  * Whether a lab step's checks have passed and its questions are answered. A step with neither is always done.
  */
 export function stepDone({ parts }: LabStep, { results, answered }: LabProgress): boolean {
-  const isOpen = (part: LabPart, i: number) => 'question' in part && !answered.includes(i);
+  const has = (kind: LabPart['kind']) => parts.some((part) => part.kind === kind);
+  // Once the learner has solved a challenge, there is nothing left to predict.
+  const isChallenge = results.length > 0 && has('task') && !has('command');
+  const isOpen = ({ kind }: LabPart, i: number) =>
+    (kind === 'question' || (kind === 'prediction' && !isChallenge)) && !answered.includes(i);
   return results.every(({ done }) => done) && !parts.some(isOpen);
 }
 

@@ -111,7 +111,9 @@ function ScrollOffer({ body, hasMore, step }: StepActionsProps & { readonly step
   const progress = useLab((s) => s.progress);
   const card = cardsOf(step)[lastShownCard(step, progress)]!;
   const isAsked =
-    unansweredIn(step, card, progress) !== undefined && progress.results.every(({ done }) => done);
+    unansweredIn(step, card, progress) !== undefined &&
+    progress.results.every(({ done }) => done) &&
+    !stepDone(step, progress);
   const isQuestionInView = useQuestionInView(body, isAsked ? progress : undefined);
   const isOffTrack = useIsOffTrack();
   if (isOffTrack || (isAsked ? isQuestionInView : !hasMore)) return null;
