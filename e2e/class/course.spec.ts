@@ -6,6 +6,7 @@ import { readAssignment, writeAssignment } from '../../src/labs/class';
 import { accessible } from '../helpers/accessible';
 import { button, downloaded, handIn, run, shot } from '../helpers/class-steps';
 import { answerExam, makeExam, servePage, startExam } from '../helpers/exam-steps';
+import { ALL_ONLY } from '../helpers/gate';
 import { Site } from '../helpers/site';
 import { openPage } from '../helpers/terminal';
 import { chooseHelp } from '../helpers/menu';
@@ -54,6 +55,32 @@ test('a published course has a plan, slides and progress for each term', async (
   } finally {
     await site.close();
   }
+});
+
+test('a course names buttons in the student’s language', async ({ page }) => {
+  await page.goto('/?course=orchestration&lang=es');
+  await expect(page.locator('.course-text strong').first()).toHaveText('Entregar');
+});
+
+test('the sample exam is marked as public, and opens as an exam', ALL_ONLY, async ({ page }) => {
+  await page.goto('/?course=orchestration&plan=13-sample-exam');
+  await expect(page.getByText('Public: anyone can read the solutions')).toBeVisible();
+  await shot(page, 'sample-exam-plan');
+  await button(page, 'Assign or grade').click();
+  const key = readAssignment(String(await downloaded(page, 'Download the teacher’s copy')));
+  expect(key.exam).toBe('teacher');
+  await page.goto('/?course=orchestration');
+  await page.getByRole('heading', { name: 'Sample exam' }).click();
+  await page.getByText('Public sample exam, 60 min').scrollIntoViewIfNeeded();
+  await shot(page, 'sample-exam-week');
+  await button(page, /^Sample exam/).click();
+  await page.getByLabel('Your name').fill('Ann');
+  await button(page, 'Continue').click();
+  await button(page, /^Start Sample exam/).click();
+  await expect(page.locator('.guide h1')).toHaveText('Serve a page from a volume');
+  await expect(button(page, /^(Hint|Solution)$/)).toHaveCount(0);
+  await shot(page, 'sample-exam-task');
+  expect(JSON.parse(String(await handIn(page)))).toMatchObject({ assignment: key.id });
 });
 
 test('an exam is handed out without its key, and keeps the first answer', async ({ page }) => {

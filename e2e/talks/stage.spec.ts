@@ -54,6 +54,23 @@ test('a talk steps through its moments and back', async ({ page }) => {
   await expect.poll(names).toEqual(['db', 'web']);
 });
 
+test('a slide shows a table, a diagram and a link to a lab', async ({ page }) => {
+  const table = '| Managers | Quorum |\n|---|--:|\n| <b>3</b> | 2 |';
+  const picture = '```picture caption="A shop"\nweb -sql-> db (gone): <i>data</i>\n```';
+  const body = `---\nformat: 2\n---\n## One\n\n${table}\n\n${picture}\n\n[A lab](?lab=04-volumes)`;
+  await page.route('**/talk.md', (route) => route.fulfill({ body, contentType: 'text/markdown' }));
+  await page.goto('/stage.html?talk=talk.md');
+  await expect(page.getByRole('cell')).toHaveText(['<b>3</b>', '2']);
+  const diagram = page.getByRole('figure', { name: 'A shop' });
+  await expect(diagram.locator('.diagram-box b')).toHaveText(['web', 'db']);
+  await expect(diagram.getByRole('listitem')).toHaveText('<i>data</i>');
+  await expect(page.getByRole('link', { name: 'A lab' })).toHaveAttribute(
+    'href',
+    './?lab=04-volumes',
+  );
+  await accessible(page);
+});
+
 test('a talk lists the problems in its file', async ({ page }) => {
   const body = '---\nmarp: true\n---\n# One\n<!-- a note -->\n\n---\n\n```cluster <b>\n';
   await page.route('**/talk.md', (route) => route.fulfill({ body, contentType: 'text/markdown' }));

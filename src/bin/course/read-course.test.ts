@@ -3,10 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { InlineCluster } from '../../host/inline';
+import { examFlaws } from '../../labs/class/exam';
 import { scenarioOf } from '../../labs/class/run-checks';
+import type { PlanSection } from '../../labs/course';
 import { parseLab } from '../../labs/format/read-lab';
 import { IS_GATE, sample } from '../../testing/sample';
-import { readTalk } from '../../ui/embed/talk/read-talk';
+import { isCluster, readTalk } from '../../ui/embed/talk/read-talk';
 import { readBuiltIn } from '../labs/built-in';
 import { findCourses, findLabs } from '../labs/find';
 import { verifyAll } from '../labs/inline-machines';
@@ -122,8 +124,9 @@ it.each([
 ])('the course %s has %i complete classes', (id, count) => {
   const { course, problems } = shipped.find((each) => each.course.id === id)!;
   expect(problems).toEqual([]);
-  expect(course.weeks).toHaveLength(count);
-  for (const { plan, labs, demos, assignment, slidesUrl } of course.weeks) {
+  const classes = course.weeks.filter(({ isExam }) => !isExam);
+  expect(classes).toHaveLength(count);
+  for (const { plan, labs, demos, assignment, slidesUrl } of classes) {
     expect([labs[0], demos[0], assignment[0], slidesUrl]).not.toContain(undefined);
     expect(plan.map(({ title }) => title)).toEqual(
       expect.arrayContaining(['Discussion', 'Common misconceptions']),
@@ -136,7 +139,35 @@ it.each([
 });
 
 const decks = new Map(shipped.flatMap(({ talks }) => [...talks]));
-it.each(sample([...decks.keys()], 8))('%s plays', async (file) => {
+const orchestration = shipped.find(({ course }) => course.id === 'orchestration')!.course;
+const textOf = (plan: readonly PlanSection[]) => plan.map(({ markdown }) => markdown).join('\n');
+
+it('no plan tells the teacher to draw', () => {
+  for (const { course } of shipped)
+    for (const { id, plan } of [course, ...course.weeks])
+      expect(textOf(plan), id).not.toMatch(/\b(draw|sketch)(ing)?\b/i);
+});
+
+it.each(orchestration.weeks.filter(({ isExam }) => !isExam))(
+  '$id has reading, and slides for all of its plan',
+  ({ id, markdown, plan }) => {
+    expect(markdown).toMatch(/^Reading:\n\n- .*\]\(https:/m);
+    const { slides } = readTalk(decks.get(`${id}/slides.md`)!, true);
+    const links = [...textOf(plan).matchAll(/\[slide (\d+)\]\([^)]*#(\d+)\)/gi)];
+    for (const [link, name, number] of links) expect(name, link).toBe(number);
+    const shown = new Set(links.map(([, number]) => Number(number)));
+    expect([...shown]).toEqual(slides.map((_, i) => i + 1));
+    const blocks = slides.flat().filter((piece) => typeof piece !== 'string');
+    expect(blocks.filter(isCluster)).not.toHaveLength(0);
+    expect(blocks.filter((block) => !isCluster(block))).not.toHaveLength(0);
+    for (const section of plan.filter(({ title }) => title.startsWith('Talk:'))) {
+      const count = section.markdown.match(/^- \[Slide/gm)!.length;
+      expect(section.minutes! / count, `minutes per slide in ${section.title}`).toBeLessThan(4);
+    }
+  },
+);
+
+it.each(sample([...decks.keys()], 16))('%s plays', async (file) => {
   expect(await playSlides(file, decks.get(file)!)).toEqual([]);
 });
 
@@ -148,4 +179,18 @@ it.skipIf(IS_GATE)('the final project can be solved', async () => {
   );
   const steps = await verifyAll(lab, new InlineCluster(scenarioOf(lab)));
   expect(steps.map(({ failures }) => failures)).toEqual([[], [], []]);
+});
+
+const sampleExam = orchestration.weeks.find(({ isExam }) => isExam)!;
+const examFiles = sampleExam.assignment[0]!.files!;
+
+it('the sample exam says that it is public, and all of its steps count', () => {
+  expect(sampleExam.markdown).toContain('This exam is public');
+  expect(examFlaws(examFiles)).toEqual(Array.from({ length: 11 }));
+});
+
+it.skipIf(IS_GATE)('the sample exam can be solved', async () => {
+  const lab = parseLab('exam', new Map(examFiles).get('lab.md')!);
+  const steps = await verifyAll(lab, new InlineCluster(scenarioOf(lab)));
+  expect(steps.flatMap(({ failures }) => failures)).toEqual([]);
 });

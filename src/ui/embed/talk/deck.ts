@@ -162,6 +162,11 @@ function slideOf(pieces: readonly Piece[]): Slide {
       place.append(cluster);
     }
   }
+  // A link such as `?lab=NAME` means Drydock's main page. It opens in a new tab, so that the talk keeps its place.
+  for (const link of place.querySelectorAll('a[href^="?"]:not([href*="talk="])')) {
+    link.setAttribute('href', `./${link.getAttribute('href')}`);
+    link.setAttribute('target', '_blank');
+  }
   place.dataset['live'] = String(clusters.length > 0);
   if (steps.length > 0) place.append(caption);
   return { place, caption, clusters, steps, done: 0 };
@@ -171,7 +176,7 @@ function slideOf(pieces: readonly Piece[]): Slide {
 function zoomOf({ puzzle, view = '' }: StageCluster['attributes']): string {
   const isDense = /layers|processes|containers|beyond|services|request|compose| /.test(view);
   const least = puzzle ? 1 : 1.4;
-  const at1080 = puzzle ? 1.5 : isDense ? 1.6 : 1.9;
+  const at1080 = puzzle ? 1.5 : isDense ? 1.6 : /^(terminal)?$/.test(view) ? 2.3 : 1.9;
   return Math.max(least, at1080 * Math.min(innerWidth / 1920, innerHeight / 1080)).toFixed(2);
 }
 
