@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../lib/base';
 import { isCluster, readTalk } from './read-talk';
@@ -131,7 +132,7 @@ test.each([
 const FORMAT_2 = '---\nformat: 2\n---\n';
 
 test('a picture block is a diagram', () => {
-  const text = `${FORMAT_2}${F}Picture caption="A shop"\nweb -sql-> db (gone): a, b\n${F}`;
+  const text = readFileSync('e2e/golden/samples/picture-talk.md', 'utf8');
   const boxes = [
     { name: 'web', note: '', holds: [] },
     { arrow: 'sql', name: 'db', note: 'gone', holds: ['a', 'b'] },
