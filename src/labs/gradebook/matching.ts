@@ -15,7 +15,7 @@ type Claim =
   | { readonly by: 'nothing'; readonly doubt: 'not-in-sheet' | 'ambiguous' }
   | { readonly by: 'nothing'; readonly doubt: 'other-student'; readonly listed: string };
 
-export interface Match {
+interface Match {
   readonly row: BookRow;
   readonly by: Exclude<Claim['by'], 'nothing'>;
 }

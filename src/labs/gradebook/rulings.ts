@@ -49,11 +49,11 @@ export function questionsAt({ labs }: Assignment, step: number, variation = 1): 
 }
 
 /** An answer with the students who gave it. */
-export interface Tallied extends Ruling, Pick<StudentAnswer, 'isOverruled'> {
+interface Tallied extends Ruling, Pick<StudentAnswer, 'isOverruled'> {
   readonly names: string[];
 }
 
-export interface Tally {
+interface Tally {
   readonly question: LabQuestion;
   /** The most common answer comes first. */
   readonly answers: readonly Tallied[];
