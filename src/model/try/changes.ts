@@ -1,4 +1,5 @@
 /** The small changes to a stack file that may help against each cause, and their edits. */
+import { traefikLabelPrefix } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { looksLikeFile } from '../stack/data';
 import type { EditValue, PlannedService, StackEdit, StackPlan } from '../stack/plan';
@@ -175,9 +176,9 @@ export function candidatesFor(plan: StackPlan, cause: Cause, node: string): Cand
   const editsOf = (kind: Kind): StackEdit[] => {
     if (kind === 'volume') return volumeEdits(planned);
     if (kind === 'traefik-vip') {
-      // Traefik renamed its labels for Swarm in 3.2.2.
-      const provider = /:v?(2|3\.[0-2])\b/.test(traefik!.image) ? 'docker' : 'swarm';
-      const label = `traefik.${provider}.lbswarm`;
+      const version = /:v?(\d[\d.]*)[^/]*$/.exec(traefik!.image)?.[1] ?? '3';
+      const prefix = traefikLabelPrefix(planned.spec.Labels ?? {}, { version, isSwarm: true });
+      const label = `${prefix}.lbswarm`;
       return [{ path: ['services', service, 'deploy', 'labels', label], value: 'true' }];
     }
     return Object.entries(settings[kind] || {}).map(([path, value]) => ({
