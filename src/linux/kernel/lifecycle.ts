@@ -145,7 +145,8 @@ export class Lifecycle {
     const name = options.program ?? '';
     const program = this.kernel.programs.get(name);
     assert(program, `program ${name} is in the table`);
-    const comm = baseName(options.argv[0] ?? name).replace(/^-/, '');
+    // A title such as "nginx: worker process" changes only the command line.
+    const comm = baseName((options.argv[0] ?? name).split(': ')[0]!).replace(/^-/, '');
     return { program, name, comm, exe: '', argv: options.argv };
   }
 

@@ -168,7 +168,7 @@ function* runScp(tool: Context): Sys<number> {
   const isTerminal = (yield* sys.isatty(1)) && !flags.has('q');
   const tell = function* (name: string, size: number): Sys<void> {
     if (!isTerminal) return;
-    const rate = size < 1024 ? `${size}` : `${(size / 1024).toFixed(0)}KB`;
+    const rate = size < 10_000 ? `${size}` : `${(size / 1024).toFixed(0)}KB`;
     yield* sys.write(
       1,
       `${name.padEnd(45)} 100% ${rate.padStart(4)}   ${(size / 1024).toFixed(1).padStart(5)}KB/s   00:00    \n`,
