@@ -12,6 +12,7 @@ const VOLATILE: readonly (readonly [RegExp, string])[] = [
   [/SWM(TKN|KEY)-1-\S+/g, 'SECRET'],
   [/\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z| ?[+-]\d\d:?\d\d( [a-z]{3})?)?/gi, 'TIME'],
   [DURATION, 'DURATION'],
+  [/\b[\d.]+ ?[kKMG]B\/s\b/g, 'RATE'],
   [/\b([a-z\d]{25}|[\da-f]{12,64}|(?=[a-z]*\d)[a-z\d]{12})\b/g, 'ID'],
   // A table's first column can have an ID without a digit.
   [/^[a-z]{12}(?= {2}|: )/gm, 'ID'],
@@ -86,7 +87,7 @@ function isChance(real: Result, possible: readonly Result[], rules: typeof CHOIC
   const wordsOf = ({ output }: Result) => loosely(output, rules).flatMap((line) => line.split(' '));
   const all = possible.map(wordsOf);
   const common = all.reduce((a, b) => surplus(a, surplus(a, b)));
-  const shape = (word: string) => word.replace(/\d+/g, '0');
+  const shape = (word: string) => word.replace(/\d+/g, '0').replace(/(.)\1+/g, '$1');
   const varying = new Set(all.flatMap((words) => surplus(words, common)).map(shape));
   const words = wordsOf(real);
   if (varying.size === 0) {

@@ -103,7 +103,7 @@ function actsOf(
   const { terminal, data } = input;
   const lines = linesOf(trace);
   if (lines.length === 0)
-    return at < (busyUntil.get(terminal) ?? 0)
+    return at <= (busyUntil.get(terminal) ?? -1)
       ? [{ kind: 'keys', node, terminal, text: data }]
       : [];
   busyUntil.set(terminal, lines.at(-1)!.endsAt);
