@@ -3,7 +3,7 @@ import { formatList, t } from '../../i18n';
 
 const SENTENCES = {
   build: (names: string) =>
-    t`Swarm doesn't build images. Build those of ${names}, push them to a registry, and name them under "image". Where a name was missing, the copy has an example.`,
+    t`Swarm doesn't build images. For ${names}, push an image to a registry, and name it under "image". Where a name was missing, the copy has an example.`,
   'depends-on': (names: string) =>
     t`Swarm starts all services at once, and depends_on can only be a list. Make ${names} retry until the other services are ready.`,
   job: (names: string) => t`A service that runs once and exits is a job in Swarm: ${names}.`,

@@ -1,7 +1,7 @@
 /** The findings of a report as its readers get them: each cause once, with all the services that it hits. */
 import { formatList, t } from '../../i18n';
 import { assumptionLines, type StackPlan } from '../stack';
-import { isVague } from './effects';
+import { isVague, neededBy } from './effects';
 import { findingOf, ranked } from './findings';
 import type { Finding, Report, Strip } from './report';
 import { isWorse } from './verdict';
@@ -28,12 +28,17 @@ export function toneOf(finding: Finding): Strip[number] {
 }
 
 /** A node takes several services with it, each for a reason of its own. Only their callers stay "also affected". */
-function byService(finding: Finding): Finding[] {
+function byService({ services }: StackPlan, finding: Finding): Finding[] {
   const { failure, runs, alsoAffected, id } = finding;
   if (!('node' in failure)) return [finding];
+  const hit = [finding.service, ...alsoAffected.map(({ service }) => service)];
+  // While a service that it calls is down, its own restart isn't the reason that requests fail.
+  const isConsequence = ({ service, cause }: Finding) =>
+    (cause.kind === 'not-ready' || cause.kind === 'all-replaced') &&
+    hit.some((other) => other !== service && neededBy(service, services).has(other));
   const others = alsoAffected
     .map(({ service }) => ({ ...findingOf(failure, runs, service), id: `${id}/${service}` }))
-    .filter(({ cause }) => !isVague(cause));
+    .filter((other) => !isVague(other.cause) && !isConsequence(other));
   const callers = alsoAffected.filter((each) => !others.some((f) => f.service === each.service));
   return [
     { ...finding, alsoAffected: callers },
@@ -63,7 +68,7 @@ function urgencyOf({ services }: StackPlan, finding: Finding): number {
 /** The worst group comes first, and those that concern only monitoring come last. */
 export function groupsOf({ findings, plan }: Report): Group[] {
   const groups = new Map<string, [Finding, ...Finding[]]>();
-  const sorted = ranked(findings.flatMap(byService)).sort(
+  const sorted = ranked(findings.flatMap((finding) => byService(plan, finding))).sort(
     (a, b) => urgencyOf(plan, a) - urgencyOf(plan, b),
   );
   for (const finding of sorted) {
@@ -92,7 +97,7 @@ export function otherServicesText(group: Group): string {
         ? each.service
         : `${each.service} (${findingLabel(each)})`,
     );
-  return names.length === 0 ? '' : t`The same goes for ${formatList(names)}.`;
+  return names.length === 0 ? '' : t`Other services with this cause: ${formatList(names)}.`;
 }
 
 function otherFailuresText([first, ...others]: Group): string {

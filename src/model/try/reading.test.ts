@@ -63,7 +63,7 @@ const CASES: Record<string, () => Promise<void>> = {
     expect(groupsOf(report).map(groupLines)).toEqual([
       expect.arrayContaining([
         expect.stringMatching(/^shop has only one replica/),
-        'The same goes for exporter and logs.',
+        'Other services with this cause: exporter and logs.',
       ]),
     ]);
     expect(todoOf(report)).toEqual(['Run two replicas of shop']);

@@ -59,7 +59,7 @@ const FACTS: Wording<Hazard> = {
 };
 
 const twoServers = () =>
-  t`Two servers on one folder can corrupt the data. At best, the second one fails on the first one's lock.`;
+  t`Two servers on one folder can corrupt the data. At best, the second one fails on the first one's lock. The verdicts don't show this.`;
 const startsEmpty = () =>
   t`Every new container starts without that data, even after a routine update.`;
 const refused = () =>
