@@ -22,16 +22,21 @@ function diffOf(plan: StackPlan, fix: Fix): string[] {
 }
 
 /** The advice for a group's first service in full, and for the others only what differs. The patch has the edits. */
-function adviceText(group: Group, all: readonly Advice[]): string[] {
+function adviceText(group: Group, all: readonly Advice[], given: Set<string>): string[] {
   const [first, ...others] = all.filter(({ finding }) => group.some(({ id }) => id === finding));
   if (!first) return [];
   const { fix } = first;
   const likewise = others.flatMap((each) => each.fix?.changes.map(words.changeTitle) ?? []);
   const rest = likewise.length > 0 ? [`For the other services: ${likewise.join('. ')}.`] : [];
   if (!fix) return [...words.adviceLines(first), ...rest];
+  const titles = fix.changes.map(words.changeTitle).join('. ');
+  const result =
+    `With the change: ${words.findingLabel(fix.after)}. ${words.rangeText(fix.after)}`.trim();
+  if (given.has(titles)) return [`Advice, as above: ${titles}.`, result];
+  given.add(titles);
   return [
     ...fix.changes.map((each) => `Advice: ${words.changeTitle(each)}. ${words.changeText(each)}`),
-    `With the change: ${words.findingLabel(fix.after)}. ${words.rangeText(fix.after)}`.trim(),
+    result,
     ...words.adviceLines(first),
     ...rest,
     `Learn this in the lab at ?lab=${fix.lab}`,
@@ -62,6 +67,7 @@ export function reportText(report: Report, advice: readonly Advice[], patch?: Pa
       effect,
     ]),
   );
+  const given = new Set<string>();
   const findings = groupsOf(report).flatMap((group) => {
     const [first] = group;
     if (first.cause.kind === 'none') {
@@ -71,7 +77,7 @@ export function reportText(report: Report, advice: readonly Advice[], patch?: Pa
     }
     return section(`${words.findingLabel(first)}: ${words.failureText(first.failure)}`, [
       ...groupLines(group),
-      ...adviceText(group, advice),
+      ...adviceText(group, advice, given),
     ]);
   });
   return [
