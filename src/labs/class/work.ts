@@ -111,8 +111,9 @@ export function stepAt(steps: WorkByStep, at: number): number {
 }
 
 /**
- * Earlier releases recorded no returns. If an error or a goal shows that the student was back in a step, this assumes
- * a return right after the last sign of work on another one. Returns the same object if there is nothing to add.
+ * Earlier releases recorded no returns. If an error or a goal shows that the student was back in a step, this
+ * assumes a return right after the last sign of work on another one. Returns the same object if there is
+ * nothing to add.
  */
 export function withLikelyReturns(steps: WorkByStep): WorkByStep {
   if (Object.values(steps).some(({ returnedAt }) => returnedAt)) return steps;
