@@ -57,7 +57,11 @@ const listOf = (text = '') =>
 
 /** Servers are merged, so only the other options must agree. */
 const fingerprint = (settings: Settings) =>
-  JSON.stringify([...settings].filter(([key]) => !key.startsWith('loadbalancer.server.')).sort());
+  [...settings]
+    .filter(([key]) => !key.startsWith('loadbalancer.server.'))
+    .map((pair) => JSON.stringify(pair))
+    .sort()
+    .join();
 
 /** Drops each name that workloads define in different ways. */
 function merged(

@@ -127,7 +127,7 @@ function addressOf({ NetworkSettings: { Networks } }: ContainerSummary): string 
 }
 
 function bridgeInto(container: ContainerSummary): HopStep {
-  const [name, { NetworkID = '' }] = Object.entries(container.NetworkSettings.Networks)[0]!;
+  const [name, { NetworkID }] = Object.entries(container.NetworkSettings.Networks)[0]!;
   const bridge = name === 'bridge' ? 'docker0' : `br-${NetworkID.slice(0, 12)}`;
   const [to, into] = [addressOf(container), shortNameOf(container)];
   return { step: 'bridge', bridge, to, into, container: container.Id };

@@ -133,7 +133,9 @@ it('accepts a spelling in homework, but gives nothing for an unmet goal', async 
 
 it('keeps the variations of a question apart, and the others together', async () => {
   const text = `${QUIZ.replace('= 8080', '= {port}')}~~~vary\nport: 81 | 82\n~~~`;
-  const names = Object.fromEntries([...'ABCDEF'].map((name) => [name, ['Two', '81'] as const]));
+  const names = Object.fromEntries(
+    'ABCDEF'.split('').map((name) => [name, ['Two', '81'] as const]),
+  );
   const { tally } = await graded(examOf(text, [0, 1]), names);
   expect(tally(0)).toEqual(['Two ABCDEF true']);
   expect(tally(1)).toEqual([expect.stringMatching(/true$/), expect.stringMatching(/false$/)]);

@@ -72,7 +72,9 @@ function* serviceSteps(name: string, service: Dict, isJob: boolean): Iterable<St
   if (isJob) yield ['job', 'deploy.mode', 'replicated-job'];
   if (restart !== undefined) {
     yield ['restart', 'restart'];
-    const [policy, attempts] = String(restart).split(':');
+    const [policy, attempts] = (
+      typeof restart === 'string' ? restart : JSON.stringify(restart)
+    ).split(':');
     const condition = policy === 'on-failure' ? policy : /^(no|false)$/.test(policy!) && 'none';
     if (condition && !valueAt(service, 'deploy.restart_policy'))
       yield [

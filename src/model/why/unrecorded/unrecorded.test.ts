@@ -14,7 +14,8 @@ async function chainAfter(line: string, then = 'sleep 1', subject?: Subject) {
   cluster.exec('node1', line);
   const { id } = sourceOf(cluster).commands!.at(-1)!;
   cluster.exec('node1', then);
-  const { model, commands, look } = sourceOf(cluster);
+  const whole = sourceOf(cluster);
+  const { model, commands } = whole;
   const source: Source = {
     model,
     commands: commands!.map((each) => ({
@@ -25,7 +26,7 @@ async function chainAfter(line: string, then = 'sleep 1', subject?: Subject) {
     look: async (node, request) => {
       const { path } = request;
       if (/^\/xray\/(?!sandboxes)/.test(path)) throw new Error('not available in real mode');
-      if (!path.startsWith('/events')) return look(node, request);
+      if (!path.startsWith('/events')) return whole.look(node, request);
       // The simulator answers this only to a client.
       const curl = `curl -s --unix-socket /var/run/docker.sock 'http://docker${path}'`;
       return {
