@@ -83,7 +83,7 @@ const FINDINGS: Wording<Finding> = {
     const titles = assignments.map(({ title }) => title).join(', ');
     return term === ''
       ? t`Left out, because no term is set: ${titles}.`
-      : t`Left out, because the term is “${term}”: ${titles}.`;
+      : t`Left out, because they belong to the term “${term}”: ${titles}.`;
   },
   unplaced: ({ title }) => t`${title} has submissions, but isn’t filled in.`,
   'by-group': ({ title }) =>

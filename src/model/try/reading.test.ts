@@ -44,8 +44,8 @@ const CASES: Record<string, () => Promise<void>> = {
     const { report } = await play(trickyStack('local-image'), /lost/);
     expect(report.findings.map(findingLabel)).toEqual([
       'Outage',
-      'Unaffected by chance',
-      'Unaffected by chance',
+      'Unaffected, by luck',
+      'Unaffected, by luck',
     ]);
   },
 
@@ -73,7 +73,7 @@ const CASES: Record<string, () => Promise<void>> = {
     const { report, first } = await play(trickyStack('health-port'), /update:/);
     expect(first.verdict).toBe('unaffected');
     expect(headline(report)).toBe('1 warning about the file needs your attention');
-    expect(reportHtml(report)).toMatch(/What to do first[^]*asks port 9000[^]*Unaffected/);
+    expect(reportHtml(report)).toMatch(/What to do first[^]*probes port 9000[^]*Unaffected/);
   },
 
   async 'loses a database file that no volume holds'() {

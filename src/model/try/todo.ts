@@ -11,7 +11,7 @@ const MAX_ITEMS = 3;
 
 /** Steps that aren't a change to the file. */
 const STEPS = {
-  start: (services: string) => t`Get ${services} to work without any failure`,
+  start: (services: string) => t`Get ${services} to work when nothing has failed`,
   backup: (services: string) =>
     t`Back up the data of ${services}, and plan how to restore it on another node`,
   managers: () => t`Run three managers, so that the swarm survives the loss of one`,

@@ -270,7 +270,7 @@ export function findingLabel({
   isPartial,
 }: Pick<Finding, 'verdict' | 'cause' | 'isPartial'>): string {
   if (verdict === 'unaffected' && cause.kind === 'unmanaged') return t`Running without a quorum`;
-  if (cause.kind === 'none' && cause.isLuck) return t`Unaffected by chance`;
+  if (cause.kind === 'none' && cause.isLuck) return t`Unaffected, by luck`;
   if (cause.kind === 'update-stuck') return t`Stuck until someone acts`;
   if (isPartial && verdict === 'down-until-someone-acts') return t`Partly down until someone acts`;
   if (isPartial && verdict === 'never-comes-back') return t`A replica never comes back`;

@@ -111,7 +111,7 @@ test("another term's work is refused with a way to accept it, and no term is lef
   expect(refusal).toMatch(/for another term: “Spring 2027”.*add --accept-id 13afc1bcfa2d78f6/s);
   expect(await outputOf(() => runGrade([...args, '--accept-id', week.id]))).toContain(' 1/6 ');
   expect(await outputOf(() => runGrades([book, '--term', 'fall 2027']))).toMatch(
-    /Left out, because the term is “Spring 2027”: .*Homework 1/,
+    /Left out, because they belong to the term “Spring 2027”: .*Homework 1/,
   );
 });
 

@@ -45,7 +45,12 @@ const routed = (labels: object = {}, settings = {}) => ({
 });
 
 test.each([
-  ['health-port', 'health-check-port', 8, 'asks port 9000, but its other settings name port 8000'],
+  [
+    'health-port',
+    'health-check-port',
+    8,
+    'probes port 9000, but its other settings name port 8000',
+  ],
   ['local-image', 'local-image', 5, 'notes-web:dev'],
   ['sqlite-outside-volume', 'database-file-outside-volume', 5, '/srv/notes.db'],
   ['start-first-database', 'start-first-database', 10, '/var/lib/postgresql/data'],

@@ -31,7 +31,7 @@ const FACTS: Wording<Hazard> = {
   'postgres-18': ({ service }) =>
     t`The image of ${service} is now PostgreSQL 18 or later, but its volume is mounted at /var/lib/postgresql/data.`,
   'health-check-port': ({ service, port, expected }) =>
-    t`The health check of ${service} asks port ${port}, but its other settings name port ${expected}.`,
+    t`The health check of ${service} probes port ${port}, but its other settings name port ${expected}.`,
   'published-port': ({ service, port, listening }) =>
     `${listens(service, listening)} ${t`Its published port leads to port ${port}.`}`,
   'proxy-port': ({ service, port, listening }) =>

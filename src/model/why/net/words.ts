@@ -81,7 +81,7 @@ const REQUEST_WORDS = {
   'traefik-no-service': (f: Values<'router' | 'subject'>) =>
     t`Traefik drops the router \`${f.router}\`, because no label defines the Traefik service \`${f.subject}\`.`,
   'route-ambiguous': (f: Values<'workload' | 'network' | 'label'>) =>
-    t`\`${f.workload}\` has several networks, and Traefik picks one at random. It picked \`${f.network}\`, which it isn't attached to. Add the label \`${f.label}\`.`,
+    t`\`${f.workload}\` has several networks, and Traefik picks one at random. It picked \`${f.network}\`, which Traefik isn't attached to. Add the label \`${f.label}\`.`,
   'proxy-polls': (f: Values<'proxy', 'seconds'>) =>
     t`\`${f.proxy}\` asks Swarm for the running tasks only every ${f.seconds} s, so its routes can be out of date.`,
   'target-paused': (f: Values<'server'>) =>

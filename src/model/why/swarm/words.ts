@@ -120,7 +120,7 @@ export const SWARM_WORDS = {
     t`\`${f.node}\` has no quorum. It reaches ${f.reachable} of ${f.total} managers, including itself, and needs ${f.needed}.`,
   'no-leader': (f: Values<'node'>) => t`\`${f.node}\` can't reach a leader.`,
   'tunnel-to-nobody': (f: Values<'from' | 'address'>) =>
-    t`\`${f.from}\` sends the overlay traffic to ${f.address}, which another node advertises for it. No node has that address.`,
+    t`\`${f.from}\` sends the overlay traffic to ${f.address}, because another node advertises that address. No node has it.`,
   'wrong-advertise-address': (f: Values<'node' | 'advertised' | 'address'>) =>
     t`\`${f.node}\` advertises the address ${f.advertised}, but other nodes reach it at ${f.address}.`,
   'swarm-command-failed': (f: Values<'command' | 'node'>) =>

@@ -42,7 +42,7 @@ async function warningsFor(old: Assignment, next: Assignment, part: number): Pro
     languages.length > 0 &&
       t`The changed text now appears in English instead of ${formatList(languages)}. If the lab has a .po file, correct the same text there.`,
     keysOf(old) !== keysOf(next) &&
-      t`Answers that were right before still count. To take one back, click Withdraw on the Grade tab.`,
+      t`Answers that were right before still count. To take one back, click Withdraw for all on the Grade tab.`,
   ].filter((text) => text !== false);
 }
 
