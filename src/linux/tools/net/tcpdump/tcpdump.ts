@@ -13,6 +13,8 @@ import { frameText, type Style } from './print';
 const SCOPE =
   'tcpdump: Drydock shows connection attempts, pings and gossip, also inside VXLAN; ' +
   'it leaves out data, ACK, FIN, ARP and DNS packets\n';
+const PACKET_TYPES =
+  /^(aodv|carp|cnfp|domain|lmp|pgm(_zmtp1)?|ptp|radius|resp|rpc|rtc?p|snmp|someip|tftp|vat|vxlan|wb|zmtp1)$/;
 const DIRECTIONS = ['in', 'out', 'inout'];
 
 interface Plan {
@@ -47,7 +49,9 @@ function* readOptions(tool: Context): Sys<Options> {
     yield* tool.fail(`invalid packet count ${values.get('c')!}`);
   if (!DIRECTIONS.includes(values.get('Q') ?? 'inout'))
     yield* tool.fail(`unknown capture direction \`${values.get('Q')!}'`);
-  if ((values.get('T') ?? 'vxlan') !== 'vxlan') yield* tool.notSimulated('-T other than vxlan');
+  const type = values.get('T')?.toLowerCase() ?? 'vxlan';
+  if (!PACKET_TYPES.test(type)) yield* tool.fail(`unknown packet type \`${values.get('T')!}'`);
+  if (type !== 'vxlan') yield* tool.notSimulated('-T other than vxlan');
   if (timesOf(options) === 3 || timesOf(options) > 4) yield* tool.notSimulated('-ttt');
   return options;
 }
