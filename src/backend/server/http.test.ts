@@ -182,6 +182,7 @@ it("recognizes a member who returns through a link on another site, which can't 
     ['POST', '/class/progress'],
     ['POST', '/class/pupils'],
     ['POST', '/images/node1'],
+    ['POST', '/reset?nodes=1'],
     ['DELETE', '/class/clusters/ab12'],
   ] as const;
   const methods = server.printRoutes().match(/POST|PUT|PATCH|DELETE/g);
