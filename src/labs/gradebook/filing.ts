@@ -1,6 +1,6 @@
 /** The way from handed-in files to a gradebook's records: each is filed under an assignment, and then replayed. */
 import { groupBy } from '../../model';
-import { foreignCause, grade, originOf, UNGRADED } from '../class';
+import { foreignCause, grade, originOf, scoreOf, UNGRADED } from '../class';
 import type { Accepted, Assignment, GradeOptions, Intake, Refusal, Submission } from '../class';
 import type { Gradebook } from './book';
 import { rowIdOf } from './rows';
@@ -131,8 +131,14 @@ export async function replayInto(
       if (options.signal?.aborted) return;
       const graded =
         'cause' in result ? { ...ungraded, id: result.id, notes: [result.cause] } : result;
+      // An earlier release's grade is replayed only for its answers, so an unfinished replay must not erase it.
+      const old = book.get('result', of, graded.id);
+      const isWorse =
+        old?.rules === rules &&
+        scoreOf(old.cells) !== undefined &&
+        scoreOf(graded.cells) === undefined;
       // The assignment may have been corrected or removed in the meantime.
-      if (book.rulesOf(of) === rules) book.addResult(of, rules, graded);
+      if (book.rulesOf(of) === rules && !isWorse) book.addResult(of, rules, graded);
       options.onResult(result);
     },
   });

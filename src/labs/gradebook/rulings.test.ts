@@ -62,6 +62,7 @@ async function graded(assignment: Assignment, answers: Answers, later = assignme
   return {
     book,
     page,
+    accepted,
     parts: accepted.map(({ part }) => part),
     points: () => page().rows.map(({ points }) => points),
     tally: (step: number) =>
@@ -139,4 +140,22 @@ it('keeps the variations of a question apart, and the others together', async ()
   const { tally } = await graded(examOf(text, [0, 1]), names);
   expect(tally(0)).toEqual(['Two ABCDEF true']);
   expect(tally(1)).toEqual([expect.stringMatching(/true$/), expect.stringMatching(/false$/)]);
+});
+
+it('replays an earlier release’s grade for its answers, and keeps it if the replay fails', async () => {
+  const assignment = assignmentOf([[['lab.md', QUIZ]]]);
+  const { book, accepted, points, tally } = await graded(assignment, { A: ['Two', 'PORT'] });
+  const { id } = assignment;
+  const [result] = book.all('result', id);
+  const cells = result!.cells.map((cell) => ({ ...cell, quiz: undefined }));
+  book.put({ ...result!, cells, hasAnswers: undefined });
+  const options = { workers: 1, host: 'inline', onResult() {} } as const;
+  const damaged = accepted.map((each) => ({
+    ...each,
+    submission: { ...each.submission, work: '' },
+  }));
+  await gradebook.replayInto(book, id, damaged, options);
+  expect([points(), tally(0), book.withoutAnswers(id).size]).toEqual([[2], [], 1]);
+  await gradebook.replayInto(book, id, accepted, options);
+  expect([points(), tally(0), book.withoutAnswers(id).size]).toEqual([[2], ['Two A true'], 0]);
 });
