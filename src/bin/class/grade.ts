@@ -74,6 +74,8 @@ export const runGrade = (args: readonly string[]) =>
     if (!/^[1-9]\d{0,4}$/.test(values.limit))
       throw new UsageError(`invalid limit "${values.limit}": expected a number of seconds`);
     const given = await assignmentAt(where!);
+    if (values.term !== undefined && values.book === undefined)
+      throw new UsageError('--term needs --book');
     const book =
       values.book === undefined ? new gradebook.Gradebook() : bookAt(values.book, 'write');
     const assignment = book.addAssignment(given);
