@@ -17,6 +17,9 @@ const ADDRESS_VARIABLE =
   /^((HTTP|SERVER|APP)_)?(LISTEN|BIND|ADDR)(_?ADDR)?(ESS)?$|^ASPNETCORE_URLS$/;
 const ANY_ADDRESS = /(?:^|[\s=]|:\/\/)(?:0\.0\.0\.0|\[::\]|[+*])?:(\d+)\b/;
 const PORT_FLAG = /(?:^|\s)--(?:(?:http|server|listen)[.-])?port[= ](\d+)/;
+/** Options that open a second port, such as `--inspect=0.0.0.0:9229` and `--metrics-addr :9090`. */
+const SIDE_LISTENER =
+  /(?:(?<!\S)-[\w.:-]{0,40}(?:inspect|jdwp|debug|metrics|pprof|admin|console|health)[\w.-]*|debugpy --listen)(?:=\S*| \S*:\d+)/g;
 const LOCAL_ADDRESS =
   /(?:(\w+):\/\/(?:[^\s/@]*@)?)?(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])(?![\w.-])(?:(?::|(?<!\/\S*) |(?<=\/dev\/tcp\/\S+)\/)(\d+)(?![\d>])|(?!:))/g;
 
@@ -24,7 +27,8 @@ export const isAuxiliary = (port: number): boolean => AUXILIARY.has(port);
 
 /** The port that a variable or the command tells an app to listen on. */
 export function statedPort(service: Service): { port: number; setting: string } | undefined {
-  const { env, command } = service;
+  const { env } = service;
+  const command = service.command.replace(SIDE_LISTENER, '');
   // A script that waits for a database names that server's port.
   const flag = /\bwait/.test(command)
     ? null
@@ -46,9 +50,11 @@ export function statedPort(service: Service): { port: number; setting: string } 
 export function checkedPorts({ container, env, product }: Service): number[] {
   const test = (container.Healthcheck?.Test ?? [])
     .join(' ')
+    .replace(/\bHost: *[\w.:-]+/gi, '')
     .replace(/\$\{?(\w+)(?::?-(\w*))?\}?/g, (whole, name: string, fallback?: string) =>
       Object.hasOwn(env, name) ? env[name]! : (fallback ?? whole),
     );
+  if (test.includes('--unix-socket')) return [];
   // curl and wget assume HTTP for a URL without a scheme.
   const assumed = /\b(curl|wget)\b/.test(test) ? 'http' : '';
   const addressed = [...test.matchAll(LOCAL_ADDRESS)].map(

@@ -186,6 +186,14 @@ const CASES: [kind: string, hazardous: object, ...sound: object[]][] = [
     { web: app({ environment: ['Conn=Data Source=/app/shop.sqlite;Pooling=true'] }) },
     { web: app({ environment: ['DB_PATH=/data/shop.sqlite'], volumes: ['data:/data/'] }) },
   ],
+  [
+    'published-port',
+    { web: app({ command: 'node --inspect=0.0.0.0:9229 app.js --port 3000' }) },
+    { web: app({ command: 'node --inspect=0.0.0.0:9229 app.js' }) },
+    { web: app({ command: 'java -agentlib:jdwp=transport=dt_socket,address=*:5005 -jar a.jar' }) },
+    { web: app({ command: 'python -m debugpy --listen 0.0.0.0:5678 app.py' }) },
+    { web: app({ command: 'serve --metrics-addr :9090' }) },
+  ],
   ['postgres-18', { db: server('postgres:alpine', PG) }, { db: server('postgres:${TAG}', PG) }],
   [
     'health-check-port',
@@ -195,6 +203,8 @@ const CASES: [kind: string, hazardous: object, ...sound: object[]][] = [
     { web: app({ ...checking('nc -z localhost 9000'), environment: ['ADMIN_PORT=9000'] }) },
     { web: app(checking('curl -f localhost:8081/actuator/health')) },
     { web: app(checking('curl -f localhost:${PORT}')) },
+    { web: app(checking('curl -fH "Host: localhost" web:8000')) },
+    { web: app(checking('curl -f --unix-socket /run/app.sock http://localhost/health')) },
     {
       web: app({
         ...checking('curl -f localhost:3000'),
