@@ -57,6 +57,19 @@ networks:
   ]);
 });
 
+test('the copy keeps a subnet, unless it comes with settings that Swarm lacks', () => {
+  const copyWith = (pool: string) =>
+    conversionOf(`services:
+  web: {image: nginx, ports: ['80:80'], mem_limit: 64m}
+networks:
+  default: {ipam: {config: [${pool}]}}
+`)!.text!;
+  const copy = copyWith('{subnet: 10.5.0.0/24}');
+  expect(copy).toContain('10.5.0.0/24');
+  expect(planOf(copy).services).toHaveLength(1);
+  expect(copyWith('{subnet: 10.5.0.0/24, gateway: 10.5.0.1}')).not.toContain('ipam');
+});
+
 test('the copy keeps comments and line endings', () => {
   const text = trickyStack('compose').replace('web:', 'web: # The shop').replaceAll('\n', '\r\n');
   expect(conversionOf(text)!.text).toContain('web: # The shop\r\n');

@@ -109,6 +109,12 @@ function* serviceSteps(name: string, service: Dict, isJob: boolean): Iterable<St
     yield ['host-address', 'ports', RESPELLED['ports']!(ports)];
 }
 
+/** Swarm takes a driver and subnets, but no gateways, ranges or options. */
+function isSwarmIpam(ipam: Dict): boolean {
+  const config = mapList(ipam['config'], (pool) => only(pool, ['subnet']));
+  return JSON.stringify({ ...only(ipam, ['driver', 'config']), config }) === JSON.stringify(ipam);
+}
+
 function convert(config: Dict) {
   const edits: StackEdit[] = [];
   const found = new Map<ComposeChange['kind'], string[]>();
@@ -140,7 +146,7 @@ function convert(config: Dict) {
   for (const [name, network] of Object.entries(dict(config['networks']))) {
     const { driver, ipam, enable_ipv6: hasIpv6 } = dict(network);
     if (driver === 'bridge') add('bridge', name, ['networks', name, 'driver'], 'overlay');
-    if (ipam !== undefined) add('dropped', 'ipam', ['networks', name, 'ipam']);
+    if (!isSwarmIpam(dict(ipam))) add('dropped', 'ipam', ['networks', name, 'ipam']);
     if (hasIpv6 !== undefined) add('dropped', 'enable_ipv6', ['networks', name, 'enable_ipv6']);
   }
   for (const section of ['secrets', 'configs'])
