@@ -13,7 +13,7 @@ import type { ImageJob, Listed } from './image-thread';
 const MAX_THREADS = 2;
 const MAX_CACHED_BYTES = 64 << 20;
 
-/** By digest, least recently used first. */
+/** By `Listed.key`, least recently used first. */
 const cache = new Map<string, Uint8Array>();
 /** The end of each engine's latest query. One student's queries run one at a time, so they can't take all threads. */
 const latest = new Map<string, Promise<unknown>>();
@@ -26,21 +26,23 @@ export async function lookAtImage(
   layer: string | undefined,
   path: string | undefined,
 ): Promise<LookAnswer> {
-  const digest = layer ?? image;
+  const key = layer === undefined ? `config ${image}` : `layer ${layer}`;
   const read = async () => {
     if (layer !== undefined && path !== undefined)
       return inThread<Uint8Array>({ socket, image, file: { layer, path } });
-    const had = cached(socket, digest);
+    const had = cached(socket, key);
     if (had) return had;
     const listed = await inThread<Listed[]>({ socket, image, known: [...cache.keys()] });
     for (const each of listed) keep(socket, each);
-    return cached(socket, digest);
+    return cached(socket, key);
   };
   const result = (latest.get(socket) ?? Promise.resolve()).then(read, read);
   latest.set(socket, result);
   try {
     const body = await result;
-    return body ? { status: 200, headers: {}, body } : failure(404, `no such layer: ${digest}`);
+    return body
+      ? { status: 200, headers: {}, body }
+      : failure(404, `no such layer: ${layer ?? image}`);
   } catch (error) {
     return failure(500, messageOf(error));
   } finally {
@@ -50,16 +52,16 @@ export async function lookAtImage(
 
 const failure = (status: number, text: string) => ({ status, headers: {}, body: encodeUtf8(text) });
 
-function cached(socket: string, digest: string): Uint8Array | undefined {
-  const key = cache.has(digest) ? digest : socket + digest;
+function cached(socket: string, shared: string): Uint8Array | undefined {
+  const key = cache.has(shared) ? shared : socket + shared;
   const body = cache.get(key);
   if (body && cache.delete(key)) cache.set(key, body);
   return body;
 }
 
 /** Students control their engines, so only what matches its digest is shown to others. */
-function keep(socket: string, { digest, body, isVerified }: Listed): void {
-  cache.set(isVerified ? digest : socket + digest, body);
+function keep(socket: string, { key: shared, body, isVerified }: Listed): void {
+  cache.set(isVerified ? shared : socket + shared, body);
   let bytes = [...cache.values()].reduce((sum, { length }) => sum + length, 0);
   for (const [key, { length }] of cache) {
     if (bytes <= MAX_CACHED_BYTES) return;

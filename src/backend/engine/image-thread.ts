@@ -16,14 +16,15 @@ import { ANSWER_MAX_BYTES, get, getJson } from './exchange';
 export interface ImageJob {
   readonly socket: string;
   readonly image: string;
-  /** The layers that need no listing. */
+  /** The keys of the layers that need no listing. */
   readonly known?: readonly string[];
   readonly file?: { readonly layer: string; readonly path: string };
 }
 
 /** An image's config, or a layer's listing. */
 export interface Listed {
-  readonly digest: string;
+  /** `config` or `layer`, and the digest. The same bytes can be read as either. */
+  readonly key: string;
   readonly body: Uint8Array;
   /** Whether it was read from data that has this digest. */
   readonly isVerified: boolean;
@@ -48,14 +49,15 @@ async function save({ socket, image }: ImageJob) {
 function listed(digest: string, source: Uint8Array, value: ImageConfig | TarFile[]): Listed {
   const body = new Uint8Array(gzipSync(JSON.stringify(value)));
   if (body.length > MAX_LISTING_BYTES) throw new Error('the image has too many files to list');
-  return { digest, body, isVerified: digest === `sha256:${hashOf(source)}` };
+  const key = `${Array.isArray(value) ? 'layer' : 'config'} ${digest}`;
+  return { key, body, isVerified: digest === `sha256:${hashOf(source)}` };
 }
 
 async function list(job: ImageJob): Promise<Listed[]> {
   const { config, configFile, layers } = await save(job);
   const { history, rootfs } = config;
   const listings = rootfs.diff_ids.flatMap((digest, i) => {
-    if (job.known?.includes(digest) || rootfs.diff_ids.indexOf(digest) < i) return [];
+    if (job.known?.includes(`layer ${digest}`) || rootfs.diff_ids.indexOf(digest) < i) return [];
     const tar = unpacked(layers[i]!);
     const files = readTar(tar).map(({ data, ...file }) =>
       file.type === 'file' ? { ...file, digest: hashOf(data).slice(0, 12) } : file,
