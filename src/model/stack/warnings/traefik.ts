@@ -41,7 +41,13 @@ function problemsOf(services: readonly KnownService[], setup: TraefikSetup | und
     labels: spec.Labels ?? {},
     networks,
   }));
-  if (setup) return traefikConfig(workloads, setup).problems;
+  // A name with the swarm's own provider, such as `auth@swarm`, usually refers to another stack.
+  const own = setup?.version.startsWith('2') ? '@docker' : '@swarm';
+  const values = workloads.flatMap(({ labels }) => Object.values(labels)).join();
+  if (setup)
+    return traefikConfig(workloads, setup).problems.filter(
+      ({ kind, subject }) => !ELSEWHERE.includes(kind) || !values.includes(subject + own),
+    );
   // Of an unknown Traefik, only what both major versions reject is certain.
   const unknown = { isSwarm: true, exposedByDefault: true, networks: [], otherProviders: [] };
   const [old, current] = ['2', '3'].map(

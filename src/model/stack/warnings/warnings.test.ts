@@ -319,6 +319,11 @@ const CASES: [kind: string, hazardous: object, ...sound: object[]][] = [
     { web: routed({ 'traefik.http.routers.a.rule': '${RULE}', 'traefik.enable': '${ON}' }) },
   ],
   [
+    'traefik-labels',
+    { edge: traefik(), web: routed({ 'traefik.http.routers.a.middlewares': 'auth@docker' }) },
+    { edge: traefik(), web: routed({ 'traefik.http.routers.a.middlewares': 'auth@swarm' }) },
+  ],
+  [
     'traefik-container-labels',
     { edge: traefik(), web: { image: 'example/app', labels: routed().deploy.labels } },
     { edge: traefik(), web: routed() },
