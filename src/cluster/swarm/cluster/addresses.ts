@@ -51,11 +51,11 @@ export function resolveDataPath(
 /** Returns an error if the manager can't open its port. */
 export function checkListening(
   listen: string,
-  hasAddress: (address: string) => boolean,
+  node: { hasAddress(address: string): boolean },
 ): ApiError | undefined {
   const [host, port] = split(listen);
   const isPort = Number(port) < 65_536;
-  if (isPort && (host === '0.0.0.0' || hasAddress(host))) return undefined;
+  if (isPort && (host === '0.0.0.0' || node.hasAddress(host))) return undefined;
   const why = isPort
     ? `listen tcp ${listen}: bind: cannot assign requested address`
     : `listen tcp: address ${port}: invalid port`;

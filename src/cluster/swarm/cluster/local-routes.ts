@@ -94,7 +94,7 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
     owner.leave();
     return call.fail(texts.ERR_LOCKED);
   }
-  const notListening = checkListening(listen, (address) => owner.parts.host.hasAddress(address));
+  const notListening = checkListening(listen, owner.parts.host);
   if (notListening) return call.fail(notListening);
   const nodeId = newId(owner.parts.runtime.random('ids'));
   const identity: NodeIdentity = {

@@ -30,6 +30,7 @@ import {
   type SwarmClock,
 } from '../store';
 import type { AgentWire } from './agent-routes';
+import { checkListening } from './addresses';
 import type { NewClusterSettings } from './become-leader';
 import type { NodeIdentity, OwnAddresses, SwarmDisk } from './identity';
 import { JoinAttempt, type JoinOwner } from './join-attempt';
@@ -174,6 +175,9 @@ export class NodeLife
   joinSucceeded(issued: IssuedCertificate, root: NodeIdentity['root'], address: string): void {
     const settings = this.joining!;
     this.attempt = undefined;
+    const unbound =
+      issued.role === 'manager' && checkListening(settings.own.listenAddress, this.parts.host);
+    if (unbound) return this.joinFailed(unbound);
     this.hold({
       nodeId: issued.nodeId,
       role: issued.role,
