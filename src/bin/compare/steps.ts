@@ -39,7 +39,7 @@ export type Step = Act & {
 const LASTING_US = 3 * SECOND_US;
 export const WORD = /[\w.-]{3,}/g;
 const SHOWS_IMAGE =
-  /^(image (build|history|inspect|ls|pull|push)|container (attach|diff|exec|inspect|logs|stats|top)|service logs|system df|buildx build)$/;
+  /^(image (build|history|inspect|ls|pull|push)|container (attach|diff|exec|logs|top)|service logs|system df|buildx build)$/;
 
 export const screensOf = (cluster: {
   readonly nodes: readonly string[];
