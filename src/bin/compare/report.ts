@@ -67,7 +67,7 @@ export function textReport(title: string, comparison: Comparison, columns: numbe
 const STYLE = `:root { color-scheme: light dark; font: 16px/1.4 system-ui, sans-serif }
 body { margin: 2rem }
 summary { padding: .3rem 0; cursor: pointer }
-summary b { display: inline-block; min-width: 9rem }
+summary b { display: inline-block; min-width: 10.5rem }
 code { white-space: pre-wrap }
 table { width: 100%; table-layout: fixed; border-collapse: collapse; margin-bottom: 1rem }
 th, td { border: 1px solid #8886; padding: .4rem; text-align: start; vertical-align: top }
