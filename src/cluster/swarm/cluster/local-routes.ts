@@ -244,12 +244,13 @@ function joinSwarm(owner: LocalNode, call: ApiCall): void {
     ? resolveAddresses(listenAddr, '', interfaces.slice(0, 1))
     : advertised;
   if (isApiError(addresses)) return call.fail(addresses);
-  const dataPath = resolveDataPath(body.DataPathAddr ?? '', interfaces);
-  if (isApiError(dataPath)) return call.fail(dataPath);
   const availability = readAvailability(body.Availability);
   if (isApiError(availability)) return call.fail(availability);
   const remotes = remoteAddresses(owner, body.RemoteAddrs ?? []);
   if (isApiError(remotes)) return call.fail(remotes);
+  // Differs: if both are wrong, dockerd reports this address instead of the manager's.
+  const dataPath = resolveDataPath(body.DataPathAddr ?? '', interfaces);
+  if (isApiError(dataPath)) return call.fail(dataPath);
   const token = body.JoinToken ?? '';
   if (token !== '' && parseJoinToken(token) === undefined)
     return refuse(owner, call, 'token', texts.ERR_INVALID_TOKEN);
