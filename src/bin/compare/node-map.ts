@@ -1,4 +1,4 @@
-/** The node that stands for each node of the original run. Elections and placement can make that another one. */
+/** Maps the original run's nodes to this cluster's, where elections and placement may have chosen other nodes. */
 import type { Role, Screens } from './state';
 
 const NODE_OR_ADDRESS = /\bnode\d+\b|\b\d+\.\d+\.\d+\.\d+\b/g;

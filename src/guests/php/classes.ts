@@ -275,7 +275,7 @@ export abstract class Classes extends Session {
             preset ? kept(yield* this.eval(preset, this.scopeOf(class_))) : null,
           );
   }
-  /** Where an exception was made, and by which calls. The library stands for PHP's C code, which has no lines. */
+  /** Sets an exception's file, line and trace. Library frames are skipped, because real PHP has them in C. */
   placeError(object: PhpObject): void {
     const calls = this.calls.filter(({ file }) => !file.startsWith('library/'));
     const { file, line } = this.file.startsWith('library/') ? (calls.at(-1) ?? this) : this;
