@@ -27,7 +27,7 @@ interface ContentUnit {
 
 const LABS = 'src/labs/content';
 const DEMOS = 'src/sim/loop/demos/content';
-const SHIPPED_PATHS = ['containers', 'swarm'];
+const SHIPPED_PATHS = ['containers', 'swarm', 'practice'];
 const TERMS =
   'Glossary term. List every form that translated labs use, separated by commas. Any number will do.';
 
