@@ -2,8 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { test, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
+import { embed } from '../helpers/cluster';
 import { SCENES, run } from '../helpers/scenes';
-import { enter } from '../helpers/terminal';
+import { enter, openPage, prompt } from '../helpers/terminal';
 import { picturesOfClass } from './class';
 import { openView, type VIEWS } from '../helpers/views';
 
@@ -53,6 +54,37 @@ test('a failure demo', async ({ page }) => {
   for (let beat = 0; beat < 5; beat++) await page.keyboard.press('PageDown');
   await page.getByText('Two leaders at once').waitFor();
   save('two-leaders', [await page.screenshot()]);
+});
+
+test('a practice task', async ({ page }) => {
+  await openPage(page, './?lab=publish-a-port&variation=2');
+  await page.locator('[data-object="container:blog"]').waitFor();
+  await prompt(page);
+  await page.waitForTimeout(2000);
+  save('practice', [await page.screenshot()]);
+});
+
+test('a solved puzzle', async ({ page }) => {
+  await page.goto('./?puzzle=double-vote&moves=t2-t3-dv21t2-dv31t2');
+  await page.getByText('Solved in 4 moves').waitFor();
+  await page.waitForTimeout(2000);
+  save('puzzle', [await page.screenshot()]);
+});
+
+test('an embedded cluster', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 760 });
+  await embed(page, {
+    engine: '29',
+    view: 'raft terminal',
+    height: '600',
+    caption: 'Two managers',
+    commands: [
+      'docker swarm init --advertise-addr eth0',
+      'node2$ docker swarm join --token {manager-token} 192.168.0.11:2377',
+    ].join('\n'),
+  });
+  await page.waitForTimeout(2000);
+  save('embed', [await page.locator('drydock-cluster').screenshot()]);
 });
 
 test('a Compose project', async ({ page }) => {
