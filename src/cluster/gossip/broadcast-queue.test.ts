@@ -19,22 +19,26 @@ function takeBySorting(items: { id: number; bytes: number; told: number }[], roo
   return taken;
 }
 
-test('sends the least transmitted first, then the largest, then the newest', () => {
-  const random = new RandomStream(1, 'queue');
-  const queue = new BroadcastQueue<number>();
-  let items: { id: number; bytes: number; told: number; subject: string }[] = [];
-  for (let id = 1; id <= ROUNDS; id++) {
-    if (random.chance(2, 3)) {
-      const subject = random.chance(1, 4) ? '' : `about ${random.below(40)}`;
-      const bytes = 20 + random.below(30);
-      items = items.filter((item) => subject === '' || item.subject !== subject);
-      items.push({ id, bytes, told: 0, subject });
-      queue.add(subject, id, bytes);
-    } else {
-      const room = random.below(200);
-      expect(queue.take(MEMBERS, room).messages).toEqual(takeBySorting(items, room));
-      items = items.filter(({ told }) => told < retransmitLimit(MEMBERS));
+// With many subjects, the queue also has to forget those that it has sent.
+test.for([40, 1000])(
+  'sends the least transmitted, largest, newest first: %i subjects',
+  (subjects) => {
+    const random = new RandomStream(1, 'queue');
+    const queue = new BroadcastQueue<number>();
+    let items: { id: number; bytes: number; told: number; subject: string }[] = [];
+    for (let id = 1; id <= ROUNDS; id++) {
+      if (random.chance(id % 500 < 250 ? 8 : 1, 12)) {
+        const subject = random.chance(1, 4) ? '' : `about ${random.below(subjects)}`;
+        const bytes = 20 + random.below(30);
+        items = items.filter((item) => subject === '' || item.subject !== subject);
+        items.push({ id, bytes, told: 0, subject });
+        queue.add(subject, id, bytes);
+      } else {
+        const room = random.below(200);
+        expect(queue.take(MEMBERS, room).messages).toEqual(takeBySorting(items, room));
+        items = items.filter(({ told }) => told < retransmitLimit(MEMBERS));
+      }
+      expect(queue.size).toBe(items.length);
     }
-    expect(queue.size).toBe(items.length);
-  }
-});
+  },
+);

@@ -5,20 +5,27 @@
 import { LAN_CONFIG } from './config';
 import { retransmitLimit } from './formulas';
 
-interface Item<M> {
-  /** What the item is about; '' for no subject. A new item with the same subject replaces the queued one. */
-  readonly subject: string;
-  readonly message: M;
-  readonly bytes: number;
-  readonly id: number;
-  transmits: number;
+/**
+ * The items that have been transmitted equally often, in ascending order of rank. A rack failure moves millions of
+ * items between tiers, and parallel arrays do that without visiting an object for each.
+ */
+interface Tier<M> {
+  readonly ranks: number[];
+  readonly messages: M[];
 }
 
+/** An item's *rank* is its size times this number, plus its serial number. Larger, newer items rank higher. */
+const SERIALS = 2 ** 32;
+const bytesOf = (rank: number) => Math.floor(rank / SERIALS);
+/** The number of sent items that `subjects` may keep, apart from one for each queued item. */
+const SPARE_SUBJECTS = 64;
+
 export class BroadcastQueue<M> {
-  /** Queued items, grouped by transmit count. Each group ends with its largest, newest item. */
-  private readonly tiers: Item<M>[][] = [];
-  private readonly subjects = new Map<string, Item<M>>();
-  private nextId = 1;
+  /** Queued items, by transmit count. */
+  private readonly tiers: Tier<M>[] = [];
+  /** The rank of each subject's latest item, which may have left the queue. */
+  private readonly subjects = new Map<string, number>();
+  private nextSerial = 1;
   private count = 0;
   /** Size in bytes of the smallest message queued so far. */
   private leastBytes = Infinity;
@@ -29,52 +36,38 @@ export class BroadcastQueue<M> {
     return this.count;
   }
 
+  /** Replaces the queued item with the same `subject`, unless that is ''. */
   add(subject: string, message: M, bytes: number): void {
-    const item: Item<M> = { subject, message, bytes, id: this.nextId++, transmits: 0 };
+    const rank = bytes * SERIALS + this.nextSerial++;
     if (subject !== '') {
-      const old = this.subjects.get(subject);
-      if (old) {
-        const tier = this.tiers[old.transmits]!;
-        tier.splice(tier.lastIndexOf(old), 1);
-        this.count--;
-      }
-      this.subjects.set(subject, item);
+      this.remove(this.subjects.get(subject));
+      if (this.subjects.size > 2 * this.count + SPARE_SUBJECTS) this.sweep();
+      this.subjects.set(subject, rank);
     }
     this.leastBytes = Math.min(this.leastBytes, bytes);
     this.count++;
-    this.place([item], 0);
+    this.merge({ ranks: [rank], messages: [message] }, 0, 1, 0);
   }
 
   /** Takes the items that fit in `bytesMax`: least transmitted first, then largest, then newest. */
   take(members: number, bytesMax: number): { readonly messages: M[]; readonly bytes: number } {
-    const messages: M[] = [];
-    if (this.count === 0) return { messages, bytes: 0 };
-    const batches: Item<M>[][] = [];
+    const taken: Tier<M> = { ranks: [], messages: [] };
+    // The items of tier `i` start at `starts[i]` in `taken`.
+    const starts = [0];
     let room = bytesMax;
-    for (const tier of this.tiers) {
-      if (room < this.leastBytes) break;
-      let end = tier.length;
-      while (room >= this.leastBytes && (end = countFitting(tier, end, room)) > 0) {
-        let at = end;
-        while (at > 0 && tier[at - 1]!.bytes <= room) {
-          room -= tier[--at]!.bytes;
-          messages.push(tier[at]!.message);
-        }
-        batches.push(tier.splice(at, end - at));
-        end = at;
-      }
+    for (let i = 0; i < this.tiers.length && room >= this.leastBytes; i++) {
+      room = moveFitting(this.tiers[i]!, taken, room);
+      starts.push(taken.ranks.length);
     }
     const limit = retransmitLimit(members, this.retransmitMult);
-    for (const batch of batches) {
-      const transmits = batch[0]!.transmits + 1;
-      if (transmits < limit) this.place(batch, transmits);
-      else {
-        this.count -= batch.length;
-        for (const { subject } of batch) this.subjects.delete(subject);
-      }
+    for (let transmits = 1; transmits < starts.length; transmits++) {
+      const from = starts[transmits - 1]!;
+      const to = starts[transmits]!;
+      if (transmits >= limit) this.count -= to - from;
+      else if (to > from) this.merge(taken, from, to, transmits);
     }
-    if (this.count === 0) this.tiers.length = 0;
-    return { messages, bytes: bytesMax - room };
+    if (this.count === 0 && this.tiers.length > 0) this.clear();
+    return { messages: taken.messages, bytes: bytesMax - room };
   }
 
   clear(): void {
@@ -83,32 +76,74 @@ export class BroadcastQueue<M> {
     this.count = 0;
   }
 
-  /** Merges sorted items into the group with this transmit count. */
-  private place(batch: Item<M>[], transmits: number): void {
-    for (const item of batch) item.transmits = transmits;
-    while (this.tiers.length <= transmits) this.tiers.push([]);
-    const tier = this.tiers[transmits]!;
-    let kept = tier.length;
-    for (const item of batch) tier.push(item);
-    for (let left = batch.length; left > 0 && tier.length > batch.length; left--) {
-      const item = batch[left - 1]!;
-      for (; kept > 0 && goesFirst(tier[kept - 1]!, item); kept--)
-        tier[kept + left - 1] = tier[kept - 1]!;
-      tier[kept + left - 1] = item;
+  private remove(rank: number | undefined): void {
+    if (rank === undefined) return;
+    for (const { ranks, messages } of this.tiers) {
+      const at = countBelow(ranks, rank);
+      if (at === ranks.length || ranks[at] !== rank) continue;
+      ranks.splice(at, 1);
+      messages.splice(at, 1);
+      this.count--;
+      return;
+    }
+  }
+
+  private sweep(): void {
+    const queued = new Set(this.tiers.flatMap(({ ranks }) => ranks));
+    for (const [subject, rank] of this.subjects)
+      if (!queued.has(rank)) this.subjects.delete(subject);
+  }
+
+  /** Merges a range of `items`, in descending order of rank, into the tier with this transmit count. */
+  private merge(items: Tier<M>, from: number, to: number, transmits: number): void {
+    while (this.tiers.length <= transmits) this.tiers.push({ ranks: [], messages: [] });
+    const { ranks, messages } = this.tiers[transmits]!;
+    let kept = ranks.length;
+    for (let i = from; i < to; i++) {
+      ranks.push(items.ranks[i]!);
+      messages.push(items.messages[i]!);
+    }
+    for (let i = from, at = ranks.length - 1; i < to; at--) {
+      if (kept > 0 && ranks[kept - 1]! > items.ranks[i]!) {
+        ranks[at] = ranks[--kept]!;
+        messages[at] = messages[kept]!;
+      } else {
+        ranks[at] = items.ranks[i]!;
+        messages[at] = items.messages[i++]!;
+      }
     }
   }
 }
 
-const goesFirst = <M>(a: Item<M>, b: Item<M>) =>
-  a.bytes > b.bytes || (a.bytes === b.bytes && a.id > b.id);
+/** Moves the items that fit in `room` bytes to `taken`, highest rank first. Returns the room that is left. */
+function moveFitting<M>({ ranks, messages }: Tier<M>, taken: Tier<M>, room: number): number {
+  for (let end; (end = countBelow(ranks, (room + 1) * SERIALS)) > 0;) {
+    let at = end;
+    while (at > 0 && bytesOf(ranks[at - 1]!) <= room) {
+      room -= bytesOf(ranks[--at]!);
+      taken.ranks.push(ranks[at]!);
+      taken.messages.push(messages[at]!);
+    }
+    for (; end < ranks.length; at++, end++) {
+      ranks[at] = ranks[end]!;
+      messages[at] = messages[end]!;
+    }
+    while (ranks.length > at) {
+      ranks.pop();
+      messages.pop();
+    }
+  }
+  return room;
+}
 
-/** Counts the items before index `end` that fit in `room` bytes. `tier` must be sorted by size, smallest first. */
-function countFitting<M>(tier: readonly Item<M>[], end: number, room: number): number {
-  if (end === 0 || tier[end - 1]!.bytes <= room) return end;
+/** Counts the ranks that are lower than `limit`. */
+function countBelow(ranks: readonly number[], limit: number): number {
   let low = 0;
-  for (let high = end; low < high;) {
+  let high = ranks.length;
+  if (high === 0 || ranks[high - 1]! < limit) return high;
+  while (low < high) {
     const middle = (low + high) >> 1;
-    if (tier[middle]!.bytes <= room) low = middle + 1;
+    if (ranks[middle]! < limit) low = middle + 1;
     else high = middle;
   }
   return low;

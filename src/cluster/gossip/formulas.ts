@@ -2,7 +2,7 @@
  * memberlist's formulas (`util.go`, `suspicion.go`). Logarithms are computed with only additions and
  * multiplications, so the results are deterministic across browsers.
  */
-import { MILLISECOND_US } from '../../lib/base';
+import { MILLISECOND_US, memoized } from '../../lib/base';
 import { LAN_CONFIG, type GossipConfig } from './config';
 
 /** The maximum size of one datagram. */
@@ -28,6 +28,8 @@ export function log2(value: number): number {
   return whole + fraction;
 }
 
+/** Every node asks for the same few member counts. */
+const log2OfCount = memoized(1024, log2);
 const LOG2_OF_10 = log2(10);
 /**
  * A rounding tolerance: larger than the error of `log2`, and smaller than any difference that matters to the
@@ -44,7 +46,7 @@ export function retransmitLimit(members: number, mult = LAN_CONFIG.retransmitMul
 
 /** The minimum suspicion timeout in a cluster of n members: 4 x max(1, log10(n)) probe intervals. */
 export function suspicionMinUs(members: number, config = LAN_CONFIG): number {
-  const factor = Math.max(1, log2(Math.max(1, members)) / LOG2_OF_10);
+  const factor = Math.max(1, log2OfCount(Math.max(1, members)) / LOG2_OF_10);
   const thousandths = Math.floor(factor * 1000 + EPSILON);
   return (config.suspicionMult * thousandths * config.probeIntervalUs) / 1000;
 }
@@ -65,7 +67,7 @@ export function suspicionTimeoutUs(
   const needed = confirmationsNeeded(members, config);
   if (needed === 0) return min;
   const max = config.suspicionMaxMult * min;
-  const share = log2(confirmations + 1) / log2(needed + 1);
+  const share = log2OfCount(confirmations + 1) / log2OfCount(needed + 1);
   const us = max - share * (max - min);
   const ms = Math.floor(us / MILLISECOND_US + EPSILON);
   return Math.max(min, ms * MILLISECOND_US);

@@ -25,6 +25,7 @@ import {
 } from './messages';
 import { Prober, type PacketMessage, type ProbingNode } from './prober';
 import { Roster, isGone, memberOf, sharedRecord, type Member } from './roster';
+import { Settled } from './settled';
 import { Suspicions } from './suspicion';
 
 /** The callbacks from memberlist to networkdb, the layer above it (memberlist's "delegate"). */
@@ -61,6 +62,7 @@ export class Memberlist implements Wakeable, ProbingNode {
   readonly name: string;
   /** The number of peers to gossip to in each round. */
   fanout: number;
+  private readonly settled: Settled;
   private readonly config: GossipConfig;
   private readonly runtime: Runtime;
   readonly transport: GossipTransport;
@@ -83,6 +85,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.runtime = runtime;
     this.transport = transport;
     this.roster = new Roster(runtime.random('gossip'), name);
+    this.settled = new Settled(this.roster);
     this.queue = new BroadcastQueue<News>(config.retransmitMult);
     this.prober = new Prober(runtime, config, this);
     this.suspicions = new Suspicions(runtime, config, this);
@@ -235,12 +238,13 @@ export class Memberlist implements Wakeable, ProbingNode {
 
   private takeSuspect(news: Accusation): void {
     const { node, incarnation, from } = news;
+    if (this.settled.has(node, 'suspect')) return;
     const suspicion = this.suspicions.of(node);
-    if (suspicion?.missing === 0) return;
     const member = this.members.get(node);
     if (!member || incarnation < member.incarnation) return;
     if (suspicion) {
       if (this.suspicions.confirm(suspicion, from)) this.broadcast(node, news);
+      if (suspicion.missing === 0) this.settled.set(node, 'confirmed');
       return;
     }
     if (member.state !== 'alive') return;
@@ -272,6 +276,7 @@ export class Memberlist implements Wakeable, ProbingNode {
 
   private takeDead(news: Accusation): void {
     const { node, incarnation, from } = news;
+    if (this.settled.has(node, 'dead')) return;
     const member = this.members.get(node);
     if (!member || incarnation < member.incarnation) return;
     if (isGone(member)) return;
@@ -314,6 +319,7 @@ export class Memberlist implements Wakeable, ProbingNode {
       suspectedAt: state === 'suspect' ? now : before.suspectedAt,
     };
     this.roster.replace(member);
+    this.settled.set(name, isGone(member) ? 'gone' : 'open');
     if (state !== before.state && state !== 'left' && name !== this.name)
       this.transport.onStep?.({ kind: LISTS[state], peer: address });
     return member;

@@ -58,8 +58,6 @@ export function sharedRecord(wanted: MemberRecord): MemberRecord {
   return (byState[wanted.state] = Object.freeze(wanted));
 }
 
-const NO_NAMES: readonly string[] = [];
-
 export class Roster {
   readonly byName = new SharedMap<Member>();
   /** Member names in probe order, excluding the initial members that all nodes of a large swarm share. */
@@ -92,8 +90,10 @@ export class Roster {
    */
   records(): readonly MemberRecord[] {
     if (!this.told) {
-      this.told = Object.freeze(Array.from(this.byName.own.values(), ({ record }) => record));
-      this.anySuspect = this.told.some(({ state }) => state === 'suspect');
+      const records: MemberRecord[] = [];
+      for (const { record } of this.byName.own.values()) records.push(record);
+      this.anySuspect = records.some(({ state }) => state === 'suspect');
+      this.told = Object.freeze(records);
     }
     return this.told;
   }
@@ -166,8 +166,9 @@ export class Roster {
   }
 
   private at(position: number): Member | undefined {
-    const shared = this.byName.base?.keys ?? NO_NAMES;
-    const name = position < shared.length ? shared[position] : this.list[position - shared.length];
+    const shared = this.byName.base?.keys.length ?? 0;
+    if (position < shared) return this.byName.at(position);
+    const name = this.list[position - shared];
     return name === undefined ? undefined : this.byName.get(name);
   }
 

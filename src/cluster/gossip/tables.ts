@@ -221,7 +221,8 @@ export class Tables implements Wakeable {
   private entriesOf(owner: string): [string, TableEntry][] {
     const { entries } = this;
     const found: [string, TableEntry][] = [];
-    for (const pair of entries.own) if (pair[1].owner === owner) found.push(pair);
+    for (const entry of entries.own.values())
+      if (entry.owner === owner) found.push([pathOf(entry), entry]);
     const path = entries.base?.keys[this.db.baseline!.members.positions.get(owner) ?? -1];
     const shared = path === undefined || entries.own.has(path) ? undefined : entries.get(path);
     return shared ? [[path!, shared], ...found] : found;

@@ -53,6 +53,12 @@ export class SharedMap<V> {
     return this.base!.values[at];
   }
 
+  /** The value for the base's key at this position. */
+  at(position: number): V | undefined {
+    const { keys, values } = this.base!;
+    return isSet(this.hidden, position) ? this.changed.get(keys[position]!) : values[position];
+  }
+
   has(key: string): boolean {
     return this.get(key) !== undefined;
   }
