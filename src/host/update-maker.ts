@@ -19,6 +19,8 @@ import { TraceSource } from './trace-source';
 
 /** Wall time between two updates. */
 export const UPDATE_MS = 100;
+/** Updates that read hundreds of nodes are rarer, so that their share of the CPU doesn't grow. */
+const UPDATE_MS_PER_NODE = 1;
 /** Interval of clock updates to the page when nothing else changes. */
 const IDLE_UPDATE_MS = 1000;
 const MAX_XRAY = 1000;
@@ -89,7 +91,8 @@ export class UpdateMaker {
     // Report a change to a network link at once, because the page uses the update's time as the time of the
     // change.
     if (this.linksSent !== this.loop.lan.network.version) return 0;
-    const pause = this.somethingNew(clock) ? UPDATE_MS : clock.paused ? Infinity : IDLE_UPDATE_MS;
+    const busyMs = Math.max(UPDATE_MS, this.entries.length * UPDATE_MS_PER_NODE);
+    const pause = this.somethingNew(clock) ? busyMs : clock.paused ? Infinity : IDLE_UPDATE_MS;
     return Math.max(0, this.lastMs + pause - nowMs);
   }
 

@@ -94,7 +94,7 @@ export class Runtime {
   private guard: Guard | undefined;
   private readonly timers = new TimeQueue<Timer>();
   private readonly randomSource: RandomSource;
-  private reports: CausedReport[] = [];
+  private reports: CausedReport[] | undefined;
   private noticed: Set<string> | undefined;
 
   constructor(seed: number, name: string) {
@@ -174,7 +174,7 @@ export class Runtime {
   }
 
   report(record: Report, cause = this.cause): void {
-    this.reports.push({ record, cause });
+    (this.reports ??= []).push({ record, cause });
   }
 
   /**
@@ -197,9 +197,8 @@ export class Runtime {
   }
 
   takeReports(): CausedReport[] {
-    if (this.reports.length === 0) return [];
-    const taken = this.reports;
-    this.reports = [];
+    const taken = this.reports ?? [];
+    this.reports = undefined;
     return taken;
   }
 }

@@ -18,7 +18,8 @@ export interface PendingWrite {
 export class Disk {
   delayUs = DEFAULT_DISK_DELAY_US;
   private readonly random: RandomStream;
-  private readonly pending = new TimeQueue<PendingWrite>();
+  /** Undefined while the disk is idle. */
+  private pending: TimeQueue<PendingWrite> | undefined;
   /** When the last accepted write finishes; no later write finishes before it. */
   private busyUntil = 0;
 
@@ -31,21 +32,23 @@ export class Disk {
     const spreadUs = this.random.below(Math.floor(this.delayUs / 5) + 1);
     const done = now + this.delayUs + spreadUs + Math.floor(bytes / BYTES_PER_US);
     this.busyUntil = Math.max(done, this.busyUntil);
-    this.pending.push(this.busyUntil, { write, cause });
+    (this.pending ??= new TimeQueue()).push(this.busyUntil, { write, cause });
   }
 
   nextAt(): number {
-    return this.pending.nextAt();
+    return this.pending?.nextAt() ?? Infinity;
   }
 
   /** Removes and returns the pending write that finishes first. */
   take(): PendingWrite | undefined {
-    return this.pending.take();
+    const write = this.pending?.take();
+    if (this.pending?.size === 0) this.pending = undefined;
+    return write;
   }
 
   /** Power loss: writes that were not yet durable are lost. */
   lose(): void {
-    this.pending.clear();
+    this.pending = undefined;
     this.busyUntil = 0;
   }
 }

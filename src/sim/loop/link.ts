@@ -40,7 +40,7 @@ interface Queue {
   busyUntil: number;
   /** When the last message arrives. From then on, the queue can serve another destination. */
   emptyAt: number;
-  readonly lastArrival: Map<Channel, number>;
+  readonly lastArrival: Record<Channel, number>;
 }
 
 export class Link {
@@ -50,7 +50,9 @@ export class Link {
   dropNext = 0;
   /** A single queue, unless the link carries a node's gossip to all peers in a large cluster. */
   private readonly queues: Queue[] = [];
-  private readonly streams = new Map<string, RandomStream>();
+  /** Nearly every message needs the jitter's stream, and few links need the others. */
+  private jitter: RandomStream | undefined;
+  private streams: Map<string, RandomStream> | undefined;
 
   constructor(
     private readonly seed: number,
@@ -90,7 +92,8 @@ export class Link {
       if (queue.emptyAt <= now) free ??= queue;
     }
     if (!free) {
-      free = { to, busyUntil: 0, emptyAt: 0, lastArrival: new Map() };
+      const lastArrival = { raft: 0, gossip: 0, dispatcher: 0, control: 0, request: 0 };
+      free = { to, busyUntil: 0, emptyAt: 0, lastArrival };
       this.queues.push(free);
     }
     free.to = to;
@@ -100,12 +103,13 @@ export class Link {
   private arrival(queue: Queue, channel: Channel, settings: LinkSettings): number {
     const delayUs = Math.max(MIN_DELAY_US, settings.delayUs);
     let at = queue.busyUntil + delayUs;
-    if (settings.jitterUs > 0) at += this.stream('jitter').below(settings.jitterUs + 1);
+    if (settings.jitterUs > 0)
+      at += (this.jitter ??= this.newStream('jitter')).below(settings.jitterUs + 1);
     if (this.happens('reorder', settings.reorderPermille)) {
       return at + this.stream('reorder').between(delayUs, REORDER_FACTOR * delayUs);
     }
-    at = Math.max(at, queue.lastArrival.get(channel) ?? 0);
-    queue.lastArrival.set(channel, at);
+    at = Math.max(at, queue.lastArrival[channel]);
+    queue.lastArrival[channel] = at;
     queue.emptyAt = Math.max(queue.emptyAt, at);
     return at;
   }
@@ -115,11 +119,12 @@ export class Link {
   }
 
   private stream(what: string): RandomStream {
-    let stream = this.streams.get(what);
-    if (!stream) {
-      stream = new RandomStream(this.seed, `link/${this.from}>${this.to}/${what}`);
-      this.streams.set(what, stream);
-    }
-    return stream;
+    const streams = (this.streams ??= new Map<string, RandomStream>());
+    if (!streams.has(what)) streams.set(what, this.newStream(what));
+    return streams.get(what)!;
+  }
+
+  private newStream(what: string): RandomStream {
+    return new RandomStream(this.seed, `link/${this.from}>${this.to}/${what}`);
   }
 }

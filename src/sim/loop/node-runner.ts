@@ -43,9 +43,9 @@ export class NodeRunner {
   private readonly disk: Disk;
   /**
    * Incoming events that the node has yet to process, oldest first. The queue grows only while the node is
-   * frozen.
+   * frozen. An idle node keeps none of its lists, so that it costs a large cluster no cache misses.
    */
-  private inbox: Entry[] = [];
+  private inbox: Entry[] | undefined;
   /** Unlike `power`, this stays true after `systemctl stop docker`, so the host still answers ssh and ping. */
   private isHostUp = false;
   /** Whether the node is on the network, so that a connection to a closed port is refused. */
@@ -60,9 +60,9 @@ export class NodeRunner {
   private stepsAtClock = 0;
   private steps = 0;
   private nextSeq = 0;
-  private outputs: TimedOutput[] = [];
-  private computations: Computation[] = [];
-  private told: RecordedAnswer[] = [];
+  private outputs: TimedOutput[] | undefined;
+  private computations: Computation[] | undefined;
+  private told: RecordedAnswer[] | undefined;
   private work: NodeWork | undefined;
   private stepsLeft = 0;
 
@@ -83,14 +83,15 @@ export class NodeRunner {
     assert(this.work === undefined, 'a window begins after the one before has ended');
     this.work = work;
     this.stepsLeft = work.maxSteps;
-    for (const entry of work.entries) this.inbox.push(entry);
+    if (this.inbox) for (const entry of work.entries) this.inbox.push(entry);
+    else if (work.entries.length > 0) this.inbox = work.entries.slice();
     for (const entry of work.immediate) this.takeEntry(entry);
     return this.proceed();
   }
 
   /** The next computation, such as a hash, that the host must run before this node can continue. */
   computation(): Computation | undefined {
-    return this.computations[0];
+    return this.computations?.[0];
   }
 
   /**
@@ -99,12 +100,13 @@ export class NodeRunner {
    */
   resume(result: unknown): NodeResult | undefined {
     const { computation } = this.answer(result);
-    if (isKept(result)) this.told.push({ at: this.clock, computation, answer: result });
+    if (isKept(result)) (this.told ??= []).push({ at: this.clock, computation, answer: result });
     return this.proceed();
   }
 
   private answer(result: unknown): Computation {
-    const computation = this.computations.shift();
+    const computation = this.computations?.shift();
+    if (this.computations?.length === 0) this.computations = undefined;
     assert(computation, 'a result belongs to a computation');
     const { computation: number, cause } = computation;
     this.step(this.clock, { kind: 'computed', computation: number, result }, cause);
@@ -116,7 +118,7 @@ export class NodeRunner {
    * was recorded.
    */
   private answerAgain(): boolean {
-    const computation = this.computations[0]?.computation;
+    const computation = this.computations?.[0]?.computation;
     const told = this.work!.told?.find(
       (each) => each.computation === computation && each.at === this.clock,
     );
@@ -140,7 +142,7 @@ export class NodeRunner {
   private proceed(): NodeResult | undefined {
     const { until, observe } = this.work!;
     for (;;) {
-      if (this.computations.length > 0) {
+      if (this.computations) {
         if (!this.answerAgain()) return undefined;
         continue;
       }
@@ -149,8 +151,9 @@ export class NodeRunner {
       if (!this.frozen && !this.stepNext(until)) break;
     }
     this.work = undefined;
-    const { outputs, told } = this;
-    this.outputs = [];
+    const { outputs = [], told } = this;
+    this.outputs = undefined;
+    if (this.inbox?.length === 0) this.inbox = undefined;
     const result = {
       node: this.node,
       nextAt: this.nextAt(),
@@ -161,11 +164,11 @@ export class NodeRunner {
       outputs,
       steps: this.steps,
     };
-    if (told.length === 0 && !observe) return result;
-    this.told = [];
+    if (!told && !observe) return result;
+    this.told = undefined;
     return {
       ...result,
-      ...(told.length > 0 && { told }),
+      ...(told && { told }),
       ...(observe && {
         screen: this.machine.observe(
           observe === 'with-gossip' ? undefined : ['engine', 'swarm', 'raft'],
@@ -176,13 +179,13 @@ export class NodeRunner {
 
   /** Processes the earliest event due before `until`; returns false if there is none. */
   private stepNext(until: number): boolean {
-    const inboxAt = this.inbox.length > 0 ? this.inbox[0]!.at : Infinity;
+    const inboxAt = this.inbox?.length ? this.inbox[0]!.at : Infinity;
     const diskAt = this.disk.nextAt();
     const machineAt = this.machine.nextAt();
     const at = Math.min(inboxAt, diskAt, machineAt);
     if (at >= until) return false;
     this.stepsLeft--;
-    if (inboxAt === at) this.takeEntry(this.inbox.shift()!);
+    if (inboxAt === at) this.takeEntry(this.inbox!.shift()!);
     else if (diskAt === at) {
       const { write, cause } = this.disk.take()!;
       this.step(at, { kind: 'persisted', write }, cause);
@@ -192,16 +195,16 @@ export class NodeRunner {
 
   /** Applies the next queued input that takes effect even on a frozen node; returns false if there is none. */
   private releaseControl(): boolean {
-    const index = this.inbox.findIndex((entry) => actsOnFrozen(entry));
+    const index = this.inbox?.findIndex((entry) => actsOnFrozen(entry)) ?? -1;
     if (index < 0) return false;
-    const [entry] = this.inbox.splice(index, 1);
+    const [entry] = this.inbox!.splice(index, 1);
     this.takeEntry(entry!);
     return true;
   }
 
   private takeEntry(entry: Entry): void {
     if (this.frozen && !actsOnFrozen(entry)) {
-      this.inbox.push(entry);
+      (this.inbox ??= []).push(entry);
       return;
     }
     if (entry.control) this.applyControl(entry.control, entry.at);
@@ -242,12 +245,12 @@ export class NodeRunner {
 
   private forgetWork(): void {
     this.frozen = false;
-    this.inbox = [];
+    this.inbox = undefined;
     this.disk.lose();
     this.isHostUp = this.hasLink = false;
     this.hasStalePeers = true;
     this.power = 'off';
-    this.computations = [];
+    this.computations = undefined;
   }
 
   /** Stops this node after an internal simulator error, as a power loss would. The other nodes continue. */
@@ -322,7 +325,7 @@ export class NodeRunner {
         this.disk.write(now, output.write, output.bytes, output.cause);
         return;
       case 'compute':
-        this.computations.push(output);
+        (this.computations ??= []).push(output);
         return;
       case 'power':
         if (this.power === 'on' && !output.on) this.resetPeer(now, '', output.cause);
@@ -331,7 +334,9 @@ export class NodeRunner {
         this.hasLink ||= output.on;
         return;
       case 'send':
-        if (this.freezePayloads) deepFreeze(output.envelope.payload);
+        // Only the trace hash gains from frozen gossip, which is most of a large cluster's traffic.
+        if (this.freezePayloads && !(this.skipsTraceHash && output.envelope.channel === 'gossip'))
+          deepFreeze(output.envelope.payload);
         this.emit(now, output);
         return;
       default:
@@ -355,7 +360,9 @@ export class NodeRunner {
   }
 
   private emit(at: number, output: NodeOutput): void {
-    this.outputs.push({ at, seq: this.nextSeq++, output });
+    const timed = { at, seq: this.nextSeq++, output };
+    if (this.outputs) this.outputs.push(timed);
+    else this.outputs = [timed];
   }
 
   /** Adds an input to the trace hash. Data from other nodes is skipped, because they already hashed it. */
@@ -367,7 +374,7 @@ export class NodeRunner {
 
   private nextAt(): number {
     if (this.frozen) return Infinity;
-    const inboxAt = this.inbox.length > 0 ? this.inbox[0]!.at : Infinity;
+    const inboxAt = this.inbox?.length ? this.inbox[0]!.at : Infinity;
     const at = Math.min(inboxAt, this.disk.nextAt(), this.machine.nextAt());
     return this.timeOf(at);
   }

@@ -31,6 +31,8 @@ export class NodeMachine implements Machine {
   private system: System | undefined;
   /** The internal simulator error that stopped the node, if any. */
   private crashed: string | undefined;
+  /** Lets `hungContainers`, which is called after every window, skip the engine. */
+  private hasHadFault = false;
 
   constructor(readonly config: MachineConfig) {
     this.runtime = new Runtime(config.seed, config.name);
@@ -77,6 +79,7 @@ export class NodeMachine implements Machine {
         system?.addInterface(input.name, input.address);
         return;
       default:
+        if (input.kind === 'fault') this.hasHadFault = true;
         if (system) system.take(input);
         else if (input.kind === 'fault' && input.fault.kind === 'clock-skew')
           this.disk.skewUs = input.fault.skewUs;
@@ -141,7 +144,7 @@ export class NodeMachine implements Machine {
   }
 
   hungContainers(): readonly string[] | undefined {
-    return this.system?.daemon?.engine.hungContainers();
+    return this.hasHadFault ? this.system?.daemon?.engine.hungContainers() : undefined;
   }
 
   look(request: ApiRequest, now: number): LookAnswer {

@@ -8,7 +8,8 @@ import type { Runtime } from '../../lib/base';
 type WithoutCause<O> = O extends unknown ? Omit<O, 'cause'> : never;
 
 export class Outbox {
-  private outputs: Output[] = [];
+  /** Undefined between steps, because an empty array on each idle node would keep the garbage collector busy. */
+  private outputs: Output[] | undefined;
 
   constructor(private readonly runtime: Runtime) {}
 
@@ -16,9 +17,8 @@ export class Outbox {
     const { cause } = this.runtime;
     // Build message outputs, the most common kind, with an object literal, which is several times faster than a
     // spread.
-    if (output.kind === 'send')
-      this.outputs.push({ kind: 'send', envelope: output.envelope, cause });
-    else this.outputs.push({ ...output, cause } as Output);
+    if (output.kind === 'send') this.add({ kind: 'send', envelope: output.envelope, cause });
+    else this.add({ ...output, cause } as Output);
   }
 
   /**
@@ -27,10 +27,15 @@ export class Outbox {
    */
   take(): Output[] {
     for (const { record, cause } of this.runtime.takeReports()) {
-      this.outputs.push({ kind: 'xray', record: record as never, cause });
+      this.add({ kind: 'xray', record: record as never, cause });
     }
-    const taken = this.outputs;
-    this.outputs = [];
+    const taken = this.outputs ?? [];
+    this.outputs = undefined;
     return taken;
+  }
+
+  private add(output: Output): void {
+    if (this.outputs) this.outputs.push(output);
+    else this.outputs = [output];
   }
 }
