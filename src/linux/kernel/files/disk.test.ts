@@ -32,3 +32,14 @@ test('preinstalled files take disk space at once, and keep the time of their ins
   fs.unlink(dir, 'ls');
   expect(disk.usedBytes).toBe(0);
 });
+
+test('a preinstalled file keeps its inode and place when the directory is listed later', () => {
+  const clock = new WallClock(new Runtime(1, 'node1'), 0);
+  const fs = new MemoryFileSystem({ type: 'ext4', dev: 1, clock });
+  const data = new Uint8Array(1);
+  fs.preinstall(fs.root, Object.freeze(['cat', 'ls'].map((name) => ({ name, mode: 0o755, data }))));
+  const ls = fs.lookup(fs.root, 'ls');
+  expect(fs.lookup(fs.root, 'rm')).toBeUndefined();
+  expect(fs.entries(fs.root).map(({ name }) => name)).toEqual(['cat', 'ls']);
+  expect(fs.lookup(fs.root, 'ls')).toBe(ls);
+});

@@ -3,7 +3,7 @@
  * the engine's union filesystem. Directories list entries in creation order. Reads don't update the access
  * time (noatime).
  */
-import { NO_BYTES } from '../../../lib/base';
+import { NO_BYTES, oncePer } from '../../../lib/base';
 import { SysError } from '../syscalls';
 import type { DirEntry, FileStat, FileType } from '../syscalls';
 import type { WaitQueue } from '../wait-queue';
@@ -29,13 +29,24 @@ export type SharedFiles = readonly {
   readonly data: Uint8Array;
 }[];
 
+interface Preinstalled {
+  readonly files: SharedFiles;
+  /** The first file's inode number. */
+  readonly ino: number;
+  readonly atUs: number;
+  /** The inodes of the files that have been looked up, by index. */
+  readonly made: Map<number, MemoryInode>;
+}
+
+const indexesOf = oncePer((files: SharedFiles) => new Map(files.map(({ name }, i) => [name, i])));
+
 export class MemoryInode implements Inode {
   nlink = 1;
   content: FileContent | undefined;
   /** The map is created with the first entry, because most mount points stay empty. */
   private children: Map<string, MemoryInode> | undefined;
-  /** The files in this directory that have no inodes yet. */
-  shared: { readonly files: SharedFiles; readonly ino: number; readonly atUs: number } | undefined;
+  /** The files in this directory that aren't among its `children` yet. */
+  shared: Preinstalled | undefined;
   /** For a directory: its parent; undefined after it is removed. */
   parent: MemoryInode | undefined;
   atimeUs: number;
@@ -62,15 +73,29 @@ export class MemoryInode implements Inode {
 
   /** A directory's entries. The first access creates the inodes of its shared files. */
   get entries(): Map<string, MemoryInode> | undefined {
-    if (!this.shared) return this.children;
-    const { files, ino, atUs } = this.shared;
+    const { shared } = this;
+    if (!shared) return this.children;
     this.shared = undefined;
-    files.forEach(({ name, mode, data }, i) => {
-      const file = new MemoryInode(this.fs, ino + i, 'file', mode, 0, 0, '', 0, atUs);
-      file.content = FileContent.shared(data);
-      this.add(name, file);
-    });
+    shared.files.forEach(({ name }, i) => this.add(name, this.sharedFile(shared, i)));
     return this.children;
+  }
+
+  /** Finds one entry, without creating the inodes of the other shared files. */
+  child(name: string): MemoryInode | undefined {
+    const { shared } = this;
+    const index = shared && indexesOf(shared.files).get(name);
+    return index === undefined ? this.children?.get(name) : this.sharedFile(shared!, index);
+  }
+
+  private sharedFile({ files, ino, atUs, made }: Preinstalled, index: number): MemoryInode {
+    let file = made.get(index);
+    if (!file) {
+      const { mode, data } = files[index]!;
+      file = new MemoryInode(this.fs, ino + index, 'file', mode, 0, 0, '', 0, atUs);
+      file.content = FileContent.shared(data);
+      made.set(index, file);
+    }
+    return file;
   }
 
   add(name: string, node: MemoryInode): void {
@@ -169,7 +194,7 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   lookup(dir: Inode, name: string): MemoryInode | undefined {
-    return (dir as MemoryInode).entries?.get(name);
+    return (dir as MemoryInode).child(name);
   }
 
   entries(dir: Inode): readonly DirEntry[] {
@@ -212,7 +237,7 @@ export class MemoryFileSystem implements FileSystem {
       files.reduce((sum, { data }) => sum + data.length, 0),
       0,
     );
-    parent.shared = { files, ino: this.lastIno + 1, atUs: this.clock.now() };
+    parent.shared = { files, ino: this.lastIno + 1, atUs: this.clock.now(), made: new Map() };
     this.lastIno += files.length;
     this.touch(parent);
   }
