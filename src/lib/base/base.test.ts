@@ -20,7 +20,7 @@ import {
 describe('bytes', () => {
   test("UTF-8 matches the platform's implementation", () => {
     fc.assert(
-      fc.property(fc.string({ unit: 'binary' }), (text) => {
+      fc.property(fc.string({ unit: 'binary', maxLength: 100, size: 'max' }), (text) => {
         const bytes = new TextEncoder().encode(text);
         const decoded = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
         expect([...encodeUtf8(text)]).toEqual([...bytes]);

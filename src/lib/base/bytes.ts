@@ -1,60 +1,33 @@
 /**
- * Conversion between bytes and text. UTF-8 is implemented here, because the simulator can't use DOM or Node.js
- * APIs such as TextEncoder. By convention, a Uint8Array is an immutable value: once shared, it is never written
- * to, so clones of a node can share it.
+ * Conversion between bytes and text. By convention, a Uint8Array is an immutable value: once shared, it is never
+ * written to, so clones of a node can share it.
  */
+
+/** The Encoding Standard fixes these classes' results, so they are the same in every browser and in Node.js. */
+const { TextDecoder, TextEncoder } = globalThis as unknown as {
+  TextEncoder: new () => { encode(text: string): Uint8Array };
+  TextDecoder: new (
+    label: 'utf-8',
+    options: { ignoreBOM: true },
+  ) => { decode(bytes: Uint8Array): string };
+};
+const encoder = new TextEncoder();
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+/** Up to this length, a loop over ASCII is quicker than a call to native code. */
+const SHORT = 64;
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
 
 /** Encodes a string as UTF-8. A lone surrogate becomes U+FFFD, as in the Encoding Standard. */
 export function encodeUtf8(text: string): Uint8Array {
-  // Fast path: nearly all strings are ASCII and need neither a larger buffer nor a copy.
-  const plain = new Uint8Array(text.length);
-  let n = 0;
-  for (; n < text.length; n++) {
-    const c = text.charCodeAt(n);
-    if (c >= 0x80) break;
-    plain[n] = c;
+  if (text.length > SHORT) return encoder.encode(text);
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    if (code >= 0x80) return encoder.encode(text);
+    bytes[i] = code;
   }
-  if (n === text.length) return plain;
-  const out = new Uint8Array(n + (text.length - n) * 3);
-  out.set(plain.subarray(0, n));
-  for (let i = n; i < text.length; i++) {
-    let c = text.charCodeAt(i);
-    if (c >= 0xd800 && c <= 0xdfff) {
-      const next = i + 1 < text.length ? text.charCodeAt(i + 1) : 0;
-      if (c < 0xdc00 && next >= 0xdc00 && next <= 0xdfff) {
-        c = 0x10000 + ((c - 0xd800) << 10) + (next - 0xdc00);
-        i++;
-      } else {
-        c = 0xfffd;
-      }
-    }
-    if (c < 0x80) out[n++] = c;
-    else if (c < 0x800) {
-      out[n++] = 0xc0 | (c >> 6);
-      out[n++] = 0x80 | (c & 63);
-    } else if (c < 0x10000) {
-      out[n++] = 0xe0 | (c >> 12);
-      out[n++] = 0x80 | ((c >> 6) & 63);
-      out[n++] = 0x80 | (c & 63);
-    } else {
-      out[n++] = 0xf0 | (c >> 18);
-      out[n++] = 0x80 | ((c >> 12) & 63);
-      out[n++] = 0x80 | ((c >> 6) & 63);
-      out[n++] = 0x80 | (c & 63);
-    }
-  }
-  return out.slice(0, n);
-}
-
-/** Length of the UTF-8 sequence that starts with this byte; 0 if it is not a valid lead byte. */
-function sequenceLength(first: number): number {
-  if (first < 0x80) return 1;
-  if (first >= 0xc2 && first < 0xe0) return 2;
-  if (first >= 0xe0 && first < 0xf0) return 3;
-  if (first >= 0xf0 && first < 0xf5) return 4;
-  return 0;
+  return bytes;
 }
 
 /** Maximum number of characters per `String.fromCharCode` call, since each one is a separate argument. */
@@ -77,35 +50,11 @@ export function bytesOfText(text: string): Uint8Array {
   return bytes;
 }
 
-/** Decodes UTF-8. Each maximal invalid subsequence becomes one U+FFFD. */
+/** Decodes UTF-8. Each maximal invalid subsequence becomes one U+FFFD, and a byte order mark stays. */
 export function decodeUtf8(bytes: Uint8Array): string {
-  let text = '';
-  let i = 0;
-  while (i < bytes.length) {
-    const first = bytes[i]!;
-    if (first < 0x80) {
-      let end = i + 1;
-      const most = Math.min(bytes.length, i + RUN_MAX);
-      while (end < most && bytes[end]! < 0x80) end++;
-      text += String.fromCharCode.apply(null, bytes.subarray(i, end) as unknown as number[]);
-      i = end;
-      continue;
-    }
-    const length = sequenceLength(first);
-    let code = length === 2 ? first & 0x1f : length === 3 ? first & 0x0f : first & 0x07;
-    let used = 1;
-    while (used < length && i + used < bytes.length) {
-      const b = bytes[i + used]!;
-      const low = used === 1 && first === 0xe0 ? 0xa0 : used === 1 && first === 0xf0 ? 0x90 : 0x80;
-      const high = used === 1 && first === 0xed ? 0x9f : used === 1 && first === 0xf4 ? 0x8f : 0xbf;
-      if (b < low || b > high) break;
-      code = (code << 6) | (b & 63);
-      used++;
-    }
-    text += length > 0 && used === length ? String.fromCodePoint(code) : '\ufffd';
-    i += used;
-  }
-  return text;
+  if (bytes.length > SHORT) return decoder.decode(bytes);
+  for (let i = 0; i < bytes.length; i++) if (bytes[i]! >= 0x80) return decoder.decode(bytes);
+  return String.fromCharCode.apply(null, bytes as unknown as number[]);
 }
 
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
