@@ -2,6 +2,7 @@
  * gosu and su-exec, with which the entry scripts of official images give up root: `gosu USER[:GROUP]
  * COMMAND`. The command takes the process's place, so signals reach it.
  */
+import { memoized } from '../../lib/base';
 import { SysError, sys, type Identity, type ProcessStart, type Sys } from '../../linux/kernel';
 import { which } from './which';
 
@@ -56,7 +57,10 @@ export function* findUser(spec: string): Sys<User | string> {
   };
 }
 
-function* rowsOf(path: string): Sys<string[][]> {
+/** Cached, because all replicas of a service read the same files. */
+const rowsIn = memoized(8, (text: string) => text.split('\n').map((line) => line.split(':')));
+
+function* rowsOf(path: string): Sys<readonly (readonly string[])[]> {
   const text = yield* sys.attempt(sys.readText(path));
-  return text instanceof SysError ? [] : text.split('\n').map((line) => line.split(':'));
+  return text instanceof SysError ? [] : rowsIn(text);
 }

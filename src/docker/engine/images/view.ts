@@ -1,5 +1,5 @@
 /** Response bodies for `GET /images/json`, `/images/NAME/json` and `/images/NAME/history`. */
-import { LinearRegExp } from '../../../lib/base';
+import { LinearRegExp, memoized } from '../../../lib/base';
 import {
   familiarName,
   familiarString,
@@ -180,9 +180,10 @@ export function matchesPattern(pattern: string, text: string): boolean {
 }
 
 /** A layer's directory name in overlay2. Random in real Docker; here it is derived from the chain ID. */
-export function layerFolder(chain: string): string {
-  return `/var/lib/docker/overlay2/${sha256Hex(`overlay2 ${chain}`)}`;
-}
+export const layerFolder = memoized(
+  1024,
+  (chain: string) => `/var/lib/docker/overlay2/${sha256Hex(`overlay2 ${chain}`)}`,
+);
 
 /** The `GraphDriver` field with the containerd image store, which doesn't report the layers' paths. */
 export const SNAPSHOT_DRIVER = Object.freeze({ Data: null, Name: 'overlayfs' });

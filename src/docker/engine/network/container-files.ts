@@ -1,5 +1,6 @@
 /** Containers' /etc/hosts and /etc/resolv.conf (libnetwork `etchosts`, `resolvconf`). */
 import { IPV6_HOSTS, RESOLV_CONF_NOTES, valueIn, type Release } from '../../../api/versions';
+import { memoized } from '../../../lib/base';
 import type { ContainerDirectory } from './contract';
 import type { ContainerState } from './records';
 import type { DaemonSettings } from '../settings';
@@ -67,10 +68,10 @@ export function resolvConf(
 }
 
 /** The host's DNS servers that a container can reach, or Google's if there are none. */
-export function hostServers(hostResolvConf: string): string[] {
+export const hostServers = memoized(16, (hostResolvConf: string): readonly string[] => {
   const servers = [...hostResolvConf.matchAll(/^nameserver\s+(?!127\.|::1\b)(\S+)/gm)];
   return servers.length > 0 ? servers.map(([, server]) => server!) : ['8.8.8.8', '8.8.4.4'];
-}
+});
 
 /** Hosts entries for `--link` on the default network: the other container's address, alias, ID and name. */
 export function linkLines(

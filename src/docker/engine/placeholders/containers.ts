@@ -13,7 +13,7 @@ import {
   type PlaceholderFault,
   type ReplacedApp,
 } from '../../../api';
-import { NO_BYTES, decodeUtf8, english } from '../../../lib/base';
+import { NO_BYTES, decodeUtf8, english, oncePer } from '../../../lib/base';
 import { offerPlaceholder, type Process } from '../../../linux/kernel';
 import { environmentOf } from '../containers/command';
 import type { Container } from '../containers/container';
@@ -192,8 +192,8 @@ const tcpPorts = (ports: object | null | undefined) =>
 const LOCAL_ADDRESS =
   /(?:(\w+):\/\/(?:[^\s/@]*@)?)?(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\])(?![\w.-])(?:(?::|(?<!\/\S*) |(?<=\/dev\/tcp\/\S+)\/)(\d+)(?![\d>])|(?!:))/g;
 
-/** The local ports that the container's health check connects to. */
-function probedPorts({ healthCheck, config }: Container): string[] {
+/** The local ports that the container's health check connects to. A placeholder asks with every request. */
+const probedPorts = oncePer(({ healthCheck, config }: Container): readonly string[] => {
   const env = environmentOf(config.Env ?? []);
   const command = (healthCheck?.Test ?? [])
     .join(' ')
@@ -207,7 +207,7 @@ function probedPorts({ healthCheck, config }: Container): string[] {
     ([, scheme = assumed, port]) =>
       port ?? (scheme === 'http' ? '80' : scheme === 'https' ? '443' : []),
   );
-}
+});
 
 /**
  * Describes a placeholder's container. Refuses to start a placeholder in a build step, or as a command next to a

@@ -1,10 +1,25 @@
 /** A read-only view of a manager's Raft state for the page. */
 import type { RaftLogEntry, RaftScreen } from '../../../api';
-import type { RaftNode } from '../../../cluster/raft';
+import type { Entry, RaftNode } from '../../../cluster/raft';
 import type { ConsensusMemberState } from '../../../cluster/swarm';
 import { describeEntry } from './entries';
 
 const LOG_LINES = 50;
+
+/** Each entry's line, and the node names in it. An unchanged line keeps its identity, so comparisons skip it. */
+const described = new WeakMap<Entry, { line: RaftLogEntry; names: [id: string, name: string][] }>();
+
+function lineOf(entry: Entry, nameOf: (nodeId: string) => string): RaftLogEntry {
+  const known = described.get(entry);
+  if (known?.names.every(([id, name]) => nameOf(id) === name)) return known.line;
+  const names: [string, string][] = [];
+  const line = describeEntry(entry, (id) => {
+    names.push([id, nameOf(id)]);
+    return nameOf(id);
+  });
+  described.set(entry, { line, names });
+  return line;
+}
 
 export function raftScreen(
   node: RaftNode,
@@ -19,7 +34,7 @@ export function raftScreen(
   const from = Math.max(log.firstIndex, log.lastIndex - LOG_LINES + 1);
   for (let index = from; index <= log.lastIndex; index++) {
     const entry = log.at(index);
-    if (entry) lines.push(describeEntry(entry, nameOf));
+    if (entry) lines.push(lineOf(entry, nameOf));
   }
   return {
     raftId,
