@@ -7,7 +7,7 @@ import { MAX_NODES, type ApiRequest, type LookAnswer, type Protocol } from '../a
 import { NO_BYTES, english } from '../lib/base';
 import { attempt } from './attempt';
 import { BackgroundCopies } from './background';
-import type { ClockState, RunPart, Speed, Topic } from './cluster-host';
+import type { ClockState, ClusterReport, RunPart, Speed, Topic } from './cluster-host';
 import type { Original } from './copy';
 import { ExecRecord } from './execs';
 import { needsOneThread, type Eventually, type Fleet } from './fleet';
@@ -23,6 +23,7 @@ import type {
   FromCluster,
   ToCluster,
 } from './messages';
+import { diff } from './patch';
 import { Questions, type Ask } from './questions';
 import { Runner } from './runner';
 import { FleetSandbox } from './sandbox';
@@ -30,8 +31,8 @@ import type {
   BackgroundResult,
   BackgroundStep,
   Sandbox,
-  SandboxState,
   SandboxStep,
+  SentSandboxState,
 } from './sandbox-data';
 import { Seeker } from './seeker';
 import { checkWritten } from './written-file';
@@ -41,6 +42,13 @@ const DEFAULT_EXEC_US = 120_000_000;
 const [MESSAGE_US, APPEND_US] = [30_000_000, 200_000];
 
 type TerminalOpening = Omit<Extract<ToCluster, { kind: 'terminal-open' }>, 'node'>;
+
+interface OpenSandbox {
+  readonly copy: Sandbox;
+  readonly release: () => void;
+  /** The report that the caller has. */
+  report?: ClusterReport;
+}
 
 class Canceled extends Error {}
 
@@ -56,7 +64,7 @@ export class ClusterDriver implements ClusterControl {
   private received = 0;
   private outdated = 0;
   private cancellations = 0;
-  private sandbox: { readonly copy: Sandbox; readonly release: () => void } | undefined;
+  private sandbox: OpenSandbox | undefined;
   private readonly questions = new Questions((fetch, job) =>
     this.send([{ kind: 'fetch', fetch, job }]),
   );
@@ -237,9 +245,13 @@ export class ClusterDriver implements ClusterControl {
     });
   }
 
-  stepSandbox(step: SandboxStep): Promise<SandboxState> {
+  async stepSandbox(step: SandboxStep): Promise<SentSandboxState> {
     this.send([{ kind: 'copy-progress', elapsedUs: 0 }]);
-    return this.sandbox!.copy.step(step);
+    const sandbox = this.sandbox!;
+    const { report, ...state } = await sandbox.copy.step(step);
+    const change = diff(sandbox.report, report);
+    sandbox.report = report;
+    return { ...state, change };
   }
 
   async closeSandbox(): Promise<void> {

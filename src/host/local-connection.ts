@@ -11,7 +11,7 @@ import { asking } from './questions';
 export function connectLocal(makeMachine: MachineFactory, compute?: AsyncComputer): Connect {
   return (receive) => {
     const driver = new ClusterDriver(
-      (_plan, ask) => new LocalFleet(makeMachine, asking(ask, compute), true),
+      (plan, ask) => new LocalFleet(makeMachine, asking(ask, compute), true, plan.skipsTraceHash),
       (batch) => queueMicrotask(() => receive(batch)),
     );
     return Promise.resolve({

@@ -10,6 +10,7 @@ import type {
   ApiHandlers,
   ApiResponse,
   Capabilities,
+  ClusterReport,
   ClusterUpdate,
   HostTerminal,
   RunPart,
@@ -30,6 +31,7 @@ import {
 import { FIRST, NoMachines, TODAYS, machinesOf } from './machines';
 import { missingPackIn, type MissingPack } from './missing-pack';
 import { printedPack } from './older/printed-pack';
+import { applyPatch } from './patch';
 import { parseRun } from '../sim/loop/saved-run';
 import type { Ask } from './questions';
 import type { BackgroundCopy, Sandbox } from './sandbox-data';
@@ -311,7 +313,15 @@ export class MessageHost implements SimulatedHost {
   async sandbox(): Promise<Sandbox> {
     const { control } = this;
     await control.openSandbox();
-    return { step: (step) => control.stepSandbox(step), close: () => control.closeSandbox() };
+    let report: ClusterReport;
+    return {
+      async step(step) {
+        const { change, ...state } = await control.stepSandbox(step);
+        report = state.report ?? (change ? (applyPatch(report, change) as ClusterReport) : report);
+        return { ...state, report };
+      },
+      close: () => control.closeSandbox(),
+    };
   }
 
   async background(signal?: AbortSignal): Promise<BackgroundCopy> {

@@ -17,7 +17,12 @@ import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed, Topic } from 
 import type { ForkRecording, ForkRequest } from './fork-data';
 import type { Patch } from './patch';
 import type { Question, Reply } from './questions';
-import type { BackgroundResult, BackgroundStep, SandboxState, SandboxStep } from './sandbox-data';
+import type {
+  BackgroundResult,
+  BackgroundStep,
+  SandboxStep,
+  SentSandboxState,
+} from './sandbox-data';
 import type { Observation, ScreenPatch } from './screens';
 import type { TerminalText } from './terminal-log';
 
@@ -246,7 +251,7 @@ export interface ClusterControl {
   cancelForks(): Promise<void>;
   /** Other calls wait while a sandbox is open. Builds up to 7d17cb3f have no sandboxes. */
   openSandbox(): Promise<void>;
-  stepSandbox(step: SandboxStep): Promise<SandboxState>;
+  stepSandbox(step: SandboxStep): Promise<SentSandboxState>;
   closeSandbox(): Promise<void>;
   /** Returns the number of a new background copy. Older simulator builds have none. */
   openBackground(): Promise<number>;

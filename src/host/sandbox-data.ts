@@ -1,6 +1,7 @@
 /** Types for a sandbox: a copy of the cluster that its caller advances step by step, and can reset to snapshots. */
 import type { LookAnswer, TargetReport } from '../api';
 import type { ClusterReport, XrayEvent } from './cluster-host';
+import type { Patch } from './patch';
 
 /** The parts of a step take effect in this order. */
 export interface SandboxStep {
@@ -15,6 +16,8 @@ export interface SandboxStep {
   /** How far back the reported traffic goes. */
   readonly trafficUs?: number;
   readonly saves?: boolean;
+  /** If set, the report can miss an engine's changes that emit no Docker event, such as a container's uptime. */
+  readonly isQuick?: boolean;
   /** Reads without side effects, as `ClusterHost.look` makes them. */
   readonly looks?: readonly { node: string; path: string }[];
 }
@@ -34,6 +37,12 @@ export interface SandboxState {
   readonly run: string | undefined;
   /** The answers to the step's `looks`. Older simulator builds give none. */
   readonly answers?: readonly LookAnswer[];
+}
+
+/** A state on its way to the caller. Older simulator builds send the whole report instead of its `change`. */
+export interface SentSandboxState extends Omit<SandboxState, 'report'> {
+  readonly report?: ClusterReport;
+  readonly change?: Patch | undefined;
 }
 
 export interface Sandbox {

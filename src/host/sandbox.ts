@@ -7,8 +7,10 @@ import { TODAYS } from './machines';
 import { missingPackIn } from './missing-pack';
 import { reportOf } from './node-states';
 import type { Sandbox, SandboxState, SandboxStep } from './sandbox-data';
+import { ScreenStore } from './screens';
 
 const COMMAND_US = 120 * SECOND_US;
+const PARTS = ['engine', 'swarm', 'raft'] as const;
 
 /** The fleet's number for a snapshot. Rewinding uses positive numbers, and `withCopy` uses -1. */
 const markOf = (snapshot: number) => -2 - snapshot;
@@ -16,6 +18,7 @@ const markOf = (snapshot: number) => -2 - snapshot;
 export class FleetSandbox implements Sandbox {
   private loop: SimulationLoop;
   private stdout = '';
+  private screens: ScreenStore | undefined;
   private readonly kept = new Map<number, SimulationLoop>();
 
   constructor(
@@ -39,9 +42,7 @@ export class FleetSandbox implements Sandbox {
     const error = await this.apply(step);
     await this.runTo(loop.edge() + (step.forUs ?? 0));
     if (step.keep !== undefined) this.keep(step.keep);
-    const results = await this.fleet.run(loop.observation());
-    const screens = Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
-    const { requests, ...report } = reportOf(loop, screens);
+    const { requests, ...report } = reportOf(loop, await this.read(step));
     const first = (loop.now - (step.trafficUs ?? 0)) / SECOND_US;
     const traffic = (requests?.targets ?? []).map(
       ({ target, seconds }) =>
@@ -68,6 +69,16 @@ export class FleetSandbox implements Sandbox {
     this.fleet.restore(markOf(0));
     for (const snapshot of this.kept.keys()) this.fleet.forget(markOf(snapshot));
     return Promise.resolve();
+  }
+
+  private async read({ isQuick, restore }: SandboxStep) {
+    const { nodes } = this.loop;
+    if (restore !== undefined) this.screens = undefined;
+    const depth = !this.screens ? 'whole' : isQuick ? 'quick' : 'exact';
+    const indices = nodes.map(({ index }) => index);
+    this.screens ??= new ScreenStore();
+    this.screens.apply(await this.fleet.observe(indices, { parts: PARTS, depth }));
+    return this.screens.screens(nodes.map(({ config }) => config.name));
   }
 
   private keep(snapshot: number): void {

@@ -56,14 +56,15 @@ export function deepClone<T>(root: T): T {
     // oxlint-disable-next-line no-restricted-globals -- only to refuse one
     assert(!(value instanceof Promise), 'a machine holds no promises');
     assert(!('next' in value && 'throw' in value), 'a generator needs a class with [CLONE]');
-    const copy = Object.create(Object.getPrototypeOf(value) as object | null) as Record<
-      string,
-      unknown
-    >;
+    const blank = Object.create(Object.getPrototypeOf(value) as object | null) as object;
+    // V8 turns an object into a slow hash table if a loop adds more than a dozen fields. `assign` doesn't.
+    const copy = Object.assign(blank, value) as Record<string, unknown>;
     seen.set(value, copy);
     pending.push(() => {
-      for (const key of Object.keys(value))
-        copy[key] = copyValue((value as Record<string, unknown>)[key]);
+      for (const key of Object.keys(copy)) {
+        const field = copy[key];
+        if (typeof field === 'object') copy[key] = copyValue(field);
+      }
     });
     return copy;
   }

@@ -24,7 +24,7 @@ export function workersFor(
 export const workerPool = (size: number, kind: 'pool' | 'inline' = 'pool'): Pool => ({
   size,
   async open(scenario) {
-    const options = { paused: true, workers: 1, skipsSnapshots: true };
+    const options = { paused: true, workers: 1, skipsSnapshots: true, skipsTraceHash: true };
     const host = createHost(kind, { ...scenarioWith(scenario), ...options });
     // A worker that has ended never answers the step in progress.
     let interrupt: ((error: Error) => void) | undefined;

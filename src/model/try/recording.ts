@@ -100,7 +100,7 @@ export class Recording {
   /** Returns false if the time ran out. */
   async until(isDone: () => boolean, limitUs: number): Promise<boolean> {
     const end = this.now + limitUs;
-    while (!isDone() && this.now < end) await this.step({ forUs: POLL_US });
+    while (!isDone() && this.now < end) await this.step({ forUs: POLL_US, isQuick: true });
     return isDone();
   }
 
