@@ -5,12 +5,14 @@ import { createHost } from '../../host/create';
 import { onTodaysMachines } from '../../host/machines';
 import { installWorkers } from '../../host/node/worker-threads';
 import { fetchWhere } from '../../host/outside';
-import { raiseHeapLimit } from './memory';
+import { tuneCompiler } from '../v8-tuning';
+import { prepareHeap } from './memory';
 import type { ServeOptions } from './options';
 
 /** Starts the cluster. Until its initial state has settled, it runs without waiting for the wall clock. */
 export async function startCluster(options: ServeOptions): Promise<SimulatedHost> {
   installWorkers();
+  tuneCompiler();
   const { kind, seed, nodes, hub, speed, engineVersion, managers, run, registries } = options;
   const startedUs = Date.now() * 1000;
   const { epochUs = startedUs, containerStartUs } = options;
@@ -19,13 +21,14 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
   const isLarge = managers > 0 && nodes > RACK_SIZE;
   const scenario = { seed, nodes, hub, epochUs, ...version, ...(isLarge && { managers }) };
   const awaitsRun = run !== undefined;
-  const host = createHost(raiseHeapLimit(nodes) ? 'worker' : kind, {
+  const host = createHost(prepareHeap(nodes) ? 'worker' : kind, {
     ...scenario,
     ...(containerStartUs && { containerStartUs }),
     speed,
     paused: true,
     awaitsRun,
     skipsSnapshots: true,
+    skipsTraceHash: true,
   });
   host.onFailure((message) => {
     console.error(message);

@@ -9,6 +9,7 @@ import type { Advice, Finding, Pool, Report } from '../../model/try';
 import { groupsOf, worstByService } from '../../model/try/groups';
 import { reportHtml } from '../../model/try/html';
 import { print, printError, visible } from '../labs/print';
+import { tuneCompiler } from '../v8-tuning';
 import { NoReport, planOf, refusal } from './input';
 import { parseOptions, USAGE, type Options } from './options';
 import { reportJson, reportText } from './output';
@@ -32,6 +33,7 @@ export async function runTry(args: readonly string[], pool?: Pool): Promise<void
 /** Uses up to half of the computer's memory, or of its container's. */
 function threadPool(plan: StackPlan): Pool {
   installWorkers();
+  tuneCompiler();
   const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   return workerPool(workersFor(plan, Math.min(MAX_WORKERS, availableParallelism()), memory / 2));
 }

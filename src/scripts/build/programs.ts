@@ -36,7 +36,12 @@ export default defineConfig({
     rolldownOptions: {
       checks: { pluginTimings: false },
       input: Object.fromEntries(STARTED.map((file) => [nameOf(file), join(ROOT, file)])),
-      output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
+      output: {
+        entryFileNames: '[name].js',
+        chunkFileNames: '[name]-[hash].js',
+        // V8 keeps a script's source in memory, and one character beyond Latin-1 doubles its size.
+        minify: { codegen: { asciiOnly: true } },
+      },
     },
   },
 });
