@@ -14,11 +14,16 @@ export const FIGURES = {
     what: 'Time to the first prompt on a first visit, from a local server',
   },
   'first-prompt-warm': { benchmark: 'page', what: 'Time to the first prompt on a repeat visit' },
+  'first-lab': {
+    benchmark: 'page',
+    what: "Time until the first lab's first command responds, on a repeat visit with the CPU slowed four times",
+  },
   'frame-rate': {
     benchmark: 'page',
     what: 'Frame rate with 7 nodes, 30 tasks and 50 requests per second',
   },
   'key-echo': { benchmark: 'page', what: 'Time until a typed key appears, under that load' },
+  practice: { benchmark: 'practice', what: 'Time to open a practice task' },
   speed: {
     benchmark: 'cluster',
     what: 'Virtual seconds simulated per real second, with 7 nodes and 50 tasks',
@@ -29,6 +34,11 @@ export const FIGURES = {
   },
   rewind: { benchmark: 'scale:rewind', what: 'Time to rewind in a one-hour run of 7 nodes' },
   'what-if': { benchmark: 'fork', what: 'Time to simulate one minute of a what-if with 5 nodes' },
+  'first-verdict': {
+    benchmark: 'try',
+    what: 'Time to the first verdict on a stack of five services',
+  },
+  'all-verdicts': { benchmark: 'try', what: 'Time to all verdicts on that stack' },
   'thousand-deploy': {
     benchmark: 'scale:thousand',
     what: 'CPU time to form a swarm of 1,000 nodes and start 3,000 tasks',
@@ -37,9 +47,13 @@ export const FIGURES = {
     benchmark: 'scale:thousand',
     what: 'Speed of that swarm when idle, relative to real time',
   },
+  'thousand-heal': {
+    benchmark: 'scale:thousand',
+    what: 'CPU time for that swarm to heal after losing 100 nodes',
+  },
   'thousand-memory': {
     benchmark: 'scale:thousand',
-    what: 'Peak memory of that swarm, without failures',
+    what: 'Peak memory of that swarm, including the healing',
   },
   grading: {
     benchmark: 'class:grading',

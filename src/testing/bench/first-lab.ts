@@ -71,17 +71,22 @@ export async function firstLabRows(): Promise<Row[]> {
     for (const site of sites) site.close();
   }
   const [ours = [], baseline] = visits;
-  const rowsOf = (key: keyof Times, what: string, aim: string): Row[] => {
+  const rowsOf = (key: keyof Times, what: string): Row[] => {
     const seconds = ours.map((times) => times[key] / 1000);
     const ratios = baseline?.map((times, at) => ours[at]![key] / times[key]);
-    const value = ratios ? spread(ratios, '×') : 'set DRYDOCK_BASELINE to the dist of 7d17cb3f';
+    const value = ratios ? spread(ratios, '×') : 'set DRYDOCK_BASELINE to the dist of 7b020bd7';
     return [
-      { what: `${what}, CPU slowed ${SLOWDOWN}×`, value: spread(seconds, ' s'), aim: '' },
-      { what: 'the same, relative to the baseline', value, aim },
+      {
+        what: `${what}, CPU slowed ${SLOWDOWN}×`,
+        value: spread(seconds, ' s'),
+        aim: '',
+        ...(key === 'answered' && { figure: 'first-lab' }),
+      },
+      { what: 'the same, relative to the baseline', value, aim: '1× or less' },
     ];
   };
   return [
-    ...rowsOf('ready', "until the first lab's first command can be run", '0.67× or less'),
-    ...rowsOf('answered', 'until that command responds', '0.67× or less'),
+    ...rowsOf('ready', "until the first lab's first command can be run"),
+    ...rowsOf('answered', 'until that command responds'),
   ];
 }

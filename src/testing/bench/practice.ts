@@ -49,7 +49,12 @@ export const measurePractice: Measurement = async () => {
     const slowest = Math.max(...seconds);
     const aim = 'under 2 s';
     return [
-      { what: `opening each of ${ids.length} practice tasks`, value: spread(seconds, ' s'), aim },
+      {
+        what: `opening each of ${ids.length} practice tasks`,
+        value: spread(seconds, ' s'),
+        aim,
+        figure: 'practice',
+      },
       {
         what: `the slowest, ${ids[seconds.indexOf(slowest)]}`,
         value: `${slowest.toFixed(2)} s`,

@@ -1,6 +1,7 @@
 /** Benchmark of `drydock try`: five services on three nodes, with two workers. */
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
+import { tuneCompiler } from '../../bin/v8-tuning';
 import { installWorkers } from '../../host/node/worker-threads';
 import { StackTrial, workerPool } from '../../model/try';
 import { exampleStack, inlinePool, planOf } from '../stack-trials';
@@ -17,6 +18,7 @@ async function builtPool() {
     build: { outDir: fileURLToPath(folder) },
   });
   installWorkers(folder);
+  tuneCompiler();
   return workerPool(2);
 }
 
@@ -49,8 +51,14 @@ export const measureTry: Measurement = async () => {
       aim,
     });
     return [
-      row("a stack's first finding", times.slice(0, 1), 'under 10 s'),
-      row(`all ${report.total} verdicts`, times.slice(-1), 'under 120 s'),
+      {
+        ...row("a stack's first finding", times.slice(0, 1), 'under 10 s'),
+        figure: 'first-verdict',
+      },
+      {
+        ...row(`all ${report.total} verdicts`, times.slice(-1), 'under 120 s'),
+        figure: 'all-verdicts',
+      },
       row('their CPU time, on all threads', [(user + system) / 1e6], ''),
       row('advice for a finding', fixes, 'under 20 s'),
       row('the same, with all its side effects', wholes, 'under 20 s'),

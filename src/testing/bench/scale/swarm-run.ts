@@ -18,14 +18,9 @@ let bundled: Promise<string> | undefined;
 
 /**
  * Forms a swarm, deploys three tasks per node, idles for a minute, sends requests and loses a tenth of the
- * nodes. A short run ends after the idle minute.
+ * nodes.
  */
-export function runSwarm(nodes: number): Promise<SwarmRun>;
-export function runSwarm(
-  nodes: number,
-  length: 'short',
-): Promise<Omit<SwarmRun, 'requests' | 'heal'>>;
-export async function runSwarm(nodes: number, length?: 'short'): Promise<Partial<SwarmRun>> {
+export async function runSwarm(nodes: number): Promise<SwarmRun> {
   const flags = `--nodes ${nodes} --managers 3 --port 0 --speed 0 --date 2026-01-15`.split(' ');
   const server = fork(await (bundled ??= bundle('server')), flags, {
     execArgv: [],
@@ -56,7 +51,6 @@ export async function runSwarm(nodes: number, length?: 'short'): Promise<Partial
     await end('deploy');
     await post(port, 'wait', { seconds: 60 });
     await end('idle');
-    if (length === 'short') return run;
     await exec(
       port,
       `for i in $(seq ${REQUESTS}); do curl -fsS -o /dev/null 127.0.0.1 || exit; done`,
@@ -67,7 +61,7 @@ export async function runSwarm(nodes: number, length?: 'short'): Promise<Partial
     await post(port, 'wait', { seconds: 40 });
     await converged();
     await end('heal');
-    return run;
+    return run as SwarmRun;
   } finally {
     server.kill('SIGKILL');
   }

@@ -61,9 +61,9 @@ export const measureGrowth: Measurement = async () => {
   ];
 };
 
-/** One run of 1,000 nodes, without the slow phases of `measureGrowth`. */
+/** One run of 1,000 nodes. */
 export const measureThousand: Measurement = async () => {
-  const { form, deploy, idle } = await runSwarm(effort(1000, 4), 'short');
+  const [{ form, deploy, idle, heal }] = (await runsOf(1000, 1)) as [SwarmRun];
   return [
     {
       what: '1,000 nodes: CPU time to form and deploy',
@@ -78,9 +78,15 @@ export const measureThousand: Measurement = async () => {
       figure: 'thousand-speed',
     },
     {
-      what: '1,000 nodes: peak memory until the end of that minute',
-      value: `${(idle.megabytes / 1000).toFixed(1)} GB`,
-      aim: 'under 2 GB',
+      what: '1,000 nodes: CPU time to heal after losing a tenth',
+      value: `${heal.cpu.toFixed(0)} s`,
+      aim: '',
+      figure: 'thousand-heal',
+    },
+    {
+      what: '1,000 nodes: peak memory',
+      value: `${(heal.megabytes / 1000).toFixed(1)} GB`,
+      aim: '1.2 GB or less',
       figure: 'thousand-memory',
     },
   ];
