@@ -1,5 +1,5 @@
 /** A puzzle's moves and their results in words. */
-import { form, plural, t } from '../../i18n';
+import { form, inContext, plural, t } from '../../i18n';
 import { word, type Wording } from '../../lib/base';
 import type {
   Debrief,
@@ -32,7 +32,11 @@ const MOVES: Wording<Move, MoveWords> = {
     t`Have ${node} send heartbeats.`,
     t`${node} sends heartbeats.`,
   ],
-  restart: ({ node }) => [t`Restart`, t`Restart ${node}.`, t`${node} restarts as a follower.`],
+  restart: ({ node }) => [
+    t`Restart`,
+    inContext('instruction')`Restart ${node}.`,
+    t`${node} restarts as a follower.`,
+  ],
   crash: ({ node }) => [t`Crash`, t`Crash ${node}.`, t`${node} crashes.`],
   wait: () => [t`Wait 0.5 s`, t`Wait half a second.`, t`Half a second passes.`],
   deliver({ message }) {
