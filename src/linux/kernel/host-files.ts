@@ -1,4 +1,5 @@
 /** Filesystems a node mounts at boot (/proc, /sys, /dev), and helpers to create directories as root. */
+import { memoized } from '../../lib/base';
 import type { Cgroup } from './cgroup';
 import { DEVICE_LINKS, DEVICE_NODES, MACHINE_DEVICES } from './files/devices';
 import { DevPts } from './files/devpts';
@@ -76,6 +77,12 @@ function cgroupDirectory({ cgroupFs }: Kernel, path: string): Inode {
   return names.reduce<Inode>((dir, name) => cgroupFs.lookup(dir, name) ?? dir, cgroupFs.root);
 }
 
+/** A controller's mount in cgroup v1. Every container has them all, so they share the strings. */
+const hierarchyOf = memoized(CONTROLLERS.length, (name: string) => ({
+  path: `/sys/fs/cgroup/${name}`,
+  options: `nosuid,nodev,noexec,relatime,${name === 'systemd' ? 'xattr,name=systemd' : name}`,
+}));
+
 /** Mounts /sys/fs/cgroup with `group` as its root. cgroup v1 has one hierarchy per controller. */
 export function mountCgroups(
   kernel: Kernel,
@@ -97,14 +104,14 @@ export function mountCgroups(
   const tmpfs = kernel.newTmpfs(0o755);
   for (const name of CONTROLLERS)
     tmpfs.create(tmpfs.root, name, { type: 'dir', mode: 0o555, ...ROOT });
-  const nodev = 'nosuid,nodev,noexec';
-  kernel.mount(namespace, folder, tmpfs, { source: 'tmpfs', options: `${nodev},mode=755` });
+  kernel.mount(namespace, folder, tmpfs, {
+    source: 'tmpfs',
+    options: 'nosuid,nodev,noexec,mode=755',
+  });
   for (const name of CONTROLLERS) {
     const root = cgroupDirectory(kernel, name + group.path);
-    const shown = name === 'systemd' ? 'xattr,name=systemd' : name;
-    const options = `${nodev},relatime,${shown}`;
-    const mount = { source: 'cgroup', options, readOnly, root };
-    kernel.mount(namespace, `${folder}/${name}`, kernel.cgroupFs, mount);
+    const { path, options } = hierarchyOf(name);
+    kernel.mount(namespace, path, kernel.cgroupFs, { source: 'cgroup', options, readOnly, root });
   }
   kernel.find(folder, namespace).mount.readOnly = readOnly;
 }

@@ -336,7 +336,8 @@ export class Kernel {
     if (!place) throw new SysError('ENOENT');
     const folder = pathOf(namespace, walker.root, parent) ?? '/';
     const where = name === '' ? '/' : folder === '/' ? `/${name}` : `${folder}/${name}`;
-    return namespace.mount(place, fs, { ...options, path: where });
+    // The given path is usually the same text, in a string that all containers share.
+    return namespace.mount(place, fs, { ...options, path: where === path ? path : where });
   }
 
   /** Bind-mounts a directory or file, possibly from another namespace. `from` is its path in that namespace. */

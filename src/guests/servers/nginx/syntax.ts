@@ -111,7 +111,7 @@ function* filesOf(pattern: string): Sys<string[]> {
 const FILES_MAX = 50;
 const BLOCKS_MAX = 100;
 
-export function* readFile(file: string, from?: Place, depth = 0): Sys<Directive[]> {
+export function* readFile(file: string, from?: Place, depth = 0): Sys<readonly Directive[]> {
   const text = yield* sys.attempt(sys.readText(file));
   if (text instanceof SysError || depth > FILES_MAX) {
     const why = text instanceof SysError ? numberedError(text) : '24: Too many open files';
@@ -131,10 +131,17 @@ export const COMMAND_LINE = 'command line';
 /** Cached, because all replicas of a service read the same files. */
 const wordsIn = memoized(16, (file: string) => memoized(4, (text: string) => words(file, text)));
 
-export function* parse(file: string, text: string, depth = 0): Sys<Directive[]> {
+/** The directives of the files that include no others, such as mime.types, by their words. */
+const parsed = new WeakMap<readonly Word[], readonly Directive[]>();
+
+export function* parse(file: string, text: string, depth = 0): Sys<readonly Directive[]> {
   const list = wordsIn(file)(text);
+  const known = parsed.get(list);
+  if (known) return known;
   const parser = new Parser(list, { file, line: text.split('\n').length }, depth);
-  return yield* parser.block(false);
+  const directives = yield* parser.block(false);
+  if (list.every((word) => word.text !== 'include')) parsed.set(list, directives);
+  return directives;
 }
 
 class Parser {

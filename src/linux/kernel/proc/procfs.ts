@@ -58,7 +58,9 @@ export class ProcSource implements TreeSource<Owner> {
 
   private entryOf(dir: Node, name: string): FileType | undefined {
     if (!dir.parent && this.processNamed(name)) return 'dir';
-    return this.children(dir).find((entry) => entry.name === name)?.type;
+    // Don't list all processes to find one of the other names in /proc.
+    const entries = dir.parent ? this.children(dir) : rootFiles();
+    return entries.find((entry) => entry.name === name)?.type;
   }
 
   children(dir: Node): readonly DirEntry[] {
@@ -75,15 +77,10 @@ export class ProcSource implements TreeSource<Owner> {
     ];
   }
 
-  private machineEntries(dir: Node): DirEntry[] {
-    const list: DirEntry[] = [];
-    if (!dir.parent) {
-      const numbers = [...this.namespace.processes.keys()].sort((a, b) => a - b);
-      for (const number of numbers) list.push(entry(String(number), 'dir'));
-      for (const name of Object.keys(MACHINE_LINKS)) list.push(entry(name, 'symlink'));
-      list.push(entry('self', 'symlink'));
-    }
-    return list.concat(filesUnder(dir.parent ? `${dir.path}/` : ''));
+  private machineEntries(dir: Node): readonly DirEntry[] {
+    if (dir.parent) return filesUnder(`${dir.path}/`);
+    const numbers = [...this.namespace.processes.keys()].sort((a, b) => a - b);
+    return numbers.map((number) => entry(String(number), 'dir')).concat(rootFiles());
   }
 
   text(node: Node): string {
@@ -140,6 +137,16 @@ export class ProcSource implements TreeSource<Owner> {
     if (!(Math.abs(oomScoreAdjust) <= OOM_SCORE_MAX)) throw new SysError('EINVAL');
     process.confinement = { ...process.confinement, oomScoreAdjust };
   }
+}
+
+let rootListing: readonly DirEntry[] | undefined;
+
+/** The entries of /proc other than processes. */
+function rootFiles(): readonly DirEntry[] {
+  return (rootListing ??= [
+    ...[...Object.keys(MACHINE_LINKS), 'self'].map((name) => entry(name, 'symlink')),
+    ...filesUnder(''),
+  ]);
 }
 
 const listings = new Map<string, readonly DirEntry[]>();

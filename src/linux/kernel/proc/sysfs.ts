@@ -2,6 +2,7 @@
  * The commonly inspected parts of /sys: network interfaces (`net/core/net-sysfs.c`) and CPUs. The interfaces
  * are those of the reader's network namespace.
  */
+import { memoized } from '../../../lib/base';
 import type { Kernel } from '../kernel';
 import { SysError } from '../syscalls';
 import type { DirEntry, NetInfo } from '../syscalls';
@@ -29,6 +30,13 @@ const DIRECTORIES = [
 const CPU_FILES = ['online', 'possible', 'present'];
 const LINK_FILES = ['address', 'carrier', 'ifindex', 'iflink', 'mtu', 'operstate', 'tx_queue_len'];
 
+const directoriesIn = memoized(DIRECTORIES.length + 1, (path: string): readonly DirEntry[] => {
+  const prefix = path === '' ? '' : `${path}/`;
+  return DIRECTORIES.filter(
+    (name) => name.startsWith(prefix) && !name.slice(prefix.length).includes('/'),
+  ).map((name) => ({ name: name.slice(prefix.length), type: 'dir' }));
+});
+
 export class SysfsSource implements TreeSource<undefined> {
   readonly type = 'sysfs';
   private readonly nodes = new Map<string, Node>();
@@ -54,10 +62,7 @@ export class SysfsSource implements TreeSource<undefined> {
     if (path === 'class/net') return this.links().map(({ name }) => ({ name, type: 'dir' }));
     if (path.startsWith('class/net/')) return files(LINK_FILES);
     if (path === 'devices/system/cpu') return files(CPU_FILES);
-    const prefix = path === '' ? '' : `${path}/`;
-    return DIRECTORIES.filter(
-      (name) => name.startsWith(prefix) && !name.slice(prefix.length).includes('/'),
-    ).map((name) => ({ name: name.slice(prefix.length), type: 'dir' }));
+    return directoriesIn(path);
   }
 
   private links(): readonly Link[] {
