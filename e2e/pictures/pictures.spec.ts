@@ -97,6 +97,9 @@ test('a swarm', async ({ page }) => {
   await picture(page, 'Overview', 'swarm');
   await picture(page, 'Services');
   await page.locator('.terminal-screen').first().click();
+  // A node that missed the rumor of a join hears of it at its next push/pull.
+  await run(page, 'sleep 25');
+  await run(page, 'sleep 25');
   await run(page, 'chaos partition node1,node2 / node3,node4,node5,node6,node7; sleep 15');
   await picture(page, 'Raft');
   await picture(page, 'Gossip');
