@@ -76,6 +76,11 @@ class Replayed {
 }
 
 describe('clones', () => {
+  test('keep a key named __proto__', () => {
+    const text = '{"labels":{"a":"1","__proto__":"x"},"__proto__":{"b":2}}';
+    expect(JSON.stringify(deepClone(JSON.parse(text) as unknown))).toBe(text);
+  });
+
   test('preserve identity, prototypes and cycles, and are independent', () => {
     const runtime = new Runtime(1, 'm');
     const a = new Counter();

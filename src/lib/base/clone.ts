@@ -57,6 +57,9 @@ export function deepClone<T>(root: T): T {
     assert(!(value instanceof Promise), 'a machine holds no promises');
     assert(!('next' in value && 'throw' in value), 'a generator needs a class with [CLONE]');
     const blank = Object.create(Object.getPrototypeOf(value) as object | null) as object;
+    // `assign` would take a user's key `__proto__` for the prototype.
+    if (Object.hasOwn(value, '__proto__'))
+      Object.defineProperties(blank, Object.getOwnPropertyDescriptors(value));
     // V8 turns an object into a slow hash table if a loop adds more than a dozen fields. `assign` doesn't.
     const copy = Object.assign(blank, value) as Record<string, unknown>;
     seen.set(value, copy);
