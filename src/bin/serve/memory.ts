@@ -22,7 +22,7 @@ export function checkMemory(nodes: number, available = totalmem() / MEGABYTE): v
     );
 }
 
-/** Sizes the heap for the cluster. Returns true if it needs a new thread, because only that gets the new sizes. */
+/** Sizes the heap. Returns true if the cluster must run in a worker, because the sizes apply only to new threads. */
 export function prepareHeap(nodes: number): boolean {
   const isMany = nodes >= MANY_NODES;
   limitHeapGrowth(isMany ? GROWTH_PERCENT.many : GROWTH_PERCENT.few);

@@ -334,7 +334,7 @@ export class NodeRunner {
         this.hasLink ||= output.on;
         return;
       case 'send':
-        // Only the trace hash gains from frozen gossip, which is most of a large cluster's traffic.
+        // Gossip is most of a large cluster's traffic, and freezing it pays only if it is hashed.
         if (this.freezePayloads && !(this.skipsTraceHash && output.envelope.channel === 'gossip'))
           deepFreeze(output.envelope.payload);
         this.emit(now, output);

@@ -12,7 +12,7 @@ const PUBLIC_URL = new RegExp(`^https?://${HOST}`);
  */
 const DOWNLOAD = new RegExp(String.raw`\b(?:curl|wget) [^|;&\n]{0,200}https://${HOST}`);
 const UNREACHABLE = new RegExp(
-  String.raw`(?:resolve host(?: address)?:?|bad address|ENOTFOUND|EAI_AGAIN|getaddrinfo for|connect to|unable to access) ['‘]?(?:https?://)?${HOST}`,
+  String.raw`(?:resolve host(?: address)?:?|bad address|ENOTFOUND|EAI_AGAIN|getaddrinfo for|connect to|unable to access) ['\u2018]?(?:https?://)?${HOST}`,
 );
 
 /** The internet host that a shell command downloads from. */

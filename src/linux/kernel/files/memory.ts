@@ -228,7 +228,7 @@ export class MemoryFileSystem implements FileSystem {
     return node;
   }
 
-  /** Adds files with new names to a directory. They take no memory until the directory is first used. */
+  /** Adds files with new names to a directory. They take no memory until they are looked up or listed. */
   preinstall(dir: Inode, files: SharedFiles): void {
     const parent = this.writableDirectory(dir);
     const { entries } = parent;
