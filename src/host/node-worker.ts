@@ -3,6 +3,7 @@
  * requests, and responds to requests in order. If a node needs an asynchronous result, such as a hash, the
  * response is sent once that result has arrived and the node has finished.
  */
+import { withStack } from '../lib/base';
 import type { MachineFactory } from '../sim/loop';
 import { LocalFleet, type AsyncComputer, type Eventually, type Fleet } from './fleet';
 import type { FromNodes, ToNodes } from './messages';
@@ -31,10 +32,7 @@ export function serveNodes(
     if (given) scope.postMessage(answer, [answer.answer.body.buffer]);
     else scope.postMessage(answer);
   };
-  const fail = (error: unknown) => {
-    const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    reply({ kind: 'failure', message });
-  };
+  const fail = (error: unknown) => reply({ kind: 'failure', message: withStack(error) });
   scope.onmessage = ({ data }) => {
     if ((data as ToNodes).kind === 'fetched') {
       questions.answer(data as Extract<ToNodes, { kind: 'fetched' }>);

@@ -6,6 +6,7 @@
  * window ends. It is then stamped with the cluster's current time, logged, and processed immediately, even
  * while paused.
  */
+import { withStack } from '../lib/base';
 import { SimulationLoop, type ChaosAnswer, type Exported, type Plan } from '../sim/loop';
 import { Execs } from './execs';
 import { needsOneThread, type Eventually, type Fleet } from './fleet';
@@ -345,8 +346,7 @@ export class Runner {
   private fail(error: unknown): void {
     if (this.stopped) return;
     const { scenario, now } = this.loop;
-    const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    const message = `seed ${scenario.seed}, at ${now} us: ${why}`;
+    const message = `seed ${scenario.seed}, at ${now} us: ${withStack(error)}`;
     this.send([{ kind: 'failure', message }]);
     this.stop();
   }

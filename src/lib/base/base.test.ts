@@ -12,6 +12,7 @@ import {
   encodeUtf8,
   fromBase64,
   toBase64,
+  withStack,
   wordTable,
   type CopyValue,
   type Wakeable,
@@ -74,6 +75,13 @@ class Replayed {
     return new Replayed(copy(this.journal));
   }
 }
+
+test("an error's report has its message once, whatever the engine's stack holds", () => {
+  const error = new TypeError('no node');
+  expect(withStack(error).match(/no node/g)).toHaveLength(1);
+  error.stack = 'run@cluster.js:1:2';
+  expect(withStack(error)).toBe('TypeError: no node\nrun@cluster.js:1:2');
+});
 
 describe('clones', () => {
   test('keep a key named __proto__', () => {

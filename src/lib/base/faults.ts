@@ -49,6 +49,13 @@ function fullMessage(thrown: unknown): string {
   return thrown.cause instanceof Error ? fullMessage(thrown.cause) : thrown.message;
 }
 
+/** An error's message and stack trace, for a bug report. In Firefox and Safari, `stack` lacks the message. */
+export function withStack(thrown: unknown): string {
+  if (!(thrown instanceof Error)) return String(thrown);
+  const { name, message, stack = '' } = thrown;
+  return stack.startsWith(name) ? stack : `${name}: ${message}\n${stack}`;
+}
+
 /** Records a fault that was caught and contained. If `runtime` is undefined, the page is not notified. */
 export function noteFault(
   runtime: Runtime | undefined,
