@@ -4,24 +4,23 @@ import { defineConfig } from 'vitest/config';
 import { sourceDigest, writeStamp } from './src/backend/page-build.ts';
 import { adoptedStyles } from './src/scripts/build/adopted-styles.ts';
 import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
-import { cachedWorker } from './src/scripts/build/cached-worker.ts';
 import { catalogs } from './src/scripts/build/catalogs.ts';
 import { classicScripts } from './src/scripts/build/classic-scripts.ts';
 import { nameConstant, sourceConstants } from './src/scripts/build/constants.ts';
 import { courses } from './src/scripts/build/courses.ts';
-import { deferredImports } from './src/scripts/build/deferred-imports.ts';
 import { firstChunks } from './src/scripts/build/first-chunks.ts';
 import { keepAssets } from './src/scripts/build/keep-assets.ts';
 import { manual } from './src/scripts/build/manual.ts';
 import { notices } from './src/scripts/build/notices.ts';
 import { offlinePlan } from './src/scripts/build/offline-plan.ts';
 import { packNotices } from './src/scripts/build/pack-notices.ts';
-import { inlineFromWorker, keepExports } from './src/scripts/build/one-simulator.ts';
+import { inlineFromWorker } from './src/scripts/build/one-simulator.ts';
 import { packs } from './src/scripts/build/packs.ts';
 import { preloads } from './src/scripts/build/preloads.ts';
 import { scormPlan } from './src/scripts/build/scorm-plan.ts';
 import { siteLabs } from './src/scripts/build/site-labs.ts';
 import { untranslatedCode } from './src/scripts/build/untranslated-code.ts';
+import { workerPlugins } from './src/scripts/build/worker-plugins.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 import { v8Flags } from './src/scripts/suite/v8-flags.ts';
@@ -113,13 +112,7 @@ export default defineConfig({
   worker: {
     format: 'es',
     rolldownOptions: { checks: { pluginTimings: false }, output },
-    plugins: () => [
-      deferredImports(),
-      keepExports(),
-      cachedWorker(),
-      collectNotices(),
-      collectWorkerChunks(),
-    ],
+    plugins: () => [...workerPlugins(), collectNotices(), collectWorkerChunks()],
   },
   build: {
     target: 'es2022',

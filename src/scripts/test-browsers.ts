@@ -19,6 +19,7 @@ import { BROWSERS, launch } from '../testing/browsers/launch';
 import { observe, type Observation } from '../testing/browsers/observe';
 import type { Report } from '../testing/browsers/page';
 import { serveLink } from '../testing/browsers/site';
+import { workerPlugins } from './build/worker-plugins';
 import { makeMissingPacks } from './generate/packs';
 import { nameOfFiles } from './machines/name';
 import { readTranscript } from '../testing/type/transcript';
@@ -114,7 +115,12 @@ async function compare(names: string[], file: string | undefined, folder: string
 
   let passed = 0;
   let failed = Number(expected.hasStrayed);
-  const site = await serveLink(addressOf('', shared), machines, join(folder, 'site'));
+  const site = await serveLink(
+    addressOf('', shared),
+    machines,
+    join(folder, 'site'),
+    workerPlugins,
+  );
   for (const { name, command, profile, timeZone } of browsers) {
     const browser = launch([...command!, site.url], profile, timeZone);
     const late = { error: `no result within ${TIMEOUT_MINUTES} minutes` };

@@ -26,11 +26,13 @@ const PASS_EVENTS = `for (const [target, event] of $held.splice(0)) {
     target.dispatchEvent(event);
   }`;
 
+const isEntry = (id: string | null) => normalizePath(id ?? '').endsWith('/workers/cluster.ts');
+
 export const cachedWorker = (): Plugin => ({
   name: 'drydock-cached-worker',
   apply: 'build',
   renderChunk(code, { facadeModuleId }) {
-    if (!normalizePath(facadeModuleId ?? '').endsWith('/workers/cluster.ts')) return undefined;
+    if (!isEntry(facadeModuleId)) return undefined;
     const dynamic = code.replace(
       IMPORT,
       (_, names: string, file: string) =>
@@ -38,5 +40,12 @@ export const cachedWorker = (): Plugin => ({
     );
     if (dynamic === code) this.error("the worker's entry point has no import to rewrite");
     return { code: [HOLD_EVENTS, dynamic, PASS_EVENTS].join('\n'), map: null };
+  },
+  // Safari runs a worker's entry point again if another script imports it, which discards the worker's nodes.
+  generateBundle(_, bundle) {
+    const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+    const entry = chunks.find(({ facadeModuleId }) => isEntry(facadeModuleId));
+    const importer = entry && chunks.find(({ imports }) => imports.includes(entry.fileName));
+    if (importer) this.error(`${importer.fileName} imports the worker's entry point`);
   },
 });

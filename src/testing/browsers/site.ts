@@ -3,7 +3,7 @@ import { EventEmitter, once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { build, preview, type Plugin } from 'vite';
+import { build, preview, type Plugin, type PluginOption } from 'vite';
 import type { Report } from './page';
 
 export interface Site {
@@ -15,9 +15,14 @@ export interface Site {
 
 /**
  * Builds and serves a test site for a saved run. `link` is the run's URL fragment (`#run=...`), and
- * `machines` is the name of the current simulator build.
+ * `machines` is the name of the current simulator build. `workerPlugins` are those of the real site.
  */
-export async function serveLink(link: string, machines: string, outDir: string): Promise<Site> {
+export async function serveLink(
+  link: string,
+  machines: string,
+  outDir: string,
+  workerPlugins: () => PluginOption[],
+): Promise<Site> {
   const config = {
     root: import.meta.dirname,
     publicDir: join(import.meta.dirname, '../../../public'),
@@ -28,7 +33,7 @@ export async function serveLink(link: string, machines: string, outDir: string):
   await build({
     ...config,
     define: { DRYDOCK_MACHINES: JSON.stringify(machines) },
-    worker: { format: 'es' },
+    worker: { format: 'es', plugins: workerPlugins },
     build: { outDir, target: 'es2022' },
   });
   const target = JSON.stringify(`./${link}`);
