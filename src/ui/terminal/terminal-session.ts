@@ -270,6 +270,7 @@ export class TerminalSession {
   }
 
   resize(): void {
+    this.terminal.options.fontSize = fontSize();
     if (this.terminal.element?.isConnected && !this.isDrawingAgain) this.fit.fit();
   }
 
@@ -416,10 +417,7 @@ export function themeTerminals(theme: Theme): void {
 /** In pixels. Undefined restores the default size. */
 export function sizeTerminals(size: number | undefined): void {
   largeType = size;
-  for (const session of sessions.values()) {
-    session.terminal.options.fontSize = fontSize();
-    session.resize();
-  }
+  for (const session of sessions.values()) session.resize();
 }
 
 export function readTerminalsAloud(on: boolean): void {
