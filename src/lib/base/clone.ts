@@ -29,6 +29,15 @@ function hasOwnClone(value: object): value is Cloneable {
   return typeof (value as Partial<Cloneable>)[CLONE] === 'function';
 }
 
+function shallowCopy(value: object): Record<string, unknown> {
+  const blank = Object.create(Object.getPrototypeOf(value) as object | null) as object;
+  // `assign` would take a user's key `__proto__` for the prototype.
+  if (Object.hasOwn(value, '__proto__'))
+    Object.defineProperties(blank, Object.getOwnPropertyDescriptors(value));
+  // V8 turns an object into a slow hash table if a loop adds more than a dozen fields. `assign` doesn't.
+  return Object.assign(blank, value) as Record<string, unknown>;
+}
+
 /** Copies the object graph under `root`. The copy shares no mutable state. */
 export function deepClone<T>(root: T): T {
   const seen = new Map<object, unknown>();
@@ -56,12 +65,7 @@ export function deepClone<T>(root: T): T {
     // oxlint-disable-next-line no-restricted-globals -- only to refuse one
     assert(!(value instanceof Promise), 'a machine holds no promises');
     assert(!('next' in value && 'throw' in value), 'a generator needs a class with [CLONE]');
-    const blank = Object.create(Object.getPrototypeOf(value) as object | null) as object;
-    // `assign` would take a user's key `__proto__` for the prototype.
-    if (Object.hasOwn(value, '__proto__'))
-      Object.defineProperties(blank, Object.getOwnPropertyDescriptors(value));
-    // V8 turns an object into a slow hash table if a loop adds more than a dozen fields. `assign` doesn't.
-    const copy = Object.assign(blank, value) as Record<string, unknown>;
+    const copy = shallowCopy(value);
     seen.set(value, copy);
     pending.push(() => {
       for (const key of Object.keys(copy)) {
