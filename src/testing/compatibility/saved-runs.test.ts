@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { decodeUtf8, NO_BYTES } from '../../lib/base';
+import { decodeUtf8, NO_BYTES, SECOND_US } from '../../lib/base';
 import { createHost } from '../../host/create';
 import { installWorkers } from '../../host/node/worker-threads';
 import type { SimulatedHost } from '../../host/sim-host';
@@ -112,18 +112,16 @@ function toldBy(host: SimulatedHost): ReadonlySet<string> {
 async function open(link: string) {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true });
   onTestFinished(() => host.stop());
-  const told = toldBy(host);
   await host.start();
   expect(await host.loadRun((readRun(link) as SharedRun).run)).toBe(true);
   expect(host.isOlder).toBe(true);
-  return { host, told };
+  return host;
 }
 
 test.each(runsOf('752ef0b'))('752ef0b: %s', async (name) => {
-  const { host, told } = await open(readGolden('752ef0b', name, 'link.txt'));
+  const host = await open(readGolden('752ef0b', name, 'link.txt'));
   const { state, traceHash } = JSON.parse(readGolden('752ef0b', name, 'expected.json')) as Expected;
   expect(await host.traceHash()).toBe(traceHash);
-  expect([...told]).toEqual(expect.arrayContaining([...(EXPECTED_DETAILS[name] ?? [])]));
   const files = readdirSync(goldenPath('752ef0b', name));
   for (const file of files.filter((each) => each.endsWith('.screen')).sort())
     expect(await printedIn(host, file.split('.')[0]!), file).toBe(
@@ -131,6 +129,20 @@ test.each(runsOf('752ef0b'))('752ef0b: %s', async (name) => {
     );
   for (const [node, lists] of Object.entries(state))
     expect(await stateOf(host, node), node).toEqual(lists);
+});
+
+test.each(Object.entries(EXPECTED_DETAILS))('752ef0b: the details of %s', async (name, details) => {
+  const host = await open(readGolden('752ef0b', name, 'link.txt'));
+  const { now: end } = await host.clock();
+  await host.seek(0);
+  const told = toldBy(host);
+  // An update holds only the latest messages, so a faster replay would skip some.
+  for (let at = 0; at < end; at += SECOND_US) {
+    await host.seek(Math.min(end, at + SECOND_US));
+    await host.refresh();
+  }
+  await host.clock();
+  expect([...told]).toEqual(expect.arrayContaining([...details]));
 });
 
 /** The exports of My runs, and the runs that they show. */
@@ -146,7 +158,7 @@ for (const [release, exported] of Object.entries(EXPORTED)) {
     ...(exported ? [['browser/my-runs-export.txt', exported] as const] : []),
   ];
   test.each(links)(`${release}: %s`, async (file, name) => {
-    const { host } = await open(readGolden(release, file));
+    const host = await open(readGolden(release, file));
     const { shows, traceHash } = expectedOf(release, name);
     expect(await host.traceHash()).toBe(traceHash);
     for (const [node, lines] of Object.entries(shows)) {
