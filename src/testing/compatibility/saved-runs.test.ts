@@ -109,6 +109,22 @@ function toldBy(host: SimulatedHost): ReadonlySet<string> {
   return told;
 }
 
+/** An update holds only the latest 300 messages, so a longer step could skip some. */
+const STEP_US = 4 * SECOND_US;
+
+/** Updates follow the wall clock, so the one for the new time can arrive after the seek has returned. */
+async function seekAndHear(host: SimulatedHost, at: number): Promise<void> {
+  await host.seek(at);
+  const { now } = await host.clock();
+  let unsubscribe: (() => void) | undefined;
+  await new Promise<void>((resolve) => {
+    unsubscribe = host.subscribe(({ clock }) => {
+      if (clock.now === now) resolve();
+    });
+  });
+  unsubscribe?.();
+}
+
 async function open(link: string) {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true });
   onTestFinished(() => host.stop());
@@ -134,14 +150,9 @@ test.each(runsOf('752ef0b'))('752ef0b: %s', async (name) => {
 test.each(Object.entries(EXPECTED_DETAILS))('752ef0b: the details of %s', async (name, details) => {
   const host = await open(readGolden('752ef0b', name, 'link.txt'));
   const { now: end } = await host.clock();
-  await host.seek(0);
+  await seekAndHear(host, 0);
   const told = toldBy(host);
-  // An update holds only the latest messages, so a faster replay would skip some.
-  for (let at = 0; at < end; at += SECOND_US) {
-    await host.seek(Math.min(end, at + SECOND_US));
-    await host.refresh();
-  }
-  await host.clock();
+  for (let at = 0; at < end; at += STEP_US) await seekAndHear(host, Math.min(end, at + STEP_US));
   expect([...told]).toEqual(expect.arrayContaining([...details]));
 });
 
