@@ -140,28 +140,32 @@ test('a built-in lab without a translation says that it is in English', async ({
 });
 
 for (const kind of ['assignment', 'exam'])
-  test(`the SCORM package of an ${kind} has its built-in lab's translation`, async ({ page }) => {
-    const overlay = overlayOf(read(`${FOLDER}/es.po`));
-    const site = new Site();
-    await site.open();
-    try {
-      await page.goto(`${site.address}?teach`);
-      await page.getByLabel(`Add ${LAB.title}`).click();
-      await expect(page.getByRole('group', { name: LAB.title })).toBeVisible();
-      await page.getByLabel('Make this an exam').setChecked(kind === 'exam');
-      await button(page, 'Make the assignment').click();
-      const files = Object.entries(unzipSync(await downloaded(page, 'Download SCORM package')));
-      // The build escapes accents and backticks.
-      const [hint] = /[\w ,]{25,}/.exec(overlay(LAB.steps[0]!.hints[0]!)!)!;
-      expect(files.some(([, bytes]) => strFromU8(bytes).includes(hint))).toBe(kind !== 'exam');
-      for (const [path, bytes] of files) site.put(`course/${path}`, bytes);
-      await page.goto(`${site.address}../course/index.html?lang=es`);
-      const sco = page.frameLocator('iframe');
-      await sco.locator('.class-dialog').getByRole('textbox').fill('Ana');
-      await page.keyboard.press('Enter');
-      await sco.locator('.class-list button').click();
-      await expect(sco.locator('.guide-body h1')).toHaveText(overlay(LAB.steps[0]!.title)!);
-    } finally {
-      await site.close();
-    }
-  });
+  test(
+    `the SCORM package of an ${kind} has its built-in lab's translation`,
+    inGateIf(kind === 'assignment'),
+    async ({ page }) => {
+      const overlay = overlayOf(read(`${FOLDER}/es.po`));
+      const site = new Site();
+      await site.open();
+      try {
+        await page.goto(`${site.address}?teach`);
+        await page.getByLabel(`Add ${LAB.title}`).click();
+        await expect(page.getByRole('group', { name: LAB.title })).toBeVisible();
+        await page.getByLabel('Make this an exam').setChecked(kind === 'exam');
+        await button(page, 'Make the assignment').click();
+        const files = Object.entries(unzipSync(await downloaded(page, 'Download SCORM package')));
+        // The build escapes accents and backticks.
+        const [hint] = /[\w ,]{25,}/.exec(overlay(LAB.steps[0]!.hints[0]!)!)!;
+        expect(files.some(([, bytes]) => strFromU8(bytes).includes(hint))).toBe(kind !== 'exam');
+        for (const [path, bytes] of files) site.put(`course/${path}`, bytes);
+        await page.goto(`${site.address}../course/index.html?lang=es`);
+        const sco = page.frameLocator('iframe');
+        await sco.locator('.class-dialog').getByRole('textbox').fill('Ana');
+        await page.keyboard.press('Enter');
+        await sco.locator('.class-list button').click();
+        await expect(sco.locator('.guide-body h1')).toHaveText(overlay(LAB.steps[0]!.title)!);
+      } finally {
+        await site.close();
+      }
+    },
+  );
