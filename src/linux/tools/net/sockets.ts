@@ -109,7 +109,7 @@ function* runSs(tool: Context): Sys<number> {
   if (filter && !port)
     yield* sys.notice(
       'ss',
-      english`Filters other than \`sport = :PORT\` and \`dport = :PORT\` are ignored.`,
+      english`Filters other than "sport = :PORT" and "dport = :PORT" are ignored.`,
     );
   for (const s of chosen(info.sockets, options)) {
     if (port && (side === 's' ? s.local : s.peer)?.port !== Number(port)) continue;

@@ -145,7 +145,7 @@ function* runTcpdump(tool: Context): Sys<number> {
   const style = { names, isQuiet: flags.has('q'), isVxlan: flags.has('T') };
   yield* sys.notice(
     'tcpdump',
-    english`Captures show connection attempts and their answers, pings and gossip. They leave out data, ARP, DNS, image pulls and the details of \`-v\`.`,
+    english`Captures show connection attempts and their answers, pings and gossip. They leave out data, ARP, DNS, image pulls and the details of -v.`,
   );
   const link = isAny ? 'LINUX_SLL2 (Linux cooked v2)' : 'EN10MB (Ethernet)';
   const length = Number(values.get('s')) || 262_144;
