@@ -175,32 +175,36 @@ for (const isExam of [false, true])
     },
   );
 
-test('a lab has a puzzle between two commands, also on the stage', async ({ page, baseURL }) => {
-  await page.route(
-    (url) => url.pathname === '/votes.md',
-    (route) => route.fulfill({ path: 'e2e/golden/samples/puzzle-lab.md' }),
-  );
-  await openPage(page, `/?lab=${baseURL}/votes.md&nodes=1`);
-  await run(page, 'docker version');
-  await button(page, 'Next step').click();
-  await expect(page.locator('.puzzle .prose')).toHaveText('Think of a tie.');
-  await win(page, VOTE.name);
-  await expect(page.locator('.puzzle .prose')).toContainText('Any two majorities overlap.');
-  await button(page, 'Replay').click();
-  await button(page, 'Next').click();
-  await run(page, 'docker swarm init');
-  await expect(page.locator('.xterm-rows')).toContainText('docker swarm join');
-  await button(page, 'Back').click();
-  await expect(movesOn(page)).toHaveCount(4);
-  await page.reload();
-  await expect(movesOn(page)).toHaveCount(4);
-  await chooseFromMenu(page, 'Present on the stage');
-  await page.locator('.stage-lab').click();
-  await page.keyboard.press('PageDown');
-  await button(page, 'Undo').click();
-  await expect(movesOn(page)).toHaveCount(3);
-  await shot(page, 'lab-stage');
-});
+test(
+  'a lab has a puzzle between two commands, also on the stage',
+  ALL_ONLY,
+  async ({ page, baseURL }) => {
+    await page.route(
+      (url) => url.pathname === '/votes.md',
+      (route) => route.fulfill({ path: 'e2e/golden/samples/puzzle-lab.md' }),
+    );
+    await openPage(page, `/?lab=${baseURL}/votes.md&nodes=1`);
+    await run(page, 'docker version');
+    await button(page, 'Next step').click();
+    await expect(page.locator('.puzzle .prose')).toHaveText('Think of a tie.');
+    await win(page, VOTE.name);
+    await expect(page.locator('.puzzle .prose')).toContainText('Any two majorities overlap.');
+    await button(page, 'Replay').click();
+    await button(page, 'Next').click();
+    await run(page, 'docker swarm init');
+    await expect(page.locator('.xterm-rows')).toContainText('docker swarm join');
+    await button(page, 'Back').click();
+    await expect(movesOn(page)).toHaveCount(4);
+    await page.reload();
+    await expect(movesOn(page)).toHaveCount(4);
+    await chooseFromMenu(page, 'Present on the stage');
+    await page.locator('.stage-lab').click();
+    await page.keyboard.press('PageDown');
+    await button(page, 'Undo').click();
+    await expect(movesOn(page)).toHaveCount(3);
+    await shot(page, 'lab-stage');
+  },
+);
 
 test('a puzzle is embedded in a page and in a talk', async ({ page }) => {
   const site = new Site();

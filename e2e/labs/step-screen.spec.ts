@@ -105,42 +105,52 @@ test('a prediction works by keyboard, and is judged only by a command that ran a
   await expectVerdict();
 });
 
-test('a step directs the screen, and the lab offers only what it needs', async ({ page }) => {
-  await openLab(page);
-  const tabs = page.locator('.bar-views [role="tab"]');
-  const selected = page.locator('.bar-views [aria-selected="true"]');
-  await expect(tabs).toHaveText(['Overview', 'Layers']);
-  await expect(page.locator('.clock, .rewind, .room-tools')).toHaveCount(0);
-  const linked = page.locator('.guide [data-linked]');
-  await expect(linked).toHaveCount(0);
-  await enter(page, `${START}; docker run -d --name other busybox sleep infinity`);
-  await expect(page.locator('[data-object="container:other"]')).toBeVisible();
-  await expect(page.locator('[data-highlighted]')).toHaveAttribute('data-object', 'container:web');
-  await expect(linked).toHaveText(['web']);
-  await linked.focus();
-  await expect(page.locator('[data-pointed]')).toHaveCSS('outline-width', '4px');
+test(
+  'a step directs the screen, and the lab offers only what it needs',
+  ALL_ONLY,
+  async ({ page }) => {
+    await openLab(page);
+    const tabs = page.locator('.bar-views [role="tab"]');
+    const selected = page.locator('.bar-views [aria-selected="true"]');
+    await expect(tabs).toHaveText(['Overview', 'Layers']);
+    await expect(page.locator('.clock, .rewind, .room-tools')).toHaveCount(0);
+    const linked = page.locator('.guide [data-linked]');
+    await expect(linked).toHaveCount(0);
+    await enter(page, `${START}; docker run -d --name other busybox sleep infinity`);
+    await expect(page.locator('[data-object="container:other"]')).toBeVisible();
+    await expect(page.locator('[data-highlighted]')).toHaveAttribute(
+      'data-object',
+      'container:web',
+    );
+    await expect(linked).toHaveText(['web']);
+    await linked.focus();
+    await expect(page.locator('[data-pointed]')).toHaveCSS('outline-width', '4px');
 
-  const terminalHeight = async () => (await page.locator('.app-terminals').boundingBox())!.height;
-  const before = await terminalHeight();
-  await page.getByRole('button', { name: /^Step 2/ }).click();
-  await expect(selected).toHaveText('Layers');
-  await expect(page.locator('[data-highlighted]')).toHaveAttribute(
-    'data-object',
-    'image:alpine:latest',
-  );
-  await expect.poll(terminalHeight).toBeGreaterThan(before);
-  await page.getByLabel('To the image').check();
-  await page.getByRole('button', { name: 'Check answer' }).click();
-  await expect(page.locator('.question-status')).toContainText('An image is read-only.');
-  const review = new URLSearchParams({ lab: '01-first-container', step: TAUGHT_IN });
-  await expect(page.locator('.question a[target="_blank"]')).toHaveAttribute('href', `?${review}`);
+    const terminalHeight = async () => (await page.locator('.app-terminals').boundingBox())!.height;
+    const before = await terminalHeight();
+    await page.getByRole('button', { name: /^Step 2/ }).click();
+    await expect(selected).toHaveText('Layers');
+    await expect(page.locator('[data-highlighted]')).toHaveAttribute(
+      'data-object',
+      'image:alpine:latest',
+    );
+    await expect.poll(terminalHeight).toBeGreaterThan(before);
+    await page.getByLabel('To the image').check();
+    await page.getByRole('button', { name: 'Check answer' }).click();
+    await expect(page.locator('.question-status')).toContainText('An image is read-only.');
+    const review = new URLSearchParams({ lab: '01-first-container', step: TAUGHT_IN });
+    await expect(page.locator('.question a[target="_blank"]')).toHaveAttribute(
+      'href',
+      `?${review}`,
+    );
 
-  await page.getByRole('button', { name: 'More views' }).click();
-  await page.getByRole('menuitem', { name: 'Show all views and controls' }).click();
-  await tabs.filter({ hasText: 'Gossip' }).click();
-  await page.reload();
-  await expect(page.locator('.question')).toBeVisible();
-  await expect(selected).toHaveText('Gossip');
-  await expect(tabs).toHaveCount(4);
-  await expect(page.locator('.clock')).toBeVisible();
-});
+    await page.getByRole('button', { name: 'More views' }).click();
+    await page.getByRole('menuitem', { name: 'Show all views and controls' }).click();
+    await tabs.filter({ hasText: 'Gossip' }).click();
+    await page.reload();
+    await expect(page.locator('.question')).toBeVisible();
+    await expect(selected).toHaveText('Gossip');
+    await expect(tabs).toHaveCount(4);
+    await expect(page.locator('.clock')).toBeVisible();
+  },
+);

@@ -90,7 +90,7 @@ for (const { language, screen } of PLAYS) {
     await shot(page, `${name}-lab-9`);
   });
 
-  test(`a demo in ${name}`, inGateIf(name === 'zh-CN-390'), async ({ page }) => {
+  test(`a demo in ${name}`, ALL_ONLY, async ({ page }) => {
     const overlay = demoOverlayOf(read(`src/i18n/locales/${language}/demos.po`));
     const stills = JSON.parse(read('src/ui/demos/gallery/stills/leader-crash.json')) as {
       text: string;

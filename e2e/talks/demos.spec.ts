@@ -201,47 +201,48 @@ test(
   },
 );
 
-test("a lab's what-if forks the learner's cluster, and its link opens at that moment", async ({
-  page,
-  context,
-}) => {
-  await openPage(page, './?nodes=1');
-  await prompt(page);
-  const setup = 'docker swarm init\ndocker service create -q --name web -p 80:80 nginx';
-  const whatIf =
-    'Nothing | Removed\nchaos traffic 80 5\nchange node1$ docker service rm web\nwait 10s';
-  const lab = `---\nnodes: 1\n---\n~~~setup\n${setup}\n~~~\n## Compare\n~~~whatif\n${whatIf}\n~~~\n`;
-  await drop(page, 'mine', { 'mine.md': lab }, 'mine.md');
-  await expect(page.getByRole('button', { name: 'Compare both' })).toBeVisible();
-  await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible();
-  await page.getByRole('button', { name: 'Compare both' }).click();
-  await expect(page.getByRole('region', { name: 'Nothing' })).toContainText(
-    /\d\d answered0 failed/,
-  );
-  const removed = page.getByRole('region', { name: 'Removed' });
-  await expect(removed).toContainText(/[1-9]\d* failed/);
-  await page.getByRole('button', { name: 'Copy a link' }).click();
-  const other = await context.newPage();
-  await other.goto(await page.getByLabel('Link to this what-if').inputValue());
-  await expect(other.getByRole('region', { name: 'Removed' })).toHaveText(
-    (await removed.textContent())!,
-  );
-  await page.keyboard.press('Escape');
-  await type(page, 'node1', 'docker service ls', /web +replicated +1\/1/);
+test(
+  "a lab's what-if forks the learner's cluster, and its link opens at that moment",
+  ALL_ONLY,
+  async ({ page, context }) => {
+    await openPage(page, './?nodes=1');
+    await prompt(page);
+    const setup = 'docker swarm init\ndocker service create -q --name web -p 80:80 nginx';
+    const whatIf =
+      'Nothing | Removed\nchaos traffic 80 5\nchange node1$ docker service rm web\nwait 10s';
+    const lab = `---\nnodes: 1\n---\n~~~setup\n${setup}\n~~~\n## Compare\n~~~whatif\n${whatIf}\n~~~\n`;
+    await drop(page, 'mine', { 'mine.md': lab }, 'mine.md');
+    await expect(page.getByRole('button', { name: 'Compare both' })).toBeVisible();
+    await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible();
+    await page.getByRole('button', { name: 'Compare both' }).click();
+    await expect(page.getByRole('region', { name: 'Nothing' })).toContainText(
+      /\d\d answered0 failed/,
+    );
+    const removed = page.getByRole('region', { name: 'Removed' });
+    await expect(removed).toContainText(/[1-9]\d* failed/);
+    await page.getByRole('button', { name: 'Copy a link' }).click();
+    const other = await context.newPage();
+    await other.goto(await page.getByLabel('Link to this what-if').inputValue());
+    await expect(other.getByRole('region', { name: 'Removed' })).toHaveText(
+      (await removed.textContent())!,
+    );
+    await page.keyboard.press('Escape');
+    await type(page, 'node1', 'docker service ls', /web +replicated +1\/1/);
 
-  // A rehearsal leaves a saved run, whose notice must stay off the stage.
-  await other.close();
-  await page.reload();
-  await expect(page.getByText('Restored your run')).toBeVisible();
-  await page.goto(page.url().replace('?', '?stage&'));
-  await expect(page.locator('.stage [data-object="task:web.1"]').first()).toBeAttached();
-  await expect(page.locator('.run-line')).toHaveCount(0);
-  await page.keyboard.press('w');
-  await page.getByRole('radio', { name: 'Scale web' }).check();
-  await accessible(page);
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(page.getByRole('region', { name: 'web scaled to 3' })).toContainText('web 3/3');
-});
+    // A rehearsal leaves a saved run, whose notice must stay off the stage.
+    await other.close();
+    await page.reload();
+    await expect(page.getByText('Restored your run')).toBeVisible();
+    await page.goto(page.url().replace('?', '?stage&'));
+    await expect(page.locator('.stage [data-object="task:web.1"]').first()).toBeAttached();
+    await expect(page.locator('.run-line')).toHaveCount(0);
+    await page.keyboard.press('w');
+    await page.getByRole('radio', { name: 'Scale web' }).check();
+    await accessible(page);
+    await page.getByRole('button', { name: 'Compare', exact: true }).click();
+    await expect(page.getByRole('region', { name: 'web scaled to 3' })).toContainText('web 3/3');
+  },
+);
 
 test('the speaker notes answer a beat’s question', ALL_ONLY, async ({ page, context }) => {
   await page.goto('./?stage=two-leaders');

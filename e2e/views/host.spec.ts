@@ -9,7 +9,7 @@ import { expectToFit } from '../helpers/layout';
 import { run as runToEnd } from '../helpers/scenes';
 import { openPage, prompt, speed, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
-import { inGateIf } from '../helpers/gate';
+import { ALL_ONLY, inGateIf } from '../helpers/gate';
 
 const object = (page: Page, name: string) => page.locator(`[data-object="${name}"]`);
 
@@ -43,7 +43,7 @@ function layoutFaults(): string[] {
   ];
 }
 
-test('each command changes the picture of a host', async ({ page }) => {
+test('each command changes the picture of a host', ALL_ONLY, async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });
   await openPage(page, '/?nodes=1');
   await prompt(page);

@@ -30,7 +30,7 @@ test('the layers tile opens an image with two containers', async ({ page }) => {
   await expect(view).toContainText('data.db');
 });
 
-test('learners, teachers and speakers need at most two clicks', async ({ page }) => {
+test('learners, teachers and speakers need at most two clicks', ALL_ONLY, async ({ page }) => {
   await page.goto(site.address);
   for (const [name, target] of [
     [/^Break Raft/, /^Elect a leader/],

@@ -53,7 +53,7 @@ async function expectRoomThroughMistake(page: Page, share: number, name: string)
   await accessible(page);
 }
 
-test('a lab keeps 42% of the window for its picture', async ({ page }) => {
+test('a lab keeps 42% of the window for its picture', ALL_ONLY, async ({ page }) => {
   const { id, steps } = ownLab('01-swarm-at-work');
   await openPage(page, `/?lab=${id}&step=${steps[4]!.id}`);
   await expect(page.locator('.guide h1')).toHaveText(steps[4]!.title, { timeout: 120_000 });
