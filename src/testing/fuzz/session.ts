@@ -39,6 +39,12 @@ const KEPT_TEXT = 400;
 /** Number of inputs after which the swarm is replaced with a fresh clone. */
 const LIFE = 40;
 
+/**
+ * An editor that dies of SIGPIPE leaves the terminal in raw mode, as it does under real bash. ^C can't stop the
+ * next program there, so later input goes to a new terminal.
+ */
+const PIPED_EDITOR = /\b(nano|vi)\b[^|]*\|/;
+
 /** Ways to quit the program that holds a terminal, tried in order until one works. */
 const QUIT_KEYS = [
   '\u0003',
@@ -107,6 +113,7 @@ export class FuzzSession {
     try {
       if (given.kind === 'request') this.request(given);
       else this.type(given);
+      if (PIPED_EDITOR.test(given.text)) this.terminals.delete(given.node);
     } catch (error) {
       if (error instanceof FuzzFailure) throw error;
       throw new FuzzFailure(given, error instanceof Error ? (error.stack ?? error.message) : '?');
