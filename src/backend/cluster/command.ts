@@ -86,7 +86,10 @@ export function attempt(
     });
     child.stderr.on('data', (piece: Buffer) => (stderr = (stderr + piece.toString()).slice(-8000)));
     child.stdin.on('error', () => undefined);
-    child.on('error', reject);
+    child.on('error', (error) => {
+      clearTimeout(timer);
+      reject(error);
+    });
     child.on('exit', () => {
       clearTimeout(timer);
       // Close the pipes after a delay, because background processes that the program started may hold them open
