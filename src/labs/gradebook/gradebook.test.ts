@@ -347,6 +347,7 @@ it('counts who was stuck, for how long, and why', () => {
     { state: 'failed', seconds: 600, error, cause: { kind: 'port', text: 'Port 81 is closed.' } },
     { state: 'failed', seconds: 10, failing: 'web runs' },
     { state: 'none' },
+    { state: 'failed', seconds: 0, failing: 'web runs' },
   ] as const;
   const step = gradebook.stuckOn(
     cells.map((cell) => ({ id: '', name: '', notes: [], cells: [{ ...NO_CELL, ...cell }] })),

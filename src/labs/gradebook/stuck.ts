@@ -31,11 +31,17 @@ function obstacleOf({ cause, error, failing }: Cell) {
   } as const;
 }
 
+/** A student who jumps ahead opens the steps in between, without working on them. */
+const isJumpedOver = ({ state, seconds, hints, misses, error }: Cell) =>
+  state === 'failed' && seconds + hints + misses === 0 && !error;
+
 /** A student was stuck if the step took long, or if they never finished it. */
 export function stuckOn(rows: readonly Row[], column: number): StuckStep {
   const started = rows
     .map((row) => ({ row, cell: row.cells[column]! }))
-    .filter(({ cell }) => cell.state !== 'none' && cell.state !== 'ungraded');
+    .filter(
+      ({ cell }) => cell.state !== 'none' && cell.state !== 'ungraded' && !isJumpedOver(cell),
+    );
   const stuck = started.filter(({ cell }) => cell.state === 'failed' || tookLong(cell));
   const seconds = stuck.map(({ cell }) => cell.seconds).sort((a, b) => a - b);
   const middle = (seconds.length - 1) / 2;
