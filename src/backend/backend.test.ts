@@ -8,7 +8,12 @@ import { readRaftLine, type RaftState } from './engine/raft-log';
 import { NO_ANSWERS, screenOf } from './engine/screen';
 import { readOptions } from './options';
 import { isAlive, markOf } from './cluster/handover';
-import { hierarchiesOf, limitSettings, paceSettings } from './cluster/control-groups';
+import {
+  hierarchiesOf,
+  limitSettings,
+  paceSettings,
+  weightSetting,
+} from './cluster/control-groups';
 import { filterRules, shapingLines } from './cluster/links';
 import { Access, isOwnOrigin } from './server/access';
 import { readMessage } from './server/messages';
@@ -194,6 +199,12 @@ describe('cgroups', () => {
     expect(limitSettings({ path: '', version: 1, controllers: ['pids'] }, limits)).toEqual([
       ['pids.max', '7'],
     ]);
+  });
+
+  it('leave the backend at least half of a core', () => {
+    expect(weightSetting(1, 2)).toEqual(['cpu.shares', '2048']);
+    expect(weightSetting(2, 2)).toEqual(['cpu.weight', '200']);
+    expect(weightSetting(2, 128)).toEqual(['cpu.weight', '800']);
   });
 });
 

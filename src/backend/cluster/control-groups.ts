@@ -13,7 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { chown } from 'node:fs/promises';
-import { getPriority } from 'node:os';
+import { availableParallelism, getPriority } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
@@ -41,6 +41,7 @@ const CPU_PERIOD_US = 100_000;
 /** The cgroup files that a delegated owner may write, in addition to the directory itself. */
 const DELEGATED = ['cgroup.procs', 'tasks', 'cgroup.subtree_control', 'cgroup.threads'];
 const LIMITING = ['cpu', 'memory', 'pids'];
+const WEIGHT_MAX_PROCESSES = 8;
 const MOVE_TRIES = 100;
 const KILL_TRIES = 1500;
 const KILL_PAUSE_MS = 20;
@@ -125,23 +126,30 @@ export function paceSettings(
   ];
 }
 
+/**
+ * All clusters together weigh as much as one busy process per core. With less, a busy host process starves them.
+ * With more, they starve the backend, and pulls from its Docker Hub time out.
+ */
+export function weightSetting(version: 1 | 2, cores: number): readonly [string, string] {
+  const processes = Math.min(cores, WEIGHT_MAX_PROCESSES);
+  return version === 2
+    ? ['cpu.weight', `${processes * 100}`]
+    : ['cpu.shares', `${processes * 1024}`];
+}
+
 export class ControlGroups {
   readonly hierarchies = hierarchiesOf(readFileSync('/proc/mounts', 'utf8'));
 
   /** `name` is the name of the top-level cgroup that belongs to this backend. */
   constructor(readonly name: string) {}
 
-  /**
-   * Raises the CPU weight of the cgroup that holds all clusters to eight times the default. Otherwise all
-   * clusters together would get no more CPU time than one busy host process. Skipped if the backend was
-   * started with `nice`.
-   */
+  /** Sets the CPU weight of the cgroup that holds all clusters, unless the backend was started with `nice`. */
   weigh(): void {
     this.make('.');
     if (getPriority() > 0) return;
-    for (const { path } of this.hierarchies) {
-      tryWrite(join(path, this.name, 'cpu.shares'), '8192');
-      tryWrite(join(path, this.name, 'cpu.weight'), '800');
+    for (const { path, version } of this.hierarchies) {
+      const [file, value] = weightSetting(version, availableParallelism());
+      tryWrite(join(path, this.name, file), value);
     }
   }
 

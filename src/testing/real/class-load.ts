@@ -4,9 +4,10 @@
  * each cluster just forms a swarm (testing/real/load.ts).
  */
 import { cpus, loadavg, totalmem } from 'node:os';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
-import { makeCluster, withGround } from './test-cluster';
+import { makeCluster, shell, withGround } from './test-cluster';
 import { realMachines } from '../../bin/compare/real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import type { ManagedCluster } from '../../backend/cluster/cluster';
@@ -26,6 +27,9 @@ const LOOK_MS = 2000;
  * this.
  */
 const STUDENTS_PER_CPU = 2;
+/** A task's error says only "No such image", so the reason for a failed pull comes from the engine's log. */
+const ENGINE_ERRORS =
+  "grep -E 'pulling image failed|fatal task error' /var/log/dockerd.log | tail -n 4";
 
 const { values } = parseCommandLine(USAGE, {
   options: { pupils: { type: 'string' } },
@@ -42,6 +46,8 @@ checks.end();
 
 async function teach(ground: Prepared): Promise<void> {
   const most = { bytes: 0, load: 0 };
+  const pauses = monitorEventLoopDelay();
+  pauses.enable();
   const timer = setInterval(() => {
     most.bytes = Math.max(most.bytes, ground.groups.memoryBytes('.'));
     most.load = Math.max(most.load, loadavg()[0]!);
@@ -62,6 +68,7 @@ async function teach(ground: Prepared): Promise<void> {
     `  peak memory, including page cache: ${inGib(most.bytes)}, plus ${inGib(own)} for the backend`,
   );
   console.log(`  disk: ${inGib(disk)}; peak load: ${most.load}`);
+  console.log(`  the backend's longest pause: ${(pauses.max / 1e9).toFixed(1)} s`);
   await timed('clusters deleted', clusters, (cluster) => cluster.end());
 }
 
@@ -70,6 +77,12 @@ async function play(cluster: ManagedCluster, name: string): Promise<void> {
   const found: string[] = [];
   for await (const { title, failures } of verifyLab(lab, realMachines(cluster, slowness))) {
     found.push(...failures.map(({ text, shown }) => `${title}: ${text}\n${shown}`));
+  }
+  if (found.length > 0) {
+    const logs = cluster.nodes.map((node) =>
+      shell(cluster, node.name, ENGINE_ERRORS).catch(String),
+    );
+    found.push(...(await Promise.all(logs)).filter(Boolean));
   }
   checks.check(`${name}: all ${lab.steps.length} steps`, found.length === 0, found.join('\n'));
 }
