@@ -66,6 +66,8 @@ const QUIT_KEYS = [
   // For watch run in a loop: it exits normally on ^C, so the loop continues. As with the real programs, only
   // ^Z escapes the loop.
   '\u001a',
+  // For a shell whose output is captured, as in "$(sh)": it can't answer, and ^C would discard the ^D.
+  '\u0004',
 ];
 
 /** Creates a three-node swarm with a service. It is created once and then copied. */
