@@ -180,6 +180,7 @@ export class ClusterRun {
 
   private sample(): void {
     this.nextSample = this.cluster.now + SECOND_US;
+    this.swarm.noteForgotten();
     this.swarm.noTaskTwice();
     this.raft.compareStores();
   }

@@ -41,6 +41,14 @@ export interface ManagerInside {
   readonly leading: boolean;
   readonly parts: readonly { readonly name: string }[];
 }
+export interface WorkerInside {
+  /** The tasks that are no longer assigned, whose containers are being removed. */
+  readonly closing: ReadonlyMap<string, unknown>;
+}
+interface LifeInside {
+  readonly manager?: ManagerInside;
+  readonly agent?: { readonly worker: WorkerInside };
+}
 interface ContainerInside {
   readonly id: string;
   readonly stateText: string;
@@ -53,7 +61,7 @@ export interface SystemInside {
   readonly stack: { readonly namespaces: ReadonlyMap<number, unknown> };
   readonly daemon:
     | {
-        readonly swarm: { readonly life: { readonly manager?: ManagerInside } | undefined };
+        readonly swarm: { readonly life: LifeInside | undefined };
         readonly engine: {
           readonly core: {
             readonly disk: { readonly containers: ReadonlyMap<string, ContainerInside> };
@@ -72,6 +80,10 @@ export function systemOf(cluster: InlineCluster, node: string): SystemInside | u
 
 export function managerOf(cluster: InlineCluster, node: string): ManagerInside | undefined {
   return systemOf(cluster, node)?.daemon?.swarm.life?.manager;
+}
+
+export function workerOf(cluster: InlineCluster, node: string): WorkerInside | undefined {
+  return systemOf(cluster, node)?.daemon?.swarm.life?.agent?.worker;
 }
 
 /** A swarm task's container, as recorded by the Docker engine on its node. */

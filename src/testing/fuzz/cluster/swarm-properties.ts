@@ -9,8 +9,10 @@ import {
   leaderOf,
   systemOf,
   taskContainersOf,
+  workerOf,
   type AllocatorInside,
   type ManagerInside,
+  type WorkerInside,
 } from './inside';
 import { Violation } from './violation';
 
@@ -25,7 +27,22 @@ interface Footprint {
 }
 
 export class SwarmProperties {
+  private readonly workers = new Map<string, WorkerInside | undefined>();
+  private readonly forgotten = new Set<string>();
+
   constructor(private readonly cluster: InlineCluster) {}
+
+  /**
+   * Notes the tasks whose removal was cut short by their daemon's end. Real Docker forgets those too, and keeps
+   * their stopped containers (swarmkit `agent/worker.go`, Init).
+   */
+  noteForgotten(): void {
+    for (const node of this.cluster.nodes) {
+      const [was, is] = [this.workers.get(node), workerOf(this.cluster, node)];
+      if (was && was !== is) for (const task of was.closing.keys()) this.forgotten.add(task);
+      this.workers.set(node, is);
+    }
+  }
 
   // --- properties that must hold at all times
 
@@ -123,7 +140,9 @@ export class SwarmProperties {
     return {
       processes: system.kernel.namespaces.pid.processes.size,
       namespaces: system.stack.namespaces.size,
-      containers: taskContainersOf(this.cluster, node).length,
+      containers: taskContainersOf(this.cluster, node).filter(
+        ({ task, isRunning }) => isRunning || !this.forgotten.has(task),
+      ).length,
     };
   }
 
