@@ -1,6 +1,6 @@
 /**
- * `npm run real:load -- --pupils N`: runs N three-node clusters at once and types the first lab's commands in
- * each, without browsers. Reports times, memory and disk usage. Given a bare number instead of `--pupils N`,
+ * `npm run real:load -- --students N`: runs N three-node clusters at once and types the first lab's commands in
+ * each, without browsers. Reports times, memory and disk usage. Given a bare number instead of `--students N`,
  * each cluster just forms a swarm (testing/real/load.ts).
  */
 import { cpus, loadavg, totalmem } from 'node:os';
@@ -14,10 +14,10 @@ import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { ownLab } from '../own-labs';
 import { parseCommandLine } from '../usage';
 
-const USAGE = `Usage:  npm run real:load -- --pupils N
+const USAGE = `Usage:  npm run real:load -- --students N
         npm run real:load -- [CLUSTERS]
 
-Measure time, memory and disk use for many real clusters at once. With --pupils,
+Measure time, memory and disk use for many real clusters at once. With --students,
 N clusters run the first lab. Otherwise, CLUSTERS clusters (default 10) each
 form a swarm and run one service.`;
 
@@ -32,16 +32,18 @@ const ENGINE_ERRORS =
   "grep -E 'pulling image failed|fatal task error' /var/log/dockerd.log | tail -n 4";
 
 const { values } = parseCommandLine(USAGE, {
-  options: { pupils: { type: 'string' } },
+  // `--pupils` is the released name.
+  options: { students: { type: 'string' }, pupils: { type: 'string' } },
   allowPositionals: true,
 });
-const students = Number(values.pupils);
+const given = values.students ?? values.pupils;
+const students = Number(given);
 const first = ownLab('01-swarm');
 const lab = { ...first, steps: [...first.steps, ...ownLab('01-swarm-at-work').steps] };
 const checks = new Checks();
-if (values.pupils === undefined) await import('./load');
+if (given === undefined) await import('./load');
 else if (Number.isInteger(students) && students > 0 && students <= 1000) await withGround(teach);
-else checks.check('--pupils must be a number from 1 to 1000', false, values.pupils);
+else checks.check('--students must be a number from 1 to 1000', false, given);
 checks.end();
 
 async function teach(ground: Prepared): Promise<void> {
@@ -55,7 +57,7 @@ async function teach(ground: Prepared): Promise<void> {
   console.log(
     `${cpus().length} x ${cpus()[0]?.model}, ${inGib(totalmem())}, load ${loadavg()[0]} before`,
   );
-  const names = Array.from({ length: students }, (_, i) => `pupil${i + 1}`);
+  const names = Array.from({ length: students }, (_, i) => `student${i + 1}`);
   const clusters = await timed('clusters started', names, (name) =>
     makeCluster(ground, name, lab.nodes),
   );
