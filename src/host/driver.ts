@@ -35,6 +35,7 @@ import type {
   SentSandboxState,
 } from './sandbox-data';
 import { Seeker } from './seeker';
+import { UpdateGate } from './update-gate';
 import { checkWritten } from './written-file';
 
 const DEFAULT_EXEC_US = 120_000_000;
@@ -53,6 +54,7 @@ interface OpenSandbox {
 class Canceled extends Error {}
 
 export class ClusterDriver implements ClusterControl {
+  private readonly gate: UpdateGate;
   private readonly runner: Runner;
   private readonly seeker: Seeker;
   private readonly background: BackgroundCopies;
@@ -78,7 +80,8 @@ export class ClusterDriver implements ClusterControl {
     private readonly makeFleet: (plan: ClusterPlan, ask: Ask) => Eventually<Fleet>,
     private readonly send: (batch: readonly FromCluster[]) => void,
   ) {
-    this.runner = new Runner(send);
+    this.gate = new UpdateGate(send);
+    this.runner = new Runner(this.gate);
     this.seeker = new Seeker(this.runner);
     this.background = new BackgroundCopies(this.runner);
   }
@@ -367,6 +370,12 @@ export class ClusterDriver implements ClusterControl {
       if (message.kind === 'terminal-drawn') {
         this.runner.flowControl.drawn(message.terminal, message.length);
         this.runner.wake?.();
+        continue;
+      }
+      if (message.kind === 'drawn') {
+        const wasFull = this.gate.isFull;
+        this.gate.drawn();
+        if (wasFull) this.runner.resume();
         continue;
       }
       if (message.kind === 'fetched') {

@@ -17,6 +17,7 @@ export { machinesOf, onTodaysMachines } from './machines';
 export * from './fork-data';
 export type * from './sandbox-data';
 export { FlowControl } from './flow-control';
+export { UpdateGate } from './update-gate';
 export { ScreenSource } from './screens';
 export type { FromBackend } from './socket-connection';
 // The loop's index would bring the demo player and the check sentences into the page's first script.

@@ -86,6 +86,7 @@ export class MessageHost implements SimulatedHost {
   /** The saved run that was loaded, until new input branches it. */
   private loaded: string | undefined;
   private onCopyProgress: ((elapsedUs: number) => void) | undefined;
+  private drawn: Parameters<SimulatedHost['paceBy']>[0] = () => Promise.resolve();
   copyHeardMs = -Infinity;
   pendingLooks = 0;
   fetchOutside: Ask = () => Promise.resolve(undefined);
@@ -98,6 +99,11 @@ export class MessageHost implements SimulatedHost {
     /** Connects to another release's simulator build. Undefined if this host can't switch builds. */
     private readonly connectTo?: (machines: string) => Connect,
   ) {}
+
+  paceBy(drawn: MessageHost['drawn']): void {
+    this.drawn = drawn;
+    this.plan = { ...this.plan, awaitsDrawing: true };
+  }
 
   async start(): Promise<void> {
     const { connection, broken } = await this.reach(this.connect);
@@ -436,6 +442,7 @@ export class MessageHost implements SimulatedHost {
   }
 
   private receive(batch: readonly FromCluster[]): void {
+    const arrivedMs = performance.now();
     for (const message of batch) {
       switch (message.kind) {
         case 'terminal':
@@ -467,6 +474,9 @@ export class MessageHost implements SimulatedHost {
           if (!this.subscribers.take(message.update)) void this.connection?.control.resend();
           if (message.update.inputs.some(({ label }) => label === ANSWER_LABEL))
             void this.reportMissingPack();
+          break;
+        case 'draw':
+          void this.drawn(arrivedMs).then(() => this.post({ kind: 'drawn' }));
           break;
         case 'notice':
           for (const listener of this.noticeListeners) listener(message.text, !!message.offline);

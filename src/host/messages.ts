@@ -71,6 +71,8 @@ export type ToCluster =
       readonly terminal: string;
       readonly length: number;
     }
+  /** Flow control: the answer to `draw`. It isn't an input either. */
+  | { readonly kind: 'drawn' }
   | {
       readonly kind: 'api-request';
       readonly node: string;
@@ -143,6 +145,8 @@ export type FromCluster =
   | { readonly kind: 'api-data'; readonly call: string; readonly data: Uint8Array }
   | { readonly kind: 'api-end'; readonly call: string }
   | { readonly kind: 'update'; readonly update: RawUpdate }
+  /** Asks the page to answer with `drawn` when it has drawn the updates so far (update-gate.ts). */
+  | { readonly kind: 'draw' }
   /** A cluster-wide notice for the page to show; '' clears it. */
   | { readonly kind: 'notice'; readonly text: string; readonly offline?: boolean }
   /** The cluster was rewound to this time and continues from there. */
@@ -179,6 +183,8 @@ export interface ClusterPlan {
   readonly skipsSnapshots?: boolean;
   /** If set, `traceHash` is unavailable, which saves time on a single worker. */
   readonly skipsTraceHash?: boolean;
+  /** If set, an update is sent only when the page has drawn the last one. */
+  readonly awaitsDrawing?: boolean;
   /** If set, `runTo` sends one update when it arrives, and none on the way. */
   readonly reportsAtStops?: boolean;
   /**

@@ -18,6 +18,7 @@ import { Pacer } from './pacer';
 import { RunChecksums } from './run-checksums';
 import { TaskTurn } from './task-turn';
 import { TerminalLog } from './terminal-log';
+import type { UpdateGate } from './update-gate';
 import { UpdateMaker } from './update-maker';
 
 /** Wall time after which the simulation yields to the event loop, so that pending messages are handled. */
@@ -74,10 +75,20 @@ export class Runner {
 
   private operations: Operation[] = [];
 
-  constructor(readonly send: (batch: readonly FromCluster[]) => void) {}
+  constructor(private readonly gate: UpdateGate) {}
+
+  send(batch: readonly FromCluster[]): void {
+    this.gate.pass(batch);
+  }
+
+  /** Whether the cluster waits for the page to draw. Waiting doesn't affect the run. */
+  private get isHeld(): boolean {
+    return this.flowControl.isFull || this.gate.isFull;
+  }
 
   prepare(plan: ClusterPlan, fleet: Fleet): void {
     this.plan = plan;
+    this.gate.isOn = plan.awaitsDrawing === true;
     this.use(fleet);
     this.loop = new SimulationLoop(plan.scenario);
     this.updates = new UpdateMaker(this.loop, fleet, plan.topics);
@@ -121,6 +132,12 @@ export class Runner {
     this.fleet?.stop();
   }
 
+  /** Goes on after waiting for the page, without making up the time. */
+  resume(): void {
+    this.pacer.anchor(performance.now(), this.loop.now);
+    this.wake?.();
+  }
+
   /** Runs an operation between two simulation windows, then processes the inputs that it produced. */
   perform(operation: Operation): Promise<void> {
     return new Promise((resolve) => {
@@ -161,14 +178,12 @@ export class Runner {
     if (!pacer.running) return true;
     const nowMs = performance.now();
     const target = pacer.target(nowMs, loop.now);
-    const isHeld = () => this.flowControl.isFull;
     const { version } = loop.lan.network;
-    const stops = () => isHeld() || loop.lan.network.version !== version;
+    const stops = () => this.isHeld || loop.lan.network.version !== version;
     const sliceMs = this.operations.length > 0 ? HURRIED_SLICE_MS : SLICE_MS;
-    const reached = isHeld() || (await this.advance(target, nowMs + sliceMs, stops));
-    if (!isHeld()) return reached && target !== Infinity;
-    // Don't try to make up the wall time that passed while the simulation waited for terminals to draw their
-    // output.
+    const reached = this.isHeld || (await this.advance(target, nowMs + sliceMs, stops));
+    if (!this.isHeld) return reached && target !== Infinity;
+    // Don't try to make up the wall time that passed while the simulation waited for the page.
     pacer.anchor(performance.now(), loop.now);
     return true;
   }
@@ -192,14 +207,14 @@ export class Runner {
     await this.advance(this.loop.edge(), Infinity);
     while (!this.stopped && !done()) {
       let isHeld = false;
-      const ends = () => done() || (isHeld = this.flowControl.isFull);
+      const ends = () => done() || (isHeld = this.isHeld);
       const reached = await this.advance(until, performance.now() + SLICE_MS, ends);
       // Take snapshots while a saved run replays. Otherwise, each rewind would replay the run from the start.
       if (this.known) this.considerSnapshot();
       if (!reportsAtStops || this.flowControl.isFull) this.flush();
       if (!reportsAtStops && this.updateWait() <= 0) await this.sendUpdate();
       if (reached && !isHeld) break;
-      await (this.flowControl.isFull ? this.woken() : this.turn.yield());
+      await (this.isHeld ? this.woken() : this.turn.yield());
     }
     this.pacer.anchor(performance.now(), this.loop.now);
     if (!reportsAtStops || this.stopped) return;
@@ -304,6 +319,7 @@ export class Runner {
   }
 
   private updateWait(): number {
+    if (this.gate.isFull) return Infinity;
     const waitMs = this.updates.waitMs(performance.now(), this.pacer.state(this.loop.now));
     return this.isSeeking ? waitMs + SEEK_PAUSE_MS : waitMs;
   }
@@ -328,7 +344,7 @@ export class Runner {
   /** Sleeps until the next simulation event or page update is due, or until a message arrives. */
   private rest(): Promise<void> {
     if (this.stopped || this.operations.length > 0) return Promise.resolve();
-    const eventMs = this.flowControl.isFull
+    const eventMs = this.isHeld
       ? Infinity
       : this.pacer.waitMs(this.loop.nextEventAt(), performance.now());
     const restMs = Math.min(MAX_REST_MS, this.updateWait(), eventMs);

@@ -37,6 +37,7 @@ const toCluster = z.discriminatedUnion('kind', [
     terminal: name,
     length: z.number().int().min(0),
   }),
+  z.object({ kind: z.literal('drawn') }),
   z.object({ kind: z.literal('api-request'), node: name, call: name, request }),
   z.object({ kind: z.literal('api-data'), node: name, call: name, data: bytes }),
   z.object({ kind: z.literal('api-close-input'), node: name, call: name }),
@@ -66,7 +67,10 @@ export type PageMessage =
 /** Argument schemas for the calls that real clusters support. */
 export const CALLS = {
   start: z.tuple([
-    z.object({ scenario: z.object({ nodes: z.number().int().min(1).max(1000) }).loose() }).loose(),
+    z.looseObject({
+      scenario: z.looseObject({ nodes: z.number().int().min(1).max(1000) }),
+      awaitsDrawing: z.boolean().default(false),
+    }),
   ]),
   stop: z.tuple([]),
   resend: z.tuple([]),

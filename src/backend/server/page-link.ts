@@ -9,6 +9,7 @@ import {
   ScreenSource,
   FlowControl,
   TraceSource,
+  UpdateGate,
   type ApiExchange,
   type FromBackend,
   type FromCluster,
@@ -62,6 +63,7 @@ export class PageLink {
   private readonly terminals = new Map<string, IPty>();
   /** Flow control: a terminal that prints faster than the page renders is paused. */
   private readonly flowControl = new FlowControl();
+  private readonly gate = new UpdateGate((batch) => this.send({ batch }));
   private readonly exchanges = new Map<string, ApiExchange>();
   private inputs: LoggedInput[] = [];
   private lastInput = 0;
@@ -112,7 +114,7 @@ export class PageLink {
     try {
       this.take(message);
     } catch (error) {
-      if (message.kind !== 'fetched') this.refuse(message, messageOf(error));
+      if (message.kind !== 'fetched' && message.kind !== 'drawn') this.refuse(message, messageOf(error));
     }
   }
 
@@ -149,7 +151,7 @@ export class PageLink {
   }
 
   private post(message: FromCluster): void {
-    this.send({ batch: [message] });
+    this.gate.pass([message]);
   }
 
   private async answer(call: number, name: string, args: readonly unknown[]): Promise<void> {
@@ -163,8 +165,9 @@ export class PageLink {
 
   private async call(name: string, args: readonly unknown[]): Promise<unknown> {
     if (name === 'start') {
-      const [{ scenario }] = readArguments('start', args);
+      const [{ scenario, awaitsDrawing }] = readArguments('start', args);
       if (this.started) throw new Error('the cluster has already been started');
+      this.gate.isOn = awaitsDrawing;
       this.started = this.session.cluster(scenario.nodes);
       const cluster = await this.started;
       if (this.isClosed) throw new Error('the page has disconnected');
@@ -241,6 +244,8 @@ export class PageLink {
         return this.closeTerminal(message.terminal);
       case 'terminal-drawn':
         return this.goOn(message);
+      case 'drawn':
+        return this.gate.drawn();
       case 'api-request':
         return this.openExchange(message);
       case 'api-data':
@@ -368,7 +373,8 @@ export class PageLink {
 
   private update(): void {
     try {
-      if (this.cluster) this.postUpdate(this.cluster);
+      // Real engines can't wait for the page, so the next update covers the gap.
+      if (this.cluster && !this.gate.isFull) this.postUpdate(this.cluster);
     } catch (error) {
       logFault('update', error);
     }

@@ -1,7 +1,8 @@
 /** Connection to a cluster on an earlier release's simulator build, whose files are served next to the page. */
-import { NoMachines } from '../machines';
+import { FIRST, NoMachines } from '../machines';
 import type { Connect } from '../message-host';
 import { connectWorker } from '../worker-connection';
+import { inBatches } from './batches';
 import kept from './kept.json';
 import { inTodaysWords } from './messages';
 
@@ -18,6 +19,9 @@ interface Kept {
 
 const KEPT: ReadonlyMap<string, Kept> = new Map(Object.entries(kept));
 
+/** The builds that were released before the page set the pace. */
+const NEVER_WAIT = [FIRST, '9da35908783a', '122a6610225a', '7f6ec572b2dc', '070b0008220a'];
+
 export function connectOlder(machines: string): Connect {
   const found = KEPT.get(machines);
   if (!found) return () => Promise.reject(new NoMachines(machines));
@@ -25,5 +29,6 @@ export function connectOlder(machines: string): Connect {
   // page's own package archives.
   const file = `machines/${found.entry}`;
   const connect = connectWorker(() => new Worker(file, { type: 'module' }));
-  return inTodaysWords(connect, found.messages);
+  const translated = inTodaysWords(connect, found.messages);
+  return NEVER_WAIT.includes(machines) ? inBatches(translated) : translated;
 }

@@ -10,6 +10,7 @@ import type { ClusterHost, SimulatedHost, Topic } from '../../host';
 import { createHost, createRealHost, firstNodes, type HostKind } from '../../host/create';
 import { contained } from './fault-store';
 import { applyFailure, applyNotice, applyUpdate, expectNodes } from './cluster-store';
+import { afterDrawing } from './pace';
 import { aboutCluster, backendKind, hasBackend, type Mode } from './mode';
 
 /** Captions, lab checks and terminal tabs need these in every view. A view asks for more with `useTopic`. */
@@ -147,6 +148,7 @@ export async function startSession(options: SessionOptions, nodes?: number): Pro
   made.subscribe((update) => {
     contained(t`The cluster view`, undefined, () => applyUpdate(update));
   }, PAGE_TOPICS);
+  made.paceBy(afterDrawing);
   made.onFailure(applyFailure);
   made.onNotice(applyNotice);
   try {
