@@ -108,7 +108,7 @@ class Page {
     },
   });
 
-  static async open(): Promise<Page> {
+  static async open(plan = {}): Promise<Page> {
     const page = new Page();
     page.socket.on('message', (text: Buffer) => {
       const message = fromJson(text.toString()) as FromBackend;
@@ -120,7 +120,7 @@ class Page {
       page.wake();
     });
     await new Promise((resolve) => page.socket.on('open', resolve));
-    page.say(toJson({ call: 0, name: 'start', args: [{ scenario: { nodes: 1 } }] }));
+    page.say(toJson({ call: 0, name: 'start', args: [{ scenario: { nodes: 1 }, ...plan }] }));
     await page.hear((each) => 'answer' in each);
     return page;
   }
@@ -199,6 +199,21 @@ it('holds back output until the page has rendered what it got', async () => {
   const before = length + page.waiting;
   while (length <= before) await more();
   await page.close();
+});
+
+it('sends an update only when the page has drawn the last', async () => {
+  const [slow, other] = [await Page.open({ awaitsDrawing: true }), await Page.open()];
+  await slow.hear(isKind('draw'));
+  await slow.hear(isKind('update'));
+  for (let change = 0; change < 4; change++) {
+    Object.assign(cluster, { version: cluster.version + 1 });
+    await other.hear(isKind('update'));
+  }
+  slow.say(toJson({ call: 1, name: 'stop', args: [] }));
+  expect(await slow.hear(() => true)).toEqual({ answer: 1 });
+  slow.post({ kind: 'drawn' });
+  expect(await slow.hear(() => true)).toMatchObject({ kind: 'update' });
+  await Promise.all([slow.close(), other.close()]);
 });
 
 it('resumes after a disconnect with a new shell', async () => {

@@ -114,7 +114,8 @@ export class PageLink {
     try {
       this.take(message);
     } catch (error) {
-      if (message.kind !== 'fetched' && message.kind !== 'drawn') this.refuse(message, messageOf(error));
+      if (message.kind !== 'fetched' && message.kind !== 'drawn')
+        this.refuse(message, messageOf(error));
     }
   }
 

@@ -2,7 +2,8 @@
  * The page's store of the cluster: its model, clock and recent events. This is the one place that applies the
  * host's updates.
  */
-import { create } from 'zustand';
+import { createContext, use } from 'react';
+import { createStore, useStore, type StoreApi } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../i18n';
 import type { ClockState, ClusterUpdate, Flight, NodeState, XrayEvent, Outline } from '../../host';
@@ -79,7 +80,7 @@ export interface ClusterState {
 
 const NO_TRAFFIC = { raft: 0, gossip: 0, dispatcher: 0, control: 0, request: 0 };
 
-export const useCluster = create<ClusterState>(() => ({
+const store = createStore<ClusterState>(() => ({
   clock: { now: 0, speed: 1, paused: false },
   clockAt: 0,
   isStepped: false,
@@ -106,6 +107,15 @@ export const useCluster = create<ClusterState>(() => ({
   notice: '',
   offline: false,
 }));
+
+/** The store that components read. A picture has its own (use-while-seen.ts). */
+export const ClusterSource = createContext<StoreApi<ClusterState>>(store);
+
+function useSelected<T>(select: (state: ClusterState) => T): T {
+  return useStore(use(ClusterSource), select);
+}
+
+export const useCluster = Object.assign(useSelected, store);
 
 /** Selects facts. The selector must return a fact or a primitive, or else be wrapped in `useShallow`. */
 export const useModel = <T>(select: (model: ClusterModel) => T): T =>

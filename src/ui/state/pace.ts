@@ -1,18 +1,33 @@
-/** The page's pace: when it is ready for the cluster's next update. */
+/** The page's pace: when it is ready for the cluster's next update, and whether it has time for decoration. */
+import { create } from 'zustand';
 import { useCluster } from './cluster-store';
+import { sleep } from './cluster-waits';
 
 /** A frame that is scrolled out of view, or a tab that has just been hidden, gets no animation frames. */
 const NO_FRAME_MS = 100;
 /** A longer rest would leave the picture too old. */
 const MAX_REST_MS = 150;
+/** The time from an update to its frame at which the page is late, and at which it has recovered. */
+const [LATE_MS, IN_TIME_MS] = [60, 35];
+/** The weight of one update in the average, which is low so that a single slow frame changes nothing. */
+const WEIGHT = 0.1;
 
-/** Resolves in the first task after the next frame. */
-function afterFrame(): Promise<void> {
+/** True while frames are late. Pictures then change in place, without the motion between two states. */
+export const useIsLate = create<boolean>(() => false);
+
+let averageMs = 0;
+
+export function noteFrame(tookMs: number): void {
+  averageMs += WEIGHT * (Math.min(tookMs, 3 * LATE_MS) - averageMs);
+  useIsLate.setState((wasLate) => averageMs > (wasLate ? IN_TIME_MS : LATE_MS));
+}
+
+function nextFrame(): Promise<void> {
   return new Promise((resolve) => {
     const end = () => {
       clearTimeout(timer);
       cancelAnimationFrame(frame);
-      setTimeout(resolve);
+      resolve();
     };
     const timer = setTimeout(end, NO_FRAME_MS);
     const frame = requestAnimationFrame(end);
@@ -23,7 +38,10 @@ function afterFrame(): Promise<void> {
 export async function afterDrawing(arrivedMs: number): Promise<void> {
   // A hidden tab draws nothing, and its timers may fire only once a minute.
   if (document.hidden || useCluster.getState().isStepped) return;
-  await afterFrame();
-  const restMs = Math.min(performance.now() - arrivedMs, MAX_REST_MS);
-  await new Promise((resolve) => setTimeout(resolve, restMs));
+  await nextFrame();
+  // The frame's layout and painting come before the next task.
+  await sleep(0);
+  const tookMs = performance.now() - arrivedMs;
+  noteFrame(tookMs);
+  await sleep(Math.min(tookMs, MAX_REST_MS));
 }

@@ -5,6 +5,10 @@ import type { ClusterState } from './cluster-store';
 /** The longest gap between updates, in milliseconds of wall time. Extrapolation stops after that. */
 const GUESS_MS = 1100;
 
+/** Whether `virtualNow` still moves. */
+export const isAdvancing = ({ clockAt }: Pick<ClusterState, 'clockAt'>): boolean =>
+  performance.now() - clockAt < GUESS_MS;
+
 /** Virtual microseconds now. */
 export function virtualNow(state: Pick<ClusterState, 'clock' | 'clockAt' | 'ready'>): number {
   const { clock, clockAt, ready } = state;

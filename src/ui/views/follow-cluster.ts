@@ -1,5 +1,6 @@
-/** Polling that is driven by the cluster's updates, so that a paused page does no work. */
-import { useCluster } from '../state/cluster-store';
+/** Polling that is driven by the cluster's updates, so that a paused or hidden picture does no work. */
+import type { StoreApi } from 'zustand';
+import type { ClusterState } from '../state/cluster-store';
 import { restBetweenReads } from '../state/cluster-waits';
 
 /**
@@ -7,6 +8,7 @@ import { restBetweenReads } from '../state/cluster-waits';
  * to `show`. Returns a function that stops it.
  */
 export function followCluster<T>(
+  cluster: StoreApi<ClusterState>,
   read: () => Promise<T>,
   show: (result: T) => void,
   intervalMs: number,
@@ -27,7 +29,7 @@ export function followCluster<T>(
     }
   };
   void refresh();
-  const unsubscribe = useCluster.subscribe((state, before) => {
+  const unsubscribe = cluster.subscribe((state, before) => {
     if (state.model !== before.model || state.clock.now !== before.clock.now) void refresh();
   });
   return () => {

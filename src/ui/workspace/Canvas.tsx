@@ -1,5 +1,5 @@
 /** The picture, which is the current view, and the timeline below it. */
-import type { ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { t } from '../../i18n';
 import { Boundary } from '../errors/Boundary';
 import { lazyPart } from '../errors/lazy-part';
@@ -9,6 +9,8 @@ import { COMPONENTS } from '../views/components';
 import { VIEW_KEYS } from '../state/view-names';
 import { AdviserPlace } from '../guide/adviser/AdviserPlace';
 import { LazyMenu } from '../views/overview/LazyMenu';
+import { ClusterSource } from '../state/cluster-store';
+import { useWhileSeen } from '../state/use-while-seen';
 import { usePage } from '../state/page-store';
 import { useViewTitle } from './ViewBar';
 import { Timeline } from './timeline/Timeline';
@@ -36,11 +38,22 @@ export function Canvas({ first, isFixed = false }: Props) {
   const label = isHidden ? t`Monitoring` : title;
   const View = isHidden ? StatusBoard : COMPONENTS[view];
   const key = VIEW_KEYS.find((name) => COMPONENTS[name] === View);
+  const picture = useRef<HTMLDivElement>(null);
+  const source = useWhileSeen(picture, workshop);
   return (
     <section className="canvas" aria-label={t`Cluster`}>
-      <div className="canvas-view" role="tabpanel" aria-label={label} tabIndex={-1} data-picture>
+      <div
+        ref={picture}
+        className="canvas-view"
+        role="tabpanel"
+        aria-label={label}
+        tabIndex={-1}
+        data-picture
+      >
         <Boundary name={t`The ${label} view`} key={key}>
-          <View />
+          <ClusterSource value={source}>
+            <View />
+          </ClusterSource>
         </Boundary>
         {web !== undefined && (
           <Boundary name={t`The web page`}>

@@ -1,11 +1,12 @@
 /** The `linuxkit build` archives in a node's home directory and its direct subdirectories. */
-import { useEffect, useState } from 'react';
+import { use, useEffect, useState } from 'react';
 import { jsonRequest } from '../../../api';
 import { concatBytes, decodeUtf8 } from '../../../lib/base';
 import { ArchiveError, readTar } from '../../../lib/go-compat';
 import { readFolder } from '../../terminal/editor/machine-files';
 import { host } from '../../state/cluster';
 import { onPrinted } from '../../terminal/terminal-session';
+import { ClusterSource } from '../../state/cluster-store';
 import { followCluster } from '../follow-cluster';
 import { partsOf, type SystemPart } from './system-parts';
 
@@ -23,6 +24,7 @@ const [FOLDERS_MAX, ARCHIVES_MAX, ARCHIVE_MAX_BYTES] = [20, 8, 64 << 20];
 /** Undefined until the node has answered. */
 export function useSystems(node: string): readonly BuiltSystem[] | undefined {
   const [found, setFound] = useState<{ node: string; systems: BuiltSystem[] }>();
+  const cluster = use(ClusterSource);
   useEffect(() => {
     let [seen, prints] = ['', 0];
     // A rebuilt archive may have the same size, so terminal output also counts as a change.
@@ -35,6 +37,7 @@ export function useSystems(node: string): readonly BuiltSystem[] | undefined {
       return systems;
     };
     const stopReading = followCluster(
+      cluster,
       read,
       (systems) => systems && setFound({ node, systems }),
       POLL_MS,
@@ -43,7 +46,7 @@ export function useSystems(node: string): readonly BuiltSystem[] | undefined {
       stopCounting();
       stopReading();
     };
-  }, [node]);
+  }, [node, cluster]);
   return found?.node === node ? found.systems : undefined;
 }
 

@@ -1,9 +1,9 @@
 /** The member lists of all nodes, read again whenever the cluster advances. */
-import { useEffect, useState } from 'react';
+import { use, useEffect, useState } from 'react';
 import { jsonRequest, type GossipXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { currentMode, host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
+import { ClusterSource, currentModel } from '../../state/cluster-store';
 import { useTopic } from '../../state/use-topic';
 import { followCluster } from '../follow-cluster';
 import { viewerOf, type Viewer } from './members';
@@ -16,7 +16,8 @@ const MAX_DETAILED = 25;
 export function useViewers(): readonly Viewer[] | undefined {
   const [viewers, setViewers] = useState<readonly Viewer[]>();
   useTopic('gossip');
-  useEffect(() => followCluster(readViewers, setViewers, MIN_INTERVAL_MS), []);
+  const cluster = use(ClusterSource);
+  useEffect(() => followCluster(cluster, readViewers, setViewers, MIN_INTERVAL_MS), [cluster]);
   return viewers;
 }
 

@@ -1,8 +1,8 @@
 /** Polling for data that isn't in a node's state updates. */
-import { useEffect } from 'react';
+import { use, useEffect } from 'react';
 import { commandFacts } from '../../../model';
 import { currentMode } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
+import { ClusterSource, useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
 
 /** A class shares real mode's backend. The page polls it less often, and again as soon as a command ends. */
@@ -14,6 +14,7 @@ const REAL_SLOWDOWN = 6;
  */
 export function usePoll(read: (signal: AbortSignal) => Promise<void>, everyMs: number): void {
   const pausedAt = useCluster((s) => (s.clock.paused ? s.clock.now : undefined));
+  const cluster = use(ClusterSource);
   const isReal = currentMode() === 'real';
   const endedAt = useCommands(({ traces }) =>
     isReal && traces?.length ? commandFacts(traces.at(-1)!).endedAt : undefined,
@@ -23,7 +24,8 @@ export function usePoll(read: (signal: AbortSignal) => Promise<void>, everyMs: n
     const stop = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const poll = async () => {
-      await read(stop.signal);
+      // A picture that nobody can see stands still.
+      if (cluster.getState() === useCluster.getState()) await read(stop.signal);
       if (stop.signal.aborted || pausedAt !== undefined) return;
       timer = setTimeout(() => void poll(), pauseMs);
     };
@@ -32,5 +34,5 @@ export function usePoll(read: (signal: AbortSignal) => Promise<void>, everyMs: n
       stop.abort();
       clearTimeout(timer);
     };
-  }, [read, pauseMs, pausedAt, endedAt]);
+  }, [cluster, read, pauseMs, pausedAt, endedAt]);
 }
