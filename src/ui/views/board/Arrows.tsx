@@ -1,4 +1,5 @@
 /** The lines of a board: the arrows of messages, and the links between nodes. */
+import { memo, useState } from 'react';
 import { t } from '../../../i18n';
 import type { BoardLink, BoardMessage } from './board';
 import { beside, between, distance, type Point } from './geometry';
@@ -18,16 +19,29 @@ function Cross({ x, y }: Point) {
   return <path className="board-cross" d={`M${x - 0.4} ${y - 0.4}l.8 .8m0-.8l-.8 .8`} />;
 }
 
-export function Arrow({ message, points }: { message: BoardMessage; points: readonly Point[] }) {
+interface ArrowProps extends Pick<BoardMessage, 'fate'> {
+  readonly points: readonly Point[];
+  readonly isQuiet: boolean;
+  readonly isLate: boolean;
+}
+
+export const Arrow = memo(function Arrow({ fate, points, isQuiet, isLate }: ArrowProps) {
+  // An arrow that appeared in place must not grow later, when frames are in time again.
+  const [canGrow] = useState(!isLate);
   if (points.length < 2) return null;
-  const { fate, label } = message;
   return (
-    <g className="board-arrow" data-fate={fate} data-quiet={label === ''}>
-      <path d={pathOf(points)} pathLength={fate === 'delivered' ? 1 : undefined} />
+    <g
+      className="board-arrow"
+      data-fate={fate}
+      data-quiet={isQuiet}
+      data-moves={canGrow && fate === 'delivered'}
+      style={{ transformOrigin: `${points[0]!.x}px ${points[0]!.y}px` }}
+    >
+      <path d={pathOf(points)} />
       {fate === 'lost' ? <Cross {...points.at(-1)!} /> : <Head points={points} />}
     </g>
   );
-}
+});
 
 interface LinkProps {
   readonly link: BoardLink;

@@ -64,6 +64,7 @@ export function Card({ card, onClose }: { readonly card: OpenCard; readonly onCl
         <button
           key={label}
           type="button"
+          className="board-action"
           data-hinted={isHinted}
           onClick={() => {
             flushSync(onClose);

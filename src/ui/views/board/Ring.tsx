@@ -20,7 +20,7 @@ interface Props {
 }
 
 export function Ring({ board, faces, area, hasCrown }: Props) {
-  const { sides = [], links = [], lit = [] } = board;
+  const { sides = [], links = [], lit = [], isLate = false } = board;
   const needs = JSON.stringify({
     groups: board.sides?.map(({ names }) => names) ?? [faces.map(({ name }) => name)],
     area,
@@ -39,6 +39,7 @@ export function Ring({ board, faces, area, hasCrown }: Props) {
     <div
       className="board-ring"
       data-shape={layout.shape}
+      data-late={isLate}
       style={{ width: `${area.width}em`, height: `${area.height}em` }}
     >
       {sides.length === layout.sides.length &&
@@ -50,7 +51,13 @@ export function Ring({ board, faces, area, hasCrown }: Props) {
           <Link key={`${link.from} ${link.to}`} link={link} layout={layout} lit={lit} />
         ))}
         {routes.map(({ message, points }) => (
-          <Arrow key={message.id} message={message} points={points} />
+          <Arrow
+            key={message.id}
+            fate={message.fate}
+            points={points}
+            isQuiet={message.label === ''}
+            isLate={isLate}
+          />
         ))}
       </svg>
       {faces.map((face) => {

@@ -113,6 +113,8 @@ export interface Board<Node extends BoardNode> {
   /** By default, all nodes are on one side. */
   readonly sides?: readonly BoardSide[] | undefined;
   readonly links?: readonly BoardLink[] | undefined;
+  /** Frames are late, so changes appear in place. */
+  readonly isLate?: boolean | undefined;
   /** Leaves out the logs or beliefs. */
   readonly hidesTable?: boolean | undefined;
   /** The highlighted objects, as `KIND:NAME`. */

@@ -2,6 +2,7 @@
 import { rich } from '../../kit/language';
 import { lazyPart } from '../../errors/lazy-part';
 import { useIsLarge, useModel, useCluster } from '../../state/cluster-store';
+import { useIsLate } from '../../state/pace';
 import { GossipBoard } from '../board/GossipBoard';
 import { cutLinks, useMessages } from '../protocol/live-board';
 import { ProtocolTools, ProtocolView } from '../protocol/ProtocolView';
@@ -20,6 +21,7 @@ function SmallGossip() {
   const network = useModel((cluster) => cluster.network);
   const { now, paused } = useCluster((s) => s.clock);
   const messages = useMessages('gossip');
+  const isLate = useIsLate();
   if (!model) return null;
   if (model.nodes.length === 0)
     return (
@@ -32,6 +34,7 @@ function SmallGossip() {
     caption: captionOf(model, now, paused),
     nodes: nodesOf(model, now),
     messages,
+    isLate,
     sides,
     links: cutLinks(network, sides),
     hidesTable: model.nodes.length === 1,

@@ -8,6 +8,7 @@ import { lazyPart } from '../../errors/lazy-part';
 import { useSize } from '../../kit/use-size';
 import { useCluster, useIsLarge, useModel } from '../../state/cluster-store';
 import { afterFirstPrompt } from '../../state/first-prompt';
+import { useIsLate } from '../../state/pace';
 import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
 import { useScreen } from '../../state/screen-store';
 import { pointIn } from '../../kit/zoom';
@@ -16,7 +17,7 @@ import { ClusterTools } from './ClusterTools';
 import { arrangeHost, type Point } from './layout';
 import { openMenu } from './menu-store';
 import { selectScene } from './model';
-import type { DrawnMessage } from './motion';
+import type { FindMessages } from './MotionLayer';
 import { NodeBox, type BoxNode, type HostNode } from './NodeBox';
 import './overview.css';
 import { usePicture } from './use-picture';
@@ -89,14 +90,15 @@ function Diagram() {
   const { nodes, places } = usePicture(scene, area);
   const listed = host ? 0 : scene.services.length + scene.resources.length;
   const isReady = width > 0 && bottom > 0 && nodes.length > 0;
-  const canAnimate = useCluster((s) => !s.clock.paused) && isReady;
+  const isLate = useIsLate();
+  const canAnimate = useCluster((s) => !s.clock.paused) && isReady && !isLate;
   // Tiles that are there from the start don't move in.
   const [animate, setAnimate] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setAnimate(canAnimate && !host), 200);
     return () => clearTimeout(timer);
   }, [canAnimate, host]);
-  const messages = useRef<readonly DrawnMessage[]>([]);
+  const messages = useRef<FindMessages>(undefined);
   useResetZoom(host, width, height);
   const extent = useMemo(
     (): Extent => [
@@ -113,7 +115,7 @@ function Diagram() {
       data-dense={listed > FEW_LISTED}
       style={{ minHeight: listed > FEW_LISTED ? top + bottom + MIN_NODES_PX : undefined }}
       data-animate={animate}
-      onClickCapture={(event) => selectMessage(event, messages.current)}
+      onClickCapture={(event) => selectMessage(event, messages.current?.() ?? [])}
     >
       <div ref={topRef} className="swarm-top">
         <div className="swarm-services">{!host && <TopRow listed={listed} width={width} />}</div>
@@ -183,8 +185,8 @@ function hostToOpen({ nodes }: ClusterModel, wanted: string | undefined) {
   return node?.power === 'on' && node.engine ? node.name : undefined;
 }
 
-/** Messages are on the canvas, so a click on one arrives at whatever lies below it. */
-function selectMessage(event: MouseEvent, messages: readonly DrawnMessage[]): void {
+/** Dots take no clicks, so a click on one arrives at whatever lies below it. */
+function selectMessage(event: MouseEvent, messages: ReturnType<FindMessages>): void {
   if ((event.target as Element).closest('button, a, .cut-layer')) return;
   const click = pointIn(event.currentTarget, event);
   const distance = ({ x, y }: Point) => Math.hypot(x - click.x, y - click.y);

@@ -86,14 +86,18 @@ export function TileButton({ face, node, place }: Props) {
 /** Where tiles were when they left the scene, by name. */
 const departures = new Map<string, DOMRect>();
 
+/** The element's scene, if tiles move in it. Measuring a tile takes a layout. */
+const sceneOf = (element: Element) => element.closest('.swarm[data-animate="true"]');
+
 function noteDeparture(element: HTMLElement, name: string): void {
+  if (!sceneOf(element)) return;
   departures.set(name, element.getBoundingClientRect());
   // React Flow renders its nodes a moment after the rest of the scene.
   setTimeout(() => departures.delete(name), 300);
 }
 
 function moveIn(element: HTMLElement, name: string): void {
-  const scene = element.closest<HTMLElement>('.swarm[data-animate="true"]');
+  const scene = sceneOf(element);
   if (!scene || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
   const find = (object: string) =>
     [...scene.querySelectorAll(`[data-object="${CSS.escape(object)}"]`)]
@@ -107,7 +111,7 @@ function moveIn(element: HTMLElement, name: string): void {
     ? { translate: `${(from.x - to.x) / scale}px ${(from.y - to.y) / scale}px`, opacity: 0.5 }
     : { scale: 0.6, opacity: 0 };
   const timing = { duration: from ? 600 : 200, easing: 'ease-in-out' };
-  element.animate([{ ...start, offset: 0 }], timing);
-  // The tile passes above the other nodes.
-  element.closest('.react-flow__node')?.animate({ zIndex: [2, 2] }, timing);
+  element.toggleAttribute('data-moving', true);
+  element.animate([{ ...start, offset: 0 }], timing).onfinish = () =>
+    element.removeAttribute('data-moving');
 }

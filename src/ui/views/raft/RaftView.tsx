@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import { rich } from '../../kit/language';
 import { useModel, useCluster } from '../../state/cluster-store';
+import { useIsLate } from '../../state/pace';
 import { RaftBoard } from '../board/RaftBoard';
 import { useMessages } from '../protocol/live-board';
 import { ProtocolTools, ProtocolView } from '../protocol/ProtocolView';
@@ -15,11 +16,17 @@ export function RaftView() {
   const partitions = useMemo(() => partitionsOf({ managers, swarms }), [managers, swarms]);
   const messages = useMessages('raft');
   const isViolated = useCluster((s) => Object.keys(s.broken).length > 0);
+  const isLate = useIsLate();
   if (partitions.length === 0) return <NoSwarm />;
   return (
     <ProtocolView protocol="raft">
       <RaftBoard
-        board={{ ...boardOf(partitions, network), messages, caption: summarize(partitions) }}
+        board={{
+          ...boardOf(partitions, network),
+          messages,
+          isLate,
+          caption: summarize(partitions),
+        }}
       >
         <ProtocolTools protocol="raft" isViolated={isViolated} />
       </RaftBoard>

@@ -1,0 +1,76 @@
+/**
+ * The dots of requests and protocol messages. Both take far less than a frame, so their journeys are stretched.
+ * A dot's position is a function of virtual time, so it pauses and rewinds with the cluster.
+ */
+import type { Flight } from '../../../host';
+import type { Places } from './picture';
+import { overLan, type Route } from './routes';
+import { routeOf, untilWall, type Trip } from './trips';
+
+/** How long things are shown at normal speed, in microseconds. */
+export const TRIP_US = 1_200_000;
+export const FAILURE_US = 900_000;
+const MESSAGE_US = 600_000;
+/** Routine messages leave together at this interval, so that an idle picture rests in between. */
+const BEAT_US = 1_000_000;
+const SAME_US = 10_000;
+
+export interface Dot {
+  /** Of several dots with one key, only the first is drawn. */
+  readonly key: string;
+  /** Virtual time. */
+  readonly from: number;
+  readonly to: number;
+  readonly look: 'request' | 'gossip' | 'message' | 'own';
+  /** A lost message fades on its way. */
+  readonly isLost: boolean;
+  readonly flight?: Flight;
+  readonly route: (places: Places) => Route | undefined;
+}
+
+export interface Timing {
+  /** The factor by which journeys are stretched further at high speed. */
+  readonly stretch: number;
+  /** False while someone studies single messages: in a pause, in slow motion or in a video. */
+  readonly hasBeat: boolean;
+}
+
+export function lanRoute(places: Places, from: string, to: string): Route | undefined {
+  const [a, b] = [places.box(from), places.box(to)];
+  return a && b && overLan(places.grid, a, b);
+}
+
+const ROUTINE: readonly Flight['kind'][] = ['heartbeat', 'heartbeat-answer', 'health-check'];
+
+/** `own` is the ID of the user's last command. */
+export function messageDot(flight: Flight, { stretch, hasBeat }: Timing, own?: number): Dot {
+  const { id, from, to, sentAt, arrivesAt, channel, kind, cause, touched } = flight;
+  const [span, took] = [MESSAGE_US * stretch, (arrivesAt ?? sentAt) - sentAt];
+  const isLost = arrivesAt === undefined;
+  const look = channel === 'gossip' ? 'gossip' : cause === own ? 'own' : 'message';
+  const isRoutine = (look === 'gossip' || ROUTINE.includes(kind)) && !touched && took <= span;
+  const beat = BEAT_US * stretch;
+  const start = hasBeat && isRoutine ? Math.ceil(sentAt / beat) * beat : sentAt;
+  return {
+    // Messages that take the same way at the same time would cover each other.
+    key: [from, to, look, isLost, took > span ? `#${id}` : Math.floor(start / SAME_US)].join(),
+    from: start,
+    to: start + Math.max(span, took),
+    look,
+    isLost,
+    flight,
+    route(places) {
+      const route = lanRoute(places, from, to);
+      return route && isLost ? untilWall(route, places.grid) : route;
+    },
+  };
+}
+
+export const requestDot = (trip: Trip, { stretch }: Timing): Dot => ({
+  key: [trip.at, trip.nodes, trip.to].join(),
+  from: trip.at,
+  to: trip.at + TRIP_US * stretch,
+  look: 'request',
+  isLost: false,
+  route: (places) => routeOf(trip, places),
+});
