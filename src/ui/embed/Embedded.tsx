@@ -85,7 +85,7 @@ function Foot({ caption }: { readonly caption: string }) {
         title={t`Return to the initial state`}
         onClick={() => void beginAgain()}
       >
-        <RotateCcw size={14} aria-hidden /> <span>{t`Start over`}</span>
+        <RotateCcw size={14} aria-hidden /> <span className="embed-label">{t`Start over`}</span>
       </button>
       <p role="status">{translated(problem) || caption}</p>
       <kbd className="embed-way-out">{t`F6, then Tab to leave`}</kbd>
@@ -98,7 +98,8 @@ function Foot({ caption }: { readonly caption: string }) {
         title={t`Open this cluster in a new tab, with the full Drydock page`}
         onClick={openWhole}
       >
-        <ExternalLink size={14} aria-hidden /> <span>{t`Open in Drydock`}</span>
+        <ExternalLink size={14} aria-hidden />{' '}
+        <span className="embed-label">{t`Open in Drydock`}</span>
       </a>
     </footer>
   );

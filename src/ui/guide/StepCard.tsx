@@ -88,7 +88,7 @@ export function HeldNote({ parts, isLast }: Pick<Props, 'parts'> & { readonly is
   };
   return (
     <p className="guide-held" data-hold={hold}>
-      <span aria-live="polite">
+      <span className="guide-held-advice" aria-live="polite">
         {command && isOneOfMany && <code>{onOneLine(command.text)}</code>}
         {HOLDS[hold]}
       </span>{' '}
@@ -98,6 +98,7 @@ export function HeldNote({ parts, isLast }: Pick<Props, 'parts'> & { readonly is
       {canReset && MAY_LAST.includes(hold) && (
         <button
           type="button"
+          className={isLast ? undefined : 'guide-held-advice'}
           onClick={(event) => leave(event, resetStep)}
         >{t`Reset the step`}</button>
       )}

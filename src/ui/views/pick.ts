@@ -18,6 +18,8 @@ function update(): void {
     if (mark) element.setAttribute('data-pick', mark);
     else element.removeAttribute('data-pick');
   }
+  for (const picture of document.querySelectorAll(PICTURE))
+    picture.toggleAttribute('data-picking', picture.querySelector('[data-pick="open"]') !== null);
 }
 
 /** Marks objects, by `KIND:NAME`, until the returned function is called. */

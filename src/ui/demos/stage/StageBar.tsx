@@ -42,7 +42,7 @@ export function StageBar() {
   const pace = speed === 1 ? '' : Number.isFinite(speed) ? `${formatNumber(speed)}×` : t`fast`;
   return (
     <header className="stage-bar" data-demo={!!(show?.demo ?? curtain)}>
-      <h1>
+      <h1 className="stage-name">
         {(moment !== TITLE && showText(show?.title)) || /* untranslated: a name */ 'Drydock'}
         {heading !== undefined && <span>{showText(heading)}</span>}
       </h1>

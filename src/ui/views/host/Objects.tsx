@@ -156,7 +156,8 @@ export function Network({
       {[...context.layout.boxes].map(([part, box]) => {
         const isOwn = (name: string) => part === name || part.startsWith(`${name} `);
         const shape = ['region', 'line', 'dot'].find((each) => isOwn(`${each}:${key}`));
-        if (shape) return <i key={part} data-shape={shape} style={styleOf(box)} />;
+        if (shape)
+          return <i key={part} className="host-shape" data-shape={shape} style={styleOf(box)} />;
         return (
           isOwn(key) && (
             <HostObject

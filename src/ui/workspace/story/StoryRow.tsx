@@ -106,7 +106,7 @@ function Beats({ beats, start, chosen, isPast, choose }: BeatsProps) {
   const open = chosen ?? beats.length - 1;
   const folded = foldedOf(widths, open, room);
   return (
-    <ol ref={list}>
+    <ol ref={list} className="story-beats">
       {beats.map((beat, i) => {
         const text = statementText(beat);
         const className = folded[i] ? 'visually-hidden' : undefined;
