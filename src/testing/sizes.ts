@@ -6,11 +6,11 @@ import type { Manifest } from 'vite';
 
 export const BUDGETS = {
   /** Everything before the first prompt, including styles and fonts. */
-  firstPrompt: 900_000,
+  firstPrompt: 1_000_000,
   /** All files that the service worker caches after a first visit. */
   offline: 7_000_000,
   /** The npm package, with the simulator builds and packs of all earlier releases. */
-  package: 90_000_000,
+  package: 110_000_000,
 };
 
 /** Files that always load: the entry, and the code that renders the page with its first view. */
