@@ -60,6 +60,7 @@ test('the installed package runs what earlier releases ran', async () => {
     '332bc3f9': 2,
     '7d17cb3f': 3,
     '7b020bd7': 1,
+    '490d5d50': 1,
   })) {
     installed.copy(goldenPath(release, 'program.test.mjs'), `${release}.test.mjs`);
     const report = installed.node('--test', '--test-reporter=tap', `${release}.test.mjs`);

@@ -30,3 +30,10 @@ interface ExpectedRun {
 
 export const expectedOf = (release: string, run: string) =>
   JSON.parse(readGolden(release, run, 'expected.json')) as ExpectedRun;
+
+export const PUZZLE_LINKS = JSON.parse(readGolden('490d5d50', 'puzzles.json')) as readonly {
+  readonly link: string;
+  readonly isSolved: boolean;
+  readonly movesPlayed: number;
+  readonly says: string;
+}[];

@@ -1,7 +1,7 @@
-/** Tests that a teacher's files from 7b020bd7 still give the results in e2e/golden/7b020bd7/class/README.md. */
+/** Tests that a teacher's files from 7b020bd7 and 490d5d50 still give the results in their READMEs in e2e/golden. */
 import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { assignmentAt } from '../../bin/class/command';
 import { runGrade } from '../../bin/class/grade';
 import { runGrades } from '../../bin/class/grades';
@@ -31,14 +31,17 @@ function gradesIn(csv: string) {
   );
 }
 
-async function grade(files: readonly string[], exitCode = 0) {
+async function gradeWith(args: readonly string[], exitCode = 0) {
   const out = join(scratchFolder(), 'out.csv');
-  const output = await outputOf(
-    () => runGrade([...files.map((file) => pathOf(file)), '--csv', out]),
-    exitCode,
-  );
+  const output = await outputOf(() => runGrade([...args, '--csv', out]), exitCode);
   return { output, csv: readFileSync(out, 'utf8') };
 }
+
+const grade = (files: readonly string[], exitCode = 0) =>
+  gradeWith(
+    files.map((file) => pathOf(file)),
+    exitCode,
+  );
 
 test.each([
   ['assignment', /kiosk-qiu.*23980/s],
@@ -136,4 +139,43 @@ test.each([
     `"${comment}"`,
   );
   expect(readFileSync(out, 'utf8')).toBe(expected);
+});
+
+describe('490d5d50', () => {
+  const path = (file: string) => goldenPath('490d5d50', 'class', file);
+  const text = (file: string) => readGolden('490d5d50', 'class', file);
+
+  test('the file and the link give Student One the same variant', async () => {
+    const assignment = await assignmentAt(path('assignment.json'));
+    expect(await assignmentAt(text('assignment.link.txt'))).toEqual(assignment);
+    const parts = partsOf(assignment, variantOf(assignment, 'Student One'));
+    expect(parts.map(({ files }) => new Map(files).get('lab.md')).join()).toMatch(
+      /cafe-25d.*shop-25d.*16080/s,
+    );
+  });
+
+  test('the submissions get the same grades, before and after three rulings', async () => {
+    const files = ['assignment.link.txt', 'submissions/one.json', 'submissions/two.json'].map(path);
+    // With a gradebook, the runs are replayed only once.
+    const book = join(scratchFolder(), 'book.jsonl');
+    const rulings = [
+      '--accept-answer=2=80/tcp',
+      '--accept-answer=3=The writable layer',
+      '--withdraw-answer=3=The image',
+    ];
+    for (const [expected, flags] of [
+      ['expected-grades.csv', []],
+      ['expected-grades-ruled.csv', rulings],
+    ] as const) {
+      const { csv } = await gradeWith([...files, '--book', book, ...flags]);
+      expect(gradesIn(csv)).toMatchObject(gradesIn(text(expected)));
+    }
+  });
+
+  test('the gradebook has the same totals, and fills in a Moodle sheet', async () => {
+    const [book, out] = [path('gradebook.jsonl'), join(scratchFolder(), 'out.csv')];
+    expect(await outputOf(() => runGrades([book]))).toMatch(/possible.* 9\n.*One.* 9\n.*Two.* 4$/);
+    await outputOf(() => runGrades([book, '--sheet', path('sheets/moodle.csv'), '--out', out]));
+    expect(readFileSync(out, 'utf8')).toBe(text('sheets/moodle_filled.csv'));
+  });
 });

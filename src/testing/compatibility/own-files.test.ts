@@ -1,10 +1,13 @@
-/** Tests that the lab, course and stack file written for 7b020bd7 keep their meaning. */
+/** Tests that the labs, courses, stack files and puzzle links written for earlier releases keep their meaning. */
 import { expect, test } from 'vitest';
 import { verifyLabs } from '../../bin/labs/main';
 import { runTry } from '../../bin/try/main';
+import { endingText, errorText, stepText } from '../../model/puzzles';
+import { play, puzzleNamed } from '../../sim/experiments/puzzles';
+import { IS_GATE } from '../sample';
 import { inlinePool } from '../stack-trials';
 import { outputOf } from './commands';
-import { goldenPath } from './golden';
+import { goldenPath, PUZZLE_LINKS, readGolden } from './golden';
 
 test.each([
   ['own-lab', /es.po: 15 of 15 passages translated.*\n1 proved, 0 failed$/s],
@@ -33,4 +36,54 @@ test('the stack gets the same verdicts', async () => {
       finding(/kill/i, 'outage'),
     ]),
   });
+});
+
+const CAFE = goldenPath('490d5d50', 'stack/stack.yml');
+const tryCafe = async (flag: string, exitCode: number) =>
+  JSON.parse(await outputOf(() => runTry([CAFE, '--json', flag], inlinePool()), exitCode)) as {
+    readonly warnings: readonly { readonly kind: string }[];
+    readonly findings: readonly object[];
+    readonly patch?: object;
+  };
+const withKeys = (keys: string): unknown => expect.arrayContaining(keys.split(' '));
+
+test('the stack of 490d5d50 gets the same warnings, and fails on them', async () => {
+  const { accepted, warnings, ...expected } = JSON.parse(
+    readGolden('490d5d50', 'stack/expected.json'),
+  ) as { accepted: string[]; warnings: object[] };
+  const words = { message: expect.any(String), remedy: expect.any(String) };
+  const report = await tryCafe('--fail-on-warnings', 1);
+  expect(report).toMatchObject({
+    ...expected,
+    headline: expect.any(String),
+    todo: expect.any(Array),
+  });
+  for (const warning of warnings)
+    expect(report.warnings).toContainEqual(expect.objectContaining({ ...warning, ...words }));
+  expect(report.warnings.filter(({ kind }) => accepted.includes(kind))).toEqual([]);
+  expect(Object.keys(report.findings[0]!)).toEqual(
+    withKeys(
+      'id alsoAffected atBest dependsOn failureKind causeKind outageSeconds errorSeconds recoverySeconds',
+    ),
+  );
+});
+
+test.skipIf(IS_GATE)('otherwise it passes, and gets advice and a patch', async () => {
+  const { findings, patch } = await tryCafe('--advise', 0);
+  expect(findings).toContainEqual(expect.objectContaining({ advice: expect.any(Object) }));
+  expect(Object.keys(patch!)).toEqual(
+    withKeys('changes notes diff file complete warnings findings worse'),
+  );
+});
+
+test.each(PUZZLE_LINKS)('$link has the same outcome', ({ link, isSolved, movesPlayed, says }) => {
+  const query = new URL(link).searchParams;
+  const { isWon, steps, ending, error } = play(
+    puzzleNamed(query.get('puzzle')!)!,
+    query.get('moves')!,
+  );
+  expect([isWon, steps.length]).toEqual([isSolved, movesPlayed]);
+  expect(
+    error ? errorText(error) : ending ? endingText(ending) : stepText(steps.at(-1)!),
+  ).toContain(says);
 });

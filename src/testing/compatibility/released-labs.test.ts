@@ -13,20 +13,26 @@ import {
 import { parseLab } from '../../labs/texts';
 import { assignmentOf } from '../../ui/class/course/assignments';
 import { goldenPath, readGolden } from './golden';
-import released from './testdata/7b020bd7.json' with { type: 'json' };
+import fifth from './testdata/490d5d50.json' with { type: 'json' };
+import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 
 const WEEK_1 = readAssignment(readGolden('7b020bd7', 'class/week1/assignment.json'));
 const LINK = readGolden('7b020bd7', 'class/week1/short.link.txt');
 
-const openWith = (store: LabStore) =>
-  openAssignment(LINK, (id, digest) => labVersion(store, id, digest));
+const openWith = (store: LabStore, link = LINK) =>
+  openAssignment(link, (id, digest) => labVersion(store, id, digest));
 const edited = () => Promise.resolve(new Map([['lab.md', 'Edited']]));
 const offline = () => Promise.reject(new Error('offline'));
 
-test('the short link opens after its labs were edited', async () => {
+test.each([
+  ['7b020bd7', 'class/week1/short.link.txt', 'class/week1/assignment.json'],
+  ['490d5d50', 'class/assignment.link.txt', 'class/assignment.json'],
+])('the short link of %s opens after its labs were edited', async (name, link, file) => {
   const archive = (release: string) =>
     Promise.resolve(unpackArchive(readFileSync(`src/labs/released/${archiveFile(release)}`)));
-  expect(await openWith({ current: edited, archive })).toEqual(WEEK_1);
+  expect(await openWith({ current: edited, archive }, readGolden(name, link))).toEqual(
+    readAssignment(readGolden(name, file)),
+  );
 });
 
 test('only an edited lab needs a download', async () => {
@@ -63,7 +69,7 @@ test('every released week assigns the same labs', async () => {
     for (const { id, assignment } of course.weeks)
       assigned[`${name}/${id}`] = assignment.map((lab) => lab.id).join(', ');
   }
-  expect(assigned).toMatchObject(released.weeks);
+  for (const { weeks } of [fourth, fifth]) expect(assigned).toMatchObject(weeks);
 });
 
 test('every released lab is still valid, and keeps its ID and the IDs of its steps', async () => {

@@ -161,6 +161,7 @@ const EXPORTED = {
   '332bc3f9': '05-lab-half-done',
   '7d17cb3f': '02-lab-with-answers',
   '7b020bd7': undefined,
+  '490d5d50': undefined,
 };
 
 for (const [release, exported] of Object.entries(EXPORTED)) {

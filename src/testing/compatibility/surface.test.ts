@@ -14,7 +14,10 @@ import { LANGUAGES, PSEUDO } from '../../i18n';
 import { readCollection } from '../../labs/collection';
 import { allLabs } from '../../labs/every-lab';
 import { SEQUELS } from '../../labs/sequels';
-import { parseLab } from '../../labs/texts';
+import { parseLab, readDemo } from '../../labs/texts';
+import { WARNING_KINDS } from '../../model/stack/warnings/warning';
+import { readPages } from '../../scripts/manual/sources';
+import { PUZZLES } from '../../sim/experiments/puzzles';
 import { DEFAULT_SCENARIO, DEMOS, LocalCluster } from '../../sim/loop';
 import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
 import { SWARM_ROUTES } from '../../cluster/swarm';
@@ -22,6 +25,7 @@ import { embedOptions } from '../../ui/embed/options';
 import { optionsFromAddress, type SessionOptions } from '../../ui/state/cluster';
 import { readServeOptions } from '../../bin/serve/options';
 import { readGolden } from './golden';
+import fifth from './testdata/490d5d50.json' with { type: 'json' };
 import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 
 interface Offered {
@@ -52,13 +56,13 @@ const third = JSON.parse(fileOf('7d17cb3f.json')) as Readonly<
 >;
 
 it('every npm script', () => {
-  const scripts = [...offered.scripts, ...second.scripts, ...third.scripts, ...fourth.scripts];
+  const scripts = [offered, second, third, fourth, fifth].flatMap((release) => release.scripts);
   expect(Object.keys(about.scripts)).toEqual(expect.arrayContaining(scripts));
 });
 
 it('every lab address', () => {
   const ids = allLabs().map(({ id }) => id);
-  expect(ids).toEqual(expect.arrayContaining([...second.labs, ...third.labs]));
+  expect(ids).toEqual(expect.arrayContaining([...second.labs, ...third.labs, ...fifth.labs]));
 });
 
 it('a catalog of 332bc3f9 lists both its labs', () => {
@@ -135,16 +139,23 @@ it.each([
   ['testing/fuzz.ts', 'seeds lines verbose'],
   ['testing/memory.ts', 'hours'],
   ['scripts/start.mjs', 'port host'],
-  ['scripts/suite/main.ts', 'fast full'],
+  ['scripts/suite/main.ts', 'fast full all list shard resume'],
   ['scripts/test-browsers.ts', 'link'],
   ['testing/bench.ts', 'quick'],
   ['testing/real/labs.ts', 'plays'],
-  ['bin/labs/main.ts', 'engine read type write slips translate'],
+  ['bin/labs/main.ts', 'engine read type write slips translate ways'],
   ['bin/class/main.ts', 'host port state cert key no-open name'],
-  ['bin/class/grade.ts', 'csv today limit book points'],
+  [
+    'bin/class/grade.ts',
+    'csv today limit book points accept-answer withdraw-answer accept-id term',
+  ],
   ['bin/class/grades.ts', 'csv feedback sheet out column term'],
   ['bin/site.ts', 'course'],
-  ['bin/try/options.ts', 'advise env fail-on html json managers name nodes'],
+  [
+    'bin/try/options.ts',
+    'advise env fail-on html json managers name nodes convert fail-on-warnings',
+  ],
+  ['bin/compare/main.ts', 'html state'],
 ])('%s accepts the flags %s', (file, flags) => {
   const source = readFileSync(join(import.meta.dirname, '../..', file), 'utf8');
   for (const flag of flags.split(' '))
@@ -202,6 +213,28 @@ it('the URL options of 7b020bd7', () => {
   );
 });
 
+it('the puzzles, warnings and manual pages of 490d5d50', () => {
+  expect(PUZZLES.map(({ name }) => name)).toEqual(expect.arrayContaining(fifth.puzzles));
+  expect(WARNING_KINDS).toEqual(expect.arrayContaining(fifth.warnings));
+  const pages = readPages(join(import.meta.dirname, '../../..'));
+  expect(pages.map(({ name }) => name)).toEqual(expect.arrayContaining(fifth.manual));
+});
+
+it.each(['Election experiment', 'Gossip experiments'])('a practice task shows the %s', (view) => {
+  const text = `---\nformat: 2\npath: practice\n---\n## One\n~~~show\nview: ${view}\n~~~\n`;
+  expect(parseLab('x', text)).toMatchObject({ path: 'practice', steps: [{ show: { view } }] });
+});
+
+it.each([
+  ['Gossip', 'node:node1', 'node1 lists node4 as suspect'],
+  ['Layers', 'container:web', 'the indirect probe from node2 to node4 is answered'],
+  ['Layers', 'image:web:1', 'node1 lists node4 as alive'],
+])('a demo shows %s, highlights %s, and waits until %s', (view, highlight, condition) => {
+  const beat = `## One\n~~~show\nhighlight: ${highlight}\n~~~\n~~~play\nnode1$ docker run -d --name web web:1\nwait ${condition}\n~~~\n`;
+  const text = `---\nformat: 2\ntype: demo\ntitle: X\nmanagers: 1\nworkers: 3\nview: ${view}\n---\n${beat}`;
+  expect(readDemo('x', text)).toMatchObject({ problems: [], demo: { beats: [{ highlight }] } });
+});
+
 it('every ready-made failure', () => {
   const names = DEMOS.map(({ name }) => name);
   expect(names).toEqual(
@@ -209,6 +242,7 @@ it('every ready-made failure', () => {
       ...offered.demonstrations,
       ...second.demonstrations,
       ...third.demonstrations,
+      ...fifth.demonstrations,
     ]),
   );
 });

@@ -58,6 +58,13 @@ test('a version 3 file keeps its practice, and the later attempt wins', async ()
   );
 });
 
+test('the file of 490d5d50 keeps its puzzle and its practice', async () => {
+  const golden = readFileSync('e2e/golden/490d5d50/browser/lab-progress.json', 'utf8');
+  browserWith({});
+  await importText(golden);
+  expect(exportProgress()).toBe(golden);
+});
+
 test('a version 1 file is renumbered, and its export is not renumbered again', async () => {
   const entry = (id: string) => LAB_CATALOG.find((lab) => lab.id === id)!;
   const { renumbered, stepCount } = entry('01-first-container');
