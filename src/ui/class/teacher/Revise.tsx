@@ -13,6 +13,7 @@ import { LAB_FILE, languageOfFile } from '../../../labs/texts';
 import { outdatedTranslations } from '../../../labs/translation/review';
 import { Button } from '../gradebook/controls';
 import { rememberTerm } from '../term';
+import { withCurrentLabs } from './make-assignment';
 import { setAssignment } from './teach-store';
 
 interface Props {
@@ -67,7 +68,7 @@ export function Revise({ assignment }: Props) {
     } = Object.fromEntries(new FormData(event.currentTarget)) as Record<string, string>;
     try {
       if (form === 'term') {
-        setAssignment(forNewTerm(assignment, term.trim()));
+        setAssignment(await withCurrentLabs(forNewTerm(assignment, term.trim())));
         rememberTerm(term);
         return show(undefined, DONE.term);
       }

@@ -10,6 +10,7 @@ import {
   chooseVariation,
   EXAM_SETTINGS,
   examFlaws,
+  filesDigest,
   isGradable,
   readAssignment,
   studentCopy,
@@ -17,7 +18,15 @@ import {
 } from '../../../labs/class';
 import type { Assignment, FileList, Variation } from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
-import { builtInFiles, LAB_FILE, parseLab, readDemo, type LabFiles } from '../../../labs/texts';
+import { RELEASED_LABS } from '../../../labs/released';
+import {
+  builtInFiles,
+  LAB_FILE,
+  languageOfFile,
+  parseLab,
+  readDemo,
+  type LabFiles,
+} from '../../../labs/texts';
 import { verifyLab } from '../../../labs/writing';
 import { readRun } from '../../state/run/read-run';
 
@@ -125,6 +134,30 @@ export async function makeAssignment(
   // The students' copy spells out each variation, so it can be the larger one.
   if (isExam) readAssignment(writeAssignment(studentCopy(made)));
   return made;
+}
+
+/** Replaces the built-in labs of earlier releases, whose text may describe another screen. Edited labs stay. */
+export async function withCurrentLabs(assignment: Assignment): Promise<Assignment> {
+  const labs: Assignment['labs'] = [];
+  for (const lab of assignment.labs) {
+    // An exam has its labs' translations among their files.
+    const digest = filesDigest(lab.files.filter(([path]) => !languageOfFile(path)));
+    const id = RELEASED_LABS.find((each) => each.digest === digest)?.id;
+    const current = id === undefined ? undefined : await pickBuiltIn(id);
+    if (!current || filesDigest(current.files) === digest) {
+      labs.push(lab);
+      continue;
+    }
+    const old = picked(current.key, new Map(lab.files));
+    const chosen = new Set(lab.counted.map((step) => old.lab.steps[step]!.id));
+    // New steps count only if the teacher left none out.
+    const isWhole = lab.counted.length === old.counted.length;
+    const counted = current.counted.filter((i) => isWhole || chosen.has(current.lab.steps[i]!.id));
+    const { title, allowsHints, allowsSolutions, exam } = assignment;
+    const choices = { title, allowsHints, allowsSolutions, varies: !!lab.varies, isExam: !!exam };
+    labs.push(...(await makeAssignment([{ ...current, counted }], choices, () => undefined)).labs);
+  }
+  return { ...assignment, labs };
 }
 
 export async function isSolvable(lab: Lab, create?: CreateCluster): Promise<boolean> {
