@@ -16,6 +16,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { COURSE_ID, COURSE_INDEX, COURSES, type CourseEntry } from '../labs/course';
+import { NEWEST_LABS } from '../labs/released/releases';
 import { printError } from './labs/print';
 import { PAGE } from './page';
 
@@ -91,8 +92,10 @@ async function writeFolder(path: string, courses: readonly string[]): Promise<vo
   console.log(
     `Wrote ${files.length} files (${size}) to ${folder}. Serve them with any web server.`,
   );
-  for (const { id } of coursesOf(folder).slice(0, courses.length))
-    console.log(`Students open ?course=${id} on the site. Your page is ?course=${id}&plan.`);
+  for (const { id } of coursesOf(folder).slice(0, courses.length)) {
+    const link = `?course=${id}&release=${NEWEST_LABS}`;
+    console.log(`In a new term, students open ${link}. Your page is ${link}&plan.`);
+  }
 }
 
 /** Removes the assets of a previously written Drydock site. Throws if a nonempty folder isn't such a site. */

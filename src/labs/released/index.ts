@@ -6,7 +6,7 @@ import { builtInFiles } from '../library';
 import { translationIn } from '../translation/po-files';
 import { archiveFile, labVersion, RELEASED_LABS, unpackArchive, type LabArchive } from './releases';
 
-export { digestIn, LAB_RELEASES, RELEASED_LABS } from './releases';
+export { digestIn, NEWEST_LABS, RELEASED_LABS } from './releases';
 
 // As modules, the archives also load in the single-file page and in the installed package.
 const DATA_URLS = import.meta.glob<string>('./*.gz', { query: '?url&inline', import: 'default' });

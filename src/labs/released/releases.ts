@@ -36,6 +36,8 @@ export interface LabStore {
 /** Oldest first. */
 export const LAB_RELEASES: readonly LabRelease[] = listed;
 
+export const NEWEST_LABS = LAB_RELEASES.at(-1)!.name;
+
 /** Every lab of every release, oldest first. */
 export const RELEASED_LABS = LAB_RELEASES.flatMap(({ name, labs }) =>
   labs.map((lab) => ({ ...lab, release: name })),

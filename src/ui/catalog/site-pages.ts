@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { t } from '../../i18n';
 import { wordsOf } from '../../i18n/words';
-import { COURSE_INDEX, type CourseEntry } from '../../labs/course';
+import { AUTO_RELEASE, COURSE_INDEX, type CourseEntry } from '../../labs/course';
 import { puzzleWords, seriesWords } from '../../model/puzzles';
 import { PUZZLES } from '../../sim/experiments/puzzles/catalog';
 import { puzzleUrl } from '../guide/puzzles/links';
@@ -86,7 +86,7 @@ export function useFoundPages(query: string): SitePage[] {
   const courses = (useCourses(isNeeded && hasCourses()) ?? []).map(({ id, title }) => ({
     group: t`Courses`,
     label: title,
-    url: `?course=${id}`,
+    url: `?course=${id}&release=${AUTO_RELEASE}`,
     keywords: courseWords(),
   }));
   const search = useManualSearch(isNeeded);

@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import { inContext, t } from '../../../i18n';
 import { linkWarnings, type Assignment } from '../../../labs/class';
-import { TERM_MAX, type Course, type PlanSection } from '../../../labs/course';
-import { LAB_RELEASES } from '../../../labs/released';
+import { AUTO_RELEASE, TERM_MAX, type Course, type PlanSection } from '../../../labs/course';
+import { NEWEST_LABS } from '../../../labs/released';
 import { pageAddress, setAssignment } from '../teacher/teach-store';
 import { rememberTerm } from '../term';
 import { courseUrl } from './address';
@@ -14,7 +14,6 @@ import { WorkButton } from './WorkButton';
 export function TeacherOverview({ course }: { readonly course: Course }) {
   const [term, setTerm] = useState(course.term);
   const link = pageAddress() + courseUrl(course);
-  const latest = LAB_RELEASES.at(-1)!.name;
   return (
     <>
       <h1>{course.title}</h1>
@@ -23,7 +22,7 @@ export function TeacherOverview({ course }: { readonly course: Course }) {
         onSubmit={(event) => {
           event.preventDefault();
           rememberTerm(term);
-          location.assign(courseUrl({ ...course, term }, ''));
+          location.assign(courseUrl({ ...course, term, release: AUTO_RELEASE }, ''));
         }}
       >
         <label className="class-field">
@@ -38,10 +37,10 @@ export function TeacherOverview({ course }: { readonly course: Course }) {
         <button type="submit" className="class-button">{t`Set the term`}</button>
       </form>
       <p>{t`Each term has its own assignments, so set the term before you give students the link. This browser remembers it.`}</p>
-      {(course.release ?? LAB_RELEASES[0]!.name) !== latest && (
+      {course.release !== NEWEST_LABS && (
         <p>
           <a
-            href={courseUrl({ ...course, release: latest }, '')}
+            href={courseUrl({ ...course, release: NEWEST_LABS }, '')}
           >{t`Start over with new assignments that use the latest labs`}</a>
         </p>
       )}

@@ -1,5 +1,6 @@
 /** The addresses of a course's pages. Each carries the term and the release, which select the assignments. */
-import { TERM_MAX, type Course } from '../../../labs/course';
+import { AUTO_RELEASE, TERM_MAX, type Course } from '../../../labs/course';
+import { NEWEST_LABS } from '../../../labs/released';
 import { store, stored } from '../../lesson/lab-records';
 import { rememberedTerm, rememberTerm } from '../term';
 
@@ -14,13 +15,21 @@ export function courseUrl(
   return `?${query}`.replace(/=$/, '');
 }
 
-type Edition = Pick<Course, 'term' | 'release'>;
-const keyOf = (id: string) => `drydock.course.${id}`;
+const lastKey = (id: string) => `drydock.course.${id}`;
+const releasesKey = (id: string) => `drydock.releases.${id}`;
+const storedQuery = (key: string) => new URLSearchParams(stored(key) ?? '');
 
-/** The term and release with which this browser last opened a course. */
-export function lastOpened(id: string): Edition {
-  const query = new URLSearchParams(stored(keyOf(id)) ?? '');
-  return { term: query.get('term') ?? '', release: query.get('release') ?? undefined };
+/** The term with which this browser last opened a course. */
+export const lastTerm = (id: string): string => storedQuery(lastKey(id)).get('term') ?? '';
+
+/** For each term in lowercase, the release with which this browser last opened it, or '' if the link named none. */
+function releasesOf({ id, term }: Course): URLSearchParams {
+  const releases = storedQuery(releasesKey(id));
+  const last = storedQuery(lastKey(id));
+  // Version 1.1 stored only the last term.
+  if (!stored(releasesKey(id)) && last.has('course'))
+    releases.set((last.get('term') ?? term).toLowerCase(), last.get('release') ?? '');
+  return releases;
 }
 
 /**
@@ -31,10 +40,19 @@ export function openCourse(written: Course, query: URLSearchParams): Course {
   const isTeacher = query.has('plan');
   const asked = query.get('term')?.trim().slice(0, TERM_MAX) ?? '';
   const term = asked || written.term || (isTeacher && rememberedTerm()?.slice(0, TERM_MAX)) || '';
-  const release = query.get('release') || undefined;
+  const key = term.toLowerCase();
+  const releases = releasesOf(written);
+  let release = query.get('release') || undefined;
+  if (release === AUTO_RELEASE || (!release && isTeacher && !asked)) {
+    // Links without a release may already be in use for the course's own term, and in a bookmark without a term.
+    const isNew = key !== written.term.toLowerCase() || (release !== undefined && key === '');
+    release = (releases.get(key) ?? (isNew ? NEWEST_LABS : '')) || undefined;
+  }
   if (isTeacher && term !== '') rememberTerm(term);
+  releases.set(key, release ?? '');
+  store(releasesKey(written.id), String(releases));
   // A course's own term isn't stored, so that a site's next term replaces it.
   const own = term === written.term ? '' : term;
-  store(keyOf(written.id), courseUrl({ id: written.id, term: own, release }));
+  store(lastKey(written.id), courseUrl({ id: written.id, term: own, release }));
   return { ...written, term, release };
 }

@@ -1,14 +1,14 @@
 /** Renders the pages of courses (`?course`). They have no cluster of their own. */
 import type { ReactNode } from 'react';
 import { t } from '../../../i18n';
-import { COURSE_ID, COURSE_INDEX, courseFile } from '../../../labs/course';
+import { AUTO_RELEASE, COURSE_ID, COURSE_INDEX, courseFile } from '../../../labs/course';
 import type { Course, CourseEntry } from '../../../labs/course';
 import { Boundary } from '../../errors/Boundary';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import '../class.css';
 import { printInLightTheme } from '../print-theme';
 import '../teacher/teach.css';
-import { courseUrl, lastOpened, openCourse } from './address';
+import { courseUrl, lastTerm, openCourse } from './address';
 import './course.css';
 import { CourseText } from './CourseText';
 import { TeacherOverview, WeekPlan } from './Plans';
@@ -30,6 +30,13 @@ export async function draw(place: HTMLElement): Promise<void> {
   const written = COURSE_ID.test(id) ? await fetchJson<Course>(courseFile(id)) : undefined;
   const course = written && openCourse(written, query);
   const plan = query.get('plan');
+  if (course && query.get('release') === AUTO_RELEASE) {
+    // A bookmark or a copy of the address must select the same assignments in any browser.
+    const address = new URLSearchParams(courseUrl(course, plan ?? undefined));
+    for (const name of ['term', 'release']) query.delete(name);
+    for (const [name, value] of address) query.set(name, value);
+    history.replaceState(history.state, '', `?${query}`);
+  }
   const page = await (course ? pageOf(course, plan) : listPage(id));
   printInLightTheme();
   renderPage(place, () => (
@@ -88,8 +95,12 @@ function CourseList({ missing, entries }: ListProps) {
           <h2>{title}</h2>
           <CourseText markdown={markdown} />
           <div className="class-row">
-            <a href={courseUrl({ id, ...lastOpened(id) })}>{t`Take this course`}</a>
-            <a href={courseUrl({ id, ...lastOpened(id), term: '' }, '')}>{t`Teach this course`}</a>
+            <a
+              href={courseUrl({ id, term: lastTerm(id), release: AUTO_RELEASE })}
+            >{t`Take this course`}</a>
+            <a
+              href={courseUrl({ id, term: '', release: AUTO_RELEASE }, '')}
+            >{t`Teach this course`}</a>
           </div>
         </section>
       ))}
