@@ -12,6 +12,7 @@ import { measureFirstRun } from './first-run';
 import { measureGossip } from './gossip';
 import { measureImages } from './images';
 import { measureInterpreters } from './interpreters';
+import { LAPTOP_PARTS } from './laptop';
 import type { BENCHMARKS } from './names';
 import { measureLayersView } from './layers-view';
 import { measurePage } from './page';
@@ -45,6 +46,7 @@ const MEASUREMENTS: Readonly<
   compose: measureCompose,
   interpreters: measureInterpreters,
   page: measurePage,
+  laptop: LAPTOP_PARTS,
   'first-run': measureFirstRun,
   embed: measureEmbed,
   puzzles: measurePuzzles,

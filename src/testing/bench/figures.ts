@@ -23,6 +23,18 @@ export const FIGURES = {
     what: 'Frame rate with 7 nodes, 30 tasks and 50 requests per second',
   },
   'key-echo': { benchmark: 'page', what: 'Time until a typed key appears, under that load' },
+  'idle-cpu': {
+    benchmark: 'laptop:work',
+    what: 'CPU use of the whole browser for an idle swarm of three managers, without a graphics card',
+  },
+  'slow-wait': {
+    benchmark: 'laptop:slow',
+    what: "Time that input waits in the Gossip view during a five-node partition, with the page's thread slowed four times",
+  },
+  'slow-age': {
+    benchmark: 'laptop:slow',
+    what: 'Age of that picture when the next one replaces it',
+  },
   practice: { benchmark: 'practice', what: 'Time to open a practice task' },
   speed: {
     benchmark: 'cluster',

@@ -17,6 +17,7 @@ export const BENCHMARKS = [
   'compose',
   'interpreters',
   'page',
+  'laptop',
   'first-run',
   'embed',
   'puzzles',

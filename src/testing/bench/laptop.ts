@@ -1,0 +1,12 @@
+/** Benchmarks of the page on a slow computer, and of the work that it does on a fast one. */
+import { heapOverTime } from './laptop/heap';
+import { slowedEightTimes, slowedFourTimes } from './laptop/waits';
+import { workAtFullSpeed } from './laptop/work';
+import type { Measurement } from './row';
+
+export const LAPTOP_PARTS: Readonly<Record<string, Measurement>> = {
+  slow: slowedFourTimes,
+  slower: slowedEightTimes,
+  work: workAtFullSpeed,
+  heap: heapOverTime,
+};

@@ -1,0 +1,76 @@
+/** The browser's work at full speed, beside that for the built page in the folder that DRYDOCK_BASELINE names. */
+import { framesPerSecond } from '../frames';
+import { effort, type Row } from '../row';
+import { SCENES, visit } from './scenes';
+
+const MEASURE_MS = effort(45_000, 300);
+
+/** The share of the time in which a heartbeat or another message can be seen. */
+const DOTS_SEEN = `(async () => {
+  let seen = 0;
+  for (let i = 0; i < 50; i++) {
+    await new Promise((resolve) => setTimeout(resolve, 70));
+    seen += [...document.querySelectorAll('[data-dot]')].some((dot) => getComputedStyle(dot).opacity > 0);
+  }
+  return seen / 50;
+})()`;
+
+function workIn(scene: keyof typeof SCENES, folder?: string) {
+  return visit(async ({ browser, page, session }) => {
+    await SCENES[scene](page);
+    await session.send('Performance.enable');
+    const whole = await browser.newBrowserCDPSession();
+    const read = async () => {
+      const { metrics } = await session.send('Performance.getMetrics');
+      const { processInfo } = await whole.send('SystemInfo.getProcessInfo');
+      return {
+        seconds: performance.now() / 1000,
+        busy: metrics.find(({ name }) => name === 'TaskDuration')!.value,
+        cores: processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0),
+      };
+    };
+    const before = await read();
+    await page.waitForTimeout(MEASURE_MS);
+    const after = await read();
+    const share = (key: 'busy' | 'cores') =>
+      (after[key] - before[key]) / (after.seconds - before.seconds);
+    const frames = await framesPerSecond(page);
+    const dots = await page.evaluate<number>(DOTS_SEEN);
+    return { busy: share('busy'), cores: share('cores'), frames, dots };
+  }, folder);
+}
+
+const percent = (share: number) => `${Math.round(100 * share)}%`;
+
+export async function workAtFullSpeed(): Promise<Row[]> {
+  const folder = process.env['DRYDOCK_BASELINE'];
+  const rows: Row[] = [];
+  for (const scene of ['idle', 'gossip', 'update'] as const) {
+    const ours = await workIn(scene);
+    const baseline = folder === undefined ? undefined : await workIn(scene, folder);
+    const relative = (key: keyof typeof ours, aim: string): Row => ({
+      what: 'the same, relative to the baseline',
+      value: baseline
+        ? `${(ours[key] / baseline[key]).toFixed(2)}×`
+        : 'set DRYDOCK_BASELINE to the dist of 490d5d50',
+      aim,
+    });
+    if (scene === 'idle') {
+      const value = `${ours.cores.toFixed(2)} cores`;
+      rows.push(
+        { what: 'idle: CPU of the whole browser', value, aim: '', figure: 'idle-cpu' },
+        relative('cores', '0.2× or less'),
+        { what: 'idle: heartbeats are visible', value: percent(ours.dots), aim: 'half the time' },
+      );
+    } else
+      rows.push(
+        { what: `${scene}: the page's thread is busy`, value: percent(ours.busy), aim: '' },
+        relative('busy', '0.5× or less'),
+      );
+    rows.push(
+      { what: `${scene}: frame rate`, value: `${ours.frames.toFixed(0)} fps`, aim: '' },
+      relative('frames', '1×'),
+    );
+  }
+  return rows;
+}
