@@ -30,7 +30,8 @@ const MAX_BODY_BYTES = 512 * 1024 * 1024;
  * it.
  */
 export interface Surroundings {
-  before(node: string, request: ApiRequest): Promise<ApiError | undefined>;
+  /** Returns the request for the engine, or an error if it can't be served. */
+  before(node: string, request: ApiRequest): Promise<ApiRequest | ApiError>;
   started(node: string): Promise<void>;
   /**
    * Returns a promise for pending work that must finish before the client gets the response; undefined if
@@ -55,9 +56,9 @@ export async function bridgeRequest(
     refuse(response, { status: 413, message });
     return;
   }
-  const asked = apiRequest(request, body);
-  const refused = await around?.before(node, asked);
-  if (refused) return refuse(response, refused);
+  const received = apiRequest(request, body);
+  const asked = (await around?.before(node, received)) ?? received;
+  if ('message' in asked) return refuse(response, asked);
   if (around && asked.method === 'POST' && STARTS.test(asked.path)) {
     const answer = await host.requestApi(node, asked);
     await around.started(node);

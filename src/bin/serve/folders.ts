@@ -9,32 +9,16 @@ import type { ApiError, ApiRequest, ContainerSummary } from '../../api';
 import { NO_BYTES } from '../../lib/base';
 import type { SimulatedHost } from '../../host';
 import { InTurn } from './in-turn';
-import { LIMIT, isWithin, resolvePath } from './local-files';
+import { LIMIT, resolvePath } from './local-files';
+import { isWithin, readMounts } from './mount-paths';
 import { MountedFolder } from './mounted-folder';
 
-const OF_THE_MACHINE =
-  /^\/(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|usr|var\/(lib|log|run))(\/|$)/;
 /**
  * The pause between scans for local changes lasts at least `PAUSE_MS`, and at least `PAUSES` times as long as
  * the last scan took.
  */
 const PAUSE_MS = 250;
 const PAUSES = 20;
-
-interface Bind {
-  readonly Type?: string;
-  readonly Source?: string;
-}
-/** The fields used from the bodies of `/containers/create`, `/services/create` and `/volumes/create`. */
-interface Creation {
-  readonly HostConfig?: {
-    readonly Binds?: readonly string[] | null;
-    readonly Mounts?: readonly Bind[] | null;
-  };
-  readonly TaskTemplate?: { readonly ContainerSpec?: { readonly Mounts?: readonly Bind[] | null } };
-  /** Volume driver options. `o=bind,device=FOLDER` creates a volume that is backed by a local folder. */
-  readonly DriverOpts?: { readonly o?: string; readonly device?: string } | null;
-}
 
 export class Folders {
   private readonly writable: readonly string[];
@@ -56,24 +40,27 @@ export class Folders {
     this.lendsAll = lent.lendsAll;
   }
 
-  /** Runs before a request that may change something. Returns an error if the request can't be served. */
-  async before(node: string, request: ApiRequest): Promise<ApiError | undefined> {
-    if (request.method === 'GET' || request.method === 'HEAD') return undefined;
+  /** Runs before each request. Returns the request for the engine, or an error if it can't be served. */
+  async before(node: string, request: ApiRequest): Promise<ApiRequest | ApiError> {
+    if (request.method === 'GET' || request.method === 'HEAD') return request;
     const path = request.path.replace(/^\/v[\d.]+/, '').replace(/\?.*/, '');
     const isService = /^\/services\/(create|[^/]+\/update)$/.test(path);
     const isVolume = path === '/volumes/create';
     await this.exchange(true);
-    if (!isService && !isVolume && path !== '/containers/create') return undefined;
-    for (const source of sourcesOf(request.body)) {
+    if (!isService && !isVolume && path !== '/containers/create') return request;
+    const mounts = readMounts(request.body);
+    if ('message' in mounts) return mounts;
+    for (const [source, local] of mounts.sources) {
+      const place = resolvePath(local);
       // If remote clients may not mount this local path, treat it as a path on the node's own disk.
-      if (!this.lendsAll && !this.isWritable(resolvePath(source))) continue;
-      const folder = this.folderOf(source);
+      if (!this.lendsAll && !this.isWritable(place)) continue;
+      const folder = this.folderOf(source, place);
       folder.isVolume ||= isVolume;
       for (const target of isService ? this.nodes : [node]) folder.mountOn(target);
       if (await folder.exchange(true)) continue;
-      return { status: 501, message: `not simulated: ${source} as a bind mount: ${LIMIT}` };
+      return { status: 501, message: `not simulated: ${local} as a bind mount: ${LIMIT}` };
     }
-    return undefined;
+    return { ...request, body: mounts.body };
   }
 
   /**
@@ -115,15 +102,14 @@ export class Folders {
    * Returns the mounted folder that contains `source`, adding one if necessary. A new mounted folder replaces
    * any that are inside it.
    */
-  private folderOf(source: string): MountedFolder {
-    const place = resolvePath(source);
+  private folderOf(source: string, place: string): MountedFolder {
     const isWritable = this.isWritable(place);
     const alike = this.folders.filter((folder) => folder.isWritable === isWritable);
-    const known = alike.find((folder) => isWithin(source, folder.source));
+    const known = alike.find((folder) => isWithin(source, folder.source, posix));
     if (known) return known;
-    const made = new MountedFolder(this.host, source, isWritable, this.say);
+    const made = new MountedFolder(this.host, source, place, isWritable, this.say);
     this.folders = this.folders.filter(
-      (folder) => !alike.includes(folder) || !isWithin(folder.source, source),
+      (folder) => !alike.includes(folder) || !isWithin(folder.source, source, posix),
     );
     this.folders.push(made);
     if (isWritable && !this.timer) this.rest(PAUSE_MS);
@@ -155,7 +141,7 @@ export class Folders {
       if (status !== 200) continue;
       const containers = JSON.parse(Buffer.from(body).toString('utf8')) as ContainerSummary[];
       const sources = containers.flatMap(({ Mounts }) => Mounts ?? []).map(({ Source }) => Source);
-      if (sources.some((source) => source && isWithin(source, folder.source))) return true;
+      if (sources.some((source) => source && isWithin(source, folder.source, posix))) return true;
     }
     return false;
   }
@@ -163,25 +149,5 @@ export class Folders {
   stop(): void {
     clearTimeout(this.timer);
     this.timer = undefined;
-  }
-}
-
-/** The mount sources that may be on this computer. A malformed body is left for the engine to reject. */
-function sourcesOf(body: Uint8Array): readonly string[] {
-  let creation: Creation | null;
-  try {
-    creation = JSON.parse(Buffer.from(body).toString('utf8')) as Creation | null;
-    const { HostConfig, TaskTemplate, DriverOpts } = creation ?? {};
-    const binds = (HostConfig?.Binds ?? []).map((text) => text.split(':')[0]!);
-    const mounts = [...(HostConfig?.Mounts ?? []), ...(TaskTemplate?.ContainerSpec?.Mounts ?? [])];
-    const named = mounts.flatMap(({ Type, Source }) => (Type === 'bind' && Source ? [Source] : []));
-    const { o = '', device = '' } = DriverOpts ?? {};
-    if (/(^|,)r?bind(,|$)/.test(o)) named.push(device);
-    const sources = [...binds, ...named].map((source) => posix.normalize(source));
-    return [...new Set(sources.map((source) => source.replace(/(?<=.)\/$/, '')))].filter(
-      (source) => source.startsWith('/') && source !== '/' && !OF_THE_MACHINE.test(source),
-    );
-  } catch {
-    return [];
   }
 }

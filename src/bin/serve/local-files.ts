@@ -3,7 +3,7 @@
  * never follow symbolic links, so whatever a container puts there stays inside that folder.
  */
 import * as fs from 'node:fs';
-import { dirname, join, sep } from 'node:path';
+import native, { dirname, join, sep, win32 } from 'node:path';
 
 export const LIMIT = 'it contains more than 64 MiB or 5000 files';
 const MAX_BYTES = 64 * 1024 * 1024;
@@ -27,11 +27,17 @@ function typeOf(stat: fs.Stats): LocalFile['type'] | undefined {
   return stat.isSymbolicLink() ? 'symlink' : undefined;
 }
 
+/** Windows has no execute bits, and ignores a folder's read-only attribute. */
+export function modeOnNode(type: LocalFile['type'], mode: number, paths = native): number {
+  if (paths !== win32) return mode & 0o7777;
+  return type === 'dir' ? 0o777 : (mode & 0o777) | 0o111;
+}
+
 function localFile(stat: fs.Stats, target = ''): LocalFile | undefined {
   const type = typeOf(stat);
   if (!type) return undefined;
   const { uid, gid, size, mtimeMs, ino } = stat;
-  const mode = stat.mode & 0o7777;
+  const mode = modeOnNode(type, stat.mode);
   const stamp = type === 'dir' ? `dir ${mode}` : `${ino} ${mtimeMs} ${size} ${mode} ${target}`;
   const known = { type, mode, uid, gid, mtimeUs: Math.floor(mtimeMs * 1000), target, stamp };
   return { ...known, size: type === 'file' ? size : 0 };
@@ -41,7 +47,8 @@ function localFile(stat: fs.Stats, target = ''): LocalFile | undefined {
 function localFileAt(path: string): LocalFile | undefined {
   try {
     const stat = fs.lstatSync(path, { throwIfNoEntry: false });
-    return stat && localFile(stat, stat.isSymbolicLink() ? fs.readlinkSync(path) : '');
+    const target = stat?.isSymbolicLink() ? fs.readlinkSync(path).replaceAll(sep, '/') : '';
+    return stat && localFile(stat, target);
   } catch {
     return undefined;
   }
@@ -74,18 +81,21 @@ export function readTree(top: string): Map<string, LocalFile> | undefined {
   return found;
 }
 
-/** The real path that a path resolves to, whether or not it exists yet. */
+/** The real path that a path resolves to, whether or not it exists yet, spelled as it is on the disk. */
 export function resolvePath(path: string): string {
   try {
-    return fs.realpathSync(path);
+    return fs.realpathSync.native(path);
   } catch {
     const above = dirname(path);
     return above === path ? path : join(resolvePath(above), path.slice(above.length));
   }
 }
 
-export function isWithin(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
+/** The local path of a container's file. On Windows, a name such as `..\a` would lead outside `top`. */
+export function placeOf(top: string, path: string, paths = native): string {
+  if (paths === win32 && /[\\:]/.test(path))
+    throw new Error("Windows doesn't allow \\ or : in a file name");
+  return top + path;
 }
 
 /** A file's contents and attributes after a container has changed it. */
@@ -119,8 +129,8 @@ export function writeLocal(
   known: string | undefined,
   written: Written,
 ): LocalFile | undefined {
+  const place = placeOf(top, path);
   makeWay(top, path);
-  const place = top + path;
   const there = localFileAt(place);
   if (there?.stamp !== known) return undefined;
   const { type, target, data } = written;
@@ -156,8 +166,8 @@ function writeContent(place: string, mode: number, mtime: number, data: Uint8Arr
 
 /** Removes a local file or folder. A folder is removed only if it is empty, because it may hold new files. */
 export function removeLocal(top: string, path: string): void {
+  const place = placeOf(top, path);
   makeWay(top, path);
-  const place = top + path;
   if (fs.lstatSync(place).isDirectory()) fs.rmdirSync(place);
   else fs.unlinkSync(place);
 }

@@ -9,14 +9,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { SharingRequest, TreeEntry } from '../../api';
 import { NO_BYTES, concatBytes } from '../../lib/base';
 import type { SimulatedHost } from '../../host';
-import {
-  LIMIT,
-  readTree,
-  resolvePath,
-  removeLocal,
-  writeLocal,
-  type LocalFile,
-} from './local-files';
+import { LIMIT, readTree, removeLocal, writeLocal, type LocalFile } from './local-files';
 
 /** The maximum file content sent to a node in one request. */
 const GIVEN_BYTES = 8 * 1024 * 1024;
@@ -55,7 +48,6 @@ export class MountedFolder {
    * by path.
    */
   isVolume = false;
-  private readonly place: string;
   private readonly copies = new Map<string, Copy>();
   private last: Promise<unknown> = Promise.resolve();
   /** The next sync, which waits for the current one to finish. */
@@ -64,12 +56,13 @@ export class MountedFolder {
 
   constructor(
     private readonly host: SimulatedHost,
+    /** The folder's path on the nodes. */
     readonly source: string,
+    /** Its real path on this computer. */
+    private readonly place: string,
     readonly isWritable: boolean,
     private readonly say: (line: string) => void,
-  ) {
-    this.place = resolvePath(source);
-  }
+  ) {}
 
   /** Adds a node, which gets a copy of the folder starting with the next sync. */
   mountOn(node: string): void {

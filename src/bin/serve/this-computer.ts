@@ -30,7 +30,7 @@ export class ThisComputer implements Surroundings {
     this.ports = new PublishedPorts(host, this.folders, say, address);
   }
 
-  before(node: string, request: ApiRequest): Promise<ApiError | undefined> {
+  before(node: string, request: ApiRequest): Promise<ApiRequest | ApiError> {
     return this.folders.before(node, request);
   }
 

@@ -44,8 +44,8 @@ async function run(folder: string, command: string): Promise<string> {
   const body = JSON.stringify({ HostConfig: { Binds: [`${join(top, folder)}:/app`] } });
   const path = '/v1.41/containers/create';
   const request = { method: 'POST', path, headers: {}, body: encodeUtf8(body) };
-  const refusal = await around.before('node1', request);
-  if (refusal) return refusal.message;
+  const asked = await around.before('node1', request);
+  if ('message' in asked) return asked.message;
   const line = `docker run --rm -v ${join(top, folder)}:/app alpine sh -c '${command}'`;
   const { stdout, stderr } = await host.exec({ node: 'node1', command: line });
   await around.settled();
