@@ -23,6 +23,7 @@ import { untranslatedCode } from './src/scripts/build/untranslated-code.ts';
 import { workerPlugins } from './src/scripts/build/worker-plugins.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
+import { skippedTests } from './src/scripts/suite/platforms.ts';
 import { v8Flags } from './src/scripts/suite/v8-flags.ts';
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
@@ -39,6 +40,7 @@ const MOCKING = [
   'src/ui/views/links.test.ts',
   'src/ui/views/overview/model.test.ts',
 ];
+const SKIPPED = skippedTests().flatMap(({ files }) => files);
 const TEST_WORKERS = 2;
 const TEST_SETUP = 'src/testing/no-faults.ts';
 
@@ -146,9 +148,14 @@ export default defineConfig({
           ? [builtTests({ setup: TEST_SETUP, unbuilt: MOCKING, define })]
           : [],
         // Modules hold no state, so the test files in a worker can share them, which halves the run time.
-        test: { name: 'unit', include: UNIT_TESTS, exclude: MOCKING, isolate: false },
+        test: {
+          name: 'unit',
+          include: UNIT_TESTS,
+          exclude: [...MOCKING, ...SKIPPED],
+          isolate: false,
+        },
       },
-      { extends: true, test: { name: 'mocking', include: MOCKING } },
+      { extends: true, test: { name: 'mocking', include: MOCKING, exclude: SKIPPED } },
     ],
   },
 });

@@ -42,22 +42,18 @@ async function engineWith(layer: Uint8Array) {
   return engine;
 }
 
-test.runIf(process.platform !== 'win32')(
-  'a layer is listed once for the whole class, unless it differs from its digest',
-  async () => {
-    const look = async ({ socket }: { socket: string }, path?: string) =>
-      (await lookAtImage(socket, digestOf(CONFIG), digestOf(LAYER), path)).body;
-    const namesIn = (body: Uint8Array) =>
-      (JSON.parse(gunzipSync(body).toString()) as { name: string }[]).map(({ name }) => name);
-    const damaged = await engineWith(tarOf({ other: encodeUtf8('') }));
-    const [first, second] = [await engineWith(LAYER), await engineWith(LAYER)];
-    expect(namesIn(await look(damaged))).toEqual(['other']);
-    const [listing] = await Promise.all([look(first), look(first)]);
-    expect(namesIn(listing)).toEqual(['etc/motd', 'large']);
-    expect(listing.length).toBeLessThan(500);
-    expect(await look(second)).toEqual(listing);
-    expect([first.saves, second.saves]).toEqual([1, 0]);
-    expect(decodeUtf8(await look(second, '/etc/motd'))).toBe('hello');
-  },
-  60_000,
-);
+test('a layer is listed once for the whole class, unless it differs from its digest', async () => {
+  const look = async ({ socket }: { socket: string }, path?: string) =>
+    (await lookAtImage(socket, digestOf(CONFIG), digestOf(LAYER), path)).body;
+  const namesIn = (body: Uint8Array) =>
+    (JSON.parse(gunzipSync(body).toString()) as { name: string }[]).map(({ name }) => name);
+  const damaged = await engineWith(tarOf({ other: encodeUtf8('') }));
+  const [first, second] = [await engineWith(LAYER), await engineWith(LAYER)];
+  expect(namesIn(await look(damaged))).toEqual(['other']);
+  const [listing] = await Promise.all([look(first), look(first)]);
+  expect(namesIn(listing)).toEqual(['etc/motd', 'large']);
+  expect(listing.length).toBeLessThan(500);
+  expect(await look(second)).toEqual(listing);
+  expect([first.saves, second.saves]).toEqual([1, 0]);
+  expect(decodeUtf8(await look(second, '/etc/motd'))).toBe('hello');
+}, 60_000);

@@ -14,59 +14,53 @@ const MESSAGES = [
   '77aa became follower at term 48',
 ];
 
-test.runIf(process.platform === 'linux')(
-  'a crashed leader returns as a follower, without its old election',
-  async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'drydock-watch-'));
-    const log = join(folder, 'dockerd.log');
-    writeFileSync(log, MESSAGES.map((text) => `level=info msg="${text}" module=raft\n`).join(''));
-    const roles = new Set<string>();
-    const watch: EngineWatch = new EngineWatch(
-      {
-        plan: { name: 'node2', address: '' },
-        power: 'on',
-        socket: join(folder, 'none.sock'),
-        inside: (command) => command.map((word) => word.replaceAll('/var/log/dockerd.log', log)),
-      },
-      () => watch.raft && roles.add(watch.raft.role),
-    );
-    onTestFinished(() => {
-      watch.stop();
-      rmSync(folder, { recursive: true });
-    });
-    watch.start();
-    await vi.waitUntil(() => watch.raft?.term === 48, 20_000);
-    expect([...roles]).toEqual(['follower']);
-  },
-);
-
-test.runIf(process.platform === 'linux')(
-  "a booting node shows neither its containers from before, nor later those of a lab's check",
-  async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'drydock-watch-'));
-    const socket = join(folder, 'api.sock');
-    const answers: Record<string, unknown> = {
-      '/info': { Swarm: { NodeID: '' } },
-      '/containers/json?all=1': [
-        { Id: 'web', Labels: {} },
-        { Id: 'check', Labels: { [CHECK_LABEL]: '1' } },
-      ],
-    };
-    const engine = createServer(({ url }, answer) =>
-      url === '/events' ? answer.flushHeaders() : answer.end(JSON.stringify(answers[url!] ?? [])),
-    );
-    await new Promise<void>((resolve) => engine.listen(socket, resolve));
-    onTestFinished(() => {
-      engine.close();
-      rmSync(folder, { recursive: true, force: true });
-    });
-    const plan = { name: 'node1', address: '' };
-    const watch = new EngineWatch({ plan, power: 'on', socket }, () => undefined);
-    const shown = () => watch.screen(new Map()).containers.map(({ Id }) => Id);
-    watch.start();
-    await vi.waitUntil(() => shown().length > 0, 20_000);
-    expect(shown()).toEqual(['web']);
+test('a crashed leader returns as a follower, without its old election', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-watch-'));
+  const log = join(folder, 'dockerd.log');
+  writeFileSync(log, MESSAGES.map((text) => `level=info msg="${text}" module=raft\n`).join(''));
+  const roles = new Set<string>();
+  const watch: EngineWatch = new EngineWatch(
+    {
+      plan: { name: 'node2', address: '' },
+      power: 'on',
+      socket: join(folder, 'none.sock'),
+      inside: (command) => command.map((word) => word.replaceAll('/var/log/dockerd.log', log)),
+    },
+    () => watch.raft && roles.add(watch.raft.role),
+  );
+  onTestFinished(() => {
     watch.stop();
-    expect(shown()).toEqual([]);
-  },
-);
+    rmSync(folder, { recursive: true });
+  });
+  watch.start();
+  await vi.waitUntil(() => watch.raft?.term === 48, 20_000);
+  expect([...roles]).toEqual(['follower']);
+});
+
+test("a booting node shows neither its containers from before, nor later those of a lab's check", async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-watch-'));
+  const socket = join(folder, 'api.sock');
+  const answers: Record<string, unknown> = {
+    '/info': { Swarm: { NodeID: '' } },
+    '/containers/json?all=1': [
+      { Id: 'web', Labels: {} },
+      { Id: 'check', Labels: { [CHECK_LABEL]: '1' } },
+    ],
+  };
+  const engine = createServer(({ url }, answer) =>
+    url === '/events' ? answer.flushHeaders() : answer.end(JSON.stringify(answers[url!] ?? [])),
+  );
+  await new Promise<void>((resolve) => engine.listen(socket, resolve));
+  onTestFinished(() => {
+    engine.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  const plan = { name: 'node1', address: '' };
+  const watch = new EngineWatch({ plan, power: 'on', socket }, () => undefined);
+  const shown = () => watch.screen(new Map()).containers.map(({ Id }) => Id);
+  watch.start();
+  await vi.waitUntil(() => shown().length > 0, 20_000);
+  expect(shown()).toEqual(['web']);
+  watch.stop();
+  expect(shown()).toEqual([]);
+});

@@ -10,7 +10,6 @@ import { filesOf } from './files';
 const folder = mkdtempSync(join(tmpdir(), 'files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 // These tests run only on Linux, because nodes use the Linux host's tar.
-const onLinux = it.runIf(process.platform === 'linux');
 
 /** Creates a fake cluster whose nodes are folders. */
 function clusterOf(names: readonly string[], wrap = (command: readonly string[]) => command) {
@@ -23,7 +22,7 @@ function clusterOf(names: readonly string[], wrap = (command: readonly string[])
   return { nodes: names.map((name) => ({ name })), machine } as unknown as RealCluster;
 }
 
-onLinux('has the files of all machines, also behind a large one', async () => {
+it('has the files of all machines, also behind a large one', async () => {
   const cluster = clusterOf(['node1', 'node2']);
   writeFileSync(join(folder, 'node1/root/large'), Buffer.alloc(70 << 20, 'x'));
   writeFileSync(join(folder, 'node2/root/work'), 'of a pupil');
@@ -34,7 +33,7 @@ onLinux('has the files of all machines, also behind a large one', async () => {
   expect(list).toContain('node2/link -> rootless');
 });
 
-onLinux('breaks off where a machine does', async () => {
+it('breaks off where a machine does', async () => {
   const cutOff = (command: readonly string[]) => [
     'sh',
     '-c',

@@ -6,6 +6,7 @@ import { parseCommandLine } from '../../testing/usage';
 import { root } from '../install.mjs';
 import { changedFiles, checkoutDigest } from './changes';
 import { checkFiles } from './check-files';
+import { skippedTests } from './platforms';
 import { quickTests } from './quick';
 import type { Outcome } from './reports';
 import { runShards, type Shard } from './resume';
@@ -94,6 +95,10 @@ const chosen = chosenShards();
 if (values.list) console.log(chosen!.map(({ name }) => name).join('\n'));
 else {
   const { passed, failed, flaky } = await run(chosen);
+  printList(
+    'Skipped on this system:',
+    skippedTests().map(({ reason }) => reason),
+  );
   printList('Passed only on retry, and must be fixed:', flaky);
   printList('Failed:', failed);
   console.log(`${passed} passed, ${failed.length} failed`);

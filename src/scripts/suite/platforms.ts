@@ -1,0 +1,15 @@
+/** The unit tests that run only on Linux. Elsewhere, Vitest excludes them, and the driver prints the reason. */
+const LINUX_ONLY = [
+  {
+    reason: 'The tests of real mode, which requires Linux',
+    files: [
+      // `npm start` and the `drydock` command use the three exceptions on every system.
+      'src/backend/!(page-build|reachable-name|static-files).test.ts',
+      'src/backend/*/**/*.test.ts',
+      'src/testing/{real,roundtrip}/**/*.test.ts',
+    ],
+  },
+];
+
+export const skippedTests = (platform = process.platform) =>
+  platform === 'linux' ? [] : LINUX_ONLY;
