@@ -284,6 +284,18 @@ test('no meaningless names', () => {
   expect(files.map(({ name }) => name).filter((name) => vague.test(name))).toEqual([]);
 });
 
+test('no two modules or folders differ only in case, which Windows and macOS ignore', () => {
+  // An import has no extension, so `./Stage` would find `stage.ts` before `Stage.tsx`.
+  const stems = files.flatMap(({ name }) =>
+    name
+      .replace(/\.tsx?$/, '')
+      .split('/')
+      .map((_, i, parts) => parts.slice(0, i + 1).join('/')),
+  );
+  const spellings = new Map(stems.map((stem) => [stem.toLowerCase(), stem]));
+  expect(stems.filter((stem) => spellings.get(stem.toLowerCase()) !== stem)).toEqual([]);
+});
+
 test('folders are at most two levels below their module', () => {
   const depthOf = (name: string) =>
     name.slice(moduleOf(`src/${name}`)?.length).split('/').length - 2;
@@ -310,9 +322,9 @@ test("only a store's own file sets its state", () => {
 
 test('tests that mock a module run isolated', () => {
   const config = readFileSync(join(ROOT, '../vite.config.ts'), 'utf8');
-  const mocking = [...sources(ROOT)]
-    .filter((path) => /\.test\.tsx?$/.test(path) && /^vi\.mock\(/m.test(readFileSync(path, 'utf8')))
-    .map((path) => relative(ROOT, path));
+  const mocking = files
+    .filter(({ name, text }) => isTest(name) && /^vi\.mock\(/m.test(text))
+    .map(({ name }) => name);
   expect(mocking).not.toEqual([]);
   expect(mocking.filter((path) => !config.includes(`'src/${path}'`))).toEqual([]);
 });

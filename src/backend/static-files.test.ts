@@ -1,4 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -10,7 +11,8 @@ const SCRIPT = 'console.log("hello");\n'.repeat(500);
 
 async function site() {
   const root = mkdtempSync(join(tmpdir(), 'drydock-static-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  // Windows can't remove the folder until the server has closed the file that it sent.
+  onTestFinished(() => rm(root, { recursive: true, maxRetries: 5 }));
   mkdirSync(join(root, 'assets'));
   writeFileSync(join(root, 'index.html'), '<p>one</p>');
   writeFileSync(join(root, 'assets/a.js'), SCRIPT);

@@ -6,7 +6,8 @@ import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-const root = join(import.meta.dirname, '../..');
+/** Vitest would load itself twice, and find no tests, if it started from `c:` instead of `C:`. */
+const root = join(import.meta.dirname, '../..').replace(/^[a-z]:/, (drive) => drive.toUpperCase());
 
 const PACKAGE_OF: Readonly<Record<string, string>> = {
   tsc: 'typescript',

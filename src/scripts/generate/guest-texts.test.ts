@@ -14,12 +14,13 @@ test('every .js file is valid JavaScript', () => {
 });
 
 const COMPILE = `import sys
-for name in sys.argv[1:]: compile(open(name, encoding='utf-8').read(), name, 'exec')`;
+for name in sys.stdin.read().splitlines(): compile(open(name, encoding='utf-8').read(), name, 'exec')`;
 
 test.skipIf(spawnSync('python3', ['--version']).status !== 0)(
   'every .py file is valid Python',
   () => {
-    const files = filesOf('python').map((file) => pathOf('python', file));
-    expect(execFileSync('python3', ['-c', COMPILE, ...files], { encoding: 'utf8' })).toBe('');
+    // The names wouldn't fit on a Windows command line.
+    const [cwd, input] = [pathOf('python', ''), filesOf('python').join('\n')];
+    expect(execFileSync('python3', ['-c', COMPILE], { cwd, input, encoding: 'utf8' })).toBe('');
   },
 );

@@ -38,7 +38,7 @@ async function reported(
 }
 
 export function vitest(name: string, args: readonly string[], env: Environment): Promise<Outcome> {
-  const reporters = ['minimal', 'json', join(import.meta.dirname, 'vitest-progress.ts')];
+  const reporters = ['minimal', 'json', './src/scripts/suite/vitest-progress.ts'];
   const command = tool('vitest', 'run', ...reporters.map((each) => `--reporter=${each}`), ...args);
   const run = (report: string) =>
     runStep(name, [...command, `--outputFile.json=${report}`], { env });
