@@ -32,7 +32,7 @@ jobs:
         run: npm install --global npm@12
       - run: .ci/run
 
-  start:
+  other-systems:
     strategy:
       fail-fast: false
       matrix:
@@ -46,4 +46,6 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: lts/*
-      - run: npm run test:start
+      - run: npm test
+      - if: ${{ !cancelled() }}
+        run: npm run test:start
