@@ -30,7 +30,9 @@ function estimateEms(accented: string, face: Face): number {
 }
 
 /** The width in em. It is an estimate in Node, and until the font has loaded. */
-export function textEms(text: string, face: Face = 'text'): number {
+export function textEms(given: string, face: Face = 'text'): number {
+  // All digits count as wide ones, so that a layout stays still while a number changes.
+  const text = given.replace(/\d/g, '0');
   const known = cache.get(face + text);
   if (known !== undefined) return known;
   // Fonts load in subsets, so the answer depends on the text.
@@ -38,8 +40,7 @@ export function textEms(text: string, face: Face = 'text'): number {
   if (hasFont) pen ??= document.createElement('canvas').getContext('2d');
   if (!hasFont || !pen) return [...text].reduce((sum, one) => sum + estimateEms(one, face), 0);
   pen.font = FONTS[face];
-  // All digits count as wide ones, so that a layout stays still while a number changes.
-  const ems = (MARGINS[face] * pen.measureText(text.replace(/\d/g, '0')).width) / SAMPLE_PX;
+  const ems = (MARGINS[face] * pen.measureText(text).width) / SAMPLE_PX;
   if (cache.size >= MAX_CACHED) cache.clear();
   cache.set(face + text, ems);
   return ems;

@@ -112,6 +112,19 @@ test('a page without frames still takes its updates', async () => {
   await expect(afterDrawing(performance.now())).resolves.toBeUndefined();
 
   vi.stubGlobal('document', { hidden: false });
+  let changes: unknown[] = [];
+  vi.stubGlobal(
+    'MutationObserver',
+    class {
+      observe = () => undefined;
+      disconnect = () => undefined;
+      takeRecords = () => changes;
+    },
+  );
+  // An update that changes nothing on the screen needs no frame.
+  await expect(afterDrawing(performance.now())).resolves.toBeUndefined();
+
+  changes = ['text'];
   const drawn = vi.fn<() => void>();
   void afterDrawing(performance.now()).then(drawn);
   await vi.advanceTimersByTimeAsync(50);

@@ -5,6 +5,7 @@ import { sleep } from './cluster-waits';
 
 /** A frame that is scrolled out of view, or a tab that has just been hidden, gets no animation frames. */
 const NO_FRAME_MS = 100;
+const QUICK_MS = 8;
 /** A longer rest would leave the picture too old. */
 const MAX_REST_MS = 150;
 /** The time from an update to its frame at which the page is late, and at which it has recovered. */
@@ -34,10 +35,29 @@ function nextFrame(): Promise<void> {
   });
 }
 
+/** Whether React, which renders an update in a microtask, changes the document. */
+async function changesDocument(): Promise<boolean> {
+  let hasChanged = false;
+  const observer = new MutationObserver(() => (hasChanged = true));
+  observer.observe(document, {
+    subtree: true,
+    childList: true,
+    attributes: true,
+    characterData: true,
+  });
+  await Promise.resolve();
+  hasChanged ||= observer.takeRecords().length > 0;
+  observer.disconnect();
+  return hasChanged;
+}
+
 /** Waits until an update is on the screen, and then for as long again, which leaves time for keys and clicks. */
 export async function afterDrawing(arrivedMs: number): Promise<void> {
   // A hidden tab draws nothing, and its timers may fire only once a minute.
   if (document.hidden || useCluster.getState().isStepped) return;
+  // Most updates of an idle swarm change nothing on the screen, and a frame would cost more than they do.
+  if (!(await changesDocument()) && performance.now() - arrivedMs < QUICK_MS)
+    return noteFrame(performance.now() - arrivedMs);
   await nextFrame();
   // The frame's layout and painting come before the next task.
   await sleep(0);

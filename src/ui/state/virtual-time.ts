@@ -5,6 +5,9 @@ import type { ClusterState } from './cluster-store';
 /** The longest gap between updates, in milliseconds of wall time. Extrapolation stops after that. */
 const GUESS_MS = 1100;
 
+/** Events reach the page up to one update late, so moving dots run this far behind the clock. */
+export const LAG_US = 120_000;
+
 /** Whether `virtualNow` still moves. */
 export const isAdvancing = ({ clockAt }: Pick<ClusterState, 'clockAt'>): boolean =>
   performance.now() - clockAt < GUESS_MS;

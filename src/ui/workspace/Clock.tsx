@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { t } from '../../i18n';
 import { looksPaused, useCluster } from '../state/cluster-store';
-import { formatTime, virtualNow } from '../state/virtual-time';
+import { formatTime, LAG_US, virtualNow } from '../state/virtual-time';
 
 const REDRAW_MS = 100;
 
@@ -10,18 +10,22 @@ export function Clock() {
   const element = useRef<HTMLTimeElement>(null);
   const pausedAt = useCluster((s) => (s.clock.paused ? s.clock.now : undefined));
   const isStepped = useCluster((s) => s.isStepped);
+  const speed = useCluster((s) => s.clock.speed);
   useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
     const draw = () => {
       const state = useCluster.getState();
-      const text = formatTime(virtualNow(state), looksPaused(state) || state.clock.speed < 1);
+      const now = virtualNow(state);
+      const text = formatTime(now, looksPaused(state) || speed < 1);
       if (element.current && element.current.textContent !== text)
         element.current.textContent = text;
+      // The next second shares its frame with the heartbeats' dots.
+      const secondMs = speed === 1 ? 1000 - (((now - LAG_US) / 1000) % 1000) : 0;
+      if (pausedAt === undefined) timer = setTimeout(draw, Math.max(REDRAW_MS, secondMs));
     };
     draw();
-    if (pausedAt !== undefined) return;
-    const timer = setInterval(draw, REDRAW_MS);
-    return () => clearInterval(timer);
-  }, [pausedAt, isStepped]);
+    return () => clearTimeout(timer);
+  }, [pausedAt, isStepped, speed]);
   return (
     <time
       className="clock"

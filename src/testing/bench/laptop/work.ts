@@ -60,7 +60,11 @@ export async function workAtFullSpeed(): Promise<Row[]> {
       rows.push(
         { what: 'idle: CPU of the whole browser', value, aim: '', figure: 'idle-cpu' },
         relative('cores', '0.2× or less'),
-        { what: 'idle: heartbeats are visible', value: percent(ours.dots), aim: 'half the time' },
+        {
+          what: 'idle: heartbeats are visible',
+          value: percent(ours.dots),
+          aim: 'a third of the time or more',
+        },
       );
     } else
       rows.push(

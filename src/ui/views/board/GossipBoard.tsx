@@ -1,5 +1,5 @@
 /** The drawing of gossip: the nodes as they really are, with their messages, and who believes what. */
-import { use, type ReactNode } from 'react';
+import { use, type MouseEvent, type ReactNode } from 'react';
 import { t } from '../../../i18n';
 import { firstFitting, textEms } from '../../kit/measure-text';
 import { stateWord } from '../terms';
@@ -132,7 +132,8 @@ function Cell({
   isTabStop,
 }: CellProps) {
   const open = use(CardContext);
-  const { state = 'unknown', detail = '' } = viewer.beliefs[about] ?? {};
+  const belief = viewer.beliefs[about];
+  const state = belief?.state ?? 'unknown';
   const status = BELIEFS[state];
   const hasWord =
     state !== 'unknown' && textEms(status) < width - 0.4 && !(isStill && state === 'alive');
@@ -146,7 +147,10 @@ function Cell({
   };
   if (isStill) return <span {...look} />;
   const title = t`${viewer.name} lists ${about} as ${status}.`;
-  const fact = truth === 'running' ? t`${about} is running.` : t`${about} isn’t running.`;
+  const show = ({ currentTarget }: MouseEvent) => {
+    const fact = truth === 'running' ? t`${about} is running.` : t`${about} isn’t running.`;
+    open(currentTarget, { title, detail: `${belief?.detail ?? ''} ${fact}`, actions: [] });
+  };
   return (
     <button
       {...look}
@@ -154,9 +158,7 @@ function Cell({
       tabIndex={isTabStop ? 0 : -1}
       title={title}
       aria-label={title}
-      onClick={(event) =>
-        open(event.currentTarget, { title, detail: `${detail} ${fact}`, actions: [] })
-      }
+      onClick={show}
     />
   );
 }

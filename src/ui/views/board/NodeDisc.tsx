@@ -91,6 +91,9 @@ export function NodeDisc({ face, place: { node, aside, align, isLeft }, layout, 
   );
 }
 
+/** React skips an element that it has rendered before. */
+const ALARM = <AlarmClock size="1.15em" aria-hidden />;
+
 function Fire({ name, action }: { readonly name: string; readonly action: BoardAction }) {
   return (
     <button
@@ -101,7 +104,7 @@ function Fire({ name, action }: { readonly name: string; readonly action: BoardA
       data-hinted={action.isHinted}
       onClick={action.run}
     >
-      <AlarmClock size="1.15em" aria-hidden />
+      {ALARM}
     </button>
   );
 }

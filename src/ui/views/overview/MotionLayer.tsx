@@ -19,8 +19,6 @@ import { requestTrip } from './trips';
 
 /** Flow is expensive without a GPU, and doesn't need every frame. */
 const FLOW_FRAME_MS = 40;
-/** The shortest wait for a change that comes without an update. */
-const MIN_WAIT_MS = 100;
 
 export type FindMessages = () => readonly { readonly flight: Flight; readonly at: Point }[];
 
@@ -46,9 +44,10 @@ export function MotionLayer({ places, messagesRef }: Props) {
     const dots = new DotLayer(parent);
     let [setting, clockNow]: [readonly unknown[], number] = [[], 0];
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let frame = 0;
+    let [isScheduled, isStopped] = [false, false];
     const draw = () => {
-      frame = 0;
+      isScheduled = false;
+      if (isStopped) return;
       clearTimeout(timer);
       const [state, places, isLate] = [cluster.getState(), currentPlaces(), useIsLate.getState()];
       const { width, height, transform } = flow.getState();
@@ -73,12 +72,16 @@ export function MotionLayer({ places, messagesRef }: Props) {
       const phase = isLate ? 0 : now / stretch;
       marks.draw({ places, project, width, height, path, failed: motion.failed, flights, phase });
 
-      const untilMs = Math.max(MIN_WAIT_MS, (motion.until - now) / rate);
+      const untilMs = Math.ceil((motion.until - now) / rate);
       const waitMs = motion.isFlow && !isLate ? FLOW_FRAME_MS : untilMs;
       // Without updates, as in a picture that is out of view, virtual time soon stands still.
-      if (rate > 0 && waitMs < Infinity && isAdvancing(state)) timer = setTimeout(schedule, waitMs);
+      if (rate > 0 && waitMs < Infinity && isAdvancing(state)) timer = setTimeout(draw, waitMs);
     };
-    const schedule = () => void (frame ||= requestAnimationFrame(draw));
+    // Asking for an animation frame would cost one, even if nothing is drawn.
+    const schedule = () => {
+      if (!isScheduled) queueMicrotask(draw);
+      isScheduled = true;
+    };
     redraw.current = schedule;
     messagesRef.current = () =>
       dots
@@ -88,7 +91,7 @@ export function MotionLayer({ places, messagesRef }: Props) {
     const stops = [cluster, useChosenRequest, flow].map((store) => store.subscribe(schedule));
     return () => {
       for (const stop of stops) stop();
-      cancelAnimationFrame(frame);
+      isStopped = true;
       clearTimeout(timer);
       parent.replaceChildren();
       messagesRef.current = undefined;

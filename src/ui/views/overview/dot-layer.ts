@@ -6,8 +6,8 @@ import type { Dot } from './dots';
 import type { Point } from './layout';
 import { pointAlong, stopsOf, type Route } from './routes';
 
-/** The end of an animation costs the page's thread a frame, so animations end together, at multiples of this. */
-const END_MS = 100;
+/** An animation that ends by itself costs the page's thread several frames, so it outlasts its dot and is canceled. */
+const TAIL_MS = 400;
 /** Each dot is a layer that the browser has to composite. */
 const MAX_DOTS = 200;
 
@@ -63,7 +63,7 @@ export class DotLayer {
 
   private add(dot: Dot, route: Route, opacity: number, { now, rate }: Moment): void {
     const element = this.spare.pop() ?? this.parent.appendChild(document.createElement('i'));
-    element.dataset['dot'] = dot.look;
+    if (element.dataset['dot'] !== dot.look) element.dataset['dot'] = dot.look;
     const styleAt = (point: Point, progress: number) => ({
       transform: translate(point),
       opacity: dot.isLost ? opacity * (1 - progress) : opacity,
@@ -75,20 +75,17 @@ export class DotLayer {
       return;
     }
     // An animation that has a delay wakes the page's thread when it starts, so the wait is part of the keyframes.
-    const [waitMs, tripMs] = [(dot.from - now) / rate, (dot.to - dot.from) / rate];
-    const [nowMs, leadMs] = [performance.now(), Math.max(0, waitMs)];
-    const startMs = nowMs + waitMs - leadMs;
-    const duration = Math.ceil((nowMs + waitMs + tripMs) / END_MS) * END_MS - startMs;
+    const [start, end] = [Math.min(now, dot.from), dot.to + TAIL_MS * rate];
     const frames = stopsOf(route).map(({ point, fraction }) => ({
       ...styleAt(point, fraction),
-      offset: Math.min(1, (leadMs + fraction * tripMs) / duration),
+      offset: Math.min(1, (dot.from - start + fraction * (dot.to - dot.from)) / (end - start)),
     }));
     const [before, after] = [frames[0]!, frames.at(-1)!].map((end) => ({ ...end, opacity: 0 }));
     const animation = element.animate(
       [{ ...before, offset: 0 }, before!, ...frames, after!, { ...after, offset: 1 }],
-      duration,
+      (end - start) / rate,
     );
-    animation.startTime = startMs;
+    animation.startTime = performance.now() + (start - now) / rate;
     this.shown.set(dot.key, { dot, route, element, animation });
   }
 

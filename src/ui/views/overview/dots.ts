@@ -13,6 +13,7 @@ export const FAILURE_US = 900_000;
 const MESSAGE_US = 600_000;
 /** Routine messages leave together at this interval, so that an idle picture rests in between. */
 const BEAT_US = 1_000_000;
+const BEAT_TRIP_US = 400_000;
 const SAME_US = 10_000;
 
 export interface Dot {
@@ -50,12 +51,13 @@ export function messageDot(flight: Flight, { stretch, hasBeat }: Timing, own?: n
   const look = channel === 'gossip' ? 'gossip' : cause === own ? 'own' : 'message';
   const isRoutine = (look === 'gossip' || ROUTINE.includes(kind)) && !touched && took <= span;
   const beat = BEAT_US * stretch;
-  const start = hasBeat && isRoutine ? Math.ceil(sentAt / beat) * beat : sentAt;
+  const isOnBeat = hasBeat && isRoutine;
+  const start = isOnBeat ? Math.ceil(sentAt / beat) * beat : sentAt;
   return {
     // Messages that take the same way at the same time would cover each other.
     key: [from, to, look, isLost, took > span ? `#${id}` : Math.floor(start / SAME_US)].join(),
     from: start,
-    to: start + Math.max(span, took),
+    to: start + (isOnBeat ? BEAT_TRIP_US * stretch : Math.max(span, took)),
     look,
     isLost,
     flight,

@@ -39,7 +39,7 @@ function motionAt(ms: number, { paused = false, power = 'on', trips = [] as Trip
 }
 
 test('routine messages leave together on the beat, and others when they are sent', () => {
-  expect(motionAt(1500)).toMatchObject({ starts: [1400], until: 1870 * MS });
+  expect(motionAt(1500)).toMatchObject({ starts: [1400], until: 2000 * MS });
   expect(motionAt(2100).starts).toEqual([2000]);
   expect(motionAt(2700)).toMatchObject({ starts: [], until: Infinity });
 });

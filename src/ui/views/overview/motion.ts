@@ -1,15 +1,13 @@
 /** The scene's requests and messages at one moment: the dots under way, and the marks on the canvas. */
 import { looksPaused, type ClusterState } from '../../state/cluster-store';
-import { virtualNow } from '../../state/virtual-time';
+import { LAG_US, virtualNow } from '../../state/virtual-time';
 import { FAILURE_US, TRIP_US, messageDot, requestDot, type Dot } from './dots';
 import type { Trip } from './trips';
 
 /** Above this many messages per second of wall time, flow replaces their dots. */
 const FLOW_FROM = 200;
-/** Events reach the page up to one update late, so the drawing runs this far behind. */
-const LAG_US = 120_000;
-/** A dot is started up to this long before it leaves, so that one update can start all that it brings. */
-const LEAD_US = 130_000;
+/** Dots start and crosses change only at multiples of this, because each change costs the page's thread a frame. */
+const TICK_US = 200_000;
 const MAX_STRETCH = 50;
 
 /** The virtual time to draw, and the factor by which journeys are stretched. */
@@ -50,16 +48,24 @@ export function motionOf(
     .filter((dot) => dot.to > now && !isLeftOver(dot));
   // A still picture shows a failure at once.
   const failures = trips.filter(({ failure }) => failure !== undefined);
-  const failsAt = ({ at }: Trip) => at + (isStill ? 0 : TRIP_US * stretch);
-  const goneAt = ({ at }: Trip) => at + (TRIP_US + FAILURE_US) * stretch;
+  const tick = TICK_US * stretch;
+  const onTick = (at: number) => (clock.paused ? at : Math.floor(at / tick) * tick);
+  const failsAt = ({ at }: Trip) => (isStill ? at : onTick(at + TRIP_US * stretch + tick / 2));
+  const goneAt = ({ at }: Trip) => onTick(at + (TRIP_US + FAILURE_US) * stretch);
   const requests = trips
     .filter(({ failure }) => failure === undefined || !isStill)
     .map((trip) => requestDot(trip, timing))
     .filter(({ to }) => to > now);
   // With reduced motion, dots are drawn only while they stand still.
   const dots = isReduced && !looksPaused(state) ? [] : [...requests, ...messages];
-  const startsAt = ({ from }: Dot) => from - (clock.paused ? 0 : LEAD_US * stretch);
-  const changes = [...dots.map(startsAt), ...failures.map(failsAt), ...failures.map(goneAt)];
+  const startsAt = ({ from }: Dot) => onTick(from);
+  const endsAt = ({ to }: Dot) => Math.ceil(to / tick) * tick;
+  const changes = [
+    ...dots.map(startsAt),
+    ...dots.map(endsAt),
+    ...failures.map(failsAt),
+    ...failures.map(goneAt),
+  ];
   return {
     dots: dots.filter((dot) => startsAt(dot) <= now),
     failed: failures.filter((trip) => failsAt(trip) <= now && now < goneAt(trip)),

@@ -10,13 +10,18 @@ import { formatTime } from '../../state/virtual-time';
 import { percentOf, type TimeRange } from '../../state/time-range';
 
 const REDRAW_US = 250_000;
+/** While time runs, the slider moves in this many steps across its range, but at least once a second. */
+const STEPS = 40;
 const KEY_STEP_US = 1_000_000;
 /** A pointer that moves less than this is clicking, not dragging. */
 const CLICK_PX = 3;
 
 /** The current time, the end of the run, and its commands, including those after a rewind's target. */
-export function useRunSoFar() {
-  const now = useCluster((s) => Math.floor(s.clock.now / REDRAW_US) * REDRAW_US);
+export function useRunSoFar({ from, to }: TimeRange) {
+  const now = useCluster(({ clock }) => {
+    const step = clock.paused ? REDRAW_US : Math.min((to - from) / STEPS, KEY_STEP_US);
+    return Math.floor(clock.now / step) * step;
+  });
   const knownUntil = useCluster((s) => s.knownUntil);
   const done = useCommands((s) => s.commands);
   const later = useSeek((s) => s.later.commands);
@@ -31,7 +36,7 @@ export function useRunSoFar() {
 }
 
 export function Scrubber({ range }: { readonly range: TimeRange }) {
-  const { now, end } = useRunSoFar();
+  const { now, end } = useRunSoFar(range);
   const isSeeking = useSeek((s) => s.underway);
   const { held, handlers } = useDrag(range);
   const shown = held ?? now;

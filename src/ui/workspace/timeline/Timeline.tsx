@@ -94,7 +94,7 @@ function useRange(isWhole: boolean, hasRequests: boolean): TimeRange {
 }
 
 function Commands({ range }: { readonly range: TimeRange }) {
-  const { done, commands } = useRunSoFar();
+  const { done, commands } = useRunSoFar(range);
   const [ref, size] = useSize();
   return (
     <ol ref={ref} className="timeline-commands" aria-label={t`Your commands`}>
