@@ -12,7 +12,18 @@ const FIRST_LAB = ownLab('01-first-container');
 test('a first visit shows a swarm that survives losing its leader, then turns into the regular page', async ({
   page,
 }) => {
-  await page.goto('/');
+  // The picture is complete before the simulator has loaded, and stays as it is when that takes over.
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/assets/cluster-*.js', (route) => released.then(() => route.continue()));
+  await page.goto('/', { waitUntil: 'commit' });
+  const tiles = page.locator('.opening-picture [data-object^="task:"]');
+  await expect(tiles).toHaveCount(6);
+  await expect(page.getByRole('status')).toContainText('The simulation is starting');
+  const drawn = await tiles.elementHandles();
+  release();
+  await expect(page.locator('.opening-picture')).toHaveAttribute('data-live', 'true');
+  for (const tile of drawn) expect(await tile.evaluate((each) => each.isConnected)).toBe(true);
   // The intro's animated dots are drawn only when the user doesn't prefer reduced motion.
   await expect(page.getByRole('status')).toContainText('Each small box');
   await page.emulateMedia({ reducedMotion: 'no-preference' });

@@ -37,9 +37,13 @@ const GENERATORS: Readonly<Record<string, Generator>> = {
     generate: async (ids) => (await import('./rehearsals')).rehearsalFiles(ids),
   },
   stills: {
-    description: 'Play demos (all by default), and update the scenes that the gallery draws.',
+    description:
+      'Play demos (all by default), and update the stills of the gallery and the first page.',
     operands: '[DEMO...]',
-    generate: async (names) => (await import('./stills')).stillsFiles(names),
+    generate: async (names) => ({
+      ...(await import('./stills')).stillsFiles(names),
+      ...(names.length === 0 && (await (await import('./opening-still')).openingFiles())),
+    }),
   },
 };
 

@@ -1,6 +1,6 @@
 /** The first page: a running swarm, one thing to break, and the ways into the product. */
 import { ChevronDown, Power, Zap } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { form, plural, t } from '../../../i18n';
 import { nodeNamed } from '../../../model';
 import { Boundary } from '../../errors/Boundary';
@@ -11,14 +11,15 @@ import { Why } from '../../guide/why/Why';
 import { COMPONENTS } from '../../views/components';
 import { LazyMenu } from '../../views/overview/LazyMenu';
 import { host } from '../../state/cluster';
-import { useModel, useCluster } from '../../state/cluster-store';
+import { ClusterSource, useModel, useCluster } from '../../state/cluster-store';
 import { CATALOG_HASH } from '../../state/page-store';
 import { lastRun, type TabRun } from '../../state/run/tab-run';
 import { chaos, leaderName } from '../../state/session';
+import { useWhileSeen } from '../../state/use-while-seen';
 import { useIsStill } from '../../kit/theme/use-is-still';
-import { makeSwarm } from './living-swarm';
+import { still } from './living-swarm';
 import './opening.css';
-import { narrate, type Crash } from './telling';
+import { narrate, startingText, type Crash } from './telling';
 import { MenuButton } from '../../kit/controls/Menu';
 import { Header } from './Header';
 import { Topics } from './Topics';
@@ -30,12 +31,14 @@ const QUICK = 2;
 const FIRST_LAB = '01-first-container';
 
 interface Props {
+  /** Resolves when the picture goes live. */
+  readonly formed: Promise<void>;
   /** Opens the full page with this cluster. */
   readonly play: () => void;
   readonly resume: (run: TabRun) => void;
 }
 
-export function Opening({ play, resume }: Props) {
+export function Opening({ formed, play, resume }: Props) {
   const last = lastRun();
   const clusters = [
     { label: t`On this running swarm`, run: play },
@@ -69,7 +72,7 @@ export function Opening({ play, resume }: Props) {
           </nav>
           <Practice />
         </div>
-        <LiveSwarm play={play} />
+        <LiveSwarm formed={formed} />
         <Topics />
       </main>
       <Why isFloating />
@@ -93,13 +96,17 @@ function Practice() {
   );
 }
 
-function LiveSwarm({ play }: Pick<Props, 'play'>) {
+function LiveSwarm({ formed }: Pick<Props, 'formed'>) {
   const [isMade, setMade] = useState(false);
   const [crash, setCrash] = useState<Crash>();
   useEffect(() => {
-    // If the setup fails, the full page shows the error.
-    makeSwarm().then(() => setMade(true), play);
-  }, [play]);
+    formed.then(
+      () => setMade(true),
+      () => undefined,
+    );
+  }, [formed]);
+  const picture = useRef<HTMLDivElement>(null);
+  const live = useWhileSeen(picture);
   const model = useCluster((s) => s.model);
   const seconds = useCluster((s) => Math.floor(s.clock.now / 1_000_000));
   const { text, isCalm } = narrate(model, crash, seconds * 1_000_000, useIsStill());
@@ -117,9 +124,11 @@ function LiveSwarm({ play }: Pick<Props, 'play'>) {
   return (
     <div>
       <RequestCount />
-      <div className="opening-picture">
-        <Overview />
-        <LazyMenu />
+      <div ref={picture} className="opening-picture" data-live={isMade}>
+        <ClusterSource value={isMade ? live : still}>
+          <Overview />
+          <LazyMenu />
+        </ClusterSource>
       </div>
       <div className="opening-actions">
         {/* Not `disabled`, which would drop the keyboard focus during the election. */}
@@ -127,7 +136,7 @@ function LiveSwarm({ play }: Pick<Props, 'play'>) {
           {isHealthy ? <Zap size={16} aria-hidden /> : <Power size={16} aria-hidden />}
           {isHealthy ? t`Crash the leader` : t`Power on ${crash.node}`}
         </button>
-        <p role="status">{isMade ? text : t`Three nodes are starting and forming a swarm…`}</p>
+        <p role="status">{isMade ? text : startingText()}</p>
       </div>
     </div>
   );

@@ -3,8 +3,9 @@ import { t } from '../../../i18n';
 import { Boundary } from '../../errors/Boundary';
 import { hasBackend } from '../../state/mode';
 import { openTabRun, type TabRun } from '../../state/run/tab-run';
-import { host, optionsFromAddress, startSession } from '../../state/cluster';
+import { host } from '../../state/cluster';
 import { select, startFreePlay } from '../../state/page-store';
+import { startSwarm } from './living-swarm';
 import { Opening } from './Opening';
 import { renderPage } from '../../kit/render';
 
@@ -22,8 +23,7 @@ function resume(run: TabRun): void {
 }
 
 export function draw(place: HTMLElement): void {
-  // Neither a backend nor the last visit's lab decides what this cluster is.
-  void startSession(optionsFromAddress('?host=simulated&lab='));
+  const formed = startSwarm();
   let isOver = false;
   const play = async () => {
     if (isOver) return;
@@ -46,11 +46,11 @@ export function draw(place: HTMLElement): void {
   document.addEventListener('dragenter', ({ dataTransfer }) => {
     if (dataTransfer?.types.includes('Files')) void play();
   });
-  // A new function on each render would form the swarm again when the language changes.
-  const onPlay = () => void play();
+  // If the setup fails, the full page shows the error.
+  formed.catch(play);
   const root = renderPage(place, () => (
     <Boundary name={t`The first page`}>
-      <Opening play={onPlay} resume={resume} />
+      <Opening formed={formed} play={() => void play()} resume={resume} />
     </Boundary>
   ));
 }

@@ -1,7 +1,7 @@
 /** The caption of the first page, written for someone who has never heard of Swarm. */
 import { formatList, t } from '../../../i18n';
 import { nodeNamed, type ClusterModel } from '../../../model';
-import { SITE } from './living-swarm';
+import { SITE } from './swarm-setup';
 
 export interface Crash {
   readonly node: string;
@@ -14,6 +14,10 @@ interface Narration {
   /** The swarm has converged. */
   readonly isCalm: boolean;
 }
+
+const intro = (picture: string) => t`Three nodes run six replicas of a website. ${picture}`;
+
+export const startingText = (): string => intro(t`The simulation is starting…`);
 
 /** `isStill`: the visitor prefers reduced motion, so no dots are drawn. */
 export function narrate(
@@ -28,10 +32,7 @@ export function narrate(
     const picture = isStill
       ? t`Each small box is a replica.`
       : t`Green dots are requests on their way to a replica.`;
-    return {
-      text: t`Three nodes run six replicas of a website. ${picture}`,
-      isCalm: leader !== undefined,
-    };
+    return { text: intro(picture), isCalm: leader !== undefined };
   }
   const seconds = Math.round((now - crash.at) / 1_000_000);
   if (leader === undefined || leader === crash.node) {
