@@ -9,6 +9,7 @@ import { demoNamed } from '../../../host';
 import { Canvas } from '../../workspace/Canvas';
 import { Boundary } from '../../errors/Boundary';
 import { LazyInspector } from '../../views/inspector/LazyInspector';
+import { prepareWhatIf } from '../../views/what-if/ahead';
 import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { showError, usePage } from '../../state/page-store';
@@ -47,6 +48,8 @@ export function Stage() {
   const card = curtain ?? (moment === TITLE && show?.title ? show : undefined);
   useStageKeys();
   useAddress();
+  const demo = show?.demo;
+  useEffect(() => (demo?.whatIf ? prepareWhatIf(demo) : undefined), [demo]);
   useLayoutEffect(() => sizeTerminals(Math.round(TERMINAL_PX * zoom)), [zoom]);
   useLayoutEffect(() => () => sizeTerminals(undefined), []);
   useEffect(() => {

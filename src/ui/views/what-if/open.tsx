@@ -5,7 +5,8 @@ import type { Lab } from '../../../labs';
 import { Boundary } from '../../errors/Boundary';
 import { currentMode } from '../../state/cluster';
 import { showError } from '../../state/page-store';
-import { demoSource, experimentSource, pageSource, type Source } from './sources';
+import { sourceFor } from './ahead';
+import { pageSource, type Source } from './sources';
 import { WhatIfDialog } from './WhatIfDialog';
 import { renderRoot } from '../../kit/render';
 
@@ -13,11 +14,12 @@ import { renderRoot } from '../../kit/render';
 export function openWhatIf(text = '', demo?: Demo): void {
   if (document.querySelector('.what-if')) return;
   if (!demo && currentMode() === 'real') return showError(t`Real nodes can’t be forked.`);
-  openDialog(demo ? demoSource(demo) : pageSource(), text);
+  if (!demo) return openDialog(pageSource(), text);
+  openDialog(sourceFor(demo), text);
 }
 
 export function openExperiment(lab: Lab): void {
-  if (!document.querySelector('.what-if')) openDialog(experimentSource(lab), lab.experiment!.text);
+  if (!document.querySelector('.what-if')) openDialog(sourceFor(lab), lab.experiment!.text);
 }
 
 function openDialog(source: Source, text: string): void {

@@ -48,7 +48,12 @@ function ownSource(
   { seed, engineVersion }: { readonly seed: number; readonly engineVersion: string | undefined },
   prepare: (host: SimulatedHost, seed: number) => Promise<void>,
 ): Source {
-  const host = createHost('worker', {
+  // With a worker per node, each would load the simulator, and every window would cost a round trip.
+  const host = createHost('pool', {
+    workers: 1,
+    skipsSnapshots: true,
+    skipsTraceHash: true,
+    reportsAtStops: true,
     seed,
     nodes: 1,
     hub: 'real',
