@@ -39,6 +39,8 @@ test('goals fill in, the run judges a click, and a slider changes an experiment'
   await expect(outcome).toContainText('declared node3 dead: 2 without the change, 0 with it');
   await expect(page.locator('.what-if .board-beliefs')).toHaveCount(2);
   await shot(page, 'gossip-experiment');
+  // With motion, the sides are drawn from their first frames on.
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.getByRole('slider', { name: 'seconds' }).press('End');
   await expect(outcome).toContainText('2 without the change, 2 with it');
 });

@@ -11,7 +11,7 @@ import type { ClockState, ClusterReport, RunPart, Speed, Topic } from './cluster
 import type { Original } from './copy';
 import { ExecRecord } from './execs';
 import { needsOneThread, type Eventually, type Fleet } from './fleet';
-import { fork } from './fork';
+import { Forks } from './fork';
 import type { ForkRecording, ForkRequest } from './fork-data';
 import { changesNothing } from './known-run';
 import type {
@@ -51,13 +51,12 @@ interface OpenSandbox {
   report?: ClusterReport;
 }
 
-class Canceled extends Error {}
-
 export class ClusterDriver implements ClusterControl {
   private readonly gate: UpdateGate;
   private readonly runner: Runner;
   private readonly seeker: Seeker;
   private readonly background: BackgroundCopies;
+  private readonly forks: Forks;
   private begun = false;
   /**
    * `received` counts the messages from the page. Messages numbered up to `outdated` are ignored, because
@@ -65,7 +64,6 @@ export class ClusterDriver implements ClusterControl {
    */
   private received = 0;
   private outdated = 0;
-  private cancellations = 0;
   private sandbox: OpenSandbox | undefined;
   private readonly questions = new Questions((fetch, job) =>
     this.send([{ kind: 'fetch', fetch, job }]),
@@ -84,6 +82,7 @@ export class ClusterDriver implements ClusterControl {
     this.runner = new Runner(this.gate);
     this.seeker = new Seeker(this.runner);
     this.background = new BackgroundCopies(this.runner);
+    this.forks = new Forks(this.runner, send);
   }
 
   // --- control calls from the page
@@ -223,18 +222,11 @@ export class ClusterDriver implements ClusterControl {
   }
 
   fork(request: ForkRequest): Promise<ForkRecording | string> {
-    const { cancellations } = this;
-    const isCanceled = () => this.cancellations !== cancellations;
-    return this.aside(() =>
-      fork(this.original(isCanceled), request).catch((error: unknown) => {
-        if (error instanceof Canceled) return 'This what-if was canceled.';
-        throw error;
-      }),
-    );
+    return this.forks.run(request);
   }
 
   cancelForks(): Promise<void> {
-    this.cancellations++;
+    this.forks.cancel();
     return Promise.resolve();
   }
 
@@ -276,12 +268,12 @@ export class ClusterDriver implements ClusterControl {
     return this.background.close(copy);
   }
 
-  private original(isCanceled?: () => boolean): Original {
+  private original(): Original {
     const { loop, fleet, turn } = this.runner;
     const report = async (elapsedUs: number) => {
       this.send([{ kind: 'copy-progress', elapsedUs }]);
       await turn.yield();
-      if (this.runner.stopped || isCanceled?.()) throw new Canceled();
+      if (this.runner.stopped) throw new Error('the cluster has stopped');
     };
     return { loop, fleet, report };
   }

@@ -4,6 +4,7 @@
  */
 import type { Action } from '../sim/script/actions';
 import type { ClusterReport, XrayEvent } from './cluster-host';
+import type { Patch } from './patch';
 
 export interface ForkAction {
   /** Virtual microseconds after the fork, not counting waits for conditions. */
@@ -26,14 +27,18 @@ export interface ForkRequest {
    */
   readonly from: number;
   readonly to: number;
+  /** Names the fork in its `ForkNews`. The host sets it. */
+  readonly id?: number;
 }
 
 /** The caller's control over a fork, which has no time limit. */
 export interface ForkWatch {
-  /** Cancels the fork. */
+  /** Cancels the fork, and any other that is running. */
   readonly signal?: AbortSignal;
   /** Gets the part that is done, from 0 to 1. */
   readonly onProgress?: (part: number) => void;
+  /** Gets the recording so far, whenever it has grown. Simulator builds up to 490d5d50 send only the whole. */
+  readonly onFrames?: (recording: ForkRecording) => void;
 }
 
 export interface ForkedCommand extends ForkAction {
@@ -54,6 +59,13 @@ export interface ForkRecording {
   readonly builds?: readonly XrayEvent[];
   /** The wall time that copying the cluster took. */
   readonly forkMs: number;
+}
+
+/** The news of a running fork. Its commands and builds are complete up to its last frame. */
+export interface ForkNews extends Required<Pick<ForkRecording, 'commands' | 'builds'>> {
+  readonly id: number;
+  /** For each new frame, the difference from the report before it. */
+  readonly changes: readonly (Patch | undefined)[];
 }
 
 export const FRAME_US = 250_000;

@@ -1,63 +1,82 @@
 /**
- * One side of a what-if, which compares two copies of a cluster. Runs timed actions in one copy, and records
- * its state at regular intervals.
+ * Forks: the copies of a cluster that a what-if compares. Those that are requested together take turns on the
+ * fleet, and send their frames after each turn.
  */
-import { english } from '../lib/base';
-import type { ClusterReport } from './cluster-host';
-import { withCopy, type Original } from './copy';
-import { FRAME_US, type ForkRecording, type ForkRequest } from './fork-data';
+import { deepClone, english } from '../lib/base';
+import { advanceCopy, type Advance } from './copy';
+import type { ForkRecording, ForkRequest } from './fork-data';
 import { ForkDriver } from './fork-driver';
-import { reportOf } from './node-states';
-import { applyPatch, diff } from './patch';
+import { ForkRecorder } from './fork-recorder';
+import { ForkTurns } from './fork-turns';
+import type { FromCluster } from './messages';
+import type { Runner } from './runner';
 
 /** The maximum number of nodes that fit in the drawing of a cluster. */
 const MAX_NODES = 7;
+/** The wall time of one turn on the fleet. */
+const TURN_MS = 50;
+/** The fleet's number for the first fork, far below those of background copies. */
+const FIRST_MARK = -1_000_000_000;
 
-/**
- * Runs the actions in a copy of the cluster, and returns the recorded states and command results, or an error
- * message.
- */
-export async function fork(
-  original: Original,
-  { actions, from, to }: ForkRequest,
-): Promise<ForkRecording | string> {
-  const { fleet } = original;
-  if (original.loop.nodes.length > MAX_NODES)
-    return english`A what-if can show at most ${MAX_NODES} nodes.`;
-  const startMs = performance.now();
-  return withCopy(original, async (loop, advance) => {
-    const driver = new ForkDriver(loop, fleet, advance, actions);
-    // Only the requested actions should run in the copy. Drop any inputs that are still scheduled after a
-    // rewind, and stop any failure demo.
-    loop.log.takeAhead(Infinity);
-    loop.giveChaos('demo stop');
-    await driver.screens();
-    const forkMs = performance.now() - startMs;
-    const reports: ClusterReport[] = [];
-    const frameTimes = Array.from(
-      { length: Math.floor((to - from) / FRAME_US) + 1 },
-      (_, i) => from + i * FRAME_US,
-    );
-    for (const at of [...new Set([...frameTimes, ...actions.map((a) => a.at)])].sort(
-      (a, b) => a - b,
-    )) {
-      await driver.runTo(driver.start + at);
-      if (at === from) {
-        loop.giveChaos('traffic reset');
-        driver.builds.length = 0;
-      }
-      if (frameTimes.includes(at)) {
-        await driver.runTo(loop.edge());
-        // Reports share their unchanged records, which are then copied to the page only once.
-        const last = reports.at(-1);
-        const change = diff(last, reportOf(loop, await driver.screens()));
-        reports.push((change ? applyPatch(last, change) : last) as ClusterReport);
-      }
-      for (const action of actions.filter((each) => each.at === at)) {
-        const problem = await driver.play(action);
-        if (problem) return problem;
-      }
+class Canceled extends Error {}
+
+export class Forks {
+  private readonly turns: ForkTurns;
+  private nextMark = FIRST_MARK;
+  private cancellations = 0;
+
+  constructor(
+    private readonly runner: Runner,
+    private readonly send: (batch: readonly FromCluster[]) => void,
+  ) {
+    this.turns = new ForkTurns(runner);
+  }
+
+  cancel(): void {
+    this.cancellations++;
+  }
+
+  /** Resolves to the whole recording, or to an error message. */
+  async run(request: ForkRequest): Promise<ForkRecording | string> {
+    const { runner, cancellations } = this;
+    let endTurn = await this.turns.take(-Infinity);
+    if (runner.loop.nodes.length > MAX_NODES) {
+      endTurn();
+      return english`A what-if can show at most ${MAX_NODES} nodes.`;
     }
-    return { reports, commands: driver.commands, builds: driver.builds, forkMs };
-  });
+    const { fleet } = runner;
+    const [mark, startUs] = [this.nextMark--, runner.loop.now];
+    let turnMs = performance.now();
+    const loop = deepClone(runner.loop);
+    const advance: Advance = async (limit) => {
+      if (performance.now() - turnMs >= TURN_MS) {
+        const fork = recorder.news(request.id ?? 0);
+        this.send([{ kind: 'copy-progress', elapsedUs: loop.now - startUs, fork }]);
+        fleet.swap(mark);
+        const next = this.turns.take(loop.now - driver.start);
+        endTurn();
+        endTurn = await next;
+        fleet.swap(mark);
+        turnMs = performance.now();
+        // Loading a run may replace the fleet.
+        if (runner.stopped || runner.fleet !== fleet || this.cancellations !== cancellations)
+          throw new Canceled();
+      }
+      return advanceCopy(loop, fleet, limit);
+    };
+    const driver = new ForkDriver(loop, fleet, advance, request.actions);
+    const recorder = new ForkRecorder(loop, driver);
+    fleet.keep(mark);
+    fleet.swap(mark);
+    try {
+      return await recorder.record(request, turnMs);
+    } catch (error) {
+      if (error instanceof Canceled) return 'This what-if was canceled.';
+      throw error;
+    } finally {
+      fleet.swap(mark);
+      fleet.forget(mark);
+      endTurn();
+    }
+  }
 }

@@ -20,6 +20,7 @@ import type {
   Topic,
 } from './cluster-host';
 import type { ForkRecording, ForkRequest, ForkWatch } from './fork-data';
+import { ForkWatches } from './fork-watches';
 import { canFork } from './older/forks';
 import {
   ATTEMPT_US,
@@ -85,7 +86,7 @@ export class MessageHost implements SimulatedHost {
   private lastCall = 0;
   /** The saved run that was loaded, until new input branches it. */
   private loaded: string | undefined;
-  private onCopyProgress: ((elapsedUs: number) => void) | undefined;
+  private readonly forks = new ForkWatches();
   private drawn: Parameters<SimulatedHost['paceBy']>[0] = () => Promise.resolve();
   copyHeardMs = -Infinity;
   pendingLooks = 0;
@@ -295,25 +296,12 @@ export class MessageHost implements SimulatedHost {
     }
   }
 
-  async fork(
-    request: ForkRequest,
-    { signal, onProgress }: ForkWatch = {},
-  ): Promise<ForkRecording | string> {
+  async fork(request: ForkRequest, watch: ForkWatch = {}): Promise<ForkRecording | string> {
     if (WITHOUT_FORKS.includes(this.plan.machines))
       return english`This run uses a simulator version from before what-ifs existed.`;
     if (!canFork(this.plan.machines, request))
       return english`This run uses an earlier simulator version, whose what-ifs have only commands, faults and timed waits.`;
-    signal?.throwIfAborted();
-    // The build of 7d17cb3f can't cancel, so its fork runs to the end.
-    const cancel = () => void this.connection?.control.cancelForks().catch(() => undefined);
-    signal?.addEventListener('abort', cancel);
-    this.onCopyProgress = (elapsedUs) => onProgress?.(Math.min(1, elapsedUs / request.to));
-    try {
-      return await this.control.fork(request);
-    } finally {
-      signal?.removeEventListener('abort', cancel);
-      this.onCopyProgress = undefined;
-    }
+    return this.forks.run(this.control, request, watch);
   }
 
   async sandbox(): Promise<Sandbox> {
@@ -498,7 +486,7 @@ export class MessageHost implements SimulatedHost {
           break;
         case 'copy-progress':
           this.copyHeardMs = performance.now();
-          this.onCopyProgress?.(message.elapsedUs);
+          this.forks.hear(message.elapsedUs, message.fork);
           break;
         case 'failure':
           this.fail(message.message);

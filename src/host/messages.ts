@@ -14,7 +14,7 @@ import type {
 } from '../api';
 import type { NodeResult, NodeWork, Scenario } from '../sim/loop';
 import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed, Topic } from './cluster-host';
-import type { ForkRecording, ForkRequest } from './fork-data';
+import type { ForkNews, ForkRecording, ForkRequest } from './fork-data';
 import type { Patch } from './patch';
 import type { Question, Reply } from './questions';
 import type {
@@ -163,7 +163,7 @@ export type FromCluster =
   /** A replay diverged from the saved run at about this time. */
   | { readonly kind: 'strayed'; readonly at: number }
   /** A dry run or a fork is still running, and its copy of the cluster has advanced by this much. */
-  | { readonly kind: 'copy-progress'; readonly elapsedUs: number }
+  | { readonly kind: 'copy-progress'; readonly elapsedUs: number; readonly fork?: ForkNews }
   /** New input in the past branched the run. Carries the abandoned run, in `serialiseRun` format. */
   | { readonly kind: 'way-left'; readonly run: string; readonly at: number }
   | { readonly kind: 'failure'; readonly message: string };
@@ -250,7 +250,7 @@ export interface ClusterControl {
   attempt(request: AttemptRequest): Promise<ExecAnswer>;
   /**
    * Runs timed actions in a copy of the cluster and records what happens, for one side of a what-if comparison.
-   * Resolves to an error message on failure.
+   * Resolves to an error message on failure. Forks that are requested together run in step.
    */
   fork(request: ForkRequest): Promise<ForkRecording | string>;
   /** Ends the forks that were requested so far. They resolve to an error message. */

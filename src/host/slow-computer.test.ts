@@ -72,6 +72,18 @@ test('a canceled what-if leaves the cluster as it was', async () => {
   expect(await host.fork(WHAT_IF)).toHaveProperty('reports');
 });
 
+test('a canceled pair of forks frees the fleet for the next', async () => {
+  const host = await start();
+  const usual = await host.fork(WHAT_IF);
+  slowDown();
+  const stop = new AbortController();
+  const watch = { signal: stop.signal, onFrames: () => stop.abort() };
+  const pair = Promise.all([host.fork(WHAT_IF, watch), host.fork(WHAT_IF, watch)]);
+  expect(await pair).toEqual(Array(2).fill(expect.stringMatching('canceled')));
+  vi.restoreAllMocks();
+  expect(await host.fork(WHAT_IF)).toEqual({ ...(usual as object), forkMs: expect.any(Number) });
+});
+
 test.each([
   [59_000, { status: 200, data: 'aaaaa' }],
   [61_000, { status: 0 }],

@@ -3,6 +3,7 @@
  */
 export * from './check';
 export * from './collection';
+export * from './demos/play-sides';
 export * from './demos/play-what-if';
 export * from './demos/read-demo';
 export * from './demos/what-if';

@@ -5,7 +5,8 @@
 import { SECOND_US } from '../../lib/base';
 import type { DemoBeat } from '../../api';
 import { createHost } from '../../host/create';
-import { damageOf, playSide, prepareDemo } from '../../labs/demos/play-what-if';
+import { playSide } from '../../labs/demos/play-sides';
+import { damageOf, prepareDemo } from '../../labs/demos/play-what-if';
 import { readWhatIf } from '../../labs/demos/what-if';
 import { InlineCluster, type InlineOptions } from '../../host/inline';
 import { clusterFor, linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo';

@@ -1,6 +1,7 @@
 /** Verification of a lab's experiment: both sides must play, at the slider's start and at both of its ends. */
 import { createHost } from '../../host/create';
-import { damageOf, playSide, prepareExperiment } from '../../labs/demos/play-what-if';
+import { playSide } from '../../labs/demos/play-sides';
+import { damageOf, prepareExperiment } from '../../labs/demos/play-what-if';
 import { readWhatIf } from '../../labs/demos/what-if';
 import type { Lab } from '../../labs/lab';
 

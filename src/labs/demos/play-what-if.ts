@@ -1,16 +1,11 @@
-/**
- * Runs what-ifs (comparisons of an unchanged and a changed copy of a cluster), and summarizes the result for
- * each copy.
- */
-import { english, t } from '../../i18n';
+/** The clusters that what-ifs start from, and the number that summarizes each side. */
+import { english } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
 import { FRAME_US, parseRun, serialiseRun, setupCommand } from '../../host';
-import type { Demo, ForkWatch, SimulatedHost } from '../../host';
+import type { Demo, SimulatedHost } from '../../host';
 import { type Fork, type Scene } from '../../model';
-import { forkOf } from '../../model/scene/fork';
 import type { Scenario } from '../../sim/loop';
 import type { Lab } from '../lab';
-import { timelineOf, type WhatIf } from './what-if';
 
 /** The time in which seven nodes form a swarm, and their gossip settles. */
 const FORMATION_US = 15 * SECOND_US;
@@ -56,33 +51,6 @@ export async function prepareDemo(host: SimulatedHost, demo: Demo, seed: number)
   }
   host.pause();
   if (!text.includes('Demo finished')) throw new Error(text.trim().split('\n').at(-1));
-}
-
-/**
- * Runs a what-if's actions on the changed or the unchanged copy of the cluster. Throws an error with a readable
- * message if the copy can't be run, or if a command that must succeed fails.
- */
-export async function playSide(
-  host: SimulatedHost,
-  whatIf: WhatIf,
-  isChanged: boolean,
-  value: number,
-  watch?: ForkWatch,
-): Promise<Fork> {
-  const { actions: all, from, to } = timelineOf(whatIf, value);
-  const actions = all.filter(({ isChange }) => isChanged || !isChange);
-  const fork = await host.fork({ actions, from, to }, watch);
-  if (typeof fork === 'string') throw new Error(fork);
-  // Two kinds of command must succeed: setup commands, which start before the visible comparison, and those that
-  // make the change being compared. Others may fail because of the injected fault.
-  const isChange = (text: string) => actions.some((each) => each.isChange && each.text === text);
-  const failed = fork.commands.find(
-    ({ at, text, end }) => end?.isOk === false && (at < from || isChange(text)),
-  );
-  if (failed) throw new Error(t`"${failed.text}" failed: ${failed.output.trim()}`);
-  if (whatIf.view === 'Build' && fork.builds?.at(-1)?.record.kind !== 'build-end')
-    throw new Error(t`A build must start after "watch", and finish before the last wait ends.`);
-  return forkOf(fork, whatIf.view);
 }
 
 const secondsOf = (frames: readonly Scene[]) => Math.round((frames.length * FRAME_US) / SECOND_US);

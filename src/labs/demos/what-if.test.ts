@@ -1,10 +1,11 @@
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { NEWEST_VERSION } from '../../api/versions';
 import { DEMOS, demoNamed } from '../../host';
 import { createHost } from '../../host/create';
 import type { Fork } from '../../model';
 import { Problems } from '../format/problems';
-import { damageOf, playSide, prepareDemo } from './play-what-if';
+import { playBoth, playSide } from './play-sides';
+import { damageOf, prepareDemo } from './play-what-if';
 import { readWhatIf } from './what-if';
 
 const host = createHost('inline', {
@@ -16,13 +17,14 @@ const host = createHost('inline', {
 });
 const started = host.start();
 afterAll(() => host.stop());
+afterEach(() => void vi.restoreAllMocks());
 
 async function play(name: string, text = demoNamed(name)!.whatIf): Promise<[Fork, Fork]> {
   await started;
   await prepareDemo(host, demoNamed(name)!, 1);
   const whatIf = readWhatIf(text.split('\n'))!;
   const value = whatIf.parameter?.value ?? 0;
-  return [await playSide(host, whatIf, false, value), await playSide(host, whatIf, true, value)];
+  return (await playBoth(host, whatIf, value)) as [Fork, Fork];
 }
 
 const damage = (fork: Fork) => damageOf(fork).value;
@@ -67,6 +69,46 @@ test('without a change both sides are identical, and the cluster itself is untou
   await expect(wrong('node9$ true')).rejects.toThrow('There is no node9');
   await expect(wrong('chaos election-timeout 1s')).rejects.toThrow('from 2 to 60');
   await expect(wrong('change node1$ false')).rejects.toThrow('"false" failed');
+});
+
+/** Plays a what-if on a clock that moves with each reading, and keeps what the page would get on the way. */
+async function stream(lines: string) {
+  await started;
+  await prepareDemo(host, demoNamed('split-vote')!, 1);
+  const whatIf = readWhatIf(`A | B\n${lines}`.split('\n'))!;
+  let now = performance.now();
+  vi.spyOn(performance, 'now').mockImplementation(() => (now += 2));
+  const seen: (readonly Fork[])[] = [];
+  const result = playBoth(host, whatIf, 0, {
+    onNews(read) {
+      const { forks } = read();
+      if (forks) seen.push(forks);
+    },
+  });
+  return { whatIf, seen, result };
+}
+
+test('both sides arrive in step, and are the same as when each runs alone', async () => {
+  const { whatIf, seen, result } = await stream(
+    'change chaos loss all 20%\nwait 2s\nwatch\nchaos crash node1\nnode2$ sleep 5\nwait 10s',
+  );
+  const whole = await result;
+  vi.restoreAllMocks();
+  const lengths = seen.map((forks) => forks.map(({ frames }) => frames.length));
+  expect(Math.max(...lengths[0]!)).toBeLessThan(10);
+  expect(Math.max(...lengths.map(([left, right]) => Math.abs(left! - right!)))).toBeLessThan(10);
+  for (const [side, { frames, commands }] of whole.entries()) {
+    expect(await playSide(host, whatIf, side === 1, 0)).toMatchObject({ frames, commands });
+    const early = seen[0]![side]!;
+    expect(early.frames).toEqual(frames.slice(0, early.frames.length));
+    expect([early.commands[0]!.end, commands[0]!.end?.isOk]).toEqual([undefined, true]);
+  }
+});
+
+test('no frame is shown after a change that failed', async () => {
+  const { seen, result } = await stream('change node1$ false\nwait 1s\nwatch\nwait 5s');
+  await expect(result).rejects.toThrow('"false" failed');
+  expect(seen).toEqual([]);
 });
 
 test.each([

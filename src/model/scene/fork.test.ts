@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { forkOf } from './fork';
+import { forkReader } from './fork';
 import older from './testdata/older-frames.json';
 
 test("an earlier build's what-if gets today's verdict on its quorum", () => {
-  const [healthy, deaf] = forkOf({ frames: older, commands: [], forkMs: 0 }).frames;
+  const [healthy, deaf] = forkReader()({ frames: older, commands: [], forkMs: 0 }).frames;
   expect(healthy).toMatchObject({ acceptsWrites: true, quorums: [{ reachable: 3, total: 3 }] });
   expect(deaf).toMatchObject({ acceptsWrites: false, quorums: [{ isLeaderCutOff: true }] });
   expect(deaf!.partitions[0]![0]!.writes).toMatchObject([{ change: { names: ['write-1'] } }]);

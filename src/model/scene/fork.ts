@@ -13,23 +13,26 @@ export interface Fork extends Pick<ForkRecording, 'commands' | 'builds' | 'forkM
   readonly beliefs?: Beliefs;
 }
 
-/** A fork has `beliefs` or `builds` only if its view is about them. */
-export function forkOf(
-  { reports, frames: older, commands, builds = [], forkMs }: ForkRecording,
-  view?: 'Gossip' | 'Build',
-): Fork {
-  let model: ClusterModel | undefined;
-  const models = reports?.map((report) => (model = modelOf(report, model)));
-  const frames =
-    models?.map((each) =>
-      view === 'Gossip' ? sceneOf(each, '', 'gossip') : sceneOfTraffic(each),
-    ) ?? (older as readonly OlderScene[]).map(fromOlderScene);
-  return {
-    frames,
-    commands,
-    forkMs,
-    ...(view === 'Build' && { builds }),
-    ...(view === 'Gossip' && models && { beliefs: beliefsOf(models) }),
+/**
+ * Returns a reader for one recording, which may have grown since its last call. Each scene is derived once. A fork
+ * has `beliefs` or `builds` only if its view is about them.
+ */
+export function forkReader(view?: 'Gossip' | 'Build'): (recording: ForkRecording) => Fork {
+  const models: ClusterModel[] = [];
+  const scenes: Scene[] = [];
+  return ({ reports, frames: older, commands, builds = [], forkMs }) => {
+    for (const report of reports?.slice(models.length) ?? []) {
+      const model = modelOf(report, models.at(-1));
+      models.push(model);
+      scenes.push(view === 'Gossip' ? sceneOf(model, '', 'gossip') : sceneOfTraffic(model));
+    }
+    return {
+      frames: reports ? [...scenes] : (older as readonly OlderScene[]).map(fromOlderScene),
+      commands,
+      forkMs,
+      ...(view === 'Build' && { builds }),
+      ...(view === 'Gossip' && reports && { beliefs: beliefsOf(models) }),
+    };
   };
 }
 

@@ -4,7 +4,8 @@
  */
 import { demoNamed } from '../../host';
 import { createHost } from '../../host/create';
-import { playSide, prepareDemo } from '../../labs/demos/play-what-if';
+import { playSide } from '../../labs/demos/play-sides';
+import { prepareDemo } from '../../labs/demos/play-what-if';
 import { readWhatIf } from '../../labs/demos/what-if';
 import { effort, median, type Measurement } from './row';
 

@@ -1,7 +1,7 @@
 /** Both sides of a what-if under one clock, with the parameter to drag. */
 import { demoOrLabText } from '../../../labs';
 import { Dices, Pause, Play } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { inContext, t, translated } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { FRAME_US } from '../../../host';
@@ -11,9 +11,7 @@ import { Side } from './Side';
 import type { Source } from './sources';
 import { Spread } from './Spread';
 import { useForks } from './use-forks';
-
-/** Playback takes at most this long. */
-const PLAY_MS = 12_000;
+import { usePlayback } from './use-playback';
 
 interface Props {
   readonly source: Source;
@@ -25,28 +23,28 @@ interface Props {
 }
 
 export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
-  const { parameter } = whatIf;
   const [hasSpread, setSpread] = useState(false);
-  const { forks, progress } = useForks(source, whatIf, value);
+  const { forks, progress, isComplete = false, error } = useForks(source, whatIf, value);
   const timeline = useMemo(() => timelineOf(whatIf, value), [whatIf, value]);
   const { from, to } = timeline;
   const last = Math.floor((to - from) / FRAME_US);
-  const { frame, isPlaying, toggle, seek } = usePlayback(last, Array.isArray(forks));
+  const { frame, shown, isPlaying, toggle, seek } = usePlayback(last, forks);
   const titles = titlesOf(whatIf, value);
   return (
     <>
-      <div className="what-if-sides">
-        {forks instanceof Error ? (
-          <p role="alert">{translated(forks.message)}</p>
-        ) : hasSpread && forks ? (
+      <div className="what-if-sides" data-started={shown !== undefined}>
+        {error ? (
+          <p role="alert">{translated(error.message)}</p>
+        ) : hasSpread && isComplete ? (
           <Spread key={value} source={source} whatIf={whatIf} value={value} titles={titles} />
         ) : (
           titles.map((title, i) => (
             <Side
               key={i}
-              fork={forks?.[i]}
+              fork={shown?.[i]}
               title={title}
               frame={frame}
+              last={last}
               from={from}
               progress={progress}
             />
@@ -56,7 +54,8 @@ export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
       <Outcome
         timeline={timeline}
         fault={fault}
-        forks={Array.isArray(forks) && frame === last && !hasSpread ? forks : undefined}
+        forks={isComplete && frame === last && !hasSpread ? forks : undefined}
+        isSimulating={shown !== undefined && !isComplete}
       />
       <footer>
         <button type="button" aria-label={isPlaying ? t`Pause` : t`Play`} onClick={toggle}>
@@ -72,19 +71,7 @@ export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
             onChange={(event) => seek(event.target.valueAsNumber)}
           />
         </label>
-        {parameter && (
-          <label className="what-if-parameter">
-            {parameterText(parameter.name)}: {value}
-            <input
-              aria-label={parameterText(parameter.name)}
-              type="range"
-              min={parameter.min}
-              max={parameter.max}
-              value={value}
-              onChange={(event) => setValue(event.target.valueAsNumber)}
-            />
-          </label>
-        )}
+        <Parameter whatIf={whatIf} value={value} setValue={setValue} />
         {source.hasSeeds && (
           <button type="button" aria-pressed={hasSpread} onClick={() => setSpread(!hasSpread)}>
             <Dices aria-hidden /> {t`Many seeds`}
@@ -95,29 +82,21 @@ export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
   );
 }
 
-/** The frame that both sides show. With reduced motion, playback starts at the end. */
-function usePlayback(last: number, isReady: boolean) {
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-  const [wanted, setFrame] = useState(isStill ? Infinity : 0);
-  // The parameter can change the length.
-  const frame = Math.min(wanted, last);
-  const [wantsToPlay, setPlaying] = useState(true);
-  const isPlaying = wantsToPlay && frame < last;
-  useEffect(() => {
-    if (!isPlaying || !isReady) return undefined;
-    const ms = Math.min(FRAME_US / 1000, PLAY_MS / last);
-    const timer = setInterval(() => setFrame((at) => Math.min(last, at + 1)), ms);
-    return () => clearInterval(timer);
-  }, [isPlaying, isReady, last]);
-  const toggle = () => {
-    setPlaying(!isPlaying);
-    if (frame === last) setFrame(0);
-  };
-  const seek = (to: number) => {
-    setPlaying(false);
-    setFrame(to);
-  };
-  return { frame, isPlaying, toggle, seek };
+function Parameter({ whatIf: { parameter }, value, setValue }: Omit<Props, 'source' | 'fault'>) {
+  if (!parameter) return null;
+  return (
+    <label className="what-if-parameter">
+      {parameterText(parameter.name)}: {value}
+      <input
+        aria-label={parameterText(parameter.name)}
+        type="range"
+        min={parameter.min}
+        max={parameter.max}
+        value={value}
+        onChange={(event) => setValue(event.target.valueAsNumber)}
+      />
+    </label>
+  );
 }
 
 /** The parameters of the changes that the page offers. A lab or demo translates its own. */

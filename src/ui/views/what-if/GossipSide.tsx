@@ -6,6 +6,7 @@ import type { Fork } from '../../../model';
 interface Props {
   readonly beliefs: NonNullable<Fork['beliefs']>;
   readonly frame: number;
+  readonly last: number;
 }
 
 const LABELS: Readonly<Record<string, string>> = localized(() => ({
@@ -20,7 +21,7 @@ const LABELS: Readonly<Record<string, string>> = localized(() => ({
 
 const WORST_FIRST = ['left', 'dead', 'suspect', 'alive'];
 
-export function GossipSide({ beliefs: { peers, statuses }, frame }: Props) {
+export function GossipSide({ beliefs: { peers, statuses }, frame, last }: Props) {
   const worst = statuses.map(
     (_, at) =>
       WORST_FIRST.find((state) => peers.some(({ states }) => states[at] === state)) ?? 'unknown',
@@ -40,7 +41,7 @@ export function GossipSide({ beliefs: { peers, statuses }, frame }: Props) {
                 key={i}
                 data-state={state}
                 title={LABELS[state] ?? stateWord(state)}
-                style={{ width: `${(100 * length) / states.length}%` }}
+                style={{ width: `${(100 * length) / (last + 1)}%` }}
               >
                 <b>{LABELS[state] ?? stateWord(state)}</b>
               </span>

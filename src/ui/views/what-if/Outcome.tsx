@@ -11,11 +11,13 @@ interface Props {
   readonly fault: string | undefined;
   /** Undefined until the playback has ended. */
   readonly forks: readonly Fork[] | undefined;
+  /** The sides are playing, but their later frames are still missing. */
+  readonly isSimulating: boolean;
 }
 
 const MAX_LENGTH = 150;
 
-export function Outcome({ timeline: { actions, from }, fault, forks }: Props) {
+export function Outcome({ timeline: { actions, from }, fault, forks, isSimulating }: Props) {
   const shown = actions.filter(({ node, text }) => node !== '' || !/^(traffic\b|$)/.test(text));
   const shared = shown.filter(({ at, isChange }) => at >= from && !isChange);
   const faults = shared.length > 0 ? shared : shown.filter(({ isChange }) => isChange);
@@ -40,6 +42,7 @@ export function Outcome({ timeline: { actions, from }, fault, forks }: Props) {
           <p>{rich`Only on the second side: ${code}`}</p>
         ))}
       <p aria-live="polite">
+        {isSimulating && <span>{t`Simulating…`}</span>}
         {first &&
           second?.unit === first.unit &&
           t`${translated(first.unit)}: ${first.value} without the change, ${second.value} with it.`}

@@ -10,16 +10,17 @@ import { GossipSide } from './GossipSide';
 
 interface Props {
   readonly title: string;
-  /** Undefined while it is being computed. */
+  /** Undefined until `frame` has been computed. Later frames may still be missing. */
   readonly fork: Fork | undefined;
   /** How much of the what-if has been computed, from 0 to 1. */
   readonly progress: number | undefined;
   readonly frame: number;
+  readonly last: number;
   /** The time of the first frame, after the fork. */
   readonly from: number;
 }
 
-export function Side({ title, fork, progress, frame, from }: Props) {
+export function Side({ title, fork, progress, frame, last, from }: Props) {
   // A side with traffic draws its request strip. Otherwise the strip shows when the swarm had a leader.
   const hasTraffic = fork?.frames.at(-1)!.requests !== undefined;
   const past = fork?.frames.slice(0, frame + 1) ?? [];
@@ -31,7 +32,7 @@ export function Side({ title, fork, progress, frame, from }: Props) {
       ) : fork?.beliefs ? (
         <>
           <ScenePicture scene={past.at(-1)!} view="gossip" isNarrow />
-          <GossipSide beliefs={fork.beliefs} frame={frame} />
+          <GossipSide beliefs={fork.beliefs} frame={frame} last={last} />
         </>
       ) : fork ? (
         <ScenePicture
@@ -48,7 +49,7 @@ export function Side({ title, fork, progress, frame, from }: Props) {
         !hasTraffic &&
         !fork.beliefs && (
           <div className="what-if-totals">
-            <svg viewBox={`0 0 ${fork.frames.length} 1`} preserveAspectRatio="none" aria-hidden>
+            <svg viewBox={`0 0 ${last + 1} 1`} preserveAspectRatio="none" aria-hidden>
               {past.map((scene, i) => (
                 <rect key={i} x={i} width={1.1} height={1} data-ok={scene.acceptsWrites} />
               ))}

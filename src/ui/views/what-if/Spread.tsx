@@ -1,9 +1,8 @@
 /** How much chance matters: the result of each side with many seeds, one dot per seed. */
 import { useEffect, useState } from 'react';
 import { t, translated } from '../../../i18n';
-import { damageOf, type WhatIf } from '../../../labs/texts';
+import { damageOf, playBoth, type WhatIf } from '../../../labs/texts';
 import type { Source } from './sources';
-import { playBoth } from './use-forks';
 
 const SEEDS = 12;
 
@@ -21,10 +20,12 @@ export function Spread({ source, whatIf, value, titles }: Props) {
     if (results.length >= SEEDS) return undefined;
     const stop = new AbortController();
     const { signal } = stop;
-    playBoth(source, { whatIf, value, seedOffset: results.length }, { signal }).then(
-      (forks) => signal.aborted || setResults([...results, forks.map(damageOf)]),
-      ({ message }: Error) => signal.aborted || setError(message),
-    );
+    source
+      .use((host) => playBoth(host, whatIf, value, { signal }), results.length)
+      .then(
+        (forks) => signal.aborted || setResults([...results, forks.map(damageOf)]),
+        ({ message }: Error) => signal.aborted || setError(message),
+      );
     return () => stop.abort();
   }, [source, whatIf, value, results]);
   if (error !== '') return <p role="alert">{translated(error)}</p>;

@@ -1,50 +1,47 @@
 /** Computes both sides of a what-if, and again whenever its parameter changes. Nothing is interpolated. */
-import { useEffect, useState } from 'react';
-import type { ForkWatch } from '../../../host';
-import { playSide, type WhatIf } from '../../../labs/texts';
-import type { Fork } from '../../../model';
+import { useEffect, useRef, useState } from 'react';
+import { playBoth, type Sides, type WhatIf } from '../../../labs/texts';
 import type { Source } from './sources';
 
-interface Computation {
+/** `progress` is undefined while the cluster is being prepared. */
+interface Computation extends Partial<Sides> {
   readonly value: number;
-  readonly forks?: readonly Fork[] | Error;
-  readonly progress?: number;
+  /** Whether `forks` has all frames. */
+  readonly isComplete?: boolean;
+  readonly error?: Error;
 }
 
 /** While the slider moves, only the value that it rests on is computed. */
 const REST_MS = 200;
+/** New frames wait this long. Only one such wait runs at a time, so a slow page takes larger batches. */
+const BATCH_MS = 100;
 
-/** Progress covers both sides. Cancel a result that is no longer wanted: the cluster can do nothing else meanwhile. */
-export function playBoth(
-  source: Source,
-  { whatIf, value, seedOffset = 0 }: { whatIf: WhatIf; value: number; seedOffset?: number },
-  { signal, onProgress }: ForkWatch & { readonly signal: AbortSignal },
-): Promise<readonly Fork[]> {
-  return source.use(async (host) => {
-    const forks: Fork[] = [];
-    for (const isChanged of [false, true]) {
-      const onSide = (part: number) => onProgress?.((forks.length + part) / 2);
-      forks.push(await playSide(host, whatIf, isChanged, value, { signal, onProgress: onSide }));
-    }
-    return forks;
-  }, seedOffset);
-}
-
-/** `forks` is undefined while they are being computed, and `progress` while the cluster is being prepared. */
 export function useForks(source: Source, whatIf: WhatIf, value: number): Computation {
   const [state, setState] = useState<Computation>();
+  const isFirst = useRef(true);
   useEffect(() => {
     const stop = new AbortController();
     const { signal } = stop;
-    const take = (forks: readonly Fork[] | Error) => signal.aborted || setState({ value, forks });
-    const onProgress = (progress: number) => signal.aborted || setState({ value, progress });
-    const timer = setTimeout(
-      () => void playBoth(source, { whatIf, value }, { signal, onProgress }).then(take, take),
-      REST_MS,
-    );
+    let batch: ReturnType<typeof setTimeout> | undefined;
+    const take = (next: Omit<Computation, 'value'>) => {
+      clearTimeout(batch);
+      batch = undefined;
+      if (!signal.aborted) setState({ ...next, value });
+    };
+    const onNews = (read: () => Sides) => void (batch ??= setTimeout(() => take(read()), BATCH_MS));
+    const compute = () =>
+      void source
+        .use((host) => playBoth(host, whatIf, value, { signal, onNews }))
+        .then(
+          (forks) => take({ forks, isComplete: true }),
+          (error: Error) => take({ error }),
+        );
+    const timer = setTimeout(compute, isFirst.current ? 0 : REST_MS);
+    isFirst.current = false;
     return () => {
       stop.abort();
       clearTimeout(timer);
+      clearTimeout(batch);
     };
   }, [source, whatIf, value]);
   return state?.value === value ? state : { value };

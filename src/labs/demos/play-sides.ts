@@ -1,0 +1,111 @@
+/** The two sides of a what-if: its actions, played on an unchanged and on a changed copy of a cluster. */
+import type { ForkRecording, SimulatedHost } from '../../host';
+import { t } from '../../i18n';
+import type { Fork } from '../../model';
+import { forkReader } from '../../model/scene/fork';
+import { timelineOf, type WhatIf } from './what-if';
+
+/** Both sides of a what-if that is still being simulated. */
+export interface Sides {
+  /** From 0 to 1. */
+  readonly progress: number;
+  /** Undefined until both have a frame. One may have more than the other. */
+  readonly forks: readonly Fork[] | undefined;
+}
+
+interface Watch {
+  readonly signal?: AbortSignal;
+  /** Called often. The scenes are derived only when `read` is called. */
+  readonly onNews?: (read: () => Sides) => void;
+}
+
+/** One side of a what-if, which keeps its progress and its recording so far. */
+class Side {
+  progress = 0;
+  recording: ForkRecording | undefined;
+  readonly read: (recording: ForkRecording) => Fork;
+  private readonly timeline: ReturnType<typeof timelineOf>;
+
+  constructor(
+    private readonly whatIf: WhatIf,
+    isChanged: boolean,
+    value: number,
+  ) {
+    const { actions, from, to } = timelineOf(whatIf, value);
+    this.timeline = { actions: actions.filter(({ isChange }) => isChanged || !isChange), from, to };
+    this.read = forkReader(whatIf.view);
+  }
+
+  async play(host: SimulatedHost, signal?: AbortSignal, tell?: () => void): Promise<Fork> {
+    const onProgress = (part: number) => {
+      this.progress = part;
+      tell?.();
+    };
+    // The frames after a failed command would show a comparison that didn't take place.
+    const onFrames = (recording: ForkRecording) => {
+      if (!this.failedIn(recording)) this.recording = recording;
+      tell?.();
+    };
+    const whole = await host.fork(this.timeline, {
+      ...(signal && { signal }),
+      onProgress,
+      onFrames,
+    });
+    if (typeof whole === 'string') throw new Error(whole);
+    const failed = this.failedIn(whole);
+    if (failed) throw new Error(t`"${failed.text}" failed: ${failed.output.trim()}`);
+    if (this.whatIf.view === 'Build' && whole.builds?.at(-1)?.record.kind !== 'build-end')
+      throw new Error(t`A build must start after "watch", and finish before the last wait ends.`);
+    this.progress = 1;
+    this.recording = whole;
+    return this.read(whole);
+  }
+
+  /**
+   * Two kinds of command must succeed: setup commands, which start before the visible comparison, and those that
+   * make the change being compared. Others may fail because of the injected fault.
+   */
+  private failedIn({ commands }: ForkRecording) {
+    const { actions, from } = this.timeline;
+    const isChange = (text: string) => actions.some((each) => each.isChange && each.text === text);
+    return commands.find(
+      ({ at, text, end }) => end?.isOk === false && (at < from || isChange(text)),
+    );
+  }
+}
+
+/**
+ * Runs a what-if's actions on the changed or the unchanged copy of the cluster. Throws an error with a readable
+ * message if the copy can't be run, or if a command that must succeed fails.
+ */
+export const playSide = (
+  host: SimulatedHost,
+  whatIf: WhatIf,
+  isChanged: boolean,
+  value: number,
+): Promise<Fork> => new Side(whatIf, isChanged, value).play(host);
+
+/** Runs both sides in step. If one fails, the other is canceled. */
+export async function playBoth(
+  host: SimulatedHost,
+  whatIf: WhatIf,
+  value: number,
+  { signal, onNews }: Watch = {},
+): Promise<readonly Fork[]> {
+  signal?.throwIfAborted();
+  const stop = new AbortController();
+  signal?.addEventListener('abort', () => stop.abort());
+  const sides = [false, true].map((isChanged) => new Side(whatIf, isChanged, value));
+  const read = (): Sides => ({
+    progress: (sides[0]!.progress + sides[1]!.progress) / 2,
+    forks: sides.every(({ recording }) => recording)
+      ? sides.map((side) => side.read(side.recording!))
+      : undefined,
+  });
+  const tell = () => stop.signal.aborted || onNews?.(read);
+  try {
+    return await Promise.all(sides.map((side) => side.play(host, stop.signal, tell)));
+  } finally {
+    stop.abort();
+  }
+}
