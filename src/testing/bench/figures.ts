@@ -46,6 +46,10 @@ export const FIGURES = {
   },
   rewind: { benchmark: 'scale:rewind', what: 'Time to rewind in a one-hour run of 7 nodes' },
   'what-if': { benchmark: 'fork', what: 'Time to simulate one minute of a what-if with 5 nodes' },
+  'what-if-start': {
+    benchmark: 'laptop:starts',
+    what: 'Time until a what-if starts to play on the stage',
+  },
   'first-verdict': {
     benchmark: 'try',
     what: 'Time to the first verdict on a stack of five services',

@@ -1,5 +1,6 @@
 /** Benchmarks of the page on a slow computer, and of the work that it does on a fast one. */
 import { heapOverTime } from './laptop/heap';
+import { firstPictures } from './laptop/starts';
 import { slowedEightTimes, slowedFourTimes } from './laptop/waits';
 import { workAtFullSpeed } from './laptop/work';
 import type { Measurement } from './row';
@@ -8,5 +9,6 @@ export const LAPTOP_PARTS: Readonly<Record<string, Measurement>> = {
   slow: slowedFourTimes,
   slower: slowedEightTimes,
   work: workAtFullSpeed,
+  starts: firstPictures,
   heap: heapOverTime,
 };

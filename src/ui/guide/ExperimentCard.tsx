@@ -1,19 +1,12 @@
 /** The experiment that ends a lab. It runs on a simulated cluster of its own, also in real mode. */
 import { labText } from '../../labs';
 import { SlidersHorizontal } from 'lucide-react';
-import { useEffect } from 'react';
 import { t } from '../../i18n';
 import type { Lab } from '../../labs';
+import { usePreparedWhatIf } from '../views/what-if/use-prepared';
 
 export function ExperimentCard({ lab }: { readonly lab: Lab }) {
-  useEffect(() => {
-    if (!lab.experiment) return undefined;
-    const prepared = import('../views/what-if/ahead').then(
-      (m) => m.prepareWhatIf(lab),
-      () => undefined,
-    );
-    return () => void prepared.then((discard) => discard?.());
-  }, [lab]);
+  usePreparedWhatIf(lab.experiment && lab);
   if (!lab.experiment) return null;
   const open = () => import('../views/what-if/open').then((m) => m.openExperiment(lab));
   return (

@@ -23,7 +23,7 @@ import { contained, noteFaults } from './fault-store';
 import { noteInputs } from './command-store';
 import { playOf, playUntil, type Play } from './play';
 import { resetSafetyChecks, checkSafety, type Broken } from './safety';
-import { currentReport, mergeReport } from './host-report';
+import { currentReport, mergeReport, requestsToShow } from './host-report';
 
 /** How many past events the page keeps. */
 const KEEP_XRAY = 800;
@@ -144,8 +144,9 @@ export function applyUpdate(update: ClusterUpdate): void {
   // The nodes are still being created, and the terminals of the missing ones must stay open.
   if (forming) return useCluster.setState({ forming, outline, clockAt: performance.now() });
   const { clock } = update;
+  const requests = requestsToShow(update);
   const model = contained(t`The cluster model`, currentModel(), () =>
-    modelOf(mergeReport(update), currentModel()),
+    modelOf(mergeReport({ ...update, requests }), currentModel()),
   );
   useCluster.setState((state) => ({
     clock,
@@ -161,7 +162,7 @@ export function applyUpdate(update: ClusterUpdate): void {
     play: playOf(state.play, update.xray),
     heartbeats: mergeHeartbeats(state.heartbeats, update.flights),
     traffic: perSecond(state, update),
-    requests: update.requests,
+    requests,
     notices: update.notices,
     knownUntil: update.knownUntil,
     ready: true,
@@ -228,7 +229,10 @@ function mergeFlights(before: readonly Flight[], update: ClusterUpdate): readonl
   if (update.flights.length === 0 && before.length === 0) return before;
   const oldest = update.clock.now - KEEP_FLIGHTS_US;
   const kept = before.filter((flight) => (flight.arrivesAt ?? flight.sentAt) >= oldest);
-  const all = latestOf([...kept, ...update.flights]);
+  const joined = [...kept, ...update.flights];
+  const all = joined.every(({ id }, i) => i === 0 || id > joined[i - 1]!.id)
+    ? joined
+    : latestOf(joined);
   return all.filter(({ touched }, i) => touched || i >= all.length - KEEP_FLIGHTS);
 }
 

@@ -1,10 +1,23 @@
 /** The host's raw state, merged from its updates. It is private to this folder: views read the model. */
 import type { ClusterReport, ClusterUpdate } from '../../host';
 import { isEqual } from '../../model';
+import { ANSWERS_US } from './virtual-time';
 
 let report: ClusterReport = { nodes: [], links: [], screens: {} };
 
 export const currentReport = (): ClusterReport => report;
+
+let countedAt = 0;
+
+/** Answers come with every update, and would redraw the picture and the timeline each time. A failure is shown at once. */
+export function requestsToShow({ clock, requests }: ClusterUpdate): ClusterUpdate['requests'] {
+  const [shown, since] = [report.requests, clock.now - countedAt];
+  const isSoon = !clock.paused && since > 0 && since < ANSWERS_US * Math.min(1, clock.speed);
+  const isAlike = shown?.rate === requests?.rate && shown?.port === requests?.port;
+  if (isSoon && isAlike && isEqual(shown?.failed, requests?.failed)) return shown;
+  countedAt = clock.now;
+  return requests;
+}
 
 /** Lists that didn't change keep their identity, so that the model can skip them. */
 export function mergeReport(update: ClusterUpdate): ClusterReport {

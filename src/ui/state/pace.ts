@@ -1,7 +1,6 @@
 /** The page's pace: when it is ready for the cluster's next update, and whether it has time for decoration. */
 import { create } from 'zustand';
 import { useCluster } from './cluster-store';
-import { sleep } from './cluster-waits';
 
 /** A frame that is scrolled out of view, or a tab that has just been hidden, gets no animation frames. */
 const NO_FRAME_MS = 100;
@@ -22,6 +21,8 @@ export function noteFrame(tookMs: number): void {
   averageMs += WEIGHT * (Math.min(tookMs, 3 * LATE_MS) - averageMs);
   useIsLate.setState((wasLate) => averageMs > (wasLate ? IN_TIME_MS : LATE_MS));
 }
+
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 function nextFrame(): Promise<void> {
   return new Promise((resolve) => {

@@ -80,6 +80,7 @@ interface PageState {
   readonly stageOpen: boolean;
   /** Whether the lab editor is open. */
   readonly workshopOpen: boolean;
+  readonly whatIfOpen: boolean;
   /** The URL of the cluster's web page that is open, if any. */
   readonly web: string | undefined;
 }
@@ -125,6 +126,7 @@ export const usePage = create<PageState>(() => ({
   catalogOpen: location.hash === CATALOG_HASH,
   stageOpen: new URLSearchParams(location.search).has('stage'),
   workshopOpen: false,
+  whatIfOpen: false,
   web: undefined,
 }));
 
@@ -180,6 +182,7 @@ export const showError = (problem: string): void => usePage.setState({ errorMess
 export const setShare = (shareOpen: boolean): void => usePage.setState({ shareOpen });
 export const setClass = (classOpen: boolean): void => usePage.setState({ classOpen });
 export const setDesk = (desk: PageState['desk']): void => usePage.setState({ desk });
+export const noteWhatIf = (whatIfOpen: boolean): void => usePage.setState({ whatIfOpen });
 export const setWorkshop = (workshopOpen: boolean): void => usePage.setState({ workshopOpen });
 /** Opens the lab editor in place of the picture. */
 export function writeLab(): void {

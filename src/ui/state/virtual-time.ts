@@ -1,6 +1,12 @@
 /** Virtual time for display, extrapolated between host updates. */
 import { formatNumber, t } from '../../i18n';
-import type { ClusterState } from './cluster-store';
+import type { ClockState } from '../../host';
+
+interface Timed {
+  readonly clock: ClockState;
+  readonly clockAt: number;
+  readonly ready: boolean;
+}
 
 /** The longest gap between updates, in milliseconds of wall time. Extrapolation stops after that. */
 const GUESS_MS = 1100;
@@ -8,12 +14,14 @@ const GUESS_MS = 1100;
 /** Events reach the page up to one update late, so moving dots run this far behind the clock. */
 export const LAG_US = 120_000;
 
+/** While time runs, the page counts answered requests at this interval. */
+export const ANSWERS_US = 250_000;
+
 /** Whether `virtualNow` still moves. */
-export const isAdvancing = ({ clockAt }: Pick<ClusterState, 'clockAt'>): boolean =>
-  performance.now() - clockAt < GUESS_MS;
+export const isAdvancing = ({ clockAt }: Timed): boolean => performance.now() - clockAt < GUESS_MS;
 
 /** Virtual microseconds now. */
-export function virtualNow(state: Pick<ClusterState, 'clock' | 'clockAt' | 'ready'>): number {
+export function virtualNow(state: Timed): number {
   const { clock, clockAt, ready } = state;
   if (!ready || clock.paused || !Number.isFinite(clock.speed)) return clock.now;
   const wallMs = Math.min(performance.now() - clockAt, GUESS_MS);

@@ -59,6 +59,9 @@ function webglWanted(): boolean {
   const context = document.createElement('canvas').getContext('webgl2', {
     failIfMajorPerformanceCaveat: true,
   });
+  const names = context?.getExtension('WEBGL_debug_renderer_info');
+  const renderer = names ? String(context!.getParameter(names.UNMASKED_RENDERER_WEBGL)) : '';
   context?.getExtension('WEBGL_lose_context')?.loseContext();
-  return context !== null;
+  // Without a graphics card, WebGL costs more than the DOM, and browsers don't always report that caveat.
+  return context !== null && !/swiftshader|llvmpipe|basic render/i.test(renderer);
 }

@@ -39,7 +39,8 @@ export function Canvas({ first, isFixed = false }: Props) {
   const View = isHidden ? StatusBoard : COMPONENTS[view];
   const key = VIEW_KEYS.find((name) => COMPONENTS[name] === View);
   const picture = useRef<HTMLDivElement>(null);
-  const source = useWhileSeen(picture, workshop);
+  const whatIf = usePage((s) => s.whatIfOpen);
+  const source = useWhileSeen(picture, workshop || whatIf);
   return (
     <section className="canvas" aria-label={t`Cluster`}>
       <div

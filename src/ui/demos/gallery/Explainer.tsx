@@ -6,6 +6,7 @@ import { DEMOS, type Demo } from '../../../host';
 import { markdownHtml } from '../../../labs/markdown';
 import { useIsPhone } from '../../kit/use-is-phone';
 import { ScenePicture } from '../../views/diagram/ScenePicture';
+import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
 import { stillsOf } from './stills';
 import { Logo } from '../../runs/Logo';
 import { LanguageMenu } from '../../kit/translation/LanguageMenu';
@@ -14,6 +15,20 @@ const KEYS = new Map(Object.entries({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1,
 
 export const showWhatIf = (text: string, demo: Demo): void =>
   void import('../../views/what-if/open').then(({ openWhatIf }) => openWhatIf(text, demo));
+
+/** The gallery loads no simulator until the reader reaches for this button. */
+function WhatIfButton({ demo }: { readonly demo: Demo }) {
+  const [isNear, setNear] = useState(false);
+  usePreparedWhatIf(isNear ? demo : undefined);
+  return (
+    <button
+      type="button"
+      onPointerEnter={() => setNear(true)}
+      onFocus={() => setNear(true)}
+      onClick={() => showWhatIf(demo.whatIf, demo)}
+    >{t`What if…`}</button>
+  );
+}
 
 export function Explainer({ demo }: { readonly demo: Demo }) {
   const stills = stillsOf(demo);
@@ -34,9 +49,7 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
       <header>
         <Logo />
         <a href="?demos">{t`All demos`}</a>
-        {demo.whatIf !== '' && (
-          <button type="button" onClick={() => showWhatIf(demo.whatIf, demo)}>{t`What if…`}</button>
-        )}
+        {demo.whatIf !== '' && <WhatIfButton demo={demo} />}
         <a href={`?stage=${demo.name}`}>{t`Run it live`}</a>
         <LanguageMenu />
       </header>

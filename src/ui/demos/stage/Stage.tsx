@@ -9,7 +9,7 @@ import { demoNamed } from '../../../host';
 import { Canvas } from '../../workspace/Canvas';
 import { Boundary } from '../../errors/Boundary';
 import { LazyInspector } from '../../views/inspector/LazyInspector';
-import { prepareWhatIf } from '../../views/what-if/ahead';
+import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
 import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { showError, usePage } from '../../state/page-store';
@@ -49,7 +49,7 @@ export function Stage() {
   useStageKeys();
   useAddress();
   const demo = show?.demo;
-  useEffect(() => (demo?.whatIf ? prepareWhatIf(demo) : undefined), [demo]);
+  usePreparedWhatIf(demo?.whatIf ? demo : undefined);
   useLayoutEffect(() => sizeTerminals(Math.round(TERMINAL_PX * zoom)), [zoom]);
   useLayoutEffect(() => () => sizeTerminals(undefined), []);
   useEffect(() => {

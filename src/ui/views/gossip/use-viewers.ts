@@ -1,5 +1,6 @@
 /** The member lists of all nodes, read again whenever the cluster advances. */
 import { use, useEffect, useState } from 'react';
+import { createStore, useStore } from 'zustand';
 import { jsonRequest, type GossipXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { currentMode, host } from '../../state/cluster';
@@ -14,11 +15,25 @@ const MAX_DETAILED = 25;
 
 /** Undefined until the nodes have answered. Nodes that are off or not in a swarm are left out. */
 export function useViewers(): readonly Viewer[] | undefined {
-  const [viewers, setViewers] = useState<readonly Viewer[]>();
+  const [shown] = useState(() => createStore<readonly Viewer[] | undefined>(() => undefined));
   useTopic('gossip');
   const cluster = use(ClusterSource);
-  useEffect(() => followCluster(cluster, readViewers, setViewers, MIN_INTERVAL_MS), [cluster]);
-  return viewers;
+  useEffect(() => {
+    let latest = shown.getState();
+    const show = () => shown.setState(latest, true);
+    const take = (viewers: readonly Viewer[]) => {
+      // A running simulator's next update redraws the board anyway, so the lists wait for it.
+      const canWait = latest && !cluster.getState().clock.paused && currentMode() !== 'real';
+      latest = viewers;
+      if (!canWait) show();
+    };
+    const stops = [
+      followCluster(cluster, readViewers, take, MIN_INTERVAL_MS),
+      cluster.subscribe(show),
+    ];
+    return () => stops.forEach((stop) => stop());
+  }, [cluster, shown]);
+  return useStore(shown);
 }
 
 async function readViewers(): Promise<Viewer[]> {

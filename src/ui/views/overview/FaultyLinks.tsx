@@ -2,7 +2,8 @@
 import { faultsOf } from './links';
 import { linkHandlers } from './menu-store';
 import type { Places } from './picture';
-import { arcBetween, pointAlong, svgPath } from './routes';
+import { pointAlong } from './journeys';
+import { arcBetween, svgPath } from './routes';
 
 /** With more faulty links than this, the chips below the scene tell more than lines could. */
 const MAX_FAULTS = 40;

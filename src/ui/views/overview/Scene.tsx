@@ -17,7 +17,7 @@ import { ClusterTools } from './ClusterTools';
 import { arrangeHost, type Point } from './layout';
 import { openMenu } from './menu-store';
 import { selectScene } from './model';
-import type { FindMessages } from './MotionLayer';
+import type { MotionPlayer } from './motion-player';
 import { NodeBox, type BoxNode, type HostNode } from './NodeBox';
 import './overview.css';
 import { usePicture } from './use-picture';
@@ -98,7 +98,7 @@ function Diagram() {
     const timer = setTimeout(() => setAnimate(canAnimate && !host), 200);
     return () => clearTimeout(timer);
   }, [canAnimate, host]);
-  const messages = useRef<FindMessages>(undefined);
+  const player = useRef<MotionPlayer>(undefined);
   useResetZoom(host, width, height);
   const extent = useMemo(
     (): Extent => [
@@ -115,7 +115,7 @@ function Diagram() {
       data-dense={listed > FEW_LISTED}
       style={{ minHeight: listed > FEW_LISTED ? top + bottom + MIN_NODES_PX : undefined }}
       data-animate={animate}
-      onClickCapture={(event) => selectMessage(event, messages.current?.() ?? [])}
+      onClickCapture={(event) => selectMessage(event, player.current)}
     >
       <div ref={topRef} className="swarm-top">
         <div className="swarm-services">{!host && <TopRow listed={listed} width={width} />}</div>
@@ -130,7 +130,7 @@ function Diagram() {
         {!host && isReady && (
           <>
             <Backdrop scene={scene} places={places} />
-            <MotionLayer places={places} messagesRef={messages} />
+            <MotionLayer places={places} playerRef={player} />
             {cutting && <CutLayer names={places.names} grid={places.grid} />}
           </>
         )}
@@ -186,11 +186,11 @@ function hostToOpen({ nodes }: ClusterModel, wanted: string | undefined) {
 }
 
 /** Dots take no clicks, so a click on one arrives at whatever lies below it. */
-function selectMessage(event: MouseEvent, messages: ReturnType<FindMessages>): void {
+function selectMessage(event: MouseEvent, player: MotionPlayer | undefined): void {
   if ((event.target as Element).closest('button, a, .cut-layer')) return;
   const click = pointIn(event.currentTarget, event);
   const distance = ({ x, y }: Point) => Math.hypot(x - click.x, y - click.y);
-  const [nearest] = messages.toSorted((a, b) => distance(a.at) - distance(b.at));
+  const [nearest] = (player?.messages() ?? []).toSorted((a, b) => distance(a.at) - distance(b.at));
   if (!nearest || distance(nearest.at) > NEAR_PX) return;
   event.stopPropagation();
   select({ kind: 'flight', flight: nearest.flight });

@@ -5,7 +5,7 @@ import { lookInside, select } from '../../state/page-store';
 import { imageColor, imageLabel } from '../image-look';
 import { WhyButton } from '../why/WhyButton';
 import { useHighlight } from './highlight';
-import { boxStyle, type Rect } from './layout';
+import type { Rect } from './layout';
 import { openMenu } from './menu-store';
 import type { TileFace } from './tile-layout';
 import type { Tile } from './tiles';
@@ -19,6 +19,15 @@ interface Props {
 }
 
 const MAX_DESCRIBED = 12;
+
+/** The browser animates `translate` without a layout. Unlike `left`, it isn't rounded to whole pixels. */
+const placeStyle = ({ x, y, width, height }: Rect) => ({
+  left: 0,
+  top: 0,
+  translate: `${Math.round(x)}px ${Math.round(y)}px`,
+  width,
+  height,
+});
 
 const describe = ({ kind, name, image, state, longState, error }: Tile) =>
   [namedText(kind, name), imageLabel(image, Infinity), longState ?? state, error]
@@ -47,7 +56,9 @@ export function TileButton({ face, node, place }: Props) {
         ref={element}
         type="button"
         className="swarm-tile"
-        style={{ ...(place && boxStyle(place)), '--hue': imageColor(tile.image) } as CSSProperties}
+        style={
+          { ...(place && placeStyle(place)), '--hue': imageColor(tile.image) } as CSSProperties
+        }
         data-object={`${mark === 'past' ? 'past-task' : kind}:${name}`}
         data-count={tiles.length}
         data-detail={detail}
@@ -108,7 +119,10 @@ function moveIn(element: HTMLElement, name: string): void {
   const to = element.getBoundingClientRect();
   const scale = to.width / element.offsetWidth;
   const start = from
-    ? { translate: `${(from.x - to.x) / scale}px ${(from.y - to.y) / scale}px`, opacity: 0.5 }
+    ? {
+        transform: `translate(${(from.x - to.x) / scale}px, ${(from.y - to.y) / scale}px)`,
+        opacity: 0.5,
+      }
     : { scale: 0.6, opacity: 0 };
   const timing = { duration: from ? 600 : 200, easing: 'ease-in-out' };
   element.toggleAttribute('data-moving', true);

@@ -12,18 +12,17 @@ export const TRIP_US = 1_200_000;
 export const FAILURE_US = 900_000;
 const MESSAGE_US = 600_000;
 /** Routine messages leave together at this interval, so that an idle picture rests in between. */
-const BEAT_US = 1_000_000;
+const BEAT_US = 2_000_000;
 const BEAT_TRIP_US = 400_000;
 const SAME_US = 10_000;
 
 export interface Dot {
-  /** Of several dots with one key, only the first is drawn. */
+  /** Of several dots with one key, only one is drawn. */
   readonly key: string;
   /** Virtual time. */
   readonly from: number;
   readonly to: number;
   readonly look: 'request' | 'gossip' | 'message' | 'own';
-  /** A lost message fades on its way. */
   readonly isLost: boolean;
   readonly flight?: Flight;
   readonly route: (places: Places) => Route | undefined;
@@ -43,15 +42,22 @@ export function lanRoute(places: Places, from: string, to: string): Route | unde
 
 const ROUTINE: readonly Flight['kind'][] = ['heartbeat', 'heartbeat-answer', 'health-check'];
 
+/** A node's exchanges with the dispatcher are routine, unless a command caused them. */
+const isRoutine = ({ channel, kind, cause }: Flight) =>
+  channel === 'gossip' || ROUTINE.includes(kind) || (channel === 'dispatcher' && cause === 0);
+
+/** Whether a message may still be under way. This is quick, because most are not. */
+export const isRecent = ({ sentAt, arrivesAt = 0 }: Flight, now: number, { stretch }: Timing) =>
+  arrivesAt > now || sentAt > now - (BEAT_US + MESSAGE_US) * stretch;
+
 /** `own` is the ID of the user's last command. */
 export function messageDot(flight: Flight, { stretch, hasBeat }: Timing, own?: number): Dot {
-  const { id, from, to, sentAt, arrivesAt, channel, kind, cause, touched } = flight;
+  const { id, from, to, sentAt, arrivesAt, channel, cause, touched } = flight;
   const [span, took] = [MESSAGE_US * stretch, (arrivesAt ?? sentAt) - sentAt];
   const isLost = arrivesAt === undefined;
   const look = channel === 'gossip' ? 'gossip' : cause === own ? 'own' : 'message';
-  const isRoutine = (look === 'gossip' || ROUTINE.includes(kind)) && !touched && took <= span;
   const beat = BEAT_US * stretch;
-  const isOnBeat = hasBeat && isRoutine;
+  const isOnBeat = hasBeat && isRoutine(flight) && !touched && took <= span;
   const start = isOnBeat ? Math.ceil(sentAt / beat) * beat : sentAt;
   return {
     // Messages that take the same way at the same time would cover each other.

@@ -1,9 +1,10 @@
-/** The canvas above the nodes: the route of one request, the crosses of failed ones, and the flow of many messages. */
+/** The canvas above the nodes: the route of one request, the crosses of failed ones, the flow of many messages, and dots that stand still. */
 import type { Flight } from '../../../host';
 import { textWidth } from '../../kit/measure-text';
 import { zoomOf } from '../../kit/zoom';
 import { lanRoute } from './dots';
 import { strandsOf } from './flow';
+import { paintJourneys, type Journey } from './journeys';
 import type { Point } from './layout';
 import type { Places } from './picture';
 import type { Route } from './routes';
@@ -30,6 +31,7 @@ interface Content {
   /** The messages to draw as flow, and how far its dashes have moved, in microseconds. */
   readonly flights: readonly Flight[];
   readonly phase: number;
+  readonly dots: readonly Journey[];
 }
 
 interface Frame extends Content {
@@ -41,33 +43,44 @@ interface Frame extends Content {
 type Cross = readonly [at: Point, label: string];
 
 export class Marks {
-  private style: Pick<Frame, 'colors' | 'font'> | undefined;
+  private known: ReturnType<typeof styleOf> | undefined;
   private drawn: { readonly key: string; readonly places: Places | undefined } | undefined;
 
   constructor(private readonly canvas: HTMLCanvasElement) {}
 
+  /** Reading the style takes a layout, so it is read again only for another size. */
+  get style() {
+    return (this.known ??= styleOf(this.canvas.parentElement!));
+  }
+
+  forgetStyle(): void {
+    this.known = this.drawn = undefined;
+  }
+
   /** Any drawing makes the browser copy the whole canvas, so this draws only if something has changed. */
   draw(content: Content): void {
     const { canvas } = this;
-    const { width, height, path, flights, project } = content;
+    const { width, height, path, flights, dots, project } = content;
+    const isKeyed = flights.length + dots.length === 0;
     const crosses = crossesOf(content);
     const places = path && content.places;
     const key = JSON.stringify([width, height, project({ x: 1, y: 1 }), path, crosses]);
-    if (flights.length === 0 && this.drawn?.key === key && this.drawn.places === places) return;
-    this.drawn = flights.length === 0 ? { key, places } : undefined;
-    const isBlank = !path && crosses.length + flights.length === 0;
-    const zoom = isBlank ? 0 : (devicePixelRatio || 1) * zoomOf(canvas);
+    if (isKeyed && this.drawn?.key === key && this.drawn.places === places) return;
+    this.drawn = isKeyed ? { key, places } : undefined;
+    const isBlank = isKeyed && !path && crosses.length === 0;
+    const zoom = isBlank ? 0 : this.style.zoom;
     const [pixelsX, pixelsY] = [width * zoom, height * zoom].map((n) => Math.round(n) || 1);
     if (canvas.width !== pixelsX || canvas.height !== pixelsY)
       Object.assign(canvas, { width: pixelsX, height: pixelsY });
     if (canvas.hidden !== isBlank) canvas.hidden = isBlank;
     if (isBlank) return;
     const context = canvas.getContext('2d')!;
-    const frame = { ...content, ...(this.style ??= styleOf(canvas)), context };
+    const frame = { ...content, ...this.style, context };
     context.setTransform(zoom, 0, 0, zoom, 0, 0);
     context.clearRect(0, 0, width, height);
     drawFlow(frame);
     if (path) drawPath(frame, path);
+    paintJourneys(context, dots, 0);
     for (const [at, label] of crosses) drawFailure(frame, at, label);
   }
 }
@@ -75,8 +88,9 @@ export class Marks {
 function styleOf(element: Element) {
   const style = getComputedStyle(element);
   const colors = Object.entries(COLORS).map(([key, name]) => [key, style.getPropertyValue(name)]);
+  const zoom = (devicePixelRatio || 1) * zoomOf(element);
   const font = `600 12px ${style.fontFamily}`;
-  return { colors: Object.fromEntries(colors) as Frame['colors'], font };
+  return { colors: Object.fromEntries(colors) as Frame['colors'], font, zoom };
 }
 
 function crossesOf({ failed, places, project }: Content): readonly Cross[] {

@@ -39,9 +39,9 @@ function motionAt(ms: number, { paused = false, power = 'on', trips = [] as Trip
 }
 
 test('routine messages leave together on the beat, and others when they are sent', () => {
-  expect(motionAt(1500)).toMatchObject({ starts: [1400], until: 2000 * MS });
+  expect(motionAt(1500).starts).toEqual([2000, 1400]);
   expect(motionAt(2100).starts).toEqual([2000]);
-  expect(motionAt(2700)).toMatchObject({ starts: [], until: Infinity });
+  expect(motionAt(2700).starts).toEqual([]);
 });
 
 test('a paused picture shows each message at its own time', () => {

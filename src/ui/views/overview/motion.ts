@@ -1,13 +1,11 @@
 /** The scene's requests and messages at one moment: the dots under way, and the marks on the canvas. */
 import { looksPaused, type ClusterState } from '../../state/cluster-store';
 import { LAG_US, virtualNow } from '../../state/virtual-time';
-import { FAILURE_US, TRIP_US, messageDot, requestDot, type Dot } from './dots';
+import { FAILURE_US, TRIP_US, isRecent, messageDot, requestDot, type Dot } from './dots';
 import type { Trip } from './trips';
 
 /** Above this many messages per second of wall time, flow replaces their dots. */
 const FLOW_FROM = 200;
-/** Dots start and crosses change only at multiples of this, because each change costs the page's thread a frame. */
-const TICK_US = 200_000;
 const MAX_STRETCH = 50;
 
 /** The virtual time to draw, and the factor by which journeys are stretched. */
@@ -18,11 +16,12 @@ export function timeOf(state: ClusterState) {
 }
 
 export interface Motion {
+  /** The dots that are under way, or about to leave. */
   readonly dots: readonly Dot[];
   /** The requests that have just failed. */
   readonly failed: readonly Trip[];
   readonly isFlow: boolean;
-  /** The virtual time at which this changes without an update. */
+  /** The virtual time at which `failed` changes without an update. */
   readonly until: number;
 }
 
@@ -43,31 +42,22 @@ export function motionOf(
   const isLeftOver = ({ flight, from }: Dot) =>
     flight!.sentAt < from && model.nodes.find(({ name }) => name === flight!.from)?.power !== 'on';
   const messages = (isFlow ? [] : flights)
-    .filter(({ channel }) => channel !== 'request')
+    .filter((flight) => flight.channel !== 'request' && isRecent(flight, now, timing))
     .map((flight) => messageDot(flight, timing, own))
     .filter((dot) => dot.to > now && !isLeftOver(dot));
   // A still picture shows a failure at once.
   const failures = trips.filter(({ failure }) => failure !== undefined);
-  const tick = TICK_US * stretch;
-  const onTick = (at: number) => (clock.paused ? at : Math.floor(at / tick) * tick);
-  const failsAt = ({ at }: Trip) => (isStill ? at : onTick(at + TRIP_US * stretch + tick / 2));
-  const goneAt = ({ at }: Trip) => onTick(at + (TRIP_US + FAILURE_US) * stretch);
+  const failsAt = ({ at }: Trip) => at + (isStill ? 0 : TRIP_US * stretch);
+  const goneAt = ({ at }: Trip) => at + (TRIP_US + FAILURE_US) * stretch;
   const requests = trips
     .filter(({ failure }) => failure === undefined || !isStill)
     .map((trip) => requestDot(trip, timing))
     .filter(({ to }) => to > now);
   // With reduced motion, dots are drawn only while they stand still.
   const dots = isReduced && !looksPaused(state) ? [] : [...requests, ...messages];
-  const startsAt = ({ from }: Dot) => onTick(from);
-  const endsAt = ({ to }: Dot) => Math.ceil(to / tick) * tick;
-  const changes = [
-    ...dots.map(startsAt),
-    ...dots.map(endsAt),
-    ...failures.map(failsAt),
-    ...failures.map(goneAt),
-  ];
+  const changes = failures.flatMap((trip) => [failsAt(trip), goneAt(trip)]);
   return {
-    dots: dots.filter((dot) => startsAt(dot) <= now),
+    dots,
     failed: failures.filter((trip) => failsAt(trip) <= now && now < goneAt(trip)),
     isFlow,
     until: Math.min(...changes.filter((at) => at > now)),

@@ -66,28 +66,5 @@ export function overLan(
   return [port(from), lane(from), lane(from, side), lane(to, side), lane(to), port(to)];
 }
 
-const lengthsOf = (route: Route) =>
-  route.slice(1).map(({ x, y }, i) => Math.hypot(x - route[i]!.x, y - route[i]!.y));
-
-/** The route's points, each with the fraction of the route's length that comes before it. */
-export function stopsOf(route: Route) {
-  let covered = 0;
-  const sums = [0, ...lengthsOf(route).map((length) => (covered += length))];
-  return route.map((point, i) => ({ point, fraction: sums[i]! / (covered || 1) }));
-}
-
-/** The point at this fraction of the route's length. */
-export function pointAlong(route: Route, fraction: number): Point {
-  const lengths = lengthsOf(route);
-  let left = fraction * lengths.reduce((sum, length) => sum + length, 0);
-  for (const [i, length] of lengths.entries()) {
-    const [a, b] = [route[i]!, route[i + 1]!];
-    if (left < length)
-      return { x: a.x + ((b.x - a.x) * left) / length, y: a.y + ((b.y - a.y) * left) / length };
-    left -= length;
-  }
-  return route.at(-1)!;
-}
-
 export const svgPath = (route: Route): string =>
   route.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x},${y}`).join('');

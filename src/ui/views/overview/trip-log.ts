@@ -1,6 +1,7 @@
 /** The recent requests, as trips. */
 import type { XrayEvent } from '../../../host';
 import type { ClusterState } from '../../state/cluster-store';
+import { ANSWERS_US } from '../../state/virtual-time';
 import { flowsOf } from '../request/flows';
 import { pathOf } from '../request/path';
 import { FAILURE_US, TRIP_US } from './dots';
@@ -20,7 +21,9 @@ export class TripLog {
     const { clock, hops, model } = state;
     if (clock.now < this.clock) this.traffic = [];
     this.clock = clock.now;
-    const oldest = now - (TRIP_US + FAILURE_US) * stretch;
+    // The page learns of answered requests in groups, so their dots leave later.
+    const delay = clock.paused ? 0 : ANSWERS_US * Math.min(1, stretch);
+    const oldest = now - delay - (TRIP_US + FAILURE_US) * stretch;
     const sampleUs = (isLate ? LATE_SAMPLE_US : SAMPLE_US) * stretch;
     this.traffic = this.traffic.filter(({ at }) => at > oldest);
     for (const path of model.requests?.report.recent ?? []) {
@@ -34,7 +37,7 @@ export class TripLog {
         .filter(({ trip }) => trip.to !== undefined || trip.failure !== undefined);
     }
     const sent = this.requests.map(({ trip }) => trip).filter(({ at }) => at > oldest);
-    return [...this.traffic, ...sent];
+    return [...this.traffic.map((trip) => ({ ...trip, at: trip.at + delay })), ...sent];
   }
 
   /** The newest request that this command caused. */

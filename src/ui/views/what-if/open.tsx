@@ -4,7 +4,7 @@ import type { Demo } from '../../../host';
 import type { Lab } from '../../../labs';
 import { Boundary } from '../../errors/Boundary';
 import { currentMode } from '../../state/cluster';
-import { showError } from '../../state/page-store';
+import { noteWhatIf, showError } from '../../state/page-store';
 import { sourceFor } from './ahead';
 import { pageSource, type Source } from './sources';
 import { WhatIfDialog } from './WhatIfDialog';
@@ -24,7 +24,9 @@ export function openExperiment(lab: Lab): void {
 
 function openDialog(source: Source, text: string): void {
   const place = document.body.appendChild(document.createElement('div'));
+  noteWhatIf(true);
   const close = () => {
+    noteWhatIf(false);
     root.unmount();
     place.remove();
     source.close();
