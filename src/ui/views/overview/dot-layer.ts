@@ -1,4 +1,5 @@
 /** The page's side of the moving dots. Each journey is handed to a worker once, which paints it on its own canvas. */
+import { useIsLate } from '../../state/pace';
 import type { Journey, JourneyNews } from './journeys';
 
 type Size = Pick<JourneyNews['band'], 'width' | 'zoom'>;
@@ -22,7 +23,7 @@ export class DotLayer {
     this.sent = new Set(keys);
     if (added.length > 0) this.fit(added, size(), isFresh);
     if (this.band && added.length + removed.length > 0)
-      this.post({ band: this.band, removed, added });
+      this.post({ band: this.band, isLate: useIsLate.getState(), removed, added });
   }
 
   /** The browser composites the whole canvas for every frame, so it covers only the rows that have routes. */

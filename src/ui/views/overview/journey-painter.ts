@@ -1,15 +1,20 @@
 /** The animation of dots, frame by frame. It sleeps while none is under way. */
 import { paintJourneys, type Journey, type JourneyNews } from './journeys';
 
+const LATE_REST_MS = 40;
+
 export class JourneyPainter {
   private pen!: OffscreenCanvasRenderingContext2D;
   private readonly journeys = new Map<string, Journey>();
   private band!: JourneyNews['band'];
   private hasPaint = false;
+  private restMs = 0;
+  private paintedMs = -Infinity;
   private frame = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
-  take({ canvas, band, removed, added }: JourneyNews): void {
+  take({ canvas, band, isLate, removed, added }: JourneyNews): void {
+    this.restMs = isLate ? LATE_REST_MS : 0;
     if (canvas) this.pen = canvas.getContext('2d')!;
     this.band = band;
     const now = performance.now();
@@ -30,14 +35,15 @@ export class JourneyPainter {
     pen.clearRect(0, top, width, height);
     this.hasPaint = paintJourneys(pen, journeys.values(), now) > 0;
     for (const [key, { to }] of journeys) if (to <= now) journeys.delete(key);
-    this.frame = 0;
+    [this.frame, this.paintedMs] = [0, now];
     this.wait(now);
   }
 
   private wait(now: number): void {
     clearTimeout(this.timer);
-    const waitMs = Math.min(...[...this.journeys.values()].map(({ from }) => from - now));
-    if (waitMs <= 0 || this.hasPaint) this.frame ||= requestAnimationFrame(() => this.paint());
-    else if (waitMs < Infinity) this.timer = setTimeout(() => this.wait(now + waitMs), waitMs);
+    const starts = [...this.journeys.values()].map(({ from }) => from);
+    const dueMs = Math.max(this.paintedMs + this.restMs, this.hasPaint ? now : Math.min(...starts));
+    if (dueMs <= now) this.frame ||= requestAnimationFrame(() => this.paint());
+    else if (dueMs < Infinity) this.timer = setTimeout(() => this.wait(dueMs), dueMs - now);
   }
 }

@@ -25,6 +25,8 @@ export interface JourneyNews {
   readonly canvas?: OffscreenCanvas;
   /** The canvas's place in the scene. `zoom` is its pixels for each of the page's. */
   readonly band: Readonly<Record<'top' | 'width' | 'height' | 'zoom', number>>;
+  /** The page's frames are late, so the painter should leave it more of the processor. */
+  readonly isLate: boolean;
   readonly removed: readonly string[];
   readonly added: readonly Journey[];
 }

@@ -86,7 +86,7 @@ export class MotionPlayer {
     const { now, stretch } = timeOf(state);
     const [own, isLate] = [lastChange()?.id, useIsLate.getState()];
     const trips = this.log.advance(state, now, stretch, isLate);
-    const { dots, failed, isFlow, until } = motionOf(state, trips, own, isReduced);
+    const { dots, failed, isFlow, until } = motionOf(state, trips, own, { isReduced, isLate });
     const still = this.drawDots(scene, dots);
 
     const chosen = useChosenRequest.getState().request;

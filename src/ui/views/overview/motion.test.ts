@@ -26,7 +26,10 @@ const FLIGHTS = [
 ];
 
 /** The motion that is drawn for this time. A running picture is 120 ms behind the clock. */
-function motionAt(ms: number, { paused = false, power = 'on', trips = [] as Trip[] } = {}) {
+function motionAt(
+  ms: number,
+  { paused = false, isLate = false, power = 'on', trips = [] as Trip[] } = {},
+) {
   const state = {
     ...useCluster.getInitialState(),
     ready: true,
@@ -34,7 +37,7 @@ function motionAt(ms: number, { paused = false, power = 'on', trips = [] as Trip
     flights: FLIGHTS,
     model: { nodes: [{ name: 'node1', power }] },
   } as unknown as ClusterState;
-  const motion = motionOf(state, trips, undefined, false);
+  const motion = motionOf(state, trips, undefined, { isReduced: false, isLate });
   return { ...motion, starts: [...new Map(motion.dots.map((d) => [d.key, d.from / MS])).values()] };
 }
 
@@ -46,6 +49,11 @@ test('routine messages leave together on the beat, and others when they are sent
 
 test('a paused picture shows each message at its own time', () => {
   expect(motionAt(1500, { paused: true }).starts).toEqual([1100, 1300, 1400]);
+});
+
+test('late frames leave out the messages that arrive, except in a pause', () => {
+  expect(motionAt(1500, { isLate: true }).starts).toEqual([]);
+  expect(motionAt(1500, { isLate: true, paused: true }).starts).toHaveLength(3);
 });
 
 test('a node that has lost power sends no heartbeat', () => {

@@ -30,7 +30,7 @@ export function motionOf(
   state: ClusterState,
   trips: readonly Trip[],
   own: number | undefined,
-  isReduced: boolean,
+  { isReduced, isLate }: Readonly<Record<'isReduced' | 'isLate', boolean>>,
 ): Motion {
   const { clock, traffic, flights, model } = state;
   const { now, stretch } = timeOf(state);
@@ -41,7 +41,9 @@ export function motionOf(
   // A routine message waits for the beat, and by then its sender may have lost power.
   const isLeftOver = ({ flight, from }: Dot) =>
     flight!.sentAt < from && model.nodes.find(({ name }) => name === flight!.from)?.power !== 'on';
+  // While frames are late, only a lost message is worth a dot.
   const messages = (isFlow ? [] : flights)
+    .filter(({ arrivesAt }) => !isLate || clock.paused || arrivesAt === undefined)
     .filter((flight) => flight.channel !== 'request' && isRecent(flight, now, timing))
     .map((flight) => messageDot(flight, timing, own))
     .filter((dot) => dot.to > now && !isLeftOver(dot));
