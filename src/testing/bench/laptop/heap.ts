@@ -1,13 +1,13 @@
 /** The page's heap during a long run with traffic, at normal speed. DRYDOCK_MINUTES sets the run's length. */
 import { effort, type Row } from '../row';
-import { enter, SCENES, visit } from './scenes';
+import { enter, serveTraffic, visit } from './scenes';
 
 const MINUTES = Number(process.env['DRYDOCK_MINUTES'] ?? 6);
 const PARTS = 6;
 
 export function heapOverTime(): Promise<Row[]> {
   return visit(async ({ page, session }) => {
-    await SCENES.update(page);
+    await serveTraffic(page, 3, 6, 10);
     const megabytes: string[] = [];
     for (let part = 0; part < PARTS; part++) {
       await page.waitForTimeout(effort((MINUTES * 60_000) / PARTS, 100));

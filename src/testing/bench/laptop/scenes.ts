@@ -20,7 +20,7 @@ async function openSwarm(page: Page, nodes: number): Promise<void> {
   await pause(page, 2);
 }
 
-async function serveTraffic(page: Page, nodes: number, replicas: number, rate: number) {
+export async function serveTraffic(page: Page, nodes: number, replicas: number, rate: number) {
   await openSwarm(page, nodes);
   const service = `docker service create -d --name web --replicas ${replicas} -p 80:80 nginx:1.26`;
   await enter(page, `${service}; sleep 10; chaos traffic 80 ${rate}`, 13);
