@@ -2,7 +2,7 @@
 import { faultsOf } from './links';
 import { linkHandlers } from './menu-store';
 import type { Places } from './picture';
-import { pointAlong } from './journeys';
+import { pointAlong } from '../../../host/journeys';
 import { arcBetween, svgPath } from './routes';
 
 /** With more faulty links than this, the chips below the scene tell more than lines could. */

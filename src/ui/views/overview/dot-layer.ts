@@ -1,6 +1,6 @@
 /** The page's side of the moving dots. Each journey is handed to a worker once, which paints it on its own canvas. */
 import { useIsLate } from '../../state/pace';
-import type { Journey, JourneyNews } from './journeys';
+import type { Journey, JourneyNews } from '../../../host/journeys';
 
 type Size = Pick<JourneyNews['band'], 'width' | 'zoom'>;
 

@@ -4,7 +4,7 @@ import { textWidth } from '../../kit/measure-text';
 import { zoomOf } from '../../kit/zoom';
 import { lanRoute } from './dots';
 import { strandsOf } from './flow';
-import { paintJourneys, type Journey } from './journeys';
+import { paintJourneys, type Journey } from '../../../host/journeys';
 import type { Point } from './layout';
 import type { Places } from './picture';
 import type { Route } from './routes';

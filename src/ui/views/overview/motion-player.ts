@@ -8,7 +8,7 @@ import { isAdvancing } from '../../state/virtual-time';
 import { useChosenRequest } from '../request/chosen';
 import { DotLayer } from './dot-layer';
 import type { Dot } from './dots';
-import { pointAlong, type Journey } from './journeys';
+import { pointAlong, type Journey } from '../../../host/journeys';
 import type { Point } from './layout';
 import { Marks } from './marks';
 import { motionOf, timeOf } from './motion';

@@ -1,4 +1,4 @@
-/** The painting of dots along their routes. It uses no DOM, so that a worker can do it (workers/dots.ts). */
+/** The painting of dots along their routes, and the messages about them. The page shares it with workers/dots.ts. */
 
 type Point = { readonly x: number; readonly y: number };
 type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
