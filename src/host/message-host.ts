@@ -156,6 +156,8 @@ export class MessageHost implements SimulatedHost {
     Object.assign(this, { connection, plan, failure: undefined });
     this.subscribers.forgetScreens();
     this.askForTopics();
+    // The new cluster's messages were ignored until now, and one of them may have been `draw`.
+    this.outgoing.push({ kind: 'drawn' });
     this.send();
   }
 
