@@ -32,11 +32,12 @@ export const offeredLanguages = (): string[] => [...offered];
 export const loadWithLanguage = (loader: Loader): void => void loaders.push(loader);
 
 async function load(tag: string) {
-  const [{ translatorOf }, { catalog }] = await Promise.all([
-    import('../../../i18n/catalog'),
+  const [{ catalog }] = await Promise.all([
     CATALOGS[tag]!(),
     ...loaders.map((loader) => loader(tag)),
   ]);
+  // The build doesn't fetch this chunk ahead (errors/fetch-first.ts), so a failed import couldn't be tried again.
+  const { translatorOf } = await import('../../../i18n/catalog');
   return translatorOf(catalog);
 }
 
