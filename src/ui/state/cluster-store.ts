@@ -142,13 +142,13 @@ export function applyUpdate(update: ClusterUpdate): void {
   noteFaults(update.xray);
   const { outline, forming } = update;
   // The nodes are still being created, and the terminals of the missing ones must stay open.
-  if (forming) return useCluster.setState({ forming, outline, clockAt: performance.now() });
+  if (forming) return store.setState({ forming, outline, clockAt: performance.now() });
   const { clock } = update;
   const requests = requestsToShow(update);
   const model = contained(t`The cluster model`, currentModel(), () =>
     modelOf(mergeReport({ ...update, requests }), currentModel()),
   );
-  useCluster.setState((state) => ({
+  store.setState((state) => ({
     clock,
     clockAt: performance.now(),
     model,
@@ -177,7 +177,7 @@ export function rewindCluster(
   const until = (events: readonly XrayEvent[]) => events.filter((event) => event.at <= at);
   resetSafetyChecks();
   restoreStory(at, past.story);
-  useCluster.setState(({ copyUps, builds, steps, heartbeats, play }) => ({
+  store.setState(({ copyUps, builds, steps, heartbeats, play }) => ({
     play: playUntil(play, at),
     xray: past.xray,
     hops: past.hops,
@@ -191,11 +191,11 @@ export function rewindCluster(
 
 /** The cluster stopped for good. */
 export function applyFailure(message: string): void {
-  useCluster.setState({ failure: message });
+  store.setState({ failure: message });
 }
 
 export function applyNotice(notice: string, offline: boolean): void {
-  useCluster.setState({ notice, offline });
+  store.setState({ notice, offline });
 }
 
 function violationsIn({ managers }: ClusterModel, now: number, before: ClusterState): Broken {
@@ -269,7 +269,7 @@ function perSecond(state: ClusterState, update: ClusterUpdate): ClusterState['tr
   };
 }
 
-export const stepByFrames = (isStepped: boolean): void => useCluster.setState({ isStepped });
+export const stepByFrames = (isStepped: boolean): void => store.setState({ isStepped });
 
 /** Shows the nodes before their first update arrives. */
 export function expectNodes(nodes: readonly NodeState[]): void {
@@ -280,7 +280,7 @@ export function expectNodes(nodes: readonly NodeState[]): void {
     screens: {},
     detailed: detailed.map(({ name }) => name),
   });
-  useCluster.setState({ model });
+  store.setState({ model });
 }
 
 /** The target of a seek. The difference that a seek makes is no event. */
@@ -289,7 +289,7 @@ let jumpsTo: number | undefined;
 /** Announces a seek to `at`, with the events that are known up to then. */
 export function restoreStory(at: number, story: readonly ClusterEvent[]): void {
   jumpsTo = at;
-  useCluster.setState({ story });
+  store.setState({ story });
 }
 
 function storyUntil(

@@ -3,16 +3,20 @@ import { useEffect, useState, type RefObject } from 'react';
 import { createStore } from 'zustand';
 import { useCluster } from './cluster-store';
 
+function makeCopy() {
+  const source = createStore(() => useCluster.getState());
+  return { source, catchUp: () => source.setState(useCluster.getState(), true) };
+}
+
 /** Pass the result to `ClusterSource`. `isCovered` means that another panel lies on top of the element. */
 export function useWhileSeen(element: RefObject<Element | null>, isCovered = false) {
-  const [source] = useState(() => createStore(() => useCluster.getState()));
+  const [{ source, catchUp }] = useState(makeCopy);
   useEffect(() => {
     let isInView = true;
     const follow = () => {
-      const state = useCluster.getState();
       const isSeen = isInView && !isCovered && !document.hidden;
       // The first state and that of a paused cluster cost one drawing, and a video is made of them.
-      if (isSeen || state.clock.paused || !source.getState().ready) source.setState(state, true);
+      if (isSeen || useCluster.getState().clock.paused || !source.getState().ready) catchUp();
     };
     const observer = new IntersectionObserver((entries) => {
       isInView = entries.at(-1)!.isIntersecting;
@@ -27,6 +31,6 @@ export function useWhileSeen(element: RefObject<Element | null>, isCovered = fal
       document.removeEventListener('visibilitychange', follow);
       unsubscribe();
     };
-  }, [element, isCovered, source]);
+  }, [element, isCovered, source, catchUp]);
   return source;
 }

@@ -13,14 +13,20 @@ const MIN_INTERVAL_MS = 200;
 /** The cost of reading timings grows with the square of the cluster size, so only this many nodes are asked. */
 const MAX_DETAILED = 25;
 
+/** Unlike a component's state, a store renders in the same pass as the cluster's update. */
+function makeStore() {
+  const shown = createStore<readonly Viewer[] | undefined>(() => undefined);
+  return { shown, setShown: (viewers?: readonly Viewer[]) => shown.setState(viewers, true) };
+}
+
 /** Undefined until the nodes have answered. Nodes that are off or not in a swarm are left out. */
 export function useViewers(): readonly Viewer[] | undefined {
-  const [shown] = useState(() => createStore<readonly Viewer[] | undefined>(() => undefined));
+  const [{ shown, setShown }] = useState(makeStore);
   useTopic('gossip');
   const cluster = use(ClusterSource);
   useEffect(() => {
     let latest = shown.getState();
-    const show = () => shown.setState(latest, true);
+    const show = () => setShown(latest);
     const take = (viewers: readonly Viewer[]) => {
       // A running simulator's next update redraws the board anyway, so the lists wait for it.
       const canWait = latest && !cluster.getState().clock.paused && currentMode() !== 'real';
@@ -32,7 +38,7 @@ export function useViewers(): readonly Viewer[] | undefined {
       cluster.subscribe(show),
     ];
     return () => stops.forEach((stop) => stop());
-  }, [cluster, shown]);
+  }, [cluster, shown, setShown]);
   return useStore(shown);
 }
 
