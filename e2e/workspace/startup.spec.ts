@@ -43,6 +43,12 @@ test('a lab in English preloads the other views, and loads no translation', asyn
       return Promise.reject(new Error('blocked by the test'));
     };
   });
+  // Terminals use WebGL only with a graphics card.
+  await page.addInitScript(`const { getParameter } = WebGL2RenderingContext.prototype;
+    WebGL2RenderingContext.prototype.getParameter = function (name) {
+      const value = getParameter.call(this, name);
+      return /swiftshader/i.test(value) ? 'A graphics card' : value;
+    }`);
   try {
     await page.goto(`${site.address}?lab=01-first-container`);
     await page.getByRole('region', { name: 'Step', exact: true }).waitFor();
