@@ -1,4 +1,4 @@
-/** A copy of the cluster's store for a picture. It stands still while nobody can see the picture. */
+/** A copy of the cluster's store for a picture. It isn't updated while the picture is hidden. */
 import { useEffect, useState, type RefObject } from 'react';
 import { createStore } from 'zustand';
 import { useCluster } from './cluster-store';

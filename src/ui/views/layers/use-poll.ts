@@ -24,7 +24,7 @@ export function usePoll(read: (signal: AbortSignal) => Promise<void>, everyMs: n
     const stop = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const poll = async () => {
-      // A picture that nobody can see stands still.
+      // A hidden picture isn't updated, so it needs no data.
       if (cluster.getState() === useCluster.getState()) await read(stop.signal);
       if (stop.signal.aborted || pausedAt !== undefined) return;
       timer = setTimeout(() => void poll(), pauseMs);

@@ -98,7 +98,7 @@ export class MotionPlayer {
 
     const untilMs = Math.max(MIN_WAIT_MS, (until - now) / stretch / 1000);
     const waitMs = isFlow && !isLate ? FLOW_FRAME_MS : untilMs;
-    // Without updates, as in a picture that is out of view, virtual time soon stands still.
+    // Without updates, as in a picture that is out of view, the estimate of virtual time soon stops.
     if (!state.clock.paused && waitMs < Infinity && isAdvancing(state))
       this.timer = setTimeout(this.schedule, waitMs);
   }
