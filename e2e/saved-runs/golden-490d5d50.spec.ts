@@ -37,7 +37,7 @@ test('puzzle links open their positions, and don’t count as solved', ALL_ONLY,
   await expectSolved(page, []);
 });
 
-test('a progress file brings its puzzle', ALL_ONLY, async ({ page }) => {
+test('a progress file brings its puzzle', async ({ page }) => {
   await openPage(page, '/?nodes=1#labs');
   await page
     .getByLabel('Import progress')
