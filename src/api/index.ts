@@ -1,5 +1,6 @@
 export * from './container-start';
 export * from './container-details';
+export * from './container-names';
 export * from './evidence';
 export * from './host-evidence';
 export * from './net-evidence';

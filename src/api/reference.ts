@@ -106,11 +106,14 @@ export function fullName(reference: ImageReference): string {
   return `${reference.domain}/${reference.path}`;
 }
 
+/** Shortens `docker.io/library/nginx:1` to `nginx:1`. The text needn't be valid, and keeps its tag and digest. */
+export function familiarImage(text: string): string {
+  return text.replace(/^((index\.)?docker\.io\/)?(library\/(?!.*\/))?/, '');
+}
+
 /** Returns the short name, such as `nginx`, without the default domain and `library/`. */
 export function familiarName(reference: ImageReference): string {
-  if (reference.domain !== DEFAULT_DOMAIN) return fullName(reference);
-  const library = /^library\/([^/]+)$/.exec(reference.path);
-  return library ? library[1]! : reference.path;
+  return familiarImage(fullName(reference));
 }
 
 /** The short name with its tag or digest, such as `nginx:1.12` or `nginx@sha256:...`. */

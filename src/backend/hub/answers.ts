@@ -2,6 +2,7 @@
  * The parts of the Docker Hub API that an engine uses: the registry (distribution's API v2), the token server
  * and search. Real engines are its clients, and build their messages from these statuses and error codes.
  */
+import { familiarImage } from '../../api';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Accounts } from './accounts';
 import { DIGEST, NAME, StoreFull, TAG, type Store } from './store';
@@ -82,8 +83,8 @@ export class Answers {
   }
 
   private search(response: ServerResponse, query: URLSearchParams): void {
-    const term = (query.get('q') ?? '').replace(/^library\//, '');
-    const names = this.store.repositories().map((name) => name.replace(/^library\//, ''));
+    const term = familiarImage(query.get('q') ?? '');
+    const names = this.store.repositories().map(familiarImage);
     const results = names
       .filter((name) => name.includes(term))
       .slice(0, Math.min(FOUND_MAX, Number(query.get('n') ?? FOUND_MAX)))

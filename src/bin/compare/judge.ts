@@ -1,14 +1,17 @@
 /** Decides whether a command gave the same result on both clusters and, if not, what explains the difference. */
+import { isGeneratedName } from '../../api';
 import type { Result } from './shell';
 import type { Step } from './steps';
 
 export type Label = 'same' | 'chance' | 'image' | 'unexplained';
 
+type Rule = readonly [pattern: RegExp, replacement: string | ((match: string) => string)];
+
 const DURATION =
   /\b(less than a second|about an? (minute|hour)|\d+ (second|minute|hour|day|week|month|year)s?)\b/gi;
 
 /** Values that differ between any two runs. */
-const VOLATILE: readonly (readonly [RegExp, string])[] = [
+const VOLATILE: readonly Rule[] = [
   [/SWM(TKN|KEY)-1-\S+/g, 'SECRET'],
   [/\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z| ?[+-]\d\d:?\d\d( [a-z]{3})?)?/gi, 'TIME'],
   [DURATION, 'DURATION'],
@@ -20,23 +23,26 @@ const VOLATILE: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** What the scheduler and the address allocators choose. */
-const CHOICES: readonly (readonly [RegExp, string])[] = [
+const CHOICES: readonly Rule[] = [
   [/\bnode\d+\b/g, 'NODE'],
   [/\b\d+\.\d+\.\d+\.\d+\b/g, 'ADDRESS'],
   [/\b([\da-f]{2}:){5}[\da-f]{2}\b/g, 'MAC'],
-  [/\b[a-z]+_[a-z]+\d?$/gm, 'NAME'],
+  [/\b\w+$/gm, (word) => (isGeneratedName(word) ? 'NAME' : word)],
   [/(?<=\w)\.\d+\b(?=\.ID|\s|$)/g, '.SLOT'],
 ];
 
 /** The parts of Docker's own output that describe an image. */
-const IMAGE_PARTS: readonly (readonly [RegExp, string])[] = [
+const IMAGE_PARTS: readonly Rule[] = [
   [/^ID: (Pull complete|Already exists|Download complete)$/gm, ''],
   [/(?<= )"[^"\n]*"(?= DURATION)/g, 'COMMAND'],
   [/\b\d+(\.\d+)? ?([kMG]i?)?B\b/g, 'SIZE'],
 ];
 
-const replaced = (text: string, rules: typeof VOLATILE) =>
-  rules.reduce((all, [pattern, word]) => all.replace(pattern, word), text);
+const replaced = (text: string, rules: readonly Rule[]) =>
+  rules.reduce(
+    (all, [pattern, to]) => all.replace(pattern, typeof to === 'string' ? () => to : to),
+    text,
+  );
 
 export const normalized = (output: string): string =>
   replaced(output, VOLATILE).replace(/[ \t]+/g, ' ');
@@ -100,7 +106,7 @@ function isChance(real: Result, possible: readonly Result[], rules: typeof CHOIC
   );
 }
 
-const LACKS: readonly (readonly [RegExp, string])[] = [
+const LACKS: readonly Rule[] = [
   [
     /manifest unknown|manifest for \S+ not found|pull access denied|could not be accessed on a registry/,
     "the real cluster's registry lacks this image",

@@ -1,5 +1,5 @@
 /** The steps of a run: its command lines, keys, files and faults, each with the state in which it happened. */
-import { type CommandEvent, type CommandTrace, type Input } from '../../api';
+import { isGeneratedName, type CommandEvent, type CommandTrace, type Input } from '../../api';
 import { InlineCluster } from '../../host/inline';
 import { SECOND_US } from '../../lib/base';
 import type { OutsideInput, SavedRun } from '../../sim/loop';
@@ -177,7 +177,7 @@ function contextOf(cluster: InlineCluster, { kind, text }: Found) {
 /** A generated name is typed whole, and an ID as any prefix. */
 function refersTo(word: string, key: string, value: string): boolean {
   if (!/ name \d+$/.test(key)) return value.startsWith(word);
-  return word === value && /^[a-z]+_[a-z]+\d?$|\.[a-z\d]{25}$/.test(value);
+  return word === value && (isGeneratedName(value) || /\.[a-z\d]{25}$/.test(value));
 }
 
 function tokensOf(cluster: InlineCluster, screens: Screens) {

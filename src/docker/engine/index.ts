@@ -18,7 +18,6 @@ export type { HealthListener } from './containers/health';
 export { selectEntries, wantsEntry, type LogEntry, type LogListener } from './containers/log';
 export { CONFLICT_HOST, CONFLICT_SHARED } from './network/endpoint-rules';
 export { readHostFile } from './registry/host-file';
-export { randomContainerName } from './container-names';
 export { formatFixedTime } from '../../lib/go-compat';
 export { endBackground, startBackground } from './background';
 export { BACKGROUND_PROGRAM, background } from './background-program';

@@ -1,6 +1,7 @@
 /** The command that a preview runs: the one that last built the Dockerfile, or a plain `docker build`. */
 import type { Evidence } from '../../api';
 import { baseOf, dirOf } from '../../lib/go-compat';
+import { shortTag } from '../cluster/names';
 import { commandLine, inFolder } from '../why/recreate';
 import { resolvePath } from '../why/settings';
 
@@ -13,9 +14,6 @@ export interface BuildCommand {
 
 /** Flags that say nothing about the next build. */
 const ONE_OFF = /^--(no-cache|push|pull|check|quiet)(=|$)|^-q$/;
-
-export const shortTag = ([tag]: readonly string[]): string | undefined =>
-  tag?.replace(/^docker\.io\/(library\/)?|:latest$/g, '');
 
 export function commandFor(path: string, evidence: readonly Evidence[]): BuildCommand {
   for (const { fact, container } of evidence.toReversed()) {

@@ -3,8 +3,9 @@ import type { BuildStage, BuildStepPlan, BuildWarningRecord, CacheMissCause } fr
 import type { Evidence, ImageFilesXray } from '../../api';
 import type { BackgroundCopy, BackgroundStep } from '../../host';
 import { decodeUtf8 } from '../../lib/base';
+import { shortTag } from '../cluster/names';
 import { buildsOf, stepState, type BuildView, type StepState } from '../host/builds';
-import { commandFor, shortTag, type BuildCommand } from './command';
+import { commandFor, type BuildCommand } from './command';
 
 export interface Draft {
   readonly node: string;

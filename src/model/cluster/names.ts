@@ -1,9 +1,14 @@
 /** Short names of images and containers. */
-import type { ImageSummary } from '../../api';
+import { familiarImage, type ImageSummary } from '../../api';
 
 /** "nginx:1.13": without the digest that pins a service's image. */
 export function imageOf(reference = ''): string {
   return reference.replace(/@sha256:.*$/, '');
+}
+
+/** The name of a build: "app" if its first tag is "docker.io/library/app:latest". */
+export function shortTag([tag]: readonly string[]): string | undefined {
+  return tag && familiarImage(tag).replace(/:latest$/, '');
 }
 
 /** "1.25" for "nginx:1.25". */

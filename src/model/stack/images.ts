@@ -1,4 +1,5 @@
 /** Well-known server images: their role, default port and data folder. */
+import { familiarImage } from '../../api';
 
 export interface Product {
   /** A `monitor` observes or manages other services, and no request depends on it. */
@@ -57,10 +58,7 @@ const SIMULATED =
 
 /** Removes Docker Hub's host names, and a digest, which the simulated registry wouldn't know. */
 export const shortImage = (image: string): string =>
-  image
-    .replace(/@.*/, '')
-    .replace(/^([\w.-]+\.)?docker\.(io|com)\//, '')
-    .replace(/^library\//, '');
+  familiarImage(image.replace(/^([\w.-]+\.)?docker\.(io|com)\/|@.*/g, ''));
 
 export const repositoryOf = (image: string): string => shortImage(image).replace(/:[^/]*$/, '');
 

@@ -1,4 +1,5 @@
 /** Events that a command's own trace shows, but two models don't: builds, transfers, requests and brief containers. */
+import { familiarImage } from '../../api';
 import { nodeNamed } from '../cluster/find';
 import { groupBy } from '../cluster/groups';
 import { containerName, instructionOf } from '../cluster/names';
@@ -126,7 +127,7 @@ function* writeEvents(
   const { object, action, name, node } = write;
   const { docker, endedAt } = command.facts!;
   const call = docker.findLast(({ at }) => at <= write.at);
-  const image = name.replace(/^docker\.io\/(library\/)?/, '');
+  const image = familiarImage(name);
   if (action === 'pull') yield event(write, { kind: 'pulling' }, image);
   if (action === 'push') {
     yield event(write, { kind: 'pushing' }, image);

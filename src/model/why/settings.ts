@@ -1,6 +1,7 @@
 /** The file and line that a container's setting comes from. */
 import type { EvidenceOf } from '../../api';
 import { YamlDocuments, YamlError, joinPath, type YamlNode } from '../../lib/go-compat';
+import { shortTag } from '../cluster/names';
 import type { Edit } from './chain';
 import type { Inquiry, Inspected } from './inquiry';
 import { commandLine, inFolder, projectOf } from './recreate';
@@ -121,9 +122,7 @@ export async function buildOf(
   const starts = (await q.evidenceOf(node, 'build-started')).filter(
     (each) => each.cause === cause && each.firstAt <= at,
   );
-  const short = (tags: readonly string[]) =>
-    tags[0]?.replace(/^docker\.io\/(library\/)?|:latest$/g, '');
-  const start = starts.findLast((each) => short(each.fact.tags) === short(fact.tags));
+  const start = starts.findLast((each) => shortTag(each.fact.tags) === shortTag(fact.tags));
   if (!start?.fact.client || start.container) return undefined;
   const { cwd, argv, unixUs } = start.fact.client;
   const context = resolvePath(cwd, start.fact.context);

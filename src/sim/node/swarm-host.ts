@@ -4,9 +4,8 @@
  */
 import { LOG_DRIVERS, releaseOf, valueIn, INGRESS_SECONDS } from '../../api/versions';
 import { encodeUtf8, SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base';
-import type { Network, NodeDescription } from '../../api';
+import { randomContainerName, type Network, type NodeDescription } from '../../api';
 import {
-  randomContainerName,
   readHostFile,
   type Engine,
   type NetworkController,

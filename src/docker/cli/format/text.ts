@@ -1,4 +1,5 @@
 /** Text helpers shared by many lists: short IDs, ellipses, relative times, ports and natural sort order. */
+import { familiarImage } from '../../../api';
 import { parseDate } from '../../../lib/base';
 import { humanDuration } from '../../../lib/go-compat';
 
@@ -59,10 +60,5 @@ export function imageWithoutDigest(image: string): string {
   const mark = image.indexOf('@');
   if (mark < 0) return image;
   const name = image.slice(0, mark);
-  return /:[^/]*$/.test(name) ? familiarName(name) : image;
-}
-
-/** Shortens `docker.io/library/nginx:1` to `nginx:1`. */
-export function familiarName(name: string): string {
-  return name.replace(/^docker\.io\//, '').replace(/^library\//, '');
+  return /:[^/]*$/.test(name) ? familiarImage(name) : image;
 }

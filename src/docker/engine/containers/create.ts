@@ -18,20 +18,20 @@ import {
   ALLOWS_READ_ONLY_ANONYMOUS_VOLUME,
 } from '../../../api/versions';
 import {
-  recordEvidence,
-  rejection,
-  NOTICES,
   familiarString,
   isApiError,
   isReferenceError,
+  NOTICES,
   parseReference,
+  randomContainerName,
+  recordEvidence,
+  rejection,
   type ApiError,
   type HealthConfig,
   type MountPoint,
 } from '../../../api';
 import { platformMismatch, normalised } from '../build/dockerfile/platform';
 import { emptyConfig, type ContainerConfig, type Image, type LayerNode } from '../../content';
-import { randomContainerName } from '../container-names';
 import type { EngineCore } from '../core';
 import { CopyUpReporter } from '../files/copy-up-report';
 import { UnionFs } from '../files/union-fs';

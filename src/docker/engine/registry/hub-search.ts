@@ -4,7 +4,7 @@
  *
  * Known difference: only repositories that can also be pulled are found.
  */
-import { filterValues, type ApiError, type Filters } from '../../../api';
+import { familiarImage, filterValues, type ApiError, type Filters } from '../../../api';
 import { parseAtoi } from '../../../lib/go-compat';
 import { describedRepositories } from '../../hub'; // deferred
 import type { EngineCore } from '../core';
@@ -76,7 +76,7 @@ export function searchHub(
       message: `Get "${url}": ${reason} (Client.Timeout exceeded while awaiting headers)`,
     };
   }
-  const word = term.toLowerCase().replace(/^(docker\.io\/)?(library\/)?/, '');
+  const word = familiarImage(term.toLowerCase());
   const found = everything(core).filter((result) => rank(result, word) < 3);
   found.sort((a, b) => rank(a, word) - rank(b, word) || b.star_count - a.star_count);
   return found

@@ -6,7 +6,7 @@
 import { assert, wordTable } from '../../../lib/base';
 import type { CatalogueImage } from '../catalogue';
 import { BASES } from './bases';
-import { originalOf } from '../../../api';
+import { familiarImage, originalOf } from '../../../api';
 import { copiedTags } from './copies';
 import { COURSES } from './courses';
 import { DATABASES } from './databases';
@@ -63,7 +63,7 @@ const SCRATCH: CatalogueImage = {
 const SCRATCH_WITH_SHELL = { ...SCRATCH, config: { Env: [PATH], Cmd: ['sh'] } };
 
 export const familiesOf = (repository: string) => {
-  const name = repository.replace(/^library\//, '');
+  const name = familiarImage(repository);
   return FAMILIES.filter((family) => family.name === name);
 };
 

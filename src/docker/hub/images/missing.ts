@@ -1,6 +1,6 @@
 /** Substitutes for public images that the simulated Hub lacks, for users who have allowed placeholders. */
 import { english } from '../../../lib/base';
-import { NOTES_LABEL, PLACEHOLDER_PATH, incomplete } from '../../../api';
+import { familiarImage, incomplete, NOTES_LABEL, PLACEHOLDER_PATH } from '../../../api';
 import type { CatalogueImage } from '../catalogue';
 import { dockerfileImage } from './dockerfile-image';
 import { baseNamed, offersByRule, offersIn } from './index';
@@ -47,7 +47,7 @@ function similarity(tag: string, other: string): number {
 
 /** The closest tag of a known repository, or else an image that contains only the placeholder server. */
 export function substituteImage(repository: string, tag: string): CatalogueImage {
-  const name = repository.replace(/^library\//, '');
+  const name = familiarImage(repository);
   const [closest] = [...offersIn(repository), ...offersByRule(repository)]
     .flatMap((offer) =>
       offer.tags.map((other) => ({ offer, other, score: similarity(tag, other) })),

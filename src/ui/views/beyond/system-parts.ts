@@ -1,4 +1,5 @@
 /** The parts of a `linuxkit build` archive. Each tar entry names its source in the YAML file. */
+import { familiarImage } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import type { ReadEntry } from '../../../lib/go-compat';
 
@@ -34,7 +35,7 @@ export function partsOf(entries: readonly ReadEntry[]): SystemPart[] {
   return [...groups].map(([location, own]): SystemPart => {
     const section = location.replace(/\[.*/, '');
     const source = own[0]!.records!.get('LINUXKIT.source') ?? '';
-    const image = section === 'files' ? '' : source.replace(/^docker\.io\/(library\/)?/, '');
+    const image = section === 'files' ? '' : familiarImage(source);
     const config = own.find(({ name }) => CONFIG.test(name));
     const bundle = config && bundleOf(config);
     const names = own.filter(({ type }) => type !== 'dir').map(({ name }) => name);

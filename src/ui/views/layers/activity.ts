@@ -1,5 +1,10 @@
 /** The commands that the Layers view follows. Untranslated: its strings are Docker's commands. */
-import type { CommandTrace, ImageSummary, PushedLayers } from '../../../api';
+import {
+  familiarImage,
+  type CommandTrace,
+  type ImageSummary,
+  type PushedLayers,
+} from '../../../api';
 import { oncePer } from '../../../lib/base';
 import { commandFacts, type CommandFacts } from '../../../model';
 import type { LayerInfo } from './image-model';
@@ -57,7 +62,7 @@ export const activitiesOf = oncePer((trace: CommandTrace): readonly Activity[] =
 
 /** A reference as `docker images` lists it. */
 export const withTag = (name: string): string =>
-  name.replace(/^(docker\.io\/)?(library\/)?/, '') + (/:[^/]*$/.test(name) ? '' : ':latest');
+  familiarImage(name) + (/:[^/]*$/.test(name) ? '' : ':latest');
 
 export const imageNamed = (images: readonly ImageSummary[], name: string) =>
   images.find(({ RepoTags }) => RepoTags?.includes(withTag(name)));

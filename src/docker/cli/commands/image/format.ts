@@ -1,9 +1,9 @@
 /** The table of images (docker/cli: cli/command/formatter/image.go): a row for each tag. */
 import type { ListFormats } from '../../format/list-format';
-import { type ImageSummary } from '../../../../api';
+import { familiarImage, type ImageSummary } from '../../../../api';
 import { GoTime, humanSize } from '../../../../lib/go-compat';
 import type { Columns } from '../../format/formatter';
-import { ago, familiarName, shortId } from '../../format/text';
+import { ago, shortId } from '../../format/text';
 
 export interface ImageRow {
   readonly image: ImageSummary;
@@ -37,13 +37,13 @@ export function imageRows(
     for (const name of image.RepoTags ?? []) {
       const mark = name.lastIndexOf(':');
       if (name === `${NONE}:${NONE}`) continue;
-      const repository = familiarName(name.slice(0, mark));
+      const repository = familiarImage(name.slice(0, mark));
       tags.set(repository, [...(tags.get(repository) ?? []), name.slice(mark + 1)]);
     }
     for (const name of image.RepoDigests ?? []) {
       const mark = name.indexOf('@');
       if (name === `${NONE}@${NONE}`) continue;
-      const repository = familiarName(name.slice(0, mark));
+      const repository = familiarImage(name.slice(0, mark));
       sums.set(repository, [...(sums.get(repository) ?? []), name.slice(mark + 1)]);
     }
     const rows: ImageRow[] = [];

@@ -2,11 +2,10 @@
  * Digest pinning for a service's image before the spec is sent (moby: client/service_create.go). The client
  * queries the registry through the engine. If that fails, the spec keeps the tag and the user gets a warning.
  */
-import type { Placement, TaskSpec } from '../../../../api';
+import { familiarImage, type Placement, type TaskSpec } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import { get } from '../../client';
 import { CliError } from '../../errors';
-import { familiarName } from '../../format/text';
 
 interface Distribution {
   readonly Descriptor: { readonly digest: string };
@@ -18,7 +17,7 @@ const hasDigest = (image: string) => /@sha256:[0-9a-f]{64}$/.test(image);
 /** `nginx` becomes `nginx:latest`. An invalid name is left for the daemon to reject. */
 export function withTag(image: string): string {
   if (!/^[a-z0-9]/.test(image) || hasDigest(image)) return image;
-  const name = familiarName(image);
+  const name = familiarImage(image);
   return /:[^/]*$/.test(name) ? name : `${name}:latest`;
 }
 

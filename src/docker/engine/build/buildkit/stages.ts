@@ -3,11 +3,12 @@
  * sources of COPY and mounts, and which stages are reachable from the target.
  */
 import {
-  rejection,
+  familiarImage,
+  fullName,
   isReferenceError,
   parseReference,
+  rejection,
   withDefaultTag,
-  fullName,
 } from '../../../../api';
 import { BuildFailure, type LineRange } from '../dockerfile/failure';
 import type { Instruction, Stage, Stages } from '../dockerfile/instructions';
@@ -109,7 +110,7 @@ function namedContext(
   contexts: ReadonlyMap<string, string>,
 ): NamedContext | undefined {
   if (contexts.size === 0 || given === 'scratch') return undefined;
-  const name = given.replace(/^docker\.io\/(library\/)?/, '').replace(/:latest$/, '');
+  const name = familiarImage(given).replace(/:latest$/, '');
   const value = contexts.get(name);
   if (value === undefined) return undefined;
   if (value.startsWith('local:')) return { name, folder: value.slice('local:'.length) };

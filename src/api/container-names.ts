@@ -1,5 +1,5 @@
 /** Random container names: an adjective and a scientist (moby `pkg/namesgenerator`). */
-import type { RandomStream } from '../../lib/base';
+import type { RandomStream } from '../lib/base';
 
 const LEFT =
   'admiring adoring affectionate agitated amazing angry awesome beautiful blissful bold boring brave ' +
@@ -42,4 +42,10 @@ export function randomContainerName(random: RandomStream, retry: boolean): strin
   // Moby never generates this name, because "Steve Wozniak is not boring".
   if (name === 'boring_wozniak') return randomContainerName(random, retry);
   return retry ? `${name}${random.below(10)}` : name;
+}
+
+/** Whether the engine could have generated a container's name, which `my_app` only resembles. */
+export function isGeneratedName(name: string): boolean {
+  const [, adjective = '', surname = ''] = /^\/?([a-z]+)_([a-z]+)\d?$/.exec(name) ?? [];
+  return ADJECTIVES.includes(adjective) && SURNAMES.includes(surname);
 }
