@@ -106,7 +106,7 @@ function isChance(real: Result, possible: readonly Result[], rules: typeof CHOIC
   );
 }
 
-const LACKS: readonly Rule[] = [
+const LACKS: readonly (readonly [RegExp, string])[] = [
   [
     /manifest unknown|manifest for \S+ not found|pull access denied|could not be accessed on a registry/,
     "the real cluster's registry lacks this image",
