@@ -8,7 +8,7 @@ import { NO_BYTES, english } from '../lib/base';
 import { attempt } from './attempt';
 import { BackgroundCopies } from './background';
 import type { ClockState, ClusterReport, RunPart, Speed, Topic } from './cluster-host';
-import type { Original } from './copy';
+import { CopySchedule } from './copy-schedule';
 import { ExecRecord } from './execs';
 import { needsOneThread, type Eventually, type Fleet } from './fleet';
 import { Forks } from './fork';
@@ -55,6 +55,7 @@ export class ClusterDriver implements ClusterControl {
   private readonly gate: UpdateGate;
   private readonly runner: Runner;
   private readonly seeker: Seeker;
+  private readonly copies: CopySchedule;
   private readonly background: BackgroundCopies;
   private readonly forks: Forks;
   private begun = false;
@@ -81,8 +82,9 @@ export class ClusterDriver implements ClusterControl {
     this.gate = new UpdateGate(send);
     this.runner = new Runner(this.gate);
     this.seeker = new Seeker(this.runner);
-    this.background = new BackgroundCopies(this.runner);
-    this.forks = new Forks(this.runner, send);
+    this.copies = new CopySchedule(this.runner);
+    this.background = new BackgroundCopies(this.copies);
+    this.forks = new Forks(this.runner, this.copies, send);
   }
 
   // --- control calls from the page
@@ -125,7 +127,7 @@ export class ClusterDriver implements ClusterControl {
 
   stepToMessage(wanted: Protocol | 'append'): Promise<boolean> {
     void this.setPaused(true);
-    return this.aside(async () => {
+    return this.runner.aside(async () => {
       const { described } = this.runner.loop.lan.traffic;
       const before = described[wanted];
       const isSent = () => described[wanted] !== before;
@@ -218,7 +220,15 @@ export class ClusterDriver implements ClusterControl {
   }
 
   attempt(request: AttemptRequest): Promise<ExecAnswer> {
-    return this.aside(() => attempt(this.original(), request));
+    return this.copies.alone((copy) => {
+      const { loop, turn } = this.runner;
+      copy.pause = async () => {
+        this.send([{ kind: 'copy-progress', elapsedUs: copy.loop.now - loop.now }]);
+        await turn.yield();
+        if (this.runner.stopped) throw new Error('the cluster has stopped');
+      };
+      return attempt(copy, request);
+    });
   }
 
   fork(request: ForkRequest): Promise<ForkRecording | string> {
@@ -232,11 +242,12 @@ export class ClusterDriver implements ClusterControl {
 
   openSandbox(): Promise<void> {
     return new Promise((opened) => {
-      const hold = (release: () => void) => {
-        this.sandbox = { copy: new FleetSandbox(this.runner.loop, this.runner.fleet), release };
-        opened();
-      };
-      void this.aside(() => new Promise<void>(hold));
+      void this.copies.alone(async (copy) => {
+        await new Promise<void>((release) => {
+          this.sandbox = { copy: new FleetSandbox(copy), release };
+          opened();
+        });
+      });
     });
   }
 
@@ -266,26 +277,6 @@ export class ClusterDriver implements ClusterControl {
 
   closeBackground(copy: number): Promise<void> {
     return this.background.close(copy);
-  }
-
-  private original(): Original {
-    const { loop, fleet, turn } = this.runner;
-    const report = async (elapsedUs: number) => {
-      this.send([{ kind: 'copy-progress', elapsedUs }]);
-      await turn.yield();
-      if (this.runner.stopped) throw new Error('the cluster has stopped');
-    };
-    return { loop, fleet, report };
-  }
-
-  /** Runs a job while no node is running. The clock doesn't catch up on the wall time that the job took. */
-  private async aside<T>(job: () => Promise<T>): Promise<T> {
-    let answer: T | undefined;
-    await this.runner.perform(async () => {
-      answer = await job();
-      this.runner.pacer.anchor(performance.now(), this.runner.loop.now);
-    });
-    return answer!;
   }
 
   async clock(): Promise<ClockState> {

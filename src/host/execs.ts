@@ -35,7 +35,7 @@ export class ExecRecord {
   }
 }
 
-type ExecOutput = Extract<Exported['output'], { kind: 'exec-output' | 'exec-exit' }>;
+export type ExecOutput = Extract<Exported['output'], { kind: 'exec-output' | 'exec-exit' }>;
 
 /** All running execs. */
 export class Execs {

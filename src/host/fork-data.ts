@@ -69,3 +69,5 @@ export interface ForkNews extends Required<Pick<ForkRecording, 'commands' | 'bui
 }
 
 export const FRAME_US = 250_000;
+/** The maximum number of nodes that fit in the drawing of a cluster. */
+export const MAX_FORK_NODES = 7;

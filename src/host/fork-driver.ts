@@ -1,12 +1,10 @@
 /** The script driver for one side of a what-if. Both sides share one clock, so commands don't wait for each other. */
 import { SECOND_US, english } from '../lib/base';
 import { leaderOf, parseCondition } from '../sim/conditions';
-import type { Exported, SimulationLoop } from '../sim/loop';
+import type { Exported } from '../sim/loop';
 import { answerWith, failureText, interactiveShells, keysOfLine, shellName } from '../sim/script';
 import { stripControls, TIMING, tokenCommand, type Action, type Shell } from '../sim/script';
-import type { XrayEvent } from './cluster-host';
-import type { Advance } from './copy';
-import type { Fleet } from './fleet';
+import type { Copy } from './copy';
 import { FRAME_US, type ForkAction, type ForkedCommand } from './fork-data';
 import { playAction, type ScriptDriver } from './play-script';
 
@@ -16,8 +14,6 @@ const PREFIX = 'fork/';
 const POLL_US = SECOND_US / 50;
 const PROBE_US = 20 * SECOND_US;
 
-type Program = { output: string; end?: NonNullable<ForkedCommand['end']> };
-
 const actionOf = ({ action, node, text }: ForkAction): Action =>
   action ??
   (node === '' ? { kind: 'chaos', line: text } : { kind: 'command', command: { node, text } });
@@ -26,19 +22,16 @@ export class ForkDriver {
   /** The virtual time that the actions' times count from. A wait for a condition moves it. */
   start: number;
   readonly commands: ForkedCommand[] = [];
-  readonly builds: XrayEvent[] = [];
-  private readonly programs = new Map<string, Program>();
   private readonly interactive: readonly string[];
   private readonly terminals = new Set<string>();
   private readonly printed: Record<string, string> = {};
 
   constructor(
-    private readonly loop: SimulationLoop,
-    private readonly fleet: Fleet,
-    private readonly advance: Advance,
+    private readonly copy: Copy,
     actions: readonly ForkAction[],
   ) {
-    this.start = loop.edge();
+    this.start = copy.loop.edge();
+    copy.onOutput = (exported) => this.note(exported);
     this.interactive = interactiveShells(actions.map(actionOf));
   }
 
@@ -46,25 +39,21 @@ export class ForkDriver {
   async play(timed: ForkAction): Promise<string | undefined> {
     const action = actionOf(timed);
     const failure = await playAction(action, this.driverFor(timed, action));
-    if (action.kind === 'wait') this.start = this.loop.edge() - timed.at;
+    if (action.kind === 'wait') this.start = this.copy.loop.edge() - timed.at;
     if (failure?.kind === 'no-node') return english`There is no ${failure.node} in this cluster.`;
     return failure?.kind === 'chaos' ? failure.answer.text : failure && failureText(failure);
   }
 
-  async runTo(at: number): Promise<void> {
-    for (let got = await this.advance(at); got; got = await this.advance(at))
-      for (const exported of got) this.note(exported);
-  }
-
   async screens() {
-    const results = await this.fleet.run(
-      this.loop.observation().map((work) => ({ ...work, observe: 'with-gossip' as const })),
+    const results = await this.copy.fleet.run(
+      this.copy.loop.observation().map((work) => ({ ...work, observe: 'with-gossip' as const })),
     );
     return Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
   }
 
   private driverFor(timed: ForkAction, action: Action): ScriptDriver {
-    const { loop } = this;
+    const { copy } = this;
+    const { loop } = copy;
     const leader = async () => leaderOf(await this.screens())?.name;
     return {
       timing: { momentUs: 0, keyUs: 0, ...(action.kind !== 'wait' && { patienceUs: 0 }) },
@@ -78,69 +67,61 @@ export class ForkDriver {
       type: ({ shell, text }) => {
         if (action.kind === 'command' && this.interactive.includes(shellName(action.command)))
           return this.send(shell, keysOfLine(text));
-        const command = { at: timed.at, node: timed.node, text: timed.text, output: '' };
-        this.commands.push(command);
-        return this.exec(shell.node, text, command);
+        return this.launch(timed, shell.node, text);
       },
       press: ({ shell, key }) => this.send(shell, key),
       exec: ({ node, text }) => this.probe(node, text),
-      chaos: async ({ line }) => {
-        const id = loop.giveChaos(line);
-        await this.runTo(loop.edge());
-        const { exitCode, text } = loop.takeAnswers().find((each) => each.id === id)!;
-        return { isOk: exitCode === 0, text: text.trim() };
-      },
-      sleep: ({ us }) => this.runTo(loop.now + us),
+      chaos: ({ line }) => copy.chaos(line),
+      sleep: ({ us }) => copy.runTo(loop.now + us),
       until: ({ sentence }) => this.until(sentence),
     };
   }
 
   private async until(sentence: string): Promise<boolean> {
-    const { loop, printed } = this;
+    const { printed } = this;
+    const { loop } = this.copy;
     const evaluate = parseCondition(sentence)!;
     for (const end = loop.now + TIMING.patienceUs; loop.now < end;) {
       if (
         evaluate({ screens: await this.screens(), printed, requests: loop.clients.report() }).done
       )
         return true;
-      await this.runTo(loop.now + FRAME_US);
+      await this.copy.runTo(loop.now + FRAME_US);
     }
     return false;
   }
 
-  private exec(node: string, command: string, program: Program): Promise<void> {
-    const exec = `${PREFIX}${this.programs.size}`;
-    this.programs.set(exec, program);
-    this.loop.give(node, { kind: 'exec', exec, command, stdin: '' });
-    return this.runTo(this.loop.edge());
+  private launch({ at, ...timed }: ForkAction, node: string, command: string): Promise<void> {
+    const { commands, copy } = this;
+    const i = commands.push({ at, node: timed.node, text: timed.text, output: '' }) - 1;
+    copy.start({ node, command }, (output, now) => {
+      const known = commands[i]!;
+      commands[i] =
+        output.kind === 'exec-exit'
+          ? { ...known, end: { at: now - this.start, isOk: output.exitCode === 0 } }
+          : { ...known, output: (known.output + output.data).slice(-OUTPUT_MAX) };
+    });
+    return copy.runTo(copy.loop.edge());
   }
 
   private async probe(node: string, command: string) {
-    const program: Program = { output: '' };
-    const end = this.loop.now + PROBE_US;
-    await this.exec(node, command, program);
-    while (!program.end && this.loop.now < end) await this.runTo(this.loop.now + POLL_US);
-    return { isOk: program.end?.isOk === true, text: program.output.trim() };
+    const limits = { until: this.copy.loop.now + PROBE_US, maxOutput: OUTPUT_MAX };
+    const { exitCode, stdout, stderr } = await this.copy.exec({ node, command }, limits);
+    return { isOk: exitCode === 0, text: (stdout + stderr).trim() };
   }
 
   private send(shell: Shell, data: string): Promise<void> {
     const terminal = PREFIX + shellName(shell);
     if (!this.terminals.has(terminal))
-      this.loop.give(shell.node, { kind: 'terminal-open', terminal, cols: 200, rows: 40 });
+      this.copy.loop.give(shell.node, { kind: 'terminal-open', terminal, cols: 200, rows: 40 });
     this.terminals.add(terminal);
-    this.loop.give(shell.node, { kind: 'terminal-data', terminal, data });
-    return this.runTo(this.loop.now + POLL_US);
+    this.copy.loop.give(shell.node, { kind: 'terminal-data', terminal, data });
+    return this.copy.runTo(this.copy.loop.now + POLL_US);
   }
 
-  private note({ at, node, output }: Exported): void {
-    if (output.kind === 'xray' && output.record.kind.startsWith('build'))
-      this.builds.push({ at: at - this.start, node, cause: output.cause, record: output.record });
+  private note({ node, output }: Exported): void {
     if (output.kind === 'terminal-closed') this.terminals.delete(output.terminal);
-    const program = 'exec' in output ? this.programs.get(output.exec) : undefined;
-    if (program && output.kind === 'exec-exit')
-      program.end = { at: at - this.start, isOk: output.exitCode === 0 };
     if (!('data' in output) || typeof output.data !== 'string') return;
-    if (program) program.output = (program.output + output.data).slice(-OUTPUT_MAX);
     this.printed[node] = ((this.printed[node] ?? '') + stripControls(output.data)).slice(
       -PRINTED_MAX,
     );

@@ -1,8 +1,10 @@
 /** The recording of one side of a what-if: its timed actions are played, and its state is sampled at regular intervals. */
-import type { SimulationLoop } from '../sim/loop';
+import { english } from '../lib/base';
 import type { ClusterReport } from './cluster-host';
+import type { Copy } from './copy';
 import { FRAME_US, type ForkNews, type ForkRecording, type ForkRequest } from './fork-data';
 import type { ForkDriver } from './fork-driver';
+import { missingPackIn } from './missing-pack';
 import { reportOf } from './node-states';
 import { applyPatch, diff, type Patch } from './patch';
 
@@ -11,19 +13,19 @@ export class ForkRecorder {
   private readonly unsent: (Patch | undefined)[] = [];
 
   constructor(
-    private readonly loop: SimulationLoop,
+    private readonly copy: Copy,
     private readonly driver: ForkDriver,
   ) {}
 
-  /** The frames since the last call. The commands are copied, because those still running will change. */
+  /** The frames since the last call. */
   news(id: number): ForkNews {
-    const { commands, builds } = this.driver;
-    return {
-      id,
-      changes: this.unsent.splice(0),
-      commands: commands.map((command) => ({ ...command })),
-      builds: [...builds],
-    };
+    return { id, changes: this.unsent.splice(0), ...this.events() };
+  }
+
+  private events() {
+    const { commands, start } = this.driver;
+    const builds = this.copy.builds.map((event) => ({ ...event, at: event.at - start }));
+    return { commands: [...commands], builds };
   }
 
   /** Resolves to an error message if an action can't be played. Copying the cluster started at `startMs`. */
@@ -31,10 +33,10 @@ export class ForkRecorder {
     { actions, from, to }: ForkRequest,
     startMs: number,
   ): Promise<ForkRecording | string> {
-    const { loop, driver, reports } = this;
-    // Only the requested actions should run in the copy. Drop any inputs that are still scheduled after a
-    // rewind, and stop any failure demo.
-    loop.log.takeAhead(Infinity);
+    const { copy, driver, reports } = this;
+    const { loop } = copy;
+    const lastId = loop.log.newestId();
+    // Only the requested actions should run in the copy.
     loop.giveChaos('demo stop');
     await driver.screens();
     const forkMs = performance.now() - startMs;
@@ -45,13 +47,16 @@ export class ForkRecorder {
     for (const at of [...new Set([...frameTimes, ...actions.map((a) => a.at)])].sort(
       (a, b) => a - b,
     )) {
-      await driver.runTo(driver.start + at);
+      await copy.runTo(driver.start + at);
+      const missingPack = missingPackIn(loop.inputs(), lastId)?.pack;
+      if (missingPack)
+        return english`The pack ${missingPack} couldn’t be downloaded. See “Missing packs” in the manual.`;
       if (at === from) {
         loop.giveChaos('traffic reset');
-        driver.builds.length = 0;
+        copy.builds.length = 0;
       }
       if (frameTimes.includes(at)) {
-        await driver.runTo(loop.edge());
+        await copy.runTo(loop.edge());
         // Reports share their unchanged records, which are then copied to the page only once.
         const last = reports.at(-1);
         const change = diff(last, reportOf(loop, await driver.screens()));
@@ -63,6 +68,6 @@ export class ForkRecorder {
         if (problem) return problem;
       }
     }
-    return { reports, commands: driver.commands, builds: driver.builds, forkMs };
+    return { reports, ...this.events(), forkMs };
   }
 }

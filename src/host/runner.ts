@@ -149,6 +149,16 @@ export class Runner {
     });
   }
 
+  /** Runs a job while no node is running. The clock doesn't catch up on the wall time that the job took. */
+  async aside<T>(job: () => Promise<T>): Promise<T> {
+    let answer: T | undefined;
+    await this.perform(async () => {
+      answer = await job();
+      this.pacer.anchor(performance.now(), this.loop.now);
+    });
+    return answer!;
+  }
+
   async runLoop(): Promise<void> {
     try {
       while (!this.stopped) {

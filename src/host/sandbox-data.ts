@@ -69,6 +69,8 @@ export interface BackgroundResult {
   readonly stderr: string;
   readonly builds: readonly XrayEvent[];
   readonly answer?: LookAnswer;
+  /** A pack that the command couldn't download. */
+  readonly missingPack?: string;
 }
 
 /** A copy that runs alongside the cluster (background.ts). */

@@ -11,6 +11,7 @@ import { scenarioWith, LocalCluster, type Computer } from '../../sim/loop';
 import type { Flight, SavedRun, Scenario } from '../../sim/loop';
 import type { ApiExchange, ApiHandlers, ClusterReport, XrayEvent } from '../cluster-host';
 import { ApiCollector, type CollectedResponse } from '../api-collector';
+import { Copy } from '../copy';
 import { LocalFleet } from '../fleet';
 import { computeHere } from '../node/beside';
 import { reportOf } from '../node-states';
@@ -368,7 +369,7 @@ export class InlineCluster {
   }
 
   sandbox(): Sandbox {
-    return new FleetSandbox(this.local.loop, LocalFleet.copying(this.local));
+    return new FleetSandbox(new Copy(this.local.loop, LocalFleet.copying(this.local)));
   }
 
   // --- private helpers
