@@ -2,7 +2,7 @@
  * Request and result types for one side of a what-if, which compares two copies (forks) of a cluster. See
  * fork.ts.
  */
-import type { Action } from '../sim/script/actions';
+import type { Action, NodeCommand } from '../sim/script/actions';
 import type { ClusterReport, XrayEvent } from './cluster-host';
 import type { Patch } from './patch';
 
@@ -27,6 +27,10 @@ export interface ForkRequest {
    */
   readonly from: number;
   readonly to: number;
+  /** If set, the cluster is copied as it was at this virtual time, before that instant's inputs. */
+  readonly origin?: number;
+  /** Lines to type from the first frame on, each when the one before it has ended. */
+  readonly typed?: readonly NodeCommand[];
   /** Names the fork in its `ForkNews`. The host sets it. */
   readonly id?: number;
 }

@@ -8,10 +8,10 @@ import type { Copy } from './copy';
 import { FRAME_US, type ForkAction, type ForkedCommand } from './fork-data';
 import { playAction, type ScriptDriver } from './play-script';
 
-const OUTPUT_MAX = 300;
+export const OUTPUT_MAX = 300;
 const PRINTED_MAX = 20_000;
 const PREFIX = 'fork/';
-const POLL_US = SECOND_US / 50;
+export const POLL_US = SECOND_US / 50;
 const PROBE_US = 20 * SECOND_US;
 
 const actionOf = ({ action, node, text }: ForkAction): Action =>

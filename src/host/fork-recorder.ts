@@ -4,6 +4,7 @@ import type { ClusterReport } from './cluster-host';
 import type { Copy } from './copy';
 import { FRAME_US, type ForkNews, type ForkRecording, type ForkRequest } from './fork-data';
 import type { ForkDriver } from './fork-driver';
+import type { ForkTypist } from './fork-typist';
 import { missingPackIn } from './missing-pack';
 import { reportOf } from './node-states';
 import { applyPatch, diff, type Patch } from './patch';
@@ -14,7 +15,8 @@ export class ForkRecorder {
 
   constructor(
     private readonly copy: Copy,
-    private readonly driver: ForkDriver,
+    readonly driver: ForkDriver,
+    private readonly typist: ForkTypist,
   ) {}
 
   /** The frames since the last call. */
@@ -67,6 +69,7 @@ export class ForkRecorder {
         const problem = await driver.play(action);
         if (problem) return problem;
       }
+      if (at >= from) await this.typist.goOn();
     }
     return { reports, ...this.events(), forkMs };
   }

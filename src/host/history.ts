@@ -77,12 +77,17 @@ export class History {
     this.snapshotMs = [...this.snapshotMs.slice(-1), performance.now() - startedMs];
   }
 
+  /** The run's latest snapshot at or before `at`. */
+  latest(run: SavedRun, at: number): Snapshot | undefined {
+    return this.snapshots.findLast((each) => each.at <= at && belongs(each, run));
+  }
+
   /**
    * Restores the nodes from the run's latest snapshot at or before `at`. If there is no such snapshot,
    * removes all nodes so that the run starts over, and returns undefined.
    */
   restore(run: SavedRun, at: number): Pick<Snapshot, 'loop' | 'terminals'> | undefined {
-    const snapshot = this.snapshots.findLast((each) => each.at <= at && belongs(each, run));
+    const snapshot = this.latest(run, at);
     this.fleet.restore(snapshot?.id);
     this.spentMs = 0;
     this.workMs = snapshot?.workMs ?? 0;

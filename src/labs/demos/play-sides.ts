@@ -1,5 +1,5 @@
 /** The two sides of a what-if: its actions, played on an unchanged and on a changed copy of a cluster. */
-import type { ForkRecording, SimulatedHost } from '../../host';
+import type { ForkAction, ForkRecording, ForkRequest, SimulatedHost } from '../../host';
 import { t } from '../../i18n';
 import type { Fork } from '../../model';
 import { forkReader } from '../../model/scene/fork';
@@ -13,10 +13,21 @@ export interface Sides {
   readonly forks: readonly Fork[] | undefined;
 }
 
-interface Watch {
+export interface Watch {
   readonly signal?: AbortSignal;
   /** Called often. The scenes are derived only when `read` is called. */
   readonly onNews?: (read: () => Sides) => void;
+}
+
+interface SideRequest extends ForkRequest {
+  readonly actions: readonly (ForkAction & { readonly isChange?: boolean })[];
+  readonly view?: WhatIf['view'];
+}
+
+function requestFor(whatIf: WhatIf, isChanged: boolean, value: number): SideRequest {
+  const { actions, from, to } = timelineOf(whatIf, value);
+  const { view } = whatIf;
+  return { actions: actions.filter(({ isChange }) => isChanged || !isChange), from, to, view };
 }
 
 /** One side of a what-if, which keeps its progress and its recording so far. */
@@ -24,16 +35,9 @@ class Side {
   progress = 0;
   recording: ForkRecording | undefined;
   readonly read: (recording: ForkRecording) => Fork;
-  private readonly timeline: ReturnType<typeof timelineOf>;
 
-  constructor(
-    private readonly whatIf: WhatIf,
-    isChanged: boolean,
-    value: number,
-  ) {
-    const { actions, from, to } = timelineOf(whatIf, value);
-    this.timeline = { actions: actions.filter(({ isChange }) => isChanged || !isChange), from, to };
-    this.read = forkReader(whatIf.view);
+  constructor(private readonly request: SideRequest) {
+    this.read = forkReader(request.view);
   }
 
   async play(host: SimulatedHost, signal?: AbortSignal, tell?: () => void): Promise<Fork> {
@@ -46,7 +50,7 @@ class Side {
       if (!this.failedIn(recording)) this.recording = recording;
       tell?.();
     };
-    const whole = await host.fork(this.timeline, {
+    const whole = await host.fork(this.request, {
       ...(signal && { signal }),
       onProgress,
       onFrames,
@@ -54,7 +58,7 @@ class Side {
     if (typeof whole === 'string') throw new Error(whole);
     const failed = this.failedIn(whole);
     if (failed) throw new Error(t`"${failed.text}" failed: ${failed.output.trim()}`);
-    if (this.whatIf.view === 'Build' && whole.builds?.at(-1)?.record.kind !== 'build-end')
+    if (this.request.view === 'Build' && whole.builds?.at(-1)?.record.kind !== 'build-end')
       throw new Error(t`A build must start after "watch", and finish before the last wait ends.`);
     this.progress = 1;
     this.recording = whole;
@@ -66,7 +70,7 @@ class Side {
    * make the change being compared. Others may fail because of the injected fault.
    */
   private failedIn({ commands }: ForkRecording) {
-    const { actions, from } = this.timeline;
+    const { actions, from } = this.request;
     const isChange = (text: string) => actions.some((each) => each.isChange && each.text === text);
     return commands.find(
       ({ at, text, end }) => end?.isOk === false && (at < from || isChange(text)),
@@ -83,19 +87,21 @@ export const playSide = (
   whatIf: WhatIf,
   isChanged: boolean,
   value: number,
-): Promise<Fork> => new Side(whatIf, isChanged, value).play(host);
+): Promise<Fork> => new Side(requestFor(whatIf, isChanged, value)).play(host);
+
+export const playBoth = (host: SimulatedHost, whatIf: WhatIf, value: number, watch?: Watch) =>
+  playTogether(host, [requestFor(whatIf, false, value), requestFor(whatIf, true, value)], watch);
 
 /** Runs both sides in step. If one fails, the other is canceled. */
-export async function playBoth(
+export async function playTogether(
   host: SimulatedHost,
-  whatIf: WhatIf,
-  value: number,
+  requests: readonly [SideRequest, SideRequest],
   { signal, onNews }: Watch = {},
 ): Promise<readonly Fork[]> {
   signal?.throwIfAborted();
   const stop = new AbortController();
   signal?.addEventListener('abort', () => stop.abort());
-  const sides = [false, true].map((isChanged) => new Side(whatIf, isChanged, value));
+  const sides = requests.map((request) => new Side(request));
   const read = (): Sides => ({
     progress: (sides[0]!.progress + sides[1]!.progress) / 2,
     forks: sides.every(({ recording }) => recording)

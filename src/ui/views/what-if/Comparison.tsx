@@ -1,16 +1,16 @@
 /** Both sides of a what-if under one clock, with the parameter to drag. */
 import { demoOrLabText } from '../../../labs';
-import { Dices, Pause, Play } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { Dices } from 'lucide-react';
+import { useCallback, useMemo, useState } from 'react';
 import { inContext, t, translated } from '../../../i18n';
-import { SECOND_US } from '../../../lib/base';
 import { FRAME_US } from '../../../host';
-import { fillParameter, timelineOf, type WhatIf } from '../../../labs/texts';
+import { fillParameter, playBoth, timelineOf, type WhatIf } from '../../../labs/texts';
 import { Outcome } from './Outcome';
+import { PlaybackControls } from './PlaybackControls';
 import { Side } from './Side';
 import type { Source } from './sources';
 import { Spread } from './Spread';
-import { useForks } from './use-forks';
+import { useForks, type Play } from './use-forks';
 import { usePlayback } from './use-playback';
 
 interface Props {
@@ -24,11 +24,16 @@ interface Props {
 
 export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
   const [hasSpread, setSpread] = useState(false);
-  const { forks, progress, isComplete = false, error } = useForks(source, whatIf, value);
+  const play = useCallback<Play>(
+    (host, watch) => playBoth(host, whatIf, value, watch),
+    [whatIf, value],
+  );
+  const { forks, progress, isComplete = false, error } = useForks(source, play);
   const timeline = useMemo(() => timelineOf(whatIf, value), [whatIf, value]);
   const { from, to } = timeline;
   const last = Math.floor((to - from) / FRAME_US);
-  const { frame, shown, isPlaying, toggle, seek } = usePlayback(last, forks);
+  const playback = usePlayback(last, forks);
+  const { frame, shown } = playback;
   const titles = titlesOf(whatIf, value);
   return (
     <>
@@ -58,19 +63,7 @@ export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
         isSimulating={shown !== undefined && !isComplete}
       />
       <footer>
-        <button type="button" aria-label={isPlaying ? t`Pause` : t`Play`} onClick={toggle}>
-          {isPlaying ? <Pause aria-hidden /> : <Play aria-hidden />}
-        </button>
-        <label>
-          <span>{Math.floor((frame * FRAME_US) / SECOND_US)}s</span>
-          <input
-            type="range"
-            aria-label={t`Time`}
-            max={last}
-            value={frame}
-            onChange={(event) => seek(event.target.valueAsNumber)}
-          />
-        </label>
+        <PlaybackControls playback={playback} last={last} />
         <Parameter whatIf={whatIf} value={value} setValue={setValue} />
         {source.hasSeeds && (
           <button type="button" aria-pressed={hasSpread} onClick={() => setSpread(!hasSpread)}>

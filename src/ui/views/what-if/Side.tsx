@@ -1,4 +1,5 @@
 /** One side of a what-if at one instant: its picture, its strip and its totals. */
+import type { ReactNode } from 'react';
 import { formatNumber, t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { FRAME_US } from '../../../host';
@@ -10,6 +11,8 @@ import { GossipSide } from './GossipSide';
 
 interface Props {
   readonly title: string;
+  /** The setting in which this side differs. */
+  readonly label?: string;
   /** Undefined until `frame` has been computed. Later frames may still be missing. */
   readonly fork: Fork | undefined;
   /** How much of the what-if has been computed, from 0 to 1. */
@@ -18,15 +21,21 @@ interface Props {
   readonly last: number;
   /** The time of the first frame, after the fork. */
   readonly from: number;
+  /** Takes the place of the leader's strip and its totals. */
+  readonly children?: ReactNode;
 }
 
-export function Side({ title, fork, progress, frame, last, from }: Props) {
+export function Side({ title, label, fork, progress, frame, last, from, children }: Props) {
   // A side with traffic draws its request strip. Otherwise the strip shows when the swarm had a leader.
   const hasTraffic = fork?.frames.at(-1)!.requests !== undefined;
+  const hasSwarm = fork?.frames.some(({ quorums }) => quorums.some(Boolean));
+  const isAboutRaft = !children && hasSwarm && !hasTraffic && !fork?.frames.some(hasContainers);
   const past = fork?.frames.slice(0, frame + 1) ?? [];
   return (
     <section aria-label={title}>
-      <h2>{title}</h2>
+      <h2>
+        {title} {label && <code>{label}</code>}
+      </h2>
       {fork?.builds ? (
         <BuildSide events={fork.builds} now={from + frame * FRAME_US} />
       ) : fork?.beliefs ? (
@@ -35,19 +44,14 @@ export function Side({ title, fork, progress, frame, last, from }: Props) {
           <GossipSide beliefs={fork.beliefs} frame={frame} last={last} />
         </>
       ) : fork ? (
-        <ScenePicture
-          scene={past.at(-1)!}
-          view={hasTraffic || fork.frames.some(hasContainers) ? 'overview' : 'raft'}
-          isNarrow
-        />
+        <ScenePicture scene={past.at(-1)!} view={isAboutRaft ? 'raft' : 'overview'} isNarrow />
       ) : (
         <p role="status">
           {t`Simulating…`} <progress aria-label={t`Simulation progress`} value={progress} />
         </p>
       )}
-      {fork?.frames.some(({ quorums }) => quorums.some(Boolean)) &&
-        !hasTraffic &&
-        !fork.beliefs && (
+      {children ??
+        (fork && hasSwarm && !hasTraffic && !fork.beliefs && (
           <div className="what-if-totals">
             <svg viewBox={`0 0 ${last + 1} 1`} preserveAspectRatio="none" aria-hidden>
               {past.map((scene, i) => (
@@ -57,7 +61,7 @@ export function Side({ title, fork, progress, frame, last, from }: Props) {
             <span>{t`${secondsWithoutLeader(past)}s without a working leader so far`}</span>
             <span>{lastCommand(fork, from, from + frame * FRAME_US)}</span>
           </div>
-        )}
+        ))}
     </section>
   );
 }

@@ -1,4 +1,5 @@
 /** Opens the what-if dialog. It has a React root of its own, so every page can offer it without loading it first. */
+import type { ReactNode } from 'react';
 import { t } from '../../../i18n';
 import type { Demo } from '../../../host';
 import type { Lab } from '../../../labs';
@@ -6,6 +7,8 @@ import { Boundary } from '../../errors/Boundary';
 import { currentMode } from '../../state/cluster';
 import { noteWhatIf, showError } from '../../state/page-store';
 import { sourceFor } from './ahead';
+import type { Runs } from './play-runs';
+import { RunsDialog } from './RunsDialog';
 import { pageSource, type Source } from './sources';
 import { WhatIfDialog } from './WhatIfDialog';
 import { renderRoot } from '../../kit/render';
@@ -22,7 +25,17 @@ export function openExperiment(lab: Lab): void {
   if (!document.querySelector('.what-if')) openDialog(sourceFor(lab), lab.experiment!.text);
 }
 
+export function openRuns(runs: Runs): void {
+  if (document.querySelector('.what-if')) return;
+  const source = pageSource();
+  show(source, (close) => <RunsDialog source={source} runs={runs} close={close} />);
+}
+
 function openDialog(source: Source, text: string): void {
+  show(source, (close) => <WhatIfDialog source={source} close={close} firstText={text} />);
+}
+
+function show(source: Source, dialog: (close: () => void) => ReactNode): void {
   const place = document.body.appendChild(document.createElement('div'));
   noteWhatIf(true);
   const close = () => {
@@ -31,9 +44,5 @@ function openDialog(source: Source, text: string): void {
     place.remove();
     source.close();
   };
-  const root = renderRoot(place, () => (
-    <Boundary name={t`The what-if`}>
-      <WhatIfDialog source={source} close={close} firstText={text} />
-    </Boundary>
-  ));
+  const root = renderRoot(place, () => <Boundary name={t`The what-if`}>{dialog(close)}</Boundary>);
 }

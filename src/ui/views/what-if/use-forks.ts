@@ -1,11 +1,15 @@
-/** Computes both sides of a what-if, and again whenever its parameter changes. Nothing is interpolated. */
+/** Computes both sides of a what-if, and again whenever `play` changes. Nothing is interpolated. */
 import { useEffect, useRef, useState } from 'react';
-import { playBoth, type Sides, type WhatIf } from '../../../labs/texts';
+import type { SimulatedHost } from '../../../host';
+import type { Sides, Watch } from '../../../labs/texts';
+import type { Fork } from '../../../model';
 import type { Source } from './sources';
+
+export type Play = (host: SimulatedHost, watch: Watch) => Promise<readonly Fork[]>;
 
 /** `progress` is undefined while the cluster is being prepared. */
 interface Computation extends Partial<Sides> {
-  readonly value: number;
+  readonly play: Play;
   /** Whether `forks` has all frames. */
   readonly isComplete?: boolean;
   readonly error?: Error;
@@ -16,22 +20,22 @@ const REST_MS = 200;
 /** New frames wait this long. Only one such wait runs at a time, so a slow page takes larger batches. */
 const BATCH_MS = 100;
 
-export function useForks(source: Source, whatIf: WhatIf, value: number): Computation {
+export function useForks(source: Source, play: Play): Computation {
   const [state, setState] = useState<Computation>();
   const isFirst = useRef(true);
   useEffect(() => {
     const stop = new AbortController();
     const { signal } = stop;
     let batch: ReturnType<typeof setTimeout> | undefined;
-    const take = (next: Omit<Computation, 'value'>) => {
+    const take = (next: Omit<Computation, 'play'>) => {
       clearTimeout(batch);
       batch = undefined;
-      if (!signal.aborted) setState({ ...next, value });
+      if (!signal.aborted) setState({ ...next, play });
     };
     const onNews = (read: () => Sides) => void (batch ??= setTimeout(() => take(read()), BATCH_MS));
     const compute = () =>
       void source
-        .use((host) => playBoth(host, whatIf, value, { signal, onNews }))
+        .use((host) => play(host, { signal, onNews }))
         .then(
           (forks) => take({ forks, isComplete: true }),
           (error: Error) => take({ error }),
@@ -43,6 +47,6 @@ export function useForks(source: Source, whatIf: WhatIf, value: number): Computa
       clearTimeout(timer);
       clearTimeout(batch);
     };
-  }, [source, whatIf, value]);
-  return state?.value === value ? state : { value };
+  }, [source, play]);
+  return state?.play === play ? state : { play };
 }
