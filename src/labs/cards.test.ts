@@ -4,8 +4,8 @@ import type { TracedEvent } from '../api';
 import { ShellMarks } from '../backend/server/shell-marks';
 import { commandFacts } from '../model';
 import { cardsReached, followCards, nextCard, openCard, revealedParts } from './cards';
-import { followEffects } from './effects/follow';
 import { parseLab } from './format/read-lab';
+import { guide, NEW_GUIDE } from './guide';
 import type { Lab } from './lab';
 import { answerPart, noteEntered, startLab } from './progress';
 import { learnerAt, moves, rehearsalOf } from './testdata/learner';
@@ -31,7 +31,7 @@ const TWICE = run('ls') + run('touch a') + run('ls');
 test.each([
   [run('ls'), ['ls'], ''],
   [run('ls'), ['echo ls'], 'card 1 is untried'],
-  [run('pstree'), ['ps tree'], 'card 1 is untried'],
+  [run('pstree'), ['pst ree'], 'card 1 is untried'],
   [run('cat a'), ['cat a'], 'card 1 is failed'],
   [run('cat a'), ['cat a', 'touch a && cat  "a"'], ''],
   [run('cat a', 'run fails'), ['cat a'], ''],
@@ -106,7 +106,7 @@ test.each([
 
 test.each([
   ['docker ps -a', 'docker container list --all', 0, true],
-  ['docker ps -a', 'docker ps', 0, false],
+  ['docker ps -a', 'docker images', 0, false],
   ['curl localhost:80', 'wget 127.0.0.1', 4, true],
   ['curl localhost:80', 'curl localhost:81', 7, false],
 ])('on a real node, %s is compared with %s', async (command, typed, status, counts) => {
@@ -117,7 +117,9 @@ test.each([
   );
   marks.take(`\x1b]7717;key;run;;${typed}\x07\x1b]7717;key;end;${status}\x07`);
   const view = { screens: {}, printed: {}, commands: [{ id: 1, events, changeCount: 0 }] };
-  const [played] = await rehearsalOf(lab);
-  const { runs } = followEffects(lab.steps[0]!, played, startLab(lab), view);
+  const seen = { lab, rehearsal: await rehearsalOf(lab), progress: startLab(lab), view };
+  const unread = { ...seen, now: 1, editedAt: -1, isTouched: true };
+  const survey = { stamp: guide(NEW_GUIDE, unread).stamp, objects: {} };
+  const { runs } = guide(NEW_GUIDE, { ...unread, survey }).progress;
   expect(runs !== undefined).toBe(counts);
 });

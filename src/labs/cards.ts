@@ -5,7 +5,7 @@
 import type { CommandFacts } from '../model';
 import { attemptAt, isEndless, isSameCommand } from './command-attempts';
 import type { Lab, LabCommand, LabStep } from './lab';
-import { commandsAfter, openPredictions } from './progress';
+import { commandsAfter, openPredictions, stepDone } from './progress';
 import type { CardProgress, CommandRun, LabProgress } from './progress';
 
 /** The indexes of a card's parts. */
@@ -35,7 +35,7 @@ export const unansweredIn = (step: LabStep, card: Card, { answered }: LabProgres
 export function lastShownCard(step: LabStep, progress: LabProgress): number {
   const [cards, open] = [cardsOf(step), openCard(step, progress)];
   if (step.checks.length === 0 || goalsMet(progress) < step.checks.length) return open;
-  const untested = openPredictions(step, progress);
+  const untested = progress.isDifferent ? [] : openPredictions(step, progress);
   const isAsking = (card: Card) =>
     unansweredIn(step, card, progress) !== undefined || card.some((i) => untested.includes(i));
   const asking = cards.findIndex((card, i) => i >= open && isAsking(card));
@@ -57,6 +57,13 @@ export function heldCommand({ steps }: Lab, { step, cards }: LabProgress): LabCo
 }
 
 const goalsMet = ({ results }: LabProgress) => results.filter(({ done }) => done).length;
+
+/** Whether nothing is left to do in a step: no goal, question, verdict or, without goals, command. */
+export const isOver = (step: LabStep, progress: LabProgress): boolean =>
+  stepDone(step, progress) &&
+  openPredictions(step, progress).length === 0 &&
+  (step.checks.length > 0 ||
+    (openCard(step, progress) === cardsOf(step).length - 1 && !progress.cards?.hold));
 
 /** Opens the next card, whatever holds it back. */
 export function nextCard(progress: LabProgress): LabProgress {
@@ -97,7 +104,7 @@ export function followCards(
     const predictions = card.filter(
       (i) => step.parts[i]!.kind === 'prediction' && commandsAfter(step, i).length > 0,
     );
-    const isKnown = predictions.every((i) => next.outcomes?.[i] === 'known');
+    const isKnown = predictions.every((i) => next.outcomes?.[i] === 'known' || next.isDifferent);
     const attempts = card.flatMap((i) => {
       const part = step.parts[i]!;
       if (part.kind !== 'command') return [];

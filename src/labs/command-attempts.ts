@@ -1,4 +1,4 @@
-/** The learner's attempts at a lab's command as it is printed. Other ways are recognized in effects/follow.ts. */
+/** The learner's attempts at a lab's command as it is printed. Other ways are recognized in guide/judge.ts. */
 import { failureOf, type CommandFacts, type ShellLine } from '../model';
 import type { LabCommand } from './lab';
 import { hasFinished, squeeze, type CardHold, type CommandRun } from './progress';

@@ -23,8 +23,8 @@ export interface FirstAnswer {
 /** The learner's latest run of one of the step's commands. */
 export interface CommandRun {
   /**
-   * Set if the learner took another way (effects/follow.ts). `effect`: it did what the command does, and met the
-   * goals so far, or it met all goals. `signs`: less is known, so a verdict still needs the expected output.
+   * Set if the learner took another way (guide/judge.ts). `effect`: it did what the command does. `signs`: only
+   * the goals or later work vouch for it, so a verdict still needs the expected output.
    */
   readonly basis?: 'effect' | 'signs' | undefined;
   /** Whether a file above the command hadn't been written. Such a run isn't the one that the text describes. */
@@ -81,12 +81,16 @@ export interface LabProgress {
    */
   readonly outcomes?: Readonly<Record<number, 'unmet' | 'known' | undefined>>;
   readonly cards?: CardProgress | undefined;
-  /** True while one of the step's premises is false. No prediction gets a verdict then. */
+  /** True while something that the step needs is missing, stopped or in the way. No prediction gets a verdict then. */
   readonly isOffTrack?: boolean;
+  /** True while a setting differs from the lab's. The learner goes on, but predictions aren't graded. */
+  readonly isDifferent?: boolean | undefined;
   /** The time of the last command before a repair. Predictions must be tested again after it. */
   readonly voidedAt?: number | undefined;
-  /** The goals that must be met before the prediction at index `part` gets its verdict. */
-  readonly grounds?: { readonly part: number; readonly goals: readonly number[] } | undefined;
+  /** Set if the step's solution changes nothing, so that later steps don't need it. */
+  readonly onlyLooks?: boolean;
+  /** The predictions that wait for the work above them. */
+  readonly early?: readonly number[] | undefined;
   /** For each prediction on the picture: the right objects, as they were when its outcome became known. */
   readonly found?: Readonly<Record<number, readonly string[]>> | undefined;
   readonly finished: boolean;
@@ -165,13 +169,6 @@ export function noteEntered(
   return { ...progress, runs: { ...runs, [part]: run } };
 }
 
-/** Records whether the latest run of the command at this index came before its files were written. */
-export function noteFiles(progress: LabProgress, part: number, lacksFiles: boolean): LabProgress {
-  const { runs = {} } = progress;
-  const run = runs[part];
-  return run ? { ...progress, runs: { ...runs, [part]: { ...run, lacksFiles } } } : progress;
-}
-
 const isUnfounded = ({ isOffTrack, runs = {} }: LabProgress) =>
   isOffTrack || Object.values(runs).some(({ lacksFiles }) => lacksFiles);
 
@@ -199,6 +196,11 @@ export function evaluateStep(
   const step = lab.steps[progress.step];
   if (!step) return progress;
   const view: LabView = { screens, printed: progress.printed, scripts, requests, commands };
+  return withVerdicts(step, evaluateGoals(lab, progress, view), view);
+}
+
+export function evaluateGoals(lab: Lab, progress: LabProgress, view: LabView): LabProgress {
+  const step = lab.steps[progress.step]!;
   let changed = false;
   const results = step.checks.map((check, i) => {
     const before = progress.results[i];
@@ -217,7 +219,11 @@ export function evaluateStep(
     changed = true;
     return now;
   });
-  let next = changed ? { ...progress, results } : progress;
+  return changed ? { ...progress, results } : progress;
+}
+
+export function withVerdicts(step: LabStep, progress: LabProgress, view: LabView): LabProgress {
+  let next = progress;
   for (const [i, part] of step.parts.entries()) {
     if (part.kind !== 'prediction') continue;
     const outcome = outcomeOf(step, next, i, view);
@@ -251,8 +257,7 @@ const questionAt = ({ parts }: LabStep, at: number) =>
 const isFault = (part: LabPart) =>
   part.kind === 'command' && part.command.text.startsWith('chaos ');
 
-const lacksGrounds = ({ grounds, results }: LabProgress, at: number) =>
-  grounds?.part === at && grounds.goals.some((goal) => !results[goal]?.done);
+const lacksGrounds = ({ early }: LabProgress, at: number) => early?.includes(at);
 
 export const openPredictions = ({ parts }: LabStep, { outcomes }: LabProgress): number[] =>
   parts.flatMap(({ kind }, i) => (kind === 'prediction' && outcomes?.[i] !== 'known' ? i : []));
@@ -272,7 +277,8 @@ function isTestedOtherwise(step: LabStep, { runs = {} }: LabProgress, at: number
 
 function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabView) {
   const before = progress.outcomes?.[at];
-  if (before === 'known' || isUnfounded(progress) || lacksGrounds(progress, at)) return before;
+  const isOpen = isUnfounded(progress) || progress.isDifferent || lacksGrounds(progress, at);
+  if (before === 'known' || isOpen) return before;
   const { expect } = questionAt(step, at);
   if (isTestedOtherwise(step, progress, at)) return 'known';
   if (expect && !expect.evaluate(view).done) return 'unmet';
@@ -306,8 +312,9 @@ function lacksPrerequisite(step: LabStep, at: number, { output }: CommandRun): b
  * - `later`: the prediction has no command, so the outcome shows as the learner works through the step.
  * - `waiting`: the command or the cluster is still busy.
  * - `unfounded`: something that the prediction assumes is false.
+ * - `different`: the learner's run differs from the one that the prediction is about.
  * - `unjudged`: the outcome is known, but the run doesn't say which object in the picture is right.
- * - `early`: the work above the prediction hasn't met its goal yet.
+ * - `early`: the work above the prediction isn't done yet.
  * - `off-track`: the command didn't run as the step intends, so its result proves nothing.
  */
 export type PredictionState =
@@ -317,6 +324,7 @@ export type PredictionState =
   | 'waiting'
   | 'off-track'
   | 'unfounded'
+  | 'different'
   | 'early'
   | 'unjudged'
   | 'right'
@@ -344,6 +352,7 @@ export function predictionState(
     return isRight ? 'right' : 'wrong';
   }
   if (isUnfounded(progress)) return 'unfounded';
+  if (progress.isDifferent) return 'different';
   const commands = commandsAfter(step, at);
   if (commands.length === 0) return 'later';
   const runs = commands.flatMap((command) => progress.runs?.[command] ?? []);
@@ -398,7 +407,7 @@ export function shownParts(step: LabStep, progress: LabProgress): number {
   const hasReachedGoal = results.some(({ done }) => done);
   const isTried = (at: number) => {
     const commands = commandsAfter(step, at);
-    const isKnown = commands.length === 0 || outcomes?.[at] === 'known';
+    const isKnown = commands.length === 0 || outcomes?.[at] === 'known' || progress.isDifferent;
     return isKnown || hasReachedGoal || commands.some((command) => runs?.[command]);
   };
   const open = parts.findIndex(

@@ -4,7 +4,7 @@
  * Untranslated: its messages are for lab authors.
  */
 import type { CommandTrace, NodeScreen, RequestReport } from '../api';
-import type { Sandbox } from '../host';
+import type { ClusterReport, Sandbox } from '../host';
 import { commandFacts } from '../model';
 import { playSurvivals } from './checks/survival-runs';
 import { clickAnswers } from './click-answers';
@@ -43,6 +43,7 @@ export interface LabCluster {
   /** Returns the request statistics of `chaos traffic`. */
   requests?(): RequestReport | undefined;
   commands?(): readonly CommandTrace[];
+  faults?(): Pick<ClusterReport, 'nodes' | 'links'>;
   /** True for real nodes, whose commands don't report their connections. */
   readonly hidesRequests?: boolean;
 }
@@ -366,7 +367,7 @@ export class Learner {
     this.onLook?.(this.progress);
   }
 
-  private async runScripts(): Promise<LabView['scripts']> {
+  protected async runScripts(): Promise<LabView['scripts']> {
     const codes: Record<string, number> = {};
     const { step, results } = this.progress;
     for (const [i, { script }] of this.lab.steps[step]!.checks.entries()) {
@@ -387,7 +388,8 @@ export class Learner {
     const commands = machines
       .commands?.()
       .filter((trace) => trace.id > this.lastCommand && way.isByLearner(commandFacts(trace)));
-    return { screens, commands, printed: progress.printed, requests: machines.requests?.() };
+    const requests = machines.requests?.();
+    return { screens, commands, printed: progress.printed, requests, ...machines.faults?.() };
   }
 
   /** Advances time until a condition holds, injecting faults when they are due. */

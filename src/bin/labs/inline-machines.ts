@@ -6,7 +6,14 @@ import { verifyLab, type StepResult } from '../../labs/verify';
 import { commandFacts, modelOf } from '../../model';
 
 export function inlineMachines(cluster: InlineCluster): ForkableCluster {
+  const look: ForkableCluster['look'] = (node, request) =>
+    Promise.resolve(cluster.machine(node).look!(request, cluster.now));
   return {
+    look,
+    faults() {
+      const { nodes, links } = cluster.report();
+      return { nodes, links };
+    },
     get now() {
       return cluster.now;
     },
@@ -17,7 +24,7 @@ export function inlineMachines(cluster: InlineCluster): ForkableCluster {
     source: () => ({
       model: modelOf(cluster.report()),
       commands: cluster.commands().map(commandFacts),
-      look: (node, request) => Promise.resolve(cluster.machine(node).look!(request, cluster.now)),
+      look,
     }),
     adopt: (terminal) => cluster.terminal((terminal as TypedTerminal).terminal)!,
     runFor: (us) => cluster.runFor(us),

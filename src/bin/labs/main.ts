@@ -55,7 +55,8 @@ Options:
                      those that fail or don't exit. Use this for imported
                      lessons, which have no checks
   --ways             Play each step with other correct commands. Report stalled
-                     cards, refused goals, missing verdicts and unwanted advice
+                     cards, refused goals, missing verdicts and unwanted advice.
+                     Also drop or alter each flag, and report missed changes
   --write FOLDER     Write the labs to FOLDER, one file each, with a catalog.
                      Converts Katacoda and Killercoda scenarios, Play with
                      Docker posts and container.training chapters, including

@@ -16,12 +16,12 @@ import {
 } from '../../model/why';
 import { leaderOf } from '../../sim/conditions';
 import { tokenCommand } from '../../sim/script';
-import { premisesOf } from '../assumptions/derive';
-import type { Situation } from '../assumptions/watch';
+import type { Situation } from '../guide/guide';
 import { isAboutTerminal } from '../check';
 import { isEndless } from '../command-attempts';
-import { wantedChanges, type Effect } from '../effects/rehearsal';
-import { hasChanges, idOf, readKey, stateOf } from '../effects/state';
+import type { Effect } from '../effects/rehearsal';
+import { agreesWith, listed, objectOf, portsOf, type State } from '../effects/state';
+import { expectedOf } from '../guide/expected';
 import { isChallenge, type LabScript } from '../lab';
 import { scriptCommand } from '../script';
 import type { Advice } from './advise';
@@ -77,7 +77,7 @@ function concernsStep({ about }: Advice, situation: Situation): boolean {
   const { lab, progress } = situation;
   const awaited = awaitedIn(situation);
   if (isChallenge(lab) || (!awaited && progress.results.every(({ done }) => done))) return false;
-  const names = Object.keys(awaited?.effect.changes ?? {}).map((key) => readKey(key).name);
+  const names = Object.keys(awaited?.effect.changes ?? {}).map((id) => objectOf(id).name);
   const actions = actionsIn(about, situation);
   return (
     actions.length === 0 ||
@@ -119,23 +119,22 @@ const removalsFor = (effect: Effect, node: string, situation: Situation): NodeCo
   }));
 
 /** The learner's own objects that have a name or a port which a line needs. */
-function obstaclesTo(effect: Effect, { lab, rehearsal, progress, view }: Situation) {
-  const changes = wantedChanges(effect);
-  const wanted = Object.keys(changes)
-    .filter((key) => changes[key] !== '')
-    .map(readKey);
-  const kept = premisesOf(lab, rehearsal, progress.step).objects.map(idOf);
-  const found = Object.keys(stateOf(view))
-    .map(readKey)
-    .filter(({ kind, name }) => kind !== 'image' && !name.startsWith(':'))
-    .filter((fact) =>
-      wanted.some(({ kind, node, name, aspect }) => {
-        if (kind !== fact.kind || node !== fact.node || aspect !== fact.aspect) return false;
-        if (aspect === 'exists') return name === fact.name;
-        return aspect.startsWith('port ') && !kept.includes(idOf(fact));
-      }),
-    );
-  return [...new Map(found.map((fact) => [idOf(fact), fact])).values()];
+function obstaclesTo(
+  { made = [], changes }: Effect,
+  { lab, rehearsal, progress, view }: Situation,
+) {
+  const { existing } = expectedOf(lab, rehearsal, progress.step);
+  const isInTheWay = ([id, facts]: [string, State[string]]) => {
+    const { kind, node, name } = objectOf(id);
+    const sharesPort = (other: string) =>
+      other.startsWith(`${kind}|${node}|`) &&
+      portsOf(changes![other]).some((port) => portsOf(facts).includes(port));
+    if (/host|node|swarm|image|traffic/.test(kind) || name.startsWith(':')) return false;
+    return made.includes(id) || (made.some(sharesPort) && !existing.includes(id));
+  };
+  return Object.entries(listed(view))
+    .filter(isInTheWay)
+    .map(([id]) => objectOf(id));
 }
 
 class Trial {
@@ -156,13 +155,12 @@ class Trial {
         return undefined;
     if (!(await this.isFurther(effect))) return undefined;
     const costs = harmBetween(before, await readVitals(sandbox));
-    const needed = premisesOf(lab, rehearsal, progress.step).assumptions.flatMap(
-      ({ isLasting, object }) =>
-        (isLasting &&
-          !effect?.writes?.includes(`${object?.kind} ${object?.name}`) &&
-          object?.name) ||
-        [],
-    );
+    // The objects that the step uses, and that none of its lines change.
+    const needed = [...expectedOf(lab, rehearsal, progress.step).objects]
+      .filter(([, versions]) => versions.length === 1 && versions[0]!.facts)
+      .map(([id]) => objectOf(id))
+      .filter(({ kind, name }) => !effect?.writes?.includes(`${kind} ${name}`))
+      .map(({ name }) => name);
     const breaksLab = costs.some(({ kind, name }) => kind === 'breaks' && needed.includes(name));
     return breaksLab && !effect?.isDisruptive ? undefined : costs;
   }
@@ -176,8 +174,7 @@ class Trial {
     for (const seconds of PAUSES) {
       const { report } = await this.sandbox.step({ forUs: seconds * SECOND_US });
       const view = { ...report, printed: {} };
-      if (effect && hasChanges(stateOf(view), wantedChanges(effect)))
-        return !effect.probe || this.succeeds(effect.probe);
+      if (effect && agreesWith(effect.changes ?? {}, view)) return true;
       for (const goal of goals)
         if (goal.script ? await this.succeeds(goal.script) : goal.evaluate(view).done) return true;
     }

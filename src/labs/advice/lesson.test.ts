@@ -79,7 +79,7 @@ test('a mistyped tag leads to the step’s image, and not to a rollback', async 
 test('leaving on the wrong node asks for a repair', async () => {
   const learner = await learnerAt(SWARM, 8);
   await learner.follow(moves(['node2$ docker swarm leave']));
-  expect(learner.trouble).toMatchObject({ assumption: { object: { name: 'node2' } } });
+  expect(learner.trouble).toMatchObject({ id: 'node||node2', aspect: 'member' });
 });
 
 test('a command on another node or in another directory is offered where it belongs', async () => {

@@ -1,12 +1,12 @@
 /** Comparisons of the learner's command with the lab: it is what the step intends, or it nearly is. */
 import { distance, joinLines, nearest } from '../../lib/base';
 import { failureOf } from '../../model';
-import type { Situation } from '../assumptions/watch';
+import type { Situation } from '../guide/guide';
 import { heldCommand } from '../cards';
 import { isSameCommand } from '../command-attempts';
 import { actionsOf, covers, refusalsIn, type Action } from '../effects/actions';
-import { partsOfLines, playedLines, wantedChanges, type Effect } from '../effects/rehearsal';
-import { hasChanges, readKey, stateOf } from '../effects/state';
+import { partsOfLines, playedLines, type Effect } from '../effects/rehearsal';
+import { agreesWith, objectOf } from '../effects/state';
 import { textOf, type Check, type LabCommand, type LabStep } from '../lab';
 import { plainLine, type Lesson, type Line, type Rule, type Typed } from './rule';
 import type { Difference } from './tips';
@@ -39,7 +39,7 @@ export function isIntended(typed: Typed, situation: Situation): boolean {
   const hasFailed = failureOf(facts) !== undefined || facts.requests.some((each) => each.httpError);
   const isSolved = step.checks.length > 0 && progress.results.every(({ done }) => done);
   if (isSolved && !hasFailed) return true;
-  const [given, state] = [actionsIn(typed, situation), stateOf(view)];
+  const given = actionsIn(typed, situation);
   const words = facts.docker.flatMap((call) => [call.node, ...call.words.join('=').split('=')]);
   // A lookup's action has no outcome.
   const actsAlike = ({ actions = [] }: Effect) =>
@@ -51,11 +51,11 @@ export function isIntended(typed: Typed, situation: Situation): boolean {
     (goals?.every((goal) => progress.results[goal]?.done) &&
       actions.some((wanted) => wanted.failure && given.some((each) => isAkin(each, wanted))));
   const endsAlike = (effect: Effect) => {
-    const changes = wantedChanges(effect);
+    const { changes = {} } = effect;
     // Running a change twice fails, but does no harm.
     const isRepeat = effect.actions?.some(({ verb }) => verb === given.at(-1)?.verb);
-    const isNamed = Object.keys(changes).some((key) => words.includes(readKey(key).name));
-    return (!hasFailed || isRepeat) && isNamed && !effect.probe && hasChanges(state, changes);
+    const isNamed = Object.keys(changes).some((id) => words.includes(objectOf(id).name));
+    return (!hasFailed || isRepeat) && isNamed && agreesWith(changes, view);
   };
   return playedLines(step).some((line, i) => {
     const effect = rehearsal[progress.step]?.lines[i] ?? {};

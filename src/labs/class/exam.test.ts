@@ -6,7 +6,6 @@ import type { Reason } from '../../sim/conditions';
 import { doAssignment, handIn } from '../../testing/class/scripted-student';
 import { examOf, SMALL_EXAM } from '../../testing/class/small-exam';
 import { SMALL_LAB } from '../../testing/class/small-lab';
-import { premisesOf } from '../assumptions/derive';
 import { LAB_CATALOG } from '../catalog';
 import { parseLab } from '../format/read-lab';
 import { goalObjects } from '../unmet-goals';
@@ -79,7 +78,7 @@ describe('the students’ copy', () => {
       );
       expect(questionsOf(lab).filter(({ sealed, after }) => !sealed || after)).toEqual([]);
       expect(goalObjects(lab, startLab(lab))).toEqual([]);
-      expect(lab.steps.flatMap((_, i) => premisesOf(lab, [], i).assumptions)).toEqual([]);
+      expect(lab.steps.flatMap(({ assumes = [] }) => assumes)).toEqual([]);
     },
   );
 

@@ -4,11 +4,11 @@
  * Untranslated: the strings are commands.
  */
 import { isDockerQuery } from '../../api';
-import { cleanPath } from '../../lib/go-compat';
 import { failureOf, flagValues } from '../../model/commands/facts';
 import type { CommandFacts, CommandFault, DockerCall } from '../../model/commands/facts';
 import { clusterOf, type LabView } from '../../sim/conditions/view';
-import { plainImage } from './state';
+import { pathFrom } from './files';
+import { plainImage } from './specs';
 import { asRestart, baseName, familyOf, inCommonForm, isSwarmWide } from './synonyms';
 import { onlyLooks, portsIn, verbOf } from './synonyms';
 
@@ -28,7 +28,7 @@ export interface TracedAction extends Action {
 }
 
 /** Flags that only change how a command prints or waits. */
-const MANNER =
+export const MANNER =
   /^(detach|quiet|force|format|filter|no-trunc|pretty|tail|follow|timestamps|interactive|tty|rm|no-stream|progress|type|password|password-stdin|time|timeout|wait)$/;
 /** The commands in which one of those flags does change the effect. */
 const DECISIVE = ['container run detach', 'compose up detach', 'service update force'];
@@ -54,9 +54,6 @@ export function nameOf(word: string, node: string, view: LabView): string {
       word.replace(/\.\w+\.\w{25}$/, ''),
   );
 }
-
-export const pathFrom = (directory: string | undefined, path: string): string =>
-  cleanPath(/^[/~]/.test(path) ? path.replace(/^~/, '/root') : `${directory ?? '/root'}/${path}`);
 
 /** The arguments that name what a program works on. Those of a viewer of text end with its file. */
 function operandsOf([program = '', ...args]: readonly string[]): string[] {

@@ -1,14 +1,16 @@
 /**
- * The effect of one played line, from its traces and the change of state. It leaves out what the line did only
- * on the way, such as pulling an image or looking up an ID.
+ * The effect of one played line, from its traces and the change of state. What the line did only on the
+ * way, such as pulling an image or looking up an ID, isn't its own.
  * Untranslated: the strings are commands.
  */
-import type { CommandFacts } from '../../model/commands/facts';
+import { isGeneratedName } from '../../api';
+import type { ApiWrite, CommandFacts } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions/view';
 import { actionsOf, nameOf, refusalsIn, type Action, type TracedAction } from './actions';
 import type { LineSyntax } from './line-syntax';
 import type { Effect } from './rehearsal';
-import { idOf, readKey, type State } from './state';
+import { UNKNOWN, type Facts } from './specs';
+import { objectOf, type State } from './state';
 
 function mainActions({ commands, words }: LineSyntax, all: readonly TracedAction[]): Action[] {
   const hasLookups = commands.some(({ isInSubshell }) => isInSubshell);
@@ -36,20 +38,32 @@ function mainActions({ commands, words }: LineSyntax, all: readonly TracedAction
   }));
 }
 
-function mainChanges({ words }: LineSyntax, actions: readonly Action[], changes: State): State {
-  const images = actions
-    .filter(({ verb }) => /^image |commit$/.test(verb))
-    .flatMap(({ terms }) => terms.map((term) => term.replace('--tag=', '')));
-  const isMain = ([key, value]: [string, string]) => {
-    const { kind, name, aspect } = readKey(key);
-    if (aspect !== 'exists' && changes[`${idOf(readKey(key))}|exists`] === '') return false;
-    if (kind === 'image') return value === '' || images.includes(name);
-    if (kind !== 'container') return true;
-    // Once an image loses its tag, Docker lists its containers with an ID.
-    if (aspect === 'image' && /^(sha256:|[\da-f]{12}$)/.test(value)) return false;
-    return !/^[a-z]+_[a-z]+$/.test(name) || words.some((word) => word.endsWith(name));
-  };
-  return Object.fromEntries(Object.entries(changes).filter(isMain));
+/** Whether a line asked for a change to this object. Its other changes are side effects. */
+function isOwn(id: string, facts: Facts | null, played: Played, actions: readonly Action[]) {
+  const { kind, node, name } = objectOf(id);
+  const { commands, syntax } = played;
+  const writes = commands.flatMap((each) => each.writes);
+  const wrote = (objects: RegExp) =>
+    writes.some((write) => objects.test(write.object) && (!node || write.node === node));
+  if (kind === 'file') return played.mayWriteFiles;
+  if (kind === 'host' || kind === 'traffic')
+    return commands.some(({ faults, changesHost }) => faults.length > 0 || changesHost);
+  if (!node) return wrote(/service|secret|config|network|node|swarm/);
+  // A task's images and volumes depend on its placement.
+  if (actions.every(({ verb }) => /^(service|stack) /.test(verb))) return false;
+  if (kind === 'image') {
+    const isMade = ({ verb, terms }: Action) =>
+      /^image |commit$|^compose/.test(verb) &&
+      (verb.startsWith('compose') || terms.some((term) => term.replace('--tag=', '') === name));
+    return wrote(/image|build|container/) && (!facts || actions.some(isMade));
+  }
+  // A container that another command's `exec` or request ends has exited by itself.
+  const isHit = ({ object, action }: ApiWrite) =>
+    object === 'container' ? action !== 'exec' : action.endsWith('connect');
+  if (kind === 'container' && !writes.some(isHit)) return false;
+  return (
+    wrote(/container|network|volume/) && (!isGeneratedName(name) || syntax.words.includes(name))
+  );
 }
 
 interface Played {
@@ -58,42 +72,50 @@ interface Played {
   /** These commands and the earlier ones. */
   readonly all: readonly CommandFacts[];
   readonly before: LabView;
-  readonly changes: State;
+  /** Every object that is different after the line. */
+  readonly changed: State;
+  /** Whether the line writes one of the step's files, and has no command. */
+  readonly isWrite: boolean;
+  readonly mayWriteFiles: boolean;
 }
 
-export function effectOf({ syntax, commands, all, before, changes }: Played): Effect {
+export function effectOf(played: Played): Effect {
+  const { syntax, commands, all, before, changed } = played;
   const traced = commands.flatMap((facts) => actionsOf(facts, all, before));
   const actions = mainActions(syntax, traced);
   const writes = commands
     .flatMap((facts) => facts.writes)
     .filter(({ object, action }) => object !== 'exec' && !/^(exec|create|commit)$/.test(action))
     .map(({ object, name, node }) => `${object} ${nameOf(name, node, before)}`)
-    .filter((write) => !/^(image |\w+ (\w{25}|\w{64}|[a-z]+_[a-z]+\d)$)/.test(write));
+    .filter((write) => !/^(image |\w+ (\w{25}|\w{64})$)/.test(write))
+    .filter((write) => !isGeneratedName(write.split(' ')[1]!));
   const isChange =
     actions.some((action) => action.isChange) ||
     traced.some((action) => action.isChange && action.verb === 'cat') ||
-    syntax.outputs.length > 0;
+    syntax.outputs.length > 0 ||
+    played.isWrite;
   const [first, ...others] = syntax.commands;
-  // An assignment has no words.
-  const isPreparation = !isChange && first && (first.words.length === 0 || first.words[0] === 'cd');
   const isComposite = isChange && (others.length > 0 || first?.words.includes(undefined));
   const isDisruptive =
     commands.some(({ changesHost }) => changesHost) ||
     traced.some(({ verb }) => /^(chaos (?!traffic)|p?kill|systemctl|apt-get)/.test(verb));
-  const removesFiles = traced.some(
-    ({ verb, terms }) => /^(rm|mv)$/.test(verb) && terms.includes('in /'),
-  );
+  const isPull = actions.some(({ verb }) => verb === 'image pull');
+  const [changes, drifts]: Record<string, Facts | null>[] = [{}, {}];
+  for (const [id, facts] of Object.entries(changed)) {
+    if (!isChange || !isOwn(id, facts, played, actions)) drifts![id] = facts && {};
+    // A registry's image is the same for everyone.
+    else changes![id] = facts && isPull && id.startsWith('image') ? { '*': UNKNOWN } : facts;
+  }
   return {
-    changes: mainChanges(syntax, actions, changes),
+    changes: changes!,
+    drifts: drifts!,
     actions,
     refusals: actions.some(({ failure }) => failure)
       ? []
       : commands.flatMap((facts) => refusalsIn(facts, before)),
     writes: [...new Set(writes)],
     ...(isChange && { isChange }),
-    ...(isPreparation && { isPreparation }),
     ...(isComposite && { isComposite }),
     ...(isDisruptive && { isDisruptive }),
-    ...(removesFiles && { removesFiles }),
   };
 }

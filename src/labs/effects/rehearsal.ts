@@ -2,16 +2,23 @@
 import { Fingerprint } from '../../lib/base';
 import { isSameCommand } from '../command-attempts';
 import { isChallenge, shownSolution, textOf } from '../lab';
-import type { Lab, LabScript, LabStep, SolutionLine } from '../lab';
+import type { Lab, LabStep, SolutionLine } from '../lab';
 import type { Action } from './actions';
 import type { State } from './state';
 
 /** Empty fields are left out. */
 export interface Effect {
+  /** The objects that the line changed, as it left them. */
   readonly changes?: State;
+  /** The objects that changed meanwhile by themselves, or as a side effect. They have no facts here. */
+  readonly drifts?: State;
+  /** The files that were already there when the line first changed them. */
+  readonly found?: State;
+  /** The objects that the line created or replaced. */
+  readonly made?: readonly string[];
+  /** The objects that it stopped or started, or that may have been down while it ran. */
+  readonly cycled?: readonly string[];
   readonly actions?: readonly Action[];
-  /** A script that succeeds while the line's changes to files and settings are there. */
-  readonly probe?: LabScript;
   /** The indexes of the goals that the line brought about. */
   readonly goals?: readonly number[];
   /** The objects that the engine was asked to change, as `KIND NAME`. A prune has no name. */
@@ -20,15 +27,12 @@ export interface Effect {
   readonly refusals?: readonly string[];
   /** Set if the line may have left something behind, and didn't just look. */
   readonly isChange?: true;
-  /** Set if it only prepares the shell for later lines, with `cd` or a variable. */
-  readonly isPreparation?: true;
   /** Set if a change takes several commands or an expansion, so that a second run may do something else. */
   readonly isComposite?: true;
   /** The directory that it changed to. */
   readonly directory?: string;
   /** Set if it injected a fault, or signaled a process or a daemon. Anything may then stop for a while. */
   readonly isDisruptive?: true;
-  readonly removesFiles?: true;
 }
 
 export interface StepRehearsal {
@@ -36,21 +40,14 @@ export interface StepRehearsal {
   readonly setup: Effect;
   /** One for each of `playedLines`. */
   readonly lines: readonly Effect[];
-  /** The sentences of goals so far that had become false by the step's start, and by its end. */
-  readonly lapsed: readonly [readonly string[], readonly string[]];
+  /** The indexes of the goals that still held at the step's end. The others name past events. */
+  readonly standing: readonly number[];
   /** The indexes of the step's `assume` checks that held after every line. */
   readonly kept: readonly number[];
   readonly isSolved: boolean;
 }
 
 export type Rehearsal = readonly StepRehearsal[];
-
-/** The changes that any route must make. A fault's side effects depend on timing. */
-export function wantedChanges({ changes = {}, actions = [], isChange }: Effect): State {
-  const isFault = actions.some(({ verb }) => verb.startsWith('chaos '));
-  const isWanted = (key: string) => isChange && (!isFault || /^traffic|\|power$/.test(key));
-  return Object.fromEntries(Object.entries(changes).filter(([key]) => isWanted(key)));
-}
 
 /** An assignment can withhold the solutions. */
 export const playedLines = (step: LabStep): readonly SolutionLine[] =>

@@ -2,23 +2,30 @@
 import { isLarge } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts } from '../../model';
-import { topicOf } from '../assumptions/facts';
 import { isAboutTerminal } from '../check';
-import { textOf, type Check, type Lab, type LabStep, type SolutionLine } from '../lab';
+import { fileOf, textOf, type Check, type Lab, type LabStep, type SolutionLine } from '../lab';
+import { isByLearner } from '../progress';
 import { scriptCommand } from '../script';
 import { Learner, type LabCluster } from '../verify';
-import { pathFrom } from './actions';
+import { pathFrom, pathsIn } from './files';
 import { effectOf } from './line-effect';
 import { syntaxOf, type LineSyntax } from './line-syntax';
-import { digestScript, fileProbes, probeTest, settingProbes } from './probes';
-import { partsOfLines, playedLines } from './rehearsal';
+import { Records } from './records';
+import { playedLines } from './rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from './rehearsal';
-import { changesBetween, stateOf, type State } from './state';
+import { plainImage } from './specs';
+import { idOf, objectOf, type Look, type State } from './state';
 
-const PROBE_US = 20 * SECOND_US;
+const SCRIPT_US = 20 * SECOND_US;
+/** A command substitution, other than of the working directory. */
+const EXPANDS = /\$\((?!pwd)|`/;
+
+export interface StageCluster extends LabCluster {
+  look: Look;
+}
 
 /** Yields the rehearsal so far after each step. It goes on after a step that fails, as a learner could. */
-export async function* rehearseSteps(lab: Lab, cluster: LabCluster): AsyncGenerator<Rehearsal> {
+export async function* rehearseSteps(lab: Lab, cluster: StageCluster): AsyncGenerator<Rehearsal> {
   const player = new Rehearser(lab, cluster);
   await player.begin();
   const steps: StepRehearsal[] = [];
@@ -29,7 +36,7 @@ export async function* rehearseSteps(lab: Lab, cluster: LabCluster): AsyncGenera
   }
 }
 
-export async function rehearse(lab: Lab, cluster: LabCluster): Promise<Rehearsal> {
+export async function rehearse(lab: Lab, cluster: StageCluster): Promise<Rehearsal> {
   let rehearsal: Rehearsal = [];
   for await (rehearsal of rehearseSteps(lab, cluster));
   return rehearsal;
@@ -45,19 +52,24 @@ const withoutEmpty = (effect: Effect): Effect =>
 const isWait = (line: SolutionLine | undefined) => line?.kind === 'wait' || line?.kind === 'pause';
 
 class Rehearser extends Learner {
-  private state: State = {};
+  private readonly records: Records;
   private lastRead = 0;
-  private standing: Check[] = [];
   private readonly directories = new Map<string, string>();
 
+  constructor(lab: Lab, cluster: StageCluster) {
+    super(lab, cluster);
+    this.records = new Records(lab, () => this.view(), cluster.look);
+  }
+
   async rehearse(step: LabStep): Promise<StepRehearsal> {
-    const before = this.view();
     await this.setUp(step);
     const acts = [...(this.progress.step === 0 ? this.lab.setup : []), ...step.setup];
-    const script = acts.map((act) => ('text' in act ? act.text : '')).join('\n');
-    const setup = withoutEmpty({ ...this.readEffect(syntaxOf(script), before), actions: [] });
-    const lapsedEarly = this.takeLapsed();
-    const [played, parts] = [playedLines(step), partsOfLines(step)];
+    const files = acts.flatMap((act) => (act.kind === 'file' ? act.file : []));
+    this.records.keep(files.map(({ node, path }) => fileId(node, path)));
+    const setup = withoutEmpty(
+      await this.readSetup(acts.some((act) => 'text' in act && EXPANDS.test(act.text))),
+    );
+    const played = playedLines(step);
     const lines: Effect[] = [];
     const kept = new Map(step.assumes?.entries());
     for (const [i, line] of played.entries()) {
@@ -70,36 +82,54 @@ class Rehearser extends Learner {
       const finish = async () => {
         for (const wait of played.slice(i + 1, end < 0 ? undefined : end))
           await this.playLine(step, wait);
-        await (end < 0 ? this.awaitGoals() : this.look(parts[i]! >= 0));
+        await (end < 0 ? this.awaitGoals() : this.look(true));
       };
-      lines.push(await this.rehearseLine(step, line, parts[i]! >= 0, finish));
+      lines.push(await this.rehearseLine(step, line, finish));
       this.creditGoals(step, lines);
       for (const [at, check] of kept) if (!(await this.holds(check))) kept.delete(at);
     }
     if (played.every(isWait)) await this.awaitGoals();
-    this.standing.push(...step.checks.filter((check) => !check.script && topicOf(check)));
-    const lapsed = [lapsedEarly, this.takeLapsed()] as const;
+    const standing = [];
+    for (const [i, check] of step.checks.entries())
+      if (!check.survival && (await this.holds(check))) standing.push(i);
     return {
       setup,
       lines: lines.map(withoutEmpty),
-      lapsed,
+      standing,
       kept: [...kept.keys()],
       isSolved: this.isSolved(),
+    };
+  }
+
+  /** Anything that was only pulled can be pulled again, and a task's volume depends on its placement. */
+  private async readSetup(mayVary: boolean): Promise<Effect> {
+    const calls = this.newCommands().all.flatMap(({ docker }) => docker);
+    const named = calls
+      .filter(({ command }) => /(build|tag|commit|volume create)$/.test(command))
+      .flatMap(({ words }) => words.map(plainImage));
+    const entries = Object.entries((await this.records.update(mayVary)).changed);
+    const isOwn = ([id]: (typeof entries)[number]) =>
+      !/^(image|volume)/.test(id) || named.includes(objectOf(id).name);
+    const drifts = entries.filter((each) => !isOwn(each)).map(([id, facts]) => [id, facts && {}]);
+    return {
+      changes: Object.fromEntries(entries.filter(isOwn)),
+      drifts: Object.fromEntries(drifts) as State,
     };
   }
 
   private async rehearseLine(
     step: LabStep,
     line: SolutionLine,
-    isShown: boolean,
     finish: () => Promise<void>,
   ): Promise<Effect> {
-    const [syntax, before] = [syntaxOf(textOf(line)), this.view()];
-    const place = line.kind === 'command' ? line.command.node : '';
-    const node = isShown ? place : '';
-    const directory = this.directories.get(place) ?? '/root';
-    const files = fileProbes(syntax, node, directory, this.state);
-    const untouched = await this.digests(node, files);
+    const [text, before] = [textOf(line), this.view()];
+    const syntax = syntaxOf(text);
+    const node = line.kind === 'command' ? line.command.node : '';
+    const directory = this.directories.get(node) ?? '/root';
+    const moved = syntax.directories.reduce((from, to) => pathFrom(from, to), directory);
+    this.directories.set(node, moved);
+    const paths = this.filesOf(step, line, syntax, [directory, moved]);
+    const found = await this.records.watch(paths);
     const failureCount = this.failures.length;
     await this.playLine(step, line);
     // An imported lab doesn't say which of its commands never end.
@@ -112,35 +142,58 @@ class Rehearser extends Learner {
     )
       await this.pass(() => false, SECOND_US);
     await finish();
-    const moved = syntax.directories.reduce((from, to) => pathFrom(from, to), directory);
-    this.directories.set(place, moved);
-    const effect = {
-      ...this.readEffect(syntax, before),
+    const { changed, made, cycled } = await this.records.update(EXPANDS.test(text));
+    const { commands, all } = this.newCommands();
+    const effect = effectOf({
+      syntax,
+      commands,
+      all,
+      before,
+      changed,
+      isWrite: line.kind === 'write',
+      mayWriteFiles: paths.length > 0,
+    });
+    const own = Object.keys(effect.changes!);
+    const hosts = commands.flatMap(({ faults, changesHost, lines }) => [
+      ...faults.flatMap(({ nodes }) => nodes),
+      ...(changesHost ? lines.map((each) => each.node) : []),
+    ]);
+    return {
+      ...effect,
+      found: pick(found, own),
+      made: made.filter((id) => own.includes(id)),
+      cycled: [
+        ...cycled,
+        ...[...new Set(hosts)].map((name) => idOf({ kind: 'host', node: '', name })),
+      ],
       ...(moved !== directory && { directory: moved }),
     };
-    if (!effect.isChange) return effect;
-    const probes = [...files, ...settingProbes(effect.actions!, effect.changes!)];
-    const changed = (await this.digests(node, probes)).filter(
-      ([, digest], i) => digest !== untouched[i]?.[1],
-    );
-    return changed.length > 0 ? { ...effect, probe: { node, text: probeTest(changed) } } : effect;
   }
 
-  private readEffect(syntax: LineSyntax, before: ReturnType<Learner['view']>): Effect {
+  /** The files that a line may change. `docker` and `chaos` write none, unless they copy or execute. */
+  private filesOf(step: LabStep, line: SolutionLine, syntax: LineSyntax, directories: string[]) {
+    if (line.kind === 'write') {
+      const { node, path } = fileOf(step, line)!;
+      return [fileId(node, path)];
+    }
+    const isFileless = ({ words: [name, ...args] }: LineSyntax['commands'][number]) =>
+      name === 'docker' ? !args.includes('exec') && !args.includes('cp') : name === 'chaos';
+    const { outputs, commands, words } = syntax;
+    if (line.kind !== 'command' || isLarge(this.lab.nodes)) return [];
+    if (outputs.length === 0 && commands.every(isFileless)) return [];
+    const { node } = line.command;
+    const containers = this.view().screens[node]?.containers.map(({ Names }) => Names[0]!.slice(1));
+    return directories
+      .flatMap((directory) => pathsIn([...words, ...outputs], directory, containers ?? []))
+      .map((path) => fileId(node, path));
+  }
+
+  private newCommands() {
     const all = (this.machines.commands?.() ?? []).map(commandFacts);
-    const isSetup =
-      syntax.commands.length === 0 || !all.some(({ id, isTyped }) => id > this.lastRead && isTyped);
     // The player fetches join tokens with commands of its own.
-    const commands = all.filter(({ id, isTyped }) => id > this.lastRead && (isTyped || isSetup));
+    const commands = all.filter((facts) => facts.id > this.lastRead && isByLearner(facts));
     this.lastRead = Math.max(this.lastRead, ...all.map(({ id }) => id));
-    // The page knows only some nodes of a large cluster.
-    const facts = Object.entries(stateOf(this.view()));
-    const state = Object.fromEntries(
-      facts.filter(([key]) => !isLarge(this.lab.nodes) || key.startsWith('service')),
-    );
-    const changes = changesBetween(this.state, state);
-    this.state = state;
-    return effectOf({ syntax, commands, all, before, changes });
+    return { commands, all };
   }
 
   /** A goal about state may come true during a later query, but it's the work of the change before. */
@@ -155,25 +208,12 @@ class Rehearser extends Learner {
     }
   }
 
-  private async digests(node: string, probes: readonly string[]) {
-    const { machines } = this;
-    if (probes.length === 0 || !machines.nodes.includes(node) || isLarge(this.lab.nodes)) return [];
-    const script = scriptCommand(probes.map(digestScript).join('\n'));
-    const digests = (await machines.attempt(node, script, PROBE_US)).stdout.split('\n');
-    return probes.map((probe, i) => [probe, digests[i] ?? ''] as const);
-  }
-
   private async holds(check: Check): Promise<boolean> {
     if (!check.script) return check.evaluate(this.view()).done;
     const { node, text } = check.script;
-    return (await this.machines.attempt(node, scriptCommand(text), PROBE_US)).exitCode === 0;
-  }
-
-  private takeLapsed(): string[] {
-    const view = this.view();
-    const lapsed = this.standing.filter((check) => !check.evaluate(view).done);
-    this.standing = this.standing.filter((check) => !lapsed.includes(check));
-    return lapsed.map(({ sentence }) => sentence);
+    if (!this.machines.nodes.includes(node)) return false;
+    const command = scriptCommand(await this.fill(text));
+    return (await this.machines.attempt(node, command, SCRIPT_US)).exitCode === 0;
   }
 
   private isSolved(): boolean {
@@ -189,3 +229,8 @@ class Rehearser extends Learner {
     }
   }
 }
+
+const fileId = (node: string, name: string) => idOf({ kind: 'file', node, name });
+
+const pick = (state: State, ids: readonly string[]): State =>
+  Object.fromEntries(Object.entries(state).filter(([id]) => ids.includes(id)));

@@ -1,15 +1,23 @@
 /**
- * A cluster's state as flat facts, without IDs or anything else that depends on timing. Two routes have had the
- * same effect if they lead to the same facts.
+ * A cluster's objects and their facts, without IDs, placement or anything else that depends on timing. The nodes'
+ * reports list the objects, and `survey` reads the rest of their specs. Neither changes the cluster.
  * Untranslated: the strings are keys.
  */
-import type { ContainerSummary, NodeScreen, Service } from '../../api';
-import { clusterOf, type LabView } from '../../sim/conditions/view';
+import { jsonRequest } from '../../api';
+import type { ApiRequest, ContainerDetails, ContainerSummary, LookAnswer } from '../../api';
+import type { NodeScreen } from '../../api';
+import type { ClusterReport } from '../../host';
+import { decodeUtf8 } from '../../lib/base';
+import { leaderOf, type LabView } from '../../sim/conditions/view';
+import { fileFacts } from './files';
+import { containerFacts, flatten, imageFacts, isAnonymous, plainImage, portText } from './specs';
+import { serviceFacts, UNKNOWN, type Facts, type ImageConfig } from './specs';
 
 /** In the order in which they depend on each other, which is the order of repair. */
 export const KINDS = [
   'host',
   'node',
+  'swarm',
   'file',
   'image',
   'network',
@@ -17,7 +25,6 @@ export const KINDS = [
   'secret',
   'config',
   'container',
-  'project',
   'service',
   'traffic',
 ] as const;
@@ -25,135 +32,227 @@ export type Kind = (typeof KINDS)[number];
 
 export interface LabObject {
   readonly kind: Kind;
-  /** `:8080` is whichever container publishes that port. */
+  /** `:8080` is whichever container publishes that port, and `web:/note` a file in a container. */
   readonly name: string;
   /** The node that has the object, or '' if it belongs to the swarm. */
   readonly node: string;
 }
 
-/** Values by `KIND|NODE|NAME|ASPECT`. In a list of changes, '' means that the fact is gone. */
-export type State = Readonly<Record<string, string>>;
+/** Objects by `KIND|NODE|NAME`. Null means that one doesn't exist. An unknown one has no entry. */
+export type State = Readonly<Record<string, Facts | null>>;
+
+/** The nodes' reports, and the faults if the cluster reports them. */
+export type Scene = Pick<LabView, 'screens' | 'requests'> &
+  Partial<Pick<ClusterReport, 'nodes' | 'links'>>;
+export type Look = (node: string, request: ApiRequest) => Promise<LookAnswer>;
 
 export const idOf = ({ kind, node, name }: LabObject): string => `${kind}|${node}|${name}`;
 
-export function readKey(key: string): LabObject & { readonly aspect: string } {
-  const [kind, node = '', name = '', ...aspect] = key.split('|');
-  return { kind: kind as Kind, node, name, aspect: aspect.join('|') };
+export function objectOf(id: string): LabObject {
+  const [kind, node = '', ...name] = id.split('|');
+  return { kind: kind as Kind, node, name: name.join('|') };
 }
 
-export const plainImage = (image: string): string =>
-  image.replace(/^(docker\.io\/)?(library\/)?/, '').replace(/(:latest)?(@sha256:\w+)?$/, '');
+export const portsOf = (facts: Facts | null | undefined): string[] =>
+  facts?.['--publish']?.match(/(?<=published=)\d+|(?<=^|:)\d+(?=:\d+(\/\w+)?$)/gm) ?? [];
 
-type Value = string | number | boolean | null | undefined | readonly (string | undefined)[];
-type Aspects = Readonly<Record<string, Value>>;
-type Entry = readonly [kind: Kind, node: string, name: string | undefined, aspects: Aspects];
+const isTask = ({ Labels }: ContainerSummary) => 'com.docker.swarm.task.id' in Labels;
 
-const EXISTS = { exists: true };
-const ANONYMOUS = /^[\da-f]{64}$/;
-
-const each = <T>(items: readonly T[] | null | undefined, entry: (item: T) => [string, Value]) =>
-  Object.fromEntries((items ?? []).map(entry));
-
-function* containerEntries(node: string, container: ContainerSummary): Generator<Entry> {
-  const { Names, Image, Command, State, Ports, Mounts, NetworkSettings } = container;
-  const published = Ports.filter(({ PublicPort }) => PublicPort);
-  const mounts = Mounts.filter(({ Name = '' }) => !ANONYMOUS.test(Name));
-  const image = plainImage(Image);
-  const aspects = {
-    ...EXISTS,
-    image,
-    command: Command,
-    state: State,
-    ...each(published, (port) => [`port ${port.PublicPort}`, port.PrivatePort]),
-    ...each(mounts, ({ Name, Source, Destination }) => [`mount ${Name || Source}`, Destination]),
-    ...each(Object.keys(NetworkSettings.Networks ?? {}), (name) => [`network ${name}`, true]),
-  };
-  yield ['container', node, Names[0]!.slice(1), aspects];
-  for (const { PublicPort, PrivatePort } of published)
-    yield ['container', node, `:${PublicPort}`, { image, [`port ${PublicPort}`]: PrivatePort }];
+export function containerOf({ screens }: Scene, { node, name }: LabObject) {
+  const isIt = ({ Names, Ports }: ContainerSummary) =>
+    Names.includes(`/${name}`) || Ports.some(({ PublicPort }) => name === `:${PublicPort}`);
+  return screens[node]?.containers.find((each) => !isTask(each) && isIt(each));
 }
 
-function* nodeEntries(node: string, screen: NodeScreen): Generator<Entry> {
-  const { power, info, images, networks, containers } = screen;
-  yield ['host', '', node, { power, docker: info?.ServerVersion?.split('.')[0] }];
-  const membership = info?.Swarm?.LocalNodeState;
-  yield ['node', '', node, { member: membership && (membership === 'inactive' ? 'no' : 'yes') }];
+/** A container that keeps restarting is running only by chance. */
+const stateText = (state: string) => (state === 'restarting' ? 'running' : state);
+
+function hostFacts({ name, power, info }: NodeScreen, { nodes, links }: Scene): Facts {
+  const own = nodes?.find((node) => node.name === name);
+  const peers = (isHit: (link: NonNullable<typeof links>[number]) => unknown) =>
+    links?.filter((link) => link.from === name && isHit(link)).map(({ to }) => to) ?? UNKNOWN;
+  return flatten({
+    power,
+    docker: info?.ServerVersion?.split('.')[0] ?? UNKNOWN,
+    'chaos cut': peers(({ cut }) => cut),
+    'chaos loss': peers(({ lossPermille }) => lossPermille),
+    'chaos freeze': own ? own.frozen : UNKNOWN,
+    chaos: own?.faults.map(({ of }) => of) ?? UNKNOWN,
+  });
+}
+
+type Entry = readonly [kind: Kind, node: string, name: string | undefined, facts: Facts];
+
+function* nodeEntries(screen: NodeScreen, scene: Scene): Generator<Entry> {
+  const { name: node, images, networks, containers } = screen;
+  yield ['host', '', node, hostFacts(screen, scene)];
   for (const tag of images.flatMap(({ RepoTags }) => RepoTags ?? []))
-    yield ['image', node, plainImage(tag), EXISTS];
-  for (const { Name, Scope, Driver } of networks)
-    if (Scope === 'local' && !/^(bridge|host|none|docker_gwbridge)$/.test(Name))
-      yield ['network', node, Name, { exists: Driver }];
-  for (const container of containers)
-    if (!('com.docker.swarm.task.id' in container.Labels)) yield* containerEntries(node, container);
-}
-
-/** Each option is named after its flag. Defaults are left out, since only some commands write them. */
-function serviceAspects({ Spec }: Service, networkName: (id: string) => string): Aspects {
-  const { Mode, UpdateConfig, EndpointSpec, TaskTemplate } = Spec;
-  const { ContainerSpec: container, Placement, Networks, Resources, ForceUpdate } = TaskTemplate;
-  return {
-    ...EXISTS,
-    image: plainImage(container?.Image ?? ''),
-    command: container?.Args?.join(' '),
-    replicas: Mode.Replicated?.Replicas,
-    forced: ForceUpdate || undefined,
-    memory: Resources?.Reservations?.MemoryBytes || undefined,
-    rollback: UpdateConfig?.FailureAction === 'rollback',
-    ...each(EndpointSpec?.Ports, ({ PublishedPort, TargetPort, PublishMode = 'ingress' }) => [
-      `port ${PublishedPort}`,
-      `${TargetPort} ${PublishMode}`,
-    ]),
-    '--constraint': Placement?.Constraints?.map((text) => text.replaceAll(' ', '')),
-    '--placement-pref': Placement?.Preferences?.map(({ Spread }) => Spread?.SpreadDescriptor),
-    '--network': Networks?.map(({ Target = '' }) => networkName(Target)),
-    '--env': container?.Env,
-    '--mount': container?.Mounts?.map(({ Source, Target }) => `${Source}:${Target}`),
-    '--secret': container?.Secrets?.map(({ SecretName, File }) => `${SecretName}:${File?.Name}`),
-    '--config': container?.Configs?.map(({ ConfigName, File }) => `${ConfigName}:${File?.Name}`),
-    '--hostname': container?.Hostname,
-    '--health-cmd': container?.Healthcheck?.Test?.join(' '),
-    '--update-order start-first': UpdateConfig?.Order === 'start-first',
-    '--mode global': Boolean(Mode.Global),
-  };
-}
-
-function* entriesOf(view: LabView): Generator<Entry> {
-  for (const [node, screen] of Object.entries(view.screens)) yield* nodeEntries(node, screen);
-  if (view.requests?.rate) yield ['traffic', '', 'traffic', { state: view.requests.port }];
-  const cluster = clusterOf(view);
-  if (!cluster) return;
-  for (const { Description, Spec } of cluster.nodes) {
-    const labels = each(Object.entries(Spec.Labels ?? {}), ([key, text]) => [`label ${key}`, text]);
-    const aspects = { role: Spec.Role, availability: Spec.Availability, ...labels };
-    yield ['node', '', Description.Hostname, aspects];
+    yield ['image', node, plainImage(tag), {}];
+  for (const { Name, IPAM, ...network } of networks)
+    if (network.Scope === 'local' && !/^(bridge|host|none|docker_gwbridge)$/.test(Name))
+      yield ['network', node, Name, flatten({ ...network, IPAM: { ...IPAM, Config: null } })];
+  for (const { Names, State, Ports } of containers.filter((each) => !isTask(each))) {
+    const published = Ports.filter(({ PublicPort }) => PublicPort);
+    const ports = published.map(({ IP, PublicPort, PrivatePort, Type }) =>
+      portText(IP, PublicPort, `${PrivatePort}/${Type}`),
+    );
+    const facts = flatten({ state: stateText(State), '--publish': ports });
+    for (const name of [Names[0]!.slice(1), ...published.map(({ PublicPort }) => `:${PublicPort}`)])
+      yield ['container', node, name, facts];
   }
+}
+
+function* swarmEntries({ screens }: Scene): Generator<Entry> {
+  const { cluster } = leaderOf(screens) ?? {};
+  for (const { name, info: own, isStopping } of Object.values(screens)) {
+    const status = isStopping ? undefined : own?.Swarm?.LocalNodeState;
+    const member = status ? (status === 'inactive' ? 'no' : 'yes') : UNKNOWN;
+    const nodes = cluster?.nodes.filter(({ Description }) => Description.Hostname === name);
+    const spec = nodes?.find(({ ID }) => ID === own?.Swarm?.NodeID)?.Spec;
+    const facts = member === 'no' ? {} : spec ? flatten(spec) : { '*': UNKNOWN };
+    yield ['node', '', name, { ...facts, member }];
+  }
+  if (!cluster) return;
+  yield ['swarm', '', 'swarm', { '*': UNKNOWN }];
   const networkName = (id: string) => cluster.networks.find(({ ID }) => ID === id)?.Spec.Name ?? id;
-  for (const service of cluster.services)
-    yield ['service', '', service.Spec.Name, serviceAspects(service, networkName)];
+  for (const service of cluster.services) {
+    const { Spec, UpdateStatus } = service;
+    // An update that may yet roll back hasn't settled on a spec.
+    const isOpen = UpdateStatus?.State === 'updating' && Spec.UpdateConfig?.FailureAction;
+    const facts = isOpen === 'rollback' ? { '*': UNKNOWN } : serviceFacts(service, networkName);
+    yield ['service', '', Spec.Name, facts];
+  }
   for (const kind of ['network', 'secret', 'config'] as const)
     for (const { Spec } of cluster[`${kind}s`])
-      if (!/^(bridge|host|ingress)$/.test(Spec.Name ?? '')) yield [kind, '', Spec.Name, EXISTS];
+      if (!/^(bridge|host|ingress)$/.test(Spec.Name ?? ''))
+        yield [kind, '', Spec.Name, flatten({ ...Spec, Name: null, ...dataOf(Spec) })];
 }
 
-export function stateOf(view: LabView): State {
-  const state: Record<string, string> = {};
-  for (const [kind, node, name, aspects] of entriesOf(view))
-    for (const [aspect, value] of Object.entries(aspects)) {
-      const text = [value ?? []].flat().map(String).toSorted().join(', ');
-      if (name && text !== '' && value !== false)
-        state[`${idOf({ kind, node, name })}|${aspect}`] = text;
-    }
-  return state;
-}
+const dataOf = (spec: object) =>
+  'Data' in spec && typeof spec.Data === 'string' ? { Data: atob(spec.Data).slice(0, 500) } : {};
 
-export function changesBetween(before: State, after: State): State {
-  const keys = Object.keys({ ...before, ...after }).filter((key) => before[key] !== after[key]);
-  return Object.fromEntries(keys.map((key) => [key, after[key] ?? '']));
-}
-
-/** A node that is off lists nothing, which doesn't mean that its objects are gone. */
-export const hasChanges = (state: State, changes: State): boolean =>
-  Object.entries(changes).every(
-    ([key, value]) =>
-      (state[key] ?? '') === value && state[`host||${readKey(key).node}|power`] !== 'off',
+/** The objects in the nodes' reports. Containers and images have only some of their facts here. */
+export function listed(scene: Scene): State {
+  const { screens, requests } = scene;
+  const entries = [
+    ...Object.values(screens).flatMap((screen) => [...nodeEntries(screen, scene)]),
+    ...swarmEntries(scene),
+  ];
+  if (requests?.rate)
+    entries.push(['traffic', '', 'traffic', flatten({ port: requests.port, rate: requests.rate })]);
+  return Object.fromEntries(
+    entries.map(([kind, node, name = '', facts]) => [idOf({ kind, node, name }), facts]),
   );
+}
+
+/** A node that is off lists nothing, and neither does a swarm without a leader. Their objects aren't gone. */
+function isVisible({ kind, node, name }: LabObject, { screens }: Scene): boolean {
+  if (kind === 'traffic') return true;
+  if (kind === 'host' || kind === 'node') return name in screens;
+  if (node) return screens[node]?.info !== undefined && !screens[node].isUnattached;
+  const isOutside = ({ info }: NodeScreen) => info?.Swarm?.LocalNodeState === 'inactive';
+  return leaderOf(screens)?.cluster !== undefined || Object.values(screens).every(isOutside);
+}
+
+/** Null if the object doesn't exist, and undefined if the node doesn't answer. */
+export async function read<T>(look: Look, node: string, path: string) {
+  const answer = await look(node, jsonRequest('GET', path)).catch(() => undefined);
+  if (answer?.status === 200) return JSON.parse(decodeUtf8(answer.body)) as T;
+  return answer?.status === 404 ? null : undefined;
+}
+
+interface InspectedImage {
+  readonly Config: ImageConfig | null;
+}
+
+interface HistoryEntry {
+  readonly Created: number;
+  readonly CreatedBy: string;
+}
+
+const DAY_SECONDS = 86_400;
+
+async function specOf(object: LabObject, scene: Scene, look: Look) {
+  const { kind, node, name } = object;
+  const get = <T>(path: string) => read<T>(look, node, path);
+  if (kind === 'file') {
+    const [owner = ''] = name.split(':');
+    const isGone = !name.startsWith('/') && !containerOf(scene, { ...object, name: owner });
+    return isGone ? undefined : fileFacts(object, look);
+  }
+  if (kind === 'swarm') {
+    const leader = leaderOf(scene.screens)?.name;
+    const swarm = leader ? await read<{ Spec: object }>(look, leader, '/swarm') : null;
+    return swarm && flatten({ ...swarm.Spec, Name: null });
+  }
+  if (kind === 'volume') {
+    const volume = await get<object>(`/volumes/${name}`);
+    return volume && flatten({ ...volume, Name: null });
+  }
+  if (kind === 'image') {
+    const image = await get<InspectedImage>(`/images/${name}/json`);
+    const history = image && (await get<HistoryEntry[]>(`/images/${name}/history`));
+    // The steps of the base image are much older than the image's own.
+    const steps = history
+      ?.filter(({ Created }) => Created > history[0]!.Created - DAY_SECONDS)
+      .map(({ CreatedBy }) => CreatedBy.replace(/ # buildkit$/, ''));
+    const Dockerfile = steps?.toReversed().join('\n') ?? UNKNOWN;
+    return image && { ...imageFacts(image.Config ?? {}), ...flatten({ Dockerfile }) };
+  }
+  const id = containerOf(scene, object)?.Id;
+  const details = id === undefined ? null : await get<ContainerDetails>(`/containers/${id}/json`);
+  const image = details && (await get<InspectedImage>(`/images/${details.Image}/json`));
+  if (!details) return details;
+  const facts = image ? containerFacts(details, image.Config ?? {}) : { '*': UNKNOWN };
+  return { ...facts, state: stateText(details.State.Status) };
+}
+
+/** The whole specs of some objects. */
+export async function survey(ids: readonly string[], scene: Scene, look: Look): Promise<State> {
+  const state = listed(scene);
+  const entries = ids.map(async (id) => {
+    const object = objectOf(id);
+    if (!isVisible(object, scene)) return [];
+    const isDeep = /swarm|file|volume|image|container/.test(object.kind);
+    const facts = isDeep ? await specOf(object, scene, look) : (state[id] ?? null);
+    return facts === undefined ? [] : [[id, facts] as const];
+  });
+  return Object.fromEntries((await Promise.all(entries)).flat());
+}
+
+/** The IDs of the named volumes, which the nodes' reports lack. */
+export async function volumesOf({ screens }: Scene, look: Look): Promise<string[]> {
+  const lists = Object.keys(screens).map(async (node) => {
+    const found = await read<{ Volumes: { Name: string }[] | null }>(look, node, '/volumes');
+    const names = (found?.Volumes ?? []).map(({ Name }) => Name).filter((n) => !isAnonymous(n));
+    return names.map((name) => idOf({ kind: 'volume', node, name }));
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+const isSameValue = (aspect: string, own: string, lab: string) =>
+  own === lab ||
+  own === UNKNOWN ||
+  lab === UNKNOWN ||
+  (/^(--)?image$/.test(aspect) && own.split(' ').some((name) => lab.split(' ').includes(name)));
+
+/** The aspects in which two objects differ. If one has the aspect `*`, only those that it lists are known. */
+export function mismatches(own: Facts | null, lab: Facts | null): string[] {
+  if (!own || !lab) return own === lab ? [] : ['exists'];
+  return Object.keys({ ...own, ...lab }).filter((aspect) => {
+    const [mine, wanted] = [own, lab].map((facts) => facts[aspect] ?? facts['*'] ?? '');
+    return !isSameValue(aspect, mine!, wanted!);
+  });
+}
+
+/** Whether the nodes' reports agree with some changes, as far as they go. */
+export function agreesWith(changes: State, scene: Scene): boolean {
+  const state = listed(scene);
+  return Object.entries(changes).every(([id, facts]) => {
+    const [object, own = null] = [objectOf(id), state[id]];
+    if (/file|volume/.test(object.kind)) return true;
+    const isPartial = own && /container|image/.test(object.kind);
+    const known = isPartial ? { '*': UNKNOWN, ...own, '--publish': own['--publish'] ?? '' } : own;
+    return isVisible(object, scene) && mismatches(known, facts).length === 0;
+  });
+}

@@ -3,23 +3,16 @@ import { isLarge } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts } from '../../model';
 import type { Source } from '../../model/why';
+import type { LabView } from '../../sim/conditions';
 import { keysOfLine } from '../../sim/script';
 import { playAction } from '../../host/play-script';
 import { adviceOn, typedOf, type Advice } from '../advice/advise';
 import { fixFor } from '../advice/goal-fix';
-import {
-  awaitedProbes,
-  followEffects,
-  NEW_WATCH,
-  repairsFor,
-  repairStep,
-  watchedScripts,
-  watchStep,
-  withTrouble,
-  type Rehearsal,
-} from '../assumptions';
-import type { Trouble } from '../assumptions/watch';
-import { cardsOf, followCards, heldCommand, openCard, revealedParts } from '../cards';
+import { cardsOf, heldCommand, openCard, revealedParts } from '../cards';
+import type { StageCluster } from '../effects/rehearse';
+import { guide, newAttempt, NEW_GUIDE, survey, troubleOf } from '../guide';
+import type { Difference, Guidance, Observation, Rehearsal } from '../guide';
+import { repairsFor, repairStep, settingText, troubleText } from '../guide/telling';
 import { isSameCommand } from '../command-attempts';
 import {
   fileOf,
@@ -31,13 +24,13 @@ import {
   type LabStep,
   type SolutionLine,
 } from '../lab';
-import { answerPart, noteEntered } from '../progress';
+import { answerPart, noteEntered, predictionState } from '../progress';
 import { scriptCommand, scriptKey } from '../script';
-import { Learner, type LabCluster, type LabTerminal } from '../verify';
+import { Learner, type LabTerminal } from '../verify';
 import { typed, type Move } from './slips';
 import { statesOf } from './states';
 
-export interface ForkableCluster extends LabCluster {
+export interface ForkableCluster extends StageCluster {
   fork(): ForkableCluster;
   source(): Source;
   /** This cluster's copy of a terminal that was opened before the fork. */
@@ -51,7 +44,7 @@ export interface Verdict {
   readonly played: ReadonlyMap<Move, boolean>;
 }
 
-const WATCH_US = SECOND_US / 10;
+const WATCH_US = SECOND_US / 4;
 const LARGE_WATCH_US = 5 * SECOND_US;
 const SCRIPT_US = 20 * SECOND_US;
 /** The time before a hasty Ctrl-C. */
@@ -60,14 +53,16 @@ const HASTE_US = SECOND_US / 2;
 export class CarelessLearner extends Learner {
   /** By the prediction's index in the step. */
   verdicts = new Map<number, Verdict>();
-  /** The first trouble that the guide showed in this step. */
-  alarm: Trouble | undefined;
+  /** The first trouble or difference that the guide showed in this step. */
+  alarm: string | undefined;
   /** The lines that took long enough to be interrupted. */
   readonly slow = new Set<Move>();
   /** Whether to watch during commands too, as the page does. That is slow, so forks don't. */
   watchesClosely = false;
   private played = new Map<Move, boolean>();
-  private watch = NEW_WATCH;
+  private state = NEW_GUIDE;
+  private survey: Observation['survey'];
+  private editedAt = -1;
   private isTouched = false;
   /** Whether a wait has timed out since the last command. More waiting wouldn't help then. */
   private hasWaitedInVain = false;
@@ -92,8 +87,27 @@ export class CarelessLearner extends Learner {
     return revealedParts(this.step, this.progress);
   }
 
-  get trouble(): Trouble | undefined {
-    return this.watch.trouble;
+  get trouble() {
+    return troubleOf(this.state);
+  }
+
+  get differences(): readonly Difference[] {
+    return this.state.differences;
+  }
+
+  /** Whether the guide takes what the learner did for the command at this index in the step. */
+  isSameAt(part: number): boolean {
+    return this.differences.length === 0 && this.progress.runs?.[part]?.basis === 'effect';
+  }
+
+  /** The state of the prediction at this index in the step. */
+  prediction(at: number) {
+    return predictionState(this.step, this.progress, at, this.cluster.now);
+  }
+
+  /** The goals that were met, and are false now. */
+  get lapsed(): Check[] {
+    return this.step.checks.filter((_, i) => this.progress.results[i]!.hasLapsed);
   }
 
   /** What keeps the step's last card from opening, if anything does. */
@@ -110,14 +124,13 @@ export class CarelessLearner extends Learner {
   async advice(): Promise<Advice | undefined> {
     const source = this.cluster.source();
     const last = source.commands!.findLast(({ isTyped, within }) => isTyped && !within);
-    const situation = { ...this.situation(), view: this.view() };
+    const situation = this.situation();
     return last && adviceOn({ source, last: typedOf(last), situation });
   }
 
   /** The fix that comes with a piece of advice. */
   fix(advice: Advice) {
-    const situation = { ...this.situation(), view: this.view() };
-    return fixFor({ sandbox: () => this.cluster.sandbox!() }, advice, situation);
+    return fixFor({ sandbox: () => this.cluster.sandbox!() }, advice, this.situation());
   }
 
   fork(): CarelessLearner {
@@ -125,11 +138,12 @@ export class CarelessLearner extends Learner {
     const copy = new CarelessLearner(this.lab, cluster, this.rehearsal);
     for (const [name, { node, terminal }] of this.terminals)
       copy.terminals.set(name, { node, terminal: cluster.adopt(terminal) });
-    const { progress, lastCommand, watch, isTouched, patienceUs } = this;
+    const { progress, lastCommand, state, editedAt, isTouched, patienceUs } = this;
     return Object.assign(copy, {
       progress,
       lastCommand,
-      watch,
+      state,
+      editedAt,
       isTouched,
       patienceUs,
       seen: new Map(this.seen),
@@ -145,7 +159,7 @@ export class CarelessLearner extends Learner {
     this.verdicts = new Map();
     this.played = new Map();
     this.failures = [];
-    this.watch = NEW_WATCH;
+    this.state = newAttempt(this.state, this.progress.step);
     this.alarm = undefined;
     this.isTouched = false;
     this.hasWaitedInVain = false;
@@ -168,7 +182,7 @@ export class CarelessLearner extends Learner {
         !this.hasFailed() ||
         (takesAdvice && (await this.takeAdvice(move)));
       this.played.set(move, isOk || this.played.get(move) === true);
-      if (this.awaitsVerdict() || this.probes().length > 0) await this.inspect();
+      if (this.awaitsVerdict() || this.step.assumes) await this.inspect();
       else await this.look(false);
     }
   }
@@ -207,7 +221,8 @@ export class CarelessLearner extends Learner {
       inspect: async () => {
         if (isRewound) return { trouble: undefined, repairs: [] };
         await this.inspect();
-        return { trouble: this.trouble, repairs: repairsFor(this.watch, this.view(), means) };
+        const trouble = this.trouble ?? this.differences[0];
+        return { trouble, repairs: repairsFor(this.state, this.view(), means) };
       },
       apply: async (repair) => {
         if (repair.kind === 'commands') for (const line of repair.lines) await this.move(line);
@@ -222,29 +237,44 @@ export class CarelessLearner extends Learner {
     await this.pass(() => false, us);
   }
 
-  /** Evaluates the assumptions and the goals, including those that are scripts. */
+  /** Consults the guide, and runs every script that it asks for. */
   async inspect(): Promise<void> {
     const scripts: Record<string, number> = {};
-    for (const { script } of [...watchedScripts(this.watch, this.situation()), ...this.probes()]) {
+    for (const { script } of (await this.consult()).rechecks) {
       const command = scriptCommand(await this.fill(script!.text));
       const { exitCode } = await this.cluster.attempt(script!.node, command, SCRIPT_US);
       if (exitCode !== undefined) scripts[scriptKey(script!)] = exitCode;
     }
-    await this.look(this.isTouched, scripts);
+    await this.consult({ ...scripts, ...(this.isTouched && (await this.runScripts())) });
   }
 
-  override async look(withScripts: boolean, scripts = {}): Promise<void> {
-    const view = this.watchPremises(scripts);
-    await this.evaluate(view, withScripts);
-    const { lab, step, progress } = this;
-    // The goals that have just been met can vouch for a command.
-    this.progress = followEffects(step, this.rehearsal[progress.step], progress, view);
-    if (this.progress !== progress) await this.evaluate(this.watchPremises(scripts), false);
-    this.progress = followCards(lab, this.progress, view.commands?.map(commandFacts));
+  override async look(withScripts: boolean): Promise<void> {
+    await this.consult(withScripts ? await this.runScripts() : {});
+  }
+
+  private async consult(scripts: LabView['scripts'] = {}): Promise<Guidance> {
+    this.readTerminals();
+    const { cluster, editedAt, isTouched } = this;
+    const situation = this.situation();
+    const view = { ...situation.view, scripts };
+    const seen = { ...situation, view, now: cluster.now, editedAt, isTouched, survey: this.survey };
+    const guidance = guide(this.state, seen);
+    const { reads, stamp } = guidance;
+    [this.state, this.progress] = [guidance.state, guidance.progress];
+    if (reads.length > 0) {
+      this.survey = { stamp, objects: await survey(reads, view, cluster.look) };
+      return this.consult(scripts);
+    }
+    const [difference] = this.differences;
+    this.alarm ??= this.trouble
+      ? troubleText(this.trouble, view)
+      : difference &&
+        `${settingText(difference, 'own')} instead of ${settingText(difference, 'lab')}`;
     for (const [at, outcome] of Object.entries(this.progress.outcomes ?? {})) {
       if (outcome !== 'known' || this.verdicts.has(Number(at))) continue;
       this.verdicts.set(Number(at), { states: statesOf(view), played: new Map(this.played) });
     }
+    return guidance;
   }
 
   async move(move: Move): Promise<void> {
@@ -273,19 +303,13 @@ export class CarelessLearner extends Learner {
     if (failure?.kind === 'type') await this.interrupt(failure.shell);
   }
 
-  protected override pass(isSo: () => boolean, forUs: number, everyUs = 0): Promise<boolean> {
+  protected override async pass(isSo: () => boolean, forUs: number, everyUs = 0) {
     if (!this.watchesClosely || !this.isTouched) return super.pass(isSo, forUs, everyUs);
     const { cluster } = this;
     const intervalUs = isLarge(cluster.nodes.length) ? LARGE_WATCH_US : WATCH_US;
-    let due = cluster.now + intervalUs;
-    const watching = () => {
-      if (cluster.now >= due) {
-        due = cluster.now + intervalUs;
-        this.watchPremises();
-      }
-      return isSo();
-    };
-    return super.pass(watching, forUs, everyUs);
+    for (const end = cluster.now + forUs; cluster.now < end; await this.consult())
+      if (await super.pass(isSo, Math.min(intervalUs, end - cluster.now), everyUs)) return true;
+    return isSo();
   }
 
   /** Runs the adviser's fix if the engine refused a command. Resolves to whether there was one. */
@@ -309,21 +333,11 @@ export class CarelessLearner extends Learner {
     return true;
   }
 
-  private watchPremises(scripts = {}) {
-    this.readTerminals();
-    const view = { ...this.view(), scripts };
-    const { step, progress } = this;
-    this.progress = followEffects(step, this.rehearsal[progress.step], progress, view);
-    this.watch = watchStep(this.watch, { ...this.situation(), view });
-    this.alarm ??= this.trouble;
-    this.progress = withTrouble({ ...this.situation(), view }, this.watch);
-    return view;
-  }
-
   private async write(line: Extract<SolutionLine, { kind: 'write' }>): Promise<void> {
     const step = this.lab.steps.find(({ solution }) => solution.includes(line));
     const { node, path, text } = fileOf(step, line)!;
     await this.cluster.writeFile(node, path, text);
+    this.editedAt = Math.max(this.cluster.now, this.editedAt + 1);
   }
 
   private async interrupt(shell: LabShell): Promise<void> {
@@ -341,13 +355,8 @@ export class CarelessLearner extends Learner {
     return this.step.parts.some(({ kind }, i) => kind === 'prediction' && !this.verdicts.has(i));
   }
 
-  private probes(): Check[] {
-    const { step, progress, isTouched } = this;
-    return isTouched ? awaitedProbes(step, this.rehearsal[progress.step], progress) : [];
-  }
-
   private situation() {
-    const { lab, rehearsal, progress, isTouched } = this;
-    return { lab, rehearsal, progress, isTouched };
+    const { lab, rehearsal, progress } = this;
+    return { lab, rehearsal, progress, view: this.view() };
   }
 }

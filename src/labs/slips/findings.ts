@@ -1,7 +1,6 @@
 /** The findings of `drydock labs --slips`, and their wording. Untranslated: its messages are for lab authors. */
 import { word, type Wording } from '../../lib/base';
-import type { Trouble } from '../assumptions/watch';
-import { oneLine, troubleText } from '../assumptions/words';
+import { oneLine } from '../guide/words';
 import { textOf } from '../lab';
 import type { Slip } from './slips';
 
@@ -10,7 +9,7 @@ export type Finding = { readonly line: number } & (
   | { readonly kind: 'unfounded'; readonly slip: Slip; readonly step: string }
   | { readonly kind: 'by-waiting' | 'by-echo' | 'unsolved'; readonly goal: string }
   | { readonly kind: 'by-crash'; readonly goal: string; readonly node: string }
-  | { readonly kind: 'false-alarm'; readonly trouble: Trouble }
+  | { readonly kind: 'false-alarm'; readonly alarm: string }
 );
 
 const quoted = ({ line }: Slip) =>
@@ -36,8 +35,7 @@ const FINDINGS: Wording<Finding> = {
   'by-echo': ({ goal }) => `weak goal: "${goal}" passes with echo`,
   'by-crash': ({ goal, node }) => `weak goal: "${goal}" passes if ${node} crashes`,
   unsolved: ({ goal }) => `"${goal}" fails even without a slip`,
-  'false-alarm': ({ trouble }) =>
-    `false alarm: even without a slip, the guide says: ${troubleText(trouble)}`,
+  'false-alarm': ({ alarm }) => `false alarm: even without a slip, the guide says: ${alarm}`,
 };
 
 export const findingText = (finding: Finding): string => word(FINDINGS, finding);

@@ -1,4 +1,4 @@
-/** Tests that `drydock labs --slips` finds planted faults, and none in the beginner path's one-node labs. */
+/** Tests that `drydock labs --slips` finds planted faults, and none in the beginner path's one-node labs or a Swarm lab. */
 import { expect, test } from 'vitest';
 import { labCluster } from '../../testing/lab-cluster';
 import { sample } from '../../testing/sample';
@@ -125,7 +125,9 @@ test('a flag’s value isn’t taken for a name', async () => {
 
 const LABS = allLabs().filter(({ path, nodes }) => path === 'containers' && nodes === 1);
 
-test.each(sample(LABS, LABS.length))(
+const SWARM = allLabs().filter(({ id }) => id === '04-stack');
+
+test.each([...SWARM, ...sample(LABS, LABS.length)])(
   '$id survives the slips in its steps',
   async (lab) => expect((await search(lab)).map(findingText)).toEqual([]),
   900_000,

@@ -4,9 +4,10 @@
  */
 import { SECOND_US } from '../../lib/base';
 import { leaderOf } from '../../sim/conditions';
-import { premisesOf } from '../assumptions/derive';
 import { callsIn, type Call } from '../command-calls';
 import { rehearse } from '../effects/rehearse';
+import { objectOf } from '../effects/state';
+import { expectedOf } from '../guide/expected';
 import { textOf, type Lab, type LabStep } from '../lab';
 import { CarelessLearner, type ForkableCluster, type Verdict } from './careless-learner';
 import type { Finding } from './findings';
@@ -76,7 +77,7 @@ async function playIntended(lab: Lab, cluster: ForkableCluster): Promise<Intende
     const isSolved = await learner.finish();
     const { alarm, unmet, verdicts, slow } = learner;
     const findings: Finding[] = alarm
-      ? [{ kind: 'false-alarm', line, trouble: alarm }]
+      ? [{ kind: 'false-alarm', line, alarm }]
       : unmet.map((goal) => ({ kind: 'unsolved', line: goal.line ?? line, goal: goal.sentence }));
     const fingerprint = fingerprintOf(learner.view());
     const patienceUs = cluster.now - start.cluster.now + MARGIN_US;
@@ -103,7 +104,9 @@ function slipsAt(lab: Lab, path: readonly Intended[], index: number): Slip[] {
   const view = before.view();
   const manager = leaderOf(view.screens)?.name ?? start.cluster.nodes[0]!;
   const lines =
-    index === 0 ? [] : undoingsOf(view, premisesOf(lab, rehearsal, index).objects, manager);
+    index === 0
+      ? []
+      : undoingsOf(view, expectedOf(lab, rehearsal, index).existing.map(objectOf), manager);
   const undoings = lines.flatMap((line): Slip[] => {
     const early = {
       kind: 'undo',
@@ -205,8 +208,10 @@ async function attempt(
   moves: Slip['moves'],
 ): Promise<Ending | 'rewound'> {
   let ending: Ending = 'harmless';
-  for (let round = 0; round < ROUNDS || (round < 2 * ROUNDS && learner.trouble); round++) {
-    if (learner.trouble) {
+  // Another setting is repaired only if the goals can't be met with it.
+  const needsRepair = (round: number) => learner.trouble ?? (round > 1 && learner.differences[0]);
+  for (let round = 0; round < ROUNDS || (round < 2 * ROUNDS && needsRepair(round)); round++) {
+    if (needsRepair(round)) {
       if (await learner.repair()) return 'rewound';
       ending = 'repaired';
     } else if (round === ROUNDS - 1) break;

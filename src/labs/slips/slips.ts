@@ -102,7 +102,7 @@ export function undoingsOf(view: LabView, objects: readonly LabObject[], manager
   for (const { Spec } of clusterOf(view)?.services ?? [])
     lines.push(typed(manager, `docker service rm ${Spec.Name}`));
   for (const { kind, name, node } of objects) {
-    if (kind === 'file') lines.push(typed(node, `rm ${name}`));
+    if (kind === 'file' && name.startsWith('/')) lines.push(typed(node, `rm ${name}`));
     if (kind === 'traffic') lines.push(typed(manager, 'chaos traffic stop'));
     if (/image|network|volume|secret|config/.test(kind))
       lines.push(typed(node || manager, `docker ${kind} rm ${name}`));

@@ -13,6 +13,8 @@ export function statesOf(view: LabView): Map<string, string> {
 /** IDs, and the names that Docker makes up. */
 const RANDOM = /\b([\da-f]{64}|[\da-z]{25})\b|"\/[a-z]+_[a-z]+"/g;
 
+export const withoutIds = (text: string): string => text.replace(RANDOM, '');
+
 /** The objects and their settings, without anything that depends on timing. Files aren't included. */
 export function fingerprintOf(view: LabView): string {
   const { nodes = [], services = [], secrets = [], configs = [] } = clusterOf(view) ?? {};
@@ -39,7 +41,7 @@ export function fingerprintOf(view: LabView): string {
     view.requests?.rate,
   ];
   return [...local, ...shared]
-    .map((each) => JSON.stringify([each]).replace(RANDOM, ''))
+    .map((each) => withoutIds(JSON.stringify([each])))
     .sort()
     .join('\n');
 }

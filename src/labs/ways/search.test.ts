@@ -2,17 +2,17 @@
 import { expect, test } from 'vitest';
 import { labCluster } from '../../testing/lab-cluster';
 import { sample } from '../../testing/sample';
-import { needsRehearsal } from '../effects/rehearsal';
-import { storedRehearsal } from '../effects/stored';
+import { needsRehearsal, type Rehearsal } from '../effects/rehearsal';
 import { allLabs } from '../every-lab';
 import { parseLab } from '../format/read-lab';
 import type { Lab } from '../lab';
 import { rehearsalOf } from '../testdata/learner';
 import { findWays } from './search';
 
-async function search(lab: Lab): Promise<string[]> {
+async function search(lab: Lab, rehearsal?: Rehearsal): Promise<string[]> {
+  const played = rehearsal ?? (await rehearsalOf(lab));
   const found = [];
-  for await (const { title, reports } of findWays(lab, labCluster(lab), await rehearsalOf(lab)))
+  for await (const { title, reports } of findWays(lab, labCluster(lab), played))
     for (const { way, findings } of reports)
       found.push(...findings.map(({ kind, about }) => `${title}, ${way}: ${kind}: ${about}`));
   return found;
@@ -30,16 +30,32 @@ test('a goal that only one spelling meets is reported', async () => {
   expect(await search(labWith('node1 ran "docker ps --all"'))).toEqual([]);
 });
 
-const LABS = allLabs().filter(needsRehearsal);
-
-test.each(LABS)('the stored rehearsal of $id is up to date', async (lab) => {
-  const steps = await storedRehearsal(lab);
-  const solved = steps?.map(({ isSolved }) => isSolved);
-  expect(solved, `Run: npm run gen:rehearsals -- ${lab.id}`).toEqual(lab.steps.map(() => true));
+test('a near miss that the guide calls the same is reported', async () => {
+  const lab = parseLab(
+    'a',
+    '---\nnodes: 1\n---\n## Run\n~~~run\ndocker run -d --name app -m 64m nginx\n~~~\nSo.',
+  );
+  const [step] = await rehearsalOf(lab);
+  // A rehearsal that knows nothing about the container's settings.
+  const changes = { 'container|node1|app': { '*': '?' } };
+  const blind = [{ ...step!, lines: step!.lines.map((line) => ({ ...line, changes })) }];
+  expect(await search(lab)).toEqual([]);
+  expect(await search(lab, blind)).toContain(
+    'Run, a flag dropped or altered: missed change: docker run --detach --name=app nginx',
+  );
 });
 
+const LABS = allLabs().filter(needsRehearsal);
+
 // If a command is meant to fail, write `run fails`.
-test.each(sample(LABS, 25))(
+const SWARM = LABS.filter(({ id }) => id === '04-stack');
+test.each([
+  ...SWARM,
+  ...sample(
+    LABS.filter((lab) => !SWARM.includes(lab)),
+    53,
+  ),
+])(
   'the guide follows every way through $id',
   async (lab) => expect(await search(lab)).toEqual([]),
   600_000,

@@ -1,19 +1,26 @@
 /**
  * The search behind `drydock labs --ways`. It plays each step again on a copy, with other correct commands, and
- * reports whatever the guide then does worse than for the solution.
+ * reports whatever the guide then does worse than for the solution. It also plays near misses, which the guide must not
+ * call the same.
  * Untranslated: its messages are for lab authors.
  */
 import { SECOND_US } from '../../lib/base';
 import { adviceTexts } from '../advice';
-import { oneLine, troubleText } from '../assumptions';
 import { isSameCommand } from '../command-attempts';
-import type { Rehearsal } from '../effects/rehearsal';
+import { partsOfLines, type Effect, type Rehearsal } from '../effects/rehearsal';
+import { oneLine } from '../guide/words';
 import { textOf, type Lab, type SolutionLine } from '../lab';
 import { CarelessLearner, type ForkableCluster } from '../slips/careless-learner';
+import { missedChanges, nearMisses } from './flags';
 import { WAYS } from './ways';
 
 export interface WayFinding {
-  readonly kind: 'stalled card' | 'refused goal' | 'missing verdict' | 'unwanted advice';
+  readonly kind:
+    | 'stalled card'
+    | 'refused goal'
+    | 'missing verdict'
+    | 'unwanted advice'
+    | 'missed change';
   readonly line: number;
   readonly about: string;
 }
@@ -39,7 +46,7 @@ export async function findingsOf(learner: CarelessLearner, lines: readonly Solut
   }
   await learner.finish();
   const { alarm, unmet, verdicts, hold } = learner;
-  if (alarm) advice.add(troubleText(alarm));
+  if (alarm) advice.add(alarm);
   const finding = (kind: WayFinding['kind'], about: string, line = step.line) => ({
     kind,
     about,
@@ -55,6 +62,25 @@ export async function findingsOf(learner: CarelessLearner, lines: readonly Solut
     ),
     ...[...advice].map((about) => finding('unwanted advice', about)),
   ];
+}
+
+async function nearMissReport(
+  learner: CarelessLearner,
+  lines: readonly Effect[],
+): Promise<WayReport> {
+  const { step } = learner;
+  const parts = partsOfLines(step);
+  const findings: WayFinding[] = [];
+  const isTried = (line: SolutionLine, i: number) =>
+    line.kind === 'command' && parts[i]! >= 0 && lines[i]!.isChange && nearMisses(line).length > 0;
+  const last = step.solution.findLastIndex(isTried);
+  for (const [i, line] of step.solution.slice(0, last + 1).entries()) {
+    if (line.kind === 'command' && isTried(line, i))
+      for await (const text of missedChanges(learner, line, parts[i]!))
+        findings.push({ kind: 'missed change', line: step.line, about: oneLine(text) });
+    if (i < last) await learner.follow([line]);
+  }
+  return { way: 'a flag dropped or altered', commands: [], findings };
 }
 
 const managersOf = (learner: CarelessLearner) =>
@@ -95,6 +121,7 @@ export async function* findWays(lab: Lab, cluster: ForkableCluster, rehearsal: R
       copy.patienceUs = cluster.now - start.cluster.now + MARGIN_US;
       reports.push({ way, commands, findings: await findingsOf(copy, lines) });
     }
+    if (own.length === 0) reports.push(await nearMissReport(start, effects));
     yield { title, reports };
     if (learner.unmet.length > 0) return;
     learner.next();

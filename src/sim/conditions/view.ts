@@ -29,6 +29,8 @@ export interface CheckResult {
    * pass then counts only if the next evaluation passes too.
    */
   readonly isUnsure?: boolean;
+  /** Set by the guide while a goal that was met is false. */
+  readonly hasLapsed?: boolean;
 }
 
 export const NOT_YET: CheckResult = { done: false, begun: false };

@@ -31,15 +31,10 @@ export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
   const progress = useLab((s) => s.progress);
   const preparation = useLab((s) => s.preparation);
   const isForeign = useLab((s) => s.isForeign);
-  const isStarted = useLab((s) => s.isStarted);
   const body = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (body.current) body.current.scrollTop = 0;
   }, [lab, progress.step]);
-  useEffect(() => {
-    // Without the watcher, only printed commands and goals count.
-    if (isStarted) import('./repair/run-repair').catch(console.warn);
-  }, [isStarted, progress.step]);
   const step = lab.steps[progress.step];
   useDirectedScreen(lab, step);
   useSpotlight(body);

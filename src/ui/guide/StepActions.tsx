@@ -20,7 +20,7 @@ import { CatchUpStatus } from './CatchUpStatus';
 import { showHint } from './Hints';
 import { isBusy, isCatchingUp, needsSolution, useLab } from '../lesson/lab-store';
 import { moveStep } from './move-step';
-import { useIsOffTrack } from './repair/trouble-store';
+import { useIsOffTrack } from './guide-store';
 import { StepGoals } from './StepText';
 import './step-actions.css';
 

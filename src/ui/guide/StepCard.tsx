@@ -63,7 +63,7 @@ const HOLDS: Readonly<Record<Exclude<CardHold, 'unanswered'>, string>> = localiz
   untried: t`The step continues after you run this.`,
   unwritten: t`You ran a command before writing the file above it. Write the file, and run the command again.`,
   running: t`The step continues when the command ends.`,
-  pending: t`The step continues when the cluster reaches the expected state.`,
+  pending: t`The step continues when its goals are met.`,
   failed: t`The command failed, so the text that follows may not apply. Read its output, and try again.`,
   succeeded: t`This step expects the command to fail, but it succeeded. The text that follows may not apply.`,
 }));

@@ -33,6 +33,7 @@ import { HeldNote, StepCard } from './StepCard';
 import { DRAFT, urlOption, useLab } from '../lesson/lab-store';
 import { WhatIfButton } from './WhatIfButton';
 import { WhileOnTrack } from './WhileOnTrack';
+import { WithLabCommand } from './WithLabCommand';
 
 const IncidentLine = lazyPart(() => import('./incident/IncidentLine').then((m) => m.IncidentLine));
 const PlacementNote = lazyPart(() =>
@@ -75,6 +76,7 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
             parts={card.map((i) => step.parts[i]!)}
             age={Math.max(0, open - index)}
           >
+            {index === open && <WithLabCommand />}
             {card.map((i) => i < shown && <Part key={i} step={step} at={i} html={texts[i]!} />)}
           </StepCard>
         ))}

@@ -1,8 +1,8 @@
-/** Hides a step's text while one of its assumptions is false, since the text then describes another cluster. */
+/** Hides a step's text while something that it needs is missing, since the text then describes another cluster. */
 import { useState, type ReactNode } from 'react';
 import { t } from '../../i18n';
 import { DRAFT, useLab } from '../lesson/lab-store';
-import { useIsOffTrack } from './repair/trouble-store';
+import { useIsOffTrack } from './guide-store';
 
 export function WhileOnTrack({ children }: { readonly children: ReactNode }) {
   const isDraft = useLab((s) => s.lab.id === DRAFT);

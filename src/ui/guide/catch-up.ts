@@ -17,6 +17,7 @@ import { linkedStep } from '../../labs/released-steps';
 import { host } from '../state/cluster';
 import { sleep, syncState } from '../state/cluster-waits';
 import { mayRun } from './allowed-scripts';
+import { useGuide } from './guide-store';
 import { evaluateChecks } from './lab-checks';
 import { enterStep, showStep } from './lab-steps';
 import {
@@ -35,7 +36,6 @@ import {
 } from '../lesson/lab-store';
 import { fastForward, resumeClock } from './pace';
 import { describeLine, isMet, perform, reclaimShell, type Pace } from './perform';
-import { useTrouble } from './repair/trouble-store';
 import { hasChangedSince, rewindTo, rewindToBoot } from './rewind';
 import type { LabWork } from '../lesson/saved-lab';
 import { exitCodesOf } from './script-checks';
@@ -159,14 +159,14 @@ async function finishStep({ isLinked, solves, step: last }: Goal): Promise<void>
     reportCatchUp({ state: 'asks', text: '' });
     await waitWhile(() => state().catchUp?.state === 'asks');
   }
-  const hadTrouble = useTrouble.getState().watch?.hasHadTrouble;
+  const hadTrouble = useGuide.getState().wasBlocked;
   const start = starts[reached];
   if (start && host().can.rewind && (await hasChangedSince(start))) {
     report(english`Rewinding to the start of the step…`);
     await rewindStep(reached, true);
   }
   // The rewind also takes back a repair that was made in this step.
-  if (hadTrouble && host().can.rewind) await useTrouble.getState().repairGently?.();
+  if (hadTrouble && host().can.rewind) await (await import('./run-repair')).repairGently();
   assertActive();
   noteAssisted(reached);
   await playSolution(lab, reached, solves === true && reached === last);

@@ -1,19 +1,17 @@
-/** Evaluates the step's checks whenever the terminals or the cluster change. */
+/** The page's side of the guide (labs/guide/guide.ts): it observes the run, and reads and runs what the guide asks for. */
 import {
-  evaluateStep,
-  followCards,
   isIncident,
   isPractice,
   isThrough,
   noteEntered,
-  noteFiles,
   notePrinted,
   stepDone,
   type Check,
-  type LabCommand,
-  type LabProgress,
+  type LabView,
 } from '../../labs';
-import { commandFacts } from '../../model';
+import { guide, NEW_GUIDE, survey, type Guidance, type Observation } from '../../labs/guide';
+import { host } from '../state/cluster';
+import { onFileWritten } from '../terminal/editor/machine-files';
 import { useCluster } from '../state/cluster-store';
 import { onEntered, onPrinted } from '../terminal/terminal-session';
 import { noteLab } from '../lesson/lab-records';
@@ -25,12 +23,13 @@ import {
   recordProgress,
   useLab,
 } from '../lesson/lab-store';
-import { checkView } from '../state/check-view';
-import { watched } from './repair/trouble-store';
+import { recordGuide, useGuide } from './guide-store';
+import { observation } from './observation';
+import { useRehearsal } from './rehearsal';
 import { onSurvivalTest, survivalResults } from './survival-checks';
 import { injectFaults } from './step-clock';
-import { forgetStepCommands, stepCommands } from './step-commands';
-import { unwrittenFiles } from './step-files';
+import { forgetStepCommands } from './step-commands';
+import { useWritten } from './step-files';
 import { useCommands } from '../state/command-store';
 
 /** Terminal output since the last evaluation, batched so that a flood is read once. */
@@ -40,11 +39,28 @@ let hasNewOutput = false;
 const LOOK_MS = 150;
 /** A card should open as soon as a command ends. */
 const PROMPT_MS = 20;
+const SETTLING_MS = 500;
 const LATER_MS = 1000;
+const RETRY_MS = 5000;
 let looking: ReturnType<typeof setTimeout> | undefined;
 let dueMs = Infinity;
 
+/** What belongs to one attempt at a step. A late answer goes to its own attempt, and so not to another. */
+const freshAttempt = () => ({
+  editedAt: -1,
+  survey: undefined as Observation['survey'],
+  reading: undefined as Promise<void> | undefined,
+  /** The stamp for which the scripts were last run again, or 'running'. */
+  rechecked: '',
+  /** The guide's state if the step isn't the furthest. */
+  revisit: NEW_GUIDE,
+});
+let attempt = freshAttempt();
+
 onSurvivalTest(lookSoon);
+onFileWritten(noteEdit);
+useWritten.subscribe(noteEdit);
+useRehearsal.subscribe(() => lookSoon());
 onPrinted((node, text) => {
   printed.set(node, (printed.get(node) ?? '') + text);
   lookSoon();
@@ -56,7 +72,7 @@ onEntered((node, lines) => {
   const { lab, progress } = useLab.getState();
   const [step, at] = [lab.steps[progress.step], useCluster.getState().clock.now];
   if (!step) return;
-  recordProgress(withFilesChecked(progress, noteEntered(step, progress, { node, lines, at })));
+  recordProgress(noteEntered(step, progress, { node, lines, at }));
 });
 useLab.subscribe(({ lab, progress, isForeign, done, assisted }, before) => {
   // Record completion now: many users close the page without pressing Next.
@@ -83,25 +99,9 @@ useCluster.subscribe((state, before) => {
   if (!isBusy()) void injectFaults(state.clock.now);
 });
 
-/** A command's result counts only once the files above it are known to have been written. */
-function withFilesChecked(before: LabProgress, after: LabProgress): LabProgress {
-  const { parts = [] } = useLab.getState().lab.steps[after.step] ?? {};
-  let progress = after;
-  for (const [at, part] of parts.entries()) {
-    const isNew = after.runs?.[at] && after.runs[at] !== before.runs?.[at] && !isBusy();
-    if (part.kind !== 'command' || !isNew || !parts.slice(0, at).some((each) => 'file' in each))
-      continue;
-    progress = noteFiles(progress, at, true);
-    void checkFiles(part.command, at);
-  }
-  return progress;
-}
-
-async function checkFiles(command: LabCommand, at: number): Promise<void> {
-  const asked = entered;
-  const files = await unwrittenFiles(useLab.getState().lab, command);
-  if (asked !== entered || files.length > 0) return;
-  recordProgress(noteFiles(useLab.getState().progress, at, false));
+function noteEdit(): void {
+  // Two edits can share one instant while the clock is paused.
+  attempt.editedAt = Math.max(useCluster.getState().clock.now, attempt.editedAt + 1);
   lookSoon(0);
 }
 
@@ -123,9 +123,12 @@ export function lookSoon(afterMs = LOOK_MS): void {
 
 function look(): void {
   if (isBusy() || isBeforeSetup()) return takePrinted();
-  const open = evaluateChecks();
-  if (open.length > 0) void askScripts(open, hasNewOutput);
+  const guidance = consult();
+  if (guidance.scripts.length > 0) void askScripts(guidance.scripts, hasNewOutput);
   hasNewOutput = false;
+  const isNew = ![guidance.stamp, 'running'].includes(attempt.rechecked);
+  if (isNew && guidance.rechecks.length > 0) void recheck(guidance);
+  if (guidance.isSettling) lookSoon(SETTLING_MS);
 }
 
 /** The check of an incident or a practice task could pass before its setup has run, also after a rewind. */
@@ -145,47 +148,83 @@ function takePrinted(): void {
   recordProgress(progress);
 }
 
-/** Evaluates the step's checks, given the exit codes of any scripts. Returns the script checks that still fail. */
-export function evaluateChecks(scripts: Readonly<Record<string, number>> = {}): Check[] {
+function consult(scripts: LabView['scripts'] = {}): Guidance {
   takePrinted();
-  const { lab, progress: before } = useLab.getState();
-  const { screens, requests } = checkView();
-  const commands = stepCommands();
-  const results = { ...scripts, ...survivalResults };
-  const followed = withFilesChecked(before, watched(before));
-  const checked = evaluateStep(lab, followed, screens, results, requests, commands);
-  // The goals that have just been met can vouch for a command.
-  if (checked.results.some(({ done }, i) => done && !before.results[i]?.done) && !isGradedPast())
-    lookSoon(0);
-  const progress = followCards(lab, checked, commands?.map(commandFacts));
-  if (progress !== before && !isGradedPast()) recordProgress(progress);
-  const { checks = [] } = lab.steps[progress.step] ?? {};
-  return checks.filter(
-    ({ script, survival }, i) => (script ?? survival) && !progress.results[i]?.done,
-  );
+  const { isStarted, preparation } = useLab.getState();
+  // The lab's run says nothing about a cluster that isn't set up, or about the past.
+  const isAtWork = isStarted && !preparation && useCluster.getState().knownUntil === undefined;
+  const { editedAt, survey: read, revisit } = attempt;
+  const seen = { ...observation({ ...scripts, ...survivalResults }), editedAt };
+  const before = seen.isRevisit ? revisit : useGuide.getState();
+  const guidance = guide(before, { ...seen, survey: isAtWork ? read : undefined });
+  if (guidance.progress !== seen.progress && !isGradedPast()) recordProgress(guidance.progress);
+  if (!isAtWork) return { ...guidance, rechecks: [] };
+  if (seen.isRevisit) attempt.revisit = guidance.state;
+  else recordGuide(guidance.state);
+  if (guidance.reads.length > 0) attempt.reading ??= readObjects(guidance, seen);
+  return guidance;
+}
+
+async function readObjects({ reads, stamp }: Guidance, { view }: Pick<Observation, 'view'>) {
+  const own = attempt;
+  own.survey = { stamp, objects: await survey(reads, view, host().look.bind(host())) };
+  own.reading = undefined;
+  if (own !== attempt || isSettingUp(useLab.getState())) return;
+  if (isBusy()) consult();
+  else look();
+}
+
+/** Evaluates the step's checks, given the results of any scripts. Returns the script checks that still fail. */
+export const evaluateChecks = (scripts?: LabView['scripts']): readonly Check[] =>
+  consult(scripts).scripts;
+
+/** Resolves once the guide has judged what is known now. */
+export async function settled(): Promise<void> {
+  if (!isBusy() && !isBeforeSetup()) consult();
+  await attempt.reading;
+}
+
+/** Judges the step at once, including the assumptions that are scripts. */
+export async function inspect(): Promise<void> {
+  await recheck(consult());
+  while (attempt.reading) await attempt.reading;
+}
+
+/** A script needs a copy of the cluster, so these run only after a change, or while one of them fails. */
+async function recheck({ rechecks, stamp }: Guidance): Promise<void> {
+  const own = attempt;
+  own.rechecked = 'running';
+  const { exitCodesOf } = await import('./script-checks');
+  const results = await exitCodesOf(rechecks, useLab.getState().isForeign).catch(() => ({}));
+  own.rechecked = stamp;
+  if (own !== attempt) return;
+  consult(results);
+  lookSoon();
+  if (Object.values(results).every((result) => result === 0)) return;
+  setTimeout(() => {
+    if (own.rechecked === stamp) own.rechecked = '';
+    lookSoon();
+  }, RETRY_MS);
 }
 
 /** In an assignment, a rewind must not pass a check such as "container web is gone". */
 const isGradedPast = () =>
   useCluster.getState().knownUntil !== undefined && isAssigned(useLab.getState());
 
-/** Counts the steps entered, so that a script's late result isn't applied to another step or attempt. */
-let entered = 0;
-
 /** Discards the output and the script results that belong to the previous step or attempt. */
 export function forgetOutput(): void {
   printed.clear();
   forgetStepCommands();
-  entered++;
+  attempt = freshAttempt();
 }
 
 async function askScripts(checks: readonly Check[], isNews: boolean): Promise<void> {
-  const asked = entered;
+  const asked = attempt;
   const { runScripts } = await import('./script-checks');
   const answers = await runScripts(checks, isNews, useLab.getState().isForeign);
   // Too early to run them again. Retry later, in case something has changed.
   if (answers === undefined) return lookSoon(LATER_MS);
-  if (asked === entered && !isBusy()) evaluateChecks(answers);
+  if (asked === attempt && !isBusy()) evaluateChecks(answers);
   // A fix can take effect later without any visible change, as when a node rejoins gossip.
   if (isIncident(useLab.getState().lab)) lookSoon(LATER_MS);
 }

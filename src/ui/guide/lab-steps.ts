@@ -2,6 +2,7 @@
 import { goToStep, isThrough, stepDone, type LabProgress } from '../../labs';
 import { tabRun } from '../state/run/tab-run';
 import { currentMode } from '../state/cluster';
+import { beginAttempt } from './guide-store';
 import { forgetOutput, lookSoon } from './lab-checks';
 import { noteLab, readRecords } from '../lesson/lab-records';
 import {
@@ -15,7 +16,6 @@ import {
   useLab,
 } from '../lesson/lab-store';
 import type { LabWork } from '../lesson/saved-lab';
-import { recordWatch } from './repair/trouble-store';
 import { markStart } from './step-clock';
 
 /** Runs the step's setup (files, commands and faults) unless it has already run. */
@@ -70,7 +70,7 @@ export function showStep(step: number): void {
 /** Applies a change of step, or the start of another attempt at the same step. */
 export function enterStep(change: Partial<LabWork> & Pick<LabWork, 'progress'>): void {
   forgetOutput();
-  if (change.isTouched === false) recordWatch(undefined);
+  if (change.isTouched === false) beginAttempt(change.progress.step);
   const { isForeign } = useLab.getState();
   startAttempt(change);
   if (!isForeign) noteProgress(change.progress);

@@ -45,7 +45,7 @@ export async function unwrittenFiles(lab: Lab, command: LabCommand): Promise<Lab
     const earlier = all.slice(0, all.indexOf(file)).filter((other) => isSameFile(file, other));
     const isOutdated = ['', ...earlier.map(({ text }) => text)].includes(disk.text);
     if (disk.isNew || (isOutdated && disk.text !== file.text)) unwritten.push(file);
-    else noteWritten(file);
+    else if (disk.text.trim() === file.text.trim()) noteWritten(file);
   }
   return unwritten;
 }

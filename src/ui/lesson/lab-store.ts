@@ -9,6 +9,7 @@ import {
   puzzleIn,
   startLab,
   startsOnRequest,
+  stepDone,
   type FirstAnswer,
   type Lab,
   type LabEntry,
@@ -122,7 +123,11 @@ export function needsSolution({ lab, progress, reached, isTouched }: LabState): 
   const step = lab.steps[progress.step];
   if (!step || progress.step < reached || step.solution.length === 0) return false;
   // Without checks there is no telling how far the learner got, so any attempt counts.
-  return step.checks.length === 0 ? !isTouched : progress.results.some(({ done }) => !done);
+  // A step that only looks needs no attempt at all, once its questions are answered.
+  const isRead = progress.onlyLooks && progress.answered.length > 0 && stepDone(step, progress);
+  return step.checks.length === 0
+    ? !isTouched && !isRead
+    : progress.results.some(({ done }) => !done);
 }
 
 /** Whether a puzzle takes the workspace's place. The guide stays for the editor, and to report on its own work. */

@@ -94,6 +94,7 @@ const PROGRESS = z.object({
     }),
   ),
   outcomes: byIndex(z.optional(z.enum(['unmet', 'known']))),
+  isDifferent: optional(z.boolean()),
   cards: optional(z.object({ open: count })),
   found: optional(z.record(z.string(), z.array(z.string()))),
   finished: flag,

@@ -1,8 +1,8 @@
 /** The input of check sentences. They inspect the nodes' own reports, as they do in demos and in the grader. */
-import type { LabView } from '../../labs';
+import type { ClusterReport } from '../../host';
 import { currentReport } from './host-report';
 
-export function checkView(): Pick<LabView, 'screens' | 'requests'> {
-  const { screens, requests } = currentReport();
-  return { screens, requests };
+export function checkView(): Pick<ClusterReport, 'screens' | 'requests' | 'nodes' | 'links'> {
+  const { screens, requests, nodes, links } = currentReport();
+  return { screens, requests, nodes, links };
 }

@@ -2,13 +2,14 @@
 import { X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../i18n';
+import { keyOf, troubleOf } from '../../../labs/guide';
 import { lazyPart } from '../../errors/lazy-part';
 import { isBusy, useLab } from '../../lesson/lab-store';
 import { useWhy } from '../../lesson/why-store';
 import { usePage } from '../../state/page-store';
 import { dismissOffer, usePreview } from '../../terminal/editor/preview-store';
 import { frontTerminal } from '../../terminal/terminal-session';
-import { useTrouble } from '../repair/trouble-store';
+import { useGuide } from '../guide-store';
 import { dismissAdvice, labSituation, useAdvice } from './advice-store';
 import './adviser.css';
 import { Notice } from './Notice';
@@ -16,11 +17,12 @@ import { dismissNotices, isFromLastCommand, noticeKey, useNotices } from './noti
 
 const Diagnosis = lazyPart(() => import('./Diagnosis').then((m) => m.Diagnosis));
 const BuildOffer = lazyPart(() => import('./BuildOffer').then((m) => m.BuildOffer));
+const Difference = lazyPart(() => import('./Difference').then((m) => m.Difference));
 const Trouble = lazyPart(() => import('./Trouble').then((m) => m.Trouble));
 
 interface Message {
   readonly key: string;
-  readonly kind: 'trouble' | 'advice' | 'notice';
+  readonly kind: 'trouble' | 'difference' | 'advice' | 'notice';
   readonly label: string;
   readonly body: ReactNode;
   readonly dismiss?: { readonly label: string; readonly run: () => void };
@@ -33,9 +35,18 @@ function useDiagnosis(): Message | undefined {
   const isAtWork = useLab(
     (s) => s.isStarted && s.progress.step === s.reached && !s.progress.finished && !isBusy(s),
   );
-  const hasTrouble = useTrouble(({ watch }) => watch?.trouble !== undefined);
-  if (hasTrouble && isGuided && isAtWork && !spoken?.isUrgent)
+  const guide = useGuide();
+  const maySpeak = isGuided && isAtWork && !spoken?.isUrgent;
+  if (maySpeak && troubleOf(guide))
     return { key: 'trouble', kind: 'trouble', label: t`Problem with this step`, body: <Trouble /> };
+  const differences = guide.differences.filter((each) => !guide.said.includes(keyOf(each)));
+  // A typo is newer than the difference, and says nothing about it.
+  const isTypo = spoken?.advice.kind === 'tip' && !spoken.advice.remark.needsFix;
+  if (maySpeak && differences.length > 0 && !isTypo) {
+    const diagnosis = spoken && <Diagnosis spoken={spoken} isBrief />;
+    const body = <Difference differences={differences}>{diagnosis}</Difference>;
+    return { key: 'difference', kind: 'difference', label: t`Difference from the lab`, body };
+  }
   return (
     spoken && {
       key: spoken.key,

@@ -10,13 +10,20 @@ import { allowsWhy, askWhy, isWhyAHint } from '../../lesson/why-store';
 import { CommandBlock } from '../CommandBlock';
 import type { Spoken } from './advice-store';
 
-export function Diagnosis({ spoken: { advice, fix } }: { readonly spoken: Spoken }) {
+interface Props {
+  readonly spoken: Spoken;
+  /** Set below a difference, which already names what a tip would. */
+  readonly isBrief?: boolean;
+}
+
+export function Diagnosis({ spoken: { advice, fix }, isBrief }: Props) {
   const mayAsk = useLab((s) => allowsWhy(s) && !isWhyAHint(s));
   const [text = '', title] = adviceTexts(advice).toReversed();
   const { command, interrupts } = advice.kind === 'tip' ? advice.remark : {};
+  if (isBrief && advice.kind === 'tip') return <FixToRun fix={fix} />;
   return (
     <>
-      {title && (
+      {title && !isBrief && (
         <h2>
           <CodeText text={title} />
         </h2>

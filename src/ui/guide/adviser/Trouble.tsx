@@ -1,13 +1,15 @@
-/** The adviser's message that one of the step's assumptions is false, with its repair. */
+/** The adviser's message that something the step needs is missing, stopped or in the way, with its repair. */
 import { localized, t } from '../../../i18n';
 import { fileOf, type SolutionLine } from '../../../labs';
-import { oneLine, troubleText, type Repair } from '../../../labs/assumptions';
+import { troubleOf } from '../../../labs/guide';
+import { oneLine, troubleText, type Repair } from '../../../labs/guide/telling';
 import { useLab } from '../../lesson/lab-store';
 import { host } from '../../state/cluster';
+import { useGuide } from '../guide-store';
+import { observation } from '../observation';
 import { canResetNodes, offerReset } from '../kept-nodes';
 import { describeLine } from '../perform';
-import { currentRepairs, repair } from '../repair/run-repair';
-import { useTrouble } from '../repair/trouble-store';
+import { currentRepairs, repair } from '../run-repair';
 
 const PLANS: Record<Repair['kind'], string> = localized(() => ({
   // translators: A verb. The commands that the Repair button runs follow it.
@@ -16,13 +18,18 @@ const PLANS: Record<Repair['kind'], string> = localized(() => ({
   replay: t`Repeats the earlier steps on new nodes, and keeps your answers.`,
 }));
 
+export const planOf = (plan: Repair): string =>
+  [PLANS[plan.kind], ...(plan.kind === 'commands' ? plan.lines.map(listed) : [])].join('\n');
+
 export function Trouble() {
-  const trouble = useTrouble(({ watch }) => watch?.trouble);
+  const trouble = useGuide(troubleOf);
   if (!trouble) return null;
   const [first] = currentRepairs();
   return (
     <>
-      <p>{troubleText(trouble)}</p>
+      <p data-difference={'aspect' in trouble ? trouble.aspect : undefined}>
+        {troubleText(trouble, observation().view)}
+      </p>
       {first ? (
         <>
           <p>

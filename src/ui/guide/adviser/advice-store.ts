@@ -10,7 +10,8 @@ import { currentModel, useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
 import { allowHelp } from '../../terminal/editor/preview-store';
-import { useTrouble } from '../repair/trouble-store';
+import { settled } from '../lab-checks';
+import { observation } from '../observation';
 
 export interface Spoken {
   readonly advice: Advice;
@@ -25,7 +26,7 @@ export const useAdvice = create<{ spoken?: Spoken | undefined; dismissed?: strin
 
 export const dismissAdvice = ({ key }: Spoken): void => useAdvice.setState({ dismissed: key });
 
-/** Long enough for the guide to recognize correct work first. */
+/** A container that crashes at once should have done so, and a burst of updates needs only one look. */
 const DELAY_MS = 400;
 /** The cluster waits during a trial. In a larger one, fixes are tried only when the learner asks why. */
 const MAX_NODES_TRIED = 12;
@@ -34,11 +35,11 @@ const MAX_NODES_TRIED = 12;
 export function labSituation() {
   const { isStarted, lab, progress } = useLab.getState();
   const isGuided = isStarted && usePage.getState().guide === 'lab' && lab.steps[progress.step];
-  return isGuided ? useTrouble.getState().situation?.() : undefined;
+  return isGuided ? observation() : undefined;
 }
 
 async function advise(): Promise<void> {
-  await useTrouble.getState().settled?.();
+  await settled();
   const [{ commands, traces, unread }, lab] = [useCommands.getState(), useLab.getState()];
   const last = commands.at(-1);
   const isPast = useCluster.getState().knownUntil !== undefined;

@@ -1,6 +1,6 @@
 /** A separate cluster for verifying a lab. It runs at full speed in its own worker. */
 import { encodeUtf8 } from '../../../lib/base';
-import type { SimulatedHost } from '../../../host';
+import type { ClusterReport, SimulatedHost } from '../../../host';
 import { createHost, type HostOptions } from '../../../host/create';
 import type { Lab, LabView } from '../../../labs';
 import type { LabCluster, LabTerminal } from '../../../labs/writing';
@@ -28,6 +28,7 @@ export class PageMachines implements LabCluster {
   traces: readonly CommandTrace[] = [];
   private screens: LabView['screens'] = {};
   private report: LabView['requests'];
+  private broken: Pick<ClusterReport, 'nodes' | 'links'> = { nodes: [], links: [] };
   private readonly host: SimulatedHost;
   private told: (() => void) | undefined;
 
@@ -46,6 +47,7 @@ export class PageMachines implements LabCluster {
       this.now = Math.max(this.now, update.clock.now);
       this.screens = { ...this.screens, ...update.screens };
       this.report = update.requests;
+      this.broken = { nodes: update.nodes, links: update.links };
       this.traces = update.commands ?? [];
       this.told?.();
     });
@@ -120,6 +122,12 @@ export class PageMachines implements LabCluster {
   commands() {
     return this.traces;
   }
+
+  faults() {
+    return this.broken;
+  }
+
+  readonly look: SimulatedHost['look'] = (node, request) => this.host.look(node, request);
 
   requests() {
     return this.report;

@@ -1,31 +1,33 @@
 /** The open lab's rehearsal. A built-in lab comes with one, and any other is played in a worker of its own. */
-import { isLarge } from '../../../api';
-import type { Lab } from '../../../labs';
-import { needsRehearsal, type Rehearsal } from '../../../labs/assumptions';
-import { storedRehearsal } from '../../../labs/effects/stored';
-import { currentLab, DRAFT } from '../../lesson/lab-store';
-import { readRun } from '../../state/run/read-run';
-import { lookSoon } from '../lab-checks';
+import { create } from 'zustand';
+import { isLarge } from '../../api';
+import type { Lab } from '../../labs';
+import { needsRehearsal, type Rehearsal } from '../../labs/guide';
+import { storedRehearsal } from '../../labs/effects/stored';
+import { currentLab, DRAFT, useLab } from '../lesson/lab-store';
+import { readRun } from '../state/run/read-run';
 
-let open: { readonly lab: Lab; readonly steps: Rehearsal } | undefined;
+export const useRehearsal = create<{ readonly lab?: Lab; readonly steps: Rehearsal }>(() => ({
+  steps: [],
+}));
 
 /** The steps that have been rehearsed so far. In the others, only printed commands and goals count. */
 export function currentRehearsal(): Rehearsal {
-  const lab = currentLab();
-  if (open?.lab !== lab) {
-    open = { lab, steps: [] };
+  const { lab, isStarted } = useLab.getState();
+  if (!isStarted) return [];
+  if (useRehearsal.getState().lab !== lab) {
+    useRehearsal.setState({ lab, steps: [] });
     // A draft changes with every keystroke, and shows all its cards anyway.
     if (lab.id !== DRAFT && needsRehearsal(lab)) follow(lab).catch(console.warn);
   }
-  return open.steps;
+  return useRehearsal.getState().steps;
 }
 
 async function follow(lab: Lab): Promise<void> {
   const stored = await storedRehearsal(lab);
   for await (const steps of stored ? [stored] : playInWorker(lab)) {
     if (currentLab() !== lab) return;
-    open = { lab, steps };
-    lookSoon();
+    useRehearsal.setState({ steps });
   }
 }
 
@@ -33,8 +35,8 @@ async function* playInWorker(lab: Lab): AsyncGenerator<Rehearsal> {
   const run = lab.run === undefined ? undefined : readRun(lab.run);
   if (typeof run === 'string' || isLarge(lab.nodes)) return;
   const [{ PageMachines }, { rehearseSteps }] = await Promise.all([
-    import('../workshop/page-machines'),
-    import('../../../labs/writing'),
+    import('./workshop/page-machines'),
+    import('../../labs/writing'),
   ]);
   const cluster = new PageMachines(lab);
   try {

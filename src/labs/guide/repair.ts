@@ -1,13 +1,14 @@
 /**
  * Repairs, from the gentlest to the surest: a few commands, a rewind to the start of the step, and a replay of the
  * earlier steps' solutions. The page and `drydock labs --slips` each supply the means.
+ * Untranslated: the strings are commands.
  */
 import { SECOND_US } from '../../lib/base';
-import { leaderOf, serviceNamed, type LabView } from '../../sim/conditions';
-import type { SolutionLine } from '../lab';
-import type { LabObject } from '../effects/state';
-import { containerNamed } from './facts';
-import type { Trouble, Watch } from './watch';
+import { leaderOf, type LabView } from '../../sim/conditions';
+import { containerOf, objectOf, type LabObject } from '../effects/state';
+import type { Check, SolutionLine } from '../lab';
+import { keyOf, type Difference } from './compare';
+import { troubleOf, type GuideState, type Trouble } from './guide';
 
 export type Repair =
   | { readonly kind: 'commands'; readonly lines: readonly SolutionLine[] }
@@ -26,33 +27,50 @@ const run = (node: string, text: string): SolutionLine => ({
   command: { node, text },
 });
 
-const removal = ({ kind, name, node }: LabObject) =>
-  run(node, kind === 'container' ? `docker rm -f ${name}` : `docker ${kind} rm ${name}`);
+function removal({ kind, name, node }: LabObject, view: LabView): SolutionLine[] {
+  const place = node || leaderOf(view.screens)?.name;
+  if (!place || !/container|service|network|volume|secret|config/.test(kind)) return [];
+  if (kind !== 'container') return [run(place, `docker ${kind} rm ${name}`)];
+  return [run(node, `docker rm -f ${containerOf(view, { kind, name, node })?.Names[0]!.slice(1)}`)];
+}
+
+/** An `assume` check that a container is running stands for that difference. */
+function asDifference({ statement, goal }: Check, view: LabView): Difference | undefined {
+  const [name = '', lab = '', node = ''] = statement?.values ?? [];
+  const own = containerOf(view, { kind: 'container', name, node })?.State;
+  const isState = statement?.kind === 'container web is running on node1' && !goal;
+  return isState && own
+    ? { id: `container|${node}|${name}`, aspect: 'state', own, lab }
+    : undefined;
+}
 
 /** `isLastResort` allows commands that may restore the object only roughly. */
 function commandsFor(trouble: Trouble, view: LabView, isLastResort: boolean): SolutionLine[] {
-  if (trouble.kind === 'skipped')
-    return isLastResort ? [{ kind: 'command', command: trouble.command }] : [];
-  const { object, check } = trouble.assumption;
-  if (!object) return [];
-  const { kind, name, node, recipe, isPristine } = object;
-  const wanted = check.statement?.values[1];
-  if (kind === 'host' && isLastResort)
-    return [{ kind: 'chaos', line: `${wanted === 'on' ? 'start' : 'crash'} ${name}` }];
-  const state = kind === 'container' ? containerNamed(view, node, name)?.State : undefined;
-  const exists = kind === 'service' ? serviceNamed(view, name) : state;
-  if (wanted === 'running' && state === 'exited') return [run(node, `docker start ${name}`)];
-  if (wanted === 'running' && state === 'paused') return [run(node, `docker unpause ${name}`)];
+  const difference = 'aspect' in trouble ? trouble : asDifference(trouble, view);
+  if (!difference) return [];
+  const { id, aspect, own, lab, holder, version } = difference;
+  const object = objectOf(id);
+  const { name, node } = object;
+  if (holder) return removal(objectOf(holder), view);
+  if (aspect === 'power')
+    return isLastResort
+      ? [{ kind: 'chaos', line: `${lab === 'on' ? 'start' : 'crash'} ${name}` }]
+      : [];
+  if (aspect === 'state' && lab === 'running')
+    return [run(node, `docker ${own === 'paused' ? 'unpause' : 'start'} ${name}`)];
+  if (aspect === 'exists' && own) return removal(object, view);
+  const { recipe = [], isPristine } = version ?? {};
   if (recipe.length === 0 || !(isPristine || isLastResort)) return [];
-  const place = node || leaderOf(view.screens)?.name;
-  return [...(exists && place ? [removal({ kind, name, node: place })] : []), ...new Set(recipe)];
+  return [...(aspect === 'exists' ? [] : removal(object, view)), ...new Set(recipe)];
 }
 
-/** The repairs for the current trouble, in the order in which to try them. */
-export function repairsFor({ trouble, held }: Watch, view: LabView, means: Means): Repair[] {
+/** The repairs for the first trouble, or else for another setting, in the order in which to try them. */
+export function repairsFor(state: GuideState, view: LabView, means: Means): Repair[] {
+  const trouble = troubleOf(state) ?? state.differences[0];
   if (!trouble) return [];
-  const canRewind =
-    means.canRewind && (trouble.kind !== 'false' || held.includes(trouble.assumption));
+  const isNew =
+    'aspect' in trouble ? !state.inherited.includes(keyOf(trouble)) : state.held.includes(trouble);
+  const canRewind = means.canRewind && isNew;
   const lines = commandsFor(trouble, view, !canRewind && !means.canReplay);
   const repairs: Repair[] = lines.length > 0 ? [{ kind: 'commands', lines }] : [];
   if (canRewind) repairs.push({ kind: 'rewind' });

@@ -1,17 +1,19 @@
 /** The page's means of repair: typing in the terminals, rewinding, and replaying solutions. */
-import { english } from '../../../i18n';
-import type { LabStep, SolutionLine } from '../../../labs';
-import { repairsFor, repairStep, type Repair } from '../../../labs/assumptions';
-import { isAssigned, rewindWork, useLab } from '../../lesson/lab-store';
-import { host } from '../../state/cluster';
-import { syncState } from '../../state/cluster-waits';
-import { assertActive, pursue, replayTo, report, rewindStep, withAnswers } from '../catch-up';
-import { enterStep } from '../lab-steps';
-import { fastForward } from '../pace';
-import { describeLine, perform, reclaimShell } from '../perform';
-import { markStart } from '../step-clock';
-import { installRepair } from './trouble-store';
-import { currentWatch, inspect, situation } from './watcher';
+import { english } from '../../i18n';
+import type { LabStep, SolutionLine } from '../../labs';
+import { keyOf, troubleOf } from '../../labs/guide';
+import { repairsFor, repairStep, type Repair } from '../../labs/guide/telling';
+import { isAssigned, rewindWork, useLab } from '../lesson/lab-store';
+import { host } from '../state/cluster';
+import { syncState } from '../state/cluster-waits';
+import { assertActive, pursue, replayTo, report, rewindStep, withAnswers } from './catch-up';
+import { useGuide } from './guide-store';
+import { inspect } from './lab-checks';
+import { observation } from './observation';
+import { enterStep } from './lab-steps';
+import { fastForward } from './pace';
+import { describeLine, perform, reclaimShell } from './perform';
+import { markStart } from './step-clock';
 
 /** The step that a repair last rewound. If it's in trouble again, the cause may be in an earlier step. */
 let rewound: LabStep | undefined;
@@ -22,7 +24,7 @@ export function currentRepairs(): Repair[] {
   const { rewind } = host().can;
   const canReplay = rewind && !isAssigned(state);
   const canRewind = rewind && reached in starts && !(canReplay && rewound === lab.steps[reached]);
-  return repairsFor(currentWatch(), situation().view, { canRewind, canReplay });
+  return repairsFor(useGuide.getState(), observation().view, { canRewind, canReplay });
 }
 
 /** Carries out `shown`, which the learner has agreed to, and then whatever else it takes. */
@@ -30,8 +32,12 @@ export function repair(shown: Repair): Promise<void> {
   const { lab, reached: step, isForeign, isTouched } = useLab.getState();
   // On real nodes, an external lab runs only the commands that were on the screen.
   const isConfined = isForeign && !host().can.rewind;
+  const isSetting = !troubleOf(useGuide.getState());
   return pursue({ step }, async () => {
-    const isRepaired = await repairWith(() => (isConfined ? [shown] : currentRepairs()));
+    const isRepaired = await repairWith(
+      () => (isConfined ? [shown] : [shown, ...currentRepairs()]),
+      isSetting,
+    );
     if (!isRepaired && !isConfined) throw new Error(english`The repair didn’t work.`);
     if (isTouched) return;
     // The step starts here, so that Reset keeps the repair, and its commands meet no goal.
@@ -40,17 +46,21 @@ export function repair(shown: Repair): Promise<void> {
   });
 }
 
-installRepair(async () => {
-  await repairWith(() => currentRepairs().filter(({ kind }) => kind === 'commands'));
-});
+/** Makes the repairs that only take commands, before the guide plays a solution. */
+export const repairGently = (): Promise<boolean> =>
+  repairWith(() => currentRepairs().filter(({ kind }) => kind === 'commands'));
 
-function repairWith(repairs: () => readonly Repair[]): Promise<boolean> {
+/** Other settings are the learner's to keep, unless they have asked to undo one. */
+function repairWith(repairs: () => readonly Repair[], undoesSettings = false): Promise<boolean> {
+  const asked = useGuide.getState().differences.slice(0, Number(undoesSettings)).map(keyOf);
   return repairStep({
     async inspect() {
       await syncState();
       await inspect();
       assertActive();
-      return { trouble: currentWatch().trouble, repairs: repairs() };
+      const state = useGuide.getState();
+      const setting = state.differences.find((each) => asked.includes(keyOf(each)));
+      return { trouble: troubleOf(state) ?? setting, repairs: repairs() };
     },
     apply,
     async wait(limitUs) {

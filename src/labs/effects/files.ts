@@ -1,0 +1,74 @@
+/**
+ * Files as facts, on a host or in a container, and the files that a command may have written.
+ * Untranslated: the strings are paths.
+ */
+import { jsonRequest } from '../../api';
+import { decodeUtf8 } from '../../lib/base';
+import { cleanPath } from '../../lib/go-compat';
+import { UNKNOWN, type Facts } from './specs';
+import type { LabObject, Look } from './state';
+import { baseName } from './synonyms';
+
+const MAX_BYTES = 8192;
+const TAR_HEADER = 512;
+const MAX_PATHS = 8;
+/** Paths whose contents change by themselves. */
+const VOLATILE = /^\/($|root$|proc|sys|dev|run|var\/(lib|run))/;
+
+export const pathFrom = (directory: string | undefined, path: string): string =>
+  cleanPath(/^[/~]/.test(path) ? path.replace(/^~/, '/root') : `${directory ?? '/root'}/${path}`);
+
+/** Line endings, indentation, blank lines, comments and YAML's optional quotes change nothing that a lab shows. */
+export function textFacts(path: string, text: string): Facts {
+  const lines = (/\.ya?ml$/.test(path) ? text.replace(/['"]/g, '') : text)
+    .split('\n')
+    .map((line) => line.trim().replace(/\s+/g, ' '))
+    .filter((line) => line !== '' && !/^#(?!!)/.test(line));
+  return { text: text.length > MAX_BYTES ? UNKNOWN : lines.join('\n') };
+}
+
+const withMode = (facts: Facts, mode: number): Facts =>
+  mode & 0o100 ? { ...facts, executable: 'true' } : facts;
+
+/** Null if the file doesn't exist, and undefined if the node doesn't say. A directory has no facts. */
+export async function fileFacts({ node, name }: LabObject, look: Look) {
+  const [, container, path = name] = /^([^/]+):(.*)$/.exec(name) ?? [];
+  const route = container ? `/containers/${container}/archive` : '/xray/files';
+  const ask = (method: string) =>
+    look(node, jsonRequest(method, `${route}?path=${encodeURIComponent(path)}`)).catch(() => {});
+  const { status, headers = {}, body } = (await ask(container ? 'HEAD' : 'GET')) ?? {};
+  if (status === 404) return null;
+  if (status === 413) return { text: UNKNOWN };
+  if (status !== 200) return undefined;
+  if (!container) {
+    const mode = headers['X-File-Mode'];
+    return mode ? withMode(textFacts(path, decodeUtf8(body!)), parseInt(mode, 8)) : {};
+  }
+  const stat = atob(headers['X-Docker-Container-Path-Stat']!);
+  const { size, mode } = JSON.parse(stat) as { size: number; mode: number };
+  // Go sets the high bits for anything but a regular file.
+  if (mode >= 2 ** 24) return {};
+  const archive = size <= MAX_BYTES ? await ask('GET') : undefined;
+  const text = archive && decodeUtf8(archive.body.subarray(TAR_HEADER, TAR_HEADER + size));
+  return withMode(text === undefined ? { text: UNKNOWN } : textFacts(path, text), mode);
+}
+
+/** Every word of a command that could be a path, on its host and in the containers that it names. */
+export function pathsIn(
+  words: readonly string[],
+  directory: string,
+  containers: readonly string[],
+): string[] {
+  // A path can be part of a word, as in `web:/etc/hosts` or `of=/large`.
+  const pieces = words.flatMap((word) => word.split(/[:=,]/)).filter((word) => /^[^-]/.test(word));
+  const pathsOf = (some: readonly string[]) =>
+    [...new Set(some.map((word) => pathFrom(directory, word)))]
+      .filter((path) => !VOLATILE.test(path) && /^[\w./-]+$/.test(path))
+      .slice(-MAX_PATHS);
+  const inside = pathsOf(pieces.filter((word) => word.startsWith('/')));
+  const named = containers.filter((name) => pieces.includes(name));
+  return [
+    ...pathsOf([...pieces.map(baseName), ...pieces]),
+    ...named.flatMap((name) => inside.map((path) => `${name}:${path}`)),
+  ];
+}

@@ -1,0 +1,37 @@
+/** The watch over a step's `assume` checks, which state what its objects can't show. */
+import { isOver } from '../cards';
+import type { Check, LabStep } from '../lab';
+import { scriptKey } from '../script';
+import type { GuideState, Observation } from './guide';
+
+/** The checks that must hold now. One that the step itself may break has to hold only at the start. */
+export function watched({ held, broken }: GuideState, seen: Observation, step: LabStep): Check[] {
+  const { rehearsal, progress, isTouched } = seen;
+  const played = rehearsal[progress.step];
+  if (isTouched && isOver(step, progress)) return [];
+  const isExercise = step.parts.some(({ kind }) => kind === 'task');
+  const onlyLooks = played
+    ? !played.lines.some(({ isChange }) => isChange)
+    : step.solution.length === 0;
+  const isCalm = !isExercise && !played?.lines.some((line) => line.isDisruptive ?? line.writes);
+  return (step.assumes ?? []).filter(
+    (check, i) =>
+      onlyLooks ||
+      (isCalm && played?.kept.includes(i)) ||
+      broken.includes(check) ||
+      (!isTouched && !held.includes(check)),
+  );
+}
+
+export function withAssumptions(state: GuideState, seen: Observation, step: LabStep): GuideState {
+  const { view } = seen;
+  const all = watched(state, seen, step);
+  const judged = all.filter(({ script }) =>
+    script ? view.scripts?.[scriptKey(script)] !== undefined : Object.keys(view.screens).length > 0,
+  );
+  const broken = all.filter((check) =>
+    judged.includes(check) ? !check.evaluate(view).done : state.broken.includes(check),
+  );
+  const held = [...new Set([...state.held, ...judged.filter((check) => !broken.includes(check))])];
+  return { ...state, held, broken };
+}

@@ -1,0 +1,28 @@
+/** The learner's commands and the lab's that led to a difference, for playing them side by side. */
+import { singleQuote } from '../../lib/base';
+import { commandFacts } from '../../model/commands/facts';
+import type { Difference } from './compare';
+import { expectedOf } from './expected';
+import type { GuideState, Situation } from './guide';
+
+/** Undefined if the difference is older than the step, or comes from a file. */
+export function runsBehind({ version }: Difference, { reached }: GuideState, situation: Situation) {
+  const { lab, rehearsal, progress, view } = situation;
+  const index = version?.line ?? -1;
+  const { line } = expectedOf(lab, rehearsal, progress.step).lines[index] ?? {};
+  const earlier = Object.entries(reached).flatMap(([i, { at }]) => (Number(i) < index ? at : []));
+  const own = (view.commands ?? [])
+    .map(commandFacts)
+    .filter(
+      ({ at, changeCount, isTyped }) => isTyped && changeCount > 0 && at > Math.max(-1, ...earlier),
+    );
+  if (line?.kind !== 'command' || !own[0]) return undefined;
+  // untranslated: a command
+  const enter = `cd ${singleQuote(own[0].lines[0]!.directory ?? '/root')}; `;
+  const place = enter.includes("'/root'") ? '' : enter;
+  return {
+    at: own[0].at - 1,
+    own: own.flatMap(({ lines }) => lines.map(({ node, text }) => ({ node, text: place + text }))),
+    lab: [{ node: line.command.node, text: place + line.command.text }],
+  };
+}

@@ -1,0 +1,222 @@
+/** Tests that the guide names what differs in the learner's run, and asserts nothing that the run disproves. */
+import { describe, expect, test } from 'vitest';
+import { commandsOf, type Command, type Group } from '../../docker/cli';
+import { RELEASES } from '../../api/versions';
+import { ownLab } from '../../testing/own-labs';
+import { FLAG_NAMES } from '../effects/specs';
+import { parseLab } from '../format/read-lab';
+import type { Lab } from '../lab';
+import type { CarelessLearner } from '../slips/careless-learner';
+import { learnerAt, moves } from '../testdata/learner';
+import { settingOf } from './words';
+
+const block = (kind: string, text: string) => `~~~${kind}\n${text}\n~~~\n`;
+const labOf = (setup: string, ...steps: string[]) =>
+  parseLab(
+    'x',
+    `---\nformat: 2\nengine: 29\nnodes: 1\n---\n${block('setup', setup)}${steps.map((text, i) => `## Step ${i}\n${text}So.\n`).join('')}`,
+  );
+
+const told = ({ differences }: CarelessLearner) =>
+  differences.map(settingOf).map(({ name, own, lab }) => `${name}: ${own} / ${lab}`);
+
+async function after(lab: Lab, step: number, ...lines: string[]) {
+  const learner = await learnerAt(lab, step);
+  await learner.follow(moves([...lines, 'wait 3']));
+  return learner;
+}
+
+const verdicts = (learner: CarelessLearner) =>
+  learner.step.parts.flatMap(({ kind }, i) => (kind === 'prediction' ? learner.prediction(i) : []));
+
+const SETUP = 'docker swarm init; docker service create -q --name api nginx:alpine';
+const RUN = 'docker run -d --name web';
+const CREATE = 'docker service create -d --name web';
+const COMPOSE = (value: string) =>
+  `printf 'services:\\n  a:\\n    image: nginx:alpine\\n    environment: [A=${value}]\\n'`;
+
+// The lab's command, other commands with the same result, and near misses with what the guide says.
+describe.each<[string, string[], Record<string, string>]>([
+  [
+    'docker service update -d --update-delay 30s --env-add A=1 api',
+    [
+      'docker service update -d --env-add A=1 api; docker service update -d --update-delay 0m30s api',
+    ],
+    { 'docker service update -d --env-add A=1 api': '--update-delay:  / 30s' },
+  ],
+  [
+    `${CREATE} --replicas 2 --replicas-max-per-node 1 nginx:alpine`,
+    [
+      `${CREATE} nginx:alpine; docker service update -d --replicas-max-per-node 1 web; docker service scale -d web=2`,
+    ],
+    {
+      [`${CREATE} --replicas 2 nginx:alpine`]: '--replicas-max-per-node:  / 1',
+      [`${CREATE} --replicas-max-per-node 1 nginx:alpine`]: '--replicas: 1 / 2',
+    },
+  ],
+  [
+    'docker network create --internal back',
+    ['docker network create -d bridge --internal=true back'],
+    { 'docker network create back': '--internal:  / true' },
+  ],
+  [
+    `${RUN} --cap-drop ALL -e A=1 -e B=2 alpine sleep 1d`,
+    [
+      'docker create -it --name web -e B=2 -e A=1 --cap-drop=ALL docker.io/library/alpine:latest sleep 1d; docker start web',
+    ],
+    {
+      [`${RUN} -e A=1 -e B=2 alpine sleep 1d`]: '--cap-drop:  / ALL',
+      [`${RUN} --cap-drop ALL -e A=1 -e B=3 alpine sleep 1d`]: '--env: B=3 / B=2',
+      [`${RUN} --cap-drop ALL -e A=1 -e B=2 --oom-score-adj 5 alpine sleep 1d`]:
+        'OomScoreAdj: 5 / ',
+    },
+  ],
+  [
+    `${RUN} -v data:/data:ro nginx:alpine`,
+    [`${RUN} --mount type=volume,src=data,dst=/data,readonly nginx:alpine`],
+    { [`${RUN} -v data:/data nginx:alpine`]: '--volume: data:/data / data:/data:ro' },
+  ],
+  [
+    'docker run --rm -e COLOR=blue alpine env',
+    ['docker container run --env=COLOR=blue --rm alpine printenv'],
+    { 'docker run --rm -e color=blue alpine env': '--env: color=blue / COLOR=blue' },
+  ],
+  [
+    'echo A=1 > settings',
+    [String.raw`printf 'A=1\r\n\r\n' > /root/settings`],
+    { 'echo \'A="1"\' > settings': 'settings: A="1" / A=1' },
+  ],
+  [
+    "printf 'FROM alpine\\nENV A=1' | docker build -q -t app -",
+    ["printf 'FROM alpine\\nENV A=1' > Dockerfile; docker build -t app:latest ."],
+    { "printf 'FROM alpine\\nENV A=1' | docker build -q --label b=2 -t app -": '--label: b=2 / ' },
+  ],
+  [
+    `${COMPOSE('1')} | docker compose -p shop -f - up -d`,
+    [`mkdir shop; cd shop; ${COMPOSE('1')} > compose.yaml; docker compose up -d`],
+    { [`${COMPOSE('2')} | docker compose -p shop -f - up -d`]: '--env: A=2 / A=1' },
+  ],
+])('%s', (command, same, different) => {
+  const lab = labOf(SETUP, block('run', command));
+
+  test.each(same)('is the same as %s', async (line) => {
+    const learner = await after(lab, 1, line);
+    expect([learner.hold, told(learner)]).toEqual([undefined, []]);
+  });
+
+  test.each(Object.entries(different))('differs from %s', async (line, difference) => {
+    const learner = await after(lab, 1, line);
+    expect([learner.hold, told(learner)[0]]).toEqual([undefined, difference]);
+  });
+});
+
+test('every flag that a difference can name is one of the client’s', () => {
+  const flagsOf = (item: Command | Group): string[] =>
+    item.kind === 'group'
+      ? item.commands.flatMap(flagsOf)
+      : item.flags.map(({ name }) => `--${name}`);
+  const known = flagsOf(commandsOf(RELEASES.at(-1)!));
+  expect(FLAG_NAMES.filter((name) => name.startsWith('--') && !known.includes(name))).toEqual([]);
+});
+
+test('a difference lasts until it is undone, and voids only the predictions about its object', async () => {
+  const predict = (name: string) =>
+    block('predict', 'Well?\n= yes') + block('run', `docker logs ${name}`);
+  const start = block('run', `${RUN} -e A=1 nginx:alpine`);
+  const lab = labOf('docker run -d --name db redis', start, predict('db'), predict('web'));
+  const learner = await after(lab, 1, `${RUN} nginx:alpine`, 'docker run -d --name mine alpine');
+  const next = async (...lines: string[]) => {
+    learner.next();
+    await learner.open();
+    await learner.follow(moves(lines));
+    return [told(learner), verdicts(learner)];
+  };
+  expect(await next('docker logs db')).toEqual([[], ['wrong']]);
+  expect(await next('docker logs web')).toEqual([['--env:  / A=1'], ['different']]);
+  expect(learner.hold).toBeUndefined();
+  await learner.follow(moves([`docker rm -f web; ${RUN} -e A=1 nginx:alpine`, 'wait 3']));
+  expect([told(learner), verdicts(learner)]).toEqual([[], ['run']]);
+  await learner.follow(moves(['docker logs web']));
+  expect(verdicts(learner)).toEqual(['wrong']);
+});
+
+test('a fault that the lab didn’t inject is a difference', async () => {
+  const learner = await after(ownLab('01-swarm-at-work'), 5, 'chaos cut node1 node3');
+  expect(told(learner)).toContain('chaos cut: node3 / ');
+});
+
+describe('in the built-in labs', () => {
+  test('five tasks at once aren’t “one by one”', async () => {
+    const update = 'docker service update --image nginx:1.29 --update-parallelism 5 nginx1';
+    const learner = await after(ownLab('01-swarm-at-work'), 5, update);
+    expect([told(learner), verdicts(learner)]).toEqual([
+      ['--update-parallelism: 5 / 1'],
+      ['different'],
+    ]);
+    expect([learner.unmet, learner.hold]).toEqual([[], undefined]);
+  });
+
+  test('a port in host mode leaves a later prediction ungraded', async () => {
+    const learner = await learnerAt(ownLab('01-swarm'), 5);
+    const hostMode = learner.step.solution.map((line) =>
+      line.kind === 'command'
+        ? {
+            ...line,
+            command: {
+              ...line.command,
+              text: line.command.text.replace(
+                /(-p|--publish) 80:80/,
+                '--publish published=80,target=80,mode=host',
+              ),
+            },
+          }
+        : line,
+    );
+    for (const own of [hostMode, undefined, undefined]) {
+      if (!own) learner.next();
+      if (!own) await learner.open();
+      await learner.follow(own ?? learner.step.solution);
+    }
+    expect(told(learner)).toEqual(['--publish: published=80,target=80,mode=host / 80:80']);
+    expect(verdicts(learner)).toEqual(['different']);
+  });
+
+  test('a container that was interrupted isn’t shown as running, and its repair stays', async () => {
+    const learner = await learnerAt(ownLab('01-first-container'), 1);
+    const [line] = moves(['docker run --name web nginx']);
+    learner.patienceUs = 20e6;
+    await learner.follow([line!, ...moves(['wait 3'])]);
+    expect(learner.lapsed.map(({ sentence }) => sentence)).toEqual([
+      'container web is running on node1',
+    ]);
+    learner.next();
+    await learner.open();
+    await learner.follow(moves(['docker ps', 'wait 3']));
+    expect(learner.trouble).toMatchObject({ aspect: 'state', own: 'exited' });
+  });
+
+  test('quotes in an env file are named', async () => {
+    const write = String.raw`printf 'GREETING="Welcome"\nAUDIENCE=customers\n' > shop.env`;
+    const learner = await after(ownLab('01-environment'), 3, write);
+    expect(told(learner)).toEqual(['shop.env: GREETING="Welcome" / GREETING=Welcome']);
+  });
+
+  test('a command that comes before its file waits for the file', async () => {
+    const run = 'docker run -d --name shop -p 9090:80 --env-file shop.env greeter';
+    expect((await after(ownLab('01-environment'), 3, run)).hold).toMatch(/^card 1 is unwritten/);
+  });
+
+  test('swapped ports are named, and no prediction is blamed', async () => {
+    const lines = ['docker run -d --name site -p 80:8080 nginx', 'curl localhost:8080'];
+    const learner = await after(ownLab('01-first-container'), 4, ...lines);
+    expect([learner.trouble, told(learner)]).toEqual([undefined, ['--publish: 80:8080 / 8080:80']]);
+  });
+
+  test.each([
+    ['01-swarm', 6, 'docker node ps node1 node2 node3'],
+    ['01-swarm-at-work', 6, 'docker service ps -f desired-state=shutdown nginx1'],
+  ])('%s, step %i, takes %s as a look', async (id, step, line) => {
+    const learner = await after(ownLab(id), step, line);
+    expect(learner.hold ?? '').not.toMatch(/^card 1/);
+  });
+});

@@ -1,0 +1,258 @@
+/**
+ * What the lab's own run says about each step: the objects that it concerns, and every version that they go through.
+ * Only what a lab shows is prescribed. An exercise leaves the details of its objects to the learner.
+ */
+import { textFacts } from '../effects/files';
+import { partsOfLines, playedLines } from '../effects/rehearsal';
+import type { Effect, Rehearsal, StepRehearsal } from '../effects/rehearsal';
+import { UNKNOWN, type Facts } from '../effects/specs';
+import { idOf, mismatches, objectOf, portsOf, type State } from '../effects/state';
+import { fileOf, isChallenge, textOf } from '../lab';
+import type { Lab, LabStep, SolutionLine } from '../lab';
+
+export interface Version {
+  /** The index of the line that leads to it, or -1 at the start of the step. */
+  readonly line: number;
+  /** Null if the object doesn't exist. Undefined if anything goes. */
+  readonly facts: Facts | null | undefined;
+  /** The lines that made and changed the object. */
+  readonly recipe: readonly SolutionLine[];
+  /** Whether the recipe's first line alone would make the object again as it is now. */
+  readonly isPristine: boolean;
+}
+
+export interface Line {
+  readonly line: SolutionLine;
+  /** The index of the step's command that shows it, or -1. */
+  readonly part: number;
+  readonly isShown: boolean;
+  readonly effect: Effect;
+}
+
+export interface Expected {
+  readonly lines: readonly Line[];
+  /** The versions of the objects that the step concerns, oldest first. */
+  readonly objects: ReadonlyMap<string, readonly Version[]>;
+  /** All objects that exist at the start of the step. */
+  readonly existing: readonly string[];
+}
+
+export const changedBy = ({ effect }: Line): string[] => Object.keys(effect.changes ?? {});
+
+const LOOSE: Facts = { '*': UNKNOWN };
+const ABSENT: Version = { line: -1, facts: null, recipe: [], isPristine: false };
+const derived = new WeakMap<StepRehearsal | LabStep, Expected>();
+
+export function expectedOf(lab: Lab, rehearsal: Rehearsal, index: number): Expected {
+  const [step, played] = [lab.steps[index]!, rehearsal[index]];
+  if (!played && !derived.has(step)) derived.set(step, unrehearsed(step));
+  if (played && !derived.has(played)) {
+    const ledger = new Ledger(lab);
+    for (const [i, each] of rehearsal.entries()) {
+      const expected = ledger.play(lab.steps[i]!, each);
+      if (!derived.has(each)) derived.set(each, expected);
+    }
+  }
+  return derived.get(played ?? step)!;
+}
+
+function linesOf(step: LabStep, effects: readonly Effect[]): Line[] {
+  const parts = partsOfLines(step);
+  return playedLines(step).map((line, i) => ({
+    line,
+    part: parts[i]!,
+    isShown: parts[i]! >= 0 || line.kind === 'write',
+    effect: effects[i] ?? {},
+  }));
+}
+
+/** Without a rehearsal, only the step's files are known. */
+function unrehearsed(step: LabStep): Expected {
+  const objects = new Map<string, Version[]>();
+  const effects = playedLines(step).map((line, i): Effect => {
+    if (line.kind !== 'write') return {};
+    const { node, path, text } = fileOf(step, line)!;
+    const [id, facts] = [idOf({ kind: 'file', node, name: path }), textFacts(path, text)];
+    objects.set(id, [...(objects.get(id) ?? [ABSENT]), { ...ABSENT, line: i, facts }]);
+    return { changes: { [id]: facts }, isChange: true };
+  });
+  return { lines: linesOf(step, effects), objects, existing: [] };
+}
+
+/** The step's text that names objects: commands, files, goals, highlights, exercises and code in its prose. */
+function shownText({ parts, checks, show }: LabStep): string {
+  const texts = parts.flatMap((part) => {
+    if (part.kind === 'command') return part.command.text;
+    if (part.kind === 'file') return part.file.text;
+    if (part.kind === 'task') return part.markdown;
+    if (part.kind === 'prose') return part.markdown.match(/`[^`]+`/g) ?? [];
+    if (!('question' in part)) return [];
+    const { ask, asks, expect } = part.question;
+    return [...(ask.match(/`[^`]+`/g) ?? []), asks?.text, expect?.sentence];
+  });
+  const goals = checks.map(({ script, sentence }) => script?.text ?? sentence);
+  return [...texts, ...goals, ...(show?.highlight ?? [])].join('\n');
+}
+
+/** The names in a text, and the ports of some lines' requests, which their commands may leave out. */
+export function wordsIn(text: string, lines: readonly Line[] = []): Set<string> {
+  const requests = lines
+    .flatMap(({ effect }) => effect.actions ?? [])
+    .flatMap(({ verb, terms }) => (verb === 'request' ? [verb, ...terms] : []));
+  const whole = [text, ...requests].join(' ').match(/[\w.]([\w./:-]*\w)?/g) ?? [];
+  return new Set([...whole, ...whole.flatMap((word) => word.split(/[/:]/))]);
+}
+
+export function isMentioned(id: string, facts: Version['facts'], words: ReadonlySet<string>) {
+  const { kind, name } = objectOf(id);
+  if (kind === 'traffic') return words.has('requests') || words.has(facts?.['port'] ?? '');
+  const own = kind === 'file' ? name.split('/').slice(-2) : [name.replace(/^:/, '')];
+  const project = /(?:compose\.project|stack\.namespace)=(.+)/.exec(facts?.['--label'] ?? '')?.[1];
+  const names = [...own, ...portsOf(facts), ...(project ? [project, 'compose'] : [])];
+  return names.some((word) => word !== 'root' && words.has(word));
+}
+
+const withoutFailures = ({ actions = [], ...effect }: Effect): Effect => ({
+  ...effect,
+  actions: actions.map((action) => ({ ...action, failure: undefined })),
+});
+
+const readsFiles = ({ actions = [] }: Effect) =>
+  actions.some(({ verb }) => /^compose | (build|deploy)$/.test(verb));
+
+/** Follows the objects through a rehearsal. */
+class Ledger {
+  private readonly actual = new Map<string, Facts | null>();
+  private readonly versions = new Map<string, Version>();
+  /** Set once the rehearsal has left the learner's path, because a solution is withheld or has failed. */
+  private isBlind = false;
+
+  constructor(private readonly lab: Lab) {}
+
+  play(step: LabStep, played: StepRehearsal): Expected {
+    // Without the solution of an earlier exercise, a command can fail that works for the learner.
+    const lines = linesOf(step, played.isSolved ? played.lines : played.lines.map(withoutFailures));
+    this.setUp(step, played);
+    const start = new Map(this.versions);
+    const words = wordsIn(shownText(step));
+    const later = lines.flatMap((line, i) => this.apply(line, i, words));
+    const all = wordsIn([shownText(step), ...lines.map(({ line }) => textOf(line))].join(), lines);
+    const isConcerned = ([id, { facts }]: [string, Version]) =>
+      // A node that the lab hasn't put in a swarm may be in one, unless it is about to join.
+      (/^(host|node|swarm)/.test(id) && facts?.['member'] !== 'no') ||
+      (id.startsWith('file') && played.lines.some(readsFiles)) ||
+      // A request may pass through any service on an overlay network.
+      (id.startsWith('service') && facts?.['--network'] && all.has('request')) ||
+      (!id.startsWith('node') && isMentioned(id, facts, all));
+    const isFree = step.assumesNothingElse || this.lab.isExam || isChallenge(this.lab);
+    const inherited = isFree ? [] : [...start].filter(isConcerned);
+    const objects = new Map<string, Version[]>();
+    for (const [id] of [...inherited, ...later]) {
+      const first = { ...(start.get(id) ?? ABSENT), line: -1 };
+      const own = later.flatMap(([other, version]) => (other === id ? version : []));
+      objects.set(id, [isFree && first.facts ? { ...first, facts: undefined } : first, ...own]);
+    }
+    const isWithheld = step.solution.length === 0 && step.parts.some(({ kind }) => kind === 'task');
+    if (isWithheld || !played.isSolved) {
+      this.isBlind = true;
+      this.forget(() => true);
+      for (const versions of objects.values())
+        versions.push({ ...ABSENT, line: lines.length, facts: undefined });
+    }
+    return { lines, objects, existing: [...start].flatMap(([id, { facts }]) => (facts ? id : [])) };
+  }
+
+  private setUp(step: LabStep, { setup, lines }: StepRehearsal): void {
+    const first = lines.findIndex(({ isChange, actions }) => isChange && actions);
+    const end = first < 0 ? lines.length : first + 1;
+    const found = lines.slice(0, end).flatMap((line) => Object.entries(line.found ?? {}));
+    // A file that a later line finds may be the work of an earlier command.
+    for (const line of lines.slice(end)) this.drift(line.found);
+    for (const [id, facts] of [...Object.entries(setup.changes ?? {}), ...found]) {
+      const isNew = !this.actual.get(id) && !this.isBlind;
+      this.versions.set(id, { ...ABSENT, facts: this.changed(id, facts, isNew) });
+    }
+    this.drift(setup.drifts);
+    // A container that exits by itself may do so sooner for a slow learner.
+    const exits = lines.flatMap(({ drifts = {}, isDisruptive }) =>
+      isDisruptive ? [] : Object.entries(drifts),
+    );
+    this.drift(
+      Object.fromEntries(exits.filter(([id]) => /^container/.test(id) && this.actual.get(id))),
+    );
+    const acts = [...(step === this.lab.steps[0] ? this.lab.setup : []), ...step.setup];
+    if (acts.some((act) => act.kind === 'chaos' && act.after > 0))
+      this.forget((id) => /^(host|container)/.test(id));
+  }
+
+  /** Returns the versions that a line leads to. */
+  private apply({ line, isShown, effect }: Line, index: number, words: ReadonlySet<string>) {
+    const { changes = {}, made = [], writes = [], directory } = effect;
+    const own = wordsIn(textOf(line), [{ line, isShown, effect, part: -1 }]);
+    for (const [id, version] of this.versions) {
+      const { kind, name } = objectOf(id);
+      const isStale = kind !== 'file' && (line.kind === 'write' || directory || own.has('build'));
+      const isWritten = effect.isChange && (writes.includes(`${kind} ${name}`) || id in changes);
+      const isEntered =
+        effect.isChange && effect.actions?.some((a) => a.terms.includes(`in ${name}`));
+      const isAltered = (isWritten || isEntered) && version.recipe.length > 0;
+      const recipe = isAltered ? [...version.recipe, line] : version.recipe;
+      if (isStale || isAltered || isMentioned(id, version.facts, own))
+        this.versions.set(id, { ...version, recipe, isPristine: false });
+    }
+    const hasOwnFiles = () =>
+      [...this.versions].some(([id, { facts }]) => id.startsWith('file') && facts?.['*']);
+    const isOpen = this.isBlind || (readsFiles(effect) && hasOwnFiles());
+    const versions = Object.entries(changes).map(([id, facts]): [string, Version] => {
+      const isMade = made.includes(id) || id.startsWith('file');
+      const recipe = isMade ? [line] : (this.versions.get(id)?.recipe ?? []);
+      const isPristine = isMade && !effect.isComposite && !readsFiles(effect);
+      const exact = this.changed(id, facts, made.includes(id) || line.kind === 'write');
+      const isNamed = isShown || id.startsWith('file') || isMentioned(id, facts, words);
+      const kept = isShown && !isOpen ? exact : isNamed ? loosened(facts) : undefined;
+      // In an exercise, the learner may pick another node.
+      if (!isNamed && /^(host|node)/.test(id)) this.forget((other) => /^(host|node)/.test(other));
+      this.versions.set(id, { line: index, facts: kept, recipe, isPristine });
+      return [id, { line: index, facts: isShown ? kept : undefined, recipe, isPristine }];
+    });
+    const drifted = this.drift(effect.drifts).map((id): [string, Version] => [
+      id,
+      { ...this.versions.get(id)!, line: index },
+    ]);
+    return [...versions, ...drifted];
+  }
+
+  /** An object's facts after a change. What was unknown stays so, unless the object is new. */
+  private changed(id: string, facts: Facts | null, isNew: boolean): Facts | null {
+    const [before, known] = [this.actual.get(id), this.versions.get(id)?.facts];
+    this.actual.set(id, facts);
+    if (!facts || isNew) return facts;
+    const aspects = before ? mismatches(facts, before) : [];
+    const unknown = Object.keys(facts).filter((aspect) => facts[aspect] === UNKNOWN);
+    const delta = [...aspects, ...unknown].map((aspect) => [aspect, facts[aspect] ?? ''] as const);
+    return { ...(known ?? LOOSE), ...Object.fromEntries(delta) };
+  }
+
+  /** Returns the objects of which less is known than before. */
+  private drift(drifts: State = {}): string[] {
+    return Object.entries(drifts).flatMap(([id, exists]) => {
+      const version = this.versions.get(id);
+      const { facts } = version ?? {};
+      const isStopped = exists && facts && id.startsWith('container');
+      const left = isStopped ? { ...facts, state: UNKNOWN } : undefined;
+      this.versions.set(id, { ...(version ?? ABSENT), facts: left });
+      return facts ? id : [];
+    });
+  }
+
+  private forget(isGone: (id: string) => boolean): void {
+    for (const [id, version] of this.versions)
+      if (isGone(id)) this.versions.set(id, { ...version, facts: undefined });
+  }
+}
+
+/** The aspects that say whether an object is there and at work, unlike its settings. */
+export const isVital = (aspect: string): boolean => /^(exists|state|power|member)$/.test(aspect);
+
+const loosened = (facts: Facts | null): Facts | null =>
+  facts && { ...LOOSE, ...Object.fromEntries(Object.entries(facts).filter(([a]) => isVital(a))) };

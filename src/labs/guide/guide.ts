@@ -1,0 +1,252 @@
+/**
+ * The guide: a pure function from its state and an observation to its next state. The page, `--slips`, `--ways` and
+ * the tests only read the cluster and run the scripts that it asks for. It has three rules.
+ *
+ * 1. Only goals and questions decide whether a step is done (`withGoals`). Any read of an object opens the card
+ *    that asks for a look, and a goal that has stopped holding is marked.
+ * 2. Changes are compared whole. Each line of the step is the same as in the lab's own run, different, or not yet
+ *    done (judge.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
+ * 3. The author's text and answers are facts only about the same run (`withDifferences`). With another setting, the
+ *    learner goes on, but the text is labeled and predictions aren't graded. If an object is missing, stopped or in
+ *    the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
+ */
+import { SECOND_US } from '../../lib/base';
+import { isEqual } from '../../model';
+import { commandFacts } from '../../model/commands/facts';
+import type { LabView } from '../../sim/conditions/view';
+import { followCards, isOver } from '../cards';
+import { isAboutTerminal } from '../check';
+import type { Rehearsal } from '../effects/rehearsal';
+import { listed, type Scene, type State } from '../effects/state';
+import type { Check, Lab, LabStep } from '../lab';
+import { commandsAfter, evaluateGoals, openPredictions, withVerdicts } from '../progress';
+import type { LabProgress } from '../progress';
+import { scriptKey } from '../script';
+import { watched, withAssumptions } from './assumed';
+import { isBlocking, keyOf, type Difference } from './compare';
+import { expectedOf, type Expected } from './expected';
+import { Judge, latestChange, type Judgment, type Result } from './judge';
+import { withGrounds, withRuns } from './runs';
+
+/** What the guide remembers of one attempt at a step. */
+export interface GuideState {
+  readonly step: number;
+  /** The virtual time of the first observation. */
+  readonly openedAt?: number;
+  /** The changes that the learner has made as the lab does, by line. Later work may hide them. */
+  readonly reached: Readonly<Record<number, Result>>;
+  readonly differences: readonly Difference[];
+  /** The keys of the differences that earlier steps have told, and of all that the step began with. */
+  readonly said: readonly string[];
+  readonly inherited: readonly string[];
+  /** The step's `assume` checks that have held in this attempt, and those that are false now. */
+  readonly held: readonly Check[];
+  readonly broken: readonly Check[];
+  readonly wasBlocked?: boolean;
+}
+
+export interface Observation {
+  readonly lab: Lab;
+  /** The steps that have been rehearsed so far. In the others, only printed commands, files and goals count. */
+  readonly rehearsal: Rehearsal;
+  readonly progress: LabProgress;
+  readonly view: LabView & Scene;
+  readonly now: number;
+  /** The time at which a file was last saved without a command. */
+  readonly editedAt: number;
+  /** The answer to an earlier `reads`. */
+  readonly survey?: { readonly stamp: string; readonly objects: State } | undefined;
+  /** Whether the learner has begun to work on the step. */
+  readonly isTouched: boolean;
+  /** Set on real nodes and earlier simulator builds. */
+  readonly isOtherEngine?: boolean;
+  /** Set if the learner has come back to the step, and the cluster is past it. */
+  readonly isRevisit?: boolean;
+}
+
+/** The part of an observation that advice needs. */
+export type Situation = Pick<Observation, 'lab' | 'rehearsal' | 'progress' | 'view'>;
+
+export interface Guidance {
+  readonly state: GuideState;
+  readonly progress: LabProgress;
+  /** Changes whenever the objects or the results of scripts may have. */
+  readonly stamp: string;
+  /** The objects to survey. No card opens and no verdict is given until that is done. */
+  readonly reads: readonly string[];
+  /** The goals that have yet to be tried on a copy of the cluster. */
+  readonly scripts: readonly Check[];
+  /** The scripts to run once for each stamp: assumptions, and goals that may have stopped holding. */
+  readonly rechecks: readonly Check[];
+  /** Set if only time can settle a difference, so that the guide must look again. */
+  readonly isSettling: boolean;
+}
+
+export const NEW_GUIDE: GuideState = {
+  step: 0,
+  reached: {},
+  differences: [],
+  said: [],
+  inherited: [],
+  held: [],
+  broken: [],
+};
+
+/** A difference, or a false `assume` check. */
+export type Trouble = Difference | Check;
+
+/** The first thing that keeps the step from working as written. */
+export const troubleOf = ({ differences, broken }: GuideState): Trouble | undefined =>
+  differences.find(isBlocking) ?? broken[0];
+
+/** The state for a new attempt at a step. A later step doesn't tell the same differences again. */
+export function newAttempt(
+  { step: last, said, differences }: GuideState,
+  step: number,
+): GuideState {
+  const told =
+    step > last ? [...said, ...differences.filter((each) => !isBlocking(each)).map(keyOf)] : said;
+  return { ...NEW_GUIDE, step, said: told, inherited: told };
+}
+
+/** The time that an engine gets to finish what a command has begun. */
+const SETTLE_US = 2 * SECOND_US;
+const NOTHING = { stamp: '', reads: [], scripts: [], rechecks: [], isSettling: false };
+
+export function guide(before: GuideState, observed: Observation): Guidance {
+  const { lab, rehearsal, view, now, survey } = observed;
+  const index = observed.progress.step;
+  const step = lab.steps[index];
+  let state = before.step === index ? before : newAttempt(before, index);
+  if (!step) return { ...NOTHING, state, progress: observed.progress };
+  const expected = expectedOf(lab, rehearsal, index);
+  const stamp = stampOf(expected, observed);
+  const isRead = expected.objects.size === 0 || survey?.stamp === stamp;
+  let progress = withGoals(observed);
+  const seen = { ...observed, progress };
+  state = withAssumptions({ openedAt: now, ...state }, seen, step);
+  const judgment = isRead
+    ? new Judge(state, seen, expected, survey?.objects ?? {}).judge()
+    : undefined;
+  const differences = worthTelling(judgment?.differences ?? [], state, seen);
+  const isSettling = differences.some((each) => maySettle(each, state, seen));
+  if (judgment && !isSettling) {
+    state = withJudgment(state, { ...judgment, differences }, seen, expected);
+    progress = withDifferences(progress, state, seen, step);
+    progress = withRuns(progress, judgment, expected, state);
+    progress = withGrounds(progress, judgment, expected, step, lab);
+    progress = withVerdicts(step, progress, view);
+    progress = followCards(lab, progress, view.commands?.map(commandFacts));
+  }
+  const { results } = progress;
+  const standing = step.checks.filter(
+    (_, i) => results[i]!.done && rehearsal[index]?.standing.includes(i),
+  );
+  return {
+    state,
+    progress,
+    stamp,
+    reads: isRead ? [] : [...expected.objects.keys()],
+    scripts: step.checks.filter(
+      (check, i) => (check.script ?? check.survival) && !results[i]!.done,
+    ),
+    rechecks: [...watched(state, seen, step), ...standing].filter(({ script }) => script),
+    isSettling,
+  };
+}
+
+/** A new difference may be a command's work in progress, or an engine's. */
+function maySettle(difference: Difference, state: GuideState, { view, now }: Observation): boolean {
+  const change = latestChange((view.commands ?? []).map(commandFacts));
+  if (!change || state.differences.map(keyOf).includes(keyOf(difference))) return false;
+  const isDue = isBlocking(difference) && difference.version?.line !== -1;
+  return (
+    now < (change.writes.at(-1) ?? change).at + SETTLE_US && (change.status === undefined || isDue)
+  );
+}
+
+function stampOf(
+  { objects }: Expected,
+  { view, editedAt, progress, rehearsal }: Observation,
+): string {
+  const all = listed(view);
+  const commands = (view.commands ?? []).map(commandFacts).slice(-5);
+  const work = commands.map(({ at, endedAt, writes }) => [at, endedAt, writes.length]);
+  const facts = [...objects.keys()].map((id) => all[id]);
+  return JSON.stringify([progress.step, progress.step in rehearsal, editedAt, work, facts]);
+}
+
+/** Rule 1. A goal stays met, but is marked while it is false, unless the lab's own run undoes it too. */
+function withGoals({
+  lab,
+  rehearsal,
+  progress: before,
+  view,
+  isRevisit,
+}: Observation): LabProgress {
+  const played = rehearsal[before.step];
+  const onlyLooks = played?.lines.every(({ isChange, directory }) => !isChange && !directory);
+  const progress = evaluateGoals(
+    lab,
+    onlyLooks && !before.onlyLooks ? { ...before, onlyLooks } : before,
+    view,
+  );
+  if (isRevisit || lab.isExam) return progress;
+  const results = lab.steps[progress.step]!.checks.map((check, i) => {
+    const result = progress.results[i]!;
+    const isUnread = check.script && view.scripts?.[scriptKey(check.script)] === undefined;
+    const isEvent =
+      check.survival || isAboutTerminal(check) || played?.standing.includes(i) === false;
+    if (!result.done || isUnread || isEvent) return result;
+    const { done, reason } = check.evaluate(view);
+    if (done) return result.hasLapsed ? { done, begun: true } : result;
+    return { done: true, begun: true, hasLapsed: true, ...(reason && { reason }) };
+  });
+  return isEqual(results, progress.results) ? progress : { ...progress, results };
+}
+
+/** Once a step is over, what the learner then removes or stops is the next step's concern. */
+function worthTelling(found: readonly Difference[], state: GuideState, seen: Observation) {
+  const { lab, rehearsal, progress, isTouched } = seen;
+  if (!rehearsal[progress.step]) return [];
+  if (!isTouched || !isOver(lab.steps[progress.step]!, progress)) return found;
+  const known = state.differences.map(keyOf);
+  return found.filter((each) => !isBlocking(each) || known.includes(keyOf(each)));
+}
+
+function withJudgment(
+  state: GuideState,
+  judgment: Judgment,
+  seen: Observation,
+  { lines }: Expected,
+): GuideState {
+  const { results, differences } = judgment;
+  const reached = results.flatMap((result, i) =>
+    result?.kind === 'same' && lines[i]!.effect.isChange ? [[i, result] as const] : [],
+  );
+  const inherited = seen.isTouched ? state.inherited : [...state.said, ...differences.map(keyOf)];
+  const wasBlocked = state.wasBlocked || differences.some(isBlocking) || state.broken.length > 0;
+  return { ...state, differences, inherited, wasBlocked, reached: Object.fromEntries(reached) };
+}
+
+/** Rule 3. Once the run is the same again, the commands that test an open prediction must run again. */
+function withDifferences(
+  progress: LabProgress,
+  state: GuideState,
+  seen: Observation,
+  step: LabStep,
+): LabProgress {
+  const { differences, broken } = state;
+  const isAny = differences.length + broken.length > 0;
+  const isOffTrack = seen.isRevisit ? isAny : broken.length > 0 || differences.some(isBlocking);
+  const isDifferent = seen.isRevisit
+    ? Boolean(progress.isDifferent)
+    : !differences.every(isBlocking);
+  if (isOffTrack === Boolean(progress.isOffTrack) && isDifferent === Boolean(progress.isDifferent))
+    return progress;
+  if (isOffTrack || isDifferent) return { ...progress, isOffTrack, isDifferent };
+  const stale = openPredictions(step, progress).flatMap((at) => commandsAfter(step, at));
+  const runs = Object.entries(progress.runs ?? {}).filter(([at]) => !stale.includes(Number(at)));
+  const voidedAt = seen.view.commands?.at(-1)?.events[0]!.at;
+  return { ...progress, isOffTrack, isDifferent, voidedAt, runs: Object.fromEntries(runs) };
+}

@@ -1,0 +1,196 @@
+/**
+ * The judgment of the learner's run against the lab's: its differences, and the result of each of the step's lines.
+ * A line that changes objects is judged by those objects, and any other by its actions.
+ */
+import { commandFacts, type CommandFacts } from '../../model/commands/facts';
+import { cardsOf, openCard } from '../cards';
+import { attemptAt } from '../command-attempts';
+import { UNKNOWN } from '../effects/specs';
+import type { State } from '../effects/state';
+import { fileOf, textOf, type LabStep } from '../lab';
+import { commandsAfter, openPredictions, type LabProgress } from '../progress';
+import { keyOf, type Comparison, type Difference } from './compare';
+import { Deeds, isLook } from './deeds';
+import { changedBy, isVital, type Expected, type Line } from './expected';
+import type { GuideState, Observation } from './guide';
+import { Objects } from './objects';
+
+/** `assumed`: Drydock can't tell what the learner did, but nothing waits for it any more. */
+export interface Result {
+  readonly kind: 'same' | 'different' | 'assumed';
+  readonly at: number;
+  /** Whether it is the printed command, whose output the cards and verdicts can read. */
+  readonly isTyped?: boolean;
+}
+
+export interface Judgment {
+  /** One for each line. Undefined means "not yet". */
+  readonly results: readonly (Result | undefined)[];
+  readonly differences: readonly Difference[];
+}
+
+/** A trace doesn't show the writing of files, so any program but a client may have changed something. */
+export const latestChange = (commands: readonly CommandFacts[]): CommandFacts | undefined =>
+  commands.findLast(
+    ({ changeCount, mayWrite, changesHost, docker, requests }) =>
+      changeCount > 0 || mayWrite || changesHost || docker.length + requests.length === 0,
+  );
+
+export class Judge {
+  private readonly step: LabStep;
+  private readonly progress: LabProgress;
+  private readonly commands: readonly CommandFacts[];
+  private readonly deeds: Deeds;
+  private readonly objects: Objects;
+  private readonly results: (Result | undefined)[];
+  /** The differences of commands that leave no object behind. */
+  private readonly passing: Difference[] = [];
+  /** The lines whose commands test an open prediction. */
+  private readonly tests: readonly number[];
+
+  constructor(
+    private readonly state: GuideState,
+    private readonly seen: Observation,
+    private readonly expected: Expected,
+    own: State,
+  ) {
+    this.progress = seen.progress;
+    this.step = seen.lab.steps[seen.progress.step]!;
+    this.commands = (seen.view.commands ?? []).map(commandFacts);
+    this.deeds = new Deeds(this.commands, seen.view);
+    this.results = expected.lines.map((_, i) => state.reached[i]);
+    this.objects = new Objects(own, expected, seen, state.inherited, this.results);
+    const parts = openPredictions(this.step, seen.progress).flatMap((at) =>
+      commandsAfter(this.step, at),
+    );
+    this.tests = expected.lines.flatMap(({ part }, i) => (parts.includes(part) ? i : []));
+  }
+
+  judge(): Judgment {
+    const { results, passing } = this;
+    let since = -1;
+    const lacking: Line[] = [];
+    for (const [i, line] of this.expected.lines.entries()) {
+      const ids = changedBy(line);
+      // Objects can be changed in any order. Anything else depends on the changes above it, and all on the files.
+      const isEarly = lacking.some(
+        (each) => ids.length === 0 || (each.line.kind === 'write' && line.part >= 0),
+      );
+      const isDue = !isEarly && ids.every((id) => i <= this.objects.lastLineFor(id));
+      const done = isDue
+        ? (this.byCommand(line, since) ?? this.byState(line, i, since))
+        : undefined;
+      results[i] ??= done ?? this.byGoals(i, since);
+      if (!line.effect.isChange) continue;
+      if (results[i]) since = Math.max(since, results[i].at);
+      else if (line.isShown && !this.isPast(line)) lacking.push(line);
+    }
+    this.skipLooks();
+    return { results, differences: [...this.objects.differences(), ...passing] };
+  }
+
+  /** The printed command, or the same actions. */
+  private byCommand(line: Line, since: number): Result | undefined {
+    const { actions = [], isChange } = line.effect;
+    const typed = this.typed(line, isChange ? -1 : since);
+    const acceptsFailure = this.state.differences.length > 0 && !isChange;
+    const match = this.deeds.take(actions, {
+      since,
+      after: this.progress.voidedAt ?? -1,
+      acceptsFailure,
+      acceptsFlags: line.isShown && changedBy(line).length === 0,
+      refused:
+        typed || acceptsFailure || !this.progress.runs?.[line.part] ? undefined : textOf(line.line),
+    });
+    // A program's arguments don't say what it wrote.
+    const writesFile = changedBy(line).some((id) => id.startsWith('file'));
+    if (typed || !match || (writesFile && this.canRead(line))) return typed;
+    this.passing.push(...match.differences);
+    return { kind: match.differences.length > 0 ? 'different' : 'same', at: match.at };
+  }
+
+  private isChanging(): boolean {
+    const { isTyped, status, changeCount = 0, mayWrite } = latestChange(this.commands) ?? {};
+    return Boolean(isTyped && status === undefined && (changeCount > 0 || mayWrite));
+  }
+
+  private canRead({ effect: { changes = {} } }: Line): boolean {
+    return Object.entries(changes).some(
+      ([id, facts]) => this.objects.isRead(id) && facts?.['text'] !== UNKNOWN,
+    );
+  }
+
+  private isPast({ line, part }: Line): boolean {
+    const { parts } = this.step;
+    const at =
+      line.kind === 'write'
+        ? parts.findIndex((each) => 'file' in each && each.file === fileOf(this.step, line))
+        : part;
+    return at >= 0 && at < cardsOf(this.step)[openCard(this.step, this.progress)]![0]!;
+  }
+
+  private typed({ line, part }: Line, since: number): Result | undefined {
+    const [run, block] = [this.progress.runs?.[part], this.step.parts[part]];
+    if (!run || run.basis || run.at < since || block?.kind !== 'command') return undefined;
+    const keepsRunning = line.kind === 'command' && line.typed === 'moment';
+    const evidence = { commands: this.commands, after: -1, run, keepsRunning };
+    const isDone = attemptAt(block.command, evidence).state === 'done';
+    return isDone ? { kind: 'same', at: run.at, isTyped: true } : undefined;
+  }
+
+  private byState(line: Line, index: number, since: number): Result | undefined {
+    const { commands, seen, deeds } = this;
+    const change = latestChange(commands);
+    if (line.line.kind === 'write' && !this.canRead(line)) return { kind: 'assumed', at: since };
+    if (!line.isShown) return undefined;
+    const isFile = changedBy(line).every((id) => id.startsWith('file'));
+    const keepsRunning = line.line.kind === 'command' && line.line.typed === 'moment';
+    if (!isFile && (commands.length === 0 || (this.isChanging() && !keepsRunning)))
+      return undefined;
+    const all = changedBy(line).flatMap((id) => this.objects.comparison(id) ?? []);
+    // An object that the line replaces with its like shows only that one was created.
+    const isReplaced = ({ version }: Comparison) =>
+      version.facts !== undefined &&
+      line.effect.made?.length &&
+      commands.some(({ at, writes }) => at >= since && writes.some((w) => w.action === 'create')) &&
+      this.expected.objects.get(changedBy(line)[0]!)![0]!.facts;
+    const isThere = (each: Comparison) =>
+      (each.version.line >= index || isReplaced(each)) &&
+      !each.differences.some(({ aspect }) => isVital(aspect));
+    const isTried = (each: Comparison) =>
+      isThere(each) && each.differences.some((one) => !this.state.inherited.includes(keyOf(one)));
+    if (all.length === 0 || !(all.every(isThere) || all.some(isTried))) return undefined;
+    const at = Math.max(since, change?.at ?? -1, isFile ? seen.editedAt : -1);
+    // A request on the same line must still be made.
+    const rest = line.effect.actions?.filter(({ verb }) => verb === 'request') ?? [];
+    const search = { since, after: -1, acceptsFailure: true, acceptsFlags: false };
+    if (rest.length > 0 && !deeds.take(rest, search)) return undefined;
+    return { kind: all.some(isTried) ? 'different' : 'same', at };
+  }
+
+  /** The goals vouch for their own line, and for those above it that leave nothing to compare. */
+  private byGoals(index: number, since: number): Result | undefined {
+    const { lines } = this.expected;
+    const holds = ({ effect }: Line) =>
+      effect.goals?.every((goal) => this.progress.results[goal]?.done) ?? true;
+    const next = lines.findIndex(({ effect }, i) => i >= index && effect.goals);
+    const isCompared =
+      lines[index]!.isShown && changedBy(lines[index]!).some((id) => this.objects.isRead(id));
+    if (next < 0 || !lines.slice(0, next + 1).every(holds) || (isCompared && next > index))
+      return undefined;
+    return isCompared && this.isChanging()
+      ? undefined
+      : { kind: 'assumed', at: Math.max(since, 0) };
+  }
+
+  /** Looking never holds a learner back who has gone on, and neither does a `cd` that they didn't need. */
+  private skipLooks(): void {
+    const { results } = this;
+    for (const [i, { effect }] of this.expected.lines.entries()) {
+      const isMoot =
+        !effect.isChange && (effect.actions ?? []).every(isLook) && !this.tests.includes(i);
+      const later = results.slice(i + 1).find((result) => result && result.kind !== 'assumed');
+      if (isMoot && later) results[i] ??= { kind: 'assumed', at: later.at };
+    }
+  }
+}

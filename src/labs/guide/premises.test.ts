@@ -1,0 +1,108 @@
+/** Tests of what a step needs from earlier ones, and of the choice of repairs. */
+import { expect, test } from 'vitest';
+import { ownLab } from '../../testing/own-labs';
+import { parseLab, readLab } from '../format/read-lab';
+import { textOf } from '../lab';
+import { learnerAt, moves, rehearsalOf } from '../testdata/learner';
+import { expectedOf } from './expected';
+import { NEW_GUIDE } from './guide';
+import { repairsFor } from './repair';
+
+const block = (kind: string, text: string) => `~~~${kind}\n${text}\n~~~\n`;
+const RUN = 'docker run -d --name web nginx';
+const START = `---\nformat: 2\nnodes: 1\n---\n## Start
+${block('run', RUN)}${block('check', 'container web is running on node1')}`;
+const WEB = 'container|node1|web';
+
+const labOf = (...steps: string[]) =>
+  parseLab('a', START + steps.map((text, i) => `## Step ${i}\n${text}`).join(''));
+
+/** The state that the last step needs `web` to start in. */
+async function needed(...steps: string[]) {
+  const lab = labOf(...steps);
+  const [first] = expectedOf(lab, await rehearsalOf(lab), steps.length).objects.get(WEB) ?? [];
+  return first?.facts && first.facts['state'];
+}
+
+test.each([
+  [['docker logs web'], 'running'],
+  [['docker images'], undefined],
+  [['systemctl restart docker', 'docker logs web'], '?'],
+  [['docker stop web'], 'running'],
+  [['docker container rm --force web', 'docker logs web'], null],
+  [['docker rm -f $(docker ps -q)', 'docker logs web'], null],
+  [['docker ps -q | xargs docker stop', 'docker logs web'], 'exited'],
+  [['echo docker rm -f web > a; sh a', 'docker logs web'], null],
+  [['cat > a <<EOF\ndocker stop web\nEOF', 'docker logs web'], 'running'],
+])('the last of %j needs web to be %j', async (commands, state) => {
+  expect(await needed(...commands.map((text) => block('run', text)))).toBe(state);
+});
+
+test('a step needs a container that only its prose names', async () => {
+  expect(await needed('Port 80 in `web` is its own.')).toBe('running');
+  expect(await needed('A web server has a port.')).toBeUndefined();
+});
+
+test('`nothing else` turns that off', async () => {
+  expect(await needed(`${block('assume', 'nothing else')}Look at \`web\`.`)).toBeUndefined();
+});
+
+async function troubleAfter(text: string, ...lines: string[]) {
+  const learner = await learnerAt(labOf(text), 2);
+  await learner.follow(moves([...lines, 'wait 3']));
+  return learner.trouble;
+}
+
+test('an exercise whose solution is withheld may change anything', async () => {
+  const exercise = block('task', 'Get rid of `web`.') + block('check', 'containers 5');
+  expect(await troubleAfter(exercise, 'docker rm -f web')).toBeUndefined();
+});
+
+test('a step can’t assume output', () => {
+  const { problems } = readLab('a', START + block('assume', 'node1 printed "x"'));
+  expect(problems).toMatchObject([{ line: 13, isError: true }]);
+});
+
+test('a container that was changed is made again by commands only if there is no other way', async () => {
+  const touch = 'docker exec web touch a';
+  const lab = labOf(block('run', touch), block('run', 'docker diff web'));
+  const [version] = expectedOf(lab, await rehearsalOf(lab), 2).objects.get(WEB)!;
+  const differences = [{ id: WEB, aspect: 'exists', own: '', lab: 'yes', version: version! }];
+  const state = { ...NEW_GUIDE, differences, inherited: [`${WEB} exists `] };
+  const repairs = (canReplay: boolean) =>
+    repairsFor(state, { screens: {}, printed: {} }, { canRewind: true, canReplay }).map((repair) =>
+      repair.kind === 'commands' ? repair.lines.map(textOf) : repair.kind,
+    );
+  expect(repairs(true)).toEqual(['replay']);
+  expect(repairs(false)).toEqual([[RUN, touch]]);
+});
+
+test('an open question, or a prediction that hasn’t been tested, keeps its premise watched', async () => {
+  const stop =
+    block('predict', 'Well?\n= yes') +
+    block('run', 'docker top web') +
+    `So.\n${block('run', 'docker stop web')}`;
+  expect(await troubleAfter(stop, 'docker stop web')).toMatchObject({ id: WEB, own: 'exited' });
+  expect(await troubleAfter(stop, 'docker top web', 'docker stop web')).toBeUndefined();
+  const asking = block('question', 'Is `web` up?\n= yes') + block('run', 'docker ps') + 'So.';
+  expect(await troubleAfter(asking, 'docker stop web')).toMatchObject({ id: WEB });
+});
+
+test('an earlier container that holds a needed port is in the way', async () => {
+  const learner = await learnerAt(labOf(block('run', 'docker run -dp 81:80 --name site nginx')), 1);
+  await learner.follow(moves([RUN, 'docker run -dp 81:80 --name mine nginx']));
+  expect(learner.differences).toEqual([]);
+  learner.next();
+  await learner.open();
+  expect(learner.trouble).toMatchObject({ holder: 'container|node1|mine' });
+  expect([await learner.repair(), learner.trouble]).toEqual([false, undefined]);
+});
+
+test('the .dockerignore lab watches the files that its goals need', async () => {
+  const lab = ownLab('03-dockerignore');
+  for (const step of lab.steps.keys()) {
+    const { objects } = expectedOf(lab, await rehearsalOf(lab), step);
+    for (const file of ['main.sh', 'lib/greet.sh', '.env', 'lib/trace.log'])
+      expect([...objects.keys()]).toContain(`file|node1|/root/app/${file}`);
+  }
+});

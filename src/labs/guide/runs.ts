@@ -1,0 +1,80 @@
+/** The results of a step's lines, in the form that its cards and predictions read. */
+import type { Lab, LabStep } from '../lab';
+import { commandsAfter, hasFinished, openPredictions } from '../progress';
+import type { CommandRun, LabProgress } from '../progress';
+import type { Expected } from './expected';
+import type { GuideState } from './guide';
+import type { Judgment } from './judge';
+
+/** Tells the cards which commands the learner has run in their own way. */
+export function withRuns(
+  progress: LabProgress,
+  { results }: Judgment,
+  { lines }: Expected,
+  state: GuideState,
+): LabProgress {
+  const runs: Record<number, CommandRun> = { ...progress.runs };
+  let lacksFiles = false;
+  for (const [i, { line, part, effect }] of lines.entries()) {
+    const [result, run] = [results[i], runs[part]];
+    lacksFiles ||= line.kind === 'write' && !result;
+    if (part < 0 || line.kind === 'write' || (run && !hasFinished(run))) continue;
+    const node = line.kind === 'command' ? line.command.node : 'node1';
+    // A different change is an experiment only if it reaches the goals.
+    const counts =
+      result?.kind !== 'different' || !effect.goals?.some((goal) => !progress.results[goal]?.done);
+    // The printed command has only one right output, but another route is as good as its goals.
+    const isSolved = !run?.output && progress.results.every(({ done }) => done);
+    const basis = result?.kind !== 'assumed' || isSolved ? 'effect' : 'signs';
+    if (lacksFiles) {
+      if (run && !run.basis && run.at >= state.openedAt! && !run.lacksFiles)
+        runs[part] = { ...run, lacksFiles };
+    } else if (result && !result.isTyped && counts) {
+      const isKept =
+        run &&
+        (run.lacksFiles ? result.at <= run.at : run.basis === 'effect' || run.basis === basis);
+      if (!isKept)
+        runs[part] = {
+          node,
+          at: result.at,
+          output: basis === 'signs' ? (run?.output ?? '') : '',
+          basis,
+        };
+    }
+  }
+  const isSame = lines.every(({ part }) => runs[part] === progress.runs?.[part]);
+  return isSame ? progress : { ...progress, runs };
+}
+
+/** A verdict waits for the changes above its test, and for the goals that they reach. */
+export function withGrounds(
+  progress: LabProgress,
+  { results }: Judgment,
+  { lines }: Expected,
+  step: LabStep,
+  lab: Lab,
+): LabProgress {
+  const isMet = (goals: readonly number[] = []) =>
+    goals.every((goal) => progress.results[goal]?.done);
+  const early = openPredictions(step, progress).filter((at) => {
+    const tests = commandsAfter(step, at);
+    // A prediction about an exercise is settled when the exercise is.
+    const isExercise =
+      (lab.format ?? 1) > 1 && !lab.isExam && step.parts.some(({ kind }) => kind === 'task');
+    if (tests.length === 0) return isExercise && !isMet([...step.checks.keys()]);
+    const [first, last] = [tests[0], tests.at(-1)].map((test) =>
+      lines.findIndex(({ part }) => part === test),
+    );
+    const testedAt = results[last!]?.at ?? Infinity;
+    return lines.slice(0, last! + 1).some(({ effect, isShown, part }, i) => {
+      const result = results[i];
+      const isMissing = isShown && effect.isChange && (i < last! || progress.runs?.[part]?.basis);
+      const isUnproven =
+        !result ||
+        (result.kind === 'assumed' && effect.changes) ||
+        (i < first! && result.at > testedAt);
+      return (isMissing && isUnproven) || (i < first! && effect.isChange && !isMet(effect.goals));
+    });
+  });
+  return early.join() === (progress.early ?? []).join() ? progress : { ...progress, early };
+}
