@@ -3,15 +3,23 @@ import { ALL_CONDITIONS, DEMO_SENTENCES, parseStatement, SENTENCES } from '../si
 import { commandCondition } from '../sim/script';
 import { withNodeOn } from './checks/absence';
 import { COMMAND_SENTENCES } from './checks/command-sentences';
+import { REQUEST_SENTENCES } from './checks/request-sentences';
 import { STATE_SENTENCES } from './checks/state-sentences';
 import { SURVIVAL_SENTENCE, survivalOf } from './checks/survival-sentence';
+import { SWARM_SENTENCES } from './checks/swarm-sentences';
 import { LATEST_FORMAT } from './format/vocabulary';
 import type { Check } from './lab';
 import { commandCheck } from './script';
 
 export { plainSentence } from '../sim/script';
 
-export const FORMAT_2_SENTENCES = [...COMMAND_SENTENCES, ...STATE_SENTENCES, SURVIVAL_SENTENCE];
+export const FORMAT_2_SENTENCES = [
+  ...COMMAND_SENTENCES,
+  ...REQUEST_SENTENCES,
+  ...STATE_SENTENCES,
+  ...SWARM_SENTENCES,
+  SURVIVAL_SENTENCE,
+];
 
 /** Parses a check sentence or a wait condition; undefined if the text is neither. */
 export function parseCheck(text: string, format = LATEST_FORMAT): Check | undefined {
@@ -45,9 +53,14 @@ function parsePair(sentence: string): Check | undefined {
 
 export const parseSentence = (text: string): Check | undefined => parseWith(SENTENCES, text);
 
-/** Whether a check is about what was typed or printed in its step, and not about the cluster's state. */
-export const isAboutTerminal = ({ statement }: Check): boolean =>
-  /^node\d (printed|ran|tried|sent|got) /.test(statement?.kind ?? '');
+/** Whether a check is about the requests that were made in its step, from any node. */
+export const isAboutRequests = ({ statement }: Check): boolean =>
+  REQUEST_SENTENCES.some(([kind]) => kind === statement?.kind);
+
+/** Whether a check is about what was typed, sent or printed in its step, and not about the cluster's state. */
+export const isAboutTerminal = (check: Check): boolean =>
+  /^node\d (printed|ran|tried|sent|got) /.test(check.statement?.kind ?? '') ||
+  isAboutRequests(check);
 
 function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined {
   const parsed = parseStatement(sentence, table);

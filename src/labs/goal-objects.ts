@@ -83,6 +83,10 @@ export const DRAWN_STATEMENTS = wordTable<Record<string, (...values: string[]) =
     service(name),
     { kind: 'mesh-port', name: port },
   ],
+  'service web forwards port 8080 to port 80': (name, port) => [
+    service(name),
+    { kind: 'mesh-port', name: port },
+  ],
   'service web is in network back': (name, not, network) =>
     not ? [] : [service(name), { kind: 'overlay', name: network }],
   'secret password exists': (kind, name, gone) =>

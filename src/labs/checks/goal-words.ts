@@ -5,6 +5,7 @@
  */
 import { form, formatList, localized, plural, t } from '../../i18n';
 import { parseStatement } from '../../sim/conditions';
+import { REQUEST_GOALS } from './request-words';
 import { failuresIn } from './survival-sentence';
 
 export type Goals = Readonly<Record<string, (values: readonly (string | undefined)[]) => string>>;
@@ -342,4 +343,5 @@ export const SENTENCE_GOALS: Goals = {
   ...TERMINALS,
   ...TRAFFIC,
   ...RAFT,
+  ...REQUEST_GOALS,
 };

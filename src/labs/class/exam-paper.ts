@@ -4,7 +4,7 @@
  */
 import { writePo } from '../../i18n/po';
 import { Fingerprint } from '../../lib/base';
-import { isAboutTerminal } from '../check';
+import { isAboutRequests, isAboutTerminal } from '../check';
 import { readChecks } from '../format/blocks';
 import { readSettings } from '../format/front-matter';
 import { markdownNodes } from '../format/markdown-nodes';
@@ -167,7 +167,9 @@ function fenced(info: string, lines: readonly string[]): string {
 
 /** `echo` can pass a check of the output, and a check of a command gives that command away. */
 const checksBehavior = (check: Check): boolean =>
-  !isAboutTerminal(check) || check.statement!.kind === 'node1 got an answer from port 8080';
+  !isAboutTerminal(check) ||
+  isAboutRequests(check) ||
+  check.statement!.kind === 'node1 got an answer from port 8080';
 
 function blockText(block: Block, { nodes, format = 1 }: Lab, { hasKey }: Paper): string {
   const keep = (isKept: (line: string) => boolean) =>

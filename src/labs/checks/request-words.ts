@@ -1,0 +1,51 @@
+/** The wording of the sentences in request-sentences.ts and swarm-sentences.ts: their goals and reasons. */
+import { form, plural, t } from '../../i18n';
+import type { Reason } from '../../sim/conditions';
+import type { Goals } from './goal-words';
+
+function requestGoal([port, host, how]: readonly (string | undefined)[]): string {
+  if (how === 'answered')
+    return host
+      ? t`A request to port ${port} of ${host} was answered`
+      : t`A request to port ${port} was answered`;
+  if (how === 'refused')
+    return host
+      ? t`A request to port ${port} of ${host} was refused`
+      : t`A request to port ${port} was refused`;
+  return host
+    ? t`A request to port ${port} of ${host} was sent`
+    : t`A request to port ${port} was sent`;
+}
+
+export const REQUEST_GOALS: Goals = {
+  'a request to port 80 of node2 was answered': requestGoal,
+  'service web answered a request': ([name, client]) =>
+    client
+      ? t`Service ${name} answered a request from service ${client}`
+      : t`Service ${name} answered a request`,
+  'tasks of web on 3 nodes answered requests': ([name, n]) =>
+    plural(
+      Number(n),
+      form`Tasks of ${name} on ${n} node answered requests`,
+      form`Tasks of ${name} on ${n} nodes answered requests`,
+    ),
+  'a change to service web failed without a quorum': ([name]) =>
+    t`A change to service ${name} failed without a quorum`,
+  'node2 was frozen and thawed': ([node]) => t`${node} was frozen and thawed`,
+  'service web forwards port 8080 to port 80': ([name, port, target]) =>
+    t`Service ${name} forwards port ${port} to port ${target}`,
+  'service web uses image nginx': ([name, image]) => t`Service ${name} uses image ${image}`,
+  'service web mounts /etc/hostname at /srv/name': ([name, source, target]) =>
+    t`Service ${name} mounts ${source} at ${target}`,
+  'the managers agree on a leader': () => t`The managers agree on a leader`,
+  'node3 is not in a swarm': ([node]) => t`${node} is not in a swarm`,
+};
+
+export function requestEndedText({ port, how }: Reason & { kind: 'request-ended' }): string {
+  if (how === 'answered') return t`the request to port ${port} was answered`;
+  if (how === 'refused') return t`the request to port ${port} was refused`;
+  if (how === 'reset') return t`the request to port ${port} was reset`;
+  return how === 'http-error'
+    ? t`the request to port ${port} got an HTTP error`
+    : t`the request to port ${port} got no answer`;
+}
