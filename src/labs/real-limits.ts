@@ -43,7 +43,7 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
       why: english`its goals are tested on copies of a simulated cluster`,
     },
     '12-scale': {
-      step: 'find-a-node',
+      step: 'time-a-rumor',
       why: english`it needs a simulated swarm of at least 100 nodes`,
     },
     '17-linuxkit': {
