@@ -18,7 +18,7 @@ test(
     await openView(page, 'Gossip experiments');
     // The 50-node gossip demo works without a swarm.
     await expect(page.getByText(/All 50 knew after \d rounds/)).toBeVisible();
-    const counts = page.locator('.gossip-count');
+    const counts = page.locator('.gossip-strip[aria-busy="false"] .gossip-count');
     await expect(counts).toHaveCount(2);
     const [off, on] = (await counts.allInnerTexts()).map((text) => Number.parseInt(text, 10));
     expect(off).toBeGreaterThan(10 * on!);

@@ -50,6 +50,8 @@ export interface BusyRun {
   readonly members: number;
   readonly busy: number;
   readonly seconds: number;
+  /** The share of those seconds that has been simulated, from 0 to 1. */
+  readonly progress: number;
   /** False positives: healthy members that were declared dead, counted once per incident. */
   readonly falseDeaths: readonly FalseDeath[];
 }
@@ -64,17 +66,23 @@ const SAME_DEATH_US = 5 * SECOND_US;
 
 /**
  * Runs a gossip experiment in which the first `busy` members repeatedly stop reading and writing their
- * sockets, while the others stay healthy.
+ * sockets, while the others stay healthy. Yields the result so far after each round.
  */
-export function watchBusyMembers(lifeguard: boolean, seed: number): BusyRun {
+export function* watchBusyMembers(lifeguard: boolean, seed: number): Generator<BusyRun> {
   const [members, busy, rounds] = [24, 3, 25];
   const crowd = new Crowd({ members, seed, config: lifeguard ? LAN_CONFIG : PLAIN_SWIM });
-  for (let round = 0; round < rounds; round++) {
+  const seconds = (rounds * (LISTENS_US + BUSY_US)) / SECOND_US;
+  for (let round = 1; round <= rounds; round++) {
     crowd.run(LISTENS_US);
     for (let i = 0; i < busy; i++) crowd.hold(i);
     crowd.run(BUSY_US);
     for (let i = 0; i < busy; i++) crowd.release(i);
+    const falseDeaths = falseDeathsIn(crowd, busy);
+    yield { members, busy, seconds, progress: round / rounds, falseDeaths };
   }
+}
+
+function falseDeathsIn(crowd: Crowd, busy: number): FalseDeath[] {
   const latest = new Map<number, number>();
   const falseDeaths: FalseDeath[] = [];
   for (const { at, by, what, about } of crowd.events) {
@@ -86,5 +94,5 @@ export function watchBusyMembers(lifeguard: boolean, seed: number): BusyRun {
     latest.set(member, at);
     if (at - before > SAME_DEATH_US) falseDeaths.push({ at: at / SECOND_US, member });
   }
-  return { members, busy, seconds: crowd.now / SECOND_US, falseDeaths };
+  return falseDeaths;
 }

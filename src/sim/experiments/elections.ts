@@ -162,13 +162,19 @@ function heartbeat(to: string): RaftMessage {
 }
 
 /**
- * Measures election times for every timeout range in SPREADS. The range without randomness gets a tenth of
- * the trials, since hardly any of its trials elect a leader.
+ * Measures election times for every timeout range in SPREADS, and yields the times so far after each round of
+ * trials. The range without randomness gets a tenth of the trials, since hardly any of them elect a leader.
  */
-export function timeSpreads(trials: number): number[][] {
-  return SPREADS.map((range) =>
-    timeElections(range, range.fromMs === range.toMs ? Math.ceil(trials / 10) : trials),
-  );
+export function* timeSpreads(trials: number): Generator<number[][]> {
+  let times = SPREADS.map((): number[] => []);
+  for (let round = 0; round < trials; round++) {
+    times = SPREADS.map((range, i) => {
+      const known = times[i]!;
+      if (range.fromMs === range.toMs && round % 10 !== 0) return known;
+      return [...known, new Trial(range, 1 + known.length).run()].sort((a, b) => a - b);
+    });
+    yield times;
+  }
 }
 
 /**

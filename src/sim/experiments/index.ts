@@ -5,8 +5,12 @@
 import { spreadRumor, watchBusyMembers } from './crowds';
 import { timeSpreads } from './elections';
 
-/** The experiments that the page can request; they run in a dedicated worker. */
-export const laboratory = { spreadRumor, watchBusyMembers, timeSpreads };
+/** The experiments that the page can run in its worker. Each lists its results so far, ending with the final one. */
+export const laboratory = {
+  spreadRumor: (members: number, seed: number) => [spreadRumor(members, seed)].values(),
+  watchBusyMembers,
+  timeSpreads,
+};
 export type Laboratory = typeof laboratory;
 
 export {
@@ -17,6 +21,7 @@ export {
   timeSpreads,
   type TimeoutRange,
 } from './elections';
+export { inSlices } from './slices';
 export type { BusyRun, Rumor } from './crowds';
 export { predictSpread } from '../../cluster/gossip';
 export * from './control-loops';

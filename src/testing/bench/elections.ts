@@ -47,7 +47,9 @@ function draw(title: string, lines: readonly Line[]): string {
 }
 
 export const measureElections: Measurement = () => {
-  const spreads = timeSpreads(TRIALS).map((times, i): Line => ({ range: SPREADS[i]!, times }));
+  const spreads = [...timeSpreads(TRIALS)]
+    .at(-1)!
+    .map((times, i): Line => ({ range: SPREADS[i]!, times }));
   const scales = SCALES.map((range): Line => ({ range, times: timeElections(range, TRIALS) }));
   console.log(draw('\nTime to elect a leader after a crash, by election timeout spread', spreads));
   console.log(draw('\nTime to elect a leader after a crash, by election timeout length', scales));

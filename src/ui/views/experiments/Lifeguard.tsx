@@ -32,12 +32,12 @@ export function Lifeguard() {
 }
 
 function Strip({ name, run }: { readonly name: string; readonly run: BusyRun }) {
-  const { falseDeaths, seconds } = run;
+  const { falseDeaths, seconds, progress } = run;
   const count = falseDeaths.length;
   return (
-    <div className="gossip-strip">
+    <div className="gossip-strip" aria-busy={progress < 1}>
       <strong>{name}</strong>
-      <span aria-hidden>
+      <span aria-hidden style={{ backgroundSize: `${100 * progress}%` }}>
         {falseDeaths.map(({ at, member }) => (
           <i key={`${at} ${member}`} style={{ left: `${(100 * at) / seconds}%` }} />
         ))}

@@ -1,34 +1,43 @@
 /** Runs experiments in a worker, which starts on first use. */
-import { wrap, type Remote } from 'comlink';
+import { releaseProxy, wrap, type ProxyMarked, type Remote } from 'comlink';
 import { useEffect, useState } from 'react';
 import type { Laboratory } from '../../../sim/experiments';
-
-let remote: Remote<Laboratory> | undefined;
-
-function laboratory(): Remote<Laboratory> {
-  remote ??= wrap<Laboratory>(
-    new Worker(new URL('../../../../workers/experiments.ts', import.meta.url), { type: 'module' }),
-  );
-  return remote;
-}
+import { drawSlices } from './slices';
 
 type Name = keyof Laboratory;
-type Result<N extends Name> = ReturnType<Laboratory[N]>;
+type Result<N extends Name> = ReturnType<Laboratory[N]> extends Iterable<infer T> ? T : never;
+type Start = (name: Name, settings: unknown) => (() => unknown) & ProxyMarked;
 
-/** Returns undefined until the first result arrives, and the previous result while the next is computed. */
+let start: Remote<Start> | undefined;
+
+async function play(
+  name: Name,
+  settings: unknown,
+  show: (result: unknown) => void,
+  signal: AbortSignal,
+) {
+  start ??= wrap<Start>(
+    new Worker(new URL('../../../../workers/experiments.ts', import.meta.url), { type: 'module' }),
+  );
+  const next = await start(name, settings);
+  const draw = (result: unknown) => {
+    show(result);
+    return new Promise(requestAnimationFrame);
+  };
+  await drawSlices(next, draw, signal).finally(() => next[releaseProxy]());
+}
+
+/** Returns the result so far. Until the first arrives, that is undefined, or the result of the previous settings. */
 export function useExperiment<N extends Name>(
   name: N,
   ...settings: Parameters<Laboratory[N]>
 ): Result<N> | undefined {
-  const [result, setResult] = useState<Result<N>>();
+  const [result, setResult] = useState<unknown>();
   const serialized = JSON.stringify(settings);
   useEffect(() => {
-    let wanted = true;
-    const run = laboratory()[name] as unknown as (...all: unknown[]) => Promise<Result<N>>;
-    void run(...(JSON.parse(serialized) as unknown[])).then((found) => wanted && setResult(found));
-    return () => {
-      wanted = false;
-    };
+    const controller = new AbortController();
+    void play(name, JSON.parse(serialized), setResult, controller.signal);
+    return () => controller.abort();
   }, [name, serialized]);
-  return result;
+  return result as Result<N> | undefined;
 }
