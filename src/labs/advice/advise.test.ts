@@ -2,6 +2,8 @@
 import { expect, test } from 'vitest';
 import { RELEASES } from '../../api/versions';
 import { commandsOf } from '../../docker/cli';
+import { factText, type Chain } from '../../model/why';
+import { adviceTexts } from './advise';
 import { terminals } from './testdata/terminals';
 import { SUBCOMMANDS } from './typed';
 
@@ -190,4 +192,18 @@ test('mistakes with swarms and services', async () => {
 test('SUBCOMMANDS are commands of the CLI', () => {
   const names = commandsOf(RELEASES.at(-1)!).commands.map(({ name }) => name);
   expect(SUBCOMMANDS.filter((name) => !names.includes(name))).toEqual([]);
+});
+
+test.each([
+  [{ kind: 'idle-command', server: 'web', command: 'sh' }, 1],
+  [{ kind: 'image-only-local', nodes: ['node1'] }, 1],
+  [{ kind: 'memory-limit', mebibytes: 64 }, 2],
+  [{ kind: 'no-bash' }, 2],
+])('the cause %j is shown with the link before it only if it names nothing', (cause, count) => {
+  const facts = [{ kind: 'no-tty' }, { kind: 'nothing-listens', server: 'web' }, cause];
+  const shownBy = { node: 'node1', command: 'docker ps' };
+  const links = facts.map((fact) => ({ fact, relation: 'because', shownBy }) as const);
+  const chain: Chain = { subject: { type: 'command' }, verdict: 'cause', links, fixes: [] };
+  const [, text] = adviceTexts({ kind: 'finding', about: { node: 'node1', text: '' }, chain });
+  expect(text).toBe(links.slice(-count).map(factText).join(' '));
 });

@@ -118,7 +118,11 @@ export function adviceTexts(advice: Advice): string[] {
   const links = advice.chain.links.filter(({ relation }) => relation !== 'evidence');
   const at = links.findLastIndex(({ relation }) => relation !== 'and');
   // A cause that names nothing refers to the link before it.
-  const from = factText(links[at]!).includes('`') ? at : at - 1;
+  const { kind: _, ...values } = links[at]!.fact;
+  const isNaming = Object.values(values)
+    .flat()
+    .some((value) => typeof value === 'string');
+  const from = isNaming ? at : at - 1;
   const cause = links.slice(Math.max(1, from), at + 1).map(factText);
   return [factText(links[0]!), cause.join(' ')].filter(Boolean);
 }
