@@ -108,7 +108,7 @@ export const MODULES: Readonly<Record<string, readonly string[]>> = {
     'i18n',
     'model',
   ],
-  ui: [BASE, GO, VERSIONS, API, CONTENT, EXPERIMENTS, 'host', 'i18n', 'model', 'labs'],
+  ui: [BASE, GO, VERSIONS, API, SHELL, CONTENT, EXPERIMENTS, 'host', 'i18n', 'model', 'labs'],
 };
 
 /**

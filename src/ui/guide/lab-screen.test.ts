@@ -41,6 +41,18 @@ test('the default view is the first in bold, or the one that shows the commands,
   expect(views).toEqual(['Sharing', 'Build', 'Processes', 'Overview', undefined, 'Overview']);
 });
 
+test.each([
+  ['echo "docker build ." >notes # docker top web', undefined, []],
+  ['docker run alpine; mytool --name other', 'Overview', []],
+  ['docker \\\n  container  create --name "web" nginx', undefined, ['container:web']],
+  ['cd app && docker run --name=web app', 'Overview', ['container:web']],
+  ['for n in 1 2; do docker run --name web$n nginx; done', 'Overview', []],
+  ["ssh node2 'docker service create --name api nginx'", 'Overview', ['service:api']],
+  ['sudo docker-compose up', 'Compose', []],
+])('the defaults for %j come from the commands that it runs', (line, view, highlight) => {
+  expect(screens('nodes: 2', run(line))).toMatchObject([{ view, highlight }]);
+});
+
 test("a lab's view setting lasts until the text names another view", () => {
   const steps = ['Later, **Gossip**.', run('docker service ls'), 'Open **Gossip**.'];
   const views = screens('view: Raft', ...steps).map(({ view }) => view);

@@ -1,5 +1,7 @@
 /** The screen that a lab asks for, with defaults for whatever the lab leaves out. */
+import { fullCommandName } from '../../api';
 import { FORMER_VIEW_NAMES, VIEW_NAMES, type Lab, type LabShow, type LabStep } from '../../labs';
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
 
 export interface StepScreen {
   /** Undefined keeps the current view. */
@@ -16,32 +18,49 @@ const BOLD_VIEW = new RegExp(
   'g',
 );
 
-/** The view that best shows a command's effect. The first match wins. */
-// untranslated: the views' names in lab syntax
-const COMMAND_VIEWS: readonly (readonly [command: RegExp, view: string])[] = [
-  [/\bdocker (image |buildx )?build\b/, 'Build'],
-  [/\bdocker (image |container )?(history|diff|commit)\b/, 'Layers'],
-  [/\bdocker (container )?(top|stats)\b/, 'Processes'],
-  [/\bdocker[ -]compose\b/, 'Compose'],
-  [
-    /\bdocker (container )?(run|start|stop|rm)\b|\bdocker (service|stack|swarm|network|volume)\b/,
-    'Overview',
-  ],
+/** The view that best shows the effect of `docker` commands, given by full name or noun. The first match wins. */
+// untranslated: commands, and the views' names in lab syntax
+const COMMAND_VIEWS: readonly (readonly [commands: readonly string[], view: string])[] = [
+  [['image build', 'buildx build'], 'Build'],
+  [['image history', 'container diff', 'container commit'], 'Layers'],
+  [['container top', 'container stats'], 'Processes'],
+  [['compose'], 'Compose'],
+  [['container run', 'container start', 'container stop', 'container rm'], 'Overview'],
+  [['service', 'stack', 'swarm', 'network', 'volume'], 'Overview'],
 ];
+// untranslated: commands
+const CREATORS = new Set(['container run', 'container create', 'service create']);
+/** Programs that run their arguments as a command. */
+const WRAPPERS = new Set(['ssh', 'sudo', 'time', 'timeout', 'watch', 'xargs']);
 
-/** Patterns in check sentences and commands, each with the object that it names. */
+/** Patterns in check sentences, each with the object that it names. */
 const OBJECTS: readonly (readonly [pattern: RegExp, object: string])[] = [
   [/^(?:node\d+ )?(container|service|network|volume|secret|config|project|node) (\S+) .*/, '$1:$2'],
   [/^image (\S+:[^\s/]+) .*/, 'image:$1'],
   [/^image ([^\s:]+) .*/, 'image:$1:latest'],
   [/^\w+ running task of (\S+) .*/, 'service:$1'],
   [/^(node\d+) (is|has) .*/, 'node:$1'],
-  [/^docker (?:container )?(?:run|create) [^]*?--name[ =]([\w.-]+)[^]*/, 'container:$1'],
-  [/^docker service create [^]*?--name[ =]([\w.-]+)[^]*/, 'service:$1'],
 ];
 
 const commandsOf = ({ parts }: LabStep) =>
   parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
+
+const wordLists = (text: string) =>
+  commandsOfScript(text).map(({ words, sources }) => words.map((word, i) => word ?? sources[i]!));
+
+/** A step's `docker` calls, as the shell parses them. The client's own parser would add 350 kB to the guide. */
+function dockerCallsOf(step: LabStep) {
+  return commandsOf(step)
+    .flatMap(wordLists)
+    .flatMap((words) => (WRAPPERS.has(words[0]!) ? wordLists(words.join(' ')) : [words]))
+    .flatMap((words) => {
+      const at = words.findIndex((word) => word === 'docker' || word === 'docker-compose');
+      if (at < 0 || (at > 0 && !WRAPPERS.has(words[0]!))) return [];
+      const [first = '', ...rest] = [...words[at]!.split('-'), ...words.slice(at + 1)].slice(1);
+      const [noun = '', verb = rest.shift()] = fullCommandName(`docker ${first}`).split(' ');
+      return { noun, name: `${noun} ${verb}`, args: rest };
+    });
+}
 
 const proseOf = ({ parts }: LabStep) =>
   parts.flatMap((part) => ('markdown' in part ? part.markdown : [])).join('\n');
@@ -64,8 +83,8 @@ function defaultView(lab: Lab, step: LabStep): string | undefined {
   const [named] = viewsNamedIn(proseOf(step));
   // A lab with a `view` setting stays in that view until its text names another.
   if (lab.view !== undefined) return step === lab.steps[0] ? lab.view : named;
-  const commands = commandsOf(step).join('\n');
-  return named ?? COMMAND_VIEWS.find(([command]) => command.test(commands))?.[1];
+  const called = new Set(dockerCallsOf(step).flatMap(({ noun, name }) => [noun, name]));
+  return named ?? COMMAND_VIEWS.find(([names]) => names.some((name) => called.has(name)))?.[1];
 }
 
 function defaultHighlight(step: LabStep): string[] {
@@ -73,12 +92,18 @@ function defaultHighlight(step: LabStep): string[] {
     // The sentence of a script is a free-form title, except for volumes.
     script && !sentence.startsWith('volume ') ? [] : sentence,
   );
-  const objects = [...sentences, ...commandsOf(step)].flatMap((text) =>
+  const checked = sentences.flatMap((text) =>
     OBJECTS.flatMap(([pattern, object]) =>
       pattern.test(text) ? text.replace(pattern, object) : [],
     ),
   );
-  return [...new Set(objects)].slice(0, MAX_HIGHLIGHTS);
+  const created = dockerCallsOf(step).flatMap(({ noun, name, args }) => {
+    const words = args.flatMap((arg) => (arg.startsWith('--name=') ? arg.split('=') : arg));
+    const given = words.find((_, i) => words[i - 1] === '--name') ?? '';
+    // A name with a variable is known only when the command runs.
+    return CREATORS.has(name) && /^[\w.-]+$/.test(given) ? `${noun}:${given}` : [];
+  });
+  return [...new Set([...checked, ...created])].slice(0, MAX_HIGHLIGHTS);
 }
 
 const typedIn = (step: LabStep) => [
