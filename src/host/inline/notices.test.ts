@@ -17,6 +17,18 @@ test('every node lists each notice of the run once, and a snapshot has its own l
   expect(before.exec('node1', 'chaos limits --used').stdout).toBe('');
 });
 
+test.each([
+  ['systemctl stop docker', ['socket activation']],
+  ['systemctl stop docker.socket docker', []],
+  ['systemctl stop docker.service docker.socket', []],
+  ['systemctl disable --now docker docker.socket', ['docker.socket']],
+])('`%s` raises only the notices that apply', (line, subjects) => {
+  const cluster = new InlineCluster({ nodes: 2 });
+  expect(cluster.exec('node1', `ssh node2 ${line}`).exitCode).toBe(0);
+  expect(cluster.chaos('limits --used').text.match(/^[^:\n]+(?=: )/gm) ?? []).toEqual(subjects);
+  expect(cluster.exec('node2', 'systemctl is-active docker').stdout).toBe('inactive\n');
+});
+
 test('a run keeps only its latest notices', () => {
   const cluster = new InlineCluster({ nodes: 1 });
   cluster.exec('node1', 'docker network create $(seq -f "-o k%g=1" 100 399) net');

@@ -14,6 +14,7 @@ import { showProperties } from './systemd-properties';
 import { changeClock } from './time-sync';
 
 const UNIT = 'docker.service';
+const SOCKET = 'docker.socket';
 const TITLE = `${UNIT} - Docker Application Container Engine`;
 const WANTED = `/etc/systemd/system/multi-user.target.wants/${UNIT}`;
 const DROP_INS = `/etc/systemd/system/${UNIT}.d`;
@@ -89,10 +90,10 @@ function* act(tool: Context, action: 'start' | 'stop' | 'restart' | 'reload'): S
     yield* tool.say(`${UNIT} is not active, cannot reload.\n`);
     return 1;
   }
-  if (action === 'stop')
+  if (action === 'stop' && !tool.args.includes(SOCKET))
     yield* sys.notice(
       'socket activation',
-      english`Docker stays stopped. On a real host, the next docker command starts it again, unless you also stop docker.socket.`,
+      english`Docker stays stopped, as on a real host whose docker.socket is stopped too. While that socket is active, the next docker command starts Docker again.`,
     );
   const { done, result } = yield* ask(action);
   if (done) return 0;
@@ -216,6 +217,8 @@ function* control(tool: Context, verb: string, unit: string, options: Options): 
   const isQuery = verb === 'status' || verb.startsWith('is-');
   if (IMPLIED_UNITS.test(unit)) {
     if (isQuery) return yield* tool.notSimulated(unit);
+    // Stopping both units has the same result as on a real host.
+    if (verb === 'stop' && unit === SOCKET && options.operands.some(isDocker)) return 0;
     yield* sys.notice(unit, english`This unit is not simulated, so systemctl has no effect on it.`);
     return 0;
   }
