@@ -104,32 +104,39 @@ async function ignoredMapping(request: Request, owner: Peer, port: number) {
   return cause(about(owner, 'ports', { kind: 'published-as-udp', server, port }));
 }
 
+/** The index of a `-p` for the port in a container's command, or -1. */
+const latePublish = ({ Config }: Peer, port: number) =>
+  (Config.Cmd ?? []).findIndex(
+    (word, i, words) => ['-p', '--publish'].includes(word) && words[i + 1]?.startsWith(`${port}:`),
+  );
+
 /** A container that has the port, but not as a port of the host. */
 async function misplacedPort(
   request: Request,
   peers: readonly Peer[],
   port: number,
 ): Promise<Finding | undefined> {
-  for (const peer of peers) {
-    const words = peer.Config.Cmd ?? [];
-    const at = words.findIndex(
-      (word, index) =>
-        ['-p', '--publish'].includes(word) && words[index + 1]?.startsWith(`${port}:`),
-    );
-    if (at < 0) continue;
+  const hasPort = (each: Peer) =>
+    listensOn(each, port) || mappingsOf(each).some(({ inner }) => inner === port);
+  // Of several attempts at the port, the user means the latest.
+  const [latest] = peers
+    .filter((each) => latePublish(each, port) >= 0 || (each.wasRunning && hasPort(each)))
+    .sort((a, b) => Date.parse(b.Created) - Date.parse(a.Created));
+  const peer =
+    latest ??
+    peers.find((each) => listensOn(each, port)) ??
+    peers.find((each) => each.sandbox && exposes(each, port));
+  if (!peer) return undefined;
+  const server = peer.label;
+  const [words, at] = [peer.Config.Cmd ?? [], latePublish(peer, port)];
+  if (at >= 0)
     return cause(
-      about(peer, 'state', { kind: 'publish-after-image', server: peer.label }),
+      about(peer, 'state', { kind: 'publish-after-image', server }),
       await rerun(request, peer, {
         add: [['-p', words[at + 1]!]],
         command: words.toSpliced(at, 2),
       }),
     );
-  }
-  const peer =
-    peers.find((each) => listensOn(each, port)) ??
-    peers.find((each) => each.sandbox && exposes(each, port));
-  if (!peer) return undefined;
-  const server = peer.label;
   const inMesh = serviceOf(request.q, peer)?.record.Endpoint?.Ports?.find(
     ({ TargetPort }) => TargetPort === port,
   )?.PublishedPort;

@@ -161,6 +161,19 @@ const CASES: WhyCase[] = [
     cures: true,
   },
   {
+    name: 'swapped ports, after an earlier attempt with -p after the image',
+    run: ['docker run -d --name old nginx:alpine -p 8080:80', web('-p 80:8080'), CURL],
+    kinds: ['ports-swapped'],
+    cures: '--name web',
+    never: /old/,
+  },
+  {
+    name: '-p after the image, after an earlier attempt with swapped ports',
+    run: [web('-p 80:8080'), 'docker run -d --name new nginx:alpine -p 8080:80; sleep 2', CURL],
+    kinds: ['publish-after-image'],
+    cures: '--name new',
+  },
+  {
     name: 'a shell in place of the server',
     run: ['docker run -dit -p 8080:80 nginx:alpine sh; sleep 2', CURL],
     kinds: ['server-replaced'],
