@@ -61,7 +61,7 @@ async function firstContainer(student: Student): Promise<void> {
   await student.run('docker container run --detach --name=web nginx');
   await expect(guide).not.toContainText('simulated');
   await student.run('docker run -d --name web nginx');
-  await expect(story).toContainText('prints “Conflict.');
+  await expect(story).toContainText('The command fails with exit code 125');
   await student.why(/named web already existed/);
   await student.next();
   await student.run('docker container ls');

@@ -48,7 +48,7 @@ describe('on one host', () => {
       1,
       /pulling nginx.*web starts \| web is running$/,
     ],
-    ['docker run -d -p 80:80 nginx:1.25', 1, /port is already allocated.*\(why: command\)$/],
+    ['docker run -d -p 80:80 nginx:1.25', 1, /fails with exit code 125 \(why: command\)$/],
     ['docker run --rm alpine true', 1, /starts.*The command succeeds$/],
     [
       'docker run -d --name job alpine sh -c "sleep 2; exit 3"',
@@ -73,8 +73,8 @@ describe('on one host', () => {
     ['docker exec web sh -c "echo >> /etc/issue"', 1, /issue is copied up to the writable layer$/],
     ['docker network create back && docker network connect back web', 1, /web joins network back$/],
     ['docker volume create data', 1, /^Volume data is ready$/],
-    ['docker pull nginx:nope', 1, /^The command fails, and prints .*manifest/],
-    ['docker start nope; sleep 1', 1, /^docker container start fails.*nope.*\(why: command\)$/],
+    ['docker pull nginx:nope', 1, /^The command fails with exit code 1 \(why: command\)$/],
+    ['docker start nope; sleep 1', 1, /^docker container start fails \(why: command\)$/],
     ['docker rm nope; docker volume create new', 1, /^Volume new is ready$/],
     [
       "printf 'FROM alpine\\nRUN touch /a\\n' > Dockerfile; docker build -t app .",
@@ -191,10 +191,12 @@ test('real mode, which sees no API writes, has stories too', () => {
   expect(tell('docker swarm init')).toMatch(/^node1 becomes a manager/);
 });
 
-test('a story quotes the error itself, and tells a removal before the replacement', () => {
+test('a story leaves the error to the terminal, and tells a removal before the replacement', () => {
   const tell = watch(1);
   expect(tell('docker run --rm alpine false')).toMatch(/is now on.*starts.*fails with exit code 1/);
-  expect(tell('docker run --env-file none alpine')).toContain('no such file');
+  expect(tell('docker run --env-file none alpine')).toBe(
+    'The command fails with exit code 125 (why: command)',
+  );
   const run = 'docker run -d --name box -v data:/data alpine sleep 99';
   tell(run);
   expect(tell('docker exec -it box bash')).toContain('fails with exit code 127');

@@ -103,7 +103,7 @@ interface Replicas {
 /** The state that a story ends in. */
 export type Outcome =
   | Plain<'command-running' | 'command-done' | 'command-interrupted'>
-  | With<'command-failed', { status: number; error: string }>
+  | With<'command-failed', { status: number }>
   | With<'no-quorum' | 'led', { reachable: number; total: number }>
   | With<'uncommitted', { held: number; total: number }>
   | With<'stack-traffic', { rate: number }>
@@ -112,7 +112,7 @@ export type Outcome =
       'update-paused' | 'no-leader' | 'cannot-win' | 'no-heartbeats' | 'reconnecting' | 'locked'
     >
   /** The line as a whole succeeded, as `docker run nope; sleep 1` does. */
-  | With<'call-failed', { command: string; error: string }>
+  | With<'call-failed', { command: string }>
   | With<'surplus', { running: number; desired: number; count: number }>
   | With<'rolled-back', { failed: number }>
   | With<

@@ -107,24 +107,9 @@ function commandFailure(
     // In `docker rm web; docker run ...`, a later call makes up for the one that failed.
     const call = facts.docker.at(-1);
     if (facts.status === undefined || !call?.status || call.error === '') return undefined;
-    const refused = facts.apiErrors.findLast(({ at }) => at >= call.at);
-    const error = call.status === 125 && refused ? refused.message : call.error;
-    return { fact: { kind: 'call-failed', command: call.command, error }, names: [], why };
+    return { fact: { kind: 'call-failed', command: call.command }, names: [], why };
   }
-  // The daemon's message is shorter than the client's, which ends with a hint about `--help`.
-  // The client doesn't print a failure to resize its terminal.
-  const refusal = facts.apiErrors.findLast(({ action }) => action !== 'resize');
-  const isLastWord =
-    refusal &&
-    facts.docker.at(-1)?.status &&
-    facts.docker.at(-1)!.at <= refusal.at &&
-    facts.writes.every(({ at, action }) => at <= refusal.at || action === 'remove');
-  const error = isLastWord ? refusal.message : facts.error;
-  return {
-    fact: { kind: 'command-failed', status: facts.status, error },
-    names: [],
-    why,
-  };
+  return { fact: { kind: 'command-failed', status: facts.status }, names: [], why };
 }
 
 /** Every entry is briefly on too few managers. That matters only if it will stay that way. */

@@ -10,9 +10,3 @@ test('tasks and their nodes are listed in the same order', () => {
     'New web.6 and web.7 start on node4 and node2',
   );
 });
-
-test("a terminal's blank line isn't quoted as the error", () => {
-  const error = "docker: Conflict.\r\n\r\nRun 'docker run --help' for more information";
-  const fact = { kind: 'command-failed', status: 125, error } as const;
-  expect(statementText({ fact, names: [] })).toContain('Conflict.');
-});

@@ -40,19 +40,6 @@ function placesOf(names: readonly string[], nodes: readonly string[]): string {
   return paired.join() === nodes.toSorted(order).join() ? listOf(paired) : formatList(paired);
 }
 
-const MAX_ERROR = 110;
-
-/** Docker also prints these lines on stderr. They say nothing about the failure, so they aren't worth quoting. */
-const ASIDE = /^((Run|See) 'docker .*--help'|(Usage:)?\s+docker |Status: |$)/;
-
-/** A long Go error ends with its cause, so the outer parts are left out first. */
-function gistOf(error: string): string {
-  const lines = error.trim().split(/\r*\n/);
-  const parts = (lines.findLast((line) => !ASIDE.test(line)) ?? '').split(': ');
-  while (parts.length > 1 && parts.join(': ').length > MAX_ERROR) parts.shift();
-  return parts.join(': ');
-}
-
 const WORDING: Wording<Values> = {
   ...PROTOCOL_WORDING,
   'message-dropped': ({ id }) => t`The network drops message ${id}`,
@@ -297,14 +284,8 @@ const WORDING: Wording<Values> = {
       : t`Clients have stopped sending requests`,
   'command-done': () => t`The command succeeds`,
   'command-interrupted': () => t`The command is interrupted`,
-  'command-failed': ({ error, status }) =>
-    gistOf(error)
-      ? t`The command fails, and prints “${gistOf(error)}”`
-      : t`The command fails with exit code ${status}`,
-  'call-failed': ({ command, error }) =>
-    gistOf(error)
-      ? t`docker ${command} fails, and prints “${gistOf(error)}”`
-      : t`docker ${command} fails`,
+  'command-failed': ({ status }) => t`The command fails with exit code ${status}`,
+  'call-failed': ({ command }) => t`docker ${command} fails`,
   'no-quorum': ({ total, reachable }) =>
     total > 1
       ? t`The swarm has no quorum, with ${reachable} of ${total} managers`

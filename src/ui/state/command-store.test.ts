@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
-import { modelOf } from '../../model';
-import { knowLines, lastChange, noteInputs, noteLine } from './command-store';
+import { commandFacts, modelOf } from '../../model';
+import { knowLines, lastChange, noteInputs, noteLine, toldCommand } from './command-store';
 
 const LINE = 'docker volume create data';
 
@@ -25,4 +25,20 @@ test.each([
   cluster.runFor(3_000_000);
   noteInputs([], model, cluster.commands());
   expect(lastChange()?.text).toBe(told);
+});
+
+test.each([
+  [[LINE, 'docker start nope'], 1],
+  [[LINE, 'docker start nope', 'ls'], 0],
+  [[LINE, 'docker run --env-file nope alpine', 'docker ps'], 0],
+  [[LINE, 'docker run alpine false', 'docker ps'], 1],
+])('after %j, the story is that of command %i', (lines, told) => {
+  const cluster = new InlineCluster({ nodes: 1 });
+  const commands = lines.map((text) => {
+    cluster.exec('node1', text);
+    const facts = commandFacts(cluster.commands().at(-1)!);
+    const { id, at, node, isAction: changes } = facts;
+    return { id, at, wallAt: 0, node, text, did: 'type', changes, facts, by: undefined } as const;
+  });
+  expect(toldCommand(commands)?.text).toBe(lines[told]);
 });

@@ -188,6 +188,17 @@ export function lastChange(
   return commands.findLast((command) => command.changes);
 }
 
+const hasFailed = ({ facts }: CommandRecord) => !!(facts?.status && facts.docker.at(-1)?.status);
+
+/** The command whose story is shown. One that failed without changing anything has that place only until the next. */
+export function toldCommand(commands: readonly CommandRecord[]): CommandRecord | undefined {
+  return commands.findLast((command) =>
+    hasFailed(command)
+      ? command === commands.at(-1) || command.facts!.changeCount > 0
+      : command.changes,
+  );
+}
+
 export function commandById(
   commands: readonly CommandRecord[],
   id: number,

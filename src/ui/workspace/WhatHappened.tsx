@@ -2,19 +2,13 @@
 import type { ReactNode } from 'react';
 import { translated } from '../../i18n';
 import { lazyPart } from '../errors/lazy-part';
-import { lastChange, useCommands, type CommandRecord } from '../state/command-store';
+import { toldCommand, useCommands } from '../state/command-store';
 import { usePage } from '../state/page-store';
 import { useSeek } from '../state/seek';
 import type { TimeRange } from '../state/time-range';
 import { useVisit } from './story/visit-store';
 
 const StoryRow = lazyPart(() => import('./story/StoryRow').then((m) => m.StoryRow));
-
-/** A `docker` command that failed without changing anything has the row only until the next command. */
-function toldCommand(commands: readonly CommandRecord[]): CommandRecord | undefined {
-  const facts = commands.at(-1)?.facts;
-  return facts?.status && facts.docker.at(-1)?.status ? commands.at(-1) : lastChange(commands);
-}
 
 interface Props {
   /** Shown before the first action. */
