@@ -157,15 +157,19 @@ async function listen(page: Page) {
   };
 }
 
-async function predict(page: Page, { choices, click }: LabQuestion): Promise<void> {
-  const radios = page.getByRole('radio');
-  await expect(radios.first()).toBeVisible();
-  await reach(radios.first(), 'Tab');
-  const right = click
-    ? page.getByRole('radio', { name: 'site' })
-    : radios.nth(choices.findIndex(({ isRight }) => isRight));
-  await reach(right, 'ArrowDown');
-  for (const key of ['Space', 'Tab', 'Enter']) await page.keyboard.press(key);
+async function answer(page: Page, { answers, choices, click }: LabQuestion): Promise<void> {
+  const inputs = page.locator('.question input');
+  await expect(inputs.first()).toBeVisible();
+  await reach(inputs.first(), 'Tab');
+  if (answers.length > 0) await page.keyboard.type(answers[0]!);
+  else {
+    const right = click
+      ? page.getByRole('radio', { name: 'site' })
+      : inputs.nth(choices.findIndex(({ isRight }) => isRight));
+    await reach(right, 'ArrowDown');
+    await page.keyboard.press('Space');
+  }
+  for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
   await expect(page.locator('.question-status')).toBeFocused();
 }
 
@@ -194,13 +198,18 @@ test('a whole lab can be done with a keyboard and a screen reader', async ({ pag
       if (line.kind !== 'command') continue;
       if (tested?.kind === 'command' && tested.command.text === line.command.text) {
         await reach(text, 'Shift+F6');
-        await predict(page, prediction!.question);
+        await answer(page, prediction!.question);
         await reach(page.getByRole('textbox', { name: 'Terminal input' }), 'F6');
       }
       await keyboard.type(line.command.text);
       await shows(page, new RegExp(`${line.command.text.slice(-4)}$`));
       await keyboard.press('Enter');
       await prompt(page);
+    }
+    for (const { question } of parts.filter((part) => part.kind === 'question')) {
+      await reach(text, 'Shift+F6');
+      await answer(page, question);
+      await reach(page.getByRole('textbox', { name: 'Terminal input' }), 'F6');
     }
     if (i === 0) await hears('Unable to find image');
     for (const check of checks) await hears(`Goal reached: ${goalOf(check)}.`);

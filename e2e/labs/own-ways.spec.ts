@@ -20,6 +20,9 @@ test('other commands open the cards, and a mistake gets one fix that suits the s
   await next(page);
   await type(page, 'node1', 'docker container ls');
   await expect(step).toContainText('Each row is one container');
+  await type(page, 'node1', 'nginx -v');
+  await page.getByRole('radio', { name: 'and for how long' }).check();
+  await page.getByRole('button', { name: 'Check answer' }).click();
   await next(page);
   await page.getByRole('radio', { name: 'nginx sends its welcome page' }).check();
   await page.getByRole('button', { name: 'Confirm prediction' }).click();

@@ -37,17 +37,19 @@ async function showPane(page: Page, pane: 'guide' | 'terminal'): Promise<void> {
     .click();
 }
 
-/** Makes the step's predictions, runs its commands, and types the solution of its task. */
+/** Answers the step's questions, runs its commands, and types the solution of its task. */
 async function playStep(page: Page, { parts, solution }: LabStep): Promise<void> {
   let commands = 0;
   for (const part of parts) {
     if (part.kind === 'command') {
       await page.locator('.command-run').nth(commands++).click();
       await showPane(page, 'guide');
-    } else if (part.kind === 'prediction') {
+    } else if ('question' in part) {
+      const [typed] = part.question.answers;
       const right = part.question.choices.findIndex(({ isRight }) => isRight);
       const choices = page.locator('.question-choice');
-      await (right < 0 ? choices.filter({ hasText: 'site' }) : choices.nth(right)).click();
+      if (typed) await page.locator('.question input').fill(typed);
+      else await (right < 0 ? choices.filter({ hasText: 'site' }) : choices.nth(right)).click();
       await page.locator('.question [type="submit"]').click();
     } else if (part.kind === 'task') {
       await expect(page.locator('.guide-task')).toBeVisible();

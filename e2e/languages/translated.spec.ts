@@ -27,15 +27,16 @@ test('a translated lab stays up to date, and keeps its commands and names', asyn
   await page.addInitScript(translateForever);
   const { id, steps } = ownLab('01-first-container');
   await openPage(page, `/?lab=${id}`);
-  for (const { title } of steps.slice(0, 4)) {
+  const soon = expect.configure({ soft: true, timeout: 10_000 });
+  for (const { id: step, title } of steps.slice(0, 4)) {
     await expect(page.locator('.guide-body h1')).toHaveText(title.toUpperCase());
+    if (step === 'send-a-request')
+      await soon(page.locator('.check')).toHaveText([/^YOU SENT A REQUEST TO PORT 80.*NOT YET$/]);
     await page.locator('.guide-next[aria-disabled="false"]').dispatchEvent('click');
   }
   await expect(page.locator('.guide-body h1')).toHaveText(steps[4]!.title.toUpperCase());
   await shows(page, 'docker run');
 
-  const soon = expect.configure({ soft: true, timeout: 10_000 });
-  await soon(page.locator('.check')).toHaveText([/^YOU FOUND YOUR REQUEST IN THE LOGS.*NOT YET$/]);
   for (const name of ['web', 'site']) {
     const card = page.locator(`[data-object="container:${name}"]`);
     await soon(card.locator('strong')).toHaveText(name);

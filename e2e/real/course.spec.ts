@@ -66,6 +66,7 @@ async function firstContainer(student: Student): Promise<void> {
   await student.next();
   await student.run('docker container ls');
   expect(await student.run('nginx')).toContain('command not found');
+  await student.choose('and for how long');
   await student.next();
   await student.choose('The connection fails');
   await student.run('curl localhost:80');
@@ -88,6 +89,7 @@ async function firstContainer(student: Student): Promise<void> {
   await student.run('docker rm -f shop store; docker run -d --name shop -p 9090:80 nginx');
   await student.next();
   await student.run('docker logs site');
+  await student.answer('200');
   await student.next();
   await student.choose('It fails with an error');
   await student.run('docker container rm web');

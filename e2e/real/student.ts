@@ -48,6 +48,11 @@ export class Student {
     await this.guide.getByRole('button', { name: /^(Confirm prediction|Check answer)$/ }).click();
   }
 
+  async answer(text: string): Promise<void> {
+    await this.guide.locator('.question input').last().fill(text);
+    await this.guide.getByRole('button', { name: 'Check answer' }).click();
+  }
+
   /** Asks why the latest command failed, and checks the cause that is named. */
   async why(cause: RegExp): Promise<void> {
     const panel = this.page.getByRole('complementary', { name: 'Explanation' });

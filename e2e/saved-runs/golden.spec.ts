@@ -123,12 +123,12 @@ test.describe('7d17cb3f', () => {
     await expect(question.locator('[type="radio"]').nth(lab!.given[3]![0]!)).toBeChecked();
   }
 
-  test('a link opens its lab with its checks and answers', async ({ page }) => {
+  test('a link opens its lab with its answers, and without the goals that were removed', async ({
+    page,
+  }) => {
     await openLink(page, release, '02-lab-with-answers/link.txt');
     await expectSavedLab(page);
-    await expect(page.locator('.check')).toHaveText(
-      lab!.checks.map((isDone) => (isDone ? /, done$/ : /, not yet$/)),
-    );
+    await expect(page.locator('.check')).toHaveCount(0);
     const marks = page.locator('.guide-progress button');
     for (const step of lab!.done)
       await expect(marks.nth(step)).toHaveAttribute('data-state', 'done');

@@ -63,9 +63,11 @@ test('advice doesn’t give away the solution of an exercise', async () => {
 });
 
 test('in an exercise, a taken port leads to the learner’s own command', async () => {
-  const own = 'docker run -dp 9090:80 nginx';
+  const own = 'docker run -dp 9090:80 --name shop nginx';
   const before = [SITE, 'curl localhost:8080', 'docker run -dp 9090:81 --name old nginx'];
-  expect(offer(await after(FIRST, 4, ...before, own))).toBe(`docker rm -f old && ${own}`);
+  expect(offer(await after(FIRST, 4, ...before, own))).toBe(
+    `docker rm -f old && docker rm -f shop && ${own}`,
+  );
 });
 
 const SWARM = ownLab('01-swarm-at-work');

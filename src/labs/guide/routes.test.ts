@@ -18,7 +18,7 @@ const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
       'docker run -dp 8080:80 --name site nginx',
       'wait 1',
       'curl -I localhost:8080',
-      'docker run -dp 9090:80 nginx',
+      'docker run -dp 9090:80 --name shop nginx:alpine',
     ],
     [7, 'docker rm -f $(docker ps -qf name=web)'],
   ],
