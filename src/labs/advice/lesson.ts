@@ -4,9 +4,10 @@ import { failureOf } from '../../model';
 import type { Situation } from '../guide/guide';
 import { heldCommand } from '../cards';
 import { isSameCommand } from '../command-attempts';
-import { actionsOf, covers, refusalsIn, type Action } from '../effects/actions';
+import { actionsOf, refusalsIn, type Action } from '../effects/actions';
 import { partsOfLines, playedLines, type Effect } from '../effects/rehearsal';
 import { agreesWith, objectOf } from '../effects/state';
+import { isAlike } from '../guide/deeds';
 import { textOf, type Check, type LabCommand, type LabStep } from '../lab';
 import { plainLine, type Lesson, type Line, type Rule, type Typed } from './rule';
 import type { Difference } from './tips';
@@ -45,7 +46,7 @@ export function isIntended(typed: Typed, situation: Situation): boolean {
   const actsAlike = ({ actions = [] }: Effect) =>
     actions
       .filter(({ verb, failure }) => Boolean(failure) === hasFailed || verb === 'nslookup')
-      .some((wanted) => given.some((each) => covers(each, wanted)));
+      .some((wanted) => given.some((each) => isAlike(each, wanted)));
   const failsAlike = ({ actions = [], goals, refusals = [] }: Effect) =>
     refusalsIn(facts, view).some((refusal) => refusals.includes(refusal)) ||
     (goals?.every((goal) => progress.results[goal]?.done) &&

@@ -55,7 +55,7 @@ function isOwn(id: string, facts: Facts | null, played: Played, actions: readonl
     const isMade = ({ verb, terms }: Action) =>
       /^image |commit$|^compose/.test(verb) &&
       (verb.startsWith('compose') || terms.some((term) => term.replace('--tag=', '') === name));
-    return wrote(/image|build|container/) && (!facts || actions.some(isMade));
+    return facts ? actions.some(isMade) : wrote(/image|build|container/);
   }
   // A container that another command's `exec` or request ends has exited by itself.
   const isHit = ({ object, action }: ApiWrite) =>

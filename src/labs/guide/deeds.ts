@@ -1,44 +1,60 @@
 /** The learner's actions in a step, each of which stands for at most one of the lab's. */
+import { isDockerQuery } from '../../api';
 import type { CommandFacts } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions/view';
 import { isSameCommand } from '../command-attempts';
 import { actionsOf, covers, type Action, type TracedAction } from '../effects/actions';
 import { idOf } from '../effects/state';
+import { onlyLooks } from '../effects/synonyms';
 import type { Difference } from './compare';
 
 const namesIn = ({ terms }: Action) => terms.filter((term) => !/^(--|(on|from|in) )/.test(term));
 const placesIn = ({ terms }: Action) => terms.filter((term) => /^(on|from|in) /.test(term));
-const isDockerRead = ({ verb }: Action) => verb === 'inspect' || verb.includes(' ');
+const isDocker = ({ verb }: Action) => verb === 'inspect' || verb.includes(' ');
 const subjectOf = ({ verb }: Action) =>
   /^(service|stack) | ps$/.test(verb) && !verb.startsWith('compose')
     ? 'tasks'
     : verb.replace(/^compose /, 'container ').split(' ')[0];
 
-export const isLook = ({ isChange, failure, verb }: Action): boolean =>
-  !isChange && !failure && !/^(request|container run)$/.test(verb);
+export function isLook(action: Action): boolean {
+  const { verb, isChange, failure } = action;
+  if (isChange || verb === 'request') return false;
+  return isDocker(action) ? isDockerQuery(verb) : !failure || onlyLooks([verb]);
+}
 
 /** Any read of the same object counts, and for a list, any list of that kind. */
 function readsAlike(given: Action, wanted: Action): boolean {
-  if (!isLook(given) || !isLook(wanted) || isDockerRead(given) !== isDockerRead(wanted))
-    return false;
+  const isComparable = isDocker(given) === isDocker(wanted) && !given.failure === !wanted.failure;
+  if (!isLook(given) || !isLook(wanted) || !isComparable) return false;
   const places = placesIn(given);
   if (places.length > 0 && !placesIn(wanted).every((place) => places.includes(place))) return false;
-  const isList = (action: Action) => / (ls|ps|services)$/.test(action.verb);
+  const isList = ({ verb }: Action) => / (ls|ps|services)$/.test(verb);
+  const readsFiles = ({ verb }: Action) => /^(ls|cat)$/.test(verb);
   return (
     namesIn(wanted).some((name) => namesIn(given).includes(name)) ||
-    (isList(given) && isList(wanted) && subjectOf(given) === subjectOf(wanted))
+    (isList(given) && isList(wanted) && subjectOf(given) === subjectOf(wanted)) ||
+    (readsFiles(given) && readsFiles(wanted) && !places.includes('in /'))
   );
 }
 
-/** Whether two `docker run` commands start the same program in the same image. Any look at its files will do. */
+/** Whether two `docker run` commands start the same program in one image, and on the same thing unless it only reads files. */
 function runsAlike(given: Action, wanted: Action): boolean {
-  const core = ({ verb, terms: [image = '', ...terms], failure }: Action) => {
-    const isViewer = terms.some((term) => /^--program=(ls|cat)$/.test(term));
-    const operands = terms.filter((term) => (isViewer ? /^on / : /^(--program=|[^-])/).test(term));
-    return [verb, failure, image.split(':')[0], isViewer, ...operands].join();
+  const core = (action: Action) => {
+    const [image = '', target] = namesIn(action);
+    const program = action.terms.find((term) => term.startsWith('--program='));
+    const work = /=(ls|cat)$/.test(program ?? '') ? [] : [program, target];
+    // The same failure shows the same thing, but other arguments may have another result.
+    const rest = action.failure || work.length === 0 ? [] : namesIn(action).slice(2);
+    return [action.verb, action.failure, image.split(':')[0], work, rest, placesIn(action)].join();
   };
   return wanted.verb === 'container run' && core(given) === core(wanted);
 }
+
+/** Whether an action stands for one of the lab's, with nothing to tell apart. */
+export const isAlike = (given: Action, wanted: Action): boolean =>
+  covers(given, wanted) ||
+  readsAlike(given, wanted) ||
+  (runsAlike(given, wanted) && flagDifferences(given, wanted).length === 0);
 
 /** Nothing is left of a container that is removed at once, so its command's flags are compared instead. */
 function flagDifferences(given: Action, wanted: Action): Difference[] {
@@ -50,9 +66,9 @@ function flagDifferences(given: Action, wanted: Action): Difference[] {
           .flatMap((term) => (term.startsWith(`${flag}=`) ? term.slice(flag.length + 1) : []))
           .sort()
           .join('\n');
-  const flags = [...given.terms, ...wanted.terms].flatMap(
-    (term) => /^--(?!name=|program=)[\w-]+/.exec(term) ?? [],
-  );
+  const flags = [...given.terms, ...wanted.terms]
+    .flatMap((term) => /^--(?!program=)[\w-]+/.exec(term) ?? [])
+    .filter((flag) => flag !== '--name' || values(wanted, flag));
   return [...new Set(['image', ...flags])]
     .map((aspect) => ({ id, aspect, own: values(given, aspect), lab: values(wanted, aspect) }))
     .filter(({ own, lab }) => own !== lab);
@@ -98,7 +114,7 @@ export class Deeds {
       const outcomeOf = (given: Action) =>
         acceptsFailure && !action.isChange ? { ...given, failure: action.failure } : given;
       const first = (test: typeof covers) => open.find(([given]) => test(outcomeOf(given), action));
-      const same = first(covers) ?? first(readsAlike);
+      const same = first(covers) ?? first(isAlike);
       const [given, facts] = same ?? (acceptsFlags ? first(runsAlike) : undefined) ?? [];
       return (
         given && { given, at: facts!.at, differences: same ? [] : flagDifferences(given, action) }
