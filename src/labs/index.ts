@@ -5,6 +5,7 @@ export * from './editions';
 export type { GoalObject, HostGoal } from './goal-objects';
 export { goalObjects } from './unmet-goals';
 export type { ClickTarget } from './click-answers';
+export * from './help';
 export * from './lab';
 export * from './on-call';
 export * from './progress';

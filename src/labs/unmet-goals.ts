@@ -1,13 +1,14 @@
 /** The goal objects that a learner may see at their point in a step. */
 import { cardsOf, openCard } from './cards';
 import { objectsOf, type GoalObject } from './goal-objects';
-import { isChallenge, type Lab } from './lab';
+import { allows } from './help';
+import type { Lab } from './lab';
 import type { LabProgress } from './progress';
 
 /** The objects of the unmet goals. There are none where they would give away an answer. */
 export function goalObjects(lab: Lab, progress: LabProgress): GoalObject[] {
   const step = lab.steps[progress.step];
-  if (!step || lab.isExam || isChallenge(lab)) return [];
+  if (!step || !allows('drawnGoals', { lab })) return [];
   const { checks, parts, show } = step;
   const { results, answered } = progress;
   const open = checks.filter((_, i) => !results[i]?.done);

@@ -2,8 +2,6 @@
 import { create } from 'zustand';
 import { english } from '../../i18n';
 import {
-  isChallenge,
-  isIncident,
   LAB_CATALOG,
   noteAnswer,
   puzzleIn,
@@ -13,7 +11,6 @@ import {
   type FirstAnswer,
   type Lab,
   type LabEntry,
-  type LabStep,
 } from '../../labs';
 import { termsIn } from '../../labs/class/terms';
 import { isLabUrl } from '../state/cluster';
@@ -136,29 +133,11 @@ export const showsPuzzle = (state: LabState): boolean =>
   state.lab.id !== DRAFT &&
   !(state.awaitsRun || state.preparation || state.catchUp);
 
-const hasTask = (step?: LabStep) => step?.parts.some(({ kind }) => kind === 'task') ?? false;
-
-/** Whether the learner is looking for a command, or will be in the next step. Views then hold back their advice. */
-export function isTaskNear({ lab, progress: { step, results } }: LabState): boolean {
-  const { steps, isExam } = lab;
-  if (isExam) return true;
-  const isOpen = hasTask(steps[step]) && results.some(({ done }) => !done);
-  return isChallenge(lab) || isOpen || hasTask(steps[step + 1]);
-}
-
 /** Whether the checks of the lab's last step have passed, or the learner is past that step. */
 export const isResolved = ({ lab: { steps }, progress, reached }: LabState): boolean =>
   steps.length > 0 &&
   (reached === steps.length ||
     (progress.step === steps.length - 1 && progress.results.every(({ done }) => done)));
-
-/** Whether the page must hide everything that could give away an incident's cause. */
-export const hidesCause = (state: LabState): boolean =>
-  isIncident(state.lab) &&
-  state.lab.id !== DRAFT &&
-  state.trouble === '' &&
-  !state.isHinted &&
-  !isResolved(state);
 
 /** `#lab=...` contains a lab's text. `?lab=` may be a lab's URL. */
 export function foreignId(): string | undefined {

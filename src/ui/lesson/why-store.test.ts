@@ -5,7 +5,10 @@ import { switchLab, useLab } from './lab-store';
 import { askWhy, closeWhy, useWhy, whyHintsIn } from './why-store';
 
 vi.hoisted(() => vi.stubGlobal('location', { search: '', hash: '' }));
-vi.mock('../state/page-store', () => ({ showCard: () => undefined }));
+vi.mock('../state/page-store', () => ({
+  showCard: () => undefined,
+  usePage: { getState: () => ({ guide: 'lab' }) },
+}));
 
 const labIn = (path: string) =>
   parseLab(path, `---\npath: ${path}\n---\n## Step\n~~~check\nservice web exists\n~~~\n`);

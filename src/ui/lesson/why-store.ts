@@ -1,11 +1,11 @@
 /** The open Why? question, and the questions that have counted as hints. */
 import { create } from 'zustand';
-import { isChallenge, type LabStep } from '../../labs';
-import { termsIn } from '../../labs/class/terms';
+import type { LabStep } from '../../labs';
 import type { Subject } from '../../model';
 import type { Chain } from '../../model/why';
 import { showCard } from '../state/page-store';
-import { isResolved, noteHinted, useLab, type LabState } from './lab-store';
+import { allowsHelp } from './allowed-help';
+import { noteHinted, useLab } from './lab-store';
 
 export interface Question {
   /** Without a subject, the question is about the latest failure. */
@@ -25,22 +25,13 @@ export const useWhy = create<WhyState>(() => ({
   hints: { step: undefined, subjects: new Set() },
 }));
 
-/** An assignment that was made without this setting treats Why? like its other hints. */
-export function allowsWhy({ files }: LabState): boolean {
-  const terms = termsIn(files);
-  return !terms || (terms.allowsWhy ?? terms.allowsHints);
-}
-
-export const isWhyAHint = (state: LabState): boolean =>
-  isChallenge(state.lab) && !isResolved(state);
-
 export const whyHintsIn = (step: LabStep | undefined, { hints } = useWhy.getState()): number =>
   hints.step === step ? hints.subjects.size : 0;
 
 export function askWhy(subject?: Subject): void {
   const state = useLab.getState();
-  if (!allowsWhy(state)) return;
-  if (isWhyAHint(state)) countHint(state.lab.steps[state.progress.step], subject);
+  if (!allowsHelp('why')) return;
+  if (!allowsHelp('diagnosis')) countHint(state.lab.steps[state.progress.step], subject);
   useWhy.setState({ question: { subject } });
   showCard('guide');
 }

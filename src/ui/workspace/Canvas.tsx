@@ -3,9 +3,9 @@ import { useRef, type ReactNode } from 'react';
 import { t } from '../../i18n';
 import { Boundary } from '../errors/Boundary';
 import { lazyPart } from '../errors/lazy-part';
-import { hidesCause, useLab } from '../lesson/lab-store';
 import '../views/view.css';
 import { COMPONENTS } from '../views/components';
+import { useHelp } from '../lesson/allowed-help';
 import { VIEW_KEYS } from '../state/view-names';
 import { AdviserPlace } from '../guide/adviser/AdviserPlace';
 import { LazyMenu } from '../views/overview/LazyMenu';
@@ -33,7 +33,8 @@ export function Canvas({ first, isFixed = false }: Props) {
   const view = usePage((s) => s.view);
   const web = usePage((s) => s.web);
   const workshop = usePage((s) => s.workshopOpen);
-  const isHidden = useLab(hidesCause);
+  const isHidden = !useHelp('views');
+  const hasTips = useHelp('tips');
   const title = useViewTitle();
   const label = isHidden ? t`Monitoring` : title;
   const View = isHidden ? StatusBoard : COMPONENTS[view];
@@ -67,7 +68,7 @@ export function Canvas({ first, isFixed = false }: Props) {
           <Workshop />
         </Boundary>
       )}
-      {!isHidden && <AdviserPlace isFallback />}
+      {hasTips && <AdviserPlace isFallback />}
       <Timeline first={first} isFixed={isFixed} />
       <LazyMenu key={view} />
     </section>

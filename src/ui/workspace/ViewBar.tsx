@@ -3,7 +3,7 @@ import { ChevronDown } from 'lucide-react';
 import { localized, t } from '../../i18n';
 import { MenuButton, type MenuItem } from '../kit/controls/Menu';
 import { Tabs } from '../kit/controls/Tabs';
-import { hidesCause, useLab } from '../lesson/lab-store';
+import { useHelp } from '../lesson/allowed-help';
 import { PAGE_ACTIONS } from '../state/page-actions';
 import { setView, usePage, type View } from '../state/page-store';
 import { useOffer } from '../state/screen-store';
@@ -45,7 +45,7 @@ export function ViewBar() {
   const view = usePage((s) => s.view);
   const shown = useViewTitle();
   const offer = useOffer();
-  const isHidden = useLab(hidesCause);
+  const isHidden = !useHelp('views');
   if (isHidden) return null;
   const tabs = TABS.filter(
     ({ id }) => !offer || id === view || id === 'topology' || offer.views.includes(id),

@@ -5,9 +5,10 @@ import { t } from '../../../i18n';
 import { Canvas } from '../../workspace/Canvas';
 import { First } from '../../workspace/First';
 import { Boundary } from '../../errors/Boundary';
+import { allowsHelp, useHelp } from '../../lesson/allowed-help';
 import { Guide, useHasGuide } from './Guide';
 import { AdviserPlace } from '../../guide/adviser/AdviserPlace';
-import { hidesCause, useLab } from '../../lesson/lab-store';
+import { useLab } from '../../lesson/lab-store';
 import { Why } from '../../guide/why/Why';
 import { LazyInspector } from '../../views/inspector/LazyInspector';
 import { enlargeTerminal, usePage } from '../../state/page-store';
@@ -18,11 +19,7 @@ import { PaneSeparator } from '../../kit/PaneSeparator';
 import { terminalShare } from './split';
 
 function defaultLayout() {
-  const terminals = terminalShare(
-    innerHeight,
-    useScreen.getState().split,
-    !hidesCause(useLab.getState()),
-  );
+  const terminals = terminalShare(innerHeight, useScreen.getState().split, allowsHelp('views'));
   return { picture: 100 - terminals, terminals };
 }
 
@@ -47,7 +44,7 @@ export function Desktop() {
   const hasGuide = useHasGuide();
   const guideOpen = usePage((s) => s.guideOpen) && hasGuide;
   const isLarge = usePage((s) => s.isTerminalLarge);
-  const isHidden = useLab(hidesCause);
+  const isHidden = !useHelp('views');
   const [initial] = useState(defaultLayout);
   const split = useScreen((s) => s.split);
   useEffect(() => {

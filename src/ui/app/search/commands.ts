@@ -4,7 +4,8 @@ import { t } from '../../../i18n';
 import { canResetNodes, offerReset } from '../../guide/kept-nodes';
 import { type NodeFacts } from '../../../model';
 import { applicable, hintOf, type Action } from '../../kit/controls/action';
-import { allowsWhy, askWhy } from '../../lesson/why-store';
+import { allowsHelp } from '../../lesson/allowed-help';
+import { askWhy } from '../../lesson/why-store';
 import { host } from '../../state/cluster';
 import { changeMode, hasBackend } from '../../state/mode';
 import { canJoinAll, joinAll } from '../../state/join-all';
@@ -23,7 +24,7 @@ import {
   showTerminal,
   usePage,
 } from '../../state/page-store';
-import { faultAction } from '../../views/overview/actions';
+import { faultAction, healing } from '../../views/overview/actions';
 import { actionsOn } from '../../views/overview/object-actions';
 import { SPEEDS, runAt } from '../../workspace/timeline/speeds';
 import { currentLab, useLab } from '../../lesson/lab-store';
@@ -52,13 +53,15 @@ const grouped = (group: string, actions: readonly Action[]): PaletteItem[] =>
   applicable(actions).map((action) => ({ ...action, group, hint: hintOf(action) }));
 
 export function paletteItems(state: ClusterState): PaletteItem[] {
+  const hasViews = allowsHelp('views');
   return [
     ...stepItems(),
-    ...viewItems(),
+    ...(hasViews ? viewItems() : []),
     ...grouped(t`Time`, timeActions()),
-    ...nodeItems(state),
-    ...serviceItems(state),
-    ...demoItems(),
+    // A node's actions follow its faults, as Unfreeze does.
+    ...(hasViews
+      ? [...nodeItems(state), ...serviceItems(state), ...demoItems()]
+      : state.model.detailed.map(terminalItem)),
     ...grouped(t`Page`, pageActions()),
     ...mainPages().map((page) => linkItem(page, false)),
     ...labItems(),
@@ -142,16 +145,18 @@ function timeActions(): Action[] {
   return [...Object.values(TIME_ACTIONS), ...speeds];
 }
 
+const terminalItem = (node: NodeFacts): PaletteItem => ({
+  group: t`Nodes`,
+  label: t`Open the ${node.name} terminal`,
+  run: () => {
+    showTerminal(node.name);
+    showCard('terminal');
+  },
+});
+
 function itemsOn(node: NodeFacts): PaletteItem[] {
   return [
-    {
-      group: t`Nodes`,
-      label: t`Open the ${node.name} terminal`,
-      run: () => {
-        showTerminal(node.name);
-        showCard('terminal');
-      },
-    },
+    terminalItem(node),
     {
       group: t`Nodes`,
       label: t`Inspect ${node.name}`,
@@ -171,7 +176,8 @@ export function nodeResults(
 ): PaletteItem[] {
   const name = /\bnode\d+/.exec(text)?.[0];
   const isNamed = (node: NodeFacts) => node.name === name;
-  return detailed.some(isNamed) ? [] : nodes.filter(isNamed).flatMap(itemsOn);
+  const named = detailed.some(isNamed) ? [] : nodes.filter(isNamed);
+  return allowsHelp('views') ? named.flatMap(itemsOn) : named.map(terminalItem);
 }
 
 function nodeItems(state: ClusterState): PaletteItem[] {
@@ -188,7 +194,7 @@ function nodeItems(state: ClusterState): PaletteItem[] {
     ...grouped(t`Faults`, [
       ...(names.length <= 7 ? cuts : []),
       ...actionsOn(undefined),
-      faultAction(t`Heal all links`, 'chaos heal'),
+      ...healing(faultAction(t`Heal all links`, 'chaos heal')),
     ]),
     {
       group: t`Faults`,
@@ -235,7 +241,7 @@ function pageActions(): Action[] {
     {
       label: t`Explain the latest failure`,
       keywords: t`why`,
-      applies: () => allowsWhy(useLab.getState()),
+      applies: () => allowsHelp('why'),
       run: () => askWhy(),
     },
     {
@@ -245,6 +251,8 @@ function pageActions(): Action[] {
     },
     {
       label: t`What if: fork the cluster and compare`,
+      // The comparison draws the cluster, with its stories.
+      applies: () => allowsHelp('reasons'),
       run: () => void import('../../views/what-if/open').then(({ openWhatIf }) => openWhatIf()),
     },
     {

@@ -4,9 +4,9 @@ import { t } from '../../../i18n';
 import { adviceTexts, trialText } from '../../../labs/advice';
 import { harmTexts } from '../../../model/why';
 import { CodeText } from '../../kit/CodeText';
-import { useLab } from '../../lesson/lab-store';
+import { useHelp } from '../../lesson/allowed-help';
 import { interrupt } from '../../lesson/run-command';
-import { allowsWhy, askWhy, isWhyAHint } from '../../lesson/why-store';
+import { askWhy } from '../../lesson/why-store';
 import { CommandBlock } from '../CommandBlock';
 import type { Spoken } from './advice-store';
 
@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function Diagnosis({ spoken: { advice, fix }, isBrief }: Props) {
-  const mayAsk = useLab((s) => allowsWhy(s) && !isWhyAHint(s));
+  const mayAsk = useHelp('diagnosis');
   const [text = '', title] = adviceTexts(advice).toReversed();
   const { command, interrupts } = advice.kind === 'tip' ? advice.remark : {};
   if (isBrief && advice.kind === 'tip') return <FixToRun fix={fix} />;

@@ -3,8 +3,8 @@ import { create } from 'zustand';
 import type { Advice, AdvisedFix } from '../../../labs/advice';
 import { commandFacts, type ClusterModel } from '../../../model';
 import type { Fix } from '../../../model/why';
-import { hidesCause, isBusy, useLab } from '../../lesson/lab-store';
-import { allowsWhy, isWhyAHint } from '../../lesson/why-store';
+import { allowsHelp } from '../../lesson/allowed-help';
+import { isBusy, useLab } from '../../lesson/lab-store';
 import { currentMode, host, simulated } from '../../state/cluster';
 import { currentModel, useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
@@ -44,20 +44,13 @@ async function advise(): Promise<void> {
   const last = commands.at(-1);
   const isPast = useCluster.getState().knownUntil !== undefined;
   // Failure scenarios have their own narration.
-  if (
-    last?.did !== 'type' ||
-    last.by !== undefined ||
-    isPast ||
-    isBusy(lab) ||
-    hidesCause(lab) ||
-    lab.lab.isExam
-  )
+  if (last?.did !== 'type' || last.by !== undefined || isPast || isBusy(lab) || !allowsHelp('tips'))
     return useAdvice.setState({ spoken: undefined });
   const { adviceOn, fixFor, isUrgent } = await import('../../../labs/advice');
   const [model, situation] = [currentModel(), labSituation()];
   const source = { model, commands: traces?.map(commandFacts), look: host().look.bind(host()) };
   // A challenge keeps its rules while the guide shows something else.
-  const mayExplain = allowsWhy(lab) && !isWhyAHint(lab);
+  const mayExplain = allowsHelp('diagnosis');
   const advice = await adviceOn({ source, last, unread, situation, allowsWhy: mayExplain });
   if (!advice) return useAdvice.setState({ spoken: undefined });
   const { kind } = advice.kind === 'tip' ? advice.remark.tip : advice.chain.links.at(-1)!.fact;
@@ -110,10 +103,7 @@ const healthOf = ({ leader, services, detailed }: ClusterModel) =>
 
 /** A lab may need its Dockerfile to be bad, or ask the learner to improve it, so it gets no offers until it ends. */
 function limitPreview(): void {
-  const lab = useLab.getState();
-  if (lab.lab.isExam || !allowsWhy(lab) || isWhyAHint(lab)) return allowHelp('none');
-  const isGuided = lab.isStarted && usePage.getState().guide === 'lab' && lab.lab.steps.length > 0;
-  allowHelp(isGuided && !lab.progress.finished ? 'hints' : 'offers');
+  allowHelp(allowsHelp('improvements') ? 'offers' : allowsHelp('diagnosis') ? 'hints' : 'none');
 }
 
 useLab.subscribe(limitPreview);

@@ -1,14 +1,14 @@
 /** The debrief's button that shows the incident again, with its explanation. */
 import { useState } from 'react';
 import { t, translated } from '../../../i18n';
+import { useHelp } from '../../lesson/allowed-help';
 import { useLab } from '../../lesson/lab-store';
-import { allowsWhy } from '../../lesson/why-store';
 import { host } from '../../state/cluster';
 import { showError } from '../../state/page-store';
 
 export function ReplayCause() {
   const [isBusy, setBusy] = useState(false);
-  const isAllowed = useLab(allowsWhy);
+  const isAllowed = useHelp('why');
   const start = useLab((s) => s.starts[0]);
   // The first evidence script reproduces the symptom.
   const script = useLab((s) => s.lab.steps[0]?.evidence?.[0]?.script);

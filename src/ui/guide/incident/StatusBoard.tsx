@@ -1,5 +1,5 @@
 /**
- * The picture during an open incident. It shows only what a monitoring dashboard would: the status of nodes,
+ * The picture while a lab hides its cause. It shows only what a monitoring dashboard would: the status of nodes,
  * services and containers. It replaces the views instead of filtering them, so no view can give away the cause.
  */
 import { inContext, t } from '../../../i18n';
@@ -16,15 +16,18 @@ export function StatusBoard() {
   // The setup's intermediate states would show what it breaks.
   const isWaiting = useLab(isSettingUp);
   const hasHints = useLab((s) => s.lab.steps[s.progress.step]?.hints.length !== 0);
+  const isExam = useLab((s) => s.lab.isExam);
   const hasSwarm = useModel((model) => model.records !== undefined);
   return (
     <div className="status-board" role="region" aria-label={t`Monitoring`} tabIndex={0}>
       <header>
         <h2>{t`Monitoring`}</h2>
         <p>
-          {hasHints
-            ? t`The full picture appears when you resolve the incident or ask for a hint.`
-            : t`The full picture appears when you resolve the incident.`}
+          {isExam
+            ? t`This exam hides the full picture.`
+            : hasHints
+              ? t`The full picture appears when you solve the problem or ask for a hint.`
+              : t`The full picture appears when you solve the problem.`}
         </p>
       </header>
       {isWaiting ? (

@@ -7,6 +7,7 @@ import { showHint } from '../Hints';
 import { ForeignNote, Steps } from '../LabGuide';
 import { moveStep } from '../move-step';
 import { Prose } from '../Prose';
+import { useHelp } from '../../lesson/allowed-help';
 import { answerQuestion, useLab } from '../../lesson/lab-store';
 import { Player } from './Player';
 import { usePlay } from './use-play';
@@ -39,7 +40,10 @@ function PuzzleStep({ children, isOnStage }: Props) {
     if (document.activeElement === document.body)
       document.querySelector<HTMLElement>('.puzzle h1')?.focus();
   }, []);
-  const rules = { allowsHints: termsIn(files)?.allowsHints ?? true, isExam: lab.isExam === true };
+  const rules = {
+    allowsHints: termsIn(files)?.allowsHints ?? true,
+    allowsHelp: useHelp('puzzleHelp'),
+  };
   if (isOnStage) return <Player play={play} {...rules} />;
   const texts = step.parts.flatMap((part, i) =>
     part.kind === 'prose' && (i < at || play.game.isWon) ? part.markdown : [],

@@ -8,11 +8,17 @@ import type { Play } from './use-play';
 export const solvedText = (count: number): string =>
   plural(count, form`Solved in ${count} move`, form`Solved in ${count} moves`);
 
-export function Outcome({ play, isExam }: { readonly play: Play; readonly isExam: boolean }) {
+export function Outcome({
+  play,
+  hasDebrief,
+}: {
+  readonly play: Play;
+  readonly hasDebrief: boolean;
+}) {
   const { puzzle, game, review, replayed, setReplay } = play;
   const place = useRef<HTMLElement>(null);
   const isPhone = useIsPhone();
-  const isExplained = game.isWon && !isExam && replayed === review?.steps.length;
+  const isExplained = game.isWon && hasDebrief && replayed === review?.steps.length;
   useEffect(() => {
     // An embed that opens with a solution must not take the focus from its page.
     if (!document.hasFocus()) return;
@@ -43,7 +49,7 @@ export function Outcome({ play, isExam }: { readonly play: Play; readonly isExam
           </p>
         )}
       </div>
-      {review && !isExam && (
+      {review && hasDebrief && (
         <button
           type="button"
           className="puzzle-button"

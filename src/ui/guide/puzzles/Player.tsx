@@ -20,11 +20,12 @@ interface Props {
   readonly children?: ReactNode;
   readonly onNext?: (() => void) | undefined;
   readonly allowsHints?: boolean;
-  readonly isExam?: boolean;
+  /** If false, there are no hints and no debrief. */
+  readonly allowsHelp?: boolean;
 }
 
 export function Player(props: Props) {
-  const { play, progress, children, isExam = false } = props;
+  const { play, progress, children, allowsHelp = true } = props;
   const { puzzle, game, replayed } = play;
   const { title, intro, rule, settings } = puzzleWords(puzzle);
   const isOn = replayed !== undefined;
@@ -47,7 +48,7 @@ export function Player(props: Props) {
           )}
         </div>
         <div className="puzzle-record">
-          {game.ending && <Outcome play={play} isExam={isExam} />}
+          {game.ending && <Outcome play={play} hasDebrief={allowsHelp} />}
           <Moves play={play} />
           <details>
             <summary>{t`How this differs from Swarm`}</summary>
@@ -101,10 +102,10 @@ function Moves({ play: { puzzle, game, review, replayed, setReplay } }: Pick<Pro
 }
 
 /** Its buttons are never `disabled`, which would drop the keyboard focus. */
-function Footer({ play, onNext, allowsHints = true, isExam }: Props) {
+function Footer({ play, onNext, allowsHints = true, allowsHelp = true }: Props) {
   const { goals, moves, isWon } = play.game;
   const hasGoal = goals.length > 0;
-  const isDebriefNext = play.review && !isExam && play.replayed === undefined;
+  const isDebriefNext = play.review && allowsHelp && play.replayed === undefined;
   return (
     <div className="step-actions">
       {hasGoal && play.replayed === undefined && (
@@ -120,7 +121,7 @@ function Footer({ play, onNext, allowsHints = true, isExam }: Props) {
           aria-disabled={moves.length === 0}
           onClick={() => play.undo()}
         >{t`Undo`}</button>
-        {hasGoal && allowsHints && !isExam && (
+        {hasGoal && allowsHints && allowsHelp && (
           <button
             type="button"
             aria-disabled={isWon}

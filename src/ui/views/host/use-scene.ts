@@ -14,6 +14,7 @@ import {
   type Details,
   type HostReader,
 } from '../../../model/host';
+import { useHelp } from '../../lesson/allowed-help';
 import { currentMode } from '../../state/cluster';
 import { useCluster, useModel } from '../../state/cluster-store';
 import { lastChange, modelBefore, useCommands } from '../../state/command-store';
@@ -90,11 +91,14 @@ export function useScene(node: NodeFacts, engine: EngineFacts): Scene {
     return [main, ...others.filter(({ from }) => from !== main.from)];
   }, [chosen, hops, command, node, model, details]);
   const isRegistryDown = node.faults.some(({ of }) => of === 'registry');
+  const containers = useHelp('reasons')
+    ? model.containers
+    : model.containers.map((container) => ({ ...container, reason: undefined }));
   // The scene keeps its identity until it changes, so that it isn't laid out on every update.
   const text = JSON.stringify({
     // The layout measures text, so another language makes another scene.
     language: useLanguage(),
-    model: withGoals(model, goals, name, isAlone),
+    model: withGoals({ ...model, containers }, goals, name, isAlone),
     requests,
     highlight,
     isRegistryDown,

@@ -2,14 +2,14 @@
 import { t } from '../../../i18n';
 import { Boundary } from '../../errors/Boundary';
 import { lazyPart } from '../../errors/lazy-part';
-import { hidesCause, useLab } from '../../lesson/lab-store';
+import { useHelp } from '../../lesson/allowed-help';
 import { usePage } from '../../state/page-store';
 
 const Inspector = lazyPart(() => import('./Inspector').then((m) => m.Inspector));
 
 export function LazyInspector() {
   const selected = usePage((s) => s.selection !== undefined);
-  const isHidden = useLab(hidesCause);
+  const isHidden = !useHelp('views');
   if (!selected || isHidden) return null;
   return (
     <Boundary name={t`The inspector`}>

@@ -1,6 +1,7 @@
 /** Details of one task: its state, node, container and history. */
 import { localized, t } from '../../../i18n';
 import { taskWithId, serviceWithId, type TaskPhase } from '../../../model';
+import { useHelp } from '../../lesson/allowed-help';
 import { useModel, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
@@ -37,6 +38,7 @@ export function TaskFacts({ id }: { readonly id: string }) {
   const found = useModel((model) => taskWithId(model, id));
   const service = useModel((model) => found && serviceWithId(model, found.serviceId));
   const xray = useCluster((s) => s.xray);
+  const hasReasons = useHelp('reasons');
   if (!found || !service)
     return (
       <p>{t`No running manager lists this task. Swarm keeps only the last few tasks of each slot.`}</p>
@@ -50,12 +52,8 @@ export function TaskFacts({ id }: { readonly id: string }) {
     [t`Desired state`, task.DesiredState, 'verbatim'],
     [t`Node`, node ?? task.NodeID ?? t`none yet`],
     [t`Image`, found.image, 'verbatim'],
-    [
-      t`Message`,
-      Status.Err === undefined || Status.Err === '' ? Status.Message : Status.Err,
-      'verbatim',
-    ],
   ];
+  if (hasReasons) facts.push([t`Message`, Status.Err || Status.Message, 'verbatim']);
   const container = Status.ContainerStatus?.ContainerID;
   if (container) facts.push([t`Container`, container.slice(0, 12), 'id']);
   const addresses = (task.NetworksAttachments ?? []).flatMap((a) => a.Addresses ?? []);
@@ -80,7 +78,8 @@ export function TaskFacts({ id }: { readonly id: string }) {
             {events.map((event, i) => (
               <li key={`${event.at}-${i}`}>
                 <time>{formatClock(event.at).slice(3)}</time>{' '}
-                {event.record.kind === 'task' && `${event.record.state}: ${event.record.text}`}
+                {event.record.kind === 'task' &&
+                  event.record.state + (hasReasons ? `: ${event.record.text}` : '')}
               </li>
             ))}
           </ol>

@@ -3,8 +3,7 @@ import { form, formatNumber, plural, t, translated } from '../../../i18n';
 import { sizeText, firstMisses, isFirstBuild, type BuildView } from '../../../model/host';
 import { rich } from '../../kit/language';
 import { shorten } from '../../kit/measure-text';
-import { isTaskNear, useLab } from '../../lesson/lab-store';
-import { usePage } from '../../state/page-store';
+import { useHelp } from '../../lesson/allowed-help';
 import { WhyButton } from '../why/WhyButton';
 import { compareImages } from './comparison';
 import { durationText } from './copy-ups';
@@ -137,10 +136,7 @@ function headlineOf(build: BuildView): string {
 
 function AboutBuild({ build }: { readonly build: BuildView }) {
   const { plan, steps, end, node, isLatest } = build;
-  // Finding a better order may be what the lab is about to ask for.
-  const isSpoiler = useLab(isTaskNear);
-  const isGuided = usePage((s) => s.guide === 'lab');
-  const hint = isGuided && isSpoiler ? undefined : end?.hints[0];
+  const hint = useHelp('buildHints') ? end?.hints[0] : undefined;
   const error = [...steps.values()].find(({ state }) => state === 'failed')?.error;
   const [miss] = isFirstBuild(build) || error ? [] : firstMisses(build);
   return (

@@ -2,8 +2,7 @@
 import { t } from '../../../i18n';
 import { groupBy } from '../../../model';
 import { textWidth } from '../../kit/measure-text';
-import { useLab } from '../../lesson/lab-store';
-import { isWhyAHint } from '../../lesson/why-store';
+import { useHelp } from '../../lesson/allowed-help';
 import { useModel } from '../../state/cluster-store';
 import { setView } from '../../state/page-store';
 import { pendingBecause } from '../services/pending-words';
@@ -61,16 +60,19 @@ function Pending({ service, width }: { readonly service: ServiceModel; readonly 
   const { name, pending, constraints } = service;
   const { error, why } = pending.find((tile) => tile.error !== '') ?? pending[0]!;
   const label = pending.length > 1 ? `${service.label} ×${pending.length}` : labelOf(pending[0]!);
-  // Where finding the cause is the task, only Why? gives it, and counts as a hint.
-  const isSpoiler = useLab((s) => isWhyAHint(s) || s.lab.isExam === true);
-  const reasons = isSpoiler ? [] : [pendingBecause(error, constraints), pendingBecause(error)];
+  const hasReasons = useHelp('reasons');
+  const reasons = hasReasons ? [pendingBecause(error, constraints), pendingBecause(error)] : [];
   const reason = reasons.find(
     (text) => textWidth(label + t`Pending` + text) + PENDING_EXTRA <= width,
   );
   return (
     <div className="pending-tasks" role="group" aria-label={t`Pending tasks of ${name}`}>
       <TileButton face={{ tiles: pending, detail: 'row', label }} />
-      <button type="button" title={t`Show how to fix it`} onClick={() => setView('services')}>
+      <button
+        type="button"
+        title={hasReasons ? t`Show how to fix it` : undefined}
+        onClick={() => setView('services')}
+      >
         <b>{t`Pending`}</b>
         {reason && `: ${reason}`}
       </button>

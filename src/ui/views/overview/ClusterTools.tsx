@@ -1,6 +1,7 @@
 /** The scene's toolbar: add a node, join all nodes, cut links and heal them. */
 import { ArrowLeft, Plus, Scissors, Workflow, Wrench } from 'lucide-react';
 import { t } from '../../../i18n';
+import { useHelp } from '../../lesson/allowed-help';
 import { host } from '../../state/cluster';
 import { canJoinAll, joinAll } from '../../state/join-all';
 import { addNode, chaos } from '../../state/session';
@@ -14,7 +15,8 @@ const MANY = 5;
 export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
   const cutting = usePage((s) => s.cutting);
   const several = useCluster((s) => s.model.nodes.length > 1);
-  const broken = useCluster((s) => s.model.network.faulty.length > 0);
+  const mayHeal = useHelp('heal');
+  const broken = useCluster((s) => mayHeal && s.model.network.faulty.length > 0);
   const ready = useCluster((s) => s.ready);
   // In a lab's small cluster, joining the nodes by hand is part of the lesson.
   const many = useCluster((s) => s.model.nodes.length > MANY && canJoinAll());

@@ -1,6 +1,7 @@
 /** A task, a container or a group of them. A new task moves in from where it was waiting, or from its service. */
 import { namedText } from '../terms';
 import { useLayoutEffect, useRef, type CSSProperties } from 'react';
+import { useHelp } from '../../lesson/allowed-help';
 import { lookInside, select } from '../../state/page-store';
 import { imageColor, imageLabel } from '../image-look';
 import { WhyButton } from '../why/WhyButton';
@@ -29,8 +30,8 @@ const placeStyle = ({ x, y, width, height }: Rect) => ({
   height,
 });
 
-const describe = ({ kind, name, image, state, longState, error }: Tile) =>
-  [namedText(kind, name), imageLabel(image, Infinity), longState ?? state, error]
+const describe = ({ kind, name, image, state, longState, error }: Tile, hasReasons: boolean) =>
+  [namedText(kind, name), imageLabel(image, Infinity), longState ?? state, hasReasons && error]
     .filter(Boolean)
     .join(', ');
 
@@ -47,7 +48,8 @@ export function TileButton({ face, node, place }: Props) {
     return () => noteDeparture(own, name);
   }, [name, isPlaced]);
   const [isRest, isGroup] = [detail === 'rest', tiles.length > 1];
-  const members = tiles.slice(0, MAX_DESCRIBED).map(describe);
+  const hasReasons = useHelp('reasons');
+  const members = tiles.slice(0, MAX_DESCRIBED).map((each) => describe(each, hasReasons));
   const description = (isGroup ? [label, ...members] : members).join('\n');
   const inset = detail === 'large' ? 8 : 3;
   return (

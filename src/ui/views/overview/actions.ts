@@ -3,6 +3,7 @@ import { localized, t, translated } from '../../../i18n';
 import { faultLabel } from '../../../api';
 import type { LinkFacts, NodeFacts } from '../../../model';
 import type { Action } from '../../kit/controls/action';
+import { allowsHelp } from '../../lesson/allowed-help';
 import { host } from '../../state/cluster';
 import { chaos } from '../../state/session';
 
@@ -13,6 +14,9 @@ export const faultAction = (label: string, command: string): Action => ({
   applies: () => host().can.own && !(command.split(' ')[1]! in host().can.refuses),
   run: () => void chaos(command.replace(/^chaos /, '')),
 });
+
+/** An action that undoes faults for the learner, where the open lab allows that. */
+export const healing = (action: Action): Action[] => (allowsHelp('heal') ? [action] : []);
 
 /** Types a command into a node's terminal. */
 export const commandAction = (label: string, node: string, text: string): Action => ({
@@ -26,8 +30,8 @@ export const commandAction = (label: string, node: string, text: string): Action
 export const CLEAR_FAULTS = localized(() => faultAction(t`Clear all faults`, 'chaos mend'));
 
 export function nodeActions({ name, power, faults }: NodeFacts): readonly Action[] {
-  const fixes = faults.map((fault) =>
-    faultAction(t`Fix: ${translated(faultLabel(fault))}`, `chaos ${fault.mend}`),
+  const fixes = faults.flatMap((fault) =>
+    healing(faultAction(t`Fix: ${translated(faultLabel(fault))}`, `chaos ${fault.mend}`)),
   );
   if (power === 'off') return [faultAction(t`Power on`, `chaos start ${name}`), ...fixes];
   const isDiskHealthy = !faults.some((fault) => fault.of === 'disk');
@@ -62,8 +66,7 @@ export function clusterActions(nodes: readonly NodeFacts[]): readonly Action[] {
     faultAction(t`Delay all messages by 100 ms`, 'chaos delay all 100ms'),
     faultAction(t`Duplicate 10% of all messages`, 'chaos duplicate all 10%'),
     faultAction(t`Reorder 10% of all messages`, 'chaos reorder all 10%'),
-    faultAction(t`Undo the last fault`, 'chaos undo'),
-    CLEAR_FAULTS,
+    ...[faultAction(t`Undo the last fault`, 'chaos undo'), CLEAR_FAULTS].flatMap(healing),
   ];
 }
 

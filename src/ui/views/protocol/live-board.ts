@@ -10,7 +10,7 @@ import { currentModel, looksPaused, useCluster } from '../../state/cluster-store
 import { select } from '../../state/page-store';
 import type { BoardLink, BoardMessage, BoardSide } from '../board/board';
 import { flightName } from '../flight-words';
-import { faultAction, nodeActions } from '../overview/actions';
+import { faultAction, healing, nodeActions } from '../overview/actions';
 import { isInFlight, whilePaused, whileRunning } from './shown-flights';
 
 /** Rumors are retransmitted so often that their labels would hide the probes. */
@@ -84,7 +84,7 @@ export function menuOf(name: string, ...first: readonly Action[]): readonly Acti
   );
   return applicable([
     ...first,
-    ...(isCutOff ? [faultAction(t`Reconnect`, 'chaos heal')] : []),
+    ...(isCutOff ? healing(faultAction(t`Reconnect`, 'chaos heal')) : []),
     ...(node ? nodeActions(node) : []).filter(({ command = '' }) => MAIN_FAULTS.test(command)),
     { label: t`Inspect`, run: () => select({ kind: 'node', node: name }) },
   ]);

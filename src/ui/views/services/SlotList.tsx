@@ -2,6 +2,7 @@
 import { rich } from '../../kit/language';
 import { t } from '../../../i18n';
 import { groupBy, type ServiceFacts, type TaskFacts } from '../../../model';
+import { useHelp } from '../../lesson/allowed-help';
 import { select } from '../../state/page-store';
 import { lookOf } from '../overview/tiles';
 import './services.css';
@@ -13,13 +14,15 @@ const isPresent = ({ isWanted, phase }: TaskFacts) => isWanted || phase === 'sta
 const open = (task: TaskFacts) => () => select({ kind: 'task', task: task.id });
 
 export function SlotList({ service }: { readonly service: ServiceFacts }) {
+  const hasReasons = useHelp('reasons');
+  const errorOf = ({ record }: TaskFacts) => hasReasons && record.Status.Err;
   const place = (task: TaskFacts) => {
     const { state } = lookOf(task, service);
     if (!task.record.NodeID) return state;
     return task.node ? t`${state} on ${task.node}` : t`${state} on a removed node`;
   };
   const describe = (task: TaskFacts) =>
-    [place(task), task.image, task.record.Status.Err].filter(Boolean).join(', ');
+    [place(task), task.image, errorOf(task)].filter(Boolean).join(', ');
   const slots = [
     ...groupBy(service.history, ({ record }) => record.Slot || record.NodeID?.slice(0, 5)),
   ].sort(([a], [b]) => Number(a) - Number(b) || 0);
@@ -38,9 +41,9 @@ export function SlotList({ service }: { readonly service: ServiceFacts }) {
             >
               <Track state={task.believed} /> {place(task)}{' '}
               <small translate="no">{task.image}</small>
-              {task.record.Status.Err && task.record.NodeID && (
+              {errorOf(task) && task.record.NodeID && (
                 <span className="slot-why" translate="no">
-                  {task.record.Status.Err}
+                  {errorOf(task)}
                 </span>
               )}
             </button>

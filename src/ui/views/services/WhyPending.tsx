@@ -4,6 +4,7 @@ import { formatList, inContext, localized, t, translated } from '../../../i18n';
 import { jsonRequest, type Objection, type FilterName, type PlacementXray } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { groupBy } from '../../../model';
+import { useHelp } from '../../lesson/allowed-help';
 import { useModel } from '../../state/cluster-store';
 import { host } from '../../state/cluster';
 import './services.css';
@@ -42,7 +43,8 @@ interface Props {
 
 export function WhyPending({ task }: Props) {
   const placement = usePlacement(task);
-  if (!placement) return null;
+  const hasReasons = useHelp('reasons');
+  if (!placement || !hasReasons) return null;
   const groups = groupBy(placement.nodes, ({ objections }) => JSON.stringify(objections));
   return (
     <div className="why">

@@ -1,14 +1,14 @@
 /** The button on anything that is broken or surprising. It opens the explanation. */
 import { t } from '../../../i18n';
 import type { Subject } from '../../../model';
-import { useLab } from '../../lesson/lab-store';
-import { allowsWhy, askWhy, isWhyAHint } from '../../lesson/why-store';
+import { useHelp } from '../../lesson/allowed-help';
+import { askWhy } from '../../lesson/why-store';
 import './why-button.css';
 
 /** Without a subject, the button explains the latest failure. */
 export function WhyButton({ subject }: { readonly subject?: Subject | undefined }) {
-  const isAllowed = useLab(allowsWhy);
-  const isHint = useLab(isWhyAHint);
+  const isAllowed = useHelp('why');
+  const isHint = !useHelp('diagnosis');
   if (!isAllowed) return null;
   return (
     <button

@@ -4,7 +4,7 @@ import type { ButtonHTMLAttributes } from 'react';
 import { formatNumber, t } from '../../../i18n';
 import { MenuButton, type MenuItem } from '../../kit/controls/Menu';
 import { type Action } from '../../kit/controls/action';
-import { hidesCause, useLab } from '../../lesson/lab-store';
+import { allowsHelp } from '../../lesson/allowed-help';
 import { currentModel, useCluster } from '../../state/cluster-store';
 import { isSimulated, TIME_ACTIONS } from '../../state/page-actions';
 import { faultAction } from '../../views/overview/actions';
@@ -56,7 +56,7 @@ export function TimeControls({ canRewind }: { readonly canRewind: boolean }) {
 
 function trafficItems(): MenuItem[] {
   const report = currentModel().requests?.report;
-  if (!report || hidesCause(useLab.getState())) return [];
+  if (!report || !allowsHelp('views')) return [];
   const action =
     report.rate > 0
       ? faultAction(t`Stop traffic`, 'chaos traffic stop')

@@ -6,7 +6,9 @@ import { t } from '../../../i18n';
 import { Boundary } from '../../errors/Boundary';
 import { lazyPart } from '../../errors/lazy-part';
 import { useSize } from '../../kit/use-size';
-import { hidesCause, isBusy, useLab } from '../../lesson/lab-store';
+import { useHelp } from '../../lesson/allowed-help';
+import { isLabFault } from '../../lesson/lab-faults';
+import { isBusy, useLab } from '../../lesson/lab-store';
 import { useCluster } from '../../state/cluster-store';
 import { lastChange, useCommands } from '../../state/command-store';
 import { TIME_ACTIONS } from '../../state/page-actions';
@@ -33,7 +35,7 @@ interface Props {
 }
 
 export function Timeline({ first, isFixed }: Props) {
-  const isHidden = useLab(hidesCause);
+  const isHidden = !useHelp('views');
   const isZoomedOut = usePage((s) => s.showsWholeRun) && !isFixed;
   const isWhole = isZoomedOut || isHidden;
   const hasRequests = useCluster((s) => s.requests !== undefined);
@@ -96,9 +98,11 @@ function useRange(isWhole: boolean, hasRequests: boolean): TimeRange {
 function Commands({ range }: { readonly range: TimeRange }) {
   const { done, commands } = useRunSoFar(range);
   const [ref, size] = useSize();
+  const [lab, hasViews] = [useLab((s) => s.lab), useHelp('views')];
+  const shown = commands.filter((command) => hasViews || !isLabFault(lab, command));
   return (
     <ol ref={ref} className="timeline-commands" aria-label={t`Your commands`}>
-      {labelsOf(commands, range, size?.width ?? 1).map(({ command, left, text }) => (
+      {labelsOf(shown, range, size?.width ?? 1).map(({ command, left, text }) => (
         <li
           key={command.id}
           translate="no"
