@@ -3,9 +3,12 @@ import { notesInNotice, PLACEHOLDER_OFFER, type RaisedNotice } from '../../../ap
 import { t, translated } from '../../../i18n';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import { AllowPlaceholders } from '../../terminal/AllowPlaceholders';
+import { useHelp } from '../../lesson/allowed-help';
 
 export function Notice({ notice }: { readonly notice: RaisedNotice }) {
-  const { subject, text } = notice;
+  const { subject } = notice;
+  const mayOffer = useHelp('placeholders');
+  const text = mayOffer ? notice.text : notice.text.replace(` ${PLACEHOLDER_OFFER}`, '');
   const notes = notesInNotice(notice);
   return (
     <>

@@ -1,6 +1,7 @@
 /** The "not simulated" notices that are still open. `chaos limits` lists all of them. */
 import { create } from 'zustand';
-import type { RaisedNotice } from '../../../api';
+import { PLACEHOLDER_OFFER, type RaisedNotice } from '../../../api';
+import { isPlanted } from '../../../labs';
 import { useLab } from '../../lesson/lab-store';
 import { useCluster } from '../../state/cluster-store';
 import { lastChange, useCommands } from '../../state/command-store';
@@ -21,7 +22,10 @@ export function dismissNotices(notices = raised()): void {
 /** The newest comes first. */
 export function useNotices(): RaisedNotice[] {
   const [all = [], dismissed] = [useCluster((s) => s.notices), useDismissed()];
-  return all.filter((notice) => !dismissed.has(noticeKey(notice))).reverse();
+  const [lab, isForeign] = [useLab((s) => s.isStarted && s.lab), useLab((s) => s.isForeign)];
+  const isIntended = ({ subject, text }: RaisedNotice) =>
+    lab && text.endsWith(PLACEHOLDER_OFFER) && isPlanted(subject, lab, !isForeign);
+  return all.filter((notice) => !dismissed.has(noticeKey(notice)) && !isIntended(notice)).reverse();
 }
 
 export const isFromLastCommand = (notice: RaisedNotice): boolean =>
