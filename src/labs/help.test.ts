@@ -13,7 +13,7 @@ const lesson = labOf('path: swarm');
 const practice = labOf('path: practice', SETUP, TASK);
 const challenge = labOf('path: challenges', SETUP, TASK);
 const incident = labOf('path: incidents', SETUP, TASK);
-const exam = { ...lesson, isExam: true };
+const exam = { ...labOf('', '~~~chaos\ncut node1 node2\n~~~\n'), isExam: true };
 const solved = { isSolved: true, progress: { step: 0, results: [], finished: false } };
 
 const HELP: readonly Help[] = [
@@ -50,7 +50,7 @@ const TABLE: readonly (readonly [string, string, Standing | undefined])[] = [
   ['V R H W D T O - B - P Z', 'a solved incident', { lab: incident, ...solved }],
   ['- - - - - - - - - - - -', 'an exam', { lab: exam }],
   ['- - - - - - - - - - - -', 'the end of an exam', { lab: exam, ...solved }],
-  ['V - - - - - - - - - - -', 'an exam without a setup', { lab: { ...exam, setup: [] } }],
+  ['V - - - - - - - - - - -', 'an exam without a fault', { lab: { ...lesson, isExam: true } }],
   ['V R H W D T O G B I P Z', "the teacher's view of an exam", { lab: exam, isTeacher: true }],
 ];
 

@@ -1,4 +1,5 @@
 /** The help that each kind of lab allows. Views ask this table, and never look at the kind of lab themselves. */
+import { familiarImage } from '../api';
 import { isChallenge, isIncident, isPractice, type Lab, type LabAct, type LabStep } from './lab';
 import type { LabProgress } from './progress';
 import { VIEW_NAMES } from './screen-names';
@@ -138,6 +139,8 @@ function hasHiddenCause(lab: Lab): boolean {
   // An assignment adds a file to every setup, and a file alone breaks nothing.
   const runsSetup = lab.run !== undefined || actsOf(lab).some(({ kind }) => kind !== 'file');
   const drawsFault = actsOf(lab).some((act) => DRAWN_FAULT.test(textOf(act)));
+  // An exam's setup is mostly its starting point, and no hint would bring the views back.
+  if (lab.isExam) return drawsFault;
   return drawsFault || (runsSetup && !(lab.view ?? lab.views ?? lab.steps.some(namesView)));
 }
 
@@ -149,7 +152,7 @@ export function isPlanted(subject: string, lab: Lab, isBuiltIn: boolean): boolea
   const commands = lab.steps
     .flatMap(({ parts }) => parts)
     .flatMap((part) => (isBuiltIn && part.kind === 'command' ? part.command.text : []));
-  const short = (name: string) => name.replace(/^docker\.io\/(library\/)?|(:latest)?$/g, '');
+  const short = (name: string) => familiarImage(name).replace(/:latest$/, '');
   return [...actsOf(lab).map(textOf), ...commands].some((text) =>
     text.split(/[\s'"=;,()[\]]+/).some((word) => short(word) === short(subject)),
   );

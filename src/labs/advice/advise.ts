@@ -5,7 +5,7 @@
 import { failureOf, type CommandFacts } from '../../model';
 import { explain, factText, type Chain, type Source } from '../../model/why';
 import type { Situation } from '../guide/guide';
-import { isChallenge } from '../lab';
+import { allows } from '../help';
 import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
 import { isIntended, lessonOf, onOtherDirectory, onOtherEffect, onStepLine } from './lesson';
 import { linesOf, type Known, type Remark, type Rule, type Typed } from './rule';
@@ -44,7 +44,8 @@ export const isUrgent = (advice: Advice): boolean =>
 
 export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> {
   const { source, last, situation, unread, allowsWhy = true } = occasion;
-  if (situation?.lab.isExam) return undefined;
+  // The page itself holds an incident's tips back until the first hint.
+  if (situation && !allows('tips', { ...situation, isHinted: true })) return undefined;
   const { model, commands = [] } = source;
   const lesson = situation && lessonOf(situation, last.node);
   const inner = commands.findLast(
@@ -62,7 +63,7 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
     const chain = await explain(source, { type: 'command', name: String(about.facts.id) });
     const isTypo = chain.links.at(-1)?.fact.kind === 'name-typo' && failureOf(about.facts);
     // Anywhere else, a diagnosis is a hint that the learner has to ask for.
-    const mayDiagnose = allowsWhy && !(situation && isChallenge(situation.lab));
+    const mayDiagnose = allowsWhy && allows('diagnosis', situation);
     if (chain.verdict !== 'cause' || !(mayDiagnose || isTypo)) return undefined;
     return { kind: 'finding', about, chain };
   };

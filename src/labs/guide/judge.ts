@@ -5,6 +5,7 @@
 import { commandFacts, type CommandFacts } from '../../model/commands/facts';
 import { cardsOf, openCard } from '../cards';
 import { attemptAt } from '../command-attempts';
+import type { Action } from '../effects/actions';
 import { UNKNOWN } from '../effects/specs';
 import type { State } from '../effects/state';
 import { fileOf, textOf, type LabStep } from '../lab';
@@ -161,8 +162,9 @@ export class Judge {
       isThere(each) && each.differences.some((one) => !this.state.inherited.includes(keyOf(one)));
     if (all.length === 0 || !(all.every(isThere) || all.some(isTried))) return undefined;
     const at = Math.max(since, change?.at ?? -1, isFile ? seen.editedAt : -1);
-    // A request on the same line must still be made.
-    const rest = line.effect.actions?.filter(({ verb }) => verb === 'request') ?? [];
+    // The rest of the line must still be done: a request, or a build that leaves a like image.
+    const isRest = ({ verb }: Action) => verb === 'request' || (isFile && / (?!cp)/.test(verb));
+    const rest = line.effect.actions?.filter(isRest) ?? [];
     const search = { since, after: -1, acceptsFailure: true, acceptsFlags: false };
     if (rest.length > 0 && !deeds.take(rest, search)) return undefined;
     return { kind: all.some(isTried) ? 'different' : 'same', at };
