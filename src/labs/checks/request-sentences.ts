@@ -4,6 +4,7 @@
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
 import { isDockerQuery, type CommandTrace, type Service } from '../../api';
+import { isEqual } from '../../model/cluster/share';
 import {
   commandFacts,
   flagValues,
@@ -97,9 +98,9 @@ function realAnswers(view: LabView, service: Service): RealRequest[] {
 function answersOf(view: LabView, name: string, want: number, client: string | undefined) {
   const service = serviceNamed(view, name);
   if (!service) return { ...NOT_YET, reason: { kind: 'no-service', name } } as const;
-  const settings = JSON.stringify(service.Spec.TaskTemplate.ContainerSpec);
+  const settings = service.Spec.TaskTemplate.ContainerSpec;
   const tasks = clusterOf(view)!.tasks.filter(({ ServiceID }) => ServiceID === service.ID);
-  const current = tasks.filter(({ Spec }) => JSON.stringify(Spec.ContainerSpec) === settings);
+  const current = tasks.filter(({ Spec }) => isEqual(Spec.ContainerSpec, settings));
   const isTakenBy = (some: typeof tasks, { hop }: Request) =>
     hop?.step === 'accept' &&
     hop.container !== undefined &&

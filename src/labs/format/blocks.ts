@@ -13,7 +13,7 @@ import type { Problems } from './problems';
 import { parseSeconds, shellOf } from '../../sim/script';
 
 /** Lab checks that don't work in a large cluster, where the page doesn't receive every node's state. */
-const NEEDS_ALL_NODES = /^\d+ managers? \w+ committed /;
+const NEEDS_ALL_NODES = /^\d+ managers? \w+ committed | answered (a request|requests)\b/;
 
 export interface Reading {
   readonly problems: Problems;
