@@ -1,10 +1,11 @@
 /**
- * Tests for a student's work on real engines: exporting and importing it, and leaving the page and coming
- * back.
+ * Tests for a student's work on real engines: exporting and importing it, and coming back to a page that was left
+ * or has stalled.
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { MAX_HELD_UPDATES } from '../../src/host/update-gate';
 import { openPage, type } from '../helpers/terminal';
 import { joinLink } from './address';
 
@@ -42,4 +43,41 @@ test('the Back button returns to the same cluster', async ({ page }) => {
   await page.goto('/healthz');
   await page.goBack();
   await type(page, 'node1', 'cat mark', /\nhere\n/);
+});
+
+test('a page that stops drawing gets no backlog, and then catches up', async ({ page }) => {
+  const DRAWN = JSON.stringify({ batch: [{ kind: 'drawn' }] });
+  let isStalled = false;
+  let acknowledge: (() => void) | undefined;
+  /** The number of updates in each message since the page stalled. */
+  const updates: number[] = [];
+  await page.routeWebSocket('**/cluster', (socket) => {
+    const server = socket.connectToServer();
+    socket.onMessage((text) => {
+      if (isStalled && text === DRAWN) acknowledge = () => server.send(text);
+      else server.send(text);
+    });
+    server.onMessage((text) => {
+      const count = String(text).split('{"kind":"update",').length - 1;
+      if (acknowledge && count > 0) updates.push(count);
+      socket.send(text);
+    });
+  });
+  await openPage(page, `${joinLink()}&nodes=1`);
+  const story = page.getByRole('region', { name: 'What happened' });
+  await type(page, 'node1', 'docker run -d --name early busybox sleep 1d');
+  await expect(story).toContainText('early starts');
+
+  isStalled = true;
+  await expect.poll(() => acknowledge).toBeDefined();
+  const run = 'docker run -d --name late busybox sleep 1d; sleep 3; echo $((6 * 7))th';
+  await type(page, 'node1', run, '42th');
+  expect(updates).toEqual([]);
+  await expect(story).toContainText('early starts');
+
+  isStalled = false;
+  acknowledge!();
+  await expect(story).toContainText('late starts');
+  expect(updates[0]).toBeGreaterThan(1);
+  expect(updates[0]).toBeLessThanOrEqual(MAX_HELD_UPDATES);
 });
