@@ -18,7 +18,10 @@ export async function attempt(
   const limits = { until: startedAt + timeoutUs, stops: () => stepsOf(copy) >= lastStep };
   let answer: ExecAnswer | undefined;
   for (const request of [...before, last]) {
-    answer = { ...answer, ...(await copy.exec(request, limits)), startedAt };
+    const lastInput = copy.loop.log.newestId();
+    const ended = await copy.exec(request, limits);
+    const trace = copy.loop.commands.all().find(({ id }) => id > lastInput);
+    answer = { ...answer, ...ended, startedAt, trace };
     if (answer.exitCode !== 0) break;
   }
   return answer!;

@@ -224,6 +224,8 @@ export interface ExecAnswer {
   readonly isCutShort?: boolean;
   /** A pack that the dry run couldn't download. The answer proves nothing. */
   readonly missingPack?: string;
+  /** What a dry run did. Earlier simulator builds don't report it. */
+  readonly trace?: CommandTrace | undefined;
 }
 
 /** Control interface of a cluster. Each call resolves once it has been carried out. */

@@ -32,7 +32,14 @@ export function inlineMachines(cluster: InlineCluster): ForkableCluster {
     openTerminal: (node, cols, rows) => cluster.openTerminal(node, cols, rows),
     type: (terminal, data) => cluster.type(terminal as TypedTerminal, data),
     exec: (node, command) => cluster.exec(node, command),
-    attempt: (node, command, timeoutUs) => cluster.clone().exec(node, command, { timeoutUs }),
+    attempt: (node, command, timeoutUs) => {
+      const copy = cluster.clone();
+      const answer = copy.exec(node, command, { timeoutUs });
+      const trace = copy
+        .commands()
+        .findLast((each) => commandFacts(each).lines[0]?.text === command);
+      return { ...answer, trace };
+    },
     sandbox: () => cluster.sandbox(),
     writeFile: (node, path, text) => cluster.writeFile(node, path, text),
     chaos: (line) => cluster.chaos(line),
