@@ -8,6 +8,10 @@ import { requestEndedText } from './checks/request-words';
 import type { Check } from './lab';
 import { labText } from './translation/shown';
 
+/** Translates a script's `unmet:` line. What follows a colon is a value, and stays as it is. */
+export const observationText = (line: string, passage = labText): string =>
+  line.replace(/^.+?(?=: |$)/, (text) => passage(text));
+
 const REASONS: Wording<Reason> = {
   'too-few': ({ have, want }) => t`${have} of ${want} so far`,
   // translators: The current count, which is too high.
@@ -62,6 +66,38 @@ const REASONS: Wording<Reason> = {
   'still-there': () => t`it's still there`,
   'no-health-check': () => t`it has no health check`,
   'no-traffic': () => t`no traffic is being sent`,
+  'no-secret': ({ name }) => t`no secret is named ${name}`,
+  'no-config': ({ name }) => t`no config is named ${name}`,
+  'no-host': ({ name }) => t`no host is named ${name}`,
+  'host-on': ({ name }) => t`${name} is powered on`,
+  'host-off': ({ name }) => t`${name} is powered off`,
+  'not-manager': ({ name }) => t`${name} isn't a running manager`,
+  replicas: ({ count }) => t`it's scaled to ${count}`,
+  'no-tasks': () => t`it has no tasks at all`,
+  changing: () => t`its tasks are still changing`,
+  'no-update': () => t`it hasn't been updated`,
+  'update-state': ({ value }) => t`its update has the state ${value}`,
+  // translators: A Raft term.
+  term: ({ value }) => t`it's in term ${value}`,
+  timer: ({ value }) => t`the timer is at ${value}`,
+  // translators: A number of Raft log entries.
+  behind: ({ value }) => t`it's behind by ${value}`,
+  proviso: (proviso) => t`not true at the same time: ${goalOf(proviso)}`,
+  'not-printed': ({ name }) => t`the terminal on ${name} hasn't shown it`,
+  'not-run': ({ name }) => t`no command on ${name} has done this yet`,
+  'not-requested': ({ name }) => t`${name} hasn't sent that request yet`,
+  'command-running': () => t`the command is still running`,
+  'command-failed': () => t`the command failed`,
+  'other-output': () => t`the output didn't show it`,
+  refused: ({ port }) => t`the request to port ${port} was refused`,
+  reset: ({ port }) => t`the request to port ${port} was reset`,
+  unanswered: ({ port }) => t`the request to port ${port} got no answer`,
+  'http-error': ({ port, status }) => t`the request to port ${port} got HTTP status ${status}`,
+  answered: ({ port }) => t`port ${port} answered, but the check still fails`,
+  'script-said': ({ text }) => observationText(text),
+  'docker-error': ({ text }) => text,
+  'script-failed': () => t`checked, but not true yet`,
+  'script-timed-out': () => t`the check didn't finish in time`,
 };
 
 export const reasonText = ({ reason }: CheckResult): string =>
@@ -104,7 +140,9 @@ const GOALS: Goals = {
     ),
 };
 
-function translatedGoal({ sentence, statement, proviso }: Check, passage: typeof labText): string {
+type Goal = Omit<Check, 'evaluate'>;
+
+function translatedGoal({ sentence, statement, proviso }: Goal, passage: typeof labText): string {
   if (!statement) {
     const { node, text: command } = commandCondition(sentence)?.script ?? {};
     return command ? t`This command succeeds on ${node}: ${command}` : passage(sentence);
@@ -115,10 +153,10 @@ function translatedGoal({ sentence, statement, proviso }: Check, passage: typeof
 }
 
 /** The text that the guide shows for a check. */
-export const goalOf = (check: Check): string => goalWith(check, labText);
+export const goalOf = (check: Goal): string => goalWith(check, labText);
 
 /** The same for a lab that isn't open. `passage` translates what the lab's author wrote. */
-export function goalWith(check: Check, passage: typeof labText): string {
+export function goalWith(check: Goal, passage: typeof labText): string {
   const { goal, sentence, statement } = check;
   if (goal === undefined && language() !== 'en') return translatedGoal(check, passage);
   if (goal !== undefined || !statement) return passage(goal ?? sentence);

@@ -30,7 +30,7 @@ export function parseCheck(text: string, format = LATEST_FORMAT): Check | undefi
   if (state) return format > 1 ? withNodeOn(state) : state;
   return (
     (format > 1 ? parseWith(FORMAT_2_SENTENCES, text) : undefined) ??
-    (command && { ...commandCheck(command.script, text), ...command })
+    (command && { ...commandCheck(command.script, text, command.statement), ...command })
   );
 }
 
@@ -46,7 +46,14 @@ function parsePair(sentence: string): Check | undefined {
     evaluate(view) {
       const result = main.evaluate(view);
       // The proviso's reason would read as if it were about the main sentence's object.
-      return result.done && !proviso.evaluate(view).done ? { done: false, begun: true } : result;
+      const reason = {
+        kind: 'proviso',
+        sentence: proviso.sentence,
+        statement: proviso.statement!,
+      } as const;
+      return result.done && !proviso.evaluate(view).done
+        ? { done: false, begun: true, reason }
+        : result;
     },
   };
 }

@@ -4,7 +4,10 @@
  */
 import { singleQuote } from '../lib/base';
 import type { Check, LabScript } from './lab';
+import type { Statement } from '../sim/conditions';
 import type { CheckResult, LabView } from '../sim/conditions/view';
+
+export { scriptResult, type ScriptAnswer } from './checks/observation';
 
 export const scriptCommand = (text: string): string =>
   `cd /root && exec bash -c ${singleQuote(text)}`;
@@ -12,10 +15,13 @@ export const scriptCommand = (text: string): string =>
 /** The key under which a script's result is stored in the `LabView`. */
 export const scriptKey = ({ node, text }: LabScript): string => `${node}\n${text}`;
 
-export function commandCheck(script: LabScript, sentence: string): Check {
+/** `statement` is set for a sentence that runs as a script, such as "volume data is gone from node1". */
+export function commandCheck(script: LabScript, sentence: string, statement?: Statement): Check {
   const evaluate = ({ scripts }: LabView): CheckResult => {
-    const done = scripts?.[scriptKey(script)] === 0;
-    return { done, begun: done };
+    const result = scripts?.[scriptKey(script)];
+    if (typeof result !== 'object') return { done: result === 0, begun: result === 0 };
+    const isThere = result.kind === 'script-failed' && statement?.values[1] === 'is gone';
+    return { done: false, begun: false, reason: isThere ? { kind: 'still-there' } : result };
   };
   return { sentence, script, evaluate };
 }

@@ -12,7 +12,7 @@ import { fileOf, isIncident, shellName } from './lab';
 import type { Check, Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
 import { hasObject } from './objects';
 import * as way from './progress';
-import { scriptCommand, scriptKey } from './script';
+import { scriptCommand, scriptKey, scriptResult, type ScriptAnswer } from './script';
 import {
   answerWith,
   failureText,
@@ -21,7 +21,7 @@ import {
   withTokens,
   type ScriptDriver,
 } from '../host/play-script';
-import { leaderOf, parseCondition, type LabView } from '../sim/conditions';
+import { leaderOf, parseCondition, type LabView, type Reason } from '../sim/conditions';
 import { endsInPrompt, keysOfLine, stripControls, tokenCommand } from '../sim/script';
 import type { Action, Setup, Token } from '../sim/script';
 
@@ -52,12 +52,7 @@ export interface LabTerminal {
   readonly text: string;
   readonly closed: boolean;
 }
-interface LabAnswer {
-  readonly stdout: string;
-  readonly stderr: string;
-  /** The exit code; undefined if the command timed out. */
-  readonly exitCode: number | undefined;
-}
+type LabAnswer = ScriptAnswer & { readonly stderr: string };
 
 export interface StepResult {
   readonly title: string;
@@ -368,13 +363,14 @@ export class Learner {
   }
 
   protected async runScripts(): Promise<LabView['scripts']> {
-    const codes: Record<string, number> = {};
+    const codes: Record<string, number | Reason> = {};
     const { step, results } = this.progress;
     for (const [i, { script }] of this.lab.steps[step]!.checks.entries()) {
       if (!script || results[i]?.done || !this.machines.nodes.includes(script.node)) continue;
       const command = scriptCommand(await this.fill(script.text));
-      const { exitCode } = await this.machines.attempt(script.node, command, SCRIPT_US);
-      if (exitCode !== undefined) codes[scriptKey(script)] = exitCode;
+      codes[scriptKey(script)] = scriptResult(
+        await this.machines.attempt(script.node, command, SCRIPT_US),
+      );
     }
     const open = this.lab.steps[step]!.checks.filter((c, i) => c.survival && !results[i]?.done);
     if (open.length === 0) return codes;

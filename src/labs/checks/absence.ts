@@ -1,5 +1,5 @@
 /** Checks that something is gone from a node. From format 2 on, they don't pass just because the node is off. */
-import { NOT_YET } from '../../sim/conditions';
+import { unless } from '../../sim/conditions';
 import type { Check } from '../lab';
 
 /** The kinds of statement that read a node's own lists, which are empty while it's off. */
@@ -14,8 +14,9 @@ export function withNodeOn(check: Check): Check {
     evaluate(view) {
       const all = Object.values(view.screens);
       const named = all.filter(({ name }) => values.includes(name));
-      const isOff = (named.length > 0 ? named : all).every(({ power }) => power === 'off');
-      return isOff ? NOT_YET : check.evaluate(view);
+      const nodes = named.length > 0 ? named : all;
+      if (nodes.some(({ power }) => power !== 'off')) return check.evaluate(view);
+      return unless(false, { kind: 'host-off', name: nodes[0]?.name ?? 'node1' });
     },
   };
 }

@@ -5,9 +5,11 @@
  */
 import { MAX_TRACED_OUTPUT, type CommandTrace } from '../../api';
 import { commandFacts } from '../../model/commands/facts';
-import { parseCondition, yes, type LabView, type SENTENCES } from '../../sim/conditions';
+import { parseCondition, unless, yes } from '../../sim/conditions';
+import type { LabView, Reason, SENTENCES } from '../../sim/conditions';
 import { stripControls } from '../../sim/script/prompt';
 import { sinceLastUpdate } from './last-update';
+import { requestEnd } from './observation';
 import { requestOutcomes, runOutcomes, type Outcome } from './outcomes';
 
 interface Deed {
@@ -32,6 +34,25 @@ function isDone({ node, outcomesIn, mustSucceed, output, typed }: Deed, view: La
   return shows(output, traces.map((trace) => outputOf(trace, view)).join('\n'));
 }
 
+/** Describes the latest try. It doesn't name the command or the port, which a goal's label may be hiding. */
+function shortfallOf(
+  { node, outcomesIn, output }: Deed,
+  { commands }: LabView,
+  port?: number,
+): Reason {
+  if (!commands) return { kind: 'not-printed', name: node };
+  const trace = commands.findLast((each) => outcomesIn(each).length > 0);
+  if (!trace) return { kind: port === undefined ? 'not-run' : 'not-requested', name: node };
+  const outcome = outcomesIn(trace).at(-1);
+  if (outcome !== 'failed')
+    return { kind: output === undefined ? 'command-running' : 'other-output' };
+  const request = commandFacts(trace).requests.findLast((each) => each.port === port);
+  return request ? requestEnd(request) : { kind: 'command-failed' };
+}
+
+const resultOf = (deed: Deed, view: LabView, port?: number) =>
+  isDone(deed, view) ? yes(true) : unless(false, shortfallOf(deed, view, port));
+
 /** The output of a command line, and of the lines typed into a shell that it opened. */
 function outputOf({ id, output, events }: CommandTrace, view: LabView): string {
   const inner = view.commands!.filter((each) => each.id > id && commandFacts(each).within === id);
@@ -55,7 +76,7 @@ export const COMMAND_SENTENCES: typeof SENTENCES = [
         typed.flatMap((command) => runOutcomes(trace, node, command, view));
       // The expected output may be an error, or come from a command that never ends, such as `docker logs -f`.
       const mustSucceed = verb === 'ran' && output === undefined;
-      return yes(isDone({ node, outcomesIn, mustSucceed, output, typed }, view));
+      return resultOf({ node, outcomesIn, mustSucceed, output, typed }, view);
     },
   ],
   [
@@ -65,7 +86,11 @@ export const COMMAND_SENTENCES: typeof SENTENCES = [
       const outcomesIn = (trace: CommandTrace) =>
         requestOutcomes(trace, node, Number(port), output !== undefined);
       const mustSucceed = verb === 'got an answer from';
-      return yes(isDone({ node, outcomesIn, mustSucceed, output, typed: ['curl', 'wget'] }, view));
+      return resultOf(
+        { node, outcomesIn, mustSucceed, output, typed: ['curl', 'wget'] },
+        view,
+        Number(port),
+      );
     },
   ],
   [

@@ -39,13 +39,13 @@ export function sinceLastUpdate(
   // An update that replaces no task leaves no status, and doesn't make up for earlier failures.
   const state = service.UpdateStatus?.State;
   const attempt = attempts.at(state ? -1 : 0);
-  if (!attempt) return NOT_YET;
+  if (!attempt) return { ...NOT_YET, reason: { kind: 'no-update' } };
   const first = Math.ceil(attempt.at / SECOND_US);
   const seconds = requests.seconds.filter(({ second }) => second >= first);
   const [answered, failed] = [totals(seconds, 'answered'), totals(seconds, 'failed')];
   const result = evaluate({ ...view, requests: { ...requests, answered, failed } });
   if (state === 'updating' || state === 'rollback_started')
-    return { ...result, done: false, begun: true };
+    return { done: false, begun: true, reason: result.reason ?? { kind: 'changing' } };
   if (result.reason?.kind === 'requests-failed')
     return {
       ...result,

@@ -1,6 +1,7 @@
 /** The passages of a lab or demo that a translation can replace. Untranslated: the notes are for translators. */
 import type { Passage } from '../../i18n/po';
 import type { Demo } from '../../sim/loop/demos/demo';
+import { observationsIn } from '../checks/observation';
 import { readDemo } from '../demos/read-demo';
 import { readWhatIf } from '../demos/what-if';
 import { markdownNodes } from '../format/markdown-nodes';
@@ -76,6 +77,10 @@ const stepPassages = ({ title, parts, checks, assumes = [], hints }: LabStep): P
   // The interface words the checks that have no label.
   ...[...checks, ...assumes].flatMap(({ goal, statement, sentence }) =>
     plainPassages('Goal. Keep the names of objects.', goal ?? (statement ? '' : sentence)),
+  ),
+  ...plainPassages(
+    'Observation below an unmet goal',
+    ...checks.flatMap(({ script }) => observationsIn(script?.text ?? '')),
   ),
   ...prose('Hint', ...hints),
 ];

@@ -3,14 +3,26 @@
  * Docker engines don't expose.
  */
 import { sumOfCounts, type RaftScreen } from '../../api';
-import { count, yes, type SENTENCES } from './sentences';
-import { leaderOf, type LabView } from './view';
+import { count, unless, type Evaluate, type SENTENCES } from './sentences';
+import { leaderOf, type CheckResult, type LabView } from './view';
 
 const raftsOf = ({ screens }: LabView): RaftScreen[] =>
   Object.values(screens).flatMap(({ power, raft }) => (power === 'on' && raft) || []);
 
 const uncommittedWrite = (raft: RaftScreen | undefined) =>
   raft?.log.findLast(({ index, kind }) => kind === 'command' && index > (raft.commit ?? 0));
+
+/** Wraps a check of the Raft state of the node that the sentence names first. */
+const aboutManager =
+  (
+    evaluate: (raft: RaftScreen, words: readonly string[], view: LabView) => CheckResult,
+  ): Evaluate =>
+  (words, view) => {
+    const raft = view.screens[words[0]!]?.raft;
+    return raft
+      ? evaluate(raft, words, view)
+      : unless(false, { kind: 'not-manager', name: words[0]! });
+  };
 
 export const DEMO_SENTENCES: typeof SENTENCES = [
   [
@@ -21,7 +33,7 @@ export const DEMO_SENTENCES: typeof SENTENCES = [
   [
     'node2 is a candidate',
     /^(\w+) is a (candidate|follower)$/,
-    ([name, role], view) => yes(view.screens[name!]?.raft?.role === role),
+    aboutManager(({ role }, [, wanted]) => unless(role === wanted, { kind: 'state', value: role })),
   ],
   [
     '2 candidates have 2 votes each',
@@ -37,10 +49,11 @@ export const DEMO_SENTENCES: typeof SENTENCES = [
   [
     'node3 is 2 terms ahead of node1',
     /^(\w+) is (\d+) terms? ahead of (\w+)$/,
-    ([name, n, other], { screens }) => {
-      const [own, others] = [screens[name!]?.raft, screens[other!]?.raft];
-      return yes(!!own && !!others && own.term >= others.term + Number(n));
-    },
+    aboutManager(({ term }, [, n, other], { screens }) => {
+      const others = screens[other!]?.raft;
+      if (!others) return unless(false, { kind: 'not-manager', name: other! });
+      return unless(term >= others.term + Number(n), { kind: 'term', value: `${term}` });
+    }),
   ],
   [
     'node3 is 500 entries behind',
@@ -49,13 +62,18 @@ export const DEMO_SENTENCES: typeof SENTENCES = [
       const { members, progress, lastIndex = 0 } = leaderOf(view.screens)?.raft ?? {};
       const id = members?.find((member) => member.name === name)?.raftId;
       const match = progress?.find(({ raftId }) => raftId === id)?.match ?? lastIndex;
-      return yes(lastIndex - match >= Number(n));
+      return unless(lastIndex - match >= Number(n), {
+        kind: 'behind',
+        value: `${lastIndex - match}`,
+      });
     },
   ],
   [
     'the election timer of node1 is at 5',
     /^the election timer of (\w+) is at (\d+)$/,
-    ([name, n], view) => yes(view.screens[name!]?.raft?.electionElapsed === Number(n)),
+    aboutManager(({ electionElapsed }, [, n]) =>
+      unless(electionElapsed === Number(n), { kind: 'timer', value: `${electionElapsed}` }),
+    ),
   ],
   [
     'the uncommitted write of node1 is on 2 managers',
@@ -99,6 +117,10 @@ export const DEMO_SENTENCES: typeof SENTENCES = [
   [
     'no request failed',
     /^no request failed$/,
-    (_, { requests }) => yes(requests !== undefined && sumOfCounts(requests.failed) === 0),
+    (_, { requests }) => {
+      if (!requests) return unless(false, { kind: 'no-traffic' });
+      const failed = sumOfCounts(requests.failed);
+      return unless(failed === 0, { kind: 'requests-failed', count: failed });
+    },
   ],
 ];

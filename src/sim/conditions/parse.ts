@@ -1,6 +1,7 @@
 /** Parser for the conditions that lab checks and failure demos state about a cluster. */
 import { DEMO_SENTENCES } from './demo-sentences';
 import { GOSSIP_SENTENCES } from './gossip-sentences';
+import type { Statement } from './reason';
 import { SENTENCES } from './sentences';
 import type { CheckResult, LabView } from './view';
 import { CONDITIONS } from './wait-conditions';
@@ -10,12 +11,6 @@ const SENTENCE_MAX = 4000;
 
 export const ALL_CONDITIONS: typeof SENTENCES = [...SENTENCES, ...CONDITIONS, ...DEMO_SENTENCES];
 const WITH_GOSSIP: typeof SENTENCES = [...ALL_CONDITIONS, ...GOSSIP_SENTENCES];
-
-/** What a condition states, as data. The kind is the example of its pattern. */
-export interface Statement {
-  readonly kind: string;
-  readonly values: readonly string[];
-}
 
 export function parseStatement(
   sentence: string,

@@ -1,8 +1,14 @@
-/** The reasons why a check doesn't pass yet, as data. */
+/** The reasons why a check doesn't pass yet, as data. A reason says what was observed, and never the fix. */
+
+/** What a condition states, as data. The kind is the example of its pattern. */
+export interface Statement {
+  readonly kind: string;
+  readonly values: readonly string[];
+}
 
 export type Reason =
   | { readonly kind: 'too-few' | 'too-many'; readonly have: number; readonly want: number }
-  | { readonly kind: 'requests-failed'; readonly count: number }
+  | { readonly kind: 'requests-failed' | 'replicas'; readonly count: number }
   | { readonly kind: 'update-lost-requests'; readonly count: number; readonly name: string }
   | { readonly kind: 'update-not-measured'; readonly name: string }
   | { readonly kind: 'no-stack' | 'not-steady'; readonly name: string }
@@ -16,16 +22,45 @@ export type Reason =
     }
   | { readonly kind: 'old-task' | 'change-accepted'; readonly name: string }
   | { readonly kind: 'service-image'; readonly value: string }
-  | { readonly kind: 'other-port'; readonly port: number }
+  | { readonly kind: 'other-port' | RequestEnd; readonly port: number }
+  | { readonly kind: 'http-error'; readonly port: number; readonly status: number }
+  /** The line that a check script printed for the learner, or Docker's error message. */
+  | { readonly kind: 'script-said' | 'docker-error'; readonly text: string }
+  /** B in "A while B". */
+  | { readonly kind: 'proviso'; readonly sentence: string; readonly statement: Statement }
   | { readonly kind: 'ports'; readonly ports: readonly number[] }
   | { readonly kind: 'containers-left' | 'networks'; readonly names: readonly string[] }
   | {
-      readonly kind: Absent | 'leader' | 'no-network' | 'no-label' | 'not-mounted';
+      readonly kind:
+        | Absent
+        | 'leader'
+        | 'no-network'
+        | 'no-label'
+        | 'not-mounted'
+        | 'no-secret'
+        | 'no-config'
+        | 'no-host'
+        | 'host-off'
+        | 'host-on'
+        | 'not-manager'
+        | 'not-printed'
+        | 'not-run'
+        | 'not-requested';
       readonly name: string;
     }
   /** What the object has instead, as Docker spells it. */
   | {
-      readonly kind: 'role' | 'state' | 'engine' | 'availability' | 'label' | 'mounted-at';
+      readonly kind:
+        | 'role'
+        | 'state'
+        | 'engine'
+        | 'availability'
+        | 'label'
+        | 'mounted-at'
+        | 'update-state'
+        | 'term'
+        | 'timer'
+        | 'behind';
       readonly value: string;
     }
   | {
@@ -39,7 +74,17 @@ export type Reason =
         | 'no-image'
         | 'still-there'
         | 'no-health-check'
-        | 'no-traffic';
+        | 'no-traffic'
+        | 'no-tasks'
+        | 'no-update'
+        | 'changing'
+        | 'command-running'
+        | 'command-failed'
+        | 'other-output'
+        | 'script-failed'
+        | 'script-timed-out';
     };
+
+type RequestEnd = 'refused' | 'reset' | 'unanswered' | 'answered';
 
 export type Absent = 'no-container' | 'no-node' | 'no-place' | 'no-service';

@@ -10,7 +10,7 @@ export type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
 
 export const yes = (done: boolean): CheckResult => ({ done, begun: done });
 /** Returns a check result that passes if `done` is true, and otherwise has this reason. */
-const unless = (done: boolean, reason: Reason): CheckResult =>
+export const unless = (done: boolean, reason: Reason): CheckResult =>
   done ? yes(true) : { done, reason, begun: false };
 export const count = (have: number, want: number): CheckResult => ({
   done: have === want,
@@ -29,7 +29,7 @@ function leaders(view: LabView): readonly string[] {
   return on.flatMap(([name, screen]) => (screen.raft?.role === 'leader' ? [name] : []));
 }
 
-function whoLeads(view: LabView): Reason {
+export function whoLeads(view: LabView): Reason {
   if (!clusterOf(view)) return { kind: 'no-swarm' };
   const [name] = leaders(view);
   return name === undefined ? { kind: 'no-leader' } : { kind: 'leader', name };
@@ -103,9 +103,16 @@ const containerIn = (words: readonly string[], { screens }: LabView) =>
   screens[words.at(-1)!]?.containers.find(({ Names }) => Names.includes(`/${words[0]}`));
 
 const aboutContainer = about(containerIn, 'no-container');
-const aboutNode = about(([name], view) => nodeNamed(view, name!), 'no-node');
+export const aboutNode = about(([name], view) => nodeNamed(view, name!), 'no-node');
 const aboutPlace = about(([place], view) => nodesIn(view, place!), 'no-place');
-const aboutService = about(([name], view) => serviceNamed(view, name!), 'no-service');
+export const aboutService = about(([name], view) => serviceNamed(view, name!), 'no-service');
+
+/** The result of "X exists" or, with `isGone`, of "X is gone". */
+const presence = (isThere: boolean, isGone: boolean, absent: Reason) =>
+  unless(isThere !== isGone, isThere ? { kind: 'still-there' } : absent);
+
+export const noHost = (name: string) => unless(false, { kind: 'no-host', name });
+const NO_SWARM = unless(false, { kind: 'no-swarm' });
 
 function publishes(ports: readonly (number | undefined)[], wanted: string): CheckResult {
   const own = [...new Set(ports.filter((port) => port !== undefined))];
@@ -185,7 +192,7 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       const ids = new Set(nodesIn(view, place!)?.map(({ ID }) => ID));
       if (ids.size === 0) return unless(false, { kind: 'no-place', name: place! });
       const { length } = running(view, name!).filter(({ NodeID = '' }) => ids.has(NodeID));
-      return no ? count(length, 0) : yes(length > 0);
+      return no ? count(length, 0) : atLeast(length, 1);
     }),
   ],
   [
@@ -258,8 +265,9 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
     'service web exists',
     /^service (\S+) (exists|is gone)$/,
     ([name, how], view) => {
-      const there = serviceNamed(view, name!) !== undefined;
-      return yes(clusterOf(view) !== undefined && there === (how === 'exists'));
+      if (!clusterOf(view)) return NO_SWARM;
+      const isThere = serviceNamed(view, name!) !== undefined;
+      return presence(isThere, how !== 'exists', { kind: 'no-service', name: name! });
     },
   ],
   [
@@ -279,14 +287,17 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       const id = nodeNamed(view, node!)?.ID;
       const tasks = tasksOf(view, name!);
       const wanted = tasks.filter((t) => t.NodeID === id && t.DesiredState === 'running');
-      return yes(id !== undefined && tasks.length > 0 && wanted.length === 0);
+      if (id === undefined) return unless(false, { kind: 'no-node', name: node! });
+      return tasks.length > 0 ? count(wanted.length, 0) : unless(false, { kind: 'no-tasks' });
     },
   ],
   [
     'image app:1 exists on node1',
     /^image (\S+) (?:exists on|(is gone from)) (\w+)$/,
     ([name, gone, node], view) =>
-      yes(node! in view.screens && !imageNamed(view, node!, name!) === (gone !== undefined)),
+      node! in view.screens
+        ? presence(!!imageNamed(view, node!, name!), !!gone, { kind: 'no-image' })
+        : noHost(node!),
   ],
   [
     'image localhost:5000/app:1 has been pushed from node1',
@@ -307,7 +318,7 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
     ([node, verb, n, adjective, image], view) => {
       const state = adjective ?? (verb === 'runs' ? 'running ' : undefined);
       const all = view.screens[node!]?.containers;
-      if (!all) return yes(false);
+      if (!all) return noHost(node!);
       const wanted = all.filter(
         (c) =>
           (image === undefined || c.Image === image) &&
@@ -341,7 +352,10 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
     'node1 printed "Welcome to nginx!" or "welcome"',
     /^(\w+) printed "(.+)"$/,
     ([node, texts], view) =>
-      yes(texts!.split('" or "').some((text) => view.printed[node!]?.includes(text))),
+      unless(
+        texts!.split('" or "').some((text) => view.printed[node!]?.includes(text)),
+        { kind: 'not-printed', name: node! },
+      ),
   ],
   [
     'node1 printed the names of 2 nodes',
@@ -370,7 +384,10 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'node2 is switched off',
     /^(\w+) is switched (on|off)$/,
-    ([name, power], view) => yes(view.screens[name!]?.power === power),
+    ([name = '', wanted], view) => {
+      const power = view.screens[name]?.power;
+      return power ? unless(power === wanted, { kind: `host-${power}`, name }) : noHost(name);
+    },
   ],
   [
     'container web is running on node1',
@@ -428,8 +445,11 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'network front exists on node1',
     /^network (\S+) (?:exists on|(is gone from)) (\w+)$/,
-    ([name, gone, node], view) =>
-      yes(view.screens[node!]?.networks.some(({ Name }) => Name === name) === (gone === undefined)),
+    ([name, gone, node], view) => {
+      const isThere = view.screens[node!]?.networks.some(({ Name }) => Name === name);
+      if (isThere === undefined) return noHost(node!);
+      return presence(isThere, !!gone, { kind: 'no-network', name: name! });
+    },
   ],
   [
     'secret password exists',
@@ -437,7 +457,12 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
     ([kind, name, gone], view) => {
       const cluster = clusterOf(view);
       const all = kind === 'secret' ? cluster?.secrets : cluster?.configs;
-      return yes(all?.some(({ Spec }) => Spec.Name === name) === (gone === undefined));
+      if (!all) return NO_SWARM;
+      const isThere = all.some(({ Spec }) => Spec.Name === name);
+      return presence(isThere, !!gone, {
+        kind: kind === 'secret' ? 'no-secret' : 'no-config',
+        name: name!,
+      });
     },
   ],
   [

@@ -11,16 +11,16 @@ export interface LabView {
   readonly commands?: readonly CommandTrace[] | undefined;
   /** The results of the requests that `chaos traffic` has sent, if any. */
   readonly requests?: RequestReport | undefined;
-  /** Exit codes of check scripts, by `scriptKey`. Scripts that haven't exited have no entry. */
+  /** The results of check scripts, by `scriptKey`, and of "survives" checks. */
   readonly scripts?: ScriptResults;
 }
 
-/** A "survives" check has 0 if it passed, and otherwise the reason. */
-type ScriptResults = Readonly<Record<string, number | Reason>>;
+/** 0 for a pass. A failure has its reason, or only an exit code if nobody will be told why. */
+export type ScriptResults = Readonly<Record<string, number | Reason>>;
 
 export interface CheckResult {
   readonly done: boolean;
-  /** What is still missing. An all-or-nothing check has no reason. */
+  /** What was observed instead. */
   readonly reason?: Reason;
   /** Whether the learner has made partial progress on the check. */
   readonly begun: boolean;

@@ -5,8 +5,20 @@
  * to node1, unless it starts with the name of another node.
  */
 import type { Task } from '../../api';
-import { count, nodeNamed, serviceNamed, tasksOf, yes, type Evaluate } from './sentences';
-import { clusterOf, leaderOf, type LabView } from './view';
+import type { Reason } from './reason';
+import {
+  aboutNode,
+  aboutService,
+  count,
+  nodeNamed,
+  noHost,
+  tasksOf,
+  unless,
+  whoLeads,
+  yes,
+  type Evaluate,
+} from './sentences';
+import { clusterOf, leaderOf } from './view';
 
 const FIRST_NODE = 'node1';
 const ENDED = ['complete', 'failed', 'rejected', 'shutdown'];
@@ -22,8 +34,6 @@ function isChanging(task: Task): boolean {
   return !isRunning(task) && !ENDED.includes(Status.State);
 }
 
-const updateOf = (view: LabView, name: string) => serviceNamed(view, name)?.UpdateStatus?.State;
-
 /**
  * The supported conditions, each with an example, the regular expression that matches it, and the function
  * that evaluates it. State names are case-insensitive.
@@ -32,20 +42,21 @@ export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'service web 3/3',
     /^service (\S+) (\d+)(?:\/(\d+))?$/,
-    ([name, wanted, desired], view) => {
+    aboutService(({ Spec, UpdateStatus }, [name, wanted, desired], view) => {
       const down = clusterOf(view)?.nodes.filter(({ Status }) => Status.State === 'down') ?? [];
       const lost = new Set(down.map(({ ID }) => ID));
       const tasks = tasksOf(view, name!).filter(({ NodeID = '' }) => !lost.has(NodeID));
       const result = count(tasks.filter(isRunning).length, Number(wanted));
-      const isUpdating = ['updating', 'rollback_started'].includes(updateOf(view, name!) ?? '');
-      const isSettled = serviceNamed(view, name!) && !isUpdating && !tasks.some(isChanging);
+      const isUpdating = ['updating', 'rollback_started'].includes(UpdateStatus?.State ?? '');
       const replicas =
-        serviceNamed(view, name!)?.Spec.Mode?.Replicated?.Replicas ??
+        Spec.Mode?.Replicated?.Replicas ??
         tasks.filter(({ DesiredState }) => DesiredState === 'running').length;
-      return isSettled && Number(desired ?? replicas) === replicas
-        ? result
-        : { ...result, done: false };
-    },
+      if (!result.done) return result;
+      if (Number(desired ?? replicas) !== replicas)
+        return { ...result, done: false, reason: { kind: 'replicas', count: replicas } };
+      const isSettled = !isUpdating && !tasks.some(isChanging);
+      return isSettled ? result : { ...result, done: false, reason: { kind: 'changing' } };
+    }),
   ],
   [
     'tasks web Failed 1',
@@ -58,12 +69,20 @@ export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'update web paused',
     /^update (\S+) (updating|paused|completed|rollback_(?:started|paused|completed))$/i,
-    ([name, state], view) => yes(updateOf(view, name!) === state!.toLowerCase()),
+    aboutService(({ UpdateStatus }, [, state]) => {
+      const value = UpdateStatus?.State;
+      return unless(
+        value === state!.toLowerCase(),
+        value ? { kind: 'update-state', value } : { kind: 'no-update' },
+      );
+    }),
   ],
   [
     'node node2 Down',
     /^node (\w+) (ready|down|unknown|disconnected)$/i,
-    ([name, state], view) => yes(nodeNamed(view, name!)?.Status.State === state!.toLowerCase()),
+    aboutNode(({ Status }, [, state]) =>
+      unless(Status.State === state!.toLowerCase(), { kind: 'state', value: Status.State }),
+    ),
   ],
   [
     'manager node1 Leader',
@@ -71,21 +90,30 @@ export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
     ([name, state], view) => {
       const isLeader = leaderOf(view.screens)?.name === name;
       const status = isLeader ? 'leader' : nodeNamed(view, name!)?.ManagerStatus?.Reachability;
-      return yes(status === state!.toLowerCase());
+      const reason: Reason = status
+        ? { kind: 'state', value: status }
+        : { kind: 'not-manager', name: name! };
+      return unless(status === state!.toLowerCase(), isLeader ? whoLeads(view) : reason);
     },
   ],
-  ['leader', /^leader$/, (_, view) => yes(leaderOf(view.screens) !== undefined)],
-  ['lost', /^lost$/, (_, view) => yes(!leaderOf(view.screens) && clusterOf(view) !== undefined)],
+  ['leader', /^leader$/, (_, view) => unless(leaderOf(view.screens) !== undefined, whoLeads(view))],
+  [
+    'lost',
+    /^lost$/,
+    (_, view) => unless(!leaderOf(view.screens) && clusterOf(view) !== undefined, whoLeads(view)),
+  ],
   [
     'container c1 healthy',
     /^(?:(node\d+) )?container (\S+) (created|running|paused|restarting|removing|exited|dead|starting|healthy|unhealthy|gone)$/i,
     ([node = FIRST_NODE, name, written], view) => {
       const state = written!.toLowerCase();
       const all = view.screens[node]?.containers;
-      const own = all?.find(({ Names }) => Names.includes(`/${name}`));
-      if (!own) return yes(all !== undefined && state === 'gone');
+      if (!all) return noHost(node);
+      const own = all.find(({ Names }) => Names.includes(`/${name}`));
+      if (!own) return unless(state === 'gone', { kind: 'no-container', name: name! });
       const health = /\((?:health: )?(\w+)\)$/.exec(own.Status)?.[1];
-      return yes(own.State === state || health === state);
+      const value = (state.endsWith('healthy') && health) || own.State;
+      return unless(own.State === state || health === state, { kind: 'state', value });
     },
   ],
   [
@@ -93,7 +121,7 @@ export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
     /^(?:(node\d+) )?containers (\d+)$/,
     ([node = FIRST_NODE, wanted], view) => {
       const all = view.screens[node]?.containers;
-      if (!all) return yes(false);
+      if (!all) return noHost(node);
       const listed = all.filter(({ State }) => ['running', 'paused', 'restarting'].includes(State));
       return count(listed.length, Number(wanted));
     },

@@ -1,4 +1,4 @@
-/** One check: an empty, half or full disc, its goal, and what is still missing. */
+/** One check: an empty, half or full disc, its goal, and what was observed instead. */
 import { inContext } from '../../i18n';
 import type { CheckResult } from '../../labs';
 import { reasonText } from '../../labs/check-words';

@@ -5,18 +5,10 @@
 import { t } from '../../i18n';
 import { CHECK_LABEL, MAX_COPIED_NODES } from '../../api';
 import type { HostTerminal, TerminalPurpose } from '../../host';
-import { scriptCommand, type LabScript } from '../../labs';
+import { scriptCommand, type LabScript, type ScriptAnswer } from '../../labs';
 import { currentMode, host, simulated } from '../state/cluster';
 import { currentModel } from '../state/cluster-store';
 import { showError } from '../state/page-store';
-
-export interface ScriptAnswer {
-  /** Undefined on timeout. */
-  readonly exitCode: number | undefined;
-  readonly stdout: string;
-  /** The wall clock ended the script, so the answer proves nothing. */
-  readonly isCutShort?: boolean;
-}
 
 /** The timeout for a script on a real node. */
 const PATIENCE_MS = 20_000;

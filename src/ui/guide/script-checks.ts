@@ -1,5 +1,5 @@
 /** Script checks. They run one at a time after something changes, and are throttled to keep the page responsive. */
-import { scriptKey, type Check } from '../../labs';
+import { scriptKey, scriptResult, type Check, type ScriptAnswer } from '../../labs';
 import { lacksToken, leaderName, showTokens } from '../state/session';
 import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
@@ -14,7 +14,7 @@ let running = false;
 let earliest = 0;
 let pauseMs = PAUSE_MS;
 
-/** Returns exit codes by `scriptKey`, or undefined if it is too early to run again. */
+/** Returns the results for `LabView.scripts`, or undefined if it is too early to run again. */
 export async function runScripts(
   checks: readonly Check[],
   isNews: boolean,
@@ -28,7 +28,8 @@ export async function runScripts(
   running = true;
   const startedMs = performance.now();
   try {
-    return await exitCodesOf(checks, isForeign);
+    // The caller only passes the results on, so it needn't know that a failure is a reason.
+    return (await resultsOf(checks, isForeign, scriptResult)) as Record<string, number>;
   } finally {
     running = false;
     const tookMs = performance.now() - startedMs;
@@ -38,19 +39,23 @@ export async function runScripts(
 }
 
 /** Runs the scripts now, and returns their exit codes by `scriptKey`. */
-export async function exitCodesOf(
+export const exitCodesOf = (checks: readonly Check[], isForeign: boolean) =>
+  resultsOf(checks, isForeign, ({ exitCode }) => exitCode);
+
+async function resultsOf<Result>(
   checks: readonly Check[],
   isForeign: boolean,
-): Promise<Readonly<Record<string, number>>> {
-  const codes: Record<string, number> = {};
+  read: (answer: ScriptAnswer) => Result | undefined,
+): Promise<Readonly<Record<string, Result>>> {
+  const results: Record<string, Result> = {};
   for (const { script } of checks) {
     if (!script || !mayRun(script, isForeign)) continue;
     const leader = leaderName();
     const text =
       leader && lacksToken(script.text) ? await showTokens(script.text, leader) : script.text;
-    const { exitCode } = await tryScript({ ...script, text });
-    if (exitCode !== undefined) codes[scriptKey(script)] = exitCode;
+    const result = read(await tryScript({ ...script, text }));
+    if (result !== undefined) results[scriptKey(script)] = result;
   }
   await testSurvival(checks);
-  return codes;
+  return results;
 }
