@@ -2,9 +2,9 @@
  * A learner's progress through a lab: the current step, the terminal output since it started, the checks that
  * pass, and the answers and predictions. Pure functions on plain values, shared by the page and the tests.
  */
-import type { NodeScreen } from '../api';
+import { isDockerQuery, type NodeScreen } from '../api';
 import { SECOND_US } from '../lib/base';
-import type { CommandFacts } from '../model/commands/facts';
+import { commandFacts, type CommandFacts } from '../model/commands/facts';
 import { areRightChoices, isRightAnswer } from './answers';
 import type { Reason } from '../sim/conditions';
 import { NOT_YET, type LabView, type CheckResult } from '../sim/conditions/view';
@@ -184,6 +184,12 @@ const WAITS = new Set<Reason['kind']>([
 const undiagnosed = ({ reason, ...result }: CheckResult): CheckResult =>
   reason && WAITS.has(reason.kind) ? { ...result, reason } : result;
 
+/** Whether a command tried to change something. A trace doesn't show edits of files, so any other program counts. */
+export const isAttempt = ({ isAction, docker, status }: CommandFacts): boolean =>
+  isAction ||
+  docker.some(({ command, usage }) => !usage && !isDockerQuery(command)) ||
+  (docker.length === 0 && status !== undefined);
+
 /** Reevaluates the checks and predictions against the cluster. Returns the same object if nothing changed. */
 export function evaluateStep(
   lab: Lab,
@@ -201,11 +207,16 @@ export function evaluateStep(
 
 export function evaluateGoals(lab: Lab, progress: LabProgress, view: LabView): LabProgress {
   const step = lab.steps[progress.step]!;
+  const hasTried = view.commands?.map(commandFacts).some(isAttempt) ?? true;
   let changed = false;
   const results = step.checks.map((check, i) => {
     const before = progress.results[i];
     if (before?.done && !before.isUnsure) return before;
-    const now = lab.isExam ? undiagnosed(check.evaluate(view)) : check.evaluate(view);
+    const seen = check.evaluate(view);
+    // Most looks run no scripts, so a script's last observation stands.
+    const latest = check.script && !seen.done && !seen.reason ? (before ?? seen) : seen;
+    // Before an attempt, only partial progress is shown.
+    const now = lab.isExam || !(hasTried || latest.begun) ? undiagnosed(latest) : latest;
     if (before?.done && now.done) {
       changed = true;
       return { ...now, isUnsure: false };
