@@ -9,11 +9,20 @@ import { printedError } from '../../host';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts, failureOf } from '../../model';
 import { stripControls } from '../../sim/script';
+import type { ScriptResults } from '../../sim/conditions';
 import type { SavedRun } from '../../sim/loop';
 import { goalOf } from '../check-words';
 import { playSurvivals } from '../checks/survival-runs';
-import type { Check, LabStep } from '../lab';
-import { isByLearner, isRightGiven, notePrinted, startLab, type LabProgress } from '../progress';
+import type { Check, LabScript, LabStep } from '../lab';
+import {
+  isAttempt,
+  isByLearner,
+  isRightGiven,
+  notePrinted,
+  startLab,
+  type LabProgress,
+} from '../progress';
+import { scriptKey, scriptResult } from '../script';
 import type { Part } from './assignment';
 import { errorMessage, type Failure } from './errors';
 import { addedFaults, faultStepsOf, unaskedFaults } from './exam-faults';
@@ -75,6 +84,8 @@ export class Examination {
   private readonly neverFailed = new Set<Check>();
   /** For each step, its first unmet goal when the student last had the step open. */
   private readonly unmet = new Map<number, string>();
+  /** The steps whose entry in `unmet` is final. */
+  private readonly observed = new Set<number>();
   /** Tells which step an error belongs to. It may be a guess, so no grade depends on it. */
   private readonly route: WorkByStep;
   private readonly nodes: ReadonlyMap<string, string>;
@@ -123,7 +134,7 @@ export class Examination {
       while (stops.at(-1)! <= next) stops.pop();
       await this.advance(next);
       await this.settleClaims();
-      this.noteFailing();
+      await this.noteFailing(end);
       while (returns.length > 0 && returns.at(-1)!.at <= next + 1) {
         const { id, terminal } = returns.pop()!;
         const text = lines.get(id) || (this.commands.get(terminal)?.text ?? '');
@@ -270,7 +281,7 @@ export class Examination {
   }
 
   /** Replaces a script's join token placeholder, as the guide does. */
-  private async filled(script: NonNullable<Check['script']>) {
+  private async filled(script: LabScript) {
     const { screens } = this.replayer.view;
     const node = Object.values(screens).find(({ raft }) => raft?.role === 'leader')?.name;
     if (node === undefined) return script;
@@ -280,15 +291,21 @@ export class Examination {
     return { ...script, text };
   }
 
-  private evaluate(check: Check, step: number) {
+  private commandsIn(step: number) {
     const { startedAt = 0 } = this.submitted.steps[step] ?? {};
+    return this.replayer.traces?.filter((trace) => {
+      const facts = commandFacts(trace);
+      return isByLearner(facts) && facts.at >= startedAt;
+    });
+  }
+
+  private evaluate(check: Check, step: number, scripts: ScriptResults = {}) {
+    const printed = this.printed.get(step)?.printed ?? {};
     return check.evaluate({
       ...this.replayer.view,
-      commands: this.replayer.traces?.filter((trace) => {
-        const facts = commandFacts(trace);
-        return isByLearner(facts) && facts.at >= startedAt;
-      }),
-      printed: this.printed.get(step)?.printed ?? {},
+      commands: this.commandsIn(step),
+      printed,
+      scripts,
     });
   }
 
@@ -374,11 +391,25 @@ export class Examination {
   }
 
   /** Records the first check of the student's current step that hasn't passed, and why it fails. */
-  private noteFailing(): void {
+  private async noteFailing(end: number): Promise<void> {
     const step = stepAt(this.submitted.steps, this.now);
     const { passedAt = [] } = this.submitted.steps[step] ?? {};
     const check = this.part.lab.steps[step]?.checks.find((_, i) => typeof passedAt[i] !== 'number');
-    if (check) this.unmet.set(step, failingText(check, this.evaluate(check, step)));
+    if (!check || this.observed.has(step)) return;
+    // A script needs a copy of the cluster, so it runs only once, as the student leaves the step.
+    const isLeaving = this.now >= Math.min(end, this.endOf(step) - 1);
+    const scripts = check.script && isLeaving ? await this.observe(check.script, step) : {};
+    this.unmet.set(step, failingText(check, this.evaluate(check, step, scripts)));
+  }
+
+  private async observe(script: LabScript, step: number): Promise<ScriptResults> {
+    this.observed.add(step);
+    const hasTried = this.commandsIn(step)?.map(commandFacts).some(isAttempt) ?? true;
+    if (!hasTried || !this.part.counted.includes(step)) return {};
+    const answer = await this.filled(script)
+      .then((filled) => this.replayer.observe(filled))
+      .catch(() => undefined);
+    return answer ? { [scriptKey(script)]: scriptResult(answer) } : {};
   }
 
   private endOf(step: number): number {

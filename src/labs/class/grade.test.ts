@@ -77,10 +77,22 @@ it('passes what the replay confirms, and finds the first error', async () => {
   expect(rows[1]!.cells[1]!.failing).toMatch(/^nginx answered/);
   expect(rows[1]!.cells[1]!.cause!.text).toContain('8080');
   expect(JSON.stringify(rows[1]!.cells[1]!.cause!.values)).toContain('8080');
+  expect(rows[2]!.cells[2]!.failing).toBe('The note exists: checked, but not true yet');
   expect(rows[2]!.cells[2]!.error).toMatchObject({
     command: 'docker exec wb touch /note',
     message: expect.stringContaining('No such container: wb'),
   });
+});
+
+it('says what the script of an unmet goal observed', async () => {
+  const task = assignmentOf([[...(await builtInFiles('publish-a-port'))]]);
+  const ben = await doAssignment(task, 'Ben', {
+    mistype: (line) => line.replace(':80 ', ':8080 '),
+  });
+  const { rows } = await gradeAll(task, { b: handIn(task, 'Ben', ben) });
+  expect(rows[0]!.cells).toMatchObject([
+    { state: 'failed', failing: 'shop answers on port 8080: the request to port 8080 was reset' },
+  ]);
 });
 
 it('an error has the time at which its command ended', async () => {

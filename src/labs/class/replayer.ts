@@ -107,6 +107,12 @@ export class Replayer {
     return answer;
   }
 
+  /** Like `attempt`, for an answer that no grade depends on. Undefined if the answer proves nothing. */
+  async observe({ node, text }: LabScript) {
+    const answer = await this.host.attempt({ node, command: scriptCommand(text) });
+    return answer.isCutShort || answer.missingPack ? undefined : answer;
+  }
+
   async sandbox(): Promise<Sandbox> {
     const sandbox = await this.host.sandbox();
     return {

@@ -34,6 +34,7 @@ const PO = writePo(
   [
     { source: 'Start', translation: 'Inicio' },
     { source: 'Goal: {app} is up', translation: 'Meta: {app} funciona' },
+    { source: 'its image', translation: 'su imagen' },
     { source: LONG, translation: 'Una meta larga' },
   ],
   'es',
@@ -83,6 +84,17 @@ test.each([HOMEWORK, EXAM])(
     }
   },
 );
+
+test("a script's observation is translated up to its value", async () => {
+  const columns = assignedColumns(HOMEWORK);
+  const check = checksOf(HOMEWORK, 'Ana')[2]!;
+  const reason = { kind: 'script-said', text: 'its image: nginx' } as const;
+  const saved = failingText(check, { ...UNMET, reason });
+  const words = await gradeWords(columns, 'es');
+  expect(words.failing(columns[0]!, saved, { name: 'Ana' })).toBe(
+    `${goalOf(check)}: su imagen: nginx`,
+  );
+});
 
 test.each<Reason>([
   { kind: 'requests-failed', count: 1 },

@@ -1,6 +1,6 @@
 /** The step titles and goals that grades quote. A saved goal is found among its step's checks, and worded again. */
 import { inEnglish, translated, translatedClauses } from '../../i18n';
-import { goalOf, goalWith } from '../check-words';
+import { goalOf, goalWith, observationText } from '../check-words';
 import type { Column, GradeWords } from '../class';
 import type { Check, Lab } from '../lab';
 import { labOverlays } from './load';
@@ -24,7 +24,8 @@ function reworded(saved: string, checks: readonly Check[], passage: (text: strin
   if (!found) return translatedClauses(saved);
   const goal = goalWith(found.check, passage);
   const reason = saved.slice(found.start.length);
-  return reason ? `${goal}: ${reasonIn(reason)}` : goal;
+  const observed = observationText(reason, passage);
+  return reason ? `${goal}: ${observed === reason ? reasonIn(reason) : observed}` : goal;
 }
 
 export async function gradeWords(
