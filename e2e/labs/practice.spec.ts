@@ -73,6 +73,14 @@ test('a lab, a failed task a week later, and its return', async ({ page }) => {
   await comeBack(page, 9);
   await offer(page).click();
   await expect(guide(page)).toContainText('Get blog running with LEVEL set to debug');
+  const observation = page.locator('.check em');
+  await prompt(page);
+  await expect(observation).toHaveCount(0);
+  await page.locator('.xterm-helper-textarea').first().focus();
+  await enter(page, 'docker rm -f blog');
+  await expect(observation).toContainText('No such container: blog', { timeout: 30_000 });
+  await enter(page, 'docker run -d --name blog -e LEVEL=debug nginx');
+  await expect(observation).toContainText('REGION has lost its value', { timeout: 30_000 });
   await solve(
     page,
     'docker rm -f blog; docker run -d --name blog -e LEVEL=debug -e REGION=us nginx',
