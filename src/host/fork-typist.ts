@@ -3,7 +3,6 @@ import type { CommandTrace } from '../api';
 import type { SavedRun } from '../sim/loop';
 import { keysOfLine, stripControls, type NodeCommand } from '../sim/script';
 import type { Copy } from './copy';
-import type { ForkedCommand } from './fork-data';
 import { OUTPUT_MAX, POLL_US, type ForkDriver } from './fork-driver';
 import { terminalsOf } from './known-run';
 
@@ -67,9 +66,12 @@ export class ForkTypist {
 /** Undefined while the command runs. A text of several lines has ended when each of them has. */
 function outcomeOf({ events, output = '' }: CommandTrace, start: number) {
   const starts = events.filter(({ event }) => event.kind === 'line');
-  const ends = events.flatMap(({ at, event }): NonNullable<ForkedCommand['end']> | [] =>
-    event.kind === 'line-end' ? { at: at - start, isOk: event.status === 0 } : [],
+  const ends = events.flatMap(({ at, event }) =>
+    event.kind === 'line-end' ? { at, ...event } : [],
   );
-  const end = ends.length === starts.length ? ends.at(-1) : undefined;
-  return end && { end, output: stripControls(output).slice(-OUTPUT_MAX) };
+  const last = ends.at(-1);
+  if (!last || ends.length < starts.length) return undefined;
+  // A trace keeps only the start of the output, and long output is mostly progress bars.
+  const printed = last.error || (output.length <= OUTPUT_MAX ? output : '');
+  return { end: { at: last.at - start, isOk: last.status === 0 }, output: stripControls(printed) };
 }

@@ -2,10 +2,11 @@
 import { english } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
 import { FRAME_US, parseRun, serialiseRun, setupCommand } from '../../host';
-import type { Demo, SimulatedHost } from '../../host';
-import { type Fork, type Scene } from '../../model';
+import type { Demo, ForkAction, SimulatedHost } from '../../host';
+import { modelOf, type Fork, type Scene } from '../../model';
 import type { Scenario } from '../../sim/loop';
 import type { Lab } from '../lab';
+import { choicesFor } from './what-if-choices';
 
 /** The time in which seven nodes form a swarm, and their gossip settles. */
 const FORMATION_US = 15 * SECOND_US;
@@ -51,6 +52,14 @@ export async function prepareDemo(host: SimulatedHost, demo: Demo, seed: number)
   }
   host.pause();
   if (!text.includes('Demo finished')) throw new Error(text.trim().split('\n').at(-1));
+}
+
+/** The actions that send requests to a web server that got none at the virtual time `origin`. */
+export async function trafficAt(host: SimulatedHost, origin: number): Promise<ForkAction[]> {
+  const still = await host.fork({ origin, actions: [], from: 0, to: 0 });
+  if (typeof still === 'string') throw new Error(still);
+  const { traffic } = choicesFor(modelOf(still.reports![0]!));
+  return traffic.map((line) => ({ at: 0, node: '', text: line.replace('chaos ', '') }));
 }
 
 const secondsOf = (frames: readonly Scene[]) => Math.round((frames.length * FRAME_US) / SECOND_US);

@@ -88,7 +88,7 @@ interface CommandsProps {
   readonly isOver: boolean;
 }
 
-/** A side's latest command and the end of its output. A failed one stays, because it explains the rest. */
+/** A side's latest command and the start of its output. A failed one stays, because it explains the rest. */
 function Commands({ fork, now, isOver }: CommandsProps) {
   const hasFailed = ({ end }: Fork['commands'][number]) => end?.isOk === false && end.at <= now;
   const failed = fork.commands.find(hasFailed);
@@ -100,7 +100,13 @@ function Commands({ fork, now, isOver }: CommandsProps) {
   return (
     <div className="what-if-command">
       <code title={line}>{line}</code>
-      <pre>{hasEnded && output.trim().split(/\r*\n/).slice(-2).join('\n')}</pre>
+      <pre>
+        {hasEnded &&
+          output
+            .trim()
+            .split(/[\r\n]+/, 2)
+            .join('\n')}
+      </pre>
       <b data-ok={failed && false}>
         {failed ? t`Command failed` : isOver && settledText(fork, hasEnded)}
       </b>

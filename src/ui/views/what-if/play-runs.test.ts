@@ -75,10 +75,10 @@ test.each([false, true])(
     await type('\r');
     vi.restoreAllMocks();
 
-    const lines = ['false', 'sleep 1\ncat <<END\n$PWD\nEND', 'docker restart $NAME'];
+    const lines = ['docker stop none', 'sleep 1\ncat <<END\n$PWD\nEND', 'docker restart $NAME'];
     const [own, lab] = await compare(at, ['docker stop $NAME'], lines);
     expect(lab.commands.map(({ output, end }) => [output.trim(), end?.isOk])).toEqual([
-      ['', false],
+      [expect.stringContaining('No such container: none'), false],
       ['/tmp', true],
       ['web', true],
     ]);

@@ -1,8 +1,8 @@
 /** The learner's commands and the lab's, played on two forks of the learner's cluster until both have settled. */
-import { FRAME_US, type ForkAction, type ForkRequest, type SimulatedHost } from '../../../host';
-import { choicesFor, playTogether, type Watch } from '../../../labs/texts';
+import { FRAME_US, type ForkRequest, type SimulatedHost } from '../../../host';
+import { playTogether, trafficAt, type Watch } from '../../../labs/texts';
 import { SECOND_US } from '../../../lib/base';
-import { isEqual, modelOf, type Fork, type Scene } from '../../../model';
+import { isEqual, type Fork, type Scene } from '../../../model';
 
 type Lines = NonNullable<ForkRequest['typed']>;
 
@@ -46,14 +46,6 @@ export async function playRuns(
     if (settled) return settled;
     throw error;
   }
-}
-
-/** As in other what-ifs, a web server that gets no requests is sent some. */
-async function trafficAt(host: SimulatedHost, origin: number): Promise<ForkAction[]> {
-  const still = await host.fork({ origin, actions: [], from: 0, to: 0 });
-  if (typeof still === 'string') throw new Error(still);
-  const { traffic } = choicesFor(modelOf(still.reports![0]!));
-  return traffic.map((line) => ({ at: 0, node: '', text: line.replace('chaos ', '') }));
 }
 
 /** The cut depends only on the frames, and not on how far the simulation got before it was stopped. */
