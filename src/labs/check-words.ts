@@ -4,7 +4,6 @@ import { word, type Wording } from '../lib/base';
 import type { CheckResult, Reason } from '../sim/conditions';
 import { commandCondition } from '../sim/script';
 import { SENTENCE_GOALS, type Goals } from './checks/goal-words';
-import { requestEndedText } from './checks/request-words';
 import type { Check } from './lab';
 import { labText } from './translation/shown';
 
@@ -27,7 +26,6 @@ const REASONS: Wording<Reason> = {
   fatal: ({ failure, cause }) => t`${translated(failure)}. ${translated(cause)}`,
   playing: () => t`playing the failures on a copy of your cluster…`,
   unplayable: () => t`these failures can't be played on this cluster`,
-  'request-ended': requestEndedText,
   'old-task': ({ name }) => t`a task with the earlier settings of ${name} answered`,
   'change-accepted': ({ name }) => t`the swarm accepted the change to ${name}`,
   'service-image': ({ value }) => t`its image is ${value}`,

@@ -10,6 +10,7 @@ import type { Reason } from '../sim/conditions';
 import { NOT_YET, type LabView, type CheckResult } from '../sim/conditions/view';
 import { stripControls } from '../sim/script/prompt';
 import { clickAnswers } from './click-answers';
+import { allows } from './help';
 import type { Lab, LabPart, LabQuestion, LabStep } from './lab';
 
 /** Indexes of the picked choices, or the typed text. */
@@ -216,7 +217,8 @@ export function evaluateGoals(lab: Lab, progress: LabProgress, view: LabView): L
     // Most looks run no scripts, so a script's last observation stands.
     const latest = check.script && !seen.done && !seen.reason ? (before ?? seen) : seen;
     // Before an attempt, only partial progress is shown.
-    const now = lab.isExam || !(hasTried || latest.begun) ? undiagnosed(latest) : latest;
+    const isTold = allows('observation', { lab }) && (hasTried || latest.begun);
+    const now = isTold ? latest : undiagnosed(latest);
     if (before?.done && now.done) {
       changed = true;
       return { ...now, isUnsure: false };

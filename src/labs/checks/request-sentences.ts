@@ -22,10 +22,11 @@ import {
   type Reason,
   type SENTENCES,
 } from '../../sim/conditions';
+import { requestEnd } from './observation';
 import { runOutcomes } from './outcomes';
 import { realRequests, type RealRequest } from './real-requests';
 
-type Ending = Extract<Reason, { kind: 'request-ended' }>['how'] | 'pending';
+type Ending = Reason['kind'] | 'pending';
 
 interface Request extends CommandRequest {
   readonly ending: Ending;
@@ -37,11 +38,8 @@ const unmet = (reason: Reason): CheckResult => ({ done: false, begun: true, reas
 const isLoopback = (host: string) => /^(localhost$|127\.|::1$)/.test(host);
 
 function endingOf(request: CommandRequest, isOver: boolean): Ending {
-  if (request.isAnswered) return 'answered';
-  if (request.httpError) return 'http-error';
-  if (request.isReset) return 'reset';
-  if (request.outcome === 'refused') return 'refused';
-  return isOver || request.outcome === 'timeout' ? 'unanswered' : 'pending';
+  const { kind } = requestEnd(request);
+  return kind === 'unanswered' && !isOver && request.outcome !== 'timeout' ? 'pending' : kind;
 }
 
 /** The connections of the step's commands. A real node reports only some of them, and never their answers. */
@@ -63,9 +61,10 @@ function senderOf({ events }: CommandTrace, { flow, node }: CommandRequest): str
 }
 
 /** The reason that names how the latest of these requests ended. */
-function lastEnding(requests: readonly { port: number; ending: Ending }[]): CheckResult {
-  const { port = 0, ending = 'pending' } = requests.at(-1) ?? {};
-  return ending === 'pending' ? NOT_YET : unmet({ kind: 'request-ended', port, how: ending });
+function lastEnding(requests: readonly (Request | RealRequest)[]): CheckResult {
+  const last = requests.at(-1);
+  if (!last || last.ending === 'pending') return NOT_YET;
+  return unmet('flow' in last ? requestEnd(last) : { kind: last.ending, port: last.port });
 }
 
 /** `place` is a node, `localhost` for any loopback address, or undefined for any host. */

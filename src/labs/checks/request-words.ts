@@ -1,6 +1,5 @@
 /** The wording of the sentences in request-sentences.ts and swarm-sentences.ts: their goals and reasons. */
 import { form, plural, t } from '../../i18n';
-import type { Reason } from '../../sim/conditions';
 import type { Goals } from './goal-words';
 
 function requestGoal([port, host, how]: readonly (string | undefined)[]): string {
@@ -40,12 +39,3 @@ export const REQUEST_GOALS: Goals = {
   'the managers agree on a leader': () => t`The managers agree on a leader`,
   'node3 is not in a swarm': ([node]) => t`${node} is not in a swarm`,
 };
-
-export function requestEndedText({ port, how }: Reason & { kind: 'request-ended' }): string {
-  if (how === 'answered') return t`the request to port ${port} was answered`;
-  if (how === 'refused') return t`the request to port ${port} was refused`;
-  if (how === 'reset') return t`the request to port ${port} was reset`;
-  return how === 'http-error'
-    ? t`the request to port ${port} got an HTTP error`
-    : t`the request to port ${port} got no answer`;
-}

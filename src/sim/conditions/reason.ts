@@ -15,11 +15,6 @@ export type Reason =
   /** A failure that wasn't survived, and its cause, each as a sentence. */
   | { readonly kind: 'fatal'; readonly failure: string; readonly cause: string }
   | { readonly kind: 'playing' | 'unplayable' }
-  | {
-      readonly kind: 'request-ended';
-      readonly port: number;
-      readonly how: 'answered' | 'refused' | 'reset' | 'http-error' | 'unanswered';
-    }
   | { readonly kind: 'old-task' | 'change-accepted'; readonly name: string }
   | { readonly kind: 'service-image'; readonly value: string }
   | { readonly kind: 'other-port' | RequestEnd; readonly port: number }

@@ -1,5 +1,5 @@
 /** One check: an empty, half or full disc, its goal, and what was observed instead. */
-import { inContext } from '../../i18n';
+import { inContext, t } from '../../i18n';
 import type { CheckResult } from '../../labs';
 import { reasonText } from '../../labs/check-words';
 
@@ -9,7 +9,9 @@ interface Props {
 }
 
 export function CheckLine({ goal, result }: Props) {
-  const state = result.done ? 'done' : result.begun ? 'partly' : 'open';
+  const isMet = result.done && !result.hasLapsed;
+  const state = isMet ? 'done' : result.begun && !result.done ? 'partly' : 'open';
+  const observed = result.reason ? reasonText(result) : result.hasLapsed && t`no longer true`;
   return (
     <li className="check" data-state={state}>
       <svg width="20" height="20" viewBox="0 0 14 14" aria-hidden>
@@ -24,14 +26,14 @@ export function CheckLine({ goal, result }: Props) {
       </svg>
       <span>
         {goal}
-        {result.reason && (
+        {observed && (
           <em>
             <span className="visually-hidden">: </span>
-            {reasonText(result)}
+            {observed}
           </em>
         )}
         <span className="visually-hidden">
-          , {result.done ? inContext('goal')`done` : inContext('goal')`not yet`}
+          , {isMet ? inContext('goal')`done` : inContext('goal')`not yet`}
         </span>
       </span>
     </li>

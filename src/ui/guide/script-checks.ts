@@ -1,5 +1,5 @@
 /** Script checks. They run one at a time after something changes, and are throttled to keep the page responsive. */
-import { scriptKey, scriptResult, type Check, type ScriptAnswer } from '../../labs';
+import { scriptKey, scriptResult, type Check, type LabView, type ScriptAnswer } from '../../labs';
 import { lacksToken, leaderName, showTokens } from '../state/session';
 import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
@@ -19,7 +19,7 @@ export async function runScripts(
   checks: readonly Check[],
   isNews: boolean,
   isForeign: boolean,
-): Promise<Readonly<Record<string, number>> | undefined> {
+): Promise<LabView['scripts']> {
   if (isNews && pauseMs > PAUSE_MS) {
     earliest = 0;
     pauseMs = PAUSE_MS;
@@ -28,8 +28,7 @@ export async function runScripts(
   running = true;
   const startedMs = performance.now();
   try {
-    // The caller only passes the results on, so it needn't know that a failure is a reason.
-    return (await resultsOf(checks, isForeign, scriptResult)) as Record<string, number>;
+    return await resultsOf(checks, isForeign, scriptResult);
   } finally {
     running = false;
     const tookMs = performance.now() - startedMs;
