@@ -64,7 +64,7 @@ function senderOf({ events }: CommandTrace, { flow, node }: CommandRequest): str
 function lastEnding(requests: readonly (Request | RealRequest)[]): CheckResult {
   const last = requests.at(-1);
   if (!last || last.ending === 'pending') return NOT_YET;
-  return unmet('flow' in last ? requestEnd(last) : { kind: last.ending, port: last.port });
+  return unmet('flow' in last ? requestEnd(last) : { kind: last.ending, port: last.port ?? 0 });
 }
 
 /** `place` is a node, `localhost` for any loopback address, or undefined for any host. */
