@@ -185,7 +185,7 @@ const WAITS = new Set<Reason['kind']>([
 const undiagnosed = ({ reason, ...result }: CheckResult): CheckResult =>
   reason && WAITS.has(reason.kind) ? { ...result, reason } : result;
 
-/** Whether a command tried to change something. A trace doesn't show edits of files, so any other program counts. */
+/** Whether a command tried to change something. Traces don't show file edits, so any other program counts. */
 export const isAttempt = ({ isAction, docker, status }: CommandFacts): boolean =>
   isAction ||
   docker.some(({ command, usage }) => !usage && !isDockerQuery(command)) ||
