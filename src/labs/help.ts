@@ -1,7 +1,7 @@
 /** The help that each kind of lab allows. Views ask this table, and never look at the kind of lab themselves. */
 import { familiarImage } from '../api';
+import type { CheckResult } from '../sim/conditions/view';
 import { isChallenge, isIncident, isPractice, type Lab, type LabAct, type LabStep } from './lab';
-import type { LabProgress } from './progress';
 import { VIEW_NAMES } from './screen-names';
 
 export type Help =
@@ -33,7 +33,11 @@ export type Help =
 /** Where a learner is in a lab. With only `lab`, the learner has just started it. */
 export interface Standing {
   readonly lab: Lab;
-  readonly progress?: Pick<LabProgress, 'step' | 'results' | 'finished'>;
+  readonly progress?: {
+    readonly step: number;
+    readonly results: readonly CheckResult[];
+    readonly finished: boolean;
+  };
   readonly isHinted?: boolean;
   readonly isSolved?: boolean;
   /** The assignment has turned Why? off. */

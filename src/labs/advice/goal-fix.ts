@@ -16,7 +16,7 @@ import {
 } from '../../model/why';
 import { leaderOf } from '../../sim/conditions';
 import { tokenCommand } from '../../sim/script';
-import type { Situation } from '../guide/guide';
+import type { Situation } from '../guide/observation';
 import { isAboutTerminal } from '../check';
 import { isEndless } from '../command-attempts';
 import type { Effect } from '../effects/rehearsal';

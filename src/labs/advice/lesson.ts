@@ -1,7 +1,7 @@
 /** Comparisons of the learner's command with the lab: it is what the step intends, or it nearly is. */
 import { distance, joinLines, nearest } from '../../lib/base';
 import { failureOf } from '../../model';
-import type { Situation } from '../guide/guide';
+import type { Situation } from '../guide/observation';
 import { heldCommand } from '../cards';
 import { isSameCommand } from '../command-attempts';
 import { actionsOf, refusalsIn, type Action } from '../effects/actions';

@@ -5,10 +5,10 @@
  */
 import { form, formatList, localized, plural, t } from '../../i18n';
 import { parseStatement } from '../../sim/conditions';
-import { REQUEST_GOALS } from './request-words';
+import { REQUEST_GOALS, type Goals } from './request-words';
 import { failuresIn } from './survival-sentence';
 
-export type Goals = Readonly<Record<string, (values: readonly (string | undefined)[]) => string>>;
+export type { Goals };
 
 const anyOf = (texts = ''): string =>
   formatList(

@@ -66,7 +66,9 @@ describe('a sentence', () => {
       const check = parseCheck(sentence);
       // These have no result until their caller has run them.
       if (!check || check.script || check.survival) return false;
-      return views.map(check.evaluate).some((result) => !result.done && !reasonText(result));
+      return views
+        .map((view) => check.evaluate(view))
+        .some((result) => !result.done && !reasonText(result));
     });
     expect(silent).toEqual([]);
   });

@@ -1,6 +1,5 @@
 /** The wording of the sentences in request-sentences.ts and swarm-sentences.ts: their goals and reasons. */
 import { form, plural, t } from '../../i18n';
-import type { Goals } from './goal-words';
 
 function requestGoal([port, host, how]: readonly (string | undefined)[]): string {
   if (how === 'answered')
@@ -15,6 +14,8 @@ function requestGoal([port, host, how]: readonly (string | undefined)[]): string
     ? t`A request to port ${port} of ${host} was sent`
     : t`A request to port ${port} was sent`;
 }
+
+export type Goals = Readonly<Record<string, (values: readonly (string | undefined)[]) => string>>;
 
 export const REQUEST_GOALS: Goals = {
   'a request to port 80 of node2 was answered': requestGoal,

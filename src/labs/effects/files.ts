@@ -2,12 +2,14 @@
  * Files as facts, on a host or in a container, and the files that a command may have written.
  * Untranslated: the strings are paths.
  */
-import { jsonRequest } from '../../api';
+import { jsonRequest, type ApiRequest, type LookAnswer } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import { cleanPath } from '../../lib/go-compat';
 import { UNKNOWN, type Facts } from './specs';
-import type { LabObject, Look } from './state';
 import { baseName } from './synonyms';
+
+/** A read-only request to a node. */
+export type Look = (node: string, request: ApiRequest) => Promise<LookAnswer>;
 
 const MAX_BYTES = 8192;
 const TAR_HEADER = 512;
@@ -31,7 +33,7 @@ const withMode = (facts: Facts, mode: number): Facts =>
   mode & 0o100 ? { ...facts, executable: 'true' } : facts;
 
 /** Null if the file doesn't exist, and undefined if the node doesn't say. A directory has no facts. */
-export async function fileFacts({ node, name }: LabObject, look: Look) {
+export async function fileFacts(node: string, name: string, look: Look) {
   const [, container, path = name] = /^([^/]+):(.*)$/.exec(name) ?? [];
   const route = container ? `/containers/${container}/archive` : '/xray/files';
   const ask = (method: string) =>

@@ -2,10 +2,11 @@
 import { isGeneratedName, isLarge, type ContainerDetails } from '../../api';
 import { isEqual } from '../../model';
 import { textOf, type Lab } from '../lab';
+import type { Look } from './files';
 import { playedLines } from './rehearsal';
 import { UNKNOWN, type Facts } from './specs';
 import { containerOf, listed, objectOf, portsOf, read, survey, volumesOf } from './state';
-import type { Look, Scene, State } from './state';
+import type { Scene, State } from './state';
 
 const wordsIn = (text: string) => text.match(/\w+/g) ?? [];
 
@@ -43,7 +44,7 @@ export class Records {
     ];
     // An escape such as \n in `printf` ends a word.
     const text = texts.join(' ');
-    this.words = new Set(wordsIn(`root ${text} ${text.replace(/\\[nt]/g, ' ')}`));
+    this.words = new Set(['root', text, text.replace(/\\[nt]/g, ' ')].flatMap(wordsIn));
   }
 
   /** Starts to watch files. Resolves to the new ones that already exist. */

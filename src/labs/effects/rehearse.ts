@@ -7,14 +7,14 @@ import { fileOf, textOf, type Check, type Lab, type LabStep, type SolutionLine }
 import { isByLearner } from '../progress';
 import { scriptCommand } from '../script';
 import { Learner, type LabCluster } from '../verify';
-import { pathFrom, pathsIn } from './files';
+import { pathFrom, pathsIn, type Look } from './files';
 import { effectOf } from './line-effect';
 import { syntaxOf, type LineSyntax } from './line-syntax';
 import { Records } from './records';
 import { playedLines } from './rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from './rehearsal';
 import { plainImage } from './specs';
-import { idOf, objectOf, type Look, type State } from './state';
+import { idOf, objectOf, type State } from './state';
 
 const SCRIPT_US = 20 * SECOND_US;
 /** A command substitution, other than of the working directory. */

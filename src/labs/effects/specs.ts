@@ -84,7 +84,7 @@ const itemText = (item: unknown): string =>
 
 function valueText(path: string, value: unknown): string {
   if (typeof value === 'number') return numberText(path, value);
-  if (typeof value !== 'object') return String(value);
+  if (typeof value !== 'object') return String(value as string | true);
   if (Array.isArray(value) && SEQUENCE.test(path)) return value.join(' ');
   const items = Array.isArray(value)
     ? value.map(itemText)

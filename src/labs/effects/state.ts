@@ -4,12 +4,11 @@
  * Untranslated: the strings are keys.
  */
 import { jsonRequest } from '../../api';
-import type { ApiRequest, ContainerDetails, ContainerSummary, LookAnswer } from '../../api';
-import type { NodeScreen } from '../../api';
+import type { ContainerDetails, ContainerSummary, NodeScreen } from '../../api';
 import type { ClusterReport } from '../../host';
 import { decodeUtf8 } from '../../lib/base';
 import { leaderOf, type LabView } from '../../sim/conditions/view';
-import { fileFacts } from './files';
+import { fileFacts, type Look } from './files';
 import { containerFacts, flatten, imageFacts, isAnonymous, plainImage, portText } from './specs';
 import { serviceFacts, UNKNOWN, type Facts, type ImageConfig } from './specs';
 
@@ -44,7 +43,6 @@ export type State = Readonly<Record<string, Facts | null>>;
 /** The nodes' reports, and the faults if the cluster reports them. */
 export type Scene = Pick<LabView, 'screens' | 'requests'> &
   Partial<Pick<ClusterReport, 'nodes' | 'links'>>;
-export type Look = (node: string, request: ApiRequest) => Promise<LookAnswer>;
 
 export const idOf = ({ kind, node, name }: LabObject): string => `${kind}|${node}|${name}`;
 
@@ -178,7 +176,7 @@ async function specOf(object: LabObject, scene: Scene, look: Look) {
   if (kind === 'file') {
     const [owner = ''] = name.split(':');
     const isGone = !name.startsWith('/') && !containerOf(scene, { ...object, name: owner });
-    return isGone ? undefined : fileFacts(object, look);
+    return isGone ? undefined : fileFacts(node, name, look);
   }
   if (kind === 'swarm') {
     const leader = leaderOf(scene.screens)?.name;

@@ -2,7 +2,7 @@
 import { isOver } from '../cards';
 import type { Check, LabStep } from '../lab';
 import { scriptKey } from '../script';
-import type { GuideState, Observation } from './guide';
+import type { GuideState, Observation } from './observation';
 
 /** The checks that must hold now. One that the step itself may break has to hold only at the start. */
 export function watched({ held, broken }: GuideState, seen: Observation, step: LabStep): Check[] {

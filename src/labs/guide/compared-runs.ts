@@ -1,9 +1,9 @@
 /** The learner's commands and the lab's that led to a difference, for playing them side by side. */
-import { singleQuote } from '../../lib/base';
+import { joinLines } from '../../lib/base';
 import { commandFacts } from '../../model/commands/facts';
 import type { Difference } from './compare';
 import { expectedOf } from './expected';
-import type { GuideState, Situation } from './guide';
+import type { GuideState, Situation } from './observation';
 
 /** Undefined if the difference is older than the step, or comes from a file. */
 export function runsBehind({ version }: Difference, { reached }: GuideState, situation: Situation) {
@@ -17,12 +17,11 @@ export function runsBehind({ version }: Difference, { reached }: GuideState, sit
       ({ at, changeCount, isTyped }) => isTyped && changeCount > 0 && at > Math.max(-1, ...earlier),
     );
   if (line?.kind !== 'command' || !own[0]) return undefined;
-  // untranslated: a command
-  const enter = `cd ${singleQuote(own[0].lines[0]!.directory ?? '/root')}; `;
-  const place = enter.includes("'/root'") ? '' : enter;
   return {
     at: own[0].at - 1,
-    own: own.flatMap(({ lines }) => lines.map(({ node, text }) => ({ node, text: place + text }))),
-    lab: [{ node: line.command.node, text: place + line.command.text }],
+    own: own.flatMap(({ lines }) =>
+      lines.map(({ node, text }) => ({ node, text: joinLines(text) })),
+    ),
+    lab: [{ node: line.command.node, text: joinLines(line.command.text) }],
   };
 }

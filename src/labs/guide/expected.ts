@@ -178,7 +178,7 @@ class Ledger {
       isDisruptive ? [] : Object.entries(drifts),
     );
     this.drift(
-      Object.fromEntries(exits.filter(([id]) => /^container/.test(id) && this.actual.get(id))),
+      Object.fromEntries(exits.filter(([id]) => id.startsWith('container') && this.actual.get(id))),
     );
     const acts = [...(step === this.lab.steps[0] ? this.lab.setup : []), ...step.setup];
     if (acts.some((act) => act.kind === 'chaos' && act.after > 0))

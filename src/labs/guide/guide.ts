@@ -13,59 +13,19 @@
 import { SECOND_US } from '../../lib/base';
 import { isEqual } from '../../model';
 import { commandFacts } from '../../model/commands/facts';
-import type { LabView } from '../../sim/conditions/view';
 import { followCards, isOver } from '../cards';
 import { isAboutTerminal } from '../check';
-import type { Rehearsal } from '../effects/rehearsal';
-import { listed, type Scene, type State } from '../effects/state';
-import type { Check, Lab, LabStep } from '../lab';
+import { listed } from '../effects/state';
+import type { Check, LabStep } from '../lab';
 import { commandsAfter, evaluateGoals, openPredictions, withVerdicts } from '../progress';
 import type { LabProgress } from '../progress';
 import { scriptKey } from '../script';
 import { watched, withAssumptions } from './assumed';
 import { isBlocking, keyOf, type Difference } from './compare';
 import { expectedOf, type Expected } from './expected';
-import { Judge, latestChange, type Judgment, type Result } from './judge';
+import { Judge, latestChange } from './judge';
+import type { GuideState, Judgment, Observation } from './observation';
 import { withGrounds, withRuns } from './runs';
-
-/** What the guide remembers of one attempt at a step. */
-export interface GuideState {
-  readonly step: number;
-  /** The virtual time of the first observation. */
-  readonly openedAt?: number;
-  /** The changes that the learner has made as the lab does, by line. Later work may hide them. */
-  readonly reached: Readonly<Record<number, Result>>;
-  readonly differences: readonly Difference[];
-  /** The keys of the differences that earlier steps have told, and of all that the step began with. */
-  readonly said: readonly string[];
-  readonly inherited: readonly string[];
-  /** The step's `assume` checks that have held in this attempt, and those that are false now. */
-  readonly held: readonly Check[];
-  readonly broken: readonly Check[];
-  readonly wasBlocked?: boolean;
-}
-
-export interface Observation {
-  readonly lab: Lab;
-  /** The steps that have been rehearsed so far. In the others, only printed commands, files and goals count. */
-  readonly rehearsal: Rehearsal;
-  readonly progress: LabProgress;
-  readonly view: LabView & Scene;
-  readonly now: number;
-  /** The time at which a file was last saved without a command. */
-  readonly editedAt: number;
-  /** The answer to an earlier `reads`. */
-  readonly survey?: { readonly stamp: string; readonly objects: State } | undefined;
-  /** Whether the learner has begun to work on the step. */
-  readonly isTouched: boolean;
-  /** Set on real nodes and earlier simulator builds. */
-  readonly isOtherEngine?: boolean;
-  /** Set if the learner has come back to the step, and the cluster is past it. */
-  readonly isRevisit?: boolean;
-}
-
-/** The part of an observation that advice needs. */
-export type Situation = Pick<Observation, 'lab' | 'rehearsal' | 'progress' | 'view'>;
 
 export interface Guidance {
   readonly state: GuideState;

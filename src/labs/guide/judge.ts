@@ -13,22 +13,8 @@ import { commandsAfter, openPredictions, type LabProgress } from '../progress';
 import { keyOf, type Comparison, type Difference } from './compare';
 import { Deeds, isLook } from './deeds';
 import { changedBy, isVital, type Expected, type Line } from './expected';
-import type { GuideState, Observation } from './guide';
 import { Objects } from './objects';
-
-/** `assumed`: Drydock can't tell what the learner did, but nothing waits for it any more. */
-export interface Result {
-  readonly kind: 'same' | 'different' | 'assumed';
-  readonly at: number;
-  /** Whether it is the printed command, whose output the cards and verdicts can read. */
-  readonly isTyped?: boolean;
-}
-
-export interface Judgment {
-  /** One for each line. Undefined means "not yet". */
-  readonly results: readonly (Result | undefined)[];
-  readonly differences: readonly Difference[];
-}
+import type { GuideState, Judgment, Observation, Result } from './observation';
 
 /** A trace doesn't show the writing of files, so any program but a client may have changed something. */
 export const latestChange = (commands: readonly CommandFacts[]): CommandFacts | undefined =>

@@ -6,8 +6,7 @@ import { textOf } from '../lab';
 import { commandsAfter, openPredictions } from '../progress';
 import { compare, keyOf, type Comparison, type Difference } from './compare';
 import { changedBy, isMentioned, isVital, wordsIn, type Expected } from './expected';
-import type { Observation } from './guide';
-import type { Result } from './judge';
+import type { Observation, Result } from './observation';
 
 const HOST = 'host||node1';
 

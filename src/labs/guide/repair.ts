@@ -8,7 +8,8 @@ import { leaderOf, type LabView } from '../../sim/conditions';
 import { containerOf, objectOf, type LabObject } from '../effects/state';
 import type { Check, SolutionLine } from '../lab';
 import { keyOf, type Difference } from './compare';
-import { troubleOf, type GuideState, type Trouble } from './guide';
+import { troubleOf, type Trouble } from './guide';
+import type { GuideState } from './observation';
 
 export type Repair =
   | { readonly kind: 'commands'; readonly lines: readonly SolutionLine[] }

@@ -3,8 +3,7 @@ import type { Lab, LabStep } from '../lab';
 import { commandsAfter, hasFinished, openPredictions } from '../progress';
 import type { CommandRun, LabProgress } from '../progress';
 import type { Expected } from './expected';
-import type { GuideState } from './guide';
-import type { Judgment } from './judge';
+import type { GuideState, Judgment } from './observation';
 
 /** Tells the cards which commands the learner has run in their own way. */
 export function withRuns(

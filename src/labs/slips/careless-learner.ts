@@ -266,6 +266,7 @@ export class CarelessLearner extends Learner {
       return this.consult(scripts);
     }
     const [difference] = this.differences;
+    // untranslated: for lab authors
     this.alarm ??= this.trouble
       ? troubleText(this.trouble, view)
       : difference &&

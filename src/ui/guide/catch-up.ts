@@ -166,7 +166,8 @@ async function finishStep({ isLinked, solves, step: last }: Goal): Promise<void>
     await rewindStep(reached, true);
   }
   // The rewind also takes back a repair that was made in this step.
-  if (hadTrouble && host().can.rewind) await (await import('./run-repair')).repairGently();
+  if (hadTrouble && host().can.rewind)
+    await (await import('./repairer')).repairWith({ report, assertActive });
   assertActive();
   noteAssisted(reached);
   await playSolution(lab, reached, solves === true && reached === last);

@@ -71,7 +71,8 @@ export function Difference({ differences, children }: Props) {
 
 function Row({ difference }: { readonly difference: Found }) {
   const { name, object, own, lab } = settingOf(difference);
-  const [mine, wanted] = [<strong translate="no">{own}</strong>, <span translate="no">{lab}</span>];
+  const mine = <strong translate="no">{own}</strong>;
+  const wanted = <span translate="no">{lab}</span>;
   const isSwitch = own === 'true' || lab === 'true';
   const added = isSwitch ? t`added` : rich`${mine} added`;
   const omitted = isSwitch ? t`left out` : rich`${wanted} left out`;
@@ -85,11 +86,12 @@ function Row({ difference }: { readonly difference: Found }) {
   );
 }
 
-/** The story's failures and its outcome, or its first effect if nothing has failed. */
+/** The story's first beat only repeats the command, and the story itself shows a good outcome. */
 function Story({ command }: { readonly command: CommandRecord }) {
   const beats = useBeats(command);
-  const told = beats.filter(
-    ({ tone }, i) => i === 0 || tone === 'broken' || i === beats.length - 1,
+  const middle = beats.filter(
+    ({ tone }, i) => tone === 'broken' || (i > 0 && i < beats.length - 1),
   );
+  const told = middle.length > 0 ? middle.slice(-2) : beats.slice(-1);
   return <span className="adviser-story">{told.map((beat) => t`${statementText(beat)}. `)}</span>;
 }

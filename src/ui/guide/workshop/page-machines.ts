@@ -1,6 +1,6 @@
 /** A separate cluster for verifying a lab. It runs at full speed in its own worker. */
 import { encodeUtf8 } from '../../../lib/base';
-import type { ClusterReport, SimulatedHost } from '../../../host';
+import type { SimulatedHost } from '../../../host';
 import { createHost, type HostOptions } from '../../../host/create';
 import type { Lab, LabView } from '../../../labs';
 import type { LabCluster, LabTerminal } from '../../../labs/writing';
@@ -28,7 +28,7 @@ export class PageMachines implements LabCluster {
   traces: readonly CommandTrace[] = [];
   private screens: LabView['screens'] = {};
   private report: LabView['requests'];
-  private broken: Pick<ClusterReport, 'nodes' | 'links'> = { nodes: [], links: [] };
+  private broken: ReturnType<Required<LabCluster>['faults']> = { nodes: [], links: [] };
   private readonly host: SimulatedHost;
   private told: (() => void) | undefined;
 

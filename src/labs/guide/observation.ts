@@ -1,0 +1,60 @@
+/** The guide's inputs: an observation of the learner's run, and what it remembers of earlier ones. */
+import type { LabView } from '../../sim/conditions/view';
+import type { Rehearsal } from '../effects/rehearsal';
+import type { Scene, State } from '../effects/state';
+import type { Check, Lab } from '../lab';
+import type { LabProgress } from '../progress';
+import type { Difference } from './compare';
+
+/** `assumed`: Drydock can't tell what the learner did, but nothing waits for it any more. */
+export interface Result {
+  readonly kind: 'same' | 'different' | 'assumed';
+  readonly at: number;
+  /** Whether it is the printed command, whose output the cards and verdicts can read. */
+  readonly isTyped?: boolean;
+}
+
+export interface Judgment {
+  /** One for each line. Undefined means "not yet". */
+  readonly results: readonly (Result | undefined)[];
+  readonly differences: readonly Difference[];
+}
+
+/** What the guide remembers of one attempt at a step. */
+export interface GuideState {
+  readonly step: number;
+  /** The virtual time of the first observation. */
+  readonly openedAt?: number;
+  /** The changes that the learner has made as the lab does, by line. Later work may hide them. */
+  readonly reached: Readonly<Record<number, Result>>;
+  readonly differences: readonly Difference[];
+  /** The keys of the differences that earlier steps have told, and of all that the step began with. */
+  readonly said: readonly string[];
+  readonly inherited: readonly string[];
+  /** The step's `assume` checks that have held in this attempt, and those that are false now. */
+  readonly held: readonly Check[];
+  readonly broken: readonly Check[];
+  readonly wasBlocked?: boolean;
+}
+
+export interface Observation {
+  readonly lab: Lab;
+  /** The steps that have been rehearsed so far. In the others, only printed commands, files and goals count. */
+  readonly rehearsal: Rehearsal;
+  readonly progress: LabProgress;
+  readonly view: LabView & Scene;
+  readonly now: number;
+  /** The time at which a file was last saved without a command. */
+  readonly editedAt: number;
+  /** The answer to an earlier `reads`. */
+  readonly survey?: { readonly stamp: string; readonly objects: State } | undefined;
+  /** Whether the learner has begun to work on the step. */
+  readonly isTouched: boolean;
+  /** Set on real nodes and earlier simulator builds. */
+  readonly isOtherEngine?: boolean;
+  /** Set if the learner has come back to the step, and the cluster is past it. */
+  readonly isRevisit?: boolean;
+}
+
+/** The part of an observation that advice needs. */
+export type Situation = Pick<Observation, 'lab' | 'rehearsal' | 'progress' | 'view'>;
