@@ -12,6 +12,7 @@ import { usePage } from '../../state/page-store';
 import { allowHelp } from '../../terminal/editor/preview-store';
 import { settled } from '../lab-checks';
 import { observation } from '../observation';
+import { useRehearsal } from '../rehearsal';
 
 export interface Spoken {
   readonly advice: Advice;
@@ -112,6 +113,8 @@ limitPreview();
 
 let health = '';
 useCommands.subscribe(adviseSoon);
+// Until a teacher's lab is rehearsed, its commands may be meant to fail.
+useRehearsal.subscribe(adviseSoon);
 useCluster.subscribe(({ model, knownUntil }, before) => {
   const known = health;
   if (model !== before.model) health = healthOf(model);
