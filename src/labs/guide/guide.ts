@@ -93,6 +93,8 @@ export function guide(before: GuideState, observed: Observation): Guidance {
   if (judgment && !isSettling) {
     state = withJudgment(state, { ...judgment, differences }, seen, expected);
     progress = withDifferences(progress, state, seen, step);
+    // The judgment still counts the tests that have just been voided.
+    if (progress.voidedAt !== seen.progress.voidedAt) return guide(state, { ...seen, progress });
     progress = withRuns(progress, judgment, expected, state);
     progress = withGrounds(progress, judgment, expected, step, lab);
     progress = withVerdicts(step, progress, view);

@@ -88,6 +88,17 @@ test('an open question, or a prediction that hasn’t been tested, keeps its pre
   expect(await troubleAfter(asking, 'docker stop web')).toMatchObject({ id: WEB });
 });
 
+test('after a repair, a prediction must be tested again, by any command', async () => {
+  const learner = await learnerAt(
+    labOf(block('predict', 'Well?\n= no') + block('run', 'curl localhost')),
+    2,
+  );
+  await learner.follow(moves(['docker stop web', 'wget localhost', 'docker start web']));
+  expect(learner.prediction(0)).toBe('run');
+  await learner.follow(moves(['wget localhost']));
+  expect(learner.prediction(0)).toBe('wrong');
+});
+
 test('an earlier container that holds a needed port is in the way', async () => {
   const learner = await learnerAt(labOf(block('run', 'docker run -dp 81:80 --name site nginx')), 1);
   await learner.follow(moves([RUN, 'docker run -dp 81:80 --name mine nginx']));
