@@ -101,8 +101,9 @@ export function guide(before: GuideState, observed: Observation): Guidance {
     progress = followCards(lab, progress, view.commands?.map(commandFacts));
   }
   const { results } = progress;
+  // On a real node, a script's side effects stay.
   const standing = step.checks.filter(
-    (_, i) => results[i]!.done && rehearsal[index]?.standing.includes(i),
+    (_, i) => results[i]!.done && !seen.isOtherEngine && rehearsal[index]?.standing.includes(i),
   );
   return {
     state,

@@ -1,13 +1,24 @@
-/** How long an audience waits for the first picture of a what-if, and a visitor for that of the first page. */
+/** How long an audience waits for the first picture of a what-if, a visitor for the first page, and a learner for a card. */
+import type { Page } from '@playwright/test';
 import { effort, spread, type Row } from '../row';
-import { visit } from './scenes';
+import { enter, visit } from './scenes';
 
 const ROUNDS = effort(3);
-/** The time that a speaker spends on each moment. */
+/** The time that a speaker spends on each moment, or a reader on a page. */
 const MOMENT_MS = effort(3000, 300);
 
-function whatIfSeconds(): Promise<number> {
-  return visit(async ({ page }) => {
+async function pointAt(page: Page, name: string, readingMs: number) {
+  const button = page.getByRole('button', { name });
+  await button.waitFor({ timeout: 120_000 });
+  await page.waitForTimeout(readingMs);
+  await button.hover();
+  await page.waitForTimeout(MOMENT_MS / 6);
+  return () => button.click();
+}
+
+/** Each opens a page, and resolves to the action that starts its what-if. */
+const WHAT_IFS: Record<string, (page: Page) => Promise<() => Promise<void>>> = {
+  async 'on the stage'(page) {
     await page.goto('?stage=bad-update');
     await page.locator('.stage-bar').waitFor();
     for (let moment = 0; moment < 3; moment++) {
@@ -15,10 +26,45 @@ function whatIfSeconds(): Promise<number> {
       await page.keyboard.press('ArrowRight');
     }
     await page.waitForTimeout(MOMENT_MS);
+    return () => page.keyboard.press('w');
+  },
+  async 'in the gallery'(page) {
+    await page.goto('?demos=bad-update');
+    return pointAt(page, 'What if…', MOMENT_MS);
+  },
+  async 'at the end of a lab'(page) {
+    await page.goto('?lab=07-no-gap&step=1');
+    const experiment = page.getByRole('button', { name: 'Run the experiment' });
+    const next = page.locator('.guide-next[aria-disabled="false"]');
+    while (!(await experiment.isVisible())) await next.click({ timeout: 1000 }).catch(() => {});
+    return pointAt(page, 'Run the experiment', MOMENT_MS);
+  },
+};
+
+function whatIfSeconds(open: (typeof WHAT_IFS)[string]): Promise<number> {
+  return visit(async ({ page }) => {
+    const start = await open(page);
     const startMs = performance.now();
-    await page.keyboard.press('w');
+    await start();
     await page.waitForFunction(`document.querySelector('.what-if-sides[data-started="true"]')`);
     return (performance.now() - startMs) / 1000;
+  });
+}
+
+/** From Enter to the next card, for a quick change that isn't spelled as the lab prints it. */
+function cardMs(): Promise<number> {
+  return visit(async ({ page }) => {
+    await page.goto('?lab=01-first-container&step=stop-then-remove');
+    await page.getByRole('heading', { name: 'Stop, then remove' }).waitFor({ timeout: 120_000 });
+    await page.locator('.guide-next[aria-disabled="false"]').waitFor();
+    await page.waitForTimeout(MOMENT_MS);
+    await page.evaluate(`addEventListener('keydown', () => (window.enteredAt = performance.now()), true);
+      new MutationObserver(() => {
+        if (document.querySelector('.step-card[data-age="1"]')) window.tookMs ??= performance.now() - enteredAt;
+      }).observe(document, { attributes: true, subtree: true })`);
+    await enter(page, 'docker kill web', 1);
+    await page.waitForFunction('window.tookMs');
+    return page.evaluate<number>('Math.round(tookMs)');
   });
 }
 
@@ -36,19 +82,25 @@ function emptySeconds(): Promise<number> {
   });
 }
 
+async function rounds(measure: () => Promise<number>): Promise<number[]> {
+  const values = [];
+  for (let round = 0; round < ROUNDS; round++) values.push(await measure());
+  return values;
+}
+
 export async function firstPictures(): Promise<Row[]> {
-  const [whatIf, empty]: [number[], number[]] = [[], []];
-  for (let round = 0; round < ROUNDS; round++) {
-    whatIf.push(await whatIfSeconds());
-    empty.push(await emptySeconds());
-  }
-  return [
-    {
-      what: 'until a what-if starts to play on the stage',
-      value: spread(whatIf, ' s'),
+  const rows: Row[] = [];
+  for (const [place, open] of Object.entries(WHAT_IFS))
+    rows.push({
+      what: `until a what-if starts to play ${place}`,
+      value: spread(await rounds(() => whatIfSeconds(open)), ' s'),
       aim: '2 s',
-      figure: 'what-if-start',
-    },
+      ...(rows.length === 0 && { figure: 'what-if-start' }),
+    });
+  const [empty, card] = [await rounds(emptySeconds), await rounds(cardMs)];
+  return [
+    ...rows,
     { what: "the first page's nodes are empty for", value: spread(empty, ' s'), aim: '0 s' },
+    { what: 'from Enter until the next card of a lab', value: spread(card, ' ms'), aim: '200 ms' },
   ];
 }
