@@ -217,7 +217,8 @@ export function evaluateGoals(lab: Lab, progress: LabProgress, view: LabView): L
     // Most looks run no scripts, so a script's last observation stands.
     const latest = check.script && !seen.done && !seen.reason ? (before ?? seen) : seen;
     // Before an attempt, only partial progress is shown.
-    const isTold = allows('observation', { lab }) && (hasTried || latest.begun);
+    const isPartial = latest.begun && latest.reason?.kind !== 'proviso';
+    const isTold = allows('observation', { lab }) && (hasTried || isPartial);
     const now = isTold ? latest : undiagnosed(latest);
     if (before?.done && now.done) {
       changed = true;

@@ -20,11 +20,11 @@ const VOLATILE = /^\/($|root$|proc|sys|dev|run|var\/(lib|run))/;
 export const pathFrom = (directory: string | undefined, path: string): string =>
   cleanPath(/^[/~]/.test(path) ? path.replace(/^~/, '/root') : `${directory ?? '/root'}/${path}`);
 
-/** Line endings, indentation, blank lines, comments and YAML's optional quotes change nothing that a lab shows. */
+/** Line endings, spacing, blank lines, comments and YAML's optional quotes change nothing that a lab shows. */
 export function textFacts(path: string, text: string): Facts {
   const lines = (/\.ya?ml$/.test(path) ? text.replace(/['"]/g, '') : text)
     .split('\n')
-    .map((line) => line.trim().replace(/\s+/g, ' '))
+    .map((line) => line.trim().replace(/\s+/g, ' ').replace(/ ?, ?/g, ', '))
     .filter((line) => line !== '' && !/^#(?!!)/.test(line));
   return { text: text.length > MAX_BYTES ? UNKNOWN : lines.join('\n') };
 }

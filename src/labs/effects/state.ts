@@ -3,7 +3,7 @@
  * reports list the objects, and `survey` reads the rest of their specs. Neither changes the cluster.
  * Untranslated: the strings are keys.
  */
-import { jsonRequest } from '../../api';
+import { isGeneratedName, jsonRequest } from '../../api';
 import type { ContainerDetails, ContainerSummary, NodeScreen } from '../../api';
 import type { ClusterReport } from '../../host';
 import { decodeUtf8 } from '../../lib/base';
@@ -193,7 +193,7 @@ async function specOf(object: LabObject, scene: Scene, look: Look) {
     // The steps of the base image are much older than the image's own.
     const steps = history
       ?.filter(({ Created }) => Created > history[0]!.Created - DAY_SECONDS)
-      .map(({ CreatedBy }) => CreatedBy.replace(/ # buildkit$/, ''));
+      .map(({ CreatedBy }) => CreatedBy.replace(/\/bin\/sh -c (#\(nop\) +)?| # buildkit$/g, ''));
     const Dockerfile = steps?.toReversed().join('\n') ?? UNKNOWN;
     return image && { ...imageFacts(image.Config ?? {}), ...flatten({ Dockerfile }) };
   }
@@ -202,7 +202,9 @@ async function specOf(object: LabObject, scene: Scene, look: Look) {
   const image = details && (await get<InspectedImage>(`/images/${details.Image}/json`));
   if (!details) return details;
   const facts = image ? containerFacts(details, image.Config ?? {}) : { '*': UNKNOWN };
-  return { ...facts, state: stateText(details.State.Status) };
+  const isNamed = name.startsWith(':') && !isGeneratedName(details.Name);
+  const naming = isNamed && { '--name': details.Name.slice(1) };
+  return { ...facts, ...naming, state: stateText(details.State.Status) };
 }
 
 /** The whole specs of some objects. */

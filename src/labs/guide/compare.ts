@@ -30,6 +30,8 @@ export interface Rules {
   readonly canTell: (difference: Difference) => boolean;
   /** Whether the learner is free to change the object, because they have come to this line of an exercise. */
   readonly isFree: (line: number) => boolean;
+  /** Whether the learner has run a command like this line's on the object. */
+  readonly isTried: (line: number) => boolean | undefined;
 }
 
 export interface Comparison {
@@ -58,7 +60,7 @@ export function compare(
   id: string,
   own: Facts | null,
   versions: readonly Version[],
-  { inherited, canTell, isFree }: Rules,
+  { inherited, canTell, isFree, isTried }: Rules,
 ): Comparison {
   const [current, ...later] = versions.map((version) => {
     const { facts } = version;
@@ -84,6 +86,9 @@ export function compare(
   const free = later.find(({ version }) => version.facts === undefined && isFree(version.line));
   if (free && !isBroken && !(same && same !== current))
     return same?.differences.length === 0 ? same : free;
+  // Where the settings so far were the learner's own choice, only their command shows an attempt.
+  const isOpen = same === current && current!.version.facts?.['*'];
+  if (isOpen && known[1]?.version.facts && isTried(known[1].version.line)) return known[1];
   if (same || current!.version.facts === undefined) return same ?? current!;
   // The learner has tried the next change if they have touched something that it changes.
   const { facts } = current!.version;

@@ -1,21 +1,31 @@
 /** The learner's commands and the lab's that led to a difference, for playing them side by side. */
 import { joinLines } from '../../lib/base';
 import { commandFacts } from '../../model/commands/facts';
+import { objectOf } from '../effects/state';
 import type { Difference } from './compare';
 import { expectedOf } from './expected';
 import type { GuideState, Situation } from './observation';
 
 /** Undefined if the difference is older than the step, or comes from a file. */
-export function runsBehind({ version }: Difference, { reached }: GuideState, situation: Situation) {
+export function runsBehind(
+  { id, version }: Difference,
+  { reached }: GuideState,
+  situation: Situation,
+) {
   const { lab, rehearsal, progress, view } = situation;
   const index = version?.line ?? -1;
   const { line } = expectedOf(lab, rehearsal, progress.step).lines[index] ?? {};
   const earlier = Object.entries(reached).flatMap(([i, { at }]) => (Number(i) < index ? at : []));
-  const own = (view.commands ?? [])
+  const changes = (view.commands ?? [])
     .map(commandFacts)
     .filter(
       ({ at, changeCount, isTyped }) => isTyped && changeCount > 0 && at > Math.max(-1, ...earlier),
     );
+  const { name } = objectOf(id);
+  const naming = changes.filter(({ docker }) =>
+    docker.some(({ words }) => words.join('=').split('=').includes(name)),
+  );
+  const own = naming.length > 0 ? naming : changes.slice(-1);
   if (line?.kind !== 'command' || !own[0]) return undefined;
   return {
     at: own[0].at - 1,

@@ -66,9 +66,9 @@ function flagDifferences(given: Action, wanted: Action): Difference[] {
           .flatMap((term) => (term.startsWith(`${flag}=`) ? term.slice(flag.length + 1) : []))
           .sort()
           .join('\n');
-  const flags = [...given.terms, ...wanted.terms]
-    .flatMap((term) => /^--(?!program=)[\w-]+/.exec(term) ?? [])
-    .filter((flag) => flag !== '--name' || values(wanted, flag));
+  const flags = [...given.terms, ...wanted.terms].flatMap(
+    (term) => /^--(?!program=)[\w-]+/.exec(term) ?? [],
+  );
   return [...new Set(['image', ...flags])]
     .map((aspect) => ({ id, aspect, own: values(given, aspect), lab: values(wanted, aspect) }))
     .filter(({ own, lab }) => own !== lab);
@@ -102,6 +102,13 @@ export class Deeds {
     this.unused = new Map(all);
   }
 
+  /** Whether the learner has made a change of this kind to an object. */
+  hasTried({ verb }: Action, name: string): boolean {
+    return [...this.unused.keys()].some(
+      (given) => given.isChange && given.verb === verb && given.terms[0]?.split('=')[0] === name,
+    );
+  }
+
   /** Uses up the learner's actions that do what the lab's do. */
   take(wanted: readonly Action[], search: Search): Match | undefined {
     const { since, after, acceptsFailure, acceptsFlags, refused } = search;
@@ -112,7 +119,9 @@ export class Deeds {
     );
     const found = wanted.map((action) => {
       const outcomeOf = (given: Action) =>
-        acceptsFailure && !action.isChange ? { ...given, failure: action.failure } : given;
+        acceptsFailure && !action.isChange && !given.isChange
+          ? { ...given, failure: action.failure }
+          : given;
       const first = (test: typeof covers) => open.find(([given]) => test(outcomeOf(given), action));
       const same = first(covers) ?? first(isAlike);
       const [given, facts] = same ?? (acceptsFlags ? first(runsAlike) : undefined) ?? [];

@@ -212,6 +212,36 @@ describe('in the built-in labs', () => {
     expect([learner.trouble, told(learner)]).toEqual([undefined, ['--publish: 80:8080 / 8080:80']]);
   });
 
+  test('the tag latest changes nothing, but a name does', async () => {
+    const run = 'docker run -d -p 5001:5000';
+    const tagged = await after(
+      ownLab('02-images'),
+      4,
+      `${run} python-hello-world:latest`,
+      'curl localhost:5001',
+    );
+    expect([told(tagged), tagged.unmet]).toEqual([[], []]);
+    const named = await after(ownLab('02-images'), 4, `${run} --name app python-hello-world`);
+    expect(told(named)).toEqual(['--name: app / ']);
+  });
+
+  test('a forced removal doesn’t test a prediction about a refused one', async () => {
+    const learner = await after(ownLab('01-first-container'), 6, 'docker rm -f web', 'docker ps');
+    await learner.repair();
+    expect([verdicts(learner), learner.hold]).toEqual([['run'], expect.stringMatching(/^card 1/)]);
+  });
+
+  test('a setting counts even if an exercise left the others open', async () => {
+    const learner = await after(ownLab('02-wish'), 6, 'docker service scale -d cared=4');
+    expect(told(learner)).toEqual(['--replicas: 4 / 3']);
+  });
+
+  test('a crash alone isn’t the write that fails after it', async () => {
+    expect((await after(ownLab('03-quorum'), 9, 'node2$ chaos crash node1 node3')).hold).toMatch(
+      /^card 1/,
+    );
+  });
+
   test.each([
     ['01-swarm', 6, 'docker node ps node1 node2 node3'],
     ['01-swarm-at-work', 6, 'docker service ps -f desired-state=shutdown nginx1'],

@@ -46,7 +46,7 @@ export class Judge {
     this.commands = (seen.view.commands ?? []).map(commandFacts);
     this.deeds = new Deeds(this.commands, seen.view);
     this.results = expected.lines.map((_, i) => state.reached[i]);
-    this.objects = new Objects(own, expected, seen, state.inherited, this.results);
+    this.objects = new Objects(own, expected, seen, state.inherited, this.results, this.deeds);
     const parts = openPredictions(this.step, seen.progress).flatMap((at) =>
       commandsAfter(this.step, at),
     );
@@ -80,7 +80,8 @@ export class Judge {
   private byCommand(line: Line, since: number): Result | undefined {
     const { actions = [], isChange } = line.effect;
     const typed = this.typed(line, isChange ? -1 : since);
-    const acceptsFailure = this.state.differences.length > 0 && !isChange;
+    const acceptsFailure =
+      Boolean(this.progress.isDifferent && !this.progress.isOffTrack) && !isChange;
     const match = this.deeds.take(actions, {
       since,
       after: this.progress.voidedAt ?? -1,
@@ -148,8 +149,9 @@ export class Judge {
       isThere(each) && each.differences.some((one) => !this.state.inherited.includes(keyOf(one)));
     if (all.length === 0 || !(all.every(isThere) || all.some(isTried))) return undefined;
     const at = Math.max(since, change?.at ?? -1, isFile ? seen.editedAt : -1);
-    // The rest of the line must still be done: a request, or a build that leaves a like image.
-    const isRest = ({ verb }: Action) => verb === 'request' || (isFile && / (?!cp)/.test(verb));
+    // The rest of the line must still be done: a request, a command that fails, or a build that leaves a like image.
+    const isRest = ({ verb, failure }: Action) =>
+      verb === 'request' || failure || (isFile && / (?!cp)/.test(verb));
     const rest = line.effect.actions?.filter(isRest) ?? [];
     const search = { since, after: -1, acceptsFailure: true, acceptsFlags: false };
     if (rest.length > 0 && !deeds.take(rest, search)) return undefined;

@@ -5,6 +5,7 @@ import { KINDS, listed, objectOf, portsOf, type State } from '../effects/state';
 import { textOf } from '../lab';
 import { commandsAfter, openPredictions } from '../progress';
 import { compare, keyOf, type Comparison, type Difference } from './compare';
+import type { Deeds } from './deeds';
 import { changedBy, isMentioned, isVital, wordsIn, type Expected } from './expected';
 import type { Observation, Result } from './observation';
 
@@ -18,6 +19,7 @@ export class Objects {
     private readonly seen: Observation,
     private readonly inherited: readonly string[],
     private readonly results: readonly (Result | undefined)[],
+    private readonly deeds: Deeds,
   ) {}
 
   isRead(id: string): boolean {
@@ -37,7 +39,11 @@ export class Objects {
       expected.lines.every(
         (line, i) => i >= index || results[i] || !(line.isShown && changedBy(line).includes(id)),
       );
-    return compare(id, own, versions, { inherited, canTell, isFree });
+    const isTried = (index: number) =>
+      expected.lines[index]?.effect.actions?.some((each) =>
+        this.deeds.hasTried(each, objectOf(id).name),
+      );
+    return compare(id, own, versions, { inherited, canTell, isFree, isTried });
   }
 
   /** Until a prediction is tested, the objects that it is about must not be ahead of its commands. */

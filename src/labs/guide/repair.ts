@@ -7,7 +7,7 @@ import { SECOND_US } from '../../lib/base';
 import { leaderOf, type LabView } from '../../sim/conditions';
 import { containerOf, objectOf, type LabObject } from '../effects/state';
 import type { Check, SolutionLine } from '../lab';
-import { keyOf, type Difference } from './compare';
+import { isBlocking, keyOf, type Difference } from './compare';
 import { troubleOf, type Trouble } from './guide';
 import type { GuideState } from './observation';
 
@@ -66,9 +66,18 @@ function commandsFor(trouble: Trouble, view: LabView, isLastResort: boolean): So
 }
 
 /** The repairs for the first trouble, or else for another setting, in the order in which to try them. */
-export function repairsFor(state: GuideState, view: LabView, means: Means): Repair[] {
-  const trouble = troubleOf(state) ?? state.differences[0];
+export function repairsFor(
+  state: GuideState,
+  view: LabView,
+  means: Means,
+  trouble = troubleOf(state) ?? state.differences[0],
+): Repair[] {
   if (!trouble) return [];
+  // If the step's own command has gone wrong after an earlier difference, repeating it won't help.
+  const isLasting = (each: Difference) =>
+    !isBlocking(each) && state.inherited.includes(keyOf(each));
+  const isOwn = 'aspect' in trouble && (trouble.version?.line ?? -1) >= 0 && isBlocking(trouble);
+  if (isOwn && means.canReplay && state.differences.some(isLasting)) return [{ kind: 'replay' }];
   const isNew =
     'aspect' in trouble ? !state.inherited.includes(keyOf(trouble)) : state.held.includes(trouble);
   const canRewind = means.canRewind && isNew;

@@ -91,7 +91,10 @@ export function settingOf({ id, aspect, own, lab }: Difference): Setting {
 
 /** Such as `--update-parallelism 5`. */
 export function settingText(difference: Difference, side: 'own' | 'lab'): string {
-  const { name, [side]: value } = settingOf(difference);
-  if (value === '') return t`without ${name}`;
+  const { name, own, lab, [side]: value } = settingOf(difference);
+  const item = own + lab === 'true' ? '' : own + lab;
+  if (value === '' && !name.startsWith('--')) return t`${name} without ${item}`;
+  const flag = `${name} ${item}`.trim();
+  if (value === '') return t`without ${flag}`;
   return value === 'true' ? name : `${name} ${value}`;
 }

@@ -52,14 +52,27 @@ test('weak goals are reported with their lines', async () => {
   ]);
 });
 
+const saving = (command: string) => [
+  block('run', `${command} > mode`),
+  block('check node1 Saved', 'grep -q shop mode'),
+];
+
+test('a setting that was left out is no dead end', async () => {
+  expect(await planted(...START, ...saving('docker exec web printenv MODE'))).toEqual([]);
+});
+
 test('a dead end is reported with its line, until the step states its assumption', async () => {
-  const use = [
-    block('run', 'docker exec web printenv MODE > mode'),
-    block('check node1 Saved', 'grep -q shop mode'),
+  // No spec shows what a server has in memory.
+  const start = [
+    block('setup', 'docker run -d --name db redis; sleep 2'),
+    '## Start',
+    block('run', 'docker exec db redis-cli set mode shop'),
+    '## Use',
   ];
-  expect(await planted(...START, ...use)).toEqual(['dead-end: ~~~check node1 Saved']);
-  const assumption = block('assume node1 MODE is set', 'docker exec web printenv MODE');
-  expect(await planted(...START, assumption, ...use)).toEqual([]);
+  const get = 'docker exec db redis-cli get mode';
+  expect(await planted(...start, ...saving(get))).toEqual(['dead-end: ~~~check node1 Saved']);
+  const assumption = block('assume node1 The mode is set', `${get} | grep -q shop`);
+  expect(await planted(...start, assumption, ...saving(get))).toEqual([]);
 });
 
 test('a prediction about a stopped container is graded only without the derived assumptions', async () => {

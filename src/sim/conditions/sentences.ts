@@ -2,7 +2,14 @@
  * The sentences that lab checks can state about the cluster. To add a kind of sentence, add one entry to
  * `SENTENCES`; its example goes in docs/lab-syntax.md.
  */
-import { sumOfCounts, type ImageSummary, type Node, type Service, type Task } from '../../api';
+import {
+  familiarImage,
+  sumOfCounts,
+  type ImageSummary,
+  type Node,
+  type Service,
+  type Task,
+} from '../../api';
 import type { Absent, Reason } from './reason';
 import { clusterOf, type CheckResult, type LabView } from './view';
 
@@ -124,6 +131,9 @@ const AVAILABILITY: Readonly<Record<string, string>> = {
   paused: 'pause',
   drained: 'drain',
 };
+
+/** `nginx`, `nginx:latest` and `docker.io/library/nginx` are one image. */
+const untagged = (image: string) => familiarImage(image).replace(/:latest$/, '');
 
 /**
  * The supported check sentences. Each has an example, a regular expression, and a function that receives the
@@ -321,7 +331,7 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       if (!all) return noHost(node!);
       const wanted = all.filter(
         (c) =>
-          (image === undefined || c.Image === image) &&
+          (image === undefined || untagged(c.Image) === untagged(image)) &&
           (state === undefined || (c.State === 'running') === (state === 'running ')),
       );
       const result = count(wanted.length, n === 'no' ? 0 : Number(n));

@@ -10,14 +10,13 @@ const Lasting = lazyPart(() => import('./adviser/Lasting').then((m) => m.Lasting
 export function WithLabCommand() {
   const isDifferent = useLab(({ progress }) => progress.isDifferent);
   const isFurthest = useLab(({ progress, reached }) => progress.step === reached);
-  const lasting = useGuide(({ differences, said }) =>
-    differences.find((each) => said.includes(keyOf(each))),
-  );
+  const { differences, said } = useGuide();
+  const lasting = differences.filter((each) => said.includes(keyOf(each)));
   if (!isDifferent) return null;
   return (
     <div className="guide-lab-run">
+      {lasting.length > 0 && isFurthest && <Lasting differences={lasting} />}
       <h2>{t`With the lab’s command`}</h2>
-      {lasting && isFurthest && <Lasting difference={lasting} />}
     </div>
   );
 }

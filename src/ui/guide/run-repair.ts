@@ -1,7 +1,7 @@
 /** The page's means of repair: typing in the terminals, rewinding, and replaying solutions. */
 import { english } from '../../i18n';
 import type { LabStep } from '../../labs';
-import { troubleOf } from '../../labs/guide';
+import { troubleOf, type Difference } from '../../labs/guide';
 import { repairsFor, type Repair } from '../../labs/guide/telling';
 import { isAssigned, rewindWork, useLab } from '../lesson/lab-store';
 import { host } from '../state/cluster';
@@ -15,14 +15,14 @@ import { markStart } from './step-clock';
 /** The step that a repair last rewound. If it's in trouble again, the cause may be in an earlier step. */
 let rewound: LabStep | undefined;
 
-export function currentRepairs(): Repair[] {
+export function currentRepairs(about?: Difference): Repair[] {
   const state = useLab.getState();
   const { lab, reached, starts } = state;
   const { rewind } = host().can;
   const canReplay = rewind && !isAssigned(state);
   const hasFailed = rewound === lab.steps[reached] && troubleOf(useGuide.getState());
   const canRewind = rewind && reached in starts && !(canReplay && hasFailed);
-  return repairsFor(useGuide.getState(), observation().view, { canRewind, canReplay });
+  return repairsFor(useGuide.getState(), observation().view, { canRewind, canReplay }, about);
 }
 
 /** Carries out `shown`, which the learner has agreed to, and then whatever else it takes. */

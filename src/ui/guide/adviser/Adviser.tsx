@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../i18n';
-import { keyOf, troubleOf } from '../../../labs/guide';
+import { isBlocking, keyOf, troubleOf } from '../../../labs/guide';
 import { lazyPart } from '../../errors/lazy-part';
 import { isBusy, useLab } from '../../lesson/lab-store';
 import { useWhy } from '../../lesson/why-store';
@@ -37,9 +37,14 @@ function useDiagnosis(): Message | undefined {
   );
   const guide = useGuide();
   const maySpeak = isGuided && isAtWork && !spoken?.isUrgent;
-  if (maySpeak && troubleOf(guide))
+  const trouble = troubleOf(guide);
+  // If the step's own command has just gone wrong, its cause says more than its repair.
+  const isOwn = trouble && 'aspect' in trouble && (trouble.version?.line ?? -1) >= 0;
+  if (maySpeak && trouble && !(isOwn && spoken?.advice.kind === 'finding'))
     return { key: 'trouble', kind: 'trouble', label: t`Problem with this step`, body: <Trouble /> };
-  const differences = guide.differences.filter((each) => !guide.said.includes(keyOf(each)));
+  const differences = guide.differences.filter(
+    (each) => !isBlocking(each) && !guide.said.includes(keyOf(each)),
+  );
   // A typo is newer than the difference, and says nothing about it.
   const isTypo = spoken?.advice.kind === 'tip' && !spoken.advice.remark.needsFix;
   if (maySpeak && differences.length > 0 && !isTypo) {

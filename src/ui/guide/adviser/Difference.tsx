@@ -28,7 +28,10 @@ export function Difference({ differences, children }: Props) {
   const command = useCommands((s) => s.commands.findLast(({ facts }) => facts?.changeCount));
   const hasPrediction = useLab(({ lab, progress }) =>
     lab.steps[progress.step]!.parts.some(
-      ({ kind }, i) => kind === 'prediction' && progress.outcomes?.[i] !== 'known',
+      ({ kind }, i) =>
+        kind === 'prediction' &&
+        progress.answered.includes(i) &&
+        progress.outcomes?.[i] !== 'known',
     ),
   );
   const isSolved = useLab(({ progress }) => progress.results.every(({ done }) => done));
@@ -44,7 +47,11 @@ export function Difference({ differences, children }: Props) {
       <h2>{t`You did it differently`}</h2>
       <dl className="adviser-settings">
         {differences.slice(0, MAX_ROWS).map((each) => (
-          <Row key={`${each.id} ${each.aspect}`} difference={each} />
+          <Row
+            key={`${each.id} ${each.aspect}`}
+            difference={each}
+            isOneOfMany={each.id !== differences[0]!.id || each.id !== differences.at(-1)!.id}
+          />
         ))}
       </dl>
       {(!isSolved && children) || (
@@ -69,7 +76,13 @@ export function Difference({ differences, children }: Props) {
   );
 }
 
-function Row({ difference }: { readonly difference: Found }) {
+function Row({
+  difference,
+  isOneOfMany,
+}: {
+  readonly difference: Found;
+  readonly isOneOfMany: boolean;
+}) {
   const { name, object, own, lab } = settingOf(difference);
   const mine = <strong translate="no">{own}</strong>;
   const wanted = <span translate="no">{lab}</span>;
@@ -78,8 +91,8 @@ function Row({ difference }: { readonly difference: Found }) {
   const omitted = isSwitch ? t`left out` : rich`${wanted} left out`;
   return (
     <div data-difference={name}>
-      <dt title={object}>
-        <code>{name}</code>
+      <dt>
+        <code>{isOneOfMany && object ? `${object}: ${name}` : name}</code>
       </dt>
       <dd>{own && lab ? rich`${mine}, not ${wanted}` : own ? added : omitted}</dd>
     </div>

@@ -1,4 +1,4 @@
-/** A reminder of a difference that an earlier step has told, with its repair. */
+/** A reminder of the differences that earlier steps have told, with their repair. */
 import { t } from '../../../i18n';
 import type { Difference } from '../../../labs/guide';
 import { settingText } from '../../../labs/guide/telling';
@@ -7,11 +7,14 @@ import { host } from '../../state/cluster';
 import { currentRepairs, repair } from '../run-repair';
 import { planOf } from './Trouble';
 
-export function Lasting({ difference }: { readonly difference: Difference }) {
-  const [first] = currentRepairs();
+const MAX_LISTED = 3;
+
+export function Lasting({ differences }: { readonly differences: readonly Difference[] }) {
+  const [first] = currentRepairs(differences[0]);
+  const settings = differences.slice(0, MAX_LISTED).map((each) => settingText(each, 'own'));
   return (
     <p className="guide-held">
-      {rich`Your run: ${<code>{settingText(difference, 'own')}</code>}`}{' '}
+      {rich`Your run: ${<code>{[...new Set(settings)].join('; ')}</code>}`}{' '}
       {first && host().can.rewind && (
         <button type="button" title={planOf(first)} onClick={() => void repair(first)}>
           {t`Repair`}
