@@ -1,4 +1,5 @@
 /** The rules that every built-in lab follows, beyond being valid (CONTRIBUTING.md#add-a-built-in-lab). */
+import { allows } from '../labs';
 import {
   isChallenge,
   isIncident,
@@ -62,7 +63,9 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
       new Set(lab.steps.map(({ title }) => title)).size === lab.steps.length,
   };
   const inSteps = lab.steps.flatMap((step) =>
-    broken(stepRules(step, isQuiz(lab), labs)).map((rule) => `"${step.title}" ${rule}`),
+    broken(stepRules(step, isQuiz(lab), labs, allows('views', { lab }))).map(
+      (rule) => `"${step.title}" ${rule}`,
+    ),
   );
   return [...broken(rules), ...inSteps];
 }
@@ -109,7 +112,7 @@ function practiceRules(
 const broken = (rules: Record<string, boolean>) =>
   Object.keys(rules).filter((rule) => !rules[rule]);
 
-function stepRules(step: LabStep, isReview: boolean, labs: readonly Lab[]) {
+function stepRules(step: LabStep, isReview: boolean, labs: readonly Lab[], hasViews: boolean) {
   const { parts, checks, solution, hints, show } = step;
   const questions = parts.flatMap((part) => ('question' in part ? part.question : []));
   const commands = parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
@@ -119,7 +122,7 @@ function stepRules(step: LabStep, isReview: boolean, labs: readonly Lab[]) {
   );
   return {
     'has something to type or answer': solution.length + questions.length > 0,
-    'names its view': isReview || show?.view !== undefined,
+    'names its view': isReview || !hasViews || show?.view !== undefined,
     [`has paragraphs of at most ${PARAGRAPH_WORDS} words`]: paragraphs.every(
       (text) => wordsIn(text) <= PARAGRAPH_WORDS,
     ),

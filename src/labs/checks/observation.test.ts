@@ -32,7 +32,8 @@ beforeAll(() => {
     'node1',
     `{ docker swarm init --advertise-addr eth0; docker volume create data; docker network create front
     docker run -d --name web -p 8080:80 -p 9090:81 nginx:alpine; docker tag nginx:alpine app:1
-    docker service create -d --name web -p 80:80 nginx:alpine; echo x | docker secret create password -
+    docker service create -d --name web -p 80:80 nginx:alpine
+    echo x | docker secret create password -
     chaos traffic 5; } >&2; docker swarm join-token -q manager`,
   ).stdout;
   cluster.exec('node2', `docker swarm join --token ${token.trim()} node1`);

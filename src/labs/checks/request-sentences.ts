@@ -1,6 +1,6 @@
 /**
- * Check sentences about the requests that the learner made in a step, whichever node or program sent them. They read
- * command traces, and never the terminal. Only labs of format 2 have them.
+ * Check sentences about the requests that the learner made in a step, whichever node or program sent them. They
+ * read command traces, and never the terminal. Only labs of format 2 have them.
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
 import { isDockerQuery, type CommandTrace, type Service } from '../../api';
@@ -35,6 +35,8 @@ interface Request extends CommandRequest {
 }
 
 const unmet = (reason: Reason): CheckResult => ({ done: false, begun: true, reason });
+const notYet = (reason: Reason): CheckResult => ({ ...NOT_YET, reason });
+const byCommand = (done: boolean) => (done ? yes(true) : notYet({ kind: 'no-command' }));
 const isLoopback = (host: string) => /^(localhost$|127\.|::1$)/.test(host);
 
 function endingOf(request: CommandRequest, isOver: boolean): Ending {
@@ -63,7 +65,8 @@ function senderOf({ events }: CommandTrace, { flow, node }: CommandRequest): str
 /** The reason that names how the latest of these requests ended. */
 function lastEnding(requests: readonly (Request | RealRequest)[]): CheckResult {
   const last = requests.at(-1);
-  if (!last || last.ending === 'pending') return NOT_YET;
+  if (!last) return notYet({ kind: 'no-request' });
+  if (last.ending === 'pending') return notYet({ kind: 'command-running' });
   return unmet('flow' in last ? requestEnd(last) : { kind: last.ending, port: last.port ?? 0 });
 }
 
@@ -128,7 +131,7 @@ function answersOf(view: LabView, name: string, want: number, client: string | u
 const NO_QUORUM = /does not have a leader|raft: |code = (DeadlineExceeded|Unavailable|Canceled)/;
 
 function changeFailed({ commands, printed }: LabView, name: string): CheckResult {
-  if (!commands) return yes(Object.values(printed).some((text) => NO_QUORUM.test(text)));
+  if (!commands) return byCommand(Object.values(printed).some((text) => NO_QUORUM.test(text)));
   const isChange = (call: DockerCall) =>
     call.command.startsWith('service ') &&
     !isDockerQuery(call.command) &&
@@ -136,7 +139,7 @@ function changeFailed({ commands, printed }: LabView, name: string): CheckResult
     [...call.args, ...flagValues(call, 'name')].some((word) => word.split('=')[0] === name);
   const changes = commands.flatMap((trace) => commandFacts(trace).docker).filter(isChange);
   if (changes.some(({ status, error }) => status && NO_QUORUM.test(error))) return yes(true);
-  return changes.at(-1)?.status === 0 ? unmet({ kind: 'change-accepted', name }) : NOT_YET;
+  return changes.at(-1)?.status === 0 ? unmet({ kind: 'change-accepted', name }) : byCommand(false);
 }
 
 function frozenAndThawed(view: LabView, node: string): CheckResult {
@@ -146,7 +149,7 @@ function frozenAndThawed(view: LabView, node: string): CheckResult {
     commands?.some((trace) =>
       runOutcomes(trace, commandFacts(trace).node, line, view).includes('succeeded'),
     ) ?? Object.values(printed).some((text) => text.includes(line));
-  return yes(lines.every(wasInjected));
+  return byCommand(lines.every(wasInjected));
 }
 
 export const REQUEST_SENTENCES: typeof SENTENCES = [

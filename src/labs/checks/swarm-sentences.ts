@@ -87,7 +87,7 @@ export const SWARM_SENTENCES: typeof SENTENCES = [
     ([name], { screens }) => {
       const { power, info } = screens[name!] ?? {};
       if (power === 'off') return unless(false, { kind: 'state', value: 'off' });
-      return yes(info?.Swarm.LocalNodeState === 'inactive');
+      return unless(info?.Swarm.LocalNodeState === 'inactive', { kind: 'in-swarm' });
     },
   ],
 ];

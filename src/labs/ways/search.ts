@@ -1,7 +1,7 @@
 /**
  * The search behind `drydock labs --ways`. It plays each step again on a copy, with other correct commands, and
- * reports whatever the guide then does worse than for the solution. It also plays near misses, which the guide must not
- * call the same.
+ * reports whatever the guide then does worse than for the solution. It also plays near misses, which the guide
+ * must not call the same.
  * Untranslated: its messages are for lab authors.
  */
 import { SECOND_US } from '../../lib/base';

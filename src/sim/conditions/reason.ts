@@ -61,6 +61,9 @@ export type Reason =
   | {
       readonly kind:
         | 'no-swarm'
+        | 'in-swarm'
+        | 'no-request'
+        | 'no-command'
         | 'no-leader'
         | 'not-replicated'
         | 'attached'
