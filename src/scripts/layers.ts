@@ -155,6 +155,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/writing.ts',
   'src/linux/shell/syntax/script-commands.ts',
   // The demos' compiler needs this without the simulator, which imports the compiled demos.
+  'src/model/cluster/share.ts',
   'src/model/commands/facts.ts',
   'src/model/build-preview/index.ts',
   'src/model/stack/index.ts',

@@ -4,7 +4,7 @@
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
 import { isDockerQuery, type CommandTrace, type Service } from '../../api';
-import { isEqual } from '../../model';
+import { isEqual } from '../../model/cluster/share';
 import {
   commandFacts,
   flagValues,

@@ -90,7 +90,7 @@ test('an open question, or a prediction that hasn’t been tested, keeps its pre
 
 test('after a repair, a prediction must be tested again, by any command', async () => {
   const learner = await learnerAt(
-    labOf(block('predict', 'Well?\n= no') + block('run', 'curl localhost')),
+    labOf(block('predict', 'Does `web` answer?\n= no') + block('run', 'curl localhost')),
     2,
   );
   await learner.follow(moves(['docker stop web', 'wget localhost', 'docker start web']));
