@@ -220,6 +220,7 @@ describe('in the built-in labs', () => {
       `${run} python-hello-world:latest`,
       'curl localhost:5001',
     );
+    await tagged.finish();
     expect([told(tagged), tagged.unmet]).toEqual([[], []]);
     const named = await after(ownLab('02-images'), 4, `${run} --name app python-hello-world`);
     expect(told(named)).toEqual(['--name: app / ']);
