@@ -86,6 +86,17 @@ export async function swarm(tour: Tour): Promise<void> {
   await tour.popup('WhatIfDialog');
 }
 
+export async function difference(tour: Tour): Promise<void> {
+  await tour.page.setViewportSize(LAPTOP);
+  await tour.open('lab', '/?lab=01-first-container', '.guide-body .command');
+  await prompt(tour.page);
+  await tour.page.locator('.terminal-screen').click();
+  await enter(tour.page, 'docker run -d --name web --cap-drop NET_RAW nginx');
+  await tour.stop('difference', '[data-difference]');
+  await tour.click('Compare both runs');
+  await tour.popup('RunsDialog');
+}
+
 export async function host(tour: Tour): Promise<void> {
   const services = 'web: {image: nginx:1.25, depends_on: [db]}, db: {image: redis:7}';
   await start(
