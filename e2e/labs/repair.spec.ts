@@ -16,7 +16,8 @@ const LAB = [
   block('predict', 'Does `web` answer on port 80?', '- [ ] Yes', '- [x] No'),
   block('run', 'curl localhost:80'),
   '## Write',
-  block('run', 'docker exec web touch /note'),
+  // The guide can't tell where a relative path leads, so only the assumption knows of this file.
+  block('run', 'docker exec web touch note'),
   block('check node1 The note exists', 'docker exec web test -e /note'),
   '## Read',
   block('assume node1 web has the note', 'docker exec web test -e /note'),
