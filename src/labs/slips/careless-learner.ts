@@ -64,6 +64,7 @@ export class CarelessLearner extends Learner {
   private survey: Observation['survey'];
   private editedAt = -1;
   private isTouched = false;
+  private isRepaired = false;
   /** Whether a wait has timed out since the last command. More waiting wouldn't help then. */
   private hasWaitedInVain = false;
 
@@ -162,6 +163,7 @@ export class CarelessLearner extends Learner {
     this.state = newAttempt(this.state, this.progress.step);
     this.alarm = undefined;
     this.isTouched = false;
+    this.isRepaired = false;
     this.hasWaitedInVain = false;
     await this.setUp(step);
     for (const [i, part] of step.parts.entries())
@@ -180,6 +182,7 @@ export class CarelessLearner extends Learner {
       const isOk =
         move.kind !== 'command' ||
         !this.hasFailed() ||
+        this.isNeedless() ||
         (takesAdvice && (await this.takeAdvice(move)));
       this.played.set(move, isOk || this.played.get(move) === true);
       if (this.awaitsVerdict() || this.step.assumes) await this.inspect();
@@ -191,6 +194,12 @@ export class CarelessLearner extends Learner {
   hasFailed(): boolean {
     const last = this.cluster.commands?.().at(-1);
     return Boolean(last && commandFacts(last).status);
+  }
+
+  /** Whether the latest command was refused only because a repair had already made its object. */
+  private isNeedless(): boolean {
+    const { apiErrors } = commandFacts(this.cluster.commands!().at(-1)!);
+    return this.isRepaired && this.differences.length === 0 && apiErrors.at(-1)?.status === 409;
   }
 
   /** Waits for the goals and the verdicts. Resolves to whether the goals are met. */
@@ -230,6 +239,7 @@ export class CarelessLearner extends Learner {
       },
       wait: (us) => this.wait(isRewound ? 0 : us),
     });
+    this.isRepaired = true;
     return isRewound;
   }
 

@@ -52,13 +52,12 @@ test('weak goals are reported with their lines', async () => {
   ]);
 });
 
-const saving = (command: string) => [
-  block('run', `${command} > mode`),
-  block('check node1 Saved', 'grep -q shop mode'),
-];
-
 test('a setting that was left out is no dead end', async () => {
-  expect(await planted(...START, ...saving('docker exec web printenv MODE'))).toEqual([]);
+  const use = [
+    block('run', 'docker exec web printenv MODE > mode'),
+    block('check node1 Saved', 'grep -q shop mode'),
+  ];
+  expect(await planted(...START, ...use)).toEqual([]);
 });
 
 test('a dead end is reported with its line, until the step states its assumption', async () => {
@@ -69,10 +68,14 @@ test('a dead end is reported with its line, until the step states its assumption
     block('run', 'docker exec db redis-cli set mode shop'),
     '## Use',
   ];
-  const get = 'docker exec db redis-cli get mode';
-  expect(await planted(...start, ...saving(get))).toEqual(['dead-end: ~~~check node1 Saved']);
-  const assumption = block('assume node1 The mode is set', `${get} | grep -q shop`);
-  expect(await planted(...start, assumption, ...saving(get))).toEqual([]);
+  const has = (key: string) => `docker exec db redis-cli get ${key} | grep -q shop`;
+  const use = [
+    block('run', 'docker exec db redis-cli rename mode kept'),
+    block('check node1 Saved', has('kept')),
+  ];
+  expect(await planted(...start, ...use)).toEqual(['dead-end: ~~~check node1 Saved']);
+  const assumption = block('assume node1 The mode is set', has('mode'));
+  expect(await planted(...start, assumption, ...use)).toEqual([]);
 });
 
 test('a prediction about a stopped container is graded only without the derived assumptions', async () => {
