@@ -214,7 +214,7 @@ export function evaluateGoals(lab: Lab, progress: LabProgress, view: LabView): L
     const before = progress.results[i];
     if (before?.done && !before.isUnsure) return before;
     const seen = check.evaluate(view);
-    // Most looks run no scripts, so a script's last observation stands.
+    // Most looks run no scripts, so a script keeps its last observation.
     const latest = check.script && !seen.done && !seen.reason ? (before ?? seen) : seen;
     // Before an attempt, only partial progress is shown.
     const isPartial = latest.begun && latest.reason?.kind !== 'proviso';

@@ -7,7 +7,7 @@ export interface Difference {
   readonly id: string;
   /** A flag, a field, or one of `exists`, `state`, `power` and `member`. */
   readonly aspect: string;
-  /** The learner's value and the lab's. '' stands for the default. */
+  /** The learner's value and the lab's. '' means the default. */
   readonly own: string;
   readonly lab: string;
   /** The version that it is measured against. A command whose container is already removed has none. */

@@ -1,4 +1,4 @@
-/** The learner's actions in a step, each of which stands for at most one of the lab's. */
+/** The learner's actions in a step, each of which matches at most one of the lab's. */
 import { isDockerQuery } from '../../api';
 import type { CommandFacts } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions/view';
@@ -50,7 +50,7 @@ function runsAlike(given: Action, wanted: Action): boolean {
   return wanted.verb === 'container run' && core(given) === core(wanted);
 }
 
-/** Whether an action stands for one of the lab's, with nothing to tell apart. */
+/** Whether an action matches one of the lab's, without any difference. */
 export const isAlike = (given: Action, wanted: Action): boolean =>
   covers(given, wanted) ||
   readsAlike(given, wanted) ||

@@ -35,7 +35,7 @@ function removal({ kind, name, node }: LabObject, view: LabView): SolutionLine[]
   return [run(node, `docker rm -f ${containerOf(view, { kind, name, node })?.Names[0]!.slice(1)}`)];
 }
 
-/** An `assume` check that a container is running stands for that difference. */
+/** A failed `assume` check that a container is running is repaired like a difference in its state. */
 function asDifference({ statement, goal }: Check, view: LabView): Difference | undefined {
   const [name = '', lab = '', node = ''] = statement?.values ?? [];
   const own = containerOf(view, { kind: 'container', name, node })?.State;
