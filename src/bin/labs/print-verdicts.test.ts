@@ -92,7 +92,7 @@ test("a verdict quotes an error without Compose's progress display", async () =>
     ],
     ['unknown', 'docker compose build'],
   );
-  expect(build!.text).toBe('It printed: `invalid tag "a%b": invalid reference format`');
+  expect(build!.text).toBe('The command printed: `invalid tag "a%b": invalid reference format`');
 });
 
 test("the detach keys at a node's prompt don't repeat a command", async () => {

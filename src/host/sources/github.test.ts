@@ -105,7 +105,7 @@ test.each([
   ['no such public repository', status(404)],
   ['HTTP 502', status(502)],
   ['redirects to https://other.invalid', status(301, { location: 'https://other.invalid/' })],
-  ['is invalid', () => new Response('<html>')],
+  ['invalid file list', () => new Response('<html>')],
   ['larger than 50 MB', listing([{ ...file('big'), size: 50_000_001 }])],
   ['more than 5000 files', listing(Array.from({ length: 5001 }, (_, i) => file(`f${i}`)))],
   ['invalid entry', listing([file('../x')])],

@@ -18,7 +18,7 @@ const LISTINGS_MAX = 20;
 /** GitHub truncates a listing at 7 MB. This leaves room for indentation. */
 const LISTING_BYTES_MAX = 40e6;
 const PARALLEL = 6;
-const INVALID = "GitHub's list of its files is invalid";
+const INVALID = 'GitHub returned an invalid file list';
 
 interface Entry extends ListedFile {
   readonly sha: string;

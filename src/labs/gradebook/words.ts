@@ -45,7 +45,7 @@ const FLAGS: Wording<Flag> = {
   withdrawn: ({ step, answer }) =>
     english`The teacher withdrew “${answer}” as a right answer in graded step ${step}.`,
   unrecorded: ({ step }) =>
-    english`Any other attempts in graded step ${step} weren’t recorded, because the work is from an earlier release.`,
+    english`This work is from an older version of Drydock, which didn’t record every attempt at graded step ${step}.`,
   foreign: () =>
     english`The teacher accepted this work from another term or copy of the assignment.`,
   anonymous: () => english`The upload is anonymous, so the name comes from the file.`,

@@ -17,23 +17,23 @@ const REASONS: Wording<Reason> = {
   notice: ({ notice }) => `\`${notice.subject}\`: ${translated(notice.text)}`,
   output(reason) {
     const output = quotable(reason.output);
-    return t`It printed: \`${output}\``;
+    return t`The command printed: \`${output}\``;
   },
   placeholder: ({ image }) => t`A placeholder runs instead of the app in \`${image}\`.`,
-  template: () => t`It needs a value from you, so it wasn't tried.`,
-  skipped: () => t`It is an alternative or an optional command, so it wasn't tried.`,
-  asking: () => t`It waits for input that the lesson doesn't give.`,
-  unfinished: () => t`It was still running after two minutes.`,
-  unread: () => t`The terminal wasn't at a shell's prompt.`,
+  template: () => t`This command wasn't tested, because you need to fill in a value.`,
+  skipped: () => t`This command wasn't tested, because it is optional or an alternative.`,
+  asking: () => t`This command waits for input that the lesson doesn't provide.`,
+  unfinished: () => t`This command was still running after two minutes.`,
+  unread: () => t`This command couldn't be tested, because another program was using the terminal.`,
   unfetched: () =>
-    t`There is no snapshot of this repository. If you run the command in the page, it asks to download the files from GitHub.`,
-  intended: () => t`It fails, as the lesson intends.`,
+    t`This command wasn't tested, because there is no snapshot of the repository. In the browser, you can run it and allow the download from GitHub.`,
+  intended: () => t`This command is meant to fail.`,
 };
 
 const REAL_MODE = {
-  yes: () => t`Real mode runs a real Docker Engine, which has it.`,
-  'with-image': () => t`Real mode can run it if you add the image.`,
-  unknown: () => t`Real mode has it only if its host or its images provide it.`,
+  yes: () => t`This feature is available in real mode, which runs Docker Engine.`,
+  'with-image': () => t`You can run this in real mode if you add the image.`,
+  unknown: () => t`It may work in real mode, depending on the host and the available images.`,
 };
 
 export function verdictLabel({ kind }: Verdict, version: string): string {
@@ -52,8 +52,8 @@ export function verdictText(verdict: Verdict): string {
   if (verdict.kind === 'earlier') {
     const command = quotable(verdict.command.text);
     return verdict.command.isTemplate
-      ? t`It depends on \`${command}\`, which needs a value from you.`
-      : t`It depends on \`${command}\`, which didn't work when the lesson was tried.`;
+      ? t`This command depends on \`${command}\`, where you need to fill in a value.`
+      : t`This command depends on \`${command}\`, which didn't work in Drydock's test.`;
   }
   const reason = verdict.reason ? word(REASONS, verdict.reason) : '';
   return verdict.kind === 'beyond'

@@ -171,7 +171,7 @@ describe('490d5d50', () => {
       expect(gradesIn(csv)).toMatchObject(gradesIn(text(expected)));
       expect(output).toContain('stopped here: Goal not met: shop-17d answers on port 12580');
       // Two passes step 3 until its key is withdrawn.
-      expect(/Two.*attempts in graded step 3 weren’t recorded/.test(output)).toBe(flags.length > 0);
+      expect(/Two.*record every attempt at graded step 3/.test(output)).toBe(flags.length > 0);
     }
     await expect(gradeWith([...files, '--book', book, '--accept-answer=2=http'])).rejects.toThrow(
       "didn't record every attempt",
@@ -188,7 +188,7 @@ describe('490d5d50', () => {
       const args = [path('assignment.json'), work, '--today', '--book', book];
       const before = await gradeWith(args);
       expect(before.output).toContain(' 1/8 ');
-      expect(before.output).not.toContain('weren’t recorded');
+      expect(before.output).not.toContain('record every attempt');
       const { output, csv } = await gradeWith([...args, ...rulings]);
       expect(output).toContain(' 2/8 ');
       expect(csv).toContain(

@@ -75,7 +75,7 @@ export function CommandBlock({ command, takesOver = false, isAction }: Props) {
               disabled={isWaiting}
               title={
                 command.isTemplate
-                  ? t`Put this template in the terminal, to complete it there`
+                  ? t`Insert this command in the terminal, then fill in your values`
                   : undefined
               }
               onClick={() => void run()}

@@ -175,7 +175,7 @@ class SourceBuild implements Computed, ApiSink, ImagePreparer {
     core.publish({ kind: 'built', name, manifest: { ...describe(manifestText(image)), image } });
     core.runtime.notice(
       BUILT_NOTICE,
-      english`${name} was built from the course's files, so its ID and size differ from the published image's.`,
+      english`${name} was built from the course's files, so its ID and size differ from those of the published image.`,
     );
     this.finish();
   }

@@ -228,7 +228,7 @@ export class Puller implements Wakeable {
     if (removal && isAfterClusterDate(removal))
       this.runtime.notice(
         familiarString(reference),
-        english`The publisher deleted this image after this cluster's date. Use ${removal.replacement} instead.`,
+        english`This image still exists on the cluster's simulated date, but its publisher has since deleted it. Use ${removal.replacement} instead.`,
       );
   }
 

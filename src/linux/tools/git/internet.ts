@@ -28,7 +28,7 @@ export function* download(tool: Context, url: string, ref: string | undefined): 
   const copy = lessonRepository(url);
   const name = repositoryName(url) ?? '';
   yield* tool.flush();
-  let tree: SourceTree | string = 'this is not the URL of a repository';
+  let tree: SourceTree | string = 'this is not a repository URL';
   // A snapshot may stand for a host that the simulated DNS lacks, but only a process with internet access gets it.
   if (name !== '' && (yield* resolves('github.com'))) {
     const job: SourceJob = { source: 'repository', name, ref, isSnapshotOnly: prefersCopy(copy) };
@@ -39,8 +39,8 @@ export function* download(tool: Context, url: string, ref: string | undefined): 
     const lacks = omitted.join(', ');
     const text =
       lacks === ''
-        ? english`${name} has its real files, but no history or other branches.`
-        : english`${name} has its real files, but no history or other branches. Also left out: ${lacks}.`;
+        ? english`The files of ${name} were downloaded without history or other branches.`
+        : english`The files of ${name} were downloaded without history or other branches. Also left out: ${lacks}.`;
     yield* sys.notice(HISTORY_NOTICE, text);
     return { branch, branches: new Map([[branch, files]]), isReduced: false };
   }

@@ -24,8 +24,8 @@ export function VerdictCount({ lab }: { readonly lab: Lab }) {
   ];
   if (total === 0) return null;
   const progress = isBroken
-    ? t`The rest of this lesson couldn't be tried.`
-    : t`Trying command ${judged.length + 1} of ${total} on a copy…`;
+    ? t`The rest of this lesson couldn't be tested.`
+    : t`Testing command ${judged.length + 1} of ${total} in the background…`;
   return (
     <div className="lesson-count">
       <span>{judged.length < total ? progress : summaryOf(total, count)}</span>
@@ -41,7 +41,9 @@ export function VerdictCount({ lab }: { readonly lab: Lab }) {
 
 function summaryOf(total: number, count: number): string {
   if (total === 1)
-    return count === 1 ? t`The only command works here.` : t`The only command may not work here.`;
+    return count === 1
+      ? t`This lesson's command works here.`
+      : t`This lesson's command may not work here.`;
   return plural(
     count,
     form`Of ${total} commands, ${count} works here.`,
@@ -52,7 +54,7 @@ function summaryOf(total: number, count: number): string {
 function VerdictList({ lab, close }: { readonly lab: Lab; readonly close: () => void }) {
   const results = useVerdicts((s) => s.results);
   return (
-    <Dialog title={t`This lesson's commands`} className="lesson-list" isModal onClose={close}>
+    <Dialog title={t`Commands in this lesson`} className="lesson-list" isModal onClose={close}>
       {lab.steps.map((step) => {
         const commands = commandsOf(step);
         const own = results.filter(({ command }) => commands.includes(command));

@@ -37,7 +37,7 @@ async function download(job: SourceJob, name: string): Promise<SourceAnswer> {
   });
   if (!(await isAllowed(name.toLowerCase(), question)))
     // untranslated: terminal output
-    return noSource(job, 'you blocked the download. Reload the page to be asked again');
+    return noSource(job, 'you blocked the download. To allow it, reload the page and try again');
   return withProgress(
     () => t`Downloading ${name}…`,
     (watcher) => gitHub.download(job, watcher),
