@@ -140,6 +140,11 @@ export class Lan {
     return run(this.reach.command([...enter, ...program]), { input });
   }
 
+  /** Starts a program in the LAN's network namespace, and returns its stdin and stdout. */
+  open(program: readonly string[]): Duplex {
+    return bothEnds(this.reach.command(['nsenter', '-t', String(this.pid), '-n', ...program]));
+  }
+
   private ip(...lines: readonly string[]): Promise<string> {
     return this.change(['ip', '-batch', '-'], `${lines.join('\n')}\n`);
   }

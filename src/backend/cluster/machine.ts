@@ -9,6 +9,7 @@ import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import type { IPty } from '@lydell/node-pty';
 import { logged } from '../faults';
+import { get } from '../engine/exchange';
 import { attempt, type CommandAnswer, type CommandOptions } from './command';
 import type { Limits } from './control-groups';
 import { SERVICES, type Body, type BodyRecord } from './driver';
@@ -41,7 +42,8 @@ export interface MachineRecord extends BodyRecord {
 
 const SERVICES_TEXT = readFileSync(fileURLToPath(new URL('services.sh', import.meta.url)));
 const ENGINE_TRIES = 1200;
-const TRY_MS = 25;
+const TRY_MS = 100;
+const PING_MS = 2000;
 const STOP_MS = 15_000;
 
 export class Machine {
@@ -94,10 +96,9 @@ export class Machine {
     const copy = ['sh', '-c', 'mkdir -p "${0%/*}" && cat >"$0.new" && mv "$0.new" "$0"', SERVICES];
     await this.execute(copy, { input: SERVICES_TEXT });
     const hasEnded = await this.body.startEngine(socket);
-    const ping = ['curl', '-sf', '-m2', '--unix-socket', socket, 'http://d/_ping'];
     for (let tries = 0; tries < ENGINE_TRIES && !hasEnded(); tries++) {
-      const { code } = await attempt(ping);
-      if (code === 0) return;
+      const { status } = await get(socket, '/_ping', PING_MS);
+      if (status === 200) return;
       await setTimeout(TRY_MS);
     }
     const log = await this.execute(['tail', '-n', '5', '/var/log/dockerd.log']);

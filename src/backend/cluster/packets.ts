@@ -4,6 +4,7 @@
  */
 import type { Talk } from '../engine/cluster';
 import type { Lan } from './lan';
+import { RepeatedCommand } from './repeated-command';
 
 /** The total packet count from one node to another, identified by their numbers. */
 export interface PacketCount {
@@ -31,6 +32,7 @@ table bridge drydock_packets {
   }
 }
 `;
+const LIST = ['nft', '-j', 'list', 'set', 'bridge', 'drydock_packets', 'seen'];
 
 interface Listing {
   readonly nftables: readonly {
@@ -49,14 +51,14 @@ const numberOf = (port: string) => Number(port.replace('port', ''));
 
 export class PacketCounter {
   private isThere = false;
+  private readonly list = new RepeatedCommand(LIST, (program) => this.lan.open(program));
 
   constructor(private readonly lan: Lan) {}
 
   async read(): Promise<readonly PacketCount[]> {
     if (!this.isThere) await this.lan.change(['nft', '-f', '-'], COUNTERS);
     this.isThere = true;
-    const list = ['nft', '-j', 'list', 'set', 'bridge', 'drydock_packets', 'seen'];
-    const { nftables } = JSON.parse(await this.lan.change(list)) as Listing;
+    const { nftables } = JSON.parse(await this.list.run()) as Listing;
     return nftables.flatMap(({ set }) =>
       (set?.elem ?? []).map(({ elem: { val, counter } }) => {
         const [from, to, port] = val.concat;

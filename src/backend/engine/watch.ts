@@ -6,6 +6,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { request, type ClientRequest } from 'node:http';
 import { createInterface } from 'node:readline';
+import { isDeepStrictEqual } from 'node:util';
 import { CHECK_LABEL, type NodeScreen, type SystemInfo } from '../../api';
 import { logFault } from '../faults';
 import { DETACHED, endProgram } from '../cluster/command';
@@ -152,14 +153,16 @@ export class EngineWatch {
 
   private async round(lane: Lane): Promise<void> {
     this.asking.add(lane);
+    const wasSilent = this.silent;
     try {
       const found = await this.askDue(lane);
       if (!this.running) return;
+      const before = [this.answers, this.hasListed, wasSilent];
       if (this.nodeId !== '' && found.info?.Swarm.LocalNodeState === 'inactive') this.forgetSwarm();
       if (found.containers) this.hasListed = true;
       else if (lane === 'engine' && !this.events) this.hasListed = false;
       this.answers = { ...this.answers, ...found };
-      this.changed();
+      if (!isDeepStrictEqual(before, [this.answers, this.hasListed, this.silent])) this.changed();
     } catch (error) {
       // An engine of another version may send a response that we can't parse.
       logFault(`engine on ${this.machine.plan.name}`, error);

@@ -41,7 +41,7 @@ export function startBackendIn(
   return startProgram(['sh', ENTER, tree, ...main], { DRYDOCK_SHARED: state }, flags);
 }
 
-async function startProgram(
+export async function startProgram(
   [program, ...words]: readonly string[],
   settings: NodeJS.ProcessEnv,
   flags: readonly string[],
