@@ -50,6 +50,9 @@ const STUDENTS_PER_CORE = 5;
 const WATCHERS_OWN = 64;
 const THREADS_OWN = 2000;
 
+/** The clusters that a host is planned for: those of its students, and the teacher's. */
+export const clustersFor = (cores: number): number => cores * STUDENTS_PER_CORE + 1;
+
 export function hostLimits(): HostLimits {
   const read = (name: string) => {
     const text = existsSync(`/proc/sys/${name}`)
@@ -129,7 +132,7 @@ export function adviceOn(limits: HostLimits, plan: ClassPlan): string[] {
   if (!plan.isRemote && limits.cores < cores)
     advice.push(
       `${clusters} clusters need about ${cores} CPU cores, but this host has ${limits.cores}. ` +
-        'Overloaded engines miss heartbeats, and labs fail. ' +
+        'Some students will have to wait for a cluster. ' +
         `Add cores, teach with the simulator, or use --sessions ${limits.cores * STUDENTS_PER_CORE}`,
     );
   return advice;

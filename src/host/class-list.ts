@@ -21,7 +21,17 @@ export interface ClassCluster {
   readonly memoryBytes: number;
 }
 
+export interface ClassCpu {
+  readonly cores: number;
+  /** The share of time in which processes waited for a core, from 0 to 1. */
+  readonly pressure: number;
+  /** True if the pressure is too high, or if students are waiting because there are too few cores. */
+  readonly isOverloaded: boolean;
+}
+
 export interface ClassList {
+  /** Absent if the nodes run on other hosts. */
+  readonly cpu?: ClassCpu | undefined;
   readonly limit: number;
   readonly waiting: number;
   /** The teacher's announcement, shown on every student's page; '' if there is none. */

@@ -1,5 +1,6 @@
 export type {
   ClassCluster,
+  ClassCpu,
   ClassList,
   ClassRoster,
   ListedStudent,

@@ -136,6 +136,7 @@ const HOUR_MS = 3_600_000;
 const CLASS: ClassList = {
   limit: 20,
   waiting: 1,
+  cpu: { cores: 2, pressure: 0.8, isOverloaded: true },
   announcement: '',
   clusters: ['Ann', ''].map((name, i) => ({
     number: i + 1,

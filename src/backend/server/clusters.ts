@@ -2,7 +2,7 @@
  * The interface through which the HTTP server gets clusters for its users: either one cluster per user, or
  * one swarm shared by all.
  */
-import type { ClassList, RealBackend } from '../../host';
+import type { ClassCpu, ClassList, RealBackend } from '../../host';
 import type { RealCluster } from '../engine/cluster';
 import type { Role } from './access';
 import type { PageSession } from './page-link';
@@ -31,6 +31,7 @@ export interface Clusters {
   // The following properties exist only when each user has their own cluster.
   /** Each cluster's quota on this host's disk. */
   readonly diskBytes?: number | undefined;
+  readonly cpu?: ClassCpu | undefined;
   lookInto?(member: string, listener: Listener): PageSession & { leave(): void };
   /** The class list as this teacher sees it. */
   list?(teacher: string): ClassList;

@@ -6,6 +6,7 @@ import { english } from '../../lib/base';
 import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../cluster/handover';
 import type { ManagedCluster } from '../cluster/cluster';
+import type { Activity } from './admission';
 import type { Listener } from './clusters';
 import { Progress } from './progress';
 import type { Deadline } from './roster';
@@ -25,8 +26,18 @@ const WARN_MS = 5 * 60_000;
 /** The start of that warning, for tests. */
 export const SHUTS_DOWN = 'This cluster shuts down in';
 
+/** A start that takes longer is stuck, and no longer holds up the queue. */
+const START_MS = 120_000;
+/** A page that reloads or reconnects is back within this time. */
+const RETURN_MS = 30_000;
+/** Work shows in the CPU pressure once it has lasted this long. A pause of the same length ends it. */
+const WORK_MS = 120_000;
+
 export class Session {
   usedAt = Date.now();
+  private readonly admittedAt = Date.now();
+  private leftAt = Date.now();
+  private readonly work = { from: 0, until: 0 };
   readonly progress = new Progress();
   private ready: ManagedCluster | undefined;
   private readonly own = new Set<Listener>();
@@ -68,6 +79,21 @@ export class Session {
     return [...this.own, ...this.guests];
   }
 
+  get activity(): Activity {
+    const now = Date.now();
+    if (!this.ready) return now - this.admittedAt < START_MS ? 'starting' : 'quiet';
+    if (this.listeners.length === 0 && now - this.leftAt >= RETURN_MS) return 'unattended';
+    const { from, until } = this.work;
+    return until - from >= WORK_MS && now - until < WORK_MS ? 'working' : 'quiet';
+  }
+
+  /** Records a user's input. */
+  touch(): void {
+    this.usedAt = Date.now();
+    if (this.usedAt - this.work.until >= WORK_MS) this.work.from = this.usedAt;
+    this.work.until = this.usedAt;
+  }
+
   enter(listener: Listener, isGuest: boolean): void {
     (isGuest ? this.guests : this.own).add(listener);
     this.usedAt = Date.now();
@@ -75,7 +101,7 @@ export class Session {
   }
 
   leave(listener: Listener): void {
-    this.own.delete(listener);
+    if (this.own.delete(listener)) this.leftAt = Date.now();
     if (this.guests.delete(listener)) this.sendNotices();
   }
 

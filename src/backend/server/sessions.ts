@@ -1,13 +1,12 @@
 /**
- * Session management: each user gets one cluster, and only a limited number of clusters run at once. When the
- * limit is reached, new users wait in a queue and see how many are ahead of them. A cluster is shut down
- * after a long idle period or when its time is up.
+ * Session management: each user gets one cluster. Until theirs may start (admission.ts), users wait in a queue and
+ * see how many are ahead of them. A cluster is shut down after a long idle period or when its time is up.
  */
 import { english } from '../../lib/base';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import type { ClassList } from '../../host';
+import type { ClassCpu, ClassList } from '../../host';
 import { writeRecord, type SessionRecord } from '../cluster/handover';
 import { inGigabytes, diskSpaceAt, type DiskShare } from '../cluster/disk-share';
 import type { Driver } from '../cluster/driver';
@@ -16,16 +15,14 @@ import { logFault, logged, messageOf } from '../faults';
 import type { Options } from '../options';
 import type { Audit } from './audit';
 import type { Role } from './access';
+import { holdOf, startsAtOnce, type Activity, type Hold } from './admission';
 import type { Clusters, Listener } from './clusters';
+import { PRESSURE_LIMIT, readCpu, type Cpu } from './cpu-pressure';
 import type { PageSession } from './page-link';
 import type { Progress } from './progress';
+import { Queue } from './queue';
 import { durationOf, sentences, Session, type Terms } from './session';
 import type { Roster } from './roster';
-
-interface Waiter {
-  readonly listener: Listener;
-  readonly enter: () => void;
-}
 
 const LOOK_MS = 5000;
 const TRIES_MAX = 3;
@@ -40,7 +37,13 @@ export const TIME_LIMIT = english`The cluster reached its time limit`;
 
 export class Sessions implements Clusters {
   private readonly sessions = new Map<string, Session>();
-  private readonly line: Waiter[] = [];
+  private readonly queue = new Queue({
+    hold: () => this.hold,
+    hasCluster: (member) => this.sessions.has(member),
+    announcement: () => this.announcement,
+  });
+  /** Chains of running clusters that are being taken over from an earlier backend, one after another. */
+  private readonly takeovers: Promise<unknown>[] = [];
   /** The last saved version of each cluster's state file, which is stored next to its disks. */
   private readonly saved = new Map<string, string>();
   /** Clusters that are powered off but kept, so that the users who own them can resume them. */
@@ -79,7 +82,13 @@ export class Sessions implements Clusters {
   }
 
   get waiting(): number {
-    return this.line.length;
+    return this.queue.length;
+  }
+
+  get cpu(): ClassCpu | undefined {
+    const cpu = this.measureCpu();
+    const keepsWaiting = this.waiting > 0 && this.hold === 'cpu';
+    return cpu && { ...cpu, isOverloaded: keepsWaiting || cpu.pressure >= PRESSURE_LIMIT };
   }
 
   get diskBytes(): number | undefined {
@@ -104,10 +113,11 @@ export class Sessions implements Clusters {
       await this.closing.get(member)?.catch(() => undefined);
       const deadline = this.roster.deadlineOf(member);
       if (deadline && deadline.at <= Date.now()) throw new Error(deadline.why);
-      if (!this.sessions.has(member)) await this.queue(listener);
       if (left) throw new Error('the page has disconnected');
-      if (this.isStopped) throw new Error(STOPPED);
-      return this.sessions.get(member) ?? this.begin(member, nodes);
+      return this.queue.join({ member, listener, role }, () => {
+        if (this.isStopped) throw new Error(STOPPED);
+        return this.sessions.get(member) ?? this.begin(member, nodes);
+      });
     };
     const session = this.session(member, listener, false, enter, role === 'teacher');
     return {
@@ -115,9 +125,7 @@ export class Sessions implements Clusters {
       leave: () => {
         left = true;
         session.leave();
-        const at = this.line.findIndex((waiter) => waiter.listener === listener);
-        if (at >= 0) this.line.splice(at, 1);
-        this.notifyQueue();
+        this.queue.leave(listener);
       },
     };
   }
@@ -148,8 +156,7 @@ export class Sessions implements Clusters {
         return held.cluster;
       },
       touch: (what) => {
-        const held = this.sessions.get(member);
-        if (held) held.usedAt = Date.now();
+        this.sessions.get(member)?.touch();
         const whose = isGuest ? `${member} (a teacher)` : member;
         if (!what.startsWith('type ')) this.audit.note(whose, what);
       },
@@ -166,13 +173,13 @@ export class Sessions implements Clusters {
   }
 
   list(teacher: string): ClassList {
-    const { options, driver, waiting, announcement } = this;
+    const { options, driver, waiting, announcement, cpu } = this;
     const clusters = [...this.sessions.values()].map((held) => ({
       ...held.row(this.termsOf(held.member), driver.memoryBytes(held.member)),
       name: this.roster.find(held.member)?.name ?? '',
       own: held.member === teacher,
     }));
-    return { limit: options.sessions, waiting, announcement, clusters };
+    return { limit: options.sessions, waiting, announcement, clusters, cpu };
   }
 
   progressOf(member: string): Progress | undefined {
@@ -194,7 +201,7 @@ export class Sessions implements Clusters {
   announce(text: string): void {
     this.announcement = text;
     for (const held of this.sessions.values()) held.announce(text);
-    this.notifyQueue();
+    this.queue.advance();
   }
 
   /** Permanently deletes a user's cluster, and admits the next user in the queue. */
@@ -239,7 +246,7 @@ export class Sessions implements Clusters {
     } finally {
       this.closing.delete(member);
       this.ending--;
-      this.admit();
+      this.queue.advance();
     }
   }
 
@@ -276,6 +283,7 @@ export class Sessions implements Clusters {
     this.isStopped = true;
     clearInterval(this.timer);
     this.roster.save();
+    await Promise.all(this.takeovers);
     let runs = false;
     for (const held of Array.from(this.sessions.values())) {
       const cluster = await Promise.race([
@@ -296,8 +304,9 @@ export class Sessions implements Clusters {
     return runs;
   }
 
-  /** Resumes the clusters that an earlier backend left behind. */
+  /** Resumes the clusters that an earlier backend left behind, a few at a time. */
   resume(records: readonly SessionRecord[]): void {
+    const atOnce = startsAtOnce(this.measureCpu());
     for (const record of records) {
       const { member, number, beganAt, room: cluster } = record;
       this.lastNumber = Math.max(this.lastNumber, number);
@@ -307,7 +316,11 @@ export class Sessions implements Clusters {
         continue;
       }
       this.audit.note(member, 'resume');
-      this.enter(new Session(member, number, ManagedCluster.resume(cluster, this.driver), beganAt));
+      const turn = this.takeovers.length < atOnce ? Promise.resolve() : this.takeovers.shift()!;
+      const resumed = turn.then(() => ManagedCluster.resume(cluster, this.driver));
+      this.takeovers.push(resumed.catch(() => undefined));
+      this.driver.reserve?.(member, cluster.site);
+      this.enter(new Session(member, number, resumed, beganAt));
     }
   }
 
@@ -323,6 +336,7 @@ export class Sessions implements Clusters {
       this.failures.delete(member);
       made.onChange = save;
       save();
+      this.queue.advance();
     };
     cluster.then(onReady, (error: unknown) => this.giveUp(member, error)).catch(logged('end'));
     return held;
@@ -341,7 +355,6 @@ export class Sessions implements Clusters {
     this.isStopped = true;
     clearInterval(this.timer);
     this.roster.save();
-    this.line.length = 0;
     const members = new Set([...this.sessions.keys(), ...this.closing.keys()]);
     await Promise.all([...members].map((member) => this.end(member, why)));
     await Promise.all([...this.resting.keys()].map((member) => this.forget(member)));
@@ -402,31 +415,14 @@ export class Sessions implements Clusters {
     );
   }
 
-  private get free(): number {
-    return this.options.sessions - this.sessions.size - this.ending;
+  private measureCpu(): Cpu | undefined {
+    return this.options.driver === 'local' ? readCpu() : undefined;
   }
 
-  private queue(listener: Listener): Promise<void> {
-    if (this.free > 0 && this.line.length === 0) return Promise.resolve();
-    return new Promise((enter) => {
-      this.line.push({ listener, enter });
-      this.notifyQueue();
-    });
-  }
-
-  private admit(): void {
-    for (let free = this.free; free > 0 && this.line.length > 0; free--) this.line.shift()!.enter();
-    this.notifyQueue();
-  }
-
-  private notifyQueue(): void {
-    this.line.forEach(({ listener }, ahead) => {
-      const text =
-        ahead === 0
-          ? english`All clusters are in use (you are next). Yours will start automatically.`
-          : english`All clusters are in use (${ahead} ahead of you). Yours will start automatically.`;
-      listener.notice(sentences([this.announcement, text]));
-    });
+  private get hold(): Hold | undefined {
+    const running = [...this.sessions.values()].map(({ activity }) => activity);
+    const clusters = [...running, ...Array<Activity>(this.ending).fill('quiet')];
+    return holdOf({ clusters, limit: this.options.sessions, cpu: this.measureCpu() });
   }
 
   /** Warns users whose nodes have nearly full disks, and reports all such clusters to the teachers. */
@@ -454,8 +450,9 @@ export class Sessions implements Clusters {
     for (const held of this.sessions.values()) held.hint('class', held.isTeachers ? news : '');
   }
 
-  /** Ends the clusters whose time is up. */
+  /** Ends the clusters whose time is up, and admits users if the CPU pressure has fallen. */
   private look(): void {
+    this.queue.advance();
     if (this.disk) this.lookAtDisk(this.disk);
     const now = Date.now();
     // Cap the elapsed time, so that time the host spent suspended isn't charged to any student's quota.

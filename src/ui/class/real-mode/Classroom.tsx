@@ -1,7 +1,7 @@
 /** The teacher's panel in real mode: the students' clusters and progress, and announcements. */
 import { useCallback, useEffect, useState, type FormEvent } from 'react';
 import { localized, t } from '../../../i18n';
-import type { ClassList } from '../../../host';
+import type { ClassCpu, ClassList } from '../../../host';
 import { PROGRESS_PATH, type LabReports } from '../../../labs/class';
 import { Dialog } from '../../kit/controls/Dialog';
 import { Tabs } from '../../kit/controls/Tabs';
@@ -42,6 +42,7 @@ export function Classroom() {
       {list && (
         <>
           <p>{summaryOf(list)}</p>
+          {list.cpu?.isOverloaded && <Overload cpu={list.cpu} />}
           <Announcement key={list.announcement} text={list.announcement} done={look} />
           <Tabs label={t`Class`} tabs={TABS} selected={tab} onSelect={setTab} />
           <div hidden={tab !== 'clusters'}>
@@ -65,6 +66,17 @@ export function Classroom() {
 async function fetchJson<T>(path: string): Promise<T | undefined> {
   const answer = await fetch(path).catch(() => undefined);
   return answer?.ok ? ((await answer.json()) as T) : undefined;
+}
+
+function Overload({ cpu: { cores, pressure } }: { readonly cpu: ClassCpu }) {
+  const percent = Math.round(pressure * 100);
+  return (
+    <div role="note" className="classroom-overload">
+      <strong>{t`The server is short of CPU (cores: ${cores}, pressure: ${percent}%).`}</strong>
+      <p>{t`New clusters may have to wait. To serve more students, add cores, teach with the simulator, or spread the nodes across hosts with --driver swarm.`}</p>
+      <p>{t`Warning: with that driver, any student can take over those hosts.`}</p>
+    </div>
+  );
 }
 
 interface Done {
