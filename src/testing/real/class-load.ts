@@ -1,25 +1,36 @@
 /**
- * `npm run real:load -- --students N`: runs N three-node clusters at once and types the first lab's commands in
- * each, without browsers. Reports times, memory and disk usage. Given a bare number instead of `--students N`,
- * each cluster just forms a swarm (testing/real/load.ts).
+ * `npm run real:load -- --students N`: N students ask the server's session manager for a cluster at once. Each one
+ * who is admitted types two labs' commands, without a browser, and then leaves. Given a bare number instead of
+ * `--students N`, each cluster just forms a swarm (testing/real/load.ts).
  */
 import { cpus, loadavg, totalmem } from 'node:os';
+import { join } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { verifyLab } from '../../labs/writing';
+import { verifyLab, type LabCluster } from '../../labs/writing';
 import { Checks } from './checks';
-import { makeCluster, shell, withGround } from './test-cluster';
+import { TEST_STATE, shell, withGround } from './test-cluster';
 import { realMachines } from '../../bin/compare/real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import type { ManagedCluster } from '../../backend/cluster/cluster';
+import { HostDriver } from '../../backend/cluster/host-driver';
+import { readOptions } from '../../backend/options';
+import { Audit } from '../../backend/server/audit';
+import { readCpu } from '../../backend/server/cpu-pressure';
+import { PageLink, type PageSession } from '../../backend/server/page-link';
+import { Roster } from '../../backend/server/roster';
+import { Sessions } from '../../backend/server/sessions';
 import { ownLab } from '../own-labs';
 import { parseCommandLine } from '../usage';
 
-const USAGE = `Usage:  npm run real:load -- --students N
+const USAGE = `Usage:  npm run real:load -- --students N [--minutes N]
         npm run real:load -- [CLUSTERS]
 
-Measure time, memory and disk use for many real clusters at once. With --students,
-N clusters run the first lab. Otherwise, CLUSTERS clusters (default 10) each
-form a swarm and run one service.`;
+Measure time, memory and disk use for many real clusters. With --students, N students
+arrive at once. Each waits to be admitted, runs two Swarm labs and leaves. After
+--minutes, nobody new is admitted, and running labs finish. Without --students,
+CLUSTERS clusters (default 10) each form a swarm and run one service.`;
+
+type Outcome = 'finished' | 'waiting' | 'failed';
 
 const LOOK_MS = 2000;
 /**
@@ -27,57 +38,139 @@ const LOOK_MS = 2000;
  * this.
  */
 const STUDENTS_PER_CPU = 2;
+/** Students in the queue slow nobody down, so the timeouts grow only by this factor. */
+const MAX_SLOWNESS = 4;
+const MIN_CLUSTERS_PER_CORE = 4;
+const DAY_MINUTES = 1440;
 /** A task's error says only "No such image", so the reason for a failed pull comes from the engine's log. */
 const ENGINE_ERRORS =
   "grep -E 'pulling image failed|fatal task error' /var/log/dockerd.log | tail -n 4";
 
 const { values } = parseCommandLine(USAGE, {
   // `--pupils` is the released name.
-  options: { students: { type: 'string' }, pupils: { type: 'string' } },
+  options: {
+    students: { type: 'string' },
+    pupils: { type: 'string' },
+    minutes: { type: 'string' },
+  },
   allowPositionals: true,
 });
 const given = values.students ?? values.pupils;
 const students = Number(given);
+const minutes = Number(values.minutes ?? DAY_MINUTES);
+const { cores } = readCpu();
+const slowness = Math.min(MAX_SLOWNESS, Math.max(2, students / cores / STUDENTS_PER_CPU));
 const first = ownLab('01-swarm');
 const lab = { ...first, steps: [...first.steps, ...ownLab('01-swarm-at-work').steps] };
 const checks = new Checks();
 if (given === undefined) await import('./load');
+else if (!(minutes > 0 && minutes <= DAY_MINUTES))
+  checks.check(`--minutes must be above 0 and at most ${DAY_MINUTES}`, false, values.minutes);
 else if (Number.isInteger(students) && students > 0 && students <= 1000) await withGround(teach);
 else checks.check('--students must be a number from 1 to 1000', false, given);
 checks.end();
 
 async function teach(ground: Prepared): Promise<void> {
-  const most = { bytes: 0, load: 0 };
+  const { seed } = ground;
+  const options = readOptions(['--state', TEST_STATE, '--sessions', String(students)]);
+  const audit = new Audit(join(TEST_STATE, 'audit.log'));
+  const sessions = new Sessions(options, new HostDriver(ground, seed), seed, audit, new Roster());
+  console.log(`${cores} x ${cpus()[0]?.model}, ${inGib(totalmem())}, load ${loadavg()[0]} before`);
+  console.log(`The labs' timeouts are multiplied by ${slowness}.`);
+  const reportPeaks = watchPeaks(ground, sessions);
+  const timeUp = new Promise<undefined>((resolve) => setTimeout(resolve, minutes * 60_000));
+  const outcomes = await Promise.all(
+    Array.from({ length: students }, (_, i) => attend(sessions, `student${i + 1}`, timeUp)),
+  );
+  const most = reportPeaks();
+  const count = (outcome: Outcome) => outcomes.filter((each) => each === outcome).length;
+  console.log(
+    `At most ${most} clusters at a time: ${count('finished')} finished, ` +
+      `${count('waiting')} still waiting, ${count('failed')} failed`,
+  );
+  const least = Math.min(students, cores * MIN_CLUSTERS_PER_CORE);
+  checks.check(`at least ${least} clusters ran at a time`, most >= least, String(most));
+}
+
+/** Returns a function that prints the peaks, and returns the most clusters that were ready at a time. */
+function watchPeaks({ groups }: Prepared, sessions: Sessions): () => number {
+  const most = { clusters: 0, bytes: 0, disk: 0, load: 0 };
   const pauses = monitorEventLoopDelay();
   pauses.enable();
   const timer = setInterval(() => {
-    most.bytes = Math.max(most.bytes, ground.groups.memoryBytes('.'));
+    const ready = [...sessions.open.values()].flatMap(({ made }) => made ?? []);
+    const disk = ready.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
+    most.clusters = Math.max(most.clusters, ready.length);
+    most.disk = Math.max(most.disk, disk);
+    most.bytes = Math.max(most.bytes, groups.memoryBytes('.'));
     most.load = Math.max(most.load, loadavg()[0]!);
   }, LOOK_MS);
-  console.log(
-    `${cpus().length} x ${cpus()[0]?.model}, ${inGib(totalmem())}, load ${loadavg()[0]} before`,
-  );
-  const names = Array.from({ length: students }, (_, i) => `student${i + 1}`);
-  const clusters = await timed('clusters started', names, (name) =>
-    makeCluster(ground, name, lab.nodes),
-  );
-  console.log(`  memory, including page cache: ${inGib(ground.groups.memoryBytes('.'))}`);
-  await timed('labs finished', clusters, (cluster, i) => play(cluster, names[i]!));
-  clearInterval(timer);
-  const disk = clusters.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
-  const own = process.resourceUsage().maxRSS * 1024;
-  console.log(
-    `  peak memory, including page cache: ${inGib(most.bytes)}, plus ${inGib(own)} for the backend`,
-  );
-  console.log(`  disk: ${inGib(disk)}; peak load: ${most.load}`);
-  console.log(`  the backend's longest pause: ${(pauses.max / 1e9).toFixed(1)} s`);
-  await timed('clusters deleted', clusters, (cluster) => cluster.end());
+  return () => {
+    clearInterval(timer);
+    const own = process.resourceUsage().maxRSS * 1024;
+    console.log(
+      `  peak memory, including page cache: ${inGib(most.bytes)}, plus ${inGib(own)} for the backend`,
+    );
+    console.log(`  peak disk: ${inGib(most.disk)}; peak load: ${most.load}`);
+    console.log(`  the backend's longest pause: ${(pauses.max / 1e9).toFixed(1)} s`);
+    return most.clusters;
+  };
 }
 
-async function play(cluster: ManagedCluster, name: string): Promise<void> {
-  const slowness = Math.max(2, students / cpus().length / STUDENTS_PER_CPU);
+async function attend(
+  sessions: Sessions,
+  name: string,
+  timeUp: Promise<undefined>,
+): Promise<Outcome> {
+  const began = performance.now();
+  const log = (what: string) => {
+    const seconds = Math.round((performance.now() - began) / 1000);
+    const state = `${sessions.open.size} running, ${sessions.waiting} waiting`;
+    console.log(
+      `${seconds} s: ${name} ${what} (${state}, pressure ${readCpu().pressure.toFixed(2)})`,
+    );
+  };
+  const ignore = () => undefined;
+  const session = sessions.of(name, { from: '', notice: ignore, ended: ignore }, 'student');
+  const ready = session.cluster(lab.nodes);
+  // The backend polls and serializes as it does for an open page.
+  const page = new PageLink({ send: ignore, close: ignore }, { ...session, cluster: () => ready });
+  const args = [{ scenario: { nodes: lab.nodes } }];
+  page.receive(JSON.stringify({ call: 1, name: 'start', args }));
+  let failures: string[];
+  try {
+    await Promise.race([ready, timeUp]);
+    if (!sessions.open.has(name)) return 'waiting';
+    const cluster = await sessions.open.get(name)!.cluster;
+    log('starts the labs');
+    failures = await play(cluster, session);
+  } catch (error) {
+    failures = [String(error)];
+  } finally {
+    page.close();
+    session.leave();
+  }
+  checks.check(
+    `${name}: all ${lab.steps.length} steps`,
+    failures.length === 0,
+    failures.join('\n'),
+  );
+  await sessions.end(name, 'The student left');
+  log('has left');
+  return failures.length === 0 ? 'finished' : 'failed';
+}
+
+/** Returns the failures. */
+async function play(cluster: ManagedCluster, session: PageSession): Promise<string[]> {
+  const machines = realMachines(cluster, slowness);
+  const send = machines.type.bind(machines);
+  // Admission tells working clusters from quiet ones by their input.
+  const type: LabCluster['type'] = (terminal, data) => {
+    session.touch(`type ${data}`);
+    return send(terminal, data);
+  };
   const found: string[] = [];
-  for await (const { title, failures } of verifyLab(lab, realMachines(cluster, slowness))) {
+  for await (const { title, failures } of verifyLab(lab, Object.assign(machines, { type }))) {
     found.push(...failures.map(({ text, shown }) => `${title}: ${text}\n${shown}`));
   }
   if (found.length > 0) {
@@ -86,30 +179,7 @@ async function play(cluster: ManagedCluster, name: string): Promise<void> {
     );
     found.push(...(await Promise.all(logs)).filter(Boolean));
   }
-  checks.check(`${name}: all ${lab.steps.length} steps`, found.length === 0, found.join('\n'));
-}
-
-/**
- * Runs `work` on all items concurrently, and prints how long it took for the first, half and all of them to
- * finish.
- */
-async function timed<T, R>(
-  what: string,
-  all: readonly T[],
-  work: (one: T, i: number) => Promise<R>,
-) {
-  const began = performance.now();
-  const seconds: number[] = [];
-  const results = await Promise.all(
-    all.map((one, i) =>
-      work(one, i).finally(() => seconds.push(Math.round((performance.now() - began) / 1000))),
-    ),
-  );
-  const [first, half, last] = [seconds[0], seconds[seconds.length >> 1], seconds.at(-1)];
-  console.log(
-    `${all.length} ${what}: the first after ${first} s, half after ${half} s, all after ${last} s`,
-  );
-  return results;
+  return found;
 }
 
 function inGib(bytes: number): string {
