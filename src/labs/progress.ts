@@ -278,6 +278,10 @@ const lacksGrounds = ({ early }: LabProgress, at: number) => early?.includes(at)
 export const openPredictions = ({ parts }: LabStep, { outcomes }: LabProgress): number[] =>
   parts.flatMap(({ kind }, i) => (kind === 'prediction' && outcomes?.[i] !== 'known' ? i : []));
 
+/** Whether the goals with these indexes are met, or else all of the step's. */
+export const areMet = ({ results }: LabProgress, goals: Iterable<number> = results.keys()) =>
+  [...goals].every((goal) => results[goal]?.done);
+
 const isAboutOutput = ({ expect }: LabQuestion) =>
   /^\w+ (printed|ran|got .* printed) /.test(expect?.sentence ?? '');
 
@@ -299,8 +303,7 @@ function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabVi
   if (isTestedOtherwise(step, progress, at)) return 'known';
   if (expect && !expect.evaluate(view).done) return 'unmet';
   const [command] = commandsAfter(step, at);
-  if (command === undefined)
-    return expect || progress.results.every(({ done }) => done) ? 'known' : undefined;
+  if (command === undefined) return expect || areMet(progress) ? 'known' : undefined;
   const run = progress.runs?.[command];
   // The learner may have injected the fault with the mouse instead of running the `chaos` command.
   if (!run) return before === 'unmet' && isFault(step.parts[command]!) ? 'known' : undefined;

@@ -9,7 +9,7 @@ import { commandFacts } from '../model';
 import { playSurvivals } from './checks/survival-runs';
 import { clickAnswers } from './click-answers';
 import { fileOf, isIncident, shellName } from './lab';
-import type { Check, Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
+import type { Check, Lab, LabAct, LabScript, LabShell, LabStep, SolutionLine } from './lab';
 import { hasObject } from './objects';
 import * as way from './progress';
 import { scriptCommand, scriptKey, scriptResult, type ScriptAnswer } from './script';
@@ -158,7 +158,7 @@ export class Learner {
   async begin(): Promise<readonly VerifyFailure[]> {
     await this.machines.runFor(SECOND);
     for (const node of this.machines.nodes) this.terminalOf({ node });
-    await this.pass(() => false, SECOND);
+    await this.wait(SECOND);
     await this.prepare(this.lab.setup, 1);
     return this.failures;
   }
@@ -210,26 +210,25 @@ export class Learner {
         await machines.writeFile(act.file.node, act.file.path, act.file.text);
       else this.fail(line, failureText({ kind: 'no-node', node: act.file.node }));
     }
-    await this.pass(() => false, LOOK_US);
+    await this.wait(LOOK_US);
   }
 
   private async findEvidence(check: Check): Promise<void> {
     const { script, sentence, line = 1 } = check;
     const end = this.machines.now + SCRIPT_US;
     while (this.failures.length === 0) {
-      const command = script && scriptCommand(await this.fill(script.text));
-      const answer = script && (await this.machines.attempt(script.node, command!, SCRIPT_US));
+      const answer = script && (await this.tryScript(script));
       if (answer ? answer.exitCode === 0 : check.evaluate(this.view()).done) return;
-      if (this.machines.now < end) await this.pass(() => false, SLOW_LOOK_US);
+      if (this.machines.now < end) await this.wait(SLOW_LOOK_US);
       else this.fail(line, `the evidence is missing: ${sentence}`, answer?.stderr.trimEnd());
     }
   }
 
   private async expectRejection({ line }: LabStep): Promise<void> {
     for (const pause of REJECT_PAUSES_US) {
-      await this.pass(() => false, pause);
+      await this.wait(pause);
       await this.look(true);
-      if (this.progress.results.every(({ done }) => done))
+      if (way.areMet(this.progress))
         return this.fail(line, 'the checks pass, but should reject this');
     }
   }
@@ -250,10 +249,8 @@ export class Learner {
     leader: () => answerWith(leaderOf(this.view().screens)?.name),
     token: async ({ token }) => answerWith(await this.token(token)),
     type: async ({ shell, text, typed }) => {
-      const terminal = await this.enter(shell);
-      const from = terminal.text.length;
-      this.machines.type(terminal, keysOfLine(text));
-      return typed === 'moment' || this.waitForPrompt(terminal, from);
+      const isMoment = typed === 'moment';
+      return (await this.type(shell, keysOfLine(text), isMoment ? 0 : this.patienceUs)) || isMoment;
     },
     press: async ({ shell, key }) => this.machines.type(await this.enter(shell), key),
     exec: async ({ node, text, isProbe }) => {
@@ -267,7 +264,7 @@ export class Learner {
       const { exitCode, text } = await this.machines.chaos(line);
       return { isOk: exitCode === 0, text };
     },
-    sleep: async ({ us }) => void (await this.pass(() => false, us)),
+    sleep: ({ us }) => this.wait(us),
     until: ({ sentence }) => {
       const evaluate = parseCondition(sentence)!;
       const holds = () => {
@@ -278,7 +275,15 @@ export class Learner {
     },
   };
 
-  protected async enter(shell: LabShell): Promise<LabTerminal> {
+  /** Resolves to whether a prompt follows in time. */
+  protected async type(shell: LabShell, keys: string, limitUs: number): Promise<boolean> {
+    const terminal = await this.enter(shell);
+    const from = terminal.text.length;
+    this.machines.type(terminal, keys);
+    return this.waitForPrompt(terminal, from, limitUs);
+  }
+
+  private async enter(shell: LabShell): Promise<LabTerminal> {
     const terminal = this.terminalOf(shell);
     // Wait for a new shell's first prompt, so that it isn't mistaken for the end of the first command.
     if (shell.slot !== undefined && terminal.text === '') await this.waitForPrompt(terminal, 0);
@@ -287,7 +292,7 @@ export class Learner {
   }
 
   /** Waits for the shell's prompt, or for that of a program asking for input. */
-  protected async waitForPrompt(
+  private async waitForPrompt(
     terminal: LabTerminal,
     from: number,
     limitUs = this.patienceUs,
@@ -308,12 +313,11 @@ export class Learner {
    */
   private async settle(step: LabStep): Promise<void> {
     const end = this.machines.now + this.patienceUs;
-    const isDone = () =>
-      this.unproven.length === 0 && this.progress.results.every(({ done }) => done);
+    const isDone = () => this.unproven.length === 0 && way.areMet(this.progress);
     for (;;) {
       await this.look(true);
       if (isDone() || this.machines.now >= end) break;
-      await this.pass(() => false, isIncident(this.lab) ? SLOW_LOOK_US : LOOK_US);
+      await this.wait(isIncident(this.lab) ? SLOW_LOOK_US : LOOK_US);
     }
     for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
       if (!this.progress.results[i]!.done)
@@ -351,10 +355,7 @@ export class Learner {
    */
   protected async look(withScripts: boolean): Promise<void> {
     this.readTerminals();
-    await this.evaluate(this.view(), withScripts);
-  }
-
-  protected async evaluate(view: LabView, withScripts: boolean): Promise<void> {
+    const view = this.view();
     const { screens, requests, commands } = view;
     this.unproven = this.unproven.filter((each) => !each.holds(view));
     const scripts = withScripts ? await this.runScripts() : {};
@@ -367,10 +368,7 @@ export class Learner {
     const { step, results } = this.progress;
     for (const [i, { script }] of this.lab.steps[step]!.checks.entries()) {
       if (!script || results[i]?.done || !this.machines.nodes.includes(script.node)) continue;
-      const command = scriptCommand(await this.fill(script.text));
-      codes[scriptKey(script)] = scriptResult(
-        await this.machines.attempt(script.node, command, SCRIPT_US),
-      );
+      codes[scriptKey(script)] = scriptResult(await this.tryScript(script));
     }
     const open = this.lab.steps[step]!.checks.filter((c, i) => c.survival && !results[i]?.done);
     if (open.length === 0) return codes;
@@ -386,6 +384,10 @@ export class Learner {
       .filter((trace) => trace.id > this.lastCommand && way.isByLearner(commandFacts(trace)));
     const requests = machines.requests?.();
     return { screens, commands, printed: progress.printed, requests, ...machines.faults?.() };
+  }
+
+  async wait(us: number): Promise<void> {
+    await this.pass(() => false, us);
   }
 
   /** Advances time until a condition holds, injecting faults when they are due. */
@@ -428,8 +430,9 @@ export class Learner {
     }
   }
 
-  protected fill(text: string): Promise<string> {
-    return withTokens(text, (token) => this.token(token));
+  protected async tryScript({ node, text }: LabScript): Promise<LabAnswer> {
+    const filled = await withTokens(text, (token) => this.token(token));
+    return this.machines.attempt(node, scriptCommand(filled), SCRIPT_US);
   }
 
   private async token(token: Token): Promise<string | undefined> {

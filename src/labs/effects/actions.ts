@@ -4,7 +4,7 @@
  * Untranslated: the strings are commands.
  */
 import { isDockerQuery, plainImage } from '../../api';
-import { failureOf, flagValues } from '../../model/commands/facts';
+import { failureOf, flagValues, isFromRealShell } from '../../model/commands/facts';
 import type { CommandFacts, CommandFault, DockerCall } from '../../model/commands/facts';
 import { clusterOf, type LabView } from '../../sim/conditions/view';
 import { pathFrom } from './files';
@@ -123,7 +123,7 @@ function faultActions({ verb, args, nodes, at }: CommandFault, view: LabView): T
 function requestActions(facts: CommandFacts, view: LabView): TracedAction[] {
   const action = (at: number, to: string, failure: string | undefined) =>
     ({ source: 'request', at, verb: 'request', terms: [to], failure }) as const;
-  if (facts.lines[0]?.text === '' && facts.status !== undefined)
+  if (isFromRealShell(facts) && facts.status !== undefined)
     return facts.programs
       .flatMap(portsIn)
       .map((port) => action(facts.at, `${facts.node}:${port}`, failureOf(facts) && 'failed'));

@@ -10,7 +10,7 @@ import { actionsOf, nameOf, refusalsIn, type Action, type TracedAction } from '.
 import type { LineSyntax } from './line-syntax';
 import type { Effect } from './rehearsal';
 import { UNKNOWN, type Facts } from './specs';
-import { objectOf, type State } from './state';
+import { idOf, objectOf, type State } from './state';
 
 function mainActions({ commands, words }: LineSyntax, all: readonly TracedAction[]): Action[] {
   const hasLookups = commands.some(({ isInSubshell }) => isInSubshell);
@@ -39,7 +39,7 @@ function mainActions({ commands, words }: LineSyntax, all: readonly TracedAction
 }
 
 /** Whether a line asked for a change to this object. Its other changes are side effects. */
-function isOwn(id: string, facts: Facts | null, played: Played, actions: readonly Action[]) {
+function isOwn(id: string, played: Played, actions: readonly Action[]) {
   const { kind, node, name } = objectOf(id);
   const { commands, syntax } = played;
   const writes = commands.flatMap((each) => each.writes);
@@ -55,7 +55,7 @@ function isOwn(id: string, facts: Facts | null, played: Played, actions: readonl
     const isMade = ({ verb, terms }: Action) =>
       /^image |commit$|^compose/.test(verb) &&
       (verb.startsWith('compose') || terms.some((term) => term.replace('--tag=', '') === name));
-    return facts ? actions.some(isMade) : wrote(/image|build|container/);
+    return played.changed[id] ? actions.some(isMade) : wrote(/image|build|container/);
   }
   // A container that another command's `exec` or request ends has exited by itself.
   const isHit = ({ object, action }: ApiWrite) =>
@@ -66,7 +66,7 @@ function isOwn(id: string, facts: Facts | null, played: Played, actions: readonl
   );
 }
 
-interface Played {
+interface Played extends Required<Pick<Effect, 'found' | 'made' | 'cycled'>> {
   readonly syntax: LineSyntax;
   readonly commands: readonly CommandFacts[];
   /** These commands and the earlier ones. */
@@ -77,6 +77,16 @@ interface Played {
   /** Whether the line writes one of the step's files, and has no command. */
   readonly isWrite: boolean;
   readonly mayWriteFiles: boolean;
+}
+
+/** Separates the changes that were asked for from the drifts. */
+export function splitChanges(changed: State, isAsked: (id: string) => boolean) {
+  const changes: Record<string, Facts | null> = {};
+  const drifts: typeof changes = {};
+  for (const [id, facts] of Object.entries(changed))
+    if (isAsked(id)) changes[id] = facts;
+    else drifts[id] = facts && {};
+  return { changes, drifts };
 }
 
 export function effectOf(played: Played): Effect {
@@ -99,16 +109,17 @@ export function effectOf(played: Played): Effect {
   const isDisruptive =
     commands.some(({ changesHost }) => changesHost) ||
     traced.some(({ verb }) => /^(chaos (?!traffic)|p?kill|systemctl|apt-get)/.test(verb));
-  const isPull = actions.some(({ verb }) => verb === 'image pull');
-  const [changes, drifts]: Record<string, Facts | null>[] = [{}, {}];
-  for (const [id, facts] of Object.entries(changed)) {
-    if (!isChange || !isOwn(id, facts, played, actions)) drifts![id] = facts && {};
-    // A registry's image is the same for everyone.
-    else changes![id] = facts && isPull && id.startsWith('image') ? { '*': UNKNOWN } : facts;
-  }
+  const { changes, drifts } = splitChanges(changed, (id) => isChange && isOwn(id, played, actions));
+  // A registry's image is the same for everyone.
+  if (actions.some(({ verb }) => verb === 'image pull'))
+    for (const id in changes) if (id.startsWith('image')) changes[id] &&= { '*': UNKNOWN };
+  const hosts = commands.flatMap(({ faults, changesHost, lines }) => [
+    ...faults.flatMap(({ nodes }) => nodes),
+    ...(changesHost ? lines.map(({ node }) => node) : []),
+  ]);
   return {
-    changes: changes!,
-    drifts: drifts!,
+    changes,
+    drifts,
     actions,
     refusals: actions.some(({ failure }) => failure)
       ? []
@@ -117,5 +128,8 @@ export function effectOf(played: Played): Effect {
     ...(isChange && { isChange }),
     ...(isComposite && { isComposite }),
     ...(isDisruptive && { isDisruptive }),
+    found: Object.fromEntries(Object.entries(played.found).filter(([id]) => id in changes)),
+    made: played.made.filter((id) => id in changes),
+    cycled: [...played.cycled, ...new Set(hosts.map((name) => idOf('host', '', name)))],
   };
 }

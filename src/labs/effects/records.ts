@@ -5,7 +5,7 @@ import { textOf, type Lab } from '../lab';
 import type { Look } from './files';
 import { playedLines } from './rehearsal';
 import { UNKNOWN, type Facts } from './specs';
-import { containerOf, listed, objectOf, portsOf, read, survey, volumesOf } from './state';
+import { containerOf, listed, objectOf, read, survey, volumesOf } from './state';
 import type { Scene, State } from './state';
 
 const wordsIn = (text: string) => text.match(/\w+/g) ?? [];
@@ -62,7 +62,7 @@ export class Records {
 
   /** The changes since the last call. `mayVary` is set after a line that expands a command's output. */
   async update(mayVary: boolean) {
-    const { state, candidates, files } = this;
+    const { state, candidates } = this;
     const before = { ...candidates, ...state };
     const seen = Object.entries(await survey(await this.ids(), this.scene(), this.look));
     const now = Object.fromEntries(seen.map(([id, facts]) => [id, filled(id, facts, before[id])]));
@@ -73,7 +73,7 @@ export class Records {
     const made = [...ids.filter((id) => !before[id]), ...livesAnew(0)].filter((id) => now[id]);
     const cycled = livesAnew(1).filter((id) => !made.includes(id) && now[id]);
     for (const id of ids) state[id] = now[id]!;
-    this.keep(ids.filter((id) => id.startsWith('file') && !files.has(id)));
+    this.keep(ids.filter((id) => id.startsWith('file')));
     this.lives = new Map([...this.lives].filter(([id]) => !(id in now)).concat([...lives]));
     this.candidates = {};
     const changed = [...new Set([...ids, ...made])].map(
@@ -93,7 +93,7 @@ export class Records {
       const object = objectOf(id);
       if (object.kind !== 'container') return true;
       const isUnnamed = isGeneratedName(containerOf(scene, object)!.Names[0]!);
-      return object.name.startsWith(':') ? isUnnamed && portsOf(all[id]).length > 0 : !isUnnamed;
+      return object.name.startsWith(':') === isUnnamed;
     });
     const known = [...this.files, ...Object.keys({ ...this.state, ...this.candidates })];
     return [...new Set([...known, ...named, ...(await volumesOf(scene, this.look))])];

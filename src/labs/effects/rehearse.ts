@@ -4,18 +4,16 @@ import { SECOND_US } from '../../lib/base';
 import { commandFacts } from '../../model';
 import { isAboutTerminal } from '../check';
 import { fileOf, textOf, type Check, type Lab, type LabStep, type SolutionLine } from '../lab';
-import { isByLearner } from '../progress';
-import { scriptCommand } from '../script';
+import { areMet, isByLearner } from '../progress';
 import { Learner, type LabCluster } from '../verify';
 import { pathsIn, type Look } from './files';
-import { effectOf } from './line-effect';
+import { effectOf, splitChanges } from './line-effect';
 import { directoryIn, syntaxOf, type LineSyntax } from './line-syntax';
 import { Records } from './records';
 import { playedLines } from './rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from './rehearsal';
-import { idOf, objectOf, type State } from './state';
+import { idOf, objectOf } from './state';
 
-const SCRIPT_US = 20 * SECOND_US;
 /** A command substitution, other than of the working directory. */
 const EXPANDS = /\$\((?!pwd)|`/;
 
@@ -61,13 +59,7 @@ class Rehearser extends Learner {
   }
 
   async rehearse(step: LabStep): Promise<StepRehearsal> {
-    await this.setUp(step);
-    const acts = [...(this.progress.step === 0 ? this.lab.setup : []), ...step.setup];
-    const files = acts.flatMap((act) => (act.kind === 'file' ? act.file : []));
-    this.records.keep(files.map(({ node, path }) => fileId(node, path)));
-    const setup = withoutEmpty(
-      await this.readSetup(acts.some((act) => 'text' in act && EXPANDS.test(act.text))),
-    );
+    const setup = withoutEmpty(await this.rehearseSetup(step));
     const played = playedLines(step);
     const lines: Effect[] = [];
     const kept = new Map(step.assumes?.entries());
@@ -77,13 +69,7 @@ class Rehearser extends Learner {
         lines.push({});
         continue;
       }
-      const end = played.findIndex((each, at) => at > i && !isWait(each));
-      const finish = async () => {
-        for (const wait of played.slice(i + 1, end < 0 ? undefined : end))
-          await this.playLine(step, wait);
-        await (end < 0 ? this.awaitGoals() : this.look(true));
-      };
-      lines.push(await this.rehearseLine(step, line, finish));
+      lines.push(await this.rehearseLine(step, line, played.slice(i + 1)));
       this.creditGoals(step, lines);
       for (const [at, check] of kept) if (!(await this.holds(check))) kept.delete(at);
     }
@@ -96,31 +82,27 @@ class Rehearser extends Learner {
       lines: lines.map(withoutEmpty),
       standing,
       kept: [...kept.keys()],
-      isSolved: this.isSolved(),
+      isSolved: areMet(this.progress),
     };
   }
 
   /** Anything that was only pulled can be pulled again, and a task's volume depends on its placement. */
-  private async readSetup(mayVary: boolean): Promise<Effect> {
+  private async rehearseSetup(step: LabStep): Promise<Effect> {
+    await this.setUp(step);
+    const acts = [...(this.progress.step === 0 ? this.lab.setup : []), ...step.setup];
+    const files = acts.flatMap((act) => (act.kind === 'file' ? act.file : []));
+    this.records.keep(files.map(({ node, path }) => idOf('file', node, path)));
     const calls = this.newCommands().all.flatMap(({ docker }) => docker);
     const named = calls
       .filter(({ command }) => /(build|tag|commit|volume create)$/.test(command))
       .flatMap(({ words }) => words.map(plainImage));
-    const entries = Object.entries((await this.records.update(mayVary)).changed);
-    const isOwn = ([id]: (typeof entries)[number]) =>
-      !/^(image|volume)/.test(id) || named.includes(objectOf(id).name);
-    const drifts = entries.filter((each) => !isOwn(each)).map(([id, facts]) => [id, facts && {}]);
-    return {
-      changes: Object.fromEntries(entries.filter(isOwn)),
-      drifts: Object.fromEntries(drifts) as State,
-    };
+    const isOwn = (id: string) => !/^(image|volume)/.test(id) || named.includes(objectOf(id).name);
+    const mayVary = acts.some((act) => 'text' in act && EXPANDS.test(act.text));
+    return splitChanges((await this.records.update(mayVary)).changed, isOwn);
   }
 
-  private async rehearseLine(
-    step: LabStep,
-    line: SolutionLine,
-    finish: () => Promise<void>,
-  ): Promise<Effect> {
+  /** A line's effect includes what happens during the waits that `rest` starts with. */
+  private async rehearseLine(step: LabStep, line: SolutionLine, rest: SolutionLine[]) {
     const [text, before] = [textOf(line), this.view()];
     const syntax = syntaxOf(text);
     const node = line.kind === 'command' ? line.command.node : '';
@@ -133,47 +115,32 @@ class Rehearser extends Learner {
     await this.playLine(step, line);
     // An imported lab doesn't say which of its commands never end.
     if (this.failures.length > failureCount && line.kind === 'command')
-      this.machines.type(await this.enter(line.command), '\x03');
+      await this.type(line.command, '\x03', 0);
     // A container may exit right after its start.
     if (
       syntax.words[0] !== 'chaos' &&
       syntax.words.some((word) => /^(run|start|up|p?kill)$/.test(word))
     )
-      await this.pass(() => false, SECOND_US);
-    await finish();
-    const { changed, made, cycled } = await this.records.update(EXPANDS.test(text));
-    const { commands, all } = this.newCommands();
+      await this.wait(SECOND_US);
+    while (isWait(rest[0])) await this.playLine(step, rest.shift()!);
+    await (rest.length === 0 ? this.awaitGoals() : this.look(true));
     const effect = effectOf({
+      ...(await this.records.update(EXPANDS.test(text))),
+      ...this.newCommands(),
       syntax,
-      commands,
-      all,
       before,
-      changed,
+      found,
       isWrite: line.kind === 'write',
       mayWriteFiles: paths.length > 0,
     });
-    const own = Object.keys(effect.changes!);
-    const hosts = commands.flatMap(({ faults, changesHost, lines }) => [
-      ...faults.flatMap(({ nodes }) => nodes),
-      ...(changesHost ? lines.map((each) => each.node) : []),
-    ]);
-    return {
-      ...effect,
-      found: pick(found, own),
-      made: made.filter((id) => own.includes(id)),
-      cycled: [
-        ...cycled,
-        ...[...new Set(hosts)].map((name) => idOf({ kind: 'host', node: '', name })),
-      ],
-      ...(moved !== directory && { directory: moved }),
-    };
+    return moved === directory ? effect : { ...effect, directory: moved };
   }
 
   /** The files that a line may change. `docker` and `chaos` write none, unless they copy or execute. */
   private filesOf(step: LabStep, line: SolutionLine, syntax: LineSyntax, directories: string[]) {
     if (line.kind === 'write') {
       const { node, path } = fileOf(step, line)!;
-      return [fileId(node, path)];
+      return [idOf('file', node, path)];
     }
     const isFileless = ({ words: [name, ...args] }: LineSyntax['commands'][number]) =>
       name === 'docker' ? !args.includes('exec') && !args.includes('cp') : name === 'chaos';
@@ -184,7 +151,7 @@ class Rehearser extends Learner {
     const containers = this.view().screens[node]?.containers.map(({ Names }) => Names[0]!.slice(1));
     return directories
       .flatMap((directory) => pathsIn([...words, ...outputs], directory, containers ?? []))
-      .map((path) => fileId(node, path));
+      .map((path) => idOf('file', node, path));
   }
 
   private newCommands() {
@@ -209,27 +176,16 @@ class Rehearser extends Learner {
 
   private async holds(check: Check): Promise<boolean> {
     if (!check.script) return check.evaluate(this.view()).done;
-    const { node, text } = check.script;
-    if (!this.machines.nodes.includes(node)) return false;
-    const command = scriptCommand(await this.fill(text));
-    return (await this.machines.attempt(node, command, SCRIPT_US)).exitCode === 0;
-  }
-
-  private isSolved(): boolean {
-    return this.progress.results.every(({ done }) => done);
+    if (!this.machines.nodes.includes(check.script.node)) return false;
+    return (await this.tryScript(check.script)).exitCode === 0;
   }
 
   private async awaitGoals(): Promise<void> {
     const end = this.machines.now + this.patienceUs;
     for (let pause = SECOND_US; ; pause *= 1.5) {
-      await this.pass(() => false, Math.round(pause));
+      await this.wait(Math.round(pause));
       await this.look(true);
-      if (this.isSolved() || this.machines.now >= end) return;
+      if (areMet(this.progress) || this.machines.now >= end) return;
     }
   }
 }
-
-const fileId = (node: string, name: string) => idOf({ kind: 'file', node, name });
-
-const pick = (state: State, ids: readonly string[]): State =>
-  Object.fromEntries(Object.entries(state).filter(([id]) => ids.includes(id)));

@@ -27,7 +27,7 @@ export const KINDS = [
   'service',
   'traffic',
 ] as const;
-export type Kind = (typeof KINDS)[number];
+type Kind = (typeof KINDS)[number];
 
 export interface LabObject {
   readonly kind: Kind;
@@ -44,7 +44,7 @@ export type State = Readonly<Record<string, Facts | null>>;
 export type Scene = Pick<LabView, 'screens' | 'requests'> &
   Partial<Pick<ClusterReport, 'nodes' | 'links'>>;
 
-export const idOf = ({ kind, node, name }: LabObject): string => `${kind}|${node}|${name}`;
+export const idOf = (kind: Kind, node: string, name = ''): string => `${kind}|${node}|${name}`;
 
 export function objectOf(id: string): LabObject {
   const [kind, node = '', ...name] = id.split('|');
@@ -79,16 +79,16 @@ function hostFacts({ name, power, info }: NodeScreen, { nodes, links }: Scene): 
   });
 }
 
-type Entry = readonly [kind: Kind, node: string, name: string | undefined, facts: Facts];
+type Entry = readonly [id: string, facts: Facts];
 
 function* nodeEntries(screen: NodeScreen, scene: Scene): Generator<Entry> {
   const { name: node, images, networks, containers } = screen;
-  yield ['host', '', node, hostFacts(screen, scene)];
+  yield [idOf('host', '', node), hostFacts(screen, scene)];
   for (const tag of images.flatMap(({ RepoTags }) => RepoTags ?? []))
-    yield ['image', node, plainImage(tag), {}];
+    yield [idOf('image', node, plainImage(tag)), {}];
   for (const { Name, IPAM, ...network } of networks)
     if (network.Scope === 'local' && !/^(bridge|host|none|docker_gwbridge)$/.test(Name))
-      yield ['network', node, Name, flatten({ ...network, IPAM: { ...IPAM, Config: null } })];
+      yield [idOf('network', node, Name), flatten({ ...network, IPAM: { ...IPAM, Config: null } })];
   for (const { Names, State, Ports } of containers.filter((each) => !isTask(each))) {
     const published = Ports.filter(({ PublicPort }) => PublicPort);
     const ports = published.map(({ IP, PublicPort, PrivatePort, Type }) =>
@@ -96,7 +96,7 @@ function* nodeEntries(screen: NodeScreen, scene: Scene): Generator<Entry> {
     );
     const facts = flatten({ state: stateText(State), '--publish': ports });
     for (const name of [Names[0]!.slice(1), ...published.map(({ PublicPort }) => `:${PublicPort}`)])
-      yield ['container', node, name, facts];
+      yield [idOf('container', node, name), facts];
   }
 }
 
@@ -111,22 +111,22 @@ function* swarmEntries({ screens }: Scene): Generator<Entry> {
     const nodes = cluster?.nodes.filter(({ Description }) => Description.Hostname === name);
     const spec = nodes?.find(({ ID }) => ID === own?.Swarm?.NodeID)?.Spec;
     const facts = member === 'no' ? {} : spec ? flatten(spec) : { '*': UNKNOWN };
-    yield ['node', '', name, { ...facts, member }];
+    yield [idOf('node', '', name), { ...facts, member }];
   }
   if (!cluster) return;
-  yield ['swarm', '', 'swarm', { '*': UNKNOWN }];
+  yield [idOf('swarm', '', 'swarm'), { '*': UNKNOWN }];
   const networkName = (id: string) => cluster.networks.find(({ ID }) => ID === id)?.Spec.Name ?? id;
   for (const service of cluster.services) {
     const { Spec, UpdateStatus } = service;
     // An update that may yet roll back hasn't settled on a spec.
     const isOpen = UpdateStatus?.State === 'updating' && Spec.UpdateConfig?.FailureAction;
     const facts = isOpen === 'rollback' ? { '*': UNKNOWN } : serviceFacts(service, networkName);
-    yield ['service', '', Spec.Name, facts];
+    yield [idOf('service', '', Spec.Name), facts];
   }
   for (const kind of ['network', 'secret', 'config'] as const)
     for (const { Spec } of cluster[`${kind}s`])
       if (!/^(bridge|host|ingress)$/.test(Spec.Name ?? ''))
-        yield [kind, '', Spec.Name, flatten({ ...Spec, Name: null, ...dataOf(Spec) })];
+        yield [idOf(kind, '', Spec.Name), flatten({ ...Spec, Name: null, ...dataOf(Spec) })];
 }
 
 const dataOf = (spec: object) =>
@@ -134,16 +134,13 @@ const dataOf = (spec: object) =>
 
 /** The objects in the nodes' reports. Containers and images have only some of their facts here. */
 export function listed(scene: Scene): State {
-  const { screens, requests } = scene;
+  const { port, rate } = scene.requests ?? {};
   const entries = [
-    ...Object.values(screens).flatMap((screen) => [...nodeEntries(screen, scene)]),
+    ...Object.values(scene.screens).flatMap((screen) => [...nodeEntries(screen, scene)]),
     ...swarmEntries(scene),
   ];
-  if (requests?.rate)
-    entries.push(['traffic', '', 'traffic', flatten({ port: requests.port, rate: requests.rate })]);
-  return Object.fromEntries(
-    entries.map(([kind, node, name = '', facts]) => [idOf({ kind, node, name }), facts]),
-  );
+  if (rate) entries.push([idOf('traffic', '', 'traffic'), flatten({ port, rate })]);
+  return Object.fromEntries(entries);
 }
 
 /** A node that is off lists nothing, and neither does a swarm without a leader. Their objects aren't gone. */
@@ -228,7 +225,7 @@ export async function volumesOf({ screens }: Scene, look: Look): Promise<string[
   const lists = Object.keys(screens).map(async (node) => {
     const found = await read<{ Volumes: { Name: string }[] | null }>(look, node, '/volumes');
     const names = (found?.Volumes ?? []).map(({ Name }) => Name).filter((n) => !isAnonymous(n));
-    return names.map((name) => idOf({ kind: 'volume', node, name }));
+    return names.map((name) => idOf('volume', node, name));
   });
   return (await Promise.all(lists)).flat();
 }

@@ -1,13 +1,12 @@
 /** The watch over a step's `assume` checks, which state what its objects can't show. */
 import { isOver } from '../cards';
-import type { Check, LabStep } from '../lab';
+import type { Check } from '../lab';
 import { scriptKey } from '../script';
-import type { GuideState, Observation } from './observation';
+import type { GuideState, Seen } from './observation';
 
 /** The checks that must hold now. One that the step itself may break has to hold only at the start. */
-export function watched({ held, broken }: GuideState, seen: Observation, step: LabStep): Check[] {
-  const { rehearsal, progress, isTouched } = seen;
-  const played = rehearsal[progress.step];
+export function watched({ held, broken }: GuideState, seen: Seen): Check[] {
+  const { step, played, progress, isTouched } = seen;
   if (isTouched && isOver(step, progress)) return [];
   const isExercise = step.parts.some(({ kind }) => kind === 'task');
   const onlyLooks = played
@@ -23,9 +22,9 @@ export function watched({ held, broken }: GuideState, seen: Observation, step: L
   );
 }
 
-export function withAssumptions(state: GuideState, seen: Observation, step: LabStep): GuideState {
+export function withAssumptions(state: GuideState, seen: Seen): GuideState {
   const { view } = seen;
-  const all = watched(state, seen, step);
+  const all = watched(state, seen);
   const judged = all.filter(({ script }) =>
     script ? view.scripts?.[scriptKey(script)] !== undefined : Object.keys(view.screens).length > 0,
   );

@@ -2,7 +2,7 @@
 import { joinLines } from '../../lib/base';
 import { commandFacts } from '../../model/commands/facts';
 import { objectOf } from '../effects/state';
-import type { Difference } from './compare';
+import type { Difference } from './difference';
 import { expectedOf } from './expected';
 import type { GuideState, Situation } from './observation';
 

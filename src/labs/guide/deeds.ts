@@ -6,7 +6,7 @@ import { isSameCommand } from '../command-attempts';
 import { actionsOf, covers, type Action, type TracedAction } from '../effects/actions';
 import { idOf } from '../effects/state';
 import { onlyLooks } from '../effects/synonyms';
-import type { Difference } from './compare';
+import type { Difference } from './difference';
 
 const namesIn = ({ terms }: Action) => terms.filter((term) => !/^(--|(on|from|in) )/.test(term));
 const placesIn = ({ terms }: Action) => terms.filter((term) => /^(on|from|in) /.test(term));
@@ -58,7 +58,7 @@ export const isAlike = (given: Action, wanted: Action): boolean =>
 
 /** Nothing is left of a container that is removed at once, so its command's flags are compared instead. */
 export function flagDifferences(given: Action, wanted: Action): Difference[] {
-  const id = idOf({ kind: 'container', node: '', name: wanted.terms[0]! });
+  const id = idOf('container', '', wanted.terms[0]);
   const values = ({ terms }: Action, flag: string) =>
     flag === 'image'
       ? terms[0]!
@@ -74,12 +74,7 @@ export function flagDifferences(given: Action, wanted: Action): Difference[] {
     .filter(({ own, lab }) => own !== lab);
 }
 
-export interface Match {
-  readonly at: number;
-  readonly differences: readonly Difference[];
-}
-
-export interface Search {
+interface Search {
   /** The earliest time of an action, which may be on the same line as the change before it. */
   readonly since: number;
   /** Its line must start after this time. */
@@ -110,7 +105,7 @@ export class Deeds {
   }
 
   /** Uses up the learner's actions that do what the lab's do. */
-  take(wanted: readonly Action[], search: Search): Match | undefined {
+  take(wanted: readonly Action[], search: Search) {
     const { since, after, acceptsFailure, acceptsFlags, refused } = search;
     const isRefused = ({ lines }: CommandFacts) =>
       refused !== undefined && isSameCommand(refused, lines.map(({ text }) => text).join('\n'));

@@ -72,7 +72,7 @@ function unrehearsed(step: LabStep): Expected {
   const effects = playedLines(step).map((line, i): Effect => {
     if (line.kind !== 'write') return {};
     const { node, path, text } = fileOf(step, line)!;
-    const [id, facts] = [idOf({ kind: 'file', node, name: path }), textFacts(path, text)];
+    const [id, facts] = [idOf('file', node, path), textFacts(path, text)];
     objects.set(id, [...(objects.get(id) ?? [ABSENT]), { ...ABSENT, line: i, facts }]);
     return { changes: { [id]: facts }, isChange: true };
   });

@@ -6,6 +6,7 @@
  *    that asks for a look, and a goal that has stopped holding is marked.
  * 2. Changes are compared whole. Each line of the step is the same as in the lab's own run, different, or not yet
  *    done (judge.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
+ *    A line is done if the learner has run it or its actions, else if its objects are there, else if its goals hold.
  * 3. The author's text and answers are facts only about the same run (`withDifferences`). With another setting, the
  *    learner goes on, but the text is labeled and predictions aren't graded. If an object is missing, stopped or in
  *    the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
@@ -16,15 +17,15 @@ import { commandFacts } from '../../model/commands/facts';
 import { followCards, isOver } from '../cards';
 import { isAboutTerminal } from '../check';
 import { listed } from '../effects/state';
-import type { Check, LabStep } from '../lab';
-import { commandsAfter, evaluateGoals, openPredictions, withVerdicts } from '../progress';
+import type { Check } from '../lab';
+import { areMet, commandsAfter, evaluateGoals, openPredictions, withVerdicts } from '../progress';
 import type { LabProgress } from '../progress';
 import { scriptKey } from '../script';
 import { watched, withAssumptions } from './assumed';
-import { isBlocking, keyOf, type Difference } from './compare';
-import { expectedOf, type Expected } from './expected';
+import { isBlocking, keyOf, type Difference } from './difference';
+import { expectedOf } from './expected';
 import { Judge, latestChange } from './judge';
-import type { GuideState, Judgment, Observation } from './observation';
+import type { GuideState, Observation, Results, Seen } from './observation';
 import { withGrounds, withRuns } from './runs';
 
 export interface Guidance {
@@ -79,48 +80,48 @@ export function guide(before: GuideState, observed: Observation): Guidance {
   const step = lab.steps[index];
   let state = before.step === index ? before : newAttempt(before, index);
   if (!step) return { ...NOTHING, state, progress: observed.progress };
-  const expected = expectedOf(lab, rehearsal, index);
-  const stamp = stampOf(expected, observed);
-  const isRead = expected.objects.size === 0 || survey?.stamp === stamp;
-  let progress = withGoals(observed);
-  const seen = { ...observed, progress };
-  state = withAssumptions({ openedAt: now, ...state }, seen, step);
-  const judgment = isRead
-    ? new Judge(state, seen, expected, survey?.objects ?? {}).judge()
-    : undefined;
+  const commands = (view.commands ?? []).map(commandFacts);
+  const played = rehearsal[index];
+  const given = { ...observed, ...expectedOf(lab, rehearsal, index), step, played, commands };
+  const stamp = stampOf(given);
+  const isRead = given.objects.size === 0 || survey?.stamp === stamp;
+  let progress = withGoals(given);
+  const seen = { ...given, progress };
+  state = withAssumptions({ openedAt: now, ...state }, seen);
+  const judgment = isRead ? new Judge(state, seen).judge() : undefined;
   const differences = worthTelling(judgment?.differences ?? [], state, seen);
   const isSettling = differences.some((each) => maySettle(each, state, seen));
   if (judgment && !isSettling) {
-    state = withJudgment(state, { ...judgment, differences }, seen, expected);
-    progress = withDifferences(progress, state, seen, step);
+    state = withJudgment({ ...state, differences }, seen, judgment.results);
+    progress = withDifferences(state, seen);
     // The judgment still counts the tests that have just been voided.
     if (progress.voidedAt !== seen.progress.voidedAt) return guide(state, { ...seen, progress });
-    progress = withRuns(progress, judgment, expected, state);
-    progress = withGrounds(progress, judgment, expected, step, lab);
+    progress = withRuns(state, { ...seen, progress }, judgment.results);
+    progress = withGrounds({ ...seen, progress }, judgment.results);
     progress = withVerdicts(step, progress, view);
-    progress = followCards(lab, progress, view.commands?.map(commandFacts));
+    progress = followCards(lab, progress, view.commands && commands);
   }
   const { results } = progress;
   // On a real node, a script's side effects stay.
   const standing = step.checks.filter(
-    (_, i) => results[i]!.done && !seen.isOtherEngine && rehearsal[index]?.standing.includes(i),
+    (_, i) => results[i]!.done && !seen.isOtherEngine && played?.standing.includes(i),
   );
   return {
     state,
     progress,
     stamp,
-    reads: isRead ? [] : [...expected.objects.keys()],
+    reads: isRead ? [] : [...seen.objects.keys()],
     scripts: step.checks.filter(
       (check, i) => (check.script ?? check.survival) && !results[i]!.done,
     ),
-    rechecks: [...watched(state, seen, step), ...standing].filter(({ script }) => script),
+    rechecks: [...watched(state, seen), ...standing].filter(({ script }) => script),
     isSettling,
   };
 }
 
 /** A new difference may be a command's work in progress, or an engine's. */
-function maySettle(difference: Difference, state: GuideState, { view, now }: Observation): boolean {
-  const change = latestChange((view.commands ?? []).map(commandFacts));
+function maySettle(difference: Difference, state: GuideState, { commands, now }: Seen): boolean {
+  const change = latestChange(commands);
   if (!change || state.differences.map(keyOf).includes(keyOf(difference))) return false;
   const isDue = isBlocking(difference) && difference.version?.line !== -1;
   return (
@@ -128,30 +129,19 @@ function maySettle(difference: Difference, state: GuideState, { view, now }: Obs
   );
 }
 
-function stampOf(
-  { objects }: Expected,
-  { view, editedAt, progress, rehearsal }: Observation,
-): string {
+function stampOf({ objects, view, commands, editedAt, progress, played }: Seen): string {
   const all = listed(view);
-  const commands = (view.commands ?? []).map(commandFacts).slice(-5);
-  const work = commands.map(({ at, endedAt, writes }) => [at, endedAt, writes.length]);
+  const work = commands.slice(-5).map(({ at, endedAt, writes }) => [at, endedAt, writes.length]);
   const facts = [...objects.keys()].map((id) => all[id]);
-  return JSON.stringify([progress.step, progress.step in rehearsal, editedAt, work, facts]);
+  return JSON.stringify([progress.step, played !== undefined, editedAt, work, facts]);
 }
 
 /**
  * Rule 1. The goals that hold at the end of the lab's own run must hold together. Once they have, a goal stays met,
  * but is marked while it is false.
  */
-function withGoals({
-  lab,
-  rehearsal,
-  progress: before,
-  view,
-  isRevisit,
-  isOtherEngine,
-}: Observation): LabProgress {
-  const played = rehearsal[before.step];
+function withGoals(seen: Seen): LabProgress {
+  const { lab, step, played, progress: before, view, isRevisit, isOtherEngine } = seen;
   const onlyLooks = played?.lines.every(({ isChange, directory }) => !isChange && !directory);
   const progress = evaluateGoals(
     lab,
@@ -159,7 +149,7 @@ function withGoals({
     view,
   );
   if (isRevisit || lab.isExam) return progress;
-  const results = lab.steps[progress.step]!.checks.map((check, i) => {
+  const results = step.checks.map((check, i) => {
     const result = progress.results[i]!;
     const isUnread = check.script && view.scripts?.[scriptKey(check.script)] === undefined;
     const isEvent =
@@ -167,7 +157,7 @@ function withGoals({
     if (!result.done || isUnread || isEvent) return result;
     const { done, reason } = check.evaluate(view);
     if (done) return result.hasLapsed ? { done, begun: true } : result;
-    if (played?.isSolved && !isOtherEngine && !before.results.every((each) => each.done))
+    if (played?.isSolved && !isOtherEngine && !areMet(before))
       return { done: false, begun: true, ...(reason && { reason }) };
     return { done: true, begun: true, hasLapsed: true, ...(reason && { reason }) };
   });
@@ -175,47 +165,35 @@ function withGoals({
 }
 
 /** Once a step is over, what the learner then removes or stops is the next step's concern. */
-function worthTelling(found: readonly Difference[], state: GuideState, seen: Observation) {
-  const { lab, rehearsal, progress, isTouched } = seen;
-  if (!rehearsal[progress.step]) return [];
-  if (!isTouched || !isOver(lab.steps[progress.step]!, progress)) return found;
+function worthTelling(found: readonly Difference[], state: GuideState, seen: Seen) {
+  const { step, played, progress, isTouched } = seen;
+  if (!played) return [];
+  if (!isTouched || !isOver(step, progress)) return found;
   const known = state.differences.map(keyOf);
   return found.filter((each) => !isBlocking(each) || known.includes(keyOf(each)));
 }
 
-function withJudgment(
-  state: GuideState,
-  judgment: Judgment,
-  seen: Observation,
-  { lines }: Expected,
-): GuideState {
-  const { results, differences } = judgment;
+function withJudgment(state: GuideState, seen: Seen, results: Results): GuideState {
+  const { differences } = state;
   const reached = results.flatMap((result, i) =>
-    result?.kind === 'same' && lines[i]!.effect.isChange ? [[i, result] as const] : [],
+    result?.kind === 'same' && seen.lines[i]!.effect.isChange ? [[i, result] as const] : [],
   );
   const inherited = seen.isTouched ? state.inherited : [...state.said, ...differences.map(keyOf)];
   const wasBlocked = state.wasBlocked || differences.some(isBlocking) || state.broken.length > 0;
-  return { ...state, differences, inherited, wasBlocked, reached: Object.fromEntries(reached) };
+  return { ...state, inherited, wasBlocked, reached: Object.fromEntries(reached) };
 }
 
 /** Rule 3. Once the run is the same again, the commands that test an open prediction must run again. */
-function withDifferences(
-  progress: LabProgress,
-  state: GuideState,
-  seen: Observation,
-  step: LabStep,
-): LabProgress {
-  const { differences, broken } = state;
+function withDifferences({ differences, broken }: GuideState, seen: Seen): LabProgress {
+  const { step, progress, isRevisit, commands } = seen;
   const isAny = differences.length + broken.length > 0;
-  const isOffTrack = seen.isRevisit ? isAny : broken.length > 0 || differences.some(isBlocking);
-  const isDifferent = seen.isRevisit
-    ? Boolean(progress.isDifferent)
-    : !differences.every(isBlocking);
+  const isOffTrack = isRevisit ? isAny : broken.length > 0 || differences.some(isBlocking);
+  const isDifferent = isRevisit ? Boolean(progress.isDifferent) : !differences.every(isBlocking);
   if (isOffTrack === Boolean(progress.isOffTrack) && isDifferent === Boolean(progress.isDifferent))
     return progress;
   if (isOffTrack || isDifferent) return { ...progress, isOffTrack, isDifferent };
   const stale = openPredictions(step, progress).flatMap((at) => commandsAfter(step, at));
   const runs = Object.entries(progress.runs ?? {}).filter(([at]) => !stale.includes(Number(at)));
-  const voidedAt = seen.view.commands?.at(-1)?.events[0]!.at;
+  const voidedAt = commands.at(-1)?.at;
   return { ...progress, isOffTrack, isDifferent, voidedAt, runs: Object.fromEntries(runs) };
 }

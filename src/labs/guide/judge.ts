@@ -2,19 +2,18 @@
  * The judgment of the learner's run against the lab's: its differences, and the result of each of the step's lines.
  * A line that changes objects is judged by those objects, and any other by its actions.
  */
-import { commandFacts, type CommandFacts } from '../../model/commands/facts';
+import type { CommandFacts } from '../../model/commands/facts';
 import { cardsOf, openCard } from '../cards';
 import { attemptAt } from '../command-attempts';
 import type { Action } from '../effects/actions';
 import { UNKNOWN } from '../effects/specs';
-import type { State } from '../effects/state';
-import { fileOf, textOf, type LabStep } from '../lab';
-import { commandsAfter, openPredictions, type LabProgress } from '../progress';
-import { keyOf, type Comparison, type Difference } from './compare';
+import { fileOf, textOf } from '../lab';
+import { areMet, commandsAfter, openPredictions } from '../progress';
+import type { Difference } from './difference';
 import { Deeds, isLook } from './deeds';
-import { changedBy, isVital, type Expected, type Line } from './expected';
-import { Objects } from './objects';
-import type { GuideState, Judgment, Observation, Result } from './observation';
+import { changedBy, isVital, type Line } from './expected';
+import { Objects, type Comparison } from './objects';
+import type { GuideState, Result, Results, Seen } from './observation';
 
 /** A trace doesn't show the writing of files, so any program but a client may have changed something. */
 export const latestChange = (commands: readonly CommandFacts[]): CommandFacts | undefined =>
@@ -24,9 +23,6 @@ export const latestChange = (commands: readonly CommandFacts[]): CommandFacts | 
   );
 
 export class Judge {
-  private readonly step: LabStep;
-  private readonly progress: LabProgress;
-  private readonly commands: readonly CommandFacts[];
   private readonly deeds: Deeds;
   private readonly objects: Objects;
   private readonly results: (Result | undefined)[];
@@ -36,28 +32,22 @@ export class Judge {
   private readonly tests: readonly number[];
 
   constructor(
-    private readonly state: GuideState,
-    private readonly seen: Observation,
-    private readonly expected: Expected,
-    own: State,
+    state: GuideState,
+    private readonly seen: Seen,
   ) {
-    this.progress = seen.progress;
-    this.step = seen.lab.steps[seen.progress.step]!;
-    this.commands = (seen.view.commands ?? []).map(commandFacts);
-    this.deeds = new Deeds(this.commands, seen.view);
-    this.results = expected.lines.map((_, i) => state.reached[i]);
-    this.objects = new Objects(own, expected, seen, state.inherited, this.results, this.deeds);
-    const parts = openPredictions(this.step, seen.progress).flatMap((at) =>
-      commandsAfter(this.step, at),
-    );
-    this.tests = expected.lines.flatMap(({ part }, i) => (parts.includes(part) ? i : []));
+    const { step, progress, lines, commands, view } = seen;
+    this.deeds = new Deeds(commands, view);
+    this.results = lines.map((_, i) => state.reached[i]);
+    this.objects = new Objects(seen, state.inherited, this.results, this.deeds);
+    const parts = openPredictions(step, progress).flatMap((at) => commandsAfter(step, at));
+    this.tests = lines.flatMap(({ part }, i) => (parts.includes(part) ? i : []));
   }
 
-  judge(): Judgment {
+  judge(): { results: Results; differences: Difference[] } {
     const { results, passing } = this;
     let since = -1;
     const lacking: Line[] = [];
-    for (const [i, line] of this.expected.lines.entries()) {
+    for (const [i, line] of this.seen.lines.entries()) {
       const ids = changedBy(line);
       // Objects can be changed in any order. Anything else depends on the changes above it, and all on the files.
       const isEarly = lacking.some(
@@ -80,15 +70,14 @@ export class Judge {
   private byCommand(line: Line, since: number): Result | undefined {
     const { actions = [], isChange } = line.effect;
     const typed = this.typed(line, isChange ? -1 : since);
-    const acceptsFailure =
-      Boolean(this.progress.isDifferent && !this.progress.isOffTrack) && !isChange;
+    const { isDifferent, isOffTrack, voidedAt = -1, runs } = this.seen.progress;
+    const acceptsFailure = Boolean(isDifferent && !isOffTrack) && !isChange;
     const match = this.deeds.take(actions, {
       since,
-      after: this.progress.voidedAt ?? -1,
+      after: voidedAt,
       acceptsFailure,
       acceptsFlags: line.isShown && changedBy(line).length === 0,
-      refused:
-        typed || acceptsFailure || !this.progress.runs?.[line.part] ? undefined : textOf(line.line),
+      refused: typed || acceptsFailure || !runs?.[line.part] ? undefined : textOf(line.line),
     });
     // A program's arguments don't say what it wrote.
     const writesFile = changedBy(line).some((id) => id.startsWith('file'));
@@ -98,7 +87,7 @@ export class Judge {
   }
 
   private isChanging(): boolean {
-    const { isTyped, status, changeCount = 0, mayWrite } = latestChange(this.commands) ?? {};
+    const { isTyped, status, changeCount = 0, mayWrite } = latestChange(this.seen.commands) ?? {};
     return Boolean(isTyped && status === undefined && (changeCount > 0 || mayWrite));
   }
 
@@ -109,25 +98,26 @@ export class Judge {
   }
 
   private isPast({ line, part }: Line): boolean {
-    const { parts } = this.step;
+    const { step, progress } = this.seen;
     const at =
       line.kind === 'write'
-        ? parts.findIndex((each) => 'file' in each && each.file === fileOf(this.step, line))
+        ? step.parts.findIndex((each) => 'file' in each && each.file === fileOf(step, line))
         : part;
-    return at >= 0 && at < cardsOf(this.step)[openCard(this.step, this.progress)]![0]!;
+    return at >= 0 && at < cardsOf(step)[openCard(step, progress)]![0]!;
   }
 
   private typed({ line, part }: Line, since: number): Result | undefined {
-    const [run, block] = [this.progress.runs?.[part], this.step.parts[part]];
+    const { step, progress, commands } = this.seen;
+    const [run, block] = [progress.runs?.[part], step.parts[part]];
     if (!run || run.basis || run.at < since || block?.kind !== 'command') return undefined;
     const keepsRunning = line.kind === 'command' && line.typed === 'moment';
-    const evidence = { commands: this.commands, after: -1, run, keepsRunning };
+    const evidence = { commands, after: -1, run, keepsRunning };
     const isDone = attemptAt(block.command, evidence).state === 'done';
     return isDone ? { kind: 'same', at: run.at, isTyped: true } : undefined;
   }
 
   private byState(line: Line, index: number, since: number): Result | undefined {
-    const { commands, seen, deeds } = this;
+    const { commands, editedAt } = this.seen;
     const change = latestChange(commands);
     if (line.line.kind === 'write' && !this.canRead(line)) return { kind: 'assumed', at: since };
     if (!line.isShown) return undefined;
@@ -141,31 +131,29 @@ export class Judge {
       version.facts !== undefined &&
       line.effect.made?.length &&
       commands.some(({ at, writes }) => at >= since && writes.some((w) => w.action === 'create')) &&
-      this.expected.objects.get(changedBy(line)[0]!)![0]!.facts;
+      this.seen.objects.get(changedBy(line)[0]!)![0]!.facts;
     const isThere = (each: Comparison) =>
       (each.version.line >= index || isReplaced(each)) &&
       !each.differences.some(({ aspect }) => isVital(aspect));
-    const isTried = (each: Comparison) =>
-      isThere(each) && each.differences.some((one) => !this.state.inherited.includes(keyOf(one)));
+    const isTried = (each: Comparison) => isThere(each) && each.fresh.length > 0;
     if (all.length === 0 || !(all.every(isThere) || all.some(isTried))) return undefined;
-    const at = Math.max(since, change?.at ?? -1, isFile ? seen.editedAt : -1);
+    const at = Math.max(since, change?.at ?? -1, isFile ? editedAt : -1);
     // The rest of the line must still be done: a request, a command that fails, or a build that leaves a like image.
     const isRest = ({ verb, failure }: Action) =>
       verb === 'request' || failure || (isFile && / (?!cp)/.test(verb));
     const rest = line.effect.actions?.filter(isRest) ?? [];
     const search = { since, after: -1, acceptsFailure: true, acceptsFlags: false };
-    if (rest.length > 0 && !deeds.take(rest, search)) return undefined;
+    if (rest.length > 0 && !this.deeds.take(rest, search)) return undefined;
     return { kind: all.some(isTried) ? 'different' : 'same', at };
   }
 
   /** The goals vouch for their own line, and for those above it that leave nothing to compare. */
   private byGoals(index: number, since: number): Result | undefined {
-    const { lines } = this.expected;
+    const { lines, progress } = this.seen;
     // A goal that an earlier, different run met says nothing about a prediction's test.
-    const isVoid = this.progress.voidedAt !== undefined && this.tests.includes(index);
+    const isVoid = progress.voidedAt !== undefined && this.tests.includes(index);
     if (isVoid && !lines[index]!.effect.isChange) return undefined;
-    const holds = ({ effect }: Line) =>
-      effect.goals?.every((goal) => this.progress.results[goal]?.done) ?? true;
+    const holds = ({ effect }: Line) => areMet(progress, effect.goals ?? []);
     const next = lines.findIndex(({ effect }, i) => i >= index && effect.goals);
     const isCompared =
       lines[index]!.isShown && changedBy(lines[index]!).some((id) => this.objects.isRead(id));
@@ -179,7 +167,7 @@ export class Judge {
   /** Looking never holds a learner back who has gone on, and neither does a `cd` that they didn't need. */
   private skipLooks(): void {
     const { results } = this;
-    for (const [i, { effect }] of this.expected.lines.entries()) {
+    for (const [i, { effect }] of this.seen.lines.entries()) {
       const isMoot =
         !effect.isChange && (effect.actions ?? []).every(isLook) && !this.tests.includes(i);
       const later = results.slice(i + 1).find((result) => result && result.kind !== 'assumed');

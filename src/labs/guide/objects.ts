@@ -1,58 +1,116 @@
 /** The learner's objects beside the lab's: the version that each has reached, and the differences that count. */
-import { commandFacts } from '../../model/commands/facts';
-import { UNKNOWN } from '../effects/specs';
-import { KINDS, listed, objectOf, portsOf, type State } from '../effects/state';
+import { UNKNOWN, type Facts } from '../effects/specs';
+import { KINDS, listed, mismatches, objectOf, portsOf } from '../effects/state';
 import { textOf } from '../lab';
 import { commandsAfter, openPredictions } from '../progress';
-import { compare, keyOf, type Comparison, type Difference } from './compare';
+import { isBlocking, keyOf, type Difference } from './difference';
 import { flagDifferences, type Deeds } from './deeds';
-import { changedBy, isMentioned, isVital, wordsIn, type Expected } from './expected';
-import type { Observation, Result } from './observation';
+import { changedBy, isMentioned, isVital, wordsIn, type Line, type Version } from './expected';
+import type { Results, Seen } from './observation';
 
 const HOST = 'host||node1';
+
+export interface Comparison {
+  readonly version: Version;
+  readonly differences: readonly Difference[];
+  /** The differences that weren't there before the learner began the step. */
+  readonly fresh: readonly Difference[];
+}
+
+const valueOf = (facts: Facts | null, aspect: string) =>
+  aspect === 'exists' ? (facts ? 'yes' : '') : (facts?.[aspect] ?? '');
+
+const isKnown = (facts: Version['facts'], aspect: string) =>
+  (facts?.[aspect] ?? facts?.['*']) !== UNKNOWN;
+
+/** The first of the versions that match, unless a later one matches in an aspect that the first leaves open. */
+function surest([first, ...later]: readonly Comparison[]): Comparison | undefined {
+  const knowsMore = ({ version: { facts } }: Comparison) =>
+    Object.keys(facts ?? {}).some(
+      (each) => isKnown(facts, each) && !isKnown(first!.version.facts, each),
+    );
+  return later.find(knowsMore) ?? first;
+}
 
 export class Objects {
   /** `results` grows while the step's lines are judged. */
   constructor(
-    private readonly own: State,
-    private readonly expected: Expected,
-    private readonly seen: Observation,
+    private readonly seen: Seen,
     private readonly inherited: readonly string[],
-    private readonly results: readonly (Result | undefined)[],
+    private readonly results: Results,
     private readonly deeds: Deeds,
   ) {}
 
   isRead(id: string): boolean {
-    return id in this.own;
+    return this.seen.survey?.objects[id] !== undefined;
   }
 
-  /** Undefined if the object can't be read now. */
+  /** The version that the learner's object is, or is an attempt at. Undefined if it can't be read now. */
   comparison(id: string): Comparison | undefined {
-    const { results, expected, seen, inherited, canTell } = this;
-    const [own, all] = [this.own[id], expected.objects.get(id)];
+    const [own, all] = [this.seen.survey?.objects[id], this.seen.objects.get(id)];
     if (own === undefined || !all) return undefined;
-    const from = all.findLastIndex(({ line }) => line < 0 || results[line]?.kind === 'same');
+    const from = all.findLastIndex(({ line }) => line < 0 || this.results[line]?.kind === 'same');
     const last = this.lastLineFor(id);
-    const versions = all.filter(({ line }, i) => i === from || (i > from && line <= last));
+    const current = this.compare(id, own, all[from]!);
+    const due = all.slice(from + 1).filter(({ line }) => line <= last);
+    const later = due.map((version) => this.compare(id, own, version));
+    const known = [current, ...later].filter(({ version }) => version.facts !== undefined);
+    const same =
+      surest(known.filter(({ differences }) => differences.length === 0)) ??
+      surest(known.filter(({ fresh }) => fresh.length === 0));
+    if (same && same !== current) return same;
+    const isBroken = current.differences.some((d) => isBlocking(d) && !current.fresh.includes(d));
+    const free = later.find(({ version }) => this.isFree(id, own, version));
+    if (free && !isBroken) return same?.differences.length === 0 ? same : free;
+    const { facts } = current.version;
+    // Where the settings so far were the learner's own choice, only their command shows an attempt.
+    if (same && facts?.['*'] && known[1] && this.isTried(id, known[1].version)) return known[1];
+    if (same || facts === undefined) return current;
+    // The learner has tried the next change if they have touched something that it changes.
+    const attempts = known.slice(1).filter(({ version }) => !version.facts === !own);
+    const tried = attempts.filter(({ version }) =>
+      current.fresh.some(({ aspect }) => mismatches(version.facts!, facts).includes(aspect)),
+    );
+    return tried.toSorted((a, b) => a.differences.length - b.differences.length)[0] ?? current;
+  }
+
+  private compare(id: string, own: Facts | null, version: Version): Comparison {
+    // Where anything goes, the learner's own facts are right.
+    const { facts: lab = own } = version;
+    const differences = mismatches(own, lab)
+      .map((aspect) => ({
+        id,
+        aspect,
+        version,
+        own: valueOf(own, aspect),
+        lab: valueOf(lab, aspect),
+      }))
+      .filter(this.canTell);
+    const fresh = differences.filter((each) => !this.inherited.includes(keyOf(each)));
+    return { version, differences, fresh };
+  }
+
+  /** Whether the learner is free to change the object, because they have come to this version's exercise. */
+  private isFree(id: string, own: Facts | null, { facts, line: index }: Version): boolean {
+    const { lines, isTouched } = this.seen;
+    const isLacking = (line: Line, i: number) =>
+      i < index && !this.results[i] && line.isShown && changedBy(line).includes(id);
+    if (facts !== undefined || lines.some(isLacking)) return false;
     // An exercise that only changes an object needs it to exist.
-    const isLost = own === null && !expected.lines.some((_, i) => this.isReplacedBy(id, i));
-    const isFree = (index: number) =>
-      ((seen.isTouched && !(isLost && expected.lines[index])) || this.isReplacedBy(id, index)) &&
-      expected.lines.every(
-        (line, i) => i >= index || results[i] || !(line.isShown && changedBy(line).includes(id)),
-      );
-    const isTried = (index: number) =>
-      expected.lines[index]?.effect.actions?.some(
-        (each) => this.deeds.attemptAt(each, objectOf(id).name)?.isChange,
-      );
-    return compare(id, own, versions, { inherited, canTell, isFree, isTried });
+    const isLost = own === null && !lines.some((_, i) => this.isReplacedBy(id, i));
+    return (isTouched && !(isLost && lines[index])) || this.isReplacedBy(id, index);
+  }
+
+  /** Whether the learner has run a command on the object like the one that leads to this version. */
+  private isTried(id: string, { facts, line }: Version): boolean {
+    const actions = (facts && this.seen.lines[line]?.effect.actions) ?? [];
+    return actions.some((each) => this.deeds.attemptAt(each, objectOf(id).name)?.isChange);
   }
 
   /** Until a prediction is tested, the objects that it is about must not be ahead of its commands. */
   lastLineFor(id: string): number {
-    const { lines, objects } = this.expected;
-    const step = this.seen.lab.steps[this.seen.progress.step]!;
-    const [at = Infinity] = openPredictions(step, this.seen.progress);
+    const { lines, objects, step, progress } = this.seen;
+    const [at = Infinity] = openPredictions(step, progress);
     const [part, parts] = [step.parts[at], commandsAfter(step, at)];
     const tests = lines.filter((line) => parts.includes(line.part));
     const isTested = tests.every((line) => this.results[lines.indexOf(line)]);
@@ -65,7 +123,7 @@ export class Objects {
 
   differences(): Difference[] {
     const rank = (id: string) => KINDS.indexOf(objectOf(id).kind);
-    const ids = [...this.expected.objects.keys()].sort((a, b) => rank(a) - rank(b));
+    const ids = [...this.seen.objects.keys()].sort((a, b) => rank(a) - rank(b));
     const found = ids.flatMap((id) => this.comparison(id)?.differences ?? []);
     const lasting = found.filter((each) => !this.isOnTheWay(each));
     return [...lasting.flatMap((each) => this.causesOf(each)), ...this.takenPorts()];
@@ -75,7 +133,7 @@ export class Objects {
   private causesOf(difference: Difference): Difference[] {
     const { id, aspect, own } = difference;
     const { name } = objectOf(id);
-    const wanted = this.expected.lines
+    const wanted = this.seen.lines
       .flatMap(({ isShown, effect }) => (isShown && !effect.changes?.[id] && effect.actions) || [])
       .find(({ terms }) => terms[0] === name && terms.includes(`${aspect}=${own.split(' ')[0]}`));
     const given = wanted && this.deeds.attemptAt(wanted, name);
@@ -84,7 +142,7 @@ export class Objects {
   }
 
   private isReplacedBy(id: string, index: number): boolean {
-    const { made = [], changes = {} } = this.expected.lines[index]?.effect ?? {};
+    const { made = [], changes = {} } = this.seen.lines[index]?.effect ?? {};
     // A container's files go with it.
     const owner = id.replace(/^file(\|.*\|[^/]+):.*/, 'container$1');
     return [id, owner].some((each) => made.includes(each) || changes[each] === null);
@@ -92,12 +150,12 @@ export class Objects {
 
   /** Another engine has other defaults than the rehearsal's, so only flags that one of the runs used count. */
   private readonly canTell = ({ id, aspect, lab }: Difference): boolean => {
-    const engine = this.own[HOST]?.['docker'] ?? UNKNOWN;
-    const rehearsed = this.expected.objects.get(HOST)?.map(({ facts }) => facts?.['docker']) ?? [];
+    const engine = this.seen.survey?.objects[HOST]?.['docker'] ?? UNKNOWN;
+    const rehearsed = this.seen.objects.get(HOST)?.map(({ facts }) => facts?.['docker']) ?? [];
     const isOther = rehearsed.length > 0 && engine !== UNKNOWN && !rehearsed.includes(engine);
     if (!(isOther || this.seen.isOtherEngine)) return true;
     if (isVital(aspect) || /^(image|text|chaos)/.test(aspect)) return true;
-    const calls = (this.seen.view.commands ?? []).flatMap((trace) => commandFacts(trace).docker);
+    const calls = this.seen.commands.flatMap(({ docker }) => docker);
     const isTyped = calls.some(({ flags }) =>
       flags.some(([name]) => `--${name}`.startsWith(aspect)),
     );
@@ -109,7 +167,7 @@ export class Objects {
     const { isTouched, progress } = this.seen;
     if (aspect === 'exists' ? own : !isVital(aspect) && !aspect.startsWith('chaos')) return false;
     const places = [id, `host||${objectOf(id).node}`];
-    return this.expected.lines.some(({ effect: { cycled = [], changes, isDisruptive } }, i) => {
+    return this.seen.lines.some(({ effect: { cycled = [], changes, isDisruptive } }, i) => {
       const isDown =
         isDisruptive && aspect !== 'exists' && places.some((each) => cycled.includes(each));
       if (isDown) return isTouched;
@@ -122,11 +180,11 @@ export class Objects {
 
   /** The learner's objects from before the step that publish a port which one of its commands needs. */
   private takenPorts(): Difference[] {
-    const { expected, seen, inherited, results } = this;
+    const { seen, inherited, results } = this;
     const others = Object.entries(listed(seen.view)).filter(
-      ([id]) => !expected.objects.has(id) && !expected.existing.includes(id) && !id.includes('|:'),
+      ([id]) => !seen.objects.has(id) && !seen.existing.includes(id) && !id.includes('|:'),
     );
-    const due = expected.lines.filter(({ isShown }, i) => isShown && !results[i]);
+    const due = seen.lines.filter(({ isShown }, i) => isShown && !results[i]);
     const made = due.flatMap(({ effect: { made: ids = [], changes } }) =>
       ids.map((id) => [id, portsOf(changes![id])] as const),
     );

@@ -1,10 +1,12 @@
 /** The guide's inputs: an observation of the learner's run, and what it remembers of earlier ones. */
+import type { CommandFacts } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions/view';
-import type { Rehearsal } from '../effects/rehearsal';
+import type { Rehearsal, StepRehearsal } from '../effects/rehearsal';
 import type { Scene, State } from '../effects/state';
-import type { Check, Lab } from '../lab';
+import type { Check, Lab, LabStep } from '../lab';
 import type { LabProgress } from '../progress';
-import type { Difference } from './compare';
+import type { Difference } from './difference';
+import type { Expected } from './expected';
 
 /** `assumed`: Drydock can't tell what the learner did, but nothing waits for it any more. */
 export interface Result {
@@ -14,11 +16,8 @@ export interface Result {
   readonly isTyped?: boolean;
 }
 
-export interface Judgment {
-  /** One for each line. Undefined means "not yet". */
-  readonly results: readonly (Result | undefined)[];
-  readonly differences: readonly Difference[];
-}
+/** One for each line. Undefined means "not yet". */
+export type Results = readonly (Result | undefined)[];
 
 /** What the guide remembers of one attempt at a step. */
 export interface GuideState {
@@ -54,6 +53,13 @@ export interface Observation {
   readonly isOtherEngine?: boolean;
   /** Set if the learner has come back to the step, and the cluster is past it. */
   readonly isRevisit?: boolean;
+}
+
+/** An observation with its step, and what the lab's run says about that step. Every rule reads this. */
+export interface Seen extends Observation, Expected {
+  readonly step: LabStep;
+  readonly played: StepRehearsal | undefined;
+  readonly commands: readonly CommandFacts[];
 }
 
 /** The part of an observation that advice needs. */

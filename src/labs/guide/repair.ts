@@ -7,7 +7,7 @@ import { SECOND_US } from '../../lib/base';
 import { leaderOf, type LabView } from '../../sim/conditions';
 import { containerOf, objectOf, type LabObject } from '../effects/state';
 import type { Check, SolutionLine } from '../lab';
-import { isBlocking, keyOf, type Difference } from './compare';
+import { isBlocking, keyOf, type Difference } from './difference';
 import { troubleOf, type Trouble } from './guide';
 import type { GuideState } from './observation';
 

@@ -1,17 +1,10 @@
 /** The results of a step's lines, in the form that its cards and predictions read. */
-import type { Lab, LabStep } from '../lab';
-import { commandsAfter, hasFinished, openPredictions } from '../progress';
+import { areMet, commandsAfter, hasFinished, openPredictions } from '../progress';
 import type { CommandRun, LabProgress } from '../progress';
-import type { Expected } from './expected';
-import type { GuideState, Judgment } from './observation';
+import type { GuideState, Results, Seen } from './observation';
 
 /** Tells the cards which commands the learner has run in their own way. */
-export function withRuns(
-  progress: LabProgress,
-  { results }: Judgment,
-  { lines }: Expected,
-  state: GuideState,
-): LabProgress {
+export function withRuns(state: GuideState, { progress, lines }: Seen, results: Results) {
   const runs: Record<number, CommandRun> = { ...progress.runs };
   let lacksFiles = false;
   for (const [i, { line, part, effect }] of lines.entries()) {
@@ -20,10 +13,9 @@ export function withRuns(
     if (part < 0 || line.kind === 'write' || (run && !hasFinished(run))) continue;
     const node = line.kind === 'command' ? line.command.node : 'node1';
     // A different change is an experiment only if it reaches the goals.
-    const counts =
-      result?.kind !== 'different' || !effect.goals?.some((goal) => !progress.results[goal]?.done);
+    const counts = result?.kind !== 'different' || areMet(progress, effect.goals ?? []);
     // The printed command has only one right output, but another route is as good as its goals.
-    const isSolved = !run?.output && progress.results.every(({ done }) => done);
+    const isSolved = !run?.output && areMet(progress);
     const basis = result?.kind !== 'assumed' || isSolved ? 'effect' : 'signs';
     if (lacksFiles) {
       if (run && !run.basis && run.at >= state.openedAt! && !run.lacksFiles)
@@ -46,21 +38,13 @@ export function withRuns(
 }
 
 /** A verdict waits for the changes above its test, and for the goals that they reach. */
-export function withGrounds(
-  progress: LabProgress,
-  { results }: Judgment,
-  { lines }: Expected,
-  step: LabStep,
-  lab: Lab,
-): LabProgress {
-  const isMet = (goals: readonly number[] = []) =>
-    goals.every((goal) => progress.results[goal]?.done);
+export function withGrounds({ lab, step, progress, lines }: Seen, results: Results): LabProgress {
   const early = openPredictions(step, progress).filter((at) => {
     const tests = commandsAfter(step, at);
     // A prediction about an exercise is settled when the exercise is.
     const isExercise =
       (lab.format ?? 1) > 1 && !lab.isExam && step.parts.some(({ kind }) => kind === 'task');
-    if (tests.length === 0) return isExercise && !isMet([...step.checks.keys()]);
+    if (tests.length === 0) return isExercise && !areMet(progress);
     const [first, last] = [tests[0], tests.at(-1)].map((test) =>
       lines.findIndex(({ part }) => part === test),
     );
@@ -72,7 +56,8 @@ export function withGrounds(
         !result ||
         (result.kind === 'assumed' && effect.changes) ||
         (i < first! && result.at > testedAt);
-      return (isMissing && isUnproven) || (i < first! && effect.isChange && !isMet(effect.goals));
+      const isUnmet = i < first! && effect.isChange && !areMet(progress, effect.goals ?? []);
+      return (isMissing && isUnproven) || isUnmet;
     });
   });
   return early.join() === (progress.early ?? []).join() ? progress : { ...progress, early };

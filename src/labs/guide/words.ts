@@ -6,7 +6,7 @@ import { goalOf, reasonText } from '../check-words';
 import { defaultOf } from '../effects/specs';
 import { objectOf } from '../effects/state';
 import type { Check } from '../lab';
-import type { Difference } from './compare';
+import type { Difference } from './difference';
 import type { Trouble } from './guide';
 
 export const oneLine = (command: string): string => command.replace(/ *\\?\n */g, ' ');

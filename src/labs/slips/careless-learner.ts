@@ -14,18 +14,9 @@ import { guide, newAttempt, NEW_GUIDE, survey, troubleOf } from '../guide';
 import type { Difference, Guidance, Observation, Rehearsal } from '../guide';
 import { repairsFor, repairStep, settingText, troubleText } from '../guide/telling';
 import { isSameCommand } from '../command-attempts';
-import {
-  fileOf,
-  shellName,
-  textOf,
-  type Check,
-  type Lab,
-  type LabShell,
-  type LabStep,
-  type SolutionLine,
-} from '../lab';
+import { shellName, textOf, type Check, type Lab, type LabShell, type LabStep } from '../lab';
 import { answerPart, noteEntered, predictionState } from '../progress';
-import { scriptCommand, scriptKey } from '../script';
+import { scriptKey } from '../script';
 import { Learner, type LabTerminal } from '../verify';
 import { typed, type Move } from './slips';
 import { statesOf } from './states';
@@ -46,7 +37,6 @@ export interface Verdict {
 
 const WATCH_US = SECOND_US / 4;
 const LARGE_WATCH_US = 5 * SECOND_US;
-const SCRIPT_US = 20 * SECOND_US;
 /** The time before a hasty Ctrl-C. */
 const HASTE_US = SECOND_US / 2;
 
@@ -246,16 +236,11 @@ export class CarelessLearner extends Learner {
     return isRewound;
   }
 
-  async wait(us: number): Promise<void> {
-    await this.pass(() => false, us);
-  }
-
   /** Consults the guide, and runs every script that it asks for. */
   async inspect(): Promise<void> {
     const scripts: Record<string, number> = {};
     for (const { script } of (await this.consult()).rechecks) {
-      const command = scriptCommand(await this.fill(script!.text));
-      const { exitCode } = await this.cluster.attempt(script!.node, command, SCRIPT_US);
+      const { exitCode } = await this.tryScript(script!);
       if (exitCode !== undefined) scripts[scriptKey(script!)] = exitCode;
     }
     await this.consult({ ...scripts, ...(this.isTouched && (await this.runScripts())) });
@@ -298,7 +283,13 @@ export class CarelessLearner extends Learner {
       return;
     }
     if (move.kind !== 'pause') this.hasWaitedInVain = false;
-    if (move.kind === 'write') return this.write(move);
+    if (move.kind === 'write') {
+      // A repair may write an earlier step's file.
+      const step = this.lab.steps.find(({ solution }) => solution.includes(move));
+      await this.playLine(step!, move);
+      this.editedAt = Math.max(this.cluster.now, this.editedAt + 1);
+      return;
+    }
     const line = move.kind === 'interrupt' ? move.line : move;
     if (line.kind !== 'command') return void (await playAction(line, this.driver));
     const { node, text } = line.command;
@@ -306,12 +297,7 @@ export class CarelessLearner extends Learner {
     this.progress = noteEntered(this.step, this.progress, entered);
     const hasty: typeof this.driver = {
       ...this.driver,
-      type: async (effect) => {
-        const terminal = await this.enter(effect.shell);
-        const from = terminal.text.length;
-        this.cluster.type(terminal, keysOfLine(effect.text));
-        return this.waitForPrompt(terminal, from, HASTE_US);
-      },
+      type: (effect) => this.type(effect.shell, keysOfLine(effect.text), HASTE_US),
     };
     const failure = await playAction(line, move.kind === 'interrupt' ? hasty : this.driver);
     if (failure?.kind === 'type') await this.interrupt(failure.shell);
@@ -346,22 +332,12 @@ export class CarelessLearner extends Learner {
     return true;
   }
 
-  private async write(line: Extract<SolutionLine, { kind: 'write' }>): Promise<void> {
-    const step = this.lab.steps.find(({ solution }) => solution.includes(line));
-    const { node, path, text } = fileOf(step, line)!;
-    await this.cluster.writeFile(node, path, text);
-    this.editedAt = Math.max(this.cluster.now, this.editedAt + 1);
-  }
-
   private async interrupt(shell: LabShell): Promise<void> {
     // Goals can pass while a command is in the foreground, and some need a second look.
     await this.look(true);
     await this.look(false);
-    const terminal = await this.enter(shell);
-    const from = terminal.text.length;
-    this.cluster.type(terminal, '\x03');
     // If the program ignores Ctrl-C, the learner opens another terminal.
-    if (!(await this.waitForPrompt(terminal, from))) this.terminals.delete(shellName(shell));
+    if (!(await this.type(shell, '\x03', this.patienceUs))) this.terminals.delete(shellName(shell));
   }
 
   private awaitsVerdict(): boolean {

@@ -1,0 +1,21 @@
+/** A difference between the learner's run and the lab's. */
+import { isVital, type Version } from './expected';
+
+export interface Difference {
+  readonly id: string;
+  /** A flag, a field, or one of `exists`, `state`, `power` and `member`. */
+  readonly aspect: string;
+  /** The learner's value and the lab's. '' means the default. */
+  readonly own: string;
+  readonly lab: string;
+  /** The version that it is measured against. A command whose container is already removed has none. */
+  readonly version?: Version;
+  /** The learner's other object that publishes a port which this one needs. */
+  readonly holder?: string;
+}
+
+export const keyOf = ({ id, aspect, own }: Difference): string => `${id} ${aspect} ${own}`;
+
+/** Whether the step can't work as written, because something is missing, stopped or in the way. */
+export const isBlocking = ({ aspect, holder }: Difference): boolean =>
+  isVital(aspect) || holder !== undefined;
