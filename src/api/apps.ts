@@ -1,4 +1,5 @@
 /** Placeholders that fail like apps (`chaos placeholder apps` and `chaos app`), and the image versions to test. */
+import { withoutDigest } from './reference';
 
 /** The `chaos` command that gives every unknown or private image a placeholder, which `chaos app` configures. */
 export const ALLOW_APPS = 'placeholder apps';
@@ -68,7 +69,7 @@ export type AppVersion = 'good' | 'exits' | '500';
 
 /** The name of an image's new release, which every registry has after `chaos placeholder apps`. */
 export function imageVersion(image: string, version: AppVersion): string {
-  const name = image.replace(/@.*/, '');
+  const name = withoutDigest(image);
   return `${name}${/:[^/]+$/.test(name) ? '' : ':latest'}-drydock-${version}`;
 }
 

@@ -111,6 +111,9 @@ export function familiarImage(text: string): string {
   return text.replace(/^((index\.)?docker\.io\/)?(library\/(?!.*\/))?/, '');
 }
 
+/** `nginx:1` for `nginx:1@sha256:...`, the form in which Swarm pins a service's image. */
+export const withoutDigest = (text = ''): string => text.replace(/@.*/, '');
+
 /** An image's name as people say it: `nginx` for `docker.io/library/nginx:latest@sha256:...`. Other tags stay. */
 export function plainImage(text: string): string {
   return familiarImage(text).replace(/(:latest)?(@sha256:\w+)?$/, '');

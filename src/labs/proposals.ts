@@ -3,7 +3,7 @@
  * were false before.
  * Untranslated: its strings are lab syntax.
  */
-import { plainImage, type ContainerSummary } from '../api';
+import { plainImage, withoutDigest, type ContainerSummary } from '../api';
 import { parseCheck } from './check';
 import { serviceNamed } from '../sim/conditions';
 import { clusterOf, type LabView } from '../sim/conditions/view';
@@ -62,8 +62,8 @@ function* ofServices(before: LabView, after: LabView): Generator<string> {
         task.ServiceID === ID && task.DesiredState === 'running' && task.Status.State === 'running',
     );
     yield `service ${name} has ${running.length} running ${running.length === 1 ? 'task' : 'tasks'}`;
-    const image = running[0]?.Spec.ContainerSpec?.Image?.replace(/@sha256:.*$/, '');
-    if (image !== undefined) yield `every running task of ${name} uses ${image}`;
+    const image = withoutDigest(running[0]?.Spec.ContainerSpec?.Image);
+    if (image) yield `every running task of ${name} uses ${image}`;
     for (const { PublishedPort } of Endpoint.Ports ?? [])
       yield `service ${name} publishes port ${PublishedPort}`;
     for (const network of networks) {

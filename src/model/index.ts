@@ -14,7 +14,7 @@ export {
 export { groupBy, groupsOf } from './cluster/groups';
 export { isRunningManager } from './cluster/managers';
 export { modelOf } from './cluster/model';
-export { containerName, imageName, imageOf, instructionOf, tagOf } from './cluster/names';
+export { containerName, imageName, instructionOf, tagOf } from './cluster/names';
 export { areLinked, linkBetween, reaches } from './cluster/network';
 export { obstaclesIn, type Obstacle } from './cluster/obstacles';
 export { resourcesOf, type ResourceFacts } from './cluster/resources';

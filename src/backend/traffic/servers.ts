@@ -3,7 +3,7 @@
  * and the nodes' connection tracking tables show which task the routing mesh picked.
  */
 import { SECOND_US } from '../../lib/base';
-import type { NodeScreen, RequestFailure, RequestPath } from '../../api';
+import { withoutDigest, type NodeScreen, type RequestFailure, type RequestPath } from '../../api';
 import { CHECK_EVERY_US, Trail } from '../../sim/loop';
 import { BRIDGE_ADDRESS } from '../cluster/lan';
 import type { ConnectionTables } from '../engine/cluster';
@@ -154,7 +154,7 @@ export class Servers {
       if (State !== 'running' || port === undefined) return [];
       const address = isTask ? (NetworkSettings.Networks['ingress']?.IPAddress ?? '') : undefined;
       const name = (Names[0] ?? id).replace(/^\/|\.[a-z0-9]{25}$/g, '');
-      return { id, name, node, image: Image.replace(/@sha256:.*/, ''), port, address, seenAt };
+      return { id, name, node, image: withoutDigest(Image), port, address, seenAt };
     });
   }
 }

@@ -2,7 +2,7 @@
  * Check sentences about a service's settings and a swarm's members. Only labs of format 2 have them.
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import type { Service } from '../../api';
+import { familiarImage, withoutDigest, type Service } from '../../api';
 import {
   leaderOf,
   NOT_YET,
@@ -37,8 +37,8 @@ function forwards({ Endpoint: { Ports = [] } }: Service, [port, target]: readonl
 }
 
 function usesImage({ Spec }: Service, [wanted = '']: readonly string[]) {
-  const value = (Spec.TaskTemplate.ContainerSpec?.Image ?? '').replace(/@.*/, '');
-  const image = value.replace(/^(docker\.io\/)?(library\/)?/, '');
+  const value = withoutDigest(Spec.TaskTemplate.ContainerSpec?.Image);
+  const image = familiarImage(value);
   const isIt = image === wanted || image.replace(/:[^/]*$/, '') === wanted;
   return unless(isIt, { kind: 'service-image', value });
 }

@@ -1,4 +1,5 @@
 /** Summaries of a cluster, for comparing a run that has a slip with the run that has none. */
+import { isGeneratedName } from '../../api';
 import { clusterOf, type LabView } from '../../sim/conditions';
 
 /** The state of each container and service, by its name. */
@@ -10,10 +11,11 @@ export function statesOf(view: LabView): Map<string, string> {
   ]);
 }
 
-/** IDs, and the names that Docker makes up. */
-const RANDOM = /\b([\da-f]{64}|[\da-z]{25})\b|"\/[a-z]+_[a-z]+"/g;
+const ID = /\b([\da-f]{64}|[\da-z]{25})\b/g;
 
-export const withoutIds = (text: string): string => text.replace(RANDOM, '');
+/** JSON without IDs, and without the names that Docker makes up. */
+export const withoutIds = (text: string): string =>
+  text.replace(ID, '').replace(/(?<=")\/\w+(?=")/g, (name) => (isGeneratedName(name) ? '' : name));
 
 /** The objects and their settings, without anything that depends on timing. Files aren't included. */
 export function fingerprintOf(view: LabView): string {

@@ -6,6 +6,7 @@ import {
   notesInNotice,
   PLACEHOLDER_OFFER,
   repositoryName,
+  withoutDigest,
   type RaisedNotice,
 } from '../../api';
 import type { ClusterModel } from '../../model';
@@ -74,6 +75,6 @@ export function placeholderBehind(
     return ofNotice(
       notices.find((notice) => notesInNotice(notice) ?? /placeholder|skipped/.test(notice.text)),
     );
-  const image = container.record.Image.replace(/@.*/, '');
+  const image = withoutDigest(container.record.Image);
   return { reason: { kind: 'placeholder', image }, realMode: 'with-image' };
 }

@@ -1,10 +1,5 @@
 /** Short names of images and containers, and the names of variables that hold passwords. */
-import { plainImage, type ImageSummary } from '../../api';
-
-/** "nginx:1.13": without the digest that pins a service's image. */
-export function imageOf(reference = ''): string {
-  return reference.replace(/@sha256:.*$/, '');
-}
+import { plainImage, withoutDigest, type ImageSummary } from '../../api';
 
 /** The name of a build: "app" if its first tag is "docker.io/library/app:latest". */
 export function shortTag([tag]: readonly string[]): string | undefined {
@@ -13,7 +8,7 @@ export function shortTag([tag]: readonly string[]): string | undefined {
 
 /** "1.25" for "nginx:1.25". */
 export function tagOf(reference: string | undefined): string {
-  return /:([^:/]+)$/.exec(imageOf(reference))?.[1] ?? 'latest';
+  return /:([^:/]+)$/.exec(withoutDigest(reference))?.[1] ?? 'latest';
 }
 
 /** A container's name without the task ID that Docker appends: "web.3". */

@@ -1,9 +1,8 @@
 /** Services: their tasks, replica counts, versions and the outcome of their last update. */
-import { tcpPortsOf, type Service, type Task } from '../../api';
+import { tcpPortsOf, withoutDigest, type Service, type Task } from '../../api';
 import { oncePer } from '../../lib/base';
 import type { ServiceFacts, SwarmFacts, TaskFacts, UpdateFacts } from './facts';
 import { groupBy } from './groups';
-import { imageOf } from './names';
 import type { Host } from './nodes';
 import { rederive, keepList } from './share';
 import { hasEnded, shownTasks, slotOf, taskOf, type TaskSource } from './tasks';
@@ -83,7 +82,7 @@ function serviceOf(record: Service, swarm: number, history: readonly TaskFacts[]
     shortName: stack && Name.startsWith(`${stack}_`) ? Name.slice(stack.length + 1) : Name,
     swarm,
     mode: isJob ? 'job' : Mode.Global ? 'global' : 'replicated',
-    image: imageOf(TaskTemplate.ContainerSpec?.Image),
+    image: withoutDigest(TaskTemplate.ContainerSpec?.Image),
     versions: [...new Set(history.map(({ version }) => version))],
     desired:
       Mode.Replicated?.Replicas ??

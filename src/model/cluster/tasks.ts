@@ -1,7 +1,7 @@
 /** Tasks, as their nodes have them and as the leader believes them. */
-import type { Service, Task, TaskState } from '../../api';
+import { withoutDigest, type Service, type Task, type TaskState } from '../../api';
 import type { TaskFacts, TaskPhase } from './facts';
-import { imageOf, tagOf } from './names';
+import { tagOf } from './names';
 import { isUp, type Host } from './nodes';
 import { isEqual } from './share';
 import { isRunningNode } from './find';
@@ -51,7 +51,7 @@ export function taskOf(record: Task, failed: TaskFacts | undefined, source: Task
     container,
     isWanted,
     isOld: isOld(record, source),
-    image: imageOf(Spec.ContainerSpec?.Image),
+    image: withoutDigest(Spec.ContainerSpec?.Image),
     version: tagOf(Spec.ContainerSpec?.Image),
     replaces,
     record,

@@ -1,7 +1,7 @@
 /** The objects on a host, from its engine's state. */
-import type { ImageSummary } from '../../api';
+import { withoutDigest, type ImageSummary } from '../../api';
 import type { ContainerFacts, EngineFacts, SwarmRecords } from '../cluster/facts';
-import { imageName, imageOf } from '../cluster/names';
+import { imageName } from '../cluster/names';
 import { PROJECT_LABEL, type ProjectView } from './compose-project';
 import { stateOf } from './container-state';
 import {
@@ -85,7 +85,7 @@ function containerOf(facts: ContainerFacts, details: Details): HostContainer {
     kind: taskId === undefined ? 'container' : 'task',
     ...stateOf(facts, details.troubles[id]),
     imageId: container.ImageID,
-    image: imageOf(Image),
+    image: withoutDigest(Image),
     // Official images start through a script that runs the actual command.
     command: container.Command.replace(/^\S*entrypoint\.sh (?=\S)/, ''),
     exposed: port && `${port.PrivatePort}/${port.Type}`,
@@ -116,7 +116,7 @@ function pendingTasks(swarm: Swarm, containers: readonly HostContainer[]): HostC
         tone: 'waiting',
         state: { kind: 'task', state: Status.State ?? 'new' },
         imageId: undefined,
-        image: imageOf(image),
+        image: withoutDigest(image),
         command: '',
         reason: Status.Err,
         networks: [],

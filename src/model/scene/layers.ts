@@ -1,5 +1,5 @@
 /** The layers in a scene. Sizes aren't part of the model, so they are read from the node. */
-import { jsonRequest, type DiskXray, type LookAnswer } from '../../api';
+import { jsonRequest, withoutDigest, type DiskXray, type LookAnswer } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import type { ClusterModel } from '../cluster/facts';
 import { nodeNamed } from '../cluster/find';
@@ -27,7 +27,7 @@ export function layersOf(
     .map(({ name, writableBytes, exitCode }) => ({ name, bytes: writableBytes, exitCode }))
     .reverse();
   return {
-    image: newest.record.Image.split('@')[0]!,
+    image: withoutDigest(newest.record.Image),
     imageBytes: newest.imageBytes,
     freeBytes,
     containers,

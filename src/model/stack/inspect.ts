@@ -1,5 +1,11 @@
 /** Conversion of `docker service inspect` output to a stack file, so that advice has a file to edit. */
-import type { ContainerSpec, FileReference, ServiceSpec, UpdateConfig } from '../../api';
+import {
+  withoutDigest,
+  type ContainerSpec,
+  type FileReference,
+  type ServiceSpec,
+  type UpdateConfig,
+} from '../../api';
 import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader';
 import { formatDuration } from '../../lib/go-compat';
 import { toYaml } from './edit';
@@ -80,7 +86,7 @@ function containerSettings(container: ContainerSpec, sections: Sections): Dict {
       return { source, target: File?.Name };
     };
   return {
-    image: container.Image?.replace(/@.*/, ''),
+    image: container.Image && withoutDigest(container.Image),
     entrypoint: container.Command,
     command: container.Args,
     hostname: container.Hostname,

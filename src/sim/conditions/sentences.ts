@@ -5,6 +5,7 @@
 import {
   plainImage,
   sumOfCounts,
+  withoutDigest,
   type ImageSummary,
   type Node,
   type Service,
@@ -66,7 +67,7 @@ function running(view: LabView, name: string): readonly Task[] {
 
 /** The image name as a user writes it, without the pinned digest. */
 function imageOf(task: Task): string {
-  return (task.Spec.ContainerSpec?.Image ?? '').replace(/@sha256:.*$/, '');
+  return withoutDigest(task.Spec.ContainerSpec?.Image);
 }
 
 function namesPrinted(view: LabView, node: string): number {

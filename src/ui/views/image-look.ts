@@ -1,5 +1,5 @@
 /** The label and the color of an image version, which are the same in every view and across rewinds. */
-import { familiarImage } from '../../api';
+import { familiarImage, withoutDigest } from '../../api';
 
 /** Each `--service-N` color's family. Colors of one family are easy to confuse. */
 const FAMILIES = ['blue', 'pink', 'green', 'tan', 'blue', 'pink', 'green', 'blue'];
@@ -8,7 +8,7 @@ const assigned = new Map<string, { readonly repository: string; readonly hue: nu
 
 function parse(reference: string): [repository: string, tag: string] {
   const id = /^(?:sha256:)?([0-9a-f]{12})[0-9a-f]{52}$/.exec(reference)?.[1];
-  const name = id ?? familiarImage(reference).replace(/@.*$/, '');
+  const name = id ?? withoutDigest(familiarImage(reference));
   const [, repository = name, tag = 'latest'] = /^(.*):([^:/]+)$/.exec(name) ?? [];
   return [repository, tag];
 }

@@ -6,9 +6,10 @@ import {
   DEFAULT_BEHAVIOR,
   PLACEHOLDER_PATH,
   splitVersion,
-  type AppBehavior,
   isIncomplete,
   notesOf,
+  withoutDigest,
+  type AppBehavior,
   type PlaceholderContainer,
   type PlaceholderFault,
   type ReplacedApp,
@@ -141,7 +142,7 @@ export function rescue(
   return 'skip';
 }
 
-const imageOf = ({ config }: Container) => config.Image.replace(/@.*/, '');
+const imageOf = ({ config }: Container) => withoutDigest(config.Image);
 
 /** The names by which `chaos` commands can refer to a container. */
 function namesOf(container: Container) {

@@ -15,7 +15,7 @@ const CAPITALS =
   /(?<=[\s:/.])(?<!(?:-e|--env|--build-arg|echo|printenv|grep|export|unset) )(?:[A-Z]+[_-]){0,4}(?:CONTAINER|IMAGE|SERVICE|NODE)?(?:ID|IP|NAME|USERNAME|IMAGE|CONTAINER|SERVICE|NODE|COMMAND|TAG|PORT|TOKEN|DIRECTORY|PID|TAB)(?=[\s:/]|$)/;
 const ABOUT_OBJECTS =
   /\bdocker (?:\w+ )?(exec|logs|inspect|start|stop|restart|kill|rmi?|attach|diff|commit|top|port|tag|history|cp|(?:un)?pause) ([^|;&]*)/;
-/** An ID or a generated name. */
+/** An ID or a generated name. Old lessons have names from word lists that `isGeneratedName` lacks. */
 const GENERATED = /^(?:(?=.*\d)(?:[0-9a-f]{2,64}|[0-9a-z]{25})|[a-z]+_[a-z]+)$/;
 const NUMERIC_FLAG =
   /(?<!\S)(?:--(?:tail|time|timeout|signal|user|replicas|cpu[\w-]*)|-[ntsu]) \d+\b/g;

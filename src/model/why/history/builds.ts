@@ -105,12 +105,10 @@ export async function explainDiscarded(site: Site, path: string): Answer {
   );
 }
 
-const tagged = (name: string) => plainImage(name).replace(/:latest$/, '');
-
 export function explainOwnBase(site: Site, tags: readonly string[]) {
   for (const place of site.build?.dockerfile ?? []) {
     const image = /^\s*FROM\s+(?:--\S+\s+)?(\S+)/i.exec(place.text)?.[1];
-    if (image && tags.some((tag) => tagged(tag) === tagged(image)))
+    if (image && tags.some((tag) => plainImage(tag) === plainImage(image)))
       return causeAt(
         site,
         { kind: 'built-from-itself', line: place.line, image },

@@ -1,6 +1,6 @@
 /** Failed requests, from the client's error to the point where they went wrong. */
 import type { Dial, Evidence, EvidenceOf, FailedRequest, Stop } from '../../../api';
-import { splitVersion } from '../../../api';
+import { splitVersion, withoutDigest } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { nodeNamed } from '../../cluster/find';
 import type { NodeCommand } from '../chain';
@@ -353,7 +353,7 @@ async function errorResponse(
     const fact = { ...said, kind: 'upstream-stopped', upstream: second.fact.server } as const;
     return { ...found, links: [{ ...answered, fact }, ...rest] };
   }
-  const image = server?.Config.Image.replace(/@.*/, '') ?? '';
+  const image = withoutDigest(server?.Config.Image);
   if (server && splitVersion(image).version === '500')
     return because(
       answered,

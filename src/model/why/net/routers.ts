@@ -1,5 +1,5 @@
 /** Routes that Traefik drops, or sends to the wrong network. */
-import type { RequestOutcome, RouteRefusal } from '../../../api';
+import { withoutDigest, type RequestOutcome, type RouteRefusal } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import type { NodeCommand } from '../chain';
 import { cause, type Finding } from '../finding';
@@ -22,7 +22,7 @@ export async function refusedRoute(
   const say = (fact: NetFact) => about(proxy, 'logs', fact);
   if (refusal.kind === 'api-too-old') {
     const { api, replacement } = refusal;
-    const image = proxy.Config.Image.replace(/@.*/, '');
+    const image = withoutDigest(proxy.Config.Image);
     const service = serviceOf(q, proxy);
     const site = { ...siteOf(q, proxy, 'main'), probe: probe.command };
     return cause(

@@ -1,4 +1,5 @@
 /** The commands that wrote a service's spec, and rollbacks that didn't reach a working one. */
+import { withoutDigest } from '../../../api';
 import type { ServiceFacts } from '../../cluster/facts';
 import { isEqual } from '../../cluster/share';
 import { flagValues, type DockerCall } from '../../commands/facts';
@@ -70,7 +71,7 @@ function workingFlags({ history, record }: ServiceFacts): string[] {
     .findLast((spec) => !isEqual(spec, now));
   if (!before) return [];
   return [
-    ...(before.Image === now?.Image ? [] : ['--image', before.Image!.replace(/@.*/, '')]),
+    ...(before.Image === now?.Image ? [] : ['--image', withoutDigest(before.Image)]),
     ...(isEqual(before.Command, now?.Command)
       ? []
       : ['--entrypoint', commandLine(before.Command ?? [])]),

@@ -3,7 +3,7 @@
  * explanation if the request fails.
  */
 import { english, memoized } from '../../../lib/base';
-import { dropText } from '../../../api';
+import { dropText, withoutDigest } from '../../../api';
 import type { FailureReason, HopStep, RequestFailure, RequestPath } from '../../../api';
 
 /**
@@ -12,7 +12,7 @@ import type { FailureReason, HopStep, RequestFailure, RequestPath } from '../../
  */
 const HOST_NETWORK = english`host network`;
 
-const withoutDigest = memoized(64, (image: string) => image.replace(/@sha256:.*/, ''));
+const unpinned = memoized(64, (image: string) => withoutDigest(image));
 
 export class Trail {
   /** The image of the container that accepted the connection. */
@@ -54,7 +54,7 @@ export class Trail {
     else if (hop.step === 'bridge' && hop.container) this.container = { name: hop.into, node };
     else if (hop.step === 'accept') {
       this.isAccepted = this.isPublished = true;
-      this.image = withoutDigest(hop.image ?? HOST_NETWORK);
+      this.image = unpinned(hop.image ?? HOST_NETWORK);
     }
   }
 

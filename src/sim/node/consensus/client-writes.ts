@@ -1,5 +1,5 @@
 /** The meaning of a client's write to the swarm's store, from the record before and after it. */
-import type { ClientWrite, Node, Service } from '../../../api';
+import { withoutDigest, type ClientWrite, type Node, type Service } from '../../../api';
 import type { StoreChange } from '../../../cluster/swarm';
 
 /** Settings that only say how an update is carried out. */
@@ -37,7 +37,7 @@ function updateOf(
   if (path.startsWith('Labels.'))
     return { kind: 'label', name, key: path.slice('Labels.'.length), value };
   if (path.endsWith('ContainerSpec.Image'))
-    return { kind: 'image', name, image: value.split('@')[0]! };
+    return { kind: 'image', name, image: withoutDigest(value) };
   if (path === 'Role') return { kind: value === 'manager' ? 'promote' : 'demote', name };
   return path === 'Availability'
     ? { kind: value as 'drain' | 'pause' | 'active', name }

@@ -1,14 +1,14 @@
 /** The calls that start a container, step by step down to runc, and the processes that run after each. */
 import { useState } from 'react';
 import { t, translated } from '../../../i18n';
-import type { ContainerSummary } from '../../../api';
+import { withoutDigest, type ContainerSummary } from '../../../api';
 import {
   stepsOf,
   type RuntimeProcess,
   type ExampleContainer,
   type RuntimeName,
 } from '../../../sim/experiments';
-import { imageOf, containerName } from '../../../model';
+import { containerName } from '../../../model';
 import { useNode } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
 import { Choice, Stepper } from './Controls';
@@ -85,7 +85,12 @@ export function Runtimes() {
 /** The container list has the command as one string, with single quotes around arguments that contain spaces. */
 function exampleOf({ Id, Names, Image, Command }: ContainerSummary): ExampleContainer {
   const command = [...Command.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
-  return { name: containerName(Names[0]), id: Id.slice(0, 12), image: imageOf(Image), command };
+  return {
+    name: containerName(Names[0]),
+    id: Id.slice(0, 12),
+    image: withoutDigest(Image),
+    command,
+  };
 }
 
 interface ChildrenProps {

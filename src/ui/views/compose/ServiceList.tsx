@@ -1,9 +1,9 @@
 /** A project's services, each with its status, image and dependencies. */
+import { withoutDigest } from '../../../api';
 import { countOf } from '../terms';
 import { t } from '../../../i18n';
 import { showContainer } from '../processes/chosen';
 import type { Need, ServiceView } from '../../../model/host';
-import { imageOf } from '../../../model';
 import { WhyButton } from '../why/WhyButton';
 import { statusText } from './status-words';
 
@@ -46,7 +46,7 @@ export function ServiceList({ node, services }: Props) {
               <em> · {t`changed`}</em>
             )}
             <p>
-              <code>{imageOf(image)}</code>
+              <code>{withoutDigest(image)}</code>
               {members.length > 1 && ` · ${countOf(members.length, 'container')}`}
               {needs.length > 0 && ` · ${needsText(needs)}`}
             </p>

@@ -1,19 +1,17 @@
 /** The room of a container that the last command both created and removed. */
+import { isGeneratedName } from '../../../api';
 import { t } from '../../../i18n';
 import { BUILT_IN_NETWORKS, isOneOff } from '../../../model/host';
 import type { Scene } from './layout';
 
 type Parts = Pick<Scene, 'model' | 'requests'>;
 
-/** The form of the names that Docker makes up, which say nothing. */
-const RANDOM_NAME = /^[a-z]+_[a-z]+\d?$/;
-
 /** It keeps a card only if it failed, or has a setting, a mount or a request. Otherwise, the header tells of it. */
 export function withOneOffPlaced({ model, requests }: Parts): Parts {
   const found = model.containers.find(isOneOff);
   if (!found) return { model, requests };
   const { key, name, tone, settings } = found;
-  const own = { ...found, label: RANDOM_NAME.test(name) ? t`one-off` : name };
+  const own = { ...found, label: isGeneratedName(name) ? t`one-off` : name };
   const others = model.containers.filter((each) => each !== found);
   const isTelling =
     tone === 'broken' ||

@@ -1,9 +1,8 @@
 /** A container, image, network or mount of one node, with the docker commands that act on it. */
 import { kindText } from '../terms';
 import { t } from '../../../i18n';
-import type { ContainerSummary } from '../../../api';
+import { withoutDigest, type ContainerSummary } from '../../../api';
 import {
-  imageOf,
   containerName,
   imageName,
   type SwarmRecords,
@@ -51,7 +50,7 @@ function describeContainer(facts: ContainerFacts): Description {
     facts: [
       [t`State`, stateText(stateOf(facts).state)],
       ['ID', Id.slice(0, 12), 'id'],
-      [t`Image`, imageOf(container.Image), 'id'],
+      [t`Image`, withoutDigest(container.Image), 'id'],
       [t`Command`, container.Command, 'id'],
       [
         t`Ports`,

@@ -1,9 +1,9 @@
 /** The Processes view: a container is a group of processes with its own namespaces and cgroup limits. */
 import { rich } from '../../kit/language';
 import { inContext, localized, t } from '../../../i18n';
-import type { ContainerSummary } from '../../../api';
+import { withoutDigest, type ContainerSummary } from '../../../api';
 import { bytesSize } from '../../../lib/go-compat';
-import { imageOf, containerName } from '../../../model';
+import { containerName } from '../../../model';
 import { Tabs, type Tab } from '../../kit/controls/Tabs';
 import { Cause } from '../inspector/Facts';
 import { RunOffer } from '../layers/RunOffer';
@@ -170,7 +170,7 @@ function Heading({ reading: { record, status, xray } }: { readonly reading: Read
           {containerName(record.Name)}
         </b>{' '}
         <code>{record.Id.slice(0, 12)}</code>{' '}
-        {inContext('image of a container')`from ${imageOf(record.Config.Image)}`}{' '}
+        {inContext('image of a container')`from ${withoutDigest(record.Config.Image)}`}{' '}
         <em translate="no" data-state={record.State.Status}>
           {status}
         </em>

@@ -1,4 +1,5 @@
 /** `docker buildx imagetools` (docker/buildx `commands/imagetools`): works on images directly in registries. */
+import { withoutDigest } from '../../../../api';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { decodeUtf8 } from '../../../../lib/base';
 import { goQuote, tabulate } from '../../../../lib/go-compat';
@@ -46,7 +47,7 @@ const inspect = buildxCommand({
 function described({ name, type, digest, entries }: FoundManifest): string {
   const head = tabulate(`Name:\t${name}\nMediaType:\t${type}\nDigest:\t${digest}\n`, 0, 1);
   if (!entries) return head;
-  const repository = name.replace(/@.*$/, '');
+  const repository = withoutDigest(name);
   const parts = entries.map((entry) => {
     const lines = [`  Name:\t${repository}@${entry.digest}`, `  MediaType:\t${entry.mediaType}`];
     if (entry.platform) lines.push(`  Platform:\t${platformOf(entry)}`);

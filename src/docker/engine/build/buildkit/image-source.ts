@@ -9,6 +9,7 @@ import {
   parseReference,
   withDefaultTag,
   notesOf,
+  withoutDigest,
 } from '../../../../api';
 import type { EngineCore } from '../../core';
 import type { Image, Layer, Manifest } from '../../../content';
@@ -87,7 +88,7 @@ export class ImageWork implements StepWork, Wakeable {
       vertex.base = found.image;
       solver.started(vertex);
       // With the containerd image store, the build shows a "resolve" step even for local images.
-      const name = `${op.reference.replace(/@.*/, '')}@${found.image.id}`;
+      const name = `${withoutDigest(op.reference)}@${found.image.id}`;
       if (solver.core.disk.usesSnapshots)
         solver.bar(vertex, `resolve ${name}`, 0, 0, solver.core.unixUs, true);
     } else if (vertex.wanted) this.pull();
@@ -131,7 +132,7 @@ export class ImageWork implements StepWork, Wakeable {
     solver.started(vertex);
     const { image, manifest } = found;
     const now = core.unixUs;
-    const name = manifest ? `${op.reference.replace(/@.*/, '')}@${manifest.digest}` : op.reference;
+    const name = manifest ? `${withoutDigest(op.reference)}@${manifest.digest}` : op.reference;
     solver.bar(vertex, `resolve ${name}`, 0, 0, now, true);
     if (manifest) {
       solver.bar(vertex, manifest.digest, manifest.size, manifest.size, now, true);
