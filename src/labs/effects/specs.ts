@@ -4,7 +4,7 @@
  * Untranslated: the strings are fields and flags.
  */
 import { plainImage } from '../../api';
-import type { ContainerDetails, MountPoint, PortConfig, Service } from '../../api';
+import type { ContainerDetails, FileReference, MountPoint, PortConfig, Service } from '../../api';
 import { formatDuration } from '../../lib/go-compat';
 
 /** Values by flag, or else by field. Defaults are left out. The items of a set are sorted, one on each line. */
@@ -190,7 +190,8 @@ export function serviceFacts({ Spec }: Service, networkName: (id: string) => str
   const { Image = '', Mounts, Secrets, Configs, Labels, ...container } = task.ContainerSpec ?? {};
   const [mode = '', counts] = Object.entries(Mode).find(([, each]) => each) ?? [];
   const networks = [...(task.Networks ?? []), ...(Spec.Networks ?? [])];
-  const grant = (source: string, { Name, UID, GID, Mode: bits } = {} as Partial<Grant>) => {
+  const grant = (source: string, file: FileReference['File']) => {
+    const { Name, UID, GID, Mode: bits } = file ?? {};
     const target = Name === source || Name === `/${source}` ? null : Name;
     return { source, target, UID, GID, bits: bits === 0o444 ? null : bits?.toString(8) };
   };
@@ -217,11 +218,4 @@ export function serviceFacts({ Spec }: Service, networkName: (id: string) => str
     ...(constraints && { '--constraint': constraints }),
     '--image': imageFact(Image, Image.split('@')[1]),
   };
-}
-
-interface Grant {
-  readonly Name: string;
-  readonly UID: string;
-  readonly GID: string;
-  readonly Mode: number;
 }

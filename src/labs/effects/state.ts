@@ -159,10 +159,6 @@ export async function read<T>(look: Look, node: string, path: string) {
   return answer?.status === 404 ? null : undefined;
 }
 
-interface InspectedImage {
-  readonly Config: ImageConfig | null;
-}
-
 interface HistoryEntry {
   readonly Created: number;
   readonly CreatedBy: string;
@@ -173,6 +169,7 @@ const DAY_SECONDS = 86_400;
 async function specOf(object: LabObject, scene: Scene, look: Look) {
   const { kind, node, name } = object;
   const get = <T>(path: string) => read<T>(look, node, path);
+  const inspect = (image: string) => get<{ Config: ImageConfig | null }>(`/images/${image}/json`);
   if (kind === 'file') {
     const [owner = ''] = name.split(':');
     const isGone = !name.startsWith('/') && !containerOf(scene, { ...object, name: owner });
@@ -188,7 +185,7 @@ async function specOf(object: LabObject, scene: Scene, look: Look) {
     return volume && flatten({ ...volume, Name: null });
   }
   if (kind === 'image') {
-    const image = await get<InspectedImage>(`/images/${name}/json`);
+    const image = await inspect(name);
     const history = image && (await get<HistoryEntry[]>(`/images/${name}/history`));
     // The steps of the base image are much older than the image's own.
     const steps = history
@@ -199,8 +196,8 @@ async function specOf(object: LabObject, scene: Scene, look: Look) {
   }
   const id = containerOf(scene, object)?.Id;
   const details = id === undefined ? null : await get<ContainerDetails>(`/containers/${id}/json`);
-  const image = details && (await get<InspectedImage>(`/images/${details.Image}/json`));
   if (!details) return details;
+  const image = await inspect(details.Image);
   const facts = image ? containerFacts(details, image.Config ?? {}) : { '*': UNKNOWN };
   const isNamed = name.startsWith(':') && !isGeneratedName(details.Name);
   const naming = isNamed && { '--name': details.Name.slice(1) };

@@ -95,7 +95,7 @@ function shownText({ parts, checks, show }: LabStep): string {
 }
 
 /** The names in a text, and the ports of some lines' requests, which their commands may leave out. */
-export function wordsIn(text: string, lines: readonly Line[] = []): Set<string> {
+export function wordsIn(text: string, lines: readonly Pick<Line, 'effect'>[] = []): Set<string> {
   const requests = lines
     .flatMap(({ effect }) => effect.actions ?? [])
     .flatMap(({ verb, terms }) => (verb === 'request' ? [verb, ...terms] : []));
@@ -192,7 +192,7 @@ class Ledger {
   /** Returns the versions that a line leads to. */
   private apply({ line, isShown, effect }: Line, index: number, words: ReadonlySet<string>) {
     const { changes = {}, made = [], writes = [], directory } = effect;
-    const own = wordsIn(textOf(line), [{ line, isShown, effect, part: -1 }]);
+    const own = wordsIn(textOf(line), [{ effect }]);
     for (const [id, version] of this.versions) {
       const { kind, name } = objectOf(id);
       const isStale = kind !== 'file' && (line.kind === 'write' || directory || own.has('build'));
