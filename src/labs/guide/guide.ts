@@ -6,7 +6,7 @@
  *    that asks for a look, and a goal that has stopped holding is marked.
  * 2. Changes are compared whole. Each line of the step is the same as in the lab's own run, different, or not yet
  *    done (judge.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
- *    A line is done if the learner has run it or its actions, else if its objects are there, else if its goals hold.
+ *    The evidence for a line is, in this order: its command or actions, its objects, and its goals.
  * 3. The author's text and answers are facts only about the same run (`withDifferences`). With another setting, the
  *    learner goes on, but the text is labeled and predictions aren't graded. If an object is missing, stopped or in
  *    the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
