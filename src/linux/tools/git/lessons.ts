@@ -9,6 +9,7 @@ import { dotnetConf, javaeeDemo } from './compiled-lessons';
 import { containerTraining } from './container-training';
 import { buildme, goExample, hrefCounter, note } from './go-lessons';
 import { linkExtractor } from './link-extractor';
+import { TODO_CLIENT, TODO_SERVER } from './todo-app';
 
 export interface LessonFiles {
   readonly branch: string;
@@ -134,45 +135,14 @@ const votingBehindProxy: LessonFiles = {
   },
 };
 
-/**
- * The source of a to-do list server. It stores the list in a file, so that volumes have something to persist.
- */
-const TODO_SERVER = `const fs = require('fs');
-const path = require('path');
-const express = require('express');
-
-const place = process.env.TODO_FILE || '/etc/todos/todo.json';
-const read = () => (fs.existsSync(place) ? JSON.parse(fs.readFileSync(place, 'utf8')) : []);
-const write = (items) => fs.writeFileSync(place, JSON.stringify(items));
-
-fs.mkdirSync(path.dirname(place), { recursive: true });
-const app = express();
-app.use(express.json());
-app.use(express.static(path.join(__dirname, 'static')));
-
-app.get('/items', (req, res) => res.json(read()));
-app.post('/items', (req, res) => {
-  const items = read();
-  const item = { id: String(items.length + 1), name: req.body.name, completed: false };
-  write([...items, item]);
-  res.json(item);
-});
-app.delete('/items/:id', (req, res) => {
-  write(read().filter((item) => item.id !== req.params.id));
-  res.sendStatus(200);
-});
-
-app.listen(3000, () => console.log('Listening on port 3000'));
-`;
-
-const packageFile = (name: string, start: string) =>
+const packageFile = (name: string, start: string, dependencies = {}) =>
   `${JSON.stringify(
     {
       name,
       version: '1.0.0',
       main: start,
       scripts: { start: `node ${start}`, dev: `node ${start}` },
-      dependencies: { express: '^4.18.2' },
+      dependencies: { express: '^4.18.2', ...dependencies },
     },
     null,
     2,
@@ -180,9 +150,13 @@ const packageFile = (name: string, start: string) =>
 
 const todoFiles = {
   'README.md': note('Todo application'),
-  'package.json': packageFile('todo-app', 'src/index.js'),
+  'package.json': packageFile('todo-app', 'src/index.js', { mysql2: '^3.0.0' }),
+  'yarn.lock': '# yarn lockfile v1\n',
   'src/index.js': TODO_SERVER,
-  'src/static/index.html': page('Todo App', '#30536f', 'No items yet! Add one above!'),
+  'src/static/index.html': page('Todo App', '#30536f', 'No items yet! Add one above!')
+    .replace('<p>', '<input aria-label="New item"> <button></button>\n  <p>')
+    .replace('</body>', '  <script src="js/app.js"></script>\n</body>'),
+  'src/static/js/app.js': TODO_CLIENT,
 };
 
 const todoApp: LessonFiles = { branch: 'main', files: todoFiles };
