@@ -142,6 +142,22 @@ CMD ["python", "./app.py"]`,
     `CMD ["/bin/sh", "-c", "while date; do sleep 1; done"]`,
     `latest; 2018-01-23; on:1.28 4.37/2.27`,
   ),
+  // An exercise in debugging: nginx exits without output, because the folder of its PID file is missing.
+  plain(
+    'jpetazzo/crashtest',
+    'alpine:%',
+    `
+RUN apk add nginx
+  rest /usr/sbin/nginx &settings
+CMD ["/bin/sh", "-c", "nginx 2>>/var/log/nginx/error.log"]`,
+    'latest; 2018-01-23; on:3.7 7/3',
+    {
+      settings(layer) {
+        layer.file('/etc/nginx/nginx.conf', 'daemon off;\npid /run/nginx/nginx.pid;\nevents {}\n');
+        layer.file('/var/log/nginx/error.log', '');
+      },
+    },
+  ),
   plain(
     'bash',
     'alpine:%',

@@ -147,6 +147,7 @@ dockercoins/worker 1 DockerCoins: asks the others and finds coins
 prakhar1989/static-site 26 A static site for docker-curriculum.com
 prakhar1989/catnip 12 A random cat picture for docker-curriculum.com
 jpetazzo/clock 6 Shows the time each second
+jpetazzo/crashtest 0 Exits at once, as an exercise in debugging
 maven 1552 Apache Maven is a software project management and comprehension tool.
 gradle 356 Gradle is a build tool with a focus on build automation and support for multi-language \
 development.

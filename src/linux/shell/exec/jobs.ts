@@ -7,7 +7,7 @@ import { printNode, type Node } from '../syntax';
 import { LineAbort, LoopJump } from './control';
 import type { Job, Shell } from './shell';
 import { runTrap } from './traps';
-import { describeSignal, reap, recordResult, statusOf, takeSignals, waitResult } from './waiting';
+import { describeSignal, reap, recordResult, statusOf, takeSignals, waitOrQuit } from './waiting';
 import { largest } from '../lists';
 
 /** The command text stored with a job. */
@@ -144,7 +144,7 @@ export function* waitForeground(sh: Shell, id: number): Sys<number> {
     if (job.state !== 'running') break;
     const open = job.pids.find((_, i) => job.results[i] === undefined)!;
     sh.killedJobs.clear();
-    const result = yield* waitResult(sh, open, controlled);
+    const result = yield* waitOrQuit(sh, open, controlled);
     recordResult(sh, result);
     if (!sh.isBash) yield* mournProcess(sh, result);
   }

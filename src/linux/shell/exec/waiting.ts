@@ -12,6 +12,7 @@ import {
   type Sys,
   type WaitStatus,
 } from '../../kernel';
+import { ShellExit } from './control';
 import type { Job, Shell } from './shell';
 
 export const SIGNAL_NAMES = SIGNALS.slice(1) as readonly Signal[];
@@ -131,8 +132,26 @@ export function* waitResult(sh: Shell, pid: number, untraced: boolean): Sys<Wait
     if (!(result instanceof SysError)) return result;
     if (result.errno === 'ECHILD') return { pid, exitCode: 127 };
     if (result.errno !== 'EINTR') throw result;
-    yield* takeSignals(sh);
+    sh.pendingSignals.push(...(yield* sys.sigpending()));
   }
+}
+
+/**
+ * Waits for a foreground command. Shells catch SIGINT, so it even ends a script that is PID 1, which gets no
+ * signal without a handler. bash goes on if the command survived the signal.
+ * Known difference: PID 1 catches it only during this wait, which keeps busy loops cheap.
+ */
+export function* waitOrQuit(sh: Shell, pid: number, untraced: boolean): Sys<WaitStatus> {
+  if (sh.ownPid !== 1 || sh.interactive || sh.traps.has('INT'))
+    return yield* waitResult(sh, pid, untraced);
+  yield* sys.sigaction('INT', 'catch');
+  const result = yield* waitResult(sh, pid, untraced);
+  const signals = [...sh.pendingSignals, ...(yield* sys.sigpending())];
+  sh.pendingSignals = signals.filter((signal) => signal !== 'INT');
+  if (!(sh.isBash && sh.traps.has('EXIT'))) yield* sys.sigaction('INT', 'default');
+  if (signals.includes('INT') && (!sh.isBash || result.termSignal === 'INT'))
+    throw new ShellExit(128 + signalNumber('INT'));
+  return result;
 }
 
 /** Collects pending signals. Their traps run at the next command. */
