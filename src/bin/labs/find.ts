@@ -1,11 +1,18 @@
 /** Finds labs on the local disk: folders with a `lab.md`, Markdown files, and folders that contain either. */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, extname, join, resolve } from 'node:path';
+import { basename, dirname, extname, join, resolve, sep } from 'node:path';
 import { LAB_FILE } from '../../labs/format/problems';
 import { fileNamed, plainPath } from '../../labs/format/paths';
 import { readLab, type LabFiles } from '../../labs/format/read-lab';
 import { Wanted } from '../../labs/format/wanted';
-import { importLab, INDEX_FILE, isLesson, isMarkdown, isScenarioIndex } from '../../labs/import';
+import {
+  importLab,
+  INDEX_FILE,
+  isLesson,
+  isMarkdown,
+  isScenarioIndex,
+  type LessonHome,
+} from '../../labs/import';
 import { decodeTextFile } from '../../labs/files';
 import { languageOfFile } from '../../labs/translation/po-files';
 import { isPacked, labFolders, unpackTexts } from '../../ui/guide/workshop/unpack';
@@ -32,10 +39,10 @@ const DEPTH_MAX = 5;
 const NO_LABS = /^(readme|catalogue|license|contributing)\.md$/i;
 
 /** Converts labs in other formats to ours. */
-function foundLab(path: string, id: string, files: LabFiles): FoundLab {
+function foundLab(path: string, id: string, files: LabFiles, home?: LessonHome): FoundLab {
   const none = { path, id, file: 'imported text', text: '', beside: new Map<string, string>() };
   try {
-    const imported = importLab(files);
+    const imported = importLab(files, home);
     if (imported) return { ...none, ...imported };
   } catch (error) {
     return { ...none, fault: (error as Error).message };
@@ -74,7 +81,10 @@ export function findLabs(path: string, depth = 0): FoundLab[] {
  * Joins each folder's pages into one lesson, as the page does with a dropped folder, because a page builds on
  * those before it. Pages that are too long for one lesson stay separate.
  */
-export function withPagesJoined(labs: readonly FoundLab[]): FoundLab[] {
+export function withPagesJoined(
+  labs: readonly FoundLab[],
+  checkouts: readonly Checkout[] = [],
+): FoundLab[] {
   const pages = labs.filter(({ path, id, text, left }) => {
     if (!isMarkdown(path) || !existsSync(path)) return false;
     return left ? readLab(id, text).lab?.source : isLesson(new Map([[basename(path), text]]));
@@ -83,11 +93,26 @@ export function withPagesJoined(labs: readonly FoundLab[]): FoundLab[] {
   for (const folder of new Set(pages.map(({ path }) => dirname(path)))) {
     const own = pages.filter(({ path }) => dirname(path) === folder);
     const files = new Map(own.map(({ path }) => [basename(path), textOf(path)]));
-    const lesson = own.length > 1 && foundLab(folder, idOf(resolve(folder)), files);
-    if (lesson && lesson.left)
+    const { path, id } = own.length > 1 ? { path: folder, id: idOf(resolve(folder)) } : own[0]!;
+    const lesson = foundLab(path, id, files, homeOf(resolve(folder), checkouts));
+    if (lesson.left)
       all = all.with(all.indexOf(own[0]!), lesson).filter((each) => !own.includes(each));
   }
   return all;
+}
+
+export interface Checkout {
+  readonly repository: string;
+  readonly top: string;
+}
+
+function homeOf(folder: string, checkouts: readonly Checkout[]): LessonHome | undefined {
+  const own = checkouts.find(({ top }) => (folder + sep).startsWith(top + sep));
+  if (!own) return undefined;
+  return {
+    repository: own.repository,
+    folder: folder.slice(own.top.length + 1).replaceAll(sep, '/'),
+  };
 }
 
 export const COURSE_FILE = 'course.md';

@@ -10,7 +10,7 @@ import { readDemo } from '../../labs/demos/read-demo';
 import { readRun } from '../../ui/state/run/read-run';
 import { InlineCluster } from '../../host/inline';
 import { provideSnapshots } from '../../host/node/beside';
-import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE } from '../../host/node/snapshots';
+import { checkoutsOf, SNAPSHOT_OPTIONS, SNAPSHOT_USAGE } from '../../host/node/snapshots';
 import { checkedSnapshots } from '../snapshots';
 import { LAB_FILE, type LabProblem } from '../../labs/format/problems';
 import { parseLab, readLab } from '../../labs/format/read-lab';
@@ -27,7 +27,14 @@ import { isCluster, readTalk } from '../../ui/embed/talk/read-talk';
 import { SLIDES_FILE } from '../course/course-folder';
 import { playSlides } from '../course/play-slides';
 import { readCourse, type CourseReading } from '../course/read-course';
-import { findCourses, findLabs, WEEK_FILE, withPagesJoined, type FoundLab } from './find';
+import {
+  findCourses,
+  findLabs,
+  WEEK_FILE,
+  withPagesJoined,
+  type Checkout,
+  type FoundLab,
+} from './find';
 import { inlineMachines } from './inline-machines';
 import { print, printError, printJson, reserveStdout } from './print';
 import { printSlips } from './print-slips';
@@ -69,6 +76,7 @@ ${SNAPSHOT_USAGE}`;
 
 interface Options {
   readonly paths: readonly string[];
+  readonly checkouts: readonly Checkout[];
   readonly engine?: string | undefined;
   readonly json: boolean;
   readonly read: boolean;
@@ -92,7 +100,8 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
   const courses: CourseReading[] = [];
   for (const path of options.paths) {
     try {
-      labs.push(...(options.type ? withPagesJoined(findLabs(path)) : findLabs(path)));
+      const found = findLabs(path);
+      labs.push(...(options.type ? withPagesJoined(found, options.checkouts) : found));
       courses.push(...(await Promise.all(findCourses(path).map(readCourse))));
     } catch (error) {
       printError((error as Error).message);
@@ -161,6 +170,7 @@ function optionsOf(args: readonly string[]): Options | string {
       ? 'at least one PATH is required'
       : {
           paths: positionals,
+          checkouts: checkoutsOf(values),
           engine,
           json,
           read: read || !!translate,

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { parseLab } from '../../labs/format/read-lab';
+import { importLab } from '../../labs/import';
 import { verdictText } from '../../labs/verdicts';
 import { playInline } from './print-verdicts';
 
@@ -48,6 +49,7 @@ test("Drydock's limits, and what follows from them, aren't blamed on the lesson"
     ['earlier', 'ls /'],
     ['beyond', 'docker run -d -p 81:8080 adminer'],
     ['beyond', 'curl localhost:81'],
+    ['beyond', 'kubectl get pods'],
     ['works', 'docker ps'],
   );
   expect(image).toMatchObject({ realMode: 'with-image' });
@@ -74,6 +76,49 @@ test('a failure that a step in prose could prevent is undecided, and printed wor
     ['works', 'docker run -t alpine sh'],
     ['works', 'docker images'],
     ['works', 'cat hostname'],
+  );
+});
+
+test('a template is tested with the object that was just made, and never with an older one', async () => {
+  const [, , hinted, latest] = await expectVerdicts(
+    ['works', 'docker run -d --name cache redis:alpine'],
+    ['works', 'docker run -d --name site nginx:alpine'],
+    ['works', 'docker logs <redis-container-id>'],
+    ['works', 'docker commit <id> <your-username>/site'],
+    ['works', 'docker history sailor/site'],
+    ['unknown', 'docker logs --no-such-flag <id>'],
+    ['beyond', 'docker run -d teacher/app'],
+    ['unknown', 'docker logs <id>'],
+  );
+  expect(hinted!.text).toContain('`docker logs cache`');
+  expect(latest!.text).toContain('`docker commit site sailor/site`');
+});
+
+test("a command that needed a leftover removed doesn't count as working, but the next one is tested", async () => {
+  const [, second] = await expectVerdicts(
+    ['works', 'docker run -d --name old -p 80:80 nginx:alpine'],
+    ['unknown', 'docker run -d --name new -p 80:80 nginx:alpine'],
+    ['works', 'docker exec new ls'],
+  );
+  expect(second!.text).toContain('`old` was removed');
+});
+
+test('an error is intended only if the lesson prints the same one', async () => {
+  const page =
+    '```\n$ cat a\ncat: a: No such file or directory\n$ cat b\ncat: b: Permission denied\n```';
+  const lab = parseLab('x', importLab(new Map([['a.md', page]]))!.text);
+  expect(await playInline(lab, '29', start)).toMatchObject([
+    { end: 'failed', verdict: { kind: 'works', reason: { kind: 'intended' } } },
+    { end: 'failed', verdict: { kind: 'unknown' } },
+  ]);
+});
+
+test("zsh's warning is no failure, and a placeholder's missing prompt isn't the node's", async () => {
+  await expectVerdicts(
+    ['works', 'docker run -it nicolaka/netshoot'],
+    ['works', 'ls /.dockerenv'],
+    ['beyond', 'docker run -it --rm prakhar1989/foodtrucks-web bash'],
+    ['earlier', 'ls'],
   );
 });
 

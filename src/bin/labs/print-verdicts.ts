@@ -58,6 +58,8 @@ function verdictRecord({ command, end, verdict }: Played, engine: string, locate
     result: RESULTS[end],
     verdict: verdict.kind,
     text: verdictText(verdict),
+    ...(verdict.kind === 'works' &&
+      verdict.reason?.kind === 'filled' && { filled: verdict.reason.command }),
     ...(verdict.kind === 'fails' && { worksOn: verdict.worksOn, fix: verdict.instead?.command }),
     ...(verdict.kind === 'beyond' && { realMode: verdict.realMode }),
     ...(verdict.kind === 'earlier' && { needs: locate(verdict.command) }),

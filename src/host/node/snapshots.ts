@@ -20,6 +20,8 @@ export const SNAPSHOT_USAGE = `Snapshots (repeatable):
   --repo [OWNER/NAME=]FOLDER   Let nodes clone this checkout's last commit
   --image NAME[:TAG]=FOLDER    Build this image from FOLDER on its first pull`;
 
+const NAMED_FOLDER = /^(?:([^=]*)=)?([^]*)$/;
+
 export interface SnapshotOptions {
   readonly repo?: readonly string[] | undefined;
   readonly image?: readonly string[] | undefined;
@@ -34,7 +36,7 @@ export function readSnapshots(options: SnapshotOptions, base = process.env['INIT
   for (const flag of ['repo', 'image'] as const)
     for (const value of options[flag] ?? [])
       try {
-        const [, name, path = ''] = /^(?:([^=]*)=)?([^]*)$/.exec(value)!;
+        const [, name, path = ''] = NAMED_FOLDER.exec(value)!;
         const folder = resolve(base, path);
         if (path === '' || !statSync(folder, { throwIfNoEntry: false })?.isDirectory())
           throw new Error(`"${path}" is not a folder`);
@@ -62,11 +64,24 @@ export function snapshotFiles(all: readonly SourceSnapshot[]): Map<string, Uint8
 const isCheckout = (folder: string) => existsSync(join(folder, '.git'));
 const treeAt = (folder: string) => (isCheckout(folder) ? lastCommit(folder) : wholeFolder(folder));
 
-function repositoryAt(folder: string, given: string | undefined): SourceSnapshot {
+/** The repository and the folder of each valid `--repo`. */
+export const checkoutsOf = ({ repo = [] }: SnapshotOptions, base = process.env['INIT_CWD'] ?? '') =>
+  repo.map((value) => {
+    const [, name, path = ''] = NAMED_FOLDER.exec(value)!;
+    const top = resolve(base, path);
+    return { repository: nameOf(top, name), top };
+  });
+
+function nameOf(folder: string, given: string | undefined): string {
   const origin = ['config', '--default', '', 'remote.origin.url'];
   const url = given ?? (isCheckout(folder) ? git(folder, origin).toString().trim() : '');
   const name = repositoryName(/^[\w-]+\/[^/]+$/.test(url) ? `github.com/${url}` : url);
   if (name === undefined) throw new Error('name the repository, as in OWNER/NAME=FOLDER');
+  return name;
+}
+
+function repositoryAt(folder: string, given: string | undefined): SourceSnapshot {
+  const name = nameOf(folder, given);
   const tree = treeAt(folder);
   return { source: 'repository', name, branch: tree.branch, snapshot: writeSnapshot(tree) };
 }

@@ -9,10 +9,10 @@ import { leavesPrompt, promptAfter, type Prompt } from '../prompts';
 import { enclosed } from './enclosed';
 
 /** The Docker Hub username that imported labs log in with. The simulated Hub accepts any name and password. */
-const READER = 'sailor';
+export const READER = 'sailor';
 const BUILDS_HERE = /\bdocker (image )?build (?!.*(-f|--file)\b).*(?<= )\.\s*$/m;
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
-const ASKS_PASSWORD = /\b(mysql|mariadb)\b.* (-p|--password)( +[\w-]+)*\s*$/;
+export const ASKS_PASSWORD = /\b(mysql|mariadb)\b.* (-p|--password)( +[\w-]+)*\s*$/;
 /**
  * The input that exits each kind of prompt. `exit` is guarded by a test for /.dockerenv: if the container failed
  * to start, a plain `exit` would close the node's own shell.
@@ -106,7 +106,7 @@ export class Hands {
       if (prompt !== undefined) this.inside.set(node, prompt);
       else if (leavesPrompt(line)) this.inside.delete(node);
     }
-    this.password = /_ROOT_PASSWORD=["']?([^\s"']+)/.exec(command)?.[1] ?? this.password;
+    this.password = rootPasswordIn(command) ?? this.password;
     const lines = left === undefined ? [] : [node + LEAVE[left]];
     const account = /\bhtpasswd\b.* -\w*b\w* (\w+) (\S+)/.exec(command)?.slice(1);
     if (account) this.account = account;
@@ -132,6 +132,9 @@ export class Hands {
     return [`${node}$ cd ${this.project}`];
   }
 }
+
+export const rootPasswordIn = (command: string): string | undefined =>
+  /_ROOT_PASSWORD=["']?([^\s"']+)/.exec(command)?.[1];
 
 /** Answers to a command's prompts, taken from the lesson's sample output if it shows them. */
 function answersTo(command: string, shown: string, account: readonly string[]): readonly string[] {

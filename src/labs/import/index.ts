@@ -8,24 +8,28 @@ import { importKatacoda } from './katacoda';
 import type { Imported } from './lab-text';
 import { importLesson } from './lesson/lesson';
 import { hasLabSyntax } from './lesson/pages';
+import type { LessonHome } from './lesson/workplace';
 import { plainPages } from './limits';
 import { importPlayWithDocker, isPost } from './posts';
 import { importSlides, isChapter } from './slides';
 
 export { INDEX_FILE, isScenarioIndex } from './scenario-file';
-export { isMarkdown, type Imported };
+export { isMarkdown, type Imported, type LessonHome };
 
 /**
  * Imports a lesson from `files`: file contents by path in the folder. Returns undefined if the format is not
  * recognized. Throws an error with a readable message if the lesson is too long or malformed.
  */
-export function importLab(files: ReadonlyMap<string, string>): Imported | undefined {
+export function importLab(
+  files: ReadonlyMap<string, string>,
+  home?: LessonHome,
+): Imported | undefined {
   const scenario = importKatacoda(files);
   if (scenario) return scenario;
   const pages = [...files].filter(([name]) => isMarkdown(name));
   const source = pages.length === 1 ? pages[0]![1] : '';
   if (!isPost(source) && !isChapter(source))
-    return isLesson(files) ? importLesson(pages) : undefined;
+    return isLesson(files) ? importLesson(pages, home) : undefined;
   const [text = ''] = plainPages([source]);
   return isPost(text) ? importPlayWithDocker(text) : importSlides(text);
 }

@@ -55,6 +55,10 @@ export class LabText {
   /** The file that the last command created as an empty file or opened in an editor. */
   begun: string | undefined;
 
+  get isInContainer(): boolean {
+    return this.hands.isInside('node1');
+  }
+
   /** Resolves a file name against the current working directory. */
   pathOf(name: string): string {
     return pathIn(this.folder, name);

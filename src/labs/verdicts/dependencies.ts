@@ -16,7 +16,7 @@ const NAMES = [
   /\bdocker (?:(?:network|volume) create|stack deploy|(?:\w+ )?(?:tag|commit))\b.* (\S+)$/g,
   /\bdocker (?:secret|config) create (\S+)/g,
   /\bgit clone [^&;]*[ /]([\w.-]+?)(?:\.git)?\/? *(?:$|[&;])/g,
-  /\b(?:curl\b.* -o|wget\b.* -O) (?:\S*\/)?(\S+)/g,
+  /\b(?:curl\b.* -[a-zA-Z]*o|wget\b.* -O) (?:\S*\/)?(\S+)/g,
   /\b(?:mkdir|apk add|(?:apt|apt-get|yum|dnf) install) ([^&;|]+)/g,
 ];
 /** Facts of Why? that follow if a command of this form is missing. */

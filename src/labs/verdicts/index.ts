@@ -1,5 +1,6 @@
 /** Verdicts on a lesson's commands. A separate entry point, so that the page loads it on demand. */
-export { commandsOf, playLesson, type Played } from './play';
+export { commandsOf, playLesson } from './play';
+export type { Played } from './reader';
 export type { LessonCluster } from './typist';
 export type { Verdict } from './verdict';
 export { verdictLabel, verdictText } from './words';

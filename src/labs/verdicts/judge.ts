@@ -4,7 +4,7 @@ import { commandFacts, failureOf, modelOf, type CommandFacts } from '../../model
 import { explain, type Chain, type Link, type Source } from '../../model/why';
 import { stripControls } from '../../sim/script';
 import type { LabCommand } from '../lab';
-import { leavesPrompt } from '../prompts';
+import { leavesPrompt, promptAfter } from '../prompts';
 import { Dependencies } from './dependencies';
 import {
   lackBehind,
@@ -44,7 +44,7 @@ const TRIAL_US = 30 * SECOND_US;
 
 export class Judge {
   private readonly dependencies = new Dependencies();
-  private readonly placeholders = new Set<string>();
+  private readonly placeholders = new Map<string, string>();
 
   constructor(private readonly cluster: LessonCluster) {}
 
@@ -54,7 +54,8 @@ export class Judge {
     return { kind: 'unknown', reason: { kind: command.isTemplate ? 'template' : 'skipped' } };
   }
 
-  async judge(typed: Typed): Promise<Verdict> {
+  /** `shown` is the text below the command in the lesson. */
+  async judge(typed: Typed, shown: string): Promise<Verdict> {
     const { dependencies } = this;
     const { command, facts } = typed;
     const source = sourceOf(this.cluster);
@@ -62,13 +63,18 @@ export class Judge {
     const needed = dependencies.missingPrompt(command) ?? dependencies.missingVariable(command);
     let verdict: Verdict;
     if (needed) verdict = { kind: 'earlier', command: needed };
+    else if (chain && showsError(shown, typed))
+      verdict = { kind: 'works', reason: { kind: 'intended' } };
     else verdict = chain ? await this.onFailure(typed, chain) : this.onSuccess(typed, source);
     const culprit = verdict.kind === 'earlier' ? verdict.command : command;
     const isAtOwnPrompt = facts?.endedAt === undefined && typed.end !== 'open';
+    // A placeholder may end without the prompt that the next commands are meant for.
+    const lacksPrompt = !isAtOwnPrompt && promptAfter(command.text) !== undefined;
     const isUndone =
-      verdict.kind !== 'works' && ((chain && !isAtOwnPrompt) || needed || typed.isAsking);
+      verdict.kind !== 'works' &&
+      ((chain && !isAtOwnPrompt) || lacksPrompt || needed || typed.isAsking);
     if (facts) dependencies.note(command, isUndone ? culprit : undefined);
-    for (const { id } of placeholdersIn(source.model)) this.placeholders.add(id);
+    for (const { id, state } of placeholdersIn(source.model)) this.placeholders.set(id, state);
     return verdict;
   }
 
@@ -133,6 +139,18 @@ async function troubleOf(
   if (!hasFailed && !startsSomething(facts)) return undefined;
   const chain = await explain(source, { type: 'command', name: String(facts.id) });
   return hasFailed || (chain.links.some(isBreakdown) && !isHandled) ? chain : undefined;
+}
+
+/** Whether the lesson prints the error that a command got. Only its last phrase counts, as IDs and prefixes vary. */
+function showsError(shown: string, { command, facts }: Typed): boolean {
+  const error = stripControls((facts && failureOf(facts)?.error) ?? '');
+  const [line = ''] = error
+    .trim()
+    .toLowerCase()
+    .split(/[\r\n]/);
+  const phrase = line.split(': ').findLast((clause) => /^(?!error).* /.test(clause));
+  const output = /^```.*\n([^]*?)^```/m.exec(shown.toLowerCase())?.[1] ?? '';
+  return command.source !== undefined && phrase !== undefined && output.includes(phrase);
 }
 
 const startsSomething = (facts: CommandFacts | undefined) =>

@@ -12,8 +12,11 @@ import {
 import type { ClusterModel } from '../../model';
 import type { Link } from '../../model/why';
 import { mentions } from './dependencies';
-import type { Typed } from './typist';
+import { refusalIn, type Typed } from './typist';
 import type { Lack } from './verdict';
+
+/** Clients of other orchestrators and clouds, which no step in prose could make work here. */
+const OTHER_PLATFORM = /^(kubectl|helm|minikube|podman|docker-machine|aws|az|gcloud)$/;
 
 /** These come with a command that Drydock carries out, so they don't explain a failure. */
 const isRemark = ({ subject, text }: RaisedNotice) =>
@@ -25,7 +28,7 @@ const ofNotice = (notice: RaisedNotice | undefined): Lack | undefined =>
 
 /** A "not simulated" error. Only the engine's is recorded; other programs just print theirs. */
 export function refusedFeature({ facts, answer, notices }: Typed): Lack | undefined {
-  const output = answer.split('\n').find((line) => line.includes('not simulated'));
+  const output = refusalIn(answer);
   if (output === undefined) return undefined;
   const offer = notices.findLast(({ text }) => text.endsWith(PLACEHOLDER_OFFER));
   if (offer) return ofNotice(offer);
@@ -43,7 +46,7 @@ export const needsGitHub = ({ facts, answer }: Typed) =>
 
 /** The lack behind a failure. A notice is raised only once, so an earlier one counts if the error names it. */
 export function lackBehind(
-  { notices, answer }: Typed,
+  { facts, notices, answer }: Typed,
   links: readonly Link[],
   allNotices: readonly RaisedNotice[],
 ): Lack | undefined {
@@ -54,6 +57,9 @@ export function lackBehind(
       return String(fact.image).includes('/') ? { reason, realMode: 'with-image' } : undefined;
     if (fact.kind === 'internet-simulated') return { reason, realMode: 'unknown' };
   }
+  const fact = links.at(-1)?.fact;
+  if (fact && facts?.notFound.some(([name = '']) => OTHER_PLATFORM.test(name)))
+    return { reason: { kind: 'fact', fact }, realMode: 'unknown' };
   const repeated = allNotices.filter(({ subject }) => mentions(answer, subject));
   return ofNotice([...repeated, ...notices].findLast((notice) => !isRemark(notice)));
 }
@@ -61,15 +67,17 @@ export function lackBehind(
 export const placeholdersIn = ({ detailed }: ClusterModel) =>
   detailed.flatMap(({ engine }) => engine?.containers.filter((each) => each.isPlaceholder) ?? []);
 
-/** The placeholder that a successful command built, started or reached. `known` has the IDs of earlier ones. */
+/** The placeholder that a successful command built, started or reached. `known` has earlier ones' states. */
 export function placeholderBehind(
   { facts, notices }: Typed,
   model: ClusterModel,
-  known: ReadonlySet<string>,
+  known: ReadonlyMap<string, string>,
 ): Lack | undefined {
   const reached = facts?.requests.map(({ hop }) => hop?.step === 'accept' && hop.container);
+  const isStarted = (id: string, state: string) =>
+    !known.has(id) || (known.get(id) === 'exited' && state === 'running');
   const container = placeholdersIn(model).find(
-    ({ id }) => reached?.includes(id) || (facts?.changeCount && !known.has(id)),
+    ({ id, state }) => reached?.includes(id) || (facts?.changeCount && isStarted(id, state)),
   );
   if (!container)
     return ofNotice(

@@ -2,15 +2,8 @@
 import { RELEASES, releaseOf, versionNamed } from '../../api/versions';
 import { SECOND_US } from '../../lib/base';
 import { fileOf, type Lab, type LabAct, type LabCommand, type LabStep } from '../lab';
-import { Judge } from './judge';
-import { Typist, type LessonCluster, type Typed } from './typist';
-import type { Verdict } from './verdict';
-
-export interface Played extends Pick<Typed, 'command' | 'printed'>, Partial<Pick<Typed, 'facts'>> {
-  /** `setup`: a setup script failed, rather than one of the lab's commands. */
-  readonly end: Typed['end'] | 'skipped' | 'setup';
-  readonly verdict: Verdict;
-}
+import { Reader, type Played } from './reader';
+import { Typist, type LessonCluster } from './typist';
 
 /** Starts a new cluster with this Docker version. */
 type Start = (version: string) => Promise<LessonCluster & { stop?(): Promise<void> }>;
@@ -51,6 +44,7 @@ export async function* playLesson(
 
 /** A request or a missing object may also differ between two runs by timing, or by where a task was placed. */
 function mayDependOnVersion({ verdict, facts }: Played): boolean {
+  if (verdict.kind === 'unknown' && verdict.reason?.kind === 'leftover') return false;
   if (verdict.kind === 'fails') return !verdict.worksOn;
   if (verdict.kind !== 'unknown' || !facts || facts.requests.length > 0) return false;
   const isAboutState = facts.apiErrors.some(
@@ -67,10 +61,11 @@ const bare = (text: string): string => text.replace(/\s/g, '');
 async function* playOnce(lab: Lab, version: string, start: Start): AsyncGenerator<Played> {
   const cluster = await start(version);
   try {
-    const [typist, judge] = [new Typist(cluster), new Judge(cluster)];
+    const typist = new Typist(cluster);
+    const reader = new Reader(cluster, typist);
     await cluster.runFor(SECOND_US);
     yield* setUp(lab.setup, typist);
-    for (const step of lab.steps) yield* playStep(step, typist, judge);
+    for (const step of lab.steps) yield* playStep(step, typist, reader);
   } finally {
     await cluster.stop?.();
   }
@@ -84,15 +79,9 @@ async function* setUp(acts: readonly LabAct[], typist: Typist): AsyncGenerator<P
   }
 }
 
-async function* playStep(step: LabStep, typist: Typist, judge: Judge): AsyncGenerator<Played> {
+async function* playStep(step: LabStep, typist: Typist, reader: Reader): AsyncGenerator<Played> {
   yield* setUp(step.setup, typist);
   const [shown, waiting] = [commandsOf(step), commandsOf(step)];
-  const skip = (command: LabCommand): Played => ({
-    command,
-    end: 'skipped',
-    printed: '',
-    verdict: judge.skip(command),
-  });
   for (const [i, line] of step.solution.entries()) {
     if (line.kind === 'write') await typist.prepare({ kind: 'file', file: fileOf(step, line)! });
     if (line.kind === 'keys') await typist.press(line, line.keys);
@@ -101,16 +90,16 @@ async function* playStep(step: LabStep, typist: Typist, judge: Judge): AsyncGene
     const isSame = (command: LabCommand) => bare(command.text) === text;
     const passed = waiting.splice(0, waiting.findIndex(isSame) + 1);
     const part = passed.pop();
-    yield* passed.map(skip);
+    for (const offered of passed) yield await reader.tryOffered(offered, step);
     const next = step.solution[i + 1];
     const isAnswered =
       next?.kind === 'keys' || (next?.kind === 'command' && next.typed === 'program');
-    const typed = await typist.type(line.command, isAnswered, line.typed === 'program');
+    const command = part?.source ? part : line.command;
+    const typed = await typist.type(command, isAnswered, line.typed === 'program');
     const isInHint = step.hints.some((hint) => bare(hint).includes(`\`\`\`${text}\`\`\``));
     // A command that is only in the lab's solution isn't reported.
     if (!isInHint && !shown.some(isSame)) continue;
-    const own = { ...typed, command: part ?? line.command };
-    yield { ...own, verdict: await judge.judge(own) };
+    yield await reader.assess({ ...typed, command: part ?? line.command }, step);
   }
-  yield* waiting.map(skip);
+  for (const command of waiting) yield await reader.tryOffered(command, step);
 }

@@ -38,6 +38,9 @@ export interface Typed {
 const ERROR = /not found|no such file|denied|\berror\b|can't |cannot |refused/i;
 const QUESTION = /((name|word): |\]:)$/;
 const PATIENCE_US = 120 * SECOND_US;
+/** Commands that only show something until the reader quits them, so a long wait would be wasted. */
+const VIEWER = /^(watch|ping(?!.* -c)|nano|vim?|docker (\w+ )?(logs|attach|stats)) [^;&\n]*$/;
+const VIEWING_US = 30 * SECOND_US;
 /** The time that a reader takes between two commands. */
 const READING_US = 8 * SECOND_US;
 /** How long to wait for a prompt after quitting a program. A container can take ten seconds to stop. */
@@ -53,6 +56,10 @@ const [COLUMNS, ROWS] = [200, 50];
 const QUIT_KEYS = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n'], ['\u0015']];
 
 export const isDockerLine = (text: string): boolean => /^\s*(sudo )?docker\b/.test(text);
+
+/** A "not simulated" error. A program that names what it runs instead, as zsh does, only warns. */
+export const refusalIn = (answer: string): string | undefined =>
+  answer.split('\n').find((line) => /not simulated(?!.*; running \w+ instead)/.test(line));
 
 export class Typist {
   /** Terminals by shell name. */
@@ -99,7 +106,8 @@ export class Typist {
     const known = new Set(cluster.notices().map(noticeKey));
     const ownFacts = () => this.commands().find(({ id }) => id > lastId);
     cluster.type(terminal, keysOfLine(text));
-    const isOpen = !(await this.waitForPrompt(terminal, from, ownFacts)) && !isAnswered;
+    const patienceUs = command.source && VIEWER.test(text) ? VIEWING_US : PATIENCE_US;
+    const isOpen = !(await this.waitForPrompt(terminal, from, ownFacts, patienceUs)) && !isAnswered;
     const shown = stripControls(terminal.text.slice(from));
     await cluster.runFor(READING_US);
     const facts = ownFacts();
@@ -113,7 +121,7 @@ export class Typist {
     const hasFailed = facts
       ? facts.lines.some((line) => line.status && !leavesPrompt(line.text))
       : ERROR.test(answer);
-    const end = hasFailed || answer.includes('not simulated') ? 'failed' : isOpen ? 'open' : 'well';
+    const end = hasFailed || refusalIn(answer) ? 'failed' : isOpen ? 'open' : 'well';
     const notices = cluster.notices().filter((notice) => !known.has(noticeKey(notice)));
     // An `exit` that was meant for a container must not change the directory of later commands.
     if (command.source && terminal.closed) await this.replaceTerminal(command, facts?.id);
@@ -166,7 +174,7 @@ export class Typist {
     terminal: LabTerminal,
     from: number,
     facts: () => CommandFacts | undefined,
-    forUs = PATIENCE_US,
+    forUs: number,
   ): Promise<boolean> {
     const { cluster } = this;
     let [length, since] = [0, cluster.now];

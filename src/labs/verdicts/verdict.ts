@@ -9,6 +9,10 @@ export type Reason =
   | { readonly kind: 'fact'; readonly fact: Link['fact'] }
   | { readonly kind: 'notice'; readonly notice: RaisedNotice }
   | { readonly kind: 'output'; readonly output: string }
+  /** A template worked as this command. */
+  | { readonly kind: 'filled'; readonly command: string }
+  /** The command worked only on a second try, without this container. */
+  | { readonly kind: 'leftover'; readonly container: string }
   | { readonly kind: 'placeholder'; readonly image: string }
   | { readonly kind: 'template' | 'skipped' | 'asking' | 'unfinished' | 'unread' | 'intended' }
   | { readonly kind: 'unfetched' };

@@ -13,6 +13,12 @@ function quotable(text: string): string {
 }
 
 const REASONS: Wording<Reason> = {
+  filled(reason) {
+    const command = quotable(reason.command);
+    return t`This command was tested as \`${command}\`.`;
+  },
+  leftover: ({ container }) =>
+    t`This command worked only after the earlier container \`${container}\` was removed, which had the same name or port.`,
   fact: factText,
   notice: ({ notice }) => `\`${notice.subject}\`: ${translated(notice.text)}`,
   output(reason) {

@@ -18,7 +18,8 @@ const EXTENSIONS: readonly (readonly [language: RegExp, name: RegExp])[] = [
   [/^dockerfile$/, /Dockerfile|ignore$/],
 ];
 const OMISSION = /^[ \t#/<!*([-]*(\.\.\.|…)/m;
-const CREATES = /\b(creat|sav(e|ing)|past(e|ing)|writ|put|called|named|contents?\b|containing)/i;
+const CREATES =
+  /\b(creat|sav(e|ing)|past(e|ing)|writ|put|called|named|contents?\b|containing|here is the (program|file|script))/i;
 const CHANGES =
   /^(?![^]*\bcreat)[^]*\b(add|insert)\b|\b(append|(end|top|bottom) of|line \d|snippet|excerpt|section|output|should see)/i;
 const PRODUCT = /^(node|next|vue|react|express)\.js$/i;
@@ -58,6 +59,18 @@ function fits(name: string, { language, text }: CodeBlock): boolean {
   return name.includes('Dockerfile') === isDockerfile && (extension?.test(name) ?? true);
 }
 
+const isExcerpt = ({ info, text }: CodeBlock): boolean =>
+  OMISSION.test(text) || /^diff|linenostart/.test(info) || !/^\S/.test(text);
+
+/** The name of a whole Dockerfile or Compose file that the text doesn't name, but the next commands use. */
+export function fileUsed(block: CodeBlock, commands: string): string | undefined {
+  const name = kindOf(block.text);
+  if (name === undefined || isExcerpt(block) || !fits(name, block)) return undefined;
+  const use =
+    name === 'Dockerfile' ? /docker (image )?build (?!.*-f(ile)?\b)/ : /docker[ -]compose up\b/;
+  return use.test(commands) ? name : undefined;
+}
+
 /** `before` has the paragraphs above the block. `hasCommands` means that it also reads as commands. */
 export function fileShown(
   block: CodeBlock,
@@ -65,8 +78,7 @@ export function fileShown(
   hasCommands: boolean,
 ): string | undefined {
   const { language, info, text } = block;
-  const isExcerpt = OMISSION.test(text) || /^diff|linenostart/.test(info) || !/^\S/.test(text);
-  if (isExcerpt || /^\$ |[├└]─/.test(text)) return undefined;
+  if (isExcerpt(block) || /^\$ |[├└]─/.test(text)) return undefined;
   const last = before.at(-1) ?? '';
   const isWhole = kindOf(text) !== undefined;
   const titled = /\b(?:title|file|filename)=["']?([\w./~-]*(?:\.\w+|file))(?![\w.])/.exec(

@@ -4,7 +4,10 @@
  */
 const MANAGER = '192.168.0.11';
 const ADDRESS = String.raw`\d+\.\d+\.\d+\.\d+`;
-const ADVERTISED = new RegExp(`(?<=--(?:advertise|listen)-addr[ =])${ADDRESS}`, 'g');
+const ADVERTISED = new RegExp(
+  `(?<=--(?:advertise|listen)-addr[ =])(?:${ADDRESS}|[\\w-]+(?=:2377))`,
+  'g',
+);
 const JOINED = new RegExp(`${ADDRESS}(?=:2377)`);
 const HOST = /(?<![\w./-])(?:manager1|worker-?([1-4])|node-?([1-5]))(?![\w./-])/g;
 const SWARM_NODES = 3;

@@ -92,7 +92,8 @@ test('tells templates from shell syntax', () => {
   ];
   const found = commandsOf(fence('sh', [...templates, ...commands].join('\n')));
   expect(found.filter(({ isTemplate }) => isTemplate).map(({ text }) => text)).toEqual(templates);
-  expect(found.slice(templates.length).map(({ text }) => text)).toEqual(commands);
+  const others = found.filter(({ isTemplate }) => !isTemplate);
+  expect(others.map(({ text }) => text)).toEqual(['docker login', ...commands]);
 });
 
 test.each([
@@ -139,6 +140,51 @@ test('offers to create a swarm that the lesson only assumes', () => {
   expect(textsOf(fence('sh', `${list}\n${init}`))).toEqual([list, init]);
   const recover = `${init} --force-new-cluster`;
   expect(textsOf(fence('sh', `${list}\n${recover}`))).toEqual([init, list, recover]);
+});
+
+test.each([
+  [
+    '1. Now run `docker rm web`.\n2. Then stop it with `docker compose down`.',
+    ['docker rm web', 'docker compose down'],
+  ],
+  ['You can run `docker rm web`.', []],
+  ['Run `docker rm web` if it exists.', []],
+  ['Use the `docker volume rm` command.', []],
+  ['> Run `docker rm web`.', []],
+  [`Run \`docker compose up\`:\n${fence('sh', 'docker compose up -d')}`, ['docker compose up -d']],
+])('finds the commands that a sentence orders: %j', (text, commands) => {
+  expect(textsOf(text)).toEqual(commands);
+});
+
+const [CLONE, BUILD] = ['git clone https://github.com/a/shop', 'docker build .'];
+
+test('adds the `cd` and the login that a lesson leaves to the reader', () => {
+  const enter = (name: string) => `Go to the \`${name}\` folder.\n${fence('sh', BUILD)}`;
+  const push = 'docker push <username>/shop';
+  const text = fence('sh', `${CLONE}\n${BUILD}`) + enter('api') + enter('web') + fence('sh', push);
+  const builds = ['', '/api', '/web'].flatMap((folder) => [`cd /root/shop${folder}`, BUILD]);
+  expect(textsOf(text)).toEqual([CLONE, ...builds, 'docker login', push]);
+  const own = [CLONE, 'cd shop', BUILD];
+  expect(textsOf(fence('sh', own.join('\n')))).toEqual(own);
+});
+
+test("clones a lesson's repository only if the lesson has no files of its own", () => {
+  const textAt = (folder: string, commands: string) =>
+    importLab(new Map([['a.md', fence('sh', commands)]]), {
+      repository: 'github.com/a/shop',
+      folder,
+    })!.text;
+  expect(textAt('week 1', BUILD)).toContain(`${CLONE} && cd '/root/shop/week 1'\n`);
+  expect(textAt('notes', 'cd api')).toContain('CDPATH=:/root/shop\n');
+  expect(textAt('', 'mkdir api\ncd api')).not.toContain(CLONE);
+  expect(textAt('a\n```', BUILD)).not.toContain(CLONE);
+});
+
+test('an unnamed Dockerfile is a file only if the next command builds it', () => {
+  const kindsBefore = (command: string) =>
+    partsOf(labOf(fence('', 'FROM alpine\nRUN ls') + fence('sh', command))).map(({ kind }) => kind);
+  expect(kindsBefore(BUILD)).toEqual(['file', 'command']);
+  expect(kindsBefore('docker ps')).toEqual(['prose', 'command']);
 });
 
 test("a folder's pages become one lab, in reading order", () => {

@@ -3,15 +3,15 @@
  * Untranslated: its messages are for lab authors.
  */
 import { readCollection } from '../../collection';
-import { pathIn } from '../folders';
 import { LabText, type Imported } from '../lab-text';
 import { plainPages } from '../limits';
 import type { Segment } from './commands';
 import { Hosts } from './hosts';
 import { asCode, hasSiteMarkup, plainProse } from './markup';
 import { inReadingOrder, pageOf, type Page } from './pages';
-import { piecesOfPage, type FilePiece } from './pieces';
+import { piecesOfPage } from './pieces';
 import { givenNames, isTemplate } from './templates';
+import { Workplace, type Addition, type LessonHome } from './workplace';
 
 const ENGINE = '29';
 const NAME_MAX = 200;
@@ -19,15 +19,18 @@ const NAME_MAX = 200;
 const CREATES_SWARM = /^(?:`|[^`\n]*)docker swarm init\b(?!.*--force-new-cluster)/m;
 const NEEDS_SWARM =
   /\bdocker (?:service|stack|node|secret|config|swarm) |(?:-d|--driver)[ =]overlay\b/;
-const CLONE = /\bgit clone [^;&|]*?\/([\w.-]+?)(?:\.git)?\/?(?: +(\w[\w.-]*))? *(?:$|[;&])/;
+const PUSHES_TO_HUB = /^docker (?:image )?push [^\s.:/]+\//;
 
 /** Returns undefined for a single page with nothing to convert, which is read as it is. */
-export function importLesson(files: readonly (readonly [string, string])[]): Imported | undefined {
+export function importLesson(
+  files: readonly (readonly [string, string])[],
+  home?: LessonHome,
+): Imported | undefined {
   const texts = plainPages(files.map(([, text]) => text));
   // A name goes on the first line of fenced blocks.
   const names = files.map(([name]) => name.slice(-NAME_MAX).replace(/[`\s]/g, ' '));
   const pages = inReadingOrder(texts.map((text, i) => pageOf(names[i]!, text)));
-  const lesson = new Lesson(texts.join('\n'));
+  const lesson = new Lesson(texts.join('\n'), home);
   const [title = ''] = pages.map((page) => lesson.takePage(page));
   const { lab, hosts, hasActions } = lesson;
   const isText = !hasActions && pages.length === 1;
@@ -45,13 +48,13 @@ class Lesson {
   readonly lab = new LabText();
   readonly hosts = new Hosts();
   hasActions = false;
-  /** The paths of cloned repositories, by folder name. */
-  private readonly clones = new Map<string, string>();
-
+  private readonly workplace: Workplace;
   private readonly names: ReadonlySet<string>;
   private createsSwarm: boolean;
+  private isLoggedIn = false;
 
-  constructor(text: string) {
+  constructor(text: string, home: LessonHome | undefined) {
+    this.workplace = new Workplace(this.lab, home);
     this.names = givenNames(text);
     this.createsSwarm = CREATES_SWARM.test(text);
   }
@@ -80,40 +83,64 @@ class Lesson {
         headings = [];
         hasStep = true;
       }
-      if (piece.kind === 'prose') lab.prose(prose!);
-      else if (piece.kind === 'file') this.takeFile(piece, `from ${file}:${piece.line}`);
-      else
+      if (piece.kind === 'prose') {
+        lab.prose(prose!);
+        this.workplace.read(prose!);
+      } else if (piece.kind === 'file') {
+        const path = this.workplace.pathOfFile(piece);
+        lab.block(`file node1 ${path}`, piece.text, `from ${file}:${piece.line}`);
+        this.hasActions = true;
+      } else
         for (const segment of piece.segments)
           this.takeSegment(segment, `from ${file}:${piece.line + segment.at}`);
     }
     return title;
   }
 
-  private takeFile({ name, text, before }: FilePiece, source: string): void {
-    // "In the `app` directory, create..." often comes before any `cd`.
-    const folder = this.clones.get(/([\w.-]+)\/?` (?:directory|folder)/.exec(before)?.[1] ?? '');
-    const path = folder === undefined ? this.lab.pathOf(name) : pathIn(folder, name);
-    this.lab.block(`file node1 ${path}`, text, source);
-    this.hasActions = true;
-  }
-
   private takeSegment(segment: Segment, source: string): void {
-    const { lab, clones } = this;
+    const { lab, workplace } = this;
     if (!segment.isCommand) return lab.prose(asCode(segment.text));
     this.hasActions = true;
     const { node, text: placed } = this.hosts.place(segment.text, segment.prompt);
     const text = placed.replace(
       /\/path\/to\/([\w.-]+)/,
-      (all, name: string) => clones.get(name) ?? all,
+      (all, name: string) => workplace.clones.get(name) ?? all,
     );
-    if (!this.createsSwarm && NEEDS_SWARM.test(text)) {
-      this.createsSwarm = true;
-      lab.prose('**Added:** the lesson assumes a swarm, so create one first.');
-      lab.block('run node1', 'docker swarm init --advertise-addr eth0', source);
+    if (workplace.isForArchive(text)) return lab.offer(text, `run ${node} ${source}`);
+    for (const [reason, command] of this.assumedBy(text, node)) {
+      lab.prose(`**Added:** ${reason}.`);
+      this.run('node1', command, source);
     }
     if (isTemplate(text, this.names)) return lab.offer(text, `run ${node} template ${source}`);
-    const [, repository, folder = repository] = CLONE.exec(text) ?? [];
-    if (folder !== undefined) clones.set(folder, lab.pathOf(folder));
-    lab.block(`run ${node}`, text, source);
+    const from = lab.pathOf('.');
+    this.run(node, text, source);
+    workplace.after(text, from);
+  }
+
+  private run(node: string, text: string, source: string): void {
+    this.lab.block(`run ${node}`, text, source);
+    // The solution answers a command's questions when it reads the prose after it.
+    if (text === 'docker login') this.lab.prose('');
+  }
+
+  private *assumedBy(text: string, node: string): Generator<Addition> {
+    const isOnNode = !this.lab.isInContainer || text.startsWith('docker');
+    const move = node === 'node1' && isOnNode && this.workplace.before(text);
+    if (move) yield move;
+    if (!this.createsSwarm && NEEDS_SWARM.test(text)) {
+      this.createsSwarm = true;
+      yield [
+        'the lesson assumes a swarm, so create one first',
+        'docker swarm init --advertise-addr eth0',
+      ];
+    }
+    this.isLoggedIn ||= /\bdocker login\b/.test(text);
+    if (!this.isLoggedIn && PUSHES_TO_HUB.test(text) && isTemplate(text, this.names)) {
+      this.isLoggedIn = true;
+      yield [
+        "log in first. Use the user name in your image's tag, and make up a password",
+        'docker login',
+      ];
+    }
   }
 }

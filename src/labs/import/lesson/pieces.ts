@@ -3,7 +3,8 @@ import type { MarkdownNode } from '../../format/markdown-nodes';
 import { splitMarkdown, type Prose } from '../../format/markdown-split';
 import { nodesOf } from '../markdown';
 import { segmentsOf, startsWithProgram, type Segment } from './commands';
-import { fileShown, type CodeBlock } from './files';
+import { fileShown, fileUsed, type CodeBlock } from './files';
+import { commandsOrdered } from './instructions';
 import { indentOf, outdented, plainInline, withoutContainers } from './markup';
 
 export interface FilePiece {
@@ -26,6 +27,8 @@ const STEP_LEVEL = 3;
 /** A page with this many commands as plain paragraphs is a command sheet. */
 const SHEET_MIN = 3;
 const PARAGRAPH_MAX = 1000;
+/** How many nodes below a paragraph or a file may hold the command that belongs to it. */
+const NEARBY = { paragraph: 3, file: 12 };
 const ANNOUNCES_OUTPUT =
   /\b(output|prints|should see)\b(?![^]*\b(run|command|use|type)\b)[^.]*[.:]?$/i;
 
@@ -36,9 +39,22 @@ export function piecesOfPage(source: readonly string[]): Piece[] {
     (node) => node.kind === 'paragraph' && startsWithProgram(node.text.slice(0, PARAGRAPH_MAX)),
   );
   let before: string[] = [];
-  return splitMarkdown<Piece>(lines, nodes, (node) => {
+  const ordered = new Map<MarkdownNode, Piece>();
+  const withOrders = nodes.flatMap((node, i) => {
+    const piece = !forWindows.has(node.start) && orderIn(node, below(nodes, i, NEARBY.paragraph));
+    if (!piece) return [node];
+    // An empty node after the paragraph takes its commands, so that the sentence stays.
+    const slot = { ...node, start: node.end };
+    ordered.set(slot, piece);
+    return [node, slot];
+  });
+  const indexes = new Map(nodes.map((node, i) => [node, i]));
+  return splitMarkdown<Piece>([...lines, ''], withOrders, (node) => {
+    if (ordered.has(node)) return [ordered.get(node)!];
     const block = forWindows.has(node.start) ? undefined : blockOf(node, plain.length >= SHEET_MIN);
-    const piece = block && pieceOf(block, node.start + (node.kind === 'fence' ? 2 : 1), before);
+    const line = node.start + (node.kind === 'fence' ? 2 : 1);
+    const piece =
+      block && pieceOf(block, line, before, below(nodes, indexes.get(node)!, NEARBY.file));
     if (node.kind === 'heading' || node.kind === 'fence' || block) before = [];
     if (piece) return [piece];
     if (node.kind === 'heading' || node.kind === 'paragraph')
@@ -47,6 +63,36 @@ export function piecesOfPage(source: readonly string[]): Piece[] {
     const text = plainInline(node.text).replace(/\[([^[\]]*)\]\([^()]*\)|`|\*\*/g, '$1');
     return [{ kind: 'heading', level: node.level, text: text.trim() }];
   });
+}
+
+const below = (nodes: readonly MarkdownNode[], i: number, count: number) =>
+  nodes.slice(i + 1, i + 1 + count);
+
+/** The text of the first code block among these nodes. */
+function firstBlock(nodes: readonly MarkdownNode[]): string {
+  const node = nodes.find(({ kind }) => kind === 'fence' || kind === 'code');
+  return (node && blockOf(node, false)?.text.slice(0, PARAGRAPH_MAX)) ?? '';
+}
+
+const ordersOf = (node: MarkdownNode): string[] =>
+  node.kind === 'paragraph' && node.parent?.kind !== 'quote'
+    ? commandsOrdered(node.text.slice(0, PARAGRAPH_MAX))
+    : [];
+
+/** The commands that a paragraph asks for, unless the block below it repeats them. */
+function orderIn(node: MarkdownNode, after: readonly MarkdownNode[]): Piece | undefined {
+  const segments = ordersOf(node)
+    .filter((text) => !firstBlock(after).includes(text.replace(/ <.*/, '')))
+    .map((text) => ({ isCommand: true, text, at: 0 }));
+  return segments.length > 0 ? { kind: 'commands', line: node.start + 1, segments } : undefined;
+}
+
+function nextCommands(after: readonly MarkdownNode[]): string {
+  for (const node of after) {
+    const text = firstBlock([node]) || ordersOf(node).join('\n');
+    if (text !== '') return text;
+  }
+  return '';
 }
 
 function blockOf(node: MarkdownNode, isSheet: boolean): CodeBlock | undefined {
@@ -74,11 +120,18 @@ function flushLeft(lines: readonly string[]): string {
   return lines.map((line) => outdented(line, width).trimEnd()).join('\n');
 }
 
-function pieceOf(block: CodeBlock, line: number, before: readonly string[]): Piece | undefined {
+function pieceOf(
+  block: CodeBlock,
+  line: number,
+  before: readonly string[],
+  after: readonly MarkdownNode[],
+): Piece | undefined {
   const segments = segmentsOf(block.text.split('\n'), block.language);
   const text = block.text.replace(/^\n+/, '');
   const last = before.at(-1) ?? '';
-  const name = fileShown({ ...block, text }, before, segments.length > 0);
+  const name =
+    fileShown({ ...block, text }, before, segments.length > 0) ??
+    fileUsed({ ...block, text }, nextCommands(after));
   if (name !== undefined) return { kind: 'file', line, name, text, before: last };
   const isCertain = segments.some(
     (each) => each.prompt || /^(docker|curl|cat|SELECT) /.test(each.text),

@@ -8,7 +8,8 @@ const PLACEHOLDERS = [
   /[\s/]\.\.\.(?:[\s/]|$)(?<!\.\/\.\.\.\s?)|…/,
   /(?<![$\w{])your[\w-]*(?:name|id|user|ip|token|repo|image)\b(?!=)|\/path\/to\/|\/HOST\/PATH/i,
   // A local image's ID. A registry's digest follows an @.
-  /\ssha256:[\da-f]{12}/,
+  /(?<=\s)sha256:[\da-f]{12,}/,
+  /\b(?:address|ip|name)-of-[\w-]+/,
 ];
 /** A word in capitals that names a kind of thing, unless it is a variable. */
 const CAPITALS =
@@ -20,14 +21,27 @@ const GENERATED = /^(?:(?=.*\d)(?:[0-9a-f]{2,64}|[0-9a-z]{25})|[a-z]+_[a-z]+)$/;
 const NUMERIC_FLAG =
   /(?<!\S)(?:--(?:tail|time|timeout|signal|user|replicas|cpu[\w-]*)|-[ntsu]) \d+\b/g;
 
-/** Whether a command names an object by an ID or a generated name, which only the author's computer had. */
-function namesAuthorsObject(command: string, given: ReadonlySet<string>): boolean {
-  const rest = ABOUT_OBJECTS.exec(command)?.[2] ?? '';
-  const words = rest.replace(NUMERIC_FLAG, '').split(/[\s:]+/);
-  const name = words.find((word) => /^\w/.test(word)) ?? '';
-  const isOtherName =
-    name.includes('_') && /\bdocker (?!container)\w+ (rm|inspect|logs)/.test(command);
-  return GENERATED.test(name) && !isOtherName && !given.has(name);
+/** The IDs and generated names that a command starts with, which only the author's computer had. */
+export function authorsObjects(command: string): string[] {
+  const [, verb = '', rest = ''] = ABOUT_OBJECTS.exec(command) ?? [];
+  const operands = rest.replace(NUMERIC_FLAG, '').split(/[\s:]+/);
+  const hasOtherNames = /\bdocker (?!container)\w+ (rm|inspect|logs)/.test(command);
+  return operands
+    .filter((word) => /^[\w<]/.test(word))
+    .slice(0, /^(rm|stop|kill)$/.test(verb) ? undefined : 1)
+    .filter((name) => GENERATED.test(name) && !(hasOtherNames && name.includes('_')));
+}
+
+/** The words of a template that stand for a value. */
+export function blanksIn(command: string): string[] {
+  const blanks: string[] = [];
+  let rest = unquoted(command);
+  for (const { source, flags } of [...PLACEHOLDERS, CAPITALS]) {
+    const pattern = new RegExp(source, `${flags}g`);
+    blanks.push(...(rest.match(pattern) ?? []));
+    rest = rest.replace(pattern, '_');
+  }
+  return blanks;
 }
 
 /** The names that a lesson gives its own containers and images. */
@@ -44,6 +58,6 @@ export function isTemplate(command: string, given: ReadonlySet<string>): boolean
     // In quotes, a plain `<word>` is more likely HTML.
     /["'=/]<[a-z]+[_-][\w-]+>/i.test(head) ||
     (/^[a-z]/.test(bare) && CAPITALS.test(bare)) ||
-    namesAuthorsObject(bare, given)
+    authorsObjects(bare).some((name) => !given.has(name))
   );
 }

@@ -1,0 +1,119 @@
+/**
+ * The files and folders that a lesson works in, and the commands that it leaves out to get there.
+ * Untranslated: its messages are for lab authors.
+ */
+import { singleQuote } from '../../../lib/base';
+import { pathIn } from '../folders';
+import type { LabText } from '../lab-text';
+import { folderEntered } from './instructions';
+import type { FilePiece } from './pieces';
+
+/** The place of a lesson's pages: a repository such as `github.com/owner/name`, and a folder in it. */
+export interface LessonHome {
+  readonly repository: string;
+  readonly folder: string;
+  readonly branch?: string | undefined;
+}
+
+/** A command that the lesson assumes, and the reason that the learner is given. */
+export type Addition = readonly [reason: string, command: string];
+
+const CLONE = /\bgit clone [^;&|]*?\/([\w.-]+?)(?:\.git)?\/?(?: +(\w[\w.-]*))? *(?:$|[;&])/;
+const USES_FOLDER =
+  /^(?:sudo )?docker(?:[ -]compose (?:up|build|run|watch)\b| (?:\w+ )?build\b.* \.(?!\S)| stack deploy )/;
+const MAKES_FILES = /\b(?:git clone|mkdir|unzip|tar) |> *\S*(?:Dockerfile|\.ya?ml)/;
+const PROJECT_FILE = /\/(?:Dockerfile|(?:docker-)?compose\.ya?ml)$/;
+/** A home comes from a link, and ends up in a command. */
+const PLAIN_PATH = /^[\p{L}\d_ ./~+-]*$/u;
+
+const quoted = (word: string) => (/^[\w.:/-]+$/.test(word) ? word : singleQuote(word));
+
+export class Workplace {
+  /** The paths of cloned repositories, by folder name. */
+  readonly clones = new Map<string, string>();
+  /** The folder that the text's own folder names are relative to. */
+  private project = '/root';
+  /** The folder that the text has told the reader to enter. */
+  private ordered: string | undefined;
+  /** The folder of the latest clone or project file, until the lesson changes directory. */
+  private implied: string | undefined;
+  /** The lesson's repository, until the lesson has any files. */
+  private home: LessonHome | undefined;
+
+  constructor(
+    private readonly lab: LabText,
+    home: LessonHome | undefined,
+  ) {
+    if (home && PLAIN_PATH.test(Object.values(home).join(''))) this.home = home;
+  }
+
+  read(prose: string): void {
+    const name = folderEntered(prose)?.replace(/\/$/, '');
+    if (this.lab.isInContainer) return;
+    if (name === undefined || this.lab.pathOf('.').endsWith(`/${name}`)) return;
+    this.ordered = this.clones.get(name) ?? pathIn(this.project, name);
+  }
+
+  /** Whether a command is for readers who unpacked GitHub's ZIP file instead of cloning. */
+  isForArchive(text: string): boolean {
+    const isAlternative = this.clones.has(/^cd (\S+)-(?:main|master)\/?$/.exec(text)?.[1] ?? '');
+    if (isAlternative) this.ordered = undefined;
+    return isAlternative;
+  }
+
+  pathOfFile({ name, before }: FilePiece): string {
+    // "In the `app` directory, create..." often comes before any `cd`.
+    const named = /([\w.-]+)\/?` (?:directory|folder)/.exec(before)?.[1] ?? '';
+    const path = pathIn(this.clones.get(named) ?? this.ordered ?? this.lab.pathOf('.'), name);
+    if (PROJECT_FILE.test(path)) this.implied = pathIn(path, '..');
+    // Compose prefers `compose.yaml`, so a later version under the conventional name would be ignored.
+    const preferred = path.replace(/docker-compose\.yml$/, 'compose.yaml');
+    return this.lab.files.has(preferred) ? preferred : path;
+  }
+
+  /** What has to run before a command of the lesson. */
+  before(text: string): Addition | undefined {
+    const { lab, home } = this;
+    const moves = /(?:^|[;&] *)cd /.test(text);
+    const usesFolder = USES_FOLDER.test(text);
+    if (home && lab.files.size === 0 && (usesFolder || /^(?:cd \w|\.\/\w)/.test(text))) {
+      this.home = undefined;
+      return ['the lesson assumes that you are in its repository', this.enter(home, moves)];
+    }
+    // A Compose file builds the Dockerfiles below it, and a flag names its own file.
+    const isPlaced = / -[fc] |-file\b/.test(text) || (/compose/.test(text) && this.hasCompose());
+    const folder = this.ordered ?? (usesFolder && !isPlaced ? this.implied : undefined);
+    if (moves || folder !== undefined) this.ordered = this.implied = undefined;
+    if (moves || folder === undefined || folder === lab.pathOf('.')) return undefined;
+    return ['the lesson continues in another folder', `cd ${folder}`];
+  }
+
+  /** `from` is the folder in which the lesson's command started. */
+  after(text: string, from: string): void {
+    const here = this.lab.pathOf('.');
+    const [, repository, folder = repository] = CLONE.exec(text) ?? [];
+    if (folder !== undefined) {
+      this.project = pathIn(from, folder);
+      this.clones.set(folder, this.project);
+      if (here === from) this.implied = this.project;
+    }
+    if (here !== from || /^mkdir /.test(text)) this.project = here;
+    if (MAKES_FILES.test(text)) this.home = undefined;
+  }
+
+  private hasCompose(): boolean {
+    const latest = [...this.lab.files.keys()].findLast((path) => /compose\.ya?ml$/.test(path));
+    return latest !== undefined && pathIn(latest, '..') === this.lab.pathOf('.');
+  }
+
+  private enter({ repository, folder, branch }: LessonHome, moves: boolean): string {
+    const top = this.lab.pathOf(repository.replace(/.*\//, ''));
+    const flag = branch === undefined ? '' : `-b ${quoted(branch)} `;
+    const clone = `git clone ${flag}${quoted(`https://${repository}`)}`;
+    this.project = pathIn(top, `./${folder}`);
+    this.ordered = undefined;
+    // Such lessons name each example's folder from the top, and never say `cd ..`.
+    const search = moves ? ` && CDPATH=${quoted(`:${top}`)}` : '';
+    return `${clone} && cd ${quoted(this.project)}${search}`;
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Fills in templates as a reader would: with a user name, or with the container or image that was just made.
+ * Untranslated: its strings are commands.
+ */
+import { ASKS_PASSWORD, READER, rootPasswordIn } from '../import/by-hand';
+import { authorsObjects, blanksIn, isTemplate } from '../import/lesson/templates';
+import type { LabCommand } from '../lab';
+import type { LessonCluster } from './typist';
+
+/** Each listing has the newest object first, and its name in the first column. */
+const LISTINGS = {
+  container: "docker ps -a --format '{{.Names}} {{.Image}} is-{{.State}}'",
+  image: 'docker images -qf dangling=true',
+};
+type Kind = keyof typeof LISTINGS;
+
+const MAKERS = [
+  ['container', /\bdocker (container )?(run|create) /],
+  ['image', /\bdocker (\w+ )?(build|commit) /],
+] as const;
+const USER = /user[ _-]?name|docker[ _-]?id/i;
+const ON_CONTAINER =
+  /\bdocker (container )?(exec|logs|inspect|(re)?start|stop|kill|rm|attach|diff|commit|top|port|cp) /;
+const NEEDS_RUNNING = / (exec|stop|kill|attach|top|port|rm -f) /;
+const GENERIC_WORD = /^(the|your|my|new|container|image|ids?|name|or)*$/;
+
+function kindOf(blank: string, text: string): Kind | undefined {
+  if (/container(?![ _-]?(port|dir|path|ip))/i.test(blank)) return 'container';
+  if (/image[ _-]?id|^sha256:/i.test(blank)) return 'image';
+  return /^<id>$|^[\da-z_]+$/.test(blank) && ON_CONTAINER.test(text) ? 'container' : undefined;
+}
+
+export class Blanks {
+  /** The object that each blank has meant since the latest one was made. */
+  private readonly meanings = new Map<string, string>();
+  /** Kinds whose latest object exists. After a failure, a blank must not get some older object. */
+  private readonly made = new Set<Kind>();
+  private password = '';
+
+  constructor(private readonly cluster: LessonCluster) {}
+
+  note({ text }: LabCommand, isDone: boolean): void {
+    this.password = rootPasswordIn(text) ?? this.password;
+    const kind = MAKERS.find(([, pattern]) => pattern.test(text))?.[0];
+    if (kind === undefined) return;
+    this.meanings.clear();
+    if (isDone) this.made.add(kind);
+    else this.made.delete(kind);
+  }
+
+  /** The command to type. Undefined if any blank has no obvious value. */
+  async fill({ node, text }: LabCommand): Promise<string | undefined> {
+    const values = new Set<string>();
+    let filled = text;
+    for (const blank of new Set([...blanksIn(text), ...authorsObjects(text)])) {
+      const value = USER.test(blank) ? READER : await this.objectFor(blank, { node, text }, values);
+      if (value === undefined) return undefined;
+      values.add(value);
+      filled = filled.replaceAll(blank, value);
+    }
+    if (values.size === 0 || isTemplate(filled, values)) return undefined;
+    return ASKS_PASSWORD.test(text) ? filled.replace(/(?<= -p)(?!\S)/, this.password) : filled;
+  }
+
+  private async objectFor(blank: string, { node, text }: LabCommand, taken: ReadonlySet<string>) {
+    const kind = kindOf(blank, text);
+    if (kind === undefined || !this.made.has(kind)) return undefined;
+    // `<mysql-container-id>` says which container it means.
+    const words = blank.startsWith('<') ? (blank.toLowerCase().match(/[a-z]+/g) ?? []) : [];
+    const hints = words.filter((word) => !GENERIC_WORD.test(word));
+    if (NEEDS_RUNNING.test(text)) hints.push('is-running');
+    const { stdout } = await this.cluster.exec(node, LISTINGS[kind]);
+    const names = stdout
+      .split('\n')
+      .filter((row) => row !== '' && hints.every((hint) => row.includes(hint)))
+      .map((row) => row.replace(/ .*/, ''))
+      .filter((name) => !taken.has(name));
+    const name = names.find((each) => each === this.meanings.get(blank)) ?? names[0];
+    if (name !== undefined) this.meanings.set(blank, name);
+    return name;
+  }
+}
