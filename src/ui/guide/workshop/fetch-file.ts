@@ -1,5 +1,6 @@
 /** Fetches a file that a user names by its URL. */
 import { english } from '../../../i18n';
+import type { LessonHome } from '../../../labs/import';
 import { SITE_LABS } from '../../../labs/texts';
 
 const IS_A_PAGE = {
@@ -23,6 +24,20 @@ export function rawAddress(asked: URL): URL {
   const path = rest === '' ? 'HEAD/' : /^(?:blob|tree|raw)\/(.+)$/.exec(rest)?.[1];
   const isGitHub = /^(www\.)?github\.com$/.test(asked.hostname);
   return isGitHub && path ? new URL(`https://${RAW_FILES}/${owner}/${name}/${path}`) : asked;
+}
+
+/** The repository of a lesson that is opened by its address on GitHub. */
+export function homeOnGitHub(url: string): LessonHome | undefined {
+  if (!/^https:\/\/(?:(?:www\.)?github|raw\.githubusercontent)\.com\//.test(url)) return undefined;
+  const path = rawAddress(new URL(url)).pathname.replace('/refs/heads/', '/');
+  const [, owner, name, ref, ...folders] = path.replace(/\/[^/]*\.\w+$|\/$/, '').split('/');
+  if (ref === undefined) return undefined;
+  return {
+    repository: `github.com/${owner}/${name}`,
+    folder: folders.join('/').replaceAll('%20', ' '),
+    // `git clone -b` takes no commit, and the usual names need no flag.
+    branch: /^(HEAD|main|master|[\da-f]{40})$/.test(ref) ? undefined : ref,
+  };
 }
 
 /** With `isOptional`, a missing file gives undefined. */

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { rawAddress } from './fetch-file';
+import { homeOnGitHub, rawAddress } from './fetch-file';
 import { fetchLab } from './fetch-lab';
 
 const RAW = 'https://raw.githubusercontent.com/ann/labs';
@@ -48,4 +48,15 @@ test.each([
 ])('a file that is answered with %i isn’t taken for a missing one', async (status, message) => {
   serve({ [`${RAW}/HEAD/lab.md`]: status, [`${RAW}/HEAD/catalogue.md`]: LAB });
   await expect(fetchLab('https://github.com/ann/labs')).rejects.toThrow(message);
+});
+
+test("a lesson's address on GitHub gives its repository, branch and folder", () => {
+  const repository = 'github.com/a/shop';
+  expect(homeOnGitHub(`https://${repository}`)).toEqual({ repository, folder: '' });
+  expect(homeOnGitHub(`https://${repository}/blob/fall/week%201/a.md`)).toEqual({
+    repository,
+    folder: 'week 1',
+    branch: 'fall',
+  });
+  expect(homeOnGitHub('https://example.com/a/shop/main/a.md')).toBeUndefined();
 });
