@@ -75,6 +75,8 @@ describe('on one host', () => {
     ['docker volume create data', 1, /^Volume data is ready$/],
     ['docker pull nginx:nope', 1, /^The command fails with exit code 1 \(why: command\)$/],
     ['docker start nope; sleep 1', 1, /^docker container start fails \(why: command\)$/],
+    ['docker exec job ls; docker logs job', 1, /^docker container exec fails \(why: command\)$/],
+    ['docker exec job ls || docker exec web ls', 1, /The command succeeds$/],
     ['docker rm nope; docker volume create new', 1, /^Volume new is ready$/],
     [
       "printf 'FROM alpine\\nRUN touch /a\\n' > Dockerfile; docker build -t app .",

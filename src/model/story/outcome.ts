@@ -6,7 +6,7 @@ import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts';
 import { groupBy } from '../cluster/groups';
 import { isEqual } from '../cluster/share';
 import { isClientWrite } from '../commands/entries';
-import { failureOf } from '../commands/facts';
+import { failureOf, type CommandFacts } from '../commands/facts';
 import type { ClusterEvent, Ending, StoryFact } from './facts';
 import { toneOf } from './kinds';
 import { isClusterWide, type StorySource } from './scope';
@@ -101,10 +101,11 @@ function merged(states: readonly Ending[]): Ending[] {
 }
 
 function goodEnding(
-  { model, command: { facts } }: StorySource,
+  { model, command }: StorySource,
   events: readonly ClusterEvent[],
   states: readonly Ending[],
 ): Ending | undefined {
+  const { facts } = command;
   const plain = (fact: StoryFact) => ({ fact, names: [] });
   // A shell that lost power never reports the end of its line.
   const isCut = events.some(
@@ -129,7 +130,17 @@ function goodEnding(
   const isBrief =
     facts?.docker.at(-1)?.command === 'container run' && last?.fact.kind === 'container-removed';
   const isDone = facts && (facts.status === 0 || facts.faults.length > 0);
-  return isDone && (isOpen || isBrief) ? plain({ kind: 'command-done' }) : undefined;
+  if (!isDone || !(isOpen || isBrief)) return undefined;
+  // Nothing came of this line that could make up for a failed call, unless a retry worked.
+  const lastTries = [...groupBy(facts.docker, (call) => call.command).values()];
+  const failures = lastTries.flatMap((calls) => callFailure(command.id, calls.at(-1)) ?? []);
+  return failures.at(-1) ?? plain({ kind: 'command-done' });
+}
+
+function callFailure(id: number, call: CommandFacts['docker'][number] | undefined) {
+  if (!call?.status || call.error === '') return undefined;
+  const why = { type: 'command', name: String(id) } as const;
+  return { fact: { kind: 'call-failed', command: call.command }, names: [], why } satisfies Ending;
 }
 
 function commandFailure(
@@ -140,13 +151,10 @@ function commandFailure(
   const build = events.find(({ fact }) => fact.kind === 'build-failed');
   if (build && (facts.status || facts.docker.at(-1)?.status))
     return { ...build, why: { type: 'build', node: build.nodes?.[0] } };
+  if (facts.status === undefined) return undefined;
+  // In `docker rm web; docker run ...`, a later call makes up for the one that failed.
+  if (facts.status === 0) return callFailure(id, facts.docker.at(-1));
   const why = { type: 'command', name: String(id) } as const;
-  if (!facts.status) {
-    // In `docker rm web; docker run ...`, a later call makes up for the one that failed.
-    const call = facts.docker.at(-1);
-    if (facts.status === undefined || !call?.status || call.error === '') return undefined;
-    return { fact: { kind: 'call-failed', command: call.command }, names: [], why };
-  }
   return { fact: { kind: 'command-failed', status: facts.status }, names: [], why };
 }
 

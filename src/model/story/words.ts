@@ -55,7 +55,7 @@ const WORDING: Wording<Values> = {
   'daemon-stopped': ({ who }) => t`The Docker daemon stops on ${who}`,
   'daemon-started': ({ who }) => t`The Docker daemon starts on ${who}`,
   'fault-set': ({ who, fault }) => t`A fault starts on ${who}: ${translated(fault)}`,
-  'fault-cleared': ({ who, fault }) => t`A fault ends on ${who}: ${translated(fault)}`,
+  'fault-cleared': ({ who, fault }) => t`The fault "${translated(fault)}" ends on ${who}`,
   partitioned: ({ groups }) => t`The network splits: ${groups.map(listOf).join(' / ')}`,
   'links-cut': ({ isOneWay, n, who }) => {
     if (isOneWay) return t`The link between ${who} is cut one way`;
