@@ -12,7 +12,7 @@ Docker 29 requires 1.40 or later.
 
 To connect a client, see [Real Docker clients](clients.md).
 
-| Endpoint | Status |
+| Endpoints | Status |
 |---|---|
 `;
 
@@ -33,9 +33,17 @@ export function engineApiFiles(): Files {
     const answer = missing === undefined ? usual : `Returns 501, not simulated: ${missing}`;
     if (!path.startsWith('/simulated/')) rows.set(`${path} ${method}`, answer + engines);
   }
-  const lines = [...rows.keys()].toSorted().map((key) => {
-    const [path, method] = key.split(' ');
-    return `| \`${method} ${path}\` | ${rows.get(key)} |\n`;
-  });
+  // The endpoints of one resource share a row if they have the same status.
+  const groups = new Map<string, { status: string; endpoints: string[] }>();
+  for (const key of [...rows.keys()].toSorted()) {
+    const [path = '', method] = key.split(' ');
+    const status = rows.get(key)!;
+    const name = `${path.split('/')[1]} ${status}`;
+    if (!groups.has(name)) groups.set(name, { status, endpoints: [] });
+    groups.get(name)!.endpoints.push(`\`${method} ${path}\``);
+  }
+  const lines = [...groups.values()].map(
+    ({ status, endpoints }) => `| ${endpoints.join(', ')} | ${status} |\n`,
+  );
   return { 'docs/engine-api.md': generatedPage('gen:engine-api', HEAD + lines.join('')) };
 }
