@@ -50,7 +50,7 @@ export function Opening({ formed, play, resume }: Props) {
       <main>
         <div>
           <h1>{t`A Docker Swarm that you can see into and break`}</h1>
-          <p>{t`Type real commands. Nothing to install.`}</p>
+          <p>{t`Learn Docker and Swarm with real commands, or bring your own course. Nothing to install.`}</p>
           <nav className="opening-actions" aria-label={t`What to do`}>
             {last && !last.isFinished && (
               <button
