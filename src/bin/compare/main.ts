@@ -1,4 +1,4 @@
-/** `drydock compare LAB-OR-RUN`: plays commands on the simulator and on real engines (docs/compare.md). */
+/** `drydock compare LAB-OR-RUN`: plays commands on the simulator and on real engines (docs/real-mode.md). */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -12,6 +12,16 @@ const SITE_HEAD = `<link rel="icon" href="../icon.svg" type="image/svg+xml">
 <link rel="stylesheet" href="reader.css">
 <script src="reader.js"></script>`;
 
+/** Released pages that have become sections. Their addresses redirect, because readers may have saved them. */
+export const MERGED_PAGES = {
+  compare: 'real-mode.html#compare-with-the-simulator',
+  publish: 'install.html#your-own-site-with-your-labs',
+};
+
+const redirectTo = (address: string) => `<!doctype html>
+<title>Drydock manual</title>
+<meta http-equiv="refresh" content="0; url=${address}">`;
+
 /** The files of the site's `manual` folder, apart from the script and the styles. */
 export function manualFiles(root: string): Map<string, string | Uint8Array> {
   const files = new Map<string, string | Uint8Array>();
@@ -26,6 +36,8 @@ export function manualFiles(root: string): Map<string, string | Uint8Array> {
       return file;
     }),
   });
+  for (const [name, address] of Object.entries(MERGED_PAGES))
+    files.set(`${name}.html`, redirectTo(address));
   for (const page of context.pages) {
     const file = `${page.name}.html`;
     if (files.has(file)) throw new Error(`${page.path} and another page would both be ${file}`);

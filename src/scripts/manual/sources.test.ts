@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { SECTIONS } from '../../ui/kit/manual/links';
-import { manualFiles } from './render';
+import { MERGED_PAGES, manualFiles } from './render';
 import { README, addressOf, navigationOf, readPages, targetOf } from './sources';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -51,6 +51,12 @@ test.each(Object.values(SECTIONS))('the page links to %s, which exists', (sectio
   const ids = [...String(files.get(`${name}.html`)).matchAll(/ id="(.*?)"/g)].map(([, id]) => id);
   expect([...files.keys()]).toContain(`${name}.html`);
   if (anchor) expect(ids).toContain(anchor);
+});
+
+test.each(Object.entries(MERGED_PAGES))('the merged page %s redirects to %s', (name, address) => {
+  const [file = '', anchor] = address.split('#');
+  expect(files.get(`${name}.html`)).toContain(`url=${address}"`);
+  expect(files.get(file)).toContain(` id="${anchor}"`);
 });
 
 test(`every page except a reference has at most ${WORDS_MAX} words`, () => {

@@ -59,11 +59,15 @@ export interface LabWork {
 export type LabFileList = readonly (readonly [path: string, text: string])[];
 
 export interface SavedLab extends LabWork {
+  /** The version of the built-in labs' step numbers. If absent, steps are renumbered and lose their results. */
   readonly edition: number;
   readonly id: string;
+  /** Each step's ID and the positions of its questions, which match the saved numbers to an edited lab. */
   readonly outline: LabOutline;
   readonly variation: number | undefined;
+  /** The files of an external lab. */
   readonly files: LabFileList | undefined;
+  /** Whether the last setup didn't finish. */
   readonly isSetupIncomplete: boolean;
 }
 
