@@ -166,7 +166,7 @@ export class ManagedCluster {
     private readonly driver: Driver,
     private readonly lan: Lan,
   ) {
-    const seeds = new Set([driver.seed ?? plan.seed, plan.seed]);
+    const seeds = new Set([driver.seed, plan.seed]);
     const hubBytes = plan.diskBytes && plan.diskBytes * HUB_PART;
     const hub = {
       maxBytes: hubBytes,
@@ -408,12 +408,15 @@ export class ManagedCluster {
     return this.isUsed || this.members.length < Math.min(nodes, this.plan.nodesMax);
   }
 
-  /** Replaces all nodes with new ones, and ends all faults. The registry keeps its images. */
+  /** Replaces all nodes with ones from the newest seed, and ends all faults. The registry keeps its images. */
   reset(nodes: number): Promise<void> {
     this.resetting ??= this.change(async () => {
       this.traffic.stop();
       this.traffic.plan = undefined;
       await Promise.all(this.nodes.map(({ name }) => this.remove(name)));
+      // Each seed has its own SSH keys and Hub certificate, so a cluster can switch only while it has no nodes.
+      this.plan = { ...this.plan, seed: this.driver.seed };
+      this.hub.useIdentity(this.plan.seed);
       await Promise.all([this.breakLinks(), this.turnHub('up')]);
       this.lastNumber = 0;
       const count = Math.min(nodes, this.plan.nodesMax);

@@ -83,8 +83,8 @@ export interface Body {
 }
 
 export interface Driver {
-  /** The newest seed (seed.ts). A cluster from an older one gets its images too. */
-  readonly seed?: string;
+  /** The newest seed (seed.ts). A cluster from an older one gets its images too, and its nodes at a reset. */
+  readonly seed: string;
   /** The `chaos` subcommands that these nodes don't support, with the reasons. */
   readonly refuses: Refusals;
   /** Whether the kernel that runs the nodes has netem, which is needed to delay packets. */

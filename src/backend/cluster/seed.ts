@@ -90,7 +90,7 @@ export async function findSeed(plan: SeedPlan, ground: Ground, log: (text: strin
 }
 
 /** Creates the Hub's certificate, which only this host's nodes trust. */
-async function makeIdentity(folder: string): Promise<void> {
+export async function makeIdentity(folder: string): Promise<void> {
   const names = HUB_NAMES.map((name) => `DNS:${name}`).join(',');
   await run([
     'openssl',

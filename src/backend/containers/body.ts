@@ -4,6 +4,7 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
+import { join } from 'node:path';
 import { attempt } from '../cluster/command';
 import type { Limits } from '../cluster/control-groups';
 import { SERVICES, type Body, type BodyRecord } from '../cluster/driver';
@@ -120,7 +121,7 @@ export class ContainerBody implements Body {
     return this.site.host;
   }
 
-  async install(): Promise<void> {
+  async install(seed: string): Promise<void> {
     this.site = await this.containerPlan.findSite();
     const { image, diskBytes, container, flags } = this.containerPlan;
     const { name, limits, folder } = this.plan;
@@ -150,6 +151,9 @@ export class ContainerBody implements Body {
       '/boot/init',
       String(diskBytes),
     ]);
+    // The image trusts the newest seed's Hub, but the cluster may be from an older seed.
+    const trusted = `${container}:/etc/ssl/certs/ca-certificates.crt`;
+    await this.host.run(['cp', join(seed, 'hub.crt'), trusted]);
   }
 
   async powerOn(): Promise<void> {
@@ -177,7 +181,8 @@ export class ContainerBody implements Body {
     if (this.listener) return;
     // Remove an earlier backend's socket.
     rmSync(socket, { force: true });
-    const call = ['docker', 'system', 'dial-stdio'];
+    // Without --host, the client would follow a student's `docker context use`.
+    const call = ['docker', '--host', 'unix:///run/docker.sock', 'system', 'dial-stdio'];
     this.listener = await openProxy(socket, () =>
       this.host.dial(this.containerPlan.container, call),
     );

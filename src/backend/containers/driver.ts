@@ -16,6 +16,8 @@ export interface ContainerTarget {
   readonly host: DockerHost;
   /** The image for node containers. */
   readonly image: string;
+  /** The seed that the image was made from. */
+  readonly seed: string;
   /** Labels that identify everything this backend creates. */
   readonly labels: readonly string[];
   readonly netem: boolean;
@@ -36,6 +38,10 @@ export class ContainerDriver implements Driver {
   readonly caution = ROOT_RISK;
 
   constructor(private readonly target: ContainerTarget) {}
+
+  get seed(): string {
+    return this.target.seed;
+  }
 
   get netem(): boolean {
     return this.target.netem;

@@ -83,7 +83,7 @@ export async function prepareDockerHost(
   const image = await findImage(host, seed, log);
   const netem = await tryRights(host, info.Name, image);
   await takeOverFar(folder);
-  const target = { host, image, labels, netem, diskBytes, running: new Set<string>() };
+  const target = { host, image, seed, labels, netem, diskBytes, running: new Set<string>() };
   const launchers = swarm && new Launchers({ ...swarm, ...target, name: `drydock-${owner}` });
   const watcher = watchFar({ host, labels, launchers, folder, seconds: resumeSeconds });
   await launchers?.start();
@@ -190,7 +190,8 @@ export function errorAbout(info: HostInfo, asSwarm: boolean): string | undefined
   return `runs containers without full root privileges (${limited}), so a nested engine can't mount filesystems`;
 }
 
-async function findImage(host: DockerHost, seed: string, log: (text: string) => void) {
+/** Returns the name of the node image, after copying it to the host if necessary. */
+export async function findImage(host: DockerHost, seed: string, log: (text: string) => void) {
   const image = `${REPOSITORY}:${keyOf(seed)}`;
   const known = await host.run(['images', '--format', '{{.Repository}}:{{.Tag}}', REPOSITORY]);
   if (known.split('\n').includes(image)) return image;

@@ -16,6 +16,10 @@ export class SwarmDriver implements Driver {
 
   constructor(private readonly target: SwarmTarget) {}
 
+  get seed(): string {
+    return this.target.seed;
+  }
+
   get netem(): boolean {
     return this.target.netem;
   }

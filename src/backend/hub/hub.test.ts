@@ -97,3 +97,14 @@ it("serves a tag from the newest library, and still has an older library's diges
   expect(store.resolve('library/nginx', '1')).toBe(newer!.digest);
   expect(store.text(older!.digest)).toBe('older');
 });
+
+it("keeps a pushed image's shared layers after an upgrade deletes the shared store", () => {
+  const [shared, own] = [join(folder, 'shared'), join(folder, 'own')];
+  const digest = new Store(shared, [], 5).putManifest('library/a', 'v1', Buffer.from('layer'));
+  new Store(own, [shared], 5).mark('alice/app', digest);
+  rmSync(shared, { recursive: true });
+  const store = new Store(own, [], 5);
+  expect(store.text(digest)).toBe('layer');
+  // The quota is still unused.
+  expect(() => store.append(store.begin(), Buffer.from('12345'))).not.toThrow();
+});

@@ -43,10 +43,16 @@ export class Hub {
     mkdirSync(folder, { recursive: true });
     const store = new Store(folder, libraries, maxBytes);
     this.answers = new Answers(store, new Accounts(join(folder, 'accounts.json'), librarian));
-    const [cert, key] = ['hub.crt', 'hub.key'].map((name) => readFileSync(join(identity, name)));
-    this.server = createServer({ cert, key }, (request, response) => {
+    this.server = createServer((request, response) => {
       this.answers.answer(request, response).catch(logged('hub'));
     });
+    this.useIdentity(identity);
+  }
+
+  /** Presents the certificate in `folder` to new connections. */
+  useIdentity(folder: string): void {
+    const [cert, key] = ['hub.crt', 'hub.key'].map((name) => readFileSync(join(folder, name)));
+    this.server.setSecureContext({ cert, key });
   }
 
   /**

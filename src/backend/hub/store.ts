@@ -6,8 +6,10 @@
 import { createHash, randomUUID, type Hash } from 'node:crypto';
 import {
   appendFileSync,
+  copyFileSync,
   createReadStream,
   existsSync,
+  linkSync,
   mkdirSync,
   readFileSync,
   readdirSync,
@@ -16,7 +18,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 
 /** Repository name syntax as in docker/distribution (reference/regexp.go). */
@@ -34,6 +36,8 @@ interface Upload {
 
 /** The maximum number of concurrent uploads. An engine uses five per push. */
 const UPLOADS_MAX = 200;
+/** The folder of the shared stores' blobs that pushed images use. They don't count toward the quota. */
+const BORROWED = 'borrowed';
 
 export class StoreFull extends Error {}
 
@@ -53,6 +57,11 @@ export class Store {
     }
     const blobs = join(folder, 'blobs');
     this.used = readdirSync(blobs).reduce((sum, name) => sum + statSync(join(blobs, name)).size, 0);
+    // Earlier releases didn't keep what they borrowed.
+    const paths = readdirSync(join(folder, 'repositories'), { recursive: true, encoding: 'utf8' });
+    for (const path of paths) {
+      if (basename(dirname(path)) === '_blobs') this.borrow(`sha256:${basename(path)}`);
+    }
   }
 
   /** The size of a repository's blob; undefined if it has no blob with that digest. */
@@ -134,6 +143,22 @@ export class Store {
   /** Links an existing blob to a repository. */
   mark(repository: string, digest: string): void {
     this.write(this.markOf(repository, digest), '');
+    this.borrow(digest);
+  }
+
+  /** Keeps a blob that only a shared store has, because an upgrade deletes that store. */
+  private borrow(digest: string): void {
+    const source = this.find(blobPath(digest));
+    const kept = join(this.folder, BORROWED, blobPath(digest));
+    if (!source || source === kept || source === join(this.folder, blobPath(digest))) return;
+    mkdirSync(dirname(kept), { recursive: true });
+    try {
+      linkSync(source, kept);
+    } catch {
+      // The stores are on different filesystems.
+      copyFileSync(source, `${kept}.new`);
+      renameSync(`${kept}.new`, kept);
+    }
   }
 
   /** Stores a manifest and returns its digest. */
@@ -156,7 +181,7 @@ export class Store {
   }
 
   private get folders(): string[] {
-    return [this.folder, ...this.below];
+    return [this.folder, join(this.folder, BORROWED), ...this.below];
   }
 
   private find(path: string): string | undefined {

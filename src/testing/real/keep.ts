@@ -13,7 +13,7 @@ import { groupOf } from '../../backend/cluster/prepare';
 import { SHUTS_DOWN } from '../../backend/server/session';
 import { TIME_LIMIT } from '../../backend/server/sessions';
 import { Checks, happens } from './checks';
-import { comeTo, enter } from './member';
+import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackend } from './own-backend';
 import { TEST_STATE } from './test-cluster';
 import { exitOnHelp } from '../usage';
@@ -25,6 +25,11 @@ Test that clusters survive server restarts and time limits (requires root)`);
 const FLAGS = ['--resume', '20s'];
 /** A folder with different images than at the first start, as after an upgrade. */
 const IMAGES = join(TEST_STATE, 'more-images');
+/** The snapshot is on the new template disk only, so it tells new nodes from old ones. */
+const UPGRADED = [...FLAGS, '--images', IMAGES, '--repo', 'teacher/todo=e2e/repositories/todo'];
+const CLONE = 'GIT_ALLOW_PROTOCOL=file git clone -q https://github.com/teacher/todo; ls todo';
+const PUSH =
+  'docker login -u alice -p harbor; docker pull alpine; docker tag alpine alice/app; docker push alice/app';
 
 const checks = new Checks();
 const { check } = checks;
@@ -32,6 +37,8 @@ const first = await startBackend(...FLAGS);
 const cookie = await enter(first.link);
 const cluster = await come(first.link);
 await cluster.writeFile('node1', '/root/work', encodeUtf8('of a pupil'), 0o644);
+const classmate = await enter(first.link);
+await typeAt(await comeTo(first.link, 1, classmate), 'node1', PUSH);
 const made = await engineOf(cluster);
 first.process.kill('SIGKILL');
 await first.ended;
@@ -40,12 +47,13 @@ const wrong = await startBackend(...FLAGS, '--cert', '/etc/hosts').then(() => 's
 check('startup with an invalid flag fails', wrong.includes('--cert'), wrong);
 
 await makeArchive();
-const second = await startBackend(...FLAGS, '--images', IMAGES, '--on-interrupt', 'ask');
+const second = await startBackend(...UPGRADED, '--on-interrupt', 'ask');
 const again = await come(second.link);
 const found = await engineOf(again);
 check('engines keep running after kill -9 and an upgrade', found === made, `${made} ${found}`);
 const added = await again.addNode().catch(String);
 check('a node can still be added to the cluster', added === 'node3', added);
+await clearNodes(second.link);
 // With `--on-interrupt ask` but no terminal to ask on, the backend keeps the cluster when it gets Ctrl-C.
 await endBackend(second);
 
@@ -54,7 +62,7 @@ check(
   "clusters don't run forever without a backend",
   await happens(() => groups.processes('.').length === 0, 90),
 );
-const third = await startBackend(...FLAGS, '--images', IMAGES, '--idle', '20s');
+const third = await startBackend(...UPGRADED, '--idle', '20s');
 // Collect notices from the beginning, because the idle warning may arrive while the nodes are still starting.
 const told: string[] = [];
 const woken = await comeTo(third.link, 2, cookie, told);
@@ -75,7 +83,7 @@ check('the idle cluster can be resumed', (await engineOf(back)).startsWith(`${id
 third.process.kill('SIGKILL');
 await third.ended;
 rmSync(join(TEST_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
-const fourth = await startBackend(...FLAGS, '--images', IMAGES);
+const fourth = await startBackend(...UPGRADED);
 checks.broken('without its record', (await engineOf(await come(fourth.link))).startsWith(`${id} `));
 await endBackend(fourth);
 rmSync(IMAGES, { recursive: true });
@@ -83,6 +91,23 @@ checks.end();
 
 function come(link: string): Promise<ClusterHost> {
   return comeTo(link, 2, cookie);
+}
+
+/** Tests **Clear the nodes** on a cluster from before the upgrade. */
+async function clearNodes(link: string): Promise<void> {
+  const host = await comeTo(link, 1, classmate);
+  const before = await typeAt(host, 'node1', CLONE);
+  const { origin } = new URL(link);
+  const headers = { cookie: classmate, origin };
+  const answer = await fetch(`${origin}/reset?nodes=2`, { method: 'POST', headers });
+  check("an old cluster's nodes can be cleared", answer.ok, await answer.text());
+  const after = await typeAt(host, 'node1', CLONE);
+  check('the new nodes have the new template disk', after.includes('Dockerfile'), after);
+  checks.broken('on the old nodes', before.includes('Dockerfile'), before);
+  const state = await typeAt(host, 'node1', 'ssh node2 systemctl is-active docker');
+  check('they have ssh and systemctl', /\bactive/.test(state), state);
+  const pulled = await typeAt(host, 'node2', 'docker pull alice/app');
+  check('they pull an image that the old nodes pushed', pulled.includes('Downloaded'), pulled);
 }
 
 /** Returns the engine's ID, which persists on its disk, and its PID. */
