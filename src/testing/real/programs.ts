@@ -1,14 +1,23 @@
 /** `npm run real:programs`: tests the programs that Drydock gives real nodes and their images. */
-import { jsonRequest } from '../../api';
-import { ask } from '../../backend/engine/exchange';
+import { parseArgs } from 'node:util';
+import { run } from '../../backend/cluster/command';
+import type { Driver } from '../../backend/cluster/driver';
 import { readSnapshots } from '../../host/node/snapshots';
 import { exitOnHelp } from '../usage';
 import { Checks } from './checks';
-import { makeCluster, shell, withGround } from './test-cluster';
+import { WITH_DRIVER } from './drivers';
+import { openCluster, shell, withGround } from './test-cluster';
 
-exitOnHelp(`Usage:  npm run real:programs
+exitOnHelp(`Usage:  npm run real:programs -- [--driver local|docker|swarm]
 
 Test ssh, systemctl, git, nginx and PostgreSQL on real nodes (requires root)`);
+
+const { values } = parseArgs({ options: { driver: { type: 'string', default: 'local' } } });
+const withDriver = new Map(Object.entries(WITH_DRIVER)).get(values.driver);
+if (!withDriver) {
+  console.error('--driver must be local, docker or swarm');
+  process.exit(2);
+}
 
 const retry = (line: string) => `for i in $(seq 60); do ${line} && break; sleep 0.5; done`;
 const restartWith = (settings: string) =>
@@ -85,12 +94,26 @@ const DAEMON: readonly Case[] = [
     docker -H tcp://127.0.0.1:2375 info -f {{.Name}}`,
     /^node2\n/,
   ],
+  ['fd:// means the default socket', 'docker info -f {{.Name}}', /^node2\n/],
+  [
+    'the default socket can be named twice',
+    `${restartWith('{"hosts": ["unix:///var/run/docker.sock", "fd://"]}')}; docker info -f {{.Name}}`,
+    /^node2\n/,
+  ],
+  [
+    'the client can switch to another node',
+    'docker context create other --docker host=ssh://node1; docker context use other; docker info -f {{.Name}}',
+    /^node1$/m,
+  ],
   ['other units are refused', 'systemctl restart cron; echo $?', /^1\n.*cron is not supported/],
 ];
 
 const checks = new Checks();
-await withGround(async (ground) => {
-  const cluster = await makeCluster(ground, 'programs', 2);
+await withGround((ground) => withDriver(ground, testPrograms), SNAPSHOTS);
+checks.end();
+
+async function testPrograms(driver: Driver): Promise<void> {
+  const cluster = await openCluster(driver, driver.seed, 'programs', 2);
   const play = async (node: string, cases: readonly Case[]) => {
     for (const [name, line, expected] of cases) {
       const output = await shell(cluster, node, line, 120);
@@ -101,10 +124,12 @@ await withGround(async (ground) => {
     await play('node1', IMAGES);
     await play('node2', DAEMON);
     const { socket } = cluster.machine('node2')!;
-    const { status } = await ask(socket, jsonRequest('GET', '/_ping'), 4000);
-    checks.check('the backend still reaches the engine', status === 200, String(status));
+    // A new connection, since an open one would hide a change of address.
+    const info = await run(['curl', '-sm20', '--unix-socket', socket, 'http://d/info']).catch(
+      String,
+    );
+    checks.check('the backend still reaches the engine', info.includes('"Name":"node2"'), info);
   } finally {
     await cluster.end();
   }
-}, SNAPSHOTS);
-checks.end();
+}

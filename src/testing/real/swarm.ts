@@ -3,28 +3,18 @@
  * two Docker hosts. The nodes form a swarm of their own, with an overlay network nested in the outer one. The
  * clusters must keep running after their backend exits, and everything must be cleaned up at the end.
  */
-import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { prepareDockerHost } from '../../backend/containers/prepare';
-import { run } from '../../backend/cluster/command';
-import { ControlGroups } from '../../backend/cluster/control-groups';
 import type { Driver } from '../../backend/cluster/driver';
-import { createLan } from '../../backend/cluster/host-lan';
 import type { Prepared } from '../../backend/cluster/prepare';
 import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks, happens } from './checks';
 import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
-import {
-  FAR_PLAN,
-  STRAY,
-  checkEmpty,
-  namesOn,
-  startDockerHost,
-  type OwnDockerHost,
-} from './docker-host';
+import { FAR_PLAN, STRAY, checkEmpty, namesOn, type OwnDockerHost } from './docker-host';
+import { SWARM_PLAN, bringImage, startOuterSwarm } from './outer-swarm';
 import { outliveBackend } from './outlive';
 import { startBackendAt } from './own-backend';
-import { TEST_STATE, openCluster, shell, withGround } from './test-cluster';
+import { openCluster, shell, withGround } from './test-cluster';
 import { exitOnHelp } from '../usage';
 
 exitOnHelp(`Usage:  npm run real:swarm
@@ -34,14 +24,8 @@ Test --driver swarm (requires root)`);
 const checks = new Checks();
 const { check } = checks;
 
-const groups = new ControlGroups('drydock-proof-swarm');
-const folder = (name: string) => join(TEST_STATE, 'swarm', name);
-const hosts = await Promise.all(
-  ['far1', 'far2'].map((name) => startDockerHost(folder(name), name)),
-);
+const { hosts, stop } = await startOuterSwarm();
 try {
-  await groups.remove('.');
-  await joinHosts();
   const problem = await startBackendAt(hosts[0]!.environment, '--driver', 'swarm').then(
     () => 'it started',
     String,
@@ -51,52 +35,27 @@ try {
     problem.includes('far2') && problem.includes('docker load'),
     problem,
   );
-  await bringImage();
+  await bringImage(hosts);
   await outliveBackend(checks, 'swarm', hosts);
   await withGround(useNodes);
 } finally {
-  await Promise.all(hosts.map(({ stop }) => stop()));
-  await groups.remove('.');
+  await stop();
 }
 checks.end();
-
-/** Connects the two hosts to one LAN and joins them in one Swarm. */
-async function joinHosts(): Promise<void> {
-  const lan = await createLan(groups, 'lan');
-  for (const [at, { pid }] of hosts.entries()) {
-    await lan.connect(at + 1, pid, `192.168.0.${at + 1}`);
-  }
-  const [manager, worker] = hosts.map(({ host }) => host);
-  await manager!.run(['swarm', 'init', '--advertise-addr', '192.168.0.1']);
-  const token = await manager!.run(['swarm', 'join-token', '--quiet', 'worker']);
-  await worker!.run(['swarm', 'join', '--token', token, '192.168.0.1:2377']);
-}
-
-async function bringImage(): Promise<void> {
-  const [near, far] = hosts.map(({ host }) => host);
-  const format = ['--format', '{{.Repository}}:{{.Tag}}'];
-  const image = await near!.run(['images', ...format, 'drydock-machine']);
-  const load = far!.command('load', '--quiet').join(' ');
-  await run(['sh', '-c', `${near!.command('save', image).join(' ')} | ${load}`], {
-    timeoutMs: 900_000,
-  });
-}
 
 async function useNodes({ seed }: Prepared): Promise<void> {
   const [{ environment }, far] = hosts as [OwnDockerHost, OwnDockerHost];
   const image = await far.host.run(['images', '--quiet']);
   const old = [...STRAY, image, 'sleep', 'infinity'];
   await far.host.run(['run', '--detach', '--network', 'none', ...old]);
-  const folder = join(TEST_STATE, 'sessions/engines');
-  const swarm = { folder, memoryBytes: 2 ** 28, together: false };
-  const plan = { ...FAR_PLAN, seed, swarm };
+  const plan = { ...FAR_PLAN, seed, swarm: SWARM_PLAN };
   const { driver, release } = await prepareDockerHost(environment, plan, console.log);
   const left = await namesOn(far);
   check("an earlier backend's leftovers on another node are removed", !/^old$/m.test(left), left);
   await useCluster(driver, seed);
   await release();
   await checkEmpty(checks, hosts, 'nothing is left after the backend exits');
-  const kept = { ...plan, swarm: { ...swarm, together: true } };
+  const kept = { ...plan, swarm: { ...SWARM_PLAN, together: true } };
   const ground = await prepareDockerHost(environment, kept, console.log);
   const cluster = await openCluster(ground.driver, seed, 'third', 3);
   const names = await Promise.all(hosts.map(namesOn));

@@ -1,0 +1,38 @@
+/** Each `--driver`, set up on Docker hosts that the test starts and removes. */
+import { join } from 'node:path';
+import type { Driver } from '../../backend/cluster/driver';
+import { HostDriver } from '../../backend/cluster/host-driver';
+import type { Prepared } from '../../backend/cluster/prepare';
+import { findImage, prepareDockerHost, type FarPlan } from '../../backend/containers/prepare';
+import type { Options } from '../../backend/options';
+import { FAR_PLAN, startDockerHost, type OwnDockerHost } from './docker-host';
+import { SWARM_PLAN, bringImage, startOuterSwarm } from './outer-swarm';
+import { TEST_STATE } from './test-cluster';
+
+type Work = (driver: Driver) => Promise<void>;
+
+export const WITH_DRIVER: Record<
+  Options['driver'],
+  (ground: Prepared, work: Work) => Promise<void>
+> = {
+  local: (ground, work) => work(new HostDriver(ground, ground.seed)),
+  async docker({ seed }, work) {
+    const far = await startDockerHost(join(TEST_STATE, 'docker-host'), 'far');
+    await workOn(far, { ...FAR_PLAN, seed }, work).finally(far.stop);
+  },
+  async swarm({ seed }, work) {
+    const { hosts, stop } = await startOuterSwarm();
+    try {
+      await findImage(hosts[0]!.host, seed, console.log);
+      await bringImage(hosts);
+      await workOn(hosts[0]!, { ...FAR_PLAN, seed, swarm: SWARM_PLAN }, work);
+    } finally {
+      await stop();
+    }
+  },
+};
+
+async function workOn({ environment }: OwnDockerHost, plan: FarPlan, work: Work): Promise<void> {
+  const { driver, release } = await prepareDockerHost(environment, plan, console.log);
+  await work(driver).finally(release);
+}
