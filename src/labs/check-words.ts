@@ -99,7 +99,7 @@ const REASONS: Wording<Reason> = {
   answered: ({ port }) => t`port ${port} answered, but the check still fails`,
   'script-said': ({ text }) => observationText(text),
   'docker-error': ({ text }) => text,
-  'script-failed': () => t`checked, but not true yet`,
+  'script-failed': () => t`the check ran and failed`,
   'script-timed-out': () => t`the check didn't finish in time`,
 };
 

@@ -100,7 +100,7 @@ describe('a sentence', () => {
 
 describe('a script', () => {
   test.each([
-    ['ok echo the answer is 42; false', 'checked, but not true yet'],
+    ['ok echo the answer is 42; false', 'the check ran and failed'],
     [
       'ok echo "unmet: <b>it</b> is red"; echo unmet: later; curl -s localhost:1',
       '<b>it</b> is red',
@@ -111,8 +111,8 @@ describe('a script', () => {
     ['ok curl -s localhost:8080 | grep Open', 'port 8080 answered, but the check still fails'],
     ['ok docker port shop 2>/dev/null | grep 80', 'No such container: shop'],
     ['ok docker service inspect shop', 'no such service: shop'],
-    ['ok ! docker port shop && docker ps | grep shop', 'checked, but not true yet'],
-    ['ok docker run --rm alpine sh -c "echo Error: 42 >&2; false"', 'checked, but not true yet'],
+    ['ok ! docker port shop && docker ps | grep shop', 'the check ran and failed'],
+    ['ok docker run --rm alpine sh -c "echo Error: 42 >&2; false"', 'the check ran and failed'],
     ['volume data is gone from node1', "it's still there"],
   ])('%s: %s', async (sentence, reason) => {
     const script = parseCheck(sentence)!.script!;

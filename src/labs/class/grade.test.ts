@@ -77,7 +77,7 @@ it('passes what the replay confirms, and finds the first error', async () => {
   expect(rows[1]!.cells[1]!.failing).toMatch(/^nginx answered/);
   expect(rows[1]!.cells[1]!.cause!.text).toContain('8080');
   expect(JSON.stringify(rows[1]!.cells[1]!.cause!.values)).toContain('8080');
-  expect(rows[2]!.cells[2]!.failing).toBe('The note exists: checked, but not true yet');
+  expect(rows[2]!.cells[2]!.failing).toBe('The note exists: the check ran and failed');
   expect(rows[2]!.cells[2]!.error).toMatchObject({
     command: 'docker exec wb touch /note',
     message: expect.stringContaining('No such container: wb'),
