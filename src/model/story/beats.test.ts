@@ -74,6 +74,7 @@ describe('on one host', () => {
     ['docker network create back && docker network connect back web', 1, /web joins network back$/],
     ['docker volume create data', 1, /^Volume data is ready$/],
     ['docker pull nginx:nope', 1, /^The command fails with exit code 1 \(why: command\)$/],
+    ['docker build -t large', 1, /^The command fails with exit code 1 \(why: command\)$/],
     ['docker start nope; sleep 1', 1, /^docker container start fails \(why: command\)$/],
     ['docker exec job ls; docker logs job', 1, /^docker container exec fails \(why: command\)$/],
     ['docker exec job ls || docker exec web ls', 1, /The command succeeds$/],
