@@ -13,6 +13,7 @@ import { LAB_FILE, type LabCollection, type LabFiles, translationIn } from '../.
 import { currentMode, REAL_START_TIME } from '../../state/cluster';
 import { applyNotice } from '../../state/cluster-store';
 import { setDesk, usePage } from '../../state/page-store';
+import { homeOnGitHub } from './fetch-file';
 import { fetchLab } from './fetch-lab';
 import { filesOfLink } from './lab-files';
 import { readLabOrDemo } from './read-text';
@@ -43,7 +44,7 @@ export async function openForeignLab(id: string, saved?: LabFiles): Promise<Open
     return {};
   }
   // A run keeps the steps that it was saved with.
-  const imported = saved && isLesson(saved) ? undefined : importLab(given);
+  const imported = saved && isLesson(saved) ? undefined : importLab(given, homeOnGitHub(id));
   const files = imported ? new Map([[LAB_FILE, imported.text]]) : given;
   const name = mainFile(files);
   const { lab, demo } = readLabOrDemo(id, files.get(name) ?? '', files);
