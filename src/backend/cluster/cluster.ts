@@ -19,6 +19,7 @@ import {
 } from '../../sim/loop';
 import type { ConnectionTables, Talk } from '../engine/cluster';
 import { ask } from '../engine/exchange';
+import { isIdle } from '../engine/idleness';
 import { EngineWatch } from '../engine/watch';
 import { logged } from '../faults';
 import { Hub, type HubState } from '../hub/hub';
@@ -109,10 +110,12 @@ class ClusterNode implements ChaosNode {
     changed: () => void,
     taskChanged: () => void,
     meshKnowledge: () => Omit<MeshKnowledge, 'networks'>,
+    isClusterIdle: () => boolean,
   ) {
     this.config = machine.plan;
-    this.watch = new EngineWatch(machine, changed, taskChanged);
-    this.mesh = new Mesh(machine, () => ({ networks: this.watch.overlays, ...meshKnowledge() }));
+    this.watch = new EngineWatch(machine, changed, taskChanged, isClusterIdle);
+    const know = () => ({ networks: this.watch.overlays, ...meshKnowledge() });
+    this.mesh = new Mesh(machine, know, isClusterIdle);
   }
   get power(): 'on' | 'off' {
     return this.machine.power;
@@ -157,6 +160,7 @@ export class ManagedCluster {
   private changing = 0;
   /** A cluster that was resumed counts as used. */
   private isUsed = true;
+  private usedAt = 0;
   private resetting: Promise<void> | undefined;
   /** Called when the data needed to resume the cluster (its `ClusterRecord`) changes. */
   onChange: (() => void) | undefined;
@@ -265,11 +269,13 @@ export class ManagedCluster {
   private nodeFor(machine: Machine): ClusterNode {
     const services = () => this.members.flatMap(({ watch }) => watch.cluster?.services ?? []);
     const meshKnowledge = () => ({ services: services(), leaving: this.leaving });
+    const engines = () => this.members.map(({ watch }) => watch);
     return new ClusterNode(
       machine,
       () => this.noteNews(),
       () => this.hurryMeshes(),
       meshKnowledge,
+      () => isIdle(engines(), this.usedAt, performance.now()),
     );
   }
 
@@ -402,6 +408,7 @@ export class ManagedCluster {
 
   noteUse(): void {
     this.isUsed = true;
+    this.usedAt = performance.now();
   }
 
   needsReset(nodes: number): boolean {
@@ -482,6 +489,7 @@ export class ManagedCluster {
 
   private async change<T>(work: () => Promise<T>): Promise<T> {
     this.changing++;
+    this.usedAt = performance.now();
     try {
       return await work();
     } finally {

@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { jsonRequest, type PortProtocol, type Service } from '../../api';
 import { ask } from '../engine/exchange';
+import { IDLE_POLL_MS } from '../engine/idleness';
 import type { Cluster } from '../engine/screen';
 import type { Machine } from './machine';
 
@@ -202,11 +203,13 @@ export class Mesh {
   private timer: NodeJS.Timeout | undefined;
   private runs = 0;
   private hurriedUntil = 0;
+  private lookedAt = 0;
   private way: MeshWay = 'filter';
 
   constructor(
     private readonly machine: Machine,
     private readonly know: () => MeshKnowledge,
+    private readonly isIdle?: () => boolean,
   ) {}
 
   /** Starts keeping the node's load-balancing rules up to date. Call it after each boot of the node. */
@@ -252,6 +255,8 @@ export class Mesh {
   }
 
   private async look(): Promise<void> {
+    if (performance.now() - this.lookedAt < IDLE_POLL_MS && this.isIdle?.()) return;
+    this.lookedAt = performance.now();
     const { networks, services, leaving } = this.know();
     for (const [id, { sandbox }] of this.applied) {
       if (networks.includes(id)) continue;

@@ -12,6 +12,7 @@ import { logFault } from '../faults';
 import { DETACHED, endProgram } from '../cluster/command';
 import { getJson } from './exchange';
 import { membersOf, readGossipLine, type GossipState } from './gossip-log';
+import { IDLE_POLL_MS } from './idleness';
 import { readRaftLine, type RaftState } from './raft-log';
 import { NO_ANSWERS, screenOf, swarmNetworkOf, type Answers, type Cluster } from './screen';
 
@@ -55,11 +56,11 @@ export class EngineWatch {
   raft: RaftState | undefined;
   /** True if the engine didn't respond to the last poll. */
   silent = false;
+  newsAt = 0;
   private answers: Answers = NO_ANSWERS;
   private gossip: GossipState = new Map();
   private readonly timers = new Map<Lane, NodeJS.Timeout>();
   private readonly asking = new Set<Lane>();
-  private newsAt = 0;
   private readonly askedAt = { engine: -Infinity, swarm: -Infinity };
   /** Undefined while the engine is stopped or restarts. */
   private events: ClientRequest | undefined;
@@ -71,12 +72,13 @@ export class EngineWatch {
 
   /**
    * `changed` is called whenever a change in the engine's state is detected, and `taskChanged` as soon as
-   * an event may affect load balancing.
+   * an event may affect load balancing. Polls are rare while `isIdle` returns true (idleness.ts).
    */
   constructor(
     private readonly machine: Watched,
     private readonly changed: () => void,
     private readonly taskChanged?: () => void,
+    private readonly isIdle?: () => boolean,
   ) {}
 
   /** The engine's latest system info. */
@@ -152,6 +154,8 @@ export class EngineWatch {
   }
 
   private async round(lane: Lane): Promise<void> {
+    const isRecent = performance.now() - this.askedAt[lane] < IDLE_POLL_MS;
+    if (isRecent && !this.silent && this.isIdle?.()) return this.schedule(lane, ROUND_MS);
     this.asking.add(lane);
     const wasSilent = this.silent;
     try {

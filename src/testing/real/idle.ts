@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { childrenOf } from '../../backend/cluster/command';
+import { IDLE_AFTER_MS } from '../../backend/engine/idleness';
 import { parseCommandLine } from '../usage';
 import { Checks } from './checks';
 import { comeTo, typeAt } from './member';
@@ -17,7 +18,7 @@ three-node swarm whose page is open (requires root). Other checkouts are measure
 at the same time, for comparison. Run "npm run package" in each checkout first.`;
 
 /** Long enough for the polling that follows a command to end. */
-const SETTLE_MS = 20_000;
+const SETTLE_MS = IDLE_AFTER_MS + 10_000;
 const SAMPLE_MS = 60_000;
 const TICK_MS = 10;
 
