@@ -5,6 +5,7 @@ import '@xterm/xterm/css/xterm.css';
 import { isLarge } from './api';
 import {
   admitLarge,
+  adoptLabSettings,
   drawCourse,
   drawEmbedded,
   drawGallery,
@@ -13,6 +14,7 @@ import {
   drawPuzzles,
   drawTeach,
   drawTry,
+  foreignIdIn,
   isEmbed,
   isHome,
   optionsFromAddress,
@@ -27,8 +29,13 @@ surviveTranslation(window);
 const place = document.getElementById('root')!;
 const begin = () => {
   resolveOnCall();
-  const options = optionsFromAddress(location.search, location.hash);
+  let options = optionsFromAddress(location.search, location.hash);
   const start = async (run?: Awaited<ReturnType<typeof runToGoOn>>) => {
+    const foreign = foreignIdIn(location.search, location.hash);
+    if (foreign && !run && options.kind !== 'real' && !query.has('nodes')) {
+      await adoptLabSettings(foreign);
+      options = optionsFromAddress(location.search, location.hash);
+    }
     const { nodes } = run ?? options;
     if (isLarge(nodes) && !(await admitLarge(place, nodes))) return;
     // If the URL opens a lab or a saved run, load the lab guide now instead of after the first prompt.

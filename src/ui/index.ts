@@ -9,7 +9,7 @@ export { resolveOnCall } from './guide/incident/resolve-on-call';
 export { isHome } from './app/welcome/is-home';
 export { runToGoOn } from './state/run/tab-run';
 export { putPromptFirst } from './state/first-prompt';
-export { optionsFromAddress, startSession } from './state/cluster';
+export { foreignIdIn, optionsFromAddress, startSession } from './state/cluster';
 export { surviveTranslation } from './kit/translation/survive';
 
 export const isEmbed = location.search.includes('embed=1');
@@ -18,6 +18,15 @@ const languageLoaded = startLanguage(isEmbed);
 
 /** Waits for a page's code and for its language, so that English never flashes. */
 const inLanguage = async <T>(code: Promise<T>) => (await Promise.all([code, languageLoaded]))[0];
+
+/** Puts an external lab's cluster settings into the URL. */
+export async function adoptLabSettings(id: string): Promise<void> {
+  try {
+    await (await inLanguage(import('./guide/workshop/read-foreign'))).adoptSettings(id);
+  } catch {
+    // The guide reports the error when it opens the lab.
+  }
+}
 
 /** Renders the page. Its code loads separately, so the cluster can start without waiting for it. */
 export async function drawPage(place: HTMLElement, run?: TabRun): Promise<void> {

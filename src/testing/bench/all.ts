@@ -17,6 +17,7 @@ import { measureInterpreters } from './interpreters';
 import { LAPTOP_PARTS } from './laptop';
 import type { BENCHMARKS } from './names';
 import { measureLayersView } from './layers-view';
+import { measureLesson } from './lesson';
 import { measurePage } from './page';
 import { measurePuzzles } from './puzzles';
 import { measurePractice } from './practice';
@@ -50,6 +51,7 @@ const MEASUREMENTS: Readonly<
   compose: measureCompose,
   interpreters: measureInterpreters,
   page: measurePage,
+  lesson: measureLesson,
   laptop: LAPTOP_PARTS,
   'first-run': measureFirstRun,
   embed: measureEmbed,

@@ -1,4 +1,4 @@
-/** The time from a Markdown lesson's address to its first command, including the reload for its cluster. */
+/** The time from a Markdown lesson's address to its first command. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -26,7 +26,7 @@ async function secondsToOpen(context: BrowserContext, address: string): Promise<
   return seconds;
 }
 
-export async function lessonRows(): Promise<Row[]> {
+export async function measureLesson(): Promise<Row[]> {
   const sample = readFileSync('e2e/golden/lesson-1/week3.md', 'utf8');
   const lesson = sample.slice(sample.indexOf('## ')).repeat(COPIES);
   const site = await serveSlowly(await builtPage(), Infinity);

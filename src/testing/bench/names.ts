@@ -19,6 +19,7 @@ export const BENCHMARKS = [
   'compose',
   'interpreters',
   'page',
+  'lesson',
   'laptop',
   'first-run',
   'embed',

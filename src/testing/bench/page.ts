@@ -7,7 +7,6 @@ import type { BrowserContext } from '@playwright/test';
 import { downloadSizes } from '../sizes';
 import { servePage, withProfile } from './browser';
 import { firstLabRows } from './first-lab';
-import { lessonRows } from './lesson';
 import { frameRows } from './frames';
 import { effort, median, type Measurement, type Row } from './row';
 
@@ -66,7 +65,6 @@ export const measurePage: Measurement = async () => {
       { what: "the workers' JavaScript, gzip", value: kilobytes(scripts - page), aim: '' },
       { what: 'the offline cache, gzip', value: kilobytes(offline), aim: 'under 7000 kB' },
       ...(await firstLabRows()),
-      ...(await lessonRows()),
       ...(await frameRows(server.address)),
     ] satisfies Row[];
   } finally {

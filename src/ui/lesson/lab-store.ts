@@ -13,7 +13,7 @@ import {
   type LabEntry,
 } from '../../labs';
 import { termsIn } from '../../labs/class/terms';
-import { isLabUrl } from '../state/cluster';
+import { foreignIdIn, LINKED } from '../state/cluster';
 import { LAST_LAB, stored } from './lab-records';
 import type { LabFileList, LabWork } from './saved-lab';
 
@@ -21,8 +21,7 @@ import type { LabFileList, LabWork } from './saved-lab';
 export const FIRST = '01-swarm';
 /** The ID of the lab being written in the lab editor. */
 export const DRAFT = 'draft';
-/** The ID of an external lab whose text came in a link or a saved run. */
-export const LINKED = english`a lab in a link`;
+export { LINKED };
 
 export type CatchUp =
   /** `text` says what the guide is doing. In 'asks', the step's solution needs approval for real nodes. */
@@ -143,9 +142,7 @@ export const isResolved = ({ lab: { steps }, progress, reached }: LabState): boo
 
 /** `#lab=...` contains a lab's text. `?lab=` may be a lab's URL. */
 export function foreignId(): string | undefined {
-  if (location.hash.startsWith('#lab=')) return LINKED;
-  const asked = urlOption('lab') ?? '';
-  return isLabUrl(asked) ? asked : undefined;
+  return foreignIdIn(location.search, location.hash);
 }
 
 export function withoutText(entry: LabEntry): Lab {

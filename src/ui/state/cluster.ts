@@ -53,7 +53,17 @@ export interface SessionOptions {
 export const REAL_START_TIME = english`container-start has no effect on real engines.`;
 
 /** Whether `?lab=` has the URL of a user's lab or demo, instead of a built-in lab's ID. */
-export const isLabUrl = (asked: string): boolean => /[./:]/.test(asked);
+const isLabUrl = (asked: string): boolean => /[./:]/.test(asked);
+
+/** The ID of an external lab whose text came in a link or a saved run. */
+export const LINKED = english`a lab in a link`;
+
+/** The ID of the external lab that a URL opens, if any. */
+export function foreignIdIn(search: string, hash: string): string | undefined {
+  if (hash.startsWith('#lab=')) return LINKED;
+  const asked = new URLSearchParams(search).get('lab') ?? '';
+  return isLabUrl(asked) ? asked : undefined;
+}
 
 export function optionsFromAddress(search: string, hash = ''): SessionOptions {
   const query = new URLSearchParams(search);
@@ -72,7 +82,7 @@ export function optionsFromAddress(search: string, hash = ''): SessionOptions {
       ...(start && { warning: REAL_START_TIME }),
     };
   }
-  const isExternal = hash.startsWith('#lab=') || isLabUrl(query.get('lab') ?? '');
+  const isExternal = foreignIdIn(search, hash) !== undefined;
   const lab = isExternal ? undefined : labOf(query.get('lab'));
   const nodes = whole('nodes', lab?.nodes ?? 3, 1, Infinity);
   const managers = Math.min(nodes, whole('managers', lab?.managers ?? 0, 1, 7));

@@ -2,21 +2,18 @@
  * External labs, read from a link or fetched from a URL. They are untrusted text: fetched without cookies, shown
  * without images or links, and stored only as part of a run.
  */
-import { importLab, isLesson } from '../../../labs/import';
 import { language } from '../../../i18n';
 import { create } from 'zustand';
 import { DEFAULT_RELEASES, OLDEST, releaseOf } from '../../../api/versions';
 import type { Demo } from '../../../host';
 import type { Lab } from '../../../labs';
 import { TERMS_FILE, termsIn, withTerms } from '../../../labs/class/terms';
-import { LAB_FILE, type LabCollection, type LabFiles, translationIn } from '../../../labs/texts';
+import { type LabCollection, type LabFiles, translationIn } from '../../../labs/texts';
 import { currentMode, REAL_START_TIME } from '../../state/cluster';
 import { applyNotice } from '../../state/cluster-store';
 import { setDesk, usePage } from '../../state/page-store';
-import { homeOnGitHub } from './fetch-file';
 import { fetchLab } from './fetch-lab';
-import { filesOfLink } from './lab-files';
-import { readLabOrDemo } from './read-text';
+import { addressFor, readForeignLab } from './read-foreign';
 
 /** Set when the URL turns out to be a list of labs. */
 export const useCollection = create<{
@@ -38,16 +35,11 @@ export interface OpenedLab {
 /** `saved`: the lab's text from a saved run, which also brings the nodes. Errors are meant for the user. */
 export async function openForeignLab(id: string, saved?: LabFiles): Promise<OpenedLab> {
   const isLink = location.hash.startsWith('#lab=');
-  const given = saved ?? (isLink ? filesOfLink(location.hash) : await fetchLab(id, [language()]));
-  if ('collection' in given) {
-    useCollection.setState(given);
+  const { list, lab, demo, files } = await readForeignLab(id, saved);
+  if (list) {
+    useCollection.setState(list);
     return {};
   }
-  // A run keeps the steps that it was saved with.
-  const imported = saved && isLesson(saved) ? undefined : importLab(given, homeOnGitHub(id));
-  const files = imported ? new Map([[LAB_FILE, imported.text]]) : given;
-  const name = mainFile(files);
-  const { lab, demo } = readLabOrDemo(id, files.get(name) ?? '', files);
   const fetchTranslation = saved || isLink ? undefined : translationFetcher(id);
   if (demo) return { demo, files: [...files], fetchTranslation };
   if (!lab || !(saved || hasItsMachines(lab))) return {};
@@ -67,25 +59,15 @@ function translationFetcher(url: string) {
   };
 }
 
-const mainFile = (files: LabFiles): string =>
-  files.has(LAB_FILE)
-    ? LAB_FILE
-    : ([...files.keys()].find((name) => /\.(md|markdown)$/i.test(name)) ?? '');
-
 /** Puts the lab's cluster settings into the URL, and reloads if they differ from the defaults. */
-function hasItsMachines({ nodes, managers, engine, seed, containerStartUs }: Lab): boolean {
-  const address = new URL(location.href);
-  const { searchParams: query } = address;
+function hasItsMachines(lab: Lab): boolean {
+  const { nodes, managers, engine, seed, containerStartUs } = lab;
+  const query = new URLSearchParams(location.search);
   if (containerStartUs && currentMode() === 'real') applyNotice(REAL_START_TIME, false);
   // A URL with `nodes` describes its own cluster, but links from before a lab moved to Docker 29 must follow it.
   const hasMoved = !query.has('engine') && !DEFAULT_RELEASES.includes(releaseOf(engine ?? OLDEST));
   if ((query.has('nodes') && !hasMoved) || currentMode() === 'real') return true;
-  query.set('nodes', query.get('nodes') ?? String(nodes));
-  if (managers) query.set('managers', String(managers));
-  if (engine !== undefined && !query.has('engine')) query.set('engine', engine);
-  if (seed !== 1 && !query.has('seed')) query.set('seed', String(seed));
-  if (containerStartUs && !query.has('container-start'))
-    query.set('container-start', `${containerStartUs / 1000}ms`);
+  const address = addressFor(lab);
   if (
     nodes === DEFAULT_NODES &&
     !containerStartUs &&
