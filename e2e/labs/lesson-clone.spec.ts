@@ -62,6 +62,7 @@ test('a lesson clones and builds, and its run replays offline', async ({ page, b
   await openPage(page, `/?lab=${origin()}/week1.md`);
   await prompt(page);
   const run = page.getByRole('button', { name: /^Run.* on node1/ });
+  await expect(page.getByText('Of 2 commands, 0 work here.')).toBeVisible();
   await expect(question(page)).toBeHidden();
   await run.first().click();
   await expect(question(page)).toContainText('teacher/app');
@@ -75,6 +76,7 @@ test('a lesson clones and builds, and its run replays offline', async ({ page, b
   await prompt(page);
   await run.last().click();
   await shows(page, '\nfrom the repository');
+  await expect(page.getByText('Of 2 commands, 2 work here.')).toBeVisible();
   const credentials = asked.map(({ headers }) => headers.cookie ?? headers.referer);
   expect(credentials).toEqual([undefined, undefined, undefined]);
   await button(page, 'Share').click();

@@ -1,7 +1,8 @@
 /** Browser test for the verdicts on a Markdown lesson's commands. */
 import { expect, test } from '@playwright/test';
+import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
-import { openPage, shows } from '../helpers/terminal';
+import { openPage, shows, type } from '../helpers/terminal';
 
 test.beforeEach(skipPreloading);
 
@@ -61,4 +62,17 @@ test('a lesson is tried on a copy, and an outdated one opens on an older Docker'
   await card.getByRole('button', { name: 'Open this lesson on Docker 28' }).click();
   await expect(step.locator('.lesson-verdict')).toHaveText(['Works', 'Works']);
   expect(outside).toEqual([]);
+});
+
+test('allowing placeholders updates the verdicts', ALL_ONLY, async ({ page }) => {
+  const body = '# Shop\n\n    docker pull teacher/shop\n    docker tag teacher/shop shop';
+  await page.route(
+    ({ pathname }) => pathname === '/shop.md',
+    (route) => route.fulfill({ body }),
+  );
+  await openPage(page, '/?lab=shop.md');
+  const verdict = page.locator('.lesson-verdict').nth(1);
+  await expect(verdict).toHaveText('Needs an earlier command');
+  await type(page, 'node1', 'chaos placeholder on');
+  await expect(verdict).toHaveText('Works');
 });

@@ -79,6 +79,7 @@ export interface NodeState {
   readonly frozen: boolean;
   /** The node's other faults (disk, clock, registry, engine), each with the chaos command that fixes it. */
   readonly faults: readonly Fault[];
+  readonly allowsPlaceholders?: boolean;
   /** Whether the node's link to the leader is cut. Set only in the summary of a large cluster (`Outline`). */
   readonly isCutOff?: boolean;
 }

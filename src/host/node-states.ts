@@ -16,6 +16,7 @@ export function nodeStates(loop: SimulationLoop, leader = ''): NodeState[] {
       power,
       frozen,
       faults: loop.faults(name),
+      ...(loop.allowsPlaceholders(name) && { allowsPlaceholders: true }),
       ...(power === 'off' && isHostUp && { isHostUp }),
     };
     if (leader === '' || name === leader) return state;

@@ -85,6 +85,7 @@ const isSameNode = (a: NodeState, b: NodeState) =>
   a.power === b.power &&
   a.isHostUp === b.isHostUp &&
   a.frozen === b.frozen &&
+  a.allowsPlaceholders === b.allowsPlaceholders &&
   a.isCutOff === b.isCutOff &&
   a.faults.length === b.faults.length &&
   a.faults.every(({ text }, i) => text === b.faults[i]!.text);

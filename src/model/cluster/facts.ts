@@ -142,6 +142,7 @@ export interface NodeFacts {
   readonly crashed: string | undefined;
   /** Docker was upgraded or downgraded on this node. */
   readonly isReinstalled: boolean;
+  readonly allowsPlaceholders: boolean;
   readonly faults: readonly Fault[];
   /** Undefined if the engine's contents are unknown, which doesn't mean that it is empty. */
   readonly engine: EngineFacts | undefined;

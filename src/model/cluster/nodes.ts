@@ -114,6 +114,7 @@ function hostOf(
     power: isOff ? 'off' : node.frozen ? 'frozen' : 'on',
     crashed,
     isReinstalled: screen?.isReinstalled === true,
+    allowsPlaceholders: node.allowsPlaceholders === true,
     faults,
     engine,
     unknown: engine ? undefined : unknown,

@@ -439,7 +439,7 @@ export class Chaos {
     return Object.fromEntries(ill);
   }
 
-  private condition(node: string): Condition {
+  condition(node: string): Condition {
     return this.conditions.get(node) ?? HEALTHY;
   }
 

@@ -280,6 +280,10 @@ export class SimulationLoop {
     return this.chaos.faults(name);
   }
 
+  allowsPlaceholders(name: string): boolean {
+    return this.chaos.condition(name).allowsPlaceholders;
+  }
+
   node(name: string): NodeEntry | undefined {
     return this.table.named(name);
   }

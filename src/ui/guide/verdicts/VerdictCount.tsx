@@ -6,16 +6,19 @@ import { commandsOf, verdictText } from '../../../labs/verdicts';
 import { CodeText } from '../../kit/CodeText';
 import { Dialog } from '../../kit/controls/Dialog';
 import { useModel } from '../../state/cluster-store';
+import { useDownloadCount } from '../../state/registry/download-store';
 import { judgeLesson, useVerdicts } from './verdict-store';
 import { VerdictLabel } from './VerdictMark';
 
 export function VerdictCount({ lab }: { readonly lab: Lab }) {
   const version = useModel((model) => model.detailed[0]?.engine?.info.ServerVersion);
+  const placeholders = useModel((model) => model.nodes.some((node) => node.allowsPlaceholders));
+  const downloads = useDownloadCount();
   const { results, isBroken } = useVerdicts();
   const [isListed, setListed] = useState(false);
   useEffect(() => {
-    if (version) void judgeLesson(lab, version);
-  }, [lab, version]);
+    if (version) void judgeLesson(lab, version, { placeholders, downloads });
+  }, [lab, version, placeholders, downloads]);
   const commands = new Set(lab.steps.flatMap(commandsOf));
   const judged = results.filter(({ command }) => commands.has(command));
   const [total, count] = [

@@ -2,11 +2,22 @@
 import { create } from 'zustand';
 import type { Lab, LabCommand } from '../../../labs';
 import type { Played } from '../../../labs/verdicts';
+import { isEqual } from '../../../model';
 import { currentLab, useLab } from '../../lesson/lab-store';
 import { currentAction } from '../current-action';
 
+/** The learner's own cluster gets a head start, to show its prompt or finish its clone. */
+const DELAY_MS = 500;
+
+/** The learner's choices that can change a verdict. */
+interface Allowed {
+  readonly placeholders: boolean;
+  readonly downloads: number;
+}
+
 interface Verdicts {
   readonly lab?: Lab;
+  readonly allowed?: Allowed;
   readonly version: string;
   readonly results: readonly Played[];
   /** The background cluster failed before the lesson's end. */
@@ -41,26 +52,23 @@ export function useExplainedVerdict() {
   return played && { ...played, isChosen: played.command === chosen };
 }
 
-/** Plays a lesson once, and stops if the learner leaves it. */
-export async function judgeLesson(lab: Lab, version: string): Promise<void> {
-  if (useVerdicts.getState().lab === lab) return;
-  useVerdicts.setState({ ...NONE, lab, version }, true);
+/** Plays a lesson, and again whenever `allowed` changes. Stops if the learner leaves the lesson. */
+export async function judgeLesson(lab: Lab, version: string, allowed: Allowed): Promise<void> {
+  const before = useVerdicts.getState();
+  if (before.lab === lab && isEqual(before.allowed, allowed)) return;
+  const { dismissed } = before.lab === lab ? before : NONE;
+  useVerdicts.setState({ ...NONE, lab, version, allowed, dismissed }, true);
+  const isCurrent = () => currentLab() === lab && useVerdicts.getState().allowed === allowed;
   try {
-    const [{ PageMachines }, { playLesson }] = await Promise.all([
-      import('../workshop/page-machines'),
-      import('../../../labs/verdicts'),
-    ]);
-    const start = async (engine: string) => {
-      const cluster = new PageMachines({ ...lab, engine });
-      await cluster.start(undefined);
-      return cluster;
-    };
-    for await (const results of playLesson(lab, version, start)) {
-      if (currentLab() !== lab) return;
+    await new Promise((resolve) => setTimeout(resolve, DELAY_MS));
+    const { playInBackground } = await import('./background-play');
+    if (!isCurrent()) return;
+    for await (const results of playInBackground(lab, version, allowed.placeholders)) {
+      if (!isCurrent()) return;
       useVerdicts.setState({ results });
     }
   } catch (error) {
     console.warn(error);
-    if (currentLab() === lab) useVerdicts.setState({ isBroken: true });
+    if (isCurrent()) useVerdicts.setState({ isBroken: true });
   }
 }

@@ -9,6 +9,7 @@ import { GITHUB, GitHub, gitHubName } from '../../../host/sources/github';
 import { noSource } from '../../../host/sources/snapshots';
 import { t } from '../../../i18n';
 import { isAllowed, withProgress } from './dialogs';
+import { noteDownload } from './download-store';
 import { fromSite } from './site-snapshots';
 
 const fetchAllowed = fetchWhere((origin) =>
@@ -38,10 +39,12 @@ async function download(job: SourceJob, name: string): Promise<SourceAnswer> {
   if (!(await isAllowed(name.toLowerCase(), question)))
     // untranslated: terminal output
     return noSource(job, 'you blocked the download. To allow it, reload the page and try again');
-  return withProgress(
+  const result = await withProgress(
     () => t`Downloading ${name}…`,
     (watcher) => gitHub.download(job, watcher),
   );
+  if (!('missing' in result)) noteDownload();
+  return result;
 }
 
 async function fromGitHub(job: SourceJob): Promise<SourceAnswer | undefined> {
