@@ -7,6 +7,8 @@ import { markdownHtml, escapeHtml } from '../../labs/markdown';
 import { VIEW_LINKS } from '../views/links';
 import { showCard } from '../state/page-store';
 import { useLab } from '../lesson/lab-store';
+import { openLocalLink } from '../terminal/web/open-link';
+import { withLocalLinks } from './local-links';
 import { plainHtml } from './plain-html';
 
 const NAMES = new RegExp(`<strong>(${[...VIEW_LINKS.keys()].join('|')})</strong>`, 'g');
@@ -24,7 +26,7 @@ export function htmlOf(markdown: string, isForeign: boolean, say = labText): str
     text: say(text),
     lang: say(text) === text ? langOf(text) : undefined,
   }));
-  const safe = isForeign ? plainHtml(made) : made;
+  const safe = isForeign ? withLocalLinks(plainHtml(made)) : made;
   return safe.replace(
     NAMES,
     (_, name: string) =>
@@ -66,8 +68,11 @@ function leaveWord({ key, target }: KeyboardEvent): void {
 }
 
 function open({ target }: MouseEvent): void {
+  const button = (target as Element).closest('button');
+  const address = button?.dataset['address'];
+  if (address) return openLocalLink(address);
   // The button's text may have been translated.
-  const link = VIEW_LINKS.get((target as Element).closest('button')?.value ?? '');
+  const link = VIEW_LINKS.get(button?.value ?? '');
   if (!link) return;
   link.open();
   showCard('canvas');
