@@ -16,9 +16,9 @@ const HTML = `
 `;
 
 test('a pasted address opens as a lab', async ({ page }) => {
-  const asked = new Set<string>();
+  const asked: string[] = [];
   await page.route('http://labs.test/**', (route) => {
-    asked.add(route.request().url());
+    asked.push(route.request().url());
     return route.fulfill({ body: WEEK + HTML, headers: { 'access-control-allow-origin': '*' } });
   });
   await openPage(page);
@@ -26,7 +26,7 @@ test('a pasted address opens as a lab', async ({ page }) => {
   await page.getByRole('menuitem', { name: 'Labs' }).click();
   await page.getByRole('searchbox', { name: 'Search labs' }).fill(ADDRESS);
   await expect(page.getByRole('link', { name: 'Open the lesson' })).toBeVisible();
-  expect([...asked]).toEqual([]);
+  expect(asked).toEqual([]);
   await page.keyboard.press('Enter');
   await expect(page.getByText('Worksheet 3, from week3.md')).toBeVisible();
   await prompt(page);
@@ -40,7 +40,7 @@ test('a pasted address opens as a lab', async ({ page }) => {
   await type(page, 'node1', 'docker -v; docker ps -aq | wc -l', /version 29.*\n0\n/);
   await page.getByRole('button', { name: 'Write it for me' }).click();
   await type(page, 'node1', 'cat app/Dockerfile', /built here/);
-  expect([...asked]).toEqual([ADDRESS]);
+  expect(asked).toEqual([ADDRESS]);
 });
 
 test('a dropped folder of pages opens as one lab', ALL_ONLY, async ({ page }) => {
@@ -58,3 +58,34 @@ test('a dropped folder of pages opens as one lab', ALL_ONLY, async ({ page }) =>
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
   }
 });
+
+test('a lesson from a slow server still gets its own cluster', ALL_ONLY, async ({ page }) => {
+  await page.route(ADDRESS, async (route) => {
+    await page.locator('.xterm').first().waitFor();
+    await route.fulfill({ body: WEEK, headers: { 'access-control-allow-origin': '*' } });
+  });
+  await openPage(page, `/?lab=${ADDRESS}`);
+  await expect(page.getByText('Worksheet 3, from week3.md')).toBeVisible();
+  await type(page, 'node1', 'docker -v', /version 29/);
+});
+
+test(
+  'a project with pages is offered as a lesson, whose links open',
+  ALL_ONLY,
+  async ({ page }) => {
+    await openPage(page);
+    await drop(page, 'course', {
+      'web.md': '# Web\n\n    docker run -dp 81:80 nginx\n\nOpen [the site](http://localhost:81).',
+      'CHANGELOG.md': '# Changes\n\nNone.',
+      Dockerfile: 'FROM nginx',
+    });
+    await expect(page.getByText('3 files in /root/course')).toBeVisible();
+    await page.getByRole('button', { name: 'as a lesson' }).click();
+    await expect(page.getByText('Web, from web.md')).toBeVisible();
+    await page.getByRole('button', { name: 'Run on node1' }).click();
+    await shows(page, /Downloaded newer image[^]*[0-9a-f]{64}/);
+    await prompt(page);
+    await page.getByRole('button', { name: 'http://localhost:81' }).click();
+    await expect(page.frameLocator('iframe').getByText('Welcome to nginx!')).toBeVisible();
+  },
+);

@@ -67,6 +67,11 @@ export function DropTarget() {
       {drop.kind === 'loaded' && (
         <div>
           <p>{drop.text}</p>
+          {drop.openLesson && (
+            <button type="button" className="drop-try" onClick={drop.openLesson}>
+              {t`Open the Markdown files as a lesson`}
+            </button>
+          )}
           {drop.tryStack && (
             <button
               type="button"

@@ -13,6 +13,7 @@ export type Drop =
       readonly kind: 'loaded';
       readonly text: string;
       readonly tryStack?: () => void;
+      readonly openLesson?: () => void;
       readonly services?: readonly ServiceReport[];
     }
   | { readonly kind: 'refused'; readonly name: string; readonly text: string };

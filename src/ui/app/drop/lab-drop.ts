@@ -1,10 +1,11 @@
 /** Detects a dropped lab by its file names, and opens it. */
+import { t, translated } from '../../../i18n';
 import { readTextFile } from '../../../labs/files';
 import { isLesson, isMarkdown } from '../../../labs/import';
 import { isLab, openDropped, openPacked } from '../../guide/workshop/drop-lab';
 import { isPacked } from '../../guide/workshop/unpack';
 import { setDrop } from './drop-store';
-import { childrenOf, gatherFiles } from '../../kit/dropped-files';
+import { childrenOf, gatherFiles, type Found } from '../../kit/dropped-files';
 
 /** Pictures, and the files that a site generator or a file manager keeps next to pages. */
 const BESIDE_PAGES = /\.(png|jpe?g|gif|svg|webp|pdf)$|(^|\/)([._][^/]*|LICENSE|Thumbs\.db)$/i;
@@ -21,7 +22,31 @@ async function dropPages(entries: readonly FileSystemEntry[]): Promise<boolean> 
   return true;
 }
 
-async function textsOf(files: readonly { path: string; file: File }[]) {
+/** Hidden folders, and a repository's standard documents. */
+const NOT_A_PAGE = /(^|\/)(\.|(CHANGELOG|CODE_OF_CONDUCT|CONTRIBUTING|LICENSE|SECURITY)\.)/;
+const DOCKER_COMMAND = /\bdocker(-compose)? [a-z-]/;
+
+/** A function that opens a project's Markdown pages as one lesson. Undefined if they have no Docker command. */
+export async function lessonOpener(files: readonly Found[]): Promise<(() => void) | undefined> {
+  const pages = await textsOf(
+    files.filter(({ path }) => isMarkdown(path) && !NOT_A_PAGE.test(path)),
+  );
+  if (!isLesson(pages) || ![...pages.values()].some((text) => DOCKER_COMMAND.test(text)))
+    return undefined;
+  return () => {
+    try {
+      openDropped(pages);
+    } catch (error) {
+      const reason = translated((error as Error).message);
+      setDrop({
+        kind: 'loaded',
+        text: t`The lesson couldn't be opened: ${reason}. Try dropping one page at a time.`,
+      });
+    }
+  };
+}
+
+async function textsOf(files: readonly Found[]) {
   const texts = files.map(async ({ path, file }) => [path, await readTextFile(file)] as const);
   return new Map(await Promise.all(texts));
 }

@@ -64,6 +64,7 @@ export async function dropProject(entries: readonly FileSystemEntry[]): Promise<
   setDrop({ kind: 'loaded', text });
   await showReport(node, folder, text);
   void offerTrial(files);
+  void offerLesson(files, name);
   if (!files.some(({ path }) => COMPOSE.test(path.slice(name.length + 1)))) return;
   const { showProject } = await import('../../views/compose/chosen');
   showProject(node, folder);
@@ -87,7 +88,25 @@ async function offerTrial(files: readonly Found[]): Promise<void> {
   const { drop } = useDrop.getState();
   if (drop.kind !== 'loaded' || !files.some(({ path }) => /\.ya?ml$/i.test(path))) return;
   const tryStack = await (await import('../try/sources')).stackOpener(files);
-  if (tryStack && useDrop.getState().drop === drop) setDrop({ ...drop, tryStack });
+  if (tryStack) addOffer(drop.text, { tryStack });
+}
+
+/** Adds a button to the notice if the project is also a course. */
+async function offerLesson(files: readonly Found[], folder: string): Promise<void> {
+  const { drop } = useDrop.getState();
+  if (drop.kind !== 'loaded') return;
+  const inside = files.map(({ path, file }) => ({ path: path.slice(folder.length + 1), file }));
+  const openLesson = await (await import('./lab-drop')).lessonOpener(inside);
+  if (openLesson) addOffer(drop.text, { openLesson });
+}
+
+/** Does nothing if the notice with this text has been closed or replaced. */
+function addOffer(
+  text: string,
+  offer: { tryStack: () => void } | { openLesson: () => void },
+): void {
+  const { drop } = useDrop.getState();
+  if (drop.kind === 'loaded' && drop.text === text) setDrop({ ...drop, ...offer });
 }
 
 /** Adds the project report to the notice. Real mode has none, because everything runs there. */
