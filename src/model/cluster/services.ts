@@ -72,7 +72,7 @@ function serviceOf(record: Service, swarm: number, history: readonly TaskFacts[]
   const { Name = '', Mode, Labels, TaskTemplate } = record.Spec;
   const stack = Labels?.['com.docker.stack.namespace'];
   const isJob = Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
-  const tasks = shownTasks(history);
+  const tasks = shownTasks(history, Mode.Replicated?.Replicas);
   const wanted = tasks.filter(({ isWanted }) => isWanted);
   const running = tasks.filter(({ phase }) => phase === (isJob ? 'complete' : 'running'));
   return {

@@ -106,14 +106,20 @@ function isOld({ Spec, CreatedAt }: Task, { service, isBrief }: TaskSource): boo
 export const hasEnded = ({ phase }: TaskFacts): boolean =>
   phase === 'failed' || phase === 'complete' || phase === 'stopped';
 
-/** The wanted tasks, those that may still run, and the last task of a slot that won't be restarted. */
-export function shownTasks(history: readonly TaskFacts[]): TaskFacts[] {
+/**
+ * The wanted tasks, those that may still run, and the last task of a slot that won't be restarted. Scaling down
+ * leaves a slot's earlier failures in the history, so such a task is shown only in place of a missing replica.
+ */
+export function shownTasks(history: readonly TaskFacts[], replicas = Infinity): TaskFacts[] {
   const isLive = (task: TaskFacts) => task.isWanted || !hasEnded(task);
   const shown = history.filter(isLive);
   const dead = new Map<unknown, TaskFacts>();
   for (const task of history) if (!isLive(task)) dead.set(slotOf(task.record), task);
   for (const { record } of shown) dead.delete(slotOf(record));
-  for (const last of dead.values())
-    if (last.phase !== 'stopped' && last.record.DesiredState !== 'remove') shown.push(last);
+  const exited = [...dead.values()].filter(
+    ({ phase, record }) => phase !== 'stopped' && record.DesiredState !== 'remove',
+  );
+  const filled = new Set(shown.filter(({ isWanted }) => isWanted).map(({ name }) => name));
+  for (const last of exited.slice(0, Math.max(replicas - filled.size, 0))) shown.push(last);
   return shown.sort((a, b) => (a.record.Slot ?? 0) - (b.record.Slot ?? 0));
 }

@@ -176,3 +176,14 @@ test('an outcome counts the problems that it has no room for', () => {
   expect(outcomeOf(story).join()).toMatch(/gpu/);
   expect(outcomeOf(story).at(-1)).toBe(PAUSED);
 });
+
+test('a failure that Swarm has repaired plays no part in later scaling', () => {
+  const { start, model } = swarm();
+  start('docker kill $(docker ps -q)', 10);
+  const down = start('docker service scale -d web=0', 10);
+  expect(model().services[0]!.tasks).toEqual([]);
+  expect(outcomeOf(down())).toEqual(['good: web has 0/0 replicas running']);
+  expect(textOf(start('docker service scale -d web=6', 10)())).toContain(
+    'New web.1 to web.6 start',
+  );
+});

@@ -3,6 +3,7 @@ import { oncePer } from '../../lib/base';
 import type { ClusterModel, ServiceFacts, TaskFacts } from '../cluster/facts';
 import { nodeNamed } from '../cluster/find';
 import { groupBy } from '../cluster/groups';
+import { hasEnded } from '../cluster/tasks';
 import type { Happening, Trigger } from './facts';
 
 export const electionTriggers = ({ managers }: ClusterModel): Trigger[] =>
@@ -24,11 +25,17 @@ export function taskTriggers(service: ServiceFacts, model: ClusterModel) {
     return isOld ? [spec] : [spec, `evict:${node}`];
   };
 
+  const endedBeforeChange = (task: TaskFacts) =>
+    hasEnded(task) &&
+    Date.parse(task.record.Status.Timestamp) < Date.parse(service.record.UpdatedAt);
+
   const assignment = (was: TaskFacts | undefined, task: TaskFacts): Trigger[] => {
     if (was?.record.Status.Err) return ['room', spec];
     const slot = slotsOf(service).get(task.name) ?? [];
     const previous = slot[slot.indexOf(task) - 1];
     const reasons = previous ? dismissal(previous) : [scale, spec];
+    // Scaling up reuses a slot whose last task ended long ago.
+    if (previous && endedBeforeChange(previous)) reasons.push(scale);
     const isRefill = service.mode === 'global' && !previous?.isOld && previous?.phase !== 'failed';
     return isRefill ? [...reasons, 'room'] : reasons;
   };
