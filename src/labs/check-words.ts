@@ -39,6 +39,7 @@ const REASONS: Wording<Reason> = {
   // translators: The containers that still exist.
   'containers-left': ({ names }) => t`still ${names.join(', ')}`,
   'no-container': ({ name }) => t`no container is named ${name}`,
+  'other-node': ({ name, node }) => t`${name} is on ${node}`,
   'no-node': ({ name }) => t`${name} isn't in the swarm`,
   'no-place': ({ name }) => t`no node is in ${name}`,
   'no-service': ({ name }) => t`no service is named ${name}`,

@@ -102,12 +102,18 @@ test('a check explains why it does not pass', () => {
     { Names: ['/calm'], State: 'exited', Status: 'Exited (0)' },
     { Names: ['/Web'], State: 'running', Status: 'Up' },
   ];
-  const view = { screens: { node1: { containers } as never }, printed: {} };
+  const view = {
+    screens: { node1: { containers }, node2: { containers: [] } } as never,
+    printed: {},
+  };
   const told = (sentence: string) => reasonText(parseCheck(sentence)!.evaluate(view));
   expect(told('node1 has no containers')).toBe('still calm, Web');
   expect(told('container calm is running on node1')).toBe('it has exited');
   expect(told('container calm is exited on node1')).toBe('');
   expect(told('container web is running on node1')).toBe('no container is named web');
+  expect(told('container Web is running on node2')).toBe('Web is on node1');
+  expect(told('container Web publishes port 80 on node2')).toBe('Web is on node1');
+  expect(told('node2 container Web running')).toBe('Web is on node1');
   expect(told('container Web is healthy on node1')).toBe('it has no health check');
   expect(told('node2 is a manager')).toBe("node2 isn't in the swarm");
 });

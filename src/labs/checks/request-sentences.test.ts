@@ -89,6 +89,8 @@ test.each([
   ['service web forwards port 82 to port 80', 'true', 'it publishes 80, 81'],
   ['service web uses image nginx', 'true', true],
   ['service web uses image nginx:1.28', 'true', 'its image is nginx:alpine'],
+  ['every running task of web uses nginx:1.28', 'true', 'its image is nginx:alpine'],
+  ['every running task of db uses redis', 'true', 'no service is named db'],
   ['service web mounts data at /data', 'true', true],
   ['service web mounts data at /srv', 'true', "it's mounted at /data"],
   ['service shop mounts data at /data', 'true', "it doesn't mount data"],

@@ -78,3 +78,12 @@ test('every step of the Swarm and internals paths is graded, and none by its tex
       if (!script) expect(sentence, title).not.toMatch(/\b(ran|tried|printed) /);
   }
 });
+
+test('a goal that needs an exact count doesn’t just say "is running"', () => {
+  const vague = pathLabIds()
+    .flatMap((id) => ownLab(id).steps.flatMap(({ checks }) => checks))
+    .filter(({ sentence }) => /(has|runs) \d+ (running|container)/.test(sentence))
+    .map(goalOf)
+    .filter((goal) => goal.endsWith(' is running'));
+  expect(vague).toEqual([]);
+});

@@ -17,6 +17,7 @@ export type Reason =
   | { readonly kind: 'playing' | 'unplayable' }
   | { readonly kind: 'old-task' | 'change-accepted'; readonly name: string }
   | { readonly kind: 'other-sender' | 'other-network'; readonly name: string }
+  | { readonly kind: 'other-node'; readonly name: string; readonly node: string }
   | { readonly kind: 'service-image'; readonly value: string }
   | { readonly kind: 'other-port' | RequestEnd; readonly port: number }
   | { readonly kind: 'http-error'; readonly port: number; readonly status: number }

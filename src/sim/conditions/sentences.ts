@@ -66,7 +66,7 @@ function running(view: LabView, name: string): readonly Task[] {
 }
 
 /** The image name as a user writes it, without the pinned digest. */
-function imageOf(task: Task): string {
+function imageOf(task: Pick<Task, 'Spec'>): string {
   return withoutDigest(task.Spec.ContainerSpec?.Image);
 }
 
@@ -103,12 +103,23 @@ const about =
   (evaluate: (found: T, words: readonly string[], view: LabView) => CheckResult): Evaluate =>
   (words, view) => {
     const found = find(words, view);
-    return found ? evaluate(found, words, view) : unless(false, { kind: absent, name: words[0]! });
+    if (found) return evaluate(found, words, view);
+    const name = words[0]!;
+    return unless(
+      false,
+      absent === 'no-container' ? noContainer(name, view) : { kind: absent, name },
+    );
   };
 
 /** Finds the container that a check sentence names. `words` starts with its name and ends with its node. */
 const containerIn = (words: readonly string[], { screens }: LabView) =>
   screens[words.at(-1)!]?.containers.find(({ Names }) => Names.includes(`/${words[0]}`));
+
+/** The reason for a container that its node lacks. Names are per node, so another node may have it. */
+export function noContainer(name: string, view: LabView): Reason {
+  const node = Object.keys(view.screens).find((each) => containerIn([name, each], view));
+  return node ? { kind: 'other-node', name, node } : { kind: 'no-container', name };
+}
 
 const aboutContainer = about(containerIn, 'no-container');
 export const aboutNode = about(([name], view) => nodeNamed(view, name!), 'no-node');
@@ -281,12 +292,15 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'every running task of web uses nginx:1.13',
     /^every running task of (\S+) uses (\S+)$/,
-    ([name, image], view) => {
+    aboutService(({ Spec }, [name, image], view) => {
       const tasks = running(view, name!);
       const right = tasks.filter((t) => imageOf(t) === image).length;
-      const want = serviceNamed(view, name!)?.Spec.Mode.Replicated?.Replicas ?? tasks.length;
+      const want = Spec.Mode.Replicated?.Replicas ?? tasks.length;
+      const value = imageOf({ Spec: Spec.TaskTemplate });
+      // A count would suggest that waiting helps.
+      if (right === 0 && value !== image) return unless(false, { kind: 'service-image', value });
       return count(right, Math.max(want, 1));
-    },
+    }),
   ],
   [
     'no running task of web is wanted on node2',
@@ -404,7 +418,7 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       const [name, how, node] = words;
       const own = containerIn(words, view);
       if (how === 'gone') return unless(node! in view.screens && !own, { kind: 'still-there' });
-      if (!own) return unless(false, { kind: 'no-container', name: name! });
+      if (!own) return unless(false, noContainer(name!, view));
       const health = /\((?:health: )?(starting|\w*healthy)\)/.exec(own.Status)?.[1];
       const state = how!.endsWith('healthy') && own.State === 'running' ? health : own.State;
       const reason: Reason = state ? { kind: 'state', value: state } : { kind: 'no-health-check' };

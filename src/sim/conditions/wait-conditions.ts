@@ -11,6 +11,7 @@ import {
   aboutService,
   count,
   nodeNamed,
+  noContainer,
   noHost,
   tasksOf,
   unless,
@@ -110,7 +111,7 @@ export const CONDITIONS: readonly (readonly [string, RegExp, Evaluate])[] = [
       const all = view.screens[node]?.containers;
       if (!all) return noHost(node);
       const own = all.find(({ Names }) => Names.includes(`/${name}`));
-      if (!own) return unless(state === 'gone', { kind: 'no-container', name: name! });
+      if (!own) return unless(state === 'gone', noContainer(name!, view));
       const health = /\((?:health: )?(\w+)\)$/.exec(own.Status)?.[1];
       const value = (state.endsWith('healthy') && health) || own.State;
       return unless(own.State === state || health === state, { kind: 'state', value });
