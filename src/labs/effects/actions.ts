@@ -82,7 +82,8 @@ function objectsOf(call: DockerCall, facts: CommandFacts, view: LabView): string
       : [pathFrom(directoryIn(text, directory, 'docker'), args[0] ?? '')];
   }
   if (command !== 'container run') return args.map((arg) => nameOf(arg, node, view));
-  const [image = '', ...argv] = args;
+  const [image = '', ...rest] = args;
+  const argv = [...flagValues(call, 'entrypoint').filter(Boolean), ...rest];
   const program = argv.length > 0 ? [`--program=${familyOf(argv[0]!)}`, ...operandsOf(argv)] : [];
   return [plainImage(image), ...program];
 }

@@ -26,6 +26,9 @@ export function textFacts(path: string, text: string): Facts {
     .split('\n')
     .map((line) => line.trim().replace(/\s+/g, ' ').replace(/ ?, ?/g, ', '))
     .filter((line) => line !== '' && !/^#(?!!)/.test(line));
+  // The order of variables matters only if one repeats or refers to another.
+  const names = new Set(lines.map((line) => line.split('=')[0]));
+  if (path.endsWith('.env') && names.size === lines.length && !text.includes('$')) lines.sort();
   return { text: text.length > MAX_BYTES ? UNKNOWN : lines.join('\n') };
 }
 

@@ -128,7 +128,7 @@ export class Judge {
     const all = changedBy(line).flatMap((id) => this.objects.comparison(id) ?? []);
     // An object that the line replaces with its like shows only that one was created.
     const isReplaced = ({ version }: Comparison) =>
-      version.facts !== undefined &&
+      version.facts &&
       line.effect.made?.length &&
       commands.some(({ at, writes }) => at >= since && writes.some((w) => w.action === 'create')) &&
       this.seen.objects.get(changedBy(line)[0]!)![0]!.facts;

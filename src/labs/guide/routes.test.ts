@@ -104,6 +104,34 @@ test('writing in the wrong container is named at once', async () => {
   expect(learner.trouble).toMatchObject({ sentence: "two hasn't changed /large" });
 });
 
+test('removing a wrong container to try again is no trouble', async () => {
+  const learner = await learnerAt(ownLab('04-volumes'), 3);
+  const wrong = `docker run -d --name web -p 80:80 -v page:${PAGE} nginx:1.28`;
+  await learner.follow(
+    moves(['docker rm -f web', wrong, 'docker rm -f web; docker volume create pages', 'wait 3']),
+  );
+  expect(learner.trouble).toBeUndefined();
+});
+
+test.each([
+  [
+    '--entrypoint',
+    '04-networks',
+    'docker run -d --name store redis',
+    'docker run --rm --entrypoint redis-cli redis -h store ping',
+  ],
+  [
+    '--env',
+    '01-environment',
+    'export COLOR=red; docker run --rm alpine env',
+    'docker run --rm -e COLOR=green alpine env',
+  ],
+])('a one-off container with another %s is named as different', async (aspect, id, ...lines) => {
+  const learner = await learnerAt(ownLab(id), 1);
+  await learner.follow(moves([...lines, 'wait 3']));
+  expect(learner.differences).toMatchObject([{ aspect }]);
+});
+
 const SETUP =
   'docker run -d --name web -p 80:80 nginx:alpine; docker run -d --name box alpine sleep 1d; echo x > f';
 
@@ -127,6 +155,7 @@ test.each([
   ['cat f', ['head /root/f', 'ls f'], ['echo x', 'cat /etc/hostname']],
   ['grep -v ">" f', ['cat f'], ['ls']],
   ['for n in 1 2; do echo $n; done >"f"', ['seq 2 > f'], ['seq 3 > f', 'seq 2']],
+  ['(echo A=1; echo B=2) > a.env', ['(echo B=2; echo A=1) > a.env'], ['echo A=1 > a.env']],
   ['sed -i s/x/y/ f', ['echo y > f'], ['sed s/x/y/ f', 'sed -i s/x/z/ f']],
   [
     'docker exec web touch /n',
