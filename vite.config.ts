@@ -34,6 +34,7 @@ const MOCKING = [
   'src/host/subscriptions.test.ts',
   'src/model/cluster/random-faults.test.ts',
   'src/ui/app/welcome/living-swarm.test.ts',
+  'src/ui/guide/adviser/Trouble.test.ts',
   'src/ui/lesson/why-store.test.ts',
   'src/ui/state/cluster-waits.test.ts',
   'src/ui/state/join-all.test.ts',

@@ -18,7 +18,11 @@ export const WITH_DRIVER: Record<
   local: (ground, work) => work(new HostDriver(ground, ground.seed)),
   async docker({ seed }, work) {
     const far = await startDockerHost(join(TEST_STATE, 'docker-host'), 'far');
-    await workOn(far, { ...FAR_PLAN, seed }, work).finally(far.stop);
+    try {
+      await workOn(far, { ...FAR_PLAN, seed }, work);
+    } finally {
+      await far.stop();
+    }
   },
   async swarm({ seed }, work) {
     const { hosts, stop } = await startOuterSwarm();
@@ -34,5 +38,9 @@ export const WITH_DRIVER: Record<
 
 async function workOn({ environment }: OwnDockerHost, plan: FarPlan, work: Work): Promise<void> {
   const { driver, release } = await prepareDockerHost(environment, plan, console.log);
-  await work(driver).finally(release);
+  try {
+    await work(driver);
+  } finally {
+    await release();
+  }
 }

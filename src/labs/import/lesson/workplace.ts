@@ -97,7 +97,7 @@ export class Workplace {
       this.clones.set(folder, this.project);
       if (here === from) this.implied = this.project;
     }
-    if (here !== from || /^mkdir /.test(text)) this.project = here;
+    if (here !== from || text.startsWith('mkdir ')) this.project = here;
     if (MAKES_FILES.test(text)) this.home = undefined;
   }
 
