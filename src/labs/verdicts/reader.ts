@@ -62,6 +62,7 @@ export class Reader {
   /** Lessons often clean up in prose or in Docker Desktop. Without a retry, the rest would go untested. */
   private async worksWithout(container: string, command: LabCommand): Promise<boolean> {
     // A container that can't get its port is still created, and keeps its name.
+    // untranslated: a command
     const failed = '$(docker ps -lqf status=created)';
     await this.cluster.exec(command.node, `docker rm -f ${singleQuote(container)} ${failed}`);
     const again = await this.typist.type(command, false, false);
