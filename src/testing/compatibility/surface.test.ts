@@ -16,7 +16,7 @@ import { allLabs } from '../../labs/every-lab';
 import { SEQUELS } from '../../labs/sequels';
 import { parseLab, readDemo } from '../../labs/texts';
 import { WARNING_KINDS } from '../../model/stack/warnings/warning';
-import { readPages } from '../../scripts/manual/sources';
+import { manualFiles } from '../../scripts/manual/render';
 import { PUZZLES } from '../../sim/experiments/puzzles';
 import { DEFAULT_SCENARIO, DEMOS, LocalCluster } from '../../sim/loop';
 import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
@@ -216,8 +216,8 @@ it('the URL options of 7b020bd7', () => {
 it('the puzzles, warnings and manual pages of 490d5d50', () => {
   expect(PUZZLES.map(({ name }) => name)).toEqual(expect.arrayContaining(fifth.puzzles));
   expect(WARNING_KINDS).toEqual(expect.arrayContaining(fifth.warnings));
-  const pages = readPages(join(import.meta.dirname, '../../..'));
-  expect(pages.map(({ name }) => name)).toEqual(expect.arrayContaining(fifth.manual));
+  const files = manualFiles(join(import.meta.dirname, '../../..'));
+  expect(fifth.manual.filter((name) => !files.has(`${name}.html`))).toEqual([]);
 });
 
 it.each(['Election experiment', 'Gossip experiments'])('a practice task shows the %s', (view) => {
