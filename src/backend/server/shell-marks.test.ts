@@ -66,3 +66,17 @@ test('a real bash reports its commands and their statuses', async () => {
   const forged = '\x1b]7717;other;end;1\x07';
   expect(marks.take(forged)).toBe(forged);
 });
+
+test.each([
+  ['--token $(ssh node1 docker swarm join-token -q worker) node2:2377', [['node2:2377']]],
+  ['node2:2377 --token=`cat token`', [['node2:2377']]],
+  ['--token "$TOKEN" node2:2377', [['node2:2377']]],
+  ['--token $TOKEN $MANAGER', []],
+])('the known arguments of docker swarm join %s', (rest, expected) => {
+  const found: unknown[] = [];
+  const marks = new ShellMarks(KEY, (_id, _pid, event) => {
+    if (event.kind === 'docker') found.push(event.line.args);
+  });
+  marks.take(`\x1b]7717;${KEY};start;;docker swarm join ${rest}\x07`);
+  expect(found).toEqual(expected);
+});

@@ -20,7 +20,9 @@ const REQUESTS = /^(curl|wget|ping|nslookup|dig|nc)$/;
 const OPAQUE = /^(docker(-compose)?|ssh|xargs|sudo|(ba)?sh|p?kill|iptables|DOCKER_\w+=.*|\.?\/.*)$/;
 /** Programs start their errors with their own name. */
 const COMPLAINT = /^[a-z][\w./-]*: /;
-const WORD = /(?:[^\s'"]|'[^']*'|"[^"]*")+/g;
+const WORD = /(?:\$\([^()]*\)|`[^`]*`|[^\s'"]|'[^']*'|"[^"]*")+/g;
+/** A join token expands to one word, and only the daemon can tell whether it is right. */
+const JOIN_TOKEN = new RegExp(`--token[ =]${WORD.source}`);
 
 /** The words of a simple command as bash prints it, with its redirections last. */
 function wordsOf(command: string): string[] {
@@ -125,7 +127,7 @@ export class ShellMarks {
     if (REQUESTS.test(argv[0] ?? '')) report({ kind: 'probe' });
     const line = argv[0] === 'docker' ? readDockerLine(argv.slice(1)) : undefined;
     // Bash reports a command before it expands it, so the arguments of such a command are unknown.
-    const isLiteral = !/[$`*~\\]/.test(command.replace(/'[^']*'/g, ''));
+    const isLiteral = !/[$`*~\\]/.test(command.replace(JOIN_TOKEN, '').replace(/'[^']*'/g, ''));
     if (line && isLiteral) {
       this.running.line = { ...line, isRemote: isRemote || line.isRemote };
       report({ kind: 'docker', line: this.running.line });

@@ -6,9 +6,17 @@ import type { NodeCommand } from './chain';
 import type { Inquiry, Inspected } from './inquiry';
 import { joinHostPort } from './net/values';
 
+/** A real node reports a join token as it was typed, and quotes would stop its expansion. */
+const isUnexpandedToken = (text: string, previous: string | undefined) =>
+  (previous === '--token' ? /^[$`]/ : /^--token=[$`]/).test(text);
+
 /** Joins words into a command line, with quotes where a shell needs them. */
-export const commandLine = (words: readonly string[]): string =>
-  words.map((text) => (/^[\w@%+=:,./-]+$/.test(text) ? text : singleQuote(text))).join(' ');
+export function commandLine(words: readonly string[]): string {
+  const isJoin = words.slice(0, 3).join(' ') === 'docker swarm join';
+  const needsNoQuotes = (text: string, i: number) =>
+    /^[\w@%+=:,./-]+$/.test(text) || (isJoin && isUnexpandedToken(text, words[i - 1]));
+  return words.map((text, i) => (needsNoQuotes(text, i) ? text : singleQuote(text))).join(' ');
+}
 
 export const inFolder = (folder: string, command: string): string =>
   folder === '/root' ? command : `${commandLine(['cd', folder])} && ${command}`;
