@@ -30,6 +30,7 @@ const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
 /** Unit tests that mock our modules, or that spy on every simulated node in their process. */
 const MOCKING = [
   'src/backend/launch.test.ts',
+  'src/backend/server/sessions.test.ts',
   'src/docker/engine/requests.test.ts',
   'src/host/subscriptions.test.ts',
   'src/model/cluster/random-faults.test.ts',
