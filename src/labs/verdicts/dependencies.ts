@@ -13,7 +13,7 @@ const NAMES = [
   /\s--name[ =](\S+)/g,
   /\bbuild\b.*?\s(?:-t|--tag)[ =](\S+)/g,
   /\s(?:-[dit]*p|--publish)[ =](?:published=|[\d.]{7,}:)?(\d+)[:,]/g,
-  /\bdocker (?:(?:network|volume) create|stack deploy|(?:\w+ )?(?:tag|commit))\b.* (\S+)$/g,
+  /\bdocker (?:(?:network|volume) create|stack deploy|(?:\w+ )?(?:tag|commit|pull))\b.* (\S+)$/g,
   /\bdocker (?:secret|config) create (\S+)/g,
   /\bgit clone [^&;]*[ /]([\w.-]+?)(?:\.git)?\/? *(?:$|[&;])/g,
   /\b(?:curl\b.* -[a-zA-Z]*o|wget\b.* -O) (?:\S*\/)?(\S+)/g,
