@@ -44,7 +44,7 @@ test('a translated lab stays up to date, and keeps its commands and names', asyn
   }
   await soon(page.locator('.command code').first()).toHaveText('docker logs site');
   await page.locator('.command-run:enabled').click();
-  await soon(page.locator('.prose code')).toContainText(['GET /', 'curl']);
+  await soon(page.locator('.prose code')).toContainText(['GET /', 'HTTP/1.1']);
   await soon(page.locator('.terminal-tab')).toContainText('node1');
   await soon(page.getByText('because of a bug in Drydock')).toHaveCount(0);
   expect(errors).toEqual([]);
