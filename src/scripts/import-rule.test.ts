@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import pure from '../tsconfig.pure.json' with { type: 'json' };
 import { misplacement, violation } from './import-rule';
 import { root } from './install.mjs';
-import { LAYERS, MODULES, PURE_GROUPS, UI_FOLDERS, groupOf, layerOf } from './layers';
+import { FOLDER_ORDER, LAYERS, MODULES, PURE_GROUPS, groupOf, layerOf } from './layers';
 
 const ALL = [...new Set([...Object.keys(MODULES), 'backend', 'bin', 'testing', 'scripts'])];
 const indexOf = (module: string) => `src/${module}/index.ts`;
@@ -28,6 +28,7 @@ test.each([
   ['src/api/versions/a.ts', 'src/api/index.ts', 'may not import'],
   ['src/docker/engine/a.ts', 'src/linux/kernel/scheduler.ts', 'through src/linux/kernel/index.ts'],
   ['src/backend/a.ts', 'src/host/driver.ts', 'through src/host/index.ts'],
+  ['src/ui/embed/a.ts', 'src/main.tsx', 'only the folders before it'],
   ['src/main.tsx', 'src/testing/sample.ts', 'may not import'],
   ['workers/cluster.ts', 'src/testing/sample.ts', 'may not import'],
   ['src/bin/a.ts', 'src/host/testdata/toy-node.ts', 'only for tests'],
@@ -43,16 +44,23 @@ test.each([
   expect(violation(from, to)).toBeUndefined();
 });
 
-test.each(['src/extra/a.ts', 'src/lib/extra/a.ts', 'src/ui/extra/a.ts', 'src/a.ts'])(
+test.each(['src/extra/a.ts', 'src/lib/extra/a.ts', 'src/a.ts'])(
   '%s belongs to no layer',
   (file) => {
     expect(misplacement(file)).toContain('not in any module');
   },
 );
 
-test('a planted cycle between any two folders of the page is refused', () => {
-  expect(UI_FOLDERS.length).toBeLessThanOrEqual(15);
-  const files = [...UI_FOLDERS.map((folder) => `src/ui/${folder}/a.ts`), 'src/ui/index.ts'];
+test('the page has at most 15 folders', () => {
+  expect(FOLDER_ORDER['ui']!.length).toBeLessThanOrEqual(15);
+});
+
+test.each(Object.keys(FOLDER_ORDER))('a new folder of %s needs a place in the order', (parent) => {
+  expect(misplacement(`src/${parent}/extra/a.ts`)).toContain('not in any module');
+});
+
+test.each(Object.entries(FOLDER_ORDER))('a planted cycle in %s is refused', (parent, order) => {
+  const files = [...order.map((folder) => `src/${parent}/${folder}/a.ts`), indexOf(parent)];
   for (const [i, lower] of files.entries()) {
     for (const higher of files.slice(i + 1)) {
       expect(violation(higher, lower)).toBeUndefined();

@@ -1,10 +1,10 @@
 /** The import rule: imports only go down the layers (layers.ts), and enter a module through its entry points. */
 import {
   ENTRY_POINTS,
+  FOLDER_ORDER,
   LAUNCHERS,
   MODULES,
   TOOL_GROUPS,
-  UI_FOLDERS,
   groupOf,
   layerOf,
   moduleOf,
@@ -20,10 +20,24 @@ export const isTest = (file: string): boolean => /[.]test[.]tsx?$|\/testdata\//.
 const isDivided = (group: string) =>
   !Object.hasOwn(MODULES, group) && Object.keys(MODULES).some((name) => groupOf(name) === group);
 
-/** A file's place in `UI_FOLDERS`, or -1 in an unlisted folder. The page's entry points are above all folders. */
-function uiRank(file: string): number {
-  const folder = /^src\/ui\/([^/]+)\//.exec(file)?.[1];
-  return folder === undefined ? UI_FOLDERS.length : UI_FOLDERS.indexOf(folder);
+/** The keys of `FOLDER_ORDER` that contain a file. The page's start script counts as an entry point of `ui`. */
+const orderedParents = (file: string) =>
+  Object.keys(FOLDER_ORDER).filter(
+    (parent) => file.startsWith(`src/${parent}/`) || parent === moduleOf(file),
+  );
+
+/** A file's place in the order of `parent`, or -1 in an unlisted subfolder. */
+function rankIn(parent: string, file: string): number {
+  const order = FOLDER_ORDER[parent]!;
+  const [folder = '', ...rest] = file.slice(`src/${parent}/`.length).split('/');
+  return rest.length === 0 ? order.length : order.indexOf(folder);
+}
+
+/** Why an import breaks `FOLDER_ORDER`, or undefined if it doesn't. */
+function orderViolation(from: string, to: string): string | undefined {
+  const shared = orderedParents(from).filter((parent) => orderedParents(to).includes(parent));
+  const broken = shared.find((parent) => rankIn(parent, to) > rankIn(parent, from));
+  return broken && `a folder of ${broken} may import only the folders before it in FOLDER_ORDER`;
 }
 
 /** Returns an error message if a source file belongs to no architecture layer, and undefined otherwise. */
@@ -31,7 +45,8 @@ export function misplacement(file: string): string | undefined {
   if (isTest(file) || file.startsWith('workers/') || file === 'src/pure.canary.ts')
     return undefined;
   const module = moduleOf(file);
-  return module === undefined || isDivided(module) || uiRank(file) < 0
+  const isUnlisted = orderedParents(file).some((parent) => rankIn(parent, file) < 0);
+  return module === undefined || isDivided(module) || isUnlisted
     ? 'it is not in any module listed in src/scripts/layers.ts'
     : undefined;
 }
@@ -69,9 +84,9 @@ export function violation(
 ): string | undefined {
   if (isTest(from) || LAUNCHERS.includes(from)) return undefined;
   if (/\/testdata\/.*[.]tsx?$/.test(to)) return 'testdata is only for tests';
+  const outOfOrder = orderViolation(from, to);
+  if (outOfOrder) return outOfOrder;
   const [own, other] = [moduleOf(from), moduleOf(to)];
-  if (own === 'ui' && other === 'ui' && uiRank(to) > uiRank(from))
-    return `ui/${UI_FOLDERS[uiRank(from)]} may import only the folders before it in UI_FOLDERS`;
   if (own === 'ui' && readsRawState(from, to, names))
     return "a view may not read the host's raw state: use the model's facts (useModel)";
   if (own === other || other === undefined) return undefined;

@@ -24,24 +24,29 @@ export const LAYERS: readonly (readonly string[])[] = [
   ['scripts'],
 ];
 
-/** The folders of `ui`, from the bottom up. Each may import only those before it. */
-export const UI_FOLDERS: readonly string[] = [
-  'kit',
-  'state',
-  'errors',
-  'terminal',
-  'lesson',
-  'views',
-  'guide',
-  'runs',
-  'workspace',
-  'demos',
-  'catalog',
-  'sharing',
-  'class',
-  'app',
-  'embed',
-];
+/**
+ * For each of these folders of `src`, its subfolders from the bottom up. Each may import only those before it.
+ * Files directly in the folder are its entry points, and rank above all subfolders.
+ */
+export const FOLDER_ORDER: Readonly<Record<string, readonly string[]>> = {
+  ui: [
+    'kit',
+    'state',
+    'errors',
+    'terminal',
+    'lesson',
+    'views',
+    'guide',
+    'runs',
+    'workspace',
+    'demos',
+    'catalog',
+    'sharing',
+    'class',
+    'app',
+    'embed',
+  ],
+};
 
 const GROUPS = LAYERS.flat();
 const groupsUpTo = (last: string) => GROUPS.slice(0, GROUPS.indexOf(last) + 1);
