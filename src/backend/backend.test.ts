@@ -228,7 +228,7 @@ describe('broken links', () => {
       link(3, 1, { lossPermille: 200 }),
       link(1, 2, { delayUs: 9000 }),
     ]);
-    expect(rules).toContain('iifname "port1" oifname "port3" drop');
+    expect(rules).toContain('iifname "port1" oifname "port3" ether type != arp drop');
     expect(rules).toContain('iifname "port3" oifname "port1" numgen random mod 1000 < 200 drop');
     expect(rules).not.toContain('port2');
   });

@@ -20,12 +20,18 @@ const DISORDER_US = 5000;
 /** Queue length of a slow link, in packets. */
 const QUEUE = 10_000;
 
+const isDead = ({ cut, lossPermille }: LinkSettings) => cut || lossPermille >= 1000;
+
 /** The packet filter rules for the broken links, as input for `nft -f`. */
 export function filterRules(broken: readonly BrokenLink[]): string {
-  const rules = broken.flatMap(({ from, to, settings: { cut, lossPermille } }) => {
+  const rules = broken.flatMap(({ from, to, settings }) => {
+    const { cut, lossPermille } = settings;
     if (!cut && lossPermille === 0) return [];
-    const chance = cut || lossPermille >= 1000 ? '' : `numgen random mod 1000 < ${lossPermille} `;
-    return [`    iifname "port${from}" oifname "port${to}" ${chance}drop`];
+    const chance = isDead(settings) ? '' : `numgen random mod 1000 < ${lossPermille} `;
+    const back = broken.find((link) => link.from === to && link.to === from)?.settings;
+    // ARP needs both directions. Without it, the working one would fail too once its entry expires.
+    const frames = back && isDead(back) ? '' : 'ether type != arp ';
+    return [`    iifname "port${from}" oifname "port${to}" ${frames}${chance}drop`];
   });
   return [
     'table bridge drydock',

@@ -100,7 +100,7 @@ async function breakLinks(
   const before = [await pinged('node1'), await pinged('node3')];
   await cluster.break('cut node1 to node3');
   await ping('node3');
-  await shell(cluster, 'node3', 'ping -c3 -i0.2 -W1 node1');
+  await shell(cluster, 'node3', 'ip neigh flush dev eth0; ping -c3 -i0.2 -W1 node1');
   const after = [await pinged('node1'), await pinged('node3')];
   const came = after.map((count, i) => Number(count) - Number(before[i]));
   check(
