@@ -29,5 +29,5 @@ export * from './shared-map';
 export { optionEntries, shortHelp, type OptionSpec } from './short-help';
 export { english, word, type Message, type Wording } from './message';
 export type { LogEntry, Witness } from './evidence-log';
-export { joinLines, singleQuote } from './quote';
+export { foldScript, joinLines, singleQuote } from './quote';
 export { STUB_BYTES_MAX, countedBytes, omittedIn, shownSize, sizeStub } from './size-stub';

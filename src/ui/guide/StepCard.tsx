@@ -1,7 +1,7 @@
 /** One card of a lab step. A finished card collapses to a line, and the open one says what it is waiting for. */
 import { ChevronRight } from 'lucide-react';
 import { useState, type MouseEvent, type ReactNode } from 'react';
-import { joinLines } from '../../lib/base';
+import { foldScript } from '../../lib/base';
 import { localized, t } from '../../i18n';
 import { heldCommand, nextCard, type CardHold, type LabPart, labText } from '../../labs';
 import { isBusy, recordProgress, useLab } from '../lesson/lab-store';
@@ -45,7 +45,7 @@ export function StepCard({ parts, age, children }: Props) {
   );
 }
 
-const onOneLine = (text: string) => joinLines(text).replace(/\{\w+-token\}/g, '…');
+const onOneLine = (text: string) => foldScript(text).replace(/\{\w+-token\}/g, '…');
 
 function Summary({ parts }: Pick<Props, 'parts'>) {
   const last = parts.at(-1)!;

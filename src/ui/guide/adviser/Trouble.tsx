@@ -2,7 +2,8 @@
 import { localized, t } from '../../../i18n';
 import { fileOf, type SolutionLine } from '../../../labs';
 import { troubleOf } from '../../../labs/guide';
-import { oneLine, troubleText, type Repair } from '../../../labs/guide/telling';
+import { foldScript } from '../../../lib/base';
+import { troubleText, type Repair } from '../../../labs/guide/telling';
 import { useLab } from '../../lesson/lab-store';
 import { host } from '../../state/cluster';
 import { useGuide } from '../guide-store';
@@ -66,7 +67,7 @@ function listed(line: SolutionLine): string {
   const isReal = !host().can.rewind;
   if (line.kind === 'command') {
     const { node, text } = line.command;
-    return `${lab.nodes > 1 ? `${node}: ` : ''}${isReal ? text : oneLine(text)}`;
+    return `${lab.nodes > 1 ? `${node}: ` : ''}${isReal ? text : foldScript(text)}`;
   }
   const step = lab.steps.find(({ solution }) => solution.includes(line));
   const file = isReal && line.kind === 'write' && fileOf(step, line);
