@@ -126,6 +126,12 @@ export const aboutNode = about(([name], view) => nodeNamed(view, name!), 'no-nod
 const aboutPlace = about(([place], view) => nodesIn(view, place!), 'no-place');
 export const aboutService = about(([name], view) => serviceNamed(view, name!), 'no-service');
 
+/** A missing service has no tasks, but a count would suggest that waiting helps. */
+const countTasks = (view: LabView, name: string, have: number, want: number) =>
+  want === 0 || serviceNamed(view, name)
+    ? count(have, want)
+    : unless(false, { kind: 'no-service', name });
+
 /** The result of "X exists" or, with `isGone`, of "X is gone". */
 const presence = (isThere: boolean, isGone: boolean, absent: Reason) =>
   unless(isThere !== isGone, isThere ? { kind: 'still-there' } : absent);
@@ -242,14 +248,15 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'service web has 5 running tasks',
     /^service (\S+) has (\d+) running tasks?$/,
-    ([name, n], view) => count(running(view, name!).length, Number(n)),
+    ([name, n], view) => countTasks(view, name!, running(view, name!).length, Number(n)),
   ],
   [
     'service web has 5 running tasks on node2 and node3',
     /^service (\S+) has (\d+) running tasks? on ((?:\w+, )*\w+(?: and \w+)?)$/,
     ([name, n, list], view) => {
       const ids = nodeIdsOf(view, list!.split(/, | and /));
-      return count(running(view, name!).filter((t) => ids.has(t.NodeID ?? '')).length, Number(n));
+      const { length } = running(view, name!).filter((t) => ids.has(t.NodeID ?? ''));
+      return countTasks(view, name!, length, Number(n));
     },
   ],
   [
@@ -257,7 +264,7 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
     /^service (\S+) has (\d+) tasks? that (?:was|were) shut down$/,
     ([name, n], view) => {
       const old = tasksOf(view, name!).filter((t) => t.Status.State === 'shutdown').length;
-      return old >= Number(n) ? yes(true) : count(old, Number(n));
+      return old >= Number(n) ? yes(true) : countTasks(view, name!, old, Number(n));
     },
   ],
   [
