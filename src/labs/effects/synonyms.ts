@@ -34,7 +34,7 @@ export const onlyLooks = ([program = '', ...args]: readonly string[]): boolean =
   program === 'sed'
     ? !args.some((arg) => /^-(\w*i|-in-place)/.test(arg))
     : VIEWERS.some((family) => family.includes(baseName(program))) ||
-      (program === 'hostname' && args.length === 0);
+      (program === 'hostname' && args.every((arg) => arg.startsWith('-')));
 
 /** One name for a command that the client lists under several. */
 export const mainName = (command: string): string =>

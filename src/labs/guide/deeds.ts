@@ -22,11 +22,12 @@ export function isLook(action: Action): boolean {
   return isDocker(action) ? isDockerQuery(verb) : !failure || onlyLooks([verb]);
 }
 
-/** Any read of the same object counts, and for a list, any list of that kind. */
+/** Any read of the same object counts, also from inside it, and for a list, any list of that kind. */
 function readsAlike(given: Action, wanted: Action): boolean {
-  const isComparable = isDocker(given) === isDocker(wanted) && !given.failure === !wanted.failure;
-  if (!isLook(given) || !isLook(wanted) || !isComparable) return false;
+  if (!isLook(given) || !isLook(wanted) || !given.failure !== !wanted.failure) return false;
   const places = placesIn(given);
+  if (isDocker(given) !== isDocker(wanted))
+    return wanted.verb === 'inspect' && places.includes(`in ${wanted.terms[0]}`);
   if (places.length > 0 && !placesIn(wanted).every((place) => places.includes(place))) return false;
   const isList = ({ verb }: Action) => / (ls|ps|services)$/.test(verb);
   const readsFiles = ({ verb }: Action) => /^(ls|cat)$/.test(verb);

@@ -148,6 +148,11 @@ test.each([
     ['docker logs box', 'docker logs wbe', 'docker ps'],
   ],
   [
+    'docker inspect web',
+    ['docker exec web hostname -i', 'docker exec web env'],
+    ['docker exec box hostname -i', 'hostname -i'],
+  ],
+  [
     'curl localhost',
     ['wget -qO- node1:80'],
     ['curl localhost:81', 'docker exec web wget -qO- localhost'],
