@@ -7,16 +7,10 @@ import { expose, transfer } from 'comlink';
 import type { ApiRequest, LookAnswer } from '../api';
 import type { MachineFactory } from '../sim/loop';
 import { ClusterDriver } from './driver';
-import {
-  LocalFleet,
-  needsOneThread,
-  type AsyncComputer,
-  type Eventually,
-  type Fleet,
-} from './fleet';
+import { LocalFleet, needsOneThread, type Eventually, type Fleet } from './fleet';
 import type { ClusterPlan, FromCluster, ToCluster } from './messages';
 import { serveNodes, type WorkerScope } from './node-worker';
-import { asking, reporting, type Ask } from './questions';
+import { asking, reporting, type Ask, type AsyncComputer } from './questions';
 import { StagedFleet, type LoadDeferred } from './staged-fleet';
 import { WorkerFleet, type WorkerLike } from './worker-fleet';
 

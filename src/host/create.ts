@@ -9,7 +9,8 @@ import type {
   Speed,
 } from './cluster-host';
 import { TODAYS } from './machines';
-import { MessageHost, type Connect } from './message-host';
+import type { Connect } from './connection';
+import { MessageHost } from './message-host';
 import type { SimulatedHost } from './sim-host';
 import type { OpenSocket } from './socket-connection';
 import { connectWorker } from './worker-connection';

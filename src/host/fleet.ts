@@ -14,6 +14,7 @@ import {
   type Scenario,
 } from '../sim/loop';
 import { ScreenSource, type Observation, type ScreenPatch } from './screens';
+import type { AsyncComputer } from './questions';
 
 export type Eventually<T> = T | Promise<T>;
 
@@ -46,9 +47,6 @@ export interface Fleet {
   forget(mark: number): void;
   stop(): void;
 }
-
-/** Runs a computation on behalf of a node. The computation may take wall time, but no virtual time passes. */
-export type AsyncComputer = (job: unknown) => unknown;
 
 /** The largest cluster whose nodes may be spread over several workers. */
 const MAX_SPREAD_NODES = 50;

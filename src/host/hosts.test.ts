@@ -3,7 +3,8 @@ import { DEFAULT_SCENARIO, LocalCluster, parseRun } from '../sim/loop';
 import { createToyMachine } from '../sim/loop/testdata/toy-machine';
 import type { ClusterUpdate } from './cluster-host';
 import { connectLocal } from './local-connection';
-import { MessageHost, type Connect } from './message-host';
+import type { Connect } from './connection';
+import { MessageHost } from './message-host';
 import { installBuiltWorkers } from './testdata/built-threads';
 import { connectWorker } from './worker-connection';
 

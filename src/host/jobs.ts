@@ -2,9 +2,9 @@
 import { english } from '../lib/base';
 import type { HashJob, LoadAnswer, LoadJob, PacksJob } from '../api';
 import type { PartName, loadPart } from '../sim/node';
-import type { AsyncComputer } from './fleet';
 import { whyLeftOut } from './left-out';
 import { fetchPacks } from './packs';
+import type { AsyncComputer } from './questions';
 
 /** Functions that the caller passes in from the simulator code, so that this file doesn't have to import it. */
 interface Machines {

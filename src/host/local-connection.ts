@@ -4,9 +4,9 @@
  */
 import type { MachineFactory } from '../sim/loop';
 import { ClusterDriver } from './driver';
-import { LocalFleet, type AsyncComputer } from './fleet';
-import type { Connect } from './message-host';
-import { asking } from './questions';
+import { LocalFleet } from './fleet';
+import type { Connect } from './connection';
+import { asking, type AsyncComputer } from './questions';
 
 export function connectLocal(makeMachine: MachineFactory, compute?: AsyncComputer): Connect {
   return (receive) => {

@@ -4,7 +4,8 @@ import { DEFAULT_SCENARIO, parseRun, type SavedRun } from '../sim/loop';
 import { createToyMachine } from '../sim/loop/testdata/toy-machine';
 import { connectLocal } from './local-connection';
 import { NoMachines } from './machines';
-import { MessageHost, type Connect } from './message-host';
+import type { Connect } from './connection';
+import { MessageHost } from './message-host';
 
 const local = connectLocal(createToyMachine);
 const started: MessageHost[] = [];

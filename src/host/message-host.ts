@@ -19,6 +19,7 @@ import type {
   SeekHandlers,
   Topic,
 } from './cluster-host';
+import type { Connect, Connection } from './connection';
 import type { ForkRecording, ForkRequest, ForkWatch } from './fork-data';
 import { ForkWatches } from './fork-watches';
 import { canFork } from './older/forks';
@@ -40,20 +41,6 @@ import { Subscribers } from './subscribers';
 import { grown, type TerminalText } from './terminal-log';
 import type { AttemptRequest, ExecAnswer, ExecRequest, SimulatedHost } from './sim-host';
 import { english } from '../lib/base';
-
-/** An established connection to a cluster. */
-export interface Connection {
-  /** The cluster's control methods, called remotely over a message port. They return promises. */
-  readonly control: ClusterControl;
-  post(batch: readonly ToCluster[]): void;
-  close(): void;
-}
-
-/** Connects to a cluster. `receive` gets its messages, and `broke` is called if it goes away. */
-export type Connect = (
-  receive: (batch: readonly FromCluster[]) => void,
-  broke: (message: string) => void,
-) => Promise<Connection>;
 
 const SIMULATED: Capabilities = {
   pacing: true,

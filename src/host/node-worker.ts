@@ -5,9 +5,9 @@
  */
 import { withStack } from '../lib/base';
 import type { MachineFactory } from '../sim/loop';
-import { LocalFleet, type AsyncComputer, type Eventually, type Fleet } from './fleet';
+import { LocalFleet, type Eventually, type Fleet } from './fleet';
 import type { FromNodes, ToNodes } from './messages';
-import { Questions, asking } from './questions';
+import { Questions, asking, type AsyncComputer } from './questions';
 import { StagedFleet, type LoadDeferred } from './staged-fleet';
 
 /** The subset of a worker's global scope that is used here. */

@@ -1,7 +1,6 @@
 /** Requests from nodes to the outside world, answered by the page or whatever else runs the cluster. */
 import type { FetchAnswer, FetchJob, LoadJob, PacksAnswer, PacksJob } from '../api';
 import type { SourceAnswer, SourceJob } from '../api';
-import type { AsyncComputer } from './fleet';
 import { isWithinPage } from './pack-location';
 import { noSource } from './sources/snapshots';
 
@@ -10,6 +9,9 @@ export type Question = FetchJob | PacksJob | LoadJob | SourceJob;
 export type Reply = FetchAnswer | PacksAnswer | SourceAnswer | undefined;
 
 export type Ask = (job: Question) => Promise<Reply>;
+
+/** Runs a computation on behalf of a node. The computation may take wall time, but no virtual time passes. */
+export type AsyncComputer = (job: unknown) => unknown;
 
 export const NOT_ALLOWED: FetchAnswer = {
   isKept: true,

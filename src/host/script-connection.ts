@@ -3,7 +3,7 @@
  * `?host=inline`, so that the simulator is built only once (scripts/build/one-simulator.ts).
  */
 import type { Ports } from './cluster-worker';
-import type { Connect } from './message-host';
+import type { Connect } from './connection';
 import { connectWorker } from './worker-connection';
 
 /** The exports of workers/cluster.ts. */

@@ -3,7 +3,7 @@
  * and each cluster adds only its own state. The cluster ends with its frame, which holds a lock for its
  * lifetime.
  */
-import type { Connect } from './message-host';
+import type { Connect } from './connection';
 import { connectWorker } from './worker-connection';
 import type { WorkerLike } from './worker-fleet';
 

@@ -10,7 +10,7 @@ import {
   type FromCluster,
   type ToCluster,
 } from './messages';
-import type { Connect } from './message-host';
+import type { Connect } from './connection';
 
 /** A message from the page to the backend. */
 export type ToBackend =

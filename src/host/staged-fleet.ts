@@ -7,8 +7,9 @@
 import type { ApiRequest, MachineConfig, MemberQuery } from '../api';
 import { deepClone, deferred, type DeferredCode, english } from '../lib/base';
 import type { NodeWork } from '../sim/loop';
-import type { AsyncComputer, Eventually, Fleet } from './fleet';
+import type { Eventually, Fleet } from './fleet';
 import type { Observation } from './screens';
+import type { AsyncComputer } from './questions';
 
 /**
  * The delay before the lazy-loaded simulator code is prefetched, so that the page's own downloads go first.

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import type { Connect, Connection } from './message-host';
+import type { Connect, Connection } from './connection';
 import type { FromCluster } from './messages';
 import { LOST } from './socket-connection';
 import { keepConnected } from './steady-connection';

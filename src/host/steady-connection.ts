@@ -3,7 +3,7 @@
  * history, or a backend restart. The cluster survives but its shells don't, so terminals get new ones.
  */
 import type { ClusterControl, FromCluster, ToCluster } from './messages';
-import type { Connect, Connection } from './message-host';
+import type { Connect, Connection } from './connection';
 import { LOST } from './socket-connection';
 import { english } from '../lib/base';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Connection } from './message-host';
+import type { Connection } from './connection';
 import type { FromCluster, RawUpdate, ToCluster } from './messages';
 import { inBatches } from './older/batches';
 import { UpdateGate } from './update-gate';

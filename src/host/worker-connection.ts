@@ -2,7 +2,7 @@
 import { wrap } from 'comlink';
 import type { Ports } from './cluster-worker';
 import type { ClusterControl, FromCluster } from './messages';
-import type { Connect } from './message-host';
+import type { Connect } from './connection';
 import type { WorkerLike } from './worker-fleet';
 import { english } from '../lib/base';
 

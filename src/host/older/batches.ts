@@ -1,5 +1,5 @@
 /** Flow control for simulator builds that don't wait for the page: their updates are held on the page's side. */
-import type { Connect } from '../message-host';
+import type { Connect } from '../connection';
 import { UpdateGate } from '../update-gate';
 
 export function inBatches(connect: Connect): Connect {

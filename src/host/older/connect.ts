@@ -1,6 +1,6 @@
 /** Connection to a cluster on an earlier release's simulator build, whose files are served next to the page. */
 import { FIRST, NoMachines } from '../machines';
-import type { Connect } from '../message-host';
+import type { Connect } from '../connection';
 import { connectWorker } from '../worker-connection';
 import { inBatches } from './batches';
 import kept from './kept.json';

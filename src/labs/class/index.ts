@@ -15,6 +15,7 @@ export { beginningOf, scenarioOf } from './run-checks';
 export * from './reach';
 export * from './sheet';
 export * from './short-link';
+export * from '../released/digest';
 export { failingText, isComplete, NO_ANSWER, shortfallText, WRONG_ANSWER } from './shortfall';
 export * from './steady-socket';
 export * from './student-link';

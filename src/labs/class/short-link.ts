@@ -4,8 +4,8 @@
  */
 import * as z from 'zod/mini';
 import { english } from '../../i18n';
-import { Fingerprint } from '../../lib/base';
 import { LINK_MAX_LENGTH, packText } from '../files';
+import { filesDigest } from '../released/digest';
 import {
   ASSIGNMENT,
   ASSIGNMENT_HASH,
@@ -15,7 +15,6 @@ import {
   writeAssignment,
   type Assignment,
 } from './assignment';
-import type { FileList } from './variation';
 
 const SHORT = z.object({
   version: z.literal(2),
@@ -23,11 +22,6 @@ const SHORT = z.object({
   builtIn: z.array(z.nullable(z.tuple([z.string().check(z.regex(/^[\w-]+$/)), z.string()]))),
   assignment: ASSIGNMENT,
 });
-
-export function filesDigest(files: FileList): string {
-  const sorted = files.toSorted(([a], [b]) => (a < b ? -1 : 1));
-  return new Fingerprint().text(JSON.stringify(sorted)).digest();
-}
 
 /** Like `assignmentHash`. `ids` has the ID of each lab that is an unchanged built-in lab. */
 export function shortHash(whole: Assignment, ids: readonly (string | undefined)[]) {

@@ -1,9 +1,9 @@
 /** The released labs in a bundle. Each release is a separate download. */
 import type { FileList } from '../class/substitutions';
-import { filesDigest } from '../class/short-link';
 import { LAB_FILE } from '../format/problems';
 import { builtInFiles } from '../library';
 import { translationIn } from '../translation/po-files';
+import { filesDigest } from './digest';
 import { archiveFile, labVersion, RELEASED_LABS, unpackArchive, type LabArchive } from './releases';
 
 export { digestIn, NEWEST_LABS, RELEASED_LABS } from './releases';

@@ -4,9 +4,9 @@
  */
 import { gunzipSync, strFromU8 } from 'fflate';
 import { english } from '../../i18n';
-import { filesDigest } from '../class/short-link';
 import type { FileList } from '../class/substitutions';
 import type { LabFiles } from '../format/read-lab';
+import { filesDigest } from './digest';
 import listed from './releases.json' with { type: 'json' };
 
 export interface LabRelease {
