@@ -32,7 +32,7 @@ const MOCKING = [
   'src/backend/launch.test.ts',
   'src/backend/server/sessions.test.ts',
   'src/docker/engine/requests.test.ts',
-  'src/host/subscriptions.test.ts',
+  'src/host/updates/subscriptions.test.ts',
   'src/model/cluster/random-faults.test.ts',
   'src/ui/app/welcome/living-swarm.test.ts',
   'src/ui/guide/adviser/Trouble.test.ts',

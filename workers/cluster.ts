@@ -4,11 +4,11 @@
  * page imports the same script.
  */
 import type { HashJob } from '../src/api';
-import { serveEither, serveHere, type Ports } from '../src/host/cluster-worker';
-import { jobsOf } from '../src/host/jobs';
-import type { WorkerScope } from '../src/host/node-worker';
-import { quickHasher } from '../src/host/quick-hash';
-import { WebHasher } from '../src/host/web-hash';
+import { serveEither, serveHere, type Ports } from '../src/host/driver/cluster-worker';
+import { jobsOf } from '../src/host/fleet/jobs';
+import type { WorkerScope } from '../src/host/fleet/node-worker';
+import { quickHasher } from '../src/host/platform/quick-hash';
+import { WebHasher } from '../src/host/fleet/web-hash';
 import { createMachine, hashHere, hashLargeWith, loadDeferred, loadPart } from '../src/sim/node';
 
 const web = new WebHasher(
@@ -38,7 +38,7 @@ const simulator = (hashJob: (job: HashJob) => unknown) => ({
   loadDeferred: loadRest,
 });
 
-/** Runs a cluster on the page's thread, without starting any worker (host/script-connection.ts). */
+/** Runs a cluster on the page's thread, without starting any worker (host/connections/script-connection.ts). */
 export const serveOnPage = (ports: Ports) => serveHere(ports, simulator(hashHere));
 
 if (!('document' in globalThis))

@@ -66,7 +66,7 @@ scope.addEventListener('fetch', (event) => {
     // A URL with `join` is a link for joining a class, so it must reach the backend.
     if (new URLSearchParams(query).has('join')) return;
     // Handle only navigations and `force-cache` requests. The page makes the latter to read its own security
-    // policy (host/content-policy.ts).
+    // policy (host/platform/content-policy.ts).
     if (request.mode !== 'navigate' && request.cache !== 'force-cache') return;
     event.respondWith(firstPage(request));
   } else if (plan.files.includes(path)) event.respondWith(kept(request, path));

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
-import { goalOf } from '../../src/labs/check-words';
-import type { LabQuestion } from '../../src/labs/lab';
+import { goalOf } from '../../src/labs/translation/check-words';
+import type { LabQuestion } from '../../src/labs/lab/lab';
 import { SMALL_LAB } from '../../src/testing/class/small-lab';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';

@@ -4,7 +4,7 @@
  */
 import type { Page } from '@playwright/test';
 import type { FaultRecord } from '../../src/lib/base';
-import type { FromCluster, RawUpdate } from '../../src/host/messages';
+import type { FromCluster, RawUpdate } from '../../src/host/protocol/messages';
 
 interface Planted {
   readonly port: MessagePort;

@@ -1,6 +1,6 @@
 /** The current titles of steps that tests know from data stored by earlier releases. */
-import { renumberStep } from '../../src/labs/editions';
-import { linkedStep } from '../../src/labs/released-steps';
+import { renumberStep } from '../../src/labs/progress/editions';
+import { linkedStep } from '../../src/labs/progress/released-steps';
 import { ownLab } from '../../src/testing/own-labs';
 
 /** Given a step's index (from 0) in a lab's first edition, returns the title of the corresponding step today. */

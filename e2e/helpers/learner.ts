@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { cardsOf } from '../../src/labs/cards';
-import { isSameCommand } from '../../src/labs/command-attempts';
+import { cardsOf } from '../../src/labs/progress/cards';
+import { isSameCommand } from '../../src/labs/progress/command-attempts';
 import {
   fileOf,
   type Lab,
@@ -15,7 +15,7 @@ import {
   type LabShell,
   type LabStep,
   type SolutionLine,
-} from '../../src/labs/lab';
+} from '../../src/labs/lab/lab';
 import { labAddress, ownLabFolder } from '../../src/testing/own-labs';
 import { expectActionInView } from './action';
 import { expectGoalsInView } from './goals';

@@ -4,8 +4,8 @@
  */
 import type { Page, WebSocketRoute } from '@playwright/test';
 import { fromJson, toJson } from '../../src/lib/base';
-import type { FromCluster, RawUpdate, ToCluster } from '../../src/host/messages';
-import type { FromBackend, ToBackend } from '../../src/host/socket-connection';
+import type { FromCluster, RawUpdate, ToCluster } from '../../src/host/protocol/messages';
+import type { FromBackend, ToBackend } from '../../src/host/connections/socket-connection';
 
 function updateOf(count: number): RawUpdate {
   const nodes = Array.from({ length: count }, (_, i) => ({

@@ -6,8 +6,8 @@
  */
 import { expect, test } from '@playwright/test';
 import { ownLab, pathLabIds } from '../../src/testing/own-labs';
-import { isIncident, type Lab } from '../../src/labs/lab';
-import { SEQUELS } from '../../src/labs/sequels';
+import { isIncident, type Lab } from '../../src/labs/lab/lab';
+import { SEQUELS } from '../../src/labs/progress/sequels';
 import { expectActionInView } from '../helpers/action';
 import { say } from '../helpers/language-steps';
 import { Learner, type Hands } from '../helpers/learner';

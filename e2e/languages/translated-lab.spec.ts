@@ -5,7 +5,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { LANGUAGES } from '../../src/i18n';
 import { ownLabFolder } from '../../src/testing/own-labs';
 import { parseLab } from '../../src/labs/format/read-lab';
-import type { LabStep } from '../../src/labs/lab';
+import type { LabStep } from '../../src/labs/lab/lab';
 import { demoOverlayOf, overlayOf } from '../../src/labs/translation/overlay';
 import { button, downloaded, shot } from '../helpers/class-steps';
 import { layoutProblems } from '../helpers/layout';

@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { MAX_HELD_UPDATES } from '../../src/host/update-gate';
+import { MAX_HELD_UPDATES } from '../../src/host/updates/update-gate';
 import { openPage, type } from '../helpers/terminal';
 import { joinLink } from './address';
 

@@ -3,7 +3,7 @@
  * belong to the shell.
  */
 import { expect, test, type Page } from '@playwright/test';
-import type { FromCluster } from '../../src/host/messages';
+import type { FromCluster } from '../../src/host/protocol/messages';
 import { accessible } from '../helpers/accessible';
 import { enter, openPage, prompt, rows, shows } from '../helpers/terminal';
 import { ALL_ONLY } from '../helpers/gate';

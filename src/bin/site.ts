@@ -18,7 +18,7 @@ import { parseArgs } from 'node:util';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, snapshotFiles } from '../host/node/snapshots';
 import { checkedSnapshots } from './snapshots';
 import { SNAPSHOT_FILE, SNAPSHOTS, type SourceSnapshot } from '../host/sources/snapshots';
-import { COURSE_ID, COURSE_INDEX, COURSES, type CourseEntry } from '../labs/course';
+import { COURSE_ID, COURSE_INDEX, COURSES, type CourseEntry } from '../labs/format/course';
 import { NEWEST_LABS } from '../labs/released/releases';
 import { printError } from './labs/print';
 import { PAGE } from './page';

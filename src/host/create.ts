@@ -7,13 +7,13 @@ import type {
   NodeState,
   RealBackend,
   Speed,
-} from './cluster-host';
-import { TODAYS } from './machines';
-import type { Connect } from './connection';
-import { MessageHost } from './message-host';
-import type { SimulatedHost } from './sim-host';
-import type { OpenSocket } from './socket-connection';
-import { connectWorker } from './worker-connection';
+} from './protocol/cluster-host';
+import { TODAYS } from './older/machines';
+import type { Connect } from './protocol/connection';
+import { MessageHost } from './client/message-host';
+import type { SimulatedHost } from './protocol/sim-host';
+import type { OpenSocket } from './connections/socket-connection';
+import { connectWorker } from './connections/worker-connection';
 
 /**
  * Where a simulated cluster runs: on the page's thread (`inline`), in one worker, in a pool of workers, or in
@@ -75,7 +75,7 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
 function connectionTo(machines: string, kind: HostKind, onWorkerStart?: () => void): Connect {
   if (machines === TODAYS) return connectionOf(kind, onWorkerStart);
   return async (receive, broke) => {
-    const { connectOlder } = await import('./older/connect');
+    const { connectOlder } = await import('./connections/older-connection');
     return connectOlder(machines)(receive, broke);
   };
 }
@@ -100,8 +100,8 @@ export function createRealHost(
 ): ClusterHost {
   const scenario = scenarioWith({ nodes });
   const connect: Connect = async (receive, broke) => {
-    const { connectSocket } = await import('./socket-connection');
-    const { keepConnected } = await import('./steady-connection');
+    const { connectSocket } = await import('./connections/socket-connection');
+    const { keepConnected } = await import('./connections/steady-connection');
     return keepConnected(connectSocket(address, open))(receive, broke);
   };
   return new MessageHost(
@@ -128,7 +128,7 @@ const spawn = () =>
 function connectionOf(kind: HostKind, onWorkerStart?: () => void): Connect {
   if (kind === 'shared') {
     return async (receive, broke) => {
-      const { connectShared } = await import('./shared-connection');
+      const { connectShared } = await import('./connections/shared-connection');
       return connectShared(receive, broke);
     };
   }
@@ -140,7 +140,7 @@ function connectionOf(kind: HostKind, onWorkerStart?: () => void): Connect {
     });
   }
   return async (receive, broke) => {
-    const { connectInline } = await import('./inline-connection');
+    const { connectInline } = await import('./connections/inline-connection');
     return connectInline(receive, broke);
   };
 }
@@ -150,4 +150,4 @@ function poolSize(): number {
   return Math.max(1, (globalThis.navigator?.hardwareConcurrency ?? 2) - 1);
 }
 
-export { runTrace } from './trace-run';
+export { runTrace } from './client/trace-run';

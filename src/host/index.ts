@@ -5,22 +5,22 @@ export type {
   ClassRoster,
   ListedStudent,
   StudentTerms,
-} from './class-list';
+} from './protocol/class-list';
 export { printedError } from './older/printed-error';
-export { TraceSource } from './trace-source';
+export { TraceSource } from './updates/trace-source';
 export { changeOfOlderEntry } from './older/entries';
-export * from './cluster-host';
-export { readContentPolicy } from './content-policy';
-export type { SimulatedHost } from './sim-host';
-export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './messages';
-export type { FromCluster, RawUpdate, TerminalPurpose, ToCluster } from './messages';
-export { machinesOf, onTodaysMachines } from './machines';
-export * from './fork-data';
-export type * from './sandbox-data';
-export { FlowControl } from './flow-control';
-export { UpdateGate } from './update-gate';
-export { ScreenSource } from './screens';
-export type { FromBackend } from './socket-connection';
+export * from './protocol/cluster-host';
+export { readContentPolicy } from './platform/content-policy';
+export type { SimulatedHost } from './protocol/sim-host';
+export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './protocol/messages';
+export type { FromCluster, RawUpdate, TerminalPurpose, ToCluster } from './protocol/messages';
+export { machinesOf, onTodaysMachines } from './older/machines';
+export * from './protocol/fork-data';
+export type * from './protocol/sandbox-data';
+export { FlowControl } from './updates/flow-control';
+export { UpdateGate } from './updates/update-gate';
+export { ScreenSource } from './protocol/screens';
+export type { FromBackend } from './connections/socket-connection';
 // The loop's index would bring the demo player and the check sentences into the page's first script.
 export { DEMOS, demoGroups, demoNamed } from '../sim/loop/demos/catalog';
 export {
@@ -32,4 +32,4 @@ export {
 } from '../sim/loop/demos/demo';
 export { isSavedRun, tryParseRun, parseRun, serialiseRun } from '../sim/loop/saved-run';
 export { startingWith } from '../sim/loop/scenario';
-export { stateAt } from './state-at';
+export { stateAt } from './client/state-at';

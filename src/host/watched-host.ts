@@ -1,9 +1,9 @@
 /** A cluster that reports which simulator code and npm package archives its nodes load. */
 import { scenarioWith, type Scenario } from '../sim/loop';
-import { MessageHost } from './message-host';
-import type { Question } from './questions';
-import type { SimulatedHost } from './sim-host';
-import { connectWorker } from './worker-connection';
+import { MessageHost } from './client/message-host';
+import type { Question } from './sources/questions';
+import type { SimulatedHost } from './protocol/sim-host';
+import { connectWorker } from './connections/worker-connection';
 
 /**
  * Creates a factory for clusters that report each load to `onRequest`. Each cluster starts paused, and runs in

@@ -27,7 +27,7 @@ test.each([
   ['src/cluster/raft/a.ts', 'src/cluster/swarm/index.ts', 'may not import'],
   ['src/api/versions/a.ts', 'src/api/index.ts', 'may not import'],
   ['src/docker/engine/a.ts', 'src/linux/kernel/scheduler.ts', 'through src/linux/kernel/index.ts'],
-  ['src/backend/a.ts', 'src/host/driver.ts', 'through src/host/index.ts'],
+  ['src/backend/a.ts', 'src/host/driver/driver.ts', 'through src/host/index.ts'],
   ['src/ui/embed/a.ts', 'src/main.tsx', 'only the folders before it'],
   ['src/main.tsx', 'src/testing/sample.ts', 'may not import'],
   ['workers/cluster.ts', 'src/testing/sample.ts', 'may not import'],

@@ -9,7 +9,7 @@ import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { build, type Rolldown } from 'vite';
-import { FIRST } from '../host/machines';
+import { FIRST } from '../host/older/machines';
 import { LAB_RELEASES } from '../labs/released/releases';
 import { archiveLabs } from './machines/archive-labs';
 import { PACKER, PACK_LIST, writeArchive } from './machines/archive';
@@ -19,6 +19,8 @@ import { exitOnHelp } from '../testing/usage';
 const root = join(import.meta.dirname, '../..');
 const LIST = join(root, 'src/host/older/kept.json');
 const LABS = 'src/labs/released';
+/** The file that defines the protocol's version: its current path, and its path in earlier commits. */
+const MESSAGES_PATHS = ['src/host/protocol/messages.ts', 'src/host/messages.ts'];
 const USAGE = `Usage:  npm run gen:release -- COMMIT
 
 Archive the simulator build and the labs of a commit, so that its saved runs and assignments keep working`;
@@ -47,7 +49,8 @@ function findCommit(wanted: string): string | undefined {
  */
 function messageVersion(commit: string): number | undefined {
   if (commit.startsWith(FIRST)) return 1;
-  const text = git('show', `${commit}:src/host/messages.ts`);
+  const file = git('ls-tree', '--name-only', commit, ...MESSAGES_PATHS);
+  const text = git('show', `${commit}:${file}`);
   const found = /^export const MESSAGES = (\d+);/m.exec(text);
   return found ? Number(found[1]) : undefined;
 }

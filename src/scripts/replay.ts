@@ -7,9 +7,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createHost } from '../host/create';
-import { NoMachines, machinesOf, onTodaysMachines } from '../host/machines';
+import { NoMachines, machinesOf, onTodaysMachines } from '../host/older/machines';
 import { installWorkers } from '../host/node/worker-threads';
-import type { SimulatedHost } from '../host/sim-host';
+import type { SimulatedHost } from '../host/protocol/sim-host';
 import { parseRun } from '../sim/loop';
 import { readRun } from '../ui/state/run/read-run';
 import { makeMissingPacks } from './generate/packs';

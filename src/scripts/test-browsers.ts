@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { createHost } from '../host/create';
-import { machinesOf, onTodaysMachines } from '../host/machines';
+import { machinesOf, onTodaysMachines } from '../host/older/machines';
 import { installWorkers } from '../host/node/worker-threads';
 import { serialiseRun } from '../sim/loop';
 import { readRun } from '../ui/state/run/read-run';

@@ -3,7 +3,7 @@ import { versionNamed } from '../api/versions';
 import { inlineMachines } from '../bin/labs/inline-machines';
 import { InlineCluster } from '../host/inline';
 import type { Lab } from '../labs';
-import { enginesOf } from '../labs/engines';
+import { enginesOf } from '../labs/authoring/engines';
 import { MAX_NODES_PLAYED } from './own-labs';
 
 export function labCluster(lab: Lab) {

@@ -1,5 +1,5 @@
 /** The rules that every built-in lab follows, beyond being valid (CONTRIBUTING.md#add-a-built-in-lab). */
-import { allows } from '../labs/help';
+import { allows } from '../labs/progress/help';
 import {
   isChallenge,
   isIncident,
@@ -7,7 +7,7 @@ import {
   type Lab,
   type LabPart,
   type LabStep,
-} from '../labs/lab';
+} from '../labs/lab/lab';
 import { untaught } from './taught-commands';
 
 /** The pace of a careful learner, for estimating a lab's duration: words read and actions done per minute. */

@@ -2,8 +2,8 @@
 import { builtInFolders, labFilesIn } from '../bin/labs/content';
 import type { Lab } from '../labs';
 import { parseLab } from '../labs/format/read-lab';
-import { isPractice } from '../labs/lab';
-import { playsOf, type LabPlay } from '../labs/plays';
+import { isPractice } from '../labs/lab/lab';
+import { playsOf, type LabPlay } from '../labs/authoring/plays';
 
 const FOLDERS = builtInFolders();
 

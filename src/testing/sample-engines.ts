@@ -1,6 +1,6 @@
 /** Labs with their Docker versions. The gate plays every lab on its first version, and a few on the others. */
 import type { Lab } from '../labs';
-import { enginesOf } from '../labs/engines';
+import { enginesOf } from '../labs/authoring/engines';
 import { sample } from './sample';
 
 export function sampleEngines<T extends Lab>(labs: readonly T[]) {

@@ -1,6 +1,6 @@
 /** The answers in the report of `drydock grade`, and the flags that rule on them. */
 import * as gradebook from '../../labs/gradebook';
-import { plainAnswer } from '../../labs/answers';
+import { plainAnswer } from '../../labs/lab/answers';
 import { UsageError } from './command';
 
 /** The lines about one graded step. */

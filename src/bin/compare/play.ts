@@ -1,5 +1,5 @@
 /** Plays a run's steps on another cluster, simulated or real, with that cluster's own nodes, IDs and tokens. */
-import { withTokens } from '../../host/play-script';
+import { withTokens } from '../../host/run/play-script';
 import type { LabCluster } from '../../labs/writing';
 import { SECOND_US } from '../../lib/base';
 import { tokenCommand, type Token } from '../../sim/script';

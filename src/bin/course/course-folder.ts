@@ -1,10 +1,10 @@
 /** The folder of a course or of one week. It resolves the names and links in its files, and collects what they name. */
-import { languageOfFile, poFile } from '../../labs/translation/po-files';
+import { languageOfFile, poFile } from '../../labs/format/po-files';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isGradable } from '../../labs/class/assignment';
 import { examFlaws } from '../../labs/class/exam';
-import { COURSES, type CourseLab, type Week } from '../../labs/course';
+import { COURSES, type CourseLab, type Week } from '../../labs/format/course';
 import { readDemo } from '../../labs/demos/read-demo';
 import { decodeTextFile } from '../../labs/files';
 import { readLab } from '../../labs/format/read-lab';

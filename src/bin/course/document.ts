@@ -1,5 +1,5 @@
 /** The Markdown files of a course: settings, a title and text, or a plan's sections. */
-import type { PlanSection } from '../../labs/course';
+import type { PlanSection } from '../../labs/format/course';
 import { formatNamed, markdownNodes, nearest, settingValue } from '../../labs/markdown';
 import type { Problems } from '../../labs/markdown';
 

@@ -1,5 +1,5 @@
 /** The diagrams that a course's slides take from labs. They are filled in when the slides are published. */
-import type { Lab, PictureBox } from '../../labs/lab';
+import type { Lab, PictureBox } from '../../labs/lab/lab';
 import type { Problems } from '../../labs/markdown';
 import type { Talk } from '../../ui/embed/talk/read-talk';
 

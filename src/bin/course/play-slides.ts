@@ -2,11 +2,11 @@
 import { parseContainerStart } from '../../api';
 import { versionNamed } from '../../api/versions';
 import { InlineCluster } from '../../host/inline';
-import { failureText, playAction } from '../../host/play-script';
-import { parseCheck } from '../../labs/check';
+import { failureText, playAction } from '../../host/run/play-script';
+import { parseCheck } from '../../labs/format/check';
 import { markdownNodes, Problems, type LabProblem } from '../../labs/markdown';
 import { parseLab } from '../../labs/format/read-lab';
-import { Learner } from '../../labs/verify';
+import { Learner } from '../../labs/authoring/verify';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts, failureOf } from '../../model';
 import { parseScript, problemText, type Action } from '../../sim/script';

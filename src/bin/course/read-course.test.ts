@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { examFlaws } from '../../labs/class/exam';
 import { scenarioOf } from '../../labs/class/run-checks';
-import type { PlanSection } from '../../labs/course';
+import type { PlanSection } from '../../labs/format/course';
 import { parseLab } from '../../labs/format/read-lab';
 import { IS_GATE, sample } from '../../testing/sample';
 import { isCluster, readTalk } from '../../ui/embed/talk/read-talk';

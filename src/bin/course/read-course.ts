@@ -2,8 +2,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { MAX_LABS } from '../../labs/class/assignment';
-import { COURSE_ID, COURSE_INDEX, courseFile, TERM_MAX } from '../../labs/course';
-import type { Course, CourseEntry, Week } from '../../labs/course';
+import { COURSE_ID, COURSE_INDEX, courseFile, TERM_MAX } from '../../labs/format/course';
+import type { Course, CourseEntry, Week } from '../../labs/format/course';
 import { listOf } from '../../labs/format/show';
 import { COURSE_FILE, WEEK_FILE } from '../labs/find';
 import { CourseFolder, Findings } from './course-folder';

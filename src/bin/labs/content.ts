@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { labAt } from '../../labs/lab-id';
+import { labAt } from '../../labs/built-in/lab-id';
 
 export const CONTENT = fileURLToPath(new URL('../../labs/content', import.meta.url));
 

@@ -14,7 +14,7 @@ import {
   type LessonHome,
 } from '../../labs/import';
 import { decodeTextFile } from '../../labs/files';
-import { languageOfFile } from '../../labs/translation/po-files';
+import { languageOfFile } from '../../labs/format/po-files';
 import { isPacked, labFolders, unpackTexts } from '../../ui/guide/workshop/unpack';
 
 export interface FoundLab {

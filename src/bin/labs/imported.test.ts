@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { parseLab } from '../../labs/format/read-lab';
 import { importLab } from '../../labs/import';
-import { shellName } from '../../labs/lab';
+import { shellName } from '../../labs/lab/lab';
 import { verifyAll } from './inline-machines';
 import { playInline } from './print-verdicts';
 

@@ -1,9 +1,9 @@
 /** An adapter that lets lab verification control a simulated cluster running on the current thread. */
 import type { InlineCluster, TypedTerminal } from '../../host/inline';
-import type { Lab } from '../../labs/lab';
+import type { Lab } from '../../labs/lab/lab';
 import type { ForkableCluster } from '../../labs/slips/careless-learner';
 import type { LessonCluster } from '../../labs/verdicts';
-import { verifyLab, type StepResult } from '../../labs/verify';
+import { verifyLab, type StepResult } from '../../labs/authoring/verify';
 import { commandFacts, modelOf } from '../../model';
 
 export function inlineMachines(cluster: InlineCluster): ForkableCluster & LessonCluster {

@@ -1,6 +1,6 @@
 /** The report of `drydock labs --slips` for one lab. */
 import type { InlineCluster } from '../../host/inline';
-import type { Lab } from '../../labs/lab';
+import type { Lab } from '../../labs/lab/lab';
 import { findingText } from '../../labs/slips/findings';
 import { findSlips, type Ending } from '../../labs/slips/search';
 import { inlineMachines } from './inline-machines';

@@ -2,7 +2,7 @@
 import { basename, join } from 'node:path';
 import { versionNamed } from '../../api/versions';
 import type { InlineCluster } from '../../host/inline';
-import { shellName, type Lab, type LabCommand } from '../../labs/lab';
+import { shellName, type Lab, type LabCommand } from '../../labs/lab/lab';
 import { playLesson, verdictLabel, verdictText, type Played } from '../../labs/verdicts';
 import type { FoundLab } from './find';
 import { inlineMachines } from './inline-machines';

@@ -1,7 +1,7 @@
 /** The report of `drydock labs --ways` for one lab. */
 import type { InlineCluster } from '../../host/inline';
 import { rehearse } from '../../labs/effects/rehearse';
-import type { Lab } from '../../labs/lab';
+import type { Lab } from '../../labs/lab/lab';
 import { findWays } from '../../labs/ways/search';
 import { inlineMachines } from './inline-machines';
 import { print } from './print';

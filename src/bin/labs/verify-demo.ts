@@ -8,7 +8,7 @@ import { createHost } from '../../host/create';
 import { computeHere } from '../../host/node/beside';
 import { playSide } from '../../labs/demos/play-sides';
 import { damageOf, prepareDemo } from '../../labs/demos/play-what-if';
-import { readWhatIf } from '../../labs/demos/what-if';
+import { readWhatIf } from '../../labs/format/what-if';
 import { InlineCluster, type InlineOptions } from '../../host/inline';
 import { clusterFor, linesOf, playCommand, type Demo } from '../../sim/loop/demos/demo';
 

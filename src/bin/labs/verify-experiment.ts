@@ -2,8 +2,8 @@
 import { createHost } from '../../host/create';
 import { playSide } from '../../labs/demos/play-sides';
 import { damageOf, prepareExperiment } from '../../labs/demos/play-what-if';
-import { readWhatIf } from '../../labs/demos/what-if';
-import type { Lab } from '../../labs/lab';
+import { readWhatIf } from '../../labs/format/what-if';
+import type { Lab } from '../../labs/lab/lab';
 
 export interface ExperimentResult {
   readonly value: number;

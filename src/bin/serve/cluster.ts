@@ -2,9 +2,9 @@
 import { RACK_SIZE } from '../../api';
 import type { SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
-import { onTodaysMachines } from '../../host/machines';
+import { onTodaysMachines } from '../../host/older/machines';
 import { installWorkers } from '../../host/node/worker-threads';
-import { fetchWhere } from '../../host/outside';
+import { fetchWhere } from '../../host/sources/outside';
 import { answerFrom } from '../../host/sources/snapshots';
 import { tuneCompiler } from '../v8-tuning';
 import { prepareHeap } from './memory';

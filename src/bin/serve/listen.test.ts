@@ -4,8 +4,8 @@ import type { Server } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DEFAULT_SCENARIO } from '../../sim/loop';
 import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
-import { connectLocal } from '../../host/local-connection';
-import { MessageHost } from '../../host/message-host';
+import { connectLocal } from '../../host/connections/local-connection';
+import { MessageHost } from '../../host/client/message-host';
 import { objection } from './guard';
 import { listen } from './listen';
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { createHost } from '../../host/create';
 // Imported up front, because `createHost` would otherwise load this module only when the cluster starts.
-import '../../host/inline-connection';
+import '../../host/connections/inline-connection';
 import { listen } from './listen';
 import { ThisComputer } from './this-computer';
 

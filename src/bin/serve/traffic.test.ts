@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { stateAt } from '../../host';
 import { createHost } from '../../host/create';
-import '../../host/inline-connection';
+import '../../host/connections/inline-connection';
 import { waitOn } from './wait';
 
 test('check sentences read the counts, and a seek restores them', async () => {

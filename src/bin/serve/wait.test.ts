@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
-import '../../host/inline-connection';
+import '../../host/connections/inline-connection';
 import type { LabView } from '../../labs';
 import { CONDITIONS } from '../../sim/conditions';
 import { parseCheck, parseLab, plainSentence } from '../../labs/texts';

@@ -5,7 +5,7 @@
 import { SECOND_US } from '../../lib/base';
 import { stateAt, type SimulatedHost } from '../../host';
 import type { Check } from '../../labs';
-import { parseSentence, plainSentence } from '../../labs/check';
+import { parseSentence, plainSentence } from '../../labs/format/check';
 import { waiting } from './conditions';
 
 /** The exit code reported for a command that didn't finish, the same as that of the `timeout` utility. */

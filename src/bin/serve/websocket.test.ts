@@ -3,8 +3,8 @@ import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { jsonRequest } from '../../api';
-import { connectInline } from '../../host/inline-connection';
-import { MessageHost } from '../../host/message-host';
+import { connectInline } from '../../host/connections/inline-connection';
+import { MessageHost } from '../../host/client/message-host';
 import { DEFAULT_SCENARIO } from '../../sim/loop';
 import { listen } from './listen';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { createHost } from '../../host/create';
 // Imported up front, because `createHost` would otherwise load this module only when the cluster starts.
-import '../../host/inline-connection';
+import '../../host/connections/inline-connection';
 import type { SimulatedHost } from '../../host';
 import { encodeUtf8 } from '../../lib/base';
 import { ThisComputer } from './this-computer';

@@ -4,7 +4,7 @@
  */
 import { deepClone } from '../../lib/base';
 import type { Exported } from '../../sim/loop';
-import type { ApiHandlers, XrayEvent } from '../cluster-host';
+import type { ApiHandlers, XrayEvent } from '../protocol/cluster-host';
 
 /** A running or finished command line on a node. Times are virtual microseconds. */
 export interface ExecRun {

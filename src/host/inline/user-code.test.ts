@@ -13,11 +13,11 @@ interface Case {
   readonly error: string;
 }
 const CASES = JSON.parse(
-  readFileSync(new URL('../testdata/python-cases.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('./testdata/python-cases.json', import.meta.url), 'utf8'),
 ) as readonly Case[];
 /** Recorded with Flask 2.1.2, Jinja2 3.1.2, a redis-py built from its source, and redis-server. */
 const PACKAGE_CASES = JSON.parse(
-  readFileSync(new URL('../testdata/package-cases.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('./testdata/package-cases.json', import.meta.url), 'utf8'),
 ) as readonly Pick<Case, 'code' | 'stdout'>[];
 
 const IMAGE = 'python:3.10.5-alpine';

@@ -6,8 +6,8 @@ import { readFileSync } from 'node:fs';
 import type { PacksJob, SourceJob } from '../../api';
 import { hashHere } from '../../sim/node';
 import { provideAll } from '../../sim/node/whole';
-import { packsAnswer } from '../packs';
-import { NOT_ALLOWED } from '../questions';
+import { packsAnswer } from '../packs/packs';
+import { NOT_ALLOWED } from '../sources/questions';
 import { answerFrom, type SourceSnapshot } from '../sources/snapshots';
 import { PAGE, WHY_NO_PACK } from './page-folder';
 

@@ -5,7 +5,7 @@
  */
 import { Worker as Thread } from 'node:worker_threads';
 import { fetchFiles } from './file-fetch';
-import type { WorkerLike } from '../worker-fleet';
+import type { WorkerLike } from '../fleet/worker-fleet';
 import { PAGE } from './page-folder';
 
 /** Location of the built files that threads load instead of the sources, if any. */

@@ -1,6 +1,6 @@
 /** Flow control for simulator builds that don't wait for the page: their updates are held on the page's side. */
-import type { Connect } from '../connection';
-import { UpdateGate } from '../update-gate';
+import type { Connect } from '../protocol/connection';
+import { UpdateGate } from '../updates/update-gate';
 
 export function inBatches(connect: Connect): Connect {
   return async (receive, broke) => {

@@ -4,10 +4,16 @@
  */
 import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base';
 import type { DemoLine, LookAnswer, MessageKind, Objection, PlacementXray } from '../../api';
-import type { Flight, LoggedInput, NodeState, TerminalSize, XrayEvent } from '../cluster-host';
-import { sized, sizesOf } from '../known-run';
-import type { Connect, Connection } from '../connection';
-import type { FromCluster, RawUpdate } from '../messages';
+import type {
+  Flight,
+  LoggedInput,
+  NodeState,
+  TerminalSize,
+  XrayEvent,
+} from '../protocol/cluster-host';
+import { sized, sizesOf } from '../run/known-run';
+import type { Connect, Connection } from '../protocol/connection';
+import type { FromCluster, RawUpdate } from '../protocol/messages';
 import { parseRun } from '../../sim/loop';
 import { hopStep } from './hops';
 import { withPrintedEdits } from './printed-edit';

@@ -9,7 +9,7 @@ import { sha1 } from '@noble/hashes/legacy.js';
 import { isBranchName, listedFile, listingProblem, writeSnapshot } from '../../api';
 import type { ListedFile, SourceAnswer, SourceJob } from '../../api';
 import { concatBytes, decodeGoJson, decodeUtf8, encodeUtf8, recordOf, toHex } from '../../lib/base';
-import { follow } from '../outside';
+import { follow } from './outside';
 import { FOLDER_MODE, filesBelow, noSource, omissionOf, prefixOf, selectFiles } from './snapshots';
 
 export const GITHUB = { api: 'https://api.github.com', raw: 'https://raw.githubusercontent.com' };

@@ -5,7 +5,7 @@
 import { failureOf, type CommandFacts } from '../../model';
 import { explain, factText, type Chain, type Source } from '../../model/why';
 import type { Situation } from '../guide/observation';
-import { allows } from '../help';
+import { allows } from '../progress/help';
 import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
 import { isIntended, lessonOf, onOtherDirectory, onOtherEffect, onStepLine } from './lesson';
 import { linesOf, type Known, type Remark, type Rule, type Typed } from './rule';

@@ -4,7 +4,7 @@
  * Untranslated: the strings are commands.
  */
 import type { Sandbox } from '../../host';
-import { withTokens } from '../../host/play-script';
+import { withTokens } from '../../host/run/play-script';
 import { joinLines, SECOND_US, singleQuote } from '../../lib/base';
 import {
   isLoss,
@@ -18,13 +18,13 @@ import {
 import { leaderOf } from '../../sim/conditions';
 import { tokenCommand } from '../../sim/script';
 import type { Situation } from '../guide/observation';
-import { isAboutTerminal } from '../check';
-import { isEndless } from '../command-attempts';
+import { isAboutTerminal } from '../format/check';
+import { isEndless } from '../progress/command-attempts';
 import type { Effect } from '../effects/rehearsal';
 import { agreesWith, listed, objectOf, portsOf, type State } from '../effects/state';
 import { expectedOf } from '../guide/expected';
-import { isChallenge, type LabScript } from '../lab';
-import { scriptCommand } from '../script';
+import { isChallenge, type LabScript } from '../lab/lab';
+import { scriptCommand } from '../checks/script';
 import type { Advice } from './advise';
 import { actionsIn, awaitedIn, type Awaited } from './lesson';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ownLab } from '../../testing/own-labs';
 import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab';
+import type { Lab } from '../lab/lab';
 import { learnerAt, moves } from '../testdata/learner';
 import { summaryOf } from './testdata/terminals';
 

@@ -2,13 +2,13 @@
 import { distance, joinLines, nearest } from '../../lib/base';
 import { failureOf } from '../../model';
 import type { Situation } from '../guide/observation';
-import { heldCommand } from '../cards';
-import { isSameCommand } from '../command-attempts';
+import { heldCommand } from '../progress/cards';
+import { isSameCommand } from '../progress/command-attempts';
 import { actionsOf, refusalsIn, type Action } from '../effects/actions';
 import { partsOfLines, playedLines, type Effect } from '../effects/rehearsal';
 import { agreesWith, objectOf } from '../effects/state';
 import { isAlike } from '../guide/deeds';
-import { textOf, type Check, type LabCommand, type LabStep } from '../lab';
+import { textOf, type Check, type LabCommand, type LabStep } from '../lab/lab';
 import { plainLine, type Lesson, type Line, type Rule, type Typed } from './rule';
 import type { Difference } from './tips';
 

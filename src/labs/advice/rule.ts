@@ -3,7 +3,7 @@ import { joinLines } from '../../lib/base';
 import { flagValues, nodeNamed } from '../../model';
 import type { ClusterModel, CommandFacts, DockerCall } from '../../model';
 import type { Situation } from '../guide/observation';
-import type { LabCommand } from '../lab';
+import type { LabCommand } from '../lab/lab';
 import type { Tip } from './tips';
 
 export interface Remark {

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { SECOND_US } from '../../lib/base';
 import { sample } from '../../testing/sample';
-import { allLabs } from '../every-lab';
-import { textOf } from '../lab';
+import { allLabs } from '../built-in/every-lab';
+import { textOf } from '../lab/lab';
 import type { CarelessLearner } from '../slips/careless-learner';
 import { slipsIn, typed, type Slip } from '../slips/slips';
 import { learnerAt } from '../testdata/learner';

@@ -3,7 +3,7 @@ import { ShellMarks } from '../../backend/server/shell-marks';
 import { InlineCluster } from '../../host/inline';
 import { SECOND_US } from '../../lib/base';
 import { CommandLog } from '../../sim/loop';
-import { parseCheck } from '../check';
+import { parseCheck } from '../format/check';
 import { parseLab } from '../format/read-lab';
 
 function clusterAfter(command: string): InlineCluster {

@@ -1,7 +1,7 @@
 /** Tests that the exercises on containers accept other correct commands, and say what they saw after wrong ones. */
 import { describe, expect, test } from 'vitest';
 import { ownLab, pathLabIds } from '../../testing/own-labs';
-import { goalOf } from '../check-words';
+import { goalOf } from '../translation/check-words';
 import { learnerAt, moves } from '../testdata/learner';
 import { observationsIn } from './observation';
 

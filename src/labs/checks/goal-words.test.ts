@@ -2,8 +2,8 @@ import { afterEach, expect, test } from 'vitest';
 import { activate } from '../../i18n';
 import { VALUE } from '../../i18n/keys';
 import { ALL_CONDITIONS } from '../../sim/conditions';
-import { FORMAT_2_SENTENCES, parseCheck } from '../check';
-import { goalOf } from '../check-words';
+import { FORMAT_2_SENTENCES, parseCheck } from '../format/check';
+import { goalOf } from '../translation/check-words';
 import { failingText } from '../class/shortfall';
 
 /** A language without a catalog shows the messages that translators get. */

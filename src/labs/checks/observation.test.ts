@@ -5,12 +5,12 @@ import { SECOND_US } from '../../lib/base';
 import { ALL_CONDITIONS, type LabView } from '../../sim/conditions';
 import { labCluster } from '../../testing/lab-cluster';
 import { ownLab, ownVariation } from '../../testing/own-labs';
-import { FORMAT_2_SENTENCES, parseCheck } from '../check';
-import { reasonText } from '../check-words';
-import type { Lab } from '../lab';
-import { scriptCommand, scriptKey } from '../script';
-import { SENTENCE_EXAMPLES } from '../sentence-forms';
-import { Learner } from '../verify';
+import { FORMAT_2_SENTENCES, parseCheck } from '../format/check';
+import { reasonText } from '../translation/check-words';
+import type { Lab } from '../lab/lab';
+import { scriptCommand, scriptKey } from './script';
+import { SENTENCE_EXAMPLES } from '../authoring/sentence-forms';
+import { Learner } from '../authoring/verify';
 import { observationsIn, scriptResult } from './observation';
 
 const cluster = new InlineCluster({ seed: 1, nodes: 3, hub: 'real' });

@@ -19,7 +19,7 @@ import {
   isSwarmWide,
   mainName,
   portsIn,
-} from '../effects/synonyms';
+} from '../commands/synonyms';
 
 export type Outcome = 'running' | 'succeeded' | 'failed';
 

@@ -3,7 +3,7 @@ import type { Sandbox } from '../../host';
 import type { Survival } from '../../model/try/survival';
 import type { Reason } from '../../sim/conditions';
 import type { LabView } from '../../sim/conditions/view';
-import type { Check } from '../lab';
+import type { Check } from '../lab/lab';
 import { survivalKey } from './survival-sentence';
 
 /** Returns undefined for a cluster that can't be copied. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
 import { encodeUtf8 } from '../../lib/base';
-import { parseCheck } from '../check';
+import { parseCheck } from '../format/check';
 import { grade, Intake } from '../class';
 
 it('reads a list of failures, in format 2 only', () => {

@@ -1,7 +1,7 @@
 /** Tests that the goals of the Swarm labs accept other correct commands, and refuse similar wrong ones. */
 import { describe, expect, test } from 'vitest';
 import { ownLab, pathLabIds } from '../../testing/own-labs';
-import { goalOf } from '../check-words';
+import { goalOf } from '../translation/check-words';
 import { learnerAt, moves } from '../testdata/learner';
 
 type Case = [step: number, lines: string[], unmet: string[]];

@@ -8,10 +8,10 @@ import { Fingerprint } from '../../lib/base';
 import { LINK_MAX_LENGTH, packText, unpackText } from '../files';
 import { LAB_FILE } from '../format/problems';
 import { parseLab } from '../format/read-lab';
-import type { Lab, LabStep } from '../lab';
+import type { Lab, LabStep } from '../lab/lab';
 import { examFiles } from './exam-paper';
-import { TERMS_FILE, withTerms, type Terms } from './terms';
-import { VARIATION, varyFiles, type FileList } from './variation';
+import { TERMS_FILE, withTerms, type Terms } from '../variants/terms';
+import { VARIATION, varyFiles, type FileList } from '../variants/variation';
 
 export const MAX_LABS = 20;
 export const MAX_STEPS = 200;

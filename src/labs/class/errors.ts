@@ -1,6 +1,6 @@
 /** The errors of failed commands, and their grouping across students. */
 import type { ShellLine } from '../../model';
-import type { LabStep } from '../lab';
+import type { LabStep } from '../lab/lab';
 import { stripControls } from '../../sim/script/prompt';
 import { shortened } from './work';
 

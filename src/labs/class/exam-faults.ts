@@ -2,8 +2,8 @@
 import type { CommandTrace } from '../../api';
 import { commandFacts } from '../../model';
 import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
-import { textOf, type Lab, type LabStep } from '../lab';
-import { squeeze } from '../progress';
+import { textOf, type Lab, type LabStep } from '../lab/lab';
+import { squeeze } from '../progress/progress';
 import { stepAt, type WorkByStep } from './work';
 
 /** The times of the `chaos` actions that weren't the lab's own, whether typed or not. Traffic isn't a fault. */

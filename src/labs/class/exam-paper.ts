@@ -4,7 +4,7 @@
  */
 import { writePo } from '../../i18n/po';
 import { Fingerprint } from '../../lib/base';
-import { isAboutRequests, isAboutTerminal } from '../check';
+import { isAboutRequests, isAboutTerminal } from '../format/check';
 import { readChecks } from '../format/blocks';
 import { readSettings } from '../format/front-matter';
 import { markdownNodes } from '../format/markdown-nodes';
@@ -15,11 +15,11 @@ import { EXAM_FILE, LAB_FILE, Problems } from '../format/problems';
 import { readQuestion } from '../format/question';
 import { parseLab } from '../format/read-lab';
 import { applyVariation } from '../format/variations';
-import type { Check, Lab } from '../lab';
+import type { Check, Lab } from '../lab/lab';
 import { filledFor, overlayOf } from '../translation/overlay';
 import { labPassages } from '../translation/passages';
-import { languageOfFile } from '../translation/po-files';
-import type { FileList } from './variation';
+import { languageOfFile } from '../format/po-files';
+import type { FileList } from '../variants/variation';
 
 interface Paper {
   /** Whether to keep the solutions and the right answers, for the grader. */

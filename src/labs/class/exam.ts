@@ -1,14 +1,14 @@
 /** Exams: the teacher's and the students' copies, and the steps that can count (docs/courses.md). */
 import { english } from '../../i18n';
-import { isSameCommand } from '../command-attempts';
+import { isSameCommand } from '../progress/command-attempts';
 import { LAB_FILE } from '../format/problems';
 import { parseLab } from '../format/read-lab';
-import type { LabStep } from '../lab';
+import type { LabStep } from '../lab/lab';
 import type { Assignment } from './assignment';
 import { faultStepsOf } from './exam-faults';
 import { examFiles, sealedFiles, variationFor, variationsIn } from './exam-paper';
-import type { Terms } from './terms';
-import type { FileList } from './variation';
+import type { Terms } from '../variants/terms';
+import type { FileList } from '../variants/variation';
 
 /** The settings of the teacher's copy. Why? is off too, because its fixes are solutions. */
 export const EXAM_SETTINGS = {

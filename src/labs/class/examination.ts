@@ -3,7 +3,7 @@
  * the run, evaluates each check again around that time, and accepts only those that pass.
  */
 import { inEnglish } from '../../i18n';
-import { withTokens } from '../../host/play-script';
+import { withTokens } from '../../host/run/play-script';
 import { tokenCommand } from '../../sim/script/values';
 import { printedError } from '../../host';
 import { SECOND_US } from '../../lib/base';
@@ -11,9 +11,9 @@ import { commandFacts, failureOf } from '../../model';
 import { stripControls } from '../../sim/script';
 import type { ScriptResults } from '../../sim/conditions';
 import type { SavedRun } from '../../sim/loop';
-import { goalOf } from '../check-words';
+import { goalOf } from '../translation/check-words';
 import { playSurvivals } from '../checks/survival-runs';
-import type { Check, LabScript, LabStep } from '../lab';
+import type { Check, LabScript, LabStep } from '../lab/lab';
 import {
   isAttempt,
   isByLearner,
@@ -21,8 +21,8 @@ import {
   notePrinted,
   startLab,
   type LabProgress,
-} from '../progress';
-import { scriptKey, scriptResult } from '../script';
+} from '../progress/progress';
+import { scriptKey, scriptResult } from '../checks/script';
 import type { Part } from './assignment';
 import { errorMessage, type Failure } from './errors';
 import { addedFaults, faultStepsOf, unaskedFaults } from './exam-faults';

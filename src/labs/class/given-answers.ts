@@ -1,13 +1,13 @@
 /** Students' answers in a form that is the same for the whole class: without shuffled choices or varied names. */
 import * as z from 'zod/mini';
-import { plainAnswer } from '../answers';
+import { plainAnswer } from '../lab/answers';
 import { LAB_FILE } from '../format/problems';
 import { parseLab } from '../format/read-lab';
-import type { LabQuestion, LabStep } from '../lab';
-import type { GivenAnswer } from '../progress';
+import type { LabQuestion, LabStep } from '../lab/lab';
+import type { GivenAnswer } from '../progress/progress';
 import type { Assignment, Part } from './assignment';
 import { choiceOrder, variationFor } from './exam-paper';
-import { substitutionsOf, type FileList, type Variation } from './substitutions';
+import { substitutionsOf, type FileList, type Variation } from '../variants/substitutions';
 
 const count = z.int().check(z.nonnegative());
 

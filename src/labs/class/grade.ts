@@ -15,7 +15,7 @@ import { beginningOf, setupTime, signatureOf } from './run-checks';
 import { cellOf, NO_CELL, UNGRADED, type Cell, type Row } from './sheet';
 import { isComplete } from './shortfall';
 import { partsIn, type SubmittedPart } from './submission';
-import { stampOf } from './terms';
+import { stampOf } from '../variants/terms';
 import { stepAt } from './work';
 
 /** The default wall-clock limit for the replay of one lab. Steps that it cuts off are ungraded, never failed. */

@@ -20,7 +20,7 @@ export { failingText, isComplete, NO_ANSWER, shortfallText, WRONG_ANSWER } from 
 export * from './steady-socket';
 export * from './student-link';
 export * from './submission';
-export * from './terms';
+export * from '../variants/terms';
 export * from './uploader';
-export * from './variation';
+export * from '../variants/variation';
 export * from './work';

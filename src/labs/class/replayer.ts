@@ -4,8 +4,8 @@ import type { ClusterUpdate, Sandbox, SimulatedHost } from '../../host';
 import { createHost, type HostKind } from '../../host/create';
 import type { SavedFact } from '../../model/why';
 import type { LabView } from '../../sim/conditions/view';
-import type { LabScript } from '../lab';
-import { scriptCommand } from '../script';
+import type { LabScript } from '../lab/lab';
+import { scriptCommand } from '../checks/script';
 
 /** The wall clock ended a replay. That says nothing about the run. */
 export class OutOfTime extends Error {}

@@ -2,7 +2,7 @@
 import { english } from '../../i18n';
 import { Fingerprint, word, type Wording } from '../../lib/base';
 import { LAB_FILE } from '../format/problems';
-import type { Lab, LabStep } from '../lab';
+import type { Lab, LabStep } from '../lab/lab';
 import {
   isSameTerm,
   partsOf,

@@ -2,8 +2,8 @@
 import { versionNamed } from '../../api/versions';
 import { decodeUtf8, Fingerprint, toJson } from '../../lib/base';
 import { DEFAULT_SCENARIO, startingWith, type OutsideAction, type SavedRun } from '../../sim/loop';
-import type { Lab, LabAct } from '../lab';
-import { scriptCommand } from '../script';
+import type { Lab, LabAct } from '../lab/lab';
+import { scriptCommand } from '../checks/script';
 
 /** The cluster that a student gets for a lab. */
 export const scenarioOf = ({

@@ -5,8 +5,8 @@
 import * as z from 'zod/mini';
 import { inContext, localized } from '../../i18n';
 import { writeCsv } from '../../lib/base';
-import type { LabStep } from '../lab';
-import { isRightGiven } from '../progress';
+import type { LabStep } from '../lab/lab';
+import { isRightGiven } from '../progress/progress';
 import type { Part } from './assignment';
 import { errorKind } from './errors';
 import { STUDENT_ANSWER } from './given-answers';

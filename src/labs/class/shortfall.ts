@@ -1,8 +1,8 @@
 /** The rules for a step to count, and the reasons why it doesn't. The student's page and the grader share them. */
 import { english, inEnglish, t, translatedClauses } from '../../i18n';
 import { NOT_YET, type CheckResult } from '../../sim/conditions/view';
-import { goalOf, reasonText } from '../check-words';
-import type { Check, LabStep } from '../lab';
+import { goalOf, reasonText } from '../translation/check-words';
+import type { Check, LabStep } from '../lab/lab';
 import { shortened, type StepWork } from './work';
 
 export const WRONG_ANSWER = english`The answer to a question is wrong`;

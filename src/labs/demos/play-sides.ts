@@ -4,7 +4,7 @@ import { t } from '../../i18n';
 import type { Fork } from '../../model';
 import { forkReader } from '../../model/scene/fork';
 import { DISK_LOOK } from '../../model/scene/layers';
-import { timelineOf, type WhatIf } from './what-if';
+import { timelineOf, type WhatIf } from '../format/what-if';
 
 /** Both sides of a what-if that is still being simulated. */
 export interface Sides {

@@ -5,7 +5,7 @@ import { FRAME_US, parseRun, serialiseRun, setupCommand } from '../../host';
 import type { Demo, ForkAction, SimulatedHost } from '../../host';
 import { modelOf, type Fork, type Scene } from '../../model';
 import type { Scenario } from '../../sim/loop';
-import type { Lab } from '../lab';
+import type { Lab } from '../lab/lab';
 import { choicesFor } from './what-if-choices';
 
 /** The time in which seven nodes form a swarm, and their gossip settles. */

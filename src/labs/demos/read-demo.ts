@@ -7,7 +7,7 @@ import { isLarge } from '../../api';
 import type { Beat, Demo, ScriptLine } from '../../sim/loop/demos/demo';
 import { DEMO_SIZES, demoDirective, isDemoSize, isPlayable } from '../../sim/loop/demos/script';
 import { parseScript, problemText } from '../../sim/script';
-import { plainSentence, similarSentence } from '../check';
+import { plainSentence, similarSentence } from '../format/check';
 import { hasDemoType, readFormat, readSettings } from '../format/front-matter';
 import { markdownNodes } from '../format/markdown-nodes';
 import { piecesOf, type Block } from '../format/pieces';
@@ -17,7 +17,7 @@ import { LAB_FILE, Problems, type LabProblem } from '../format/problems';
 import { readLab } from '../format/read-lab';
 import { readShow } from '../format/show';
 import { isDrawn } from './highlights';
-import { readWhatIf } from './what-if';
+import { readWhatIf } from '../format/what-if';
 
 export interface DemoReading {
   /** Undefined if there are errors. */

@@ -6,7 +6,7 @@ import type { Fork } from '../../model';
 import { Problems } from '../format/problems';
 import { playBoth, playSide } from './play-sides';
 import { damageOf, prepareDemo } from './play-what-if';
-import { readWhatIf } from './what-if';
+import { readWhatIf } from '../format/what-if';
 
 const host = createHost('inline', {
   seed: 1,

@@ -9,8 +9,8 @@ import type { CommandFacts, CommandFault, DockerCall } from '../../model/command
 import { clusterOf, type LabView } from '../../sim/conditions/view';
 import { pathFrom } from './files';
 import { directoryIn } from './line-syntax';
-import { asRestart, baseName, familyOf, inCommonForm, isSwarmWide } from './synonyms';
-import { onlyLooks, portsIn, verbOf } from './synonyms';
+import { asRestart, baseName, familyOf, inCommonForm, isSwarmWide } from '../commands/synonyms';
+import { onlyLooks, portsIn, verbOf } from '../commands/synonyms';
 
 export interface Action {
   /** A `docker` or `chaos` command, a family of programs, or "request". */

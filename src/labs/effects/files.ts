@@ -6,7 +6,7 @@ import { jsonRequest, type ApiRequest, type LookAnswer } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import { cleanPath } from '../../lib/go-compat';
 import { UNKNOWN, type Facts } from './specs';
-import { baseName } from './synonyms';
+import { baseName } from '../commands/synonyms';
 
 /** A read-only request to a node. */
 export type Look = (node: string, request: ApiRequest) => Promise<LookAnswer>;

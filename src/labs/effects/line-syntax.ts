@@ -1,7 +1,7 @@
 /** The parts of a played line that its trace lacks, as the simulator's shell parses them. */
 import { commandsOfScript, outputsOfScript } from '../../linux/shell/syntax/script-commands';
 import { pathFrom } from './files';
-import { familyOf } from './synonyms';
+import { familyOf } from '../commands/synonyms';
 
 /** The line, and the scripts that it hands to other shells. */
 function scriptsIn(text: string): string[] {

@@ -1,7 +1,7 @@
 /** A rehearsal's record of the cluster's objects, which finds what each line has changed. */
 import { isGeneratedName, isLarge, type ContainerDetails } from '../../api';
 import { isEqual } from '../../model';
-import { textOf, type Lab } from '../lab';
+import { textOf, type Lab } from '../lab/lab';
 import type { Look } from './files';
 import { playedLines } from './rehearsal';
 import { UNKNOWN, type Facts } from './specs';

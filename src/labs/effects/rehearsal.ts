@@ -1,8 +1,8 @@
 /** A rehearsal: the record of what each line of a lab's solution did when it was played. */
 import { Fingerprint } from '../../lib/base';
-import { isSameCommand } from '../command-attempts';
-import { isChallenge, shownSolution, textOf } from '../lab';
-import type { Lab, LabStep, SolutionLine } from '../lab';
+import { isSameCommand } from '../progress/command-attempts';
+import { isChallenge, shownSolution, textOf } from '../lab/lab';
+import type { Lab, LabStep, SolutionLine } from '../lab/lab';
 import type { Action } from './actions';
 import type { State } from './state';
 

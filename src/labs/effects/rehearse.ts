@@ -2,10 +2,10 @@
 import { isLarge, plainImage } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts } from '../../model';
-import { isAboutTerminal } from '../check';
-import { fileOf, textOf, type Check, type Lab, type LabStep, type SolutionLine } from '../lab';
-import { areMet, isByLearner } from '../progress';
-import { Learner, type LabCluster } from '../verify';
+import { isAboutTerminal } from '../format/check';
+import { fileOf, textOf, type Check, type Lab, type LabStep, type SolutionLine } from '../lab/lab';
+import { areMet, isByLearner } from '../progress/progress';
+import { Learner, type LabCluster } from '../authoring/verify';
 import { pathsIn, type Look } from './files';
 import { effectOf, splitChanges } from './line-effect';
 import { directoryIn, syntaxOf, type LineSyntax } from './line-syntax';

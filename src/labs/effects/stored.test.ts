@@ -1,7 +1,7 @@
 /** Tests that the stored rehearsals are what the labs, the simulator and the rehearsing code give today. */
 import { expect, test } from 'vitest';
 import { labCluster } from '../../testing/lab-cluster';
-import { allLabs } from '../every-lab';
+import { allLabs } from '../built-in/every-lab';
 import { needsRehearsal, partsOfLines } from './rehearsal';
 import { rehearse } from './rehearse';
 import { storedRehearsal } from './stored';

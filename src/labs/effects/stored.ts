@@ -1,5 +1,5 @@
 /** The rehearsals of the built-in labs, which `npm run gen:rehearsals` writes. */
-import type { Lab } from '../lab';
+import type { Lab } from '../lab/lab';
 import { playDigest, type Rehearsal } from './rehearsal';
 
 const FILES = import.meta.glob<{ digest: string; steps: Rehearsal }>('./rehearsals/*.json', {

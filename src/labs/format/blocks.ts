@@ -3,9 +3,9 @@
  * Untranslated: its messages are for lab authors.
  */
 import { isLarge } from '../../api';
-import { parseCheck, plainSentence, similarSentence } from '../check';
-import type { Check, LabAct, LabCommand, LabFile } from '../lab';
-import { commandCheck } from '../script';
+import { parseCheck, plainSentence, similarSentence } from './check';
+import type { Check, LabAct, LabCommand, LabFile } from '../lab/lab';
+import { commandCheck } from '../checks/script';
 import { absolute, fileNamed } from './paths';
 import type { Block } from './pieces';
 import { adviseOnCharacters } from './plain-text';

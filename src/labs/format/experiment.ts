@@ -2,8 +2,8 @@
  * Parser for the `experiment` block: a question, a new cluster, and a what-if with a parameter.
  * Untranslated: its messages are for lab authors.
  */
-import { readWhatIf } from '../demos/what-if';
-import type { Experiment } from '../lab';
+import { readWhatIf } from './what-if';
+import type { Experiment } from '../lab/lab';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 import { unknownWord } from './show';

@@ -5,8 +5,8 @@
 import { nearest } from '../../lib/base';
 import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api';
 import { versionNamed } from '../../api/versions';
-import type { LabSettings } from '../lab';
-import { CONTROL_NAMES, VIEW_NAMES } from '../screen-names';
+import type { LabSettings } from '../lab/lab';
+import { CONTROL_NAMES, VIEW_NAMES } from '../lab/screen-names';
 import { Problems } from './problems';
 import { settingValue, type ValueKind } from './setting-value';
 import { listOf, unknownWord, viewNamed } from './show';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../lib/base';
 import { readDemo } from '../demos/read-demo';
-import { fillParameter, readWhatIf } from '../demos/what-if';
+import { fillParameter, readWhatIf } from './what-if';
 import { parseLab, readLab } from './read-lab';
 
 const block = (kind: string, ...lines: string[]) => ['```' + kind, ...lines, '```'].join('\n');

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../lib/base';
-import { readCollection } from '../collection';
+import { readCollection } from './collection';
 import { markdownHtml } from './markdown-html';
 import { parseLab, readLab } from './read-lab';
 

@@ -3,7 +3,7 @@
  * Boxes are separated by ` | `, by an arrow (` -> `), or by a labeled arrow (` -label-> `).
  * Untranslated: its messages are for lab authors.
  */
-import type { PictureBox } from '../lab';
+import type { PictureBox } from '../lab/lab';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 

@@ -4,10 +4,10 @@
  * Untranslated: its messages are for lab authors.
  */
 import { PUZZLES } from '../../sim/experiments/puzzles/catalog';
-import { plainAnswer } from '../answers';
-import { parseCheck, plainSentence } from '../check';
-import type { ClickTarget } from '../click-answers';
-import type { LabChoice, LabQuestion } from '../lab';
+import { plainAnswer } from '../lab/answers';
+import { parseCheck, plainSentence } from './check';
+import type { ClickTarget } from '../lab/click-answers';
+import type { LabChoice, LabQuestion } from '../lab/lab';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { goalOf } from '../check-words';
-import { fileOf } from '../lab';
-import { isRightAnswer, areRightChoices } from '../answers';
+import { goalOf } from '../translation/check-words';
+import { fileOf } from '../lab/lab';
+import { isRightAnswer, areRightChoices } from '../lab/answers';
 import { parseLab, readLab } from './read-lab';
 
 const FENCE = '```';

@@ -5,8 +5,8 @@
  * Untranslated: its messages are for lab authors.
  */
 import { MAX_COPIED_NODES } from '../../api';
-import { isAboutTerminal } from '../check';
-import { readWhatIf } from '../demos/what-if';
+import { isAboutTerminal } from './check';
+import { readWhatIf } from './what-if';
 import type {
   Check,
   Experiment,
@@ -18,9 +18,9 @@ import type {
   LabShow,
   LabStep,
   SolutionLine,
-} from '../lab';
-import { puzzleIn, shownSolution } from '../lab';
-import { stepIdOf } from '../step-id';
+} from '../lab/lab';
+import { puzzleIn, shownSolution } from '../lab/lab';
+import { stepIdOf } from '../lab/step-id';
 import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
 import { readExperiment } from './experiment';
 import { readFormat, readSettings } from './front-matter';

@@ -4,10 +4,10 @@
  */
 import { nearest } from '../../lib/base';
 import { TOPICS, type Topic } from '../../model/host/topics';
-import { parseCheck, plainSentence } from '../check';
-import { objectsOf } from '../goal-objects';
-import type { LabShow } from '../lab';
-import { FORMER_VIEW_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../screen-names';
+import { parseCheck, plainSentence } from './check';
+import { objectsOf } from '../lab/goal-objects';
+import type { LabShow } from '../lab/lab';
+import { FORMER_VIEW_NAMES, OBJECT_KINDS, VIEW_NAMES } from '../lab/screen-names';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 import { namesOf, newerName } from './vocabulary';

@@ -1,7 +1,7 @@
 /** Lab solutions: scripts that can also have step headings and `write` lines. */
 import { parseScript, problemText, type Action } from '../../sim/script';
-import { parseCheck } from '../check';
-import type { SolutionLine } from '../lab';
+import { parseCheck } from './check';
+import type { SolutionLine } from '../lab/lab';
 import type { Reading } from './blocks';
 import { absolute } from './paths';
 

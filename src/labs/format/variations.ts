@@ -3,7 +3,7 @@
  * choice from each line. The text is filled in before it is parsed, and every line keeps its number.
  * Untranslated: its messages are for lab authors.
  */
-import type { LabVariation } from '../lab';
+import type { LabVariation } from '../lab/lab';
 import { markdownNodes, type MarkdownNode } from './markdown-nodes';
 import { PLACEHOLDER } from './placeholders';
 import { Problems } from './problems';

@@ -2,7 +2,7 @@
 import { t } from '../../i18n';
 import type { Assignment, Cell, StudentAnswer } from '../class';
 import { passageText } from '../format/passage-text';
-import type { LabQuestion } from '../lab';
+import type { LabQuestion } from '../lab/lab';
 import { counts, questionFor } from './rulings';
 
 type Passage = (text: string) => string;

@@ -5,7 +5,7 @@ import { examOf } from '../../testing/class/small-exam';
 import { attemptsAt, corrected, LAB_WORK, readSubmission, recordWork } from '../class';
 import type { Assignment, WorkByStep } from '../class';
 import { parseLab } from '../format/read-lab';
-import { noteAnswer, startLab } from '../progress';
+import { noteAnswer, startLab } from '../progress/progress';
 import * as gradebook from '.';
 
 const TEXT = '---\nformat: 2\nnodes: 1\n---\n## Port\n~~~question\nWhich port?\n= 80\n~~~\n';

@@ -2,7 +2,7 @@
 import { groupBy } from '../../model';
 import { NO_ANSWER, writtenQuestions, WRONG_ANSWER } from '../class';
 import type { Assignment, Cell, ClassAnswer, Row, StudentAnswer, Verdict } from '../class';
-import type { LabQuestion } from '../lab';
+import type { LabQuestion } from '../lab/lab';
 import type { Gradebook } from './book';
 import type { Ruling } from './records';
 

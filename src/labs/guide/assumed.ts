@@ -1,7 +1,7 @@
 /** The watch over a step's `assume` checks, which state what its objects can't show. */
-import { isOver } from '../cards';
-import type { Check } from '../lab';
-import { scriptKey } from '../script';
+import { isOver } from '../progress/cards';
+import type { Check } from '../lab/lab';
+import { scriptKey } from '../checks/script';
 import type { GuideState, Seen } from './observation';
 
 /** The checks that must hold now. One that the step itself may break has to hold only at the start. */

@@ -2,10 +2,10 @@
 import { isDockerQuery } from '../../api';
 import type { CommandFacts } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions/view';
-import { isSameCommand } from '../command-attempts';
+import { isSameCommand } from '../progress/command-attempts';
 import { actionsOf, covers, type Action, type TracedAction } from '../effects/actions';
 import { idOf } from '../effects/state';
-import { onlyLooks } from '../effects/synonyms';
+import { onlyLooks } from '../commands/synonyms';
 import type { Difference } from './difference';
 
 const namesIn = ({ terms }: Action) => terms.filter((term) => !/^(--|(on|from|in) )/.test(term));

@@ -5,7 +5,7 @@ import { RELEASES } from '../../api/versions';
 import { ownLab } from '../../testing/own-labs';
 import { FLAG_NAMES } from '../effects/specs';
 import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab';
+import type { Lab } from '../lab/lab';
 import type { CarelessLearner } from '../slips/careless-learner';
 import { learnerAt, moves } from '../testdata/learner';
 import { settingOf } from './words';

@@ -7,8 +7,8 @@ import { partsOfLines, playedLines } from '../effects/rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from '../effects/rehearsal';
 import { UNKNOWN, type Facts } from '../effects/specs';
 import { idOf, mismatches, objectOf, portsOf, type State } from '../effects/state';
-import { fileOf, isChallenge, textOf } from '../lab';
-import type { Lab, LabStep, SolutionLine } from '../lab';
+import { fileOf, isChallenge, textOf } from '../lab/lab';
+import type { Lab, LabStep, SolutionLine } from '../lab/lab';
 
 export interface Version {
   /** The index of the line that leads to it, or -1 at the start of the step. */

@@ -14,13 +14,19 @@
 import { SECOND_US } from '../../lib/base';
 import { isEqual } from '../../model';
 import { commandFacts } from '../../model/commands/facts';
-import { followCards, isOver } from '../cards';
-import { isAboutTerminal } from '../check';
+import { followCards, isOver } from '../progress/cards';
+import { isAboutTerminal } from '../format/check';
 import { listed } from '../effects/state';
-import type { Check } from '../lab';
-import { areMet, commandsAfter, evaluateGoals, openPredictions, withVerdicts } from '../progress';
-import type { LabProgress } from '../progress';
-import { scriptKey } from '../script';
+import type { Check } from '../lab/lab';
+import {
+  areMet,
+  commandsAfter,
+  evaluateGoals,
+  openPredictions,
+  withVerdicts,
+} from '../progress/progress';
+import type { LabProgress } from '../progress/progress';
+import { scriptKey } from '../checks/script';
 import { watched, withAssumptions } from './assumed';
 import { isBlocking, keyOf, type Difference } from './difference';
 import { expectedOf } from './expected';

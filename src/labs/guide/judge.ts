@@ -3,12 +3,12 @@
  * A line that changes objects is judged by those objects, and any other by its actions.
  */
 import type { CommandFacts } from '../../model/commands/facts';
-import { cardsOf, openCard } from '../cards';
-import { attemptAt } from '../command-attempts';
+import { cardsOf, openCard } from '../progress/cards';
+import { attemptAt } from '../progress/command-attempts';
 import type { Action } from '../effects/actions';
 import { UNKNOWN } from '../effects/specs';
-import { fileOf, textOf } from '../lab';
-import { areMet, commandsAfter, openPredictions } from '../progress';
+import { fileOf, textOf } from '../lab/lab';
+import { areMet, commandsAfter, openPredictions } from '../progress/progress';
 import type { Difference } from './difference';
 import { Deeds, isLook } from './deeds';
 import { changedBy, isVital, type Line } from './expected';

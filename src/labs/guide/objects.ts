@@ -1,8 +1,8 @@
 /** The learner's objects beside the lab's: the version that each has reached, and the differences that count. */
 import { UNKNOWN, type Facts } from '../effects/specs';
 import { KINDS, listed, mismatches, objectOf, portsOf } from '../effects/state';
-import { textOf } from '../lab';
-import { commandsAfter, openPredictions } from '../progress';
+import { textOf } from '../lab/lab';
+import { commandsAfter, openPredictions } from '../progress/progress';
 import { isBlocking, keyOf, type Difference } from './difference';
 import { flagDifferences, type Deeds } from './deeds';
 import { changedBy, isMentioned, isVital, wordsIn, type Line, type Version } from './expected';

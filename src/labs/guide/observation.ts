@@ -3,8 +3,8 @@ import type { CommandFacts } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions/view';
 import type { Rehearsal, StepRehearsal } from '../effects/rehearsal';
 import type { Scene, State } from '../effects/state';
-import type { Check, Lab, LabStep } from '../lab';
-import type { LabProgress } from '../progress';
+import type { Check, Lab, LabStep } from '../lab/lab';
+import type { LabProgress } from '../progress/progress';
 import type { Difference } from './difference';
 import type { Expected } from './expected';
 

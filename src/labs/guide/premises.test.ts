@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ownLab } from '../../testing/own-labs';
 import { parseLab, readLab } from '../format/read-lab';
-import { textOf } from '../lab';
+import { textOf } from '../lab/lab';
 import { learnerAt, moves, rehearsalOf } from '../testdata/learner';
 import { expectedOf } from './expected';
 import { NEW_GUIDE } from './guide';

@@ -6,7 +6,7 @@
 import { SECOND_US } from '../../lib/base';
 import { leaderOf, type LabView } from '../../sim/conditions';
 import { containerOf, objectOf, type LabObject } from '../effects/state';
-import type { Check, SolutionLine } from '../lab';
+import type { Check, SolutionLine } from '../lab/lab';
 import { isBlocking, keyOf, type Difference } from './difference';
 import { troubleOf, type Trouble } from './guide';
 import type { GuideState } from './observation';

@@ -1,6 +1,6 @@
 /** The results of a step's lines, in the form that its cards and predictions read. */
-import { areMet, commandsAfter, hasFinished, openPredictions } from '../progress';
-import type { CommandRun, LabProgress } from '../progress';
+import { areMet, commandsAfter, hasFinished, openPredictions } from '../progress/progress';
+import type { CommandRun, LabProgress } from '../progress/progress';
 import type { GuideState, Results, Seen } from './observation';
 
 /** Tells the cards which commands the learner has run in their own way. */

@@ -1,11 +1,11 @@
 /** The wording of troubles and differences. */
 import { english, language, t, translated } from '../../i18n';
 import type { LabView } from '../../sim/conditions';
-import { parseCheck } from '../check';
-import { goalOf, reasonText } from '../check-words';
+import { parseCheck } from '../format/check';
+import { goalOf, reasonText } from '../translation/check-words';
 import { defaultOf } from '../effects/specs';
 import { objectOf } from '../effects/state';
-import type { Check } from '../lab';
+import type { Check } from '../lab/lab';
 import type { Difference } from './difference';
 import type { Trouble } from './guide';
 

@@ -5,7 +5,7 @@
  * Untranslated: its messages are for lab authors.
  */
 
-import { leavesPrompt, promptAfter, type Prompt } from '../prompts';
+import { leavesPrompt, promptAfter, type Prompt } from '../commands/prompts';
 import { enclosed } from './enclosed';
 
 /** The Docker Hub username that imported labs log in with. The simulated Hub accepts any name and password. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../lib/base';
 import { readLab } from '../format/read-lab';
-import { needsScript } from '../needs';
+import { needsScript } from '../authoring/needs';
 import { importLab } from '.';
 
 const F = '```';

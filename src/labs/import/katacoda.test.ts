@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseLab } from '../format/read-lab';
-import { shellName } from '../lab';
+import { shellName } from '../lab/lab';
 import { importLab } from '.';
 
 const F = '```';

@@ -3,7 +3,7 @@
  * its publication date, so the lab uses those wherever the current ones would break it.
  * Untranslated: its messages are for lab authors.
  */
-import { withStartedImages } from '../started-image';
+import { withStartedImages } from '../commands/started-image';
 
 /**
  * Images whose `latest` tag dropped a feature that old posts use. Each entry has the image name, the date

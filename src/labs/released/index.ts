@@ -1,8 +1,8 @@
 /** The released labs in a bundle. Each release is a separate download. */
-import type { FileList } from '../class/substitutions';
+import type { FileList } from '../variants/substitutions';
 import { LAB_FILE } from '../format/problems';
-import { builtInFiles } from '../library';
-import { translationIn } from '../translation/po-files';
+import { builtInFiles } from '../built-in/library';
+import { translationIn } from '../format/po-files';
 import { filesDigest } from './digest';
 import { archiveFile, labVersion, RELEASED_LABS, unpackArchive, type LabArchive } from './releases';
 

@@ -4,7 +4,7 @@
  */
 import { gunzipSync, strFromU8 } from 'fflate';
 import { english } from '../../i18n';
-import type { FileList } from '../class/substitutions';
+import type { FileList } from '../variants/substitutions';
 import type { LabFiles } from '../format/read-lab';
 import { filesDigest } from './digest';
 import listed from './releases.json' with { type: 'json' };

@@ -1,7 +1,7 @@
 /** The findings of `drydock labs --slips`, and their wording. Untranslated: its messages are for lab authors. */
 import { word, type Wording } from '../../lib/base';
 import { oneLine } from '../guide/words';
-import { textOf } from '../lab';
+import { textOf } from '../lab/lab';
 import type { Slip } from './slips';
 
 export type Finding = { readonly line: number } & (

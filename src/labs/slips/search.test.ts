@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { labCluster } from '../../testing/lab-cluster';
 import { sample } from '../../testing/sample';
-import { allLabs } from '../every-lab';
+import { allLabs } from '../built-in/every-lab';
 import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab';
+import type { Lab } from '../lab/lab';
 import { findingText } from './findings';
 import { findSlips, type StepReport } from './search';
 

@@ -4,11 +4,11 @@
  */
 import { SECOND_US } from '../../lib/base';
 import { leaderOf } from '../../sim/conditions';
-import { callsIn, type Call } from '../command-calls';
+import { callsIn, type Call } from '../commands/command-calls';
 import { rehearse } from '../effects/rehearse';
 import { objectOf } from '../effects/state';
 import { expectedOf } from '../guide/expected';
-import { textOf, type Lab, type LabStep } from '../lab';
+import { textOf, type Lab, type LabStep } from '../lab/lab';
 import { CarelessLearner, type ForkableCluster, type Verdict } from './careless-learner';
 import type { Finding } from './findings';
 import { slipsIn, undoingsOf, type Slip } from './slips';

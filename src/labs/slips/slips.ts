@@ -1,10 +1,10 @@
 /** The slips that beginners make, as changed copies of a step's solution. */
 import type { LabView } from '../../sim/conditions';
 import { clusterOf } from '../../sim/conditions';
-import { callsIn, flagText, hostPortOf, rewritten, type Call } from '../command-calls';
+import { callsIn, flagText, hostPortOf, rewritten, type Call } from '../commands/command-calls';
 import type { Effect } from '../effects/rehearsal';
 import type { LabObject } from '../effects/state';
-import { textOf, type LabStep, type SolutionLine } from '../lab';
+import { textOf, type LabStep, type SolutionLine } from '../lab/lab';
 
 type Command = Extract<SolutionLine, { kind: 'command' }>;
 

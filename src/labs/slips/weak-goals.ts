@@ -3,9 +3,9 @@
  * Untranslated: its messages are for lab authors.
  */
 import { SECOND_US, singleQuote } from '../../lib/base';
-import { isAboutTerminal } from '../check';
-import { callsIn } from '../command-calls';
-import { textOf, type Check } from '../lab';
+import { isAboutTerminal } from '../format/check';
+import { callsIn } from '../commands/command-calls';
+import { textOf, type Check } from '../lab/lab';
 import type { CarelessLearner } from './careless-learner';
 import type { Finding } from './findings';
 import { typed, type Move } from './slips';

@@ -2,7 +2,7 @@
 import { labCluster } from '../../testing/lab-cluster';
 import { rehearse } from '../effects/rehearse';
 import { storedRehearsal } from '../effects/stored';
-import type { Lab, SolutionLine } from '../lab';
+import type { Lab, SolutionLine } from '../lab/lab';
 import { CarelessLearner } from '../slips/careless-learner';
 import { typed } from '../slips/slips';
 

@@ -4,9 +4,9 @@ import { verifyAll } from '../../bin/labs/inline-machines';
 import { MAX_NODES_PLAYED } from '../../testing/own-labs';
 import { InlineCluster } from '../../host/inline';
 import { versionNamed } from '../../api/versions';
-import { allLabs } from '../every-lab';
-import { isIncident, isPractice, type Lab } from '../lab';
-import { SEQUELS } from '../sequels';
+import { allLabs } from '../built-in/every-lab';
+import { isIncident, isPractice, type Lab } from '../lab/lab';
+import { SEQUELS } from '../progress/sequels';
 
 /** The image lab and the Swarm lab, which the quick tests play. */
 export const MAIN_LABS = ['02-images', '01-swarm'];

@@ -1,13 +1,13 @@
 /** Loads one language's overlays. Each PO file is a separate download. */
 import { LANGUAGES, PSEUDO } from '../../i18n';
 import { pseudo } from '../../i18n/pseudo';
-import { cardTitled } from '../catalog-index';
-import { substitutionsIn, type FileList } from '../class/substitutions';
-import type { Lab } from '../lab';
-import { entriesOfLab } from '../lab-id';
+import { cardTitled } from '../built-in/catalog-index';
+import { substitutionsIn, type FileList } from '../variants/substitutions';
+import type { Lab } from '../lab/lab';
+import { entriesOfLab } from '../built-in/lab-id';
 import { demoOverlayOf, filledFor, overlayOf, type Overlay } from './overlay';
 import { viewsNamedIn } from './passage-problem';
-import { poFile, translationIn } from './po-files';
+import { poFile, translationIn } from '../format/po-files';
 
 interface Source {
   /** The files of an external lab or demo. */

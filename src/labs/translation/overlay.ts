@@ -3,7 +3,7 @@ import { PoError, readPo, type Entry } from '../../i18n/po';
 import { memoized } from '../../lib/base';
 import { passageText } from '../format/passage-text';
 import { PLACEHOLDER } from '../format/placeholders';
-import type { Lab } from '../lab';
+import type { Lab } from '../lab/lab';
 import { passageProblem } from './passage-problem';
 
 export type Overlay = (text: string) => string | undefined;

@@ -1,7 +1,7 @@
 /** Verification of one translated passage of a lab. Untranslated: the messages are for translators. */
 import { proseProblem } from '../../i18n/verify';
 import { parser } from '../format/markdown-parser';
-import { FORMER_VIEW_NAMES, VIEW_NAMES } from '../screen-names';
+import { FORMER_VIEW_NAMES, VIEW_NAMES } from '../lab/screen-names';
 
 const MAX_LENGTH = 5000;
 

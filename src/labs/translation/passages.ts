@@ -3,13 +3,13 @@ import type { Passage } from '../../i18n/po';
 import type { Demo } from '../../sim/loop/demos/demo';
 import { observationsIn } from '../checks/observation';
 import { readDemo } from '../demos/read-demo';
-import { readWhatIf } from '../demos/what-if';
+import { readWhatIf } from '../format/what-if';
 import { markdownNodes } from '../format/markdown-nodes';
 import { passageText } from '../format/passage-text';
 import { PLACEHOLDER } from '../format/placeholders';
 import { LAB_FILE, Problems } from '../format/problems';
 import { readLab, type LabFiles } from '../format/read-lab';
-import type { Lab, LabPart, LabQuestion, LabStep } from '../lab';
+import type { Lab, LabPart, LabQuestion, LabStep } from '../lab/lab';
 import { viewsNamedIn } from './passage-problem';
 
 type Text = string | undefined;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { writePo } from '../../i18n/po';
-import { languageOfFile, translationIn } from './po-files';
+import { languageOfFile, translationIn } from '../format/po-files';
 import { outdatedTranslations } from './review';
 
 test('a correction outdates a translation only if it changes translated text', () => {

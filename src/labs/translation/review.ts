@@ -5,7 +5,7 @@ import type { LabFiles } from '../format/read-lab';
 import { overlayOf, readTranslation } from './overlay';
 import { passageProblem } from './passage-problem';
 import { passagesIn } from './passages';
-import { languageOfFile } from './po-files';
+import { languageOfFile } from '../format/po-files';
 
 function review(file: string, po: string, passages: readonly Passage[]) {
   const problems = new Problems(file);

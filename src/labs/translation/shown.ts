@@ -3,7 +3,7 @@
  * it, so nothing else ever sees a translation. English needs only this file.
  */
 import { language } from '../../i18n';
-import type { Lab } from '../lab';
+import type { Lab } from '../lab/lab';
 import type { Content, Sources } from './load';
 
 let sources: Sources = {};

@@ -4,7 +4,7 @@
  */
 import { ASKS_PASSWORD, READER, rootPasswordIn } from '../import/by-hand';
 import { authorsObjects, blanksIn, isTemplate } from '../import/lesson/templates';
-import type { LabCommand } from '../lab';
+import type { LabCommand } from '../lab/lab';
 import type { LessonCluster } from './typist';
 
 /** Each listing has the newest object first, and its name in the first column. */

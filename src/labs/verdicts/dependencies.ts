@@ -4,8 +4,8 @@
  */
 import { joinLines } from '../../lib/base';
 import type { Link } from '../../model/why';
-import { shellName, type LabCommand } from '../lab';
-import { leavesPrompt, promptAfter } from '../prompts';
+import { shellName, type LabCommand } from '../lab/lab';
+import { leavesPrompt, promptAfter } from '../commands/prompts';
 import { isDockerLine, type Typed } from './typist';
 
 /** The first group of each pattern has the names of containers, images, ports, files or programs. */

@@ -3,8 +3,8 @@ import { SECOND_US } from '../../lib/base';
 import { commandFacts, failureOf, modelOf, type CommandFacts } from '../../model';
 import { explain, type Chain, type Link, type Source } from '../../model/why';
 import { stripControls } from '../../sim/script';
-import type { LabCommand } from '../lab';
-import { leavesPrompt, promptAfter } from '../prompts';
+import type { LabCommand } from '../lab/lab';
+import { leavesPrompt, promptAfter } from '../commands/prompts';
 import { Dependencies } from './dependencies';
 import {
   lackBehind,

@@ -1,7 +1,7 @@
 /** The lesson player of the page and of `drydock labs --type`. It gives each command that a lab shows a verdict. */
 import { RELEASES, releaseOf, versionNamed } from '../../api/versions';
 import { SECOND_US } from '../../lib/base';
-import { fileOf, type Lab, type LabAct, type LabCommand, type LabStep } from '../lab';
+import { fileOf, type Lab, type LabAct, type LabCommand, type LabStep } from '../lab/lab';
 import { Reader, type Played } from './reader';
 import { Typist, type LessonCluster } from './typist';
 

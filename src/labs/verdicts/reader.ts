@@ -1,6 +1,6 @@
 /** The initiative that a lesson expects of its reader: filling in templates, and removing leftover containers. */
 import { singleQuote } from '../../lib/base';
-import type { LabCommand, LabStep } from '../lab';
+import type { LabCommand, LabStep } from '../lab/lab';
 import { Blanks } from './blanks';
 import { Judge } from './judge';
 import type { LessonCluster, Typed, Typist } from './typist';

@@ -3,15 +3,15 @@
  * Untranslated: its strings are typed into terminals.
  */
 import type { RaisedNotice } from '../../api';
-import { withTokens } from '../../host/play-script';
+import { withTokens } from '../../host/run/play-script';
 import { SECOND_US, singleQuote } from '../../lib/base';
 import { commandFacts, type CommandFacts } from '../../model';
 import type { Source } from '../../model/why';
 import { keysOfLine, stripControls, tokenCommand } from '../../sim/script';
-import { shellName, type LabAct, type LabCommand, type LabShell } from '../lab';
-import { leavesPrompt } from '../prompts';
-import { scriptCommand } from '../script';
-import type { LabCluster, LabTerminal } from '../verify';
+import { shellName, type LabAct, type LabCommand, type LabShell } from '../lab/lab';
+import { leavesPrompt } from '../commands/prompts';
+import { scriptCommand } from '../checks/script';
+import type { LabCluster, LabTerminal } from '../authoring/verify';
 
 export interface LessonCluster extends LabCluster {
   readonly look: Source['look'];

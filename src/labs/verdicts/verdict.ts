@@ -2,7 +2,7 @@
 import type { RaisedNotice } from '../../api';
 import type { Release } from '../../api/versions';
 import type { Fix, Link } from '../../model/why';
-import type { LabCommand } from '../lab';
+import type { LabCommand } from '../lab/lab';
 
 export type Reason =
   /** A finding of Why?. */

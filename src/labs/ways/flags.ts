@@ -4,10 +4,10 @@
  * Untranslated: the strings are commands.
  */
 import { SECOND_US } from '../../lib/base';
-import { callsIn, rewritten } from '../command-calls';
+import { callsIn, rewritten } from '../commands/command-calls';
 import { MANNER } from '../effects/actions';
 import { read } from '../effects/state';
-import type { SolutionLine } from '../lab';
+import type { SolutionLine } from '../lab/lab';
 import type { CarelessLearner } from '../slips/careless-learner';
 import { fingerprintOf, withoutIds } from '../slips/states';
 

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { labCluster } from '../../testing/lab-cluster';
 import { sample } from '../../testing/sample';
 import { needsRehearsal, type Rehearsal } from '../effects/rehearsal';
-import { allLabs } from '../every-lab';
+import { allLabs } from '../built-in/every-lab';
 import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab';
+import type { Lab } from '../lab/lab';
 import { rehearsalOf } from '../testdata/learner';
 import { findWays } from './search';
 

@@ -6,10 +6,10 @@
  */
 import { SECOND_US } from '../../lib/base';
 import { adviceTexts } from '../advice';
-import { isSameCommand } from '../command-attempts';
+import { isSameCommand } from '../progress/command-attempts';
 import { partsOfLines, type Effect, type Rehearsal } from '../effects/rehearsal';
 import { oneLine } from '../guide/words';
-import { textOf, type Lab, type SolutionLine } from '../lab';
+import { textOf, type Lab, type SolutionLine } from '../lab/lab';
 import { CarelessLearner, type ForkableCluster } from '../slips/careless-learner';
 import { missedChanges, nearMisses } from './flags';
 import { WAYS } from './ways';

@@ -5,9 +5,9 @@
  */
 import { RELEASES } from '../../api/versions';
 import { commandsOf, type Command as Definition, type Group } from '../../docker/cli';
-import { callsIn, callText, flagText, rewritten, type Call } from '../command-calls';
+import { callsIn, callText, flagText, rewritten, type Call } from '../commands/command-calls';
 import type { Effect } from '../effects/rehearsal';
-import type { SolutionLine } from '../lab';
+import type { SolutionLine } from '../lab/lab';
 
 type Command = Extract<SolutionLine, { kind: 'command' }>;
 

@@ -4,7 +4,7 @@
  * Everywhere else, these are ordinary imports.
  */
 
-/** Thrown by a use of deferred code that hasn't loaded. host/staged-fleet.ts recovers from it. */
+/** Thrown by a use of deferred code that hasn't loaded. host/fleet/staged-fleet.ts recovers from it. */
 export class NotLoaded extends Error {}
 
 export class DeferredCode {

@@ -4,7 +4,7 @@ import { require as requireSource } from 'tsx/cjs/api';
 import type { Plugin } from 'vite';
 import type * as Reader from '../../bin/course/read-course.ts';
 import type * as Find from '../../bin/labs/find.ts';
-import { COURSES } from '../../labs/course.ts';
+import { COURSES } from '../../labs/format/course.ts';
 
 function servedFiles(root: string) {
   // Loaded at run time, for the reason given in lab-catalog.ts.

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
-import { COURSE_INDEX } from '../../labs/course.ts';
+import { COURSE_INDEX } from '../../labs/format/course.ts';
 import { pythonPackFile } from '../packs/paths.ts';
 
 const SCRIPT = 'sw.js';

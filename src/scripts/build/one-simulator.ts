@@ -7,8 +7,8 @@ export const inlineFromWorker: Plugin = {
   apply: 'build',
   enforce: 'pre',
   load: {
-    filter: { id: /\/host\/inline-connection\.ts$/ },
-    handler: () => `import script from '../../workers/cluster.ts?worker&url';
+    filter: { id: /\/host\/connections\/inline-connection\.ts$/ },
+    handler: () => `import script from '../../../workers/cluster.ts?worker&url';
       import { connectScript } from './script-connection';
       export const connectInline = connectScript(script);`,
   },

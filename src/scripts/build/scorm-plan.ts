@@ -1,7 +1,7 @@
 /** Builds the two scripts of a SCORM package, and lists the site's files that a package is made from. */
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { PSEUDO } from '../../i18n/languages.ts';
-import { labAt } from '../../labs/lab-id.ts';
+import { labAt } from '../../labs/built-in/lab-id.ts';
 import { PLAN_FILE, type PackagePlan } from '../../ui/class/scorm/plan.ts';
 import { STATIC_SCRIPT } from '../../ui/kit/translation/static-texts.ts';
 import { pythonPackFile } from '../packs/paths.ts';

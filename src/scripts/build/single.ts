@@ -71,7 +71,7 @@ const holdPacks: Plugin = {
   name: 'drydock-hold-packs',
   enforce: 'pre',
   load: {
-    filter: { id: /\/host\/pack-location\.ts$/ },
+    filter: { id: /\/host\/packs\/pack-location\.ts$/ },
     handler: () => 'export const isWithinPage = true;',
   },
 };
@@ -131,10 +131,10 @@ const stayInWorkers: Plugin = {
   name: 'drydock-stay-in-workers',
   enforce: 'pre',
   load: {
-    filter: { id: /\/host\/(inline|shared)-connection\.ts$/ },
+    filter: { id: /\/host\/connections\/(inline|shared)-connection\.ts$/ },
     handler: () => `import { connectWorker } from './worker-connection';
       const connect =
-        connectWorker(() => new Worker(new URL('../../workers/cluster.ts', import.meta.url)));
+        connectWorker(() => new Worker(new URL('../../../workers/cluster.ts', import.meta.url)));
       export { connect as connectInline, connect as connectShared };`,
   },
 };

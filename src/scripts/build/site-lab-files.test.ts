@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readCollection } from '../../labs/collection';
+import { readCollection } from '../../labs/format/collection';
 import { unpackTexts } from '../../ui/guide/workshop/unpack';
 import { siteLabFiles } from './site-lab-files';
 

@@ -15,14 +15,14 @@ import {
   readCollection,
   writeCollection,
   type ListedLab,
-} from '../../labs/collection';
+} from '../../labs/format/collection';
 import { readDemo } from '../../labs/demos/read-demo';
 import { decodeTextFile } from '../../labs/files';
 import { plainPath } from '../../labs/format/paths';
 import { LAB_FILE } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
 import { overlayOf } from '../../labs/translation/overlay';
-import { languageOfFile } from '../../labs/translation/po-files';
+import { languageOfFile } from '../../labs/format/po-files';
 import { reviewTranslations } from '../../labs/translation/review';
 import { unpackTexts } from '../../ui/guide/workshop/unpack';
 

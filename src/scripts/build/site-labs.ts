@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { require as requireSource } from 'tsx/cjs/api';
 import type { Plugin } from 'vite';
-import type * as Collection from '../../labs/collection.ts';
+import type * as Collection from '../../labs/format/collection.ts';
 import type * as SiteLabFiles from './site-lab-files.ts';
 
 // Loaded at run time, for the reason given in lab-catalog.ts.
@@ -10,7 +10,7 @@ const load = (file: string): unknown => requireSource(file, import.meta.url);
 
 /** The files to serve, by their paths relative to the page. */
 function servedFiles(root: string): Map<string, string | Uint8Array> {
-  const { SITE_LABS } = load('../../labs/collection.ts') as typeof Collection;
+  const { SITE_LABS } = load('../../labs/format/collection.ts') as typeof Collection;
   const { siteLabFiles } = load('./site-lab-files.ts') as typeof SiteLabFiles;
   const files = [...siteLabFiles(join(root, SITE_LABS))];
   return new Map(files.map(([file, content]) => [`${SITE_LABS}/${file}`, content]));

@@ -13,7 +13,7 @@ import {
   type LabArchive,
   type LabRelease,
 } from '../../labs/released/releases';
-import { poFile } from '../../labs/translation/po-files';
+import { poFile } from '../../labs/format/po-files';
 import { writeAtomically } from '../generate/write';
 
 const translationsAt = (pathOf: (language: string) => string) =>

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { whyLeftOut } from '../../host/left-out';
+import { whyLeftOut } from '../../host/packs/left-out';
 import { WHY_NO_PACK } from '../../host/node/page-folder';
 import { packServer } from './serve';
 

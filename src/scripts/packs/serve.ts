@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 const WAIT_MS = 60_000;
 const POLL_MS = 100;
 
-/** The reason that simulated programs print (host/left-out.ts). */
+/** The reason that simulated programs print (host/packs/left-out.ts). */
 export const LEFT_OUT = {
   file: 'left-out.json',
   text: JSON.stringify({

@@ -1,7 +1,7 @@
 /** `npm run build:site`: builds the site that the Pages workflow deploys. */
 import { existsSync } from 'node:fs';
 import { findLabs } from '../../bin/labs/find';
-import { SITE_LABS } from '../../labs/collection';
+import { SITE_LABS } from '../../labs/format/collection';
 import { parseCommandLine } from '../../testing/usage';
 import { buildPackage, drydock, refuse, usersPath } from './steps';
 

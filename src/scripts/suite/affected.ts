@@ -4,7 +4,7 @@ import { testsReaching, unitTests } from './unit-tests';
 
 /** Files that are read instead of imported, and the modules that read them. */
 const READERS: readonly (readonly [files: RegExp, reader: string])[] = [
-  [/^src\/labs\/content\/.*/, 'src/labs/lab.test.ts'],
+  [/^src\/labs\/content\/.*/, 'src/labs/built-in/lab.test.ts'],
   [/^src\/labs\/courses\/.*/, 'src/bin/course/read-course.test.ts'],
   [/^src\/sim\/loop\/demos\/content\/.*/, 'src/host/inline/demos.test.ts'],
   [/^(src\/guests\/\w+)\/library\/.*/, '$1/texts.json'],

@@ -11,7 +11,7 @@ const GATE_ONLY = [
 ];
 
 /** The quick tests that run whole nodes. */
-const ON_WHOLE_NODES: readonly string[] = ['src/labs/main-labs.test.ts'];
+const ON_WHOLE_NODES: readonly string[] = ['src/labs/built-in/main-labs.test.ts'];
 
 export function quickTests(): string[] {
   const slow = new Set(testsReaching(WHOLE_NODE));

@@ -37,7 +37,7 @@ test('the names of the quick tests fit on a Windows command line', () => {
 
 test.each([
   ['src/model/why/net/requests.ts', 'src/model/why/net/requests.test.ts'],
-  ['src/cluster/raft/raft.ts', 'src/labs/play.test.ts'],
+  ['src/cluster/raft/raft.ts', 'src/labs/built-in/play.test.ts'],
   ['src/guests/python/library/new.py', 'src/testing/packages/examples.test.ts'],
   ['src/labs/courses/new/course.md', 'src/bin/course/read-course.test.ts'],
   ['src/sim/loop/demos/content/99-new.md', 'src/host/inline/demos.test.ts'],
@@ -59,7 +59,7 @@ test('a changed lab, transcript or browser test is played by itself', () => {
   expect(
     affectedBy([`${lab}/lab.md`, `${lab}/app.py`, transcript, spec, 'e2e/real/lab.spec.ts']),
   ).toEqual({
-    unit: ['src/labs/lab.test.ts'],
+    unit: ['src/labs/built-in/lab.test.ts'],
     labs: [lab],
     transcripts: [transcript],
     browser: [spec],

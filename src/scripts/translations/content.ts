@@ -5,7 +5,7 @@ import type { Passage } from '../../i18n/po';
 import { readDemo } from '../../labs/demos/read-demo';
 import { LAB_FILE } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
-import type { Lab } from '../../labs/lab';
+import type { Lab } from '../../labs/lab/lab';
 import { passageProblem } from '../../labs/translation/passage-problem';
 import {
   demoPassages,

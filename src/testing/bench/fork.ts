@@ -6,7 +6,7 @@ import { demoNamed } from '../../host';
 import { createHost } from '../../host/create';
 import { playSide } from '../../labs/demos/play-sides';
 import { prepareDemo } from '../../labs/demos/play-what-if';
-import { readWhatIf } from '../../labs/demos/what-if';
+import { readWhatIf } from '../../labs/format/what-if';
 import { effort, median, type Measurement } from './row';
 
 export const measureFork: Measurement = async () => {

@@ -1,6 +1,6 @@
 /** The time from a click on a practice task until its nodes are set up and the terminal takes commands. */
 import type { BrowserContext } from '@playwright/test';
-import { isPractice } from '../../labs/lab';
+import { isPractice } from '../../labs/lab/lab';
 import { ownLab, ownLabIds } from '../own-labs';
 import { servePage, withProfile } from './browser';
 import { effort, spread, type Measurement } from './row';

@@ -1,6 +1,6 @@
 /** Replay of a saved run, by the same code in Node and in each browser. */
 import { createHost, type HostKind } from '../../host/create';
-import { machinesOf } from '../../host/machines';
+import { machinesOf } from '../../host/older/machines';
 import { parseRun } from '../../sim/loop';
 
 export interface Observation {

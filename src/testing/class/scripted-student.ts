@@ -16,10 +16,10 @@ import type { Assignment, FileList, Part, SubmittedPart, WorkByStep } from '../.
 import { isGradable } from '../../labs/class/assignment';
 import { returnsIn } from '../../labs/class/run-checks';
 import { parseLab } from '../../labs/format/read-lab';
-import type { Lab, LabStep } from '../../labs/lab';
-import { noteAnswer, type LabProgress } from '../../labs/progress';
-import { scriptCommand } from '../../labs/script';
-import { verifyLab, type LabCluster } from '../../labs/verify';
+import type { Lab, LabStep } from '../../labs/lab/lab';
+import { noteAnswer, type LabProgress } from '../../labs/progress/progress';
+import { scriptCommand } from '../../labs/checks/script';
+import { verifyLab, type LabCluster } from '../../labs/authoring/verify';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts, failureOf } from '../../model';
 import { puzzleNamed } from '../../sim/experiments/puzzles/catalog';

@@ -5,7 +5,7 @@
  */
 import { versionNamed, type Release } from '../../api/versions';
 import { createHost } from '../../host/create';
-import type { SimulatedHost } from '../../host/sim-host';
+import type { SimulatedHost } from '../../host/protocol/sim-host';
 import { compare } from '../oracle/compare/transcripts.mjs';
 import type { OracleRunner } from '../oracle/runner';
 import { withoutRandomness } from './compose/random';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { versionNamed } from '../../api/versions';
 import { InlineCluster } from '../../host/inline';
 import { scenarioOf } from '../../labs/class';
-import { enginesOf } from '../../labs/engines';
+import { enginesOf } from '../../labs/authoring/engines';
 import { parseLab, readDemo } from '../../labs/texts';
 import { clusterFor } from '../../sim/loop';
 import { embedOptions } from '../../ui/embed/options';

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { decodeUtf8, NO_BYTES, SECOND_US } from '../../lib/base';
 import { createHost } from '../../host/create';
 import { installWorkers } from '../../host/node/worker-threads';
-import type { SimulatedHost } from '../../host/sim-host';
+import type { SimulatedHost } from '../../host/protocol/sim-host';
 import { readRun } from '../../ui/state/run/read-run';
 import type { SharedRun } from '../../ui/state/run/run-link';
 import { expectedOf, goldenPath, readGolden, runsOf } from './golden';

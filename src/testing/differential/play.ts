@@ -1,5 +1,5 @@
 /** The scenario player. It runs the same commands and probes on real and simulated nodes. */
-import { withTokens } from '../../host/play-script';
+import { withTokens } from '../../host/run/play-script';
 import { tokenCommand } from '../../sim/script';
 import { setImmediate } from 'node:timers/promises';
 import { InlineCluster } from '../../host/inline';

@@ -5,8 +5,8 @@
  */
 import { cpus, loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
-import type { LabPlay } from '../../labs/plays';
-import { realLimit, realVariation } from '../../labs/real-limits';
+import type { LabPlay } from '../../labs/authoring/plays';
+import { realLimit, realVariation } from '../../labs/built-in/real-limits';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
 import { makeCluster, withGround } from './test-cluster';

@@ -8,7 +8,7 @@ import { SECOND_US } from '../../lib/base';
 import { InlineCluster, type TypedTerminal } from '../../host/inline';
 import { readSnapshots } from '../../host/node/snapshots';
 import { ASKING_SECONDS, waitFor } from '../../bin/serve/conditions';
-import { playAction, type ScriptDriver } from '../../host/play-script';
+import { playAction, type ScriptDriver } from '../../host/run/play-script';
 import { CONDITIONS, leaderOf, parseCondition } from '../../sim/conditions';
 import {
   answerWith,

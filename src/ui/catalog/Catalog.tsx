@@ -4,7 +4,7 @@ import { splitList } from '../../i18n/words';
 import { Search, X } from 'lucide-react';
 import { useRef, useState, type RefObject } from 'react';
 import { labText } from '../../labs';
-import { LAB_INDEX, labCard, PRACTICE_TASKS } from '../../labs/catalog-index';
+import { LAB_INDEX, labCard, PRACTICE_TASKS } from '../../labs/built-in/catalog-index';
 import { taskUrl } from '../guide/practice/links';
 import { Dialog } from '../kit/controls/Dialog';
 import { readRecords, type LabRecords } from '../lesson/lab-records';

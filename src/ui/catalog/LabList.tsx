@@ -2,8 +2,8 @@
 import { form, inContext, localized, plural, t } from '../../i18n';
 import { labText } from '../../labs';
 import { Circle, CircleCheck, CircleDashed } from 'lucide-react';
-import { labCard, type LabCard } from '../../labs/catalog-index';
-import { realLimit, realVariation } from '../../labs/real-limits';
+import { labCard, type LabCard } from '../../labs/built-in/catalog-index';
+import { realLimit, realVariation } from '../../labs/built-in/real-limits';
 import { currentMode } from '../state/cluster';
 import type { LabRecords } from '../lesson/lab-records';
 import './lab-list.css';

@@ -1,8 +1,8 @@
 /** The catalog's entry points, one for each learning path, and the labs of the selected path. */
 import { form, plural, t } from '../../i18n';
 import { isIncident } from '../../labs';
-import { LAB_PATHS, type LabPath } from '../../labs/catalog-index';
-import { SERIES_PATH } from '../../labs/puzzle-labs';
+import { LAB_PATHS, type LabPath } from '../../labs/built-in/catalog-index';
+import { SERIES_PATH } from '../../labs/built-in/puzzle-labs';
 import { hasManual } from '../kit/manual/links';
 import { PuzzleList } from '../guide/puzzles/PuzzleList';
 import { Tabs } from '../kit/controls/Tabs';

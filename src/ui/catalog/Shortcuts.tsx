@@ -2,7 +2,7 @@
 import { inContext, t } from '../../i18n';
 import { labText } from '../../labs';
 import { ArrowRight } from 'lucide-react';
-import { LAB_INDEX } from '../../labs/catalog-index';
+import { LAB_INDEX } from '../../labs/built-in/catalog-index';
 import type { LabRecords } from '../lesson/lab-records';
 import { dueTasks } from '../guide/practice/choose';
 import { taskUrl } from '../guide/practice/links';

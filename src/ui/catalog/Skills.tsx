@@ -2,7 +2,7 @@
 import { CircleCheck, CircleDashed } from 'lucide-react';
 import { t } from '../../i18n';
 import { labText } from '../../labs';
-import { labCard, PRACTICE_TASKS, type LabCard } from '../../labs/catalog-index';
+import { labCard, PRACTICE_TASKS, type LabCard } from '../../labs/built-in/catalog-index';
 import { placementUrl, taskUrl } from '../guide/practice/links';
 import { taskTarget } from '../guide/practice/Offers';
 import { practiceIn } from '../guide/practice/schedule';

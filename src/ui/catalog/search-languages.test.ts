@@ -3,7 +3,7 @@ import { activate } from '../../i18n';
 import { translatorOf } from '../../i18n/catalog';
 import { withoutAccents } from '../../i18n/words';
 import { labText, loadContent } from '../../labs';
-import { LAB_INDEX } from '../../labs/catalog-index';
+import { LAB_INDEX } from '../../labs/built-in/catalog-index';
 import { explainWords } from '../guide/explain';
 import { searchLabs } from './search';
 

@@ -4,7 +4,7 @@ import { memoized } from '../../lib/base';
 import { splitList, wordsOf } from '../../i18n/words';
 import { labText } from '../../labs';
 import { distance, nearest } from '../../lib/base';
-import { commandsIn, LAB_INDEX, type LabCard } from '../../labs/catalog-index';
+import { commandsIn, LAB_INDEX, type LabCard } from '../../labs/built-in/catalog-index';
 import { ERROR_MESSAGES, SYNONYMS } from './search-terms';
 
 export interface LabMatch {

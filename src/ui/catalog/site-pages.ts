@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { t } from '../../i18n';
 import { wordsOf } from '../../i18n/words';
-import { AUTO_RELEASE, COURSE_INDEX, type CourseEntry } from '../../labs/course';
+import { AUTO_RELEASE, COURSE_INDEX, type CourseEntry } from '../../labs/format/course';
 import { puzzleWords, seriesWords } from '../../model/puzzles';
 import { PUZZLES } from '../../sim/experiments/puzzles/catalog';
 import { puzzleUrl } from '../guide/puzzles/links';

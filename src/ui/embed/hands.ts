@@ -2,7 +2,7 @@
  * Terminal input and screen reading for scripts and initial commands.
  * Untranslated: the embed API's errors are for programmers.
  */
-import { keysOfLine, type ScriptDriver } from '../../host/play-script';
+import { keysOfLine, type ScriptDriver } from '../../host/run/play-script';
 import { endsInPrompt } from '../../labs';
 import { currentModel, useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';

@@ -1,6 +1,6 @@
 /** The script driver for an embedded cluster's initial commands, and for its `play` method. */
 import { SECOND_US } from '../../lib/base';
-import { failureText, playAction, type ScriptDriver } from '../../host/play-script';
+import { failureText, playAction, type ScriptDriver } from '../../host/run/play-script';
 import { scriptCommand } from '../../labs';
 import { parseCheck, parseScript, problemText } from '../../labs/texts';
 import { nodeNamed } from '../../model';

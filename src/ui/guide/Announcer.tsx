@@ -2,7 +2,7 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { t } from '../../i18n';
 import { lastShownCard, stepDone, type Lab, type LabProgress, labText } from '../../labs';
-import { goalOf } from '../../labs/check-words';
+import { goalOf } from '../../labs/translation/check-words';
 import { PAGE_ACTIONS } from '../state/page-actions';
 import { usePage } from '../state/page-store';
 import { useLab } from '../lesson/lab-store';

@@ -2,7 +2,7 @@
 import { ArrowRight } from 'lucide-react';
 import { t } from '../../i18n';
 import { isIncident, isPractice, isThrough, SEQUELS, type Lab } from '../../labs';
-import { labCard } from '../../labs/catalog-index';
+import { labCard } from '../../labs/built-in/catalog-index';
 import { nextLab } from './next-lab';
 import { ExperimentCard } from './ExperimentCard';
 import { GoOnCall } from './incident/GoOnCall';

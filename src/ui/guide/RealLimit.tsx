@@ -1,7 +1,7 @@
 /** A notice in real mode that names the lab step that can't be done on real engines, and why. */
 import { labText } from '../../labs';
 import { t, translated } from '../../i18n';
-import { realLimit } from '../../labs/real-limits';
+import { realLimit } from '../../labs/built-in/real-limits';
 import { changeMode } from '../state/mode';
 import { useLab } from '../lesson/lab-store';
 

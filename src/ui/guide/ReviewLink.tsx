@@ -3,7 +3,7 @@ import { labText } from '../../labs';
 import { rich } from '../kit/language';
 import { t } from '../../i18n';
 import type { LabQuestion } from '../../labs';
-import { labCard } from '../../labs/catalog-index';
+import { labCard } from '../../labs/built-in/catalog-index';
 
 /** Opens a new tab, so that the quiz and its answers stay as they are. */
 export function ReviewLink({ lab, step }: NonNullable<LabQuestion['see']>) {

@@ -19,7 +19,7 @@ import {
   labText,
   langOf,
 } from '../../labs';
-import { goalOf } from '../../labs/check-words';
+import { goalOf } from '../../labs/translation/check-words';
 import { Picture } from './challenge/Picture';
 import { lazyPart } from '../errors/lazy-part';
 import { CheckLine } from './CheckLine';

@@ -1,7 +1,7 @@
 /** The button that opens the next lab. */
 import { ArrowRight } from 'lucide-react';
 import { labText } from '../../labs';
-import type { LabCard } from '../../labs/catalog-index';
+import type { LabCard } from '../../labs/built-in/catalog-index';
 import { formatMinutes } from './next-lab';
 import { Onward } from './Onward';
 

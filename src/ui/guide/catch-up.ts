@@ -12,8 +12,8 @@ import {
   type LabProgress,
   type LabStep,
 } from '../../labs';
-import { goalOf } from '../../labs/check-words';
-import { linkedStep } from '../../labs/released-steps';
+import { goalOf } from '../../labs/translation/check-words';
+import { linkedStep } from '../../labs/progress/released-steps';
 import { host } from '../state/cluster';
 import { sleep, syncState } from '../state/cluster-waits';
 import { mayRun } from './allowed-scripts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LAB_INDEX, LAB_PATHS } from '../../labs/catalog-index';
+import { LAB_INDEX, LAB_PATHS } from '../../labs/built-in/catalog-index';
 import type { LabRecord } from '../lesson/lab-records';
 import { formatMinutes, leftLab, nextLab } from './next-lab';
 

@@ -2,7 +2,7 @@
 import { conditionOf } from './condition';
 import { t } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
-import { keysOfLine, playAction, TIMING, type ScriptDriver } from '../../host/play-script';
+import { keysOfLine, playAction, TIMING, type ScriptDriver } from '../../host/run/play-script';
 import {
   commandCheck,
   endsInPrompt,
@@ -98,7 +98,7 @@ export const labDriver = (pace: Pace): ScriptDriver => ({
   chaos: ({ line }) => chaos(line),
   sleep: ({ us }) => letPass(us, pace),
   async until({ sentence }) {
-    const check = (await import('../../labs/check')).parseCheck(sentence)!;
+    const check = (await import('../../labs/format/check')).parseCheck(sentence)!;
     return pace.until(() => isMet(check), { readsState: true });
   },
 });

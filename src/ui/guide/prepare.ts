@@ -1,7 +1,7 @@
 /** Lab setup: writes files, runs commands at full speed and schedules faults. In real mode the guide asks first. */
 import { translated } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
-import { failureText, playAction } from '../../host/play-script';
+import { failureText, playAction } from '../../host/run/play-script';
 import type { LabAct } from '../../labs';
 import { host, hostStarted, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';

@@ -11,8 +11,8 @@ import {
 import { download } from '../kit/download';
 import { isPracticeRecord, practiceIn } from './practice/schedule';
 import { readTextFile } from '../../labs/files';
-import { labCard } from '../../labs/catalog-index';
-import { storedStep } from '../../labs/released-steps';
+import { labCard } from '../../labs/built-in/catalog-index';
+import { storedStep } from '../../labs/progress/released-steps';
 
 const FORMAT = 'drydock-lab-progress';
 /** Version 2 has no practice. Version 1 also counts the steps of the labs' first edition. */

@@ -1,6 +1,6 @@
-/** The help that the open lab allows now, from the table in `labs/help.ts`. */
+/** The help that the open lab allows now, from the table in `labs/progress/help.ts`. */
 import { allows, type Help, type Standing } from '../../labs';
-import { termsIn } from '../../labs/class/terms';
+import { termsIn } from '../../labs/variants/terms';
 import { usePage } from '../state/page-store';
 import { DRAFT, isResolved, useLab, type LabState } from './lab-store';
 

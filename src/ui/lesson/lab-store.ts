@@ -12,7 +12,7 @@ import {
   type Lab,
   type LabEntry,
 } from '../../labs';
-import { termsIn } from '../../labs/class/terms';
+import { termsIn } from '../../labs/variants/terms';
 import { foreignIdIn, LINKED } from '../state/cluster';
 import { LAST_LAB, stored } from './lab-records';
 import type { LabFileList, LabWork } from './saved-lab';

@@ -15,8 +15,8 @@ import {
   type LabOutline,
   type LabProgress,
 } from '../../labs';
-import { TERMS_FILE } from '../../labs/class/terms';
-import { RELEASED_STEPS } from '../../labs/released-steps';
+import { TERMS_FILE } from '../../labs/variants/terms';
+import { RELEASED_STEPS } from '../../labs/progress/released-steps';
 
 /** A fault that a lab has scheduled. `at` is in virtual microseconds. */
 export interface DueFault {

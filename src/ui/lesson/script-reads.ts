@@ -1,5 +1,5 @@
 /** The part of a script driver that reads the page's cluster. The guide and embedded clusters share it. */
-import { answerWith, type ScriptDriver } from '../../host/play-script';
+import { answerWith, type ScriptDriver } from '../../host/run/play-script';
 import { currentModel } from '../state/cluster-store';
 import { lacksToken, leaderName, showTokens } from '../state/session';
 

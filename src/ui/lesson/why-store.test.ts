@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { TERMS_FILE } from '../../labs/class/terms';
+import { TERMS_FILE } from '../../labs/variants/terms';
 import { parseLab } from '../../labs/format/read-lab';
 import { switchLab, useLab } from './lab-store';
 import { askWhy, closeWhy, useWhy, whyHintsIn } from './why-store';

@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { createHost } from '../../host/create';
-import { MAX_HELD_UPDATES } from '../../host/update-gate';
+import { MAX_HELD_UPDATES } from '../../host/updates/update-gate';
 import { SECOND_US } from '../../lib/base';
 import { applyUpdate, useCluster } from './cluster-store';
 import { afterDrawing, noteFrame, useIsLate } from './pace';

@@ -1,6 +1,6 @@
 /**
  * Checks Raft's safety properties against the state that managers report, with the fuzzer's checkers
- * (labs/raft-safety, labs/linearizable). The state is sampled ten times a second, so a reported violation
+ * (labs/safety). The state is sampled ten times a second, so a reported violation
  * is real, but one that falls between two samples can be missed.
  */
 import { english } from '../../i18n';

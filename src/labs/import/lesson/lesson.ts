@@ -2,7 +2,7 @@
  * Importer for lessons in ordinary Markdown (docs/own-course.md). Several pages become one lab.
  * Untranslated: its messages are for lab authors.
  */
-import { readCollection } from '../../collection';
+import { readCollection } from '../../format/collection';
 import { LabText, type Imported } from '../lab-text';
 import { plainPages } from '../limits';
 import type { Segment } from './commands';

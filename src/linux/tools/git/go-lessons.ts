@@ -5,7 +5,7 @@
 
 /**
  * Builds the README of a lesson's repository. The lab guide looks for its "Not in this copy" lines to report
- * what is missing before a lab starts (labs/needs.ts).
+ * what is missing before a lab starts (labs/authoring/needs.ts).
  */
 export const note = (title: string, ...missing: readonly string[]) =>
   `# ${title}\n\nA small copy for lessons in Drydock. The project itself is on GitHub.\n` +

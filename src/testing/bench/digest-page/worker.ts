@@ -3,8 +3,8 @@
  * them.
  */
 import { layersLab } from '../../../docker/engine';
-import type { WorkerScope } from '../../../host/node-worker';
-import { WebHasher } from '../../../host/web-hash';
+import type { WorkerScope } from '../../../host/fleet/node-worker';
+import { WebHasher } from '../../../host/fleet/web-hash';
 import { treeOf } from '../layer-tree';
 
 const scope = globalThis as unknown as WorkerScope;

@@ -10,8 +10,8 @@
  */
 import { encodeUtf8, toBase64, type RandomStream } from '../../../lib/base';
 import type { InlineCluster } from '../../../host/inline';
-import { ApiCollector, type CollectedResponse } from '../../../host/api-collector';
-import type { Cell, Effect, Operation } from '../../../labs/linearizable';
+import { ApiCollector, type CollectedResponse } from '../../../host/client/api-collector';
+import type { Cell, Effect, Operation } from '../../../labs/safety/linearizable';
 
 const LABEL = 'fuzz.value';
 const PATIENCE_US = 25_000_000;

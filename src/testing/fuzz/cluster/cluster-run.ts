@@ -11,7 +11,7 @@ import { Commands } from './commands';
 import { healAll, killLine, randomFault, randomRepair } from './faults';
 import { ERASE, KEEP_OLD_COPY, LIST_FILES, OLD_COPY, RELOAD, randomDamage } from './folder-faults';
 import { leaderOf, managerOf } from './inside';
-import { checkHistory, type Operation } from '../../../labs/linearizable';
+import { checkHistory, type Operation } from '../../../labs/safety/linearizable';
 import { RaftProperties } from './raft-properties';
 import { SwarmProperties } from './swarm-properties';
 import { Violation } from './violation';

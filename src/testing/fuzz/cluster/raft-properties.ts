@@ -1,10 +1,10 @@
 /**
  * Raft checks for the cluster fuzzer. After each slice of virtual time, every manager's state and log is
- * passed to the checker of Raft's safety properties (labs/raft-safety.ts). Managers that have applied the
+ * passed to the checker of Raft's safety properties (labs/safety/raft-safety.ts). Managers that have applied the
  * same log entries must also have identical stores.
  */
 import type { InlineCluster } from '../../../host/inline';
-import { RaftSafety, type MemberView } from '../../../labs/raft-safety';
+import { RaftSafety, type MemberView } from '../../../labs/safety/raft-safety';
 import type { Entry } from '../../../cluster/raft';
 import { entryText, managerOf, type ManagerInside } from './inside';
 import { Violation } from './violation';

@@ -81,7 +81,7 @@ const SOURCES: Readonly<Record<Kind, () => string[]>> = {
     under(read(join(ROOT, 'src/guests/javascript/testdata/node-cases.json')), 'code'),
   python: () => [
     ...under(read(join(ROOT, 'src/guests/python/testdata/programs.json')), 'code'),
-    ...under(read(join(ROOT, 'src/host/testdata/python-cases.json')), 'code'),
+    ...under(read(join(ROOT, 'src/host/inline/testdata/python-cases.json')), 'code'),
   ],
   shell: () => recorded('shell', /^(script|tool)/, 'script'),
   tools: () => recorded('shell', /^tool/, 'script'),

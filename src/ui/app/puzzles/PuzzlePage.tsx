@@ -1,7 +1,7 @@
 /** The page of one puzzle. Its address always holds the moves so far. With `&stage`, it suits a projector. */
 import { useState } from 'react';
 import { t } from '../../../i18n';
-import { SERIES } from '../../../labs/puzzle-labs';
+import { SERIES } from '../../../labs/built-in/puzzle-labs';
 import { puzzleWords, seriesWords } from '../../../model/puzzles';
 import { formatMoves, PUZZLES, type Game, type Puzzle } from '../../../sim/experiments/puzzles';
 import { useStageZoom } from '../../demos/stage/use-stage-zoom';

@@ -1,6 +1,6 @@
 /** A lab's thumbnail: a miniature of its main view, drawn from the lab's own data, with an icon for its topic. */
 import { createElement, type ComponentType } from 'react';
-import type { LabCard, LabSketch } from '../../../labs/catalog-index';
+import type { LabCard, LabSketch } from '../../../labs/built-in/catalog-index';
 import { Goal, Gossip, Host, Raft, Swarm } from './cluster-scenes';
 import {
   Build,

@@ -1,7 +1,7 @@
 /** Thumbnails of a cluster: one host from inside, a swarm, Raft, gossip, and a challenge's goal. */
 import { Cloud, Cylinder, Folder } from 'lucide-react';
 import type { PictureBox } from '../../../labs';
-import type { LabSketch } from '../../../labs/catalog-index';
+import type { LabSketch } from '../../../labs/built-in/catalog-index';
 import { Box, columns, Container, Cross, Crown, Dot, each, Layers, Wall, Wire } from './shapes';
 
 const NODES_MAX = 7;

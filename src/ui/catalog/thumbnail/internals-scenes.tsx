@@ -1,6 +1,6 @@
 /** Thumbnails of the views that look inside an image, a container or an orchestrator, and of a quiz. */
 import { RefreshCw } from 'lucide-react';
-import type { LabSketch } from '../../../labs/catalog-index';
+import type { LabSketch } from '../../../labs/built-in/catalog-index';
 import { Box, columns, Container, Dot, each, Layers, Wire } from './shapes';
 
 /** The layers of the lab's images, or a file that is copied from an image into a container. */

@@ -38,7 +38,7 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import { isIncident } from '../../../labs';
-import type { LabCard } from '../../../labs/catalog-index';
+import type { LabCard } from '../../../labs/built-in/catalog-index';
 
 const ICONS: Readonly<Record<string, LucideIcon>> = {
   '01-environment': SlidersHorizontal,

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { inContext, t } from '../../../i18n';
 import { linkWarnings, type Assignment } from '../../../labs/class';
-import { AUTO_RELEASE, TERM_MAX, type Course, type PlanSection } from '../../../labs/course';
+import { AUTO_RELEASE, TERM_MAX, type Course, type PlanSection } from '../../../labs/format/course';
 import { NEWEST_LABS } from '../../../labs/released';
 import { pageAddress, setAssignment } from '../teacher/teach-store';
 import { rememberTerm } from '../term';

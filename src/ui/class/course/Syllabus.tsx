@@ -4,7 +4,7 @@ import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
 import { inContext, t } from '../../../i18n';
 import { assignmentHash, studentCopy, type Assignment } from '../../../labs/class';
-import type { Course } from '../../../labs/course';
+import type { Course } from '../../../labs/format/course';
 import { word, type Wording } from '../../../lib/base';
 import type { CourseWork } from './assignments';
 import { CourseText } from './CourseText';

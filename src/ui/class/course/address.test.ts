@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Course } from '../../../labs/course';
+import type { Course } from '../../../labs/format/course';
 import { NEWEST_LABS } from '../../../labs/released';
 import { rememberedTerm, rememberTerm } from '../term';
 import { courseUrl, lastTerm, openCourse } from './address';

@@ -1,5 +1,5 @@
 /** The addresses of a course's pages. Each carries the term and the release, which select the assignments. */
-import { AUTO_RELEASE, TERM_MAX, type Course } from '../../../labs/course';
+import { AUTO_RELEASE, TERM_MAX, type Course } from '../../../labs/format/course';
 import { NEWEST_LABS } from '../../../labs/released';
 import { store, stored } from '../../lesson/lab-records';
 import { rememberedTerm, rememberTerm } from '../term';

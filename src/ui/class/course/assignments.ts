@@ -1,6 +1,6 @@
 /** The assignments of a course. The student's page and the teacher's derive the same ones, so no file has to travel. */
 import type { Assignment } from '../../../labs/class';
-import type { Course, CourseLab, Week } from '../../../labs/course';
+import type { Course, CourseLab, Week } from '../../../labs/format/course';
 import { builtInVersion, digestIn } from '../../../labs/released';
 import { Fingerprint } from '../../../lib/base';
 

@@ -1,8 +1,8 @@
 /** Renders the pages of courses (`?course`). They have no cluster of their own. */
 import type { ReactNode } from 'react';
 import { t } from '../../../i18n';
-import { AUTO_RELEASE, COURSE_ID, COURSE_INDEX, courseFile } from '../../../labs/course';
-import type { Course, CourseEntry } from '../../../labs/course';
+import { AUTO_RELEASE, COURSE_ID, COURSE_INDEX, courseFile } from '../../../labs/format/course';
+import type { Course, CourseEntry } from '../../../labs/format/course';
 import { Boundary } from '../../errors/Boundary';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import '../class.css';

@@ -6,7 +6,7 @@ import { useLanguage } from '../../kit/language';
 /** Undefined in English, or if the translation can't be downloaded. */
 export async function gradeWordsIn(columns: readonly Column[], tag: string) {
   if (tag === 'en') return undefined;
-  return import('../../../labs/translation/graded')
+  return import('../../../labs/class/graded')
     .then((module) => module.gradeWords(columns, tag))
     .catch(() => undefined);
 }

@@ -4,7 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { t, translated } from '../../../i18n';
 import type { ClassCluster } from '../../../host';
 import type { Lab } from '../../../labs';
-import { LAB_INDEX } from '../../../labs/catalog-index';
+import { LAB_INDEX } from '../../../labs/built-in/catalog-index';
 import { columnsOf, isGradable, NO_CELL, type LabReports, type Row } from '../../../labs/class';
 import '../class.css';
 import { ClassGrid, type Selected } from '../grid/ClassGrid';

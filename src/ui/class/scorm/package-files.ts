@@ -3,7 +3,7 @@
  * Untranslated: markup, and an error that terminals print.
  */
 import { english } from '../../../i18n';
-import { cardTitled } from '../../../labs/catalog-index';
+import { cardTitled } from '../../../labs/built-in/catalog-index';
 import { partsOf, studentCopy, writeAssignment, type Assignment } from '../../../labs/class';
 import { STATIC_SCRIPT, staticTexts, type StaticText } from '../../kit/translation/static-texts';
 import type { Needs } from './measure-needs';
@@ -75,7 +75,7 @@ export function writtenFiles(
       `${worded('p', 'leftOut')}
 <p><a href="drydock.html">${worded('span', 'back')}</a></p>`,
     ),
-    // The simulator reads this when a runtime or a pack is missing (host/left-out.ts).
+    // The simulator reads this when a runtime or a pack is missing (host/packs/left-out.ts).
     'left-out.json': JSON.stringify({ why: LEFT_OUT }),
     // The guide shows this error in place of a built-in lab.
     ...Object.fromEntries(

@@ -1,7 +1,7 @@
 /** The link of an assignment, with the reasons why it may not work for students. */
 import { useEffect, useState } from 'react';
 import { t } from '../../../i18n';
-import { cardTitled } from '../../../labs/catalog-index';
+import { cardTitled } from '../../../labs/built-in/catalog-index';
 import {
   assignmentHash,
   filesDigest,

@@ -1,6 +1,6 @@
 /** The labs that a teacher has picked, and the assignment made from them. */
 import { refuseWrongTranslations } from '../../../labs/translation/review';
-import { labCard } from '../../../labs/catalog-index';
+import { labCard } from '../../../labs/built-in/catalog-index';
 import { translationsOf } from '../../../labs';
 import { formatList, t } from '../../../i18n';
 import { parseRun } from '../../../host';

@@ -3,7 +3,7 @@ import { demoText, labText } from '../../../labs';
 import type { KeyboardEvent } from 'react';
 import { t } from '../../../i18n';
 import { demoGroups } from '../../../host';
-import { SERIES } from '../../../labs/puzzle-labs';
+import { SERIES } from '../../../labs/built-in/puzzle-labs';
 import { seriesWords } from '../../../model/puzzles';
 import { hasManual } from '../../kit/manual/links';
 import { puzzleUrl } from '../../guide/puzzles/links';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../../labs';
-import { allLabs } from '../../../labs/every-lab';
+import { allLabs } from '../../../labs/built-in/every-lab';
 import { parseLab } from '../../../labs/texts';
 import { momentIn } from '../../state/run/moment';
 import { labMoments } from './lab-moments';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { scenarioOf } from '../../../labs/class';
-import { allLabs } from '../../../labs/every-lab';
+import { allLabs } from '../../../labs/built-in/every-lab';
 import { inlineMachines } from '../../../bin/labs/inline-machines';
 import { InlineCluster } from '../../../host/inline';
 import { countSolution } from './count';

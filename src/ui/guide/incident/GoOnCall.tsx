@@ -1,7 +1,7 @@
 /** The button that starts a random incident. */
 import { ArrowRight } from 'lucide-react';
 import { drawIncident } from '../../../labs';
-import { realLimit } from '../../../labs/real-limits';
+import { realLimit } from '../../../labs/built-in/real-limits';
 import { currentLab, urlOption } from '../../lesson/lab-store';
 import { currentMode } from '../../state/cluster';
 import './incident.css';

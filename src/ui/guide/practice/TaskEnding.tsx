@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { form, plural, t } from '../../../i18n';
 import { isIncident, labText, type Lab } from '../../../labs';
-import { LAB_INDEX, labCard, type LabCard } from '../../../labs/catalog-index';
+import { LAB_INDEX, labCard, type LabCard } from '../../../labs/built-in/catalog-index';
 import { EvictionWarning } from '../../kit/EvictionWarning';
 import { readRecords, type LabRecords } from '../../lesson/lab-records';
 import { urlOption } from '../../lesson/lab-store';

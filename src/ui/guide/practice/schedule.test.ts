@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LAB_INDEX, labCard } from '../../../labs/catalog-index';
+import { LAB_INDEX, labCard } from '../../../labs/built-in/catalog-index';
 import type { LabRecord, LabRecords, PracticeRecord } from '../../lesson/lab-records';
 import { dueTasks, taskAfter } from './choose';
 import { PLACEMENT } from './links';

@@ -1,7 +1,7 @@
 /** A lab step that is a puzzle. The winning moves are the answer to its question. */
 import { useEffect, type ReactNode } from 'react';
 import { puzzleIn } from '../../../labs';
-import { termsIn } from '../../../labs/class/terms';
+import { termsIn } from '../../../labs/variants/terms';
 import { formatMoves, puzzleNamed } from '../../../sim/experiments/puzzles';
 import { showHint } from '../Hints';
 import { ForeignNote, Steps } from '../LabGuide';

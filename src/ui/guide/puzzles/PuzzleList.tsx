@@ -1,7 +1,7 @@
 /** The puzzles as links, series by series, with the solved ones marked. */
 import { CircleCheck } from 'lucide-react';
 import { form, plural, t } from '../../../i18n';
-import { SERIES } from '../../../labs/puzzle-labs';
+import { SERIES } from '../../../labs/built-in/puzzle-labs';
 import { puzzleWords, seriesWords } from '../../../model/puzzles';
 import { fewestMoves, type Puzzle } from '../../../sim/experiments/puzzles/catalog';
 import type { LabRecords } from '../../lesson/lab-records';

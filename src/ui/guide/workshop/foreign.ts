@@ -7,7 +7,7 @@ import { create } from 'zustand';
 import { DEFAULT_RELEASES, OLDEST, releaseOf } from '../../../api/versions';
 import type { Demo } from '../../../host';
 import type { Lab } from '../../../labs';
-import { TERMS_FILE, termsIn, withTerms } from '../../../labs/class/terms';
+import { TERMS_FILE, termsIn, withTerms } from '../../../labs/variants/terms';
 import { type LabCollection, type LabFiles, translationIn } from '../../../labs/texts';
 import { currentMode, REAL_START_TIME } from '../../state/cluster';
 import { applyNotice } from '../../state/cluster-store';

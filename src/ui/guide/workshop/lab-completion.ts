@@ -22,7 +22,7 @@ import {
 } from '../../../labs/writing';
 import { TOPICS } from '../../../model/host/topics';
 import { RELEASES } from '../../../api/versions';
-import { LAB_INDEX, LAB_PATHS } from '../../../labs/catalog-index';
+import { LAB_INDEX, LAB_PATHS } from '../../../labs/built-in/catalog-index';
 import { BEFORE_SENTENCE, sectionAfter, START } from './lab-language';
 
 /** Returns the cluster's objects as `KIND:NAME`. */

@@ -4,7 +4,7 @@
  */
 import type { SourceAnswer, SourceJob } from '../../../api';
 import { readContentPolicy } from '../../../host';
-import { fetchWhere, packsOfPage, type Ask } from '../../../host/outside';
+import { fetchWhere, packsOfPage, type Ask } from '../../../host/sources/outside';
 import { GITHUB, GitHub, gitHubName } from '../../../host/sources/github';
 import { noSource } from '../../../host/sources/snapshots';
 import { t } from '../../../i18n';

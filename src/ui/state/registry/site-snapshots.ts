@@ -1,6 +1,6 @@
 /** The snapshots that `drydock site` or `drydock class` serves beside the page. They need no permission. */
 import type { SourceAnswer, SourceJob } from '../../../api';
-import type { Ask } from '../../../host/outside';
+import type { Ask } from '../../../host/sources/outside';
 import { answerFrom, findSnapshot, noSource } from '../../../host/sources/snapshots';
 import { SNAPSHOT_FILE, SNAPSHOT_INDEX, SNAPSHOTS } from '../../../host/sources/snapshots';
 import type { SnapshotName } from '../../../host/sources/snapshots';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { answerPart, goalObjects, goToStep, startLab } from '../../../labs';
-import { allLabs } from '../../../labs/every-lab';
-import { DRAWN_STATEMENTS } from '../../../labs/goal-objects';
+import { allLabs } from '../../../labs/built-in/every-lab';
+import { DRAWN_STATEMENTS } from '../../../labs/lab/goal-objects';
 import { parseLab } from '../../../labs/texts';
 import { goalsIn, type HostModel } from '../../../model/host';
 import { withGoals } from './goals';

@@ -1,7 +1,7 @@
 /** Tests that the swarm's picture draws a goal until the cluster reaches it. */
 import { beforeAll, expect, test } from 'vitest';
 import { InlineCluster } from '../../../host/inline';
-import { objectsOf } from '../../../labs/goal-objects';
+import { objectsOf } from '../../../labs/lab/goal-objects';
 import { parseCheck } from '../../../labs/texts';
 import { SECOND_US } from '../../../lib/base';
 import { modelOf } from '../../../model';

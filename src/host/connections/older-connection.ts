@@ -1,0 +1,34 @@
+/** Connection to a cluster on an earlier release's simulator build, whose files are served next to the page. */
+import { FIRST, NoMachines } from '../older/machines';
+import type { Connect } from '../protocol/connection';
+import { connectWorker } from './worker-connection';
+import { inBatches } from '../older/batches';
+import kept from '../older/kept.json';
+import { inTodaysWords } from '../older/messages';
+
+interface Kept {
+  readonly commit: string;
+  /** The script that every Web Worker of this simulator build loads. */
+  readonly entry: string;
+  /**
+   * The version of the message format that this simulator build uses: the value of `MESSAGES` at the build's
+   * commit.
+   */
+  readonly messages: number;
+}
+
+const KEPT: ReadonlyMap<string, Kept> = new Map(Object.entries(kept));
+
+/** The builds that were released before the page set the pace. */
+const NEVER_WAIT = [FIRST, '9da35908783a', '122a6610225a', '7f6ec572b2dc', '070b0008220a'];
+
+export function connectOlder(machines: string): Connect {
+  const found = KEPT.get(machines);
+  if (!found) return () => Promise.reject(new NoMachines(machines));
+  // The path is relative to the page. All releases share one folder, so that `../packs/` resolves to the
+  // page's own package archives.
+  const file = `machines/${found.entry}`;
+  const connect = connectWorker(() => new Worker(file, { type: 'module' }));
+  const translated = inTodaysWords(connect, found.messages);
+  return NEVER_WAIT.includes(machines) ? inBatches(translated) : translated;
+}

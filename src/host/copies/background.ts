@@ -1,0 +1,52 @@
+/** Background copies of the cluster. Unlike a sandbox, they take turns with the cluster, so it doesn't wait. */
+import { SECOND_US } from '../../lib/base';
+import type { Copy } from './copy';
+import type { CopySchedule } from './copy-schedule';
+import type { BackgroundResult, BackgroundStep } from '../protocol/sandbox-data';
+
+/** A command's limits. Wall time may end it, because no run or grade depends on a background copy. */
+const [MAX_US, MAX_MS, MAX_OUTPUT] = [600 * SECOND_US, 15_000, 16_000];
+const NOTHING: BackgroundResult = { stdout: '', stderr: '', builds: [] };
+
+export class BackgroundCopies {
+  private readonly copies = new Map<number, Copy>();
+  private lastId = 0;
+
+  constructor(private readonly schedule: CopySchedule) {}
+
+  /** Whether the fleet's nodes are those of a background copy right now. */
+  get isRunning(): boolean {
+    return [...this.copies.values()].includes(this.schedule.current!);
+  }
+
+  async open(): Promise<number> {
+    const id = ++this.lastId;
+    this.copies.set(id, await this.schedule.open());
+    return id;
+  }
+
+  async close(id: number): Promise<void> {
+    const copy = this.copies.get(id);
+    if (copy) await this.schedule.close(copy);
+    this.copies.delete(id);
+  }
+
+  async step(id: number, step: BackgroundStep): Promise<BackgroundResult> {
+    const copy = this.copies.get(id);
+    if (!copy?.loop.node(step.node)) return NOTHING;
+    return (await this.schedule.inTurns(copy, () => apply(copy, step))) ?? NOTHING;
+  }
+}
+
+async function apply(copy: Copy, { node, files = [], command, look }: BackgroundStep) {
+  let result = NOTHING;
+  for (const { path, text, mode } of files) copy.write(node, path, text, mode);
+  if (command) {
+    const [cause, lastMs] = [copy.loop.log.newestId() + 1, copy.workMs + MAX_MS];
+    const stops = () => copy.workMs >= lastMs;
+    const limits = { until: copy.loop.now + MAX_US, stops, maxOutput: MAX_OUTPUT };
+    const answer = await copy.exec({ node, command }, limits);
+    result = { ...answer, builds: copy.builds.splice(0), cause };
+  }
+  return look ? { ...result, answer: await copy.look(node, look) } : result;
+}

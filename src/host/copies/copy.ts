@@ -1,0 +1,154 @@
+/**
+ * A copy of the whole cluster, on which commands run at full speed. Nothing that happens in it is logged or shown.
+ * It borrows the cluster's fleet, so it may run only while copy-schedule.ts has swapped its nodes in.
+ */
+import { jsonRequest } from '../../api';
+import { deepClone, encodeUtf8 } from '../../lib/base';
+import type { Exported, SimulationLoop } from '../../sim/loop';
+import type { XrayEvent } from '../protocol/cluster-host';
+import type { ExecOutput } from '../run/execs';
+import type { Fleet } from '../fleet/fleet';
+import type { ExecAnswer, ExecRequest } from '../protocol/messages';
+import { missingPackIn } from '../packs/missing-pack';
+
+/** The wall time between two calls of `Copy.pause`. */
+const SLICE_MS = 30;
+
+/** A loop, and the fleet's number for its nodes. A run that hasn't started has no nodes. */
+export interface Kept {
+  readonly id?: number;
+  readonly loop: SimulationLoop;
+}
+
+interface ExecLimits {
+  /** A virtual time. */
+  readonly until: number;
+  readonly stops?: () => boolean;
+  /** Only this many of the last characters of each stream are kept. */
+  readonly maxOutput?: number;
+}
+
+/** Rewinding numbers its snapshots upward, so copies count down. */
+let lastId = 0;
+
+export class Copy {
+  loop: SimulationLoop;
+  readonly builds: XrayEvent[] = [];
+  onOutput: ((exported: Exported) => void) | undefined;
+  /** Lets others use the thread or the fleet. */
+  pause: (() => Promise<void>) | undefined;
+  /** The wall time for which the copy has had the fleet. */
+  workMs = 0;
+  isClosed = false;
+  private readonly id = --lastId;
+  private readonly listeners = new Map<string, (output: ExecOutput, at: number) => void>();
+  private sliceMs = 0;
+
+  constructor(
+    original: SimulationLoop,
+    readonly fleet: Fleet,
+  ) {
+    this.loop = deepClone(original);
+    // After a rewind, the run's later inputs are still scheduled.
+    const { log } = this.loop;
+    log.load(log.takeAhead(Infinity).filter(({ at }) => at <= original.edge()));
+    fleet.keep(this.id);
+  }
+
+  /** Puts the copy's nodes in the place of the cluster's, until `job` ends. */
+  async borrowFleet<T>(job: () => Promise<T>): Promise<T> {
+    const startMs = (this.sliceMs = performance.now());
+    this.fleet.swap(this.id);
+    try {
+      return await job();
+    } finally {
+      this.fleet.swap(this.id);
+      this.workMs += performance.now() - startMs;
+    }
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.fleet.forget(this.id);
+  }
+
+  /** Takes a snapshot, which the caller must make the fleet forget. */
+  keep(id = --lastId): Required<Kept> {
+    this.fleet.keep(id);
+    return { id, loop: deepClone(this.loop) };
+  }
+
+  restore({ id, loop }: Kept): void {
+    this.loop = deepClone(loop);
+    this.fleet.restore(id);
+  }
+
+  /** Runs until `limit`, or until `stops` holds. */
+  async runTo(limit: number, stops?: () => boolean): Promise<void> {
+    const { loop, fleet } = this;
+    while (!stops?.()) {
+      if (this.pause && performance.now() - this.sliceMs >= SLICE_MS) {
+        await this.pause();
+        this.sliceMs = performance.now();
+      }
+      const plan = loop.plan(limit);
+      if (!plan) return;
+      if (plan.add) fleet.add(plan.add.index, plan.add.config);
+      const pending = plan.work.length === 0 ? [] : fleet.run(plan.work);
+      const results = pending instanceof Promise ? await pending : pending;
+      if (plan.remove !== undefined) await fleet.remove(plan.remove);
+      loop.commit(plan, results);
+      for (const exported of loop.takeExported()) this.route(exported);
+    }
+  }
+
+  /** Starts a command without waiting for it. */
+  start(
+    { node, command, stdin = '' }: ExecRequest,
+    hear: (output: ExecOutput, at: number) => void,
+  ): void {
+    // The minus sign sets it apart from the cluster's own execs, which may still be running in the copy.
+    const exec = `x-${this.loop.log.newestId()}`;
+    this.listeners.set(exec, hear);
+    this.loop.give(node, { kind: 'exec', exec, command, stdin });
+  }
+
+  async exec(request: ExecRequest, limits: ExecLimits): Promise<ExecAnswer> {
+    const { until, stops, maxOutput = Infinity } = limits;
+    const { loop } = this;
+    const [startedAt, lastInput] = [loop.edge(), loop.log.newestId()];
+    const printed = { stdout: '', stderr: '' };
+    let exitCode: number | undefined;
+    this.start(request, (output) => {
+      if (output.kind === 'exec-exit') exitCode = output.exitCode;
+      else printed[output.stream] = (printed[output.stream] + output.data).slice(-maxOutput);
+    });
+    await this.runTo(until, () => exitCode !== undefined || stops?.() === true);
+    const answer = { ...printed, exitCode, startedAt, endedAt: loop.now };
+    const missing = missingPackIn(loop.inputs(), lastInput);
+    return missing ? { ...answer, missingPack: missing.pack } : answer;
+  }
+
+  async chaos(line: string) {
+    const id = this.loop.giveChaos(line);
+    await this.runTo(this.loop.edge());
+    const { exitCode, text } = this.loop.takeAnswers().find((each) => each.id === id)!;
+    return { isOk: exitCode === 0, text: text.trim() };
+  }
+
+  write(node: string, path: string, text: string, mode = 0o644): void {
+    this.loop.give(node, { kind: 'write-file', path, data: encodeUtf8(text), mode });
+  }
+
+  async look(node: string, path: string) {
+    return this.fleet.look(this.loop.node(node)!.index, jsonRequest('GET', path), this.loop.now);
+  }
+
+  private route(exported: Exported): void {
+    const { at, node, output } = exported;
+    if (output.kind === 'xray' && output.record.kind.startsWith('build'))
+      this.builds.push({ at, node, cause: output.cause, record: output.record });
+    if ('exec' in output) this.listeners.get(output.exec)?.(output, at);
+    this.onOutput?.(exported);
+  }
+}

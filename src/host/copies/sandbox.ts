@@ -1,0 +1,84 @@
+/** The simulator's side of a sandbox: the steps and snapshots of a copy that has the fleet to itself. */
+import { SECOND_US, english } from '../../lib/base';
+import { serialiseRun } from '../../sim/loop';
+import type { Copy, Kept } from './copy';
+import { TODAYS } from '../older/machines';
+import { missingPackIn } from '../packs/missing-pack';
+import { reportOf } from '../updates/node-states';
+import type { Sandbox, SandboxState, SandboxStep } from '../protocol/sandbox-data';
+import { ScreenStore } from '../protocol/screens';
+
+const COMMAND_US = 120 * SECOND_US;
+const PARTS = ['engine', 'swarm', 'raft'] as const;
+
+export class FleetSandbox implements Sandbox {
+  private screens: ScreenStore | undefined;
+  private readonly kept = new Map<number, Required<Kept>>();
+
+  constructor(private readonly copy: Copy) {
+    this.kept.set(0, copy.keep());
+  }
+
+  async step(step: SandboxStep): Promise<SandboxState> {
+    const { copy, kept } = this;
+    if (step.restore !== undefined) copy.restore(kept.get(step.restore)!);
+    const { loop } = copy;
+    const lastId = loop.log.newestId();
+    const outcome = await this.apply(step);
+    await copy.runTo(loop.edge() + (step.forUs ?? 0));
+    if (step.keep !== undefined) kept.set(step.keep, copy.keep(kept.get(step.keep)?.id));
+    const { requests, ...report } = reportOf(loop, await this.read(step));
+    const first = (loop.now - (step.trafficUs ?? 0)) / SECOND_US;
+    const traffic = (requests?.targets ?? []).map(
+      ({ target, seconds }) =>
+        [target.name, seconds.filter(({ second }) => second >= first)] as const,
+    );
+    return {
+      ...outcome,
+      now: loop.now,
+      epochUs: loop.scenario.epochUs,
+      report,
+      traffic: Object.fromEntries(traffic),
+      missingPack: missingPackIn(loop.inputs(), lastId)?.pack,
+      run: step.saves ? serialiseRun({ ...loop.save(), machines: TODAYS }) : undefined,
+      answers: await Promise.all((step.looks ?? []).map(({ node, path }) => copy.look(node, path))),
+    };
+  }
+
+  close(): Promise<void> {
+    const { fleet } = this.copy;
+    // Also drops the screens that `read` left in the fleet, which the cluster would take for its own.
+    fleet.restore(undefined);
+    for (const { id } of this.kept.values()) fleet.forget(id);
+    return Promise.resolve();
+  }
+
+  private async read({ isQuick, restore }: SandboxStep) {
+    const { loop, fleet } = this.copy;
+    if (restore !== undefined) this.screens = undefined;
+    const depth = !this.screens ? 'whole' : isQuick ? 'quick' : 'exact';
+    const indices = loop.nodes.map(({ index }) => index);
+    this.screens ??= new ScreenStore();
+    this.screens.apply(await fleet.observe(indices, { parts: PARTS, depth }));
+    return this.screens.screens(loop.nodes.map(({ config }) => config.name));
+  }
+
+  /** Stops at the first error. */
+  private async apply({ files = [], chaos = [], commands = [] }: SandboxStep) {
+    const { copy } = this;
+    let stdout = '';
+    for (const { node, path, text } of files) copy.write(node, path, text);
+    for (const line of chaos) {
+      const { isOk, text } = await copy.chaos(line);
+      if (!isOk) return { stdout, error: text };
+    }
+    for (const { node, command } of commands) {
+      const answer = await copy.exec({ node, command }, { until: copy.loop.now + COMMAND_US });
+      stdout += answer.stdout;
+      if (answer.exitCode === 0) continue;
+      const error = answer.stderr.trim() || english`This command didn't succeed: ${command}`;
+      return { stdout, error };
+    }
+    return { stdout, error: undefined };
+  }
+}

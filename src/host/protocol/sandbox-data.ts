@@ -1,0 +1,80 @@
+/** Types for a sandbox: a copy of the cluster that its caller advances step by step, and can reset to snapshots. */
+import type { LookAnswer, TargetReport } from '../../api';
+import type { ClusterReport, XrayEvent } from './cluster-host';
+import type { Patch } from './patch';
+
+/** The parts of a step take effect in this order. */
+export interface SandboxStep {
+  /** The snapshot to restore. Number 0 is the cluster as it was when the sandbox opened. */
+  readonly restore?: number;
+  readonly files?: readonly { node: string; path: string; text: string }[];
+  readonly chaos?: readonly string[];
+  readonly commands?: readonly { node: string; command: string }[];
+  readonly forUs?: number;
+  /** The number for a new snapshot, which replaces an earlier one with that number. */
+  readonly keep?: number;
+  /** How far back the reported traffic goes. */
+  readonly trafficUs?: number;
+  readonly saves?: boolean;
+  /** If set, the report can miss an engine's changes that emit no Docker event, such as a container's uptime. */
+  readonly isQuick?: boolean;
+  /** Reads without side effects, as `ClusterHost.look` makes them. */
+  readonly looks?: readonly { node: string; path: string }[];
+}
+
+export interface SandboxState {
+  readonly now: number;
+  readonly epochUs: number;
+  readonly report: ClusterReport;
+  /** The latest seconds of each traffic target, by its name. */
+  readonly traffic: Readonly<Record<string, TargetReport['seconds']>>;
+  readonly stdout: string;
+  /** The output of the command that failed, and so ended the step. */
+  readonly error: string | undefined;
+  /** A pack that the step couldn't download. */
+  readonly missingPack?: string | undefined;
+  /** The run so far, if the step asked for it. */
+  readonly run: string | undefined;
+  /** The answers to the step's `looks`. Older simulator builds give none. */
+  readonly answers?: readonly LookAnswer[];
+}
+
+/** A state on its way to the caller. Older simulator builds send the whole report instead of its `change`. */
+export interface SentSandboxState extends Omit<SandboxState, 'report'> {
+  readonly report?: ClusterReport;
+  readonly change?: Patch | undefined;
+}
+
+export interface Sandbox {
+  step(step: SandboxStep): Promise<SandboxState>;
+  /** Discards the copy. Until then, the cluster that it was made from waits. */
+  close(): Promise<void>;
+}
+
+/** The parts of a step take effect in this order. */
+export interface BackgroundStep {
+  readonly node: string;
+  readonly files?: readonly { path: string; text: string; mode?: number }[];
+  readonly command?: string;
+  /** A path to read, as `ClusterHost.look` does. */
+  readonly look?: string;
+}
+
+export interface BackgroundResult {
+  /** Undefined if the command didn't end within its limits. */
+  readonly exitCode?: number | undefined;
+  /** The command's input ID. */
+  readonly cause?: number;
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly builds: readonly XrayEvent[];
+  readonly answer?: LookAnswer;
+  /** A pack that the command couldn't download. */
+  readonly missingPack?: string;
+}
+
+/** A copy that runs alongside the cluster (background.ts). */
+export interface BackgroundCopy {
+  step(step: BackgroundStep): Promise<BackgroundResult>;
+  close(): Promise<void>;
+}

@@ -1,0 +1,137 @@
+/**
+ * Run history for seeking back. A run consists of its seed and its inputs, so any point can be reached by
+ * replaying from the start. Snapshots, which are copies of the whole cluster, shorten the replay. A snapshot
+ * is valid for every run that has the same inputs up to the snapshot's time, including abandoned branches.
+ */
+import { MAX_COPIED_NODES } from '../../api';
+import { deepClone } from '../../lib/base';
+import type { SimulationLoop, SavedRun } from '../../sim/loop';
+import type { Fleet } from '../fleet/fleet';
+import { TerminalLog } from '../protocol/terminal-log';
+
+/**
+ * How long the simulation runs between snapshots, in wall time. Rewinding takes roughly this long, but about twice
+ * as long the first time.
+ */
+const SNAPSHOT_AFTER_MS = 200;
+/**
+ * The minimum ratio of time spent simulating to time spent taking snapshots. Large clusters are slow to copy,
+ * so they get fewer snapshots.
+ */
+const RUN_PER_SNAPSHOT = 5;
+const MAX_SNAPSHOTS = 16;
+/**
+ * The maximum number of node copies across all snapshots. If two snapshots of a cluster would exceed this,
+ * none are taken, and rewinding replays from the start.
+ */
+const MAX_SNAPSHOT_NODES = 2 * MAX_COPIED_NODES;
+
+interface Snapshot {
+  readonly id: number;
+  readonly at: number;
+  /** Wall time that it took to simulate the run up to here. */
+  readonly workMs: number;
+  readonly loop: SimulationLoop;
+  readonly terminals: TerminalLog;
+}
+
+export class History {
+  private snapshots: Snapshot[] = [];
+  private spentMs = 0;
+  private workMs = 0;
+  /** Wall time that the last two snapshots took. The shorter one counts, so that one pause leaves no long gap. */
+  private snapshotMs: number[] = [];
+  private lastId = 0;
+
+  constructor(private readonly fleet: Fleet) {}
+
+  /** Records wall time spent running the simulation. */
+  spend(ms: number): void {
+    this.spentMs += ms;
+    this.workMs += ms;
+  }
+
+  /**
+   * Takes a snapshot if enough running time has passed since the last one. Call only between simulation
+   * windows.
+   */
+  consider(loop: SimulationLoop, terminals: TerminalLog): void {
+    const most = Math.min(MAX_SNAPSHOTS, MAX_SNAPSHOT_NODES / loop.nodes.length);
+    if (most < 2) return;
+    const costMs = this.snapshotMs.length === 0 ? 0 : Math.min(...this.snapshotMs);
+    if (this.spentMs < Math.max(SNAPSHOT_AFTER_MS, RUN_PER_SNAPSHOT * costMs)) return;
+    this.spentMs = 0;
+    const startedMs = performance.now();
+    const id = ++this.lastId;
+    this.fleet.keep(id);
+    const snapshot = {
+      id,
+      at: loop.now,
+      workMs: this.workMs,
+      loop: deepClone(loop),
+      terminals: terminals.copy(),
+    };
+    this.snapshots.push(snapshot);
+    this.snapshots.sort((a, b) => a.at - b.at);
+    if (this.snapshots.length > most) this.thin();
+    this.snapshotMs = [...this.snapshotMs.slice(-1), performance.now() - startedMs];
+  }
+
+  /** The run's latest snapshot at or before `at`. */
+  latest(run: SavedRun, at: number): Snapshot | undefined {
+    return this.snapshots.findLast((each) => each.at <= at && belongs(each, run));
+  }
+
+  /**
+   * Restores the nodes from the run's latest snapshot at or before `at`. If there is no such snapshot,
+   * removes all nodes so that the run starts over, and returns undefined.
+   */
+  restore(run: SavedRun, at: number): Pick<Snapshot, 'loop' | 'terminals'> | undefined {
+    const snapshot = this.latest(run, at);
+    this.fleet.restore(snapshot?.id);
+    this.spentMs = 0;
+    this.workMs = snapshot?.workMs ?? 0;
+    if (!snapshot) return undefined;
+    const loop = deepClone(snapshot.loop);
+    loop.log.takeAhead(Infinity);
+    return { loop, terminals: snapshot.terminals.copy() };
+  }
+
+  /** Drops the snapshot with the least simulation work between its neighbors, always keeping the first and last. */
+  private thin(): void {
+    let least = 1;
+    const gap = (i: number) => this.snapshots[i + 1]!.workMs - this.snapshots[i - 1]!.workMs;
+    for (let i = 2; i < this.snapshots.length - 1; i++) if (gap(i) < gap(least)) least = i;
+    const [snapshot] = this.snapshots.splice(least, 1);
+    this.fleet.forget(snapshot!.id);
+  }
+}
+
+/**
+ * Whether the run passes through this snapshot, meaning the snapshot's inputs are exactly the run's inputs up
+ * to that time.
+ */
+function belongs({ at, loop }: Snapshot, { scenario, inputs }: SavedRun): boolean {
+  const taken = loop.given();
+  const next = inputs[taken.length];
+  return (
+    sameData(loop.scenario, scenario) &&
+    (!next || next.at >= at) &&
+    // Compare whole inputs, because IDs and times are not enough: every page opens its first terminal as
+    // input 1, at time 0.
+    taken.every((input, i) => sameData(input, inputs[i]))
+  );
+}
+
+/** Deep equality of JSON data and bytes. An absent key equals an undefined one, as it does once saved. */
+function sameData(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (a instanceof Uint8Array && b instanceof Uint8Array)
+    return a.length === b.length && a.every((byte, i) => byte === b[i]);
+  if (!isRecord(a) || !isRecord(b)) return false;
+  return Object.keys({ ...a, ...b }).every((key) => sameData(a[key], b[key]));
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
+}

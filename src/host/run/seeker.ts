@@ -1,0 +1,80 @@
+/** Seeking: restoring an earlier state, replaying the run from there, and branching on new input. */
+import { SimulationLoop, type SavedRun } from '../../sim/loop';
+import { KnownRun, lastCallOf, sized, sizesOf, terminalsOf } from './known-run';
+import { RunChecksums } from './run-checksums';
+import type { Runner } from './runner';
+import { TerminalLog } from '../protocol/terminal-log';
+import { UpdateMaker } from '../updates/update-maker';
+
+export class Seeker {
+  /** True if the cluster was running when a seek paused it. New input then resumes the cluster. */
+  resumesOnInput = false;
+
+  constructor(private readonly runner: Runner) {}
+
+  /** Pauses the simulation after a seek, so that the user can inspect the cluster at that time. */
+  pause(): void {
+    this.resumesOnInput ||= this.runner.pacer.running;
+    this.runner.pacer.setPaused(true, performance.now(), this.runner.loop.now);
+  }
+
+  savedRun(): SavedRun {
+    const { loop, plan, terminals } = this.runner;
+    const marks = this.runner.marks.at(loop.now, terminals);
+    const { machines } = plan;
+    return { ...loop.save(), ...(machines === undefined ? {} : { machines }), marks };
+  }
+
+  wholeRun(): SavedRun {
+    const run = this.savedRun();
+    return { ...run, until: Math.max(run.until, this.runner.known?.until ?? 0) };
+  }
+
+  /** Replays from the latest snapshot before the target time, or from the start. */
+  async goTo(run: SavedRun, at: number): Promise<void> {
+    const newest = this.runner.loop.log.newestId();
+    const mark = this.runner.history.restore(run, at);
+    this.runner.loop = mark?.loop ?? new SimulationLoop(run.scenario);
+    const { loop } = this.runner;
+    loop.load({ ...run, inputs: run.inputs.slice(loop.given().length) });
+    // Never reuse an input ID: the page still refers to inputs by ID, including those of timelines that were
+    // abandoned after a rewind.
+    loop.log.numberBeyond(newest);
+    this.runner.terminals = mark?.terminals ?? new TerminalLog();
+    this.runner.marks = new RunChecksums(run.marks, loop.now, (strayed) =>
+      this.runner.send([{ kind: 'strayed', at: strayed }]),
+    );
+    this.runner.updates = new UpdateMaker(loop, this.runner.fleet, this.runner.plan.topics);
+    this.runner.known = new KnownRun(loop, run.until);
+    this.runner.lastLoaded = loop.log.newestId();
+    this.runner.execs.expire(loop.now, true);
+    this.runner.outgoing = [];
+    this.runner.flowControl.forget();
+    this.runner.send([{ kind: 'rewound', at: loop.now }]);
+    this.runner.isSeeking = true;
+    await this.runner.form();
+    await this.runner.rush(at, () => false);
+    this.runner.isSeeking = false;
+    loop.lan.traffic.repeat(loop.now);
+    this.runner.marks.pass(loop.now, this.runner.terminals);
+    const sizes = sizesOf(run, at);
+    const terminals = terminalsOf(run).map((terminal) =>
+      sized(this.runner.terminals.get(terminal), sizes),
+    );
+    this.runner.send([{ kind: 'arrived', terminals, lastCall: lastCallOf(run) }]);
+  }
+
+  /**
+   * Stops replaying the recorded run and discards its remaining inputs. Called when the user enters new input
+   * after a rewind.
+   */
+  branch(): void {
+    const run = this.runner.known?.leave(this.savedRun());
+    this.runner.known = undefined;
+    this.runner.marks.leave(this.runner.loop.now, this.runner.terminals);
+    if (run !== undefined) this.runner.send([{ kind: 'way-left', run, at: this.runner.loop.now }]);
+    if (this.resumesOnInput)
+      this.runner.pacer.setPaused(false, performance.now(), this.runner.loop.now);
+    this.resumesOnInput = false;
+  }
+}

@@ -1,0 +1,23 @@
+/** The sender of command traces, which sends each version of a trace once. */
+import type { CommandTrace } from '../../api';
+import type { CommandLog } from '../../sim/loop';
+import type { RawUpdate } from '../protocol/messages';
+
+export class TraceSource {
+  private sent = new Set<CommandTrace>();
+  private revision = 0;
+
+  constructor(private readonly log: CommandLog) {}
+
+  get hasNews(): boolean {
+    return this.revision !== this.log.revision;
+  }
+
+  take(whole: boolean): RawUpdate['commands'] {
+    if (!whole && !this.hasNews) return undefined;
+    const [sent, traces] = [this.sent, this.log.all()];
+    this.revision = this.log.revision;
+    this.sent = new Set(traces);
+    return traces.map((trace) => (!whole && sent.has(trace) ? trace.id : trace));
+  }
+}

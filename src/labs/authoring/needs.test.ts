@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { InlineCluster } from '../../host/inline';
+import { parseLab } from '../format/read-lab';
+import { NEEDS_US, needsScript } from './needs';
+import { scriptCommand } from '../checks/script';
+
+const COMMANDS = [
+  'kubectl get nodes; own-tool',
+  'docker run -it --rm -v $(pwd):/here alpine sh',
+  'only-in-there',
+  'docker commit $(docker ps -lq) mine',
+  'docker run mine true',
+  'docker exec -it db mysql -p',
+  'show databases;',
+  'IP=$(docker inspect db)',
+  'quit',
+  'docker run -d nobody/nothing',
+  'docker pull node1:5000/own',
+  'docker run -d prom/pushgateway',
+  'git clone https://github.com/nobody/nothing',
+  'git clone https://github.com/dockersamples/dotnetconf19',
+  'curl http://example.com localhost https://news.example.org/',
+  'apt-get install -y ltrace tree; ltrace ls; tree',
+  'docker run --rm openjdk jshell; docker run debian ls; docker run -d redis --replicaof db 6379',
+  'cat > Dockerfile <<END\nFROM mcr.microsoft.com/dotnet/sdk:8.0\nRUN dotnet publish\nEND',
+];
+
+test('lists exactly what a lab needs and the nodes lack', () => {
+  const setup = '```setup\nln -s /bin/true /usr/local/bin/own-tool\n```\n';
+  const blocks = COMMANDS.map((text) => `\`\`\`run\n${text}\n\`\`\`\n`).join('');
+  const lab = parseLab('x', `---\nmachines: 1\n---\n${setup}## One\n${blocks}`);
+  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
+  const told = cluster.exec('node1', scriptCommand(needsScript(lab)), { timeoutUs: NEEDS_US });
+  expect(told.stdout.trim().split('\n')).toEqual([
+    'the program kubectl',
+    'the image nobody/nothing',
+    'the repository https://github.com/nobody/nothing (unless the page can download it from GitHub)',
+    'in https://github.com/dockersamples/dotnetconf19: a program that prints, since no .NET runs here',
+    'the site https://news.example.org',
+    'the program ltrace',
+    'the contents of the image prom/pushgateway',
+    'a .NET compiler and runtime',
+    'Redis replication',
+    'the program jshell in the image openjdk',
+  ]);
+});

@@ -1,0 +1,24 @@
+/** All built-in labs, loaded eagerly for tests. The page loads them one at a time. */
+import { LAB_FILE } from '../format/problems';
+import { parseLab } from '../format/read-lab';
+import type { Lab } from '../lab/lab';
+import { entriesOfLab, labAt } from './lab-id';
+
+const FILES = import.meta.glob<string>(['../content/*/**', '!**/*.po'], {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+/** Returns all labs, in teaching order. Throws `LabError` if a lab is malformed. */
+export function allLabs(): readonly Lab[] {
+  const ids = new Set(
+    Object.keys(FILES)
+      .sort()
+      .flatMap((path) => labAt(path)?.id ?? []),
+  );
+  return [...ids].map((id) => {
+    const files = entriesOfLab(id, FILES);
+    return parseLab(id, files.get(LAB_FILE) ?? '', files);
+  });
+}

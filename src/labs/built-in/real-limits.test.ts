@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { ownLab, ownVariation, pathLabIds } from '../../testing/own-labs';
+import { REAL_LIMITS, realLimit, realVariation } from './real-limits';
+
+it.each([...REAL_LIMITS])('names a step that exists in %s', (id, { step }) => {
+  expect(ownLab(id).steps.map((each) => each.id)).toContain(step);
+});
+
+it('leaves at most eight labs that real nodes may be unable to finish', () => {
+  const limited = pathLabIds().filter((id) => realLimit(id, realVariation(id)));
+  expect(limited.length).toBeLessThanOrEqual(8);
+});
+
+it.each([
+  ['33-false-alarm', 'ipv6'],
+  ['34-database-down', 'version'],
+  ['40-cannot-join', 'clock'],
+])('limits only the variations of %s whose cause is %s', (id, cause) => {
+  for (let number = 1; number <= ownLab(id).variation!.count; number++) {
+    const { values } = ownVariation(id, number).variation!;
+    expect(realLimit(id, number) !== undefined).toBe(values.get('cause') === cause);
+  }
+  expect(realLimit(id, realVariation(id))).toBeUndefined();
+});

@@ -1,9 +1,0 @@
-/** The Docker versions that a lab or demo is verified on. */
-import { DEFAULT_RELEASES } from '../api/versions';
-import type { LabSettings } from './lab';
-
-export const enginesOf = ({
-  engine,
-  otherEngines = [],
-}: Pick<LabSettings, 'engine' | 'otherEngines'>): readonly string[] =>
-  engine === undefined ? DEFAULT_RELEASES : [engine, ...otherEngines];

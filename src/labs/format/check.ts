@@ -1,0 +1,96 @@
+/** Parser for checks: short, natural English sentences about the cluster. */
+import { ALL_CONDITIONS, DEMO_SENTENCES, parseStatement, SENTENCES } from '../../sim/conditions';
+import { commandCondition } from '../../sim/script';
+import { withNodeOn } from '../checks/absence';
+import { COMMAND_SENTENCES } from '../checks/command-sentences';
+import { REQUEST_SENTENCES } from '../checks/request-sentences';
+import { STATE_SENTENCES } from '../checks/state-sentences';
+import { SURVIVAL_SENTENCE, survivalOf } from '../checks/survival-sentence';
+import { SWARM_SENTENCES } from '../checks/swarm-sentences';
+import { LATEST_FORMAT } from './vocabulary';
+import type { Check } from '../lab/lab';
+import { commandCheck } from '../checks/script';
+
+export { plainSentence } from '../../sim/script';
+
+export const FORMAT_2_SENTENCES = [
+  ...COMMAND_SENTENCES,
+  ...REQUEST_SENTENCES,
+  ...STATE_SENTENCES,
+  ...SWARM_SENTENCES,
+  SURVIVAL_SENTENCE,
+];
+
+/** Parses a check sentence or a wait condition; undefined if the text is neither. */
+export function parseCheck(text: string, format = LATEST_FORMAT): Check | undefined {
+  const pair = format > 1 ? parsePair(text) : undefined;
+  if (pair) return pair;
+  const command = commandCondition(text);
+  const state = parseWith(ALL_CONDITIONS, text);
+  if (state) return format > 1 ? withNodeOn(state) : state;
+  return (
+    (format > 1 ? parseWith(FORMAT_2_SENTENCES, text) : undefined) ??
+    (command && { ...commandCheck(command.script, text, command.statement), ...command })
+  );
+}
+
+/** "A while B". As two checks, they could pass at different times, since a passed check stays passed. */
+function parsePair(sentence: string): Check | undefined {
+  const halves = sentence.split(' while ');
+  const [main, proviso] = halves.length === 2 ? halves.map((half) => parseCheck(half)) : [];
+  if (!main || !proviso || main.script || proviso.script) return undefined;
+  return {
+    ...main,
+    sentence,
+    proviso,
+    evaluate(view) {
+      const result = main.evaluate(view);
+      // The proviso's reason would read as if it were about the main sentence's object.
+      const reason = {
+        kind: 'proviso',
+        sentence: proviso.sentence,
+        statement: proviso.statement!,
+      } as const;
+      return result.done && !proviso.evaluate(view).done
+        ? { done: false, begun: true, reason }
+        : result;
+    },
+  };
+}
+
+/** Parses a sentence that a program can wait for: one that needs no lab step, script or copy of the cluster. */
+export const parseSentence = (text: string): Check | undefined =>
+  parseWith([...SENTENCES, ...DEMO_SENTENCES, ...STATE_SENTENCES, ...SWARM_SENTENCES], text);
+
+/** Whether a check is about the requests that were made in its step, from any node. */
+export const isAboutRequests = ({ statement }: Check): boolean =>
+  REQUEST_SENTENCES.some(([kind]) => kind === statement?.kind);
+
+/** Whether a check is about what was typed, sent or printed in its step, and not about the cluster's state. */
+export const isAboutTerminal = (check: Check): boolean =>
+  /^node\d (printed|ran|tried|sent|got) /.test(check.statement?.kind ?? '') ||
+  isAboutRequests(check);
+
+function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined {
+  const parsed = parseStatement(sentence, table);
+  if (parsed?.statement.kind === SURVIVAL_SENTENCE[0])
+    return { sentence, ...parsed, survival: survivalOf(parsed.statement.values) };
+  return parsed && { sentence, ...parsed };
+}
+
+/** Returns the example sentence that shares the most words with the input. */
+export function similarSentence(sentence: string): string | undefined {
+  const all = sentence.toLowerCase().split(' ');
+  const own = new Set(all);
+  // If few words match, fall back to an example that starts with the same word, and so is about the same kind
+  // of object.
+  let best = SENTENCES.find(([example]) => example.startsWith(`${all[0]} `))?.[0];
+  let most = 1;
+  for (const [example] of [...SENTENCES, ...DEMO_SENTENCES]) {
+    const words = example.split(' ');
+    const common = words.filter((word) => own.has(word)).length;
+    const score = common / Math.sqrt(words.length);
+    if (score > most) [best, most] = [example, score];
+  }
+  return best;
+}

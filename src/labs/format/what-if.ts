@@ -1,0 +1,139 @@
+/**
+ * What-ifs: the same timed actions on two copies of a cluster, one of which is changed first.
+ * Untranslated: syntax errors are for authors.
+ */
+import { SECOND_US } from '../../lib/base';
+import type { ForkAction, ForkRequest } from '../../host';
+import { isPlayable } from '../../sim/loop/demos/script';
+import { parseScript, problemText, type Action } from '../../sim/script';
+import { withPlaceholders } from './placeholders';
+import { Problems } from './problems';
+import type { Experiment } from '../lab/lab';
+
+interface Timeline extends ForkRequest {
+  readonly actions: readonly (ForkAction & { readonly isChange: boolean })[];
+}
+
+interface Line {
+  readonly text: string;
+  readonly line: number;
+}
+
+export interface WhatIf {
+  /** The titles of the two clusters being compared: the unchanged one and the changed one. */
+  readonly titles: readonly [string, string];
+  /** A number that the user can adjust by dragging. Its value replaces `{NAME}` in the titles and actions. */
+  readonly parameter?: Parameter;
+  /** Set only in a lab's experiment. */
+  readonly view?: Experiment['view'];
+  /** The script. It is parsed again for each value of the parameter. */
+  readonly lines: readonly Line[];
+}
+
+interface Parameter {
+  readonly name: string;
+  readonly value: number;
+  readonly min: number;
+  readonly max: number;
+}
+
+const PARAMETER = /^parameter (\w+) (\d{1,6}) from (\d{1,6}) to (\d{1,6})$/;
+const MAX_LINES = 50;
+const MAX_SECONDS = 300;
+
+/**
+ * Parses a what-if, which compares two copies of a cluster. `first` is the line number of `lines[0]`. If the
+ * text is invalid, adds an error to `problems` and returns undefined.
+ */
+export function readWhatIf(
+  lines: readonly string[],
+  first = 1,
+  problems = new Problems(''),
+): WhatIf | undefined {
+  const count = problems.all.length;
+  const [head, ...rest] = lines.flatMap((text, i) =>
+    text.trim() === '' ? [] : { text: text.trim(), line: first + i },
+  );
+  const [left, right, extra] = head?.text.split(/ *\| */, 3) ?? [];
+  if (!left || !right || extra !== undefined)
+    problems.error(
+      head?.line ?? first,
+      'start with the titles of both sides, such as "Three managers | Four managers"',
+    );
+  if (rest.length > MAX_LINES)
+    problems.error(first, `a what-if can have at most ${MAX_LINES} lines`);
+  const declaration = rest.find(({ text }) => parameterOf(text));
+  const parameter = declaration && parameterOf(declaration.text);
+  const whatIf: WhatIf = {
+    titles: [left!, right!],
+    lines: rest.slice(0, MAX_LINES).filter((each) => each !== declaration),
+    ...(parameter && { parameter }),
+  };
+  for (const value of parameter ? [parameter.value, parameter.min, parameter.max] : [0]) {
+    const { actions, from, to } = timelineOf(whatIf, value, problems);
+    const hasEnd = to > Math.max(from, actions.at(-1)?.at ?? 0) && to <= MAX_SECONDS * SECOND_US;
+    if (problems.all.length === count && !hasEnd)
+      problems.error(
+        first,
+        `end with a line such as "wait 30s"; all waits together can take up to ${MAX_SECONDS} seconds`,
+      );
+    if (problems.all.length > count) return undefined;
+  }
+  return whatIf;
+}
+
+function parameterOf(text: string): Parameter | undefined {
+  const [, name, ...numbers] = PARAMETER.exec(text) ?? [];
+  const [value = 0, min = 0, max = 0] = numbers.map(Number);
+  return name && min <= value && value <= max ? { name, value, min, max } : undefined;
+}
+
+/** The text of a what-if whose parameter starts at `value`. */
+export const withValue = (text: string, value: number): string =>
+  text.replace(/^([ \t]*parameter \w+) \d+(?= from )/m, `$1 ${value}`);
+
+const CHANGE = /^change +(?=[^#> ])/;
+const directive = (text: string) => (text === 'watch' ? ({ kind: 'watch' } as const) : undefined);
+
+/** The actions of both sides, and their times. */
+export function timelineOf(whatIf: WhatIf, value: number, problems = new Problems('')): Timeline {
+  const texts = whatIf.lines.map(({ text }) =>
+    fillParameter(whatIf, text, value).replace(CHANGE, ''),
+  );
+  const actions: Timeline['actions'][number][] = [];
+  let [from, at] = [0, 0];
+  for (const { at: index, value: step } of parseScript(texts, { directive })) {
+    const { text, line } = whatIf.lines[index]!;
+    const isChange = CHANGE.test(text);
+    const isShared = step.kind === 'watch' || step.kind === 'pause';
+    if (step.kind === 'invalid') problems.error(line, problemText(step.problem));
+    else if (isShared ? isChange : !isPlayable(step))
+      problems.error(line, problemText({ kind: 'unknown-line', text }));
+    else if (step.kind === 'watch') from = at;
+    else if (step.kind === 'pause') at += Math.round(step.seconds * SECOND_US);
+    else if (step.kind === 'wait' && !texts.includes('watch', index))
+      problems.error(
+        line,
+        'wait for a condition before a "watch" line: after it, both sides share one clock',
+      );
+    else {
+      actions.push({ at, ...summaryOf(step), action: step, isChange });
+      // The wait must come before the first frame, even if `watch` is the next line.
+      if (step.kind === 'wait') at += 1000;
+    }
+  }
+  return { actions, from, to: at };
+}
+
+function summaryOf(action: Action): Pick<ForkAction, 'node' | 'text'> {
+  if (action.kind === 'command') return { node: action.command.node, text: action.command.text };
+  return { node: '', text: action.kind === 'chaos' ? action.line : '' };
+}
+
+export const fillParameter = ({ parameter }: WhatIf, text: string, value: number): string =>
+  parameter
+    ? withPlaceholders([text], [parameter.name])[0]!.replaceAll(
+        `{${parameter.name}}`,
+        String(value),
+      )
+    : text;
