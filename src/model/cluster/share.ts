@@ -4,12 +4,13 @@ type Fields = Readonly<Record<string, unknown>>;
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 const keyOf = (item: unknown) => (isObject(item) ? (item.id ?? item.name) : undefined);
 
-/** Deep equality of plain data, regardless of the order of keys. */
+/** Deep equality of plain data and maps, regardless of the order of an object's keys. */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (!isObject(a) || !isObject(b)) return false;
   if (Array.isArray(a))
     return Array.isArray(b) && a.length === b.length && a.every((x, i) => isEqual(x, b[i]));
+  if (a instanceof Map) return b instanceof Map && isEqual([...a], [...b]);
   for (const key in a) if (!isEqual(a[key], b[key])) return false;
   for (const key in b) if (a[key] === undefined && b[key] !== undefined) return false;
   return true;

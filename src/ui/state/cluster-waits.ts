@@ -8,10 +8,6 @@ const RETRY_MS = 1000;
 
 export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
-/** A view's pause between two reads of the cluster. A video has none, because each frame needs current data. */
-export const restBetweenReads = (ms: number): Promise<void> =>
-  useCluster.getState().isStepped ? Promise.resolve() : sleep(ms);
-
 /** Waits until the page shows the paused simulator's current state. Updates otherwise lag behind it. */
 export async function syncState(): Promise<void> {
   if (!host().can.pacing) return;

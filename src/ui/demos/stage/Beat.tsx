@@ -1,7 +1,7 @@
 /** A beat of a failure demo on the stage: the picture, and one sentence once the beat has paused. */
 import { demoText } from '../../../labs';
 import { FastForward } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
+import { useCallback, useMemo } from 'react';
 import type { LookAnswer } from '../../../api';
 import { t, translated } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
@@ -13,6 +13,7 @@ import { ScenePicture } from '../../views/diagram/ScenePicture';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { useSeek } from '../../state/seek';
+import { useReading } from '../../state/use-reading';
 import { useTopic } from '../../state/use-topic';
 import type { ShowMoment } from '../../lesson/show';
 
@@ -28,15 +29,11 @@ function useIsAtPause({ to }: Props['beat']): boolean {
 }
 
 function useDisk(isWanted: boolean): LookAnswer | undefined {
-  const [disk, setDisk] = useState<LookAnswer>();
-  const now = useCluster(({ clock }) => (isWanted ? clock.now : undefined));
-  useEffect(() => {
-    if (now !== undefined)
-      host()
-        .look(DISK_LOOK.node, DISK_LOOK.request)
-        .then(setDisk, () => setDisk(undefined));
-  }, [now]);
-  return isWanted ? disk : undefined;
+  const read = useCallback(
+    async () => (isWanted ? host().look(DISK_LOOK.node, DISK_LOOK.request) : undefined),
+    [isWanted],
+  );
+  return useReading(String(isWanted), read, { everyMs: 0 });
 }
 
 export function BeatPicture({ beat }: Props) {

@@ -1,7 +1,7 @@
 /** The running cluster as the lab editor sees it, for suggested checks and for completion. */
 import type { ClusterSnapshot } from '../../../labs/writing';
 import { currentModel } from '../../state/cluster-store';
-import { readJson } from '../../views/host/use-reading';
+import { readJson } from '../../state/look';
 import { checkView } from '../../state/check-view';
 
 /** Each node costs a request, so the volumes of a large cluster's other nodes are left out. */

@@ -1,13 +1,13 @@
 /** The `linuxkit build` archives in a node's home directory and its direct subdirectories. */
-import { use, useEffect, useState } from 'react';
+import { useCallback, useEffect, useRef } from 'react';
 import { jsonRequest } from '../../../api';
+import { t } from '../../../i18n';
 import { concatBytes, decodeUtf8 } from '../../../lib/base';
 import { ArchiveError, readTar } from '../../../lib/go-compat';
 import { readFolder } from '../../terminal/editor/machine-files';
 import { host } from '../../state/cluster';
 import { onPrinted } from '../../terminal/terminal-session';
-import { ClusterSource } from '../../state/cluster-store';
-import { followCluster } from '../follow-cluster';
+import { useReading } from '../../state/use-reading';
 import { partsOf, type SystemPart } from './system-parts';
 
 export interface BuiltSystem {
@@ -18,36 +18,22 @@ export interface BuiltSystem {
 }
 
 const HOME = '/root';
-const POLL_MS = 1000;
 const [FOLDERS_MAX, ARCHIVES_MAX, ARCHIVE_MAX_BYTES] = [20, 8, 64 << 20];
 
 /** Undefined until the node has answered. */
 export function useSystems(node: string): readonly BuiltSystem[] | undefined {
-  const [found, setFound] = useState<{ node: string; systems: BuiltSystem[] }>();
-  const cluster = use(ClusterSource);
-  useEffect(() => {
-    let [seen, prints] = ['', 0];
-    // A rebuilt archive may have the same size, so terminal output also counts as a change.
-    const stopCounting = onPrinted((on) => void (on === node && prints++));
-    const read = async () => {
+  // A rebuilt archive may have the same size, so terminal output also counts as a change.
+  const prints = useRef(0);
+  useEffect(() => onPrinted((on) => void (on === node && prints.current++)), [node]);
+  const read = useCallback(
+    async (last?: { state: string; systems: BuiltSystem[] }) => {
       const files = await listFiles(node);
-      const state = JSON.stringify([prints, files]);
-      const systems = state === seen ? undefined : await readSystems(node, files);
-      seen = state;
-      return systems;
-    };
-    const stopReading = followCluster(
-      cluster,
-      read,
-      (systems) => systems && setFound({ node, systems }),
-      POLL_MS,
-    );
-    return () => {
-      stopCounting();
-      stopReading();
-    };
-  }, [node, cluster]);
-  return found?.node === node ? found.systems : undefined;
+      const state = JSON.stringify([prints.current, files]);
+      return state === last?.state ? last : { state, systems: await readSystems(node, files) };
+    },
+    [node],
+  );
+  return useReading(node, read, { everyMs: 1000 })?.systems;
 }
 
 type Listed = readonly [path: string, size: number];
@@ -104,5 +90,6 @@ async function readParts(node: string, [path, size]: Listed): Promise<SystemPart
 async function readPiece(node: string, path: string, offset: number): Promise<Uint8Array> {
   const address = `/xray/files?path=${encodeURIComponent(path)}&offset=${offset}`;
   const { status, body } = await host().look(node, jsonRequest('GET', address));
+  if (status === 0) throw new Error(t`${node} isn't responding`);
   return status === 200 ? body : new Uint8Array(0);
 }

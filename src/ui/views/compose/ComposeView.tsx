@@ -3,7 +3,7 @@ import { countOf } from '../terms';
 import { useEffect } from 'react';
 import { t } from '../../../i18n';
 import type { ProjectLocation } from '../../../api';
-import type { ClusterModel } from '../../../model';
+import { nodeNamed, type ClusterModel } from '../../../model';
 import { useModel } from '../../state/cluster-store';
 import { usePage, visitNode } from '../../state/page-store';
 import { chooseProject, drawProject, useChosen } from './chosen';
@@ -38,6 +38,7 @@ export function ComposeView() {
   const fallback = useModel((s) => defaultNode(s, active));
   const node = nodes.some(({ name }) => name === chosen.node) ? chosen.node! : fallback;
   const reading = useProject(node, chosen.project);
+  const isUnknown = useModel((model) => nodeNamed(model, node)?.unknown !== undefined);
   const project = reading?.project;
   useSceneFor(node, project);
   return (
@@ -74,8 +75,8 @@ export function ComposeView() {
         )}
       </header>
       {project && <Project node={node} project={project} />}
-      {reading && !project && (
-        <NoProject node={node} lacksCompose={reading.lacksCompose ?? false} />
+      {(reading || isUnknown) && !project && (
+        <NoProject node={node} lacksCompose={reading?.lacksCompose ?? false} />
       )}
     </div>
   );

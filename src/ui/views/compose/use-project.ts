@@ -6,12 +6,12 @@ import type {
   ProjectLocation,
   ProjectsXray,
 } from '../../../api';
-import { readJson, useReading } from '../host/use-reading';
+import { readJson } from '../../state/look';
+import { useReading } from '../../state/use-reading';
 import type { ProjectChoice } from './chosen';
 import { PROJECT_LABEL, locationsOf, viewOf, type ProjectView } from '../../../model/host';
 
 export interface Reading {
-  readonly node: string;
   readonly locations: readonly ProjectLocation[];
   readonly project: ProjectView | undefined;
   readonly lacksCompose?: true | undefined;
@@ -20,28 +20,28 @@ export interface Reading {
 export function useProject(node: string, choice: ProjectChoice | undefined): Reading | undefined {
   const { name = '', folder = '' } = choice ?? {};
   const read = useCallback(() => readProject(node, { name, folder }), [node, name, folder]);
-  const reading = useReading<Reading | undefined>(read, undefined);
-  return reading?.node === node ? reading : undefined;
+  return useReading(node, read);
 }
 
-async function readProject(node: string, { name, folder }: ProjectChoice): Promise<Reading> {
+async function readProject(node: string, { name, folder }: ProjectChoice): Promise<Reading | undefined> {
   const query = new URLSearchParams({ project: name, folder });
   const xray = await readJson<ProjectsXray>(node, `/xray/projects?${query}`);
   if (!xray) return readFromLabels(node, name, folder);
   const { projects: locations, shown, lacksCompose } = xray;
   const project = shown && viewOf(shown, shown.containers, shown.records, shown);
-  return { node, locations, project, lacksCompose };
+  return { locations, project, lacksCompose };
 }
 
 /** Uses only the Engine API, for real engines and for runs of older releases. */
-async function readFromLabels(node: string, name: string, folder: string): Promise<Reading> {
-  const all = (await readJson<ContainerSummary[]>(node, '/v1.41/containers/json?all=1')) ?? [];
+async function readFromLabels(node: string, name: string, folder: string): Promise<Reading | undefined> {
+  const all = await readJson<ContainerSummary[]>(node, '/v1.41/containers/json?all=1');
+  if (!all) return undefined;
   const locations = locationsOf(all);
   const location =
     locations.find((each) => each.name === name) ??
     locations.find((each) => each.folder === folder) ??
     locations[0];
-  if (!location) return { node, locations, project: undefined };
+  if (!location) return { locations, project: undefined };
   const containers = all.filter(({ Labels }) => Labels[PROJECT_LABEL] === location.name);
   const records = await Promise.all(
     containers.map(({ Id }) =>
@@ -49,5 +49,5 @@ async function readFromLabels(node: string, name: string, folder: string): Promi
     ),
   );
   const known = records.filter((record) => record !== undefined);
-  return { node, locations, project: viewOf(location, containers, known, undefined) };
+  return { locations, project: viewOf(location, containers, known, undefined) };
 }

@@ -29,7 +29,9 @@ import { useHelp } from '../../lesson/allowed-help';
 import { currentMode } from '../../state/cluster';
 import { useCluster, useModel } from '../../state/cluster-store';
 import { lastChange, modelBefore, useCommands } from '../../state/command-store';
+import { readJson, readText } from '../../state/look';
 import { useScreen } from '../../state/screen-store';
+import { useReading } from '../../state/use-reading';
 import { useShownProject } from '../compose/chosen';
 import { useChosenRequest } from '../request/chosen';
 import { flowsOf } from '../request/flows';
@@ -37,7 +39,6 @@ import { useFocus } from '../settings/use-focus';
 import { withGoals } from './goals';
 import type { Scene } from './layout';
 import { withOneOffPlaced } from './one-off';
-import { readJson, readText, useReading } from './use-reading';
 
 /** The engine's events since the cluster's clock showed `since`, as JSON lines. */
 async function readEvents(node: string, since: number): Promise<string | undefined> {
@@ -79,7 +80,7 @@ function useSettings(
     () => readSettings(readerOf(node), focus.topics, ids ? ids.split(' ') : [], removed, swarm),
     [node, focus, ids, removed, swarm],
   );
-  return withSettings(model, useReading(read, NO_SETTINGS), focus);
+  return withSettings(model, useReading(node, read) ?? NO_SETTINGS, focus);
 }
 
 export function useScene(node: NodeFacts, engine: EngineFacts): Scene {
@@ -94,10 +95,10 @@ export function useScene(node: NodeFacts, engine: EngineFacts): Scene {
   const goals = useScreen((s) => s.goals);
   const isAlone = useModel(({ nodes }) => nodes.length === 1);
   const read = useCallback(
-    (known: Details) => readDetails(readerOf(name), engine, command, known),
+    (known: Details = NO_DETAILS) => readDetails(readerOf(name), engine, command, known),
     [name, engine, command],
   );
-  const details = useReading(read, NO_DETAILS);
+  const details = useReading(name, read) ?? NO_DETAILS;
   const model = useMemo(() => {
     const now = contentsOf(engine, details, swarm, project);
     const earlier = command && modelBefore(command.id);

@@ -1,10 +1,12 @@
 /** A container's writable layer: the paths from `docker diff`, with sizes from the archive endpoint. */
 import { jsonRequest } from '../../../api';
+import { t } from '../../../i18n';
 import { decodeUtf8 } from '../../../lib/base';
+import { isEqual } from '../../../model';
 import { MAX_TEXT_BYTES, readTar } from '../../../model/host/image-archive';
 import { host } from '../../state/cluster';
 import { whiteout, type Version } from './file-tree';
-import { look, lookJson } from './images';
+import { LookError, look, lookJson } from './images';
 
 /** An item of `GET /containers/X/changes`. */
 export interface Change {
@@ -39,7 +41,7 @@ export async function readUpper(node: string, container: string, known?: Upper):
     // This is polled, and an entry of the list is a fraction of the size of `docker inspect`.
     lookJson<{ SizeRw?: number }[]>(node, `/containers/json?all=1&size=1&filters=${filters}`),
   ]);
-  if (known?.bytes === (SizeRw ?? 0) && isSameJson(known.changes, changes ?? [])) return known;
+  if (known?.bytes === (SizeRw ?? 0) && isEqual(known.changes, changes ?? [])) return known;
   const asked = (changes ?? []).filter((change) => change.Kind !== 2).slice(0, MAX_STATS);
   const found = await Promise.all(asked.map(({ Path }) => statOf(node, container, Path)));
   const stats = new Map<string, PathStat>();
@@ -49,15 +51,15 @@ export async function readUpper(node: string, container: string, known?: Upper):
   return { changes: changes ?? [], bytes: SizeRw ?? 0, stats };
 }
 
-const isSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
-
 export function typeOf({ mode }: Pick<PathStat, 'mode'>): Version['type'] {
   return mode >= GO_DIR ? 'dir' : mode >= GO_SYMLINK ? 'symlink' : 'file';
 }
 
 export async function statOf(node: string, container: string, path: string) {
   const address = `/v1.41/containers/${container}/archive?path=${encodeURIComponent(path)}`;
-  const { headers } = await host().look(node, jsonRequest('HEAD', address));
+  const { status, headers } = await host().look(node, jsonRequest('HEAD', address));
+  // No response doesn't mean that the file was deleted.
+  if (status === 0) throw new LookError(t`${node} isn't responding`);
   const value = headers['X-Docker-Container-Path-Stat'];
   if (value === undefined) return undefined;
   const bytes = Uint8Array.from(atob(value), (character) => character.charCodeAt(0));
@@ -78,7 +80,7 @@ export async function readLiveFile(
   known?: LiveFile,
 ): Promise<LiveFile> {
   const stat = await statOf(node, container, path);
-  if (known && isSameJson(known.stat, stat)) return known;
+  if (known && isEqual(known.stat, stat)) return known;
   if (!stat || typeOf(stat) !== 'file' || stat.size > MAX_TEXT_BYTES) return { stat };
   const at = `/containers/${container}/archive?path=${encodeURIComponent(path)}`;
   return { stat, data: readTar(await look(node, at))[0]?.data };

@@ -1,13 +1,14 @@
 /** Hooks that load images and writable layers from a node's engine. */
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { ImageSummary } from '../../../api';
 import { nodeNamed, type ContainerFacts } from '../../../model';
 import { useModel } from '../../state/cluster-store';
+import { readEach, type ById } from '../../state/look';
+import { useReading } from '../../state/use-reading';
 import type { Version } from './file-tree';
 import type { ImageModel } from './image-model';
 import { lookJson, openImage, openStoredFile } from './images';
 import { readLiveFile, readUpper, type LiveFile, type Upper } from './upper';
-import { usePoll } from './use-poll';
 
 interface Loaded {
   readonly models: readonly ImageModel[];
@@ -61,64 +62,43 @@ export function useContents(
   return loaded?.of === version ? loaded.result : 'loading';
 }
 
+/** The pause between reads, for every four containers. */
 const POLL_MS = 500;
-const NO_UPPERS: ReadonlyMap<string, Upper> = new Map();
 
 /** Polls the writable layers of the containers in `ids`, a comma-separated list. */
 export function useUppers(node: string, ids: string) {
-  const [uppers, setUppers] = useState(NO_UPPERS);
-  const latest = useRef(uppers);
   const read = useCallback(
-    async (signal: AbortSignal) => {
-      const had = latest.current;
-      const next = new Map<string, Upper>();
-      const readOne = async (id: string) => {
-        const old = had.get(id);
-        // A read fails if the container was just removed or its node is off.
-        const now = await readUpper(node, id, old).catch(() => old);
-        if (now) next.set(id, now);
-      };
-      await Promise.all(ids.split(',').filter(Boolean).map(readOne));
-      if (signal.aborted || [...next].every(([id, upper]) => had.get(id) === upper)) return;
-      latest.current = next;
-      setUppers(next);
-    },
+    (last?: ById<Upper>) => readEach(ids, (id) => readUpper(node, id, last?.[id])),
     [node, ids],
   );
-  usePoll(read, POLL_MS * Math.ceil(ids.split(',').length / 4));
-  return uppers;
+  return useReading(node, read, { everyMs: POLL_MS * Math.ceil(ids.split(',').length / 4) });
 }
 
-/** Polls a file in a container. Undefined until it has been read. */
+/** Polls a file in a container. */
 export function useContainerFile(node: string, container?: string, path?: string) {
-  const key = `${container} ${path}`;
-  const [found, setFound] = useState<{ key: string; file: LiveFile }>();
-  const known = found?.key === key ? found.file : undefined;
   const read = useCallback(
-    async (signal: AbortSignal) => {
-      if (container === undefined || path === undefined) return;
-      const file = await readLiveFile(node, container, path, known).catch(() => known);
-      if (!signal.aborted && file && file !== known) setFound({ key, file });
-    },
-    [node, container, path, key, known],
+    async (last?: LiveFile) =>
+      container && path !== undefined ? readLiveFile(node, container, path, last) : undefined,
+    [node, container, path],
   );
-  usePoll(read, POLL_MS);
-  return known;
+  return useReading(`${container} ${path}`, read);
 }
 
 /** The IDs of the images that share layers with image `id`, in the order of `images`. */
 export function useRelated(node: string, images: readonly ImageSummary[], id: string | undefined) {
-  const [lowest, setLowest] = useState<ReadonlyMap<string, string | undefined>>(new Map());
-  const ids = images.map(({ Id }) => Id);
-  const next = ids.find((each) => !lowest.has(each));
-  useEffect(() => {
-    if (next === undefined) return;
-    void lookJson<{ RootFS: { Layers?: string[] } }>(node, `/images/${next}/json`)
-      .catch(() => undefined)
-      .then((image) => setLowest((old) => new Map(old).set(next, image?.RootFS.Layers?.[0])));
-  }, [node, next]);
-  const own = id && lowest.get(id);
-  return ids.filter((each) => own && each !== id && lowest.get(each) === own);
+  const ids = images.map(({ Id }) => Id).join();
+  const read = useCallback(
+    (last?: ById<string>) => readEach(ids, async (each) => last?.[each] ?? lowestLayer(node, each)),
+    [node, ids],
+  );
+  const lowest = useReading(node, read) ?? {};
+  const own = id && lowest[id];
+  return ids.split(',').filter((each) => own && each !== id && lowest[each] === own);
+}
+
+async function lowestLayer(node: string, id: string): Promise<string> {
+  const image = await lookJson<{ RootFS: { Layers?: string[] } }>(node, `/images/${id}/json`);
+  return image.RootFS.Layers?.[0] ?? '';
 }
 
 /** Filters out the intermediate images of classic builds. */

@@ -129,7 +129,7 @@ function useContainers(
   return useMemo(
     () =>
       pairs.map(([image, c]): Container => ({
-        ...overlayOf(image, c, uppers.get(c.Id), copyUpsOf(events, node, c.Id)),
+        ...overlayOf(image, c, uppers?.[c.Id], copyUpsOf(events, node, c.Id)),
         image,
       })),
     [pairs, uppers, events, node],

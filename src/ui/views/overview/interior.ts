@@ -48,7 +48,7 @@ const fitted = ({ text, short }: Pick<Condition, 'text' | 'short'>, width: numbe
   textWidth(text) <= width ? text : fitText(short ?? text, width);
 
 /** `from` limits the detail of the tiles, so that all nodes look alike. */
-export function interiorOf(node: NodeModel, size: Size, from = 0, volumes = 0): Interior {
+export function interiorOf(node: NodeModel, size: Size, from = 0, volumes?: number): Interior {
   if (!fits(size, MIN_BOX) && !fits(size, MIN_FLAT_BOX)) return chipOf(node, size);
   const detail = fits(size, MIN_LARGE) ? 'large' : 'box';
   const { padding, inset, nameLine, namePx, rolePx } = BOXES[detail];
@@ -143,10 +143,10 @@ function badgesOf({ conditions, labels, ports, isCrashed, hasWhy, goals = [] }: 
   };
 }
 
-function countsOf({ images, networks }: NodeModel, volumes: number): Badge[] {
+function countsOf({ images, networks }: NodeModel, volumes: number | undefined): Badge[] {
   return [
     ...(images > 0 ? [countOf(images, 'image')] : []),
-    ...(volumes > 0 ? [countOf(volumes, 'volume')] : []),
+    ...(volumes ? [countOf(volumes, 'volume')] : []),
     ...(networks.length > 1 ? [countOf(networks.length, 'network')] : []),
     ...(networks.length === 1 ? [t`network ${networks[0]}`] : []),
   ].map((text) => badge('count', text));

@@ -58,7 +58,7 @@ export function usePicture(plain: SceneModel, area: Rect) {
     (s) => ZOOM_STEP ** Math.floor(Math.log(s.transform[2]) / Math.log(ZOOM_STEP) + 1e-6),
   );
   const powered = scene.nodes.length > FEW_NODES ? [] : scene.nodes.filter(({ isOff }) => !isOff);
-  const volumes = useVolumes(powered.map(({ name }) => name).join(' '));
+  const volumes = useVolumes(powered.map(({ name }) => name).join());
   // React Flow renders a node again only if its object is a new one.
   const [cache] = useState(() => new WeakMap<NodeModel, [key: string, BoxNode]>());
   return useMemo(() => {
@@ -67,9 +67,9 @@ export function usePicture(plain: SceneModel, area: Rect) {
     const level = commonLevel(scene.nodes, size);
     const nodes = scene.nodes.map((node, i) => {
       const box = grid.boxes[i]!;
-      const key = JSON.stringify([scene.language, box, scale, level, volumes[node.name]]);
+      const key = JSON.stringify([scene.language, box, scale, level, volumes?.[node.name]]);
       if (cache.get(node)?.[0] !== key) {
-        const data = { node, scale, interior: interiorOf(node, size, level, volumes[node.name]) };
+        const data = { node, scale, interior: interiorOf(node, size, level, volumes?.[node.name]) };
         const own = { id: node.name, position: box, width: w, height: h, focusable: false, data };
         cache.set(node, [key, { ...own, type: 'box' }]);
       }

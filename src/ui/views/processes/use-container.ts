@@ -1,15 +1,8 @@
 /** Polling of one container's inspect data and kernel state. */
-import { useCallback, useState } from 'react';
-import {
-  jsonRequest,
-  type ContainerSummary,
-  type ContainerXray,
-  type MountPoint,
-  type PortSummary,
-} from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
-import { host } from '../../state/cluster';
-import { usePoll } from '../layers/use-poll';
+import { useCallback } from 'react';
+import type { ContainerSummary, ContainerXray, MountPoint, PortSummary } from '../../../api';
+import { readJson } from '../../state/look';
+import { useReading } from '../../state/use-reading';
 import { withSample, type Sample } from './model';
 
 /** The fields used from `GET /containers/X/json`. */
@@ -46,38 +39,22 @@ export interface Reading {
   readonly samples: readonly Sample[];
 }
 
-const POLL_MS = 500;
-
 export function useContainer(node: string, id: string): Reading | undefined {
-  const [reading, setReading] = useState<Reading>();
-  const read = useCallback(
-    async (signal: AbortSignal) => {
-      const [[summary], record, xray] = await Promise.all([
-        list(node, id),
-        get<ContainerRecord>(node, `/v1.41/containers/${id}/json`),
-        get<ContainerXray>(node, `/xray/containers/${id}`),
-      ]);
-      if (signal.aborted || !record || !xray) return;
-      setReading((had) => {
-        const samples = withSample(had?.record.Id === id ? had.samples : [], xray);
-        return { status: summary?.Status ?? '', record, xray, samples };
-      });
-    },
-    [node, id],
-  );
-  usePoll(read, POLL_MS);
-  return reading?.record.Id === id ? reading : undefined;
+  const read = useCallback((last?: Reading) => readContainer(node, id, last), [node, id]);
+  return useReading(id, read);
 }
 
-/** Fetches the current uptime text. The node's state only has the text from its last change. */
-async function list(node: string, id: string): Promise<readonly ContainerSummary[]> {
+async function readContainer(node: string, id: string, last?: Reading) {
   const filters = encodeURIComponent(JSON.stringify({ id: [id] }));
-  return (await get(node, `/v1.41/containers/json?all=1&filters=${filters}`)) ?? [];
-}
-
-async function get<T>(node: string, path: string): Promise<T | undefined> {
-  const { status, body } = await host().look(node, jsonRequest('GET', path));
-  return status === 200 ? (JSON.parse(decodeUtf8(body)) as T) : undefined;
+  const [list, record, xray] = await Promise.all([
+    // The node's state only has the uptime text from its last change.
+    readJson<ContainerSummary[]>(node, `/v1.41/containers/json?all=1&filters=${filters}`),
+    readJson<ContainerRecord>(node, `/v1.41/containers/${id}/json`),
+    readJson<ContainerXray>(node, `/xray/containers/${id}`),
+  ]);
+  if (!record || !xray) return undefined;
+  const samples = withSample(last?.samples ?? [], xray);
+  return { status: list?.[0]?.Status ?? '', record, xray, samples };
 }
 
 /** Formats each published port as "0.0.0.0:8080 → 80/tcp". */

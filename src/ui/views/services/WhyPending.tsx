@@ -1,12 +1,12 @@
 /** The reason that a task is pending: the scheduler's filters that reject each node. */
-import { useEffect, useState } from 'react';
+import { useCallback } from 'react';
 import { formatList, inContext, localized, t, translated } from '../../../i18n';
-import { jsonRequest, type Objection, type FilterName, type PlacementXray } from '../../../api';
-import { decodeUtf8 } from '../../../lib/base';
+import type { Objection, FilterName, PlacementXray } from '../../../api';
 import { groupBy } from '../../../model';
 import { useHelp } from '../../lesson/allowed-help';
 import { useModel } from '../../state/cluster-store';
-import { host } from '../../state/cluster';
+import { readJson } from '../../state/look';
+import { useReading } from '../../state/use-reading';
 import './services.css';
 
 const MEANINGS: Readonly<Record<FilterName, string>> = localized(() => ({
@@ -83,23 +83,19 @@ function Rejections({ filters, nodes }: Pick<PlacementXray, 'filters' | 'nodes'>
 
 /** Asks the leader again whenever a node or a task changes. */
 function usePlacement(task: string): PlacementXray | undefined {
-  const [placement, setPlacement] = useState<PlacementXray>();
   const version = useModel(({ records }) => {
     const { nodes = [], tasks = [] } = records ?? {};
     return [...nodes, ...tasks].reduce((sum, { Version }) => sum + Version.Index, 0);
   });
   const leader = useModel((model) => model.leader);
-  useEffect(() => {
-    let isWanted = true;
-    const ask = async () => {
-      const answer =
-        leader && (await host().look(leader, jsonRequest('GET', `/xray/tasks/${task}`)));
-      if (!isWanted) return;
-      const found = answer && answer.status === 200 ? decodeUtf8(answer.body) : undefined;
-      setPlacement(found === undefined ? undefined : (JSON.parse(found) as PlacementXray));
-    };
-    void ask();
-    return () => void (isWanted = false);
-  }, [task, version, leader]);
-  return placement;
+  const read = useCallback(
+    async (last?: PlacementXray & { version: number }) => {
+      if (!leader) return undefined;
+      if (last?.version === version) return last;
+      const placement = await readJson<PlacementXray>(leader, `/xray/tasks/${task}`);
+      return placement && { ...placement, version };
+    },
+    [task, version, leader],
+  );
+  return useReading(`${leader} ${task}`, read);
 }
