@@ -41,7 +41,6 @@ const MOCKING = [
   'src/ui/state/join-all.test.ts',
   'src/ui/views/inspector/NodeFacts.test.ts',
   'src/ui/views/links.test.ts',
-  'src/ui/views/overview/model.test.ts',
 ];
 const SKIPPED = skippedTests().flatMap(({ files }) => files);
 const TEST_WORKERS = 2;

@@ -30,7 +30,7 @@ for (const [name, take] of TOURS)
 
 test('the tours cover every view, dialog and menu in the source', () => {
   const read = (file: string) => readFileSync(`src/ui/${file}`, 'utf8');
-  const views = read('views/table.ts').match(/(?<=(title:|',) (t`|'))[^`']+/g)!;
+  const views = read('views/navigation/table.ts').match(/(?<=(title:|',) (t`|'))[^`']+/g)!;
   // Beyond only holds the views of the More menu.
   expect(views.toSorted()).toEqual([...VIEWS, 'Beyond'].toSorted());
   const popups = readdirSync('src/ui', { recursive: true, encoding: 'utf8' })

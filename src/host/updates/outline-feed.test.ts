@@ -4,7 +4,7 @@ import type { NodeScreen } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { clusterOf } from '../../sim/conditions';
 import { modelOf, dotsOf } from '../../model';
-import { theoryOf } from '../../ui/views/gossip/theory';
+import { theoryOf } from '../../ui/views/spread/theory';
 import type { ClusterUpdate } from '../protocol/cluster-host';
 import { createHost } from '../create';
 import { Subscribers } from '../client/subscribers';

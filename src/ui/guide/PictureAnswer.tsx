@@ -5,7 +5,7 @@ import { t } from '../../i18n';
 import type { ClickTarget } from '../../labs';
 import type { ClusterModel } from '../../model';
 import { useModel } from '../state/cluster-store';
-import { markPicture, onPick, type PickMark } from '../views/pick';
+import { markPicture, onPick, type PickMark } from '../views/focus/pick';
 
 interface Props {
   readonly target: ClickTarget;

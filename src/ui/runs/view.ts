@@ -2,7 +2,7 @@
 import { restoreEditor, useEditor } from '../terminal/editor/editor-store';
 import { labToSave, restoreLab } from '../guide/lab-loading';
 import { useLab } from '../lesson/lab-store';
-import { VIEWS } from '../views/table';
+import { VIEWS } from '../views/navigation/table';
 import { restoreLayout, selectGuideTab, usePage } from '../state/page-store';
 import { offerAll, restoreScreen, useScreen } from '../state/screen-store';
 import { areShells } from '../state/shells';

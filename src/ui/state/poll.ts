@@ -21,7 +21,10 @@ export function pauseAfter(
 }
 
 /** Reads now and on request. `show` gets each result, or undefined if the read failed. */
-export function startPoll<T>(read: () => Promise<T>, show: (result: T | undefined) => void) {
+export function startPoll<T>(
+  read: () => Promise<T | undefined>,
+  show: (result: T | undefined) => void,
+) {
   let [isBusy, isStopped] = [false, false];
   let [wantedMs, slowMs, endedAt] = [Infinity, 0, 0];
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -1,9 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { FORMER_VIEW_NAMES, VIEW_NAMES } from '../../labs';
-import { useBeyond } from './beyond/beyond-store';
+import { useBeyond } from './navigation/beyond-store';
 import { VIEW_LINKS, openView } from './links';
 import { viewNamed } from '../state/view-names';
-import { viewList } from './table';
+import { viewList } from './navigation/table';
 
 const page = vi.hoisted(() => ({ view: '' }));
 vi.mock('../state/page-store', () => ({ setView: (view: string) => (page.view = view) }));

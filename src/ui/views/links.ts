@@ -1,9 +1,9 @@
 /** Names that open a view or a part of one: bold words in labs, and a lab's `view` setting. */
 import { inContext } from '../../i18n';
 import { setView } from '../state/page-store';
-import { setPart, type BeyondPart } from './beyond/beyond-store';
+import { setPart, type BeyondPart } from './navigation/beyond-store';
 import { showSubject } from './layers/layers-store';
-import { MORE_VIEWS, VIEWS, type ViewName } from './table';
+import { MORE_VIEWS, VIEWS, type ViewName } from './navigation/table';
 
 interface ViewLink {
   readonly view: ViewName;

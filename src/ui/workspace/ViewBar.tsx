@@ -7,8 +7,8 @@ import { useHelp } from '../lesson/allowed-help';
 import { PAGE_ACTIONS } from '../state/page-actions';
 import { setView, usePage, type View } from '../state/page-store';
 import { useOffer } from '../state/screen-store';
-import { setPart, useBeyond } from '../views/beyond/beyond-store';
-import { MORE_VIEWS, VIEWS } from '../views/table';
+import { setPart, useBeyond } from '../views/navigation/beyond-store';
+import { MORE_VIEWS, VIEWS } from '../views/navigation/table';
 
 const TABS = localized(() =>
   (['topology', 'raft', 'gossip', 'layers'] as const).map((id) => ({

@@ -24,8 +24,8 @@ import {
   showTerminal,
   usePage,
 } from '../../state/page-store';
-import { faultAction, healing } from '../../views/overview/actions';
-import { actionsOn } from '../../views/overview/object-actions';
+import { faultAction, healing } from '../../views/menu/actions';
+import { actionsOn } from '../../views/menu/object-actions';
 import { SPEEDS, runAt } from '../../workspace/timeline/speeds';
 import { currentLab, useLab } from '../../lesson/lab-store';
 import { moveStep } from '../../guide/move-step';
@@ -36,8 +36,8 @@ import { searchLabs } from '../../catalog/search';
 import { mainPages, type SitePage } from '../../catalog/site-pages';
 import { openTabRun } from '../../state/run/tab-run';
 import { startDemo } from '../../demos/list/start';
-import { setPart, type BeyondPart } from '../../views/beyond/beyond-store';
-import { MORE_VIEWS, viewList } from '../../views/table';
+import { setPart, type BeyondPart } from '../../views/navigation/beyond-store';
+import { MORE_VIEWS, viewList } from '../../views/navigation/table';
 
 export interface PaletteItem extends Action {
   readonly group: string;

@@ -9,7 +9,7 @@ import { placementUrl } from '../../guide/practice/links';
 import { readRecords } from '../../lesson/lab-records';
 import { Why } from '../../guide/why/Why';
 import { COMPONENTS } from '../../views/components';
-import { LazyMenu } from '../../views/overview/LazyMenu';
+import { LazyMenu } from '../../views/menu/LazyMenu';
 import { host } from '../../state/cluster';
 import { ClusterSource, useModel, useCluster } from '../../state/cluster-store';
 import { CATALOG_HASH } from '../../state/page-store';

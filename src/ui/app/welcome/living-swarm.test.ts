@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
-import { selectScene } from '../../views/overview/model';
+import { selectScene } from '../../views/swarm/model';
 import { startSwarm, still } from './living-swarm';
 
 vi.mock(import('../../../host/create'), async (original) => {

@@ -2,7 +2,7 @@
 import { demoText } from '../../../labs';
 import { rich } from '../../kit/language';
 import { inContext, localized, t } from '../../../i18n';
-import { OnlySimulated } from '../../views/OnlySimulated';
+import { OnlySimulated } from '../../views/parts/OnlySimulated';
 import { currentMode } from '../../state/cluster';
 import { useEffect, useRef, useState } from 'react';
 import type { DemoLine } from '../../../api';

@@ -2,8 +2,8 @@
 import { inContext, localized, t } from '../../../i18n';
 import { applicable, plainKeys, type Action } from '../../kit/controls/action';
 import { PAGE_ACTIONS, TIME_ACTIONS, hostCan } from '../../state/page-actions';
-import { CLEAR_FAULTS } from '../../views/overview/actions';
-import { viewList } from '../../views/table';
+import { CLEAR_FAULTS } from '../../views/menu/actions';
+import { viewList } from '../../views/navigation/table';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { showError, select, setShare, setStage, setView, usePage } from '../../state/page-store';

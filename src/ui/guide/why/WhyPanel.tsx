@@ -18,7 +18,7 @@ import { currentMode, host } from '../../state/cluster';
 import { currentModel, useCluster, useModel } from '../../state/cluster-store';
 import { seekToPresent } from '../../state/seek';
 import { formatTime } from '../../state/virtual-time';
-import { useFocus } from '../../views/use-focus';
+import { useFocus } from '../../views/focus/use-focus';
 import { OfferedFix } from './OfferedFix';
 import { useAnswer, type Answer } from './use-answer';
 import './why.css';

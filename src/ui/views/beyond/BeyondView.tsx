@@ -1,11 +1,11 @@
 /** The views in the More menu: container runtimes, other orchestrators, LinuxKit, and experiments. */
 import { ElectionTimes } from '../experiments/ElectionTimes';
 import { GossipExperiments } from '../experiments/GossipExperiments';
-import { MORE_VIEWS } from '../table';
+import { MORE_VIEWS } from '../navigation/table';
 import { ControlLoops } from './ControlLoops';
 import { LinuxKit } from './LinuxKit';
 import { Runtimes } from './Runtimes';
-import { useBeyond } from './beyond-store';
+import { useBeyond } from '../navigation/beyond-store';
 import './beyond.css';
 
 const PARTS = {

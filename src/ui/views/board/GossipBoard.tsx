@@ -2,7 +2,7 @@
 import { use, type MouseEvent, type ReactNode } from 'react';
 import { t } from '../../../i18n';
 import { firstFitting, textEms } from '../../kit/measure-text';
-import { stateWord } from '../terms';
+import { stateWord } from '../words/terms';
 import type { Belief, Board, GossipNode } from './board';
 import { CardContext } from './Card';
 import { Frame, type Table } from './Frame';

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../i18n';
 import { majorityOf } from '../../../model';
-import { roleWord, stateWord } from '../terms';
+import { roleWord, stateWord } from '../words/terms';
 import type { Board, RaftNode } from './board';
 import { Frame, type Table } from './Frame';
 import { LogTable } from './LogTable';

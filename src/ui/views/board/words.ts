@@ -1,6 +1,6 @@
 /** The names of roles, entry states and beliefs. */
 import { inContext, localized, t } from '../../../i18n';
-import { roleWord } from '../terms';
+import { roleWord } from '../words/terms';
 import type { Belief, BoardEntry, RaftNode } from './board';
 
 export const ROLES: Readonly<Record<RaftNode['role'], string>> = localized(() => ({

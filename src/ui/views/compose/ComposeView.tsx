@@ -1,5 +1,5 @@
 /** The Compose panel of the Overview: a project's status, its services, and what `up` would change. */
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { useEffect } from 'react';
 import { t } from '../../../i18n';
 import type { ProjectLocation } from '../../../api';

@@ -5,7 +5,7 @@ import { t, translated } from '../../../i18n';
 import { writeLabFile } from '../../lesson/run-command';
 import { host } from '../../state/cluster';
 import { useNode } from '../../state/cluster-store';
-import { unknownEngineText } from '../UnknownEngine';
+import { unknownEngineText } from '../parts/UnknownEngine';
 
 // untranslated: a Compose file
 const EXAMPLE = `services:

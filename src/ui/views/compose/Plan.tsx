@@ -6,10 +6,10 @@ import type { ProjectXray, ServicePreview, SettingChange } from '../../../api';
 import { CodeText } from '../../kit/CodeText';
 import { openFile } from '../../terminal/editor/editor-store';
 import { runCommand } from '../../lesson/run-command';
-import { Cause } from '../inspector/Facts';
+import { Cause } from '../parts/Facts';
 import { currentMode } from '../../state/cluster';
 import { showCard, showTerminal } from '../../state/page-store';
-import { OnlySimulated } from '../OnlySimulated';
+import { OnlySimulated } from '../parts/OnlySimulated';
 import { shortPath } from './paths';
 import type { ProjectView } from '../../../model/host';
 

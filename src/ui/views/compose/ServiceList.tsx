@@ -1,6 +1,6 @@
 /** A project's services, each with its status, image and dependencies. */
 import { withoutDigest } from '../../../api';
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { t } from '../../../i18n';
 import { showContainer } from '../processes/chosen';
 import type { Need, ServiceView } from '../../../model/host';

@@ -23,7 +23,10 @@ export function useProject(node: string, choice: ProjectChoice | undefined): Rea
   return useReading(node, read);
 }
 
-async function readProject(node: string, { name, folder }: ProjectChoice): Promise<Reading | undefined> {
+async function readProject(
+  node: string,
+  { name, folder }: ProjectChoice,
+): Promise<Reading | undefined> {
   const query = new URLSearchParams({ project: name, folder });
   const xray = await readJson<ProjectsXray>(node, `/xray/projects?${query}`);
   if (!xray) return readFromLabels(node, name, folder);
@@ -33,7 +36,11 @@ async function readProject(node: string, { name, folder }: ProjectChoice): Promi
 }
 
 /** Uses only the Engine API, for real engines and for runs of older releases. */
-async function readFromLabels(node: string, name: string, folder: string): Promise<Reading | undefined> {
+async function readFromLabels(
+  node: string,
+  name: string,
+  folder: string,
+): Promise<Reading | undefined> {
   const all = await readJson<ContainerSummary[]>(node, '/v1.41/containers/json?all=1');
   if (!all) return undefined;
   const locations = locationsOf(all);

@@ -1,5 +1,5 @@
 /** A cluster drawn for the last row of a lecture hall. No label is smaller than 30 of its 1920 units. */
-import { stateWord, roleWord } from '../terms';
+import { stateWord, roleWord } from '../words/terms';
 import { t } from '../../../i18n';
 import type { Beat } from '../../../host';
 import type { Scene } from '../../../model';

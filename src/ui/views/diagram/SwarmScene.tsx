@@ -1,9 +1,9 @@
 /** The nodes of a scene with their tasks, the service's replica count, and the requests that reach it. */
-import { stateWord } from '../terms';
+import { stateWord } from '../words/terms';
 import { localized, t } from '../../../i18n';
 import type { SceneTask, SceneService, Scene } from '../../../model';
 import { textWidth } from '../../kit/measure-text';
-import { imageColor, imageLabel } from '../image-look';
+import { imageColor, imageLabel } from '../parts/image-look';
 import { WIDE, xOf, type Column, type Layout } from './columns';
 import type { IsLit } from './highlight';
 import { Islands } from './Islands';

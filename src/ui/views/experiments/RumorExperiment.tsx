@@ -4,8 +4,8 @@ import { form, formatNumber, plural, t } from '../../../i18n';
 import type { Rumor as Run } from '../../../sim/experiments';
 import { useExperiment } from './use-experiment';
 import { useIsStill } from '../../kit/theme/use-is-still';
-import { Curve } from '../gossip/Curve';
-import { ROUNDS_PER_SECOND, overTime } from '../gossip/theory';
+import { Curve } from '../spread/Curve';
+import { ROUNDS_PER_SECOND, overTime } from '../spread/theory';
 
 const ROUND_MS = 420;
 const SIZE = 140;

@@ -2,12 +2,12 @@
 import { useMemo } from 'react';
 import { rich } from '../../kit/language';
 import { form, formatList, formatNumber, plural, t } from '../../../i18n';
-import { OnlySimulated } from '../OnlySimulated';
+import { OnlySimulated } from '../parts/OnlySimulated';
 import { currentMode } from '../../state/cluster';
-import { Curve } from './Curve';
+import { Curve } from '../spread/Curve';
 import type { Model } from './model';
 import { rumorText, timesOf, type Rumor } from './rumor';
-import { theoryOf } from './theory';
+import { theoryOf } from '../spread/theory';
 
 /** In a smaller cluster, one round reaches every node. */
 const MIN_CHART_NODES = 4;

@@ -4,7 +4,7 @@ import type { NodeScreen, XrayBelief } from '../../../api';
 import { commandFacts, modelOf } from '../../../model';
 import type { CommandRecord } from '../../state/command-store';
 import { describeLoss, followLoss, type ClusterView } from './loss';
-import { logOutages, lostNodes } from './outages';
+import { logOutages, lostNodes } from '../spread/outages';
 import { EPOCH_US, SECOND, addressOf, cutOff, nodesOf, viewer, factsOf } from './testdata/cluster';
 
 const NODES = nodesOf(3);

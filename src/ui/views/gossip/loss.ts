@@ -12,7 +12,7 @@ import {
 } from '../../../model';
 import type { CommandRecord } from '../../state/command-store';
 import type { Viewer } from './members';
-import { lostNodes, type Outage } from './outages';
+import { lostNodes, type Outage } from '../spread/outages';
 
 /** All times are in virtual microseconds. */
 export interface Loss {

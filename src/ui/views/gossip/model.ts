@@ -1,7 +1,7 @@
 /** The state that the Gossip picture shows: members, partitions and the latest rumor. */
 import { isRunningNode, type NodeFacts, type ClusterModel } from '../../../model';
 import { verdictOf, type Member, type NameAt, type Viewer } from './members';
-import { lostNodes } from './outages';
+import { lostNodes } from '../spread/outages';
 import { latestRumor, type Rumor } from './rumor';
 
 export interface GossipNode extends NodeFacts {

@@ -5,7 +5,7 @@ import { useCluster, useModel } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
 import { followLoss, type Loss } from './loss';
 import { gossipOf, type Model } from './model';
-import { loggedOutages } from './outages';
+import { loggedOutages } from '../spread/outages';
 import { useViewers } from './use-viewers';
 
 /** The latest loss of a node. It outlives the view, so that it is still there after a visit to another. */

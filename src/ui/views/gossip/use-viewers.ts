@@ -22,7 +22,9 @@ async function readViewers(): Promise<Viewer[]> {
   const viewers = await Promise.all(
     nodes.map(async (node, i) => {
       const source =
-        i < detailed ? await readJson<GossipXray>(node.name, '/xray/gossip') : node.gossip && { members: node.gossip };
+        i < detailed
+          ? await readJson<GossipXray>(node.name, '/xray/gossip')
+          : node.gossip && { members: node.gossip };
       return source ? [viewerOf(node, source)] : [];
     }),
   );

@@ -1,5 +1,5 @@
 /** A container or task in the host scene, with the buttons that stop, kill and remove it. */
-import { namedText } from '../terms';
+import { namedText } from '../words/terms';
 import type { CSSProperties } from 'react';
 import { formatList, t } from '../../../i18n';
 import {
@@ -13,12 +13,12 @@ import {
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
 import { host } from '../../state/cluster';
 import { select, usePage, type Selection } from '../../state/page-store';
-import { imageColor } from '../image-look';
+import { imageColor } from '../parts/image-look';
 import { settingsText } from '../settings/setting-lines';
 import { SettingLines } from '../settings/SettingLines';
 import { WhyButton } from '../why/WhyButton';
-import { openMenu } from '../overview/menu-store';
-import { containerActions } from './container-actions';
+import { openMenu } from '../menu/menu-store';
+import { containerActions } from '../menu/container-actions';
 import type { Card } from './crowd';
 import { effectText, stateText } from './host-words';
 import { styleOf, type Context } from './Objects';

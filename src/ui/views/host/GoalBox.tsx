@@ -1,8 +1,8 @@
 /** An object that a lab's goal asks for, in its place in the host scene. */
-import { kindText, namedText } from '../terms';
+import { kindText, namedText } from '../words/terms';
 import { t } from '../../../i18n';
 import type { Item } from '../../../model/host';
-import '../goal.css';
+import '../parts/goal.css';
 import { styleOf, type Context } from './Objects';
 import { itemLabel } from './sizes';
 

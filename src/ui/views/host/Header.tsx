@@ -1,12 +1,12 @@
 /** The host's header: its name, its project, and whatever the objects have no room to say themselves. */
 import { whyWidth } from '../why/why-width';
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { formatList, t } from '../../../i18n';
 import type { NodeFacts } from '../../../model';
 import { hasFailed, hasProblem, isRemoved } from '../../../model/host';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
 import { useCluster } from '../../state/cluster-store';
-import { factsOf } from '../overview/node-words';
+import { factsOf } from '../words/node-words';
 import { WhyButton } from '../why/WhyButton';
 import { effectText, requestText } from './host-words';
 import type { Layout } from './layout';

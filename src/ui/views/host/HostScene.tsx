@@ -1,13 +1,12 @@
 /** One Docker host seen from inside: its containers and images, with ports, networks and volumes. */
-import type { NodeProps } from '@xyflow/react';
+import type { Node as FlowNode, NodeProps } from '@xyflow/react';
 import { useMemo, useState, type CSSProperties, type SyntheticEvent } from 'react';
 import { t } from '../../../i18n';
 import type { EngineFacts, NodeFacts } from '../../../model';
 import { goalsIn, type Item } from '../../../model/host';
 import { useCluster, useNode } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
-import type { HostNode } from '../overview/NodeBox';
-import { UnknownEngine } from '../UnknownEngine';
+import { UnknownEngine } from '../parts/UnknownEngine';
 import { ContainerCard } from './ContainerCard';
 import { GoalBox } from './GoalBox';
 import { Header } from './Header';
@@ -19,6 +18,9 @@ import { METRICS } from './sizes';
 import { Client, Port, Registry, Sockets } from './Surroundings';
 import { useScene } from './use-scene';
 import { WireLayer } from './WireLayer';
+
+/** A node that is shown from inside. */
+export type HostNode = FlowNode<{ readonly name: string }, 'host'>;
 
 export function HostScene({ data, width = 0, height = 0 }: NodeProps<HostNode>) {
   const node = useNode(data.name);

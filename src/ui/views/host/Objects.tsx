@@ -1,5 +1,5 @@
 /** The images, networks, mounts and groups in the host scene. A click opens an object in the inspector. */
-import { countOf, namedText } from '../terms';
+import { countOf, namedText } from '../words/terms';
 import { Cylinder, FileCog, Folder, KeyRound, Layers } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { form, formatNumber, plural, t } from '../../../i18n';
@@ -13,8 +13,8 @@ import {
 } from '../../../model/host';
 import { select, setView, type ObjectKind } from '../../state/page-store';
 import { chooseProject } from '../compose/chosen';
-import { imageColor } from '../image-look';
-import { openMenu } from '../overview/menu-store';
+import { imageColor } from '../parts/image-look';
+import { openMenu } from '../menu/menu-store';
 import { GROUP_KINDS, effectText, imageFacts, mountText } from './host-words';
 import type { Layout } from './layout';
 import { imageLabels } from './shelf';

@@ -1,5 +1,5 @@
 /** Grouping and counting for a crowded host. Containers are grouped only with others on the same networks. */
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { form, formatNumber, plural } from '../../../i18n';
 import { groupBy } from '../../../model';
 import {

@@ -1,5 +1,5 @@
 /** The labels and sentences of the host scene. */
-import { countOf, stateWord } from '../terms';
+import { countOf, stateWord } from '../words/terms';
 import { form, inContext, localized, plural, t } from '../../../i18n';
 import { word, type Wording } from '../../../lib/base';
 import type {

@@ -11,7 +11,7 @@ import {
   type Item,
 } from '../../../model/host';
 import { codeWidth, fitText, textWidth, unbreakable } from '../../kit/measure-text';
-import { imageLabel } from '../image-look';
+import { imageLabel } from '../parts/image-look';
 import { SETTING_HEIGHT, lineWidth, linesOf } from '../settings/setting-lines';
 import type { Card } from './crowd';
 import { GROUP_KINDS, effectText, needsText, stateText } from './host-words';

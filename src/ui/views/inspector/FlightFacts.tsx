@@ -1,5 +1,5 @@
 /** Details of one message on the LAN, with actions that drop it. */
-import { flightName } from '../flight-words';
+import { flightName } from '../words/flight-words';
 import { localized, t } from '../../../i18n';
 import type { Channel } from '../../../api';
 import type { Flight } from '../../../host';
@@ -7,7 +7,7 @@ import { useCluster } from '../../state/cluster-store';
 import { dropMessage } from '../../lesson/swarm-moves';
 import { chaos } from '../../state/session';
 import { formatClock } from '../../state/virtual-time';
-import { Cause, Facts } from './Facts';
+import { Cause, Facts } from '../parts/Facts';
 
 const CHANNELS: Readonly<Record<Channel, string>> = localized(() => ({
   raft: t`Raft: managers agree on the log.`,

@@ -4,8 +4,8 @@ import { linkBetween, type LinkFacts as Link } from '../../../model';
 import { useModel, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
-import { actionsOn } from '../overview/object-actions';
-import { Actions, Facts } from './Facts';
+import { actionsOn } from '../menu/object-actions';
+import { Actions, Facts } from '../parts/Facts';
 
 const SHOWN = 12;
 

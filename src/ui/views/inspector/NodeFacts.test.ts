@@ -9,7 +9,7 @@ import { NodeFacts } from './NodeFacts';
 
 vi.mock('../../state/cluster', () => ({ host: () => ({ can: {} }) }));
 vi.mock('../../state/page-store', () => ({}));
-vi.mock('../overview/object-actions', () => ({ actionsOn: () => [] }));
+vi.mock('../menu/object-actions', () => ({ actionsOn: () => [] }));
 vi.mock('../why/WhyButton', () => ({ WhyButton: () => null }));
 vi.mock('./PortLinks', () => ({ PortLinks: () => null }));
 

@@ -1,5 +1,5 @@
 /** Details of one node: its role, containers and links, and the actions on it. */
-import { stateWord, roleWord } from '../terms';
+import { stateWord, roleWord } from '../words/terms';
 import { rich } from '../../kit/language';
 import { formatNumber, localized, t, translated } from '../../../i18n';
 import { faultLabel } from '../../../api';
@@ -13,10 +13,10 @@ import {
 import { useModel, useNode, useCluster } from '../../state/cluster-store';
 import { useTopic } from '../../state/use-topic';
 import { lookInside, select } from '../../state/page-store';
-import { MEANINGS, lastHeartbeat } from '../overview/node-words';
-import { actionsOn } from '../overview/object-actions';
-import { SelectionWhy } from '../overview/SelectionWhy';
-import { Actions, Facts, type Fact } from './Facts';
+import { MEANINGS, lastHeartbeat } from '../words/node-words';
+import { actionsOn } from '../menu/object-actions';
+import { SelectionWhy } from './SelectionWhy';
+import { Actions, Facts, type Fact } from '../parts/Facts';
 import { PortLinks } from './PortLinks';
 import { RaftFacts } from './RaftFacts';
 

@@ -1,5 +1,5 @@
 /** A container, image, network or mount of one node, with the docker commands that act on it. */
-import { kindText } from '../terms';
+import { kindText } from '../words/terms';
 import { t } from '../../../i18n';
 import { withoutDigest, type ContainerSummary } from '../../../api';
 import {
@@ -13,11 +13,11 @@ import { sizeText, SECRETS_DIRECTORY, stateOf } from '../../../model/host';
 import { useModel, useNode } from '../../state/cluster-store';
 import { setView, type ObjectSelection } from '../../state/page-store';
 import { showContainer } from '../processes/chosen';
-import { actionsOn } from '../overview/object-actions';
+import { actionsOn } from '../menu/object-actions';
 import { stateText } from '../host/host-words';
 import { lookAt, lookAtNode, type Target } from '../layers/layers-store';
 import { PortLink } from '../../terminal/web/PortLink';
-import { Actions, Facts, type Fact } from './Facts';
+import { Actions, Facts, type Fact } from '../parts/Facts';
 
 interface Description {
   readonly title: string;

@@ -7,7 +7,7 @@ import { entryChange, entryNames } from '../../../model';
 import { ROLES, STATE_TEXT } from '../board/words';
 import { divergesAt, stateOf } from '../raft/logs';
 import { partitionsOf, type Member } from '../raft/model';
-import { Facts } from './Facts';
+import { Facts } from '../parts/Facts';
 
 interface Peers {
   readonly member: Member;

@@ -2,8 +2,8 @@
 import { localized, t } from '../../../i18n';
 import { useModel, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
-import { selectScene, type ResourceModel } from '../overview/model';
-import { Facts, type Fact } from './Facts';
+import { selectScene, type ResourceModel } from '../swarm/model';
+import { Facts, type Fact } from '../parts/Facts';
 
 const MEANINGS = localized(() => ({
   network: t`An overlay network connects containers on different nodes.`,

@@ -1,12 +1,12 @@
 /** Details of one service: its desired state, ports, update settings and tasks. */
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { form, inContext, plural, t } from '../../../i18n';
 import type { Service } from '../../../api';
 import { serviceWithId } from '../../../model';
 import { useModel, useCluster } from '../../state/cluster-store';
-import { actionsOn } from '../overview/object-actions';
+import { actionsOn } from '../menu/object-actions';
 import { SlotList } from '../services/SlotList';
-import { Actions, Cause, Facts, type Fact } from './Facts';
+import { Actions, Cause, Facts, type Fact } from '../parts/Facts';
 import { PortLinks } from './PortLinks';
 
 export function ServiceFacts({ id }: { readonly id: string }) {

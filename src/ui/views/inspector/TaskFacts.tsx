@@ -5,10 +5,10 @@ import { useHelp } from '../../lesson/allowed-help';
 import { useModel, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
-import { actionsOn } from '../overview/object-actions';
-import { SelectionWhy } from '../overview/SelectionWhy';
+import { actionsOn } from '../menu/object-actions';
+import { SelectionWhy } from './SelectionWhy';
 import { WhyPending } from '../services/WhyPending';
-import { Actions, Cause, Facts, type Fact } from './Facts';
+import { Actions, Cause, Facts, type Fact } from '../parts/Facts';
 
 /** What each state means, in one sentence. */
 const MEANINGS: Readonly<Record<string, string>> = localized(() => ({

@@ -6,7 +6,7 @@ import { locationOf } from '../../../api';
 import { useCluster, useNodeNames } from '../../state/cluster-store';
 import { select, usePage } from '../../state/page-store';
 import { useSize } from '../../kit/use-size';
-import { openMenu } from '../overview/menu-store';
+import { openMenu } from '../menu/menu-store';
 import { pointIn } from '../../kit/zoom';
 import { dotAt, floorPlan, neighborOf, numberOf, type FloorPlan, type Point } from './floor-plan';
 import { MARKS } from './marks';

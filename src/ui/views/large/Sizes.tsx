@@ -1,5 +1,5 @@
 /** Links that start a large cluster, in the sizes that this device can hold. */
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { t } from '../../../i18n';
 import { Dialog } from '../../kit/controls/Dialog';
 import { setSizes } from '../../state/page-store';

@@ -4,7 +4,7 @@ import { inContext, t } from '../../../i18n';
 import { sizeText } from '../../../model/host';
 import type { MountPoint } from '../../../api';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
-import { stateWord } from '../terms';
+import { stateWord } from '../words/terms';
 import type { Entry } from './entries';
 import { startCommand } from './file-commands';
 import { FileLine } from './Files';

@@ -6,7 +6,7 @@ import { imageName } from '../../../model';
 import { buildsOf, type BuildView } from '../../../model/host';
 import { useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
-import type { Subject } from '../subject';
+import type { Subject } from '../focus/subject';
 import { activitiesOf, imageNamed, transfersOf, withTag, type Activity } from './activity';
 import { copyUpsOf } from './copy-ups';
 import type { ImageModel } from './image-model';

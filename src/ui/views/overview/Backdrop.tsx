@@ -8,8 +8,8 @@ import { textWidth } from '../../kit/measure-text';
 import { useModel } from '../../state/cluster-store';
 import { PortLink } from '../../terminal/web/PortLink';
 import { MIN_BOX, boxStyle, fits, type Grid } from './layout';
-import { linkHandlers } from './menu-store';
-import type { SceneModel } from './model';
+import { linkHandlers } from '../menu/menu-store';
+import type { SceneModel } from '../swarm/model';
 import type { Places } from './picture';
 import { fromMesh, overLan, svgPath } from './routes';
 

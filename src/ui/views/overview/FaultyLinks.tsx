@@ -1,6 +1,6 @@
 /** Links that are cut, slow or lossy. Each has a line of its own, with an arrow if the fault is one-way. */
 import { faultsOf } from './links';
-import { linkHandlers } from './menu-store';
+import { linkHandlers } from '../menu/menu-store';
 import type { Places } from './picture';
 import { pointAlong } from '../../../host/journeys';
 import { arcBetween, svgPath } from './routes';

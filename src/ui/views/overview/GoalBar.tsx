@@ -3,7 +3,7 @@ import { t } from '../../../i18n';
 import type { GoalObject } from '../../../labs';
 import { shorten } from '../../kit/measure-text';
 import { useModel } from '../../state/cluster-store';
-import { Replicas } from './Replicas';
+import { Replicas } from '../swarm/Replicas';
 import { swarmGoals, type SwarmGoal } from './swarm-goals';
 
 /** More would take the nodes' room. The next ones appear as these are met. */

@@ -7,7 +7,7 @@ import { WhyButton } from '../why/WhyButton';
 import { islandsOf, type Island } from './island-words';
 import './islands.css';
 import { boxStyle, type Grid, type Rect } from './layout';
-import { linkHandlers } from './menu-store';
+import { linkHandlers } from '../menu/menu-store';
 import { svgPath } from './routes';
 
 export function Islands({ grid }: { readonly grid: Grid }) {

@@ -1,6 +1,6 @@
 /** A node in the grid: a box that holds its tasks and containers. */
 import { useLanguage } from '../../kit/language';
-import { countOf, namedText } from '../terms';
+import { countOf, namedText } from '../words/terms';
 import type { Node as FlowNode, NodeProps } from '@xyflow/react';
 import { Crown, Tag } from 'lucide-react';
 import { memo } from 'react';
@@ -9,12 +9,12 @@ import { SwitchOn } from '../../errors/Crash';
 import { fitText } from '../../kit/measure-text';
 import { usePage } from '../../state/page-store';
 import { PortLink } from '../../terminal/web/PortLink';
-import '../goal.css';
+import '../parts/goal.css';
 import { WhyButton } from '../why/WhyButton';
-import { useIsSubject } from './highlight';
+import { useIsSubject } from '../swarm/highlight';
 import type { Badge, Interior } from './interior';
 import { boxStyle } from './layout';
-import type { NodeModel } from './model';
+import type { NodeModel } from '../swarm/model';
 import type { PlacedTile } from './tile-layout';
 import { TileButton } from './TileButton';
 
@@ -25,8 +25,6 @@ interface BoxData extends Record<string, unknown> {
   readonly scale: number;
 }
 export type BoxNode = FlowNode<BoxData, 'box'>;
-/** A node that is shown from inside. */
-export type HostNode = FlowNode<{ readonly name: string }, 'host'>;
 
 export const NodeBox = memo(function NodeBox({ data, width = 0, height = 0 }: NodeProps<BoxNode>) {
   useLanguage();

@@ -1,10 +1,10 @@
 /** An overlay network, a secret or a config: a region that holds the names of all its users. */
-import { kindText, namedText } from '../terms';
+import { kindText, namedText } from '../words/terms';
 import { FileText, KeyRound, Network } from 'lucide-react';
 import { t } from '../../../i18n';
 import { select } from '../../state/page-store';
 import type { Grid, Point } from './layout';
-import type { ResourceModel, SceneModel } from './model';
+import type { ResourceModel, SceneModel } from '../swarm/model';
 import { tapOffset, usersOf } from './picture';
 
 const ICONS = { network: Network, secret: KeyRound, config: FileText };

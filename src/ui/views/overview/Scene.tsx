@@ -15,10 +15,11 @@ import { pointIn } from '../../kit/zoom';
 import { Backdrop } from './Backdrop';
 import { ClusterTools } from './ClusterTools';
 import { arrangeHost, type Point } from './layout';
-import { openMenu } from './menu-store';
-import { selectScene } from './model';
+import { openMenu } from '../menu/menu-store';
+import { selectScene } from '../swarm/model';
 import type { MotionPlayer } from './motion-player';
-import { NodeBox, type BoxNode, type HostNode } from './NodeBox';
+import type { HostNode } from '../host/HostScene';
+import { NodeBox, type BoxNode } from './NodeBox';
 import './overview.css';
 import { usePicture } from './use-picture';
 

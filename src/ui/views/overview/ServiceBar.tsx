@@ -7,12 +7,12 @@ import { groupBy } from '../../../model';
 import { shorten, textWidth } from '../../kit/measure-text';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
-import { imageColor, imageLabel } from '../image-look';
+import { imageColor, imageLabel } from '../parts/image-look';
 import { WhyButton } from '../why/WhyButton';
-import { useHighlight, useIsSubject } from './highlight';
-import { openMenu } from './menu-store';
-import { selectScene, type ServiceModel } from './model';
-import { Replicas, updateText } from './Replicas';
+import { useHighlight, useIsSubject } from '../swarm/highlight';
+import { openMenu } from '../menu/menu-store';
+import { selectScene, type ServiceModel } from '../swarm/model';
+import { Replicas, updateText } from '../swarm/Replicas';
 
 /** The room that the toolbar and the margins take. */
 const TOOLS = 120;

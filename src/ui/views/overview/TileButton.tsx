@@ -1,17 +1,17 @@
 /** A task, a container or a group of them. A new task moves in from where it was waiting, or from its service. */
-import { namedText } from '../terms';
+import { namedText } from '../words/terms';
 import { useLayoutEffect, useRef, type CSSProperties } from 'react';
 import { useHelp } from '../../lesson/allowed-help';
 import { lookInside, select } from '../../state/page-store';
-import { imageColor, imageLabel } from '../image-look';
+import { imageColor, imageLabel } from '../parts/image-look';
 import { SETTING_HEIGHT, settingsText } from '../settings/setting-lines';
 import { SettingLines } from '../settings/SettingLines';
 import { WhyButton } from '../why/WhyButton';
-import { useHighlight } from './highlight';
+import { useHighlight } from '../swarm/highlight';
 import type { Rect } from './layout';
-import { openMenu } from './menu-store';
+import { openMenu } from '../menu/menu-store';
 import type { TileFace } from './tile-layout';
-import type { Tile } from './tiles';
+import type { Tile } from '../swarm/tiles';
 import './tiles.css';
 
 interface Props {

@@ -6,7 +6,7 @@ import { parseCheck } from '../../../labs/texts';
 import { SECOND_US } from '../../../lib/base';
 import { modelOf } from '../../../model';
 import { withNodeGoals } from './goals';
-import { selectScene } from './model';
+import { selectScene } from '../swarm/model';
 import { swarmGoals } from './swarm-goals';
 
 let base: InlineCluster;

@@ -1,11 +1,11 @@
 /** The layout inside a node. A node shows as much detail as its size on the screen allows. */
 import { whyWidth } from '../why/why-width';
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { t } from '../../../i18n';
 import { fitText, textWidth } from '../../kit/measure-text';
 import { MIN_BOX, MIN_CHIP, MIN_FLAT_BOX, fits, type Size } from './layout';
-import type { NodeModel } from './model';
-import type { Condition } from './node-words';
+import type { NodeModel } from '../swarm/model';
+import type { Condition } from '../words/node-words';
 import { LEVEL, dots, placeTiles, type PlacedTile } from './tile-layout';
 
 export interface Badge {

@@ -1,5 +1,5 @@
 /** The heading and the note of each side of a partition: what it can do, and what it believes. */
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { form, formatList, plural, t } from '../../../i18n';
 import { groupBy, quorumOf, type ClusterModel } from '../../../model';
 

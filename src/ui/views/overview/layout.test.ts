@@ -3,9 +3,9 @@ import { RandomStream } from '../../../lib/base';
 import { textWidth } from '../../kit/measure-text';
 import { commonLevel, interiorOf } from './interior';
 import { arrange, type Rect } from './layout';
-import type { NodeModel } from './model';
+import type { NodeModel } from '../swarm/model';
 import { arcBetween, fromMesh, overLan, type Route } from './routes';
-import type { Tile } from './tiles';
+import type { Tile } from '../swarm/tiles';
 
 const LAPTOP = { x: 16, y: 38, width: 953, height: 250 };
 const PHONE = { x: 10, y: 70, width: 370, height: 480 };

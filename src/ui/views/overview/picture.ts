@@ -5,7 +5,7 @@ import { textWidth } from '../../kit/measure-text';
 import type { Interior } from './interior';
 import { centerOf, type Contents, type Grid, type Point, type Rect, type Size } from './layout';
 import { faultsOf } from './links';
-import type { ResourceModel, SceneModel } from './model';
+import type { ResourceModel, SceneModel } from '../swarm/model';
 import { LEVEL } from './tile-layout';
 
 /** Where things are in the scene. */

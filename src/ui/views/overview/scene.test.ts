@@ -7,9 +7,9 @@ import { interiorOf } from './interior';
 import { islandsOf } from './island-words';
 import { arrange, centerOf } from './layout';
 import { faultsOf, linkLabel } from './links';
-import { selectScene } from './model';
+import { selectScene } from '../swarm/model';
 import { contentsOf, placesOf } from './picture';
-import { subjectOf } from './subject';
+import { subjectOf } from '../swarm/subject';
 import { routeOf, trafficTrip } from './trips';
 
 const AREA = { x: 0, y: 0, width: 1330, height: 300 };

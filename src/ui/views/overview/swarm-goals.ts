@@ -1,5 +1,5 @@
 /** The goals of a lab's step that belong to the whole swarm, and how much of each exists. */
-import { namedText } from '../terms';
+import { namedText } from '../words/terms';
 import { form, formatNumber, plural, t } from '../../../i18n';
 import type { GoalObject } from '../../../labs';
 import type { ClusterModel } from '../../../model';

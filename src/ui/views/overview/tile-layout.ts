@@ -1,12 +1,12 @@
 /** The tiles of one node. They grow when there is room, and are grouped and counted when there isn't. */
 import { whyWidth } from '../why/why-width';
-import { countOf } from '../terms';
+import { countOf } from '../words/terms';
 import { groupBy, tagOf } from '../../../model';
 import { codeWidth, fitText, shorten, textWidth } from '../../kit/measure-text';
-import { imageLabel } from '../image-look';
+import { imageLabel } from '../parts/image-look';
 import { SETTING_HEIGHT } from '../settings/setting-lines';
 import type { Rect } from './layout';
-import type { Tile } from './tiles';
+import type { Tile } from '../swarm/tiles';
 
 /** Cards, from the largest. The sizes match tiles.css. `isStacked`: the image has a line of its own. */
 const CARDS = [

@@ -9,7 +9,7 @@ import { useFocus } from '../settings/use-focus';
 import { withNodeGoals } from './goals';
 import { commonLevel, interiorOf } from './interior';
 import { arrange, type Contents, type Rect } from './layout';
-import type { NodeModel, SceneModel } from './model';
+import type { NodeModel, SceneModel } from '../swarm/model';
 import type { BoxNode } from './NodeBox';
 import { contentsOf, placesOf } from './picture';
 import { useVolumes } from './use-volumes';

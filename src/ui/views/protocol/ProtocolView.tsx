@@ -6,8 +6,8 @@ import { t } from '../../../i18n';
 import { canMove } from '../../lesson/swarm-moves';
 import { select } from '../../state/page-store';
 import { stepToMessage } from '../../state/stepping';
-import { openMenu } from '../overview/menu-store';
-import { VIEWS } from '../table';
+import { openMenu } from '../menu/menu-store';
+import { VIEWS } from '../navigation/table';
 import './protocol.css';
 
 function openNodeMenu(event: MouseEvent): void {

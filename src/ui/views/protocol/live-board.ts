@@ -9,8 +9,8 @@ import { canMove, delayMessage, dropMessage } from '../../lesson/swarm-moves';
 import { currentModel, looksPaused, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import type { BoardLink, BoardMessage, BoardSide } from '../board/board';
-import { flightName } from '../flight-words';
-import { faultAction, healing, nodeActions } from '../overview/actions';
+import { flightName } from '../words/flight-words';
+import { faultAction, healing, nodeActions } from '../menu/actions';
 import { isInFlight, whilePaused, whileRunning } from './shown-flights';
 
 /** Rumors are retransmitted so often that their labels would hide the probes. */

@@ -2,7 +2,7 @@
 import { t } from '../../../i18n';
 import { rich } from '../../kit/language';
 import { currentMode, host } from '../../state/cluster';
-import { OnlySimulated } from '../OnlySimulated';
+import { OnlySimulated } from '../parts/OnlySimulated';
 import { Events } from './Events';
 import { Safety } from './Safety';
 import './raft.css';

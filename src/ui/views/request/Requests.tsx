@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { rich } from '../../kit/language';
 import { t } from '../../../i18n';
-import { OnlySimulated } from '../OnlySimulated';
+import { OnlySimulated } from '../parts/OnlySimulated';
 import { currentMode, host } from '../../state/cluster';
 import { currentModel, useCluster } from '../../state/cluster-store';
 import { formatClock } from '../../state/virtual-time';

@@ -4,7 +4,7 @@ import { t } from '../../../i18n';
 import { groupBy, type ServiceFacts, type TaskFacts } from '../../../model';
 import { useHelp } from '../../lesson/allowed-help';
 import { select } from '../../state/page-store';
-import { lookOf } from '../overview/tiles';
+import { lookOf } from '../swarm/tiles';
 import './services.css';
 import { Track } from './Track';
 

@@ -1,5 +1,5 @@
 /** A task's progress through its states, from new to running. */
-import { stateWord } from '../terms';
+import { stateWord } from '../words/terms';
 import { t } from '../../../i18n';
 const STATES = [
   'new',

@@ -14,7 +14,7 @@ import { useCluster, useModel } from '../../state/cluster-store';
 import { seekTo, useSeek } from '../../state/seek';
 import { percentOf, type TimeRange } from '../../state/time-range';
 import { formatClock } from '../../state/virtual-time';
-import { imageColor, imageLabel } from '../image-look';
+import { imageColor, imageLabel } from '../parts/image-look';
 import { WhyButton } from '../why/WhyButton';
 import { legendOf } from './bars';
 import { updateMark } from './marks';

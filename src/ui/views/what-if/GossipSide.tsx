@@ -1,5 +1,5 @@
 /** The strips of an experiment on gossip: a node's state over time, as gossip and the manager have it. */
-import { stateWord } from '../terms';
+import { stateWord } from '../words/terms';
 import { inContext, localized, t } from '../../../i18n';
 import type { Fork } from '../../../model';
 import { Strips } from './Strips';

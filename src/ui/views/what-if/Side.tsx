@@ -7,7 +7,7 @@ import { hasContainers, secondsWithoutLeader } from '../../../labs/texts';
 import type { Fork } from '../../../model';
 import { ScenePicture } from '../diagram/ScenePicture';
 import { stateText } from '../host/host-words';
-import { stateWord } from '../terms';
+import { stateWord } from '../words/terms';
 import { BuildSide } from './BuildSide';
 import { GossipSide } from './GossipSide';
 import { Strips } from './Strips';

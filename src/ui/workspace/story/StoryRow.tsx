@@ -15,7 +15,7 @@ import { select } from '../../state/page-store';
 import { percentOf, type TimeRange } from '../../state/time-range';
 import { useBeats } from '../../state/use-beats';
 import { shortLine } from '../../state/words';
-import { useFocus } from '../../views/use-focus';
+import { useFocus } from '../../views/focus/use-focus';
 import { WhyButton } from '../../views/why/WhyButton';
 import './story.css';
 import { returnToPresent, useVisit, visitMoment } from './visit-store';

@@ -7,7 +7,7 @@ import { type Action } from '../../kit/controls/action';
 import { allowsHelp } from '../../lesson/allowed-help';
 import { currentModel, useCluster } from '../../state/cluster-store';
 import { isSimulated, TIME_ACTIONS } from '../../state/page-actions';
-import { faultAction } from '../../views/overview/actions';
+import { faultAction } from '../../views/menu/actions';
 import { Clock } from '../Clock';
 import { SPEEDS, runAt } from './speeds';
 

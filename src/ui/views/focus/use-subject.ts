@@ -1,9 +1,9 @@
 /** The node, container and image that a view of one object shows, unless the user picks another. */
 import { useShallow } from 'zustand/react/shallow';
-import { nodeNamed } from '../../model';
-import { useModel } from '../state/cluster-store';
-import { usePage } from '../state/page-store';
-import { useScreen } from '../state/screen-store';
+import { nodeNamed } from '../../../model';
+import { useModel } from '../../state/cluster-store';
+import { usePage } from '../../state/page-store';
+import { useScreen } from '../../state/screen-store';
 import { subjectOf, type Subject } from './subject';
 
 /** `chosenNode` is the node that the user picked in the view, if any. */

@@ -1,10 +1,16 @@
 /** The multi-node scene's objects: the cluster's facts with the words and colors that they are drawn in. */
 import { language } from '../../../i18n';
-import { roleWord } from '../terms';
+import { roleWord } from '../words/terms';
 import { resourcesOf, serviceWithId } from '../../../model';
 import type { NodeFacts, ResourceFacts, ServiceFacts, UpdateFacts } from '../../../model';
 import type { ClusterState } from '../../state/cluster-store';
-import { conditionsOf, rankOf, swarmNumber, type Condition, type NodeRank } from './node-words';
+import {
+  conditionsOf,
+  rankOf,
+  swarmNumber,
+  type Condition,
+  type NodeRank,
+} from '../words/node-words';
 import { containerTile, pastTile, taskTile, type Tile } from './tiles';
 
 export interface NodeModel {

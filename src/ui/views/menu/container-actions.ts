@@ -1,7 +1,7 @@
 /** The docker commands that act on a container. */
 import { inContext, t } from '../../../i18n';
 import type { Action } from '../../kit/controls/action';
-import { commandAction } from '../overview/actions';
+import { commandAction } from './actions';
 
 export function containerActions(
   node: string,

@@ -3,12 +3,11 @@ import { create } from 'zustand';
 import { imageName, nodeNamed } from '../../../model';
 import { currentModel } from '../../state/cluster-store';
 import { select, type Selection } from '../../state/page-store';
-import type { Point } from './layout';
 
 export interface OpenMenu {
   /** Undefined for the whole cluster. */
   readonly target: Selection;
-  readonly at: Point;
+  readonly at: { readonly x: number; readonly y: number };
 }
 
 export const useMenu = create<{ readonly menu: OpenMenu | undefined }>(() => ({ menu: undefined }));

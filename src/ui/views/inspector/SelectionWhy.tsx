@@ -2,7 +2,7 @@
 import { useCluster } from '../../state/cluster-store';
 import type { Selection } from '../../state/page-store';
 import { WhyButton } from '../why/WhyButton';
-import { selectScene } from './model';
+import { selectScene } from '../swarm/model';
 
 export function SelectionWhy({ selection }: { readonly selection: NonNullable<Selection> }) {
   const { nodes, services } = useCluster(selectScene);

@@ -1,8 +1,8 @@
-/** The table of views. A new view needs a folder, and entries here and in view-names.ts, links.ts and components.ts. */
-import { localized, t } from '../../i18n';
-import type { BeyondPart } from './beyond/beyond-store';
-import { watchOutages } from './gossip/outages';
-import { VIEW_KEYS, type ViewName } from '../state/view-names';
+/** The table of views. docs/extending.md lists the other entries that a new view needs. */
+import { localized, t } from '../../../i18n';
+import type { BeyondPart } from './beyond-store';
+import { watchOutages } from '../spread/outages';
+import { VIEW_KEYS, type ViewName } from '../../state/view-names';
 
 export type { ViewName };
 

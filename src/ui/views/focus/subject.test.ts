@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ImageSummary } from '../../api';
-import type { ContainerFacts } from '../../model';
+import type { ImageSummary } from '../../../api';
+import type { ContainerFacts } from '../../../model';
 import { subjectOf } from './subject';
 
 const image = (Id: string, ...RepoTags: string[]) => ({ Id, RepoTags }) as unknown as ImageSummary;

@@ -13,7 +13,7 @@ import { applicable, type Action } from '../../kit/controls/action';
 import { host } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
 import type { ObjectSelection, Selection } from '../../state/page-store';
-import { containerActions } from '../host/container-actions';
+import { containerActions } from './container-actions';
 import {
   clusterActions,
   commandAction,

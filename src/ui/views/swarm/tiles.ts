@@ -1,5 +1,5 @@
 /** Tiles: the look and the words of the tasks and standalone containers that the scene draws. */
-import { stateWord } from '../terms';
+import { stateWord } from '../words/terms';
 import { t } from '../../../i18n';
 import type { ContainerFacts, ServiceFacts, Subject, TaskFacts } from '../../../model';
 import type { Setting } from '../../../model/host';

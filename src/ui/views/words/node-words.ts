@@ -1,5 +1,5 @@
 /** A node's role and condition in words. */
-import { countOf, stateWord } from '../terms';
+import { countOf, stateWord } from './terms';
 import { inContext, localized, t, translated } from '../../../i18n';
 import {
   activeRole,
