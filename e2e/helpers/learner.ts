@@ -37,6 +37,8 @@ const PATIENCE = 90;
 const GRACE_MS = [0, 50, 150];
 /** Matches any shell prompt, including one inside a container. */
 const ANY_PROMPT = /[#$] ?$/;
+/** The same prompt twice. A resized terminal changes its text too, so any change isn't proof of a command. */
+const EMPTY_LINE = /(?:^|\n)(.*[#$])\n\1$/;
 const TOKEN = /SWMTKN-1-\w{50}-\w{25}/;
 
 /** Whether this part of a step's text shows this line of its solution. */
@@ -218,7 +220,8 @@ export class Learner {
     // Two commands can leave the same text on a phone's three rows, so separate them with an empty line.
     if (page.viewportSize()!.width <= 720) {
       await page.keyboard.press('Enter');
-      before = await this.settled(before);
+      await this.hurryUntil(async () => EMPTY_LINE.test(await rows(page)), true);
+      before = await rows(page);
     }
     if (this.hands === 'clicking' && !shown.byHand)
       await block.locator('.command-run:enabled').dispatchEvent('click');
@@ -358,7 +361,8 @@ export class Learner {
     };
     const isSettled = async () => {
       now = await rows(this.page);
-      const isThere = ANY_PROMPT.test(now) && (now !== before || (await isLate()));
+      const isNew = before === '' || (now !== before && !EMPTY_LINE.test(now));
+      const isThere = ANY_PROMPT.test(now) && (isNew || (await isLate()));
       return isThere ? 'a prompt' : now;
     };
     await this.hurryUntil(isSettled, 'a prompt');
