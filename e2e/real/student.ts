@@ -56,10 +56,12 @@ export class Student {
   /** Asks why the latest command failed, and checks the cause that is named. */
   async why(cause: RegExp): Promise<void> {
     const panel = this.page.getByRole('complementary', { name: 'Explanation' });
-    const button = this.page
-      .getByRole('button', { name: /^Why(\?|, step by step)$/ })
-      .filter({ visible: true })
-      .first();
+    const name = /^Why(\?|, step by step)$/;
+    const [own, any] = [this.adviser.or(this.story), this.page].map((place) =>
+      place.getByRole('button', { name }).filter({ visible: true }).first(),
+    );
+    // The picture also has buttons for earlier failures.
+    const button = (await own!.isVisible()) ? own! : any!;
     // The story's button is hidden once the adviser shows its own, so look again if that happens mid-click.
     await expect(() => button.click({ timeout: 5000 })).toPass({ timeout: 20_000 });
     await expect(panel).toContainText('As of');
