@@ -193,6 +193,8 @@ class Ledger {
   private apply({ line, isShown, effect }: Line, index: number, words: ReadonlySet<string>) {
     const { changes = {}, made = [], writes = [], directory } = effect;
     const own = wordsIn(textOf(line), [{ effect }]);
+    // A service that is created again wouldn't have the placement that a drain or a crash left.
+    const movesTasks = Object.keys(changes).some((id) => /^(host|node)/.test(id));
     for (const [id, version] of this.versions) {
       const { kind, name } = objectOf(id);
       const isStale = kind !== 'file' && (line.kind === 'write' || directory || own.has('build'));
@@ -201,7 +203,8 @@ class Ledger {
         effect.isChange && effect.actions?.some((a) => a.terms.includes(`in ${name}`));
       const isAltered = (isWritten || isEntered) && version.recipe.length > 0;
       const recipe = isAltered ? [...version.recipe, line] : version.recipe;
-      if (isStale || isAltered || isMentioned(id, version.facts, own))
+      const isMoved = movesTasks && kind === 'service';
+      if (isStale || isMoved || isAltered || isMentioned(id, version.facts, own))
         this.versions.set(id, { ...version, recipe, isPristine: false });
     }
     const hasOwnFiles = () =>

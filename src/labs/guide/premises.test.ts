@@ -85,6 +85,12 @@ test('a container that was changed is made again by commands only if there is no
   expect(repairs(false)).toEqual([[RUN, touch]]);
 });
 
+test('a service isn’t simply created again once a drain has moved its tasks', async () => {
+  const lab = ownLab('03-placement');
+  const [version] = expectedOf(lab, await rehearsalOf(lab), 7).objects.get('service||web')!;
+  expect(version).toMatchObject({ isPristine: false });
+});
+
 test('an open question, or a prediction that hasn’t been tested, keeps its premise watched', async () => {
   const stop =
     block('predict', 'Well?\n= yes') +
