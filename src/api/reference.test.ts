@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { familiarImage, parseReference } from './reference';
+import { familiarImage, parseReference, registryHost, taggedImage } from './reference';
 
 test('a long name with an invalid ending is rejected quickly', () => {
   const refused = { referenceError: 'invalid reference format' };
@@ -17,4 +17,12 @@ test.each([
   ['localhost:5000/library/nginx', 'localhost:5000/library/nginx'],
 ])('the familiar form of %s is %s', (text, short) => {
   expect(familiarImage(text)).toBe(short);
+});
+
+test.each([
+  ['team/app', undefined, 'team/app:latest'],
+  ['index.docker.io/team/app:1', undefined, 'index.docker.io/team/app:1'],
+  ['localhost:5000/app', 'localhost:5000', 'localhost:5000/app:latest'],
+])('%s has the registry %s, and means %s', (text, host, tagged) => {
+  expect([registryHost(text), taggedImage(text)]).toEqual([host, tagged]);
 });

@@ -119,6 +119,16 @@ export function plainImage(text: string): string {
   return familiarImage(text).replace(/(:latest)?(@sha256:\w+)?$/, '');
 }
 
+/** `nginx:latest` for `nginx`. The text needn't be valid. */
+export const taggedImage = (text: string): string =>
+  /:[^/]*$/.test(text) ? text : `${text}:latest`;
+
+/** The host of an image's registry, or undefined for Docker Hub. */
+export function registryHost(text: string): string | undefined {
+  const { domain } = splitDomain(text, false);
+  return domain === DEFAULT_DOMAIN ? undefined : domain;
+}
+
 /** Returns the short name, such as `nginx`, without the default domain and `library/`. */
 export function familiarName(reference: ImageReference): string {
   return familiarImage(fullName(reference));

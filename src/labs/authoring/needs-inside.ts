@@ -3,6 +3,7 @@
  * images.
  * Untranslated: its strings run in a shell.
  */
+import { plainImage } from '../../api';
 import { english } from '../../lib/base';
 import { startedPrograms } from '../commands/started-image';
 
@@ -31,7 +32,7 @@ const PLAIN = /^[a-z][\w.+-]*$/i;
 export function insideScript(text: string): string[] {
   const pairs = [...startedPrograms(text), ...builtPrograms(text)]
     .filter(([image, program]) => /^\w[\w./:@-]*$/.test(image) && PLAIN.test(program))
-    .map(([image, program]) => `${image.replace(/:latest$/, '')},${program}`);
+    .map(([image, program]) => `${plainImage(image)},${program}`);
   return [
     ...KNOWN.filter(([pattern]) => pattern.test(text)).map(([, what]) => `echo "${what}"`),
     `for x in ${[...new Set(pairs)].slice(0, TRIED_MAX).join(' ')}; do image=\${x%,*} x=\${x#*,}`,

@@ -3,6 +3,7 @@
  * nodes and prints each missing item on its own line.
  * Untranslated: its strings run in a shell.
  */
+import { plainImage } from '../../api';
 import { english } from '../../lib/base';
 import { shellName, type Lab, type LabFile } from '../lab/lab';
 import { insideScript } from './needs-inside';
@@ -185,21 +186,22 @@ function programsOf(text: string): string[] {
 /** Returns the images that a lab's commands and files pull from a registry. */
 function imagesOf(text: string, files: readonly LabFile[]): string[] {
   const pulled = [...text.matchAll(/\bdocker\s+(?:image\s+)?pull\s+(?:-\S+\s+)*(\S+)/g)];
-  const made = new Set([
-    ...[...text.matchAll(/^FROM +\S+ +as +(\S+)/gim)].map(([, stage]) => stage!),
-    ...(text.match(/(?<=\bbuild\b.*\s(?:-t|--tag)[ =])\S+/g) ?? []),
-    ...(text.match(/(?<=\bdocker (?:\w+ )?(?:tag|commit) .* )\S+(?= *$)/gm) ?? []),
-  ]);
+  const made = new Set(
+    [
+      ...[...text.matchAll(/^FROM +\S+ +as +(\S+)/gim)].map(([, stage]) => stage!),
+      ...(text.match(/(?<=\bbuild\b.*\s(?:-t|--tag)[ =])\S+/g) ?? []),
+      ...(text.match(/(?<=\bdocker (?:\w+ )?(?:tag|commit) .* )\S+(?= *$)/gm) ?? []),
+    ].map(plainImage),
+  );
   // Commands can write Dockerfiles and Compose files too, so look for `FROM` and `image:` lines in them.
   const written = text.match(/(?<=^(?:FROM| +image:) +)[^\s"']+/gm) ?? [];
   const named = [...pulled.map(([, image]) => image!), ...startedImages(text), ...written];
   const images = [...named, ...files.flatMap(imagesOfFile)];
   return images
-    .map((image) => image.replace(/:latest$/, ''))
+    .map(plainImage)
     .filter(
       (image) =>
         !made.has(image) &&
-        !made.has(`${image}:latest`) &&
         /^\w[\w./:@-]*$/.test(image) &&
         !/^localhost|^127\.|^node\d+:\d+\/|^scratch$/.test(image),
     );

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts, failureOf } from '../../model';
+import { parseLab } from '../format/read-lab';
 import { errorMessage } from './errors';
 
 const cluster = new InlineCluster({ seed: 1, nodes: 2 });
@@ -30,4 +31,15 @@ test.each([
   cluster.runFor(5 * SECOND_US);
   const failure = failureOf(commandFacts(cluster.commands().at(-1)!));
   expect((failure && errorMessage(failure, undefined)) ?? 'none').toMatch(message);
+});
+
+test.each([
+  ['\nnode1 printed "denied" or "refused"', undefined],
+  ['\nnode1 tried "curl" and printed "denied" or "refused"', undefined],
+  ['\nnode1 is the leader while node1 printed "refused"', undefined],
+  ['\nnode1 tried "refused"', 'refused'],
+  [' node1 Nothing printed "refused"\ntrue', 'refused'],
+])('with the check %j, the error to report is %s', (check, message) => {
+  const [step] = parseLab('x', `---\nformat: 2\n---\n## A\n~~~check${check}\n~~~\n`).steps;
+  expect(errorMessage({ text: 'curl', status: 7, error: 'refused' }, step)).toBe(message);
 });

@@ -1,6 +1,6 @@
 /** The errors of failed commands, and their grouping across students. */
 import type { ShellLine } from '../../model';
-import type { LabStep } from '../lab/lab';
+import type { Check, LabStep } from '../lab/lab';
 import { stripControls } from '../../sim/script/prompt';
 import { shortened } from './work';
 
@@ -22,16 +22,21 @@ export function errorMessage(
   return status === 1 || isAsked ? undefined : `exit status ${status}`;
 }
 
+/** The texts that a check looks for in a terminal. */
+// untranslated: lab syntax
+function awaitedTexts({ statement, proviso }: Check): string[] {
+  const { kind = '', values = [] } = statement ?? {};
+  const quoted = kind.startsWith('node1 printed "') ? values[1] : values[3]?.match(/^"(.+)"$/)?.[1];
+  return [...(quoted?.split('" or "') ?? []), ...(proviso ? awaitedTexts(proviso) : [])];
+}
+
 function isExpected(message: string, step: LabStep | undefined): boolean {
   const predicted = step?.parts.flatMap(
     (part) => ('question' in part && part.question.expect) || [],
   );
-  return [...(step?.checks ?? []), ...(predicted ?? [])].some(({ sentence }) =>
-    / printed .*/
-      .exec(sentence)?.[0]
-      .match(/(?<=(?:printed|or) ")[^"]+/g)
-      ?.some((quoted) => message.includes(quoted)),
-  );
+  return [...(step?.checks ?? []), ...(predicted ?? [])]
+    .flatMap(awaitedTexts)
+    .some((text) => message.includes(text));
 }
 
 /**

@@ -12,8 +12,12 @@ import { adviseOnCharacters } from './plain-text';
 import type { Problems } from './problems';
 import { parseSeconds, shellOf } from '../../sim/script';
 
-/** Lab checks that don't work in a large cluster, where the page doesn't receive every node's state. */
-const NEEDS_ALL_NODES = /^\d+ managers? \w+ committed | answered (a request|requests)\b/;
+/** Kinds of checks that don't work in a large cluster, where the page doesn't receive every node's state. */
+const NEEDS_ALL_NODES = new Set([
+  '3 managers have committed the label color=blue',
+  'service web answered a request',
+  'tasks of web on 3 nodes answered requests',
+]);
 
 export interface Reading {
   readonly problems: Problems;
@@ -185,7 +189,8 @@ export function readChecks(block: Block, reading: Reading): Check[] {
     const check = parseCheck(sentence);
     if (check && !parseCheck(sentence, reading.format))
       problems.error(line, 'this check needs "format: 2" in the front matter');
-    if (isLarge(reading.nodes) && NEEDS_ALL_NODES.test(sentence))
+    const kinds = [check, check?.proviso].flatMap((each) => each?.statement?.kind ?? []);
+    if (isLarge(reading.nodes) && kinds.some((kind) => NEEDS_ALL_NODES.has(kind)))
       problems.tolerate(line, 'this check is not available in a large cluster');
     if (check) return [{ ...check, ...(goal === undefined ? {} : { goal: goal.trim() }), line }];
     const similar = problems.all.length < SUGGESTIONS_MAX ? similarSentence(sentence) : undefined;

@@ -2,6 +2,7 @@
  * Parser for the `show` block, which sets a step's view, pane sizes and highlighted objects.
  * Untranslated: its messages are for lab authors.
  */
+import { taggedImage } from '../../api';
 import { nearest } from '../../lib/base';
 import { TOPICS, type Topic } from '../../model/host/topics';
 import { parseCheck, plainSentence } from './check';
@@ -91,6 +92,5 @@ function objectNamed(written: string, error: (message: string) => void): string 
   const kind = word.toLowerCase();
   if (name === undefined) error(`write "${written}" as KIND:NAME, for example: container:web`);
   else if (!OBJECT_KINDS.includes(kind)) error(unknownWord('kind of object', kind, OBJECT_KINDS));
-  const isUntagged = kind === 'image' && !/:[^/]*$/.test(name ?? '');
-  return `${kind}:${name}${isUntagged ? ':latest' : ''}`;
+  return `${kind}:${kind === 'image' ? taggedImage(name ?? '') : name}`;
 }

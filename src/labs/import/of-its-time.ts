@@ -3,6 +3,7 @@
  * its publication date, so the lab uses those wherever the current ones would break it.
  * Untranslated: its messages are for lab authors.
  */
+import { plainImage } from '../../api';
 import { withStartedImages } from '../commands/started-image';
 
 /**
@@ -35,7 +36,7 @@ export class ItsTime {
     const { day, post, changes } = this;
     if (day === undefined) return text;
     const dated = withStartedImages(text, (image) => {
-      const name = image.replace(/:latest$/, '');
+      const name = plainImage(image);
       const tag = IMAGES.find(
         ([own, until, uses]) => own === name && day < until && uses.test(post),
       )?.[3];

@@ -1,4 +1,5 @@
 /** The objects that a step's checks ask for. The picture draws those that don't exist yet with dashed lines. */
+import { taggedImage } from '../../api';
 import { wordTable } from '../../lib/base';
 import type { Check } from './lab';
 
@@ -50,8 +51,7 @@ const attached = (node: string, user: string, kind: HostGoal['kind'], name: stri
   ...on(node, 'container', user),
   { kind, name, node, user },
 ];
-const image = (name: string, node: string) =>
-  on(node, 'image', /:[^/]*$/.test(name) ? name : `${name}:latest`);
+const image = (name: string, node: string) => on(node, 'image', taggedImage(name));
 const service = (name: string): GoalObject => ({ kind: 'service', name });
 const tasks = (name: string, count: string, node = ''): GoalObject[] => [
   { kind: 'tasks', name, count: Number(count), ...(/^\w+$/.test(node) && { node }) },

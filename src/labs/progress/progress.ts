@@ -282,8 +282,14 @@ export const openPredictions = ({ parts }: LabStep, { outcomes }: LabProgress): 
 export const areMet = ({ results }: LabProgress, goals: Iterable<number> = results.keys()) =>
   [...goals].every((goal) => results[goal]?.done);
 
-const isAboutOutput = ({ expect }: LabQuestion) =>
-  /^\w+ (printed|ran|got .* printed) /.test(expect?.sentence ?? '');
+// untranslated: lab syntax
+function isAboutOutput({ expect }: LabQuestion): boolean {
+  if (!expect?.statement) return false;
+  const { kind, values } = expect.statement;
+  const [, verb, , output] = values;
+  if (kind === 'node1 ran "docker ps"') return verb === 'ran';
+  return kind.startsWith('node1 printed ') || (verb === 'got an answer from' && !!output);
+}
 
 /** Whether the learner has tested a prediction with their own commands, which may word the result differently. */
 function isTestedOtherwise(step: LabStep, { runs = {} }: LabProgress, at: number): boolean {

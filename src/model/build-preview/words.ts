@@ -73,10 +73,8 @@ export function summaryOf({ outcome, error, steps, image }: Preview): string {
   if (outcome === 'too-long') return t`No preview: the file has over ${MAX_LINES} lines or 100 kB.`;
   if (outcome === 'unfinished') return t`The preview stopped, because the build didn't finish.`;
   if (error) {
-    const [{ line }, reason] = [
-      error,
-      translated(error.text).replace(/^.*parse error (on )?line \d+: /, ''),
-    ];
+    const { line, text } = error;
+    const reason = translated(text.replace(/^.*parse error (on )?line \d+: /, ''));
     return line ? t`Line ${line} doesn't build yet: ${reason}` : t`No preview yet: ${reason}`;
   }
   const count = (wanted: string) => steps.filter(({ state }) => state === wanted).length;

@@ -1,5 +1,5 @@
 /** The effects of the last command on a host, from the state before it and the engine's events since. */
-import { CHECK_LABEL } from '../../api';
+import { CHECK_LABEL, registryHost } from '../../api';
 import type { CommandFacts } from '../commands/facts';
 import { isAlive } from './container-state';
 import { BUILT_IN_NETWORKS, groupsOf } from './contents';
@@ -124,10 +124,9 @@ function markContainer(now: HostContainer, before: HostModel, details: Details):
   return { ...now, effect: found, writtenBytes: showsWrite ? written : undefined };
 }
 
-/** The first part of a reference is a registry only if it looks like a host name. */
 const registryOf = (reference: string) =>
   // untranslated: a name
-  /^(localhost|[^/]*[.:][^/]*)\//.exec(reference)?.[1] ?? 'Docker Hub';
+  registryHost(reference) ?? 'Docker Hub';
 
 function imageEffect(old: HostImage | undefined, now: HostImage, isBuild: boolean) {
   const hasNewDigest = missing(now.digests, old?.digests ?? []) !== undefined;

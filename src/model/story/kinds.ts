@@ -1,4 +1,5 @@
 /** The part that each kind of fact plays in a story. */
+import { taggedImage } from '../../api';
 import type { Statement, StoryFact, Tone } from './facts';
 
 /** The heaviest facts become beats. `of` is the type of the objects that the fact names. */
@@ -168,7 +169,6 @@ export function objectsOf({ fact, names, nodes = [] }: Statement): string[] {
   // A task is drawn as a container inside its node.
   const types: string[] = type === 'task' || type === 'container' ? ['task', 'container'] : [type];
   if (fact.kind === 'task-exited' || fact.kind === 'task-rejected') types.push('past-task');
-  const full = (name: string) =>
-    type === 'image' && !/:[^/]+$/.test(name) ? `${name}:latest` : name;
+  const full = (name: string) => (type === 'image' ? taggedImage(name) : name);
   return names.flatMap((name) => types.map((one) => `${one}:${full(name)}`));
 }

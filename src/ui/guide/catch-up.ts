@@ -213,7 +213,9 @@ async function playSolution({ steps }: Lab, index: number, isWatched: boolean): 
     );
 }
 
-const readsState = ({ script, sentence }: Check) => !script && !/^\w+ printed /.test(sentence);
+// untranslated: lab syntax
+const readsState = ({ script, statement, proviso }: Check) =>
+  !script && (proviso !== undefined || !statement?.kind.startsWith('node1 printed '));
 
 /** Waits for the step's checks. Resolves to the goal of one that still fails. */
 async function settle(

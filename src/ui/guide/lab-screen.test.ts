@@ -76,6 +76,15 @@ test('the default highlights are the first three objects in the checks and comma
   ]);
 });
 
+test.each([
+  [block('check', 'image localhost:5000/app exists on node1'), ['image:localhost:5000/app:latest']],
+  [block('check', 'node2 container a healthy', 'config b exists'), ['container:a', 'config:b']],
+  [block('check', 'service web survives a reboot'), ['service:web']],
+  [block('check node1 volume de dados criado', 'true'), []],
+])('the highlights of %j come from its parsed checks', (text, highlight) => {
+  expect(screens('format: 2\nnodes: 2', text)).toMatchObject([{ highlight }]);
+});
+
 test('a lab offers the views that it shows or names, unless it lists them', () => {
   const steps = [run('docker history app'), block('hint', 'Open **Processes**.') + run('ls')];
   expect(labViews(labOf('nodes: 1', ...steps))).toEqual(['Overview', 'Layers', 'Processes']);
@@ -102,6 +111,8 @@ test.each([
   [run('docker exec -u 0 a cat /run/secrets/key'), ['secrets']],
   [block('solution', 'node1$ docker service update web --limit-cpu=1'), ['limits']],
   [block('check', 'container a is unhealthy on node1'), ['health']],
+  [block('check', 'container a healthy'), ['health']],
+  [block('check', 'node1 printed "a is healthy"'), []],
   [block('show', 'settings: user, Health') + run('docker run -e A=1 nginx'), ['user', 'health']],
 ])('the step %j is about the settings %j', (text, topics) => {
   const lab = labOf('format: 2\nnodes: 1', text);

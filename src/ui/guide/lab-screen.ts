@@ -1,6 +1,13 @@
 /** The screen that a lab asks for, with defaults for whatever the lab leaves out. */
-import { fullCommandName } from '../../api';
-import { FORMER_VIEW_NAMES, VIEW_NAMES, type Lab, type LabShow, type LabStep } from '../../labs';
+import { fullCommandName, taggedImage } from '../../api';
+import {
+  FORMER_VIEW_NAMES,
+  VIEW_NAMES,
+  type Check,
+  type Lab,
+  type LabShow,
+  type LabStep,
+} from '../../labs';
 import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
 import { topicsOf, type Topic, type TopicCall } from '../../model/host/topics';
 
@@ -34,14 +41,7 @@ const CREATORS = new Set(['container run', 'container create', 'service create']
 /** Programs that run their arguments as a command. */
 const WRAPPERS = new Set(['ssh', 'sudo', 'time', 'timeout', 'watch', 'xargs']);
 
-/** Patterns in check sentences, each with the object that it names. */
-const OBJECTS: readonly (readonly [pattern: RegExp, object: string])[] = [
-  [/^(?:node\d+ )?(container|service|network|volume|secret|config|project|node) (\S+) .*/, '$1:$2'],
-  [/^image (\S+:[^\s/]+) .*/, 'image:$1'],
-  [/^image ([^\s:]+) .*/, 'image:$1:latest'],
-  [/^\w+ running task of (\S+) .*/, 'service:$1'],
-  [/^(node\d+) (is|has) .*/, 'node:$1'],
-];
+const OBJECT_NOUNS = new Set(['container', 'service', 'network', 'volume', 'project', 'node']);
 
 const commandsOf = ({ parts }: LabStep) =>
   parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
@@ -90,16 +90,35 @@ function defaultView(lab: Lab, step: LabStep): string | undefined {
   return named ?? COMMAND_VIEWS.find(([names]) => names.some((name) => called.has(name)))?.[1];
 }
 
+/** The object that a check is about. A statement's kind is an example, which starts with its subject. */
+// untranslated: lab syntax
+function subjectOf({ statement, survival }: Check): string | undefined {
+  if (survival) return survival.scope === 'service' ? `service:${survival.name}` : undefined;
+  if (!statement) return undefined;
+  const { kind } = statement;
+  const [first = '', second] = statement.values;
+  const [noun = '', verb] = kind.split(' ');
+  if (kind === 'container c1 healthy') return `container:${second}`;
+  if (kind === 'node1 runs 2 containers of redis')
+    return second === 'has' ? `node:${first}` : undefined;
+  if (kind.includes(' running task of ')) return `service:${first}`;
+  if (noun === 'secret') return `${first}:${second}`;
+  if (noun === 'image') return `image:${taggedImage(first)}`;
+  if (OBJECT_NOUNS.has(noun)) return `${noun}:${first}`;
+  return noun.startsWith('node') && (verb === 'is' || verb === 'has') ? `node:${first}` : undefined;
+}
+
+// untranslated: lab syntax
+function isAboutHealth({ statement, proviso }: Check): boolean {
+  if (proviso && isAboutHealth(proviso)) return true;
+  const state =
+    (statement?.kind === 'container web is running on node1' && statement.values[1]) ||
+    (statement?.kind === 'container c1 healthy' && statement.values[2]?.toLowerCase());
+  return state === 'healthy' || state === 'unhealthy';
+}
+
 function defaultHighlight(step: LabStep): string[] {
-  const sentences = step.checks.flatMap(({ sentence, script }) =>
-    // The sentence of a script is a free-form title, except for volumes.
-    script && !sentence.startsWith('volume ') ? [] : sentence,
-  );
-  const checked = sentences.flatMap((text) =>
-    OBJECTS.flatMap(([pattern, object]) =>
-      pattern.test(text) ? text.replace(pattern, object) : [],
-    ),
-  );
+  const checked = step.checks.flatMap((check) => subjectOf(check) ?? []);
   const created = dockerCallsOf(step).flatMap(({ noun, name, args }) => {
     const words = args.flatMap((arg) => (arg.startsWith('--name=') ? arg.split('=') : arg));
     const given = words.find((_, i) => words[i - 1] === '--name') ?? '';
@@ -148,8 +167,7 @@ export function stepTopics(lab: Lab, step: LabStep): readonly Topic[] {
   const scripts = step.checks.flatMap(({ script }) => script?.text ?? []);
   const calls = dockerCallsOf(step, [...typedIn(step), ...scripts]);
   const topics = topicsOf(calls.map(({ name, args }) => topicCall(name, args)));
-  if (step.checks.some(({ sentence, script }) => !script && / is (un)?healthy\b/.test(sentence)))
-    topics.push('health');
+  if (step.checks.some(isAboutHealth)) topics.push('health');
   if (stepScreen(lab, step).highlight.some((object) => object.startsWith('secret:')))
     topics.push('secrets');
   return topics;

@@ -26,23 +26,34 @@ export function useViewTitle(): string {
 }
 
 /** The More menu: the views that have no tab, including those that the lab leaves out. */
-function moreItems(shown: string, leftOut: readonly View[], isLimited: boolean): MenuItem[] {
+function moreItems(
+  shown: View,
+  shownPart: string,
+  leftOut: readonly View[],
+  isLimited: boolean,
+): MenuItem[] {
   const views = [
-    ...leftOut.map((view) => ({ label: VIEWS[view].title, run: () => setView(view) })),
+    ...leftOut.map((view) => ({
+      label: VIEWS[view].title,
+      isChecked: view === shown,
+      run: () => setView(view),
+    })),
     ...MORE_VIEWS.map(([part, label], i) => ({
       label,
+      isChecked: shown === 'beyond' && part === shownPart,
       startsGroup: i === 0,
       run: () => {
         setPart(part);
         setView('beyond');
       },
     })),
-  ].map((item) => ({ ...item, isChecked: item.label === shown }));
+  ];
   return isLimited ? [...views, { ...PAGE_ACTIONS.showAll, startsGroup: true }] : views;
 }
 
 export function ViewBar() {
   const view = usePage((s) => s.view);
+  const part = useBeyond((s) => s.part);
   const shown = useViewTitle();
   const offer = useOffer();
   const isHidden = !useHelp('views');
@@ -59,7 +70,7 @@ export function ViewBar() {
         className="tab-like"
         label={t`More views`}
         title={isOther ? shown : undefined}
-        items={moreItems(shown, [...OTHERS, ...leftOut], offer !== undefined)}
+        items={moreItems(view, part, [...OTHERS, ...leftOut], offer !== undefined)}
         aria-current={isOther}
       >
         <span>{isOther ? shown : t`More`}</span> <ChevronDown size={12} aria-hidden />

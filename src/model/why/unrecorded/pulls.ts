@@ -1,5 +1,5 @@
 /** A task's failed pull on a node that records no evidence, inferred from the task's error. */
-import type { EvidenceOf } from '../../../api';
+import { registryHost, type EvidenceOf } from '../../../api';
 import type { TaskFacts } from '../../cluster/facts';
 
 /** Older engines report only the first of these, whatever kept them from pulling. */
@@ -12,8 +12,7 @@ export function inferredPull({ record }: TaskFacts): EvidenceOf<'task-pull-faile
   const [image = '', error = ''] = [record.Spec.ContainerSpec?.Image, record.Status.Err];
   if (!NO_IMAGE.test(error) && !NOT_FOUND.test(error)) return undefined;
   // With a digest, the registry had the image. Another registry than the Hub may just be out of reach.
-  const isElsewhere =
-    /^([^/]*[.:][^/]*|localhost)\//.test(image) && !image.startsWith('docker.io/');
+  const isElsewhere = registryHost(image) !== undefined;
   const isMissing = !image.includes('@') && (!isElsewhere || NOT_FOUND.test(error));
   const status = isMissing ? MISSING : UNKNOWN;
   const fact = { kind: 'task-pull-failed', image, status, hasCredentials: false } as const;

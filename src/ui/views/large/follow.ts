@@ -25,9 +25,9 @@ function followPage(): void {
 
 function followLab(): void {
   const { lab, progress } = useLab.getState();
-  for (const { sentence } of lab.steps[progress.step]?.checks ?? []) {
+  for (const { sentence, statement } of lab.steps[progress.step]?.checks ?? []) {
     // A Compose project can run on any node.
-    const nodes = sentence.startsWith('project ') ? useCluster.getState().model.nodes : [];
+    const nodes = statement?.kind.startsWith('project ') ? useCluster.getState().model.nodes : [];
     followNodesIn([sentence, ...nodes.map(({ name }) => name)].join(' '));
   }
 }

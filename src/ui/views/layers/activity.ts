@@ -1,6 +1,7 @@
 /** The commands that the Layers view follows. Untranslated: its strings are Docker's commands. */
 import {
   familiarImage,
+  taggedImage,
   type CommandTrace,
   type ImageSummary,
   type PushedLayers,
@@ -61,8 +62,7 @@ export const activitiesOf = oncePer((trace: CommandTrace): readonly Activity[] =
 });
 
 /** A reference as `docker images` lists it. */
-export const withTag = (name: string): string =>
-  familiarImage(name) + (/:[^/]*$/.test(name) ? '' : ':latest');
+export const withTag = (name: string): string => taggedImage(familiarImage(name));
 
 export const imageNamed = (images: readonly ImageSummary[], name: string) =>
   images.find(({ RepoTags }) => RepoTags?.includes(withTag(name)));
