@@ -77,7 +77,7 @@ export function ForeignNote({ isDraft }: { readonly isDraft: boolean }) {
   if (isDraft) return <p className="guide-foreign">{t`Preview of your lab.`}</p>;
   return (
     <p className="guide-foreign">
-      {t`External lab, shown without images or links.`}{' '}
+      {t`External lab, shown without images or links to other sites.`}{' '}
       <button type="button" onClick={() => beginLab(FIRST)}>{t`Leave this lab`}</button>
     </p>
   );

@@ -41,7 +41,7 @@ export interface Goal {
 export interface LabState extends LabWork {
   /** Has no steps until its text has loaded. */
   readonly lab: Lab;
-  /** An external lab: it is shown without images or links, and isn't listed in the stored progress. */
+  /** An external lab: it is shown without images or outside links, and isn't listed in the stored progress. */
   readonly isForeign: boolean;
   /** An external lab's text, which is saved with the run. */
   readonly files: LabFileList | undefined;

@@ -1,6 +1,6 @@
 /**
  * External labs, read from a link or fetched from a URL. They are untrusted text: fetched without cookies, shown
- * without images or links, and stored only as part of a run.
+ * without images or outside links, and stored only as part of a run.
  */
 import { language } from '../../../i18n';
 import { create } from 'zustand';
