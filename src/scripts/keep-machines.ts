@@ -10,8 +10,8 @@ import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { build, type Rolldown } from 'vite';
 import { FIRST } from '../host/older/machines';
-import { LAB_RELEASES } from '../labs/released/releases';
-import { archiveLabs } from './machines/archive-labs';
+import { NEWEST_LABS } from '../labs/released/releases';
+import { draftLabs, releaseLabs } from './machines/archive-labs';
 import { PACKER, PACK_LIST, writeArchive } from './machines/archive';
 import { nameOfCommit } from './machines/name';
 import { exitOnHelp } from '../testing/usage';
@@ -22,8 +22,12 @@ const LABS = 'src/labs/released';
 /** The file that defines the protocol's version: its current path, and its path in earlier commits. */
 const MESSAGES_PATHS = ['src/host/protocol/messages.ts', 'src/host/messages.ts'];
 const USAGE = `Usage:  npm run gen:release -- COMMIT
+        npm run gen:release -- --labs
 
-Archive the simulator build and the labs of a commit, so that its saved runs and assignments keep working`;
+Archive the simulator build and the labs of a commit, so that its saved runs and assignments keep working
+
+Options:
+  --labs   Archive only the working tree's labs, as a draft of the version in package.json`;
 
 type File = readonly [path: string, bytes: Uint8Array];
 
@@ -105,9 +109,19 @@ async function packingFiles(commit: string, checkout: string): Promise<File[]> {
   ];
 }
 
-/** An earlier commit is archived only to replay a run, and must not become the latest release of the labs. */
-const hasNewerLabs = (commit: string) =>
-  git('rev-list', '-1', `${LAB_RELEASES.at(-1)!.name}..${commit}`, '--', 'src/labs/content') !== '';
+const versionIn = (checkout: string) =>
+  (JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as { version: string }).version;
+
+function keepLabs(): number {
+  try {
+    const isWritten = draftLabs(root, versionIn(root), join(root, LABS));
+    console.log(isWritten ? `Commit ${LABS}.` : `${LABS} is up to date.`);
+    return 0;
+  } catch (error) {
+    console.error((error as Error).message);
+    return 1;
+  }
+}
 
 async function keep(commit: string, messages: number): Promise<string> {
   const name = commit.startsWith(FIRST) ? FIRST : nameOfCommit(root, commit);
@@ -127,7 +141,7 @@ async function keep(commit: string, messages: number): Promise<string> {
     const list = JSON.parse(readFileSync(LIST, 'utf8')) as Record<string, unknown>;
     list[name] = { commit, entry: scripts[0], messages };
     writeFileSync(LIST, `${JSON.stringify(list, undefined, 2)}\n`);
-    if (hasNewerLabs(commit) && archiveLabs(checkout, commit.slice(0, 8), join(root, LABS)))
+    if (versionIn(checkout) === NEWEST_LABS && releaseLabs(checkout, join(root, LABS)))
       console.log(`Commit ${LABS}.`);
     return name;
   } finally {
@@ -138,6 +152,7 @@ async function keep(commit: string, messages: number): Promise<string> {
 async function main(): Promise<number> {
   exitOnHelp(USAGE);
   const [wanted, ...more] = process.argv.slice(2);
+  if (wanted === '--labs' && more.length === 0) return keepLabs();
   if (wanted === undefined || wanted.startsWith('-') || more.length > 0) {
     console.error(USAGE);
     return 2;

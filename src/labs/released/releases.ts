@@ -10,8 +10,10 @@ import { filesDigest } from './digest';
 import listed from './releases.json' with { type: 'json' };
 
 export interface LabRelease {
-  /** The start of the commit's hash. */
+  /** The package's version or, before 1.2.0, the start of the commit's hash. */
   readonly name: string;
+  /** The version isn't released yet, so its labs may still be replaced. */
+  readonly isDraft?: boolean;
   readonly labs: readonly {
     readonly id: string;
     readonly digest: string;

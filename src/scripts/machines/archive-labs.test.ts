@@ -3,9 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { filesDigest } from '../../labs/class';
-import { archiveFile, LAB_RELEASES, unpackArchive } from '../../labs/released/releases';
+import {
+  archiveFile,
+  LAB_RELEASES,
+  unpackArchive,
+  type LabRelease,
+} from '../../labs/released/releases';
 import { writeAtomically } from '../generate/write';
-import { archiveLabs } from './archive-labs';
+import { draftLabs, releaseLabs } from './archive-labs';
 
 const read = (folder: string, name: string) =>
   unpackArchive(readFileSync(join(folder, archiveFile(name))));
@@ -15,7 +20,7 @@ test.each(LAB_RELEASES)('the archive of $name has the labs that are listed', ({ 
   for (const { id, digest } of labs) expect(filesDigest(archive.labs[id]!.files), id).toBe(digest);
 });
 
-test('a release is archived with its translations, if a lab has changed', () => {
+test('changed labs are archived with their translations, and replaced until their release', () => {
   const root = mkdtempSync(join(tmpdir(), 'drydock-release-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const write = (file: string, text: string) =>
@@ -23,17 +28,23 @@ test('a release is archived with its translations, if a lab has changed', () => 
   const { files } = read('src/labs/released', LAB_RELEASES.at(-1)!.name).labs['04-volumes']!;
   for (const [file, text] of files) write(file, text);
   write('es.po', 'Spanish');
-  expect(archiveLabs(root, 'next', root)).toBe(false);
+  expect(draftLabs(root, 'next', root)).toBe(false);
   write('site/index.html', 'New');
-  expect(archiveLabs(root, 'next', root)).toBe(true);
+  expect(draftLabs(root, 'next', root)).toBe(true);
   expect(read(root, 'next').labs).toEqual({
     '04-volumes': {
       files: [...files, ['site/index.html', 'New']],
       translations: [['es.po', 'Spanish']],
     },
   });
-  expect(JSON.parse(readFileSync(join(root, 'releases.json'), 'utf8'))).toMatchObject([
-    ...LAB_RELEASES,
-    { name: 'next', labs: [{ id: '04-volumes' }] },
-  ]);
+  const listed = () =>
+    JSON.parse(readFileSync(join(root, 'releases.json'), 'utf8')) as LabRelease[];
+  write('site/index.html', 'Newer');
+  expect(releaseLabs(root, root, listed())).toBe(false);
+  expect(draftLabs(root, 'next', root, listed())).toBe(true);
+  expect(releaseLabs(root, root, listed())).toBe(true);
+  write('site/index.html', 'Too late');
+  expect(() => draftLabs(root, 'next', root, listed())).toThrow('Raise the version');
+  expect(read(root, 'next').labs['04-volumes']!.files.at(-1)![1]).toBe('Newer');
+  expect(listed()).toMatchObject([...LAB_RELEASES, { name: 'next', labs: [{ id: '04-volumes' }] }]);
 });

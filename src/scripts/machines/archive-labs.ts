@@ -24,17 +24,52 @@ const translationsAt = (pathOf: (language: string) => string) =>
       readFileSync(pathOf(language), 'utf8'),
     ]);
 
-/** Archives a checkout's labs in `target`, unless the last release has all of them. Returns whether it did. */
-export function archiveLabs(checkout: string, name: string, target: string): boolean {
-  const labs = [...builtInFolders(join(checkout, 'src/labs/content'))].map(([id, folder]) => {
+const labsIn = (checkout: string) =>
+  [...builtInFolders(join(checkout, 'src/labs/content'))].map(([id, folder]) => {
     const files = labFilesIn(folder);
     const { title } = parseLab(id, files.get(LAB_FILE)!, files);
     const translations = translationsAt((language) => join(folder, poFile(language)));
     const entry = { id, digest: filesDigest([...files]), title };
     return { entry, content: { files: [...files], translations } };
   });
-  const known = new Map(LAB_RELEASES.at(-1)?.labs.map(({ id, digest }) => [id, digest]));
-  if (labs.every(({ entry }) => known.get(entry.id) === entry.digest)) return false;
+
+const hasLabsOf = (checkout: string, { labs }: LabRelease) =>
+  labsIn(checkout).every(({ entry }) =>
+    labs.some(({ id, digest }) => id === entry.id && digest === entry.digest),
+  );
+
+/** Archives a checkout's labs as the draft of a version, unless the last release has them. Returns whether it did. */
+export function draftLabs(
+  checkout: string,
+  name: string,
+  target: string,
+  listed = LAB_RELEASES,
+): boolean {
+  const last = listed.at(-1)!;
+  if (hasLabsOf(checkout, last)) return false;
+  const earlier = last.isDraft && last.name === name ? listed.slice(0, -1) : listed;
+  if (earlier.some((release) => release.name === name))
+    throw new Error(`The labs of ${name} are released. Raise the version in package.json first.`);
+  write(checkout, { name, isDraft: true }, target, earlier);
+  return true;
+}
+
+/** Makes the draft final, if it has the checkout's labs. Returns whether it did. */
+export function releaseLabs(checkout: string, target: string, listed = LAB_RELEASES): boolean {
+  const last = listed.at(-1)!;
+  // A commit with other labs is archived only to replay a run.
+  if (!last.isDraft || !hasLabsOf(checkout, last)) return false;
+  write(checkout, { name: last.name }, target, listed.slice(0, -1));
+  return true;
+}
+
+function write(
+  checkout: string,
+  release: Omit<LabRelease, 'labs'>,
+  target: string,
+  earlier: readonly LabRelease[],
+): void {
+  const labs = labsIn(checkout);
   const archive: LabArchive = {
     labs: Object.fromEntries(labs.map(({ entry, content }) => [entry.id, content])),
     catalog: translationsAt((language) =>
@@ -42,8 +77,7 @@ export function archiveLabs(checkout: string, name: string, target: string): boo
     ),
   };
   const bytes = gzipSync(strToU8(JSON.stringify(archive)), { level: 9, mtime: 0 });
-  const releases: LabRelease[] = [...LAB_RELEASES, { name, labs: labs.map(({ entry }) => entry) }];
-  writeAtomically(join(target, archiveFile(name)), bytes);
+  const releases = [...earlier, { ...release, labs: labs.map(({ entry }) => entry) }];
+  writeAtomically(join(target, archiveFile(release.name)), bytes);
   writeAtomically(join(target, 'releases.json'), `${JSON.stringify(releases, undefined, 2)}\n`);
-  return true;
 }

@@ -2,8 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readCourse } from '../../bin/course/read-course';
+import { builtInFolders, labFilesIn } from '../../bin/labs/content';
 import { filesDigest, openAssignment, readAssignment } from '../../labs/class';
-import { builtInVersion, RELEASED_LABS } from '../../labs/released';
+import { builtInVersion, digestIn, RELEASED_LABS } from '../../labs/released';
 import {
   archiveFile,
   labVersion,
@@ -11,6 +12,7 @@ import {
   type LabStore,
 } from '../../labs/released/releases';
 import { parseLab } from '../../labs/texts';
+import { openCourse } from '../../ui/class/course/address';
 import { assignmentOf } from '../../ui/class/course/assignments';
 import { goldenPath, readGolden } from './golden';
 import fifth from './testdata/490d5d50.json' with { type: 'json' };
@@ -60,6 +62,20 @@ test('a week keeps its assignment, unless the link names a release', async () =>
   );
   await expect(firstWeek(folder, { release: 'unknown' })).rejects.toThrow('newer release');
   expect((await firstWeek(goldenPath('7b020bd7', 'course/mini'))).id).toBe('5a7a4b056e7125ab');
+});
+
+test('a newly set term gets the current labs', async () => {
+  const { course: written } = await readCourse('src/labs/courses/orchestration');
+  const course = openCourse(written, new URLSearchParams('term=New&release=auto&plan'));
+  const folders = builtInFolders();
+  const current = (id: string) => filesDigest([...labFilesIn(folders.get(id)!)]);
+  const older = [...folders.keys()].filter((id) => digestIn(course.release, id) !== current(id));
+  expect(older, 'Run npm run gen:release -- --labs').toEqual([]);
+  const week = course.weeks[0]!;
+  const { labs } = await assignmentOf({ course, week });
+  expect(labs.map(({ files }) => filesDigest(files))).toEqual(
+    week.assignment.map(({ id }) => current(id)),
+  );
 });
 
 test('every released week assigns the same labs', async () => {
