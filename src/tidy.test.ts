@@ -28,6 +28,8 @@ const MAX_LINE = 100;
  * code.
  */
 const MAX_COMMENT = 115;
+/** A shorter string or regular expression doesn't excuse a long line. */
+const LONG_LITERAL = 30;
 
 /** Files that may exceed the file length limit, each with the reason. */
 const LONG_FILES: Readonly<Record<string, string>> = {
@@ -107,17 +109,40 @@ test('files stay within the size limit', () => {
   expect(long.filter(({ lines }) => lines > MAX_FILE)).toEqual([]);
 });
 
+/** The numbers of the lines that are too long, other than because of one URL, string or regular expression. */
+function longLines(name: string, text: string): number[] {
+  const long = [...text.matchAll(new RegExp(`^.{${MAX_LINE + 1},}`, 'gm'))].filter(([line]) => {
+    const comment = /^\s*(?:\*\s|\/\/|\{?\/\*+)\s*(.*)/.exec(line)?.[1];
+    return comment === undefined || (line.length > MAX_COMMENT && comment.includes(' '));
+  });
+  if (long.length === 0) return [];
+  const literals: ESTree.Node[] = [];
+  const note = (node: ESTree.Node) => void literals.push(node);
+  new Visitor({ Literal: note, TemplateLiteral: note }).visit(parseSync(name, text).program);
+  const isUnbreakable = (from: number, length: number) =>
+    literals.some(({ start, end }) => {
+      const inLine = Math.min(end, from + length) - Math.max(start, from);
+      return end - start >= LONG_LITERAL && length - inLine <= MAX_LINE;
+    });
+  return long
+    .filter((line) => !isUnbreakable(line.index, line[0].length))
+    .map(({ index }) => text.slice(0, index).split('\n').length);
+}
+
 test('lines stay within the length limit', () => {
   const long = files.flatMap(({ name, text }) =>
-    text
-      .split('\n')
-      .map((line, i) => ({ at: `${name}:${i + 1}`, line }))
-      .filter(({ line }) => {
-        const isComment = /^\s*(\*|\/\/|\/\*)/.test(line);
-        return line.length > (isComment ? MAX_COMMENT : MAX_LINE) && !/['"`/]/.test(line);
-      }),
+    longLines(name, text).map((line) => `${name}:${line}`),
   );
-  expect(long.map(({ at }) => at)).toEqual([]);
+  expect(long).toEqual([]);
+});
+
+test('only a line that cannot be broken may be longer', () => {
+  const [words, sum] = ['a word '.repeat(20), 'a + '.repeat(30)];
+  const url = `https://example.com/${'a/'.repeat(60)}`;
+  for (const code of [`/** ${words} */`, `// '${words}'`, `// See ${url}`, `${sum}a / 'b'`])
+    expect(longLines('a.ts', code), code).toEqual([1]);
+  for (const code of [`// ${url}`, `f('${words}')`, `a = /${words}/`, `a = \`\n// ${words}\n\``])
+    expect(longLines('a.ts', code), code).toEqual([]);
 });
 
 test('every source file has a header comment', () => {
