@@ -113,7 +113,9 @@ test('files stay within the size limit', () => {
 function longLines(name: string, text: string): number[] {
   const long = [...text.matchAll(new RegExp(`^.{${MAX_LINE + 1},}`, 'gm'))].filter(([line]) => {
     const comment = /^\s*(?:\*\s|\/\/|\{?\/\*+)\s*(.*)/.exec(line)?.[1];
-    return comment === undefined || (line.length > MAX_COMMENT && comment.includes(' '));
+    if (comment !== undefined) return line.length > MAX_COMMENT && comment.includes(' ');
+    // The formatter doesn't count these endings, and would undo a break.
+    return line.replace(/( \/\/ deferred|\{' '\})$/, '').length > MAX_LINE;
   });
   if (long.length === 0) return [];
   const literals: ESTree.Node[] = [];

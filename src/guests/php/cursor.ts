@@ -68,12 +68,19 @@ export abstract class Cursor {
   protected unexpected(wanted?: string): never {
     const { kind, text, line } = this.token;
     const shown =
-      kind === 'end' ? 'end of file'
-      : kind === 'var' ? `variable "$${text}"`
-      : kind === 'name' ? (/^[a-z]+$/.test(text) && RESERVED.has(text) ? `token "${text}"` : `identifier "${text}"`)
-      : kind === 'number' ? `integer "${text}"`
-      : kind === 'string' || kind === 'template' ? `string content "${text}"`
-      : `token "${text}"`; // prettier-ignore
+      kind === 'end'
+        ? 'end of file'
+        : kind === 'var'
+          ? `variable "$${text}"`
+          : kind === 'name'
+            ? /^[a-z]+$/.test(text) && RESERVED.has(text)
+              ? `token "${text}"`
+              : `identifier "${text}"`
+            : kind === 'number'
+              ? `integer "${text}"`
+              : kind === 'string' || kind === 'template'
+                ? `string content "${text}"`
+                : `token "${text}"`;
     const more = wanted === undefined ? '' : `, expecting "${wanted}"`;
     throw new PhpError('Parse error', `syntax error, unexpected ${shown}${more}`, line);
   }

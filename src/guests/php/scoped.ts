@@ -79,8 +79,18 @@ export const SCOPED = new Map<
       return found;
     },
   ],
-  ['func_get_args', function* (_php, _args, scope) { return arrayOf(scope.args); }], // prettier-ignore
-  ['func_num_args', function* (_php, _args, scope) { return scope.args.length; }], // prettier-ignore
+  [
+    'func_get_args',
+    function* (_php, _args, scope) {
+      return arrayOf(scope.args);
+    },
+  ],
+  [
+    'func_num_args',
+    function* (_php, _args, scope) {
+      return scope.args.length;
+    },
+  ],
   [
     'get_called_class',
     function* (_php, _args, scope) {

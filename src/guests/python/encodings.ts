@@ -100,7 +100,8 @@ export function encodeText(given: string, wishes: Wishes): Uint8Array {
   if (isWide(kind)) return wideBytes(text, kind);
   if (kind === 'unicode-escape') return encodeUtf8(escapedText(text));
   if (kind === 'cp1252') text = toWindows(text);
-  const [unfit, limit] = kind === 'ascii' ? [/[^\0-\x7f]+/gu, 128] : [/[^\0-\xff]+/gu, 256]; // oxlint-disable-line no-control-regex -- they fit
+  // oxlint-disable-next-line no-control-regex -- they fit
+  const [unfit, limit] = kind === 'ascii' ? [/[^\0-\x7f]+/gu, 128] : [/[^\0-\xff]+/gu, 256];
   const fit = text.replace(unfit, (run, at: number) => {
     const characters = [...run];
     if (errors !== 'strict') return characters.map(handler(UNFIT, errors)).join('');

@@ -151,7 +151,8 @@ export function same(a: Value, b: Value): boolean {
   if (x === null || y === null) return false;
   const m = numeric(x);
   const n = numeric(y);
-  if (m !== undefined && n !== undefined) return m == n; // oxlint-disable-line eqeqeq -- bigint, number
+  // oxlint-disable-next-line eqeqeq -- bigint, number
+  if (m !== undefined && n !== undefined) return m == n;
   if (x instanceof PyObject || y instanceof PyObject) return false;
   if (x instanceof PyMethod && y instanceof PyMethod) return x.fn === y.fn && x.self === y.self;
   if (x instanceof PyView || y instanceof PyView) return sameMembers(x, y);

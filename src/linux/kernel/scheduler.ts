@@ -258,7 +258,8 @@ export class Scheduler implements Wakeable {
       this.callsDone++;
       let value: unknown;
       let error: SysError | undefined;
-      this.kernel.disk.takeWork(); // Discard any disk work done by the Docker daemon, which accounts for that work separately.
+      // Discard any disk work done by the Docker daemon, which accounts for that work separately.
+      this.kernel.disk.takeWork();
       try {
         this.writer = WRITES.has(request.call) ? process : undefined;
         value = dispatch(this.kernel, process, request);

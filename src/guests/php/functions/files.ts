@@ -250,8 +250,16 @@ export const FILES = define({
   'file_exists/1': function* (_p, [x]) { return yield* isKind(x!); }, // prettier-ignore
   'is_file/1': function* (_p, [x]) { return yield* isKind(x!, 'file'); }, // prettier-ignore
   'is_dir/1': function* (_p, [x]) { return yield* isKind(x!, 'dir'); }, // prettier-ignore
-  'is_readable/1': function* (_p, [x]) { return !((yield* sys.attempt(sys.access(fromBytes(textOf(x!)), { read: true }))) instanceof SysError); }, // prettier-ignore
-  'is_writable/1 is_writeable/1': function* (_p, [x]) { return !((yield* sys.attempt(sys.access(fromBytes(textOf(x!)), { write: true }))) instanceof SysError); }, // prettier-ignore
+  'is_readable/1': function* (_p, [x]) {
+    return !(
+      (yield* sys.attempt(sys.access(fromBytes(textOf(x!)), { read: true }))) instanceof SysError
+    );
+  },
+  'is_writable/1 is_writeable/1': function* (_p, [x]) {
+    return !(
+      (yield* sys.attempt(sys.access(fromBytes(textOf(x!)), { write: true }))) instanceof SysError
+    );
+  },
   'filesize/1': function* (_p, [x]) {
     const found = yield* stat(x!);
     return found instanceof SysError ? false : found.size;
@@ -260,10 +268,23 @@ export const FILES = define({
     const found = yield* stat(x!);
     return found instanceof SysError ? false : Math.floor(found.mtimeUs / 1e6);
   },
-  'unlink/1': function* (php, [x]) { return yield* tried(php, 'unlink', x!, sys.unlink(fromBytes(textOf(x!)))); }, // prettier-ignore
-  'rmdir/1': function* (php, [x]) { return yield* tried(php, 'rmdir', x!, sys.rmdir(fromBytes(textOf(x!)))); }, // prettier-ignore
-  'rename/2': function* (php, [x, y]) { return yield* tried(php, 'rename', x!, sys.rename(fromBytes(textOf(x!)), fromBytes(textOf(y!)))); }, // prettier-ignore
-  'chmod/2': function* (php, [x, mode]) { return yield* tried(php, 'chmod', x!, sys.chmod(fromBytes(textOf(x!)), wholeOf(mode!))); }, // prettier-ignore
+  'unlink/1': function* (php, [x]) {
+    return yield* tried(php, 'unlink', x!, sys.unlink(fromBytes(textOf(x!))));
+  },
+  'rmdir/1': function* (php, [x]) {
+    return yield* tried(php, 'rmdir', x!, sys.rmdir(fromBytes(textOf(x!))));
+  },
+  'rename/2': function* (php, [x, y]) {
+    return yield* tried(
+      php,
+      'rename',
+      x!,
+      sys.rename(fromBytes(textOf(x!)), fromBytes(textOf(y!))),
+    );
+  },
+  'chmod/2': function* (php, [x, mode]) {
+    return yield* tried(php, 'chmod', x!, sys.chmod(fromBytes(textOf(x!)), wholeOf(mode!)));
+  },
   'mkdir/1': function* (php, [x, mode = 0o777, all = false]) {
     const path = fromBytes(textOf(x!));
     if (!truthOf(all)) return yield* tried(php, 'mkdir', 'mkdir', sys.mkdir(path, wholeOf(mode)));
@@ -309,12 +330,16 @@ export const FILES = define({
             .map((each) => folder + each),
     );
   },
-  'realpath/1': function* (php, [x]) { return (yield* isKind(x!)) ? ((yield* php.locate(textOf(x!))) ?? false) : false; }, // prettier-ignore
+  'realpath/1': function* (php, [x]) {
+    return (yield* isKind(x!)) ? ((yield* php.locate(textOf(x!))) ?? false) : false;
+  },
   'tempnam/2': (php, [folder, prefix]) =>
     `${textOf(folder!)}/${textOf(prefix!)}${toRadix(php.chance(), 36).slice(0, 6)}`,
   sys_get_temp_dir: () => '/tmp',
   getcwd: function* () { return toBytes(yield* sys.getcwd()); }, // prettier-ignore
-  'chdir/1': function* (php, [x]) { return yield* tried(php, 'chdir', x!, sys.chdir(fromBytes(textOf(x!)))); }, // prettier-ignore
+  'chdir/1': function* (php, [x]) {
+    return yield* tried(php, 'chdir', x!, sys.chdir(fromBytes(textOf(x!))));
+  },
   'basename/1': (_p, [x, end = '']) => {
     const name = baseOf(textOf(x!));
     return textOf(end) !== '' && name.endsWith(textOf(end)) && name !== end

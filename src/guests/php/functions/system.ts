@@ -106,7 +106,9 @@ export const SYSTEM = define({
   },
   'function_exists/1': (php, [x]) =>
     php.functions.has(textOf(x!).toLowerCase()) || php.natives.has(textOf(x!).toLowerCase()),
-  'class_exists/1 interface_exists/1 enum_exists/1 trait_exists/1': function* (php, [x]) { return (yield* php.classNamed(textOf(x!))) !== undefined; }, // prettier-ignore
+  'class_exists/1 interface_exists/1 enum_exists/1 trait_exists/1': function* (php, [x]) {
+    return (yield* php.classNamed(textOf(x!))) !== undefined;
+  },
   'method_exists/2': function* (php, [x, name]) {
     const class_ = x instanceof PhpObject ? x.class_ : yield* php.classNamed(textOf(x!));
     return class_?.methods.has(textOf(name!).toLowerCase()) === true;
@@ -131,7 +133,9 @@ export const SYSTEM = define({
   },
   'spl_object_id/1': (_p, [x]) => (x as PhpObject).id,
   'spl_object_hash/1': (_p, [x]) => String((x as PhpObject).id).padStart(32, '0'),
-  'call_user_func/1': function* (php, [fn, ...args]) { return yield* php.callValue(fn!, ANY_ARGUMENTS(args)); }, // prettier-ignore
+  'call_user_func/1': function* (php, [fn, ...args]) {
+    return yield* php.callValue(fn!, ANY_ARGUMENTS(args));
+  },
   'call_user_func_array/2': function* (php, [fn, args]) {
     const named = new Map(
       [...(args as PhpArray).entries.keys()].flatMap((key) =>

@@ -202,7 +202,8 @@ const given = (self: Value, text: string): Value =>
 
 function regexOf(self: Value, mode: 'search' | 'match' | 'fullmatch', text: string): RegExp {
   const names = patterns(self);
-  const wide = names.get('pattern') instanceof Uint8Array ? false : /[^\0-\x7f]/.test(text); // oxlint-disable-line no-control-regex -- ASCII
+  // oxlint-disable-next-line no-control-regex -- ASCII
+  const wide = names.get('pattern') instanceof Uint8Array ? false : /[^\0-\x7f]/.test(text);
   const base = translate(sourceOf(self), names.get('flags') as number, wide);
   const flags = mode === 'search' ? `${base.flags}g` : `${base.flags}y`;
   return new LinearRegExp(mode === 'fullmatch' ? `(?:${base.source})(?![^])` : base.source, flags);
