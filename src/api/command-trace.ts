@@ -1,4 +1,6 @@
-/** Command traces: what the shell, the `docker` client, the kernel and the daemon report about a user's command. */
+/**
+ * Command traces: what the shell, the `docker` client, the kernel and the daemon report about a user's command.
+ */
 import { decodeComponent, parseQuery } from './http';
 import type { HopRecord } from './hops';
 import type { Refusal } from './refusals';

@@ -110,7 +110,9 @@ export type NetEvidence =
       readonly isOpen: boolean;
       readonly refusal?: RouteRefusal | undefined;
     }
-  /** Traefik connects to a workload's address in a network that it isn't attached to. `label` would prevent that. */
+  /**
+   * Traefik connects to a workload's address in a network that it isn't attached to. `label` would prevent that.
+   */
   | {
       readonly kind: 'route-ambiguous';
       readonly workload: string;

@@ -39,8 +39,8 @@ export interface NetPacket extends Endpoints {
    */
   readonly reportsImage?: true | undefined;
   /**
-   * The client's request, as with TCP Fast Open. `chaos traffic` saves most of a connection's packets this way, but
-   * only where none of them could be delayed or filtered.
+   * The client's request, as with TCP Fast Open. `chaos traffic` saves most of a connection's packets this way,
+   * but only where none of them could be delayed or filtered.
    */
   early?: Uint8Array | undefined;
   /** A service's name. The node then routes the packet as if one of its containers had connected to that name. */

@@ -59,7 +59,9 @@ export interface RequestReport extends RequestCounts {
   readonly seconds: readonly RequestSecond[];
   /** The paths of the most recent requests, oldest first. Absent if the cluster doesn't trace them. */
   readonly recent?: readonly RequestPath[];
-  /** The results for each target of `chaos traffic add`. The other fields then have their sums, and the first port. */
+  /**
+   * The results for each target of `chaos traffic add`. The other fields then have their sums, and the first port.
+   */
   readonly targets?: readonly TargetReport[];
 }
 

@@ -1,4 +1,6 @@
-/** V8 settings for the commands that run large or many simulations. They change speed and memory, never a result. */
+/**
+ * V8 settings for the commands that run large or many simulations. They change speed and memory, never a result.
+ */
 import { setFlagsFromString } from 'node:v8';
 
 /**

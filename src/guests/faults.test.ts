@@ -1,4 +1,6 @@
-/** Programs at random meet no fault of ours. More seeds: SEEDS=1000 FROM=1 npx vitest run src/guests/faults.test.ts */
+/**
+ * Programs at random meet no fault of ours. More seeds: SEEDS=1000 FROM=1 npx vitest run src/guests/faults.test.ts
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runRandom } from './testdata/random-programs';

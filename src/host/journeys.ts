@@ -1,4 +1,6 @@
-/** The painting of dots along their routes, and the messages about them. The page shares it with workers/dots.ts. */
+/**
+ * The painting of dots along their routes, and the messages about them. The page shares it with workers/dots.ts.
+ */
 
 type Point = { readonly x: number; readonly y: number };
 type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;

@@ -1,4 +1,6 @@
-/** Translation with a compiled catalog and Lingui. The page loads this file only for a language other than English. */
+/**
+ * Translation with a compiled catalog and Lingui. The page loads this file only for a language other than English.
+ */
 import { setupI18n, type Messages } from '@lingui/core';
 import { memoized } from '../lib/base';
 import { BETWEEN_FORMS, VALUE } from './keys';

@@ -1,4 +1,6 @@
-/** Catalog keys: a message's English text without the names of its values, so renaming a variable changes nothing. */
+/**
+ * Catalog keys: a message's English text without the names of its values, so renaming a variable changes nothing.
+ */
 
 export const VALUE = '\u0001';
 export const BETWEEN_FORMS = '\u0002';

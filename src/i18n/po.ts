@@ -1,6 +1,6 @@
 /**
- * Gettext PO files. Lingui's reader (pofile) keeps no line numbers and accepts any text, but teachers edit these files
- * by hand, and need to know where a mistake is.
+ * Gettext PO files. Lingui's reader (pofile) keeps no line numbers and accepts any text, but teachers edit these
+ * files by hand, and need to know where a mistake is.
  */
 
 export interface Passage {

@@ -1,4 +1,6 @@
-/** Compares the built page's download sizes with their budgets. e2e/install/installed.spec.ts measures the package. */
+/**
+ * Compares the built page's download sizes with their budgets. e2e/install/installed.spec.ts measures the package.
+ */
 import { BUDGETS, downloadSizes } from './sizes';
 
 const sizes = downloadSizes('dist');

@@ -1,6 +1,7 @@
 /**
- * The division of long lists of test cases between the gate (`npm test -- --full`) and the rest, which `--all` adds.
- * The test driver sets `DRYDOCK_CASES` to `gate` or `rest`. A test file that is run by itself runs all its cases.
+ * The division of long lists of test cases between the gate (`npm test -- --full`) and the rest, which
+ * `--all` adds. The test driver sets `DRYDOCK_CASES` to `gate` or `rest`. A test file that is run by
+ * itself runs all its cases.
  */
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -165,7 +165,9 @@ export const CLIENT_PLUGINS: ByRelease<readonly ClientPlugin[]> = {
   ],
 };
 
-/** Whether builds into the containerd image store can have several platforms, omit provenance, and push directly. */
+/**
+ * Whether builds into the containerd image store can have several platforms, omit provenance, and push directly.
+ */
 export const BUILDS_INDEXES: ByRelease<boolean> = { '20.10': false, '29': true };
 
 const TEMPORARY = ['type==source.local', 'type==exec.cachemount', 'type==source.git.checkout'];

@@ -60,7 +60,9 @@ export const MODULE_DETAILS: ByRelease<Readonly<Record<string, string>>> = {
   '29': { Module: 'github.com/moby/moby/v2', ModuleVersion: 'v2.0.0+unknown' },
 };
 
-/** The error for a `since` or `until` parameter that isn't a Unix time. `name` is quoted, and `why` is Go's error. */
+/**
+ * The error for a `since` or `until` parameter that isn't a Unix time. `name` is quoted, and `why` is Go's error.
+ */
 export const BAD_TIMESTAMP: ByRelease<
   (name: string, text: string, why: string) => { readonly status: number; readonly message: string }
 > = {

@@ -17,7 +17,9 @@ const VERSIONS: Readonly<Record<Release, string>> = {
   '29': '29.7.2',
 };
 
-/** The engine of programs, embeds, labs and demos that don't ask for one. Users rely on it, so it never changes. */
+/**
+ * The engine of programs, embeds, labs and demos that don't ask for one. Users rely on it, so it never changes.
+ */
 export const DEFAULT_VERSION = VERSIONS['28'];
 
 /** The releases that a lab or demo must pass with if it names none. This list never changes either. */

@@ -1,7 +1,7 @@
 /**
- * `GET /xray/images/ID`: an image's config, with `?layer=DIFF_ID` a layer's file listing, and with `&path=PATH` the
- * start of one file. The first two are compressed JSON, and cached for the whole class. Only `docker save` has all
- * this for every image store, so a thread reads that archive (image-thread.ts).
+ * `GET /xray/images/ID`: an image's config, with `?layer=DIFF_ID` a layer's file listing, and with `&path=PATH`
+ * the start of one file. The first two are compressed JSON, and cached for the whole class. Only `docker save` has
+ * all this for every image store, so a thread reads that archive (image-thread.ts).
  */
 import { Worker } from 'node:worker_threads';
 import type { LookAnswer } from '../../api';
@@ -15,7 +15,9 @@ const MAX_CACHED_BYTES = 64 << 20;
 
 /** By `Listed.key`, least recently used first. */
 const cache = new Map<string, Uint8Array>();
-/** The end of each engine's latest query. One student's queries run one at a time, so they can't take all threads. */
+/**
+ * The end of each engine's latest query. One student's queries run one at a time, so they can't take all threads.
+ */
 const latest = new Map<string, Promise<unknown>>();
 const waiting: (() => void)[] = [];
 let threads = 0;

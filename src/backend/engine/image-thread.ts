@@ -1,4 +1,6 @@
-/** A thread that reads one `docker save` archive from an engine, and posts listings or a file (image-listings.ts). */
+/**
+ * A thread that reads one `docker save` archive from an engine, and posts listings or a file (image-listings.ts).
+ */
 import { createHash } from 'node:crypto';
 import { parentPort, workerData } from 'node:worker_threads';
 import { gunzipSync, gzipSync } from 'node:zlib';

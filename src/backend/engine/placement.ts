@@ -1,4 +1,6 @@
-/** `GET /xray/tasks/ID`: the scheduler's filters, applied to a real swarm's records to say why a task is pending. */
+/**
+ * `GET /xray/tasks/ID`: the scheduler's filters, applied to a real swarm's records to say why a task is pending.
+ */
 import type { LookAnswer, Node, Service, Task } from '../../api';
 import { NodeInfo, placementOf, type StoredNode, type StoredTask } from '../../cluster/swarm';
 import { getJson, json } from './exchange';

@@ -6,8 +6,8 @@ import { clustersFor } from '../host-limits';
 import { PRESSURE_LIMIT, type Cpu } from './cpu-pressure';
 
 /**
- * A running cluster's demand for CPU time. Only that of a `working` cluster shows in the measured pressure. A `quiet`
- * one has its page open and can get busy at any moment, and an `unattended` one has no page.
+ * A running cluster's demand for CPU time. Only that of a `working` cluster shows in the measured pressure. A
+ * `quiet` one has its page open and can get busy at any moment, and an `unattended` one has no page.
  */
 export type Activity = 'starting' | 'quiet' | 'working' | 'unattended';
 

@@ -36,7 +36,9 @@ export class Queue {
     return [...new Set([...this.waiters.values()].map(({ member }) => member))];
   }
 
-  /** Calls `start` at the page's turn. The call is synchronous, so that the next decision counts the new cluster. */
+  /**
+   * Calls `start` at the page's turn. The call is synchronous, so that the next decision counts the new cluster.
+   */
   join<T>(page: Page, start: () => T): Promise<T> {
     return new Promise((resolve) => {
       const enter = () => resolve(new Promise<T>((started) => started(start())));

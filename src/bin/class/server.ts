@@ -1,4 +1,6 @@
-/** The web server of a live class: the page, the WebSockets, and the upload of a run that a student agreed to show. */
+/**
+ * The web server of a live class: the page, the WebSockets, and the upload of a run that a student agreed to show.
+ */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -80,8 +82,8 @@ export async function startClass(store: ClassStore, options: ListenOptions) {
 }
 
 /**
- * Lists the page's assets and Python's library, smallest first, so that a student's browser caches the lab guide's code before
- * the much larger language runtimes.
+ * Lists the page's assets and Python's library, smallest first, so that a student's browser caches the lab guide's
+ * code before the much larger language runtimes.
  */
 function pageFiles(): string[] {
   const filesIn = (folder: string) =>

@@ -92,7 +92,10 @@ export function labelOf(
   return step.kind === 'line' && step.showsImage && isOwnOutput ? 'image' : 'unexplained';
 }
 
-/** Whether the real output has all that the simulated ones agree on, and otherwise only the kinds of words that vary. */
+/**
+ * Whether the real output has all that the simulated ones agree on, and otherwise only the
+ * kinds of words that vary.
+ */
 function isChance(real: Result, possible: readonly Result[], rules: typeof CHOICES): boolean {
   const wordsOf = ({ output }: Result) => loosely(output, rules).flatMap((line) => line.split(' '));
   const all = possible.map(wordsOf);

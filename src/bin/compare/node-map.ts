@@ -25,7 +25,9 @@ export class NodeMap {
     );
   }
 
-  /** Gives each node that `text` names a counterpart with its role, so that a crashed leader is a leader here too. */
+  /**
+   * Gives each node that `text` names a counterpart with its role, so that a crashed leader is a leader here too.
+   */
   align(text: string, wanted: Readonly<Record<string, Role>>, actual: typeof wanted): void {
     const placed = new Set<string>();
     for (const node of new Set(text.match(NODE_OR_ADDRESS))) {

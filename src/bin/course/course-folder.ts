@@ -1,4 +1,7 @@
-/** The folder of a course or of one week. It resolves the names and links in its files, and collects what they name. */
+/**
+ * The folder of a course or of one week. It resolves the names and links in its files, and
+ * collects what they name.
+ */
 import { languageOfFile, poFile } from '../../labs/format/po-files';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';

@@ -1,4 +1,6 @@
-/** Verification of a talk: the commands of each cluster are typed, and everything that they wait for must happen. */
+/**
+ * Verification of a talk: the commands of each cluster are typed, and everything that they wait for must happen.
+ */
 import { parseContainerStart } from '../../api';
 import { versionNamed } from '../../api/versions';
 import { InlineCluster } from '../../host/inline';

@@ -1,4 +1,7 @@
-/** The course reader. It turns a folder of Markdown into the files of the site, and reports all problems with lines. */
+/**
+ * The course reader. It turns a folder of Markdown into the files of the site, and reports all
+ * problems with lines.
+ */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { MAX_LABS } from '../../labs/class/assignment';

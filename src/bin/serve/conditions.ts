@@ -79,7 +79,8 @@ const CONDITIONS = wordTable<Readonly<Record<string, Condition>>>({
   *service([name, want]) {
     const [running, desired = NaN] = want!.split('/').map(Number);
     if ((yield* settledTasks(name!)) !== running) return false;
-    // Read both values with one command. A second one would advance virtual time and change recorded tests' output.
+    // Read both values with one command. A second one would advance virtual time and change
+    // recorded tests' output.
     const format = `'${UPDATE_STATE}|{{with .Spec.Mode.Replicated}}{{.Replicas}}{{end}}'`;
     const [row = ''] = yield* lines(`docker service inspect ${name} -f ${format}`);
     if (/updating|rollback_started/.test(row)) return false;

@@ -22,7 +22,9 @@ export function checkMemory(nodes: number, available = totalmem() / MEGABYTE): v
     );
 }
 
-/** Sizes the heap. Returns true if the cluster must run in a worker, because the sizes apply only to new threads. */
+/**
+ * Sizes the heap. Returns true if the cluster must run in a worker, because the sizes apply only to new threads.
+ */
 export function prepareHeap(nodes: number): boolean {
   const isMany = nodes >= MANY_NODES;
   limitHeapGrowth(isMany ? GROWTH_PERCENT.many : GROWTH_PERCENT.few);

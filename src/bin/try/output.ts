@@ -21,7 +21,9 @@ function diffOf(plan: StackPlan, fix: Fix): string[] {
   );
 }
 
-/** The advice for a group's first service in full, and for the others only what differs. The patch has the edits. */
+/**
+ * The advice for a group's first service in full, and for the others only what differs. The patch has the edits.
+ */
 function adviceText(group: Group, all: readonly Advice[], given: Set<string>): string[] {
   const [first, ...others] = all.filter(({ finding }) => group.some(({ id }) => id === finding));
   if (!first) return [];

@@ -2,9 +2,9 @@
  * Network membership: libnetwork's networkdb (`networkdb.go`, `delegate.go`, `cluster.go`, `event_delegate.go`) on
  * top of memberlist. A Lamport clock orders joins and leaves. The entries of each network are in tables.ts.
  *
- * Differences from networkdb: the caller chooses the node's name. In a large swarm (baseline.ts), a node that joins a
- * network syncs with three of the nodes on it instead of all, and doesn't gossip about the baseline's members when it
- * learns of them.
+ * Differences from networkdb: the caller chooses the node's name. In a large swarm (baseline.ts), a node that
+ * joins a network syncs with three of the nodes on it instead of all, and doesn't gossip about the baseline's
+ * members when it learns of them.
  */
 import { SECOND_US, SharedMap } from '../../lib/base';
 import type { Mask, RandomStream, Runtime, TimerHandle, Wakeable } from '../../lib/base';

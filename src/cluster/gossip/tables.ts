@@ -1,6 +1,6 @@
 /**
- * The tables that the nodes on a network share: networkdb's entries, their broadcasts and bulk syncs. A Lamport clock
- * orders the changes. Each entry has one owner and is known only to the nodes on its network.
+ * The tables that the nodes on a network share: networkdb's entries, their broadcasts and bulk syncs. A Lamport
+ * clock orders the changes. Each entry has one owner and is known only to the nodes on its network.
  *
  * Unlike in networkdb, tombstones are reaped by a single timer set for the earliest one.
  */

@@ -50,7 +50,9 @@ export function* toOutput(path: string, failed: string, content: () => Sys<numbe
   yield* sys.close(fd);
 }
 
-/** Writes under a temporary name first, so that a partial file is never visible, like docker/cli's `CopyToFile`. */
+/**
+ * Writes under a temporary name first, so that a partial file is never visible, like docker/cli's `CopyToFile`.
+ */
 function* copyToFile(path: string, data: Uint8Array): Sys<void> {
   const [a = 0, b = 0, c = 0, d = 0] = yield* sys.random(4);
   const dir = dirOf(path);

@@ -19,7 +19,9 @@ export function withEndOf(path: string, original: string): string {
   return text;
 }
 
-/** Splits a path into directory and base name (`.` for a directory's contents), like moby's `SplitPathDirEntry`. */
+/**
+ * Splits a path into directory and base name (`.` for a directory's contents), like moby's `SplitPathDirEntry`.
+ */
 export function splitEntry(path: string): readonly [dir: string, base: string] {
   let clean = cleanPath(path);
   if (meansContent(path) && !meansContent(clean)) clean += '/.';

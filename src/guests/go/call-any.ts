@@ -1,4 +1,7 @@
-/** Calls a function whose type is only known when the program runs: with values out of interfaces, and back into one. */
+/**
+ * Calls a function whose type is only known when the program runs: with values out of
+ * interfaces, and back into one.
+ */
 import type { Func } from './code';
 import { CallWriter } from './generate-any';
 import { isOf } from './operations-values';

@@ -1,4 +1,6 @@
-/** Go's syntax as a tree. The checker writes what it finds out beside the expressions, for the generator to read. */
+/**
+ * Go's syntax as a tree. The checker writes what it finds out beside the expressions, for the generator to read.
+ */
 import type { Constant } from './constants';
 import type { Entity } from './entities';
 import type { Selection } from './selection';

@@ -1,6 +1,6 @@
 /**
- * Go's types (`go/types`). Those that are written alike are made once, so that two are the same where their numbers
- * are; `byte` and `uint8` are one type with two names. Shared by all clones of a running program.
+ * Go's types (`go/types`). Those that are written alike are made once, so that two are the same where their
+ * numbers are; `byte` and `uint8` are one type with two names. Shared by all clones of a running program.
  */
 import { CLONE } from '../../lib/base';
 import type { Entity } from './entities';

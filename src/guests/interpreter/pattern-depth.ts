@@ -1,4 +1,7 @@
-/** Groups within groups: the host compiles a pattern with calls of its own, and Chromium ends where they are too many. */
+/**
+ * Groups within groups: the host compiles a pattern with calls of its own, and Chromium ends
+ * where they are too many.
+ */
 const GROUPS_MAX = 400;
 
 export function nestsTooDeeply(pattern: string): boolean {

@@ -152,7 +152,9 @@ export interface Code {
   /** Parameters before the first with a default. */
   readonly length: number;
   readonly template: Template;
-  /** The first so many variables are its parameters, where all are plain names; else the code unpacks `arguments`. */
+  /**
+   * The first so many variables are its parameters, where all are plain names; else the code unpacks `arguments`.
+   */
   readonly params: number;
   /** To call it is to begin it with its parameters: no class, nothing that waits, yields or reads `arguments`. */
   readonly isSimple: boolean;

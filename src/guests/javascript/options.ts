@@ -11,7 +11,9 @@ export interface Options {
   readonly flags: readonly string[];
   /** `-p`: the value of the text is shown. */
   readonly prints: boolean;
-  /** Instead of running the file: its syntax is checked, it is run anew when it changes, tests are found and run. */
+  /**
+   * Instead of running the file: its syntax is checked, it is run anew when it changes, tests are found and run.
+   */
   readonly task?: 'check' | 'watch' | 'test' | undefined;
   /** Modules of `-r`, loaded first. */
   readonly required: readonly string[];

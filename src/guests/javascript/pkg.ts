@@ -1,6 +1,6 @@
 /**
- * npm's `pkg`: makes one executable of a program, the modules that it requires, and Node itself. What it makes runs
- * where no Node is installed, but not with another C library than its target's.
+ * npm's `pkg`: makes one executable of a program, the modules that it requires, and Node itself. What it makes
+ * runs where no Node is installed, but not with another C library than its target's.
  *
  * Knowingly different: sources are packed as they are, not as bytecode; files besides modules (assets) and other
  * systems than Linux are refused; the size of Node is that of a late release, roughly.

@@ -1,4 +1,6 @@
-/** Shells of other programs whose language is JavaScript: mongosh. They bring functions and a way to show values. */
+/**
+ * Shells of other programs whose language is JavaScript: mongosh. They bring functions and a way to show values.
+ */
 import type { ProcessStart, Sys } from '../../linux/kernel';
 import { installLanguage } from './builtins';
 import { Exit, runLoop } from './event-loop';

@@ -33,7 +33,9 @@ export class Binding {
 }
 export type Property = Value | Slot | Binding;
 
-/** Its fields are declared apart from the constructor, since V8 takes long to define them for so many subclasses. */
+/**
+ * Its fields are declared apart from the constructor, since V8 takes long to define them for so many subclasses.
+ */
 export class JsObject {
   declare proto: JsObject | null;
   /** What is stored of its properties: nothing for most functions and arrays, so it is made when needed. */

@@ -22,7 +22,9 @@ const FLAGS: Readonly<Record<string, readonly [at: number, bits: number]>> = wor
 const HARMLESS =
   /^(html\w+=(3|11|35|43|51|59|1)|password_hash=2y|http_build_query=&|spl_autoload_register=1|set_error_handler=32767|(fflush|fsync|set_file_buffer|fgets|memory_get_\w+|\w+->(query|prepare))=.*|[\w>:-]+=(utf-?8(mb4)?|UTC))$/is;
 
-/** How many arguments `run` takes from its list. Destructuring the list closes the probe before the body starts. */
+/**
+ * How many arguments `run` takes from its list. Destructuring the list closes the probe before the body starts.
+ */
 export function argumentsRead(run: Native): number {
   if (run.length < 2) return 0;
   let count = 0;

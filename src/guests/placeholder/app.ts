@@ -1,6 +1,7 @@
 /**
  * The placeholder after `chaos placeholder apps`, which fails like an app. It takes time to start, calls other
- * services for each request, and handles SIGTERM as `chaos app` says. Unlike the ordinary placeholder, it stores nothing.
+ * services for each request, and handles SIGTERM as `chaos app` says. Unlike the ordinary
+ * placeholder, it stores nothing.
  */
 import { APP_HEADERS, STACK_AGENT, callUrl, splitVersion } from '../../api';
 import type { AppCall, PlaceholderContainer, ReplacedApp } from '../../api';
@@ -171,8 +172,8 @@ function* respond(request: HttpRequest, app: ReplacedApp): Sys<HttpResponse> {
 }
 
 /**
- * Calls the app's dependencies, and returns the URL of the server that failed, if any. A server that an earlier app
- * in the chain calls is skipped, which ends cycles.
+ * Calls the app's dependencies, and returns the URL of the server that failed, if any. A server that an earlier
+ * app in the chain calls is skipped, which ends cycles.
  */
 function* callAll(
   calls: readonly AppCall[],

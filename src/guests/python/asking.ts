@@ -1,6 +1,6 @@
 /**
- * Containers of our own code ask a program's objects whether they are equal, and for their hashes, in the middle of
- * plain functions. So the machine whose code runs is known here: it runs such a method at once.
+ * Containers of our own code ask a program's objects whether they are equal, and for their hashes, in the middle
+ * of plain functions. So the machine whose code runs is known here: it runs such a method at once.
  */
 import { typeError } from './classes';
 import type { Value } from './values';

@@ -1,7 +1,7 @@
 /**
- * The order in which CPython goes over a set (`Objects/setobject.c`): that of its table of hashes. An int's hash is
- * itself, so programs see the same order on every machine. Texts have other hashes in each run; here they stay in
- * the order in which they came.
+ * The order in which CPython goes over a set (`Objects/setobject.c`): that of its table of hashes. An int's hash
+ * is itself, so programs see the same order on every machine. Texts have other hashes in each run; here they stay
+ * in the order in which they came.
  */
 import type { PySet, Value } from './values';
 

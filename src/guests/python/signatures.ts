@@ -7,8 +7,9 @@ import type { Value } from './values';
 
 /**
  * By type or module: name, sign, arguments. `=`: counted as functions count them that C calls directly;
- * `:` as `PyArg_ParseTuple` does; `-`: neither says its type. A letter an argument, behind `|` those that may be left out:
- * a an attribute's name, p a path, o anything, s text, u text (said without a name), b bytes, i a size, n an int, r a number, . any more.
+ * `:` as `PyArg_ParseTuple` does; `-`: neither says its type. A letter an argument, behind `|` those that may be
+ * left out: a an attribute's name, p a path, o anything, s text, u text (said without a name), b bytes, i a size,
+ * n an int, r a number, . any more.
  */
 const TABLE: Readonly<Record<string, string>> = wordTable({
   '': `

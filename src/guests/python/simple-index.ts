@@ -52,7 +52,9 @@ export class SimpleIndex {
     this.urls = [...new Set([indexes.main ?? [], indexes.extras].flat())];
   }
 
-  /** The best match of all indexes, downloaded; undefined if it needs native code or is left to the simulated PyPI. */
+  /**
+   * The best match of all indexes, downloaded; undefined if it needs native code or is left to the simulated PyPI.
+   */
   *find(wish: Wish): Sys<Package | undefined> {
     const offers: Offer[] = [];
     for (const index of this.urls) offers.push(...(yield* this.offersOf(index, wish.name)));

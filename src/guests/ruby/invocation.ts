@@ -1,4 +1,6 @@
-/** Calls of methods and blocks: finding them, giving the parameters their values, and the time that it all takes. */
+/**
+ * Calls of methods and blocks: finding them, giving the parameters their values, and the time that it all takes.
+ */
 import { english } from '../../lib/base';
 import { LONG_TEXT, Pace } from '../interpreter/pace';
 import {

@@ -65,7 +65,9 @@ function* begin(ruby: Interpreter, { argv, env }: ProcessStart): Sys<void> {
   yield* loadLibrary(ruby, 'core/main');
 }
 
-/** Calls a block again and again, until it answers false. Nothing else is on the stack, so all of it can be copied. */
+/**
+ * Calls a block again and again, until it answers false. Nothing else is on the stack, so all of it can be copied.
+ */
 function* repeat(kept: Kept, isResumed: boolean): Sys<void> {
   for (let i = isResumed ? 1 : 0; ; i++) {
     if (i % ROUNDS === 0) {

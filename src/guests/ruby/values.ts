@@ -1,6 +1,6 @@
 /**
- * Ruby's values. `nil` is null, a symbol is a string of the host, an integer a number as long as that is exact. All is
- * plain data, so that a running program can be copied with its machine.
+ * Ruby's values. `nil` is null, a symbol is a string of the host, an integer a number as long as that is exact.
+ * All is plain data, so that a running program can be copied with its machine.
  */
 import type { Sys } from '../../linux/kernel';
 import type { Interpreter } from './interpreter';

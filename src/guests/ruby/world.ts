@@ -79,7 +79,10 @@ export class World {
     else hash.entries.set(own, [key, value]);
   }
 
-  /** Equal for what is `eql?`. Knowingly different: objects with a `hash` of their own are equal if their fields are. */
+  /**
+   * Equal for what is `eql?`. Knowingly different: objects with a `hash` of their own are equal
+   * if their fields are.
+   */
   keyOf(key: Value, depth = 0): string | number {
     if (typeof key === 'number') return key;
     if (typeof key === 'string') return `:${key}`;

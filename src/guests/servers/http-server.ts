@@ -88,8 +88,8 @@ export interface ServerState {
   /** What it shows on ports that speak TLS. */
   readonly tls?: Readonly<Record<number, ServerTls>>;
   /**
-   * Whether other requests go on while a handler waits. A stack's traffic turns this on in every server, because one
-   * lost upstream would otherwise look like an outage.
+   * Whether other requests go on while a handler waits. A stack's traffic turns this on in every server, because
+   * one lost upstream would otherwise look like an outage.
    */
   isConcurrent?: boolean;
   background?: Suspended[];

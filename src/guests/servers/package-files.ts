@@ -11,7 +11,9 @@ import { LOADERS } from '../../linux/kernel';
 
 export type Manager = 'apk' | 'apt' | 'yum';
 
-/** Texts by their paths. A path that ends in `/` is a folder; `-> TARGET` is a link; `#!` makes a file executable. */
+/**
+ * Texts by their paths. A path that ends in `/` is a folder; `-> TARGET` is a link; `#!` makes a file executable.
+ */
 export type Files = Readonly<Record<string, string>>;
 
 const SBIN =

@@ -68,7 +68,9 @@ function* help({ argv }: ProcessStart, commands: string): Sys<number> {
   return 0;
 }
 
-/** Fails a command that names unknown packages. Installs the known ones, because a build may ignore the failure. */
+/**
+ * Fails a command that names unknown packages. Installs the known ones, because a build may ignore the failure.
+ */
 function* refuse(manager: string, names: readonly string[]): Sys<number | undefined> {
   const unknown = names.filter((name) => programsOf(name) === undefined);
   if (unknown.length === 0) return undefined;

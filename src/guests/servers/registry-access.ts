@@ -1,4 +1,6 @@
-/** Who may talk to a registry: its certificate (`registry/registry.go`) and its users (`registry/auth/htpasswd`). */
+/**
+ * Who may talk to a registry: its certificate (`registry/registry.go`) and its users (`registry/auth/htpasswd`).
+ */
 import { decodeUtf8, encodeUtf8, fromBase64 } from '../../lib/base';
 import { SysError, sys, type Sys } from '../../linux/kernel';
 import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../lib/pki';

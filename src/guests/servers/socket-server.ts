@@ -65,7 +65,10 @@ export interface SocketServer<World> {
   readonly world: World;
 }
 
-/** The address that a server binds for a host in its settings. A name that doesn't resolve stays, and fails to bind. */
+/**
+ * The address that a server binds for a host in its settings. A name that doesn't resolve
+ * stays, and fails to bind.
+ */
 export function* bindAddress(host: string): Sys<string> {
   if (!/^(?!localhost$)[\w.-]*[a-z][\w.-]*$/i.test(host)) return host;
   const found = yield* sys.attempt(sys.resolve(host), 'ENOTFOUND', 'EAI_AGAIN');

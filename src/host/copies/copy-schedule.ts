@@ -56,8 +56,8 @@ export class CopySchedule {
   }
 
   /**
-   * Runs a job in short turns. `afterTurn` returns the job's position, and the job that is furthest behind goes next.
-   * Resolves to undefined if the job is canceled, or its copy is closed.
+   * Runs a job in short turns. `afterTurn` returns the job's position, and the job that is furthest behind goes
+   * next. Resolves to undefined if the job is canceled, or its copy is closed.
    */
   async inTurns<T>(copy: Copy, job: () => Promise<T>, afterTurn = () => Infinity) {
     let endTurn: (() => void) | undefined;

@@ -1,4 +1,6 @@
-/** The script driver for one side of a what-if. Both sides share one clock, so commands don't wait for each other. */
+/**
+ * The script driver for one side of a what-if. Both sides share one clock, so commands don't wait for each other.
+ */
 import { SECOND_US, english } from '../../lib/base';
 import { leaderOf, parseCondition } from '../../sim/conditions';
 import type { Exported } from '../../sim/loop';

@@ -1,4 +1,7 @@
-/** The recording of one side of a what-if: its timed actions are played, and its state is sampled at regular intervals. */
+/**
+ * The recording of one side of a what-if: its timed actions are played, and its state is sampled
+ * at regular intervals.
+ */
 import type { LookAnswer } from '../../api';
 import { english } from '../../lib/base';
 import type { ClusterReport } from '../protocol/cluster-host';

@@ -1,4 +1,6 @@
-/** The typed lines of a fork. They go to the user's own shells, which have the working directory and the variables. */
+/**
+ * The typed lines of a fork. They go to the user's own shells, which have the working directory and the variables.
+ */
 import type { CommandTrace } from '../../api';
 import type { SavedRun } from '../../sim/loop';
 import { keysOfLine, stripControls, type NodeCommand } from '../../sim/script';

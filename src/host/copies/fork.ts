@@ -60,7 +60,9 @@ export class Forks {
     }
   }
 
-  /** Replays the run up to `origin` in the copy, from one of the cluster's snapshots. Returns the inputs left out. */
+  /**
+   * Replays the run up to `origin` in the copy, from one of the cluster's snapshots. Returns the inputs left out.
+   */
   private async goBack(copy: Copy, origin: number): Promise<SavedRun['inputs']> {
     const run = this.runner.loop.save();
     const snapshot = this.runner.history.latest(run, origin - 1);

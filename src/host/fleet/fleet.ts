@@ -58,7 +58,9 @@ export interface Fleet {
 /** The largest cluster whose nodes may be spread over several workers. */
 const MAX_SPREAD_NODES = 50;
 
-/** Whether all nodes must run on one thread, because there are too many or because they share their gossip tables. */
+/**
+ * Whether all nodes must run on one thread, because there are too many or because they share their gossip tables.
+ */
 export function needsOneThread({ nodes, managers }: Scenario): boolean {
   return nodes > MAX_SPREAD_NODES || managers !== undefined;
 }

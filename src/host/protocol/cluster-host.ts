@@ -276,8 +276,8 @@ export interface ClusterHost {
   /** Whether the cluster uses an earlier release's simulator build, because the loaded run requires it. */
   readonly isOlder: boolean;
   /**
-   * Lets the page set the pace. `drawn` is called after each batch of updates, with the time at which it arrived, and
-   * the next batch waits for its promise. Call this before `start`.
+   * Lets the page set the pace. `drawn` is called after each batch of updates, with the time at which it arrived,
+   * and the next batch waits for its promise. Call this before `start`.
    */
   paceBy(drawn: (arrivedMs: number) => Promise<void>): void;
   /** Rejects if the simulation has failed (a worker died). */

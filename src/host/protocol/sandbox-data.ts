@@ -1,4 +1,6 @@
-/** Types for a sandbox: a copy of the cluster that its caller advances step by step, and can reset to snapshots. */
+/**
+ * Types for a sandbox: a copy of the cluster that its caller advances step by step, and can reset to snapshots.
+ */
 import type { LookAnswer, TargetReport } from '../../api';
 import type { ClusterReport, XrayEvent } from './cluster-host';
 import type { Patch } from './patch';

@@ -35,11 +35,15 @@ export interface SimulatedHost extends ClusterHost {
   refresh(): Promise<void>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
-  /** The first pack that has failed to download since a run was loaded, apart from failures that the run recorded. */
+  /**
+   * The first pack that has failed to download since a run was loaded, apart from failures that the run recorded.
+   */
   missingPack(): Promise<MissingPack | undefined>;
   /** Ends the cluster's worker without waiting for it, unlike `stop`. */
   kill(): void;
-  /** If assigned, receives the output of every terminal, including those of a loaded run that nobody has opened. */
+  /**
+   * If assigned, receives the output of every terminal, including those of a loaded run that nobody has opened.
+   */
   onOutput?: (terminal: string, text: string) => void;
   /**
    * Queries package registries on behalf of nodes, which are paused during the query. Unless the caller

@@ -97,7 +97,9 @@ export class History {
     return { loop, terminals: snapshot.terminals.copy() };
   }
 
-  /** Drops the snapshot with the least simulation work between its neighbors, always keeping the first and last. */
+  /**
+   * Drops the snapshot with the least simulation work between its neighbors, always keeping the first and last.
+   */
   private thin(): void {
     let least = 1;
     const gap = (i: number) => this.snapshots[i + 1]!.workMs - this.snapshots[i - 1]!.workMs;

@@ -1,4 +1,6 @@
-/** Downloads from GitHub, against an injected fetch that follows its documentation. Nothing reaches the network. */
+/**
+ * Downloads from GitHub, against an injected fetch that follows its documentation. Nothing reaches the network.
+ */
 import { createHash } from 'node:crypto';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { sourceTreeOf, type SourceJob } from '../../api';

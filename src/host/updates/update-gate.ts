@@ -1,7 +1,7 @@
 /**
- * Flow control for updates: a filter on a cluster's messages that sends the page nothing to draw until it has drawn
- * the last update. The page finds its events by comparing consecutive updates, so none is dropped. Those that were
- * made in the meantime go out together, and the page draws only the result.
+ * Flow control for updates: a filter on a cluster's messages that sends the page nothing to draw until it has
+ * drawn the last update. The page finds its events by comparing consecutive updates, so none is dropped. Those
+ * that were made in the meantime go out together, and the page draws only the result.
  */
 import type { FromCluster } from '../protocol/messages';
 

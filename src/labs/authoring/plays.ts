@@ -1,5 +1,6 @@
 /**
- * The test runs ("plays") that verify a lab: its solution in every variation, and its `accept` and `reject` blocks.
+ * The test runs ("plays") that verify a lab: its solution in every variation, and its `accept`
+ * and `reject` blocks.
  * Untranslated: its messages are for lab authors.
  */
 import type { Lab } from '../lab/lab';

@@ -1,4 +1,6 @@
-/** Tests that the exercises on containers accept other correct commands, and say what they saw after wrong ones. */
+/**
+ * Tests that the exercises on containers accept other correct commands, and say what they saw after wrong ones.
+ */
 import { describe, expect, test } from 'vitest';
 import { ownLab, pathLabIds } from '../../testing/own-labs';
 import { goalOf } from '../translation/check-words';

@@ -1,6 +1,6 @@
 /**
- * Assignments. An assignment contains the text of its labs, so a later edit or release doesn't change what students
- * do and what is graded. It travels as a JSON file or in a link.
+ * Assignments. An assignment contains the text of its labs, so a later edit or release doesn't change what
+ * students do and what is graded. It travels as a JSON file or in a link.
  */
 import * as z from 'zod/mini';
 import { english } from '../../i18n';
@@ -46,7 +46,9 @@ export const ASSIGNMENT = z.object({
   allowsSolutions: z.boolean(),
   /** Whether students can ask Why?. The default is `allowsHints`. */
   allowsWhy: z.optional(z.boolean()),
-  /** Whether the page follows the browser's language. Assignments of earlier releases lack this, and stay English. */
+  /**
+   * Whether the page follows the browser's language. Assignments of earlier releases lack this, and stay English.
+   */
   multilingual: z.optional(z.boolean()),
   labs: z
     .array(

@@ -37,8 +37,8 @@ export const unaskedFaults = (
 ): number[] => faults.filter((at) => !faultSteps.includes(stepAt(steps, at)));
 
 /**
- * Notes each step's first unasked fault in the student's work. `knownFrom` is the time of the oldest command that the
- * page still has, so a note from before it stays.
+ * Notes each step's first unasked fault in the student's work. `knownFrom` is the time of the oldest command that
+ * the page still has, so a note from before it stays.
  */
 export function withFaults(
   steps: WorkByStep,

@@ -100,7 +100,10 @@ export function variationFor(written: FileList, variant: string): number {
   return variant === '' ? 1 : 1 + (numberOf(variant) % count);
 }
 
-/** The order in which a student gets a question's choices. It doesn't depend on their text, so a corrected typo keeps it. */
+/**
+ * The order in which a student gets a question's choices. It doesn't depend on their text, so a
+ * corrected typo keeps it.
+ */
 export function choiceOrder(choices: number, question: number, variant: string): number[] {
   const rank = (i: number) => (variant ? numberOf(`${i} ${question} ${variant}`) : i);
   return Array.from({ length: choices }, (_, i) => i).sort((a, b) => rank(a) - rank(b));

@@ -83,7 +83,8 @@ class Grader {
     const submitted = partsIn(source.submission);
     const found: Findings = { notes: [], missingBuilds: [], signatures: [], isOutOfTime: false };
     const cells: Cell[] = [];
-    // The teacher may have accepted work that was made under another ID, which chose its variant and is in its runs.
+    // The teacher may have accepted work that was made under another ID, which chose its
+    // variant and is in its runs.
     const taken = { ...this.assignment, id: source.submission.assignment };
     for (const [i, part] of partsOf(taken, variantOf(taken, name)).entries()) {
       this.options.signal?.throwIfAborted();

@@ -1,4 +1,6 @@
-/** The step titles and goals that grades quote. A saved goal is found among its step's checks, and worded again. */
+/**
+ * The step titles and goals that grades quote. A saved goal is found among its step's checks, and worded again.
+ */
 import { inEnglish, translated, translatedClauses } from '../../i18n';
 import { goalOf, goalWith, observationText } from '../translation/check-words';
 import type { Column, GradeWords } from './index';

@@ -1,4 +1,6 @@
-/** The messages of a live class, as JSON over WebSockets, and their limits. The server validates what it receives. */
+/**
+ * The messages of a live class, as JSON over WebSockets, and their limits. The server validates what it receives.
+ */
 import * as z from 'zod/mini';
 import { ASSIGNMENT, MAX_STEPS, NAME, type Assignment } from './assignment';
 import { CELL } from './sheet';

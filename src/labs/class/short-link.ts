@@ -1,6 +1,6 @@
 /**
- * Short links, which name an assignment's built-in labs instead of containing them. A hash of each lab ensures that
- * students get exactly the text that the teacher grades with.
+ * Short links, which name an assignment's built-in labs instead of containing them. A hash of each lab ensures
+ * that students get exactly the text that the teacher grades with.
  */
 import * as z from 'zod/mini';
 import { english } from '../../i18n';
@@ -35,8 +35,8 @@ export function shortHash(whole: Assignment, ids: readonly (string | undefined)[
 }
 
 /**
- * Like `readAssignment`, but also reads short links. `kept` finds a copy from an earlier visit, which still has the
- * labs' text after the site has been updated.
+ * Like `readAssignment`, but also reads short links. `kept` finds a copy from an earlier visit, which still has
+ * the labs' text after the site has been updated.
  */
 export async function openAssignment(
   text: string,

@@ -1,4 +1,6 @@
-/** The identity of an uploader, as a learning management system (LMS) writes it into the paths of its downloads. */
+/**
+ * The identity of an uploader, as a learning management system (LMS) writes it into the paths of its downloads.
+ */
 import * as z from 'zod/mini';
 
 export const UPLOADER = z.object({

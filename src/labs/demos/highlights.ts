@@ -12,7 +12,9 @@ const DRAWN = {
     /^((node|link):(node\d+|leader)|wall:\d+|service:.+|registry:hub|port:(node\d+|leader):\d+|task:(running|starting|pending|failed|lost|stale))$/,
 };
 
-/** Whether the picture can show the object. `script` is the demo's actions and checks up to the end of the beat. */
+/**
+ * Whether the picture can show the object. `script` is the demo's actions and checks up to the end of the beat.
+ */
 export function isDrawn(
   object: string,
   view: Beat['view'],

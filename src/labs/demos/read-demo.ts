@@ -1,6 +1,6 @@
 /**
- * The parser for failure demos. A demo is a lab file with `type: demo`, whose steps are its beats. It is compiled to
- * the script language that the simulator plays.
+ * The parser for failure demos. A demo is a lab file with `type: demo`, whose steps are its beats. It is compiled
+ * to the script language that the simulator plays.
  * Untranslated: syntax errors are for authors.
  */
 import { isLarge } from '../../api';

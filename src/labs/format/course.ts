@@ -5,7 +5,10 @@ export const COURSES = 'courses';
 export const COURSE_INDEX = `${COURSES}/index.json`;
 export const COURSE_ID = /^[\w-]{1,60}$/;
 export const TERM_MAX = 60;
-/** As the release in an address, it lets the browser choose: the one that the term has, or the newest for a new term. */
+/**
+ * As the release in an address, it lets the browser choose: the one that the term has, or the
+ * newest for a new term.
+ */
 export const AUTO_RELEASE = 'auto';
 export const courseFile = (id: string): string => `${COURSES}/${id}/course.json`;
 

@@ -1,4 +1,7 @@
-/** The text by which a translation names a paragraph. Rewrapping the paragraph or adding a comment doesn't change it. */
+/**
+ * The text by which a translation names a paragraph. Rewrapping the paragraph or adding a
+ * comment doesn't change it.
+ */
 
 /** Matches code too, so that a comment in a code sample can be left alone. */
 const COMMENT = /(`+|~{3,})[^]*?\1|<!--[^]*?-->/g;

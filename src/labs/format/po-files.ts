@@ -3,7 +3,9 @@ import { LANGUAGES, matchLanguage } from '../../i18n';
 
 export const poFile = (language: string): string => `${language}.po`;
 
-/** The language that a file translates a lab into, if any. Tools suggest names such as `es_ES.po` and `zh_Hans.po`. */
+/**
+ * The language that a file translates a lab into, if any. Tools suggest names such as `es_ES.po` and `zh_Hans.po`.
+ */
 export function languageOfFile(path: string): string | undefined {
   const [, tag] = /^([a-z]{2}(?:[-_][a-z]{4})?(?:[-_](?:[a-z]{2}|\d{3}))?)\.po$/i.exec(path) ?? [];
   const language = tag && matchLanguage(tag);

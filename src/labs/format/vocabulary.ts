@@ -111,7 +111,9 @@ export function newerName(kind: Kind, name: string, format: number): string | un
   return `"${name}" has no effect in format ${format}: to use it, put "format: ${needed}" in the front matter`;
 }
 
-/** Parses the value of a `format` setting. Reports an error and returns undefined if this release can't read it. */
+/**
+ * Parses the value of a `format` setting. Reports an error and returns undefined if this release can't read it.
+ */
 export function formatNamed(text: string, line: number, problems: Problems): number | undefined {
   const format = /^[1-9]\d{0,5}$/.test(text) ? Number(text) : undefined;
   if (format !== undefined && format <= LATEST_FORMAT) return format;

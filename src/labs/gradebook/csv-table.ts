@@ -84,6 +84,9 @@ export function readTable(
   return undefined;
 }
 
-/** Quotes only where needed, as Canvas's own export does: Ruby's CSV reader rejects a quote after a byte order mark. */
+/**
+ * Quotes only where needed, as Canvas's own export does: Ruby's CSV reader rejects a quote
+ * after a byte order mark.
+ */
 export const writeTable = (rows: readonly (readonly string[])[]): string =>
   `\ufeff${Papa.unparse(rows)}\r\n`;

@@ -1,4 +1,6 @@
-/** Entry point for the gradebook, which the teacher's page and the `drydock` command share. See docs/gradebook.md. */
+/**
+ * Entry point for the gradebook, which the teacher's page and the `drydock` command share. See docs/gradebook.md.
+ */
 export * from './answer-words';
 export * from './book';
 export * from './book-file';

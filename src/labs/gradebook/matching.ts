@@ -1,4 +1,7 @@
-/** The pairing of a sheet's lines with a gradebook's rows. Anything that is in doubt stays unpaired, and is reported. */
+/**
+ * The pairing of a sheet's lines with a gradebook's rows. Anything that is in doubt stays
+ * unpaired, and is reported.
+ */
 import { groupBy } from '../../model';
 import { isAnonymous, type Uploader } from '../class';
 import type { LmsSheet, SheetStudent } from './lms-sheet';

@@ -1,6 +1,6 @@
 /**
- * The headings of Moodle's sheets, which are in the teacher's language: English, German, French, Spanish, Portuguese or
- * Simplified Chinese. They come from Moodle's language packs, in which some have changed over time.
+ * The headings of Moodle's sheets, which are in the teacher's language: English, German, French, Spanish,
+ * Portuguese or Simplified Chinese. They come from Moodle's language packs, in which some have changed over time.
  * Untranslated: Moodle's own text, in the form that `plainName` gives it.
  */
 const anyOf = (...headings: string[]) => new RegExp(`^(${headings.join('|')})$`);

@@ -18,7 +18,10 @@ export function nameKey(name: string): string {
 
 const SPACE_IN_CJK = /(?<=[\p{sc=Han}\p{sc=Hangul}]) (?=[\p{sc=Han}\p{sc=Hangul}])/gu;
 
-/** A name with the given names first, and with the family names first. Chinese and Korean write no space between them. */
+/**
+ * A name with the given names first, and with the family names first. Chinese and Korean write
+ * no space between them.
+ */
 export function ordersOf(name: string): string[] {
   const words = nameKey(name).split(' ');
   const orders = words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(' '));

@@ -31,7 +31,9 @@ function isCell(cell: Cell | null): boolean {
   );
 }
 
-/** `of` is the ID of the record's assignment, or '' for none. Of two records, the one with the later `at` applies. */
+/**
+ * `of` is the ID of the record's assignment, or '' for none. Of two records, the one with the later `at` applies.
+ */
 const KEY = { of: z.string(), id: z.string(), at: z.number() };
 
 /** An answer whose verdict the teacher has reversed for the whole class. `step` counts the graded steps from 0. */

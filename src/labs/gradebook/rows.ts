@@ -1,4 +1,6 @@
-/** The rows of one assignment: one for each uploader, and one for each submission that didn't come through an LMS. */
+/**
+ * The rows of one assignment: one for each uploader, and one for each submission that didn't come through an LMS.
+ */
 import { groupBy } from '../../model';
 import {
   isAnonymous,

@@ -1,4 +1,6 @@
-/** The class's answers to each question, and the teacher's rulings on them. A ruling applies to the whole class. */
+/**
+ * The class's answers to each question, and the teacher's rulings on them. A ruling applies to the whole class.
+ */
 import { groupBy } from '../../model';
 import { NO_ANSWER, writtenQuestions, WRONG_ANSWER } from '../class';
 import type { Assignment, Cell, ClassAnswer, Row, StudentAnswer, Verdict } from '../class';

@@ -122,7 +122,10 @@ const FINDINGS: Wording<Finding> = {
 };
 export const findingText = (finding: Finding): string => word(FINDINGS, finding);
 
-/** Moodle can't read back a worksheet's dates unless they are in English, and then takes every grade for a newer one. */
+/**
+ * Moodle can't read back a worksheet's dates unless they are in English, and then takes every
+ * grade for a newer one.
+ */
 export const worksheetAdvice = (): string =>
   t`When you upload the sheet, select Moodle’s option “Allow updating records that have been modified more recently in Moodle than in the spreadsheet”. Without it, Moodle may skip students who already have a grade.`;
 

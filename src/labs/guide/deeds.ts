@@ -38,7 +38,10 @@ function readsAlike(given: Action, wanted: Action): boolean {
   );
 }
 
-/** Whether two `docker run` commands start the same program in one image, and on the same thing unless it only reads files. */
+/**
+ * Whether two `docker run` commands start the same program in one image, and on the same thing unless
+ * it only reads files.
+ */
 function runsAlike(given: Action, wanted: Action): boolean {
   const core = (action: Action) => {
     const [image = '', target] = namesIn(action);

@@ -1,6 +1,6 @@
 /**
- * What the lab's own run says about each step: the objects that it concerns, and every version that they go through.
- * Only what a lab shows is prescribed. An exercise leaves the details of its objects to the learner.
+ * What the lab's own run says about each step: the objects that it concerns, and every version that they go
+ * through. Only what a lab shows is prescribed. An exercise leaves the details of its objects to the learner.
  */
 import { textFacts } from '../effects/files';
 import { partsOfLines, playedLines } from '../effects/rehearsal';
@@ -263,7 +263,10 @@ class Ledger {
 /** The aspects that say whether an object is there and at work, unlike its settings. */
 export const isVital = (aspect: string): boolean => /^(exists|state|power|member)$/.test(aspect);
 
-/** After an exercise, only the object's state is prescribed, and the earlier settings that the solution leaves alone. */
+/**
+ * After an exercise, only the object's state is prescribed, and the earlier settings that the
+ * solution leaves alone.
+ */
 function loosened(facts: Facts | null, earlier: Version['facts']): Facts | null {
   const kept = Object.entries(facts ?? {}).filter(
     ([aspect, value]) => isVital(aspect) || earlier?.[aspect] === value,

@@ -1,15 +1,15 @@
 /**
- * The guide: a pure function from its state and an observation to its next state. The page, `--slips`, `--ways` and
- * the tests only read the cluster and run the scripts that it asks for. It has three rules.
+ * The guide: a pure function from its state and an observation to its next state. The page, `--slips`, `--ways`
+ * and the tests only read the cluster and run the scripts that it asks for. It has three rules.
  *
  * 1. Only goals and questions decide whether a step is done (`withGoals`). Any read of an object opens the card
  *    that asks for a look, and a goal that has stopped holding is marked.
  * 2. Changes are compared whole. Each line of the step is the same as in the lab's own run, different, or not yet
  *    done (judge.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
  *    The evidence for a line is, in this order: its command or actions, its objects, and its goals.
- * 3. The author's text and answers are facts only about the same run (`withDifferences`). With another setting, the
- *    learner goes on, but the text is labeled and predictions aren't graded. If an object is missing, stopped or in
- *    the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
+ * 3. The author's text and answers are facts only about the same run (`withDifferences`). With another setting,
+ *    the learner goes on, but the text is labeled and predictions aren't graded. If an object is missing, stopped
+ *    or in the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
  */
 import { SECOND_US } from '../../lib/base';
 import { isEqual } from '../../model';
@@ -143,8 +143,8 @@ function stampOf({ objects, view, commands, editedAt, progress, played }: Seen):
 }
 
 /**
- * Rule 1. The goals that hold at the end of the lab's own run must hold together. Once they have, a goal stays met,
- * but is marked while it is false.
+ * Rule 1. The goals that hold at the end of the lab's own run must hold together. Once they have, a goal stays
+ * met, but is marked while it is false.
  */
 function withGoals(seen: Seen): LabProgress {
   const { lab, step, played, progress: before, view, isRevisit, isOtherEngine } = seen;

@@ -1,6 +1,6 @@
 /**
- * The judgment of the learner's run against the lab's: its differences, and the result of each of the step's lines.
- * A line that changes objects is judged by those objects, and any other by its actions.
+ * The judgment of the learner's run against the lab's: its differences, and the result of each of the step's
+ * lines. A line that changes objects is judged by those objects, and any other by its actions.
  */
 import type { CommandFacts } from '../../model/commands/facts';
 import { cardsOf, openCard } from '../progress/cards';
@@ -138,7 +138,8 @@ export class Judge {
     const isTried = (each: Comparison) => isThere(each) && each.fresh.length > 0;
     if (all.length === 0 || !(all.every(isThere) || all.some(isTried))) return undefined;
     const at = Math.max(since, change?.at ?? -1, isFile ? editedAt : -1);
-    // The rest of the line must still be done: a request, a command that fails, or a build that leaves a like image.
+    // The rest of the line must still be done: a request, a command that fails, or a build that
+    // leaves a like image.
     const isRest = ({ verb, failure }: Action) =>
       verb === 'request' || failure || (isFile && / (?!cp)/.test(verb));
     const rest = line.effect.actions?.filter(isRest) ?? [];

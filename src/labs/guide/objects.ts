@@ -129,7 +129,10 @@ export class Objects {
     return [...lasting.flatMap((each) => this.causesOf(each)), ...this.takenPorts()];
   }
 
-  /** A setting that the lab's command makes too, and that Swarm then rolls back, isn't what the learner did differently. */
+  /**
+   * A setting that the lab's command makes too, and that Swarm then rolls back, isn't what the
+   * learner did differently.
+   */
   private causesOf(difference: Difference): Difference[] {
     const { id, aspect, own } = difference;
     const { name } = objectOf(id);

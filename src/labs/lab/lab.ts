@@ -206,7 +206,9 @@ export interface LabVariation {
   /** The number of this variation of the lab, counted from 1. */
   readonly number: number;
   readonly count: number;
-  /** The number of choices in the first line of the `vary` block. Variations 1 to `cases` cover each choice once. */
+  /**
+   * The number of choices in the first line of the `vary` block. Variations 1 to `cases` cover each choice once.
+   */
   readonly cases: number;
   /** The value of each placeholder. */
   readonly values: ReadonlyMap<string, string>;
@@ -295,7 +297,9 @@ export const isPractice = ({ path }: { readonly path?: string | undefined }): bo
 export const isChallenge = (lab: Pick<Lab, 'path'>): boolean =>
   lab.path === 'challenges' || isIncident(lab) || isPractice(lab);
 
-/** The step that contains the lab's experiment, unless that is the last one, which the lab's end follows anyway. */
+/**
+ * The step that contains the lab's experiment, unless that is the last one, which the lab's end follows anyway.
+ */
 export function experimentStep({ steps, experiment }: Lab): LabStep | undefined {
   const step = experiment && steps.findLast(({ line }) => line < experiment.line);
   return step === steps.at(-1) ? undefined : step;

@@ -74,7 +74,9 @@ export function nextCard(progress: LabProgress): LabProgress {
   return { ...progress, cards: { open } };
 }
 
-/** The cards of work that an earlier release saved: the learner had read as far as their answers and commands go. */
+/**
+ * The cards of work that an earlier release saved: the learner had read as far as their answers and commands go.
+ */
 export function cardsReached(step: LabStep, progress: LabProgress): CardProgress {
   const cards = cardsOf(step);
   const goals = goalsMet(progress);
@@ -87,8 +89,8 @@ export function cardsReached(step: LabStep, progress: LabProgress): CardProgress
 }
 
 /**
- * Opens the cards whose turn has come. `commands` are those of this step, or undefined if the cluster reports none.
- * Returns the same object if nothing changed.
+ * Opens the cards whose turn has come. `commands` are those of this step, or undefined if the cluster reports
+ * none. Returns the same object if nothing changed.
  */
 export function followCards(
   lab: Lab,

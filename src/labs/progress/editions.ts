@@ -9,8 +9,8 @@
 export const EDITION = 2;
 
 /**
- * Converts a step's index in a lab's first edition to its index in the second. Indexes start at 0, and a finished lab is
- * at index `stepCount`.
+ * Converts a step's index in a lab's first edition to its index in the second. Indexes start at 0, and a finished
+ * lab is at index `stepCount`.
  */
 export function renumberStep(
   step: number,

@@ -84,7 +84,9 @@ export interface LabProgress {
    */
   readonly outcomes?: Readonly<Record<number, 'unmet' | 'known' | undefined>>;
   readonly cards?: CardProgress | undefined;
-  /** True while something that the step needs is missing, stopped or in the way. No prediction gets a verdict then. */
+  /**
+   * True while something that the step needs is missing, stopped or in the way. No prediction gets a verdict then.
+   */
   readonly isOffTrack?: boolean;
   /** True while a setting differs from the lab's. The learner goes on, but predictions aren't graded. */
   readonly isDifferent?: boolean | undefined;
@@ -441,7 +443,9 @@ export function shownParts(step: LabStep, progress: LabProgress): number {
   return open < 0 ? parts.length : (commandsAfter(step, open).at(-1) ?? open) + 1;
 }
 
-/** Records an attempt at a question. A prediction is answered by any attempt, and other questions by a right one. */
+/**
+ * Records an attempt at a question. A prediction is answered by any attempt, and other questions by a right one.
+ */
 export function noteAnswer(
   step: LabStep,
   progress: LabProgress,

@@ -1,6 +1,7 @@
 /**
- * The built-in labs of each release, for the short links and courses that name them. `npm run gen:release` writes an
- * archive and lists it in `releases.json`. The list has each lab's hash, so only a changed lab needs an archive.
+ * The built-in labs of each release, for the short links and courses that name them.
+ * `npm run gen:release` writes an archive and lists it in `releases.json`. The list has each lab's hash,
+ * so only a changed lab needs an archive.
  */
 import { gunzipSync, strFromU8 } from 'fflate';
 import { english } from '../../i18n';

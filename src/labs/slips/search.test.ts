@@ -1,4 +1,7 @@
-/** Tests that `drydock labs --slips` finds planted faults, and none in the beginner path's one-node labs or a Swarm lab. */
+/**
+ * Tests that `drydock labs --slips` finds planted faults, and none in the beginner path's one-node
+ * labs or a Swarm lab.
+ */
 import { expect, test } from 'vitest';
 import { labCluster } from '../../testing/lab-cluster';
 import { sample } from '../../testing/sample';

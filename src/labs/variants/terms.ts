@@ -45,7 +45,9 @@ function readTerms(files: Files): Terms | undefined {
   }
 }
 
-/** The first input of a student's run. It ties the run to one lab of one assignment, and to the student's variant. */
+/**
+ * The first input of a student's run. It ties the run to one lab of one assignment, and to the student's variant.
+ */
 export const stampOf = ({ id, part, variant }: Terms): LabAct => ({
   kind: 'file',
   file: { node: 'node1', path: '/etc/drydock-assignment', text: `${id} ${part} ${variant}\n` },

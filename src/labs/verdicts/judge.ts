@@ -141,7 +141,9 @@ async function troubleOf(
   return hasFailed || (chain.links.some(isBreakdown) && !isHandled) ? chain : undefined;
 }
 
-/** Whether the lesson prints the error that a command got. Only its last phrase counts, as IDs and prefixes vary. */
+/**
+ * Whether the lesson prints the error that a command got. Only its last phrase counts, as IDs and prefixes vary.
+ */
 function showsError(shown: string, { command, facts }: Typed): boolean {
   const error = stripControls((facts && failureOf(facts)?.error) ?? '');
   const [line = ''] = error

@@ -1,4 +1,6 @@
-/** The lesson player of the page and of `drydock labs --type`. It gives each command that a lab shows a verdict. */
+/**
+ * The lesson player of the page and of `drydock labs --type`. It gives each command that a lab shows a verdict.
+ */
 import { RELEASES, releaseOf, versionNamed } from '../../api/versions';
 import { SECOND_US } from '../../lib/base';
 import { fileOf, type Lab, type LabAct, type LabCommand, type LabStep } from '../lab/lab';

@@ -137,7 +137,9 @@ export class Typist {
     return this.commands().some(({ id, endedAt }) => id === entered && endedAt === undefined);
   }
 
-  /** A lesson rarely says when to leave a container. One that has the Docker socket may be meant to run `docker`. */
+  /**
+   * A lesson rarely says when to leave a container. One that has the Docker socket may be meant to run `docker`.
+   */
   private async leaveContainer(shell: LabShell): Promise<void> {
     const id = this.entered.get(await this.terminalOf(shell));
     for (let depth = 0; depth <= MAX_PROMPTS; depth++) {

@@ -52,7 +52,10 @@ async function storedBy(learner: CarelessLearner): Promise<string> {
   return [fingerprintOf(view), ...settings.map(withoutIds).sort()].join('\n');
 }
 
-/** Yields the near misses that change the cluster, but that the guide calls the same. `before` is about to run `line`. */
+/**
+ * Yields the near misses that change the cluster, but that the guide calls the same. `before` is
+ * about to run `line`.
+ */
 export async function* missedChanges(before: CarelessLearner, line: Command, part: number) {
   const after = async (command: Command) => {
     const learner = before.fork();

@@ -41,7 +41,10 @@ export class Cgroup {
   isBuildStep = false;
   /** Its directory and files in cgroup v2, once they have been looked up. */
   inodes: Map<string, TreeNode<Cgroup>> | undefined;
-  /** The periods in which it ran under a CPU quota, those in which it used the quota up, and its time spent waiting. */
+  /**
+   * The periods in which it ran under a CPU quota, those in which it used the quota up, and
+   * its time spent waiting.
+   */
   readonly throttling = { periods: 0, throttled: 0, waitedUs: 0 };
   private periodStart = 0;
   private usedInPeriodUs = 0;

@@ -134,7 +134,9 @@ export function noteCall(process: Process, request: Syscall, result: unknown): v
   }
 }
 
-/** Whether a process's connections are a command's requests. Those of `ssh` and `docker` only carry the command. */
+/**
+ * Whether a process's connections are a command's requests. Those of `ssh` and `docker` only carry the command.
+ */
 export const isRequester = ({ cause, comm }: Process): boolean =>
   cause !== undefined && !/^(ssh|scp|docker(-compose)?)$/.test(comm);
 

@@ -58,7 +58,9 @@ export class Session {
   /** Controlling terminal. */
   terminal: Terminal | undefined;
   readonly groups = new Set<ProcessGroup>();
-  /** Whether the session's latest TCP connection attempt has not succeeded, which explains a failed health check. */
+  /**
+   * Whether the session's latest TCP connection attempt has not succeeded, which explains a failed health check.
+   */
   isUnconnected = false;
   /** The name of the session's latest lookup, if that has not succeeded. */
   unresolved: string | undefined;

@@ -5,7 +5,9 @@ import { HOST_TOOLS, PACKAGED_TOOLS, TOOLS, type Tool } from './catalogue';
 
 const NOTICE = "This is Drydock's short help.";
 
-/** Every tool, once for each program that it acts as. The help of `chaos`, `git` and `linuxkit` is Drydock's own. */
+/**
+ * Every tool, once for each program that it acts as. The help of `chaos`, `git` and `linuxkit` is Drydock's own.
+ */
 const PROGRAMS = [
   ...TOOLS.filter(({ only }) => only !== 'gnu').flatMap((tool) => [
     { tool, program: 'busybox' },

@@ -195,7 +195,9 @@ export const flagValues = ({ flags }: DockerLine, ...names: string[]): string[] 
 /** The statuses after Ctrl-C, a closed pipe and Ctrl-Z. */
 const INTERRUPTED = new Set([130, 141, 148]);
 
-/** A command's first failure. A `docker` command counts even if its line succeeds, as in `docker logs x | tail`. */
+/**
+ * A command's first failure. A `docker` command counts even if its line succeeds, as in `docker logs x | tail`.
+ */
 export function failureOf({ lines, docker }: CommandFacts): ShellLine | undefined {
   const hasFailed = ({ status = 0 }: ShellLine | DockerCall) =>
     status !== 0 && !INTERRUPTED.has(status);

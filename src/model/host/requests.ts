@@ -238,7 +238,9 @@ export function commandRequest(
   return request && hasReasons ? withBarrier(request, node, evidence) : request;
 }
 
-/** The containers' connections that still fail: those since the time `since`, and a broken container's last one. */
+/**
+ * The containers' connections that still fail: those since the time `since`, and a broken container's last one.
+ */
 export function failedConnections(
   { containers }: HostModel,
   evidence: readonly Evidence[],

@@ -20,7 +20,9 @@ const RECENT_PATHS = 3;
 /** A follower's lag is shown from this many Raft log entries. */
 const FAR_BEHIND = 100;
 
-/** `subject` is the object that the scene is about, as `KIND:NAME`. If it isn't a service, the newest one is shown. */
+/**
+ * `subject` is the object that the scene is about, as `KIND:NAME`. If it isn't a service, the newest one is shown.
+ */
 export function sceneOf(model: ClusterModel, subject = '', view?: string): Scene {
   const [kind, subjectName] = subject.split(':');
   const { nodes, network, requests } = model;

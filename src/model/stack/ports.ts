@@ -81,7 +81,9 @@ export function checkedPorts({ container, env, product }: Service): number[] {
   return unique([...addressed, flagged].map(Number).filter(isPort));
 }
 
-/** Every number that might be a further port of the service. URLs of other servers, or of the host, don't count. */
+/**
+ * Every number that might be a further port of the service. URLs of other servers, or of the host, don't count.
+ */
 export function mentionedPorts(service: Service): Set<number> {
   const { env, command, attachments, settings, facts } = service;
   const outer = publishedPorts(service).map(({ PublishedPort }) => PublishedPort);

@@ -73,7 +73,9 @@ function asFlags(value: unknown, path: readonly string[]): string[] {
   ];
 }
 
-/** Traefik's static configuration as lowercase flags. A file takes precedence over flags, and flags over variables. */
+/**
+ * Traefik's static configuration as lowercase flags. A file takes precedence over flags, and flags over variables.
+ */
 export function traefikFlags(service: Service): string {
   const isStatic = (path: string) => /traefik\.(ya?ml|toml)$/.test(path);
   const variables = Object.entries(service.env)

@@ -1,6 +1,7 @@
 /**
  * Attribution of events to the input that caused them. An event is the direct effect of a write or a fault, or it
- * follows from an earlier event. The simulator's cause IDs can't say this: a timeout has none, and a batch has one.
+ * follows from an earlier event. The simulator's cause IDs can't say this: a timeout has none,
+ * and a batch has one.
  */
 import { oncePer } from '../../lib/base';
 import type { ClusterEvent, Happening, Trigger } from './facts';

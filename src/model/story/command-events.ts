@@ -1,4 +1,6 @@
-/** Events that a command's own trace shows, but two models don't: builds, transfers, requests and brief containers. */
+/**
+ * Events that a command's own trace shows, but two models don't: builds, transfers, requests and brief containers.
+ */
 import { familiarImage } from '../../api';
 import { nodeNamed } from '../cluster/find';
 import { groupBy } from '../cluster/groups';

@@ -87,7 +87,9 @@ function writeFor(
   };
 }
 
-/** Whether the trace shows that something else caused an event. At high speed, one update spans several commands. */
+/**
+ * Whether the trace shows that something else caused an event. At high speed, one update spans several commands.
+ */
 function isForeign(event: ClusterEvent, facts: CommandFacts | undefined): boolean {
   const isCause = facts && writeFor(event, facts);
   if (!facts || !isCause || facts.writes.some(isCause)) return false;
@@ -189,7 +191,10 @@ export function eventsAfter(source: StorySource): ClusterEvent[] {
   );
 }
 
-/** Without traced writes, timing alone mustn't blame a `docker` command for an outage, or a refused one for anything. */
+/**
+ * Without traced writes, timing alone mustn't blame a `docker` command for an outage, or a
+ * refused one for anything.
+ */
 function mayBeEffect({ topic }: ClusterEvent, facts: CommandFacts | undefined): boolean {
   if (!facts || !isFromRealShell(facts) || facts.docker.length === 0) return true;
   // The classic builder runs each step in a container.

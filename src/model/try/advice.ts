@@ -135,7 +135,9 @@ async function playIfBetter(stage: Stage, finding: Finding): Promise<Finding | u
   return findingOf(failure, runs, about);
 }
 
-/** The runs of the same kind of failure with the original file, or none if the report stopped before it had all. */
+/**
+ * The runs of the same kind of failure with the original file, or none if the report stopped before it had all.
+ */
 export function earlierRuns({ findings, plan }: Report, failure: Failure): Run[] {
   const group = findings.filter((each) => groupOf(each.failure) === groupOf(failure));
   return 'node' in failure && group.length < plan.cluster.nodes

@@ -86,7 +86,9 @@ export function neededBy(name: string, services: readonly PlannedService[]): Set
   return names;
 }
 
-/** For a service without traffic: whether it had a working task at each moment. Its last state is there to stay. */
+/**
+ * For a service without traffic: whether it had a working task at each moment. Its last state is there to stay.
+ */
 function uptime({ recording, states, after }: Course): RequestResult[] {
   const series = recording.frames.map(({ at }, i) => ({
     sentAt: at,

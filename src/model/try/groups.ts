@@ -27,7 +27,9 @@ export function toneOf(finding: Finding): Strip[number] {
   return verdict === 'unaffected' && cause.kind !== 'unmanaged' && !cause.isLuck ? 'ok' : 'some';
 }
 
-/** A node takes several services with it, each for a reason of its own. Only their callers stay "also affected". */
+/**
+ * A node takes several services with it, each for a reason of its own. Only their callers stay "also affected".
+ */
 function byService({ services }: StackPlan, finding: Finding): Finding[] {
   const { failure, runs, alsoAffected, id } = finding;
   if (!('node' in failure)) return [finding];
@@ -49,7 +51,9 @@ function byService({ services }: StackPlan, finding: Finding): Finding[] {
 /** The names of a database's standbys, which can copy their data from the primary again. */
 const STANDBY = /(^|[\W_])(replica|slave|standby|secondary)([\W_]?\d+)?$/i;
 
-/** The order in which an owner should read findings. It differs from that of verdicts in what matters in practice. */
+/**
+ * The order in which an owner should read findings. It differs from that of verdicts in what matters in practice.
+ */
 function urgencyOf({ services }: StackPlan, finding: Finding): number {
   const { failure, verdict, cause, isPartial, isMonitor, service } = finding;
   const hasData = services.some(

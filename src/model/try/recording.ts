@@ -170,7 +170,9 @@ export class Recording {
     return undefined;
   }
 
-  /** A large image can take minutes to pull, with no change of state. A pull that fails ends between two frames. */
+  /**
+   * A large image can take minutes to pull, with no change of state. A pull that fails ends between two frames.
+   */
   private isPulling(): boolean {
     const [before = [], now = []] = this.frames.slice(-2).map(({ states }) =>
       states

@@ -23,7 +23,9 @@ export function healthOf({ TaskTemplate }: ServiceSpec) {
   };
 }
 
-/** The time until an app listens. It's never assumed to be so slow that its own health check would always kill it. */
+/**
+ * The time until an app listens. It's never assumed to be so slow that its own health check would always kill it.
+ */
 export function startUsOf(service: PlannedService, start: Variant['start']): number {
   if (!service.isPlaceholder) return 0;
   if (service.startUs !== undefined) return service.startUs;

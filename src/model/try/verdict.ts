@@ -72,7 +72,9 @@ export function judgeRequests(
   return { verdict: isOutage ? 'outage' : 'some-errors', ...times };
 }
 
-/** Whether the failures at the end of a series are so few that they may have missed the working replicas by chance. */
+/**
+ * Whether the failures at the end of a series are so few that they may have missed the working replicas by chance.
+ */
 export function endsInBadLuck(
   results: readonly RequestResult[],
   failedAt: number,

@@ -164,7 +164,10 @@ export class Inquiry {
     return (await this.json<ContainerSummary[]>(node, '/containers/json?all=1')) ?? [];
   }
 
-  /** Finds a container by name or ID. One that is removed, or whose node is down, is found if there is evidence about it. */
+  /**
+   * Finds a container by name or ID. One that is removed, or whose node is down, is found if there
+   * is evidence about it.
+   */
   async container(node: string, name: string | undefined): Promise<Inspected | undefined> {
     if (!name) return undefined;
     const path = `/containers/${encodeURIComponent(name)}/json`;

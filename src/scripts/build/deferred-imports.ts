@@ -26,7 +26,9 @@ const DEFERRED = { name: 'deferred-code', test: DEFERRED_ROOT };
 
 const quotedPath = (...parts: string[]) => JSON.stringify(normalizePath(join(...parts)));
 
-/** The marked imports of a file, one for each imported value. `from` is an absolute path or a package, in quotes. */
+/**
+ * The marked imports of a file, one for each imported value. `from` is an absolute path or a package, in quotes.
+ */
 function markedIn(file: string, text: string) {
   return [...text.matchAll(MARKED)].flatMap(([, names, path, mark]) =>
     names!

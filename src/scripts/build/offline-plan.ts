@@ -10,7 +10,10 @@ import { COURSE_INDEX } from '../../labs/format/course.ts';
 import { pythonPackFile } from '../packs/paths.ts';
 
 const SCRIPT = 'sw.js';
-/** Files that the service worker caches only on first request: older simulator builds and labs, packages and pictures. */
+/**
+ * Files that the service worker caches only on first request: older simulator builds and labs,
+ * packages and pictures.
+ */
 const ON_DEMAND = /^(\.vite|machines|packs|snapshots|manual\/pictures)\/|^assets\/released-labs-/;
 /** The same goes for the fonts of scripts that only users' own text has. */
 const RARE_FONT = /-(cyrillic|greek|vietnamese)-.*\.woff2$/;

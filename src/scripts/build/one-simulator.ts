@@ -12,7 +12,8 @@ export const inlineFromWorker: Plugin = {
       import { connectScript } from './script-connection';
       export const connectInline = connectScript(script);`,
   },
-  // Vite caches a worker only once it is built, so each module that names it before then would start another build.
+  // Vite caches a worker only once it is built, so each module that names it before then would
+  // start another build.
   transform: {
     filter: { code: "/workers/cluster.ts', import.meta.url" },
     async handler() {

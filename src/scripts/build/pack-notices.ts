@@ -1,4 +1,6 @@
-/** The third-party list's entries for the packs: the npm packages and CPython's files that simulated nodes load. */
+/**
+ * The third-party list's entries for the packs: the npm packages and CPython's files that simulated nodes load.
+ */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { require as requireSource } from 'tsx/cjs/api';

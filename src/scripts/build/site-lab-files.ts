@@ -37,7 +37,9 @@ interface SiteLab extends ListedLab {
   readonly beside: FoundLab['beside'];
 }
 
-/** Returns the files by their paths in the folder. Throws an error that names the file and line of each mistake. */
+/**
+ * Returns the files by their paths in the folder. Throws an error that names the file and line of each mistake.
+ */
 export function siteLabFiles(folder: string): Map<string, string | Uint8Array> {
   const errors: string[] = [];
   const found = existsSync(folder) ? findLabs(folder) : [];

@@ -1,4 +1,6 @@
-/** Publishes the labs in the repository's `site-labs` folder next to the page. A lab with an error fails the build. */
+/**
+ * Publishes the labs in the repository's `site-labs` folder next to the page. A lab with an error fails the build.
+ */
 import { join } from 'node:path';
 import { require as requireSource } from 'tsx/cjs/api';
 import type { Plugin } from 'vite';

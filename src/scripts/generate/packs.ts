@@ -14,7 +14,9 @@ export const allPacks = (): readonly string[] => [
   ...new Set([...currentPacks(), ...RELEASES.flatMap(([name]) => packsOfRelease(name))]),
 ];
 
-/** Makes the missing packs in another process, and warns of any that it can't make. Resolves to whether all exist. */
+/**
+ * Makes the missing packs in another process, and warns of any that it can't make. Resolves to whether all exist.
+ */
 export async function makeMissingPacks(only?: readonly string[]): Promise<boolean> {
   const all = allPacks();
   const wanted = (only ?? all).filter(isMissing);

@@ -38,7 +38,9 @@ const hasLabsOf = (checkout: string, { labs }: LabRelease) =>
     labs.some(({ id, digest }) => id === entry.id && digest === entry.digest),
   );
 
-/** Archives a checkout's labs as the draft of a version, unless the last release has them. Returns whether it did. */
+/**
+ * Archives a checkout's labs as the draft of a version, unless the last release has them. Returns whether it did.
+ */
 export function draftLabs(
   checkout: string,
   name: string,

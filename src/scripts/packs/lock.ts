@@ -64,8 +64,8 @@ function needsOf(
 }
 
 /**
- * The packages of each pack, by the pack's title. Each dependency goes with the first listed package that needs it,
- * so one install downloads few files.
+ * The packages of each pack, by the pack's title. Each dependency goes with the first listed package that needs
+ * it, so one install downloads few files.
  */
 export function recipesOf(lockFile: string): ReadonlyMap<string, readonly Pinned[]> {
   const { packages: lock } = JSON.parse(lockFile) as { readonly packages: Lock };

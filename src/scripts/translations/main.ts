@@ -1,4 +1,6 @@
-/** `npm run translations`: lists the translations that are missing, stale or wrong. Only wrong ones make it fail. */
+/**
+ * `npm run translations`: lists the translations that are missing, stale or wrong. Only wrong ones make it fail.
+ */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { LANGUAGES } from '../../i18n';

@@ -5,7 +5,9 @@
 import { spreadRumor, watchBusyMembers } from './crowds';
 import { timeSpreads } from './elections';
 
-/** The experiments that the page can run in its worker. Each lists its results so far, ending with the final one. */
+/**
+ * The experiments that the page can run in its worker. Each lists its results so far, ending with the final one.
+ */
 export const laboratory = {
   spreadRumor: (members: number, seed: number) => [spreadRumor(members, seed)].values(),
   watchBusyMembers,

@@ -1,4 +1,6 @@
-/** The `chaos` commands that block ports outside a node, like a cloud security group, or limit the network's MTU. */
+/**
+ * The `chaos` commands that block ports outside a node, like a cloud security group, or limit the network's MTU.
+ */
 import { listNodes } from './chaos-targets';
 import type { Change, ClusterView, Verb } from './chaos-verbs';
 import type { Words } from './chaos-words';

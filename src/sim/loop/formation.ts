@@ -134,7 +134,10 @@ export class Formation {
     }
   }
 
-  /** Sets a node's `zone` and `rack` labels. A `docker node update` for each node would take minutes of virtual time. */
+  /**
+   * Sets a node's `zone` and `rack` labels. A `docker node update` for each node would take
+   * minutes of virtual time.
+   */
   private label({ ID, Version, Spec, Description }: Node): Order {
     const { zone, rack } = locationOf(
       Number(Description.Hostname.slice('node'.length)),

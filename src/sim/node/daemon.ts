@@ -171,7 +171,9 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     return readHostFile(this.system.kernel, '/etc/resolv.conf');
   }
 
-  /** Stops supervising the containers but leaves them running, if `live-restore` applies. Returns whether it does. */
+  /**
+   * Stops supervising the containers but leaves them running, if `live-restore` applies. Returns whether it does.
+   */
   detach(): boolean {
     const { core, lifecycle } = this.engine;
     if (!core.settings['live-restore'] || this.swarm.life || lifecycle.stdios.size === 0)

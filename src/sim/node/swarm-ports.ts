@@ -102,7 +102,9 @@ export class SwarmPorts implements Wakeable {
     this.capture(way, peer, GOSSIP_PORT, isReply, kind, size);
   }
 
-  /** Shows the first request on a connection to a manager as its SYN, and the first reply as the answer to that. */
+  /**
+   * Shows the first request on a connection to a manager as its SYN, and the first reply as the answer to that.
+   */
   private captureHandshake(way: Direction, peer: string, wire: Wire, isNew: boolean): void {
     const { unanswered } = this.system.stack.captures!;
     const isReply = !isRequest(wire);

@@ -1,6 +1,6 @@
 /**
- * The parser of the script language (docs/lab-syntax.md#scripts). Solutions, demos, what-ifs, embeds and transcript
- * tests all use it. Each can add directives of its own, such as a solution's `write`.
+ * The parser of the script language (docs/lab-syntax.md#scripts). Solutions, demos, what-ifs, embeds and
+ * transcript tests all use it. Each can add directives of its own, such as a solution's `write`.
  */
 import { shellOf, type Action, type Shell } from './actions';
 import { conditionOf } from './conditions';

@@ -1,6 +1,6 @@
 /**
- * `grading-inputs.ts FOLDER COUNT MINUTES`: writes submissions for FOLDER/assignment.json to FOLDER/inbox. It uses the
- * simulator of the checkout in the working directory, which may be an earlier release.
+ * `grading-inputs.ts FOLDER COUNT MINUTES`: writes submissions for FOLDER/assignment.json to FOLDER/inbox. It uses
+ * the simulator of the checkout in the working directory, which may be an earlier release.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

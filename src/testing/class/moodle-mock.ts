@@ -1,6 +1,7 @@
 /**
- * A mock of Moodle's SCORM 1.2 player. It posts only changed values, marks them as sent before it posts, turns scores
- * into numbers, and answers "true" after a network error. After a final status, a launch is a review without credit.
+ * A mock of Moodle's SCORM 1.2 player. It posts only changed values, marks them as sent before it posts,
+ * turns scores into numbers, and answers "true" after a network error. After a final status, a launch is a
+ * review without credit.
  */
 
 export interface MoodleServer {

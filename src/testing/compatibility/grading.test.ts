@@ -1,4 +1,6 @@
-/** Tests that a teacher's files from 7b020bd7 and 490d5d50 still give the results in their READMEs in e2e/golden. */
+/**
+ * Tests that a teacher's files from 7b020bd7 and 490d5d50 still give the results in their READMEs in e2e/golden.
+ */
 import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

@@ -1,11 +1,13 @@
 /**
- * Known differences from the recordings (`e2e/recordings/known-differences.json`). Each excuses particular lines or
- * fields of a case, and says what the simulator prints in their place. Everything else is still compared.
+ * Known differences from the recordings (`e2e/recordings/known-differences.json`). Each excuses particular lines
+ * or fields of a case, and says what the simulator prints in their place. Everything else is still compared.
  */
 
 export type Difference = {
   readonly reason: string;
-  /** The simulator's output depends on randomness or timing, so the excuse isn't stale if it equals the recording. */
+  /**
+   * The simulator's output depends on randomness or timing, so the excuse isn't stale if it equals the recording.
+   */
   readonly varies?: boolean;
   /** The excused places, such as `stderr 5-12, stdout after 3, exit, $.Size`, by recording path and case name. */
   readonly lines: Readonly<Record<string, Readonly<Record<string, string>> | undefined>>;
@@ -119,7 +121,9 @@ export class Excuses {
     return { text, spans };
   }
 
-  /** Whether a field's difference is excused. Patterns see the field as the line `FIELD: JSON` or `FIELD: absent`. */
+  /**
+   * Whether a field's difference is excused. Patterns see the field as the line `FIELD: JSON` or `FIELD: absent`.
+   */
   allows(name: string, field: string, recorded: unknown, simulated: unknown): boolean {
     const line = (value: unknown) =>
       `${field}: ${value === undefined ? 'absent' : JSON.stringify(value)}`;

@@ -16,7 +16,9 @@ function filesUnder(path: string): string[] {
   return names.sort().flatMap((name) => filesUnder(join(path, name)));
 }
 
-/** Returns each folder with a Compose file. In a repository that has none, returns each folder with a Dockerfile. */
+/**
+ * Returns each folder with a Compose file. In a repository that has none, returns each folder with a Dockerfile.
+ */
 export function findProjects(root: string, repository: string): Project[] {
   const checkout = join(root, repository);
   const all = filesUnder(checkout);

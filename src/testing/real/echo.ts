@@ -1,6 +1,6 @@
 /**
- * `npm run real:echo`: how long one student's keystrokes take to echo while another works through the copy-on-write
- * lab with the Layers view open.
+ * `npm run real:echo`: how long one student's keystrokes take to echo while another works through the
+ * copy-on-write lab with the Layers view open.
  */
 import { cpus, loadavg } from 'node:os';
 import { setTimeout } from 'node:timers/promises';

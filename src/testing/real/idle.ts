@@ -55,7 +55,10 @@ async function formSwarm({ link }: OwnBackend): Promise<void> {
   checks.check('three nodes run one task', /(Ready.*){3}1\/1/s.test(state), state);
 }
 
-/** The CPU time of a process and its descendants, running or ended. Nodes have other PID namespaces, and are left out. */
+/**
+ * The CPU time of a process and its descendants, running or ended. Nodes have other PID
+ * namespaces, and are left out.
+ */
 function cpuMsOf(pid: number): number {
   try {
     if (readlinkSync(`/proc/${pid}/ns/pid`) !== readlinkSync('/proc/self/ns/pid')) return 0;

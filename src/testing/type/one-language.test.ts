@@ -1,4 +1,6 @@
-/** One script with every spelling, played by each driver. e2e/talks/embed.spec.ts covers the embedded cluster's. */
+/**
+ * One script with every spelling, played by each driver. e2e/talks/embed.spec.ts covers the embedded cluster's.
+ */
 import { expect, test } from 'vitest';
 import { verifyAll } from '../../bin/labs/inline-machines';
 import { playDemo, playWhatIf } from '../../bin/labs/verify-demo';

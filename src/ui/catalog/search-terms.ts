@@ -45,7 +45,9 @@ export const SYNONYMS: ReadonlyMap<string, string> = new Map(
   }),
 );
 
-/** The fixed parts of common errors, by the lab that explains them. Incidents have none: they would be spoilers. */
+/**
+ * The fixed parts of common errors, by the lab that explains them. Incidents have none: they would be spoilers.
+ */
 export const ERROR_MESSAGES: Readonly<Record<string, readonly string[]>> = {
   '01-first-container': [
     'container name is already in use',

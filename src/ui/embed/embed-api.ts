@@ -1,6 +1,6 @@
 /**
- * `embed.d.ts`: the scripting API of `<drydock-cluster>`. This file is shipped as is, so it contains only types and
- * has no imports.
+ * `embed.d.ts`: the scripting API of `<drydock-cluster>`. This file is shipped as is, so it contains only
+ * types and has no imports.
  */
 
 /** A node and its role in the swarm. */

@@ -35,7 +35,9 @@ const driverOn = (defaultNode: string): ScriptDriver => ({
   until: ({ sentence }) => waitFor(sentence, PATIENCE_S, parseCheck(sentence)),
 });
 
-/** Rejects at the first line that fails. A `wait` for anything but a condition waits until that text is printed. */
+/**
+ * Rejects at the first line that fails. A `wait` for anything but a condition waits until that text is printed.
+ */
 export async function play(commands: string, defaultNode: string): Promise<void> {
   const lines = commands.split('\n').map((line) => line.trimEnd());
   for (const { value } of parseScript(lines, { defaultNode, shells, hasOwnConditions: true })) {

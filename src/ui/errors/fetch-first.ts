@@ -1,6 +1,6 @@
 /**
- * The chunk loader for the built page. `vite.config.ts` substitutes it for Vite's preload helper. Chromium caches a
- * failed module import permanently (whatwg/html#6768), so a chunk is imported only after all its files have
+ * The chunk loader for the built page. `vite.config.ts` substitutes it for Vite's preload helper. Chromium caches
+ * a failed module import permanently (whatwg/html#6768), so a chunk is imported only after all its files have
  * downloaded. That makes retries possible.
  * Untranslated: internal errors.
  */

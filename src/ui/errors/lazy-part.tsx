@@ -1,6 +1,6 @@
 /**
- * Lazy components, loaded on first render or earlier while the page is idle. Unlike `React.lazy`, this distinguishes
- * a failed download from a render error.
+ * Lazy components, loaded on first render or earlier while the page is idle. Unlike `React.lazy`, this
+ * distinguishes a failed download from a render error.
  */
 import { useEffect, useState, type ComponentType } from 'react';
 

@@ -1,4 +1,6 @@
-/** Renders a lab's Markdown. Raw HTML is shown as text. A view's name in bold becomes a button that opens the view. */
+/**
+ * Renders a lab's Markdown. Raw HTML is shown as text. A view's name in bold becomes a button that opens the view.
+ */
 import { language } from '../../i18n';
 import { useLanguage } from '../kit/language';
 import { labText, langOf } from '../../labs';

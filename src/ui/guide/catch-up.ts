@@ -1,6 +1,7 @@
 /**
  * "Do it for me", Skip and "Reset this step". A solution is only known to work from the start of its step, so the
- * simulator first rewinds whatever the learner did there. Real nodes can't rewind, and get the solution as they are.
+ * simulator first rewinds whatever the learner did there. Real nodes can't rewind, and get the
+ * solution as they are.
  */
 import { english } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
@@ -275,7 +276,9 @@ export function withAnswers(lab: Lab, progress: LabProgress): LabProgress {
   return { ...goToStep(lab, step), answered, given, first };
 }
 
-/** A learner who has to leave an earlier simulator build isn't starting over, and keeps all answers and done steps. */
+/**
+ * A learner who has to leave an earlier simulator build isn't starting over, and keeps all answers and done steps.
+ */
 async function restart(keepsWork = host().isOlder && !isAssigned(state())): Promise<void> {
   report(english`Starting new nodes…`);
   const { lab, progress, visited, done } = state();

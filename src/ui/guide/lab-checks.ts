@@ -1,4 +1,7 @@
-/** The page's side of the guide (labs/guide/guide.ts): it observes the run, and reads and runs what the guide asks for. */
+/**
+ * The page's side of the guide (labs/guide/guide.ts): it observes the run, and reads and runs
+ * what the guide asks for.
+ */
 import {
   isIncident,
   isPractice,

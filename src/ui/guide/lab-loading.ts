@@ -130,8 +130,8 @@ export async function whileRunLoads(load: () => Promise<void>): Promise<void> {
 }
 
 /**
- * Opens the lab that was saved with a run. `saved` is untrusted. It is null for a run from free play, and undefined
- * for a run from a release that didn't save the lab.
+ * Opens the lab that was saved with a run. `saved` is untrusted. It is null for a run from free play, and
+ * undefined for a run from a release that didn't save the lab.
  */
 export function restoreLab(saved: unknown): void {
   const { isForeign, lab, progress } = useLab.getState();

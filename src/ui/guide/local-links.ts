@@ -1,4 +1,6 @@
-/** Buttons for the `http://localhost` URLs in a lesson's text. They lead to a node, never to the user's computer. */
+/**
+ * Buttons for the `http://localhost` URLs in a lesson's text. They lead to a node, never to the user's computer.
+ */
 const HOST = String.raw`(?:[a-z\d-]+\.)*localhost|127\.0\.0\.1|0\.0\.0\.0`;
 /** More of a host name, or a port that the reader has to fill in. */
 const MORE = String.raw`[\w@-]|[.:][\w$&{[]`;

@@ -1,4 +1,6 @@
-/** Lab setup: writes files, runs commands at full speed and schedules faults. In real mode the guide asks first. */
+/**
+ * Lab setup: writes files, runs commands at full speed and schedules faults. In real mode the guide asks first.
+ */
 import { translated } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
 import { failureText, playAction } from '../../host/run/play-script';

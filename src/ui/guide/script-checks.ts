@@ -1,11 +1,16 @@
-/** Script checks. They run one at a time after something changes, and are throttled to keep the page responsive. */
+/**
+ * Script checks. They run one at a time after something changes, and are throttled to keep the page responsive.
+ */
 import { scriptKey, scriptResult, type Check, type LabView, type ScriptAnswer } from '../../labs';
 import { lacksToken, leaderName, showTokens } from '../state/session';
 import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
 import { testSurvival } from './survival-checks';
 
-/** The pause between rounds. It is at least REST times the last round's duration, and doubles while nothing changes. */
+/**
+ * The pause between rounds. It is at least REST times the last round's duration, and doubles
+ * while nothing changes.
+ */
 const PAUSE_MS = 1500;
 const REST = 4;
 const PAUSE_MAX_MS = 30_000;

@@ -1,6 +1,6 @@
 /**
- * Clipboard access. `navigator.clipboard` needs a secure context and classes often use plain HTTP, so `execCommand`
- * is the fallback.
+ * Clipboard access. `navigator.clipboard` needs a secure context and classes often use plain HTTP, so
+ * `execCommand` is the fallback.
  */
 
 /** Returns false if the browser refuses both methods. */

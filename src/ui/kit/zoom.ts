@@ -1,4 +1,6 @@
-/** On the stage a lens is zoomed: the browser then measures in pixels of the window, and draws in the lens's own. */
+/**
+ * On the stage a lens is zoomed: the browser then measures in pixels of the window, and draws in the lens's own.
+ */
 
 /** Browsers that do not tell it measure in the lens's own. */
 export const zoomOf = (element: Element): number => element.currentCSSZoom || 1;

@@ -164,7 +164,9 @@ export function currentLab(): Lab {
   return useLab.getState().lab;
 }
 
-/** Whether the cluster may be in a state that isn't the learner's doing, in which checks could pass by accident. */
+/**
+ * Whether the cluster may be in a state that isn't the learner's doing, in which checks could pass by accident.
+ */
 export function isBusy(state = useLab.getState()): boolean {
   return isSettingUp(state) || isCatchingUp(state);
 }

@@ -1,6 +1,6 @@
 /**
- * Autosave for the current run. It writes new inputs shortly after they arrive, and the cluster's time periodically.
- * An unused cluster is not saved.
+ * Autosave for the current run. It writes new inputs shortly after they arrive, and the cluster's time
+ * periodically. An unused cluster is not saved.
  */
 import { isPractice } from '../../labs';
 import { t } from '../../i18n';

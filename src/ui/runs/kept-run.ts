@@ -53,8 +53,8 @@ export type RunPicture = readonly {
 export type TypedLine = readonly [number, string];
 
 /**
- * An addition to a run: the inputs from index `from` on, and their commands. It replaces any stored inputs from that
- * index on.
+ * An addition to a run: the inputs from index `from` on, and their commands. It replaces any stored
+ * inputs from that index on.
  */
 export interface RunPiece {
   readonly from: number;

@@ -69,8 +69,8 @@ export class RunStore {
   }
 
   /**
-   * Writes a run's record and appends a piece. Stored inputs from the piece's start on are dropped. `run.name` counts
-   * only for a new record.
+   * Writes a run's record and appends a piece. Stored inputs from the piece's start on are dropped. `run.name`
+   * counts only for a new record.
    */
   async write(run: KeptRun, piece?: RunPiece): Promise<void> {
     const contents = new Map<string, Uint8Array>();

@@ -1,6 +1,6 @@
 /**
- * Notices about an opened run's simulator build: it is older, it is missing, or its output differs. They overlay the
- * page, because resizing the terminals would add an input to the run.
+ * Notices about an opened run's simulator build: it is older, it is missing, or its output differs. They overlay
+ * the page, because resizing the terminals would add an input to the run.
  */
 import { History, X } from 'lucide-react';
 import { useState } from 'react';

@@ -46,7 +46,9 @@ export async function openLink(hash: string): Promise<void> {
   if (text !== null) (await import('../views/what-if/open')).openWhatIf(text);
 }
 
-/** Advances in steps, because a story has only the changes that the page has seen. Stops if the user takes over. */
+/**
+ * Advances in steps, because a story has only the changes that the page has seen. Stops if the user takes over.
+ */
 async function fastForward(from: number, to: number): Promise<void> {
   const stepUs = Math.max(SECOND_US, Math.ceil((to - from) / MAX_STEPS));
   await syncState();

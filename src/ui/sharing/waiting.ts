@@ -1,7 +1,7 @@
 /**
- * Detects why the page isn't moving: nodes are starting, a run is replaying, or one node's endless computation blocks
- * the cluster. All three take longer on a slow computer, so silence only counts while the page is awake, and the
- * threshold scales with the startup time.
+ * Detects why the page isn't moving: nodes are starting, a run is replaying, or one node's endless computation
+ * blocks the cluster. All three take longer on a slow computer, so silence only counts while the page is awake,
+ * and the threshold scales with the startup time.
  */
 import { create } from 'zustand';
 import { t } from '../../i18n';

@@ -1,6 +1,6 @@
 /**
- * The page's cluster. It is created before the first render, so that its workers load in parallel with React. Import
- * nothing heavier than the stores here.
+ * The page's cluster. It is created before the first render, so that its workers load in parallel with React.
+ * Import nothing heavier than the stores here.
  */
 import { english, t } from '../../i18n';
 import { LAB_CATALOG, startsOnRequest, type LabEntry } from '../../labs';

@@ -190,7 +190,9 @@ export function lastChange(
 
 const hasFailed = ({ facts }: CommandRecord) => !!(facts?.status && facts.docker.at(-1)?.status);
 
-/** The command whose story is shown. One that failed without changing anything has that place only until the next. */
+/**
+ * The command whose story is shown. One that failed without changing anything has that place only until the next.
+ */
 export function toldCommand(commands: readonly CommandRecord[]): CommandRecord | undefined {
   return commands.findLast((command) =>
     hasFailed(command)

@@ -1,7 +1,9 @@
 /** Holds back downloads that would compete with the simulator before the first prompt. */
 import { useCluster } from './cluster-store';
 
-/** The downloads start once the terminals have been quiet this long, so that a command typed ahead answers first. */
+/**
+ * The downloads start once the terminals have been quiet this long, so that a command typed ahead answers first.
+ */
 const QUIET_MS = 120;
 /** The longest wait after the cluster has started. */
 const LATEST_MS = 600;

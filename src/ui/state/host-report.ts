@@ -9,7 +9,10 @@ export const currentReport = (): ClusterReport => report;
 
 let countedAt = 0;
 
-/** Answers come with every update, and would redraw the picture and the timeline each time. A failure is shown at once. */
+/**
+ * Answers come with every update, and would redraw the picture and the timeline each time. A
+ * failure is shown at once.
+ */
 export function requestsToShow({ clock, requests }: ClusterUpdate): ClusterUpdate['requests'] {
   const [shown, since] = [report.requests, clock.now - countedAt];
   const isSoon = !clock.paused && since > 0 && since < ANSWERS_US * Math.min(1, clock.speed);

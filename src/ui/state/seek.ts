@@ -177,7 +177,9 @@ export async function returnTo(branch: Branch): Promise<void> {
   await repeating(host().loadRun(branch.run, branch.until), branch.until);
 }
 
-/** Replaces the run with one that ends at `leftAt`, and pauses there. The current run stays available as a branch. */
+/**
+ * Replaces the run with one that ends at `leftAt`, and pauses there. The current run stays available as a branch.
+ */
 export async function replaceBranch(shorter: string, leftAt: number): Promise<void> {
   const { clock, knownUntil } = useCluster.getState();
   const until = Math.max(clock.now, knownUntil ?? 0);

@@ -130,8 +130,8 @@ export class TerminalSession {
     this.terminal.open(place);
     scrollByTouch(this.terminal, this.terminal.element!);
     const { textarea } = this.terminal;
-    // A shortcut that moves focus sends its keyup elsewhere. xterm would keep waiting for it, and drop the next text
-    // that arrives without key events, such as dictation or a phone's keyboard.
+    // A shortcut that moves focus sends its keyup elsewhere. xterm would keep waiting for it, and drop the next
+    // text that arrives without key events, such as dictation or a phone's keyboard.
     textarea?.addEventListener('blur', () => textarea.dispatchEvent(new KeyboardEvent('keyup')));
     const { fontFamily } = this.terminal.options;
     const font = `${fontSize()}px ${fontFamily}`;

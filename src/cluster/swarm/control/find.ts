@@ -52,7 +52,9 @@ export function taskName(task: StoredTask): string {
   return `${task.ServiceAnnotations.Name}.${slot}.${task.ID}`;
 }
 
-/** Whether every requested label is present, with its value if one was given, like `filterMatchLabels` in swarmkit. */
+/**
+ * Whether every requested label is present, with its value if one was given, like `filterMatchLabels` in swarmkit.
+ */
 export function matchesLabels(
   labels: Readonly<Record<string, string>> | null | undefined,
   wanted: readonly string[],

@@ -235,7 +235,9 @@ export function ingressMissing(view: ReadView, spec: ServiceSpec): RpcRefusal | 
   return rpcRefusal('FailedPrecondition', { rule: 'ingress-missing' });
 }
 
-/** The error if another service holds the port, in the routing mesh or on hosts (swarmkit's `checkPortConflicts`). */
+/**
+ * The error if another service holds the port, in the routing mesh or on hosts (swarmkit's `checkPortConflicts`).
+ */
 export function portConflict(
   view: ReadView,
   spec: ServiceSpec,

@@ -1,4 +1,6 @@
-/** The table that Compose 5 redraws on a terminal, with a row per resource (docker/compose: cmd/display/tty.go). */
+/**
+ * The table that Compose 5 redraws on a terminal, with a row per resource (docker/compose: cmd/display/tty.go).
+ */
 import type { Palette } from './colors';
 import { wordsOf, type Event } from './event';
 import { colored, progressOf, record, spinner, type Line } from './tty-writer';

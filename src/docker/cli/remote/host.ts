@@ -28,7 +28,9 @@ function parseTcp(rest: string, whole: string): string {
   return `tcp://${name}:${port === '' ? '2375' : port}${path}`;
 }
 
-/** Expands the input to a full host URL, like docker/cli's `ParseHost`. With `secure`, the default is the TLS port. */
+/**
+ * Expands the input to a full host URL, like docker/cli's `ParseHost`. With `secure`, the default is the TLS port.
+ */
 export function parseHost(text: string, secure: boolean): string {
   const host = text.trim();
   if (host === '') return secure ? 'tcp://localhost:2376' : LOCAL_HOST;

@@ -207,7 +207,9 @@ function dockerManifest(image: Image): string {
   });
 }
 
-/** Adds an archive's images, and returns the lines to print. A bad archive throws ArchiveError, and adds nothing. */
+/**
+ * Adds an archive's images, and returns the lines to print. A bad archive throws ArchiveError, and adds nothing.
+ */
 export function loadContent(
   core: EngineCore,
   files: ArchiveFiles,

@@ -1,4 +1,6 @@
-/** The blobs that make up an image in containerd's content store (OCI image-spec: index, manifest, config, layers). */
+/**
+ * The blobs that make up an image in containerd's content store (OCI image-spec: index, manifest, config, layers).
+ */
 import { decodeGoJson, encodeUtf8, memoized, recordOf } from '../../../lib/base';
 import {
   blobOf,

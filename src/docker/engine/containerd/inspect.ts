@@ -1,4 +1,6 @@
-/** Image details in the containerd image store (moby `daemon/containerd/image_inspect.go`, `image_identity.go`). */
+/**
+ * Image details in the containerd image store (moby `daemon/containerd/image_inspect.go`, `image_identity.go`).
+ */
 import { familiarString, isApiError, queryBool, type ApiCall } from '../../../api';
 import { decodeGoJson } from '../../../lib/base';
 import { formatTime } from '../../../lib/go-compat';

@@ -1,4 +1,7 @@
-/** The image list of the containerd image store (moby `daemon/containerd/image_list.go`). Filters apply to each name. */
+/**
+ * The image list of the containerd image store (moby `daemon/containerd/image_list.go`).
+ * Filters apply to each name.
+ */
 import {
   familiarName,
   familiarString,

@@ -1,4 +1,7 @@
-/** A container's snapshots, and their mount on the host (moby `daemon/containerd/image_snapshot.go`, `daemon/snapshotter`). */
+/**
+ * A container's snapshots, and their mount on the host (moby `daemon/containerd/image_snapshot.go`,
+ * `daemon/snapshotter`).
+ */
 import { attempt } from '../../../linux/kernel';
 import type { Image } from '../../content';
 import type { Container } from '../containers/container';

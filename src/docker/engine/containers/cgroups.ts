@@ -1,6 +1,6 @@
 /**
- * A container's cgroup: where the cgroup driver puts it, and its limits. Docker uses the cgroupfs driver on cgroup v1,
- * and the systemd driver on cgroup v2 (moby `daemon/oci_linux.go`: WithCgroups; runc's `ExpandSlice`).
+ * A container's cgroup: where the cgroup driver puts it, and its limits. Docker uses the cgroupfs driver on cgroup
+ * v1, and the systemd driver on cgroup v2 (moby `daemon/oci_linux.go`: WithCgroups; runc's `ExpandSlice`).
  */
 import type { ApiError } from '../../../api';
 import { cleanPath } from '../../../lib/go-compat';

@@ -8,7 +8,9 @@ import type { Container } from './container';
 import { Execs, type Exec, type ExecListener } from './exec';
 import { excusesProbe } from '../placeholders/containers'; // deferred
 
-/** Probe defaults, with times in ns (moby's `defaultProbeInterval`, `defaultProbeTimeout`, `defaultProbeRetries`). */
+/**
+ * Probe defaults, with times in ns (moby's `defaultProbeInterval`, `defaultProbeTimeout`, `defaultProbeRetries`).
+ */
 const INTERVAL_NS = 30e9;
 const TIMEOUT_NS = 30e9;
 const RETRIES = 3;

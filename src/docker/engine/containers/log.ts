@@ -84,7 +84,9 @@ export class ContainerLog {
     return this.file?.inode.fs.stat(this.file.inode).nlink === 0;
   }
 
-  /** Forgets earlier lines if the log file was truncated or deleted, because real `docker logs` reads that file. */
+  /**
+   * Forgets earlier lines if the log file was truncated or deleted, because real `docker logs` reads that file.
+   */
   private checkFile(): void {
     if (!this.file) return;
     const { inode } = this.file;

@@ -134,8 +134,8 @@ function isLocalPath(path: string): boolean {
 
 /**
  * Parses one entry of `HostConfig.Mounts`. The caller checks that a bind's source exists. `knowsParts` is
- * false for Docker releases that support neither volume subpaths nor image mounts. `allowsReadOnly` is true for those
- * in which an anonymous volume can be read-only.
+ * false for Docker releases that support neither volume subpaths nor image mounts. `allowsReadOnly` is true for
+ * those in which an anonymous volume can be read-only.
  */
 export function parseMount(
   mount: Mount,

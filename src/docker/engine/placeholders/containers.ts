@@ -255,7 +255,9 @@ interface Probe {
     | undefined;
 }
 
-/** Whether a check would pass against the real app in the placeholder's state, judging by the tools that it uses. */
+/**
+ * Whether a check would pass against the real app in the placeholder's state, judging by the tools that it uses.
+ */
 function wouldPass(container: Container, { state }: ReplacedApp): boolean {
   const command = container.healthCheck?.Test?.slice(1).join(' ') ?? '';
   if (/^(exit \d+|(\/bin\/)?false)$/.test(command)) return false;

@@ -233,8 +233,8 @@ export function diskUsage(core: EngineCore): DiskUsage {
   const parents = new Set(newestFirst.map(({ parent }) => parent));
   const top = newestFirst.filter(({ id }) => !parents.has(id) || images.namesOf(id).length > 0);
   const cache = cacheUsage(core);
-  // With Docker 28's containerd image store, `LayersSize` covers all snapshots, so it also includes the containers'
-  // writable layers and the build cache.
+  // With Docker 28's containerd image store, `LayersSize` covers all snapshots, so it also includes the
+  // containers' writable layers and the build cache.
   const written = [...containers.values()].map((container) => writtenBytes(core, container));
   const snapshots = [...written, ...cache.map(({ Size }) => Size)].reduce((a, b) => a + b, 0);
   return {

@@ -1,4 +1,6 @@
-/** Generator for the files in a simulated image's layer, from a list of their paths. recipe.ts defines the syntax. */
+/**
+ * Generator for the files in a simulated image's layer, from a list of their paths. recipe.ts defines the syntax.
+ */
 import { type LayerBuilder, groupOf, passwdOf, type Distribution } from '../../content';
 
 /**

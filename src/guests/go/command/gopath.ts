@@ -1,4 +1,6 @@
-/** `go get` outside of a module, as it was until 1.15: it clones into GOPATH and installs (`cmd/go/internal/get`). */
+/**
+ * `go get` outside of a module, as it was until 1.15: it clones into GOPATH and installs (`cmd/go/internal/get`).
+ */
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { err, optionsOf } from '../../builders/stand-in';
 import { which } from '../../servers/which';

@@ -68,7 +68,10 @@ function plain({ digits, point }: Digits): string {
   return `${digits.slice(0, point)}.${digits.slice(point)}`;
 }
 
-/** `strconv.FormatFloat`; a precision of -1 asks for the fewest digits. `wide`: exponents from 1e21 on only, as JSON has them. */
+/**
+ * `strconv.FormatFloat`; a precision of -1 asks for the fewest digits. `wide`: exponents from 1e21 on
+ * only, as JSON has them.
+ */
 export function formatFloat(
   given: number,
   verb: string,

@@ -1,6 +1,6 @@
 /**
- * `fmt`: verbs and values. Methods of the program's own (`Error`, `String`) cannot be called from here: a first pass
- * answers which values have one, the library calls them, and a second pass puts their answers in.
+ * `fmt`: verbs and values. Methods of the program's own (`Error`, `String`) cannot be called from here: a first
+ * pass answers which values have one, the library calls them, and a second pass puts their answers in.
  */
 import { checkText, toRadix } from '../../../lib/base';
 import { goQuote, goQuoteRune } from '../../../lib/go-compat';

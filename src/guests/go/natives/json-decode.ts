@@ -1,4 +1,6 @@
-/** `encoding/json`: from text into values. Every place is one in a list, so that methods can be given its address. */
+/**
+ * `encoding/json`: from text into values. Every place is one in a list, so that methods can be given its address.
+ */
 import { fromBase64, textOfBytes } from '../../../lib/base';
 import { jsonFields, type JsonField } from './json-fields';
 import { hasMethod } from './values';

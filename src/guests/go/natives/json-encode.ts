@@ -1,6 +1,6 @@
 /**
- * `encoding/json`: from values to text. As in `fmt`, methods of the program's own are asked for in a first pass, and
- * their answers put in by a second.
+ * `encoding/json`: from values to text. As in `fmt`, methods of the program's own are asked for in a first pass,
+ * and their answers put in by a second.
  */
 import { bytesOfText, toBase64 } from '../../../lib/base';
 import { escapeHtml, goJsonString } from '../../../lib/go-compat';

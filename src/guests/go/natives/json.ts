@@ -26,7 +26,9 @@ function marshal(
   }
 }
 
-/** What is wrong with a whole text. Go reads a blank behind its end, which a word that is cut off does not take. */
+/**
+ * What is wrong with a whole text. Go reads a blank behind its end, which a word that is cut off does not take.
+ */
 function flawOf(text: string): string {
   const found = decodeWholeJson(text);
   if (!isJsonFailure(found)) return '';

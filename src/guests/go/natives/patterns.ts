@@ -1,6 +1,6 @@
 /**
- * Of `regexp`: Go's patterns on an engine that answers in time. Places are those of bytes. Differs: of what is wrong
- * with a pattern only the most common mistakes have Go's own words.
+ * Of `regexp`: Go's patterns on an engine that answers in time. Places are those of bytes. Differs: of what is
+ * wrong with a pattern only the most common mistakes have Go's own words.
  */
 import { LinearRegExp } from '../../../lib/base';
 import { fromBytes, toBytes } from '../sources';

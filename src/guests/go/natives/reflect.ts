@@ -1,6 +1,6 @@
 /**
- * Of `reflect`: types and places. A type goes through Go's code as an interface of that type which holds nothing; a
- * place is a pointer into the list that has the value, whatever that is.
+ * Of `reflect`: types and places. A type goes through Go's code as an interface of that type which holds nothing;
+ * a place is a pointer into the list that has the value, whatever that is.
  */
 import { checkLength } from '../sizes';
 import { findMethod } from '../dispatch';

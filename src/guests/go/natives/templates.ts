@@ -1,6 +1,6 @@
 /**
- * Of `text/template`: Docker's own templates over a program's values. Functions and methods of the program cannot be
- * called from here: the library calls them and begins anew with their answers. Differs: `html/template` escapes
+ * Of `text/template`: Docker's own templates over a program's values. Functions and methods of the program cannot
+ * be called from here: the library calls them and begins anew with their answers. Differs: `html/template` escapes
  * everything as text of a page, whatever stands around it.
  */
 import { NO_FIELD, Template, TemplateError, type GoObject } from '../../../lib/go-compat';

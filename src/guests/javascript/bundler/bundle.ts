@@ -1,4 +1,6 @@
-/** The bundler: turns a page's sources into one script, one style sheet and assets. Nothing is minified or split. */
+/**
+ * The bundler: turns a page's sources into one script, one style sheet and assets. Nothing is minified or split.
+ */
 import { sha256Hex } from '../../../docker/content';
 import { encodeUtf8, english } from '../../../lib/base';
 import { baseOf, joinPath } from '../../../lib/go-compat';

@@ -132,7 +132,9 @@ function fromNpm({ packages, dependencies }: Record<string, unknown>): Lock {
   return { paths, wishes: new Map(), integrities };
 }
 
-/** `"body-parser@^1.20.0", body-parser@1:` and, in the next line, its version; berry writes `npm:` before ranges. */
+/**
+ * `"body-parser@^1.20.0", body-parser@1:` and, in the next line, its version; berry writes `npm:` before ranges.
+ */
 function fromYarn(text: string): Lock {
   const wishes = new Map<string, string>();
   for (const [, keys = '', version = ''] of text.matchAll(

@@ -18,7 +18,10 @@ export function compareVersions(a: string, b: string): number {
   return x && y ? x.compare(y) : Number(y === null) - Number(x === null);
 }
 
-/** The lowest version of a valid range's last alternative: 4.18.2 for `^3 || ^4.18.2`. Undefined without a lower bound. */
+/**
+ * The lowest version of a valid range's last alternative: 4.18.2 for `^3 || ^4.18.2`. Undefined
+ * without a lower bound.
+ */
 export function leastOf(range: string): string | undefined {
   const bounds = validRange(range, LOOSE)!
     .split('||')

@@ -180,7 +180,9 @@ export function* remoteOf(flags: readonly string[], env: Env, folder: string): S
   return new Remote(registries);
 }
 
-/** `npm config set KEY VALUE`, `get`, `delete`, `list`: what is to be printed; undefined for what it does not know. */
+/**
+ * `npm config set KEY VALUE`, `get`, `delete`, `list`: what is to be printed; undefined for what it does not know.
+ */
 export function* configure(args: readonly string[], env: Env): Sys<string | undefined> {
   const words = args.filter((arg) => !arg.startsWith('-'));
   const [verb = '', first = '', second = ''] = words;

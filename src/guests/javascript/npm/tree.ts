@@ -30,7 +30,9 @@ interface Wish {
   readonly isPeer?: boolean;
 }
 
-/** Finds a package; `locked` is the version that the lock has. Undefined where an optional one is not to be had. */
+/**
+ * Finds a package; `locked` is the version that the lock has. Undefined where an optional one is not to be had.
+ */
 export type Find = (
   name: string,
   range: string,

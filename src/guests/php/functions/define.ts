@@ -1,4 +1,7 @@
-/** How functions of PHP are listed: `name`, `name&0` where it writes to its first argument, `name/2` for two at least. */
+/**
+ * How functions of PHP are listed: `name`, `name&0` where it writes to its first argument,
+ * `name/2` for two at least.
+ */
 import { argumentsRead } from '../ignored-options';
 import { Interpreter } from '../interpreter';
 import type { Native, NativeFunction } from '../native';

@@ -1,6 +1,6 @@
 /**
- * Reads Ruby's text. What a sign means depends on what is expected (`/` divides or begins a pattern), so there are no
- * tokens: the parser asks for what may come.
+ * Reads Ruby's text. What a sign means depends on what is expected (`/` divides or begins a pattern), so there are
+ * no tokens: the parser asks for what may come.
  */
 import { Nesting } from '../../../lib/base';
 import { BadSyntax, NotSimulated } from '../errors';

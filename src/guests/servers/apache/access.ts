@@ -1,4 +1,6 @@
-/** Who may come in: `Require`, `Order`, `Allow` and `Deny`, and passwords (`mod_authz_core.c`, `mod_auth_basic.c`). */
+/**
+ * Who may come in: `Require`, `Order`, `Allow` and `Deny`, and passwords (`mod_authz_core.c`, `mod_auth_basic.c`).
+ */
 import { decodeUtf8, fromBase64 } from '../../../lib/base';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { passwordFits } from '../password-hashes';

@@ -1,6 +1,6 @@
 /**
- * `ProxyPass` and `ProxyPassReverse` (`mod_proxy_http.c`, `mod_proxy_fcgi.c`). Names are looked up with each request. Differs: an
- * answer is read whole before it is passed on.
+ * `ProxyPass` and `ProxyPassReverse` (`mod_proxy_http.c`, `mod_proxy_fcgi.c`). Names are looked up with each
+ * request. Differs: an answer is read whole before it is passed on.
  */
 import { concatBytes, encodeUtf8 } from '../../../lib/base';
 import { SysError, sys, type Sys } from '../../../linux/kernel';

@@ -64,7 +64,9 @@ export const SIMULATED = words(`
   uwsgi_cache uwsgi_cache_path uwsgi_cache_valid uwsgi_cache_key uwsgi_cache_bypass uwsgi_no_cache
   uwsgi_cache_use_stale uwsgi_cache_background_update uwsgi_cache_lock scgi_temp_path`);
 
-/** Accepted directives whose missing effect a client would see. The values in the image's nginx.conf are exempt. */
+/**
+ * Accepted directives whose missing effect a client would see. The values in the image's nginx.conf are exempt.
+ */
 const IGNORED =
   /^(worker_processes (?!auto|1$)|worker_connections (?!1024)|keepalive_timeout (?!65)|server_tokens (?!on)|(gzip|gzip_static|gunzip|http2|underscores_in_headers|server_name_in_redirect|autoindex_localtime|ssl_stapling|proxy_cache_lock|proxy_cache_revalidate) on|(etag|port_in_redirect|merge_slashes|ignore_invalid_headers|chunked_transfer_encoding) off|(limit_conn|limit_rate|least_conn|random|keepalive_requests|auth_delay|working_directory|large_client_header_buffers|ssl_(protocols|ciphers|dhparam|ecdh_curve)|(client_body|client_header|send|\w+_send)_timeout|\w+_next_upstream\w*|proxy_(buffer_size|cache_methods|cache_min_uses|ssl_server_name)) |listen (127\.|localhost))/;
 

@@ -1,8 +1,8 @@
 /**
- * `proxy_pass`, `fastcgi_pass` and `uwsgi_pass`: the request goes on to a server of the upstream, to the next one where that
- * fails, and its answer comes back (`ngx_http_proxy_module.c`, `ngx_http_fastcgi_module.c`,
- * `ngx_http_upstream.c`). Differs: an answer is read whole before it is passed on, and a worker does one
- * request at a time unless the server `isConcurrent`.
+ * `proxy_pass`, `fastcgi_pass` and `uwsgi_pass`: the request goes on to a server of the upstream, to the next one
+ * where that fails, and its answer comes back (`ngx_http_proxy_module.c`, `ngx_http_fastcgi_module.c`,
+ * `ngx_http_upstream.c`). Differs: an answer is read whole before it is passed on, and a worker does one request
+ * at a time unless the server `isConcurrent`.
  */
 import { concatBytes, encodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../../linux/kernel';

@@ -1,4 +1,7 @@
-/** Certificates: `ssl_certificate` and its key, and whom `proxy_ssl_verify` trusts, read at the start (`ngx_http_ssl_module.c`, `ngx_event_openssl.c`). */
+/**
+ * Certificates: `ssl_certificate` and its key, and whom `proxy_ssl_verify` trusts, read at the start
+ * (`ngx_http_ssl_module.c`, `ngx_event_openssl.c`).
+ */
 import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
 import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki';
 import { isOn, valueIn, type ProxyTls, type Scopes } from './settings';

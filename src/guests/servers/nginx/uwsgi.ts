@@ -1,4 +1,6 @@
-/** The protocol between a web server and uWSGI: a packet of variables, then the body (uwsgi protocol, version 1). */
+/**
+ * The protocol between a web server and uWSGI: a packet of variables, then the body (uwsgi protocol, version 1).
+ */
 import { concatBytes, encodeUtf8 } from '../../../lib/base';
 
 const sized = (text: string): Uint8Array[] => {

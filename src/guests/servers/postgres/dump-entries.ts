@@ -198,7 +198,9 @@ interface Group {
   readonly name: string;
 }
 
-/** The last one that nobody needs goes to the end, again and again: so all stand as near to their order as can be. */
+/**
+ * The last one that nobody needs goes to the end, again and again: so all stand as near to their order as can be.
+ */
 function inOrder(groups: readonly Group[]): Group[] {
   const left = groups.toSorted((a, b) =>
     byBytes(split(a.name).join('\0'), split(b.name).join('\0')),

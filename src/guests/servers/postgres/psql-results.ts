@@ -1,4 +1,6 @@
-/** Commands of psql that send results somewhere else or do something with them, and those that choose what runs. */
+/**
+ * Commands of psql that send results somewhere else or do something with them, and those that choose what runs.
+ */
 import { wordTable } from '../../../lib/base';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { timeInWords } from '../time-text';

@@ -1,6 +1,7 @@
 /**
  * A map that is never changed in place: each change makes a new one, which shares nearly all with the old. Few
- * entries stand in the order in which they came, as in redis' listpacks; many stand by their hash, as in its dicts.
+ * entries stand in the order in which they came, as in redis' listpacks; many stand by their
+ * hash, as in its dicts.
  */
 
 type Pair<V> = readonly [key: string, value: V];

@@ -1,4 +1,7 @@
-/** Names that SELECT gives its columns, inside of its own conditions: MySQL knows them in HAVING, SQLite everywhere. */
+/**
+ * Names that SELECT gives its columns, inside of its own conditions: MySQL knows them in
+ * HAVING, SQLite everywhere.
+ */
 import type { OutputItem } from './output-items';
 import { columnIndex, type Scope } from './scope';
 import type { Expression } from './statements';

@@ -1,4 +1,7 @@
-/** PostgreSQL's object identifiers. Those of relations are positions in a list, so a schema change can renumber them. */
+/**
+ * PostgreSQL's object identifiers. Those of relations are positions in a list, so a schema
+ * change can renumber them.
+ */
 import type { Database } from './database';
 import { SqlError } from './errors';
 import { indexes, ordered } from './information-schema';

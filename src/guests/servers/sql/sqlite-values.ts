@@ -1,6 +1,7 @@
 /**
  * Values as SQLite keeps them (datatype3.html): each value has a type of its own, a column only prefers one.
- * Types here are the preference: `bigint` for INTEGER and NUMERIC, `double precision`, `text`, and `unknown` for none.
+ * Types here are the preference: `bigint` for INTEGER and NUMERIC, `double precision`, `text`,
+ * and `unknown` for none.
  */
 import { compareTexts } from './collation';
 import { isNumber, kindOf } from './kinds';

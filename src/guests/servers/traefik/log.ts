@@ -1,7 +1,8 @@
 /**
  * Traefik's own log: logrus lines in version 2, and zerolog lines in version 3.
  *
- * Known differences: there are no colors, a conflict doesn't list its containers, and versions 3.0 to 3.1.1 really log to stderr.
+ * Known differences: there are no colors, a conflict doesn't list its containers, and versions 3.0 to 3.1.1
+ * really log to stderr.
  */
 import { normalName, traefikMajor, type TraefikProblem } from '../../../api';
 import { sys, type Sys } from '../../../linux/kernel';

@@ -20,7 +20,10 @@ export function keep(memory: Memory, change: Partial<Kept>): void {
   memory.value = Object.freeze({ ...keptIn(memory), ...change });
 }
 
-/** Lists the workloads again, and logs the errors that are new. If the manager doesn't answer, the last routes stay. */
+/**
+ * Lists the workloads again, and logs the errors that are new. If the manager doesn't answer,
+ * the last routes stay.
+ */
 export function* reload(options: Options, memory: Memory): Sys<Routes> {
   const routes = yield* findRoutes(options);
   const isSwarm = options.provider === 'swarm';

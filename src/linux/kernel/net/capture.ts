@@ -2,8 +2,8 @@
  * Packet capture (AF_PACKET sockets). As on Linux, a capture sees an incoming packet before the firewall does, and
  * an outgoing one after it. The stack has a `Captures` only while a capture is open.
  *
- * Differs: it sees only the first packet of a connection and the answer to it, pings, and gossip. All of a packet's
- * sightings on one node have the same time.
+ * Differs: it sees only the first packet of a connection and the answer to it, pings, and gossip. All of a
+ * packet's sightings on one node have the same time.
  */
 import type { Endpoints, NamespaceVisit } from '../../../api';
 import type { OpenFile, Readiness } from '../open-file';
@@ -203,7 +203,9 @@ export class Captures {
     return { ...ends, kind: 'esp', seq, bytes: bytes && bytes + ESP_BYTES };
   }
 
-  /** The links that a first packet took, with its addresses on each. An end that isn't on this node is undefined. */
+  /**
+   * The links that a first packet took, with its addresses on each. An end that isn't on this node is undefined.
+   */
   private linksOf(packet: Packet) {
     const { visits = [] } = packet;
     const port = (visit: NamespaceVisit | undefined, side: 'in' | 'out') => {

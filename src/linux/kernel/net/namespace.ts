@@ -163,7 +163,9 @@ export class NetNamespace implements NetworkNamespace {
     return (own ?? this.settings.get('net/ipv4/ip_forward')) !== '0';
   }
 
-  /** Writes a sysctl. `ip_forward` and `conf/all/forwarding` are one setting, and a change reaches every device. */
+  /**
+   * Writes a sysctl. `ip_forward` and `conf/all/forwarding` are one setting, and a change reaches every device.
+   */
   set(name: string, value: string): void {
     const { settings } = this;
     if (!FORWARDING.slice(0, 2).includes(name)) settings.set(name, value);

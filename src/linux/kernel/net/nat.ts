@@ -118,7 +118,10 @@ export class IpvsService {
 
 const LOCAL = '-m addrtype --dst-type LOCAL';
 
-/** Prints the rules in the order and format of `iptables -t nat -S`. Docker 29's table is lean: it has no hairpin or RETURN rules. */
+/**
+ * Prints the rules in the order and format of `iptables -t nat -S`. Docker 29's table is lean: it has no
+ * hairpin or RETURN rules.
+ */
 export function printNatRules(rules: readonly NatRule[], isLean: boolean): string[] {
   const chains = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'];
   const lines = chains.map((chain) => `-P ${chain} ACCEPT`);

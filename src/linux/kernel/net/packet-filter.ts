@@ -60,8 +60,8 @@ export class PacketFilter implements RuleHost {
   }
 
   /**
-   * The largest packet that the node sends to the LAN or into a VXLAN tunnel. Linux reports a tunnel's limit to the
-   * sending container with ICMP, just as a router does.
+   * The largest packet that the node sends to the LAN or into a VXLAN tunnel. Linux reports a tunnel's limit to
+   * the sending container with ICMP, just as a router does.
    */
   sendMtu(vni: number | undefined): number {
     return this.linkMtu - this.overhead(vni);

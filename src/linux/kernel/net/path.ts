@@ -92,7 +92,9 @@ function enter(packet: Packet, ns: NetNamespace, device: NetInterface | undefine
   (packet.visits ??= []).push(visit);
 }
 
-/** Records the interface through which a packet leaves its namespace, and the source address that routing chose. */
+/**
+ * Records the interface through which a packet leaves its namespace, and the source address that routing chose.
+ */
 function depart(packet: Packet, device: NetInterface): void {
   const visit = packet.visits!.at(-1)!;
   visit.out = device.index;

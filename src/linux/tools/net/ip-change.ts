@@ -1,6 +1,6 @@
 /**
- * `ip link set`, `ip address add` and similar commands. Links can go up and down and change their MTU; for the rest, only the
- * permission error is simulated.
+ * `ip link set`, `ip address add` and similar commands. Links can go up and down and change their MTU; for the
+ * rest, only the permission error is simulated.
  */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { ToolExit, type Context } from '../tool';

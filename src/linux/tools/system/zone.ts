@@ -1,6 +1,6 @@
 /**
- * The time zone that TZ or /etc/localtime names: a file of /usr/share/zoneinfo, or the POSIX form (`EST5EDT`, `UTC-2`);
- * another name means UTC. Models glibc `tzset.c` and musl `__tz.c`.
+ * The time zone that TZ or /etc/localtime names: a file of /usr/share/zoneinfo, or the POSIX form (`EST5EDT`,
+ * `UTC-2`); another name means UTC. Models glibc `tzset.c` and musl `__tz.c`.
  */
 import { sys, SysError, type Sys } from '../../kernel';
 import { timeFields, UTC, type Zone } from '../../shell';

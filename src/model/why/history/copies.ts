@@ -8,7 +8,10 @@ import { commandLine, isAnonymous } from '../recreate';
 import { retryFix } from '../retry';
 import { resolvePath } from '../settings';
 
-/** An image's origin, if it has one of these two. An archive doesn't name its container, so the latest export counts. */
+/**
+ * An image's origin, if it has one of these two. An archive doesn't name its container, so the
+ * latest export counts.
+ */
 async function originOf({ q, node }: Site, name: string) {
   const image = await q.image(node, name);
   if (!image) return undefined;

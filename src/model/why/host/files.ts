@@ -250,7 +250,9 @@ async function explainDenied(
   return owner === 0 ? explainUserInstruction(site, found, file) : found;
 }
 
-/** Opens a mounted path to the container's user or, if others need it as it is, runs the container as its owner. */
+/**
+ * Opens a mounted path to the container's user or, if others need it as it is, runs the container as its owner.
+ */
 async function accessFixes(
   site: Site,
   { uid, reached }: PathFacts,

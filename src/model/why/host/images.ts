@@ -35,7 +35,9 @@ export async function explainRegistry(
   return causeAt(site, { kind: `registry-${isOfficial ? 'other-account' : why}`, image });
 }
 
-/** Whether a name now stands for other content. With the containerd image store, even a cached build has a new ID. */
+/**
+ * Whether a name now stands for other content. With the containerd image store, even a cached build has a new ID.
+ */
 async function isReplaced({ q, node }: Site, name: string, id: string): Promise<boolean> {
   const [now, used] = [await q.image(node, name), await q.image(node, id)];
   const contentOf = (image: typeof now) => JSON.stringify([image?.RootFS, image?.Config]);

@@ -11,7 +11,9 @@ import type { HostFact } from './words';
 export interface Site {
   readonly q: Inquiry;
   readonly node: string;
-  /** `main`: a container's main process and its children. `other`: a command, or a server's handling of a request. */
+  /**
+   * `main`: a container's main process and its children. `other`: a command, or a server's handling of a request.
+   */
   readonly role: 'main' | 'probe' | 'build' | 'other';
   readonly container?: Inspected | undefined;
   /** A failed build, and the lines of its failed instruction. */

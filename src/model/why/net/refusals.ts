@@ -141,7 +141,9 @@ export async function refusedNetwork(
   );
 }
 
-/** A network can't be made attachable later, and can't be removed while services use it, so they get a second one. */
+/**
+ * A network can't be made attachable later, and can't be removed while services use it, so they get a second one.
+ */
 async function attachableFix(q: Inquiry, node: string, network: string) {
   const user = (await q.containers(node)).find(
     ({ HostConfig }) => HostConfig.NetworkMode === network,

@@ -1,6 +1,6 @@
 /**
- * The rules for nodes that record no evidence, as in real mode. They work out from a command's trace and the node's
- * present state what the simulator would have recorded, and continue with the other rules.
+ * The rules for nodes that record no evidence, as in real mode. They work out from a command's trace and the
+ * node's present state what the simulator would have recorded, and continue with the other rules.
  */
 import type { Dial, Evidence, FailedRequest } from '../../../api';
 import { flagValues, type CommandFacts, type DockerCall } from '../../commands/facts';
@@ -45,7 +45,9 @@ export const UNRECORDED_RULES: Rules = {
   evidence: () => Promise.resolve(undefined),
 };
 
-/** Whether nothing can have changed the cluster since a command, so that its present state explains the command. */
+/**
+ * Whether nothing can have changed the cluster since a command, so that its present state explains the command.
+ */
 const isLatest = (q: Inquiry, { id }: CommandFacts) =>
   !q.source.commands!.some((each) => each.id > id && (each.mayWrite || each.faults.length > 0));
 

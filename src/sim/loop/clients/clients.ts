@@ -7,8 +7,8 @@
  * only tests whether the node publishes the port; a real load balancer such as HAProxy would connect all the way
  * to a task.
  *
- * The targets of `chaos traffic add` have a perfect load balancer instead, so that every failure is the stack's own.
- * It never uses a node that is down or cut off, and moves on from one that doesn't publish the port.
+ * The targets of `chaos traffic add` have a perfect load balancer instead, so that every failure is the stack's
+ * own. It never uses a node that is down or cut off, and moves on from one that doesn't publish the port.
  */
 import {
   MILLISECOND_US,

@@ -1,6 +1,7 @@
 /**
- * A compiled failure demo: a script (sim/script) with the directives below. node1 is the leader at the start, the other
- * managers come next, and the workers last. The player replaces these names with the nodes that have those roles.
+ * A compiled failure demo: a script (sim/script) with the directives below. node1 is the leader at the
+ * start, the other managers come next, and the workers last. The player replaces these names with the nodes
+ * that have those roles.
  *
  *   swarm 3 managers 0 workers    forms the swarm
  *   beat                          starts a beat

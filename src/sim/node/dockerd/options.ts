@@ -1,4 +1,6 @@
-/** Every key of daemon.json, with its dockerd flag and how far Drydock simulates it (moby `cmd/dockerd/config.go`). */
+/**
+ * Every key of daemon.json, with its dockerd flag and how far Drydock simulates it (moby `cmd/dockerd/config.go`).
+ */
 import { wordTable, english } from '../../../lib/base';
 
 export interface DaemonOption {

@@ -1,4 +1,7 @@
-/** How long an audience waits for the first picture of a what-if, a visitor for the first page, and a learner for a card. */
+/**
+ * How long an audience waits for the first picture of a what-if, a visitor for the first page, and
+ * a learner for a card.
+ */
 import type { Page } from '@playwright/test';
 import { effort, spread, type Row } from '../row';
 import { enter, visit } from './scenes';

@@ -1,4 +1,6 @@
-/** The comparison with `@ngrok/webernetes`, a Kubernetes that runs in a tab, at the same node and replica counts. */
+/**
+ * The comparison with `@ngrok/webernetes`, a Kubernetes that runs in a tab, at the same node and replica counts.
+ */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';

@@ -1,4 +1,6 @@
-/** The player of scenarios.txt. It measures a failure under traffic in the same way on real and simulated nodes. */
+/**
+ * The player of scenarios.txt. It measures a failure under traffic in the same way on real and simulated nodes.
+ */
 import { readFileSync } from 'node:fs';
 import { sumOfCounts, type RequestReport, type Service } from '../../../api';
 import type { Cluster } from '../../../backend/engine/screen';

@@ -1,6 +1,6 @@
 /**
- * Loads a dropped `docker save` archive or OCI layout on the active terminal's node, like `docker load`. The engine
- * validates the archive.
+ * Loads a dropped `docker save` archive or OCI layout on the active terminal's node, like `docker load`. The
+ * engine validates the archive.
  */
 import { t } from '../../../i18n';
 import { decodeUtf8 } from '../../../lib/base';

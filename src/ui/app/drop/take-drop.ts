@@ -1,4 +1,7 @@
-/** Routing of dropped files: a lab, a project, a run, lab progress, an assignment, an image archive, or a plain file. */
+/**
+ * Routing of dropped files: a lab, a project, a run, lab progress, an assignment, an image
+ * archive, or a plain file.
+ */
 import { t } from '../../../i18n';
 import { offerStoredStep } from '../../guide/lab-steps';
 import { importProgress } from '../../guide/progress-file';

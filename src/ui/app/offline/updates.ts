@@ -1,6 +1,6 @@
 /**
- * Registers the service worker (workers/offline.ts) and detects new versions. An update waits for the user, because
- * the cluster runs in this page.
+ * Registers the service worker (workers/offline.ts) and detects new versions. An update waits for the user,
+ * because the cluster runs in this page.
  * Untranslated: messages to the worker.
  */
 import { create } from 'zustand';

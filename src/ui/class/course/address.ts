@@ -22,7 +22,9 @@ const storedQuery = (key: string) => new URLSearchParams(stored(key) ?? '');
 /** The term with which this browser last opened a course. */
 export const lastTerm = (id: string): string => storedQuery(lastKey(id)).get('term') ?? '';
 
-/** For each term in lowercase, the release with which this browser last opened it, or '' if the link named none. */
+/**
+ * For each term in lowercase, the release with which this browser last opened it, or '' if the link named none.
+ */
 function releasesOf({ id, term }: Course): URLSearchParams {
   const releases = storedQuery(releasesKey(id));
   const last = storedQuery(lastKey(id));

@@ -1,4 +1,7 @@
-/** The assignments of a course. The student's page and the teacher's derive the same ones, so no file has to travel. */
+/**
+ * The assignments of a course. The student's page and the teacher's derive the same ones, so
+ * no file has to travel.
+ */
 import type { Assignment } from '../../../labs/class';
 import type { Course, CourseLab, Week } from '../../../labs/format/course';
 import { builtInVersion, digestIn } from '../../../labs/released';
@@ -11,7 +14,10 @@ export interface CourseWork {
   readonly practice?: CourseLab;
 }
 
-/** The ID doesn't depend on the labs' text, so a correction keeps the students' work. A new term or release changes it. */
+/**
+ * The ID doesn't depend on the labs' text, so a correction keeps the students' work. A new term
+ * or release changes it.
+ */
 export const assignmentId = ({ course, week, practice }: CourseWork): string =>
   new Fingerprint()
     .text(

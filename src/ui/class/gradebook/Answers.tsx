@@ -1,4 +1,6 @@
-/** A step's questions with their keys and answers. Accepting or withdrawing an answer applies to the whole class. */
+/**
+ * A step's questions with their keys and answers. Accepting or withdrawing an answer applies to the whole class.
+ */
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { t } from '../../../i18n';

@@ -1,4 +1,7 @@
-/** The gradebook in IndexedDB. Submissions have a store of their own, because opening the gradebook doesn't need them. */
+/**
+ * The gradebook in IndexedDB. Submissions have a store of their own, because opening the
+ * gradebook doesn't need them.
+ */
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
 import type { Accepted } from '../../../labs/class';
 import type { BookRecord } from '../../../labs/gradebook';

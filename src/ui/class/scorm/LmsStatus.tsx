@@ -85,7 +85,9 @@ function questionBeforeFinish({ isExam, passed }: LmsSession, steps: number): st
   return t`Finish with ${passed} of ${steps} steps? To continue later, close this page instead.`;
 }
 
-/** A note for when the dialog is closed: progress isn't reaching the LMS, or the student has left the assignment. */
+/**
+ * A note for when the dialog is closed: progress isn't reaching the LMS, or the student has left the assignment.
+ */
 export function LmsNote({ bridge }: Pick<Props, 'bridge'>) {
   const warning = useLms((s) =>
     s.isFinished ? NOTES.finished : s.delivery === 'failed' && NOTES.failed,

@@ -1,6 +1,7 @@
 /**
- * The first script of the student's page in a package. All students and courses of an LMS share one origin, so this
- * gives the page its own part of the browser's storage. It imports nothing, so that it runs before the page's code.
+ * The first script of the student's page in a package. All students and courses of an LMS share one
+ * origin, so this gives the page its own part of the browser's storage. It imports nothing, so that it
+ * runs before the page's code.
  */
 
 function scoped(storage: Storage, scope: string): Storage {

@@ -90,7 +90,9 @@ export function writtenFiles(
   };
 }
 
-/** It has no mastery score. With one, Moodle marks anyone who leaves as passed or failed, which ends the attempt. */
+/**
+ * It has no mastery score. With one, Moodle marks anyone who leaves as passed or failed, which ends the attempt.
+ */
 function manifestOf({ id, title }: Assignment, paths: readonly string[]): string {
   return `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="drydock-${id}" version="1"

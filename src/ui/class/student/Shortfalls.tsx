@@ -1,4 +1,6 @@
-/** The steps of a lab that wouldn't count if the student handed in now, each with the reason that the teacher gets. */
+/**
+ * The steps of a lab that wouldn't count if the student handed in now, each with the reason that the teacher gets.
+ */
 import { useMemo } from 'react';
 import { formatList, t } from '../../../i18n';
 import { columnsOf, type Cell, type Part } from '../../../labs/class';

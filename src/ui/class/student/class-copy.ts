@@ -1,5 +1,6 @@
 /**
- * The class server's copy of a student's work. A browser first takes what the server has, and then keeps it current.
+ * The class server's copy of a student's work. A browser first takes what the server has, and
+ * then keeps it current.
  * Untranslated: no text in this file is shown.
  */
 import { create } from 'zustand';

@@ -89,7 +89,9 @@ function showCorrection(): void {
     restoreLab({ ...labToSave(), files: part.files });
 }
 
-/** The run has lost its part after `cut`. Whatever the grader would have confirmed in that part must be done again. */
+/**
+ * The run has lost its part after `cut`. Whatever the grader would have confirmed in that part must be done again.
+ */
 function undoAfter(cut: number): void {
   const { lab, progress, visited, done, prepared, starts, awaitsRun } = useLab.getState();
   if (!open?.record || awaitsRun) return;

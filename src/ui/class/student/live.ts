@@ -117,7 +117,9 @@ function enter(entry: Entry): void {
 }
 
 const BLOCKED = english`The class is running, but something on this network, such as a proxy, blocks WebSockets. Use another network, or ask your teacher for the assignment’s link.`;
-/** The failed connections in a row while the server answered HTTP. One alone can be a server that has just started. */
+/**
+ * The failed connections in a row while the server answered HTTP. One alone can be a server that has just started.
+ */
 let blockedTries = 0;
 
 async function noteDisconnection(hasOpened: boolean): Promise<void> {

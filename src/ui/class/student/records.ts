@@ -99,7 +99,9 @@ export const passesIn = (work: Pick<WorkRecord, 'steps'> | undefined): number =>
     ...Object.values(answers),
   ]).length;
 
-/** The name under which the student has already worked. Another name may get another variant, without that work. */
+/**
+ * The name under which the student has already worked. Another name may get another variant, without that work.
+ */
 export function nameWithWork(assignment: Assignment): string | undefined {
   const name = keptName(assignment.id);
   const start = `${placeOf(assignment.id)}${variantOf(assignment, name)}.`;

@@ -1,4 +1,7 @@
-/** The text of a show in the active language. A show itself holds English, so the language can change while it runs. */
+/**
+ * The text of a show in the active language. A show itself holds English, so the language can
+ * change while it runs.
+ */
 import { t } from '../../../i18n';
 import { demoOrLabText, labText } from '../../../labs';
 

@@ -92,7 +92,9 @@ function useMessages(): Message[] {
   return isCause ? [...messages, diagnosis, ...offers] : [diagnosis, ...offers, ...messages];
 }
 
-/** A lesson's verdict waits behind other messages, unless it was asked for, or has the same cause as the advice. */
+/**
+ * A lesson's verdict waits behind other messages, unless it was asked for, or has the same cause as the advice.
+ */
 function useWithVerdict(messages: Message[]): Message[] {
   const played = useExplainedVerdict();
   const spoken = useAdvice((s) => s.spoken);

@@ -102,7 +102,9 @@ const healthOf = ({ leader, services, detailed }: ClusterModel) =>
     detailed.map(({ engine }) => engine?.containers.map(({ state, health }) => [state, health])),
   ]);
 
-/** A lab may need its Dockerfile to be bad, or ask the learner to improve it, so it gets no offers until it ends. */
+/**
+ * A lab may need its Dockerfile to be bad, or ask the learner to improve it, so it gets no offers until it ends.
+ */
 function limitPreview(): void {
   allowHelp(allowsHelp('improvements') ? 'offers' : allowsHelp('diagnosis') ? 'hints' : 'none');
 }

@@ -13,7 +13,9 @@ function dueDayOf({ id, requires }: LabCard, records: LabRecords): number {
   return Math.min(...finished.map(dayOf)) + FIRST_GAP;
 }
 
-/** Today's remaining tasks. Those that were tried before come first, so that a backlog can't delay their return. */
+/**
+ * Today's remaining tasks. Those that were tried before come first, so that a backlog can't delay their return.
+ */
 export function dueTasks(records: LabRecords, now = Date.now()): LabCard[] {
   const today = dayOf(now);
   const tried = PRACTICE_TASKS.flatMap(({ id }) => practiceIn(records[id]) ?? []);

@@ -1,4 +1,7 @@
-/** The lab editor. The guide beside it previews the lab, and the terminals below are for trying and recording steps. */
+/**
+ * The lab editor. The guide beside it previews the lab, and the terminals below are for trying
+ * and recording steps.
+ */
 import { Circle, Download, FolderOpen, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t, translated } from '../../../i18n';

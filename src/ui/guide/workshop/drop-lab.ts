@@ -21,7 +21,9 @@ export const isLab = (names: readonly string[]): boolean =>
     names.some((name) => isMarkdown(name))) ||
   (names.length === 1 && (isMarkdown(names[0]!) || isPacked(names[0]!)));
 
-/** Opens the only lab in a zip file or git bundle. Returns false if there is none. Errors are meant for the user. */
+/**
+ * Opens the only lab in a zip file or git bundle. Returns false if there is none. Errors are meant for the user.
+ */
 export function openPacked(name: string, bytes: Uint8Array): boolean {
   const labs = packedLabs(name, bytes);
   if (labs.length === 0) return false;

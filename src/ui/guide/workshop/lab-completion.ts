@@ -1,4 +1,6 @@
-/** Completion in the lab editor: settings, block types, `show` lines, check sentences and the cluster's objects. */
+/**
+ * Completion in the lab editor: settings, block types, `show` lines, check sentences and the cluster's objects.
+ */
 import {
   autocompletion,
   snippetCompletion,

@@ -1,4 +1,6 @@
-/** Records the user's commands and saved files as lab steps, and proposes checks from the resulting cluster state. */
+/**
+ * Records the user's commands and saved files as lab steps, and proposes checks from the resulting cluster state.
+ */
 import { create } from 'zustand';
 import { shellName } from '../../../labs';
 import { proposeChecks, type ClusterSnapshot } from '../../../labs/writing';

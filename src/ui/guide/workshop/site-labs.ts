@@ -1,4 +1,6 @@
-/** The list of the labs that the site's owner has added (scripts/build/site-labs.ts). They open as external labs. */
+/**
+ * The list of the labs that the site's owner has added (scripts/build/site-labs.ts). They open as external labs.
+ */
 import { translated } from '../../../i18n';
 import { folded } from '../../../i18n/words';
 import { useEffect, useState } from 'react';

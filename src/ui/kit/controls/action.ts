@@ -62,7 +62,9 @@ export function chord(
   };
 }
 
-/** Runs the action whose shortcut was pressed, and keeps the key from a terminal. Returns false if there is none. */
+/**
+ * Runs the action whose shortcut was pressed, and keeps the key from a terminal. Returns false if there is none.
+ */
 export function runShortcut(actions: readonly Action[], event: KeyboardEvent): boolean {
   const [action] = applicable(actions.filter(({ shortcut }) => shortcut?.matches(event)));
   if (!action) return false;

@@ -1,6 +1,6 @@
 /**
- * When an element is added below any `:has()` ancestor, Chromium restyles the elements that all such rules together
- * end in. One rule that ends in `span` makes every update restyle the whole page.
+ * When an element is added below any `:has()` ancestor, Chromium restyles the elements that all such rules
+ * together end in. One rule that ends in `span` makes every update restyle the whole page.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -77,7 +77,9 @@ function remember(tag: string): boolean {
   }
 }
 
-/** Follows the value of a `lang` option: a language tag, `auto` for the browser's language, or '' for the default. */
+/**
+ * Follows the value of a `lang` option: a language tag, `auto` for the browser's language, or '' for the default.
+ */
 export function askForLanguage(option: string): Promise<void> {
   dismissTrouble();
   if (option.toLowerCase() === 'auto') return show(browserLanguage());
@@ -90,8 +92,8 @@ export function askForLanguage(option: string): Promise<void> {
 }
 
 /**
- * Resolves when the page can be drawn. An embed is part of somebody else's text, so it is English unless its author
- * says otherwise, and it stores nothing.
+ * Resolves when the page can be drawn. An embed is part of somebody else's text, so it is English unless its
+ * author says otherwise, and it stores nothing.
  */
 export function startLanguage(isEmbed: boolean): Promise<void> {
   isEmbedded = isEmbed;

@@ -1,6 +1,6 @@
 /**
- * React's own record of the DOM, its fiber tree. React has no public API for it; e2e/languages/translated.spec.ts fails if
- * these internals change.
+ * React's own record of the DOM, its fiber tree. React has no public API for it; e2e/languages/translated.spec.ts
+ * fails if these internals change.
  */
 export interface Fiber {
   readonly tag: number;

@@ -1,4 +1,6 @@
-/** The script that translates static HTML. It is a classic script, so it also runs in files and sandboxed frames. */
+/**
+ * The script that translates static HTML. It is a classic script, so it also runs in files and sandboxed frames.
+ */
 import { languageFor, tagFor } from '../../../i18n/standalone';
 import type { LANGUAGE_KEY } from './choice';
 import { staticTexts, type StaticText } from './static-texts';

@@ -1,4 +1,6 @@
-/** Replacement of the page's run. Autosave registers itself here, because it imports the guide, which calls this. */
+/**
+ * Replacement of the page's run. Autosave registers itself here, because it imports the guide, which calls this.
+ */
 
 interface Saver {
   keep(): Promise<void>;

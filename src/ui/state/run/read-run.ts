@@ -1,5 +1,6 @@
 /**
- * Parses a run from a link, from a message or file that contains a link, or from the output of `ClusterHost.saveRun`.
+ * Parses a run from a link, from a message or file that contains a link, or from the output of
+ * `ClusterHost.saveRun`.
  */
 import { english } from '../../../i18n';
 import { tryParseRun } from '../../../host';

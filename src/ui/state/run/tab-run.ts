@@ -1,6 +1,6 @@
 /**
- * The saved run that this tab shows. It is stored in the tab's history entry, so a reload or a restored tab resumes
- * it, while opening a URL starts a new run.
+ * The saved run that this tab shows. It is stored in the tab's history entry, so a reload or a restored tab
+ * resumes it, while opening a URL starts a new run.
  */
 
 /** Enough to show the node names before the run is read. */

@@ -6,7 +6,10 @@ import { openWeb, showCard, usePage } from '../../state/page-store';
 
 export const LOOPBACK = /^(localhost|127\.\d+\.\d+\.\d+|0\.0\.0\.0|\[::1?\])$/;
 
-/** Opens a loopback URL on the active terminal's node. The built-in browser keeps its host name, which a proxy may route by. */
+/**
+ * Opens a loopback URL on the active terminal's node. The built-in browser keeps its host name, which
+ * a proxy may route by.
+ */
 export function openLocalLink(address: string): void {
   if (currentMode() === 'simulated') return browse(address);
   const url = new URL(address);

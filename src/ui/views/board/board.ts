@@ -1,4 +1,6 @@
-/** The input of the Raft and gossip drawings. They read no store, so a cluster, a copy or a puzzle can feed them. */
+/**
+ * The input of the Raft and gossip drawings. They read no store, so a cluster, a copy or a puzzle can feed them.
+ */
 
 export interface BoardAction {
   /** A verb, such as "Drop". */

@@ -88,7 +88,9 @@ export function SwarmScene({ scene, layout, isLit }: Props) {
 
 const serves = ({ node }: Column) => node.tasks.some(({ state }) => state === 'running');
 
-/** The routing mesh: arrows to the node that answers all requests. With several such nodes, they would be a tangle. */
+/**
+ * The routing mesh: arrows to the node that answers all requests. With several such nodes, they would be a tangle.
+ */
 function Forwarding({ scene: { cuts }, layout, y }: Omit<Props, 'isLit'> & { readonly y: number }) {
   const isOpen = (...ends: Column[]) =>
     ends.every(({ node }) => node.power === 'on') &&

@@ -27,7 +27,9 @@ async function play(
   await drawSlices(next, draw, signal).finally(() => next[releaseProxy]());
 }
 
-/** Returns the result so far. Until the first arrives, that is undefined, or the result of the previous settings. */
+/**
+ * Returns the result so far. Until the first arrives, that is undefined, or the result of the previous settings.
+ */
 export function useExperiment<N extends Name>(
   name: N,
   ...settings: Parameters<Laboratory[N]>

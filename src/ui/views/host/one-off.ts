@@ -6,7 +6,9 @@ import type { Scene } from './layout';
 
 type Parts = Pick<Scene, 'model' | 'requests'>;
 
-/** It keeps a card only if it failed, or has a setting, a mount or a request. Otherwise, the header tells of it. */
+/**
+ * It keeps a card only if it failed, or has a setting, a mount or a request. Otherwise, the header tells of it.
+ */
 export function withOneOffPlaced({ model, requests }: Parts): Parts {
   const found = model.containers.find(isOneOff);
   if (!found) return { model, requests };

@@ -32,7 +32,9 @@ export interface Box extends Size {
  */
 export type Detail = 'chip' | 'tile' | 'card' | 'full' | 'huge';
 
-/** A card's least size, its padding, its two font sizes, and the space around it. host.css has the line heights. */
+/**
+ * A card's least size, its padding, its two font sizes, and the space around it. host.css has the line heights.
+ */
 export const METRICS = {
   huge: { width: 236, height: 132, padding: 14, title: 22, text: 14, gap: 24 },
   full: { width: 184, height: 102, padding: 12, title: 18, text: 13, gap: 20 },

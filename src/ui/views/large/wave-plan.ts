@@ -1,4 +1,6 @@
-/** The layout of a rolling update's wave: updated tasks at the left, then those that are starting, then old ones. */
+/**
+ * The layout of a rolling update's wave: updated tasks at the left, then those that are starting, then old ones.
+ */
 import type { Mark } from './marks';
 
 const MOST_ROWS = 3;

@@ -1,6 +1,6 @@
 /**
- * Image loading. The simulator hands over the `docker save` archive. Real mode's backend sends only listings, and a
- * file's contents when they are asked for. Images and layers are immutable, so all nodes share the caches.
+ * Image loading. The simulator hands over the `docker save` archive. Real mode's backend sends only listings, and
+ * a file's contents when they are asked for. Images and layers are immutable, so all nodes share the caches.
  */
 import { gunzipSync } from 'fflate';
 import { t } from '../../../i18n';

@@ -1,4 +1,6 @@
-/** The page's side of the moving dots. Each journey is handed to a worker once, which paints it on its own canvas. */
+/**
+ * The page's side of the moving dots. Each journey is handed to a worker once, which paints it on its own canvas.
+ */
 import { useIsLate } from '../../state/pace';
 import type { Journey, JourneyNews } from '../../../host/journeys';
 

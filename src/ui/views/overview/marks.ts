@@ -1,4 +1,7 @@
-/** The canvas above the nodes: the route of one request, the crosses of failed ones, the flow of many messages, and dots that stand still. */
+/**
+ * The canvas above the nodes: the route of one request, the crosses of failed ones, the flow of many messages, and
+ * dots that stand still.
+ */
 import type { Flight } from '../../../host';
 import { textWidth } from '../../kit/measure-text';
 import { zoomOf } from '../../kit/zoom';

@@ -1,4 +1,6 @@
-/** The player of the scene's motion, which hands each moment to the dots and the canvas, and waits for the next. */
+/**
+ * The player of the scene's motion, which hands each moment to the dots and the canvas, and waits for the next.
+ */
 import type { ReactFlowState } from '@xyflow/react';
 import type { Flight } from '../../../host';
 import type { ClusterState } from '../../state/cluster-store';
@@ -55,7 +57,10 @@ export class MotionPlayer {
     this.dots = new DotLayer(canvas.parentElement!);
   }
 
-  /** Draws once for all changes of this task. Asking for an animation frame would cost one, even with nothing to draw. */
+  /**
+   * Draws once for all changes of this task. Asking for an animation frame would cost one, even
+   * with nothing to draw.
+   */
   readonly schedule = (): void => {
     if (!this.isScheduled) queueMicrotask(() => this.isScheduled && this.draw());
     this.isScheduled = true;

@@ -1,4 +1,6 @@
-/** Opens the what-if dialog. It has a React root of its own, so every page can offer it without loading it first. */
+/**
+ * Opens the what-if dialog. It has a React root of its own, so every page can offer it without loading it first.
+ */
 import type { ReactNode } from 'react';
 import { t } from '../../../i18n';
 import type { Demo } from '../../../host';
@@ -13,7 +15,10 @@ import { pageSource, type Source } from './sources';
 import { WhatIfDialog } from './WhatIfDialog';
 import { renderRoot } from '../../kit/render';
 
-/** With a demo, forks that demo's swarm. Otherwise forks the page's cluster as it is now. Without text, asks for it. */
+/**
+ * With a demo, forks that demo's swarm. Otherwise forks the page's cluster as it is now.
+ * Without text, asks for it.
+ */
 export function openWhatIf(text = '', demo?: Demo): void {
   if (document.querySelector('.what-if')) return;
   if (!demo && currentMode() === 'real') return showError(t`Real nodes can’t be forked.`);

@@ -72,7 +72,9 @@ function isBusy({ frames, commands }: Fork, frame: number): boolean {
   );
 }
 
-/** The seconds until a side's commands have ended and its tasks have stopped changing. Undefined if they never do. */
+/**
+ * The seconds until a side's commands have ended and its tasks have stopped changing. Undefined if they never do.
+ */
 export function secondsToSettle(fork: Fork): number | undefined {
   const calm = fork.frames.findLastIndex((_, i) => isBusy(fork, i)) + 1;
   return calm + QUIET_FRAMES > fork.frames.length ? undefined : (calm * FRAME_US) / SECOND_US;

@@ -32,7 +32,9 @@ export interface Placement {
   readonly to: string;
 }
 
-/** Returns the directory to unpack in and how to rename the first path component, like moby's `PrepareArchiveCopy`. */
+/**
+ * Returns the directory to unpack in and how to rename the first path component, like moby's `PrepareArchiveCopy`.
+ */
 export function placeCopy(source: CopyInfo, target: CopyInfo): Placement {
   const [dir, to] = splitEntry(target.path);
   const [, base] = splitEntry(source.path);

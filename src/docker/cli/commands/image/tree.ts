@@ -1,4 +1,7 @@
-/** `docker image ls --tree`, and the default table of Docker 29 (docker/cli: cli/command/image/tree.go, internal/tui). */
+/**
+ * `docker image ls --tree`, and the default table of Docker 29 (docker/cli:
+ * cli/command/image/tree.go, internal/tui).
+ */
 import type { ImageSummary } from '../../../../api';
 import { IMAGE_TREE_IS_DEFAULT } from '../../../../api/versions';
 import { compareText, humanSize } from '../../../../lib/go-compat';

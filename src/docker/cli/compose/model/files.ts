@@ -117,7 +117,9 @@ export function* workingFolder({ PWD = '' }: Readonly<Record<string, string>>): 
   return yield* sys.getcwd();
 }
 
-/** Makes `target` relative to `base`, like Go's `filepath.Rel`. Both are clean, and both absolute or both relative. */
+/**
+ * Makes `target` relative to `base`, like Go's `filepath.Rel`. Both are clean, and both absolute or both relative.
+ */
 export function relativePath(base: string, target: string): string {
   const split = (path: string) => path.split('/').filter((part) => part !== '' && part !== '.');
   const [from, to] = [split(base), split(target)];

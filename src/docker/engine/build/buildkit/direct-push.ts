@@ -1,4 +1,6 @@
-/** The push of one tag during an export (moby/buildkit `util/push`), with credentials from the client's session. */
+/**
+ * The push of one tag during an export (moby/buildkit `util/push`), with credentials from the client's session.
+ */
 import {
   ApiCall,
   CREDENTIALS,

@@ -22,7 +22,9 @@ export function shownName(state: StagePlan, original: string, words?: NameWords)
   return `[${platformPrefix(state)}${stage}${String(state.shown).padStart(width)}/${state.total}] ${trigger}${text}`;
 }
 
-/** `linux/arm64 `, or `linux/amd64->arm64 ` in a stage that cross-compiles. Empty if there is only one platform. */
+/**
+ * `linux/arm64 `, or `linux/amd64->arm64 ` in a stage that cross-compiles. Empty if there is only one platform.
+ */
 export function platformPrefix({ runsOn, env }: StagePlan): string {
   if (runsOn === '') return '';
   const [target] = env.flatMap(

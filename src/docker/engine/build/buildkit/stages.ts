@@ -276,7 +276,9 @@ function countSteps({ stage, isScratch, base }: StagePlan): number {
   return steps.length + (isScratch || base ? 0 : 1);
 }
 
-/** Resolves the stages that an instruction names, like BuildKit's `toCommand`. Other names are treated as images. */
+/**
+ * Resolves the stages that an instruction names, like BuildKit's `toCommand`. Other names are treated as images.
+ */
 export function addSources(
   state: StagePlan,
   instruction: Instruction,

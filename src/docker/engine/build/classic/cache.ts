@@ -97,7 +97,9 @@ function continues(image: Image, parent: Image | undefined): boolean {
   return same && parent.layers.every((layer, i) => layer.diffId === image.layers[i]?.diffId);
 }
 
-/** Recreates the intermediate image for one build step of a `--cache-from` image, like moby's `restoreCachedImage`. */
+/**
+ * Recreates the intermediate image for one build step of a `--cache-from` image, like moby's `restoreCachedImage`.
+ */
 function restore(
   store: ImageStore,
   image: Image,

@@ -125,7 +125,9 @@ export function parseDockerfile(
   return { lines, escape: directives.escape, warnings, emptyContinuations };
 }
 
-/** Splits text into lines, like Go's `bufio.ScanLines`: strips a trailing CR and stops at a line that is too long. */
+/**
+ * Splits text into lines, like Go's `bufio.ScanLines`: strips a trailing CR and stops at a line that is too long.
+ */
 function splitLines(text: string): { raw: string[]; tooLong: boolean } {
   const parts = text.replace(/^\ufeff/, '').split('\n');
   if (parts.at(-1) === '') parts.pop();

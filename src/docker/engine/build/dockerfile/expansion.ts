@@ -6,7 +6,9 @@ import { Nesting } from '../../../../lib/base';
 import { BuildFailure } from './failure';
 import { goQuote, isSpace } from '../../../../lib/go-compat';
 
-/** Expands a word, like BuildKit's `Lex.ProcessWord`. `env` holds `NAME=value` entries; the first for a name wins. */
+/**
+ * Expands a word, like BuildKit's `Lex.ProcessWord`. `env` holds `NAME=value` entries; the first for a name wins.
+ */
 export function expandWord(word: string, env: readonly string[], escape: string): string {
   return process(word, env, escape).text;
 }

@@ -1,6 +1,6 @@
 /**
- * tcpdump 4.99, for the packets that kernel/net/capture.ts sees. Differs: it can't read or write capture files, takes
- * host names only from /etc/hosts, and never buffers its output.
+ * tcpdump 4.99, for the packets that kernel/net/capture.ts sees. Differs: it can't read or write capture files,
+ * takes host names only from /etc/hosts, and never buffers its output.
  */
 import { english } from '../../../../lib/base';
 import { sys, SysError, type Sighting, type Sys } from '../../../kernel';
