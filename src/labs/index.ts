@@ -14,7 +14,7 @@ export * from './progress/sequels';
 export * from '../sim/conditions/view';
 export * from '../sim/script/prompt';
 export * from '../sim/script/values';
-export { isEndless } from './progress/command-attempts';
+export { isEndless } from './commands/endless';
 export { explain, type Operation } from './safety/linearizable';
 export * from './safety/raft-safety';
 export * from './lab/screen-names';

@@ -19,7 +19,7 @@ import { leaderOf } from '../../sim/conditions';
 import { tokenCommand } from '../../sim/script';
 import type { Situation } from '../guide/observation';
 import { isAboutTerminal } from '../format/check';
-import { isEndless } from '../progress/command-attempts';
+import { isEndless } from '../commands/endless';
 import type { Effect } from '../effects/rehearsal';
 import { agreesWith, listed, objectOf, portsOf, type State } from '../effects/state';
 import { expectedOf } from '../guide/expected';

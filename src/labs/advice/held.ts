@@ -1,14 +1,10 @@
 /** Tips about a terminal that is held by a long-running program or by another shell. */
+import { isEndlessProgram } from '../commands/endless';
 import { containersOn, hasFlag, onDocker, type Line, type Rule } from './rule';
 
 /** The name of the line's program, if that program never ends by itself. */
 function endlessProgram({ facts, call }: Line): string | undefined {
-  const [name] =
-    facts?.programs.find(([program, ...args]) => {
-      if (program === 'tail') return args.some((arg) => /^-[a-zA-Z]*f/.test(arg));
-      if (program === 'ping') return !args.some((arg) => arg.startsWith('-c'));
-      return program === 'watch' || program === 'top';
-    }) ?? [];
+  const [name] = facts?.programs.find(isEndlessProgram) ?? [];
   if (name !== undefined || !call || call.status !== undefined) return name;
   const isEndless =
     / (events|stats|attach)$/.test(call.command) ||

@@ -37,6 +37,7 @@ test.each([
   [run('cat a', 'run fails'), ['cat a'], ''],
   [run('cat a', 'run fails'), ['touch a', 'cat a'], 'card 1 is succeeded'],
   [run('docker logs web | tail'), ['docker logs web | tail'], 'card 1 is failed'],
+  [run('docker logs web|tail'), ['docker logs web|tail'], 'card 1 is failed'],
   [run('cd /\nls'), ['cd /'], 'card 1 is untried'],
   [run('cd /\nls'), ['cd /', 'ls'], ''],
   [TWICE, ['ls', 'ls', 'touch a'], 'card 3 is untried'],

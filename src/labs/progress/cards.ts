@@ -3,7 +3,8 @@
  * commands. The text after it may describe their result, so the next card opens only once that result is there.
  */
 import type { CommandFacts } from '../../model';
-import { attemptAt, isEndless, isSameCommand } from './command-attempts';
+import { isEndless } from '../commands/endless';
+import { attemptAt, isSameCommand } from './command-attempts';
 import type { Lab, LabCommand, LabStep } from '../lab/lab';
 import { commandsAfter, openPredictions, stepDone } from './progress';
 import type { CardProgress, CommandRun, LabProgress } from './progress';

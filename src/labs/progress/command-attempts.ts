@@ -1,4 +1,5 @@
 /** The learner's attempts at a lab's command as it is printed. Other ways are recognized in guide/judge.ts. */
+import { hasPipe } from '../../linux/shell/syntax/script-commands';
 import { failureOf, type CommandFacts, type ShellLine } from '../../model';
 import type { LabCommand } from '../lab/lab';
 import { hasFinished, squeeze, type CardHold, type CommandRun } from './progress';
@@ -14,10 +15,6 @@ interface Evidence {
   readonly acceptsFailure?: boolean;
   readonly keepsRunning?: boolean;
 }
-
-/** Commands that run until interrupted. Running the next command interrupts them. */
-const ENDLESS = /^(watch|top|tail -f|ping|docker (events|stats|(service |container )?logs .*-f))\b/;
-export const isEndless = (line: string): boolean => ENDLESS.test(line);
 
 const MAX_PIECES = 50;
 
@@ -84,7 +81,7 @@ function stateOf(
   if (isExit(text)) return 'done';
   if (status === undefined) return keepsRunning ? 'done' : 'running';
   // A pipe hides the status of its first command, and Ctrl-C is how a command that keeps running ends.
-  const hasFailed = keepsRunning || text.includes(' | ') ? !!failureOf(facts) : status !== 0;
+  const hasFailed = keepsRunning || hasPipe(text) ? !!failureOf(facts) : status !== 0;
   if (hasFailed === fails || acceptsFailure) return 'done';
   return hasFailed ? 'failed' : 'succeeded';
 }

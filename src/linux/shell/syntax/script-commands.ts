@@ -46,6 +46,15 @@ export function commandsOfScript(text: string): ScriptCommand[] {
   return commands;
 }
 
+export function hasPipe(text: string): boolean {
+  let isFound = false;
+  walk(text, (part) => {
+    const node = part as Node;
+    isFound ||= node.k === 'pipeline' && node.commands.length > 1;
+  });
+  return isFound;
+}
+
 const WRITES: readonly Redirect['op'][] = ['>', '>>', '>|', '&>', '&>>'];
 
 /** The files that a script redirects output to. A name that is known only at run time stays as it is written. */

@@ -1,0 +1,22 @@
+/** Tests that a command is endless in every spelling, and not because of a look-alike word. */
+import { expect, test } from 'vitest';
+import { isEndless } from './endless';
+
+test.each([
+  'watch docker ps',
+  'ping node2',
+  'tail -n 5 -f log | grep x',
+  'docker logs --follow web',
+  'docker service logs -tf web',
+  'docker compose logs -f',
+  'docker container stats',
+])('%s is endless', (line) => expect(isEndless(line)).toBe(true));
+
+test.each([
+  'ping -c 1 node2',
+  'top -bn1',
+  'docker stats --no-stream',
+  'docker logs --tail 3 $(docker ps -q -f name=shop)',
+  'docker rm -f logs',
+  'echo "open',
+])('%s is not', (line) => expect(isEndless(line)).toBe(false));
