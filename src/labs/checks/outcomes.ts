@@ -54,7 +54,11 @@ function isCall(
     return !usage && hasAll(args, wanted.slice(2));
   const isAnyInspect = wanted[0] === 'inspect' && command.endsWith(' inspect');
   const name = isAnyInspect ? ['inspect'] : mainName(command).split(' ');
-  const given = [...words, ...flags.map(([flag]) => `--${flag}`)];
+  // A flag's value may follow a space or an equals sign, in the check and in the command.
+  const spellings = flags.flatMap(([flag, value]) =>
+    wanted.includes(`--${flag}`) ? [`--${flag}`, value] : [`--${flag}=${value}`],
+  );
+  const given = [...words, ...spellings];
   const isNamed = name.every((word, i) => word === (wanted[i] ?? word));
   const rest = wanted.slice(name.length);
   // Flags right after the subcommand must be Docker's. After an image, they would go to the container.
