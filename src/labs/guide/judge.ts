@@ -156,6 +156,9 @@ export class Judge {
     if (isVoid && !lines[index]!.effect.isChange) return undefined;
     const holds = ({ effect }: Line) => areMet(progress, effect.goals ?? []);
     const next = lines.findIndex(({ effect }, i) => i >= index && effect.goals);
+    // Nor does a goal that comes after the test say that its change was tried.
+    const isTest = this.tests.includes(index) && lines[index]!.effect.isChange;
+    if (isTest && !this.tests.includes(next)) return undefined;
     const isCompared =
       lines[index]!.isShown && changedBy(lines[index]!).some((id) => this.objects.isRead(id));
     if (next < 0 || !lines.slice(0, next + 1).every(holds) || (isCompared && next > index))

@@ -91,6 +91,13 @@ test('a service isn’t simply created again once a drain has moved its tasks', 
   expect(version).toMatchObject({ isPristine: false });
 });
 
+test('a later command’s goal doesn’t settle a prediction whose own command was skipped', async () => {
+  const learner = await learnerAt(ownLab('06-disk-space'), 2);
+  await learner.follow(moves(['docker image prune -a -f', 'wait 3']));
+  expect(learner.unmet).toEqual([]);
+  expect(learner.verdicts.size).toBe(0);
+});
+
 test('an open question, or a prediction that hasn’t been tested, keeps its premise watched', async () => {
   const stop =
     block('predict', 'Well?\n= yes') +
