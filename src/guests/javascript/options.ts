@@ -11,9 +11,7 @@ export interface Options {
   readonly flags: readonly string[];
   /** `-p`: the value of the text is shown. */
   readonly prints: boolean;
-  /**
-   * Instead of running the file: its syntax is checked, it is run anew when it changes, tests are found and run.
-   */
+  /** Check the file's syntax, rerun it on each change, or run tests, instead of running it once. */
   readonly task?: 'check' | 'watch' | 'test' | undefined;
   /** Modules of `-r`, loaded first. */
   readonly required: readonly string[];

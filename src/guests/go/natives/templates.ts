@@ -1,7 +1,7 @@
 /**
- * Of `text/template`: Docker's own templates over a program's values. Functions and methods of the program cannot
- * be called from here: the library calls them and begins anew with their answers. Differs: `html/template` escapes
- * everything as text of a page, whatever stands around it.
+ * `text/template`, built on Docker's template engine. It can't call the program's functions and methods, so the
+ * library calls them and starts again with their results. Unlike in Go, `html/template` escapes every value as
+ * HTML text, regardless of its context.
  */
 import { NO_FIELD, Template, TemplateError, type GoObject } from '../../../lib/go-compat';
 import type { Native } from '../native';

@@ -1,6 +1,6 @@
 /**
  * How strace writes the calls of the simulated kernel: under the names that glibc's wrappers use on x86-64. Where
- * one call here stands for several of Linux (`connect` has made its socket too), each of them gets a line.
+ * one simulated call combines several Linux calls (`connect` also creates its socket), each gets a line.
  *
  * Knowingly different: there are no addresses, and structures show only what the kernel has of them.
  */

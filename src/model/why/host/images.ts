@@ -36,7 +36,7 @@ export async function explainRegistry(
 }
 
 /**
- * Whether a name now stands for other content. With the containerd image store, even a cached build has a new ID.
+ * Whether a name now refers to other content. With the containerd image store, even a cached build has a new ID.
  */
 async function isReplaced({ q, node }: Site, name: string, id: string): Promise<boolean> {
   const [now, used] = [await q.image(node, name), await q.image(node, id)];
