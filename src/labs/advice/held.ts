@@ -1,22 +1,10 @@
 /** Tips about a terminal that is held by a long-running program or by another shell. */
-import { isEndlessProgram } from '../commands/endless';
-import { containersOn, hasFlag, onDocker, type Line, type Rule } from './rule';
+import { endlessProgram } from '../commands/endless';
+import { containersOn, hasFlag, onDocker, type Rule } from './rule';
 
-/** The name of the line's program, if that program never ends by itself. */
-function endlessProgram({ facts, call }: Line): string | undefined {
-  const [name] = facts?.programs.find(isEndlessProgram) ?? [];
-  if (name !== undefined || !call || call.status !== undefined) return name;
-  const isEndless =
-    / (events|stats|attach)$/.test(call.command) ||
-    hasFlag(call, 'follow') ||
-    (call.command === 'compose up' && !hasFlag(call, 'detach', 'wait', 'no-start'));
-  return isEndless ? `docker ${call.command.replace(/^(container|system) /, '')}` : undefined;
-}
-
-export const onHeldTerminal: Rule = (line, known) => {
-  const { node, facts, call } = line;
+export const onHeldTerminal: Rule = ({ node, facts, call }, known) => {
   if (!facts || facts.status !== undefined) return undefined;
-  const endless = known.unread === node ? endlessProgram(line) : undefined;
+  const endless = known.unread === node ? endlessProgram(facts.programs, call) : undefined;
   if (endless !== undefined) return { tip: { kind: 'endless', name: endless }, interrupts: node };
   if (!call || call.status !== undefined || hasFlag(call, 'detach', 'interactive', 'tty'))
     return undefined;

@@ -1,6 +1,7 @@
 /** Tests that a command is endless in every spelling, and not because of a look-alike word. */
 import { expect, test } from 'vitest';
-import { isEndless } from './endless';
+import { readDockerLine } from '../../docker/cli';
+import { endlessProgram, isEndless } from './endless';
 
 test.each([
   'watch docker ps',
@@ -20,3 +21,15 @@ test.each([
   'docker rm -f logs',
   'echo "open',
 ])('%s is not', (line) => expect(isEndless(line)).toBe(false));
+
+test.each([
+  ['logs -f web', 'docker logs'],
+  ['compose up', 'docker compose up'],
+  ['compose up -d', undefined],
+  ['stats --no-stream', undefined],
+  ['events --until 5s', undefined],
+])('the endless program of a running `docker %s` is %s', (words, name) => {
+  const line = readDockerLine(words.split(' '))!;
+  const call = { ...line, at: 0, node: 'node1', status: undefined, error: '' };
+  expect(endlessProgram([], call)).toBe(name);
+});

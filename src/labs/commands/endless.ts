@@ -2,25 +2,42 @@
  * Commands that run until they are interrupted.
  * Untranslated: the strings are commands.
  */
+import type { DockerLine } from '../../api';
 import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
+import { flagValues, type CommandFacts, type DockerCall } from '../../model/commands/facts';
+
+/** `docker` verbs that only print what happens. */
+const STREAMS = ['logs', 'events', 'stats'];
+/** Verbs that stay attached to containers, so that an interrupt stops those too. */
+const ATTACHED = ['attach', 'up'];
+/** The flags with which those verbs end by themselves. */
+const ENDING_FLAGS = ['no-stream', 'until', 'detach', 'wait', 'no-start'];
+/** Verbs and programs that can run for as long as the user wants. */
+const OPEN_VERBS = [...STREAMS, ...ATTACHED, 'run', 'start', 'exec', 'watch'];
+const OPEN_PROGRAMS = /^(watch|ping|top|htop|tail|less|more|tcpdump|nano|vim?)$/;
 
 const follows = (arg: string) => /^(-[a-z]*[fF]|--follow)/.test(arg);
 
-export function isEndlessProgram([program, ...args]: readonly string[]): boolean {
+const verbIn = (call: DockerLine | undefined) => call?.command.split(' ').at(-1) ?? '';
+
+function isEndlessProgram([program, ...args]: readonly string[]): boolean {
   if (program === 'tail') return args.some(follows);
   if (program === 'ping') return !args.some((arg) => /^-[a-z]*[cw]/.test(arg));
   if (program === 'top') return !args.some((arg) => /^-[a-z]*n/.test(arg));
   return program === 'watch';
 }
 
+function isEndlessVerb(verb: string, has: (flag: string) => boolean): boolean {
+  if (verb === 'logs') return has('follow');
+  return [...STREAMS, ...ATTACHED].includes(verb) && !ENDING_FLAGS.some(has);
+}
+
 /** The client's own parser is too large for the guide's download. */
 function isDockerStream([program, noun = '', ...args]: readonly string[]): boolean {
-  if (program !== 'docker') return false;
-  const verb = ['container', 'service', 'compose', 'system'].includes(noun) ? args[0] : noun;
-  if (verb === 'logs') return args.some(follows);
-  return (
-    (verb === 'events' || verb === 'stats') && !args.some((arg) => /^--(no-stream|until)/.test(arg))
-  );
+  const [verb = ''] = ['container', 'service', 'compose', 'system'].includes(noun) ? args : [noun];
+  const has = (flag: string) =>
+    args.some((arg) => (flag === 'follow' ? follows(arg) : arg.startsWith(`--${flag}`)));
+  return program === 'docker' && STREAMS.includes(verb) && isEndlessVerb(verb, has);
 }
 
 /** Running a lab's next command interrupts such a line. One that does other work first is left to finish that. */
@@ -28,3 +45,20 @@ export function isEndless(line: string): boolean {
   const argv = commandsOfScript(line)[0]?.words.map((word) => word ?? '') ?? [];
   return isEndlessProgram(argv) || isDockerStream(argv);
 }
+
+/** The name of a running command's program, if that program never ends by itself. */
+export function endlessProgram(
+  programs: CommandFacts['programs'],
+  call: DockerCall | undefined,
+): string | undefined {
+  const [name] = programs.find(isEndlessProgram) ?? [];
+  if (name !== undefined || !call || call.status !== undefined) return name;
+  const has = (flag: string) => flagValues(call, flag).some((value) => value !== 'false');
+  if (!isEndlessVerb(verbIn(call), has)) return undefined;
+  return `docker ${call.command.replace(/^(container|system) /, '')}`;
+}
+
+/** Whether a command that is still running may be waiting for the user to stop it. */
+export const mayBeEndless = ({ docker, programs }: CommandFacts): boolean =>
+  OPEN_VERBS.includes(verbIn(docker.at(-1))) ||
+  programs.some(([name = '']) => OPEN_PROGRAMS.test(name));

@@ -4,6 +4,7 @@ import { commandFacts, failureOf, modelOf, type CommandFacts } from '../../model
 import { explain, type Chain, type Link, type Source } from '../../model/why';
 import { stripControls } from '../../sim/script';
 import type { LabCommand } from '../lab/lab';
+import { mayBeEndless } from '../commands/endless';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
 import { Dependencies } from './dependencies';
 import {
@@ -37,9 +38,6 @@ const LESSON_FAULTS = new Set([
 /** Symptoms of a command that succeeded, but whose container or service doesn't run. */
 const BREAKDOWNS = /^(exited|restart-loop|start-failed|service-short|update-paused|rolled-back)$/;
 const STARTS = /^service (create|update|scale)$| (run|start|up|deploy)$/;
-/** Commands that run until the reader stops them. */
-const FOLLOWS = / (run|start|exec|attach|up|watch|logs|events|stats)$/;
-const ENDLESS = /^(watch|ping|top|htop|tail|less|more|tcpdump|nano|vim?)$/;
 const TRIAL_US = 30 * SECOND_US;
 
 export class Judge {
@@ -85,7 +83,7 @@ export class Judge {
     if (isAsking) return { kind: 'unknown', reason: { kind: 'asking' } };
     if (!facts && (end === 'open' || isDockerLine(command.text)))
       return { kind: 'unknown', reason: { kind: 'unread' } };
-    if (facts && end === 'open' && !isEndless(facts))
+    if (facts && end === 'open' && !mayBeEndless(facts))
       return { kind: 'unknown', reason: { kind: 'unfinished' } };
     return { kind: 'works', reason: notices[0] && { kind: 'notice', notice: notices[0] } };
   }
@@ -166,9 +164,6 @@ const isAsWritten = ({ command, facts }: Typed) =>
   !facts?.docker.some(
     (call) => call.usage && (call.command === '' || /[$`]|\.\.\.|[A-Z]{3}/.test(command.text)),
   );
-
-const isEndless = ({ docker, programs }: CommandFacts) =>
-  FOLLOWS.test(docker.at(-1)?.command ?? '') || programs.some(([name = '']) => ENDLESS.test(name));
 
 function reasonOf({ facts }: Typed, { verdict, links }: Trouble): Reason | undefined {
   const error = (facts && failureOf(facts)?.error) ?? '';
