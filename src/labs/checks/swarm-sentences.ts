@@ -4,27 +4,15 @@
  */
 import { familiarImage, withoutDigest, type Service } from '../../api';
 import {
+  aboutService,
   leaderOf,
-  NOT_YET,
-  serviceNamed,
-  yes,
+  unless,
   type CheckResult,
   type LabView,
-  type Reason,
   type SENTENCES,
 } from '../../sim/conditions';
 
-const unless = (done: boolean, reason: Reason): CheckResult =>
-  done ? yes(true) : { ...NOT_YET, reason };
-
-const aboutService =
-  (evaluate: (service: Service, values: readonly string[]) => CheckResult) =>
-  ([name = '', ...values]: readonly string[], view: LabView) => {
-    const service = serviceNamed(view, name);
-    return service ? evaluate(service, values) : unless(false, { kind: 'no-service', name });
-  };
-
-function forwards({ Endpoint: { Ports = [] } }: Service, [port, target]: readonly string[]) {
+function forwards({ Endpoint: { Ports = [] } }: Service, [, port, target]: readonly string[]) {
   const own = Ports.filter(({ PublishedPort }) => PublishedPort === Number(port));
   if (own.length === 0) {
     const ports = Ports.flatMap(({ PublishedPort }) => PublishedPort ?? []);
@@ -36,14 +24,14 @@ function forwards({ Endpoint: { Ports = [] } }: Service, [port, target]: readonl
   );
 }
 
-function usesImage({ Spec }: Service, [wanted = '']: readonly string[]) {
+function usesImage({ Spec }: Service, [, wanted = '']: readonly string[]) {
   const value = withoutDigest(Spec.TaskTemplate.ContainerSpec?.Image);
   const image = familiarImage(value);
   const isIt = image === wanted || image.replace(/:[^/]*$/, '') === wanted;
   return unless(isIt, { kind: 'service-image', value });
 }
 
-function mounts({ Spec }: Service, [source = '', target]: readonly string[]) {
+function mounts({ Spec }: Service, [, source = '', target]: readonly string[]) {
   const all = Spec.TaskTemplate.ContainerSpec?.Mounts ?? [];
   const targets = all.flatMap(({ Source, Target }) => (Source === source ? (Target ?? '') : []));
   if (targets.length === 0) return unless(false, { kind: 'not-mounted', name: source });

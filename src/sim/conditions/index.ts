@@ -1,6 +1,6 @@
 export { DEMO_SENTENCES } from './demo-sentences';
 export { parseCondition, parseStatement, ALL_CONDITIONS } from './parse';
 export type { Reason, Statement } from './reason';
-export { SENTENCES, serviceNamed, unless, yes } from './sentences';
+export { aboutService, SENTENCES, serviceNamed, unless, yes } from './sentences';
 export * from './view';
 export { CONDITIONS } from './wait-conditions';
