@@ -54,6 +54,12 @@ export function objectOf(id: string): LabObject {
 export const portsOf = (facts: Facts | null | undefined): string[] =>
   facts?.['--publish']?.match(/(?<=published=)\d+|(?<=^|:)\d+(?=:\d+(\/\w+)?$)/gm) ?? [];
 
+/** The ports inside a container to which its published ones lead, unless it also publishes those numbers. */
+export function innerPortsOf(facts: Facts | null | undefined): string[] {
+  const targets = facts?.['--publish']?.match(/(?<=target=)\d+|(?<=:)\d+(?=(\/\w+)?$)/gm) ?? [];
+  return targets.filter((port) => !portsOf(facts).includes(port));
+}
+
 const isTask = ({ Labels }: ContainerSummary) => 'com.docker.swarm.task.id' in Labels;
 
 export function containerOf({ screens }: Scene, { node, name }: LabObject) {

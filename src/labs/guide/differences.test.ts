@@ -140,6 +140,19 @@ test('a difference lasts until it is undone, and voids only the predictions abou
   expect(verdicts(learner)).toEqual(['wrong']);
 });
 
+test.each([
+  ['docker run -d --name other -p 81:80 nginx:alpine', []],
+  ['docker run -d --name other -p 81:80 nginx:alpine; curl localhost', ['--env:  / A=1']],
+])('a difference on port 80 lasts into `%s`: %j', async (command, lasting) => {
+  const start = block('run', `${RUN} -p 80:80 -e A=1 nginx:alpine`);
+  const lab = labOf('true', start, block('run', command));
+  const learner = await after(lab, 1, `${RUN} -p 80:80 nginx:alpine`);
+  learner.next();
+  await learner.open();
+  await learner.follow(moves([command, 'wait 3']));
+  expect(told(learner)).toEqual(lasting);
+});
+
 test('the tag latest changes nothing, but a name does', async () => {
   const run = 'docker run -d -p 5001:80';
   const lab = labOf(

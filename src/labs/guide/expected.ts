@@ -6,7 +6,7 @@ import { textFacts } from '../effects/files';
 import { partsOfLines, playedLines } from '../effects/rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from '../effects/rehearsal';
 import { UNKNOWN, type Facts } from '../effects/specs';
-import { idOf, mismatches, objectOf, portsOf, type State } from '../effects/state';
+import { idOf, innerPortsOf, mismatches, objectOf, portsOf, type State } from '../effects/state';
 import { fileOf, isChallenge, textOf } from '../lab/lab';
 import type { Lab, LabStep, SolutionLine } from '../lab/lab';
 
@@ -140,6 +140,9 @@ class Ledger {
     const later = lines.flatMap((line, i) => this.apply(line, i, words));
     const all = wordsIn([shownText(step), ...lines.map(({ line }) => textOf(line))].join(), lines);
     const sendsRequests = all.has('request') || all.has('traffic');
+    // The 80 in `81:80` doesn't name the object that publishes port 80.
+    const inner = later.flatMap(([id]) => innerPortsOf(this.actual.get(id)));
+    if (!sendsRequests) for (const port of inner) all.delete(port);
     const isConcerned = ([id, { facts }]: [string, Version]) =>
       // A node that the lab hasn't put in a swarm may be in one, unless it is about to join.
       (/^(host|node|swarm)/.test(id) && facts?.['member'] !== 'no') ||
