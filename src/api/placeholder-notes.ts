@@ -4,6 +4,8 @@
  * real compilation.
  */
 import { english } from '../lib/base';
+import { PLACEHOLDER_OFFER } from './placeholders';
+
 const NOTE = /\b[\w+-]+: not simulated: (?:compiling|type checking)\b[^\n\u001b]*/g;
 
 /**
@@ -59,3 +61,14 @@ export const noticeOfNotes = (tag: string | undefined, notes: readonly string[])
 /** The notes that a notice lists, if it was made by `noticeOfNotes`. */
 export const notesInNotice = ({ subject, text }: ReturnType<typeof noticeOfNotes>) =>
   /^(Image |Built image$)/.test(subject) ? text.replace(/\.$/, '').split('; ') : undefined;
+
+/**
+ * Whether a notice offers a placeholder or reports the use of one. Archived simulator builds send only a notice's
+ * English text, so this is the one place that reads its kind from that text.
+ */
+export function noticeKind(
+  notice: ReturnType<typeof noticeOfNotes>,
+): 'offer' | 'placeholder' | 'other' {
+  if (notice.text.endsWith(PLACEHOLDER_OFFER)) return 'offer';
+  return notesInNotice(notice) || /placeholder|skipped/.test(notice.text) ? 'placeholder' : 'other';
+}

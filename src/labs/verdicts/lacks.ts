@@ -3,8 +3,7 @@ import {
   BUILT_NOTICE,
   HISTORY_NOTICE,
   NOTICES,
-  notesInNotice,
-  PLACEHOLDER_OFFER,
+  noticeKind,
   repositoryName,
   withoutDigest,
   type RaisedNotice,
@@ -30,7 +29,7 @@ const ofNotice = (notice: RaisedNotice | undefined): Lack | undefined =>
 export function refusedFeature({ facts, answer, notices }: Typed): Lack | undefined {
   const output = refusalIn(answer);
   if (output === undefined) return undefined;
-  const offer = notices.findLast(({ text }) => text.endsWith(PLACEHOLDER_OFFER));
+  const offer = notices.findLast((notice) => noticeKind(notice) === 'offer');
   if (offer) return ofNotice(offer);
   const isEngines = facts?.apiErrors.some(({ status }) => status === 501);
   return {
@@ -79,10 +78,7 @@ export function placeholderBehind(
   const container = placeholdersIn(model).find(
     ({ id, state }) => reached?.includes(id) || (facts?.changeCount && isStarted(id, state)),
   );
-  if (!container)
-    return ofNotice(
-      notices.find((notice) => notesInNotice(notice) ?? /placeholder|skipped/.test(notice.text)),
-    );
+  if (!container) return ofNotice(notices.find((notice) => noticeKind(notice) !== 'other'));
   const image = withoutDigest(container.record.Image);
   return { reason: { kind: 'placeholder', image }, realMode: 'with-image' };
 }

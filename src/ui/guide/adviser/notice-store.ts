@@ -1,6 +1,6 @@
 /** The "not simulated" notices that are still open. `chaos limits` lists all of them. */
 import { create } from 'zustand';
-import { PLACEHOLDER_OFFER, type RaisedNotice } from '../../../api';
+import { noticeKind, type RaisedNotice } from '../../../api';
 import { isPlanted } from '../../../labs';
 import { useLab } from '../../lesson/lab-store';
 import { useCluster } from '../../state/cluster-store';
@@ -23,8 +23,8 @@ export function dismissNotices(notices = raised()): void {
 export function useNotices(): RaisedNotice[] {
   const [all = [], dismissed] = [useCluster((s) => s.notices), useDismissed()];
   const [lab, isForeign] = [useLab((s) => s.isStarted && s.lab), useLab((s) => s.isForeign)];
-  const isIntended = ({ subject, text }: RaisedNotice) =>
-    lab && text.endsWith(PLACEHOLDER_OFFER) && isPlanted(subject, lab, !isForeign);
+  const isIntended = (notice: RaisedNotice) =>
+    lab && noticeKind(notice) === 'offer' && isPlanted(notice.subject, lab, !isForeign);
   return all.filter((notice) => !dismissed.has(noticeKey(notice)) && !isIntended(notice)).reverse();
 }
 
