@@ -166,7 +166,7 @@ export const MODULES: Readonly<Record<string, readonly string[]>> = {
   [NODE]: [BASE, GO, PKI, VERSIONS, API, RAFT, GOSSIP, SWARM, KERNEL, TOOLS, ENGINE, CLI, 'guests'],
   host: [BASE, API, CONDITIONS, SCRIPT, LOOP, NODE],
   i18n: [BASE],
-  model: [BASE, GO, VERSIONS, API, CLI, CONDITIONS, LOOP, EXPERIMENTS, 'host', 'i18n'],
+  model: [BASE, GO, VERSIONS, API, SHELL, CLI, CONDITIONS, LOOP, EXPERIMENTS, 'host', 'i18n'],
   labs: [
     BASE,
     GO,

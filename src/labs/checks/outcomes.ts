@@ -3,6 +3,7 @@
  * Untranslated: the strings are Docker commands.
  */
 import { fullCommandName, type CommandTrace } from '../../api';
+import { hasHereDocument, hasPipe, scriptsIn } from '../../linux/shell/syntax/script-commands';
 import {
   commandFacts,
   failureOf,
@@ -70,9 +71,9 @@ function isCall(
 /** Whether a program does the wanted one's job. Any viewer can show a file, but in a pipe it's only a filter. */
 function standsIn(name: string, wanted: string, { lines }: CommandFacts): boolean {
   if (familyOf(name) !== familyOf(wanted)) return false;
-  return (
-    familyOf(name) !== 'cat' || (wanted === 'cat' && !lines.some(({ text }) => /\||<</.test(text)))
-  );
+  if (familyOf(name) !== 'cat') return true;
+  const scripts = lines.flatMap(({ text }) => scriptsIn(text));
+  return wanted === 'cat' && !scripts.some(hasPipe) && !scripts.some(hasHereDocument);
 }
 
 /** Whether two managers follow the same leader, so that it makes no difference which of them is asked. */

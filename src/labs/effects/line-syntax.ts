@@ -1,18 +1,11 @@
 /** The parts of a played line that its trace lacks, as the simulator's shell parses them. */
-import { commandsOfScript, outputsOfScript } from '../../linux/shell/syntax/script-commands';
+import {
+  commandsOfScript,
+  outputsOfScript,
+  scriptsIn,
+  substitutionsOfScript,
+} from '../../linux/shell/syntax/script-commands';
 import { pathFrom } from './files';
-import { familyOf } from '../commands/synonyms';
-
-/** The line, and the scripts that it hands to other shells. */
-function scriptsIn(text: string): string[] {
-  const inner = commandsOfScript(text).flatMap(({ words, sources }) => {
-    const shell = words.findIndex((word = '') => word === 'ssh' || familyOf(word) === 'sh');
-    return sources.flatMap((source, i) =>
-      shell >= 0 && i > shell && /^['"]/.test(source) ? (words[i] ?? source.slice(1, -1)) : [],
-    );
-  });
-  return [text, ...inner.flatMap(scriptsIn)];
-}
 
 export function syntaxOf(text: string) {
   const scripts = scriptsIn(text);
@@ -22,6 +15,11 @@ export function syntaxOf(text: string) {
     words: commands.flatMap(({ words }) => words.flatMap((word) => word ?? [])),
     /** The files that it redirects output to. */
     outputs: scripts.flatMap(outputsOfScript).filter((path) => path !== '/dev/null'),
+    /** Whether it expands a command's output, other than the working directory. */
+    mayVary: scripts
+      .flatMap(substitutionsOfScript)
+      .flatMap(commandsOfScript)
+      .some(({ words }) => words[0] !== 'pwd'),
   };
 }
 

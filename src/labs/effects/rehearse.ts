@@ -14,9 +14,6 @@ import { playedLines } from './rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from './rehearsal';
 import { idOf, objectOf } from './state';
 
-/** A command substitution, other than of the working directory. */
-const EXPANDS = /\$\((?!pwd)|`/;
-
 export interface StageCluster extends LabCluster {
   look: Look;
 }
@@ -97,7 +94,7 @@ class Rehearser extends Learner {
       .filter(({ command }) => /(build|tag|commit|volume create)$/.test(command))
       .flatMap(({ words }) => words.map(plainImage));
     const isOwn = (id: string) => !/^(image|volume)/.test(id) || named.includes(objectOf(id).name);
-    const mayVary = acts.some((act) => 'text' in act && EXPANDS.test(act.text));
+    const mayVary = acts.some((act) => 'text' in act && syntaxOf(act.text).mayVary);
     return splitChanges((await this.records.update(mayVary)).changed, isOwn);
   }
 
@@ -125,7 +122,7 @@ class Rehearser extends Learner {
     while (isWait(rest[0])) await this.playLine(step, rest.shift()!);
     await (rest.length === 0 ? this.awaitGoals() : this.look(true));
     const effect = effectOf({
-      ...(await this.records.update(EXPANDS.test(text))),
+      ...(await this.records.update(syntax.mayVary)),
       ...this.newCommands(),
       syntax,
       before,

@@ -46,13 +46,42 @@ export function commandsOfScript(text: string): ScriptCommand[] {
   return commands;
 }
 
-export function hasPipe(text: string): boolean {
+const SHELL = /(^|\/)(ssh|sh|bash|ash|dash)$/;
+
+/** A script, and the scripts that it hands to other shells. */
+export function scriptsIn(text: string): string[] {
+  const inner = commandsOfScript(text).flatMap(({ words, sources }) => {
+    const shell = words.findIndex((word = '') => SHELL.test(word));
+    return sources.flatMap((source, i) =>
+      shell >= 0 && i > shell && /^['"]/.test(source) ? (words[i] ?? source.slice(1, -1)) : [],
+    );
+  });
+  return [text, ...inner.flatMap(scriptsIn)];
+}
+
+function hasPart<Part>(text: string, isWanted: (part: Part) => boolean): boolean {
   let isFound = false;
   walk(text, (part) => {
-    const node = part as Node;
-    isFound ||= node.k === 'pipeline' && node.commands.length > 1;
+    isFound ||= isWanted(part as Part);
   });
   return isFound;
+}
+
+export const hasPipe = (text: string): boolean =>
+  hasPart<Node>(text, (node) => node.k === 'pipeline' && node.commands.length > 1);
+
+/** A here-string counts too. */
+export const hasHereDocument = (text: string): boolean =>
+  hasPart<Redirect>(text, ({ op }) => op === '<<' || op === '<<-' || op === '<<<');
+
+/** The scripts in command substitutions. */
+export function substitutionsOfScript(text: string): string[] {
+  const scripts: string[] = [];
+  walk(text, (found) => {
+    const part = found as WordPart;
+    if (part.t === 'cmd') scripts.push(part.source);
+  });
+  return scripts;
 }
 
 const WRITES: readonly Redirect['op'][] = ['>', '>>', '>|', '&>', '&>>'];

@@ -12,6 +12,7 @@ import { commandAt } from './data';
 import { showLines, stageAt } from './dockerfile';
 import { argvFix, changeFix, commandFix, optionFix, originOf } from './fixes';
 import { explainHealth, isKilledAsUnhealthy } from './health';
+import { killsContainer } from './kills';
 import { configuredCommand, explainDroppedWords, explainJsonForm, isShell } from './programs';
 import { explainMemory, explainProcess, explainReason } from './reasons';
 import {
@@ -192,10 +193,6 @@ async function explainExit(
 /** A signal that didn't go through Docker, as from `kill` on the host. */
 function explainKill(site: ContainerSite, { at }: EvidenceOf<'container-exited'>) {
   const { q, node, container } = site;
-  const isTarget = (word: string) =>
-    word === baseOf(container.Path) ||
-    word.includes(container.name) ||
-    container.Id.startsWith(word);
   const line = q.source.commands
     ?.flatMap(({ lines }) => lines)
     .findLast(
@@ -203,8 +200,7 @@ function explainKill(site: ContainerSite, { at }: EvidenceOf<'container-exited'>
         each.node === node &&
         each.at <= at &&
         at - each.at < SECOND_US &&
-        /(?<!docker |compose |container )\b(p?kill|killall) /.test(each.text) &&
-        (/\bkill (-\w+ )*\d+$/.test(each.text) || each.text.match(/[\w.-]{3,}/g)!.some(isTarget)),
+        killsContainer(each.text, container),
     );
   const command = line && excerpt(line.text);
   return command && causeAt(site, { kind: 'stopped-by-command', command }, showEvents(container));

@@ -7,6 +7,7 @@ import {
   type PushedLayers,
 } from '../../../api';
 import { oncePer } from '../../../lib/base';
+import { commandsOfScript, scriptsIn } from '../../../linux/shell/syntax/script-commands';
 import { commandFacts, type CommandFacts } from '../../../model';
 import type { LayerInfo } from './image-model';
 
@@ -30,6 +31,12 @@ export interface Activity extends Pick<
 
 const FOLLOWED = /^(?:image|container|buildx|builder) (build|push|pull|run|create|exec|commit)$/;
 
+/** Whether a line may run its commands outside the shell's working directory. */
+const movesAway = (line: string) =>
+  scriptsIn(line)
+    .flatMap(commandsOfScript)
+    .some(({ words: [name = ''] }) => ['cd', 'pushd', 'popd', 'ssh'].includes(name));
+
 export const activitiesOf = oncePer((trace: CommandTrace): readonly Activity[] => {
   const facts = commandFacts(trace);
   return facts.docker.flatMap((call) => {
@@ -40,7 +47,12 @@ export const activitiesOf = oncePer((trace: CommandTrace): readonly Activity[] =
     const name = (verb === 'build' ? flag('tag') : args[verb === 'commit' ? 1 : 0]) ?? '';
     const line = facts.lines.findLast((each) => each.at <= at);
     const file = flag('file') ?? `${args[0]}/Dockerfile`;
-    const isLocal = line?.directory && !/\b(cd|ssh) /.test(line.text) && !/^-|:|\.\./.test(file);
+    const isLocal =
+      verb === 'build' &&
+      line?.directory &&
+      line.node === node &&
+      !movesAway(line.text) &&
+      !/^-|:|\.\./.test(file);
     const path = (file[0] === '/' ? file : `${line?.directory}/${file}`).replace(
       /(\/\.?)+\//g,
       '/',
@@ -56,7 +68,7 @@ export const activitiesOf = oncePer((trace: CommandTrace): readonly Activity[] =
       paths: words.filter((word) => /^\/(?!dev\/|proc\/|sys\/)./.test(word)),
       pushed: verb === 'push' && status === 0 ? facts.pushes.find((p) => p.at >= at) : undefined,
       pulled: /pull|run|create/.test(verb) ? pulledLayers(trace, node, name) : undefined,
-      dockerfile: verb === 'build' && isLocal ? path : undefined,
+      dockerfile: isLocal ? path : undefined,
     };
   });
 });
