@@ -39,6 +39,7 @@ const MOCKING = [
   'src/ui/lesson/why-store.test.ts',
   'src/ui/state/cluster-waits.test.ts',
   'src/ui/state/join-all.test.ts',
+  'src/ui/terminal/editor/machine-files.test.ts',
   'src/ui/views/inspector/NodeFacts.test.ts',
   'src/ui/views/links.test.ts',
 ];

@@ -148,7 +148,8 @@ export function contentsOf(
     images: imagesOf(engine, details),
     ports: portsOf(drawn, swarm),
     networks: networksOf(engine, existing),
-    mounts: mountsOf(drawn, details.volumes, swarm).map((mount) => {
+    hasUnknownVolumes: !details.volumes,
+    mounts: mountsOf(drawn, details.volumes ?? [], swarm).map((mount) => {
       const owner = groups.find(({ name }) => mount.name.startsWith(`${name}_`));
       return { ...mount, group: owner?.key };
     }),

@@ -74,7 +74,7 @@ export async function readDetails(
     writableBytes: Object.fromEntries(sized.map(({ Id, SizeRw = 0 }) => [Id, SizeRw])),
     troubles: Object.fromEntries(troubles.flat()),
     evidence: evidence.filter(({ fact }) => 'dial' in fact && fact.dial),
-    volumes: (list?.Volumes ?? []).map(({ Name }) => Name).toSorted(),
+    volumes: list && (list.Volumes ?? []).map(({ Name }) => Name).toSorted(),
     idleProjects,
     cause: command?.id,
     events: eventsIn(

@@ -27,7 +27,7 @@ export interface Details {
   /** By the ID of a container that is stopped or unhealthy. */
   readonly troubles: Readonly<Record<string, Trouble>>;
   readonly evidence: readonly Evidence[];
-  readonly volumes: readonly string[];
+  readonly volumes: readonly string[] | undefined;
   /** Compose projects that have unstarted containers, and no command that is going to start them. */
   readonly idleProjects: readonly string[];
   /** The ID of the last command. The next three fields refer to it. */
@@ -218,6 +218,8 @@ export interface HostModel {
   readonly ports: readonly HostPort[];
   readonly networks: readonly HostNetwork[];
   readonly mounts: readonly HostMount[];
+  /** Set if the volumes couldn't be listed, so that `mounts` has only those in use. */
+  readonly hasUnknownVolumes?: boolean;
   readonly groups: readonly HostGroup[];
   /** The keys of the objects that the last command was about. */
   readonly subjects: readonly string[];

@@ -12,12 +12,12 @@ const HOME = '/root';
 export function FilePicker({ node }: { readonly node: string }) {
   const [folder, setFolder] = useState(HOME);
   const [name, setName] = useState('');
-  const [entries, setEntries] = useState<readonly FolderEntry[]>([]);
+  const [entries, setEntries] = useState<readonly FolderEntry[] | Error>([]);
   useEffect(() => {
     let wanted = true;
     readFolder(node, folder).then(
       (found) => wanted && setEntries(found),
-      () => undefined,
+      (error: Error) => wanted && setEntries(error),
     );
     return () => {
       wanted = false;
@@ -28,7 +28,8 @@ export function FilePicker({ node }: { readonly node: string }) {
     event.preventDefault();
     if (name.trim() !== '') openFile(node, name.startsWith('/') ? name : pathOf(name.trim()));
   };
-  const shown = entries.filter((entry) => folder !== HOME || !entry.name.startsWith('.bash_'));
+  const listed = entries instanceof Error ? [] : entries;
+  const shown = listed.filter((entry) => folder !== HOME || !entry.name.startsWith('.bash_'));
   return (
     <div className="picker">
       <p>{rich`${<code>{folder}</code>} on ${node}`}</p>
@@ -63,6 +64,7 @@ export function FilePicker({ node }: { readonly node: string }) {
           </li>
         ))}
       </ul>
+      {entries instanceof Error && <p>{entries.message}</p>}
       <p className="picker-hint">{rich`In the terminal, ${<code>edit app.py</code>} opens a file here. ${<code>vi</code>} and ${<code>nano</code>} work too.`}</p>
     </div>
   );

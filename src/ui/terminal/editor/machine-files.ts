@@ -30,9 +30,12 @@ export async function readFile(node: string, path: string): Promise<FileText> {
   return { text: decodeUtf8(body), mode: Number.isNaN(mode) ? NEW_MODE : mode, isNew: false };
 }
 
+/** A missing folder is empty. Throws if the node can't list it. */
 export async function readFolder(node: string, path: string): Promise<readonly FolderEntry[]> {
   const { status, body } = await ask(node, path);
-  if (status !== 200) return [];
+  if (status === 404) return [];
+  if (status === 0) throw new Error(t`${node} isn't responding`);
+  if (status !== 200) throw new Error(JSON.parse(decodeUtf8(body)).message as string);
   const entries = JSON.parse(decodeUtf8(body)) as FolderEntry[];
   return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
 }

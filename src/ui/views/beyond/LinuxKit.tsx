@@ -55,6 +55,7 @@ export function LinuxKit() {
         )}
       </div>
       {system ? <System key={system.path} system={system} /> : systems && <NoSystem node={node} />}
+      {!systems && <p className="kit-empty">{t`Waiting for data…`}</p>}
     </div>
   );
 }

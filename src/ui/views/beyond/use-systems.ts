@@ -20,7 +20,7 @@ export interface BuiltSystem {
 const HOME = '/root';
 const [FOLDERS_MAX, ARCHIVES_MAX, ARCHIVE_MAX_BYTES] = [20, 8, 64 << 20];
 
-/** Undefined until the node has answered. */
+/** Undefined until the node has answered, and after a failed read. */
 export function useSystems(node: string): readonly BuiltSystem[] | undefined {
   // A rebuilt archive may have the same size, so terminal output also counts as a change.
   const prints = useRef(0);
@@ -90,6 +90,6 @@ async function readParts(node: string, [path, size]: Listed): Promise<SystemPart
 async function readPiece(node: string, path: string, offset: number): Promise<Uint8Array> {
   const address = `/xray/files?path=${encodeURIComponent(path)}&offset=${offset}`;
   const { status, body } = await host().look(node, jsonRequest('GET', address));
-  if (status === 0) throw new Error(t`${node} isn't responding`);
+  if (status === 0 || status >= 500) throw new Error(t`${node} isn't responding`);
   return status === 200 ? body : new Uint8Array(0);
 }

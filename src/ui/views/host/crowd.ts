@@ -1,6 +1,6 @@
 /** Grouping and counting for a crowded host. Containers are grouped only with others on the same networks. */
 import { countOf } from '../words/terms';
-import { form, formatNumber, plural } from '../../../i18n';
+import { form, formatNumber, plural, t } from '../../../i18n';
 import { groupBy } from '../../../model';
 import {
   isRemoved,
@@ -109,10 +109,11 @@ export function withFewStored(model: Shown, kept: ReadonlySet<string>, onlyShare
 
 /** The number of objects of each kind that aren't drawn, such as "4 images" and "2 more mounts". */
 export function countsOf(whole: HostModel, shown: HostModel): string[] {
-  return (['image', 'mount', 'port'] as const).flatMap((kind) => {
+  const counts = (['image', 'mount', 'port'] as const).flatMap((kind) => {
     const count = (model: HostModel) => model[`${kind}s`].filter((item) => !isRemoved(item)).length;
     const rest = count(whole) - count(shown);
     if (rest === 0) return [];
     return count(shown) > 0 ? MORE[kind](rest) : countOf(rest, kind);
   });
+  return whole.hasUnknownVolumes ? [...counts, t`volumes unknown`] : counts;
 }

@@ -3,7 +3,9 @@ import { answerPart, goalObjects, goToStep, startLab } from '../../../labs';
 import { allLabs } from '../../../labs/built-in/every-lab';
 import { DRAWN_STATEMENTS } from '../../../labs/lab/goal-objects';
 import { parseLab } from '../../../labs/texts';
-import { goalsIn, type HostModel } from '../../../model/host';
+import { contentsOf, goalsIn, NO_DETAILS, readDetails, type HostModel } from '../../../model/host';
+import { engine } from '../../../testing/host-fixtures';
+import { countsOf } from './crowd';
 import { withGoals } from './goals';
 import { layOut } from './layout';
 
@@ -83,4 +85,12 @@ test('a prediction on a later card hides only the goals that the open card doesn
     '~~~run node1\ndocker run --name web -p 8080:80 nginx\n~~~\n~~~predict\nWhat?\n= this\n~~~',
   );
   expect(goalObjects(lab, startLab(lab)).map(({ name }) => name)).toEqual(['web', '8080']);
+});
+
+test('volumes that can’t be listed are unknown, not missing', async () => {
+  const silent = { json: async () => undefined, events: async () => undefined };
+  const host = contentsOf(engine({}), await readDetails(silent, engine({}), undefined, NO_DETAILS));
+  expect(countsOf(host, host)).toEqual(['volumes unknown']);
+  expect(drawn('volume data exists on node1').mounts).toHaveLength(1);
+  expect(drawn('volume data exists on node1', host).mounts).toEqual([]);
 });

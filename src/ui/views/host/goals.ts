@@ -30,6 +30,12 @@ const cardOf = (name: string, label = name, networks: string[] = []): HostContai
 const named = <T extends Item>(items: readonly T[], name: string | undefined) =>
   items.find((item) => item.name === name && !isRemoved(item));
 
+/** Only a kind of mount that could be listed can be missing. */
+const listedKinds = ({ hasUnknownVolumes }: HostModel) =>
+  (['volume', 'bind', 'secret', 'config'] as const).filter(
+    (kind) => kind !== 'volume' || !hasUnknownVolumes,
+  );
+
 /** `isAlone`: the cluster has no other node, so the swarm's goals are this host's too. */
 export function withGoals(
   model: HostModel,
@@ -78,7 +84,7 @@ export function withGoals(
     ...empty('network', name),
     index: 0,
   }));
-  const mounts = (['volume', 'bind', 'secret', 'config'] as const).flatMap((kind) =>
+  const mounts = listedKinds(model).flatMap((kind) =>
     missing(
       model.mounts.filter((mount) => mount.kind === kind),
       kind,

@@ -55,13 +55,14 @@ async function readEvents(node: string, since: number): Promise<string | undefin
   );
 }
 
+/** A failed request leaves only its own part unknown. */
 const readerOf = (node: string): HostReader => ({
   // A real node doesn't report a file's owner, and would send the file itself.
-  json: async (path) =>
+  json: async <T>(path: string) =>
     path.startsWith('/xray/files') && currentMode() !== 'simulated'
       ? undefined
-      : readJson(node, path),
-  events: (since) => readEvents(node, since),
+      : readJson<T>(node, path).catch(() => undefined),
+  events: (since) => readEvents(node, since).catch(() => undefined),
 });
 
 const recordsOf = (model: ClusterModel, name: string) =>

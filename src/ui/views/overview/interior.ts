@@ -7,6 +7,7 @@ import { MIN_BOX, MIN_CHIP, MIN_FLAT_BOX, fits, type Size } from './layout';
 import type { NodeModel } from '../swarm/model';
 import type { Condition } from '../words/node-words';
 import { LEVEL, dots, placeTiles, type PlacedTile } from './tile-layout';
+import type { VolumeCount } from './use-volumes';
 
 export interface Badge {
   readonly text: string;
@@ -48,7 +49,7 @@ const fitted = ({ text, short }: Pick<Condition, 'text' | 'short'>, width: numbe
   textWidth(text) <= width ? text : fitText(short ?? text, width);
 
 /** `from` limits the detail of the tiles, so that all nodes look alike. */
-export function interiorOf(node: NodeModel, size: Size, from = 0, volumes?: number): Interior {
+export function interiorOf(node: NodeModel, size: Size, from = 0, volumes?: VolumeCount): Interior {
   if (!fits(size, MIN_BOX) && !fits(size, MIN_FLAT_BOX)) return chipOf(node, size);
   const detail = fits(size, MIN_LARGE) ? 'large' : 'box';
   const { padding, inset, nameLine, namePx, rolePx } = BOXES[detail];
@@ -143,10 +144,10 @@ function badgesOf({ conditions, labels, ports, isCrashed, hasWhy, goals = [] }: 
   };
 }
 
-function countsOf({ images, networks }: NodeModel, volumes: number | undefined): Badge[] {
+function countsOf({ images, networks }: NodeModel, volumes: VolumeCount | undefined): Badge[] {
   return [
     ...(images > 0 ? [countOf(images, 'image')] : []),
-    ...(volumes ? [countOf(volumes, 'volume')] : []),
+    ...(volumes ? [volumes === 'unknown' ? t`volumes unknown` : countOf(volumes, 'volume')] : []),
     ...(networks.length > 1 ? [countOf(networks.length, 'network')] : []),
     ...(networks.length === 1 ? [t`network ${networks[0]}`] : []),
   ].map((text) => badge('count', text));

@@ -169,3 +169,12 @@ test('in random partitioned swarms, nothing overlaps, sticks out or is left out'
     expect(problems, `seed ${seed}`).toEqual([]);
   }
 });
+
+test('a node whose volumes can’t be read doesn’t look like one without any', () => {
+  const badges = (volumes: 0 | 'unknown') =>
+    interiorOf(nodeWith([]), { width: 600, height: 400 }, 0, volumes).badges.map(
+      ({ text }) => text,
+    );
+  expect(badges('unknown')).toContain('volumes unknown');
+  expect(badges(0).join()).not.toContain('volume');
+});

@@ -4,9 +4,13 @@ import { afterFirstPrompt } from '../../state/first-prompt';
 import { readEach, readJson } from '../../state/look';
 import { useReading } from '../../state/use-reading';
 
-async function countVolumes(node: string): Promise<number | undefined> {
-  const list = await readJson<{ Volumes: unknown[] | null }>(node, '/v1.41/volumes');
-  return list && (list.Volumes?.length ?? 0);
+export type VolumeCount = number | 'unknown';
+
+async function countVolumes(node: string): Promise<VolumeCount> {
+  const list = await readJson<{ Volumes: unknown[] | null }>(node, '/v1.41/volumes').catch(
+    () => undefined,
+  );
+  return list ? (list.Volumes?.length ?? 0) : 'unknown';
 }
 
 /** `names` is a comma-separated list of nodes. */
