@@ -2,7 +2,7 @@
  * `drydock labs PATH...`: parses labs and plays their solutions on simulated nodes, to verify that each check
  * fails before its step and passes after it. Exits with code 1 if a lab fails, and 2 on a usage error.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseRun, type Demo } from '../../host';
@@ -14,7 +14,6 @@ import { checkoutsOf, SNAPSHOT_OPTIONS, SNAPSHOT_USAGE } from '../../host/node/s
 import { checkedSnapshots } from '../snapshots';
 import { LAB_FILE, type LabProblem } from '../../labs/format/problems';
 import { parseLab, readLab } from '../../labs/format/read-lab';
-import { CATALOGUE_FILE, writeCollection } from '../../labs/format/collection';
 import { enginesOf } from '../../labs/authoring/engines';
 import { NEEDS_US, needsScript } from '../../labs/authoring/needs';
 import { playsOf, type LabPlay } from '../../labs/authoring/plays';
@@ -43,6 +42,7 @@ import { printWays } from './print-ways';
 import { judgeTranslations } from './translations';
 import { playDemo, playWhatIf } from './verify-demo';
 import { playExperiment } from './verify-experiment';
+import { writeLabs } from './write-labs';
 
 const usage = (command: string) => `Usage:  ${command} [OPTIONS] PATH...
 
@@ -98,24 +98,26 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
   reserveStdout(options.json);
   const labs: FoundLab[] = [];
   const courses: CourseReading[] = [];
-  for (const path of options.paths) {
-    try {
+  try {
+    const sources: FoundLab[] = [];
+    for (const path of options.paths) {
       const found = findLabs(path);
+      sources.push(...found);
       labs.push(...(options.type ? withPagesJoined(found, options.checkouts) : found));
       courses.push(...(await Promise.all(findCourses(path).map(readCourse))));
-    } catch (error) {
-      printError((error as Error).message);
-      process.exitCode = 2;
-      return;
     }
+    // A course reports its labs' syntax errors itself.
+    for (const { own, problems } of courses)
+      if (!problems.some(({ isError }) => isError)) labs.push(...own.values());
+    if (options.write !== undefined) writeLabs(options.write, labs, sources);
+  } catch (error) {
+    printError((error as Error).message);
+    process.exitCode = 2;
+    return;
   }
-  // A course reports its labs' syntax errors itself.
-  for (const { own, problems } of courses)
-    if (!problems.some(({ isError }) => isError)) labs.push(...own.values());
   const count = courses.length + labs.length;
   if (count === 0)
     printError('no labs found: a lab is a NAME.md file, or a folder that contains lab.md');
-  if (options.write !== undefined) writeLabs(options.write, labs);
   let wrong = 0;
   for (const course of courses) if (!(await judgeCourse(course, options))) wrong++;
   const lessons: object[] = [];
@@ -185,19 +187,6 @@ function optionsOf(args: readonly string[]): Options | string {
   }
 }
 
-function writeLabs(folder: string, labs: readonly FoundLab[]): void {
-  mkdirSync(folder, { recursive: true });
-  const entries = labs
-    .filter(({ fault }) => fault === undefined)
-    .map(({ id, text, beside }) => {
-      const address = `${id}.md`;
-      writeFileSync(join(folder, address), text);
-      const { title = id, path } = readLab(id, text, beside).lab ?? {};
-      return { title, address: encodeURI(address), path };
-    });
-  writeFileSync(join(folder, CATALOGUE_FILE), writeCollection('Labs', entries));
-}
-
 /** Prints the problems of a course or talk, and returns whether they are only warnings. */
 function report(found: readonly LabProblem[]): boolean {
   for (const problem of found) print(problemLine(problem, LAB_FILE));
@@ -265,6 +254,8 @@ async function judge(
   for (const name of engine ? [engine] : enginesOf(lab).slice(0, slips || ways ? 1 : undefined))
     for (const play of type || slips || ways ? plays.slice(0, 1) : plays)
       isRight = (await prove(play, name, { slips, type, ways }, verdicts).catch(failed)) && isRight;
+  if (!isRight && left && !type)
+    print('  Line numbers refer to the converted lab. To test the lesson itself, use --type.');
   return isRight;
 }
 
