@@ -69,7 +69,7 @@ export async function fetchFile(
   if (!response.ok || isPage) {
     if (isOptional) return undefined;
     throw new Error(
-      isPage && (response.ok || expected === 'lab')
+      response.ok
         ? IS_A_PAGE[expected](address.href)
         : english`${address.href} returned HTTP ${response.status}`,
     );

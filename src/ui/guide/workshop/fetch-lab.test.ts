@@ -60,3 +60,13 @@ test("a lesson's address on GitHub gives its repository, branch and folder", () 
   });
   expect(homeOnGitHub('https://example.com/a/shop/main/a.md')).toBeUndefined();
 });
+
+test.each([
+  [404, 'a.md returned HTTP 404'],
+  [200, 'a.md is a web page, not a lab'],
+])('an HTML response with status %i is reported as "%s"', async (status, message) => {
+  serve({});
+  const headers = { 'content-type': 'text/html' };
+  vi.stubGlobal('fetch', async () => new Response('<p>', { status, headers }));
+  await expect(fetchLab('https://example.org/a.md')).rejects.toThrow(message);
+});
