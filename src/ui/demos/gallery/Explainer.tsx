@@ -16,10 +16,11 @@ const KEYS = new Map(Object.entries({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1,
 export const showWhatIf = (text: string, demo: Demo): void =>
   void import('../../views/what-if/open').then(({ openWhatIf }) => openWhatIf(text, demo));
 
-/** The gallery loads no simulator until the reader reaches for this button. */
+/** The cluster is set up while the reader reads. A phone saves that download until they reach for the button. */
 function WhatIfButton({ demo }: { readonly demo: Demo }) {
   const [isNear, setNear] = useState(false);
-  usePreparedWhatIf(isNear ? demo : undefined);
+  const isPhone = useIsPhone();
+  usePreparedWhatIf(isNear || !isPhone ? demo : undefined);
   return (
     <button
       type="button"
