@@ -55,6 +55,22 @@ test("each error names its file, and a broken scenario doesn't stop the others",
   expect(code).toBe(1);
 });
 
+test.each([
+  ['2', 0, 'with 2 of 3 nodes'],
+  ['9', 1, 'still fails'],
+  ['1', 1, 'needs 2 managers'],
+  ['many', 2, ''],
+])('--nodes %s limits a lab of three nodes', async (nodes, exitCode, text) => {
+  const lab = [
+    '---\nformat: 2\nnodes: 3\nmanagers: 2\nengine: 29\n---\n## Count',
+    '~~~run\nsleep 20; touch $(docker node ls -q | wc -l)\n~~~',
+    '~~~check node1 There are two nodes\ntest -e /root/2\n~~~',
+  ].join('\n');
+  const { output, code } = await run({ 'a.md': lab }, '--nodes', nodes);
+  expect(output).toContain(text);
+  expect(code).toBe(exitCode);
+});
+
 test('a talk is verified as a talk, with the lines that its slides can’t render', async () => {
   const slide = '# A\n\n~~~picture\na -> b\n~~~\n\n| a | b |\n| 1 | 2 |\n';
   const { output, code } = await run(

@@ -55,6 +55,7 @@ reported. In a course, the links, timings, slides and its own labs are verified.
 Options:
   --engine VERSION   Use only this Docker version, such as 28 or 29
   --json             With --type, print JSON, and send the report to stderr
+  --nodes N          Play labs with at most N nodes, which speeds up a large one
   --read             Check only the syntax
   --slips            Play each step with the slips that beginners make. Report
                      dead ends, predictions graded on a false assumption, and
@@ -79,6 +80,7 @@ interface Options {
   readonly checkouts: readonly Checkout[];
   readonly engine?: string | undefined;
   readonly json: boolean;
+  readonly maxNodes: number;
   readonly read: boolean;
   readonly slips: boolean;
   readonly translate?: string | undefined;
@@ -144,6 +146,7 @@ function optionsOf(args: readonly string[]): Options | string {
       options: {
         engine: { type: 'string' },
         json: { type: 'boolean', default: false },
+        nodes: { type: 'string' },
         read: { type: 'boolean', default: false },
         slips: { type: 'boolean', default: false },
         translate: { type: 'string' },
@@ -167,6 +170,8 @@ function optionsOf(args: readonly string[]): Options | string {
     if (ways && rival) return `--ways can't be used with --${rival}`;
     if (engine !== undefined && versionNamed(engine) === undefined)
       return `unknown Docker version "${engine}": use a version such as 28 or 29`;
+    if (values.nodes !== undefined && !/^[1-9]\d*$/.test(values.nodes))
+      return `invalid --nodes "${values.nodes}": use a whole number, such as 100`;
     provideSnapshots(checkedSnapshots(values));
     return positionals.length === 0
       ? 'at least one PATH is required'
@@ -175,6 +180,7 @@ function optionsOf(args: readonly string[]): Options | string {
           checkouts: checkoutsOf(values),
           engine,
           json,
+          maxNodes: Number(values.nodes ?? Infinity),
           read: read || !!translate,
           slips,
           translate,
@@ -212,9 +218,10 @@ async function judgeCourse(
 
 async function judge(
   { path, id, file, text, beside, left, fault }: FoundLab,
-  { engine, read, slips, type, ways }: Options,
+  options: Options,
   verdicts: VerdictReport,
 ): Promise<boolean> {
+  const { engine, read, slips, type, ways } = options;
   if (fault !== undefined) {
     print(`\n${path}\n  WRONG  ${fault}`);
     return false;
@@ -253,7 +260,7 @@ async function judge(
   let isRight = true;
   for (const name of engine ? [engine] : enginesOf(lab).slice(0, slips || ways ? 1 : undefined))
     for (const play of type || slips || ways ? plays.slice(0, 1) : plays)
-      isRight = (await prove(play, name, { slips, type, ways }, verdicts).catch(failed)) && isRight;
+      isRight = (await prove(play, name, options, verdicts).catch(failed)) && isRight;
   if (!isRight && left && !type)
     print('  Line numbers refer to the converted lab. To test the lesson itself, use --type.');
   return isRight;
@@ -274,11 +281,17 @@ const problemLine = ({ file, line, text, isError }: LabProblem, main: string) =>
 async function prove(
   { name, lab }: LabPlay,
   engine: string,
-  mode: Pick<Options, 'slips' | 'type' | 'ways'>,
+  mode: Options,
   verdicts: VerdictReport,
 ): Promise<boolean> {
   print(`  Docker ${engine}${name && `, ${name}`}`);
-  const { seed, nodes, managers, containerStartUs } = lab;
+  const { seed, managers, containerStartUs } = lab;
+  const nodes = Math.min(lab.nodes, mode.maxNodes);
+  if (nodes < lab.nodes) {
+    if (lab.run !== undefined) return failed("--nodes can't shrink the lab's saved run");
+    if (managers && nodes < managers) return failed(`the lab needs ${managers} managers`);
+    print(`    with ${nodes} of ${lab.nodes} nodes`);
+  }
   const shared = lab.run === undefined ? undefined : readRun(lab.run);
   if (typeof shared === 'string') {
     print(`    FAILED ${lab.start}: ${shared}`);
