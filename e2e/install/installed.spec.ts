@@ -47,15 +47,7 @@ async function works(page: Page): Promise<void> {
   expect(installed.node('--input-type=module', '--eval', TEST).trim()).toBe('node1');
 }
 
-test('installed from a tarball, it forms a swarm', ALL_ONLY, async ({ page }) => {
-  installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
-  await works(page);
-});
-
-test('the installed package runs what earlier releases ran', async () => {
-  const tarball = installed.pack(ROOT, '--ignore-scripts');
-  expect(statSync(tarball).size).toBeLessThan(BUDGETS.package);
-  installed.installTarball(tarball);
+async function runsGoldenPrograms(): Promise<void> {
   for (const [release, labCount] of Object.entries({
     '332bc3f9': 2,
     '7d17cb3f': 3,
@@ -71,14 +63,31 @@ test('the installed package runs what earlier releases ran', async () => {
     expect(await labs.ended, labs.output).toBe(0);
     expect(labs.output).toMatch(new RegExp(`\\n${labCount} proved, 0 failed\\n$`));
   }
+}
+
+test('installed from a tarball, it forms a swarm', ALL_ONLY, async ({ page }) => {
+  installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
+  await works(page);
+});
+
+test('the installed package runs what earlier releases ran', async () => {
+  const tarball = installed.pack(ROOT, '--ignore-scripts');
+  expect(statSync(tarball).size).toBeLessThan(BUDGETS.package);
+  installed.installTarball(tarball);
+  await runsGoldenPrograms();
 });
 
 // Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
 
-test('installed from a git URL, it forms a swarm', ALL_ONLY, async ({ page }) => {
-  installed.install(`--prefer-offline --allow-git=all "git+${pathToFileURL(ROOT).href}"`);
-  await works(page);
-});
+test(
+  'installed from a git URL, it forms a swarm and runs old programs',
+  ALL_ONLY,
+  async ({ page }) => {
+    installed.install(`--prefer-offline --allow-git=all "git+${pathToFileURL(ROOT).href}"`);
+    await works(page);
+    await runsGoldenPrograms();
+  },
+);
 
 test('npm pack works in a fresh clone', ALL_ONLY, async ({ page }) => {
   installed.installTarball(installed.pack(installed.clone()));
