@@ -5,6 +5,9 @@ import { button, handIn, newPage, run, shot } from '../helpers/class-steps';
 import { ALL_ONLY } from '../helpers/gate';
 import { openLink } from '../helpers/golden';
 import { addFiles, expectGrades } from '../helpers/gradebook-steps';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const golden = (file: string) => readGolden('490d5d50', 'class', file);
 

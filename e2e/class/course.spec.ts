@@ -11,6 +11,9 @@ import { ALL_ONLY } from '../helpers/gate';
 import { Site } from '../helpers/site';
 import { openPage } from '../helpers/terminal';
 import { chooseHelp } from '../helpers/menu';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

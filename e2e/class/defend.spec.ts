@@ -6,6 +6,9 @@ import { button, run, shot } from '../helpers/class-steps';
 import { ALL_ONLY } from '../helpers/gate';
 import { addFiles, expectGrades } from '../helpers/gradebook-steps';
 import { openPage } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const golden = (name: string) => readFileSync(`e2e/golden/7b020bd7/class/${name}`, 'utf8');
 

@@ -9,6 +9,9 @@ import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { USER_ENV } from '../helpers/program';
 import { ALL_ONLY } from '../helpers/gate';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 /**
  * Each entry has a snippet of the example, a mistake someone could have written there, and the resulting test

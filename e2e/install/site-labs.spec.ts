@@ -3,6 +3,9 @@ import { expect, test } from '@playwright/test';
 import { siteLabFiles } from '../../src/scripts/build/site-lab-files';
 import { accessible } from '../helpers/accessible';
 import { openPage, prompt } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test("a site's own labs are listed, found, opened and assigned", async ({ page }) => {
   const files = siteLabFiles('e2e/golden/332bc3f9/own-lab');

@@ -4,6 +4,9 @@ import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { chooseFromMenu } from '../helpers/menu';
 import { ALL_ONLY } from '../helpers/gate';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const catalogOf = (page: Page) => page.getByRole('dialog', { name: 'Labs' });
 const cardOf = (page: Page, id: string) => page.locator(`.lab-card:has(h2 [href="?lab=${id}"])`);

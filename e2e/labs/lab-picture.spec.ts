@@ -3,6 +3,9 @@ import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { shot } from '../helpers/class-steps';
 import { enter, openPage, prompt } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test('goals fill in, the run judges a click, and a slider changes an experiment', async ({
   page,

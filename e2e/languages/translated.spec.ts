@@ -2,6 +2,9 @@
 import { expect, test } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { openPage, shows } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 /** Like Chrome, merges adjacent text, and replaces it with `<font><font>TEXT</font></font>`. Runs in the page. */
 function translateForever(): void {

@@ -48,6 +48,9 @@ COPY --from=build /app/dist /usr/share/nginx/html
   'web/index.html': '<div id="root"></div><script type="module" src="/main.jsx"></script>\n',
   'web/main.jsx': `import React from 'react';
 import { createRoot } from 'react-dom/client';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 function Shop() {
   const [reply, setReply] = React.useState('');

@@ -12,6 +12,9 @@ import { expect, test } from '@playwright/test';
 import { build, preview, type PreviewServer } from 'vite';
 import { deferredImports } from '../../src/scripts/build/deferred-imports';
 import type { TraceRequest } from './hash-page/page';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const RUN = { seed: 7, nodes: 4, untilUs: 40_000_000 };
 const root = join(import.meta.dirname, 'hash-page');

@@ -6,6 +6,9 @@ import { accessible } from '../helpers/accessible';
 import { embed } from '../helpers/cluster';
 import { ALL_ONLY } from '../helpers/gate';
 import { Site } from '../helpers/site';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const COURSE = readFileSync('docs/examples/course-page.html', 'utf8');
 

@@ -8,6 +8,9 @@ import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { accessible } from '../helpers/accessible';
 import { openPage, shows } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const TALK = `# One machine
 

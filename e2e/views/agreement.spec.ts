@@ -2,6 +2,9 @@
 import { expect, test, type Page } from '@playwright/test';
 import { drop } from '../helpers/folder-drop';
 import { openPage, prompt } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const ALL = ['node1', 'node2', 'node3'];
 

@@ -7,6 +7,9 @@ import { accessible } from '../helpers/accessible';
 import { ALL_ONLY } from '../helpers/gate';
 import { openPage, speed, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test(
   'gossip: a node is cut off, suspected and declared dead, then refutes it',

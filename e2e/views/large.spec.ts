@@ -3,6 +3,9 @@ import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { openPage, prompt, speed, type } from '../helpers/terminal';
 import { ALL_ONLY } from '../helpers/gate';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const SLOW = { timeout: 240_000 };
 

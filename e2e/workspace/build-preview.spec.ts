@@ -5,6 +5,9 @@ import { accessible } from '../helpers/accessible';
 import { ALL_ONLY } from '../helpers/gate';
 import { run } from '../helpers/scenes';
 import { enter, openPage, prompt } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

@@ -2,6 +2,9 @@
 import { expect, test } from '@playwright/test';
 import { enter, front, openPage, prompt, rows, shows } from '../helpers/terminal';
 import { openView } from '../helpers/views';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test('a typed command reaches a message before it arrives', async ({ page }) => {
   await openPage(page, './?nodes=3&managers=3');

@@ -4,6 +4,9 @@ import { BROKEN_SHOP } from '../../src/testing/broken-shop';
 import { accessible } from '../helpers/accessible';
 import { run } from '../helpers/scenes';
 import { enter, openPage, prompt, shows } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 test.use({ viewport: { width: 1366, height: 657 } });
 

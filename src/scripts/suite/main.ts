@@ -7,6 +7,7 @@ import { root } from '../install.mjs';
 import { changedFiles, checkoutDigest } from './changes';
 import { checkFiles } from './check-files';
 import { skippedTests } from './platforms';
+import { startPacks } from './prerequisites';
 import { quickTests } from './quick';
 import type { Outcome } from './reports';
 import { runShards, type Shard } from './resume';
@@ -71,6 +72,7 @@ async function run(shards: readonly Shard[] | undefined): Promise<Outcome> {
     console.log('DRYDOCK_TURN or DRYDOCK_SHARE is set, so sampled unit tests play other cases.');
   if (values.fast)
     return checkFiles(positionals.length > 0 ? positionals.map(namedFile) : changedFiles());
+  if (shards && shards.length > 1 && !values.resume) startPacks();
   if (shards)
     return runShards(shards, {
       record: join(REPORTS, 'passed.json'),

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { findBrowser } from '../../testing/find-browser';
 import { root } from '../install.mjs';
-import { sum, type Outcome } from './reports';
+import { NOTHING, sum, type Outcome } from './reports';
 import { check, script } from './runners';
 
 /** Runs tests once their prerequisite is there. If it can't be made, that is their failure. */
@@ -18,9 +18,12 @@ function prerequisite(make: () => Promise<Outcome>): Prerequisite {
 
 export const withPacks = prerequisite(() => check('packs', script('src/scripts/generate/all.ts')));
 
+/** Making the packs takes minutes on one core, so it pays to start beside the static checks. */
+export const startPacks = (): void => void withPacks(() => Promise.resolve(NOTHING));
+
 /** The built package, and a browser to open its page in. */
 export const withBuild = prerequisite(async () => {
-  const built = await check('production build', ['src/scripts/package/build.mjs']);
+  const built = await withPacks(() => check('production build', ['src/scripts/package/build.mjs']));
   process.env['DRYDOCK_DIST'] = join(root, 'dist');
   try {
     const browser = await findBrowser();
