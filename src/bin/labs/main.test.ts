@@ -63,8 +63,8 @@ test.each([
 ])('--nodes %s limits a lab of three nodes', async (nodes, exitCode, text) => {
   const lab = [
     '---\nformat: 2\nnodes: 3\nmanagers: 2\nengine: 29\n---\n## Count',
-    '~~~run\nsleep 20; touch $(docker node ls -q | wc -l)\n~~~',
-    '~~~check node1 There are two nodes\ntest -e /root/2\n~~~',
+    '~~~run node1\nsleep 20; docker run -d --name n$(docker node ls -q | wc -l) nginx\n~~~',
+    '~~~check\ncontainer n2 is running on node1\n~~~',
   ].join('\n');
   const { output, code } = await run({ 'a.md': lab }, '--nodes', nodes);
   expect(output).toContain(text);
