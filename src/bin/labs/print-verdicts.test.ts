@@ -63,6 +63,7 @@ test('a failure that a step in prose could prevent is undecided, and printed wor
     ['unknown', 'git clone https://github.com/teacher/shop'],
     ['unknown', 'docker rm $(docker ps -aq)'],
     ['works', 'docker rm old || true'],
+    ['unknown', "docker rm older | sed 's|a||'"],
     ['unknown', 'docker run --name web <image>'],
     ['earlier', 'docker stop web'],
     ['unknown', 'docker run -d alpine cat /settings'],

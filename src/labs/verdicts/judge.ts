@@ -1,5 +1,6 @@
 /** The rules that give each typed command its verdict. */
 import { SECOND_US } from '../../lib/base';
+import { hasFallback, scriptsIn } from '../../linux/shell/syntax/script-commands';
 import { commandFacts, failureOf, modelOf, type CommandFacts } from '../../model';
 import { explain, type Chain, type Link, type Source } from '../../model/why';
 import { stripControls } from '../../sim/script';
@@ -129,7 +130,7 @@ async function troubleOf(
   source: Source,
 ): Promise<Trouble | undefined> {
   if (!facts) return end === 'failed' ? { verdict: 'unknown', links: [], fixes: [] } : undefined;
-  const isHandled = command.text.includes('||') || leavesPrompt(command.text);
+  const isHandled = scriptsIn(command.text).some(hasFallback) || leavesPrompt(command.text);
   const request = facts.requests.at(-1);
   // A pipe hides its first command's status, and curl succeeds with an error page.
   const isHidden = failureOf(facts) ?? (request && (request.httpError ?? !request.reached));

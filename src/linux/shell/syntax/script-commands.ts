@@ -70,6 +70,10 @@ function hasPart<Part>(text: string, isWanted: (part: Part) => boolean): boolean
 export const hasPipe = (text: string): boolean =>
   hasPart<Node>(text, (node) => node.k === 'pipeline' && node.commands.length > 1);
 
+/** Whether a script handles a command's failure with `||`. */
+export const hasFallback = (text: string): boolean =>
+  hasPart<Node>(text, (node) => node.k === 'and-or' && node.rest.some(({ op }) => op === '||'));
+
 /** A here-string counts too. */
 export const hasHereDocument = (text: string): boolean =>
   hasPart<Redirect>(text, ({ op }) => op === '<<' || op === '<<-' || op === '<<<');
