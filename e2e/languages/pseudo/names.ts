@@ -7,8 +7,8 @@ const NAMES = new Set(
     'Dockerfile pip wget kubelet containerd CRI-O kube-controller-manager kube-apiserver mesos-master',
     // Values that Docker prints
     'Ready Down Drain DOCKER-INGRESS ingress-sbox',
-    // Linux's namespaces and mount options
-    'pid net mnt uts ipc cgroup rw',
+    // Linux's namespaces, mount options and users
+    'pid net mnt uts ipc cgroup rw root',
     // Objects in demos
     'demo-web my-state',
     // Objects and people in the tours
