@@ -47,17 +47,17 @@ const TOOLS: readonly Command[] = [
   ['npm run gen:pictures -- --list', /the animation/],
   ['npm run gen:rehearsals -- --check 01-first-container', UP_TO_DATE],
   ['npm run gen:stills -- --check leader-crash', UP_TO_DATE],
+  [
+    'npm run replay -- e2e/golden/7d17cb3f/04-firewall-and-daemon-json/link.txt --screens',
+    /blocked: exit 28[^]*\n8c53364e10d7167f\n$/,
+  ],
+  ['npm run replay -- e2e/golden/752ef0b/07-back-in-time/link.txt', /^529c0eb403658f65\n$/m],
 ];
 
 const COMMANDS: readonly Command[] = [
   ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   [`npm run replay -- ${GOLDEN}/03-npm-express/link.txt`, /^219e35ce70f6279f\n$/m],
   [`npm run replay -- ${GOLDEN}/05-lab-half-done/link.txt --today --screens`, /5040 notes\/big/],
-  [
-    'npm run replay -- e2e/golden/7d17cb3f/04-firewall-and-daemon-json/link.txt --screens',
-    /blocked: exit 28[^]*\n8c53364e10d7167f\n$/,
-  ],
-  ['npm run replay -- e2e/golden/752ef0b/07-back-in-time/link.txt', /^529c0eb403658f65\n$/m],
   [
     'npm run labs -- src/labs/content/1-containers/01-first-container --engine 28',
     /^1 proved, 0 failed$/m,

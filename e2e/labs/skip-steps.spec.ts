@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { labAddress, ownLab, pathLabIds } from '../../src/testing/own-labs';
 import { skipPreloading } from '../helpers/preloading';
-import { inGateIf } from '../helpers/gate';
+import { ALL_ONLY, inGateIf } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -41,15 +41,12 @@ for (const lab of ALL) {
   );
 
   // Unlike the Skip button, a link to a step runs the earlier steps' solutions with no pause between them.
-  test(
-    `${lab.id} opens at its last step`,
-    inGateIf(lab.id === '01-first-container'),
-    async ({ page }) => {
-      await page.goto(`${labAddress(lab)}&step=${lab.steps.at(-1)!.id}`);
-      const failure = page.locator('.guide [role="alert"]');
-      const last = page.locator('.guide-progress li:last-child [aria-current]');
-      await last.or(failure).first().waitFor({ timeout: 200_000 });
-      expect(await failure.allTextContents()).toEqual([]);
-    },
-  );
+  // In the gate, differences.spec.ts follows such a link.
+  test(`${lab.id} opens at its last step`, ALL_ONLY, async ({ page }) => {
+    await page.goto(`${labAddress(lab)}&step=${lab.steps.at(-1)!.id}`);
+    const failure = page.locator('.guide [role="alert"]');
+    const last = page.locator('.guide-progress li:last-child [aria-current]');
+    await last.or(failure).first().waitFor({ timeout: 200_000 });
+    expect(await failure.allTextContents()).toEqual([]);
+  });
 }
