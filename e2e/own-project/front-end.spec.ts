@@ -2,6 +2,9 @@
 import { expect, test } from '@playwright/test';
 import { dropFolder } from '../helpers/folder-drop';
 import { openPage, speed, type } from '../helpers/terminal';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const project = (outside: string) => ({
   'compose.yaml': `services:
@@ -37,9 +40,6 @@ import { createRoot } from 'react-dom/client';
 import { BrowserRouter, Link, Route, Routes } from 'react-router-dom';
 import styles from './app.module.css';
 import logo from './logo.svg';
-import { skipPreloading } from '../helpers/preloading';
-
-test.beforeEach(skipPreloading);
 const api: string = import.meta.env.VITE_API;
 const get = (url: string) => fetch(url).then((response) => response.text());
 const calls = {

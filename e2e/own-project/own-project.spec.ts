@@ -4,6 +4,9 @@ import { accessible } from '../helpers/accessible';
 import { dropFolder } from '../helpers/folder-drop';
 import { enter, openPage, prompt, shows, speed } from '../helpers/terminal';
 import { ALL_ONLY } from '../helpers/gate';
+import { skipPreloading } from '../helpers/preloading';
+
+test.beforeEach(skipPreloading);
 
 const FILES = {
   'compose.yaml': `services:
@@ -48,9 +51,6 @@ COPY --from=build /app/dist /usr/share/nginx/html
   'web/index.html': '<div id="root"></div><script type="module" src="/main.jsx"></script>\n',
   'web/main.jsx': `import React from 'react';
 import { createRoot } from 'react-dom/client';
-import { skipPreloading } from '../helpers/preloading';
-
-test.beforeEach(skipPreloading);
 
 function Shop() {
   const [reply, setReply] = React.useState('');
