@@ -71,6 +71,10 @@ test.each([
   expect(code).toBe(exitCode);
 });
 
+test('--nodes is refused when nothing is played', async () => {
+  expect((await run({ 'a.md': '## A' }, '--nodes=2', '--read')).code).toBe(2);
+});
+
 test('a talk is verified as a talk, with the lines that its slides can’t render', async () => {
   const slide = '# A\n\n~~~picture\na -> b\n~~~\n\n| a | b |\n| 1 | 2 |\n';
   const { output, code } = await run(

@@ -55,7 +55,8 @@ reported. In a course, the links, timings, slides and its own labs are verified.
 Options:
   --engine VERSION   Use only this Docker version, such as 28 or 29
   --json             With --type, print JSON, and send the report to stderr
-  --nodes N          Play labs with at most N nodes, which speeds up a large one
+  --nodes N          Play labs with at most N nodes, to speed up a large one.
+                     Demos, talks and experiments keep their size
   --read             Check only the syntax
   --slips            Play each step with the slips that beginners make. Report
                      dead ends, predictions graded on a false assumption, and
@@ -172,6 +173,8 @@ function optionsOf(args: readonly string[]): Options | string {
       return `unknown Docker version "${engine}": use a version such as 28 or 29`;
     if (values.nodes !== undefined && !/^[1-9]\d*$/.test(values.nodes))
       return `invalid --nodes "${values.nodes}": use a whole number, such as 100`;
+    if (values.nodes && (read || translate))
+      return `--nodes can't be used with ${read ? '--read' : '--translate'}`;
     provideSnapshots(checkedSnapshots(values));
     return positionals.length === 0
       ? 'at least one PATH is required'
@@ -232,6 +235,7 @@ async function judge(
     for (const problem of reading.problems) print(problemLine(problem, file));
     const { demo } = reading;
     if (!demo || read) return demo !== undefined;
+    if (options.maxNodes < Infinity) print('  a demo is played with all its nodes');
     if (slips) print('  a demo has no learner, so it is verified without slips');
     if (ways) print('  a demo has no learner, so it is verified as it is written');
     let isRight = true;

@@ -16,7 +16,7 @@ const KEYS = new Map(Object.entries({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1,
 export const showWhatIf = (text: string, demo: Demo): void =>
   void import('../../views/what-if/open').then(({ openWhatIf }) => openWhatIf(text, demo));
 
-/** The cluster is set up while the reader reads. A phone saves that download until they reach for the button. */
+/** Sets up the cluster in advance. On a phone, the download waits until the button is touched or focused. */
 function WhatIfButton({ demo }: { readonly demo: Demo }) {
   const [isNear, setNear] = useState(false);
   const isPhone = useIsPhone();
