@@ -202,20 +202,18 @@ function report(found: readonly LabProblem[]): boolean {
   return !found.some(({ isError }) => isError);
 }
 
-async function judgeSlides(file: string, text: string, engine: string | undefined) {
+async function judgeSlides(file: string, text: string, { engine, maxNodes }: Options) {
+  if (maxNodes < Infinity) print('  a talk is played with all its nodes');
   const isPlayed = await playSlides(file, text, engine).then(report, failed);
   print(`  ${isPlayed ? 'ok    ' : 'FAILED'} ${file}`);
   return isPlayed;
 }
 
-async function judgeCourse(
-  { root, course, talks, problems }: CourseReading,
-  { engine, read }: Options,
-) {
+async function judgeCourse({ root, course, talks, problems }: CourseReading, options: Options) {
   print(`\n${root}: ${course.title}`);
   let isRight = report(problems);
-  if (!isRight || read) return isRight;
-  for (const [file, text] of talks) isRight = (await judgeSlides(file, text, engine)) && isRight;
+  if (!isRight || options.read) return isRight;
+  for (const [file, text] of talks) isRight = (await judgeSlides(file, text, options)) && isRight;
   return isRight;
 }
 
@@ -247,7 +245,7 @@ async function judge(
   if (file === SLIDES_FILE || talk.slides.flat().some(isCluster)) {
     print(`\n${path}: ${talk.title}`);
     const isRight = report(talk.problems.map((problem) => ({ ...problem, file })));
-    return isRight && (read || judgeSlides(file, text, engine));
+    return isRight && (read || judgeSlides(file, text, options));
   }
   const { lab, problems } = readLab(id, text, beside);
   print(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
@@ -327,6 +325,8 @@ async function prove(
     for (const failure of failures) print(failureText(failure));
     if (failures.length > 0) return false;
   }
+  if (lab.experiment && mode.maxNodes < Infinity)
+    print('    an experiment is played with all its nodes');
   const results = lab.experiment ? await playExperiment(lab, options.engineVersion) : [];
   for (const { value, unit, left, right } of results)
     print(`    ok     Experiment at ${value} (${unit}: ${left} and ${right})`);
