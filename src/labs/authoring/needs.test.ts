@@ -44,3 +44,18 @@ test('lists exactly what a lab needs and the nodes lack', () => {
     'the program jshell in the image openjdk',
   ]);
 });
+
+test.each([
+  ['for i in 1 2; do kubectl get pods; done', 'kubectl'],
+  ['if helm version; then kind version; fi', 'helm kind'],
+  ['echo "$(kubectl version)" & helm list', 'kubectl helm'],
+  ['A="b c" sudo kubectl get \\\n  pods # first; then more', 'kubectl'],
+  [
+    'cat <<END | kubectl apply -f -\ndocker run -it alpine sh\nkind Pod\nEND\nhelm',
+    'cat kubectl helm',
+  ],
+  ['docker run -it alpine sh\napk info\nexit\nhelm', 'helm'],
+])('finds the programs in %j', (text, programs) => {
+  const lab = parseLab('x', `## One\n\`\`\`run node1\n${text}\n\`\`\`\n`);
+  expect(needsScript(lab)).toContain(`for x in ${programs}; do type`);
+});

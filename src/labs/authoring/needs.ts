@@ -4,18 +4,18 @@
  * Untranslated: its strings run in a shell.
  */
 import { plainImage } from '../../api';
-import { english } from '../../lib/base';
+import { english, joinLines } from '../../lib/base';
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
 import { shellName, type Lab, type LabFile } from '../lab/lab';
 import { insideScript } from './needs-inside';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
 import { startedImages } from '../commands/started-image';
 
-/** Shell keywords and builtins, and commands that labs provide themselves. */
+/** Shell builtins, and commands that labs provide themselves. */
 const SHELL = new Set(
   (
-    'alias bg break case cd chaos continue declare do docker done echo elif else esac eval exec exit export ' +
-    'false fg fi for function history if in jobs kill let ll local printf pwd read return set shift source sudo ' +
-    'test then time trap true type ulimit umask unset until wait while [ [[ { } ! .'
+    'alias bg break cd chaos continue declare docker echo eval exec exit export false fg history jobs kill let ' +
+    'll local printf pwd read return set shift source test trap true type ulimit umask unset wait'
   ).split(' '),
 );
 const CLONES = /\bgit clone\s+(?:-\S+\s+)*((?:https?|git):\/\/[\w./-]+)/g;
@@ -92,9 +92,7 @@ export function needsScript(lab: Lab): string {
     setup.includes(`/bin/${name}`) ||
     all.includes(`alias ${name}=`) ||
     BROUGHT.some(([program, pack]) => program === name && installed.has(pack));
-  const programs = [...commands.values()]
-    .flatMap((lines) => programsOf(readable(lines)))
-    .filter((name) => !comesAlong(name));
+  const programs = [...commands.values()].flatMap(programsOf).filter((name) => !comesAlong(name));
   const images = imagesOf(readable([...scripts, text]), files);
   const withFiles = readable([text, ...files.map((file) => file.text)]);
   const repositories = [...all.matchAll(CLONES)].map(([, url]) => url!);
@@ -142,45 +140,25 @@ const packagesOf = (text: string, line: RegExp): string[] =>
     .flatMap(([, words]) => words!.split(/\s+/))
     .filter((word) => /^[a-z@][\w@/.=-]*$/i.test(word));
 
-/** Removes here-documents from a script. An unterminated one extends to the end, as in a shell. */
-function withoutHeredocs(text: string): string {
-  let end: string | undefined;
-  const lines = text.split('\n').flatMap((line) => {
-    if (end === undefined) {
-      const begun = /(?<!<)<<-?\s*['"]?([a-z_]\w*)/i.exec(line);
-      end = begun?.[1];
-      return line.slice(0, begun?.index);
-    }
-    if (line.trim() === end) end = undefined;
-    return [];
-  });
-  return lines.join('\n');
-}
-
-/**
- * Returns the programs that a script runs on the node itself: the first word of each command that is outside
- * containers and here-documents.
- */
-function programsOf(text: string): string[] {
+/** Returns the programs that one shell's commands run on the node itself, outside containers. */
+function programsOf(texts: readonly string[]): string[] {
   let isInside = false;
-  const own = withoutHeredocs(text)
-    .replace(/"[^"]*"|'[^']*'|\\\n/g, ' ')
-    .split('\n')
-    .filter((line) => {
+  return texts.flatMap((text) => {
+    const script = joinLines(readable([text]));
+    const commands = commandsOfScript(script);
+    const starts = new Set(commands.map(({ line }) => line));
+    const isOnNode = script.split('\n').map((line, i) => {
+      // A line at an interpreter's prompt isn't shell syntax, so only its text can show where the prompt ends.
       const wasInside = isInside && !/^\s*docker(-compose)? /.test(line);
-      isInside = wasInside ? !leavesPrompt(line) : promptAfter(line) !== undefined;
+      if (wasInside) isInside = !leavesPrompt(line);
+      else isInside = starts.has(i + 1) && promptAfter(readable([line])) !== undefined;
       return !wasInside;
     });
-  return own
-    .flatMap((line) => line.split(/\|\|?|&&|;|\$\(/))
-    .flatMap((part) => {
-      const words = part
-        .trim()
-        .split(/\s+/)
-        .filter((word) => !/^(\w+=.*|sudo|time)$/.test(word));
-      const first = words[0] ?? '';
-      return /^[a-z][\w.-]*$/.test(first) && !SHELL.has(first) ? [first] : [];
-    });
+    return commands
+      .filter(({ line }) => isOnNode[line - 1])
+      .flatMap(({ words }) => words.find((word) => word !== 'sudo') ?? [])
+      .filter((name) => /^[a-z][\w.-]*$/.test(name) && !SHELL.has(name));
+  });
 }
 
 /** Returns the images that a lab's commands and files pull from a registry. */

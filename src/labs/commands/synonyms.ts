@@ -3,6 +3,7 @@
  * Untranslated: the strings are commands.
  */
 import type { DockerLine } from '../../api';
+import { SHELLS } from '../../linux/shell/syntax/script-commands';
 import type { CommandFacts, DockerCall } from '../../model/commands/facts';
 
 export const baseName = (path: string): string => path.replace(/\/+$/, '').replace(/.*\//, '');
@@ -23,7 +24,7 @@ const VIEWERS = [
   'ping',
 ].map((family) => family.split(' '));
 
-const FAMILIES = [...VIEWERS, ['sh', 'bash', 'ash', 'dash'], ['apt-get', 'apt']];
+const FAMILIES = [...VIEWERS, SHELLS, ['apt-get', 'apt']];
 
 export function familyOf(program: string): string {
   const name = baseName(program);

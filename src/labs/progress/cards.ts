@@ -3,6 +3,7 @@
  * commands. The text after it may describe their result, so the next card opens only once that result is there.
  */
 import type { CommandFacts } from '../../model';
+import { isChaosLine } from '../commands/chaos-line';
 import { isEndless } from '../commands/endless';
 import { attemptAt, isSameCommand } from './command-attempts';
 import type { Lab, LabCommand, LabStep } from '../lab/lab';
@@ -156,7 +157,7 @@ function staleIn(
 ) {
   const part = attempts.at(-1)?.part ?? -1;
   const [last, run] = [parts[part], runs[part]];
-  if (last?.kind !== 'command' || run?.basis || last.command.text.startsWith('chaos ')) return [];
+  if (last?.kind !== 'command' || run?.basis || isChaosLine(last.command.text)) return [];
   const isLater = (other: CommandRun | undefined) =>
     other?.node === run!.node && other.at > run!.at;
   const isStale = run ? attempts.some((each) => isLater(runs[each.part])) : !isKnown;

@@ -5,6 +5,7 @@
 import { isDockerQuery, type NodeScreen } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts, type CommandFacts } from '../../model/commands/facts';
+import { isChaosLine } from '../commands/chaos-line';
 import { areRightChoices, isRightAnswer } from '../lab/answers';
 import type { Reason } from '../../sim/conditions';
 import { NOT_YET, type LabView, type CheckResult } from '../../sim/conditions/view';
@@ -272,8 +273,7 @@ export function commandsAfter({ parts }: LabStep, at: number): number[] {
 const questionAt = ({ parts }: LabStep, at: number) =>
   (parts[at] as { readonly question: LabQuestion }).question;
 
-const isFault = (part: LabPart) =>
-  part.kind === 'command' && part.command.text.startsWith('chaos ');
+const isFault = (part: LabPart) => part.kind === 'command' && isChaosLine(part.command.text);
 
 const lacksGrounds = ({ early }: LabProgress, at: number) => early?.includes(at);
 

@@ -1,6 +1,7 @@
 /** The slips that beginners make, as changed copies of a step's solution. */
 import type { LabView } from '../../sim/conditions';
 import { clusterOf } from '../../sim/conditions';
+import { isChaosLine } from '../commands/chaos-line';
 import { callsIn, flagText, hostPortOf, rewritten, type Call } from '../commands/command-calls';
 import type { Effect } from '../effects/rehearsal';
 import type { LabObject } from '../effects/state';
@@ -61,7 +62,7 @@ function* mistakesIn(
   const { command } = line;
   const { text } = command;
   if (isChange) yield [{ kind: 'twice' }, line, line];
-  if (text.startsWith('chaos ')) return;
+  if (isChaosLine(text)) return;
   yield [{ kind: 'interrupt' }, { kind: 'interrupt', line }];
   const node = nodes.find((each) => each !== command.node);
   if (node) yield [{ kind: 'node', wrong: node }, typed(node, text)];

@@ -5,6 +5,7 @@
  */
 import { RELEASES } from '../../api/versions';
 import { commandsOf, type Command as Definition, type Group } from '../../docker/cli';
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
 import { callsIn, callText, flagText, rewritten, type Call } from '../commands/command-calls';
 import type { Effect } from '../effects/rehearsal';
 import type { SolutionLine } from '../lab/lab';
@@ -122,10 +123,13 @@ const longerRoute: Way = (line, { effect: { actions = [] } }) => {
 
 const pictureOrOtherManager: Way = (line, { effect: { actions = [] }, managers }) => {
   const { node, text } = line.command;
-  if (/^chaos [^;&|$\n]+$/.test(text) && actions.every(({ isChange }) => isChange))
+  const [first, ...others] = commandsOfScript(text);
+  const words = first?.words ?? [];
+  const isPlainChaos = words[0] === 'chaos' && !words.includes(undefined) && others.length === 0;
+  if (isPlainChaos && actions.every(({ isChange }) => isChange))
     return [{ kind: 'chaos', line: text.slice('chaos '.length) }];
   const other = managers.includes(node) && managers.find((each) => each !== node);
-  const isAnywhere = callsIn(text).every(({ head }) => /^docker (service|node) /.test(head));
+  const isAnywhere = callsIn(text).every(({ name }) => /^(service|node) /.test(name));
   return other && isAnywhere && actions.every(({ failure }) => !failure)
     ? [{ ...line, command: { ...line.command, node: other } }]
     : [];

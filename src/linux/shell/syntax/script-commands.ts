@@ -46,7 +46,8 @@ export function commandsOfScript(text: string): ScriptCommand[] {
   return commands;
 }
 
-const SHELL = /(^|\/)(ssh|sh|bash|ash|dash)$/;
+export const SHELLS = ['sh', 'bash', 'ash', 'dash'];
+const SHELL = new RegExp(`(^|/)(ssh|${SHELLS.join('|')})$`);
 
 /** A script, and the scripts that it hands to other shells. */
 export function scriptsIn(text: string): string[] {
