@@ -16,7 +16,7 @@ export interface StageState {
   readonly show: Show | undefined;
   readonly moment: number;
   /** The title card that hides the cluster while a show is prepared. */
-  readonly curtain: Pick<Show, 'title' | 'about'> | undefined;
+  readonly curtain: Pick<Show, 'title' | 'about' | 'demo'> | undefined;
   readonly panel: 'programme' | 'keys' | undefined;
   readonly parts: 'picture' | 'both' | 'terminal';
   /** Keys go to the terminal. */

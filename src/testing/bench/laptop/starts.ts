@@ -23,7 +23,7 @@ async function pointAt(page: Page, name: string, readingMs: number) {
 const WHAT_IFS: Record<string, (page: Page) => Promise<() => Promise<void>>> = {
   async 'on the stage'(page) {
     await page.goto('?stage=bad-update');
-    await page.locator('.stage-bar').waitFor();
+    await page.getByText('Press → to start.').waitFor({ timeout: 120_000 });
     for (let moment = 0; moment < 3; moment++) {
       await page.waitForTimeout(MOMENT_MS);
       await page.keyboard.press('ArrowRight');

@@ -203,7 +203,8 @@ function escape(): void {
 
 /** Opens the demo's own what-if, or else forks the cluster at this moment. */
 function askWhatIf(): void {
-  const demo = useStage.getState().show?.demo;
+  const { show, curtain } = useStage.getState();
+  const demo = (curtain ?? show)?.demo;
   if (demo?.whatIf) openWhatIf(demo.whatIf, demo);
   else openWhatIf();
 }

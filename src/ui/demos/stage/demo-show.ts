@@ -36,7 +36,7 @@ export const speedOfBeat = ({ from, to }: Span): number =>
   Math.max(1, Math.round((to - from) / (WAIT_S * SECOND_US)));
 
 export async function showDemo(demo: Demo): Promise<void> {
-  const curtain = { title: demo.title, about: demo.summary };
+  const curtain = { title: demo.title, about: demo.summary, demo };
   await putOn(undefined);
   showError('');
   select(undefined);
