@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SECOND_US } from '../../lib/base';
 import { sample } from '../../testing/sample';
 import { allLabs } from '../built-in/every-lab';
-import { textOf } from '../lab/lab';
+import { textOf, type Lab } from '../lab/lab';
 import type { CarelessLearner } from '../slips/careless-learner';
 import { slipsIn, typed, type Slip } from '../slips/slips';
 import { learnerAt } from '../testdata/learner';
@@ -27,6 +27,11 @@ async function followAdvice(learner: CarelessLearner, { line, moves }: Slip) {
   return { offer: offer.map(textOf).join(' && '), isSolved: await learner.finish() };
 }
 
+const printsDockerCommand = ({ steps }: Lab) =>
+  steps
+    .flatMap(({ parts }) => parts)
+    .some((part) => part.kind === 'command' && part.command.text.startsWith('docker '));
+
 test.each(sample(allLabs().slice(0, 10), 10))(
   'every action that is offered in $id leads to the goal',
   async (lab) => {
@@ -40,7 +45,8 @@ test.each(sample(allLabs().slice(0, 10), 10))(
           results.push({ ...result, slip: `${i + 1}, ${slip.kind}: ${textOf(slip.line)}` });
       }
     }
-    expect(results).not.toEqual([]);
+    // The adviser doesn't give away a task's command, so it offers nothing in a lab that has only tasks.
+    expect(results.length > 0).toBe(printsDockerCommand(lab));
     expect(results.filter(({ isSolved }) => !isSolved)).toEqual([]);
   },
   600_000,
