@@ -13,6 +13,8 @@ import './spotlight.css';
 const CODE = '.prose :not(pre) > code';
 /** A busy picture changes many times a second. */
 const THROTTLE_MS = 100;
+/** A host scene that doesn't fit. Unlike a list, it is arranged anew whenever an object appears. */
+const SCROLLING = '.host[data-scrolls]';
 const POINTER_EVENTS = ['pointerover', 'pointerleave', 'focusin', 'focusout'];
 
 export function useSpotlight(body: RefObject<HTMLElement | null>): void {
@@ -30,12 +32,19 @@ export function useSpotlight(body: RefObject<HTMLElement | null>): void {
     const updateSoon = () => void (timer ??= setTimeout(update, THROTTLE_MS));
     const observer = new MutationObserver(updateSoon);
     for (const root of [text, picture])
-      observer.observe(root, { subtree: true, childList: true, attributeFilter: ['data-object'] });
+      observer.observe(root, {
+        subtree: true,
+        childList: true,
+        attributeFilter: ['data-object', 'data-scrolls'],
+      });
+    const settle = ({ target }: Event) => (target as Element).closest(SCROLLING) && updateSoon();
+    picture.addEventListener('transitionend', settle);
     for (const type of POINTER_EVENTS) text.addEventListener(type, updateSoon);
     update();
     return () => {
       clearTimeout(timer);
       observer.disconnect();
+      picture.removeEventListener('transitionend', settle);
       for (const type of POINTER_EVENTS) text.removeEventListener(type, updateSoon);
       markObjects(picture, [], undefined);
     };
@@ -54,9 +63,21 @@ function markObjects(picture: Element, highlight: readonly string[], pointed: st
     const highlighted = highlight.filter((object) => aliases.includes(object)).join(' ');
     const isPointed = pointed !== undefined && spellings.includes(pointed);
     const isNew = mark(element, 'data-highlighted', highlighted !== '' && highlighted);
-    if (mark(element, 'data-pointed', isPointed && '') || isNew) scrollWithin(element, picture);
+    const hasMoved = mark(element, 'data-highlighted-at', highlighted !== '' && placeOf(element));
+    if (mark(element, 'data-pointed', isPointed && '') || isNew || hasMoved)
+      scrollWithin(element, picture);
   }
   return names;
+}
+
+/** Changes when a new layout may have pushed an object out of view, but not when the learner scrolls. */
+function placeOf(element: Element): string | false {
+  const box = element.closest(SCROLLING);
+  if (!box) return false;
+  let top = 0;
+  for (let at: Element | null = element; at instanceof HTMLElement; at = at.offsetParent)
+    top += at.offsetTop;
+  return `${top} ${box.clientHeight}`;
 }
 
 function linkCode(text: Element, names: ReadonlySet<string>): void {

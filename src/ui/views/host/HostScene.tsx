@@ -69,7 +69,8 @@ function Scene({ node, engine, width, height }: SceneProps) {
     <div
       className={scrolls ? 'host nowheel nopan' : 'host'}
       data-detail={layout.detail}
-      data-scrolls={scrolls || undefined}
+      // A new value makes the guide bring its highlights back into view.
+      data-scrolls={scrolls ? layout.height : undefined}
       style={style as CSSProperties}
       {...handlers}
     >
