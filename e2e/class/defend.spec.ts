@@ -96,9 +96,13 @@ test(
       timeout: 60_000,
     });
     await run(page, 'docker service create -d --name shop-wzx -p 27180:80 nginx');
+    // The failures can be played between two looks from outside the page.
+    await page.evaluate(`window.reasons = new Set();
+      new MutationObserver(() => reasons.add(document.querySelector('.check em')?.textContent))
+        .observe(document, { childList: true, characterData: true, subtree: true })`);
     await button(page, 'Next step').click({ timeout: 60_000 });
     const goal = page.locator('.check');
-    await expect(goal).toContainText('playing the failures');
+    await expect.poll(() => page.evaluate('[...reasons].join()')).toContain('playing the failures');
     await expect(goal.locator('em')).toHaveCount(0, { timeout: 60_000 });
     await run(page, 'chaos crash node3; chaos mend; docker service scale -d shop-wzx=3');
     await button(page, 'Next step').click({ timeout: 90_000 });
