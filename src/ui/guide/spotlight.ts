@@ -13,7 +13,7 @@ import './spotlight.css';
 const CODE = '.prose :not(pre) > code';
 /** A busy picture changes many times a second. */
 const THROTTLE_MS = 100;
-/** A host scene that doesn't fit. Unlike a list, it is arranged anew whenever an object appears. */
+/** A host scene that doesn't fit. Unlike a list, it is laid out again whenever an object appears. */
 const SCROLLING = '.host[data-scrolls]';
 const POINTER_EVENTS = ['pointerover', 'pointerleave', 'focusin', 'focusout'];
 
