@@ -16,6 +16,7 @@ import {
   type LabStep,
   type SolutionLine,
 } from '../../src/labs/lab/lab';
+import { parseStatement } from '../../src/sim/conditions';
 import { labAddress, ownLabFolder } from '../../src/testing/own-labs';
 import { expectActionInView } from './action';
 import { expectGoalsInView } from './goals';
@@ -39,6 +40,8 @@ const GRACE_MS = [0, 50, 150];
 const ANY_PROMPT = /[#$] ?$/;
 /** The same prompt twice. A resized terminal changes its text too, so any change isn't proof of a command. */
 const EMPTY_LINE = /(?:^|\n)(.*[#$])\n\1$/;
+/** The kinds of check that wait for an election. */
+const ELECTIONS = ['leader', 'a manager other than node1 leads'];
 const TOKEN = /SWMTKN-1-\w{50}-\w{25}/;
 
 /** Whether this part of a step's text shows this line of its solution. */
@@ -307,12 +310,20 @@ export class Learner {
     await expect(block).toContainText(say(this.language, 'Written'));
   }
 
-  /** Waits for a check to pass. If the step doesn't have that check, waits for a fixed time instead. */
+  /** Waits for a check to pass. */
   private async waitFor({ checks }: LabStep, sentence: string): Promise<void> {
     const at = checks.findIndex((check) => check.sentence.split(' while ')[0] === sentence);
-    if (at < 0) return this.letPass(PATIENCE / 2);
+    if (at < 0) return this.waitWithoutGoal(sentence);
     const line = this.page.locator('.check').nth(at);
     await this.hurryUntil(() => line.getAttribute('data-state'), 'done');
+  }
+
+  /** The page has no verdict on a check that isn't a goal. A fixed time is enough, unless votes keep splitting. */
+  private async waitWithoutGoal(sentence: string): Promise<void> {
+    await this.letPass(PATIENCE / 2);
+    if (!ELECTIONS.includes(parseStatement(sentence)?.statement.kind ?? '')) return;
+    const leaders = this.page.locator('.terminal-tab[data-state="leader"]');
+    await this.hurryUntil(() => leaders.count(), 1);
   }
 
   /** Answers the question at this index among the step's parts. */
