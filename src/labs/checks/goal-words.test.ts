@@ -3,7 +3,7 @@ import { activate } from '../../i18n';
 import { VALUE } from '../../i18n/keys';
 import { ALL_CONDITIONS } from '../../sim/conditions';
 import { FORMAT_2_SENTENCES, parseCheck } from '../format/check';
-import { goalOf } from '../translation/check-words';
+import { conditionOf, goalOf } from '../translation/check-words';
 import { failingText } from '../class/shortfall';
 
 /** A language without a catalog shows the messages that translators get. */
@@ -52,4 +52,15 @@ test('an unmet goal is saved in English', () => {
   expect(failingText(parseCheck('no manager leads')!, result)).toBe(
     'No manager leads: there is no swarm',
   );
+});
+
+test.each([
+  ['leader', 'the swarm has a leader'],
+  ['service web 1/1', 'service web has 1/1 replicas running'],
+  ['tasks till Failed 1', 'a task of till has the state Failed'],
+  ['manager node3 Reachable', 'node3 has the manager status Reachable'],
+  ['node2 ok docker node ls', 'this command succeeds on node2: docker node ls'],
+  ['node2 is down', 'node2 is down'],
+])('a wait for %s reads as plain English', (sentence, condition) => {
+  expect(conditionOf(parseCheck(sentence)!)).toBe(condition);
 });

@@ -169,3 +169,11 @@ export function goalWith(check: Goal, passage: typeof labText): string {
     sentence.replace(/^(?!(node|manager|worker)\d)[a-z]/, (first) => first.toUpperCase())
   );
 }
+
+/** The wording of a check inside a sentence, such as "Wait until…". */
+export function conditionOf(check: Goal): string {
+  if (language() !== 'en') return goalOf(check);
+  const { sentence, statement } = check;
+  if (statement && !(statement.kind in GOALS)) return sentence;
+  return translatedGoal(check, labText).replace(/^[A-Z]/, (first) => first.toLowerCase());
+}

@@ -1,5 +1,5 @@
 /** Hints, revealed one at a time, followed by the step's solution. */
-import { conditionOf } from './condition';
+import { conditionOf } from '../../labs/translation/check-words';
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { t } from '../../i18n';

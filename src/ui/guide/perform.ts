@@ -1,5 +1,5 @@
 /** The script driver for a lab's solutions and setups, which types in the page's terminals. */
-import { conditionOf } from './condition';
+import { conditionOf } from '../../labs/translation/check-words';
 import { t } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
 import { keysOfLine, playAction, TIMING, type ScriptDriver } from '../../host/run/play-script';

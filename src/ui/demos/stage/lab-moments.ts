@@ -4,7 +4,7 @@
  */
 import { joinLines } from '../../../lib/base';
 import { YOUR_TURN } from './show-text';
-import { conditionOf } from '../../guide/condition';
+import { conditionOf } from '../../../labs/translation/check-words';
 import { t } from '../../../i18n';
 import type { Lab, LabPart, LabQuestion, LabStep, SolutionLine } from '../../../labs';
 import type { CaptionLine, ShowMoment } from '../../lesson/show';
