@@ -286,3 +286,26 @@ test(
     }
   },
 );
+
+test("a run's saved time is never before its saved inputs", ALL_ONLY, async ({ page }) => {
+  interface Notes {
+    leads?: number[];
+  }
+  await page.addInitScript(() => {
+    const put = Reflect.get(IDBObjectStore.prototype, 'put');
+    const leads: number[] = ((window as Notes).leads = []);
+    let newest = 0;
+    IDBObjectStore.prototype.put = function (value, key) {
+      if (this.name === 'pieces') newest = value.inputs.at(-1)?.at ?? newest;
+      if (this.name === 'runs' && newest > 0) leads.push(value.at - newest);
+      return put.call(this, value, key);
+    };
+  });
+  await openPage(page);
+  await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
+  // Some of these keys reach the cluster between the page's last update and a write.
+  await page.keyboard.type(`echo ${'x'.repeat(100)}`, { delay: 30 });
+  const leads = await page.evaluate(() => (window as Notes).leads!);
+  expect(leads.length).toBeGreaterThan(0);
+  expect(leads.filter((lead) => lead < 0)).toEqual([]);
+});

@@ -48,6 +48,11 @@ export class Autosave {
   private lastLine = 0;
   private seenInput = 0;
   private seenAt = -1;
+  /**
+   * The cluster's time when it last gave its inputs. The page's clock can trail it, and an input after the saved
+   * time would replay while the user types.
+   */
+  private reached = 0;
   /** The latest inputs from the cluster that are not in the store yet. */
   private unwritten: RunPart | undefined;
   private writing: Promise<void> = Promise.resolve();
@@ -96,9 +101,13 @@ export class Autosave {
     });
     host().onSeek({
       // The nodes may have changed.
-      rewound: () => this.gather(),
+      rewound: () => {
+        this.reached = 0;
+        this.gather();
+      },
       branched: (_run, at) => {
         this.kept = this.kept.filter((input) => input.at <= at);
+        this.reached = 0;
         this.unwritten = undefined;
       },
     });
@@ -139,6 +148,7 @@ export class Autosave {
     this.seenInput = newestInput();
     const rest = await host().saveRest(this.kept.length, this.kept.at(-1)?.id ?? 0);
     const { inputs, ...head } = rest.run;
+    this.reached = head.until;
     const isWorth =
       rest.from === 0 && inputs.some((input) => input.id > this.before && isWork(input));
     if (!this.run && !isWorth) return undefined;
@@ -150,9 +160,7 @@ export class Autosave {
     if (!this.run || !this.unwritten || this.stopped) return;
     const { kept, piece } = this.withRest(this.run, this.unwritten);
     const lines = [...piece.lines, ...untoldLines(piece.inputs)];
-    const isPast = useCluster.getState().knownUntil !== undefined;
-    const at = isPast ? kept.at : Math.max(kept.at, kept.head.until);
-    leaveUnwritten({ kept: { ...kept, at }, piece: { ...piece, lines } });
+    leaveUnwritten({ kept, piece: { ...piece, lines } });
   }
 
   private withRest(before: KeptRun, { from, run: { inputs, ...head } }: RunPart): WholeRun {
@@ -223,7 +231,9 @@ export class Autosave {
   private standing(run: KeptRun): KeptRun {
     const cluster = useCluster.getState();
     const { commands } = useCommands.getState();
-    const { now, speed, paused } = cluster.clock;
+    const { speed, paused } = cluster.clock;
+    const isPast = cluster.knownUntil !== undefined;
+    const now = Math.max(cluster.clock.now, isPast ? 0 : this.reached);
     return {
       ...run,
       at: now,
@@ -311,6 +321,7 @@ export class Autosave {
     this.kept = [];
     this.unwritten = undefined;
     this.lastLine = 0;
+    this.reached = 0;
     this.isBehind = false;
   }
 }
