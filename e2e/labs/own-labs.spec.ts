@@ -224,7 +224,7 @@ test('a lab can be written, recorded and verified in the page', async ({ page })
   await type(
     page,
     'node1',
-    'docker run -d --name web -p 8080:80 -v data:/data nginx:alpine',
+    'clear; docker run -d --name web -p 8080:80 -v data:/data nginx:alpine',
     /\n[0-9a-f]{64}/,
   );
   await expect(guide(page)).toContainText('docker run -d --name web');

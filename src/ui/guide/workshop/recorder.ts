@@ -1,6 +1,7 @@
 /**
  * Records the user's commands and saved files as lab steps, and proposes checks from the resulting cluster state.
  */
+import { commandsOfScript } from '../../../linux/shell/syntax/script-commands';
 import { create } from 'zustand';
 import { shellName } from '../../../labs';
 import { proposeChecks, type ClusterSnapshot } from '../../../labs/writing';
@@ -25,7 +26,7 @@ export const useRecorder = create<Recorder>(() => ({ isOn: false, actions: 0 }))
 
 const FENCE = '```';
 /** Commands that don't belong in a lab. */
-const ASIDE = /^(edit|nano|vi|vim|clear|history|exit)\b/;
+const ASIDE = ['edit', 'nano', 'vi', 'vim', 'clear', 'history', 'exit'];
 const TOKEN = /SWMTKN-1-[a-z0-9]+-[a-z0-9]+/;
 
 let stop: (() => void) | undefined;
@@ -79,7 +80,10 @@ export function record(write: (text: string) => void, countSteps: () => number):
 }
 
 function textOf({ did, text }: CommandRecord): string | undefined {
-  if (did === 'room' || ASIDE.test(text)) return undefined;
+  const programs = commandsOfScript(text).map(({ words }) => words[0] ?? '');
+  // `clear; docker ps` still does something.
+  const program = programs.find((name) => name !== 'clear') ?? programs[0] ?? '';
+  if (did === 'room' || ASIDE.includes(program)) return undefined;
   return did === 'chaos' ? `chaos ${text}` : text;
 }
 
