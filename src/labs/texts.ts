@@ -13,7 +13,6 @@ export * from './format/read-lab';
 export * from './format/wanted';
 export * from './built-in/library';
 export * from './import/scenario-file';
-export * from './authoring/needs';
 export { realVariation } from './built-in/real-limits';
 export { stepToResume } from './progress/released-steps';
 export { SENTENCES } from '../sim/conditions';

@@ -5,22 +5,18 @@
  */
 import { plainImage } from '../../api';
 import { english } from '../../lib/base';
-import { startedPrograms } from '../commands/started-image';
+import { startedBy, type PlannedCall } from '../commands/planned-calls';
+import { baseName } from '../commands/synonyms';
+import type { Source, Stage } from './needs-files';
 
-/**
- * Patterns for lab commands and files that fail in the simulator with any image, each with the missing
- * feature that it needs.
- */
-const KNOWN = [
-  [
-    /^(RUN|CMD|ENTRYPOINT) .*\b(mvnw?|gradlew?|javac|java)"?[ ,]/m,
-    english`a Java compiler and runtime`,
-  ],
-  [/^(RUN|CMD|ENTRYPOINT) .*\bdotnet"?[ ,]/m, english`a .NET compiler and runtime`],
-  [/^RUN (.*&& *)?cargo (build|install|run)\b/m, english`a Rust compiler`],
-  [/^RUN (.*&& *)?(gcc|g\+\+|clang) /m, english`a C compiler`],
-  [/--(replicaof|slaveof)\b/, english`Redis replication`],
-] as const;
+/** Programs that fail in the simulator with any image, and the feature that they need. */
+const COMPILERS: readonly (readonly [programs: string[], lack: string])[] = [
+  [['mvn', 'mvnw', 'gradle', 'gradlew', 'javac', 'java'], english`a Java compiler and runtime`],
+  [['dotnet'], english`a .NET compiler and runtime`],
+  [['cargo'], english`a Rust compiler`],
+  [['gcc', 'g++', 'clang'], english`a C compiler`],
+];
+const REPLICA_FLAG = /--(replicaof|slaveof)\b/;
 /** Maximum number of programs to probe for, since each probe has to start a container. */
 const TRIED_MAX = 40;
 const PLAIN = /^[a-z][\w.+-]*$/i;
@@ -29,26 +25,31 @@ const PLAIN = /^[a-z][\w.+-]*$/i;
  * Returns shell script lines that print which programs the lab needs but its images lack. The enclosing script
  * must first set `$have` to the list of available images.
  */
-export function insideScript(text: string): string[] {
-  const pairs = [...startedPrograms(text), ...builtPrograms(text)]
+export function insideScript(
+  calls: readonly PlannedCall[],
+  stages: readonly Stage[],
+  sources: readonly Source[],
+): string[] {
+  const built = stages.flatMap(({ image = '', calls: own }) =>
+    own.map(({ words }) => [image, words.find((word) => word !== 'exec') ?? ''] as const),
+  );
+  const programs = new Set(built.map(([, program]) => baseName(program)));
+  const lacks = COMPILERS.flatMap(([names, lack]) =>
+    names.some((name) => programs.has(name)) ? lack : [],
+  );
+  const settings = [...calls.flatMap(({ words }) => words), ...sources.map(({ text }) => text)];
+  if (settings.some((text) => REPLICA_FLAG.test(text))) lacks.push(english`Redis replication`);
+  const started = calls
+    .map(startedBy)
+    .map(([image = '', program = '']) => [image, program] as const);
+  const pairs = [...started, ...built]
     .filter(([image, program]) => /^\w[\w./:@-]*$/.test(image) && PLAIN.test(program))
     .map(([image, program]) => `${plainImage(image)},${program}`);
   return [
-    ...KNOWN.filter(([pattern]) => pattern.test(text)).map(([, what]) => `echo "${what}"`),
+    ...lacks.map((what) => `echo "${what}"`),
     `for x in ${[...new Set(pairs)].slice(0, TRIED_MAX).join(' ')}; do image=\${x%,*} x=\${x#*,}`,
     '  case "$have " in *" $image "*) id=$(docker run -d --entrypoint $x $image --version 2>/dev/null) && sleep 0.2 &&',
     `    docker logs $id 2>&1 | grep -q "does not know" && echo "${english`the program ${'$x'} in the image ${'$image'}`}"; esac`,
     'done',
   ];
-}
-
-/** The programs that Dockerfiles run, each with its base image. */
-function builtPrograms(text: string): (readonly [string, string])[] {
-  let image = '';
-  return text.split('\n').flatMap((line) => {
-    image = /^FROM +(?:--\S+ +)?(\S+)/.exec(line)?.[1] ?? image;
-    const run = /^(?:RUN|CMD|ENTRYPOINT) +(?:\[ *")?(.*)/.exec(line)?.[1];
-    const programs = run?.split(/&&|[;|]/).map((part) => part.trim().split(/[ "]/)[0]!) ?? [];
-    return programs.map((program) => [image, program] as const);
-  });
 }

@@ -59,3 +59,28 @@ test.each([
   const lab = parseLab('x', `## One\n\`\`\`run node1\n${text}\n\`\`\`\n`);
   expect(needsScript(lab)).toContain(`for x in ${programs}; do type`);
 });
+
+const REPO = 'https://github.com/a/b';
+const written = (text: string) => `cat > file <<END\n${text}\nEND`;
+
+test.each([
+  [`git clone --depth 1 ${REPO}`, `${REPO}; do to=`],
+  [`git -C /tmp clone -b main "${REPO}" app`, `${REPO}; do to=`],
+  [`echo "git clone ${REPO}" # git clone ${REPO}`, '; do to='],
+  [`git clone '${REPO}; reboot'`, '; do to='],
+  ['docker pull --platform linux/amd64 "a/b"', 'a/b; do docker manifest'],
+  ['sudo docker run --oom-kill-disable --name <your name> a/b', 'a/b; do docker manifest'],
+  ['docker service create --replicas $N a/b', 'a/b; do docker manifest'],
+  ['docker service create --replicas $N $IMAGE', '; do docker manifest'],
+  ['docker build -qt mine . && docker tag mine too && docker run too', '; do docker manifest'],
+  ['curl -s \\\n  https://a.example.org', 'https://a.example.org; do curl'],
+  ['curl localhost # see https://a.example.org', '; do curl'],
+  ['apk --no-cache add htop; htop', 'htop; do apt-get'],
+  [written('FROM a/b AS one\nFROM one\nENV A=$B'), 'a/b; do docker manifest'],
+  [written('from flask import Flask'), '; do docker manifest'],
+  [written('services: {a: {image: a/b}, b: {image: own, build: .}}'), 'a/b; do docker manifest'],
+  [written('RUN pip install -r list \\\n  flask'), 'flask; do docker run --rm -w /tmp python'],
+])('finds what %j needs', (text, loop) => {
+  const lab = parseLab('x', `## One\n\`\`\`run node1\n${text}\n\`\`\`\n`);
+  expect(needsScript(lab)).toContain(`for x in ${loop}`);
+});

@@ -5,11 +5,21 @@
  */
 import { plainImage } from '../../api';
 import { english, joinLines } from '../../lib/base';
-import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
+import { commandsOfScript, hereDocumentsOfScript } from '../../linux/shell/syntax/script-commands';
 import { shellName, type Lab, type LabFile } from '../lab/lab';
 import { insideScript } from './needs-inside';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
-import { startedImages } from '../commands/started-image';
+import { isDockerLine } from '../commands/lesson-words';
+import {
+  clonedBy,
+  imagesMadeBy,
+  installedBy,
+  plannedCalls,
+  startedBy,
+  SYSTEM_MANAGERS,
+  type PlannedCall,
+} from '../commands/planned-calls';
+import { serviceImagesOf, stagesOf, type Source } from './needs-files';
 
 /** Shell builtins, and commands that labs provide themselves. */
 const SHELL = new Set(
@@ -18,16 +28,14 @@ const SHELL = new Set(
     'll local printf pwd read return set shift source test trap true type ulimit umask unset wait'
   ).split(' '),
 );
-const CLONES = /\bgit clone\s+(?:-\S+\s+)*((?:https?|git):\/\/[\w./-]+)/g;
+const REPOSITORY = /^(https?|git):\/\/[\w./-]+$/;
 const SITES = /\bhttps?:\/\/(?:[a-z][\w-]*\.)+(?!local\b|internal\b|test\b)[a-z]{2,}\b/g;
-/**
- * For each package manager: a pattern for the packages that a Dockerfile line installs, and the image in
- * which to test installing them.
- */
+/** Each package manager's names, and the image in which to try it. */
 const INSTALLERS = [
-  ['npm', /^RUN .*?\bnpm (?:i|install) ([^&|;\n]*)/gm, 'node:alpine'],
-  ['pip', /^RUN .*?\bpip3? install (?!.*-r )([^&|;\n]*)/gm, 'python:alpine'],
+  [['npm'], 'node:alpine'],
+  [['pip', 'pip3'], 'python:alpine'],
 ] as const;
+const MANAGERS = [...SYSTEM_MANAGERS, ...INSTALLERS.flatMap(([names]) => names), 'gem', 'snap'];
 /** Programs that are provided by a package with a different name. */
 const BROUGHT = [
   ['ssh-keygen', 'openssh'],
@@ -40,14 +48,11 @@ const BROUGHT = [
 /** Virtual time allowed for the script to pull the images that it inspects. */
 export const NEEDS_US = 300_000_000;
 
-/**
- * Lines longer than this are skipped. They are data or minified code, and the regular expressions would be
- * slow on them.
- */
+/** Lines longer than this are skipped. They are data or minified code. */
 const LINE_MAX = 1000;
-const readable = (texts: readonly string[]): string =>
-  texts
-    .flatMap((text) => text.split('\n'))
+const readable = (text: string): string =>
+  text
+    .split('\n')
     .filter((line) => line.length <= LINE_MAX)
     .join('\n');
 
@@ -64,18 +69,15 @@ const LACKS = {
 const each = (words: readonly string[], body: string) =>
   `for x in ${[...new Set(words)].join(' ')}; do ${body}; done`;
 
-/**
- * Builds the script that reports a lab's missing requirements, with quick checks first. It is meant to run in
- * a copy of the cluster.
- */
-export function needsScript(lab: Lab): string {
+/** A lab's commands, the calls in them, and the files that it writes. */
+function contentsOf(lab: Lab) {
   /** The lab's commands, keyed by the shell that they are typed in. */
   const commands = new Map<string, string[]>();
   const files: LabFile[] = [];
   const acts = [...lab.setup, ...lab.steps.flatMap(({ setup }) => setup)];
   const scripts = acts.flatMap((act) => (act.kind === 'script' ? act.text : []));
   for (const act of acts) if (act.kind === 'file') files.push(act.file);
-  const setup = readable([...scripts, ...files.map((file) => file.text)]);
+  const setup = [...scripts, ...files.map((file) => file.text)].map(readable);
   for (const { parts, solution } of lab.steps) {
     for (const line of solution) {
       if (line.kind !== 'command' || line.typed === 'program') continue;
@@ -85,18 +87,52 @@ export function needsScript(lab: Lab): string {
     }
     for (const part of parts) if (part.kind === 'file') files.push(part.file);
   }
-  const text = readable([...commands.values()].flat());
-  const all = `${setup}\n${text}`;
-  const installed = new Set((all.match(/\b(install|apk add)\b.*/g) ?? []).join(' ').split(/\s+/));
+  const texts = [...setup, ...[...commands.values()].flat().map(readable)];
+  const calls = texts.flatMap(plannedCalls);
+  // Commands write files too, from a here-document or a quoted word.
+  const written = [
+    ...texts.flatMap(hereDocumentsOfScript),
+    ...calls.flatMap(({ words }) =>
+      ['echo', 'printf'].includes(words[0] ?? '') ? words.slice(1) : [],
+    ),
+  ];
+  const sources: Source[] = [
+    ...written.map((text) => ({ text })),
+    ...files.map(({ path, text }) => ({ path, text: readable(text) })),
+  ];
+  return { commands, setup, calls, sources };
+}
+
+/**
+ * Builds the script that reports a lab's missing requirements, with quick checks first. It is meant to run in
+ * a copy of the cluster.
+ */
+export function needsScript(lab: Lab): string {
+  const { commands, setup, calls, sources } = contentsOf(lab);
+  const stages = sources.flatMap(stagesOf);
+  const built = stages.flatMap((stage) => stage.calls);
+  const installed = new Set(calls.flatMap((call) => installedBy(call, MANAGERS)));
+  const aliases = new Set(
+    calls.flatMap(({ words }) =>
+      words[0] === 'alias' ? words.map((word) => word.split('=')[0]) : [],
+    ),
+  );
   const comesAlong = (name: string) =>
-    setup.includes(`/bin/${name}`) ||
-    all.includes(`alias ${name}=`) ||
+    setup.some((text) => text.includes(`/bin/${name}`)) ||
+    aliases.has(name) ||
     BROUGHT.some(([program, pack]) => program === name && installed.has(pack));
   const programs = [...commands.values()].flatMap(programsOf).filter((name) => !comesAlong(name));
-  const images = imagesOf(readable([...scripts, text]), files);
-  const withFiles = readable([text, ...files.map((file) => file.text)]);
-  const repositories = [...all.matchAll(CLONES)].map(([, url]) => url!);
-  const fetching = all.replace(CLONES, '').match(/^.*\b(curl|wget|ADD|docker .*run)\b.*$/gm) ?? [];
+  const images = imagesOf(calls, [
+    ...stages.flatMap(({ image }) => image ?? []),
+    ...sources.flatMap(serviceImagesOf),
+  ]);
+  const all = [...calls, ...built];
+  const repositories = all
+    .flatMap((call) => clonedBy(call)[0] ?? [])
+    .filter((url) => REPOSITORY.test(url));
+  const fetching = [...all.flatMap(fetchedBy), ...stages.flatMap(({ added }) => added)].filter(
+    (word) => !repositories.includes(word),
+  );
   return [
     each(
       programs.filter((name) => !installed.has(name)),
@@ -125,33 +161,34 @@ export function needsScript(lab: Lab): string {
     'for x in $have; do case $x in */*) (id=$(docker run -d $x 2>/dev/null); sleep 0.2',
     `  docker logs $id 2>&1 | grep -qE "^placeholder: running|does not know" && echo "${LACKS.contents}") & esac; done`,
     'wait',
-    ...insideScript(withFiles),
-    ...INSTALLERS.map(([tool, line, image]) =>
+    ...insideScript(calls, stages, sources),
+    ...INSTALLERS.map(([names, image]) =>
       each(
-        packagesOf(withFiles, line),
-        `docker run --rm -w /tmp ${image} ${tool} install $x >/dev/null 2>&1 || echo "${english`the ${tool} package ${ITEM}`}"`,
+        built
+          .flatMap((call) => installedBy(call, names))
+          .filter((word) => /^[a-z@][\w@/.=-]*$/i.test(word)),
+        `docker run --rm -w /tmp ${image} ${names[0]} install $x >/dev/null 2>&1 || echo "${english`the ${names[0]} package ${ITEM}`}"`,
       ),
     ),
   ].join('\n');
 }
 
-const packagesOf = (text: string, line: RegExp): string[] =>
-  [...text.matchAll(line)]
-    .flatMap(([, words]) => words!.split(/\s+/))
-    .filter((word) => /^[a-z@][\w@/.=-]*$/i.test(word));
+/** The words of a call that may be addresses to download from. */
+const fetchedBy = (call: PlannedCall): readonly string[] =>
+  call.words.some((word) => word === 'curl' || word === 'wget') ? call.words : startedBy(call);
 
 /** Returns the programs that one shell's commands run on the node itself, outside containers. */
 function programsOf(texts: readonly string[]): string[] {
   let isInside = false;
   return texts.flatMap((text) => {
-    const script = joinLines(readable([text]));
+    const script = joinLines(readable(text));
     const commands = commandsOfScript(script);
     const starts = new Set(commands.map(({ line }) => line));
     const isOnNode = script.split('\n').map((line, i) => {
       // A line at an interpreter's prompt isn't shell syntax, so only its text can show where the prompt ends.
-      const wasInside = isInside && !/^\s*docker(-compose)? /.test(line);
+      const wasInside = isInside && !isDockerLine(line);
       if (wasInside) isInside = !leavesPrompt(line);
-      else isInside = starts.has(i + 1) && promptAfter(readable([line])) !== undefined;
+      else isInside = starts.has(i + 1) && promptAfter(readable(line)) !== undefined;
       return !wasInside;
     });
     return commands
@@ -162,20 +199,12 @@ function programsOf(texts: readonly string[]): string[] {
 }
 
 /** Returns the images that a lab's commands and files pull from a registry. */
-function imagesOf(text: string, files: readonly LabFile[]): string[] {
-  const pulled = [...text.matchAll(/\bdocker\s+(?:image\s+)?pull\s+(?:-\S+\s+)*(\S+)/g)];
-  const made = new Set(
-    [
-      ...[...text.matchAll(/^FROM +\S+ +as +(\S+)/gim)].map(([, stage]) => stage!),
-      ...(text.match(/(?<=\bbuild\b.*\s(?:-t|--tag)[ =])\S+/g) ?? []),
-      ...(text.match(/(?<=\bdocker (?:\w+ )?(?:tag|commit) .* )\S+(?= *$)/gm) ?? []),
-    ].map(plainImage),
+function imagesOf(calls: readonly PlannedCall[], inFiles: readonly string[]): string[] {
+  const pulled = calls.flatMap(({ docker }) =>
+    docker?.command === 'image pull' ? docker.args : [],
   );
-  // Commands can write Dockerfiles and Compose files too, so look for `FROM` and `image:` lines in them.
-  const written = text.match(/(?<=^(?:FROM| +image:) +)[^\s"']+/gm) ?? [];
-  const named = [...pulled.map(([, image]) => image!), ...startedImages(text), ...written];
-  const images = [...named, ...files.flatMap(imagesOfFile)];
-  return images
+  const made = new Set(calls.flatMap(imagesMadeBy).map(plainImage));
+  return [...pulled, ...calls.flatMap((call) => startedBy(call)[0] ?? []), ...inFiles]
     .map(plainImage)
     .filter(
       (image) =>
@@ -183,18 +212,4 @@ function imagesOf(text: string, files: readonly LabFile[]): string[] {
         /^\w[\w./:@-]*$/.test(image) &&
         !/^localhost|^127\.|^node\d+:\d+\/|^scratch$/.test(image),
     );
-}
-
-function imagesOfFile({ path, text }: LabFile): string[] {
-  const isYaml = /\.ya?ml$/.test(path);
-  if (!isYaml && !/Dockerfile|Containerfile/i.test(path)) return [];
-  const pattern = isYaml ? /^ *image: *["']?([^\s"'$]+)/gm : /^FROM\s+(?:--\S+\s+)?(\S+)/gm;
-  const stages = new Set(text.match(/(?<=\sas\s+)\S+/gi));
-  // Skip Compose services that have a `build` key: their `image` names the result of the build and isn't
-  // pulled.
-  const pulled = isYaml
-    ? text.split(/^ {2}(?=\S)/m).filter((own) => !/^ +build:/m.test(own))
-    : [text];
-  const found = [...pulled.join('\n').matchAll(pattern)].map(([, image]) => image!);
-  return found.filter((image) => !stages.has(image));
 }

@@ -2,6 +2,9 @@
  * The requests on real nodes, inferred from the arguments and exit status of clients. Whatever the arguments
  * don't say is left undefined, and matches any goal.
  */
+import { SHELLS } from '../../linux/shell/syntax/script-commands';
+import { lessonCommands } from '../commands/lesson-words';
+import { baseName } from '../commands/synonyms';
 import { commandFacts, failureOf, isFromRealShell } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions';
 
@@ -15,21 +18,32 @@ export interface RealRequest {
   readonly isScript?: true;
 }
 
-const CLIENT = /(?:^|[\s/])(curl|wget|nc|redis-cli)(?:\s(.*))?$/s;
-const SCRIPT = /^((ba)?sh \S+\.sh|\.?\/\S*\.sh)( |$)/;
+const CLIENTS = ['curl', 'wget', 'nc', 'redis-cli'];
+/** Programs that can name a client without running it. */
+const MENTIONS = ['echo', 'printf', 'which', 'type', 'man'];
 const URL_WORD =
   /^(?:https?:\/\/)?(localhost|node\d+|(?:\d+\.){3}\d+|\$[\w{}]+)(?::(\d+))?(?:\/|$)/;
 const REFUSED = /refused|curl: \(7\)/i;
 /** curl's exit status when it can't connect. */
 const NOT_CONNECTED = 7;
 
-function targetsIn(line: string): Pick<RealRequest, 'host' | 'port' | 'isScript'>[] {
-  if (SCRIPT.test(line)) return [{ isScript: true }];
-  const [, client, args = ''] = CLIENT.exec(line) ?? [];
-  if (client === undefined || /^(echo|printf|which|type|man) /.test(line)) return [];
-  if (client === 'redis-cli' && !/(^| )-[hu] /.test(args)) return [{ host: 'localhost' }];
+function targetsIn(argv: readonly string[]): Pick<RealRequest, 'host' | 'port' | 'isScript'>[] {
+  const [program = '', file = ''] = argv;
+  const script = SHELLS.includes(program) ? file : program.includes('/') ? program : '';
+  if (script.endsWith('.sh')) return [{ isScript: true }];
+  if (MENTIONS.includes(program)) return [];
+  const names = argv.map(baseName);
+  const at = names.findIndex((name) => CLIENTS.includes(name));
+  if (at < 0) {
+    const shell = names.findIndex((name) => [...SHELLS, 'ssh', 'watch'].includes(name));
+    const scripts = shell < 0 ? [] : argv.slice(shell + 1).filter((word) => word.includes(' '));
+    return scripts.flatMap(lessonCommands).flatMap(targetsIn);
+  }
+  const [client, args] = [names[at], argv.slice(at + 1)];
+  if (client === 'redis-cli' && !args.includes('-h') && !args.includes('-u'))
+    return [{ host: 'localhost' }];
   if (client !== 'curl' && client !== 'wget') return [{}];
-  return args.split(/\s+/).flatMap((word) => {
+  return args.flatMap((word) => {
     const [, host, port = 80] = URL_WORD.exec(word) ?? [];
     // Bash reports a command before it expands its variables.
     return host ? { host: host.startsWith('$') ? undefined : host, port: Number(port) } : [];
@@ -42,7 +56,7 @@ export function realRequests({ commands, printed }: LabView): RealRequest[] {
     return Object.entries(printed).flatMap(([from, text]) =>
       text
         .split(/[\r\n]+/)
-        .flatMap((line) => targetsIn(line.replace(/^.*?[#$>] /, '')))
+        .flatMap((line) => targetsIn(line.replace(/^.*?[#$>] /, '').split(/\s+/)))
         .map((target): RealRequest => {
           const ending = REFUSED.test(text) ? 'refused' : 'answered';
           return { ...target, from, ending, isScript: true };
@@ -58,7 +72,7 @@ export function realRequests({ commands, printed }: LabView): RealRequest[] {
       const ending = facts.status === undefined ? 'pending' : failure ? failed : 'answered';
       return facts.programs.flatMap((argv) => {
         const from = argv[0] === 'docker' ? '' : argv[0] === 'ssh' ? argv[1]! : facts.node;
-        return targetsIn(argv.join(' ')).map((target): RealRequest => ({
+        return targetsIn(argv).map((target): RealRequest => ({
           ...target,
           from,
           ending,

@@ -129,6 +129,8 @@ test.each([
   [NO_QUORUM, ['docker service scale web=4'], 1, true],
   [FROM_PEER, ['docker exec store redis-cli ping'], 0, false],
   [FROM_PEER, ['docker run --rm redis redis-cli -h $IP ping'], 0, true],
+  ['a request to port 80 was answered', ["sh -c 'date;curl localhost;date'"], 0, true],
+  ['a request to port 80 was answered', ["grep 'curl localhost' notes"], 0, false],
 ])('in a real shell, %s, after %j with status %i: %s', (sentence, programs, status, done) => {
   const log = new CommandLog();
   const marks = new ShellMarks('key', (_, pid, event) =>

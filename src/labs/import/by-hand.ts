@@ -5,6 +5,7 @@
  * Untranslated: its messages are for lab authors.
  */
 
+import { isDockerLine } from '../commands/lesson-words';
 import { leavesPrompt, promptAfter, type Prompt } from '../commands/prompts';
 import { enclosed } from './enclosed';
 
@@ -99,7 +100,7 @@ export class Hands {
    */
   meet(node: string, command: string): string[] {
     [this.node, this.last] = [node, command];
-    const left = /^\s*(sudo )?docker(-compose)? /.test(command) ? this.inside.get(node) : undefined;
+    const left = isDockerLine(command) ? this.inside.get(node) : undefined;
     if (left !== undefined) this.inside.delete(node);
     for (const line of command.replaceAll('\\\n', ' ').split('\n')) {
       const prompt = this.inside.has(node) ? undefined : promptAfter(line);

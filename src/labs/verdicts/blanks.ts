@@ -2,6 +2,7 @@
  * Fills in templates as a reader would: with a user name, or with the container or image that was just made.
  * Untranslated: its strings are commands.
  */
+import { lessonCommands } from '../commands/lesson-words';
 import { ASKS_PASSWORD, READER, rootPasswordIn } from '../import/by-hand';
 import { authorsObjects, blanksIn, isTemplate } from '../import/lesson/templates';
 import type { LabCommand } from '../lab/lab';
@@ -15,19 +16,29 @@ const LISTINGS = {
 type Kind = keyof typeof LISTINGS;
 
 const MAKERS = [
-  ['container', /\bdocker (container )?(run|create) /],
-  ['image', /\bdocker (\w+ )?(build|commit) /],
+  ['container', ['run', 'create']],
+  ['image', ['build', 'commit']],
 ] as const;
 const USER = /user[ _-]?name|docker[ _-]?id/i;
-const ON_CONTAINER =
-  /\bdocker (container )?(exec|logs|inspect|(re)?start|stop|kill|rm|attach|diff|commit|top|port|cp) /;
-const NEEDS_RUNNING = / (exec|stop|kill|attach|top|port|rm -f) /;
+const NEEDS_RUNNING = ['exec', 'stop', 'kill', 'attach', 'top', 'port', 'rm -f'];
+const ON_CONTAINER = [
+  ...NEEDS_RUNNING,
+  ...'logs inspect start restart rm diff commit cp'.split(' '),
+];
 const GENERIC_WORD = /^(the|your|my|new|container|image|ids?|name|or)*$/;
+
+function hasVerb(text: string, verbs: readonly string[]): boolean {
+  return lessonCommands(text).some(([program, ...words]) => {
+    const [verb = '', next] =
+      words[0] === 'container' || words[1] === 'build' ? words.slice(1) : words;
+    return program === 'docker' && (verbs.includes(verb) || verbs.includes(`${verb} ${next}`));
+  });
+}
 
 function kindOf(blank: string, text: string): Kind | undefined {
   if (/container(?![ _-]?(port|dir|path|ip))/i.test(blank)) return 'container';
   if (/image[ _-]?id|^sha256:/i.test(blank)) return 'image';
-  return /^<id>$|^[\da-z_]+$/.test(blank) && ON_CONTAINER.test(text) ? 'container' : undefined;
+  return /^<id>$|^[\da-z_]+$/.test(blank) && hasVerb(text, ON_CONTAINER) ? 'container' : undefined;
 }
 
 export class Blanks {
@@ -41,7 +52,7 @@ export class Blanks {
 
   note({ text }: LabCommand, isDone: boolean): void {
     this.password = rootPasswordIn(text) ?? this.password;
-    const kind = MAKERS.find(([, pattern]) => pattern.test(text))?.[0];
+    const kind = MAKERS.find(([, verbs]) => hasVerb(text, verbs))?.[0];
     if (kind === undefined) return;
     this.meanings.clear();
     if (isDone) this.made.add(kind);
@@ -68,7 +79,7 @@ export class Blanks {
     // `<mysql-container-id>` says which container it means.
     const words = blank.startsWith('<') ? (blank.toLowerCase().match(/[a-z]+/g) ?? []) : [];
     const hints = words.filter((word) => !GENERIC_WORD.test(word));
-    if (NEEDS_RUNNING.test(text)) hints.push('is-running');
+    if (hasVerb(text, NEEDS_RUNNING)) hints.push('is-running');
     const { stdout } = await this.cluster.exec(node, LISTINGS[kind]);
     const names = stdout
       .split('\n')

@@ -1,32 +1,42 @@
 /**
  * Failures that follow from an earlier command. A command that failed or wasn't run leaves no record of what it
- * would have made, so that is read from its text.
+ * would have made, so that is read from its parsed calls.
  */
 import { joinLines } from '../../lib/base';
+import { variablesOfScript } from '../../linux/shell/syntax/script-commands';
+import { flagValues } from '../../model/commands/facts';
 import type { Link } from '../../model/why';
 import { shellName, type LabCommand } from '../lab/lab';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
-import { isDockerLine, type Typed } from './typist';
+import { hostPortOf } from '../commands/command-calls';
+import { isDockerLine, withoutBlanks } from '../commands/lesson-words';
+import {
+  clonedBy,
+  imagesMadeBy,
+  installedBy,
+  operandsOf,
+  plannedCalls,
+  SYSTEM_MANAGERS,
+  type PlannedCall,
+} from '../commands/planned-calls';
+import { baseName } from '../commands/synonyms';
+import { mentions } from './lacks';
+import type { Typed } from './typist';
 
-/** The first group of each pattern has the names of containers, images, ports, files or programs. */
-const NAMES = [
-  /\s--name[ =](\S+)/g,
-  /\bbuild\b.*?\s(?:-t|--tag)[ =](\S+)/g,
-  /\s(?:-[dit]*p|--publish)[ =](?:published=|[\d.]{7,}:)?(\d+)[:,]/g,
-  /\bdocker (?:(?:network|volume) create|stack deploy|(?:\w+ )?(?:tag|commit|pull))\b.* (\S+)$/g,
-  /\bdocker (?:secret|config) create (\S+)/g,
-  /\bgit clone [^&;]*[ /]([\w.-]+?)(?:\.git)?\/? *(?:$|[&;])/g,
-  /\b(?:curl\b.* -[a-zA-Z]*o|wget\b.* -O) (?:\S*\/)?(\S+)/g,
-  /\b(?:mkdir|apk add|(?:apt|apt-get|yum|dnf) install) ([^&;|]+)/g,
-];
-/** Facts of Why? that follow if a command of this form is missing. */
+/** `docker` commands whose first argument names what they make. */
+const MAKERS = /^((network|volume|secret|config) create|stack deploy|image pull)$/;
+const OUTPUT_FLAGS = new Map([
+  ['curl', /^(-[a-zA-Z]*o|--output)$/],
+  ['wget', /^-[a-z]*O$/],
+]);
+/** Facts of Why? that follow if the command of this name is missing. */
 const CONSEQUENCES = [
-  [/\bswarm (init|join) ?(?!-token)/, ['not-in-swarm']],
-  [/\bdocker (container )?(stop|rm|kill) /, ['port-held-by-container', 'name-taken']],
-  [/\bdocker login\b/, ['registry-no-login']],
-  [/\bcompose\b.* (up|watch)\b/, ['service-down']],
+  [/^swarm (init|join)$/, ['not-in-swarm']],
+  [/^container (stop|rm|kill)$/, ['port-held-by-container', 'name-taken']],
+  [/^login$/, ['registry-no-login']],
+  [/^compose (up|watch)$/, ['service-down']],
   [
-    /(^|[;&] *)cd /,
+    /^cd$/,
     [
       'no-dockerfile',
       'dockerfile-missing',
@@ -36,18 +46,29 @@ const CONSEQUENCES = [
     ],
   ],
 ] as const;
-/** Longer commands contain data, on which the patterns would be slow. */
+/** The rest of a longer command is data. */
 const MAX_LENGTH = 1000;
 
-const wordsOf = (text: string) => ` ${text.match(/[\w-]+(\.[\w-]+)*/g)?.join(' ') ?? ''} `;
-export const mentions = (text: string, name: string): boolean =>
-  /\w/.test(name) && wordsOf(text).includes(wordsOf(name));
-
 const lineOf = ({ text }: LabCommand) => joinLines(text.slice(0, MAX_LENGTH)).trim();
-const namesMadeBy = (command: LabCommand): string[] =>
-  NAMES.flatMap((pattern) => [...lineOf(command).matchAll(pattern)]).flatMap(
-    ([, names]) => names!.match(/(?<!\S)[^-\s]\S*/g) ?? [],
-  );
+const namesMadeBy = (command: LabCommand) => plannedCalls(lineOf(command)).flatMap(namesOf);
+
+/** The containers, images, ports, files or programs that a call makes. */
+function namesOf(call: PlannedCall): string[] {
+  const { docker, words } = call;
+  if (docker)
+    return [
+      ...flagValues(docker, 'name'),
+      ...imagesMadeBy(call),
+      ...docker.flags.flatMap((flag) => hostPortOf(flag) ?? []),
+      ...(MAKERS.test(docker.command) ? docker.args.slice(0, 1) : []),
+    ];
+  const [program = '', ...args] = words;
+  if (program === 'mkdir') return operandsOf(args, ['-m']);
+  const output = OUTPUT_FLAGS.get(program);
+  if (output) return args.filter((_, i) => output.test(args[i - 1] ?? '')).map(baseName);
+  const folder = clonedBy(call).at(-1);
+  return folder ? [baseName(folder).replace(/\.git$/, '')] : installedBy(call, SYSTEM_MANAGERS);
+}
 
 export class Dependencies {
   /** The command that should have made each name, set each variable, or prevented each fact. */
@@ -66,10 +87,13 @@ export class Dependencies {
         else map.delete(key);
       }
     };
-    mark(this.names, namesMadeBy(command));
-    mark(this.variables, text.match(/(?<=^(export )?)\w+(?==)/g) ?? []);
-    for (const [pattern, kinds] of CONSEQUENCES) if (pattern.test(text)) mark(this.facts, kinds);
-    if (promptAfter(text.replace(/<[\w -]+>/g, 'value'))) mark(this.prompts, [shellName(command)]);
+    const calls = plannedCalls(text);
+    const names = calls.map(({ docker, words }) => docker?.command ?? words[0] ?? '');
+    mark(this.names, calls.flatMap(namesOf));
+    mark(this.variables, variablesOfScript(withoutBlanks(text)));
+    for (const [pattern, kinds] of CONSEQUENCES)
+      if (names.some((name) => pattern.test(name))) mark(this.facts, kinds);
+    if (promptAfter(text)) mark(this.prompts, [shellName(command)]);
   }
 
   /** The command that failed to open the prompt for which this one is meant. */

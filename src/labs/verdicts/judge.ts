@@ -7,7 +7,7 @@ import { stripControls } from '../../sim/script';
 import type { LabCommand } from '../lab/lab';
 import { mayBeEndless } from '../commands/endless';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
-import { Dependencies } from './dependencies';
+import type { Dependencies } from './dependencies';
 import {
   lackBehind,
   needsGitHub,
@@ -15,7 +15,8 @@ import {
   placeholdersIn,
   refusedFeature,
 } from './lacks';
-import { isDockerLine, type LessonCluster, type Typed } from './typist';
+import { isDockerLine } from '../commands/lesson-words';
+import type { LessonCluster, Typed } from './typist';
 import type { Reason, Verdict } from './verdict';
 
 /**
@@ -42,14 +43,14 @@ const STARTS = /^service (create|update|scale)$| (run|start|up|deploy)$/;
 const TRIAL_US = 30 * SECOND_US;
 
 export class Judge {
-  private readonly dependencies = new Dependencies();
+  private dependencies: Dependencies | undefined;
   private readonly placeholders = new Map<string, string>();
 
   constructor(private readonly cluster: LessonCluster) {}
 
   /** The verdict on a command that isn't typed. */
-  skip(command: LabCommand): Verdict {
-    if (command.isTemplate) this.dependencies.note(command, command);
+  async skip(command: LabCommand): Promise<Verdict> {
+    if (command.isTemplate) await this.note(command, command);
     return { kind: 'unknown', reason: { kind: command.isTemplate ? 'template' : 'skipped' } };
   }
 
@@ -59,7 +60,7 @@ export class Judge {
     const { command, facts } = typed;
     const source = sourceOf(this.cluster);
     const chain = await troubleOf(typed, source);
-    const needed = dependencies.missingPrompt(command) ?? dependencies.missingVariable(command);
+    const needed = dependencies?.missingPrompt(command) ?? dependencies?.missingVariable(command);
     let verdict: Verdict;
     if (needed) verdict = { kind: 'earlier', command: needed };
     else if (chain && showsError(shown, typed))
@@ -72,9 +73,15 @@ export class Judge {
     const isUndone =
       verdict.kind !== 'works' &&
       ((chain && !isAtOwnPrompt) || lacksPrompt || needed || typed.isAsking);
-    if (facts) dependencies.note(command, isUndone ? culprit : undefined);
+    if (facts) await this.note(command, isUndone ? culprit : undefined);
     for (const { id, state } of placeholdersIn(source.model)) this.placeholders.set(id, state);
     return verdict;
+  }
+
+  private async note(command: LabCommand, culprit: LabCommand | undefined): Promise<void> {
+    // The client's parser is a large download, which a lesson needs only once a command is left undone.
+    if (culprit) this.dependencies ??= new (await import('./dependencies')).Dependencies();
+    this.dependencies?.note(command, culprit);
   }
 
   private onSuccess(typed: Typed, { model }: Source): Verdict {
@@ -97,12 +104,12 @@ export class Judge {
     if (typed.command.fails) return { kind: 'works', reason: { kind: 'intended' } };
     // Why? follows a broken container back to its cause, which belongs to the command that started it.
     const isBystander = !startsSomething(typed.facts) && links.some(isBreakdown);
-    const starter = isBystander && this.dependencies.missingName(typed.command);
+    const starter = isBystander && this.dependencies?.missingName(typed.command);
     if (starter) return { kind: 'earlier', command: starter };
     const fact = links.findLast((link) => LESSON_FAULTS.has(link.fact.kind))?.fact;
     if (fact && chain.verdict === 'cause' && isAsWritten(typed))
       return { kind: 'fails', reason: { kind: 'fact', fact }, instead: await this.retry(chain) };
-    const culprit = this.dependencies.culpritOf(typed, links);
+    const culprit = this.dependencies?.culpritOf(typed, links);
     if (culprit) return { kind: 'earlier', command: culprit };
     const lack = lackBehind(typed, links, this.cluster.notices());
     return lack ? { kind: 'beyond', ...lack } : { kind: 'unknown', reason: reasonOf(typed, chain) };

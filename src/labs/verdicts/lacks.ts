@@ -10,7 +10,6 @@ import {
 } from '../../api';
 import type { ClusterModel } from '../../model';
 import type { Link } from '../../model/why';
-import { mentions } from './dependencies';
 import { refusalIn, type Typed } from './typist';
 import type { Lack } from './verdict';
 
@@ -82,3 +81,7 @@ export function placeholderBehind(
   const image = withoutDigest(container.record.Image);
   return { reason: { kind: 'placeholder', image }, realMode: 'with-image' };
 }
+
+const wordsOf = (text: string) => ` ${text.match(/[\w-]+(\.[\w-]+)*/g)?.join(' ') ?? ''} `;
+export const mentions = (text: string, name: string): boolean =>
+  /\w/.test(name) && wordsOf(text).includes(wordsOf(name));

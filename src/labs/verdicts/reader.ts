@@ -46,7 +46,7 @@ export class Reader {
     const text = command.isTemplate ? await this.blanks.fill(command) : undefined;
     if (text === undefined) {
       if (command.isTemplate) this.blanks.note(command, false);
-      return { command, end: 'skipped', printed: '', verdict: this.judge.skip(command) };
+      return { command, end: 'skipped', printed: '', verdict: await this.judge.skip(command) };
     }
     const typed = await this.typist.type({ ...command, text, isTemplate: false }, false, false);
     const played = await this.assess(typed, step, command);

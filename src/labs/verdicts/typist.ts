@@ -9,6 +9,8 @@ import { commandFacts, type CommandFacts } from '../../model';
 import type { Source } from '../../model/why';
 import { keysOfLine, stripControls, tokenCommand } from '../../sim/script';
 import { shellName, type LabAct, type LabCommand, type LabShell } from '../lab/lab';
+import { isEndless } from '../commands/endless';
+import { isDockerLine, lessonCommands } from '../commands/lesson-words';
 import { leavesPrompt } from '../commands/prompts';
 import { scriptCommand } from '../checks/script';
 import type { LabCluster, LabTerminal } from '../authoring/verify';
@@ -38,8 +40,6 @@ export interface Typed {
 const ERROR = /not found|no such file|denied|\berror\b|can't |cannot |refused/i;
 const QUESTION = /((name|word): |\]:)$/;
 const PATIENCE_US = 120 * SECOND_US;
-/** Commands that only show something until the reader quits them, so a long wait would be wasted. */
-const VIEWER = /^(watch|ping(?!.* -c)|nano|vim?|docker (\w+ )?(logs|attach|stats)) [^;&\n]*$/;
 const VIEWING_US = 30 * SECOND_US;
 /** The time that a reader takes between two commands. */
 const READING_US = 8 * SECOND_US;
@@ -55,7 +55,12 @@ const [COLUMNS, ROWS] = [200, 50];
  */
 const QUIT_KEYS = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n'], ['\u0015']];
 
-export const isDockerLine = (text: string): boolean => /^\s*(sudo )?docker\b/.test(text);
+/** A command that only shows something until the reader quits it, so a long wait would be wasted. */
+function isViewer(text: string): boolean {
+  const [program = '', ...args] = lessonCommands(text)[0] ?? [];
+  const isAttach = program === 'docker' && args.slice(0, 2).includes('attach');
+  return isEndless(text) || isAttach || ['nano', 'vi', 'vim'].includes(program);
+}
 
 /** A "not simulated" error. A program that names what it runs instead, as zsh does, only warns. */
 export const refusalIn = (answer: string): string | undefined =>
@@ -106,7 +111,7 @@ export class Typist {
     const known = new Set(cluster.notices().map(noticeKey));
     const ownFacts = () => this.commands().find(({ id }) => id > lastId);
     cluster.type(terminal, keysOfLine(text));
-    const patienceUs = command.source && VIEWER.test(text) ? VIEWING_US : PATIENCE_US;
+    const patienceUs = command.source && isViewer(text) ? VIEWING_US : PATIENCE_US;
     const isOpen = !(await this.waitForPrompt(terminal, from, ownFacts, patienceUs)) && !isAnswered;
     const shown = stripControls(terminal.text.slice(from));
     await cluster.runFor(READING_US);

@@ -1,4 +1,5 @@
 /** The things that a fix's commands erase. This needs no trial, so it also holds for an untried fix. */
+import { commandsOfScript, type ScriptCommand } from '../../linux/shell/syntax/script-commands';
 import type { ClusterModel, SwarmRecords } from '../cluster/facts';
 import { managerNamed, nodeNamed } from '../cluster/find';
 import type { Erasure, Fix } from './chain';
@@ -17,11 +18,10 @@ function hasOnlyCopy(model: ClusterModel, node: string): boolean {
   return isAlone && !(own.records && isEmpty(own.records));
 }
 
-function erasedBy(model: ClusterModel, node: string, command: string): Erasure[] {
-  const words = command
-    .trim()
-    .replace(/^sudo /, '')
-    .split(/\s+/);
+function erasedBy(model: ClusterModel, node: string, command: ScriptCommand): Erasure[] {
+  const { sources } = command;
+  const words = sources.map((source, i) => command.words[i] ?? source);
+  if (words[0] === 'sudo') words.shift();
   const [program, ...operands] = words.filter((word) => !word.startsWith('-'));
   const has = (flag: RegExp) => words.some((word) => flag.test(word));
   const all = (type: Erasure['type'], names: readonly string[]) =>
@@ -34,7 +34,7 @@ function erasedBy(model: ClusterModel, node: string, command: string): Erasure[]
     ];
   if (program !== 'docker') return [];
   const [noun, verb, ...names] = operands[0] === 'rm' ? ['container', ...operands] : operands;
-  const withVolumes = has(/^(--volumes|-f?vf?)$/) ? all('volumes-of', [command.trim()]) : [];
+  const withVolumes = has(/^(--volumes|-f?vf?)$/) ? all('volumes-of', [sources.join(' ')]) : [];
   if (noun === 'swarm' && verb === 'leave') return has(/^(-f|--force)$/) ? swarm : [];
   if (noun === 'swarm') return has(/^--force-new-cluster$/) ? all('managers', [node]) : [];
   if (noun === 'compose')
@@ -54,7 +54,7 @@ export const isCertain = ({ type }: Erasure): boolean => type !== 'container';
 export function safestFirst(model: ClusterModel, fixes: readonly Fix[]): Fix[] {
   const noted = fixes.map((fix): Fix => {
     const erases = fix.commands.flatMap(({ node, command }) =>
-      command.split(/&&|[;|]/).flatMap((part) => erasedBy(model, node, part)),
+      commandsOfScript(command).flatMap((part) => erasedBy(model, node, part)),
     );
     return erases.length > 0 ? { ...fix, erases } : fix;
   });

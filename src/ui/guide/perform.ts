@@ -1,4 +1,5 @@
 /** The script driver for a lab's solutions and setups, which types in the page's terminals. */
+import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
 import { conditionOf } from '../../labs/translation/check-words';
 import { t } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
@@ -113,8 +114,9 @@ export async function reclaimShell(command: LabCommand, pace: Pace): Promise<voi
   if (isStuck || !(await waitForPrompt(session, 0, pace, LEFTOVER_US)))
     await sendAndWait(session, '\x03', pace, LEFTOVER_US);
   const isOnNode = () => !session.isOpen || NODE_PROMPT.test(stripControls(session.tail));
+  const program = commandsOfScript(command.text)[0]?.words[0];
   // Ctrl-D leaves both a container's shell and an interpreter.
-  if (/^(docker|chaos) /.test(command.text) && !isOnNode())
+  if ((program === 'docker' || program === 'chaos') && !isOnNode())
     await sendAndWait(session, '\x04', pace, LEFTOVER_US);
 }
 

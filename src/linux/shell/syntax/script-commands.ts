@@ -60,10 +60,13 @@ export function scriptsIn(text: string): string[] {
   return [text, ...inner.flatMap(scriptsIn)];
 }
 
-function hasPart<Part>(text: string, isWanted: (part: Part) => boolean): boolean {
+function hasPart<Part>(
+  text: string,
+  isWanted: (part: Part, isInSubshell: boolean) => boolean,
+): boolean {
   let isFound = false;
-  walk(text, (part) => {
-    isFound ||= isWanted(part as Part);
+  walk(text, (part, isInSubshell) => {
+    isFound ||= isWanted(part as Part, isInSubshell);
   });
   return isFound;
 }
@@ -78,6 +81,36 @@ export const hasFallback = (text: string): boolean =>
 /** A here-string counts too. */
 export const hasHereDocument = (text: string): boolean =>
   hasPart<Redirect>(text, ({ op }) => op === '<<' || op === '<<-' || op === '<<<');
+
+/** Whether a script has a pipe or redirects its input, other than in a command substitution. */
+export const hasPipeOrInput = (text: string): boolean =>
+  hasPart<Node | Redirect>(text, (part, isInSubshell) => {
+    if (isInSubshell) return false;
+    return 'target' in part
+      ? part.op[0] === '<'
+      : part.k === 'pipeline' && part.commands.length > 1;
+  });
+
+export function hereDocumentsOfScript(text: string): string[] {
+  const bodies: string[] = [];
+  walk(text, (part) => {
+    for (const { body } of (part as Partial<SimpleNode>).redirects ?? [])
+      if (body) bodies.push(valueOf(body) ?? body.text);
+  });
+  return bodies;
+}
+
+/** The variables that a script assigns for later commands. */
+export function variablesOfScript(text: string): string[] {
+  const names: string[] = [];
+  walk(text, (part, isInSubshell) => {
+    if ((part as Node).k !== 'simple' || isInSubshell) return;
+    const { assigns, words } = part as SimpleNode;
+    for (const word of words.length > 0 ? words : assigns)
+      if ('name' in word) names.push(word.name);
+  });
+  return names;
+}
 
 /** The scripts in command substitutions. */
 export function substitutionsOfScript(text: string): string[] {
