@@ -38,6 +38,9 @@ test('another setting is named once, and both runs can be compared', async ({ pa
 test('a rewind takes a difference back', ALL_ONLY, async ({ page }) => {
   const step = page.locator('.guide-body');
   await openPage(page, '/?lab=01-first-container');
+  // The prompt may come before the step starts, and a rewind restores whatever was typed by then.
+  await expect(step).toContainText('docker run');
+  await expect(page.locator('.step-status')).toBeHidden();
   await type(page, 'node1', 'docker run -d --name web --cap-drop NET_RAW nginx');
   await expect(page.locator('[data-difference="--cap-drop"]')).toContainText('NET_RAW added');
   await button(page, 'Rewind').click();
