@@ -36,6 +36,8 @@ test('typing mistakes', async () => {
   expect(await type('docker compose pu')).toMatch(/^unknown-command/);
   expect(await type('docker swarm join --token <token> <ip>:2377')).toMatch(/^token-without-swarm/);
   await type(`${WEB}; docker swarm init`);
+  expect(await type('docker pull <name>')).toBe('placeholder-example | docker pull nginx');
+  expect(await type('docker build -t <name> .')).toMatch(/^placeholder(?!-)/);
   expect(await type('docker logs <container>')).toBe('placeholder-example | docker logs web');
   expect(await type('docker swarm join --token <token> a')).toContain(
     '{worker-token} 192.168.0.11',

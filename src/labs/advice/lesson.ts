@@ -1,6 +1,7 @@
 /** Comparisons of the learner's command with the lab: it is what the step intends, or it nearly is. */
 import { distance, joinLines, nearest } from '../../lib/base';
 import { failureOf } from '../../model';
+import { changesDirectory } from '../commands/lesson-words';
 import type { Situation } from '../guide/observation';
 import { heldCommand } from '../progress/cards';
 import { isSameCommand } from '../progress/command-attempts';
@@ -101,7 +102,7 @@ export const onOtherDirectory: Rule = (line, { lesson }) => {
   if (line.facts!.requests.length > 0 || /^container (?!cp)/.test(line.call?.command ?? ''))
     return undefined;
   const at = lesson!.solution.map(plainLine).indexOf(plainLine(line.text));
-  if (at < 0 || lesson!.solution.slice(at).some((text) => text.startsWith('cd '))) return undefined;
+  if (at < 0 || lesson!.solution.slice(at).some(changesDirectory)) return undefined;
   return {
     tip: { kind: 'other-directory', word, meant },
     command: { node: line.node, text: `cd ${meant} && ${line.text}` },

@@ -1,6 +1,7 @@
 /** Tips about commands that aren't understood: copied placeholders, a missing `docker`, and typos. */
 import { nearest } from '../../lib/base';
 import { nodeNamed } from '../../model';
+import { dockerCallsIn, lessonWords } from '../commands/lesson-words';
 import { containersOn, corrected, hasFailed, withWord } from './rule';
 import type { Known, Line, Remark, Rule } from './rule';
 import type { Tip } from './tips';
@@ -16,8 +17,9 @@ export const onPlaceholder: Rule = (line, known) => {
   const { node, text, facts } = line;
   const name = facts && hasFailed(facts) ? PLACE.exec(text)?.[0] : undefined;
   if (name === undefined) return undefined;
-  if (/\bswarm join /.test(text)) return onToken(line, name, known);
-  const meant = exampleOf(line, known);
+  if (dockerCallsIn(text).some((call) => call.name === 'swarm join'))
+    return onToken(line, name, known);
+  const meant = exampleOf(line, name, known);
   if (meant === undefined) return { tip: { kind: 'placeholder', name } };
   return {
     tip: { kind: 'placeholder-example', word: name, meant },
@@ -42,9 +44,11 @@ function onToken({ node, text }: Line, name: string, { model }: Known): Remark {
   };
 }
 
-function exampleOf({ node, text }: Line, { model }: Known): string | undefined {
-  const [place = ''] = PLACE.exec(text) ?? [];
-  const type = /service|node|image/i.exec(place) ?? /(?<=docker )(service|node|image)/.exec(text);
+function exampleOf({ node, text }: Line, place: string, { model }: Known): string | undefined {
+  const calls = dockerCallsIn(text);
+  // The name of a new image is the learner's own choice.
+  if (calls.some(({ verb }) => verb === 'build')) return undefined;
+  const type = /service|node|image/i.exec([place, ...calls.map(({ noun }) => noun)].join(' '));
   if (!type) return containersOn(model, node)[0]?.name;
   const examples = {
     service: model.services[0]?.name,
@@ -103,7 +107,7 @@ export const onUnknownWord: Rule = (line, { lesson }) => {
       command: withWord(line, word, `${head} ${flag}`),
     };
   // On a tie, prefer the word in the step's command.
-  const asked = lesson?.shown.flatMap((text) => text.split(' ')) ?? [];
+  const asked = lesson?.shown.flatMap(lessonWords) ?? [];
   const likely = [...asked.filter((each) => known.includes(each)), ...known.toSorted()];
   const meant = nearest(word.toLowerCase(), likely);
   if (meant === undefined) return undefined;

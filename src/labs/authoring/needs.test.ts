@@ -26,7 +26,7 @@ const COMMANDS = [
 ];
 
 test('lists exactly what a lab needs and the nodes lack', () => {
-  const setup = '```setup\nln -s /bin/true /usr/local/bin/own-tool\n```\n';
+  const setup = '```setup\nln -s /bin/true /usr/local/bin/own-tool # not /bin/kubectl\n```\n';
   const blocks = COMMANDS.map((text) => `\`\`\`run\n${text}\n\`\`\`\n`).join('');
   const lab = parseLab('x', `---\nmachines: 1\n---\n${setup}## One\n${blocks}`);
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });

@@ -5,11 +5,16 @@
  */
 import { plainImage } from '../../api';
 import { english, joinLines } from '../../lib/base';
-import { commandsOfScript, hereDocumentsOfScript } from '../../linux/shell/syntax/script-commands';
+import {
+  commandsOfScript,
+  hereDocumentsOfScript,
+  outputsOfScript,
+  scriptsIn,
+} from '../../linux/shell/syntax/script-commands';
 import { shellName, type Lab, type LabFile } from '../lab/lab';
 import { insideScript } from './needs-inside';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
-import { isDockerLine } from '../commands/lesson-words';
+import { isDockerLine, lessonWords } from '../commands/lesson-words';
 import {
   clonedBy,
   imagesMadeBy,
@@ -117,8 +122,11 @@ export function needsScript(lab: Lab): string {
       words[0] === 'alias' ? words.map((word) => word.split('=')[0]) : [],
     ),
   );
+  const paths = setup
+    .flatMap(scriptsIn)
+    .flatMap((text) => [...lessonWords(text), ...outputsOfScript(text)]);
   const comesAlong = (name: string) =>
-    setup.some((text) => text.includes(`/bin/${name}`)) ||
+    paths.some((path) => path.endsWith(`/bin/${name}`)) ||
     aliases.has(name) ||
     BROUGHT.some(([program, pack]) => program === name && installed.has(pack));
   const programs = [...commands.values()].flatMap(programsOf).filter((name) => !comesAlong(name));

@@ -25,6 +25,7 @@ test('commands are listed once, with their flags and without their arguments', (
     "docker run --rm alpine sh -c 'rm -r /x; ls' | grep -v x",
     'docker service update --image=nginx:1.29 web && chaos crash node2',
     'cat > notes <<END\nnot a command\nEND',
+    'for i in 1 2; do curl -s web; done # --fail',
   ];
   expect(commandsIn(lines)).toEqual([
     'docker run -d --name -p --rm -c',
@@ -32,6 +33,7 @@ test('commands are listed once, with their flags and without their arguments', (
     'docker service update --image',
     'chaos crash',
     'cat',
+    'curl -s',
   ]);
 });
 

@@ -2,6 +2,8 @@
  * A lab's card: the text, search terms and thumbnail data that the build extracts for the catalog.
  * Untranslated: its strings are lab syntax.
  */
+import { joinLines } from '../../lib/base';
+import { chaosCallsIn, dockerCallsIn, lessonCommands } from '../commands/lesson-words';
 import {
   isChallenge,
   isIncident,
@@ -27,14 +29,8 @@ export interface LabCard {
   readonly stepIds: readonly string[];
 }
 
-/** The actions that a lab's thumbnail can depict, and the commands that perform them. */
-const ACTIONS = {
-  build: /docker build/,
-  push: /docker push/,
-  update: /service update.*--image/,
-  partition: /chaos (partition|cut)/,
-};
-type Action = keyof typeof ACTIONS;
+/** The actions that a lab's thumbnail can depict. */
+type Action = 'build' | 'push' | 'update' | 'partition';
 
 /** The contents of a lab's thumbnail. */
 export interface LabSketch {
@@ -90,23 +86,32 @@ export function cardOf(lab: Lab): LabCard {
   };
 }
 
-/** Matches a command's name without its arguments, such as `curl`, `docker run` or `docker service create`. */
-const COMMAND_NAME =
-  /^(?:docker (?:(?:builder|buildx|compose|config|container|context|image|network|node|secret|service|stack|swarm|system|volume) )?|chaos )?[a-z][\w-]*(?= |$)/;
+/** The `docker` commands that have subcommands. */
+const GROUP =
+  /^(builder|buildx|compose|config|container|context|image|network|node|secret|service|stack|swarm|system|volume)$/;
+
+/** A command's name without its arguments, such as `curl`, `docker run` or `docker service create`. */
+function nameOf(words: readonly string[]): string {
+  const [program, second = ''] = words;
+  const length =
+    program === 'docker' && GROUP.test(second)
+      ? 3
+      : program === 'docker' || program === 'chaos'
+        ? 2
+        : 1;
+  return words
+    .slice(0, length)
+    .filter((word) => /^[a-z][\w-]*$/.test(word))
+    .join(' ');
+}
 
 /** Lists each distinct command in these shell lines, with all the flags used with it but no arguments. */
 export function commandsIn(lines: readonly string[]): string[] {
   const flags = new Map<string, readonly string[]>();
-  const commands = lines.flatMap((line) =>
-    line
-      .replace(/<<[^]*|'[^']*'|"[^"]*"|\\\n/g, ' ')
-      .split(/[\n;|&()]/)
-      .map((command) => command.trim().replace(/\s+/g, ' ')),
-  );
-  for (const command of commands) {
-    const [name] = COMMAND_NAME.exec(command) ?? [];
-    if (name === undefined) continue;
-    const own = command.match(/(?<= )--?[a-z][\w-]*/gi) ?? [];
+  for (const words of lines.flatMap(lessonCommands)) {
+    const name = nameOf(words);
+    if (name === '') continue;
+    const own = words.flatMap((word) => /^--?[a-z][\w-]*/i.exec(word)?.[0] ?? []);
     flags.set(name, [...new Set([...(flags.get(name) ?? []), ...own])]);
   }
   return [...flags].map(([name, own]) => [name, ...own].join(' '));
@@ -133,12 +138,23 @@ function sketchOf({ steps, setup, nodes, view: first }: Lab, lines: readonly str
   const faults = [...setup, ...steps.flatMap((step) => step.setup)].flatMap((act) =>
     act.kind === 'chaos' ? `chaos ${act.line}` : [],
   );
-  const script = [...lines, ...faults].join('\n').replaceAll('\\\n', '');
+  const chaos = [...lines, ...faults].map(joinLines).flatMap(chaosCallsIn);
+  const calls = lines.flatMap(dockerCallsIn);
+  const stopped = chaos.filter(([verb]) => verb === 'crash' || verb === 'freeze');
+  const performs: Record<Action, boolean> = {
+    build: calls.some(({ name }) => name === 'image build' || name === 'buildx build'),
+    push: calls.some(({ name }) => name === 'image push'),
+    update: calls.some(
+      ({ name, args }) =>
+        name === 'service update' && args.some((arg) => arg.startsWith('--image')),
+    ),
+    partition: chaos.some(([verb]) => verb === 'partition' || verb === 'cut'),
+  };
   return {
     view: views.toSorted((a, b) => weightOf(b) - weightOf(a))[0]!,
     nodes,
     objects,
-    crashes: new Set(script.match(/(?<=chaos (?:crash|freeze) )\S+/g)).size,
-    actions: (Object.keys(ACTIONS) as Action[]).filter((action) => ACTIONS[action].test(script)),
+    crashes: new Set(stopped.map(([, node]) => node)).size,
+    actions: (Object.keys(performs) as Action[]).filter((action) => performs[action]),
   };
 }

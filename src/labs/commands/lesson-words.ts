@@ -2,7 +2,8 @@
  * The words of a lesson's commands, as the shell parses them.
  * Untranslated: the strings are commands.
  */
-import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
+import { fullCommandName } from '../../api';
+import { commandsOfScript, hereDocumentsOfScript } from '../../linux/shell/syntax/script-commands';
 
 /** The shell would read a blank such as `<container id>` as two redirections. */
 export const withoutBlanks = (text: string): string =>
@@ -16,9 +17,42 @@ export function plainWords(words: readonly string[]): string[] {
 }
 
 /** A word that the shell expands stays as it is written. */
-export const lessonCommands = (text: string): string[][] =>
+const wordLists = (text: string) =>
   commandsOfScript(withoutBlanks(text)).map(({ words, sources }) =>
-    plainWords(words.map((word, i) => word ?? sources[i]!)),
+    words.map((word, i) => word ?? sources[i]!),
   );
 
+export const lessonCommands = (text: string): string[][] => wordLists(text).map(plainWords);
+
 export const isDockerLine = (text: string): boolean => lessonCommands(text)[0]?.[0] === 'docker';
+
+export const changesDirectory = (text: string): boolean =>
+  lessonCommands(text).some(([program]) => program === 'cd');
+
+/** Everything that a script hands to its programs: their words and their here-documents. */
+export const lessonWords = (text: string): string[] => [
+  ...lessonCommands(text).flat(),
+  ...hereDocumentsOfScript(withoutBlanks(text)),
+];
+
+/** The arguments of each `chaos` command. */
+export const chaosCallsIn = (text: string): string[][] =>
+  lessonCommands(text).flatMap(([program, ...args]) => (program === 'chaos' ? [args] : []));
+
+/** Programs that run their arguments as a command. */
+const WRAPPERS = new Set(['ssh', 'sudo', 'time', 'timeout', 'watch', 'xargs']);
+
+/** The `docker` calls, by full name. It does without the client's own parser, which is a large download. */
+export function dockerCallsIn(text: string) {
+  return wordLists(text)
+    .flatMap((words) => (WRAPPERS.has(words[0]!) ? wordLists(words.join(' ')) : [words]))
+    .flatMap((words) => {
+      const at = words.findIndex((word) => word === 'docker' || word === 'docker-compose');
+      if (at < 0 || (at > 0 && !WRAPPERS.has(words[0]!))) return [];
+      const [, first = '', ...rest] = plainWords(words.slice(at));
+      const [noun = '', verb = first === 'inspect' ? '' : rest.shift()] = fullCommandName(
+        `docker ${first}`,
+      ).split(' ');
+      return { noun, verb, name: `${noun} ${verb}`, args: rest };
+    });
+}

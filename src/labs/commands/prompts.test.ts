@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { promptAfter } from './prompts';
+import { leavesPrompt, promptAfter } from './prompts';
 
 test.each([
   ['docker run -it ubuntu', 'shell'],
@@ -29,3 +29,14 @@ test.each([
   ['docker exec -i db psql < dump.sql', undefined],
   ['docker exec -it cache redis-cli get a', undefined],
 ])('%s', (line, prompt) => expect(promptAfter(line)).toBe(prompt));
+
+test.each([
+  ['exit', true],
+  ['exit # back to the node', true],
+  ['exit $?', true],
+  ['quit()', true],
+  ['\\q', true],
+  ['.exit', true],
+  ['exit-codes.sh', false],
+  ['echo exit', false],
+])('%s leaves a prompt: %s', (line, leaves) => expect(leavesPrompt(line)).toBe(leaves));

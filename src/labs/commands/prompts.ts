@@ -48,5 +48,10 @@ function promptOfProgram(command: readonly string[]): Prompt | undefined {
   return CLIENTS.test(program) && !hasCommand ? 'interpreter' : undefined;
 }
 
-export const leavesPrompt = (line: string): boolean =>
-  /^\s*((exit|quit)(\(\)|;| \d+)?|\\q|\.exit|\.quit)\s*$/i.test(line);
+/** What ends an interpreter or a database client, which have their own syntax. */
+const QUIT = /^\s*((exit|quit)(\(\)|;| \d+)?|\\q|\.exit|\.quit)\s*$/i;
+
+export function leavesPrompt(line: string): boolean {
+  const [first, ...more] = lessonCommands(line);
+  return QUIT.test(line) || (first?.[0] === 'exit' && more.length === 0);
+}

@@ -5,15 +5,20 @@
  * Untranslated: its messages are for lab authors.
  */
 
-import { isDockerLine } from '../commands/lesson-words';
+import { outputsOfScript } from '../../linux/shell/syntax/script-commands';
+import {
+  changesDirectory,
+  dockerCallsIn,
+  isDockerLine,
+  lessonCommands,
+  lessonWords,
+} from '../commands/lesson-words';
 import { leavesPrompt, promptAfter, type Prompt } from '../commands/prompts';
 import { enclosed } from './enclosed';
 
 /** The Docker Hub username that imported labs log in with. The simulated Hub accepts any name and password. */
 export const READER = 'sailor';
-const BUILDS_HERE = /\bdocker (image )?build (?!.*(-f|--file)\b).*(?<= )\.\s*$/m;
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
-export const ASKS_PASSWORD = /\b(mysql|mariadb)\b.* (-p|--password)( +[\w-]+)*\s*$/;
 /**
  * The input that exits each kind of prompt. `exit` is guarded by a test for /.dockerenv: if the container failed
  * to start, a plain `exit` would close the node's own shell.
@@ -65,7 +70,7 @@ export class Hands {
   read(text: string): string[] {
     const { node } = this;
     const lines = answersTo(this.last, text, this.account).map((answer) => `${node}> ${answer}`);
-    if (this.password !== undefined && ASKS_PASSWORD.test(this.last))
+    if (this.password !== undefined && asksPassword(this.last))
       lines.push(`${node}> ${this.password}`);
     this.last = '';
     for (const { inside } of enclosed(text, /^ *```.*\n/gm, /^ *```/gm))
@@ -109,14 +114,15 @@ export class Hands {
     }
     this.password = rootPasswordIn(command) ?? this.password;
     const lines = left === undefined ? [] : [node + LEAVE[left]];
-    const account = /\bhtpasswd\b.* -\w*b\w* (\w+) (\S+)/.exec(command)?.slice(1);
-    if (account) this.account = account;
+    this.account = accountIn(command) ?? this.account;
     return [...lines, ...this.goToProject(node, command), ...this.writeShown(node, command)];
   }
 
   private writeShown(node: string, command: string): string[] {
     const { shown } = this;
-    if (shown === undefined || !BUILDS_HERE.test(command) || /\bcd |Dockerfile/.test(command))
+    const paths = [...lessonWords(command), ...outputsOfScript(command)];
+    const hasOwn = paths.some((path) => path.includes('Dockerfile'));
+    if (shown === undefined || !buildsHere(command) || changesDirectory(command) || hasOwn)
       return [];
     this.shown = undefined;
     return [typed(node, `test -s Dockerfile || ${heredoc('Dockerfile', shown)}`)];
@@ -127,20 +133,46 @@ export class Hands {
    * and build `.`" implies building there.
    */
   private goToProject(node: string, command: string): string[] {
-    this.hasMoved ||= /(^|[\s;])cd /.test(command);
-    if (this.hasMoved || this.project === undefined || !BUILDS_HERE.test(command)) return [];
+    this.hasMoved ||= changesDirectory(command);
+    if (this.hasMoved || this.project === undefined || !buildsHere(command)) return [];
     this.hasMoved = true;
     return [`${node}$ cd ${this.project}`];
   }
 }
 
+const buildsHere = (command: string) =>
+  dockerCallsIn(command).some(
+    ({ name, args }) =>
+      name === 'image build' &&
+      args.at(-1) === '.' &&
+      !args.some((arg) => /^(-f|--file)/.test(arg)),
+  );
+
 export const rootPasswordIn = (command: string): string | undefined =>
-  /_ROOT_PASSWORD=["']?([^\s"']+)/.exec(command)?.[1];
+  lessonWords(command).flatMap((word) => /_ROOT_PASSWORD=["']?([^\s"']+)/.exec(word)?.[1] ?? [])[0];
+
+/** Whether a MySQL client gets `-p` without a value. Docker's own `-p` is followed by ports. */
+export function asksPassword(command: string): boolean {
+  const words = lessonCommands(command).at(-1) ?? [];
+  const at = words.findLastIndex((word) => word === '-p' || word === '--password');
+  const hasClient = words.some((word, i) => i < at && /\b(mysql|mariadb)\b/.test(word));
+  return hasClient && words.slice(at).every((word) => /^[\w-]+$/.test(word));
+}
+
+/** The user name and password that `htpasswd -b` gets as its last arguments. */
+function accountIn(command: string): string[] | undefined {
+  return lessonCommands(command)
+    .find((words) => words.includes('htpasswd') && words.some((word) => /^-\w*b/.test(word)))
+    ?.slice(-2);
+}
 
 /** Answers to a command's prompts, taken from the lesson's sample output if it shows them. */
 function answersTo(command: string, shown: string, account: readonly string[]): readonly string[] {
-  if (/^\s*docker login( [^\s-]\S*)?\s*$/.test(command)) return account;
-  if (!/\bopenssl req\b/.test(command)) return [];
+  const commands = lessonCommands(command);
+  const [program, verb, ...args] = commands.at(-1) ?? [];
+  if (program === 'docker' && verb === 'login')
+    return args.some((arg) => arg.startsWith('-')) ? [] : account;
+  if (!commands.some((words) => words.includes('openssl') && words.includes('req'))) return [];
   return [...shown.matchAll(/^[A-Z].*\[[^\]\n]*\]:(.*)$/gm)].map(([, answer]) => answer!.trim());
 }
 

@@ -1,6 +1,7 @@
 /** The learner's attempts at a lab's command as it is printed. Other ways are recognized in guide/judge.ts. */
 import { hasPipe } from '../../linux/shell/syntax/script-commands';
 import { failureOf, type CommandFacts, type ShellLine } from '../../model';
+import { leavesPrompt } from '../commands/prompts';
 import type { LabCommand } from '../lab/lab';
 import { hasFinished, squeeze, type CardHold, type CommandRun } from './progress';
 
@@ -70,7 +71,7 @@ export function attemptAt(command: LabCommand, evidence: Evidence): { state: Att
 }
 
 /** These lines end their shell or program, which then reports no status of theirs. */
-const isExit = (text: string) => /^(exit|quit|\\q)\b/.test(text);
+const isExit = (text: string) => leavesPrompt(text.split('\n')[0]!);
 
 function stateOf(
   { status }: Pick<ShellLine, 'status'>,

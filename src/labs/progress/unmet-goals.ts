@@ -1,5 +1,6 @@
 /** The goal objects that a learner may see at their point in a step. */
 import { cardsOf, openCard } from './cards';
+import { lessonWords } from '../commands/lesson-words';
 import { objectsOf, type GoalObject } from '../lab/goal-objects';
 import { allows } from './help';
 import type { Lab } from '../lab/lab';
@@ -20,7 +21,9 @@ export function goalObjects(lab: Lab, progress: LabProgress): GoalObject[] {
   // The prediction is on a later card. What this card's commands name is no secret, but a count or a role may be.
   const words = card.flatMap((i) => {
     const part = parts[i]!;
-    return part.kind === 'command' ? part.command.text.split(/[\s=]+/) : [];
+    return part.kind === 'command'
+      ? lessonWords(part.command.text).flatMap((word) => word.split(/[\s=]+/))
+      : [];
   });
   const names = new Set(words.flatMap((word) => [word, `${word}:latest`, word.split(':')[0]]));
   return objects.filter(

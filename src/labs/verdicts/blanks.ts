@@ -2,8 +2,9 @@
  * Fills in templates as a reader would: with a user name, or with the container or image that was just made.
  * Untranslated: its strings are commands.
  */
-import { lessonCommands } from '../commands/lesson-words';
-import { ASKS_PASSWORD, READER, rootPasswordIn } from '../import/by-hand';
+import type { CommandFacts } from '../../model';
+import { dockerCallsIn } from '../commands/lesson-words';
+import { asksPassword, READER, rootPasswordIn } from '../import/by-hand';
 import { authorsObjects, blanksIn, isTemplate } from '../import/lesson/templates';
 import type { LabCommand } from '../lab/lab';
 import type { LessonCluster } from './typist';
@@ -16,8 +17,8 @@ const LISTINGS = {
 type Kind = keyof typeof LISTINGS;
 
 const MAKERS = [
-  ['container', ['run', 'create']],
-  ['image', ['build', 'commit']],
+  ['container', /^container (run|create)$/],
+  ['image', / (build|commit)$/],
 ] as const;
 const USER = /user[ _-]?name|docker[ _-]?id/i;
 const NEEDS_RUNNING = ['exec', 'stop', 'kill', 'attach', 'top', 'port', 'rm -f'];
@@ -28,10 +29,9 @@ const ON_CONTAINER = [
 const GENERIC_WORD = /^(the|your|my|new|container|image|ids?|name|or)*$/;
 
 function hasVerb(text: string, verbs: readonly string[]): boolean {
-  return lessonCommands(text).some(([program, ...words]) => {
-    const [verb = '', next] =
-      words[0] === 'container' || words[1] === 'build' ? words.slice(1) : words;
-    return program === 'docker' && (verbs.includes(verb) || verbs.includes(`${verb} ${next}`));
+  return dockerCallsIn(text).some(({ noun, verb, args }) => {
+    const own = noun === 'container' ? verb : noun;
+    return verbs.some((each) => each === own || each === `${own} ${args[0]}`);
   });
 }
 
@@ -50,9 +50,14 @@ export class Blanks {
 
   constructor(private readonly cluster: LessonCluster) {}
 
-  note({ text }: LabCommand, isDone: boolean): void {
+  note({ text }: LabCommand, isDone: boolean, facts?: CommandFacts): void {
     this.password = rootPasswordIn(text) ?? this.password;
-    const kind = MAKERS.find(([, verbs]) => hasVerb(text, verbs))?.[0];
+    // The trace of a command that failed may end before the call that would have made something.
+    const names =
+      isDone && facts
+        ? facts.docker.map(({ command }) => command)
+        : dockerCallsIn(text).map(({ name }) => name);
+    const kind = MAKERS.find(([, maker]) => names.some((name) => maker.test(name)))?.[0];
     if (kind === undefined) return;
     this.meanings.clear();
     if (isDone) this.made.add(kind);
@@ -70,7 +75,7 @@ export class Blanks {
       filled = filled.replaceAll(blank, value);
     }
     if (values.size === 0 || isTemplate(filled, values)) return undefined;
-    return ASKS_PASSWORD.test(text) ? filled.replace(/(?<= -p)(?!\S)/, this.password) : filled;
+    return asksPassword(text) ? filled.replace(/(?<= -p)(?!\S)/, this.password) : filled;
   }
 
   private async objectFor(blank: string, { node, text }: LabCommand, taken: ReadonlySet<string>) {

@@ -17,6 +17,13 @@ test.each([
   ['cd app && export TAG=<your tag>', 'echo $TAG', true],
   ['docker run alpine greet --name web', 'docker logs web', false],
   ['ls # mkdir app', 'cd app', false],
+  ['export TAG=<your tag>', 'docker pull "app:${TAG}"', true],
+  ['export TAG=<your tag>', 'cat > notes <<END\n$TAG\nEND', true],
+  ['export TAG=<your tag>', "sh -c 'echo $TAG'", true],
+  ['export TAG=<your tag>', "docker run alpine sh -c 'echo $TAG'", false],
+  ['export TAG=<your tag>', "cat > notes <<'END'\n$TAG\nEND", false],
+  ['export TAG=<your tag>', 'echo \\$TAG # $TAG', false],
+  ['docker run --name web nginx', 'docker logs db # not web', false],
   ['TAG=1 make', 'echo $TAG', false],
 ])('after %j fails, %j depends on it: %s', (first, second, depends) => {
   const dependencies = new Dependencies();

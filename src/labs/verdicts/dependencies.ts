@@ -3,13 +3,17 @@
  * would have made, so that is read from its parsed calls.
  */
 import { joinLines } from '../../lib/base';
-import { variablesOfScript } from '../../linux/shell/syntax/script-commands';
+import {
+  parametersOfScript,
+  SHELLS,
+  variablesOfScript,
+} from '../../linux/shell/syntax/script-commands';
 import { flagValues } from '../../model/commands/facts';
 import type { Link } from '../../model/why';
 import { shellName, type LabCommand } from '../lab/lab';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
 import { hostPortOf } from '../commands/command-calls';
-import { isDockerLine, withoutBlanks } from '../commands/lesson-words';
+import { isDockerLine, lessonCommands, lessonWords, withoutBlanks } from '../commands/lesson-words';
 import {
   clonedBy,
   imagesMadeBy,
@@ -106,13 +110,17 @@ export class Dependencies {
   }
 
   missingVariable({ text }: LabCommand): LabCommand | undefined {
-    const used = text.match(/(?<=\$\{?)\w+/g) ?? [];
+    // A shell on the node inherits its variables, unlike one in a container.
+    const inner = lessonCommands(text).flatMap(([program = '', ...args]) =>
+      SHELLS.includes(program) ? args : [],
+    );
+    const used = [withoutBlanks(text), ...inner].flatMap(parametersOfScript);
     return used.map((name) => this.variables.get(name)).find(Boolean);
   }
 
   /** The command that should have made something that this one names. */
   missingName(command: LabCommand): LabCommand | undefined {
-    return this.makerOf(lineOf(command), command);
+    return this.makerOf(lessonWords(lineOf(command)).join(' '), command);
   }
 
   private makerOf(text: string, command: LabCommand): LabCommand | undefined {

@@ -1,6 +1,6 @@
 /** The rules that give each typed command its verdict. */
 import { SECOND_US } from '../../lib/base';
-import { hasFallback, scriptsIn } from '../../linux/shell/syntax/script-commands';
+import { commandsOfScript, hasFallback, scriptsIn } from '../../linux/shell/syntax/script-commands';
 import { commandFacts, failureOf, modelOf, type CommandFacts } from '../../model';
 import { explain, type Chain, type Link, type Source } from '../../model/why';
 import { stripControls } from '../../sim/script';
@@ -40,6 +40,7 @@ const LESSON_FAULTS = new Set([
 /** Symptoms of a command that succeeded, but whose container or service doesn't run. */
 const BREAKDOWNS = /^(exited|restart-loop|start-failed|service-short|update-paused|rolled-back)$/;
 const STARTS = /^service (create|update|scale)$| (run|start|up|deploy)$/;
+const TO_REPLACE = /\.\.\.|[A-Z]{3}/;
 const TRIAL_US = 30 * SECOND_US;
 
 export class Judge {
@@ -168,10 +169,14 @@ const isBreakdown = ({ fact }: Link) =>
   BREAKDOWNS.test(fact.kind) && !('status' in fact && Number(fact.status) === 0);
 
 /** A usage error may come from an empty variable, a word to replace, or a plugin that isn't installed here. */
-const isAsWritten = ({ command, facts }: Typed) =>
-  !facts?.docker.some(
-    (call) => call.usage && (call.command === '' || /[$`]|\.\.\.|[A-Z]{3}/.test(command.text)),
+function isAsWritten({ command, facts }: Typed): boolean {
+  const commands = scriptsIn(command.text).flatMap(commandsOfScript);
+  const isExpanded = commands.some(({ words }) => words.includes(undefined));
+  return !facts?.docker.some(
+    ({ usage, command: name, words }) =>
+      usage && (name === '' || isExpanded || words.some((word) => TO_REPLACE.test(word))),
   );
+}
 
 function reasonOf({ facts }: Typed, { verdict, links }: Trouble): Reason | undefined {
   const error = (facts && failureOf(facts)?.error) ?? '';

@@ -37,7 +37,11 @@ export class Reader {
     const hasRun = typed.facts?.docker.some(
       (call) => call.command.endsWith(' run') && call.status !== NOT_STARTED,
     );
-    this.blanks.note(command, isCleared || verdict.kind === 'works' || hasRun === true);
+    this.blanks.note(
+      command,
+      isCleared || verdict.kind === 'works' || hasRun === true,
+      typed.facts,
+    );
     return { ...typed, command: written, verdict };
   }
 

@@ -150,7 +150,10 @@ export class Typist {
     for (let depth = 0; depth <= MAX_PROMPTS; depth++) {
       const facts = this.commands().find((each) => each.id === id);
       if (!facts || facts.endedAt !== undefined) return;
-      if (facts.lines.some(({ text }) => text.includes('docker.sock'))) return;
+      if (
+        facts.docker.some(({ flags }) => flags.some(([, value]) => value.includes('docker.sock')))
+      )
+        return;
       await this.press(shell, ['\u0004']);
     }
     await this.replaceTerminal(shell, id);

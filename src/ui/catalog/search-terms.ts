@@ -3,7 +3,7 @@
  * Untranslated: Docker prints these in English.
  */
 
-/** Abbreviations and flags, with the spelling that the labs use. */
+/** Abbreviations, flags and tools, with the words that the labs use. */
 export const SYNONYMS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     auth: 'login',
@@ -15,6 +15,7 @@ export const SYNONYMS: ReadonlyMap<string, string> = new Map(
     env: 'environment',
     envvar: 'environment variable',
     gc: 'prune',
+    getent: 'dns',
     ha: 'high availability',
     https: 'tls',
     img: 'image',
@@ -22,6 +23,7 @@ export const SYNONYMS: ReadonlyMap<string, string> = new Map(
     lb: 'load balancer',
     mtls: 'tls',
     ns: 'namespace',
+    nslookup: 'dns',
     oom: 'memory',
     perm: 'permission',
     rmi: 'image prune',

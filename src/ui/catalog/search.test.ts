@@ -19,6 +19,7 @@ test.each([
   ['replica', '02-wish'],
   ['constraint', '03-placement'],
   ['overlay', '05-names'],
+  ['nslookup', '05-names'],
   ['routing mesh', '13-mesh'],
   ['quorum', '03-quorum'],
   ['gossip', '12-rumours'],

@@ -4,7 +4,8 @@ import { memoized } from '../../lib/base';
 import { splitList, wordsOf } from '../../i18n/words';
 import { labText } from '../../labs';
 import { distance, nearest } from '../../lib/base';
-import { commandsIn, LAB_INDEX, type LabCard } from '../../labs/built-in/catalog-index';
+import { LAB_INDEX, type LabCard } from '../../labs/built-in/catalog-index';
+import { commandsIn } from '../../labs/built-in/lab-card';
 import { ERROR_MESSAGES, SYNONYMS } from './search-terms';
 
 export interface LabMatch {

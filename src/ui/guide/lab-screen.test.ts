@@ -99,6 +99,8 @@ test.each([
   ['nodes: 2', 'Click **Add node**.', ['clock', 'rewind', 'nodes']],
   ['nodes: 1', run('docker service update --constraint-add node.role==manager web'), []],
   ['format: 2\nnodes: 1', 'Rewind, and click **Add node**.', []],
+  ['format: 2\nnodes: 1', run('docker run --name rewind alpine echo chaos add'), []],
+  ['format: 2\nnodes: 2', run('chaos  "cut" node1 node2'), ['clock', 'rewind', 'faults']],
   ['controls: none', run('chaos cut node1 node2'), []],
 ])('a lab with "%s" and the step %j offers the controls %j', (settings, step, controls) => {
   expect(labControls(labOf(settings, step))).toEqual(controls);

@@ -1,5 +1,5 @@
 /** The screen that a lab asks for, with defaults for whatever the lab leaves out. */
-import { fullCommandName, taggedImage } from '../../api';
+import { taggedImage } from '../../api';
 import {
   FORMER_VIEW_NAMES,
   VIEW_NAMES,
@@ -8,7 +8,7 @@ import {
   type LabShow,
   type LabStep,
 } from '../../labs';
-import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
+import { chaosCallsIn, dockerCallsIn } from '../../labs/commands/lesson-words';
 import { topicsOf, type Topic, type TopicCall } from '../../model/host/topics';
 
 export interface StepScreen {
@@ -38,32 +38,13 @@ const COMMAND_VIEWS: readonly (readonly [commands: readonly string[], view: stri
 ];
 // untranslated: commands
 const CREATORS = new Set(['container run', 'container create', 'service create']);
-/** Programs that run their arguments as a command. */
-const WRAPPERS = new Set(['ssh', 'sudo', 'time', 'timeout', 'watch', 'xargs']);
 
 const OBJECT_NOUNS = new Set(['container', 'service', 'network', 'volume', 'project', 'node']);
 
 const commandsOf = ({ parts }: LabStep) =>
   parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
 
-const wordLists = (text: string) =>
-  commandsOfScript(text).map(({ words, sources }) => words.map((word, i) => word ?? sources[i]!));
-
-/** A step's `docker` calls, as the shell parses them. The client's own parser would add 350 kB to the guide. */
-function dockerCallsOf(step: LabStep, texts = commandsOf(step)) {
-  return texts
-    .flatMap(wordLists)
-    .flatMap((words) => (WRAPPERS.has(words[0]!) ? wordLists(words.join(' ')) : [words]))
-    .flatMap((words) => {
-      const at = words.findIndex((word) => word === 'docker' || word === 'docker-compose');
-      if (at < 0 || (at > 0 && !WRAPPERS.has(words[0]!))) return [];
-      const [first = '', ...rest] = [...words[at]!.split('-'), ...words.slice(at + 1)].slice(1);
-      const [noun = '', verb = first === 'inspect' ? '' : rest.shift()] = fullCommandName(
-        `docker ${first}`,
-      ).split(' ');
-      return { noun, name: `${noun} ${verb}`, args: rest };
-    });
-}
+const dockerCallsOf = (step: LabStep) => commandsOf(step).flatMap(dockerCallsIn);
 
 const proseOf = ({ parts }: LabStep) =>
   parts.flatMap((part) => ('markdown' in part ? part.markdown : [])).join('\n');
@@ -165,7 +146,7 @@ function topicCall(command: string, words: readonly string[]): TopicCall {
 export function stepTopics(lab: Lab, step: LabStep): readonly Topic[] {
   if (step.show?.settings) return step.show.settings;
   const scripts = step.checks.flatMap(({ script }) => script?.text ?? []);
-  const calls = dockerCallsOf(step, [...typedIn(step), ...scripts]);
+  const calls = [...typedIn(step), ...scripts].flatMap(dockerCallsIn);
   const topics = topicsOf(calls.map(({ name, args }) => topicCall(name, args)));
   if (step.checks.some(isAboutHealth)) topics.push('health');
   if (stepScreen(lab, step).highlight.some((object) => object.startsWith('secret:')))
@@ -198,14 +179,18 @@ export function labViews(lab: Lab): readonly string[] {
 export function labControls(lab: Lab): readonly string[] {
   if (lab.controls) return lab.controls;
   // Format 1 promises the controls that its English text mentions. Later formats go by the commands.
-  const text = lab.format === 1 ? wholeText(lab) : lab.steps.flatMap(typedIn).join('\n');
+  const text = lab.format === 1 ? wholeText(lab) : '';
+  const faults = lab.steps.flatMap(typedIn).flatMap(chaosCallsIn);
+  const uses = (...verbs: string[]) => faults.some(([verb = '']) => verbs.includes(verb));
   // In a swarm, timeouts take a while, and elections and updates are worth watching twice.
   const isCluster = lab.nodes > 1;
   const needs = {
     clock: isCluster || /\b(simulation speed|pause time|set the speed)\b|\d×/i.test(text),
     rewind: isCluster || /\brewind/i.test(text),
-    faults: isCluster && /\bcut links\b|\bchaos (cut|partition)\b/i.test(text),
-    nodes: /(?<![\w-])add (a )?node\b|\bchaos add\b/i.test(text),
+    faults:
+      isCluster &&
+      (uses('cut', 'partition') || /\bcut links\b|\bchaos (cut|partition)\b/i.test(text)),
+    nodes: uses('add') || /(?<![\w-])add (a )?node\b|\bchaos add\b/i.test(text),
   };
   return Object.entries(needs).flatMap(([control, isNeeded]) => (isNeeded ? control : []));
 }

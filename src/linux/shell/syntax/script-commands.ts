@@ -112,6 +112,16 @@ export function variablesOfScript(text: string): string[] {
   return names;
 }
 
+/** The parameters that a script expands. */
+export function parametersOfScript(text: string): string[] {
+  const names: string[] = [];
+  walk(text, (found) => {
+    const part = found as WordPart;
+    if (part.t === 'param') names.push(part.name);
+  });
+  return names;
+}
+
 /** The scripts in command substitutions. */
 export function substitutionsOfScript(text: string): string[] {
   const scripts: string[] = [];
