@@ -19,6 +19,7 @@ test("a lab's command is suggested only while its Run button is shown and its st
     { isStepDone: true },
     { isPreparing: true },
     { isVisit: true },
+    { next: { ...next, isTemplate: true } },
   ];
   for (const other of others) expect(firstHint({ ...start, ...other })).not.toMatch(/init|Run/);
 });

@@ -26,5 +26,7 @@ export function firstHint(situation: Situation): string | LabCommand {
     return t`Type a Docker command in a terminal, or chaos to list the faults that you can inject.`;
   if (guide === 'failures') return t`Choose a failure in the guide, or type a Docker command.`;
   const fits = next !== undefined && next.text.length <= MAX_COMMAND && !next.text.includes('\n');
-  return fits && !isStepDone ? next : t`Follow the guide, or type a Docker command.`;
+  return fits && !next.isTemplate && !isStepDone
+    ? next
+    : t`Follow the guide, or type a Docker command.`;
 }
