@@ -3,7 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
-import { openPage, prompt, speed, type } from '../helpers/terminal';
+import { enter, front, openPage, prompt, shows, speed, type } from '../helpers/terminal';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 test.beforeEach(skipPreloading);
@@ -38,9 +38,6 @@ test('another setting is named once, and both runs can be compared', async ({ pa
 test('a rewind takes a difference back', ALL_ONLY, async ({ page }) => {
   const step = page.locator('.guide-body');
   await openPage(page, '/?lab=01-first-container');
-  // The prompt may come before the step starts, and a rewind restores whatever was typed by then.
-  await expect(step).toContainText('docker run');
-  await expect(page.locator('.step-status')).toBeHidden();
   await type(page, 'node1', 'docker run -d --name web --cap-drop NET_RAW nginx');
   await expect(page.locator('[data-difference="--cap-drop"]')).toContainText('NET_RAW added');
   await button(page, 'Rewind').click();
@@ -55,3 +52,38 @@ test('a rewind takes a difference back', ALL_ONLY, async ({ page }) => {
   await expect(page.locator('.check')).toHaveAttribute('data-state', 'open');
   await expect(page.locator('.check')).toContainText('it has exited');
 });
+
+/** Delays the page's questions about the run, as a busy worker would. Runs in the page. */
+function delayQuestions(): void {
+  for (const { prototype } of [Worker, MessagePort]) {
+    const post = Reflect.get(prototype, 'postMessage') as (...args: unknown[]) => void;
+    prototype.postMessage = function (message: { path?: string[] } | null, ...rest: unknown[]) {
+      const send = () => post.call(this, message, ...rest);
+      if (['clock', 'saveRest'].includes(message?.path?.at(-1) ?? '')) setTimeout(send, 500);
+      else send();
+    };
+  }
+}
+
+test(
+  'a rewind undoes a command that was typed while the lab loaded',
+  ALL_ONLY,
+  async ({ page }) => {
+    let release!: () => void;
+    const typed = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/assets/lab-*.js', async (route) => {
+      const response = await route.fetch();
+      if ((await response.text()).includes('## Run a container')) await typed;
+      await route.fulfill({ response });
+    });
+    await page.addInitScript(delayQuestions);
+    await openPage(page, '/?lab=01-first-container');
+    await front(page, 'node1');
+    await prompt(page);
+    await enter(page, 'docker run -d --name web --cap-drop NET_RAW nginx');
+    release();
+    await shows(page, 'Downloaded newer image');
+    await button(page, 'Rewind').click();
+    await expect(page.locator('.xterm-rows')).toHaveText('[node1] ~ #');
+  },
+);

@@ -3,8 +3,21 @@ import { host, hostStarted, simulated } from '../state/cluster';
 import { chaos } from '../state/session';
 import { currentLab, noteStepStart, takeDueFaults, useLab } from '../lesson/lab-store';
 
+let marking: Promise<void> | undefined;
+
+/** The unfinished call of `markStart`, if there is one. */
+export const pendingStart = () => marking;
+
 /** Records the point in the run that "Reset this step" returns to. */
-export async function markStart(): Promise<void> {
+export function markStart(): Promise<void> {
+  const own = recordStart().finally(() => {
+    if (marking === own) marking = undefined;
+  });
+  marking = own;
+  return own;
+}
+
+async function recordStart(): Promise<void> {
   const { lab, progress, due } = useLab.getState();
   if (!host().can.rewind) return;
   await hostStarted();
