@@ -2,7 +2,6 @@
 import { expect, test } from '@playwright/test';
 import { readGolden } from '../../src/testing/compatibility/golden';
 import { button, handIn, newPage, run, shot } from '../helpers/class-steps';
-import { ALL_ONLY } from '../helpers/gate';
 import { openLink } from '../helpers/golden';
 import { addFiles, expectGrades } from '../helpers/gradebook-steps';
 import { skipPreloading } from '../helpers/preloading';
@@ -51,7 +50,7 @@ test('an accepted answer counts in any attempt', async ({ page }) => {
   await expectGrades(page, ['Student Three|2|2']);
 });
 
-test('the teacher sees an unmet goal, and a puzzle’s moves', ALL_ONLY, async ({ page }) => {
+test('the teacher sees an unmet goal, and a puzzle’s moves', async ({ page }) => {
   await page.goto('/?teach');
   await addFiles(page, {
     'a.json': golden('assignment.json'),
@@ -77,7 +76,7 @@ test('the teacher sees an unmet goal, and a puzzle’s moves', ALL_ONLY, async (
   await shot(page, 'worksheet');
 });
 
-test('a single puzzle can be assigned', ALL_ONLY, async ({ page, browser }) => {
+test('a single puzzle can be assigned', async ({ page, browser }) => {
   await page.goto('/?teach');
   await page.getByLabel('Learning path').selectOption('Puzzles');
   await button(page, 'Add Vote twice').click();

@@ -7,7 +7,6 @@ import { NEWEST_LABS } from '../../src/labs/released/releases';
 import { accessible } from '../helpers/accessible';
 import { button, downloaded, handIn, newPage, run, shot } from '../helpers/class-steps';
 import { answerExam, makeExam, servePage, startExam } from '../helpers/exam-steps';
-import { ALL_ONLY } from '../helpers/gate';
 import { Site } from '../helpers/site';
 import { openPage } from '../helpers/terminal';
 import { chooseHelp } from '../helpers/menu';
@@ -61,49 +60,48 @@ test('a published course has a plan, slides and progress for each term', async (
   }
 });
 
-test(
-  'a new term gets the newest labs, and an earlier one keeps its own',
-  ALL_ONLY,
-  async ({ page, browser }) => {
-    const link = page.getByLabel('Link for your students');
-    const offer = page.getByRole('link', { name: 'Start over with new assignments' });
-    const setTerm = async (term: string, ending: string) => {
-      await page.getByLabel('Term').fill(term);
-      await button(page, 'Set the term').click();
-      await page.waitForURL((url) => url.search.includes(term) && !url.search.includes('auto'));
-      await expect(link).toHaveValue(new RegExp(`term=${term}${ending}$`));
-      await expect(offer).toHaveCount(ending === '' ? 1 : 0);
-    };
-    await page.goto('/?course=orchestration&term=Spring&plan');
-    await setTerm('Fall', `&release=${NEWEST_LABS}`);
-    const student = await newPage(browser, await link.inputValue());
-    await setTerm('Spring', '');
-    await offer.click();
-    await expect(link).toHaveValue(new RegExp(`term=Spring&release=${NEWEST_LABS}$`));
+test('a new term gets the newest labs, and an earlier one keeps its own', async ({
+  page,
+  browser,
+}) => {
+  const link = page.getByLabel('Link for your students');
+  const offer = page.getByRole('link', { name: 'Start over with new assignments' });
+  const setTerm = async (term: string, ending: string) => {
+    await page.getByLabel('Term').fill(term);
+    await button(page, 'Set the term').click();
+    await page.waitForURL((url) => url.search.includes(term) && !url.search.includes('auto'));
+    await expect(link).toHaveValue(new RegExp(`term=${term}${ending}$`));
+    await expect(offer).toHaveCount(ending === '' ? 1 : 0);
+  };
+  await page.goto('/?course=orchestration&term=Spring&plan');
+  await setTerm('Fall', `&release=${NEWEST_LABS}`);
+  const student = await newPage(browser, await link.inputValue());
+  await setTerm('Spring', '');
+  await offer.click();
+  await expect(link).toHaveValue(new RegExp(`term=Spring&release=${NEWEST_LABS}$`));
 
-    await setTerm('Fall', `&release=${NEWEST_LABS}`);
-    await button(page, 'Assign or grade').nth(8).click();
-    const file = String(await downloaded(page, 'Download file'));
-    // The first release's text describes a table that has since been turned.
-    expect(file).not.toContain('each row is one position in the log');
-    const { id, title } = readAssignment(file);
-    const week = student.locator('details').nth(8);
-    await week.locator('summary').click();
-    await week.getByRole('button').last().click();
-    await expect(student.getByRole('dialog')).toContainText(title);
-    expect(await student.evaluate(() => Object.keys(localStorage))).toContain(
-      `drydock.assignment.${id}`,
-    );
-    await student.context().close();
-  },
-);
+  await setTerm('Fall', `&release=${NEWEST_LABS}`);
+  await button(page, 'Assign or grade').nth(8).click();
+  const file = String(await downloaded(page, 'Download file'));
+  // The first release's text describes a table that has since been turned.
+  expect(file).not.toContain('each row is one position in the log');
+  const { id, title } = readAssignment(file);
+  const week = student.locator('details').nth(8);
+  await week.locator('summary').click();
+  await week.getByRole('button').last().click();
+  await expect(student.getByRole('dialog')).toContainText(title);
+  expect(await student.evaluate(() => Object.keys(localStorage))).toContain(
+    `drydock.assignment.${id}`,
+  );
+  await student.context().close();
+});
 
 test('a course names buttons in the student’s language', async ({ page }) => {
   await page.goto('/?course=orchestration&lang=es');
   await expect(page.locator('.course-text strong').first()).toHaveText('Entregar');
 });
 
-test('the sample exam is marked as public, and opens as an exam', ALL_ONLY, async ({ page }) => {
+test('the sample exam is marked as public, and opens as an exam', async ({ page }) => {
   await page.goto('/?course=orchestration&plan=13-sample-exam');
   await expect(page.getByText('Public: anyone can read the solutions')).toBeVisible();
   await shot(page, 'sample-exam-plan');

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { button, run, shot } from '../helpers/class-steps';
-import { ALL_ONLY } from '../helpers/gate';
 import { addFiles, expectGrades } from '../helpers/gradebook-steps';
 import { openPage } from '../helpers/terminal';
 import { skipPreloading } from '../helpers/preloading';
@@ -47,7 +46,7 @@ test('a teacher sees the answers, accepts a spelling, and gives half a point', a
   await expectGrades(page, ['Student One|13|13', 'Student Two|8|8']);
 });
 
-test('the term is remembered, and other work can be accepted', ALL_ONLY, async ({ page }) => {
+test('the term is remembered, and other work can be accepted', async ({ page }) => {
   const teach = async () => {
     await page.goto('/?course');
     await page.getByRole('link', { name: 'Teach this course' }).first().click();
@@ -79,42 +78,38 @@ test('the term is remembered, and other work can be accepted', ALL_ONLY, async (
   await expect(page.locator('.book-table tbody')).toContainText('Student One');
 });
 
-test(
-  'an exam gives no diagnosis, and Hand in says what won’t count',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(
-      page,
-      golden('exam/student.link.txt')
-        .trim()
-        .replace(/^[^#]*/, './'),
-    );
-    await page.getByLabel('Your name').fill('Student One');
-    await button(page, 'Continue').click();
-    await button(page, 'Start Midterm').click();
-    await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible({
-      timeout: 60_000,
-    });
-    await run(page, 'docker service create -d --name shop-wzx -p 27180:80 nginx');
-    // The failures can be played between two looks from outside the page.
-    await page.evaluate(`window.reasons = new Set();
+test('an exam gives no diagnosis, and Hand in says what won’t count', async ({ page }) => {
+  await openPage(
+    page,
+    golden('exam/student.link.txt')
+      .trim()
+      .replace(/^[^#]*/, './'),
+  );
+  await page.getByLabel('Your name').fill('Student One');
+  await button(page, 'Continue').click();
+  await button(page, 'Start Midterm').click();
+  await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible({
+    timeout: 60_000,
+  });
+  await run(page, 'docker service create -d --name shop-wzx -p 27180:80 nginx');
+  // The failures can be played between two looks from outside the page.
+  await page.evaluate(`window.reasons = new Set();
       new MutationObserver(() => reasons.add(document.querySelector('.check em')?.textContent))
         .observe(document, { childList: true, characterData: true, subtree: true })`);
-    await button(page, 'Next step').click({ timeout: 60_000 });
-    const goal = page.locator('.check');
-    await expect.poll(() => page.evaluate('[...reasons].join()')).toContain('playing the failures');
-    await expect(goal.locator('em')).toHaveCount(0, { timeout: 60_000 });
-    await run(page, 'chaos crash node3; chaos mend; docker service scale -d shop-wzx=3');
-    await button(page, 'Next step').click({ timeout: 90_000 });
-    await button(page, 'Assignment').click();
-    const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('1 of 4 steps');
-    await expect(dialog.locator('dl > div')).toHaveText([
-      /Survive.*after a fault that no task asked for/,
-      /Quorum.*A question is unanswered/,
-      /Not started.*Ports/,
-    ]);
-    await shot(page, 'shortfalls');
-    await accessible(page);
-  },
-);
+  await button(page, 'Next step').click({ timeout: 60_000 });
+  const goal = page.locator('.check');
+  await expect.poll(() => page.evaluate('[...reasons].join()')).toContain('playing the failures');
+  await expect(goal.locator('em')).toHaveCount(0, { timeout: 60_000 });
+  await run(page, 'chaos crash node3; chaos mend; docker service scale -d shop-wzx=3');
+  await button(page, 'Next step').click({ timeout: 90_000 });
+  await button(page, 'Assignment').click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText('1 of 4 steps');
+  await expect(dialog.locator('dl > div')).toHaveText([
+    /Survive.*after a fault that no task asked for/,
+    /Quorum.*A question is unanswered/,
+    /Not started.*Ports/,
+  ]);
+  await shot(page, 'shortfalls');
+  await accessible(page);
+});

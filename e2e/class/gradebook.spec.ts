@@ -13,7 +13,6 @@ import {
   selectAssignment,
 } from '../helpers/gradebook-steps';
 import { openPage } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 const golden = (name: string) => readFileSync(`e2e/golden/7d17cb3f/class/${name}`, 'utf8');
 const ROSTER = ['Aaron Copy', 'Ana Núñez', 'Dee Stuck', 'Fay Cut', 'Gil Absent'];
@@ -104,7 +103,7 @@ test('grading resumes, and ends in corrected grades, sheets and feedback', async
   await expectGrades(page, []);
 });
 
-test("grades quote a teacher's lab in the reader's language", ALL_ONLY, async ({ page }) => {
+test("grades quote a teacher's lab in the reader's language", async ({ page }) => {
   const assignment = JSON.parse(golden('assignment.json')) as { labs: { files: string[][] }[] };
   assignment.labs[0]!.files.push(['es.po', 'msgid "Open the shop"\nmsgstr "Abre la tienda"\n']);
   await openPage(page, './?teach');

@@ -11,7 +11,6 @@ import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { Site } from '../helpers/site';
 import { fillEditor, openPage, prompt, shows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 const HOST = 'school.test';
 const insecure = (url: string) => url.replace('127.0.0.1', HOST);
@@ -72,45 +71,40 @@ test("the page and an embed work under default-src 'self'", async ({ page }) => 
   expect(errors).toEqual([]);
 });
 
-test(
-  "an assignment is made, handed in and graded under default-src 'self'",
-  ALL_ONLY,
-  async ({ page }) => {
-    const errors: Error[] = [];
-    page.on('pageerror', (error) => errors.push(error));
-    const click = (name: string | RegExp) =>
-      page.getByRole('button', { name, exact: true }).click();
-    const download = async (button: string | RegExp) => {
-      const [file] = await Promise.all([page.waitForEvent('download'), click(button)]);
-      const buffer = readFileSync(await file.path());
-      return { name: file.suggestedFilename(), mimeType: 'application/octet-stream', buffer };
-    };
-    site.policy = "default-src 'self'";
-    await openPage(page, insecure(`${site.address}?teach`));
-    const lab = { name: 'web.md', mimeType: 'text/markdown', buffer: Buffer.from(SMALL_LAB) };
-    await page.getByLabel('Add your own lab').setInputFiles(lab);
-    await page.getByLabel('Give each student different').check();
-    await click('Make the assignment');
-    expect((await download(/SCORM/)).name).toMatch(/\.zip$/);
+test("an assignment is made, handed in and graded under default-src 'self'", async ({ page }) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  const click = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+  const download = async (button: string | RegExp) => {
+    const [file] = await Promise.all([page.waitForEvent('download'), click(button)]);
+    const buffer = readFileSync(await file.path());
+    return { name: file.suggestedFilename(), mimeType: 'application/octet-stream', buffer };
+  };
+  site.policy = "default-src 'self'";
+  await openPage(page, insecure(`${site.address}?teach`));
+  const lab = { name: 'web.md', mimeType: 'text/markdown', buffer: Buffer.from(SMALL_LAB) };
+  await page.getByLabel('Add your own lab').setInputFiles(lab);
+  await page.getByLabel('Give each student different').check();
+  await click('Make the assignment');
+  expect((await download(/SCORM/)).name).toMatch(/\.zip$/);
 
-    await openPage(page, await page.getByLabel('Link for your students').inputValue());
-    await page.getByLabel('Your name').fill('Ann');
-    await page.keyboard.press('Enter');
-    await click('Start A web server');
-    await page.locator('.command-run:enabled').click();
-    await click('Next step');
-    await click('Assignment');
-    const submission = await download('Hand in');
+  await openPage(page, await page.getByLabel('Link for your students').inputValue());
+  await page.getByLabel('Your name').fill('Ann');
+  await page.keyboard.press('Enter');
+  await click('Start A web server');
+  await page.locator('.command-run:enabled').click();
+  await click('Next step');
+  await click('Assignment');
+  const submission = await download('Hand in');
 
-    await openPage(page, insecure(`${site.address}?teach`));
-    await page.getByRole('tab', { name: 'Grade' }).click();
-    await page.getByLabel('Add files').setInputFiles(submission);
-    await expect(page.locator('.class-grid td[data-look="passed"]')).toHaveCount(1);
-    expect((await download('Export CSV')).buffer.toString()).toMatch(/Ann"?,1,3,/);
-    await expectNoViolation(page);
-    expect(errors).toEqual([]);
-  },
-);
+  await openPage(page, insecure(`${site.address}?teach`));
+  await page.getByRole('tab', { name: 'Grade' }).click();
+  await page.getByLabel('Add files').setInputFiles(submission);
+  await expect(page.locator('.class-grid td[data-look="passed"]')).toHaveCount(1);
+  expect((await download('Export CSV')).buffer.toString()).toMatch(/Ann"?,1,3,/);
+  await expectNoViolation(page);
+  expect(errors).toEqual([]);
+});
 
 async function expectNoViolation(page: Page): Promise<void> {
   // Violate the Content-Security-Policy once on purpose, to show that violation reports do arrive.

@@ -7,7 +7,6 @@ import { partsIn, type Submission } from '../../src/labs/class';
 import { moodleApi, type MoodleServer } from '../../src/testing/class/moodle-mock';
 import { shot } from '../helpers/class-steps';
 import { Site } from '../helpers/site';
-import { ALL_ONLY } from '../helpers/gate';
 
 const require = createRequire(import.meta.url);
 const TITLE = 'Web <servers> & "more"';
@@ -155,7 +154,7 @@ test('a SCORM package reports each student’s own score to an LMS', async ({ pa
   }
 });
 
-test('work and scores survive Moodle’s logins and failed commits', ALL_ONLY, async ({ page }) => {
+test('work and scores survive Moodle’s logins and failed commits', async ({ page }) => {
   const site = new Site();
   await site.open();
   const sco = page.frameLocator('iframe').frameLocator('iframe');

@@ -8,7 +8,6 @@ import { dirname, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { USER_ENV } from '../helpers/program';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 
 test.beforeEach(skipPreloading);
@@ -42,7 +41,7 @@ for (const [name, right, wrong, said] of EXAMPLES) {
   test(`${name} passes`, async () => {
     expect(await play(file)).toContain('# fail 0');
   });
-  test(`${name} catches the bug that it guards against`, ALL_ONLY, async () => {
+  test(`${name} catches the bug that it guards against`, async () => {
     const text = readFileSync(file, 'utf8');
     expect(text).toContain(right);
     // The file must be inside the package, so that importing the package by name resolves.

@@ -13,7 +13,6 @@ import { Installed, ROOT } from '../helpers/installed';
 import { openTeachersGuide } from '../helpers/manual';
 import type { Program } from '../helpers/program';
 import { openPage, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 const DRYDOCK = 'npm exec --no -- drydock';
 const TEST = `import { startSwarm } from 'drydock-swarm';
@@ -65,7 +64,7 @@ async function runsGoldenPrograms(): Promise<void> {
   }
 }
 
-test('installed from a tarball, it forms a swarm', ALL_ONLY, async ({ page }) => {
+test('installed from a tarball, it forms a swarm', async ({ page }) => {
   installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
   await works(page);
 });
@@ -79,26 +78,22 @@ test('the installed package runs what earlier releases ran', async () => {
 
 // Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
 
-test(
-  'installed from a git URL, it forms a swarm and runs old programs',
-  ALL_ONLY,
-  async ({ page }) => {
-    installed.install(`--prefer-offline --allow-git=all "git+${pathToFileURL(ROOT).href}"`);
-    await works(page);
-    await runsGoldenPrograms();
-  },
-);
+test('installed from a git URL, it forms a swarm and runs old programs', async ({ page }) => {
+  installed.install(`--prefer-offline --allow-git=all "git+${pathToFileURL(ROOT).href}"`);
+  await works(page);
+  await runsGoldenPrograms();
+});
 
-test('npm pack works in a fresh clone', ALL_ONLY, async ({ page }) => {
+test('npm pack works in a fresh clone', async ({ page }) => {
   installed.installTarball(installed.pack(installed.clone()));
   await works(page);
 });
 
-test('npm start works in a fresh clone', ALL_ONLY, async ({ page }) => {
+test('npm start works in a fresh clone', async ({ page }) => {
   await formsSwarm(page, installed.start('npm start -- --port 0', installed.clone()));
 });
 
-test('the last commit can be archived as a release', ALL_ONLY, async () => {
+test('the last commit can be archived as a release', async () => {
   const clone = installed.clone();
   const keep = installed.start('npm ci --loglevel=error && npm run gen:release -- HEAD', clone);
   expect(await keep.ended, keep.output).toBe(0);

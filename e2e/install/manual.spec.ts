@@ -4,7 +4,6 @@ import { accessible } from '../helpers/accessible';
 import { findsSection, openTeachersGuide } from '../helpers/manual';
 import { Site } from '../helpers/site';
 import { openPage } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -15,19 +14,15 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => site.close());
 
-test(
-  'after one visit, Help opens the teacher’s guide without a network',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page, `${site.address}?nodes=1`);
-    await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
-    await site.close();
-    const guide = await openTeachersGuide(page);
-    await findsSection(guide);
-    await guide.goto(`${site.address}manual/`);
-    await expect(guide).toHaveTitle('Drydock manual');
-  },
-);
+test('after one visit, Help opens the teacher’s guide without a network', async ({ page }) => {
+  await openPage(page, `${site.address}?nodes=1`);
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
+  await site.close();
+  const guide = await openTeachersGuide(page);
+  await findsSection(guide);
+  await guide.goto(`${site.address}manual/`);
+  await expect(guide).toHaveTitle('Drydock manual');
+});
 
 test('the manual is accessible in both themes, on a phone, and under a strict policy', async ({
   page,

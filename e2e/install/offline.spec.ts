@@ -6,7 +6,6 @@ import { addMachine, pressEverything } from '../helpers/everything';
 import { Site } from '../helpers/site';
 import { openPage, prompt, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
-import { ALL_ONLY } from '../helpers/gate';
 
 /**
  * Matches the main script's name after `Site.update` has appended "N" to its hash. The length is checked
@@ -54,43 +53,39 @@ test('once opened, the page works without its server', async ({ page }) => {
   expect(failed).toEqual([]);
 });
 
-test(
-  'a newer version of the page waits until the user asks for it',
-  ALL_ONLY,
-  async ({ page, context }) => {
-    await openPage(page, `${site.address}?host=worker`);
-    await isKept(page);
-    const files = await filesToKeep(page);
-    await type(page, 'node1', 'echo precious > work');
-    site.update();
-    const other = await context.newPage();
-    await openPage(other, `${site.address}?host=worker`);
-    // A page checks for updates once it is ready, which takes longer in a background tab.
-    await prompt(other);
-    await page.bringToFront();
-    const note = page.getByText('A new version is available.');
-    await expect(note).toBeVisible();
-    await page.screenshot({ path: 'test-results/update.png' });
-    // All lazy chunks still come from the build that this page was loaded from.
-    expect(files.length).toBeGreaterThan(50);
-    expect(await missing(page, files)).toEqual([]);
-    await openView(page, 'Raft');
-    await expect(page.getByRole('tabpanel', { name: 'Raft' })).not.toBeEmpty();
+test('a newer version of the page waits until the user asks for it', async ({ page, context }) => {
+  await openPage(page, `${site.address}?host=worker`);
+  await isKept(page);
+  const files = await filesToKeep(page);
+  await type(page, 'node1', 'echo precious > work');
+  site.update();
+  const other = await context.newPage();
+  await openPage(other, `${site.address}?host=worker`);
+  // A page checks for updates once it is ready, which takes longer in a background tab.
+  await prompt(other);
+  await page.bringToFront();
+  const note = page.getByText('A new version is available.');
+  await expect(note).toBeVisible();
+  await page.screenshot({ path: 'test-results/update.png' });
+  // All lazy chunks still come from the build that this page was loaded from.
+  expect(files.length).toBeGreaterThan(50);
+  expect(await missing(page, files)).toEqual([]);
+  await openView(page, 'Raft');
+  await expect(page.getByRole('tabpanel', { name: 'Raft' })).not.toBeEmpty();
 
-    const script = (each: Page) => each.locator('script[type=module]').first().getAttribute('src');
-    expect(await script(page)).not.toMatch(UPDATED);
-    await page.getByRole('button', { name: 'Update now' }).click();
-    await expect.poll(() => script(page).catch(() => '')).toMatch(UPDATED);
-    await type(page, 'node1', 'cat work', '\nprecious\n');
-    await expect(note).toHaveCount(0);
-    // The other tab stays on the old version and keeps working.
-    await other.bringToFront();
-    expect(await script(other)).not.toMatch(UPDATED);
-    await addMachine(other);
+  const script = (each: Page) => each.locator('script[type=module]').first().getAttribute('src');
+  expect(await script(page)).not.toMatch(UPDATED);
+  await page.getByRole('button', { name: 'Update now' }).click();
+  await expect.poll(() => script(page).catch(() => '')).toMatch(UPDATED);
+  await type(page, 'node1', 'cat work', '\nprecious\n');
+  await expect(note).toHaveCount(0);
+  // The other tab stays on the old version and keeps working.
+  await other.bringToFront();
+  expect(await script(other)).not.toMatch(UPDATED);
+  await addMachine(other);
 
-    site.becomeBackend();
-    await other.goto(`${site.address}?join=token`);
-    await expect(other).toHaveURL(site.address);
-    await expect(other.locator('html')).toHaveAttribute('data-backend', 'rooms');
-  },
-);
+  site.becomeBackend();
+  await other.goto(`${site.address}?join=token`);
+  await expect(other).toHaveURL(site.address);
+  await expect(other.locator('html')).toHaveAttribute('data-backend', 'rooms');
+});

@@ -14,7 +14,6 @@ import { findsSection, openTeachersGuide } from '../helpers/manual';
 import { Site } from '../helpers/site';
 import { openPage, shows, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
-import { ALL_ONLY } from '../helpers/gate';
 
 /** Run the nodes in dedicated Web Workers, as on a computer with many CPUs. */
 const QUERY = '?host=worker';
@@ -94,7 +93,7 @@ test('the single-file page needs no server', async ({ page }) => {
   expect(failed).toEqual([]);
 });
 
-test('the single-file page has every language', ALL_ONLY, async ({ page }) => {
+test('the single-file page has every language', async ({ page }) => {
   const file = join(folder, 'drydock.html');
   write('--single', file);
   const { asked } = listen(page);

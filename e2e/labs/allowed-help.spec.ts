@@ -1,7 +1,6 @@
 /** Browser tests that the page keeps the cause of a challenge or task to itself. */
 import { expect, test, type Page } from '@playwright/test';
 import { button } from '../helpers/class-steps';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage, prompt } from '../helpers/terminal';
 
@@ -34,25 +33,21 @@ test('only Why? says why the tasks of a challenge are pending', async ({ page })
   await expect(page.locator('.why-chain')).toContainText(/replica/);
 });
 
-test(
-  'a challenge shows its cut link after a hint, and never Heal all',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openLab(page, '23-cut-off');
-    await expect(page.locator('.status-board')).toContainText('node3 down');
-    await expectNowhere(page, /node3: cut|chaos cut|Heal all/);
-    await page.getByRole('button', { name: /^Search/ }).click();
-    await page.keyboard.type('heal');
-    await expect(page.getByRole('option').first()).toBeVisible();
-    await expect(page.getByRole('option', { name: /^Heal all/ })).toHaveCount(0);
-    await page.keyboard.press('Escape');
-    await button(page, 'Hint').click();
-    await expect(page.locator('.link-chip')).toHaveText('node1 – node3: cut');
-    await expect(button(page, 'Heal all')).toHaveCount(0);
-  },
-);
+test('a challenge shows its cut link after a hint, and never Heal all', async ({ page }) => {
+  await openLab(page, '23-cut-off');
+  await expect(page.locator('.status-board')).toContainText('node3 down');
+  await expectNowhere(page, /node3: cut|chaos cut|Heal all/);
+  await page.getByRole('button', { name: /^Search/ }).click();
+  await page.keyboard.type('heal');
+  await expect(page.getByRole('option').first()).toBeVisible();
+  await expect(page.getByRole('option', { name: /^Heal all/ })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await button(page, 'Hint').click();
+  await expect(page.locator('.link-chip')).toHaveText('node1 – node3: cut');
+  await expect(button(page, 'Heal all')).toHaveCount(0);
+});
 
-test('a task offers no placeholder', ALL_ONLY, async ({ page }) => {
+test('a task offers no placeholder', async ({ page }) => {
   await openLab(page, 'roll-back-a-service&variation=3');
   await prompt(page);
   await page.locator('.xterm-helper-textarea').focus();

@@ -2,7 +2,6 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
@@ -42,25 +41,21 @@ test('text about a result waits for that result, and a learner can always read o
   await expect(premise).toBeVisible();
 });
 
-test(
-  'a command that is typed before its file is written doesn’t count',
-  ALL_ONLY,
-  async ({ page }) => {
-    const body =
-      '---\nformat: 2\nnodes: 1\n---\n## List\n~~~file notes\nHi\n~~~\n~~~run\nls\n~~~\nThere it is.';
-    await page.route(
-      ({ pathname }) => pathname === '/list.md',
-      (route) => route.fulfill({ body }),
-    );
-    await openPage(page, '/?nodes=1&lab=./list.md');
-    const step = page.locator('.guide-body');
-    await expect(step).toContainText('after you run this');
-    await type(page, 'node1', 'ls');
-    await expect(step).toContainText('before writing the file');
-    await step.getByRole('button', { name: 'Write it for me' }).click();
-    await expect(step).toContainText('Written');
-    await expect(step).not.toContainText('There it is');
-    await type(page, 'node1', 'ls', 'notes');
-    await expect(step).toContainText('There it is');
-  },
-);
+test('a command that is typed before its file is written doesn’t count', async ({ page }) => {
+  const body =
+    '---\nformat: 2\nnodes: 1\n---\n## List\n~~~file notes\nHi\n~~~\n~~~run\nls\n~~~\nThere it is.';
+  await page.route(
+    ({ pathname }) => pathname === '/list.md',
+    (route) => route.fulfill({ body }),
+  );
+  await openPage(page, '/?nodes=1&lab=./list.md');
+  const step = page.locator('.guide-body');
+  await expect(step).toContainText('after you run this');
+  await type(page, 'node1', 'ls');
+  await expect(step).toContainText('before writing the file');
+  await step.getByRole('button', { name: 'Write it for me' }).click();
+  await expect(step).toContainText('Written');
+  await expect(step).not.toContainText('There it is');
+  await type(page, 'node1', 'ls', 'notes');
+  await expect(step).toContainText('There it is');
+});

@@ -3,7 +3,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { chooseFromMenu } from '../helpers/menu';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 
 test.beforeEach(skipPreloading);
@@ -36,7 +35,7 @@ test('a new visitor finds a lab by path and by search', async ({ page }) => {
   await expect(page.locator('.terminal-tab')).toHaveCount(1);
 });
 
-test('the catalog remembers progress, on a phone too', ALL_ONLY, async ({ page }) => {
+test('the catalog remembers progress, on a phone too', async ({ page }) => {
   const { id, steps, requires } = ownLab('02-images');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`/?lab=${id}`);

@@ -1,7 +1,6 @@
 /** Browser tests of a run that differs from the lab's: what the guide says, and what it no longer claims. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, front, openPage, prompt, shows, speed, type } from '../helpers/terminal';
 
@@ -35,7 +34,7 @@ test('another setting is named once, and both runs can be compared', async ({ pa
   await expect(adviser).toHaveCount(0);
 });
 
-test('a rewind takes a difference back', ALL_ONLY, async ({ page }) => {
+test('a rewind takes a difference back', async ({ page }) => {
   const step = page.locator('.guide-body');
   await openPage(page, '/?lab=01-first-container');
   await type(page, 'node1', 'docker run -d --name web --cap-drop NET_RAW nginx');
@@ -65,25 +64,21 @@ function delayQuestions(): void {
   }
 }
 
-test(
-  'a rewind undoes a command that was typed while the lab loaded',
-  ALL_ONLY,
-  async ({ page }) => {
-    let release!: () => void;
-    const typed = new Promise<void>((resolve) => (release = resolve));
-    await page.route('**/assets/lab-*.js', async (route) => {
-      const response = await route.fetch();
-      if ((await response.text()).includes('## Run a container')) await typed;
-      await route.fulfill({ response });
-    });
-    await page.addInitScript(delayQuestions);
-    await openPage(page, '/?lab=01-first-container');
-    await front(page, 'node1');
-    await prompt(page);
-    await enter(page, 'docker run -d --name web --cap-drop NET_RAW nginx');
-    release();
-    await shows(page, 'Downloaded newer image');
-    await button(page, 'Rewind').click();
-    await expect(page.locator('.xterm-rows')).toHaveText('[node1] ~ #');
-  },
-);
+test('a rewind undoes a command that was typed while the lab loaded', async ({ page }) => {
+  let release!: () => void;
+  const typed = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/assets/lab-*.js', async (route) => {
+    const response = await route.fetch();
+    if ((await response.text()).includes('## Run a container')) await typed;
+    await route.fulfill({ response });
+  });
+  await page.addInitScript(delayQuestions);
+  await openPage(page, '/?lab=01-first-container');
+  await front(page, 'node1');
+  await prompt(page);
+  await enter(page, 'docker run -d --name web --cap-drop NET_RAW nginx');
+  release();
+  await shows(page, 'Downloaded newer image');
+  await button(page, 'Rewind').click();
+  await expect(page.locator('.xterm-rows')).toHaveText('[node1] ~ #');
+});

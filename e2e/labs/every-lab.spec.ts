@@ -11,7 +11,6 @@ import { SEQUELS } from '../../src/labs/progress/sequels';
 import { expectActionInView } from '../helpers/action';
 import { say } from '../helpers/language-steps';
 import { Learner, type Hands } from '../helpers/learner';
-import { inGateIf } from '../helpers/gate';
 
 /** These labs are played both by clicking and by typing. Challenges have no commands to click. */
 const TYPED = ['01-first-container', '01-process', '01-swarm', '02-images', '05-compose'];
@@ -54,8 +53,7 @@ async function play(learner: Learner, { id, steps }: Lab, screen: string): Promi
 
 for (const [lab, hands, screen, language] of ALL) {
   const name = `${lab.id} by ${hands} on a ${screen}${language === 'en' ? '' : ` in ${language}`}`;
-  const isInGate = name === '01-first-container by clicking on a laptop';
-  test(name, inGateIf(isInGate), async ({ page }) => {
+  test(name, async ({ page }) => {
     test.setTimeout(600_000);
     await page.setViewportSize(SCREENS[screen]);
     const errors: string[] = [];

@@ -4,7 +4,6 @@ import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { drop } from '../helpers/folder-drop';
 import { enter, openPage, prompt, shows } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 import { chooseFromMenu } from '../helpers/menu';
 
 const FIRST_LAB = ownLab('01-first-container');
@@ -44,7 +43,7 @@ test('a first visit shows a swarm that survives losing its leader, then turns in
   await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeVisible();
 });
 
-test('a lab that was skipped to its end stays open', ALL_ONLY, async ({ page }) => {
+test('a lab that was skipped to its end stays open', async ({ page }) => {
   await page.goto('/?lab=91-swarm-review');
   for (const { title } of ownLab('91-swarm-review').steps) {
     await expect(page.locator('.guide-body h1')).toHaveText(title);
@@ -70,7 +69,7 @@ test('the guide shows the actual tokens, and a mistake gets a helpful hint', asy
   await accessible(page);
 });
 
-test('a learner who is new to terminals can get through', ALL_ONLY, async ({ page }) => {
+test('a learner who is new to terminals can get through', async ({ page }) => {
   await openPage(page, '/?lab=01-first-container');
   await prompt(page);
   await page.locator('.guide-body h1').click();
@@ -108,7 +107,7 @@ test('a learner who is new to terminals can get through', ALL_ONLY, async ({ pag
   await expect(page.locator('.xterm-rows > div').nth(2)).toBeInViewport();
 });
 
-test('a lab that is dropped on a first visit opens', ALL_ONLY, async ({ page }) => {
+test('a lab that is dropped on a first visit opens', async ({ page }) => {
   await page.goto('/');
   await expect(page.getByRole('button', { name: 'Just play' })).toBeVisible();
   await drop(page, 'mine', { 'mine.md': '---\nnodes: 1\n---\n## My step\nText.\n' }, 'mine.md');

@@ -4,7 +4,6 @@ import { accessible } from '../helpers/accessible';
 import { mockBackend } from '../helpers/mock-backend';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage, prompt, shows } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -41,24 +40,22 @@ test('the picture hides the cause until the incident is resolved', async ({ page
   await expect(page.getByRole('region', { name: 'Debrief' })).toBeVisible();
 });
 
-test(
-  'a hint reveals the picture, and a saved run keeps that and its variation',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page, './?lab=31-old-price&variation=5');
-    await expect(page.locator('.status-board')).toContainText('tickets running');
-    await page.getByRole('button', { name: 'Hint', exact: true }).click();
-    await expect(page.locator('.bar-views')).toBeVisible();
-    await page.locator('.xterm-helper-textarea').focus();
-    await enter(page, 'docker ps');
-    await page.waitForFunction('history.state?.drydock?.id');
-    await page.evaluate('history.replaceState(history.state, "", "?lab=31-old-price")');
-    await page.reload();
-    await expect(page.locator(READY)).toBeVisible();
-    await expect(page.locator('.guide-body')).toContainText('/srv/tickets');
-    await expect(page.locator('.bar-views')).toBeVisible();
-  },
-);
+test('a hint reveals the picture, and a saved run keeps that and its variation', async ({
+  page,
+}) => {
+  await openPage(page, './?lab=31-old-price&variation=5');
+  await expect(page.locator('.status-board')).toContainText('tickets running');
+  await page.getByRole('button', { name: 'Hint', exact: true }).click();
+  await expect(page.locator('.bar-views')).toBeVisible();
+  await page.locator('.xterm-helper-textarea').focus();
+  await enter(page, 'docker ps');
+  await page.waitForFunction('history.state?.drydock?.id');
+  await page.evaluate('history.replaceState(history.state, "", "?lab=31-old-price")');
+  await page.reload();
+  await expect(page.locator(READY)).toBeVisible();
+  await expect(page.locator('.guide-body')).toContainText('/srv/tickets');
+  await expect(page.locator('.bar-views')).toBeVisible();
+});
 
 test('going on call draws an incident that its seed opens again', async ({ page }) => {
   await openPage(page, './?nodes=1#labs');

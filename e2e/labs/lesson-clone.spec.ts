@@ -7,7 +7,6 @@ import { basename } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { button, downloaded } from '../helpers/class-steps';
-import { ALL_ONLY } from '../helpers/gate';
 import { chooseFromMenu } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, prompt, shows, type } from '../helpers/terminal';
@@ -97,7 +96,7 @@ test('a lesson clones and builds, and its run replays offline', async ({ page, b
   await later.close();
 });
 
-test('the order is snapshot, GitHub, reduced copy', ALL_ONLY, async ({ page }) => {
+test('the order is snapshot, GitHub, reduced copy', async ({ page }) => {
   await page.route('**/snapshots/*', (route) =>
     route.fulfill({ path: `e2e/golden/snapshot-1/${basename(route.request().url())}` }),
   );

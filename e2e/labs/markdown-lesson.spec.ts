@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { drop } from '../helpers/folder-drop';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, prompt, shows, type } from '../helpers/terminal';
 
@@ -43,7 +42,7 @@ test('a pasted address opens as a lab', async ({ page }) => {
   expect(asked).toEqual([ADDRESS]);
 });
 
-test('a dropped folder of pages opens as one lab', ALL_ONLY, async ({ page }) => {
+test('a dropped folder of pages opens as one lab', async ({ page }) => {
   await openPage(page);
   await drop(page, 'course', {
     'week3.md': WEEK,
@@ -59,7 +58,7 @@ test('a dropped folder of pages opens as one lab', ALL_ONLY, async ({ page }) =>
   }
 });
 
-test('a lesson from a slow server still gets its own cluster', ALL_ONLY, async ({ page }) => {
+test('a lesson from a slow server still gets its own cluster', async ({ page }) => {
   await page.route(ADDRESS, async (route) => {
     await page.locator('.xterm').first().waitFor();
     await route.fulfill({ body: WEEK, headers: { 'access-control-allow-origin': '*' } });
@@ -69,23 +68,19 @@ test('a lesson from a slow server still gets its own cluster', ALL_ONLY, async (
   await type(page, 'node1', 'docker -v', /version 29/);
 });
 
-test(
-  'a project with pages is offered as a lesson, whose links open',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page);
-    await drop(page, 'course', {
-      'web.md': '# Web\n\n    docker run -dp 81:80 nginx\n\nOpen [the site](http://localhost:81).',
-      'CHANGELOG.md': '# Changes\n\nNone.',
-      Dockerfile: 'FROM nginx',
-    });
-    await expect(page.getByText('3 files in /root/course')).toBeVisible();
-    await page.getByRole('button', { name: 'as a lesson' }).click();
-    await expect(page.getByText('Web, from web.md')).toBeVisible();
-    await page.getByRole('button', { name: 'Run on node1' }).click();
-    await shows(page, /Downloaded newer image[^]*[0-9a-f]{64}/);
-    await prompt(page);
-    await page.getByRole('button', { name: 'http://localhost:81' }).click();
-    await expect(page.frameLocator('iframe').getByText('Welcome to nginx!')).toBeVisible();
-  },
-);
+test('a project with pages is offered as a lesson, whose links open', async ({ page }) => {
+  await openPage(page);
+  await drop(page, 'course', {
+    'web.md': '# Web\n\n    docker run -dp 81:80 nginx\n\nOpen [the site](http://localhost:81).',
+    'CHANGELOG.md': '# Changes\n\nNone.',
+    Dockerfile: 'FROM nginx',
+  });
+  await expect(page.getByText('3 files in /root/course')).toBeVisible();
+  await page.getByRole('button', { name: 'as a lesson' }).click();
+  await expect(page.getByText('Web, from web.md')).toBeVisible();
+  await page.getByRole('button', { name: 'Run on node1' }).click();
+  await shows(page, /Downloaded newer image[^]*[0-9a-f]{64}/);
+  await prompt(page);
+  await page.getByRole('button', { name: 'http://localhost:81' }).click();
+  await expect(page.frameLocator('iframe').getByText('Welcome to nginx!')).toBeVisible();
+});

@@ -1,7 +1,6 @@
 /** Browser tests that the next action is in view. `every-lab.spec.ts` checks this on each step of whole labs. */
 import { expect, test, type Page } from '@playwright/test';
 import { expectActionInView } from '../helpers/action';
-import { ALL_ONLY } from '../helpers/gate';
 import { enter, openPage, prompt } from '../helpers/terminal';
 
 const LAPTOP = { width: 1366, height: 657 };
@@ -29,7 +28,7 @@ test('a phone shows the first command, and the text above it can be read', async
   expect(text.y + text.height).toBeLessThanOrEqual((await command.boundingBox())!.y);
 });
 
-test('a phone suggests commands that suit a running swarm', ALL_ONLY, async ({ page }) => {
+test('a phone suggests commands that suit a running swarm', async ({ page }) => {
   await open(page, PHONE, 'nodes=5&managers=3');
   await expect(page.locator('.guide-body')).toContainText('docker service create');
   await expect(page.locator('.guide-body')).not.toContainText('docker swarm init');
@@ -39,7 +38,7 @@ for (const screen of [LAPTOP, PHONE])
   for (const language of ['en', 'es']) {
     const place = `${screen.width} px, ${language}`;
 
-    test(`the adviser leaves room for the lesson (${place})`, ALL_ONLY, async ({ page }) => {
+    test(`the adviser leaves room for the lesson (${place})`, async ({ page }) => {
       await open(page, screen, `lab=01-first-container&step=4&lang=${language}`);
       await expect(page.locator('.guide-progress button').nth(3)).toHaveAttribute(
         'data-state',
@@ -61,7 +60,7 @@ for (const screen of [LAPTOP, PHONE])
     });
   }
 
-test('the next lab is in view below a missed prediction', ALL_ONLY, async ({ page }) => {
+test('the next lab is in view below a missed prediction', async ({ page }) => {
   await open(page, LAPTOP, 'lab=01-first-container&step=3');
   await page.getByLabel('nginx sends its welcome page').check({ timeout: 120_000 });
   await page.getByRole('button', { name: 'Confirm prediction' }).click();

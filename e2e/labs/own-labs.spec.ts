@@ -7,7 +7,6 @@ import { ownLab } from '../../src/testing/own-labs';
 import { drop } from '../helpers/folder-drop';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 import { chooseTool } from '../helpers/menu';
 
 test.beforeEach(skipPreloading);
@@ -125,7 +124,7 @@ test('a lab and a catalog load from another URL', async ({ page }) => {
   await expect(page.locator('.terminal-tab')).toHaveCount(3);
 });
 
-test('a dropped lab is stored in the URL', ALL_ONLY, async ({ page }) => {
+test('a dropped lab is stored in the URL', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);
   await drop(page, 'labs', { 'data.md': 'no lab' }, 'data.md');
@@ -137,67 +136,63 @@ test('a dropped lab is stored in the URL', ALL_ONLY, async ({ page }) => {
   await expect(page.getByRole('heading', { name: 'Now you' })).toBeVisible();
 });
 
-test(
-  "a lab without checks resumes after a reload and doesn't rerun its setup",
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page, '/?nodes=1');
-    await prompt(page);
-    const setup = (word: string) => `\`\`\`setup\necho ${word} >> done\n\`\`\`\n`;
-    const text = `---\nmachines: 1\n---\n${setup('lab')}## One\nRead.\n## Two\n${setup('two')}Read.\n`;
-    await drop(page, 'labs', { 'a.md': text }, 'a.md');
-    for (const [title, done] of [
-      ['One', '\nlab\n'],
-      ['Two', '\nlab two\n'],
-    ] as const) {
-      await expect(page.getByRole('heading', { name: title })).toBeVisible();
-      await expect(page.getByText('Setting up the lab…')).toHaveCount(0);
-      await type(page, 'node1', 'xargs < done', done);
-      await page.reload();
-      await expect(page.getByRole('heading', { name: title })).toBeVisible();
-      await type(page, 'node1', 'sleep 1; xargs < done', done);
-      await page.getByRole('button', { name: 'Next step' }).click();
-    }
-  },
-);
+test("a lab without checks resumes after a reload and doesn't rerun its setup", async ({
+  page,
+}) => {
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  const setup = (word: string) => `\`\`\`setup\necho ${word} >> done\n\`\`\`\n`;
+  const text = `---\nmachines: 1\n---\n${setup('lab')}## One\nRead.\n## Two\n${setup('two')}Read.\n`;
+  await drop(page, 'labs', { 'a.md': text }, 'a.md');
+  for (const [title, done] of [
+    ['One', '\nlab\n'],
+    ['Two', '\nlab two\n'],
+  ] as const) {
+    await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    await expect(page.getByText('Setting up the lab…')).toHaveCount(0);
+    await type(page, 'node1', 'xargs < done', done);
+    await page.reload();
+    await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    await type(page, 'node1', 'sleep 1; xargs < done', done);
+    await page.getByRole('button', { name: 'Next step' }).click();
+  }
+});
 
-test(
-  "a scenario's second terminal is a second shell, and its solution is collapsed",
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page, '/?nodes=1');
-    await prompt(page);
-    await drop(page, 'scenario', {
-      'index.json': JSON.stringify({
-        details: {
-          steps: [{ title: 'Serve', text: 'a.md' }],
-          assets: { host01: [{ file: 'site/**', target: '~/' }] },
-        },
-      }),
-      'assets/site/index.html': 'Ahoy',
-      'a.md':
-        '`docker run -p 80:80 -v ~/site:/usr/share/nginx/html nginx:alpine`{{execute}}\n\n' +
-        '`watch date`{{execute T3}} `echo $((6 * 7))`{{execute T3}}\n\n' +
-        '<details><summary>Solution</summary>\n\n`curl localhost`{{execute T2}}\n</details>',
-    });
-    await expect(page.getByRole('heading', { name: 'Serve' })).toBeVisible();
-    await expect(guide(page)).not.toContainText('curl');
-    await page.getByRole('button', { name: 'Run on node1', exact: true }).click();
-    const rows = (name: string) => page.getByRole('tabpanel', { name, exact: true });
-    await expect(rows('node1, terminal')).toContainText('start worker process');
-    const third = page.getByRole('button', { name: 'Run on node1:3' });
-    await third.first().click();
-    await expect(rows('node1, terminal 3')).toContainText('Every 2.0s');
-    await page.getByRole('button', { name: 'Hint', exact: true }).click();
-    await guide(page).getByRole('button', { name: 'Solution' }).click();
-    await page.getByRole('button', { name: 'Run on node1:2' }).click();
-    await expect(rows('node1, terminal 2')).toContainText('Ahoy');
-    // The command that blocks this shell is stopped, even though the node's last command was typed in another
-    // shell.
-    await third.nth(1).click();
-    await expect(rows('node1, terminal 3')).toContainText('42');
-  },
-);
+test("a scenario's second terminal is a second shell, and its solution is collapsed", async ({
+  page,
+}) => {
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  await drop(page, 'scenario', {
+    'index.json': JSON.stringify({
+      details: {
+        steps: [{ title: 'Serve', text: 'a.md' }],
+        assets: { host01: [{ file: 'site/**', target: '~/' }] },
+      },
+    }),
+    'assets/site/index.html': 'Ahoy',
+    'a.md':
+      '`docker run -p 80:80 -v ~/site:/usr/share/nginx/html nginx:alpine`{{execute}}\n\n' +
+      '`watch date`{{execute T3}} `echo $((6 * 7))`{{execute T3}}\n\n' +
+      '<details><summary>Solution</summary>\n\n`curl localhost`{{execute T2}}\n</details>',
+  });
+  await expect(page.getByRole('heading', { name: 'Serve' })).toBeVisible();
+  await expect(guide(page)).not.toContainText('curl');
+  await page.getByRole('button', { name: 'Run on node1', exact: true }).click();
+  const rows = (name: string) => page.getByRole('tabpanel', { name, exact: true });
+  await expect(rows('node1, terminal')).toContainText('start worker process');
+  const third = page.getByRole('button', { name: 'Run on node1:3' });
+  await third.first().click();
+  await expect(rows('node1, terminal 3')).toContainText('Every 2.0s');
+  await page.getByRole('button', { name: 'Hint', exact: true }).click();
+  await guide(page).getByRole('button', { name: 'Solution' }).click();
+  await page.getByRole('button', { name: 'Run on node1:2' }).click();
+  await expect(rows('node1, terminal 2')).toContainText('Ahoy');
+  // The command that blocks this shell is stopped, even though the node's last command was typed in another
+  // shell.
+  await third.nth(1).click();
+  await expect(rows('node1, terminal 3')).toContainText('42');
+});
 
 test('a lab can be written, recorded and verified in the page', async ({ page }) => {
   await openPage(page, '/?nodes=1');

@@ -1,7 +1,6 @@
 /** Browser tests of a learner who types their own commands, and of the one adviser who answers a mistake. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, type } from '../helpers/terminal';
 
@@ -45,7 +44,7 @@ test('other commands open the cards, and a mistake gets one fix that suits the s
   await expect(adviser).toHaveCount(0);
 });
 
-test('a teacher’s lab is rehearsed in the page', ALL_ONLY, async ({ page }) => {
+test('a teacher’s lab is rehearsed in the page', async ({ page }) => {
   const body = '---\nnodes: 1\n---\n## Write\n~~~run\necho hi > notes\n~~~\nThere it is.';
   await page.route(
     ({ pathname }) => pathname === '/write.md',

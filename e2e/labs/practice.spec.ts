@@ -3,7 +3,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { button } from '../helpers/class-steps';
-import { ALL_ONLY } from '../helpers/gate';
 import { savedBy } from '../helpers/gradebook-steps';
 import { chooseFromMenu } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
@@ -100,7 +99,7 @@ test('a lab, a failed task a week later, and its return', async ({ page }) => {
   await expect(offer(page)).toContainText('Still due today');
 });
 
-test('the placement round ends at the first task that needs help', ALL_ONLY, async ({ page }) => {
+test('the placement round ends at the first task that needs help', async ({ page }) => {
   await openPage(page, '/');
   await page.getByRole('link', { name: 'Find your level' }).click();
   await expect(guide(page)).toContainText('Task 1 of 5');
@@ -115,23 +114,19 @@ test('the placement round ends at the first task that needs help', ALL_ONLY, asy
   expect(stored.match(/"isUnaided":\w+/g)).toEqual(['"isUnaided":true']);
 });
 
-test('a teacher finds the practice tasks', ALL_ONLY, async ({ page }) => {
+test('a teacher finds the practice tasks', async ({ page }) => {
   await page.goto('/?teach');
   await page.getByRole('searchbox', { name: 'Search labs' }).fill('quorum');
   await button(page, 'Add Recover quorum').click();
   await expect(button(page, 'Add Recover quorum')).toHaveAttribute('aria-disabled', 'true');
 });
 
-test(
-  'a challenge shows its task, hides its cause, and needs no prediction',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page, '/?lab=19-no-room');
-    const pending = page.getByRole('group', { name: 'Pending tasks of web' });
-    await expect(pending).toBeVisible();
-    await expect(pending).not.toContainText('limit');
-    await expect(page.locator('.guide-task')).toBeInViewport();
-    await speed(page, '10×');
-    await solve(page, 'docker service update -d --replicas-max-per-node 2 web');
-  },
-);
+test('a challenge shows its task, hides its cause, and needs no prediction', async ({ page }) => {
+  await openPage(page, '/?lab=19-no-room');
+  const pending = page.getByRole('group', { name: 'Pending tasks of web' });
+  await expect(pending).toBeVisible();
+  await expect(pending).not.toContainText('limit');
+  await expect(page.locator('.guide-task')).toBeInViewport();
+  await speed(page, '10×');
+  await solve(page, 'docker service update -d --replicas-max-per-node 2 web');
+});

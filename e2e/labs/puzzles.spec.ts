@@ -7,7 +7,6 @@ import { debrief, play, puzzleNamed, PUZZLES } from '../../src/sim/experiments/p
 import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { accessible } from '../helpers/accessible';
 import { button, downloaded, gridOf, handIn, newPage, run, shot } from '../helpers/class-steps';
-import { ALL_ONLY, inGateIf } from '../helpers/gate';
 import { chooseFromMenu } from '../helpers/menu';
 import { Site } from '../helpers/site';
 import { openPage } from '../helpers/terminal';
@@ -34,7 +33,7 @@ async function win(
   await expect(page.locator('.puzzle-outcome h2')).toContainText(`Solved in ${steps.length} move`);
 }
 
-test('every puzzle is won by clicking, and marked as solved', ALL_ONLY, async ({ page }) => {
+test('every puzzle is won by clicking, and marked as solved', async ({ page }) => {
   await page.goto('/?puzzles');
   await page.locator('.puzzle-list a').first().click();
   for (const { name, solution, off } of PUZZLES) {
@@ -126,85 +125,80 @@ test('links open solutions, and say what is wrong with them', async ({ page }) =
 });
 
 for (const isExam of [false, true])
-  test(
-    `puzzles are assigned and graded as ${isExam ? 'an exam' : 'homework'}`,
-    inGateIf(!isExam),
-    async ({ page: teacher, browser }, info) => {
-      await teacher.goto('/?teach');
-      await teacher.getByLabel('Search labs').fill('puzzles');
-      await button(teacher, 'Add Fool the failure detector').click();
-      await teacher.getByLabel('Make this an exam').setChecked(isExam);
-      await button(teacher, 'Make the assignment').click();
-      const ann = await newPage(
-        browser,
-        await teacher.getByLabel('Link for your students').inputValue(),
-      );
-      await ann.getByLabel('Your name').fill('Ann');
-      await ann.keyboard.press('Enter');
-      await button(ann, 'Start Fool the failure detector').click();
-      if (!isExam) {
-        await button(ann, 'Hint').click();
-        await expect(ann.locator('[data-hinted=true]')).toBeVisible();
-      }
-      await win(ann, 'ping-only');
-      await expect(button(ann, /^(Hint|Replay with the rule on)$/)).toHaveCount(isExam ? 0 : 2);
-      await shot(ann, `assigned-${isExam}`);
-      if (!isExam) await button(ann, 'Replay').click();
-      await button(ann, 'Next').click();
-      await button(ann, 'Skip').click();
-      await win(ann, 'tcp-fallback');
-      const [assignment, submission, csv] = ['a.json', 'ann.json', 'grades.csv'].map((name) =>
-        info.outputPath(name),
-      ) as [string, string, string];
-      writeFileSync(submission, await handIn(ann));
-      writeFileSync(
-        assignment,
-        await downloaded(teacher, isExam ? 'Download the teacher’s copy' : 'Download file'),
-      );
-      await ann.context().close();
-      await teacher.getByRole('tab', { name: 'Grade' }).click();
-      await teacher.getByLabel('Add files').setInputFiles(submission);
-      await expect
-        .poll(async () => (await gridOf(teacher)).join())
-        .toMatch(/^Ann: passed failed passed none/);
-      if (isExam) return;
-      execFileSync('node', ['src/bin/command.js', 'grade', assignment, submission, '--csv', csv]);
-      expect(readFileSync(csv, 'utf8')).toMatch(
-        /"Ann",2,5,\d+,1,0,"","passed","not passed","passed"/,
-      );
-    },
-  );
-
-test(
-  'a lab has a puzzle between two commands, also on the stage',
-  ALL_ONLY,
-  async ({ page, baseURL }) => {
-    await page.route(
-      (url) => url.pathname === '/votes.md',
-      (route) => route.fulfill({ path: 'e2e/golden/samples/puzzle-lab.md' }),
+  test(`puzzles are assigned and graded as ${isExam ? 'an exam' : 'homework'}`, async ({
+    page: teacher,
+    browser,
+  }, info) => {
+    await teacher.goto('/?teach');
+    await teacher.getByLabel('Search labs').fill('puzzles');
+    await button(teacher, 'Add Fool the failure detector').click();
+    await teacher.getByLabel('Make this an exam').setChecked(isExam);
+    await button(teacher, 'Make the assignment').click();
+    const ann = await newPage(
+      browser,
+      await teacher.getByLabel('Link for your students').inputValue(),
     );
-    await openPage(page, `/?lab=${baseURL}/votes.md&nodes=1`);
-    await run(page, 'docker version');
-    await button(page, 'Next step').click();
-    await expect(page.locator('.puzzle .prose')).toHaveText('Think of a tie.');
-    await win(page, VOTE.name);
-    await expect(page.locator('.puzzle .prose')).toContainText('Any two majorities overlap.');
-    await button(page, 'Replay').click();
-    await button(page, 'Next').click();
-    await run(page, 'docker swarm init');
-    await expect(page.locator('.xterm-rows')).toContainText('docker swarm join');
-    await button(page, 'Back').click();
-    await expect(movesOn(page)).toHaveCount(4);
-    await page.reload();
-    await expect(movesOn(page)).toHaveCount(4);
-    await chooseFromMenu(page, 'Present on the stage');
-    await page.locator('.stage-lab').click();
-    await page.keyboard.press('PageDown');
-    await button(page, 'Undo').click();
-    await expect(movesOn(page)).toHaveCount(3);
-    await shot(page, 'lab-stage');
-  },
-);
+    await ann.getByLabel('Your name').fill('Ann');
+    await ann.keyboard.press('Enter');
+    await button(ann, 'Start Fool the failure detector').click();
+    if (!isExam) {
+      await button(ann, 'Hint').click();
+      await expect(ann.locator('[data-hinted=true]')).toBeVisible();
+    }
+    await win(ann, 'ping-only');
+    await expect(button(ann, /^(Hint|Replay with the rule on)$/)).toHaveCount(isExam ? 0 : 2);
+    await shot(ann, `assigned-${isExam}`);
+    if (!isExam) await button(ann, 'Replay').click();
+    await button(ann, 'Next').click();
+    await button(ann, 'Skip').click();
+    await win(ann, 'tcp-fallback');
+    const [assignment, submission, csv] = ['a.json', 'ann.json', 'grades.csv'].map((name) =>
+      info.outputPath(name),
+    ) as [string, string, string];
+    writeFileSync(submission, await handIn(ann));
+    writeFileSync(
+      assignment,
+      await downloaded(teacher, isExam ? 'Download the teacher’s copy' : 'Download file'),
+    );
+    await ann.context().close();
+    await teacher.getByRole('tab', { name: 'Grade' }).click();
+    await teacher.getByLabel('Add files').setInputFiles(submission);
+    await expect
+      .poll(async () => (await gridOf(teacher)).join())
+      .toMatch(/^Ann: passed failed passed none/);
+    if (isExam) return;
+    execFileSync('node', ['src/bin/command.js', 'grade', assignment, submission, '--csv', csv]);
+    expect(readFileSync(csv, 'utf8')).toMatch(
+      /"Ann",2,5,\d+,1,0,"","passed","not passed","passed"/,
+    );
+  });
+
+test('a lab has a puzzle between two commands, also on the stage', async ({ page, baseURL }) => {
+  await page.route(
+    (url) => url.pathname === '/votes.md',
+    (route) => route.fulfill({ path: 'e2e/golden/samples/puzzle-lab.md' }),
+  );
+  await openPage(page, `/?lab=${baseURL}/votes.md&nodes=1`);
+  await run(page, 'docker version');
+  await button(page, 'Next step').click();
+  await expect(page.locator('.puzzle .prose')).toHaveText('Think of a tie.');
+  await win(page, VOTE.name);
+  await expect(page.locator('.puzzle .prose')).toContainText('Any two majorities overlap.');
+  await button(page, 'Replay').click();
+  await button(page, 'Next').click();
+  await run(page, 'docker swarm init');
+  await expect(page.locator('.xterm-rows')).toContainText('docker swarm join');
+  await button(page, 'Back').click();
+  await expect(movesOn(page)).toHaveCount(4);
+  await page.reload();
+  await expect(movesOn(page)).toHaveCount(4);
+  await chooseFromMenu(page, 'Present on the stage');
+  await page.locator('.stage-lab').click();
+  await page.keyboard.press('PageDown');
+  await button(page, 'Undo').click();
+  await expect(movesOn(page)).toHaveCount(3);
+  await shot(page, 'lab-stage');
+});
 
 test('a puzzle is embedded in a page and in a talk', async ({ page }) => {
   const site = new Site();

@@ -5,7 +5,6 @@ import { chooseFromMenu, chooseHelp } from '../helpers/menu';
 import { mockBackend } from '../helpers/mock-backend';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -45,34 +44,30 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true });
 const passed = (page: Page) => page.locator('.check[data-state="done"]');
 
-test(
-  'input waits for the setup, and Run offers to write a missing file',
-  ALL_ONLY,
-  async ({ page }) => {
-    let sendText!: () => void;
-    await openLab(page, '', new Promise((resolve) => (sendText = resolve)));
-    await prompt(page);
-    await enter(page, 'cat setups');
-    await expect(page.getByText('Your input will be sent afterward')).toBeVisible();
-    sendText();
-    await shows(page, 'cat setups\nlab\n');
+test('input waits for the setup, and Run offers to write a missing file', async ({ page }) => {
+  let sendText!: () => void;
+  await openLab(page, '', new Promise((resolve) => (sendText = resolve)));
+  await prompt(page);
+  await enter(page, 'cat setups');
+  await expect(page.getByText('Your input will be sent afterward')).toBeVisible();
+  sendText();
+  await shows(page, 'cat setups\nlab\n');
 
-    await button(page, 'Run on node1').click();
-    await expect(page.getByText('You haven’t written note.txt yet')).toBeVisible();
-    await accessible(page);
-    await button(page, 'Write it and run').click();
-    await expect(passed(page)).toHaveCount(1);
+  await button(page, 'Run on node1').click();
+  await expect(page.getByText('You haven’t written note.txt yet')).toBeVisible();
+  await accessible(page);
+  await button(page, 'Write it and run').click();
+  await expect(passed(page)).toHaveCount(1);
 
-    // The Reset button works after a reload, and the learner's own version of the file passes the check.
-    await page.reload();
-    await chooseHelp(page, 'Reset the step');
-    await expect(passed(page)).toHaveCount(0);
-    await type(page, 'node1', 'echo mine > note.txt; ls; cat setups', 'note.txt  setups\nlab\n[');
-    await button(page, 'Run on node1').click();
-    await expect(passed(page)).toHaveCount(1);
-    await type(page, 'node1', 'cat box/note.txt', '\nmine\n');
-  },
-);
+  // The Reset button works after a reload, and the learner's own version of the file passes the check.
+  await page.reload();
+  await chooseHelp(page, 'Reset the step');
+  await expect(passed(page)).toHaveCount(0);
+  await type(page, 'node1', 'echo mine > note.txt; ls; cat setups', 'note.txt  setups\nlab\n[');
+  await button(page, 'Run on node1').click();
+  await expect(passed(page)).toHaveCount(1);
+  await type(page, 'node1', 'cat box/note.txt', '\nmine\n');
+});
 
 test('"Do it for me" undoes mistakes, and a rebuild those of earlier steps', async ({ page }) => {
   await openLab(page);
@@ -103,45 +98,44 @@ test('"Do it for me" undoes mistakes, and a rebuild those of earlier steps', asy
   await shows(page, '\nlab read\n');
 });
 
-test(
-  'a link and a file carry an external lab, its step and its answers',
-  ALL_ONLY,
-  async ({ page, browser }) => {
-    await openLab(page, '&step=read');
-    await expect(heading(page, 'Read')).toBeVisible();
-    await page.getByRole('radio', { name: 'note.txt' }).check();
-    await button(page, 'Check answer').click();
-    await type(page, 'node1', 'wc -l box/note.txt', '1 box/note.txt');
-    await expect(passed(page)).toHaveCount(1);
-    await button(page, 'Share').click();
-    const link = page.getByLabel('Link to this run');
-    await expect(link).toHaveValue(/#run=/);
+test('a link and a file carry an external lab, its step and its answers', async ({
+  page,
+  browser,
+}) => {
+  await openLab(page, '&step=read');
+  await expect(heading(page, 'Read')).toBeVisible();
+  await page.getByRole('radio', { name: 'note.txt' }).check();
+  await button(page, 'Check answer').click();
+  await type(page, 'node1', 'wc -l box/note.txt', '1 box/note.txt');
+  await expect(passed(page)).toHaveCount(1);
+  await button(page, 'Share').click();
+  const link = page.getByLabel('Link to this run');
+  await expect(link).toHaveValue(/#run=/);
 
-    // This browser can't fetch the lab.
-    const other = await browser.newPage();
-    const expectLab = async () => {
-      await expect(heading(other, 'Read')).toBeVisible();
-      await expect(passed(other)).toHaveCount(1);
-      await expect(other.getByRole('radio', { name: 'note.txt' })).toBeChecked();
-      await type(other, 'node1', 'xargs < setups', '\nlab read\n');
-    };
-    await openPage(other, await link.inputValue());
-    await expectLab();
-    await chooseFromMenu(other, 'My runs');
-    const runs = other.getByRole('dialog', { name: 'My runs' });
-    const download = other.waitForEvent('download');
-    await runs.getByRole('button', { name: /^Export/ }).click();
-    await runs.locator('input[type="file"]').setInputFiles(await (await download).path());
-    await expect(runs.getByRole('listitem')).toHaveCount(2);
-    const loaded = other.waitForEvent('load');
-    await runs.locator('.runs-name:enabled').click();
-    await loaded;
-    await expectLab();
-    await other.close();
-  },
-);
+  // This browser can't fetch the lab.
+  const other = await browser.newPage();
+  const expectLab = async () => {
+    await expect(heading(other, 'Read')).toBeVisible();
+    await expect(passed(other)).toHaveCount(1);
+    await expect(other.getByRole('radio', { name: 'note.txt' })).toBeChecked();
+    await type(other, 'node1', 'xargs < setups', '\nlab read\n');
+  };
+  await openPage(other, await link.inputValue());
+  await expectLab();
+  await chooseFromMenu(other, 'My runs');
+  const runs = other.getByRole('dialog', { name: 'My runs' });
+  const download = other.waitForEvent('download');
+  await runs.getByRole('button', { name: /^Export/ }).click();
+  await runs.locator('input[type="file"]').setInputFiles(await (await download).path());
+  await expect(runs.getByRole('listitem')).toHaveCount(2);
+  const loaded = other.waitForEvent('load');
+  await runs.locator('.runs-name:enabled').click();
+  await loaded;
+  await expectLab();
+  await other.close();
+});
 
-test('free play opens in no lab, and an unknown step is reported', ALL_ONLY, async ({ page }) => {
+test('free play opens in no lab, and an unknown step is reported', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await expect(page.locator('.bar-lab')).toHaveText('');
   await type(page, 'node1', 'docker swarm init', 'join-token manager');

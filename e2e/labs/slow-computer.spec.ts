@@ -7,7 +7,6 @@ import { ownLab } from '../../src/testing/own-labs';
 import { drop } from '../helpers/folder-drop';
 import { Learner } from '../helpers/learner';
 import { openPage, prompt } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 const WARNINGS = /doesn’t have everything|timed out|too long|hasn’t responded|couldn’t be checked/;
 const LAB = `---
@@ -41,7 +40,7 @@ async function openSlowly(page: Page, query: string): Promise<string[]> {
   return warnings;
 }
 
-test('the first lab finishes on a slow computer, without a warning', ALL_ONLY, async ({ page }) => {
+test('the first lab finishes on a slow computer, without a warning', async ({ page }) => {
   test.setTimeout(600_000);
   const lab = ownLab('01-first-container');
   const warnings = await openSlowly(page, `lab=${lab.id}`);
@@ -51,7 +50,7 @@ test('the first lab finishes on a slow computer, without a warning', ALL_ONLY, a
   expect(warnings).toEqual([]);
 });
 
-test('a what-if has the same result on a slow computer', ALL_ONLY, async ({ page, context }) => {
+test('a what-if has the same result on a slow computer', async ({ page, context }) => {
   const warnings = await openSlowly(page, 'nodes=1');
   await drop(page, 'mine', { 'mine.md': LAB }, 'mine.md');
   await expect(page.getByRole('button', { name: 'Compare both' })).toBeVisible({

@@ -3,7 +3,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { enter, openPage, prompt } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 const TAUGHT_IN = ownLab('01-first-container').steps[1]!.title;
 const LAB = `---
@@ -52,22 +51,18 @@ async function openLab(page: Page, body = LAB): Promise<void> {
   await prompt(page);
 }
 
-test(
-  'the guide offers to scroll to a question until its end is visible',
-  ALL_ONLY,
-  async ({ page }) => {
-    const choices = Array.from({ length: 30 }, (_, i) => `- [${i === 0 ? 'x' : ' '}] Port ${i}\n`);
-    await openLab(
-      page,
-      `---\nnodes: 1\n---\n## Ports\n~~~question\nWhich?\n${choices.join('')}~~~\n`,
-    );
-    const offer = page.getByRole('button', { name: 'Answer the question' });
-    await expect(page.locator('.question legend')).toBeInViewport();
-    await expect(offer).toBeVisible();
-    await page.getByRole('button', { name: 'Check answer' }).scrollIntoViewIfNeeded();
-    await expect(offer).toBeHidden();
-  },
-);
+test('the guide offers to scroll to a question until its end is visible', async ({ page }) => {
+  const choices = Array.from({ length: 30 }, (_, i) => `- [${i === 0 ? 'x' : ' '}] Port ${i}\n`);
+  await openLab(
+    page,
+    `---\nnodes: 1\n---\n## Ports\n~~~question\nWhich?\n${choices.join('')}~~~\n`,
+  );
+  const offer = page.getByRole('button', { name: 'Answer the question' });
+  await expect(page.locator('.question legend')).toBeInViewport();
+  await expect(offer).toBeVisible();
+  await page.getByRole('button', { name: 'Check answer' }).scrollIntoViewIfNeeded();
+  await expect(offer).toBeHidden();
+});
 
 const START = 'docker run -d --name web alpine sleep infinity';
 
@@ -105,52 +100,42 @@ test('a prediction works by keyboard, and is judged only by a command that ran a
   await expectVerdict();
 });
 
-test(
-  'a step directs the screen, and the lab offers only what it needs',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openLab(page);
-    const tabs = page.locator('.bar-views [role="tab"]');
-    const selected = page.locator('.bar-views [aria-selected="true"]');
-    await expect(tabs).toHaveText(['Overview', 'Layers']);
-    await expect(page.locator('.clock, .rewind, .room-tools')).toHaveCount(0);
-    const linked = page.locator('.guide [data-linked]');
-    await expect(linked).toHaveCount(0);
-    await enter(page, `${START}; docker run -d --name other busybox sleep infinity`);
-    await expect(page.locator('[data-object="container:other"]')).toBeVisible();
-    await expect(page.locator('[data-highlighted]')).toHaveAttribute(
-      'data-object',
-      'container:web',
-    );
-    await expect(linked).toHaveText(['web']);
-    await linked.focus();
-    await expect(page.locator('[data-pointed]')).toHaveCSS('outline-width', '4px');
+test('a step directs the screen, and the lab offers only what it needs', async ({ page }) => {
+  await openLab(page);
+  const tabs = page.locator('.bar-views [role="tab"]');
+  const selected = page.locator('.bar-views [aria-selected="true"]');
+  await expect(tabs).toHaveText(['Overview', 'Layers']);
+  await expect(page.locator('.clock, .rewind, .room-tools')).toHaveCount(0);
+  const linked = page.locator('.guide [data-linked]');
+  await expect(linked).toHaveCount(0);
+  await enter(page, `${START}; docker run -d --name other busybox sleep infinity`);
+  await expect(page.locator('[data-object="container:other"]')).toBeVisible();
+  await expect(page.locator('[data-highlighted]')).toHaveAttribute('data-object', 'container:web');
+  await expect(linked).toHaveText(['web']);
+  await linked.focus();
+  await expect(page.locator('[data-pointed]')).toHaveCSS('outline-width', '4px');
 
-    const terminalHeight = async () => (await page.locator('.app-terminals').boundingBox())!.height;
-    const before = await terminalHeight();
-    await page.getByRole('button', { name: /^Step 2/ }).click();
-    await expect(selected).toHaveText('Layers');
-    await expect(page.locator('[data-highlighted]')).toHaveAttribute(
-      'data-object',
-      'image:alpine:latest',
-    );
-    await expect.poll(terminalHeight).toBeGreaterThan(before);
-    await page.getByLabel('To the image').check();
-    await page.getByRole('button', { name: 'Check answer' }).click();
-    await expect(page.locator('.question-status')).toContainText('An image is read-only.');
-    const review = new URLSearchParams({ lab: '01-first-container', step: TAUGHT_IN });
-    await expect(page.locator('.question a[target="_blank"]')).toHaveAttribute(
-      'href',
-      `?${review}`,
-    );
+  const terminalHeight = async () => (await page.locator('.app-terminals').boundingBox())!.height;
+  const before = await terminalHeight();
+  await page.getByRole('button', { name: /^Step 2/ }).click();
+  await expect(selected).toHaveText('Layers');
+  await expect(page.locator('[data-highlighted]')).toHaveAttribute(
+    'data-object',
+    'image:alpine:latest',
+  );
+  await expect.poll(terminalHeight).toBeGreaterThan(before);
+  await page.getByLabel('To the image').check();
+  await page.getByRole('button', { name: 'Check answer' }).click();
+  await expect(page.locator('.question-status')).toContainText('An image is read-only.');
+  const review = new URLSearchParams({ lab: '01-first-container', step: TAUGHT_IN });
+  await expect(page.locator('.question a[target="_blank"]')).toHaveAttribute('href', `?${review}`);
 
-    await page.getByRole('button', { name: 'More views' }).click();
-    await page.getByRole('menuitem', { name: 'Show all views and controls' }).click();
-    await tabs.filter({ hasText: 'Gossip' }).click();
-    await page.reload();
-    await expect(page.locator('.question')).toBeVisible();
-    await expect(selected).toHaveText('Gossip');
-    await expect(tabs).toHaveCount(4);
-    await expect(page.locator('.clock')).toBeVisible();
-  },
-);
+  await page.getByRole('button', { name: 'More views' }).click();
+  await page.getByRole('menuitem', { name: 'Show all views and controls' }).click();
+  await tabs.filter({ hasText: 'Gossip' }).click();
+  await page.reload();
+  await expect(page.locator('.question')).toBeVisible();
+  await expect(selected).toHaveText('Gossip');
+  await expect(tabs).toHaveCount(4);
+  await expect(page.locator('.clock')).toBeVisible();
+});

@@ -1,6 +1,5 @@
 /** Browser test for the verdicts on a Markdown lesson's commands. */
 import { expect, test } from '@playwright/test';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, shows, type } from '../helpers/terminal';
 
@@ -64,7 +63,7 @@ test('a lesson is tried on a copy, and an outdated one opens on an older Docker'
   expect(outside).toEqual([]);
 });
 
-test('allowing placeholders updates the verdicts', ALL_ONLY, async ({ page }) => {
+test('allowing placeholders updates the verdicts', async ({ page }) => {
   const body = '# Shop\n\n    docker pull teacher/shop\n    docker tag teacher/shop shop';
   await page.route(
     ({ pathname }) => pathname === '/shop.md',

@@ -15,7 +15,6 @@ import {
 } from '../helpers/language-steps';
 import { mockBackend } from '../helpers/mock-backend';
 import { openPage } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 const LAB =
   '---\ntitle: Data\nnodes: 1\n---\n\n## Volume\n\n```task\nCreate it.\n```\n\n```solution\nnode1$ docker volume create data\n```\n\n```check\nvolume data exists on node1\n```\n';
@@ -74,7 +73,7 @@ test('a talk reports a failed download, and its clusters follow its menu', async
   await shot(page, 'talk');
 });
 
-test('a running show follows a switch, and exports its picture', ALL_ONLY, async ({ page }) => {
+test('a running show follows a switch, and exports its picture', async ({ page }) => {
   await page.route(
     ({ pathname }) => pathname === '/lab.md',
     (route) => route.fulfill({ body: LAB }),
@@ -115,37 +114,33 @@ test('right to left, the page is mirrored but the terminal isn’t', async ({ pa
   expect(guide!.x).toBeGreaterThan((await terminal.boundingBox())!.x);
 });
 
-test(
-  'a teacher follows a student who uses another language',
-  ALL_ONLY,
-  async ({ page, browser, server }) => {
-    const { port, code, link } = await server.start('teacher.test');
-    const teacher = await browser.newPage({ locale: 'zh-CN' });
-    await teacher.goto(link);
-    const lab = { name: 'web.md', mimeType: '', buffer: Buffer.from(SMALL_LAB) };
-    await teacher.getByLabel(say('zh-CN', 'Add your own lab')).setInputFiles(lab);
-    await expect(teacher.getByRole('group', { name: 'A web server', exact: true })).toBeVisible();
-    await button(teacher, 'zh-CN', 'Make the assignment').click();
-    await button(teacher, 'zh-CN', 'Start in this class').click();
+test('a teacher follows a student who uses another language', async ({ page, browser, server }) => {
+  const { port, code, link } = await server.start('teacher.test');
+  const teacher = await browser.newPage({ locale: 'zh-CN' });
+  await teacher.goto(link);
+  const lab = { name: 'web.md', mimeType: '', buffer: Buffer.from(SMALL_LAB) };
+  await teacher.getByLabel(say('zh-CN', 'Add your own lab')).setInputFiles(lab);
+  await expect(teacher.getByRole('group', { name: 'A web server', exact: true })).toBeVisible();
+  await button(teacher, 'zh-CN', 'Make the assignment').click();
+  await button(teacher, 'zh-CN', 'Start in this class').click();
 
-    await openPage(page, `http://teacher.test:${port}/join?lang=pt-BR`);
-    await page.getByLabel(say('pt-BR', 'Your name')).fill('Ana');
-    await page.getByLabel(say('pt-BR', 'Join code')).fill(code);
-    await button(page, 'pt-BR', 'Join').click();
-    await page.locator('.class-list button').click();
-    await page.locator('.command-run:enabled').click();
-    await page.locator('.guide-next.primary').click();
-    await button(page, 'pt-BR', 'Raise hand').click();
-    await expect.poll(() => gridOf(teacher)).toEqual(['Ana: passed working none']);
-    await teacher.getByRole('button', { name: 'Ana' }).click();
-    await button(teacher, 'zh-CN', 'Ask to show this cluster').click();
-    await expect(button(page, 'pt-BR', 'Allow')).toBeVisible();
-    await button(teacher, 'zh-CN', 'Send a fault to everyone').click();
-    await teacher.getByRole('menuitem', { name: 'node1' }).first().click();
-    await expect(page.locator('.app-corner')).toContainText(/chaos \w+ node1/);
-    await expect(page.locator('.app')).not.toContainText(/\p{sc=Han}/u);
-    await shot(teacher, 'teacher');
-    await shot(page, 'student');
-    await teacher.close();
-  },
-);
+  await openPage(page, `http://teacher.test:${port}/join?lang=pt-BR`);
+  await page.getByLabel(say('pt-BR', 'Your name')).fill('Ana');
+  await page.getByLabel(say('pt-BR', 'Join code')).fill(code);
+  await button(page, 'pt-BR', 'Join').click();
+  await page.locator('.class-list button').click();
+  await page.locator('.command-run:enabled').click();
+  await page.locator('.guide-next.primary').click();
+  await button(page, 'pt-BR', 'Raise hand').click();
+  await expect.poll(() => gridOf(teacher)).toEqual(['Ana: passed working none']);
+  await teacher.getByRole('button', { name: 'Ana' }).click();
+  await button(teacher, 'zh-CN', 'Ask to show this cluster').click();
+  await expect(button(page, 'pt-BR', 'Allow')).toBeVisible();
+  await button(teacher, 'zh-CN', 'Send a fault to everyone').click();
+  await teacher.getByRole('menuitem', { name: 'node1' }).first().click();
+  await expect(page.locator('.app-corner')).toContainText(/chaos \w+ node1/);
+  await expect(page.locator('.app')).not.toContainText(/\p{sc=Han}/u);
+  await shot(teacher, 'teacher');
+  await shot(page, 'student');
+  await teacher.close();
+});

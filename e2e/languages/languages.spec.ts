@@ -15,7 +15,6 @@ import {
 } from '../helpers/language-steps';
 import { Site } from '../helpers/site';
 import { openPage, prompt, shows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 /** Types half of a command in one language, and the rest in another. */
 async function typeAcrossSwitch(page: Page, place: Place, language: string): Promise<void> {
@@ -132,57 +131,56 @@ test.describe('in a Spanish browser', () => {
     await expectLanguage(page, 'en');
   });
 
-  test(
-    'work from a SCORM package gets its grade in another language',
-    ALL_ONLY,
-    async ({ page, browser }) => {
-      const site = new Site();
-      await site.open();
-      const teacher = await browser.newPage({ locale: 'en' });
-      await teacher.goto(`${site.address}?teach`);
-      const lab =
-        '---\ntitle: Data\nnodes: 1\n---\n\n## Volume\n\n```run\ndocker volume create data\n```\n\n```check\nvolume data exists on node1\n```\n';
-      await teacher
-        .getByLabel('Add your own lab')
-        .setInputFiles({ name: 'lab.md', mimeType: '', buffer: Buffer.from(lab) });
-      await expect(teacher.getByRole('group', { name: 'Data', exact: true })).toBeVisible();
-      await teacher.getByLabel('Title').fill('A draft');
-      await choose(teacher, 'zh-CN');
-      await button(teacher, 'zh-CN', 'Make the assignment').click();
-      const zip = await saved(teacher, teacher, 'zh-CN', 'Download SCORM package');
-      for (const [path, content] of Object.entries(unzipSync(zip)))
-        site.put(`course/${path}`, content);
+  test('work from a SCORM package gets its grade in another language', async ({
+    page,
+    browser,
+  }) => {
+    const site = new Site();
+    await site.open();
+    const teacher = await browser.newPage({ locale: 'en' });
+    await teacher.goto(`${site.address}?teach`);
+    const lab =
+      '---\ntitle: Data\nnodes: 1\n---\n\n## Volume\n\n```run\ndocker volume create data\n```\n\n```check\nvolume data exists on node1\n```\n';
+    await teacher
+      .getByLabel('Add your own lab')
+      .setInputFiles({ name: 'lab.md', mimeType: '', buffer: Buffer.from(lab) });
+    await expect(teacher.getByRole('group', { name: 'Data', exact: true })).toBeVisible();
+    await teacher.getByLabel('Title').fill('A draft');
+    await choose(teacher, 'zh-CN');
+    await button(teacher, 'zh-CN', 'Make the assignment').click();
+    const zip = await saved(teacher, teacher, 'zh-CN', 'Download SCORM package');
+    for (const [path, content] of Object.entries(unzipSync(zip)))
+      site.put(`course/${path}`, content);
 
-      await page.goto(`${site.address}../course/index.html`);
-      await expect(page).toHaveTitle('A draft');
-      const frame = page.frameLocator('iframe');
-      await frame.getByLabel(say('es', 'Your name')).fill('Ana');
-      await button(frame, 'es', 'Continue').click();
-      await frame.locator('.class-list button').click();
-      await expect(button(frame, 'es', 'Assignment')).toBeVisible();
-      await expectLanguage(frame, 'es');
-      await typeAcrossSwitch(page, frame, 'pt-BR');
-      await button(frame, 'pt-BR', 'Assignment').click();
-      const buffer = await saved(page, frame, 'pt-BR', 'Hand in');
+    await page.goto(`${site.address}../course/index.html`);
+    await expect(page).toHaveTitle('A draft');
+    const frame = page.frameLocator('iframe');
+    await frame.getByLabel(say('es', 'Your name')).fill('Ana');
+    await button(frame, 'es', 'Continue').click();
+    await frame.locator('.class-list button').click();
+    await expect(button(frame, 'es', 'Assignment')).toBeVisible();
+    await expectLanguage(frame, 'es');
+    await typeAcrossSwitch(page, frame, 'pt-BR');
+    await button(frame, 'pt-BR', 'Assignment').click();
+    const buffer = await saved(page, frame, 'pt-BR', 'Hand in');
 
-      await teacher.getByRole('tab').last().click();
-      await teacher
-        .getByLabel(say('zh-CN', 'Add files'))
-        .setInputFiles({ name: 'ana.json', mimeType: '', buffer });
-      await expect(teacher.getByRole('row', { name: 'Ana' })).toContainText('1/1');
+    await teacher.getByRole('tab').last().click();
+    await teacher
+      .getByLabel(say('zh-CN', 'Add files'))
+      .setInputFiles({ name: 'ana.json', mimeType: '', buffer });
+    await expect(teacher.getByRole('row', { name: 'Ana' })).toContainText('1/1');
 
-      await page.frames()[1]!.evaluate(() => location.assign('?demos'));
-      await expect(frame.getByRole('link')).toHaveText(say('pt-BR', 'Back to the assignment'));
-      await teacher.close();
-      await site.close();
-    },
-  );
+    await page.frames()[1]!.evaluate(() => location.assign('?demos'));
+    await expect(frame.getByRole('link')).toHaveText(say('pt-BR', 'Back to the assignment'));
+    await teacher.close();
+    await site.close();
+  });
 });
 
 test.describe('offline', () => {
   test.use({ serviceWorkers: 'allow', locale: 'pt-PT' });
 
-  test('only the languages in use are cached', ALL_ONLY, async ({ page }) => {
+  test('only the languages in use are cached', async ({ page }) => {
     const site = new Site();
     await site.open();
     await openPage(page, `${site.address}?nodes=1`);

@@ -13,7 +13,6 @@ import * as pageTours from './pseudo/page-tours';
 import { clippedIn, untranslatedIn } from './pseudo/problems';
 import { Tour } from './pseudo/tour';
 import { VIEWS } from '../helpers/views';
-import { inGateIf } from '../helpers/gate';
 
 const TOURS = [
   ...Object.entries(clusterTours),
@@ -22,11 +21,8 @@ const TOURS = [
 ];
 
 for (const [name, take] of TOURS)
-  test(
-    `all text is translated and fits: ${name}`,
-    inGateIf(name === 'dialogs'),
-    ({ page, server }) => take(new Tour(page), server),
-  );
+  test(`all text is translated and fits: ${name}`, ({ page, server }) =>
+    take(new Tour(page), server));
 
 test('the tours cover every view, dialog and menu in the source', () => {
   const read = (file: string) => readFileSync(`src/ui/${file}`, 'utf8');

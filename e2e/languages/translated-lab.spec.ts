@@ -11,7 +11,6 @@ import { button, downloaded, shot } from '../helpers/class-steps';
 import { layoutProblems } from '../helpers/layout';
 import { Site } from '../helpers/site';
 import { enter, openPage, prompt } from '../helpers/terminal';
-import { ALL_ONLY, inGateIf } from '../helpers/gate';
 import { LANGUAGE_MENU } from '../helpers/menu';
 
 const read = (path: string) => readFileSync(path, 'utf8');
@@ -72,7 +71,7 @@ const PLAYS = Object.keys(LANGUAGES).flatMap((language) =>
 for (const { language, screen } of PLAYS) {
   const name = `${language}-${screen.width}`;
 
-  test(`the first lab in ${name}`, inGateIf(name === 'es-1366'), async ({ page }) => {
+  test(`the first lab in ${name}`, async ({ page }) => {
     const overlay = overlayOf(read(`${FOLDER}/${language}.po`));
     expect(LAB.steps.some(({ title }) => overlay(title))).toBe(true);
     await page.setViewportSize(screen);
@@ -92,7 +91,7 @@ for (const { language, screen } of PLAYS) {
     await shot(page, `${name}-lab-9`);
   });
 
-  test(`a demo in ${name}`, ALL_ONLY, async ({ page }) => {
+  test(`a demo in ${name}`, async ({ page }) => {
     const overlay = demoOverlayOf(read(`src/i18n/locales/${language}/demos.po`));
     const stills = JSON.parse(read('src/ui/demos/gallery/stills/leader-crash.json')) as {
       text: string;
@@ -110,28 +109,24 @@ for (const { language, screen } of PLAYS) {
   });
 }
 
-test(
-  "a teacher's hosted lab fetches a translation only when it's chosen",
-  ALL_ONLY,
-  async ({ page }) => {
-    const fetched: string[] = [];
-    page.on('request', (request) => fetched.push(request.url()));
-    for (const file of ['lab.md', 'es.po'])
-      await page.route(`/own/${file}`, (route) => route.fulfill({ body: read(`${OWN}/${file}`) }));
-    await page.goto('./?nodes=1&lab=own/lab.md');
-    const guide = page.locator('.guide-body');
-    await guide.locator('.question-choice').last().click();
-    expect(fetched.join('\n')).not.toMatch(/\.po$|assets\/lang\./m);
-    await choose(page, 'Español');
-    await expect(guide).toContainText('Inicia shop en el puerto 8080.');
-    await expect(guide).toContainText('This sentence is new.');
-    await expect(guide.getByLabel('Ninguna')).toBeChecked();
-    await expect(page.locator('.check')).toContainText('El servidor está en ejecución');
-    await shot(page, 'own-lab-es');
-    await choose(page, 'English');
-    await expect(guide.locator('h1')).toHaveText('Start the server');
-  },
-);
+test("a teacher's hosted lab fetches a translation only when it's chosen", async ({ page }) => {
+  const fetched: string[] = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  for (const file of ['lab.md', 'es.po'])
+    await page.route(`/own/${file}`, (route) => route.fulfill({ body: read(`${OWN}/${file}`) }));
+  await page.goto('./?nodes=1&lab=own/lab.md');
+  const guide = page.locator('.guide-body');
+  await guide.locator('.question-choice').last().click();
+  expect(fetched.join('\n')).not.toMatch(/\.po$|assets\/lang\./m);
+  await choose(page, 'Español');
+  await expect(guide).toContainText('Inicia shop en el puerto 8080.');
+  await expect(guide).toContainText('This sentence is new.');
+  await expect(guide.getByLabel('Ninguna')).toBeChecked();
+  await expect(page.locator('.check')).toContainText('El servidor está en ejecución');
+  await shot(page, 'own-lab-es');
+  await choose(page, 'English');
+  await expect(guide.locator('h1')).toHaveText('Start the server');
+});
 
 test('a built-in lab without a translation says that it is in English', async ({ page }) => {
   await page.goto('./?lab=11-port-taken&lang=es');
@@ -142,32 +137,28 @@ test('a built-in lab without a translation says that it is in English', async ({
 });
 
 for (const kind of ['assignment', 'exam'])
-  test(
-    `the SCORM package of an ${kind} has its built-in lab's translation`,
-    inGateIf(kind === 'assignment'),
-    async ({ page }) => {
-      const overlay = overlayOf(read(`${FOLDER}/es.po`));
-      const site = new Site();
-      await site.open();
-      try {
-        await page.goto(`${site.address}?teach`);
-        await page.getByLabel(`Add ${LAB.title}`).click();
-        await expect(page.getByRole('group', { name: LAB.title })).toBeVisible();
-        await page.getByLabel('Make this an exam').setChecked(kind === 'exam');
-        await button(page, 'Make the assignment').click();
-        const files = Object.entries(unzipSync(await downloaded(page, 'Download SCORM package')));
-        // The build escapes accents and backticks.
-        const [hint] = /[\w ,]{25,}/.exec(overlay(LAB.steps[0]!.hints[0]!)!)!;
-        expect(files.some(([, bytes]) => strFromU8(bytes).includes(hint))).toBe(kind !== 'exam');
-        for (const [path, bytes] of files) site.put(`course/${path}`, bytes);
-        await page.goto(`${site.address}../course/index.html?lang=es`);
-        const sco = page.frameLocator('iframe');
-        await sco.locator('.class-dialog').getByRole('textbox').fill('Ana');
-        await page.keyboard.press('Enter');
-        await sco.locator('.class-list button').click();
-        await expect(sco.locator('.guide-body h1')).toHaveText(overlay(LAB.steps[0]!.title)!);
-      } finally {
-        await site.close();
-      }
-    },
-  );
+  test(`the SCORM package of an ${kind} has its built-in lab's translation`, async ({ page }) => {
+    const overlay = overlayOf(read(`${FOLDER}/es.po`));
+    const site = new Site();
+    await site.open();
+    try {
+      await page.goto(`${site.address}?teach`);
+      await page.getByLabel(`Add ${LAB.title}`).click();
+      await expect(page.getByRole('group', { name: LAB.title })).toBeVisible();
+      await page.getByLabel('Make this an exam').setChecked(kind === 'exam');
+      await button(page, 'Make the assignment').click();
+      const files = Object.entries(unzipSync(await downloaded(page, 'Download SCORM package')));
+      // The build escapes accents and backticks.
+      const [hint] = /[\w ,]{25,}/.exec(overlay(LAB.steps[0]!.hints[0]!)!)!;
+      expect(files.some(([, bytes]) => strFromU8(bytes).includes(hint))).toBe(kind !== 'exam');
+      for (const [path, bytes] of files) site.put(`course/${path}`, bytes);
+      await page.goto(`${site.address}../course/index.html?lang=es`);
+      const sco = page.frameLocator('iframe');
+      await sco.locator('.class-dialog').getByRole('textbox').fill('Ana');
+      await page.keyboard.press('Enter');
+      await sco.locator('.class-list button').click();
+      await expect(sco.locator('.guide-body h1')).toHaveText(overlay(LAB.steps[0]!.title)!);
+    } finally {
+      await site.close();
+    }
+  });

@@ -13,7 +13,6 @@ import { drop } from '../helpers/folder-drop';
 import { openPage, prompt, speed, type } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
-import { ALL_ONLY } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -75,34 +74,30 @@ test('a dropped tarball, wheel and git bundle can be installed', async ({ page }
   await type(page, 'node1', 'git clone lib.bundle && cat lib/origin.txt', '\nfrom the bundle\n');
 });
 
-test(
-  'a run that is too large for a link is shared as a file, which opens',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page, ONE);
-    await prompt(page);
-    await dropFile(page, 'noise.bin', randomBytes(1_600_000));
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    await expect(page.getByText('too large for a link')).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Copy the link' })).toBeDisabled();
-    const text = String(await downloadBy(page.getByRole('button', { name: 'Save as a file' })));
-    await page.keyboard.press('Escape');
+test('a run that is too large for a link is shared as a file, which opens', async ({ page }) => {
+  await openPage(page, ONE);
+  await prompt(page);
+  await dropFile(page, 'noise.bin', randomBytes(1_600_000));
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.getByText('too large for a link')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Copy the link' })).toBeDisabled();
+  const text = String(await downloadBy(page.getByRole('button', { name: 'Save as a file' })));
+  await page.keyboard.press('Escape');
 
-    await chooseFromMenu(page, 'My runs');
-    const runs = page.getByRole('dialog', { name: 'My runs' });
-    const importText = (content: string) => {
-      const buffer = Buffer.from(`\ufeff${content}\r\n`, 'utf16le');
-      return runs.getByLabel('Import').setInputFiles({ name: 'big.txt', mimeType: '', buffer });
-    };
-    await importText(text.slice(0, 5000));
-    await expect(runs.getByRole('alert')).toContainText('cut off');
-    await importText(text);
-    const reloaded = page.waitForEvent('load');
-    await runs.getByRole('button', { name: 'big', exact: true }).click();
-    await reloaded;
-    await type(page, 'node1', 'wc -c noise.bin', '1600000 noise.bin');
-  },
-);
+  await chooseFromMenu(page, 'My runs');
+  const runs = page.getByRole('dialog', { name: 'My runs' });
+  const importText = (content: string) => {
+    const buffer = Buffer.from(`\ufeff${content}\r\n`, 'utf16le');
+    return runs.getByLabel('Import').setInputFiles({ name: 'big.txt', mimeType: '', buffer });
+  };
+  await importText(text.slice(0, 5000));
+  await expect(runs.getByRole('alert')).toContainText('cut off');
+  await importText(text);
+  const reloaded = page.waitForEvent('load');
+  await runs.getByRole('button', { name: 'big', exact: true }).click();
+  await reloaded;
+  await type(page, 'node1', 'wc -c noise.bin', '1600000 noise.bin');
+});
 
 test('lab progress is imported, continued and exported', async ({ page }) => {
   const file = 'src/ui/guide/testdata/progress-v1.json';

@@ -3,7 +3,6 @@ import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { dropFolder } from '../helpers/folder-drop';
 import { enter, openPage, prompt, shows, speed } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 
 test.beforeEach(skipPreloading);
@@ -131,7 +130,7 @@ test('a React front end reaches the database through a placeholder', async ({ pa
   await expect(frame.getByRole('listitem')).toContainText('failed for user "shop"');
 });
 
-test('a notice offers a placeholder for an unknown image', ALL_ONLY, async ({ page }) => {
+test('a notice offers a placeholder for an unknown image', async ({ page }) => {
   await openPage(page, '/?nodes=2');
   await prompt(page);
   await speed(page, '10×');

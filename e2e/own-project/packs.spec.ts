@@ -4,7 +4,6 @@ import { readGolden } from '../../src/testing/compatibility/golden';
 import { serveSlowly } from '../../src/testing/slow-site';
 import { Site } from '../helpers/site';
 import { openPage, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -30,7 +29,7 @@ test('a package is downloaded once, and a failed download fails its command', as
   expect(asked.filter((address) => /packs\/cors/.test(address)).length).toBeLessThan(3);
 });
 
-test('the first import of a CPython module works offline', ALL_ONLY, async ({ page }) => {
+test('the first import of a CPython module works offline', async ({ page }) => {
   const site = new Site();
   await site.open();
   await openPage(page, `${site.address}?nodes=1`);

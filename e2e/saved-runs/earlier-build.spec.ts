@@ -5,7 +5,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { chooseFromMenu } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, shows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -23,27 +22,23 @@ async function rebuild(page: Page): Promise<void> {
   await expect(page.locator('.step-status')).toHaveCount(0, REPLAY);
 }
 
-test(
-  'a step whose command the old build lacks is finished after a rebuild',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page, `/?lab=07-no-gap${fragmentOf('332bc3f9/04-postgres-volume')}`);
-    await expect(page.getByText('where this step may not work')).toBeVisible(REPLAY);
-    await type(page, 'node1', 'chaos traffic 80 10', 'is not a chaos command');
-    await rebuild(page);
-    await type(page, 'node1', 'docker service create -q --name web -p 80:80 nginx:1.28');
-    await type(page, 'node1', 'chaos traffic 80 10');
-    await button(page, 'Next step').click(REPLAY);
-    await expect(page.getByRole('heading', { name: 'Update with the default' })).toBeVisible();
+test('a step whose command the old build lacks is finished after a rebuild', async ({ page }) => {
+  await openPage(page, `/?lab=07-no-gap${fragmentOf('332bc3f9/04-postgres-volume')}`);
+  await expect(page.getByText('where this step may not work')).toBeVisible(REPLAY);
+  await type(page, 'node1', 'chaos traffic 80 10', 'is not a chaos command');
+  await rebuild(page);
+  await type(page, 'node1', 'docker service create -q --name web -p 80:80 nginx:1.28');
+  await type(page, 'node1', 'chaos traffic 80 10');
+  await button(page, 'Next step').click(REPLAY);
+  await expect(page.getByRole('heading', { name: 'Update with the default' })).toBeVisible();
 
-    await chooseFromMenu(page, 'My runs');
-    const runs = page.getByRole('dialog', { name: 'My runs' }).getByRole('listitem');
-    await expect(runs).toHaveCount(2);
-    await runs.last().locator('.runs-name').click();
-    await expect(button(page, BADGE)).toBeVisible(REPLAY);
-    await shows(page, 'is not a chaos command');
-  },
-);
+  await chooseFromMenu(page, 'My runs');
+  const runs = page.getByRole('dialog', { name: 'My runs' }).getByRole('listitem');
+  await expect(runs).toHaveCount(2);
+  await runs.last().locator('.runs-name').click();
+  await expect(button(page, BADGE)).toBeVisible(REPLAY);
+  await shows(page, 'is not a chaos command');
+});
 
 test('a rebuild keeps the step, the done steps and the answers', async ({ page }) => {
   await openPage(page, `/${fragmentOf('7d17cb3f/02-lab-with-answers')}`);

@@ -1,7 +1,6 @@
 /** The rows of the README in `golden/490d5d50` that need a browser. */
 import { expect, test, type Page } from '@playwright/test';
 import { expectedOf, goldenPath, PUZZLE_LINKS } from '../../src/testing/compatibility/golden';
-import { ALL_ONLY } from '../helpers/gate';
 import { openLink, restoreStorage } from '../helpers/golden';
 import { expectGrades } from '../helpers/gradebook-steps';
 import { skipPreloading } from '../helpers/preloading';
@@ -19,7 +18,7 @@ async function expectSolved(page: Page, puzzles: readonly RegExp[]): Promise<voi
 const VOTE_TWICE = /Vote twice.*Solved in 5 moves/;
 
 for (const name of ['01-raft-message-moves', '02-layers-packages-tcpdump'])
-  test(`a link shows the same output as before: ${name}`, ALL_ONLY, async ({ page }) => {
+  test(`a link shows the same output as before: ${name}`, async ({ page }) => {
     await openLink(page, RELEASE, `${name}/link.txt`);
     await shows(page, expectedOf(RELEASE, name).shows['node1']!.at(-1)!);
     if (name.startsWith('01'))
@@ -27,7 +26,7 @@ for (const name of ['01-raft-message-moves', '02-layers-packages-tcpdump'])
     await expect(page.getByText('differs from the saved run')).toHaveCount(0);
   });
 
-test('puzzle links open their positions, and don’t count as solved', ALL_ONLY, async ({ page }) => {
+test('puzzle links open their positions, and don’t count as solved', async ({ page }) => {
   for (const { link, isSolved, movesPlayed, says } of PUZZLE_LINKS) {
     await page.goto(`/${new URL(link).search}`);
     await expect(page.locator('.puzzle')).toContainText(says);
@@ -46,7 +45,7 @@ test('a progress file brings its puzzle', async ({ page }) => {
   await expectSolved(page, [VOTE_TWICE]);
 });
 
-test('browser storage has the puzzle, the practice and the work', ALL_ONLY, async ({ page }) => {
+test('browser storage has the puzzle, the practice and the work', async ({ page }) => {
   await page.clock.setSystemTime(new Date(2027, 0, 8, 10));
   await restoreStorage(page, RELEASE);
   await expectSolved(page, [VOTE_TWICE]);
@@ -60,22 +59,18 @@ test('browser storage has the puzzle, the practice and the work', ALL_ONLY, asyn
   );
 });
 
-test(
-  'the teacher’s storage has the grades, and its term keeps its labs',
-  ALL_ONLY,
-  async ({ page }) => {
-    await restoreStorage(page, RELEASE, 'storage-teacher.json');
-    await page.goto('/?teach');
-    await page.getByText('Grade', { exact: true }).click();
-    await page.getByRole('button', { name: 'Student Two' }).click();
-    const panel = page.getByRole('complementary', { name: 'Student' });
-    await expect(panel).toContainText('The teacher withdrew “The image”');
-    await expect(panel.getByLabel('Comment')).toHaveValue('=1+1 <b>x</b>, "half" for step 3');
-    await panel.getByRole('button', { name: 'Close' }).click();
-    await expectGrades(page, ['Student One|9|9', 'Student Two|4|4']);
+test('the teacher’s storage has the grades, and its term keeps its labs', async ({ page }) => {
+  await restoreStorage(page, RELEASE, 'storage-teacher.json');
+  await page.goto('/?teach');
+  await page.getByText('Grade', { exact: true }).click();
+  await page.getByRole('button', { name: 'Student Two' }).click();
+  const panel = page.getByRole('complementary', { name: 'Student' });
+  await expect(panel).toContainText('The teacher withdrew “The image”');
+  await expect(panel.getByLabel('Comment')).toHaveValue('=1+1 <b>x</b>, "half" for step 3');
+  await panel.getByRole('button', { name: 'Close' }).click();
+  await expectGrades(page, ['Student One|9|9', 'Student Two|4|4']);
 
-    await page.goto('/?course');
-    await page.locator('[href*=orchestration]', { hasText: 'Teach this course' }).click();
-    await expect(page.getByLabel('Link for your students')).toHaveValue(/term=Spring\+2027$/);
-  },
-);
+  await page.goto('/?course');
+  await page.locator('[href*=orchestration]', { hasText: 'Teach this course' }).click();
+  await expect(page.getByLabel('Link for your students')).toHaveValue(/term=Spring\+2027$/);
+});

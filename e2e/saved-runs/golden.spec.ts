@@ -11,7 +11,6 @@ import { openLink, openStorage } from '../helpers/golden';
 import { skipPreloading } from '../helpers/preloading';
 import { front, openPage, prompt, shows, type } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
-import { inGateIf } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -35,24 +34,18 @@ for (const release of ['332bc3f9', '7d17cb3f']) {
   test.describe(release, () => {
     // A moment opens on the stage, and has a test of its own.
     const runs = runsOf(release).filter((name) => !expectedOf(release, name).moment);
-    // The Express app needs the packs of its release.
-    const inGate = runs.find((name) => name === '03-npm-express') ?? runs[0];
     for (const name of runs)
-      test(
-        `a link shows the same output as before: ${name}`,
-        inGateIf(name === inGate),
-        async ({ page }) => {
-          await openLink(page, release, `${name}/link.txt`);
-          await expect(page.getByRole('button', { name: 'Earlier simulator version' })).toBeVisible(
-            REPLAY,
-          );
-          for (const [node, lines] of Object.entries(expectedOf(release, name).shows)) {
-            await front(page, node);
-            await shows(page, lines.at(-1)!);
-          }
-          await expect(page.getByText('differs from the saved run')).toHaveCount(0);
-        },
-      );
+      test(`a link shows the same output as before: ${name}`, async ({ page }) => {
+        await openLink(page, release, `${name}/link.txt`);
+        await expect(page.getByRole('button', { name: 'Earlier simulator version' })).toBeVisible(
+          REPLAY,
+        );
+        for (const [node, lines] of Object.entries(expectedOf(release, name).shows)) {
+          await front(page, node);
+          await shows(page, lines.at(-1)!);
+        }
+        await expect(page.getByText('differs from the saved run')).toHaveCount(0);
+      });
 
     test('an exported run is imported', async ({ page }) => {
       await openPage(page, '/?nodes=1');

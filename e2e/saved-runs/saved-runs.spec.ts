@@ -6,7 +6,6 @@ import { readRun } from '../../src/ui/state/run/read-run';
 import { addressOf, type SharedRun } from '../../src/ui/state/run/run-link';
 import { front, openPage, prompt, rows, shows, type } from '../helpers/terminal';
 import { skipPreloading } from '../helpers/preloading';
-import { ALL_ONLY, inGateIf } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -33,27 +32,23 @@ function lastLines(folder: string, node: string): string {
 }
 
 for (const name of RUNS)
-  test(
-    `an old link shows the same output as before: ${name}`,
-    inGateIf(name === RUNS[0]),
-    async ({ page }) => {
-      const folder = `${FOLDER}/${name}`;
-      await openPage(page, `/${hashOf(linkIn(folder))}`);
-      const older = page.getByRole('button', { name: 'Earlier simulator version' });
-      await expect(older).toBeVisible({ timeout: 180_000 });
-      const { state } = JSON.parse(readFileSync(`${folder}/expected.json`, 'utf8')) as {
-        readonly state: Readonly<Record<string, unknown>>;
-      };
-      // Removed nodes no longer have a terminal.
-      for (const node of Object.keys(state)) {
-        if (!existsSync(`${folder}/${node}.1.screen`)) continue;
-        await front(page, node);
-        expect(letters(await rows(page))).toContain(lastLines(folder, node));
-      }
-    },
-  );
+  test(`an old link shows the same output as before: ${name}`, async ({ page }) => {
+    const folder = `${FOLDER}/${name}`;
+    await openPage(page, `/${hashOf(linkIn(folder))}`);
+    const older = page.getByRole('button', { name: 'Earlier simulator version' });
+    await expect(older).toBeVisible({ timeout: 180_000 });
+    const { state } = JSON.parse(readFileSync(`${folder}/expected.json`, 'utf8')) as {
+      readonly state: Readonly<Record<string, unknown>>;
+    };
+    // Removed nodes no longer have a terminal.
+    for (const node of Object.keys(state)) {
+      if (!existsSync(`${folder}/${node}.1.screen`)) continue;
+      await front(page, node);
+      expect(letters(await rows(page))).toContain(lastLines(folder, node));
+    }
+  });
 
-test('an old run can be opened with the current simulator build', ALL_ONLY, async ({ page }) => {
+test('an old run can be opened with the current simulator build', async ({ page }) => {
   await openPage(page, `/${hashOf(linkIn(PAST))}`);
   const older = page.getByRole('button', { name: 'Earlier simulator version' });
   await older.click({ timeout: 90_000 });
@@ -68,7 +63,7 @@ test('an old run can be opened with the current simulator build', ALL_ONLY, asyn
   await expect(older).toBeHidden();
 });
 
-test('a run whose simulator build is missing explains what to do', ALL_ONLY, async ({ page }) => {
+test('a run whose simulator build is missing explains what to do', async ({ page }) => {
   const { run, lines } = readRun(linkIn(PAST)) as SharedRun;
   const other = { run: run.replace('{', '{"machines":"ab12",'), lines };
   await openPage(page, addressOf('/', other));

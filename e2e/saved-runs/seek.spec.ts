@@ -6,7 +6,6 @@ import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, prompt, shows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 import { chooseOnTimeline } from '../helpers/menu';
 
 test.beforeEach(skipPreloading);
@@ -44,7 +43,7 @@ test('seeks back, branches, returns and shares the run', async ({ page, context 
   await shows(other, 'docker service create -d --name web nginx');
 });
 
-test('an endless computation offers a way back', ALL_ONLY, async ({ page }) => {
+test('an endless computation offers a way back', async ({ page }) => {
   await page.clock.install();
   await openPage(page);
   await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');

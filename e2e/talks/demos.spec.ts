@@ -9,7 +9,6 @@ import { accessible } from '../helpers/accessible';
 import { drop } from '../helpers/folder-drop';
 import { layoutProblems } from '../helpers/layout';
 import { openPage, prompt, type } from '../helpers/terminal';
-import { ALL_ONLY, inGateIf } from '../helpers/gate';
 
 const MAX_WORDS = 40;
 /** The minimum font size, as a fraction of the screen's width: 28 px at 1920x1080. */
@@ -39,51 +38,43 @@ async function expectToBeReadable(page: Page, where: string): Promise<void> {
 }
 
 for (const { name, beats } of DEMOS) {
-  test(
-    `${name} can be read from the last row`,
-    inGateIf(name === DEMOS[0]!.name),
-    async ({ page }) => {
-      const folder = process.env['DRYDOCK_SHOTS'];
-      await page.goto(`./?stage=${name}`);
-      await started(page);
-      // The gallery's still images come from the same deterministic run, so their captions must match the live
-      // demo's.
-      const file = new URL(`../../src/ui/demos/gallery/stills/${name}.json`, import.meta.url);
-      const stills = JSON.parse(readFileSync(file, 'utf8')) as { text: string }[];
-      expect(stills).toHaveLength(beats.length);
-      for (const [i, { text }] of stills.entries()) {
-        await page.keyboard.press('PageDown');
-        await expect(caption(page)).toHaveText(text);
-        for (const size of i % 2 === 0 ? PROJECTORS : PROJECTORS.toReversed()) {
-          await page.setViewportSize(size);
-          await expect(page.locator('.stage')).toHaveCSS('--zoom', String(size.width / 1200));
-          await expectToBeReadable(page, `${name}, beat ${i + 1}, ${size.width} px`);
-          if (folder && size.width === 1920)
-            await page.screenshot({ path: `${folder}/${name}-${i + 1}.png` });
-        }
+  test(`${name} can be read from the last row`, async ({ page }) => {
+    const folder = process.env['DRYDOCK_SHOTS'];
+    await page.goto(`./?stage=${name}`);
+    await started(page);
+    // The gallery's still images come from the same deterministic run, so their captions must match the live
+    // demo's.
+    const file = new URL(`../../src/ui/demos/gallery/stills/${name}.json`, import.meta.url);
+    const stills = JSON.parse(readFileSync(file, 'utf8')) as { text: string }[];
+    expect(stills).toHaveLength(beats.length);
+    for (const [i, { text }] of stills.entries()) {
+      await page.keyboard.press('PageDown');
+      await expect(caption(page)).toHaveText(text);
+      for (const size of i % 2 === 0 ? PROJECTORS : PROJECTORS.toReversed()) {
+        await page.setViewportSize(size);
+        await expect(page.locator('.stage')).toHaveCSS('--zoom', String(size.width / 1200));
+        await expectToBeReadable(page, `${name}, beat ${i + 1}, ${size.width} px`);
+        if (folder && size.width === 1920)
+          await page.screenshot({ path: `${folder}/${name}-${i + 1}.png` });
       }
-    },
-  );
+    }
+  });
 }
 
 const WITH_WHAT_IF = DEMOS.filter(({ whatIf }) => whatIf !== '');
 for (const { name } of WITH_WHAT_IF) {
-  test(
-    `the what-if of ${name} can be read from the last row`,
-    inGateIf(name === WITH_WHAT_IF[0]!.name),
-    async ({ page }) => {
-      await page.goto(`./?demos=${name}&whatif`);
-      const sides = page.locator('.what-if section');
-      await expect(sides.locator('.scene-picture')).toHaveCount(2, { timeout: 120_000 });
-      for (const size of PROJECTORS) {
-        await page.setViewportSize(size);
-        const options = { minPx: MIN_TYPE * size.width, hasObjects: false };
-        await expect.poll(() => layoutProblems(page, '.what-if', options)).toEqual([]);
-      }
-      for (const text of await sides.allInnerTexts())
-        expect(text.match(/\S*\w\S*/g)!.length, text).toBeLessThanOrEqual(MAX_WORDS);
-    },
-  );
+  test(`the what-if of ${name} can be read from the last row`, async ({ page }) => {
+    await page.goto(`./?demos=${name}&whatif`);
+    const sides = page.locator('.what-if section');
+    await expect(sides.locator('.scene-picture')).toHaveCount(2, { timeout: 120_000 });
+    for (const size of PROJECTORS) {
+      await page.setViewportSize(size);
+      const options = { minPx: MIN_TYPE * size.width, hasObjects: false };
+      await expect.poll(() => layoutProblems(page, '.what-if', options)).toEqual([]);
+    }
+    for (const text of await sides.allInnerTexts())
+      expect(text.match(/\S*\w\S*/g)!.length, text).toBeLessThanOrEqual(MAX_WORDS);
+  });
 }
 
 const OWN_DEMO = `---
@@ -166,85 +157,80 @@ test('the gallery works on a phone, without a cluster', async ({ page }) => {
   expect(page.workers()).toEqual([]);
 });
 
-test(
-  "a demo's what-if is dragged, repeated with other seeds, and shared",
-  ALL_ONLY,
-  async ({ page }) => {
-    await page.setViewportSize(PROJECTORS[0]);
-    await page.goto('./?demos=leader-crash');
-    await page.getByRole('button', { name: 'What if…' }).click();
-    const outage = async (title: string) =>
-      parseInt(
-        await page
-          .getByRole('region', { name: title })
-          .getByText('without a working leader')
-          .innerText(),
-      );
-    const [usual, short] = [await outage('10s timeout'), await outage('3s timeout')];
-    expect(short).toBeLessThan(usual);
-    const options = { minPx: 28, hasObjects: false };
-    expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
-    await accessible(page, 'all');
-    await page.getByRole('slider', { name: 'timeout' }).fill('25');
-    expect(await outage('25s timeout')).toBeGreaterThanOrEqual(24);
-    await page.getByRole('button', { name: 'Many seeds' }).click();
-    await expect(page.getByRole('region', { name: '25s timeout' })).toContainText(
-      /\(([2-9]|1\d) of 12/,
+test("a demo's what-if is dragged, repeated with other seeds, and shared", async ({ page }) => {
+  await page.setViewportSize(PROJECTORS[0]);
+  await page.goto('./?demos=leader-crash');
+  await page.getByRole('button', { name: 'What if…' }).click();
+  const outage = async (title: string) =>
+    parseInt(
+      await page
+        .getByRole('region', { name: title })
+        .getByText('without a working leader')
+        .innerText(),
     );
-    await page.getByRole('button', { name: 'Copy a link' }).click();
-    await page.goto(await page.getByLabel('Link to this what-if').inputValue());
-    expect(await outage('10s timeout')).toBe(usual);
-    await expect(page.getByRole('slider', { name: 'timeout' })).toHaveValue('25');
-    await expect(page.locator('.what-if-caption')).toContainText(
-      `chaos crash node1Seconds without a leader: ${usual} without the change`,
-    );
-  },
-);
+  const [usual, short] = [await outage('10s timeout'), await outage('3s timeout')];
+  expect(short).toBeLessThan(usual);
+  const options = { minPx: 28, hasObjects: false };
+  expect(await layoutProblems(page, '.what-if', options)).toEqual([]);
+  await accessible(page, 'all');
+  await page.getByRole('slider', { name: 'timeout' }).fill('25');
+  expect(await outage('25s timeout')).toBeGreaterThanOrEqual(24);
+  await page.getByRole('button', { name: 'Many seeds' }).click();
+  await expect(page.getByRole('region', { name: '25s timeout' })).toContainText(
+    /\(([2-9]|1\d) of 12/,
+  );
+  await page.getByRole('button', { name: 'Copy a link' }).click();
+  await page.goto(await page.getByLabel('Link to this what-if').inputValue());
+  expect(await outage('10s timeout')).toBe(usual);
+  await expect(page.getByRole('slider', { name: 'timeout' })).toHaveValue('25');
+  await expect(page.locator('.what-if-caption')).toContainText(
+    `chaos crash node1Seconds without a leader: ${usual} without the change`,
+  );
+});
 
-test(
-  "a lab's what-if forks the learner's cluster, and its link opens at that moment",
-  ALL_ONLY,
-  async ({ page, context }) => {
-    await openPage(page, './?nodes=1');
-    await prompt(page);
-    const setup = 'docker swarm init\ndocker service create -q --name web -p 80:80 nginx';
-    const whatIf =
-      'Nothing | Removed\nchaos traffic 80 5\nchange node1$ docker service rm web\nwait 10s';
-    const lab = `---\nnodes: 1\n---\n~~~setup\n${setup}\n~~~\n## Compare\n~~~whatif\n${whatIf}\n~~~\n`;
-    await drop(page, 'mine', { 'mine.md': lab }, 'mine.md');
-    await expect(page.getByRole('button', { name: 'Compare both' })).toBeVisible();
-    await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible();
-    await page.getByRole('button', { name: 'Compare both' }).click();
-    await expect(page.getByRole('region', { name: 'Nothing' })).toContainText(
-      /\d\d answered0 failed/,
-    );
-    const removed = page.getByRole('region', { name: 'Removed' });
-    await expect(removed).toContainText(/[1-9]\d* failed/);
-    await page.getByRole('button', { name: 'Copy a link' }).click();
-    const other = await context.newPage();
-    await other.goto(await page.getByLabel('Link to this what-if').inputValue());
-    await expect(other.getByRole('region', { name: 'Removed' })).toHaveText(
-      (await removed.textContent())!,
-    );
-    await page.keyboard.press('Escape');
-    await type(page, 'node1', 'docker service ls', /web +replicated +1\/1/);
+test("a lab's what-if forks the learner's cluster, and its link opens at that moment", async ({
+  page,
+  context,
+}) => {
+  await openPage(page, './?nodes=1');
+  await prompt(page);
+  const setup = 'docker swarm init\ndocker service create -q --name web -p 80:80 nginx';
+  const whatIf =
+    'Nothing | Removed\nchaos traffic 80 5\nchange node1$ docker service rm web\nwait 10s';
+  const lab = `---\nnodes: 1\n---\n~~~setup\n${setup}\n~~~\n## Compare\n~~~whatif\n${whatIf}\n~~~\n`;
+  await drop(page, 'mine', { 'mine.md': lab }, 'mine.md');
+  await expect(page.getByRole('button', { name: 'Compare both' })).toBeVisible();
+  await expect(page.locator('.guide-next[aria-disabled="false"]')).toBeVisible();
+  await page.getByRole('button', { name: 'Compare both' }).click();
+  await expect(page.getByRole('region', { name: 'Nothing' })).toContainText(
+    /\d\d answered0 failed/,
+  );
+  const removed = page.getByRole('region', { name: 'Removed' });
+  await expect(removed).toContainText(/[1-9]\d* failed/);
+  await page.getByRole('button', { name: 'Copy a link' }).click();
+  const other = await context.newPage();
+  await other.goto(await page.getByLabel('Link to this what-if').inputValue());
+  await expect(other.getByRole('region', { name: 'Removed' })).toHaveText(
+    (await removed.textContent())!,
+  );
+  await page.keyboard.press('Escape');
+  await type(page, 'node1', 'docker service ls', /web +replicated +1\/1/);
 
-    // A rehearsal leaves a saved run, whose notice must stay off the stage.
-    await other.close();
-    await page.reload();
-    await expect(page.getByText('Restored your run')).toBeVisible();
-    await page.goto(page.url().replace('?', '?stage&'));
-    await expect(page.locator('.stage [data-object="task:web.1"]').first()).toBeAttached();
-    await expect(page.locator('.run-line')).toHaveCount(0);
-    await page.keyboard.press('w');
-    await page.getByRole('radio', { name: 'Scale web' }).check();
-    await accessible(page);
-    await page.getByRole('button', { name: 'Compare', exact: true }).click();
-    await expect(page.getByRole('region', { name: 'web scaled to 3' })).toContainText('web 3/3');
-  },
-);
+  // A rehearsal leaves a saved run, whose notice must stay off the stage.
+  await other.close();
+  await page.reload();
+  await expect(page.getByText('Restored your run')).toBeVisible();
+  await page.goto(page.url().replace('?', '?stage&'));
+  await expect(page.locator('.stage [data-object="task:web.1"]').first()).toBeAttached();
+  await expect(page.locator('.run-line')).toHaveCount(0);
+  await page.keyboard.press('w');
+  await page.getByRole('radio', { name: 'Scale web' }).check();
+  await accessible(page);
+  await page.getByRole('button', { name: 'Compare', exact: true }).click();
+  await expect(page.getByRole('region', { name: 'web scaled to 3' })).toContainText('web 3/3');
+});
 
-test('the speaker notes answer a beat’s question', ALL_ONLY, async ({ page, context }) => {
+test('the speaker notes answer a beat’s question', async ({ page, context }) => {
   await page.goto('./?stage=two-leaders');
   await started(page);
   const opened = context.waitForEvent('page');

@@ -4,7 +4,6 @@ import { expect, test, type Page } from '@playwright/test';
 import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { accessible } from '../helpers/accessible';
 import { embed } from '../helpers/cluster';
-import { ALL_ONLY } from '../helpers/gate';
 import { Site } from '../helpers/site';
 import { skipPreloading } from '../helpers/preloading';
 
@@ -22,7 +21,7 @@ test.afterEach(() => site.close());
 const cluster = (page: Page, at: number) => page.locator('drydock-cluster').nth(at);
 const frame = (page: Page, at: number) => cluster(page, at).locator('iframe').contentFrame();
 
-test('a course page embeds three clusters', ALL_ONLY, async ({ page }) => {
+test('a course page embeds three clusters', async ({ page }) => {
   await page.goto(site.put('course.html', COURSE));
   const [first, managers, service] = [0, 1, 2].map((at) => cluster(page, at));
 

@@ -7,7 +7,6 @@ import { expect, test, type Page } from '@playwright/test';
 import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { accessible } from '../helpers/accessible';
 import { openPage, shows } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 import { chooseFromMenu } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 
@@ -220,22 +219,18 @@ async function watch(film: string): Promise<{ width: number; change: number }> {
   return { width: video.videoWidth, change };
 }
 
-test(
-  "W opens a demo's own what-if while the demo is being prepared",
-  ALL_ONLY,
-  async ({ page }) => {
-    // A press from outside the page could come after the preparation.
-    await page.addInitScript(() =>
-      new MutationObserver((_, observer) => {
-        if (!document.querySelector('.stage-title')?.textContent.includes('Preparing')) return;
-        observer.disconnect();
-        dispatchEvent(new KeyboardEvent('keydown', { key: 'w' }));
-      }).observe(document, { childList: true, subtree: true }),
-    );
-    await page.goto('./?stage=bad-update');
-    await page.locator('.what-if-sides[data-started="true"]').waitFor();
-    await page.keyboard.press('Escape');
-    await expect(page.locator('.what-if')).toBeHidden();
-    await expect(page.getByText('Press → to start.')).toBeVisible();
-  },
-);
+test("W opens a demo's own what-if while the demo is being prepared", async ({ page }) => {
+  // A press from outside the page could come after the preparation.
+  await page.addInitScript(() =>
+    new MutationObserver((_, observer) => {
+      if (!document.querySelector('.stage-title')?.textContent.includes('Preparing')) return;
+      observer.disconnect();
+      dispatchEvent(new KeyboardEvent('keydown', { key: 'w' }));
+    }).observe(document, { childList: true, subtree: true }),
+  );
+  await page.goto('./?stage=bad-update');
+  await page.locator('.what-if-sides[data-started="true"]').waitFor();
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.what-if')).toBeHidden();
+  await expect(page.getByText('Press → to start.')).toBeVisible();
+});

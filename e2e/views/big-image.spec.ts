@@ -6,9 +6,8 @@ import { expect, test } from '@playwright/test';
 import { dropBigImage } from '../../src/testing/bench/big-image';
 import { layoutProblems } from '../helpers/layout';
 import { openPage, prompt } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
-test('a large image opens and only the visible files are rendered', ALL_ONLY, async ({ page }) => {
+test('a large image opens and only the visible files are rendered', async ({ page }) => {
   await openPage(page);
   await prompt(page);
   // This helper worker computes some of the layer digests.

@@ -9,7 +9,6 @@ import { expectToFit } from '../helpers/layout';
 import { run as runToEnd } from '../helpers/scenes';
 import { openPage, prompt, speed, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
-import { ALL_ONLY, inGateIf } from '../helpers/gate';
 
 const object = (page: Page, name: string) => page.locator(`[data-object="${name}"]`);
 
@@ -43,7 +42,7 @@ function layoutFaults(): string[] {
   ];
 }
 
-test('each command changes the picture of a host', ALL_ONLY, async ({ page }) => {
+test('each command changes the picture of a host', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 657 });
   await openPage(page, '/?nodes=1');
   await prompt(page);
@@ -148,22 +147,18 @@ function drawnNetworks(): Record<string, string[]> {
 }
 
 for (const seed of [50, 59, 179])
-  test(
-    `the networks of random project ${seed} can be read from the picture`,
-    inGateIf(seed === 50),
-    async ({ page }) => {
-      await page.setViewportSize({ width: 1366, height: 657 });
-      await openPage(page, '/?nodes=1');
-      await prompt(page);
-      await speed(page, '10×');
-      await page.locator('.terminal-screen').first().click();
-      const project = randomProject(seed);
-      await runToEnd(page, `echo '${composeFile(project)}' > compose.yaml; docker compose up -d`);
-      const wanted = project.map(({ name, networks }) => [name, networks.map((n) => `shop_${n}`)]);
-      await expect.poll(() => page.evaluate(drawnNetworks)).toEqual(Object.fromEntries(wanted));
-      await expect(page.locator('.host[data-scrolls]')).toHaveCount(0);
-      await expect(page.locator('.host [data-focus="true"]')).toHaveText(['shop Compose project']);
-      await expectToFit(page, `project ${seed}`, '.canvas-view');
-      await accessible(page);
-    },
-  );
+  test(`the networks of random project ${seed} can be read from the picture`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 657 });
+    await openPage(page, '/?nodes=1');
+    await prompt(page);
+    await speed(page, '10×');
+    await page.locator('.terminal-screen').first().click();
+    const project = randomProject(seed);
+    await runToEnd(page, `echo '${composeFile(project)}' > compose.yaml; docker compose up -d`);
+    const wanted = project.map(({ name, networks }) => [name, networks.map((n) => `shop_${n}`)]);
+    await expect.poll(() => page.evaluate(drawnNetworks)).toEqual(Object.fromEntries(wanted));
+    await expect(page.locator('.host[data-scrolls]')).toHaveCount(0);
+    await expect(page.locator('.host [data-focus="true"]')).toHaveText(['shop Compose project']);
+    await expectToFit(page, `project ${seed}`, '.canvas-view');
+    await accessible(page);
+  });

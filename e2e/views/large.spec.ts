@@ -2,14 +2,13 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { openPage, prompt, speed, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 
 test.beforeEach(skipPreloading);
 
 const SLOW = { timeout: 240_000 };
 
-test('searches, breaks and heals 1,000 nodes', ALL_ONLY, async ({ page }) => {
+test('searches, breaks and heals 1,000 nodes', async ({ page }) => {
   test.setTimeout(600_000);
   const headline = page.locator('.racks h2');
   const press = (name: string) => page.getByRole('button', { name }).click();
@@ -81,17 +80,13 @@ test('starts from the menu, shows progress and can be canceled', async ({ page }
   await prompt(page);
 });
 
-test(
-  'refuses a size that the device cannot hold, and offers a smaller one',
-  ALL_ONLY,
-  async ({ page }) => {
-    await page.addInitScript(() => Object.defineProperty(navigator, 'deviceMemory', { value: 1 }));
-    await openPage(page, '/?lab=12-scale');
-    await expect(page.getByRole('alert')).toContainText('1,000 nodes need about');
-    await expect(page.getByRole('link', { name: '1,000 nodes' })).toHaveCount(0);
-    await accessible(page);
-    await page.getByRole('link', { name: '100 nodes' }).click();
-    await expect(page.locator('.racks h2')).toHaveText('100 nodes are Ready', SLOW);
-    await expect(page.getByRole('heading', { name: 'Find a node' })).toBeVisible();
-  },
-);
+test('refuses a size that the device cannot hold, and offers a smaller one', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'deviceMemory', { value: 1 }));
+  await openPage(page, '/?lab=12-scale');
+  await expect(page.getByRole('alert')).toContainText('1,000 nodes need about');
+  await expect(page.getByRole('link', { name: '1,000 nodes' })).toHaveCount(0);
+  await accessible(page);
+  await page.getByRole('link', { name: '100 nodes' }).click();
+  await expect(page.locator('.racks h2')).toHaveText('100 nodes are Ready', SLOW);
+  await expect(page.getByRole('heading', { name: 'Find a node' })).toBeVisible();
+});

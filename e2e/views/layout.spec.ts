@@ -9,7 +9,6 @@ import { SIZES, expectToFit } from '../helpers/layout';
 import { chooseFromMenu } from '../helpers/menu';
 import { SCENES } from '../helpers/scenes';
 import { VIEWS, openView, showPicture } from '../helpers/views';
-import { inGateIf } from '../helpers/gate';
 
 const { DRYDOCK_SHOTS: folder, DRYDOCK_VIEWS: wanted } = process.env;
 const views = VIEWS.filter((view) => wanted?.includes(view) ?? true);
@@ -23,38 +22,21 @@ async function saveScreenshots(page: Page, name: string): Promise<void> {
   }
 }
 
-/** The gate checks each view on a laptop, with a cluster that gives it something to show. */
-const isInGate = (scene: string, size: (typeof SIZES)[number], view: string) =>
-  size === SIZES[0] && scene === (view === 'Compose' ? 'compose' : 'swarm-3');
-
-const TESTS = Object.entries(SCENES).flatMap(([scene, prepare]) =>
-  [true, false].map((inGate) => ({ scene, prepare, inGate })),
-);
-
-for (const { scene, prepare, inGate } of TESTS) {
-  const layouts = SIZES.map((size) => ({
-    size,
-    shown: views.filter((view) => isInGate(scene, size, view) === inGate),
-  })).filter(({ shown }) => shown.length > 0);
-  if (layouts.length === 0) continue;
-  test(
-    `every view fits${inGate ? ' a laptop' : ''}: ${scene}`,
-    inGateIf(inGate),
-    async ({ page }) => {
-      test.slow();
-      await prepare(page);
-      for (const { size, shown } of layouts) {
-        await page.setViewportSize(size);
-        await showPicture(page);
-        for (const view of shown) {
-          await openView(page, view);
-          // A view loads its code and its data after it opens.
-          await page.waitForTimeout(500);
-          await expectToFit(page, `${view} at ${size.width}x${size.height}`);
-          if (folder) await saveScreenshots(page, `${scene}-${view}-${size.width}`);
-          await accessible(page, 'all');
-        }
+for (const [scene, prepare] of Object.entries(SCENES)) {
+  test(`every view fits: ${scene}`, async ({ page }) => {
+    test.slow();
+    await prepare(page);
+    for (const size of SIZES) {
+      await page.setViewportSize(size);
+      await showPicture(page);
+      for (const view of views) {
+        await openView(page, view);
+        // A view loads its code and its data after it opens.
+        await page.waitForTimeout(500);
+        await expectToFit(page, `${view} at ${size.width}x${size.height}`);
+        if (folder) await saveScreenshots(page, `${scene}-${view}-${size.width}`);
+        await accessible(page, 'all');
       }
-    },
-  );
+    }
+  });
 }

@@ -4,7 +4,6 @@ import { RandomStream } from '../../src/lib/base';
 import { SIZES, expectToFit } from '../helpers/layout';
 import { run } from '../helpers/scenes';
 import { openPage, prompt, speed } from '../helpers/terminal';
-import { inGateIf } from '../helpers/gate';
 
 const SERVICES =
   'web api auth orders search mailer reports db cache queue index payments-api storefront agent cron'.split(
@@ -50,38 +49,32 @@ function randomSwarm(seed: number) {
 }
 
 for (const seed of SEEDS) {
-  test(
-    `a partitioned swarm with a stack fits: seed ${seed}`,
-    inGateIf(seed === SEEDS[0]),
-    async ({ page }) => {
-      const { nodes, networks, services, file, sides } = randomSwarm(seed);
-      await page.setViewportSize(SIZES[0]);
-      await openPage(page, `/?nodes=${nodes.length}&managers=3&seed=${seed}`);
-      await prompt(page);
-      await speed(page, 'max');
-      await page.locator('.terminal-screen').first().click();
-      await run(
-        page,
-        `printf '%s\\n' ${file.map((line) => `'${line}'`).join(' ')} | docker stack deploy -c - shop && sleep 15`,
-      );
-      await run(page, `chaos traffic 80 1 && chaos partition ${sides.join(' / ')} && sleep 50`);
-      await page.getByRole('button', { name: 'Pause time' }).click();
-      await expect(page.locator('.island')).toHaveCount(sides.length);
-      await expectToFit(page, 'the swarm', '.canvas-view');
-      if (process.env.DRYDOCK_SHOTS)
-        await page.screenshot({ path: `${process.env.DRYDOCK_SHOTS}/swarm-${seed}.png` });
-      for (const node of nodes)
-        await expect(page.locator(`.node-box[data-object="node:${node}"]`)).toContainText(node);
-      for (const network of networks) {
-        const shown = await page
-          .locator(`[data-object="network:shop_${network}"] .resource-user`)
-          .allInnerTexts();
-        const members = services.filter((service) => service.networks.includes(network));
-        expect(shown.sort()).toEqual(members.map(({ name }) => name).sort());
-      }
-      await expect(page.locator('[data-object="secret:shop_key"]')).toContainText(
-        services[1]!.name,
-      );
-    },
-  );
+  test(`a partitioned swarm with a stack fits: seed ${seed}`, async ({ page }) => {
+    const { nodes, networks, services, file, sides } = randomSwarm(seed);
+    await page.setViewportSize(SIZES[0]);
+    await openPage(page, `/?nodes=${nodes.length}&managers=3&seed=${seed}`);
+    await prompt(page);
+    await speed(page, 'max');
+    await page.locator('.terminal-screen').first().click();
+    await run(
+      page,
+      `printf '%s\\n' ${file.map((line) => `'${line}'`).join(' ')} | docker stack deploy -c - shop && sleep 15`,
+    );
+    await run(page, `chaos traffic 80 1 && chaos partition ${sides.join(' / ')} && sleep 50`);
+    await page.getByRole('button', { name: 'Pause time' }).click();
+    await expect(page.locator('.island')).toHaveCount(sides.length);
+    await expectToFit(page, 'the swarm', '.canvas-view');
+    if (process.env.DRYDOCK_SHOTS)
+      await page.screenshot({ path: `${process.env.DRYDOCK_SHOTS}/swarm-${seed}.png` });
+    for (const node of nodes)
+      await expect(page.locator(`.node-box[data-object="node:${node}"]`)).toContainText(node);
+    for (const network of networks) {
+      const shown = await page
+        .locator(`[data-object="network:shop_${network}"] .resource-user`)
+        .allInnerTexts();
+      const members = services.filter((service) => service.networks.includes(network));
+      expect(shown.sort()).toEqual(members.map(({ name }) => name).sort());
+    }
+    await expect(page.locator('[data-object="secret:shop_key"]')).toContainText(services[1]!.name);
+  });
 }

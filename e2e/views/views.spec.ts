@@ -2,7 +2,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
 import { embed } from '../helpers/cluster';
-import { ALL_ONLY } from '../helpers/gate';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage, prompt, shows, speed, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
@@ -132,38 +131,34 @@ test('a dropped archive is loaded, and a bad one is rejected', async ({ page }) 
   await expect(page.locator('.file-pane pre')).toContainText('hello from outside');
 });
 
-test(
-  'raft: a preset failure, its safety properties and its elections',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page);
-    await prompt(page);
-    await chooseFromMenu(page, 'Failure demos');
-    await accessible(page);
-    await speed(page, '10×');
-    await page.getByRole('button', { name: 'Network partition' }).click();
-    await expect(page.locator('.failures-state').getByText('Finished')).toBeVisible();
-    await expect(page.locator('.raft .board-disc[data-role="leader"]')).toHaveCount(1);
-    await expect(page.locator('.raft .board-side')).toHaveText('3 of 3: quorum');
-    await page.locator('.raft [data-object="node:node1"]').click();
-    await page.locator('.board-card').getByRole('button', { name: 'Inspect' }).click();
-    await expect(page.locator('.inspector [open]')).toContainText('Match index');
-    await accessible(page);
-    await page.keyboard.press('Escape');
-    await page
-      .getByRole('row', { name: 'Log of node1' })
-      .getByRole('button', { name: /label node\d demo=write-2, committed/ })
-      .click();
-    await expect(page.locator('.inspector')).toContainText('Raft log');
-    await page.getByRole('button', { name: 'Raft details' }).click();
-    await expect(page.locator('.raft-events')).toContainText('Leader node1 steps down');
-    await expect(page.locator('.raft-safety li[data-broken="false"]')).toHaveCount(6);
-    await accessible(page);
-    // After switching from a view's tab to a node's tab, keystrokes go to the node.
-    await openView(page, 'Services');
-    await type(page, 'node2', 'hostname', /\nnode2/);
-  },
-);
+test('raft: a preset failure, its safety properties and its elections', async ({ page }) => {
+  await openPage(page);
+  await prompt(page);
+  await chooseFromMenu(page, 'Failure demos');
+  await accessible(page);
+  await speed(page, '10×');
+  await page.getByRole('button', { name: 'Network partition' }).click();
+  await expect(page.locator('.failures-state').getByText('Finished')).toBeVisible();
+  await expect(page.locator('.raft .board-disc[data-role="leader"]')).toHaveCount(1);
+  await expect(page.locator('.raft .board-side')).toHaveText('3 of 3: quorum');
+  await page.locator('.raft [data-object="node:node1"]').click();
+  await page.locator('.board-card').getByRole('button', { name: 'Inspect' }).click();
+  await expect(page.locator('.inspector [open]')).toContainText('Match index');
+  await accessible(page);
+  await page.keyboard.press('Escape');
+  await page
+    .getByRole('row', { name: 'Log of node1' })
+    .getByRole('button', { name: /label node\d demo=write-2, committed/ })
+    .click();
+  await expect(page.locator('.inspector')).toContainText('Raft log');
+  await page.getByRole('button', { name: 'Raft details' }).click();
+  await expect(page.locator('.raft-events')).toContainText('Leader node1 steps down');
+  await expect(page.locator('.raft-safety li[data-broken="false"]')).toHaveCount(6);
+  await accessible(page);
+  // After switching from a view's tab to a node's tab, keystrokes go to the node.
+  await openView(page, 'Services');
+  await type(page, 'node2', 'hostname', /\nnode2/);
+});
 
 test('services: explains why a task is pending and how to fix it, and shows a hint', async ({
   page,

@@ -2,7 +2,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { FLASK, writeProject } from '../../src/testing/preview-projects';
 import { accessible } from '../helpers/accessible';
-import { ALL_ONLY } from '../helpers/gate';
 import { run } from '../helpers/scenes';
 import { enter, openPage, prompt } from '../helpers/terminal';
 import { skipPreloading } from '../helpers/preloading';
@@ -51,7 +50,7 @@ test('an edit is previewed, and a tried improvement can be applied', async ({ pa
   await expect(page.locator('.editor-preview')).toContainText("didn't finish", { timeout: 60_000 });
 });
 
-test('a hidden secret is pointed out, but not in a challenge', ALL_ONLY, async ({ page }) => {
+test('a hidden secret is pointed out, but not in a challenge', async ({ page }) => {
   const setup = writeProject({ Dockerfile: LEAKY, '.env': 'KEY=1' });
   await openEditor(page, '/?nodes=1&seed=1', setup);
   await expect(page.locator('.editor-warning').first()).toContainText('only hides /app/.env');

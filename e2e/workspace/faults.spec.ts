@@ -6,7 +6,6 @@ import { listenToCluster, plantFaults, plantScreen } from '../helpers/faults';
 import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
 import { openView } from '../helpers/views';
-import { ALL_ONLY } from '../helpers/gate';
 
 const MYSQL = { scope: 'program', where: 'mysql', message: 'nested too deeply' } as const;
 const MACHINE = { scope: 'machine', where: 'node2', message: 'a route has its device' } as const;
@@ -58,31 +57,27 @@ test('a program that ends with an internal error is reported in one unobtrusive 
   expect(await pasted(page)).toContain(`Drydock ${about.version}, simulated`);
 });
 
-test(
-  'a crashed node reports the crash and powers on with one click',
-  ALL_ONLY,
-  async ({ page }) => {
-    await listenToCluster(page);
-    await openPage(page);
-    await prompt(page);
-    await crash(page);
-    const machine = page.locator('.machine[data-crashed="true"]');
-    await expect(machine).toContainText('node2');
-    await front(page, 'node2');
-    await expect(page.locator('.crash')).toContainText('node2 crashed because of a bug');
-    await expect(page.getByRole('tab', { name: /^node2\b.*crashed/ })).toBeVisible();
-    await accessible(page);
-    await machine.getByRole('button', { name: 'Power on' }).click();
-    await expect(machine).toHaveCount(0);
-    await expect(page.locator('.crash')).toHaveCount(0);
-    await expect(page.locator('.machine[data-power="off"]')).toHaveCount(0);
-    await front(page, 'node1');
-    await enter(page, 'hostname');
-    await shows(page, /\nnode1\n/);
-  },
-);
+test('a crashed node reports the crash and powers on with one click', async ({ page }) => {
+  await listenToCluster(page);
+  await openPage(page);
+  await prompt(page);
+  await crash(page);
+  const machine = page.locator('.machine[data-crashed="true"]');
+  await expect(machine).toContainText('node2');
+  await front(page, 'node2');
+  await expect(page.locator('.crash')).toContainText('node2 crashed because of a bug');
+  await expect(page.getByRole('tab', { name: /^node2\b.*crashed/ })).toBeVisible();
+  await accessible(page);
+  await machine.getByRole('button', { name: 'Power on' }).click();
+  await expect(machine).toHaveCount(0);
+  await expect(page.locator('.crash')).toHaveCount(0);
+  await expect(page.locator('.machine[data-power="off"]')).toHaveCount(0);
+  await front(page, 'node1');
+  await enter(page, 'hostname');
+  await shows(page, /\nnode1\n/);
+});
 
-test('takes screenshots of internal errors', ALL_ONLY, async ({ page }) => {
+test('takes screenshots of internal errors', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await listenToCluster(page);
   await openPage(page);

@@ -6,7 +6,6 @@ import { expect, test, type Page } from '@playwright/test';
 import type { FromCluster } from '../../src/host/protocol/messages';
 import { accessible } from '../helpers/accessible';
 import { enter, openPage, prompt, rows, shows } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 import { chooseTool } from '../helpers/menu';
 
 declare global {
@@ -48,34 +47,30 @@ const overhang = (page: Page) =>
     );
   });
 
-test(
-  'the last row and column are fully visible at every size and zoom level',
-  ALL_ONLY,
-  async ({ page }) => {
-    await openPage(page);
-    await prompt(page);
-    const device = await page.context().newCDPSession(page);
-    for (const [fullWidth, fullHeight] of WINDOWS)
-      for (const zoom of [1, 2]) {
-        const [width, height] = [fullWidth / zoom, fullHeight / zoom];
-        const metrics = { width, height, deviceScaleFactor: zoom, mobile: false };
-        await device.send('Emulation.setDeviceMetricsOverride', metrics);
-        const name = `${fullWidth}x${fullHeight} at ${zoom}00 %`;
-        if (width <= 720) {
-          for (const button of ['Share', 'Menu', 'Guide', 'Terminal'])
-            await expect(page.getByRole('button', { name: button, exact: true })).toBeInViewport({
-              ratio: 0.9,
-            });
-          await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-        }
-        await page.locator('.terminal-screen').click();
-        await enter(page, 'clear; seq 50; printf %0400d\\\\n 0');
-        await expect.poll(() => rows(page), name).toMatch(/\n0+\n\[node1\] ~ # ?$/);
-        await expect.poll(() => overhang(page), name).toBeLessThanOrEqual(0);
-        await page.screenshot({ path: `test-results/terminal-${width}x${height}.png` });
+test('the last row and column are fully visible at every size and zoom level', async ({ page }) => {
+  await openPage(page);
+  await prompt(page);
+  const device = await page.context().newCDPSession(page);
+  for (const [fullWidth, fullHeight] of WINDOWS)
+    for (const zoom of [1, 2]) {
+      const [width, height] = [fullWidth / zoom, fullHeight / zoom];
+      const metrics = { width, height, deviceScaleFactor: zoom, mobile: false };
+      await device.send('Emulation.setDeviceMetricsOverride', metrics);
+      const name = `${fullWidth}x${fullHeight} at ${zoom}00 %`;
+      if (width <= 720) {
+        for (const button of ['Share', 'Menu', 'Guide', 'Terminal'])
+          await expect(page.getByRole('button', { name: button, exact: true })).toBeInViewport({
+            ratio: 0.9,
+          });
+        await page.getByRole('button', { name: 'Terminal', exact: true }).click();
       }
-  },
-);
+      await page.locator('.terminal-screen').click();
+      await enter(page, 'clear; seq 50; printf %0400d\\\\n 0');
+      await expect.poll(() => rows(page), name).toMatch(/\n0+\n\[node1\] ~ # ?$/);
+      await expect.poll(() => overhang(page), name).toBeLessThanOrEqual(0);
+      await page.screenshot({ path: `test-results/terminal-${width}x${height}.png` });
+    }
+});
 
 test('^C copies the selection, or else interrupts within two frames of output; ^K erases', async ({
   page,

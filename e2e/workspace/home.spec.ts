@@ -3,7 +3,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { button } from '../helpers/class-steps';
-import { ALL_ONLY } from '../helpers/gate';
 import { Site } from '../helpers/site';
 import { openPage, shows, type } from '../helpers/terminal';
 
@@ -30,7 +29,7 @@ test('the layers tile opens an image with two containers', async ({ page }) => {
   await expect(view).toContainText('data.db');
 });
 
-test('learners, teachers and speakers need at most two clicks', ALL_ONLY, async ({ page }) => {
+test('learners, teachers and speakers need at most two clicks', async ({ page }) => {
   await page.goto(site.address);
   for (const [name, target] of [
     [/^Break Raft/, /^Elect a leader/],
@@ -64,7 +63,7 @@ test('the logo keeps the run', async ({ page }) => {
   await expect(page).toHaveURL(site.address);
 });
 
-test('Back leaves a lab, whether it was started or resumed', ALL_ONLY, async ({ page }) => {
+test('Back leaves a lab, whether it was started or resumed', async ({ page }) => {
   await openPage(page, site.address);
   await link(page, 'Start the first lab').click();
   await type(page, 'node1', 'echo $((6 * 7))', '42');
@@ -78,7 +77,7 @@ test('Back leaves a lab, whether it was started or resumed', ALL_ONLY, async ({ 
   await expect(page.locator('.guide-body h1')).toHaveText('Run a container');
 });
 
-test('a finished lab reopens only on request', ALL_ONLY, async ({ page }) => {
+test('a finished lab reopens only on request', async ({ page }) => {
   const { id, steps } = ownLab('01-first-container');
   await openPage(page, `${site.address}?lab=${id}`);
   for (const { title } of steps) {
@@ -96,7 +95,7 @@ test('a finished lab reopens only on request', ALL_ONLY, async ({ page }) => {
 test.describe('offline', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('both searches find courses and the manual', ALL_ONLY, async ({ page }) => {
+  test('both searches find courses and the manual', async ({ page }) => {
     await page.goto(`${site.address}?nodes=1#labs`);
     await expect
       .poll(() => page.evaluate(async () => !!(await caches.match('courses/index.json'))), {

@@ -5,12 +5,11 @@
 import { expect, test } from '@playwright/test';
 import { watchHeaps } from '../helpers/heaps';
 import { openPage, prompt, rows, speed, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 const LIMIT_BYTES = 300 * 1024 * 1024;
 const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.html,type=bind,ro';
 
-test("the lab's memory usage stays low", ALL_ONLY, async ({ page }) => {
+test("the lab's memory usage stays low", async ({ page }) => {
   test.setTimeout(360_000);
   await openPage(page, '/?host=worker');
   const heaps = await watchHeaps(page);

@@ -4,7 +4,6 @@ import { accessible } from '../helpers/accessible';
 import { embed } from '../helpers/cluster';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 test.beforeEach(skipPreloading);
 
@@ -34,17 +33,15 @@ test('a notice appears once, and chaos limits still lists it after it is dismiss
   await expect(notice).toBeHidden();
 });
 
-test(
-  'a large embedded cluster shows the notice of any node, until it is rewound',
-  ALL_ONLY,
-  async ({ page }) => {
-    const { cluster } = await embed(page, { nodes: '51' });
-    await cluster.run('node40', 'sleep 1');
-    const { seconds } = await cluster.state();
-    await cluster.run('node40', `sleep 1; ${CREATE}`);
-    const notice = page.frameLocator('iframe').getByRole('note', NOTICE);
-    await expect(notice).toContainText('--cpu-shares');
-    await cluster.seek(seconds);
-    await expect(notice).toBeHidden();
-  },
-);
+test('a large embedded cluster shows the notice of any node, until it is rewound', async ({
+  page,
+}) => {
+  const { cluster } = await embed(page, { nodes: '51' });
+  await cluster.run('node40', 'sleep 1');
+  const { seconds } = await cluster.state();
+  await cluster.run('node40', `sleep 1; ${CREATE}`);
+  const notice = page.frameLocator('iframe').getByRole('note', NOTICE);
+  await expect(notice).toContainText('--cpu-shares');
+  await cluster.seek(seconds);
+  await expect(notice).toBeHidden();
+});

@@ -8,7 +8,6 @@ import { accessible } from '../helpers/accessible';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
 import { chooseFromMenu } from '../helpers/menu';
-import { ALL_ONLY } from '../helpers/gate';
 
 const SIZES = [
   ['desk', 1440, 900],
@@ -18,7 +17,7 @@ const SIZES = [
 const THEMES = ['dark', 'light'] as const;
 const FIRST_STEP = ownLab('01-swarm').steps[0]!;
 
-test('first visit at every size, both themes', ALL_ONLY, async ({ page }) => {
+test('first visit at every size, both themes', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' });
   await openPage(page, '/?lab=01-swarm');
   await expect(page.getByRole('heading', { name: FIRST_STEP.title })).toBeVisible();

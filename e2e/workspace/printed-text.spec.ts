@@ -1,7 +1,6 @@
 /** Security tests: terminal output stays text, and can't reach the clipboard, the page or the network. */
 import { expect, test } from '@playwright/test';
 import { openPage, prompt, rows, type } from '../helpers/terminal';
-import { ALL_ONLY } from '../helpers/gate';
 
 test('escape sequences in the output trigger no requests', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -62,7 +61,7 @@ test('a URL in a terminal opens inside the cluster', async ({ page, context }) =
   expect(context.pages()).toHaveLength(1);
 });
 
-test('a selection is copied even without a secure context', ALL_ONLY, async ({ page, context }) => {
+test('a selection is copied even without a secure context', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read']);
   // Remove `navigator.clipboard`, as on a page served over plain HTTP. The test keeps a reference so that it
   // can still read the clipboard.

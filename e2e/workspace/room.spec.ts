@@ -3,7 +3,6 @@ import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { shot } from '../helpers/class-steps';
-import { ALL_ONLY } from '../helpers/gate';
 import { expectToFit } from '../helpers/layout';
 import { skipPreloading } from '../helpers/preloading';
 import { run } from '../helpers/scenes';
@@ -53,7 +52,7 @@ async function expectRoomThroughMistake(page: Page, share: number, name: string)
   await accessible(page);
 }
 
-test('a lab keeps 42% of the window for its picture', ALL_ONLY, async ({ page }) => {
+test('a lab keeps 42% of the window for its picture', async ({ page }) => {
   const { id, steps } = ownLab('01-swarm-at-work');
   await openPage(page, `/?lab=${id}&step=${steps[4]!.id}`);
   await expect(page.locator('.guide h1')).toHaveText(steps[4]!.title, { timeout: 120_000 });
@@ -62,7 +61,7 @@ test('a lab keeps 42% of the window for its picture', ALL_ONLY, async ({ page })
   await expectRoomThroughMistake(page, 0.42, 'lab');
 });
 
-test('free play keeps 55%, and a node has one menu in every view', ALL_ONLY, async ({ page }) => {
+test('free play keeps 55%, and a node has one menu in every view', async ({ page }) => {
   await openPage(page, '/?nodes=3&managers=3');
   await run(page, 'docker service create -q --name nginx1 --replicas 5 -p 80:80 nginx:1.28');
   await expectRoomThroughMistake(page, 0.55, 'free');
