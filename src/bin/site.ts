@@ -17,7 +17,8 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, snapshotFiles } from '../host/node/snapshots';
 import { checkedSnapshots } from './snapshots';
-import { SNAPSHOT_FILE, SNAPSHOTS, type SourceSnapshot } from '../host/sources/snapshots';
+import { SNAPSHOT_FILE, SNAPSHOT_INDEX, SNAPSHOTS } from '../host/sources/snapshots';
+import type { SnapshotName, SourceSnapshot } from '../host/sources/snapshots';
 import { COURSE_ID, COURSE_INDEX, COURSES, type CourseEntry } from '../labs/format/course';
 import { NEWEST_LABS } from '../labs/released/releases';
 import { printError } from './labs/print';
@@ -27,7 +28,8 @@ const SINGLE = fileURLToPath(new URL('../../programs/single/index.html', import.
 const USAGE = `Usage:  drydock site FOLDER [--course PATH]...
         drydock site --single FILE
 
-Export the page as a static site that any web server can serve under any path
+Export the page as a static site that any web server can serve under any path.
+Writing a site again removes the courses and snapshots that you don't repeat
 
 Options:
   --course PATH   Also publish the course in this folder. Can be repeated
@@ -69,9 +71,19 @@ function writeFile(path: string): void {
   console.log(`Wrote ${file} (${megabytes(statSync(file).size)}). Open it in any browser.`);
 }
 
-function coursesOf(site: string): CourseEntry[] {
-  const index = join(site, COURSE_INDEX);
-  return existsSync(index) ? (JSON.parse(readFileSync(index, 'utf8')) as CourseEntry[]) : [];
+function readIndex<Entry>(file: string): Entry[] {
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Entry[]) : [];
+}
+
+const coursesOf = (site: string) => readIndex<CourseEntry>(join(site, COURSE_INDEX));
+
+/** A site's courses and snapshots as messages name them, each with the option that publishes it. */
+function contentsOf(site: string): Map<string, string> {
+  const contents = new Map(coursesOf(site).map(({ id }) => [`course ${id}`, '--course']));
+  for (const { source, name, branch } of readIndex<SnapshotName>(join(site, SNAPSHOT_INDEX)))
+    if (source === 'image') contents.set(`image ${name}`, '--image');
+    else contents.set(`repository ${name} (${branch})`, '--repo');
+  return contents;
 }
 
 async function writeFolder(
@@ -88,6 +100,8 @@ async function writeFolder(
   // A course with an error must leave the published site as it is.
   const { courseFiles } = await import('./course/read-course');
   const added = await courseFiles(courses, coursesOf(PAGE));
+  checkTarget(folder);
+  const before = contentsOf(folder);
   clear(folder);
   const isPublic = (source: string) => !source.includes('.vite', PAGE.length);
   cpSync(PAGE, folder, { recursive: true, filter: isPublic });
@@ -109,15 +123,23 @@ async function writeFolder(
     const link = `?course=${id}&release=${NEWEST_LABS}`;
     console.log(`In a new term, students open ${link}. Your page is ${link}&plan.`);
   }
+  const after = contentsOf(folder);
+  for (const [name, option] of before)
+    if (!after.has(name))
+      printError(`Removed the ${name} from the site. To restore it, run again with its ${option}.`);
 }
 
-/** Removes the assets of a previously written Drydock site. Throws if a nonempty folder isn't such a site. */
-function clear(folder: string): void {
+/** Throws if a nonempty folder isn't a Drydock site. */
+function checkTarget(folder: string): void {
   if (!existsSync(folder) || readdirSync(folder).length === 0) return;
   const page = join(folder, 'index.html');
   const isOurs = existsSync(page) && readFileSync(page, 'utf8').includes('<title>Drydock</title>');
   if (!isOurs)
     throw new Error(`${folder} isn't empty and isn't a Drydock site. Choose another folder.`);
+}
+
+/** Removes the assets of a previously written site. */
+function clear(folder: string): void {
   const courses = coursesOf(folder).flatMap(({ id }) =>
     COURSE_ID.test(id) ? join(COURSES, id) : [],
   );
