@@ -22,6 +22,7 @@ import { columnsFor } from '../teacher/teach-store';
 import { ClassAnswers, StudentAnswers } from './Answers';
 import { book, refuse, removePage } from './book-store';
 import { Button, Field, NoteList, PointsField } from './controls';
+import { DropHint } from './DropHint';
 import { replay, useReplays } from './replays';
 import { RowActions } from './RowActions';
 
@@ -54,7 +55,7 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
         {rows.length > 0 ? (
           <ClassGrid columns={columns} rows={rows} selected={selected} onSelect={onSelect} />
         ) : (
-          <p className="teach-drop">{t`Drop the submissions for “${title}” here, or a zip file of them. Each run is replayed in this browser, and nothing is uploaded.`}</p>
+          <DropHint>{t`Drop the submissions for “${title}” here, or a zip file of them. Each run is replayed in this browser, and nothing is uploaded.`}</DropHint>
         )}
         <div className="teach-findings">
           <Retry page={page} />

@@ -12,6 +12,7 @@ import { acceptMisfiled, addFiles, moveMisfiled } from './add-files';
 import { AssignmentGrades } from './AssignmentGrades';
 import { book, closeSheet, showAssignment, showView, useBook } from './book-store';
 import { Button, NoteList } from './controls';
+import { DropHint } from './DropHint';
 import { FillSheet } from './FillSheet';
 import './gradebook.css';
 import { stopReplays, useReplays } from './replays';
@@ -70,7 +71,7 @@ export function Grade() {
       {!page && (
         <section className="teach-page">
           <h1>{inContext('verb')`Grade`}</h1>
-          <p className="teach-drop">{t`Drop an assignment’s file and its submissions here, or a saved gradebook. Nothing is uploaded.`}</p>
+          <DropHint>{t`Drop an assignment’s file and its submissions here, or a saved gradebook. Nothing is uploaded.`}</DropHint>
         </section>
       )}
       {page && dropped && <FillSheet {...dropped} pages={pages} term={book.termOf(id)} />}
