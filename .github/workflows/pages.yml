@@ -7,14 +7,71 @@ on:
 
 permissions: {}
 
+# A run waits for the one before it, so it can use the result of that run's gate.
 concurrency: pages-${{ github.ref }}
 
 jobs:
-  gate:
+  settings:
     # A fork may have renamed its default branch.
     if: github.ref_name == github.event.repository.default_branch
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 5
+    permissions:
+      pages: read
+    outputs:
+      site: ${{ steps.pages.outputs.site }}
+    steps:
+      - id: pages
+        name: Check that GitHub Pages is enabled
+        run: |
+          if ! site=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq 'select(.build_type == "workflow").html_url') || [ -z "$site" ]; then
+            echo "::error title=Found no Pages site to deploy to::Open $GITHUB_SERVER_URL/$GITHUB_REPOSITORY/settings/pages and set Source to GitHub Actions. When this run has ended, choose Re-run failed jobs."
+            exit 1
+          fi
+          echo "site=$site" >>"$GITHUB_OUTPUT"
+        env:
+          GH_TOKEN: ${{ github.token }}
+
+  # The gate doesn't need `settings`, so pushes are also tested in a repository without a site.
+  plan:
+    if: github.ref_name == github.event.repository.default_branch
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    permissions:
+      actions: read
+      contents: read
+    outputs:
+      passed: ${{ steps.earlier.outputs.passed }}
+      shards: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm ci --ignore-scripts
+      - id: earlier
+        name: Look for a run in which this code passed the gate
+        run: node src/scripts/run.mjs src/scripts/publish/plan.ts
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - id: list
+        shell: bash
+        run: |
+          names=$(npm test --silent -- --full --list | jq -cRn '[inputs]')
+          echo "names=$names" >>"$GITHUB_OUTPUT"
+
+  gate:
+    needs: plan
+    if: needs.plan.outputs.passed != 'true'
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.plan.outputs.shards) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
     permissions:
       contents: read
     steps:
@@ -25,36 +82,51 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - run: .ci/run
+      - name: Leave out the site's own labs
+        run: git rm -rq --ignore-unmatch site-labs
+      - run: npm test -- --full --shard "$SHARD"
+        env:
+          SHARD: ${{ matrix.shard }}
+
+  # Later runs look for this job by its name (src/scripts/publish/passed-gate.ts).
+  tested:
+    needs: [plan, gate]
+    if: ${{ !cancelled() && (needs.gate.result == 'success' || needs.plan.outputs.passed == 'true') }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - run: echo "This code has passed the gate."
 
   build:
-    needs: gate
+    needs: settings
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
       contents: read
-      pages: read
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          submodules: true
       - uses: actions/setup-node@v5
         with:
           node-version: 20
           cache: npm
-      - id: pages
-        uses: actions/configure-pages@v6
       - run: npm ci --ignore-scripts
-      - run: npm run build:site -- "$RUNNER_TEMP/site"
+      # Labs and courses come from site-labs, and --repo and --image from site-snapshots/options.txt.
+      - name: Build the site, and verify its own labs and courses
+        run: npm run build:site -- "$RUNNER_TEMP/site"
         env:
           DRYDOCK_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
-          DRYDOCK_SITE: ${{ steps.pages.outputs.base_url }}/
+          DRYDOCK_SITE: ${{ needs.settings.outputs.site }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: ${{ runner.temp }}/site
 
   deploy:
-    needs: build
+    needs: [tested, build]
+    # Without a status function, a skipped gate would skip this job too.
+    if: ${{ !cancelled() && needs.tested.result == 'success' && needs.build.result == 'success' }}
     runs-on: ubuntu-latest
     permissions:
       pages: write

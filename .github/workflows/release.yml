@@ -50,6 +50,8 @@ jobs:
           cache: npm
       - if: matrix.node == 26
         run: npm install --global npm@12
+      - name: Leave out the site's own labs
+        run: git rm -rq --ignore-unmatch site-labs
       - run: npm test -- --all --shard "$SHARD"
         env:
           SHARD: ${{ matrix.shard }}

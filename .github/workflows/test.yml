@@ -3,6 +3,7 @@ name: Test
 on:
   push:
     branches: [main]
+    paths-ignore: ['site-labs/**', 'site-snapshots/**', .gitmodules]
   pull_request:
 
 permissions:
@@ -14,12 +15,14 @@ concurrency:
 
 jobs:
   gate:
+    # pages.yml runs the gate for a push.
+    if: github.event_name == 'pull_request'
     strategy:
       fail-fast: false
       matrix:
         node: [20, 26]
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
         with:
@@ -30,6 +33,8 @@ jobs:
           cache: npm
       - if: matrix.node == 26
         run: npm install --global npm@12
+      - name: Leave out the site's own labs
+        run: git rm -rq --ignore-unmatch site-labs
       - run: .ci/run
 
   other-systems:
@@ -37,6 +42,10 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest]
+        node: ['lts/*']
+        include:
+          - os: ubuntu-latest
+            node: '26'
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -45,7 +54,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: lts/*
+          node-version: ${{ matrix.node }}
       - run: npm test
       - if: ${{ !cancelled() }}
         run: npm run test:start

@@ -3,11 +3,12 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Manifest } from 'vite';
+import { SITE_LABS } from '../labs/format/collection';
 
 export const BUDGETS = {
   /** Everything before the first prompt, including styles and fonts. */
   firstPrompt: 1_000_000,
-  /** All files that the service worker caches after a first visit. */
+  /** All files that the service worker caches after a first visit, except a site's own labs. */
   offline: 7_600_000,
   /** The npm package, with the simulator builds and packs of all earlier releases. */
   package: 110_000_000,
@@ -34,7 +35,8 @@ export function downloadSizes(dist: string) {
   const workers = sum([entry, ...startup].map((name) => `assets/${name}`));
 
   const [, cached = ''] = /"files":(\[.*?\])/.exec(read('sw.js').toString()) ?? [];
-  const offline = sum(['index.html', 'sw.js', ...(JSON.parse(cached) as string[])]);
+  const ours = (JSON.parse(cached) as string[]).filter((file) => !file.startsWith(`${SITE_LABS}/`));
+  const offline = sum(['index.html', 'sw.js', ...ours]);
   const styles = read('index.html')
     .toString()
     .match(/(?<=href="\.\/)[^"]+\.(css|woff2|svg)(?=")/g);

@@ -1,0 +1,25 @@
+/** Tests for the download sizes of a built site. */
+import { randomBytes } from 'node:crypto';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { downloadSizes } from './sizes';
+
+test("a site's own labs don't count against the offline budget", () => {
+  const dist = mkdtempSync(join(tmpdir(), 'sizes-'));
+  onTestFinished(() => rmSync(dist, { recursive: true }));
+  const entry = { file: 'boot.js' };
+  for (const [file, content] of Object.entries({
+    '.vite/manifest.json': JSON.stringify({ 'index.html': entry, 'src/ui/app/draw.tsx': entry }),
+    'index.html': '',
+    'boot.js': '',
+    'sw.js': JSON.stringify({ files: ['assets/cluster-a.js', 'site-labs/own.zip'] }),
+    'assets/cluster-a.js': randomBytes(2000),
+    'site-labs/own.zip': randomBytes(5000),
+  })) {
+    mkdirSync(dirname(join(dist, file)), { recursive: true });
+    writeFileSync(join(dist, file), content);
+  }
+  expect(Math.floor(downloadSizes(dist).offline / 1000)).toBe(2);
+});
