@@ -52,31 +52,24 @@ async function play(page: Page, pieces: readonly Piece[]): Promise<void> {
 }
 
 for (const deck of DECKS)
-  test(
-    `every slide of ${deck} fits the screen`,
-    deck === DECKS[1]
-      ? {}
-      : async ({ page, request }) => {
-          const { slides } = readTalk(await (await request.get(`/courses/${deck}`)).text());
-          if (!IS_PLAYED) await page.route(/embed=1/, (route) => route.abort());
-          await page.goto(`/stage.html?talk=courses/${deck}`);
-          await expect(page.locator('.deck section')).toHaveCount(slides.length);
-          await expect(page.locator('.talk-problems')).toHaveCount(0);
-          for (const { leastFont, ...size } of SCREENS) {
-            await page.setViewportSize(size);
-            for (const [i, pieces] of slides.entries()) {
-              await page.evaluate(async (number) => {
-                history.replaceState(null, '', `#${number}`);
-                dispatchEvent(new Event('hashchange'));
-                await document.fonts.ready;
-              }, i + 1);
-              expect
-                .soft(await faultsOf(page, leastFont), `slide ${i + 1}, ${size.width}`)
-                .toEqual([]);
-              if (!IS_PLAYED || size.width < 1920) continue;
-              await play(page, pieces);
-              await shot(page, `${deck.replace('slides.md', '').replaceAll('/', '-')}${i + 1}`);
-            }
-          }
-        },
-  );
+  test(`every slide of ${deck} fits the screen`, async ({ page, request }) => {
+    const { slides } = readTalk(await (await request.get(`/courses/${deck}`)).text());
+    if (!IS_PLAYED) await page.route(/embed=1/, (route) => route.abort());
+    await page.goto(`/stage.html?talk=courses/${deck}`);
+    await expect(page.locator('.deck section')).toHaveCount(slides.length);
+    await expect(page.locator('.talk-problems')).toHaveCount(0);
+    for (const { leastFont, ...size } of SCREENS) {
+      await page.setViewportSize(size);
+      for (const [i, pieces] of slides.entries()) {
+        await page.evaluate(async (number) => {
+          history.replaceState(null, '', `#${number}`);
+          dispatchEvent(new Event('hashchange'));
+          await document.fonts.ready;
+        }, i + 1);
+        expect.soft(await faultsOf(page, leastFont), `slide ${i + 1}, ${size.width}`).toEqual([]);
+        if (!IS_PLAYED || size.width < 1920) continue;
+        await play(page, pieces);
+        await shot(page, `${deck.replace('slides.md', '').replaceAll('/', '-')}${i + 1}`);
+      }
+    }
+  });

@@ -28,8 +28,18 @@ export class ClassServer {
   }
 }
 
+export const serverTest = test.extend<{ server: ClassServer }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
+  server: async ({}, use) => {
+    const server = new ClassServer();
+    await use(server);
+    await server.stop();
+    rmSync(server.state, { recursive: true });
+  },
+});
+
 /** Names that end in `.test` resolve to loopback. Unlike 127.0.0.1, browsers don't treat them as secure contexts. */
-export const classTest = test.extend<{ server: ClassServer }>({
+export const classTest = serverTest.extend({
   viewport: { width: 1366, height: 657 },
   launchOptions: async ({ launchOptions }, use) =>
     use({
@@ -40,13 +50,6 @@ export const classTest = test.extend<{ server: ClassServer }>({
         '--host-resolver-rules=MAP *.test 127.0.0.1',
       ],
     }),
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
-  server: async ({}, use) => {
-    const server = new ClassServer();
-    await use(server);
-    await server.stop();
-    rmSync(server.state, { recursive: true });
-  },
 });
 
 export const button = (page: Page, name: string | RegExp) =>

@@ -6,7 +6,9 @@ import type { PlaywrightTestArgs } from '@playwright/test';
  * hook, components load on first use, as they do early in any visit. Don't use it in tests of layout, requests,
  * memory or offline use: they need every script and style sheet, and the service worker that is registered last.
  */
-export async function skipPreloading({ context }: PlaywrightTestArgs): Promise<void> {
+export async function skipPreloading({
+  context,
+}: Pick<PlaywrightTestArgs, 'context'>): Promise<void> {
   await context.addInitScript(() => {
     const request = requestIdleCallback;
     // `fetchParts` passes a promise's `resolve`, a native function without a name. Other callbacks still run.

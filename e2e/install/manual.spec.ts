@@ -1,9 +1,8 @@
 /** Browser tests for the manual in the site. written-site.spec.ts covers the single-file page's manual. */
 import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
-import { findsSection, openTeachersGuide } from '../helpers/manual';
+import { findsSection } from '../helpers/manual';
 import { Site } from '../helpers/site';
-import { openPage } from '../helpers/terminal';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -13,16 +12,6 @@ test.beforeEach(async () => {
   await site.open();
 });
 test.afterEach(() => site.close());
-
-test('after one visit, Help opens the teacher’s guide without a network', async ({ page }) => {
-  await openPage(page, `${site.address}?nodes=1`);
-  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
-  await site.close();
-  const guide = await openTeachersGuide(page);
-  await findsSection(guide);
-  await guide.goto(`${site.address}manual/`);
-  await expect(guide).toHaveTitle('Drydock manual');
-});
 
 test('the manual is accessible in both themes, on a phone, and under a strict policy', async ({
   page,

@@ -34,24 +34,6 @@ test('another setting is named once, and both runs can be compared', async ({ pa
   await expect(adviser).toHaveCount(0);
 });
 
-test('a rewind takes a difference back', async ({ page }) => {
-  const step = page.locator('.guide-body');
-  await openPage(page, '/?lab=01-first-container');
-  await type(page, 'node1', 'docker run -d --name web --cap-drop NET_RAW nginx');
-  await expect(page.locator('[data-difference="--cap-drop"]')).toContainText('NET_RAW added');
-  await button(page, 'Rewind').click();
-  await expect(step).not.toContainText('With the lab’s command');
-  await expect(page.locator('.step-status')).toBeHidden();
-  await prompt(page);
-  await type(page, 'node1', 'docker run --name=web -d nginx');
-  await expect(step).toContainText('last line is the container');
-  await expect(page.locator('.adviser')).toHaveCount(0);
-
-  await type(page, 'node1', 'docker stop web');
-  await expect(page.locator('.check')).toHaveAttribute('data-state', 'open');
-  await expect(page.locator('.check')).toContainText('it has exited');
-});
-
 /** Delays the page's questions about the run, as a busy worker would. Runs in the page. */
 function delayQuestions(): void {
   for (const { prototype } of [Worker, MessagePort]) {

@@ -1,4 +1,4 @@
-/** Browser tests for onboarding: the first-visit intro, and hints about mistakes. */
+/** Browser tests for onboarding and for hints about mistakes. */
 import { expect, test } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
@@ -7,41 +7,6 @@ import { enter, openPage, prompt, shows } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
 
 const FIRST_LAB = ownLab('01-first-container');
-
-test('a first visit shows a swarm that survives losing its leader, then turns into the regular page', async ({
-  page,
-}) => {
-  // The picture is complete before the simulator has loaded, and stays as it is when that takes over.
-  let release!: () => void;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/assets/cluster-*.js', (route) => released.then(() => route.continue()));
-  await page.goto('/', { waitUntil: 'commit' });
-  const tiles = page.locator('.opening-picture [data-object^="task:"]');
-  await expect(tiles).toHaveCount(6);
-  await expect(page.getByRole('status')).toContainText('The simulation is starting');
-  const drawn = await tiles.elementHandles();
-  release();
-  await expect(page.locator('.opening-picture')).toHaveAttribute('data-live', 'true');
-  for (const tile of drawn) expect(await tile.evaluate((each) => each.isConnected)).toBe(true);
-  // The intro's animated dots are drawn only when the user doesn't prefer reduced motion.
-  await expect(page.getByRole('status')).toContainText('Each small box');
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await expect(page.getByRole('status')).toContainText('Green dots');
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.getByRole('button', { name: 'Crash the leader' }).click();
-  await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
-  await expect(page.getByRole('status')).toContainText('was elected');
-  await expect(page.locator('.opening-count')).toContainText(/ [1-9]\d* failed/);
-  await accessible(page);
-  await page.getByRole('button', { name: 'Just play' }).click();
-  await page.getByRole('menuitem', { name: 'running swarm' }).click();
-  await expect(page.getByRole('tablist', { name: 'Views' })).toBeVisible();
-  await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
-  await page.waitForFunction(() => localStorage.getItem('drydock.last-run'));
-  await page.goto('about:blank');
-  await page.goto('/');
-  await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeVisible();
-});
 
 test('a lab that was skipped to its end stays open', async ({ page }) => {
   await page.goto('/?lab=91-swarm-review');

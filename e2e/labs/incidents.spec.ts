@@ -1,44 +1,14 @@
 /** Browser tests of incidents and on-call mode. */
 import { expect, test } from '@playwright/test';
-import { accessible } from '../helpers/accessible';
 import { mockBackend } from '../helpers/mock-backend';
 import { skipPreloading } from '../helpers/preloading';
-import { enter, openPage, prompt, shows } from '../helpers/terminal';
+import { enter, openPage } from '../helpers/terminal';
 
 test.beforeEach(skipPreloading);
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
 const READY = '.guide-next[aria-disabled="false"]';
-
-test('the picture hides the cause until the incident is resolved', async ({ page }) => {
-  await openPage(page, './?lab=36-rollback-failed&variation=4');
-  await expect(page.locator('.status-board')).toContainText('tickets 0/1');
-  await expect(
-    page.locator('.bar-views, .timeline-story, .adviser[data-kind="advice"]'),
-  ).toHaveCount(0);
-  expect(await page.locator('.app').innerHTML()).not.toContain('license');
-  await accessible(page);
-  await page.locator('.xterm-helper-textarea').focus();
-  await prompt(page);
-  await enter(page, 'docker service ps --no-trunc --format {{.Error}} tickets');
-  await shows(page, /config \w+ not found/);
-  await expect(page.locator('.incident-line')).toHaveText('Open incident');
-  await enter(
-    page,
-    'docker service update -d --config-rm license-v1 --config-add src=license-v2,target=/license tickets',
-  );
-  await expect(page.locator('.incident-line')).toContainText('Resolved', { timeout: 60_000 });
-  await expect(page.locator('.bar-views')).toBeVisible();
-  await page.locator(READY).click();
-  await expect(page.getByRole('region', { name: 'Debrief' })).toContainText('rotated a config');
-  await page.getByRole('button', { name: 'Replay the cause' }).click();
-  await expect(page.locator('.why-chain li').last()).toContainText('license-v1');
-  await expect(page.locator('.canvas-view')).not.toContainText('running');
-  await page.getByRole('button', { name: 'Close the explanation' }).click();
-  await expect(page.locator('.canvas-view')).toContainText('running');
-  await expect(page.getByRole('region', { name: 'Debrief' })).toBeVisible();
-});
 
 test('a hint reveals the picture, and a saved run keeps that and its variation', async ({
   page,

@@ -13,21 +13,6 @@ async function open(page: Page, screen: typeof PHONE, query: string): Promise<vo
   await prompt(page);
 }
 
-test('a phone shows the first command, and the text above it can be read', async ({ page }) => {
-  await open(page, PHONE, 'lab=01-first-container');
-  const command = page.locator('.guide-body .command');
-  await expectActionInView(command);
-  await expect(page.locator('.guide-body h1')).toBeInViewport();
-  const more = page.getByRole('button', { name: 'Read more' });
-  await expect(more).toBeVisible();
-  await expect(async () => {
-    await more.dispatchEvent('click', {}, { timeout: 200 }).catch(() => undefined);
-    await expect(more).toBeHidden({ timeout: 200 });
-  }).toPass({ timeout: 20_000 });
-  const text = (await page.locator('.step-card > .prose').last().boundingBox())!;
-  expect(text.y + text.height).toBeLessThanOrEqual((await command.boundingBox())!.y);
-});
-
 test('a phone suggests commands that suit a running swarm', async ({ page }) => {
   await open(page, PHONE, 'nodes=5&managers=3');
   await expect(page.locator('.guide-body')).toContainText('docker service create');

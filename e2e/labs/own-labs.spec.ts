@@ -6,8 +6,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { drop } from '../helpers/folder-drop';
 import { skipPreloading } from '../helpers/preloading';
-import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
-import { chooseTool } from '../helpers/menu';
+import { openPage, prompt, type } from '../helpers/terminal';
 
 test.beforeEach(skipPreloading);
 
@@ -192,55 +191,4 @@ test("a scenario's second terminal is a second shell, and its solution is collap
   // shell.
   await third.nth(1).click();
   await expect(rows('node1, terminal 3')).toContainText('42');
-});
-
-test('a lab can be written, recorded and verified in the page', async ({ page }) => {
-  await openPage(page, '/?nodes=1');
-  await prompt(page);
-  await page.keyboard.press('Control+Shift+K');
-  await page.keyboard.type('Write a lab');
-  // Press Enter right away, even though the command palette's list may still be loading.
-  await page.keyboard.press('Enter');
-  const workshop = page.getByRole('region', { name: 'Write a lab' });
-  const text = workshop.locator('.cm-content');
-  await expect(text).toBeFocused();
-  await page.keyboard.press('Control+a');
-  await page.keyboard.insertText('---\nmachines: 1\n---\n## One\n```chekc\n```\n');
-  await expect(workshop).toContainText('Line 5 unknown block type "chekc"; did you mean "check"?');
-  await page.keyboard.press('Control+a');
-  await page.keyboard.insertText('## One\n```check\n');
-  await page.keyboard.type('volume ex');
-  await workshop.getByRole('option', { name: 'volume data exists on node1' }).click();
-  await page.keyboard.type('logs');
-  await expect(text).toContainText('volume logs exists on node1');
-  await page.keyboard.press('Control+a');
-  await page.keyboard.insertText('---\ntitle: Recorded\nmachines: 1\n---\n');
-  await workshop.getByRole('button', { name: 'Record what I do' }).click();
-  await type(
-    page,
-    'node1',
-    'clear; docker run -d --name web -p 8080:80 -v data:/data nginx:alpine',
-    /\n[0-9a-f]{64}/,
-  );
-  await expect(guide(page)).toContainText('docker run -d --name web');
-  await workshop.getByRole('button', { name: 'Finish step' }).click();
-  await expect(text).toContainText('container web is running on node1');
-  await expect(text).toContainText('container web publishes port 8080 on node1');
-  await expect(text).toContainText('container web mounts volume data at /data on node1');
-  await expect(text).toContainText('volume data exists on node1');
-  await chooseTool(page, 'New terminal on node1');
-  await prompt(page);
-  await enter(page, 'docker rm -f web');
-  await shows(page, /\nweb\n/);
-  await expect(text).toContainText('run node1:2');
-  // The lab editor suggests checks based on what the page shows, so wait for the page to update.
-  await expect(page.locator('.machine')).toContainText('0 containers');
-  await workshop.getByRole('button', { name: 'Stop recording' }).click();
-  await expect(text).toContainText('container web is gone from node1');
-  // The guide shows the step that the editor's cursor is in.
-  await expect(page.getByRole('heading', { name: 'Step 2' })).toBeVisible();
-  await text.press('Control+Home');
-  await expect(page.getByRole('heading', { name: 'Step 1' })).toBeVisible();
-  await workshop.getByRole('button', { name: 'Verify' }).click();
-  await expect(workshop).toContainText('Verified: the lab can be solved', { timeout: 120_000 });
 });

@@ -2,36 +2,21 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test, type FrameLocator, type Locator, type Page } from '@playwright/test';
-import { debriefText, errorText, moveLabel, puzzleWords } from '../../src/model/puzzles';
-import { debrief, play, puzzleNamed, PUZZLES } from '../../src/sim/experiments/puzzles';
+import { debriefText, errorText, puzzleWords } from '../../src/model/puzzles';
+import { debrief, puzzleNamed, PUZZLES } from '../../src/sim/experiments/puzzles';
 import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { accessible } from '../helpers/accessible';
 import { button, downloaded, gridOf, handIn, newPage, run, shot } from '../helpers/class-steps';
 import { chooseFromMenu } from '../helpers/menu';
 import { Site } from '../helpers/site';
 import { openPage } from '../helpers/terminal';
+import { win } from '../helpers/puzzle-steps';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
 const VOTE = puzzleNamed('double-vote')!;
 const verdict = debriefText(debrief(VOTE, VOTE.solution)!);
 const movesOn = (page: Page | FrameLocator) => page.locator('.puzzle-moves li');
-
-async function win(
-  page: Page | FrameLocator,
-  name: string,
-  use = (target: Locator) => target.click(),
-) {
-  const puzzle = puzzleNamed(name)!;
-  await expect(page.locator('.puzzle h1')).toHaveText(puzzleWords(puzzle).title);
-  const { steps } = play(puzzle, puzzle.solution);
-  for (const { move } of steps) {
-    if ('message' in move) await use(page.locator(`[data-message="${move.message.id}"]`));
-    const owner = page.locator('node' in move ? `[data-node=${move.node}]` : '.puzzle-board');
-    await use(owner.getByRole('button', { name: moveLabel(move), exact: true }));
-  }
-  await expect(page.locator('.puzzle-outcome h2')).toContainText(`Solved in ${steps.length} move`);
-}
 
 test('every puzzle is won by clicking, and marked as solved', async ({ page }) => {
   await page.goto('/?puzzles');

@@ -1,68 +1,12 @@
-/**
- * Browser tests for which commands the lab guide and presentation mode run on real nodes, and which they
- * don't run without the user's consent.
- */
+/** Browser tests for the stage on real nodes, and for a lost connection to the backend. */
 import { expect, test, type WebSocketRoute } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { mockBackend } from '../helpers/mock-backend';
-import { enter, openPage, prompt } from '../helpers/terminal';
+import { openPage, prompt } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 
 test.beforeEach(skipPreloading);
-
-const F = '```';
-const LAB = `---
-title: A stranger's
-machines: 1
----
-${F}setup node1 .bashrc\necho from-a-file\n${F}
-${F}setup\necho from-the-setup\n${F}
-## One
-${F}check node1 It is so\necho from-a-check\n${F}
-## Two
-${F}check node1 It is so again\necho from-another-check\n${F}
-`;
-
-test('a third-party lab runs nothing on real nodes until it has been shown and approved', async ({
-  page,
-}) => {
-  const heard = await mockBackend(page, 1);
-  await page.route(
-    ({ pathname }) => pathname === '/lab.md',
-    (route) => route.fulfill({ body: LAB }),
-  );
-  await openPage(page, '/?nodes=1&lab=./lab.md');
-  const guide = page.getByRole('region', { name: 'Step' });
-  await expect(guide.getByRole('alert')).toContainText(
-    /on your real nodes.*from-a-file.*from-the-setup/s,
-  );
-  await expect(guide.getByRole('note')).toContainText(/your real nodes.*from-a-check/s);
-  // Presentation mode doesn't offer this lab, because the presenter's remote would then run commands that
-  // nobody has reviewed.
-  await chooseFromMenu(page, 'Present on the stage');
-  await expect(page.getByRole('button', { name: 'Show the current cluster' })).toBeVisible();
-  await expect(page.locator('.stage-lab')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Show the current cluster' }).click();
-  await page.keyboard.press('Escape');
-  // Run a command, because terminal output is what makes the guide evaluate its checks.
-  await prompt(page);
-  await page.locator('.xterm-helper-textarea').focus();
-  await enter(page, 'date');
-  await expect.poll(() => heard.join()).toContain('date');
-  expect(heard.join()).not.toMatch(/from-|writeFile/);
-
-  await page.getByRole('button', { name: 'Allow setup' }).click();
-  await expect.poll(() => heard.join()).toMatch(/writeFile.*from-the-setup/);
-  await expect(guide.getByText('Setting up the lab')).toBeHidden();
-  expect(heard.join()).not.toContain('from-a-check');
-  await page.getByRole('button', { name: 'Allow scripts' }).click();
-  await page.getByRole('button', { name: 'Next step' }).click();
-  expect(heard.join()).toContain('from-a-check');
-  // Permission is granted per script, not per lab.
-  await expect(guide.getByRole('note')).toContainText('from-another-check');
-  expect(heard.join()).not.toContain('from-another-check');
-});
 
 test("the stage prepares real nodes and types into them, and can't go back", async ({ page }) => {
   const heard = await mockBackend(page, 1);

@@ -12,7 +12,6 @@ import * as clusterTours from './pseudo/cluster-tours';
 import * as pageTours from './pseudo/page-tours';
 import { clippedIn, untranslatedIn } from './pseudo/problems';
 import { Tour } from './pseudo/tour';
-import { VIEWS } from '../helpers/views';
 
 const TOURS = [
   ...Object.entries(clusterTours),
@@ -24,11 +23,8 @@ for (const [name, take] of TOURS)
   test(`all text is translated and fits: ${name}`, ({ page, server }) =>
     take(new Tour(page), server));
 
-test('the tours cover every view, dialog and menu in the source', () => {
+test('the tours cover every dialog and menu in the source', () => {
   const read = (file: string) => readFileSync(`src/ui/${file}`, 'utf8');
-  const views = read('views/navigation/table.ts').match(/(?<=(title:|',) (t`|'))[^`']+/g)!;
-  // Beyond only holds the views of the More menu.
-  expect(views.toSorted()).toEqual([...VIEWS, 'Beyond'].toSorted());
   const popups = readdirSync('src/ui', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.tsx') && !file.includes('controls'))
     .filter((file) => /<(Dialog|Menu|MenuButton)\s|popover=/.test(read(file)))

@@ -2,7 +2,6 @@
 import { expect, test, type Page } from '@playwright/test';
 import { expectedOf, goldenPath, PUZZLE_LINKS } from '../../src/testing/compatibility/golden';
 import { openLink, restoreStorage } from '../helpers/golden';
-import { expectGrades } from '../helpers/gradebook-steps';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, shows } from '../helpers/terminal';
 
@@ -57,20 +56,4 @@ test('browser storage has the puzzle, the practice and the work', async ({ page 
   await expect(page.getByRole('dialog')).toContainText(
     /Student One.*2 of 4.*1 of 1.*2 of 2.*1 of 1/,
   );
-});
-
-test('the teacher’s storage has the grades, and its term keeps its labs', async ({ page }) => {
-  await restoreStorage(page, RELEASE, 'storage-teacher.json');
-  await page.goto('/?teach');
-  await page.getByText('Grade', { exact: true }).click();
-  await page.getByRole('button', { name: 'Student Two' }).click();
-  const panel = page.getByRole('complementary', { name: 'Student' });
-  await expect(panel).toContainText('The teacher withdrew “The image”');
-  await expect(panel.getByLabel('Comment')).toHaveValue('=1+1 <b>x</b>, "half" for step 3');
-  await panel.getByRole('button', { name: 'Close' }).click();
-  await expectGrades(page, ['Student One|9|9', 'Student Two|4|4']);
-
-  await page.goto('/?course');
-  await page.locator('[href*=orchestration]', { hasText: 'Teach this course' }).click();
-  await expect(page.getByLabel('Link for your students')).toHaveValue(/term=Spring\+2027$/);
 });

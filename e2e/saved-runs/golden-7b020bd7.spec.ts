@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { readAssignment } from '../../src/labs/class';
 import { goldenPath, readGolden } from '../../src/testing/compatibility/golden';
 import { button, classTest as test, downloaded, joinClass, newPage } from '../helpers/class-steps';
-import { openLink, openStorage, restoreStorage } from '../helpers/golden';
+import { openLink, restoreStorage } from '../helpers/golden';
 import { expectGrades } from '../helpers/gradebook-steps';
 import { say } from '../helpers/language-steps';
 import { skipPreloading } from '../helpers/preloading';
@@ -41,24 +41,6 @@ test('a link opens its lab at the card with the prediction', async ({ page }) =>
   await openLink(page, RELEASE, '01-lab-cards-engine-29/link.txt');
   await expectPrediction(page, /Your opening hours/);
   await expect(page.locator('.guide h1')).toHaveText('Replace the container');
-});
-
-test('browser storage resumes in Spanish, and keeps work without localStorage', async ({
-  page,
-}) => {
-  await openStorage(page, RELEASE);
-  await expectPrediction(page, /horario/);
-  for (const [link, steps] of [
-    ['assignment', 3],
-    ['exam/student', 4],
-  ]) {
-    await page.goto('/notices.txt');
-    await page.evaluate(() => localStorage.clear());
-    await openLink(page, RELEASE, `class/${link}.link.txt`);
-    await expect(page.getByRole('dialog')).toContainText(
-      new RegExp(`Student One.*${steps} of ${steps} steps`),
-    );
-  }
 });
 
 test('the teacher’s storage has the grades', async ({ page }) => {

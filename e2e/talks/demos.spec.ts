@@ -1,5 +1,5 @@
 /**
- * Browser tests for failure demos: on the stage, in the gallery, and written by a teacher.
+ * Browser tests for failure demos: on the stage, as what-ifs, and written by a teacher.
  * `DRYDOCK_SHOTS=FOLDER` saves a screenshot of each beat.
  */
 import { readFileSync } from 'node:fs';
@@ -138,23 +138,6 @@ test("a teacher's demo is dropped, presented with notes, and exported", async ({
   const other = await context.newPage();
   await other.goto(page.url());
   await started(other);
-});
-
-test('the gallery works on a phone, without a cluster', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('./?demos');
-  await expect(page.locator('.gallery li')).toHaveCount(DEMOS.length);
-  const thumbnail = page.locator('.gallery li .scene-picture').first();
-  const before = await thumbnail.innerHTML();
-  await page.getByRole('button', { name: 'Play the pictures' }).click();
-  await expect.poll(() => thumbnail.innerHTML()).not.toBe(before);
-  await page.getByRole('link', { name: /^Network partition/ }).click();
-  for (let i = 0; i < 4; i++) await page.locator('.explainer-picture').click();
-  await expect(page.getByRole('heading', { level: 2 })).toContainText('Two leaders at once');
-  await expect(page.locator('[data-role="leader"]')).toHaveCount(2);
-  expect(await layoutProblems(page, '.gallery', { minPx: 12, hasObjects: false })).toEqual([]);
-  await accessible(page, 'all');
-  expect(page.workers()).toEqual([]);
 });
 
 test("a demo's what-if is dragged, repeated with other seeds, and shared", async ({ page }) => {

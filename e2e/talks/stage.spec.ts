@@ -1,61 +1,10 @@
-/**
- * Browser tests for a slide deck with a live cluster, and for the main page's presentation mode: a
- * presenter's remote moves forward and back through the steps.
- */
+/** Browser tests for the contents of slides, and for demos on the main page's stage. */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import type { DrydockCluster } from '../../src/ui/embed/embed-api';
 import { accessible } from '../helpers/accessible';
-import { openPage, shows } from '../helpers/terminal';
-import { chooseFromMenu } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 
 test.beforeEach(skipPreloading);
-
-const TALK = `# One machine
-
----
-
-## It works
-
-\`\`\`cluster containers terminal nodes=1
-docker run -d --name web nginx
-> Another one
-docker run -d --name db redis
-\`\`\`
-`;
-
-test('a talk steps through its moments and back', async ({ page }) => {
-  await page.route('**/talk.md', (route) =>
-    route.fulfill({ body: TALK, contentType: 'text/markdown' }),
-  );
-  await page.goto('/stage.html?talk=talk.md');
-  await expect(page.getByRole('heading', { name: 'One machine' })).toBeVisible();
-  await page.keyboard.press('PageDown');
-  const cluster = page.locator('drydock-cluster');
-  const names = async () => {
-    const command = "docker ps --format '{{.Names}}'";
-    const run = (element: DrydockCluster, line: string) => element.run('node1', line);
-    return (await cluster.evaluate(run, command)).stdout.trim().split('\n');
-  };
-  await expect.poll(names).toEqual(['web']);
-  // The presenter's remote also works while the terminal has focus.
-  await cluster.locator('iframe').contentFrame().locator('.terminal-screen').click();
-  await page.keyboard.press('PageDown');
-  await expect(page.getByText('Another one')).toBeVisible();
-  await expect.poll(names).toEqual(['db', 'web']);
-  await expect(page).toHaveURL(/#2\.1$/);
-  await accessible(page);
-  await page.keyboard.press('PageUp');
-  await expect(page.getByText('Another one')).toBeHidden();
-  await expect.poll(names).toEqual(['web']);
-  // A link can point to a step of the presentation. Opening it plays everything up to and including that
-  // step.
-  await page.goto('about:blank');
-  await page.goto('/stage.html?talk=talk.md#2.1');
-  await expect(page.getByText('Another one')).toBeVisible();
-  await expect.poll(names).toEqual(['db', 'web']);
-});
 
 test('a slide shows a table, a diagram and a link to a lab', async ({ page }) => {
   const table = '| Managers | Quorum |\n|---|--:|\n| <b>3</b> | 2 |';
@@ -91,75 +40,6 @@ const caption = (page: Page) => page.locator('.stage-caption');
 async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
 }
-
-const LAB = `---
-title: On the stage
-nodes: 1
----
-## Start
-~~~show
-view: Overview
-~~~
-Not found.
-~~~run
-nginx
-~~~
-Start it.
-~~~run
-docker run -d \\
-  --name web nginx
-~~~
-~~~task
-List it.
-~~~
-Look at **Processes**.
-~~~solution
-node1$ nginx
-node1$ docker run -d --name web nginx
-node1$ docker ps
-~~~
-## End
-~~~show
-view: Overview
-~~~
-That's all.
-`;
-
-test('a remote steps through a lab on the stage, and back', async ({ page }) => {
-  await page.route(
-    ({ pathname }) => pathname === '/lab.md',
-    (route) => route.fulfill({ body: LAB }),
-  );
-  await openPage(page, './?nodes=1&lab=/lab.md');
-  await chooseFromMenu(page, 'Present on the stage');
-  await expect(page.getByRole('button', { name: /On the stage/ })).toBeFocused();
-  expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
-  await press(page, 'PageDown');
-  await expect(page.getByText('Press → to start')).toBeVisible();
-  // However fast the keys are pressed, every command runs in turn.
-  await press(page, ...Array<string>(4).fill('PageDown'));
-  await expect(caption(page)).toContainText('docker ps');
-  await shows(page, /nginx .* Up .* web/);
-  // The stage opens the view that the lab's next paragraph mentions.
-  await press(page, 'PageDown');
-  await expect(page.getByRole('tabpanel', { name: 'Processes' })).toBeVisible();
-  // The next step opens its own view.
-  await press(page, 'PageDown');
-  await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible();
-  await press(page, ...Array<string>(5).fill('PageUp'));
-  await expect(caption(page)).toContainText('Not found');
-  await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
-  // Keys go to the terminal while the user types there, and back to the presentation afterward.
-  await press(page, 'Enter');
-  await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
-  await page.keyboard.type('docker ps -aq | wc -l\n');
-  await shows(page, /\n0\n/);
-  await press(page, 'F6', 'c', 'c');
-  await expect(page.locator('.stage-terminals')).toBeHidden();
-  await press(page, 'Escape');
-  await expect(page.getByRole('complementary', { name: 'Guide' })).toBeVisible();
-  await expect(page).toHaveURL(/\?nodes=1&lab=%2Flab\.md$/);
-});
 
 test('a moment of a failure can be shared as a link and as a video', async ({ page, context }) => {
   test.setTimeout(480_000);

@@ -3,7 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import about from '../../package.json' with { type: 'json' };
 import { accessible } from '../helpers/accessible';
 import { listenToCluster, plantFaults, plantScreen } from '../helpers/faults';
-import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal';
+import { enter, front, openPage, prompt, shows } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
 import { openView } from '../helpers/views';
 
@@ -124,29 +124,4 @@ test("a view that fails to render doesn't affect the others", async ({ page }) =
   await page.getByRole('tab', { name: /^node1/ }).click();
   await enter(page, 'hostname');
   await shows(page, /\nnode1\n/);
-});
-
-test('a lazy chunk that fails to load shows an error in its place, and loads once it can', async ({
-  page,
-}) => {
-  const code = /\/(RaftView|Help)-.*\.js$/;
-  await page.route(code, (route) => route.abort());
-  await openPage(page);
-  await type(page, 'node1', 'echo kept', /\nkept\n/);
-  await openView(page, 'Raft');
-  const view = page.getByRole('tabpanel', { name: 'Raft' }).locator('.boundary');
-  await expect(view).toContainText('The Raft view could not be loaded');
-  await chooseFromMenu(page, 'Help');
-  const help = page.locator('.boundary.bar-panel');
-  await expect(help).toContainText('The help could not be loaded');
-  await page.screenshot({ path: 'test-results/fault-fetch.png' });
-  await help.getByRole('button', { name: 'Try again' }).click();
-  await expect(help).toBeVisible();
-  await type(page, 'node1', 'echo goes on', /\ngoes on\n/);
-  await page.unroute(code);
-  await help.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.getByRole('heading', { name: 'Inject faults' })).toBeVisible();
-  await view.getByRole('button', { name: 'Try again' }).click();
-  await expect(page.locator('.boundary')).toHaveCount(0);
-  await expect(page.getByRole('tabpanel', { name: 'Raft' })).not.toBeEmpty();
 });

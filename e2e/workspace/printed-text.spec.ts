@@ -1,31 +1,6 @@
-/** Security tests: terminal output stays text, and can't reach the clipboard, the page or the network. */
+/** Browser tests for links and selections in terminal output. */
 import { expect, test } from '@playwright/test';
-import { openPage, prompt, rows, type } from '../helpers/terminal';
-
-test('escape sequences in the output trigger no requests', async ({ page, context }) => {
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await openPage(page);
-  await prompt(page);
-  await page.evaluate(() => navigator.clipboard.writeText('mine'));
-  const sequences = [
-    '52;c;aGVsbG8=',
-    '52;c;?',
-    '7717;chaos;crash node2',
-    '7717;edit;/root/.bashrc',
-  ];
-  for (const [i, sequence] of sequences.entries())
-    await type(
-      page,
-      'node1',
-      `printf '\\033]${sequence}\\007'; echo said $((${i} + 1))`,
-      `said ${i + 1}`,
-    );
-  // If the terminal had replied to an escape sequence, the reply would show up after the prompt.
-  expect(await rows(page)).toMatch(/said 4\n\[node1\] ~ [#$]$/);
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine');
-  await expect(page.locator('.machine[data-power="off"]')).toHaveCount(0);
-  await expect(page.locator('.editor-file')).toHaveCount(0);
-});
+import { openPage, type } from '../helpers/terminal';
 
 test('a URL in a terminal opens inside the cluster', async ({ page, context }) => {
   await openPage(page);

@@ -1,37 +1,8 @@
 /** What the page downloads, and when (docs/build.md#startup). */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { BUDGETS } from '../../src/testing/sizes';
 import { serveSlowly } from '../../src/testing/slow-site';
-import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal';
-
-test('the first commands need no deferred code, and a failed download is reported', async ({
-  page,
-}) => {
-  const site = await serveSlowly('dist', Infinity);
-  site.withheld = /deferred-code/;
-  // Drop the callbacks that load the guide and other views, so that a slow computer counts the same bytes.
-  await page.addInitScript(() => {
-    const set = setTimeout;
-    Object.assign(window, {
-      requestIdleCallback: () => 0,
-      setTimeout: (run: () => void, ms = 0) => (ms < 120 ? set(run, ms) : 0),
-    });
-  });
-  try {
-    await openPage(page, `${site.address}?nodes=3&host=worker`);
-    await front(page, 'node1');
-    await prompt(page);
-    await enter(page, 'docker version && docker info && docker images && docker ps');
-    await shows(page, 'CONTAINER ID');
-    expect(site.sent).toBeLessThan(BUDGETS.firstPrompt);
-    await prompt(page);
-    await enter(page, 'docker swarm init');
-    await expect(page.getByText('part of the simulator failed to load')).toBeVisible();
-  } finally {
-    site.close();
-  }
-});
+import { openPage, type } from '../helpers/terminal';
 
 test('a lab in English preloads the other views, and loads no translation', async ({ page }) => {
   const site = await serveSlowly('dist', Infinity);

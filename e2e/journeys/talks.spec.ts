@@ -1,0 +1,194 @@
+/** Journeys through demos, the stage, slides and embedded clusters. */
+import { expect, type Page } from '@playwright/test';
+import { DEMOS } from '../../src/sim/loop/demos/catalog';
+import type { DrydockCluster } from '../../src/ui/embed/embed-api';
+import { accessible } from '../helpers/accessible';
+import { embed } from '../helpers/cluster';
+import { test } from '../helpers/journey';
+import { layoutProblems } from '../helpers/layout';
+import { chooseFromMenu } from '../helpers/menu';
+import { openPage, shows } from '../helpers/terminal';
+
+const TALK = `# One machine
+
+---
+
+## It works
+
+\`\`\`cluster containers terminal nodes=1
+docker run -d --name web nginx
+> Another one
+docker run -d --name db redis
+\`\`\`
+`;
+
+const LAB = `---
+title: On the stage
+nodes: 1
+---
+## Start
+~~~show
+view: Overview
+~~~
+Not found.
+~~~run
+nginx
+~~~
+Start it.
+~~~run
+docker run -d \\
+  --name web nginx
+~~~
+~~~task
+List it.
+~~~
+Look at **Processes**.
+~~~solution
+node1$ nginx
+node1$ docker run -d --name web nginx
+node1$ docker ps
+~~~
+## End
+~~~show
+view: Overview
+~~~
+That's all.
+`;
+
+const caption = (page: Page) => page.locator('.stage-caption');
+
+async function press(page: Page, ...keys: string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+test('a demo is read in the gallery and presented', async ({ page }) => {
+  await test.step('the gallery works on a phone, without a cluster', async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('./?demos');
+    await expect(page.locator('.gallery li')).toHaveCount(DEMOS.length);
+    const thumbnail = page.locator('.gallery li .scene-picture').first();
+    const before = await thumbnail.innerHTML();
+    await page.getByRole('button', { name: 'Play the pictures' }).click();
+    await expect.poll(() => thumbnail.innerHTML()).not.toBe(before);
+    await page.getByRole('link', { name: /^Network partition/ }).click();
+    for (let i = 0; i < 4; i++) await page.locator('.explainer-picture').click();
+    await expect(page.getByRole('heading', { level: 2 })).toContainText('Two leaders at once');
+    await expect(page.locator('[data-role="leader"]')).toHaveCount(2);
+    expect(await layoutProblems(page, '.gallery', { minPx: 12, hasObjects: false })).toEqual([]);
+    await accessible(page, 'all');
+    expect(page.workers()).toEqual([]);
+  });
+
+  await test.step('the stage plays its beats', async () => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto('/?stage=two-leaders');
+    await expect(page.getByText('Press → to start')).toBeVisible();
+    for (const text of ['Three managers', 'cuts off', 'accepts a write']) {
+      await press(page, 'PageDown');
+      await expect(page.locator('.stage-beat')).toContainText(text);
+    }
+  });
+});
+
+test('a remote steps through a lab on the stage, and back', async ({ page }) => {
+  await page.route(
+    ({ pathname }) => pathname === '/lab.md',
+    (route) => route.fulfill({ body: LAB }),
+  );
+  await openPage(page, './?nodes=1&lab=/lab.md');
+  await chooseFromMenu(page, 'Present on the stage');
+  await expect(page.getByRole('button', { name: /On the stage/ })).toBeFocused();
+  expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
+  await press(page, 'PageDown');
+  await expect(page.getByText('Press → to start')).toBeVisible();
+  // However fast the keys are pressed, every command runs in turn.
+  await press(page, ...Array<string>(4).fill('PageDown'));
+  await expect(caption(page)).toContainText('docker ps');
+  await shows(page, /nginx .* Up .* web/);
+  // The stage opens the view that the lab's next paragraph mentions.
+  await press(page, 'PageDown');
+  await expect(page.getByRole('tabpanel', { name: 'Processes' })).toBeVisible();
+  // The next step opens its own view.
+  await press(page, 'PageDown');
+  await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible();
+  await press(page, ...Array<string>(5).fill('PageUp'));
+  await expect(caption(page)).toContainText('Not found');
+  await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
+  // Keys go to the terminal while the user types there, and back to the presentation afterward.
+  await press(page, 'Enter');
+  await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
+  await page.keyboard.type('docker ps -aq | wc -l\n');
+  await shows(page, /\n0\n/);
+  await press(page, 'F6', 'c', 'c');
+  await expect(page.locator('.stage-terminals')).toBeHidden();
+  await press(page, 'Escape');
+  await expect(page.getByRole('complementary', { name: 'Guide' })).toBeVisible();
+  await expect(page).toHaveURL(/\?nodes=1&lab=%2Flab\.md$/);
+});
+
+test('a talk steps through its moments and back', async ({ page }) => {
+  await page.route('**/talk.md', (route) =>
+    route.fulfill({ body: TALK, contentType: 'text/markdown' }),
+  );
+  await page.goto('/stage.html?talk=talk.md');
+  await expect(page.getByRole('heading', { name: 'One machine' })).toBeVisible();
+  await page.keyboard.press('PageDown');
+  const cluster = page.locator('drydock-cluster');
+  const names = async () => {
+    const command = "docker ps --format '{{.Names}}'";
+    const run = (element: DrydockCluster, line: string) => element.run('node1', line);
+    return (await cluster.evaluate(run, command)).stdout.trim().split('\n');
+  };
+  await expect.poll(names).toEqual(['web']);
+  // The presenter's remote also works while the terminal has focus.
+  await cluster.locator('iframe').contentFrame().locator('.terminal-screen').click();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText('Another one')).toBeVisible();
+  await expect.poll(names).toEqual(['db', 'web']);
+  await expect(page).toHaveURL(/#2\.1$/);
+  await accessible(page);
+  await page.keyboard.press('PageUp');
+  await expect(page.getByText('Another one')).toBeHidden();
+  await expect.poll(names).toEqual(['web']);
+  // A link can point to a step of the presentation. Opening it plays everything up to and including that
+  // step.
+  await page.goto('about:blank');
+  await page.goto('/stage.html?talk=talk.md#2.1');
+  await expect(page.getByText('Another one')).toBeVisible();
+  await expect.poll(names).toEqual(['db', 'web']);
+});
+
+test('a script receives events, seeks back in time and exports the run', async ({ page }) => {
+  const commands = 'docker swarm init\ndocker service create -d --name web nginx:alpine';
+  const { cluster } = await embed(page, { nodes: '1', commands, speed: '10' });
+  const heard = await page.locator('drydock-cluster').evaluateHandle((element: DrydockCluster) => {
+    const lines: string[] = [];
+    element.addEventListener('command', ({ detail }) =>
+      lines.push(`${detail.node}$ ${detail.text}`),
+    );
+    element.addEventListener('change', ({ detail: { services } }) =>
+      lines.push(services.map(({ running, wanted }) => `${running}/${wanted}`).join()),
+    );
+    return lines;
+  });
+  const wanted = async () => (await cluster.state()).services.map((each) => each.wanted);
+  await cluster.play('docker service scale -d web=2\nwait service web has 2 running tasks');
+  await expect.poll(() => heard.jsonValue()).toContain('2/2');
+  expect(await heard.jsonValue()).toContain('node1$ docker service scale -d web=2');
+
+  await cluster.pause();
+  const two = await cluster.state();
+  expect(two).toMatchObject({ isPaused: true, leader: 'node1', nodes: [{ role: 'leader' }] });
+  await cluster.resume();
+  await cluster.play('wait 1\ndocker service scale -d web=3');
+  await expect.poll(wanted).toEqual([3]);
+  await cluster.seek(two.seconds);
+  await expect.poll(wanted).toEqual([2]);
+  const link = await cluster.link();
+  await cluster.reset();
+  await expect.poll(wanted).toEqual([1]);
+
+  const { cluster: other } = await embed(page, { run: link });
+  expect((await other.state()).services).toMatchObject([{ name: 'web', wanted: 2 }]);
+  expect(await other.screen('node1')).toContain('web scaled to 2');
+});
