@@ -52,10 +52,14 @@ async function runsGoldenPrograms(): Promise<void> {
     '7d17cb3f': 3,
     '7b020bd7': 1,
     '490d5d50': 1,
+    '5835c5859': 2,
   })) {
-    installed.copy(goldenPath(release, 'program.test.mjs'), `${release}.test.mjs`);
-    const report = installed.node('--test', '--test-reporter=tap', `${release}.test.mjs`);
-    expect(report).toContain('# pass 3\n# fail 0');
+    // That release added no export, so it has no program.
+    if (release !== '5835c5859') {
+      installed.copy(goldenPath(release, 'program.test.mjs'), `${release}.test.mjs`);
+      const report = installed.node('--test', '--test-reporter=tap', `${release}.test.mjs`);
+      expect(report).toContain('# pass 3\n# fail 0');
+    }
 
     installed.copy(goldenPath(release, 'own-lab'), release);
     const labs = installed.start(`${DRYDOCK} labs ${release}`);

@@ -13,6 +13,7 @@ import * as grading from '../../labs/class';
 import { canvasSheet, moodleWorksheet } from '../class/lms-files';
 import { outputOf, scratchFolder } from './commands';
 import { goldenPath, readGolden } from './golden';
+import { slowTest } from './slow-test';
 
 const pathOf = (...path: string[]) => goldenPath('7d17cb3f', 'class', ...path);
 const read = (file: string) => readGolden('7d17cb3f', 'class', file);
@@ -24,7 +25,7 @@ test('the lab is verified on each Docker version', async () => {
   expect(output).toMatch(/\n1 proved, 0 failed$/);
 });
 
-test('the demo is verified, and a drained node loses fewer requests', async () => {
+slowTest('the demo is verified, and a drained node loses fewer requests', async () => {
   const args = [pathOf('drain-demo.md'), '--engine=28'];
   const output = await outputOf(() => verifyLabs(args, 'drydock labs'));
   expect(output.match(/^ +ok .* s\)$/gm)).toHaveLength(5);
@@ -53,7 +54,7 @@ test.each([
   );
 });
 
-test('the submissions get the same grades', async () => {
+slowTest('the submissions get the same grades', async () => {
   const csv = join(scratchFolder(), 'out.csv');
   const files = readdirSync(pathOf('submissions')).map((name) => pathOf('submissions', name));
   const output = await outputOf(() =>
@@ -66,43 +67,46 @@ test('the submissions get the same grades', async () => {
   expect(lines.map((line, i) => line.slice(0, expected[i]?.length))).toEqual(expected);
 });
 
-test('an interrupted run replays only what its gradebook lacks, and fills in a sheet', async () => {
-  const folder = scratchFolder();
-  const [book, sheet, out] = [join(folder, 'book'), join(folder, 'in'), join(folder, 'out')];
-  const files = ['offline.json', 'stuck.json'].map((name) => pathOf('submissions', name));
-  const args = [pathOf('assignment.json'), ...files, '--book', book];
-  const results = () => readFileSync(book, 'utf8').match(/"kind":"result"/g);
-  await outputOf(() => runGrade([...args, '--points', '4,1,1,1,0.5']));
-  writeFileSync(book, readFileSync(book).subarray(0, -20));
-  expect(await outputOf(() => runGrade(args))).toMatch(/\n2 graded, 0 refused$/);
-  expect(results()).toHaveLength(2);
-  expect(await outputOf(() => runGrades([book, '--feedback', folder]))).toMatch(
-    /^Ana Núñez +7.5 /m,
-  );
-  expect(readFileSync(join(folder, 'Ana-Núñez_feedback.html'), 'utf8')).toContain('7.5 of 7.5');
-  writeFileSync(sheet, moodleWorksheet(['Ana Núñez', '=1+1'], 1));
-  await outputOf(() => runGrades([book, '--sheet', sheet, '--out', out]));
-  expect(readFileSync(out, 'utf8')).toMatch(/Núñez.*Submitted,100,.*'=1\+1.*Submitted,0,/s);
-  writeFileSync(sheet, canvasSheet(['Ana Núñez', '=1+1'], ['Quiz', 'Lab = 5']));
-  const { title } = grading.readAssignment(read('assignment.json'));
-  const fill = (...headings: string[]) =>
-    outputOf(() =>
-      runGrades([
-        book,
-        '--sheet',
-        sheet,
-        '--out',
-        out,
-        ...headings.map((heading) => `--column=${title}=${heading}`),
-      ]),
+slowTest(
+  'an interrupted run replays only what its gradebook lacks, and fills in a sheet',
+  async () => {
+    const folder = scratchFolder();
+    const [book, sheet, out] = [join(folder, 'book'), join(folder, 'in'), join(folder, 'out')];
+    const files = ['offline.json', 'stuck.json'].map((name) => pathOf('submissions', name));
+    const args = [pathOf('assignment.json'), ...files, '--book', book];
+    const results = () => readFileSync(book, 'utf8').match(/"kind":"result"/g);
+    await outputOf(() => runGrade([...args, '--points', '4,1,1,1,0.5']));
+    writeFileSync(book, readFileSync(book).subarray(0, -20));
+    expect(await outputOf(() => runGrade(args))).toMatch(/\n2 graded, 0 refused$/);
+    expect(results()).toHaveLength(2);
+    expect(await outputOf(() => runGrades([book, '--feedback', folder]))).toMatch(
+      /^Ana Núñez +7.5 /m,
     );
-  expect(await fill('Lab = 5 (72)')).toContain('goes in "Lab = 5 (72)"');
-  expect(readFileSync(out, 'utf8')).toContain('"Núñez, Ana",500,s0,A,,10,');
-  await expect(fill('Lab')).rejects.toThrow('one of the headings ("Quiz (71)", "Lab = 5 (72)")');
-  await expect(fill('Quiz (71)', 'Lab = 5 (72)')).rejects.toThrow('twice');
-});
+    expect(readFileSync(join(folder, 'Ana-Núñez_feedback.html'), 'utf8')).toContain('7.5 of 7.5');
+    writeFileSync(sheet, moodleWorksheet(['Ana Núñez', '=1+1'], 1));
+    await outputOf(() => runGrades([book, '--sheet', sheet, '--out', out]));
+    expect(readFileSync(out, 'utf8')).toMatch(/Núñez.*Submitted,100,.*'=1\+1.*Submitted,0,/s);
+    writeFileSync(sheet, canvasSheet(['Ana Núñez', '=1+1'], ['Quiz', 'Lab = 5']));
+    const { title } = grading.readAssignment(read('assignment.json'));
+    const fill = (...headings: string[]) =>
+      outputOf(() =>
+        runGrades([
+          book,
+          '--sheet',
+          sheet,
+          '--out',
+          out,
+          ...headings.map((heading) => `--column=${title}=${heading}`),
+        ]),
+      );
+    expect(await fill('Lab = 5 (72)')).toContain('goes in "Lab = 5 (72)"');
+    expect(readFileSync(out, 'utf8')).toContain('"Núñez, Ana",500,s0,A,,10,');
+    await expect(fill('Lab')).rejects.toThrow('one of the headings ("Quiz (71)", "Lab = 5 (72)")');
+    await expect(fill('Quiz (71)', 'Lab = 5 (72)')).rejects.toThrow('twice');
+  },
+);
 
-test("the assignment's link can be graded too", async () => {
+slowTest("the assignment's link can be graded too", async () => {
   const args = [read('assignment.link.txt').trim(), pathOf('submissions', 'offline.json')];
   expect(await outputOf(() => runGrade(args))).toMatch(/^Ana Núñez +5\/5 /m);
 });

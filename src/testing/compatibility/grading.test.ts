@@ -1,5 +1,5 @@
 /**
- * Tests that a teacher's files from 7b020bd7 and 490d5d50 still give the results in their READMEs in e2e/golden.
+ * Tests that a teacher's files from 7b020bd7 and later still give the results in their READMEs in e2e/golden.
  */
 import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,8 +8,10 @@ import { assignmentAt } from '../../bin/class/command';
 import { runGrade } from '../../bin/class/grade';
 import { runGrades } from '../../bin/class/grades';
 import { forNewTerm, partsOf, variantOf, writeAssignment } from '../../labs/class';
+import { IS_GATE } from '../sample';
 import { outputOf, scratchFolder } from './commands';
 import { goldenPath, readGolden } from './golden';
+import { slowTest } from './slow-test';
 
 const pathOf = (...path: string[]) => goldenPath('7b020bd7', 'class', ...path);
 const read = (file: string) => readGolden('7b020bd7', 'class', file);
@@ -55,7 +57,7 @@ test.each([
   expect(new Map(part!.files).get('lab.md')).toMatch(variant);
 });
 
-test.each([
+slowTest.each([
   ['assignment.json', '.'],
   ['assignment-corrected.json', '.'],
   ['exam/teacher.json', 'exam'],
@@ -64,7 +66,7 @@ test.each([
   expect(gradesIn(csv)).toMatchObject(gradesIn(read(`${folder}/expected-grades.csv`)));
 });
 
-test('a Moodle archive has a copied and a truncated file', async () => {
+slowTest('a Moodle archive has a copied and a truncated file', async () => {
   const { output, csv } = await grade(['assignment.link.txt', 'moodle-homework.zip'], 1);
   expect(output).toContain('3 graded, 1 refused');
   expect(csv).toMatch(/Same file as Student Three.*Same file as Student One/s);
@@ -77,14 +79,14 @@ test("the students' copy of an exam can't grade", async () => {
   );
 });
 
-test.each([
+slowTest.each([
   ['week1/short.link.txt', 'week1/wrong-prediction.json'],
   ['week1/assignment.json', 'week1/no-prediction.json'],
 ])('%s gives the solved challenge in %s its point', async (assignment, submission) => {
   expect((await grade([assignment, submission])).output).toContain(' 1/6 ');
 });
 
-test('a student who went back gets the true causes', async () => {
+slowTest('a student who went back gets the true causes', async () => {
   const { output } = await grade(['exam/teacher.json', 'exam/three-went-back.json']);
   expect(output).toContain(' 2/4 ');
   expect(output).toMatch(/1 in step 1: .* already exists/);
@@ -105,20 +107,23 @@ test('the teacher sees the answers, and rules on them for the class', async () =
   await expect(run('--accept-answer', '4=2378')).rejects.toThrow('Nobody answered "2378"');
 });
 
-test("another term's work is refused with a way to accept it, and no term is left out silently", async () => {
-  const folder = scratchFolder();
-  const [book, fall] = [join(folder, 'book.jsonl'), join(folder, 'fall.json')];
-  cpSync(pathOf('gradebook.jsonl'), book);
-  const week = await assignmentAt(pathOf('week1/assignment.json'));
-  writeFileSync(fall, writeAssignment(forNewTerm(week, 'Fall 2027')));
-  const args = [fall, pathOf('week1/wrong-prediction.json'), '--book', book];
-  const refusal = await outputOf(() => runGrade(args), 1);
-  expect(refusal).toMatch(/for another term: “Spring 2027”.*add --accept-id 13afc1bcfa2d78f6/s);
-  expect(await outputOf(() => runGrade([...args, '--accept-id', week.id]))).toContain(' 1/6 ');
-  expect(await outputOf(() => runGrades([book, '--term', 'fall 2027']))).toMatch(
-    /Left out, because they belong to the term “Spring 2027”: .*Homework 1/,
-  );
-});
+slowTest(
+  "another term's work is refused with a way to accept it, and no term is left out silently",
+  async () => {
+    const folder = scratchFolder();
+    const [book, fall] = [join(folder, 'book.jsonl'), join(folder, 'fall.json')];
+    cpSync(pathOf('gradebook.jsonl'), book);
+    const week = await assignmentAt(pathOf('week1/assignment.json'));
+    writeFileSync(fall, writeAssignment(forNewTerm(week, 'Fall 2027')));
+    const args = [fall, pathOf('week1/wrong-prediction.json'), '--book', book];
+    const refusal = await outputOf(() => runGrade(args), 1);
+    expect(refusal).toMatch(/for another term: “Spring 2027”.*add --accept-id 13afc1bcfa2d78f6/s);
+    expect(await outputOf(() => runGrade([...args, '--accept-id', week.id]))).toContain(' 1/6 ');
+    expect(await outputOf(() => runGrades([book, '--term', 'fall 2027']))).toMatch(
+      /Left out, because they belong to the term “Spring 2027”: .*Homework 1/,
+    );
+  },
+);
 
 test('the gradebook has the same totals', async () => {
   const output = await outputOf(() => runGrades([pathOf('gradebook.jsonl')]));
@@ -161,7 +166,7 @@ describe('490d5d50', () => {
     );
   });
 
-  test('the submissions get the same grades, before and after three rulings', async () => {
+  slowTest('the submissions get the same grades, before and after three rulings', async () => {
     const files = ['assignment.link.txt', 'submissions/one.json', 'submissions/two.json'].map(path);
     // With a gradebook, the runs are replayed only once.
     const book = join(scratchFolder(), 'book.jsonl');
@@ -180,7 +185,7 @@ describe('490d5d50', () => {
     );
   });
 
-  test.each([undefined, 'gradebook-attempts.jsonl'])(
+  test.each(['gradebook-attempts.jsonl', ...(IS_GATE ? [] : [undefined])])(
     'an accepted answer counts in any attempt, with the gradebook %s',
     async (saved) => {
       const book = join(scratchFolder(), 'book.jsonl');
@@ -214,5 +219,41 @@ describe('490d5d50', () => {
     const args = [book, '--sheet', path('sheets/moodle.csv'), '--out', out];
     expect(await outputOf(() => runGrades(args))).toContain('“Allow updating records');
     expect(readFileSync(out, 'utf8')).toBe(text('sheets/moodle_filled.csv'));
+  });
+});
+
+describe('5835c5859', () => {
+  const path = (file: string) => goldenPath('5835c5859', 'class', file);
+  const text = (file: string) => readGolden('5835c5859', 'class', file);
+
+  test('the file and the link give Student One the same variant', async () => {
+    const assignment = await assignmentAt(path('assignment.json'));
+    expect(assignment).toMatchObject({
+      id: 'jzh25wm4n8qt',
+      title: 'Homework 3',
+      term: 'Fall 2027',
+    });
+    expect(await assignmentAt(text('assignment.link.txt'))).toEqual(assignment);
+    const parts = partsOf(assignment, variantOf(assignment, 'Student One'));
+    expect(parts.map(({ counted }) => counted.length)).toEqual([5, 1]);
+    expect(new Map(parts[0]!.files).get('lab.md')).toMatch(/bakery-ulm.*22180.*node3 was frozen/s);
+  });
+
+  test('the submissions get the same grades, before and after a ruling on a middle attempt', async () => {
+    const files = ['assignment.json', 'submissions/one.json', 'submissions/two.json'].map(path);
+    const book = join(scratchFolder(), 'book.jsonl');
+    for (const [expected, flags] of [
+      ['expected-grades.csv', []],
+      ['expected-grades-ruled.csv', ['--accept-answer', '4=2377/tcp']],
+    ] as const) {
+      const { csv, output } = await gradeWith([...files, '--book', book, ...flags]);
+      expect(gradesIn(csv)).toMatchObject(gradesIn(text(expected)));
+      expect(output).toContain('the sign says: Closed');
+    }
+  });
+
+  test('the gradebook has the same totals', async () => {
+    const output = await outputOf(() => runGrades([path('gradebook.jsonl')]));
+    expect(output).toMatch(/possible.* 6\n.*One.* 5\n.*Two.* 4$/);
   });
 });

@@ -4,16 +4,21 @@ import { verifyLabs } from '../../bin/labs/main';
 import { runTry } from '../../bin/try/main';
 import { endingText, errorText, stepText } from '../../model/puzzles';
 import { play, puzzleNamed } from '../../sim/experiments/puzzles';
-import { IS_GATE } from '../sample';
 import { inlinePool } from '../stack-trials';
 import { outputOf } from './commands';
 import { goldenPath, PUZZLE_LINKS, readGolden } from './golden';
+import { slowTest } from './slow-test';
 
 test.each([
   ['own-lab', /es.po: 15 of 15 passages translated.*\n1 proved, 0 failed$/s],
   ['course/mini', /\n2 proved, 0 failed$/],
 ])('%s is verified', async (path, result) => {
   expect(await outputOf(() => verifyLabs([goldenPath('7b020bd7', path)], 'labs'))).toMatch(result);
+});
+
+slowTest.each(['bakery.md', 'requests.md'])('%s of 5835c5859 is verified', async (name) => {
+  const args = [goldenPath('5835c5859', 'own-lab', name)];
+  expect(await outputOf(() => verifyLabs(args, 'labs'))).toMatch(/\n1 proved, 0 failed$/);
 });
 
 test('the stack gets the same verdicts', async () => {
@@ -47,7 +52,7 @@ const tryCafe = async (flag: string, exitCode: number) =>
   };
 const withKeys = (keys: string): unknown => expect.arrayContaining(keys.split(' '));
 
-test('the stack of 490d5d50 gets the same warnings, and fails on them', async () => {
+slowTest('the stack of 490d5d50 gets the same warnings, and fails on them', async () => {
   const { accepted, warnings, ...expected } = JSON.parse(
     readGolden('490d5d50', 'stack/expected.json'),
   ) as { accepted: string[]; warnings: object[] };
@@ -68,7 +73,7 @@ test('the stack of 490d5d50 gets the same warnings, and fails on them', async ()
   );
 });
 
-test.skipIf(IS_GATE)('otherwise it passes, and gets advice and a patch', async () => {
+slowTest('otherwise it passes, and gets advice and a patch', async () => {
   const { findings, patch } = await tryCafe('--advise', 0);
   expect(findings).toContainEqual(expect.objectContaining({ advice: expect.any(Object) }));
   expect(Object.keys(patch!)).toEqual(

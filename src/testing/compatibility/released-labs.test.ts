@@ -1,9 +1,9 @@
 /** Tests that released short links and course weeks keep their labs, whatever the built-in labs are today. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { readCourse } from '../../bin/course/read-course';
 import { builtInFolders, labFilesIn } from '../../bin/labs/content';
-import { filesDigest, openAssignment, readAssignment } from '../../labs/class';
+import { filesDigest, openAssignment, partsOf, readAssignment } from '../../labs/class';
 import { builtInVersion, digestIn, RELEASED_LABS } from '../../labs/released';
 import {
   archiveFile,
@@ -24,17 +24,24 @@ const LINK = readGolden('7b020bd7', 'class/week1/short.link.txt');
 const openWith = (store: LabStore, link = LINK) =>
   openAssignment(link, (id, digest) => labVersion(store, id, digest));
 const edited = () => Promise.resolve(new Map([['lab.md', 'Edited']]));
+const archive = (release: string) =>
+  Promise.resolve(unpackArchive(readFileSync(`src/labs/released/${archiveFile(release)}`)));
 const offline = () => Promise.reject(new Error('offline'));
 
 test.each([
   ['7b020bd7', 'class/week1/short.link.txt', 'class/week1/assignment.json'],
   ['490d5d50', 'class/assignment.link.txt', 'class/assignment.json'],
 ])('the short link of %s opens after its labs were edited', async (name, link, file) => {
-  const archive = (release: string) =>
-    Promise.resolve(unpackArchive(readFileSync(`src/labs/released/${archiveFile(release)}`)));
   expect(await openWith({ current: edited, archive }, readGolden(name, link))).toEqual(
     readAssignment(readGolden(name, file)),
   );
+});
+
+test('the short link of 5835c5859 opens after its lab was edited', async () => {
+  const link = readGolden('5835c5859', 'class/short.link.txt');
+  const assignment = await openWith({ current: edited, archive }, link);
+  expect(filesDigest(assignment.labs[0]!.files)).toBe('2cac5c28ba23b14f');
+  expect(partsOf(assignment, '')[0]!.counted).toHaveLength(8);
 });
 
 test('only an edited lab needs a download', async () => {
@@ -62,6 +69,24 @@ test('a week keeps its assignment, unless the link names a release', async () =>
   );
   await expect(firstWeek(folder, { release: 'unknown' })).rejects.toThrow('newer release');
   expect((await firstWeek(goldenPath('7b020bd7', 'course/mini'))).id).toBe('5a7a4b056e7125ab');
+});
+
+test.each(['490d5d50', '1.2.0'])('a link can name the release %s', async (release) => {
+  const { labs } = await firstWeek('src/labs/courses/orchestration', { release });
+  expect(filesDigest(labs[0]!.files)).toBe(digestIn(release, '01-environment'));
+});
+
+test('a browser keeps the release that it stored for each term', async () => {
+  const items = new Map([['drydock.releases.orchestration', '=1.2.0&fall+2027=490d5d50']]);
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+  });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { course } = await readCourse('src/labs/courses/orchestration');
+  const releaseOf = (term: string) =>
+    openCourse(course, new URLSearchParams({ term, release: 'auto' })).release;
+  expect(['', 'Fall 2027'].map(releaseOf)).toEqual(['1.2.0', '490d5d50']);
 });
 
 test('a newly set term gets the current labs', async () => {

@@ -3,12 +3,16 @@ import { readdirSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { decodeUtf8, NO_BYTES, SECOND_US } from '../../lib/base';
+import { explainOn } from '../../bin/serve/why';
 import { createHost } from '../../host/create';
 import { installWorkers } from '../../host/node/worker-threads';
+import kept from '../../host/older/kept.json' with { type: 'json' };
 import type { SimulatedHost } from '../../host/protocol/sim-host';
 import { readRun } from '../../ui/state/run/read-run';
 import type { SharedRun } from '../../ui/state/run/run-link';
+import { IS_GATE, sample } from '../sample';
 import { expectedOf, goldenPath, readGolden, runsOf } from './golden';
+import { slowTest } from './slow-test';
 
 type Lists = Readonly<Record<string, readonly string[]>>;
 interface Expected {
@@ -134,7 +138,24 @@ async function open(link: string) {
   return host;
 }
 
-test.each(runsOf('752ef0b'))('752ef0b: %s', async (name) => {
+/** The gate replays only the cheapest run of each release. */
+const CHEAPEST: Readonly<Record<string, string>> = {
+  '752ef0b': '06-archive-and-api',
+  '332bc3f9': '06-moment-with-caption',
+  '7d17cb3f': '02-lab-with-answers',
+  '7b020bd7': '03-slow-start-and-hang',
+  '490d5d50': '01-raft-message-moves',
+  '5835c5859': '02-lesson-clone',
+};
+const runsToReplay = (release: string) => (IS_GATE ? [CHEAPEST[release]!] : runsOf(release));
+
+test('every archived simulator build has a saved run', () => {
+  expect(Object.values(kept).map(({ commit }) => commit)).toEqual(
+    Object.keys(CHEAPEST).map((release): unknown => expect.stringMatching(`^${release}`)),
+  );
+});
+
+test.each(runsToReplay('752ef0b'))('752ef0b: %s', async (name) => {
   const host = await open(readGolden('752ef0b', name, 'link.txt'));
   const { state, traceHash } = JSON.parse(readGolden('752ef0b', name, 'expected.json')) as Expected;
   expect(await host.traceHash()).toBe(traceHash);
@@ -147,26 +168,28 @@ test.each(runsOf('752ef0b'))('752ef0b: %s', async (name) => {
     expect(await stateOf(host, node), node).toEqual(lists);
 });
 
-test.each(Object.entries(EXPECTED_DETAILS))('752ef0b: the details of %s', async (name, details) => {
-  const host = await open(readGolden('752ef0b', name, 'link.txt'));
-  const { now: end } = await host.clock();
-  await seekAndHear(host, 0);
-  const told = toldBy(host);
-  for (let at = 0; at < end; at += STEP_US) await seekAndHear(host, Math.min(end, at + STEP_US));
-  expect([...told]).toEqual(expect.arrayContaining([...details]));
-});
+test.each(sample(Object.entries(EXPECTED_DETAILS), 2))(
+  '752ef0b: the details of %s',
+  async (name, details) => {
+    const host = await open(readGolden('752ef0b', name, 'link.txt'));
+    const { now: end } = await host.clock();
+    await seekAndHear(host, 0);
+    const told = toldBy(host);
+    for (let at = 0; at < end; at += STEP_US) await seekAndHear(host, Math.min(end, at + STEP_US));
+    expect([...told]).toEqual(expect.arrayContaining([...details]));
+  },
+);
 
 /** The exports of My runs, and the runs that they show. */
-const EXPORTED = {
+const EXPORTED: Readonly<Record<string, string>> = {
   '332bc3f9': '05-lab-half-done',
   '7d17cb3f': '02-lab-with-answers',
-  '7b020bd7': undefined,
-  '490d5d50': undefined,
 };
 
-for (const [release, exported] of Object.entries(EXPORTED)) {
+for (const release of Object.keys(CHEAPEST).slice(1)) {
+  const exported = !IS_GATE && EXPORTED[release];
   const links = [
-    ...runsOf(release).map((name) => [`${name}/link.txt`, name] as const),
+    ...runsToReplay(release).map((name) => [`${name}/link.txt`, name] as const),
     ...(exported ? [['browser/my-runs-export.txt', exported] as const] : []),
   ];
   test.each(links)(`${release}: %s`, async (file, name) => {
@@ -179,3 +202,11 @@ for (const [release, exported] of Object.entries(EXPORTED)) {
     }
   });
 }
+
+slowTest("a fix for an earlier release's run is untried, and has its costs", async () => {
+  const host = await open(readGolden('5835c5859', '02-lesson-clone/link.txt'));
+  await asked(host, 'node1', 'docker run -d --name db postgres; sleep 3');
+  expect(await explainOn(host, { type: 'container', name: 'db' })).toMatchObject({
+    untriedFix: { commands: expect.any(Array), costs: expect.any(Array) },
+  });
+});

@@ -12,6 +12,7 @@ import { ENGINE_ROUTES } from '../../docker/engine';
 import { InlineCluster } from '../../host/inline';
 import { LANGUAGES, PSEUDO } from '../../i18n';
 import { readCollection } from '../../labs/format/collection';
+import { readLab } from '../../labs/format/read-lab';
 import { allLabs } from '../../labs/built-in/every-lab';
 import { SEQUELS } from '../../labs/progress/sequels';
 import { parseLab, readDemo } from '../../labs/texts';
@@ -26,6 +27,7 @@ import { optionsFromAddress, type SessionOptions } from '../../ui/state/cluster'
 import { readServeOptions } from '../../bin/serve/options';
 import { readGolden } from './golden';
 import fifth from './testdata/490d5d50.json' with { type: 'json' };
+import sixth from './testdata/5835c5859.json' with { type: 'json' };
 import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 
 interface Offered {
@@ -56,7 +58,9 @@ const third = JSON.parse(fileOf('7d17cb3f.json')) as Readonly<
 >;
 
 it('every npm script', () => {
-  const scripts = [offered, second, third, fourth, fifth].flatMap((release) => release.scripts);
+  const scripts = [offered, second, third, fourth, fifth, sixth].flatMap(
+    (release) => release.scripts,
+  );
   expect(Object.keys(about.scripts)).toEqual(expect.arrayContaining(scripts));
 });
 
@@ -141,9 +145,10 @@ it.each([
   ['scripts/start.mjs', 'port host'],
   ['scripts/suite/main.ts', 'fast full all list shard resume'],
   ['scripts/test-browsers.ts', 'link'],
+  ['scripts/keep-machines.ts', 'labs'],
   ['testing/bench.ts', 'quick'],
   ['testing/real/labs.ts', 'plays'],
-  ['bin/labs/main.ts', 'engine read type write slips translate ways'],
+  ['bin/labs/main.ts', 'engine read type write slips translate ways json nodes'],
   ['bin/class/main.ts', 'host port state cert key no-open name'],
   [
     'bin/class/grade.ts',
@@ -160,6 +165,18 @@ it.each([
   const source = readFileSync(join(import.meta.dirname, '../..', file), 'utf8');
   for (const flag of flags.split(' '))
     expect(source).toMatch(new RegExp(`[ ']${flag}'?: (\\{ type: |(\\{ \\.{3})?TEXT)|'--${flag}'`));
+});
+
+it.each([
+  ['bin/class/main.ts', ['...SNAPSHOT_OPTIONS']],
+  ['bin/labs/print-verdicts.ts', ["'running'", "'setup-failed'", "'skipped'"]],
+  ['backend/server/metrics.ts', ["'drydock_cpu_overloaded'"]],
+  ['host/sources/github.ts', ["'https://api.github.com'", "'https://raw.githubusercontent.com'"]],
+  ['testing/bench/laptop.ts', [' heap:', ' slow:', ' starts:', ' work:']],
+  ['testing/bench/laptop/heap.ts', ["'DRYDOCK_MINUTES'"]],
+])('%s keeps the names %j', (file, names) => {
+  const source = readFileSync(join(import.meta.dirname, '../..', file), 'utf8');
+  expect(names.filter((name) => !source.includes(name))).toEqual([]);
 });
 
 it('every route of the Engine API', () => {
@@ -198,10 +215,23 @@ it('every chaos command of 7d17cb3f, and the traffic options of 7b020bd7', () =>
   }
 });
 
-it.each(fourth.checks)('the check sentence %s', (sentence) => {
+it.each([...fourth.checks, ...sixth.checks])('the check sentence %s', (sentence) => {
   const text = `---\nformat: 2\nnodes: 3\n---\n## One\n~~~check\n${sentence}\n~~~\n`;
   expect(parseLab('x', text).steps[0]!.checks).toMatchObject([{ sentence }]);
 });
+
+it.each(sixth.settings)('a step shows the setting %s', (name) => {
+  const text = `---\nformat: 2\n---\n## One\n~~~show\nsettings: ${name}\n~~~\n`;
+  expect(parseLab('x', text).steps[0]!.show).toMatchObject({ settings: [name] });
+});
+
+it.each(['own-lab/bakery.md', 'own-lab/requests.md', 'lesson/converted.md'])(
+  '%s of 5835c5859 has no syntax error',
+  (file) => {
+    const { problems } = readLab('x', readGolden('5835c5859', file));
+    expect(problems.filter(({ isError }) => isError)).toEqual([]);
+  },
+);
 
 it('the URL options of 7b020bd7', () => {
   const search = '?engine=29&container-start=2s';
@@ -213,11 +243,16 @@ it('the URL options of 7b020bd7', () => {
   );
 });
 
-it('the puzzles, warnings and manual pages of 490d5d50', () => {
+it('the puzzles and warnings of 490d5d50', () => {
   expect(PUZZLES.map(({ name }) => name)).toEqual(expect.arrayContaining(fifth.puzzles));
   expect(WARNING_KINDS).toEqual(expect.arrayContaining(fifth.warnings));
+});
+
+it('every page of the manual', () => {
   const files = manualFiles(join(import.meta.dirname, '../../..'));
-  expect(fifth.manual.filter((name) => !files.has(`${name}.html`))).toEqual([]);
+  expect([...fifth.manual, ...sixth.manual].filter((name) => !files.has(`${name}.html`))).toEqual(
+    [],
+  );
 });
 
 it.each(['Election experiment', 'Gossip experiments'])('a practice task shows the %s', (view) => {

@@ -1,0 +1,88 @@
+/** Tests that the Markdown lesson and the snapshots of 5835c5859 still give the results in their README. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, expect, test, vi } from 'vitest';
+import { listingProblem, sourceTreeOf, type SourceTree } from '../../api';
+import { readOptions } from '../../backend/options';
+import { verifyLabs } from '../../bin/labs/main';
+import { reserveStdout } from '../../bin/labs/print';
+import { readServeOptions } from '../../bin/serve/options';
+import { writeSite } from '../../bin/site';
+import { provideSnapshots } from '../../host/node/beside';
+import { plainPages } from '../../labs/import/limits';
+import { fromSite } from '../../ui/state/registry/site-snapshots';
+import { outputOf, scratchFolder } from './commands';
+import { goldenPath, readGolden } from './golden';
+import { slowTest } from './slow-test';
+
+const pathOf = (file: string) => goldenPath('5835c5859', file);
+const REPO = `--repo=https://git.example.org/course/kiosk=${pathOf('sources/kiosk')}`;
+const IMAGE = `--image=example-course/greeter:1.0=${pathOf('sources/greeter')}`;
+
+afterEach(() => {
+  provideSnapshots([]);
+  reserveStdout(false);
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+async function expectSameVerdicts(lesson: string, ...flags: string[]): Promise<void> {
+  const args = [lesson, '--type', '--json', REPO, IMAGE, ...flags];
+  const report = await outputOf(() => verifyLabs(args, 'labs'), 1);
+  // Messages may be reworded, and paths depend on the working directory.
+  const expected = JSON.parse(
+    readGolden('5835c5859', 'lesson/verdicts.json'),
+    (key, value: unknown): unknown =>
+      key === 'file'
+        ? expect.stringMatching(/week1\.md$/)
+        : key === 'text' || key === 'path'
+          ? expect.any(String)
+          : value,
+  ) as object;
+  expect(JSON.parse(report)).toMatchObject(expected);
+}
+
+test('the lesson gets the same verdicts, and is saved as a lab', async () => {
+  const folder = scratchFolder();
+  await expectSameVerdicts(pathOf('lesson/week1.md'), '--write', folder);
+  expect(readFileSync(join(folder, 'week1.md'), 'utf8')).toMatch(
+    /^source: week1\.md$.*^```run node1 template from week1\.md:44$/ms,
+  );
+});
+
+slowTest('the converted lesson gets the same verdicts', () =>
+  expectSameVerdicts(pathOf('lesson/converted.md')),
+);
+
+test("a site's snapshots have the files of their source folders", async () => {
+  vi.stubGlobal('location', { protocol: 'https:' });
+  vi.stubGlobal('fetch', async (file: string) => new Response(readFileSync(pathOf(file))));
+  const { snapshots } = readServeOptions([REPO, IMAGE]);
+  expect(snapshots).toHaveLength(2);
+  for (const { source, name, snapshot } of snapshots) {
+    const tree = sourceTreeOf({ snapshot }) as SourceTree;
+    expect(tree.files).toContainEqual(expect.objectContaining({ path: 'Dockerfile' }));
+    expect(sourceTreeOf((await fromSite({ source, name }))!)).toEqual(tree);
+  }
+});
+
+test('real mode takes --repo', () => {
+  expect(readOptions([REPO])).toMatchObject({ repo: [expect.stringContaining('course/kiosk=')] });
+});
+
+test.each([
+  ['--repo', REPO],
+  ['--image', IMAGE],
+])('site --single refuses %s', async (name, flag) => {
+  const errors = vi.spyOn(console, 'error');
+  await outputOf(async () => {
+    await writeSite(['--single', scratchFolder(), flag]);
+    expect(errors).toHaveBeenCalledWith(expect.stringContaining(`${name} can't be used with`));
+  }, 2);
+});
+
+test('a lesson can have 200,000 characters, and a snapshot 5,000 files and 50 MB', () => {
+  expect(plainPages(['A lesson.\n'.repeat(20_000)])[0]).toHaveLength(200_000);
+  const file = (_: unknown, i: number) => ({ path: `${i}.txt`, mode: '100644', size: 10_000 });
+  expect(listingProblem(Array.from({ length: 5000 }, file))).toBeUndefined();
+});
