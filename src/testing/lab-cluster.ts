@@ -6,7 +6,7 @@ import type { Lab } from '../labs';
 import { enginesOf } from '../labs/authoring/engines';
 import { MAX_NODES_PLAYED } from './own-labs';
 
-export function labCluster(lab: Lab) {
+export function labCluster(lab: Lab, engine: string | undefined = enginesOf(lab)[0]) {
   const { seed, managers, containerStartUs } = lab;
   const cluster = new InlineCluster({
     seed,
@@ -14,7 +14,7 @@ export function labCluster(lab: Lab) {
     ...(managers && { managers }),
     ...(containerStartUs && { containerStartUs }),
     hub: 'real',
-    engineVersion: versionNamed(enginesOf(lab)[0])!,
+    engineVersion: versionNamed(engine)!,
   });
   return inlineMachines(cluster);
 }

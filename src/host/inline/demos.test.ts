@@ -8,7 +8,7 @@ import { readDemo } from '../../labs/demos/read-demo';
 import { staleMessages } from '../../scripts/committed/generator';
 import { playForStills } from '../../scripts/committed/stills';
 import { DEMOS, DEMO_PATIENCE_S, demoNamed, type Demo } from '../../sim/loop';
-import { sample } from '../../testing/sample';
+import { IS_GATE } from '../../testing/sample';
 import { resetSafetyChecks, checkSafety } from '../../ui/state/safety';
 import { modelOf } from '../../model';
 import { InlineCluster } from '.';
@@ -40,7 +40,7 @@ describe('a built-in demo', () => {
     }
   });
 
-  it.each(sample(DEMOS, 1))('goes as scripted: $name', (demo) => {
+  it.each(DEMOS)('goes as scripted: $name', (demo) => {
     resetSafetyChecks();
     const broken = new Set<string>();
     const onTick = (cluster: InlineCluster) => {
@@ -68,12 +68,12 @@ describe('a built-in demo', () => {
   });
 
   const seeded = [2, 3, 4, 5].flatMap((seed) => DEMOS.map((demo) => ({ ...demo, seed })));
-  it.each(sample(seeded, 24))('goes as scripted with seed $seed: $name', (demo) =>
+  it.skipIf(IS_GATE).each(seeded)('goes as scripted with seed $seed: $name', (demo) =>
     expectAsScripted(playDemo(demo, {}), demo),
   );
 
   const older = DEMOS.flatMap((demo) => demo.otherEngines!.map((engine) => ({ ...demo, engine })));
-  it.each(sample(older, 13))('goes as scripted with Docker $engine: $name', (demo) =>
+  it.skipIf(IS_GATE).each(older)('goes as scripted with Docker $engine: $name', (demo) =>
     expectAsScripted(playDemo(demo, {}), demo),
   );
 });

@@ -165,21 +165,27 @@ export class Learner {
 
   async playStep(step: LabStep): Promise<readonly VerifyFailure[]> {
     await this.setUp(step);
-    for (const check of step.evidence ?? []) await this.findEvidence(check);
-    this.unproven = expectationsOf(step);
-    await this.look(true);
-    for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
-      if (this.progress.results[i]?.done)
-        this.fail(line, `"${sentence}" already passes at the start of this step`);
-    }
+    await this.verifyStart(step);
     for (const line of step.solution) {
       if (this.failures.length > 0) break;
       await this.playLine(step, line);
       await this.look(false);
     }
     if (this.failures.length === 0)
-      await (step.mustFail ? this.expectRejection(step) : this.settle(step));
+      await (step.mustFail ? this.expectRejection(step) : this.verifyEnd(step));
     return this.failures;
+  }
+
+  /** Goes on from where another learner is, in a copy of its cluster. `adopt` finds a terminal's copy. */
+  takeOver(from: Learner, adopt: (terminal: LabTerminal) => LabTerminal): this {
+    for (const [name, { node, terminal }] of from.terminals)
+      this.terminals.set(name, { node, terminal: adopt(terminal) });
+    for (const [name, length] of from.seen) this.seen.set(name, length);
+    this.progress = from.progress;
+    this.lastCommand = from.lastCommand;
+    this.patienceUs = from.patienceUs;
+    this.faults = [...from.faults];
+    return this;
   }
 
   next(): void {
@@ -211,6 +217,17 @@ export class Learner {
       else this.fail(line, failureText({ kind: 'no-node', node: act.file.node }));
     }
     await this.wait(LOOK_US);
+  }
+
+  /** Verifies that the step's evidence is there, and that none of its goals is met yet. */
+  protected async verifyStart(step: LabStep): Promise<void> {
+    for (const check of step.evidence ?? []) await this.findEvidence(check);
+    this.unproven = expectationsOf(step);
+    await this.look(true);
+    for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
+      if (this.progress.results[i]?.done)
+        this.fail(line, `"${sentence}" already passes at the start of this step`);
+    }
   }
 
   private async findEvidence(check: Check): Promise<void> {
@@ -311,7 +328,7 @@ export class Learner {
    * Waits until all of the step's checks pass, as a learner would, and reports those that still fail at the
    * timeout.
    */
-  private async settle(step: LabStep): Promise<void> {
+  protected async verifyEnd(step: LabStep): Promise<void> {
     const end = this.machines.now + this.patienceUs;
     const isDone = () => this.unproven.length === 0 && way.areMet(this.progress);
     for (;;) {

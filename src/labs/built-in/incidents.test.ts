@@ -1,11 +1,7 @@
-/** Tests of the built-in incidents: every variation and alternative fix, and on-call mode's random selection. */
+/** Tests of the built-in incidents' text, and of on-call mode's random selection. */
 import { expect, test } from 'vitest';
-import { versionNamed } from '../../api/versions';
-import { verifyAll } from '../../bin/labs/inline-machines';
-import { InlineCluster } from '../../host/inline';
 import { brokenRules } from '../../testing/lab-rules';
 import { ownPlays } from '../../testing/own-labs';
-import { sampleEngines } from '../../testing/sample-engines';
 import { allLabs } from './every-lab';
 import { goalOf } from '../translation/check-words';
 import { isIncident } from '../lab/lab';
@@ -41,24 +37,4 @@ test('released seeds draw the variations that they always drew', () => {
     .filter(({ id }) => id === '40-cannot-join')
     .map(({ variation }) => variation);
   expect(numbers.join('')).toBe('5346524522623516143644465');
-});
-
-const CASES = PLAYS.map(({ name, lab }) => ({ ...lab, name }));
-const PLAYED = sampleEngines(CASES).map(
-  ([lab, engine]) => [lab.id, lab.name, engine, lab] as const,
-);
-
-test.each(PLAYED)('%s, %s (Docker %s)', async (_id, _name, engine, lab) => {
-  const { seed, nodes } = lab;
-  const cluster = new InlineCluster({
-    seed,
-    nodes,
-    hub: 'real',
-    engineVersion: versionNamed(engine)!,
-  });
-  const limits = () => cluster.exec('node1', 'chaos limits').stdout;
-  const before = cluster.clone().exec('node1', 'chaos limits').stdout;
-  expect((await verifyAll(lab, cluster)).map(({ failures }) => failures)).toEqual([[]]);
-  // The page shows notices even during an incident, so one from the setup could give away the cause.
-  expect(limits()).toBe(before);
 });

@@ -1,9 +1,7 @@
-/** Tests that the image lab and the Swarm lab can be solved, with their sequels. */
+/** Tests that the image lab and the Swarm lab can be solved, and so can their sequels. */
 import { it } from 'vitest';
-import { enginesOf } from '../authoring/engines';
-import { LABS, MAIN_LABS, expectSolvable } from '../testdata/solvable';
+import { LABS, MAIN_LABS, expectAsRehearsed } from '../testdata/solvable';
 
-it.each(MAIN_LABS)('%s can be played', (id) => {
-  const lab = LABS.find((each) => each.id === id)!;
-  return expectSolvable(lab, enginesOf(lab)[0]!);
-});
+it.each(MAIN_LABS)('%s plays as rehearsed', (id) =>
+  expectAsRehearsed(LABS.find((lab) => lab.id === id)!),
+);

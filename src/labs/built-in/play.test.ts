@@ -1,14 +1,26 @@
 /** Tests that each lab can be solved on every Docker version. */
 import { it } from 'vitest';
-import { sampleEngines } from '../../testing/sample-engines';
+import { IS_GATE } from '../../testing/sample';
 import { enginesOf } from '../authoring/engines';
-import { LABS, MAIN_LABS, expectSolvable } from '../testdata/solvable';
+import type { Lab } from '../lab/lab';
+import { SEQUELS } from '../progress/sequels';
+import { LABS, MAIN_LABS, expectAsRehearsed, expectSolvable } from '../testdata/solvable';
 
-const PLAYED = sampleEngines(LABS)
-  // main-labs.test.ts plays these.
-  .filter(([lab, engine]) => !(MAIN_LABS.includes(lab.id) && engine === enginesOf(lab)[0]))
-  .map(([lab, engine]) => [lab.id, engine, lab] as const);
+// main-labs.test.ts plays the main labs, and ui/guide/challenge/count.test.ts the challenges.
+const OTHERS = LABS.filter(({ id, path }) => !MAIN_LABS.includes(id) && path !== 'challenges');
 
-it.each(PLAYED)('%s can be played with Docker %s', (_id, engine, lab) =>
-  expectSolvable(lab, engine),
+it.each(OTHERS.map((lab) => [lab.id, lab] as const))('%s plays as rehearsed', (_id, lab) =>
+  expectAsRehearsed(lab),
+);
+
+/** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
+function withSequel(lab: Lab): Lab {
+  const sequel = LABS.find(({ id }) => id === SEQUELS.get(lab.id)?.id);
+  return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };
+}
+
+const PLAYS = LABS.flatMap((lab) => enginesOf(lab).map((engine) => [lab.id, engine, lab] as const));
+
+it.skipIf(IS_GATE).each(PLAYS)('%s can be played with Docker %s', (_id, engine, lab) =>
+  expectSolvable(withSequel(lab), engine),
 );

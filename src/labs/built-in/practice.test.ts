@@ -6,7 +6,7 @@ import { InlineCluster } from '../../host/inline';
 import { SECOND_US, singleQuote } from '../../lib/base';
 import { brokenRules } from '../../testing/lab-rules';
 import { ownVariation } from '../../testing/own-labs';
-import { sample } from '../../testing/sample';
+import { IS_GATE, sampleOffset } from '../../testing/sample';
 import { allLabs } from './every-lab';
 import { isPractice, textOf, type LabStep } from '../lab/lab';
 import { CarelessLearner } from '../slips/careless-learner';
@@ -46,8 +46,13 @@ async function passes(start: CarelessLearner, moves: readonly Move[]): Promise<b
   return false;
 }
 
-// With an interval that five doesn't divide, the gate has different variations of its tasks.
-test.each(sample(VARIATIONS, 21).map((lab) => [lab.id, lab.variation!.number, lab] as const))(
+/** The gate plays one variation of each task, and not the same one of all. */
+const PLAYED = LABS.filter(isPractice).flatMap(({ id }, i) => {
+  const own = VARIATIONS.filter((lab) => lab.id === id);
+  return IS_GATE ? own.at((i + sampleOffset()) % own.length)! : own;
+});
+
+test.each(PLAYED.map((lab) => [lab.id, lab.variation!.number, lab] as const))(
   '%s, variation %d: only right routes pass',
   async (_id, _number, lab) => {
     const { seed, nodes, engine, steps } = lab;
@@ -57,13 +62,15 @@ test.each(sample(VARIATIONS, 21).map((lab) => [lab.id, lab.variation!.number, la
     const start = new CarelessLearner(lab, inlineMachines(cluster), []);
     expect(await start.begin()).toEqual([]);
     await start.open();
+    await start.look(true);
+    expect(start.unmet).not.toEqual([]);
     const routes = [
       { title: 'the solution', mustFail: false, solution },
       ...alternatives,
       { title: 'waiting', mustFail: true, solution: [] },
       { title: 'echo', mustFail: true, solution: echoes(steps[0]!, cluster.nodes) },
     ];
-    for (const { title, mustFail, solution: moves } of routes)
+    for (const { title, mustFail, solution: moves } of IS_GATE ? routes.slice(0, 1) : routes)
       expect.soft(await passes(start, moves), title).toBe(!mustFail);
   },
 );

@@ -45,7 +45,7 @@ const withoutEmpty = (effect: Effect): Effect =>
 
 const isWait = (line: SolutionLine | undefined) => line?.kind === 'wait' || line?.kind === 'pause';
 
-class Rehearser extends Learner {
+export class Rehearser extends Learner {
   private readonly records: Records;
   private lastRead = 0;
   private readonly directories = new Map<string, string>();
@@ -84,7 +84,7 @@ class Rehearser extends Learner {
   }
 
   /** Anything that was only pulled can be pulled again, and a task's volume depends on its placement. */
-  private async rehearseSetup(step: LabStep): Promise<Effect> {
+  protected async rehearseSetup(step: LabStep): Promise<Effect> {
     await this.setUp(step);
     const acts = [...(this.progress.step === 0 ? this.lab.setup : []), ...step.setup];
     const files = acts.flatMap((act) => (act.kind === 'file' ? act.file : []));

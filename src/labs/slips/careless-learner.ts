@@ -25,7 +25,7 @@ export interface ForkableCluster extends StageCluster {
   fork(): ForkableCluster;
   source(): Source;
   /** This cluster's copy of a terminal that was opened before the fork. */
-  adopt(terminal: LabTerminal): LabTerminal;
+  readonly adopt: (terminal: LabTerminal) => LabTerminal;
 }
 
 /** The circumstances under which a prediction got its verdict. */
@@ -127,19 +127,8 @@ export class CarelessLearner extends Learner {
   fork(): CarelessLearner {
     const cluster = this.cluster.fork();
     const copy = new CarelessLearner(this.lab, cluster, this.rehearsal);
-    for (const [name, { node, terminal }] of this.terminals)
-      copy.terminals.set(name, { node, terminal: cluster.adopt(terminal) });
-    const { progress, lastCommand, state, editedAt, isTouched, patienceUs } = this;
-    return Object.assign(copy, {
-      progress,
-      lastCommand,
-      state,
-      editedAt,
-      isTouched,
-      patienceUs,
-      seen: new Map(this.seen),
-      faults: [...this.faults],
-    });
+    const { state, editedAt, isTouched } = this;
+    return Object.assign(copy.takeOver(this, cluster.adopt), { state, editedAt, isTouched });
   }
 
   /** Opens the current step, and answers its questions. Resolves to false if its setup fails. */

@@ -1,38 +1,49 @@
 /** The check that a lab's solution solves it, and that no step's goals are met before its solution has run. */
 import { expect } from 'vitest';
-import { verifyAll } from '../../bin/labs/inline-machines';
-import { MAX_NODES_PLAYED } from '../../testing/own-labs';
-import { InlineCluster } from '../../host/inline';
-import { versionNamed } from '../../api/versions';
+import { labCluster } from '../../testing/lab-cluster';
+import { verifyLab } from '../authoring/verify';
 import { allLabs } from '../built-in/every-lab';
-import { isIncident, isPractice, type Lab } from '../lab/lab';
-import { SEQUELS } from '../progress/sequels';
+import { needsRehearsal, type StepRehearsal } from '../effects/rehearsal';
+import { Rehearser } from '../effects/rehearse';
+import { storedRehearsal } from '../effects/stored';
+import { isIncident, isPractice, type Lab, type LabStep } from '../lab/lab';
 
-/** The image lab and the Swarm lab, which the quick tests play. */
-export const MAIN_LABS = ['02-images', '01-swarm'];
+/** The image lab and the Swarm lab with their sequels, which the quick tests play. */
+export const MAIN_LABS = ['02-images', '02-images-in-layers', '01-swarm', '01-swarm-at-work'];
 
-/** incidents.test.ts plays the incidents, and practice.test.ts the practice tasks. */
+/** incident-plays.test.ts plays the incidents, and practice.test.ts the practice tasks. */
 export const LABS = allLabs().filter((lab) => !isIncident(lab) && !isPractice(lab));
 
-/** Appends the steps of the follow-up lab, as if a learner continued with it on the same cluster. */
-function withSequel(lab: Lab): Lab {
-  const sequel = LABS.find(({ id }) => id === SEQUELS.get(lab.id)?.id);
-  return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };
+export async function expectSolvable(lab: Lab, engine?: string): Promise<void> {
+  for await (const { failures } of verifyLab(lab, labCluster(lab, engine)))
+    expect(failures).toEqual([]);
 }
 
-export async function expectSolvable(first: Lab, engine: string): Promise<void> {
-  const lab = withSequel(first);
-  const { seed, managers } = lab;
-  const nodes = Math.min(lab.nodes, MAX_NODES_PLAYED);
-  const engineVersion = versionNamed(engine)!;
-  const machines = new InlineCluster({
-    seed,
-    nodes,
-    ...(managers && { managers }),
-    hub: 'real',
-    engineVersion,
-  });
-  const proofs = await verifyAll(lab, machines);
-  expect(proofs.flatMap(({ failures }) => failures)).toEqual([]);
-  expect(proofs.length).toBe(lab.steps.length);
+class VerifyingRehearser extends Rehearser {
+  protected override async rehearseSetup(step: LabStep) {
+    const effect = await super.rehearseSetup(step);
+    await this.verifyStart(step);
+    return effect;
+  }
+
+  override async rehearse(step: LabStep) {
+    const rehearsal = await super.rehearse(step);
+    await this.verifyEnd(step);
+    expect(this.failures).toEqual([]);
+    return rehearsal;
+  }
+}
+
+/** One play, on the lab's default Docker version, verifies both its solution and its stored rehearsal. */
+export async function expectAsRehearsed(lab: Lab): Promise<void> {
+  if (!needsRehearsal(lab)) return expectSolvable(lab);
+  const player = new VerifyingRehearser(lab, labCluster(lab));
+  await player.begin();
+  const steps: StepRehearsal[] = [];
+  for (const step of lab.steps) {
+    steps.push(await player.rehearse(step));
+    player.next();
+  }
+  expect(steps.map(({ isSolved }) => isSolved)).not.toContain(false);
+  expect(await storedRehearsal(lab), `Run: npm run gen:rehearsals -- ${lab.id}`).toEqual(steps);
 }
