@@ -21,12 +21,15 @@ import { scormPlan } from './src/scripts/build/scorm-plan.ts';
 import { siteLabs } from './src/scripts/build/site-labs.ts';
 import { untranslatedCode } from './src/scripts/build/untranslated-code.ts';
 import { workerPlugins } from './src/scripts/build/worker-plugins.ts';
+import { markFunctions } from './src/scripts/gate/mark-functions.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 import { skippedTests } from './src/scripts/suite/platforms.ts';
 import { v8Flags } from './src/scripts/suite/v8-flags.ts';
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
+/** Component tests, which render into a simulated DOM. */
+const DOM_TESTS = ['src/**/*.dom.test.tsx'];
 /** Unit tests that mock our modules, or that spy on every simulated node in their process. */
 const MOCKING = [
   'src/backend/launch.test.ts',
@@ -46,6 +49,9 @@ const MOCKING = [
 const SKIPPED = skippedTests().flatMap(({ files }) => files);
 const TEST_WORKERS = 2;
 const TEST_SETUP = 'src/testing/no-faults.ts';
+/** The folder in which `npm run gen:gate` records what each test executes. */
+const RECORDING = process.env['DRYDOCK_RECORDING'];
+const marking = RECORDING ? [markFunctions(RECORDING)] : [];
 
 /** V8 stores a script in one byte per character, and loads it faster, if it is all ASCII. */
 const output = { charset: 'ascii' } as const;
@@ -88,6 +94,9 @@ const { write: writeNotices, collect: collectNotices } = notices(packNotices);
 const { write: writeScormPlan, collect: collectWorkerChunks } = scormPlan();
 
 const define = sourceConstants();
+const building = process.env['DRYDOCK_BUILT']
+  ? [builtTests({ setup: TEST_SETUP, unbuilt: MOCKING, define, plugins: marking })]
+  : [];
 
 export default defineConfig({
   plugins: [
@@ -137,8 +146,13 @@ export default defineConfig({
     },
   },
   test: {
-    setupFiles: [TEST_SETUP],
+    setupFiles: [
+      ...(RECORDING ? ['src/scripts/gate/record-tests.ts'] : []),
+      ...(process.env['DRYDOCK_LEFT_OUT'] ? ['src/scripts/gate/skip-left-out.ts'] : []),
+      TEST_SETUP,
+    ],
     server: { deps: { external: [BUILT_FILES] } },
+    expect: { requireAssertions: true },
     testTimeout: 180_000,
     hookTimeout: 180_000,
     maxWorkers: TEST_WORKERS,
@@ -147,18 +161,26 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        plugins: process.env['DRYDOCK_BUILT']
-          ? [builtTests({ setup: TEST_SETUP, unbuilt: MOCKING, define })]
-          : [],
-        // Modules hold no state, so the test files in a worker can share them, which halves the run time.
+        plugins: building,
+        // The files in a worker share their modules, which halves the run time. A test that changes a module's
+        // state, such as a store of the page, must restore it.
         test: {
           name: 'unit',
           include: UNIT_TESTS,
-          exclude: [...MOCKING, ...SKIPPED],
+          exclude: [...MOCKING, ...DOM_TESTS, ...SKIPPED],
           isolate: false,
         },
       },
-      { extends: true, test: { name: 'mocking', include: MOCKING, exclude: SKIPPED } },
+      {
+        extends: true,
+        plugins: building,
+        test: { name: 'dom', include: DOM_TESTS, environment: 'happy-dom' },
+      },
+      {
+        extends: true,
+        plugins: marking,
+        test: { name: 'mocking', include: MOCKING, exclude: SKIPPED },
+      },
     ],
   },
 });

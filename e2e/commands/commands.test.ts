@@ -7,7 +7,7 @@ import about from '../../package.json' with { type: 'json' };
 import { root } from '../../src/scripts/install.mjs';
 import { BENCHMARKS } from '../../src/testing/bench/names';
 import { FUZZERS } from '../../src/testing/fuzz/fuzzers';
-import { IS_GATE, sample } from '../../src/testing/sample';
+import { IS_GATE } from '../../src/testing/sample';
 import { Program } from '../helpers/program';
 
 const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
@@ -21,8 +21,8 @@ const UP_TO_DATE = /^Up to date\.$/m;
 type Command = readonly [line: string, prints: RegExp, exitCode?: number];
 
 /**
- * Commands that only `--all` runs: benchmarks, and other ways to start what the gate tests anyway. The slowest come
- * first, so that the two parallel lanes finish together.
+ * Commands that only `--all` runs: contributors' tools, and other ways to start what the gate tests anyway. The
+ * slowest come first, so that the two parallel lanes finish together.
  */
 const TOOLS: readonly Command[] = [
   [
@@ -52,26 +52,22 @@ const TOOLS: readonly Command[] = [
     /blocked: exit 28[^]*\n8c53364e10d7167f\n$/,
   ],
   ['npm run replay -- e2e/golden/752ef0b/07-back-in-time/link.txt', /^529c0eb403658f65\n$/m],
-];
-
-const COMMANDS: readonly Command[] = [
-  ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   [`npm run replay -- ${GOLDEN}/03-npm-express/link.txt`, /^219e35ce70f6279f\n$/m],
   [`npm run replay -- ${GOLDEN}/05-lab-half-done/link.txt --today --screens`, /5040 notes\/big/],
   [
     'npm run labs -- src/labs/content/1-containers/01-first-container --engine 28',
     /^1 proved, 0 failed$/m,
   ],
-  [`${DRYDOCK} labs e2e/golden/samples/my-course`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
   ['npm run translations -- es', /es: \d+ missing, \d+ stale, 0 wrong/],
   ['npm run gen:limits -- --check', UP_TO_DATE],
   ['npm run gen:support -- --check', UP_TO_DATE],
   ['npm run gen:engine-api -- --check', UP_TO_DATE],
   ['npm run gen:pip-names -- --check', UP_TO_DATE],
   ['npm run gen:figures -- --no-measure', UP_TO_DATE],
-  ['npm run gen:sources', /run\.mjs/],
-  // These commands test Drydock with real Docker clients, which are rarely installed.
-  ['npm run test:clients -- dockerode', /^\d+ passed, 0 failed$/m],
+  ['npm run gen:gate -- README.md', /^README.md isn't a test file of the gate/m, 2],
+  ['npm run test:projects -- no-such-project', /^Nothing was tested/m, 1],
+  ['npm run test:clients -- no-such-client', /^no such client/m, 2],
+  // This needs the real Compose, which is rarely installed.
   ['npm run test:compose -- --program no-such-compose', /To install it: /, 2],
   // Actually running this command takes minutes, so only its help is tested here. installed.spec.ts covers
   // the rest.
@@ -87,6 +83,12 @@ const COMMANDS: readonly Command[] = [
   ['npm run try -- --help', /--fail-on/],
   ['npm run real -- --help', /--sessions/],
   ['npm run real:fuzz -- 9-1', /^invalid seed or range: 9-1\n\nUsage: /m, 2],
+];
+
+const COMMANDS: readonly Command[] = [
+  [`${DRYDOCK} labs e2e/golden/samples/my-course`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
+  ['npm run test:clients -- dockerode', PASSED],
+  ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   [`${DRYDOCK} --help`, /^ {2}labs /m],
   [`${DRYDOCK} --version`, new RegExp(`^${about.version.replaceAll('.', '\\.')}\n$`)],
   [`${DRYDOCK} try docs/stacks/no-restart.yml --nodes 1 --fail-on outage`, /never comes back/i, 1],
@@ -120,7 +122,7 @@ const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, a
  * The npm scripts that aren't tested here, because the test driver runs them itself or they need real
  * engines.
  */
-const ELSEWHERE = /^(test|build|package|prepare|gen:packs|real:.*)$/;
+const ELSEWHERE = /^(test|build|package|prepare|gen:packs|gen:sources|real:.*)$/;
 
 const programs: Program[] = [];
 afterAll(async () => {
@@ -171,10 +173,13 @@ async function testServer([line, prints, path, answers]: (typeof SERVERS)[number
 }
 
 // `npm start` runs alone, because it rebuilds the page that other commands read.
-test.for(sample(SERVERS, 1).slice(0, 1))('%s', testServer);
-test.concurrent.for(sample(SERVERS, 1).slice(1))('%s', testServer);
+test.for(SERVERS.slice(0, 1))('%s', testServer);
+test.concurrent.for(SERVERS.slice(1).filter(([line]) => !IS_GATE || line.startsWith(DRYDOCK)))(
+  '%s',
+  testServer,
+);
 
-const PLAYED = [...(IS_GATE ? [] : TOOLS), ...sample(COMMANDS, 1)];
+const PLAYED = [...(IS_GATE ? [] : TOOLS), ...COMMANDS];
 
 test.concurrent.for(PLAYED)('%s', async ([line, prints, exitCode = 0], { expect: check }) => {
   const program = start(line);

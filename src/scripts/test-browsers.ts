@@ -24,7 +24,7 @@ import { makeMissingPacks } from './generate/packs';
 import { nameOfFiles } from './machines/name';
 import { readTranscript } from '../testing/type/transcript';
 import { playTranscript } from '../testing/type/play';
-import { exitOnHelp } from '../testing/usage';
+import { exitOnHelp, reportCounts } from '../testing/usage';
 
 const USAGE = `Usage:  npm run test:browsers -- [--link FILE] [${[...BROWSERS.keys()].join('] [')}]
 
@@ -138,8 +138,7 @@ async function compare(names: string[], file: string | undefined, folder: string
     else failed++;
   }
   await site.close();
-  console.log(`${passed} passed, ${failed} failed`);
-  return failed > 0 ? 1 : 0;
+  return reportCounts(passed, failed);
 }
 
 function parseArguments() {

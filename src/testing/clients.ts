@@ -21,7 +21,7 @@ import { DOCKERODE, TESTCONTAINERS } from './clients/libraries';
 import { BUILDKIT, BUILDX, COMPOSE, DOCKER, type ClientStep } from './clients/steps';
 import { listen } from '../bin/serve/listen';
 import { ThisComputer } from '../bin/serve/this-computer';
-import { parseCommandLine } from './usage';
+import { parseCommandLine, reportCounts } from './usage';
 
 const USAGE = `Usage:  npm run test:clients -- [--engine-version V] [CLIENT...]
         npm run test:clients -- --fuzz [compose] [OPTIONS]
@@ -141,10 +141,15 @@ async function fuzz(): Promise<never> {
     ...(reader ? { lines: reader.lines, seed: 1 } : { lines, seed }),
     ...(write === undefined ? {} : { write }),
   });
-  console.log(`${same.passed} passed, ${same.failed} failed`);
-  process.exit(same.failed > 0 ? 1 : 0);
+  process.exit(reportCounts(same.passed, same.failed));
 }
 if (values.fuzz) await fuzz();
+
+for (const name of wanted) {
+  const client = (name === 'lab' ? 'docker 20.10' : name) as ClientName;
+  if (!Object.hasOwn(ADVICE, client)) refuse(`no such client: ${name}\n\n${USAGE}`);
+  if (!find(client)) refuse(`${client} is not installed. To install it: ${ADVICE[client]}`);
+}
 
 let passed = 0;
 let failed = 0;
@@ -171,5 +176,4 @@ if (docker !== undefined && (wanted.length === 0 || wanted.includes('lab'))) {
   passed += same.passed;
   failed += same.failed;
 }
-console.log(`${passed} passed, ${failed} failed`);
-process.exit(failed > 0 ? 1 : 0);
+process.exit(reportCounts(passed, failed));

@@ -9,7 +9,7 @@ import { takeFaults } from '../lib/base';
 import { allExamples, FOLDER, writeExamples } from './packages/example';
 import { Player } from './packages/play';
 import { npmArchive, record } from './packages/real';
-import { exitOnHelp } from './usage';
+import { exitOnHelp, reportCounts } from './usage';
 
 exitOnHelp(`Usage:  npm run test:packages -- [--record] [WORD...]
 
@@ -59,5 +59,4 @@ for (const [file, examples] of allExamples()) {
     else passed++;
   }
 }
-if (!isRecording) console.log(`${passed} passed, ${failed} failed`);
-process.exitCode = failed === 0 ? 0 : 1;
+if (!isRecording) process.exitCode = reportCounts(passed, failed);

@@ -4,7 +4,7 @@
  * Runs the projects whose name contains the word, or all of them.
  */
 import { ALL_PROJECTS, mistakes, newMachine } from './projects/play';
-import { exitOnHelp } from './usage';
+import { exitOnHelp, reportCounts } from './usage';
 
 exitOnHelp(`Usage:  npm run test:projects -- [WORD]
 
@@ -23,5 +23,4 @@ for (const [, projects] of ALL_PROJECTS) {
     for (const text of wrong) console.log(text);
   }
 }
-console.log(`${passed} passed, ${failed} failed`);
-process.exitCode = failed === 0 ? 0 : 1;
+process.exitCode = reportCounts(passed, failed);

@@ -15,11 +15,8 @@ test.each([
   [3, { DRYDOCK_TURN: '7' }, [1, 4]],
   [3, { DRYDOCK_TURN: '7', DRYDOCK_SHARE: '2' }, [2, 5]],
   [99, { DRYDOCK_TURN: '9' }, [2]],
-])('the gate has one in %i with %j, and the rest has the others', (oneIn, env, gate) => {
+])('the gate has one in %i with %j', (oneIn, env, gate) => {
   expect(sample(CASES, oneIn, { ...env, DRYDOCK_CASES: 'gate' })).toEqual(gate);
-  expect(sample(CASES, oneIn, { ...env, DRYDOCK_CASES: 'rest' })).toEqual(
-    CASES.filter((each) => !gate.includes(each)),
-  );
 });
 
 test('a mistyped setting is refused', () => {

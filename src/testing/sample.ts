@@ -1,7 +1,6 @@
 /**
- * The division of long lists of test cases between the gate (`npm test -- --full`) and the rest, which
- * `--all` adds. The test driver sets `DRYDOCK_CASES` to `gate` or `rest`. A test file that is run by
- * itself runs all its cases.
+ * The gate's part of long lists of test cases. The test driver sets `DRYDOCK_CASES` to `gate` for it. `--all`, and a
+ * test file that is run by itself, have every case.
  */
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -19,14 +18,10 @@ export function sampleOffset(env: Environment = process.env): number {
   return offset;
 }
 
-/**
- * The cases to run now. The gate has one in `oneIn`, starting with the first. Never sample inside a sampled test:
- * some cases would then be in neither part.
- */
+/** The cases to run now. The gate has at most one in `oneIn`, starting with the first. */
 export function sample<T>(cases: readonly T[], oneIn: number, env: Environment = process.env): T[] {
-  const part = env['DRYDOCK_CASES'];
-  if (part === undefined) return [...cases];
+  if (env['DRYDOCK_CASES'] !== 'gate') return [...cases];
   const offset = sampleOffset(env);
   const step = Math.min(cases.length, oneIn);
-  return cases.filter((_, i) => ((i - offset) % step === 0) === (part === 'gate'));
+  return cases.filter((_, i) => (i - offset) % step === 0);
 }

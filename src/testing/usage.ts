@@ -18,3 +18,10 @@ export function parseCommandLine<Config extends ParseArgsConfig>(usage: string, 
     return process.exit(2);
   }
 }
+
+/** Prints a test runner's last line, and returns its exit code. A run that tested nothing fails. */
+export function reportCounts(passed: number, failed: number): number {
+  if (passed + failed === 0) console.error('Nothing was tested.');
+  console.log(`${passed} passed, ${failed} failed`);
+  return passed > 0 && failed === 0 ? 0 : 1;
+}

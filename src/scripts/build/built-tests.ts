@@ -39,9 +39,11 @@ interface Options {
   /** Tests that are not prebuilt. */
   readonly unbuilt: readonly string[];
   readonly define: Readonly<Record<string, string>>;
+  readonly plugins: readonly Plugin[];
 }
 
-export function builtTests({ setup, unbuilt, define }: Options): Plugin {
+export function builtTests(options: Options): Plugin {
+  const { setup, unbuilt } = options;
   const tests = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
     .map((file) => normalizePath(`src/${file}`))
     .filter((file) => TEST.test(file) && !file.includes('/.') && !unbuilt.includes(file));
@@ -53,7 +55,7 @@ export function builtTests({ setup, unbuilt, define }: Options): Plugin {
     enforce: 'pre',
     async load(id) {
       if (!entries.has(id)) return undefined;
-      await (built ??= buildAll([...entries], define));
+      await (built ??= buildAll([...entries], options));
       const file = join(FOLDER, relative(ROOT, id).replace(/\.tsx?$/, '.js'));
       // The setup file must rerun for each test file in a worker, so its URL gets a random query. The modules
       // that it imports are still loaded only once.
@@ -66,15 +68,17 @@ export function builtTests({ setup, unbuilt, define }: Options): Plugin {
 /** Matches the prebuilt test files, which Node must load directly, without Vitest transforming them. */
 export const BUILT_FILES = /\/\.cache\/built-tests\//;
 
-function buildAll(input: string[], define: Options['define']): Promise<unknown> {
+function buildAll(input: string[], { define, plugins }: Options): Promise<unknown> {
   return build({
     root: ROOT,
     configFile: false,
     mode: 'test',
     logLevel: 'error',
     publicDir: false,
-    plugins: [keepSources],
+    plugins: [...plugins, keepSources],
     define,
+    // Node can't find the named exports of these CommonJS packages.
+    ssr: { noExternal: [/^@xterm\/(?!headless)/] },
     build: {
       ssr: true,
       target: 'node20',

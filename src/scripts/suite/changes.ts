@@ -2,8 +2,12 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { root } from '../install.mjs';
+
+/** A file named on the command line of an npm script, as Git would name it. */
+export const pathInCheckout = (name: string): string =>
+  relative(root, resolve(process.env['INIT_CWD'] ?? root, name)).replaceAll(sep, '/');
 
 function git(...args: readonly string[]): string[] {
   try {

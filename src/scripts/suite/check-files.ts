@@ -1,21 +1,27 @@
 /** `npm run check`: the static checks, and the tests of the given files. */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { readLeftOut } from '../gate/selection';
 import { root } from '../install.mjs';
 import { affectedBy } from './affected';
 import { withBuild, withPacks } from './prerequisites';
 import { quickTests } from './quick';
 import { sum, type Outcome } from './reports';
-import { check, playwright, script, vitest } from './runners';
+import { check, gateTests, playwright, script } from './runners';
 import { staticChecks } from './static-checks';
 
 /** Prebuilding the tests (build/built-tests.ts) pays off from this number of files. */
 const MANY_FILES = 20;
 
-function runUnitTests(files: readonly string[]): Promise<Outcome> {
+function runUnitTests(files: readonly string[], changed: readonly string[]): Promise<Outcome> {
   console.log(`Running ${files.length} unit test files ...`);
-  const env = { DRYDOCK_CASES: 'gate', ...(files.length >= MANY_FILES && { DRYDOCK_BUILT: '1' }) };
-  const run = () => vitest('affected-unit', files, env);
+  // Tests next to a changed file run even if the gate leaves them out.
+  const folders = new Set(changed.map((file) => dirname(file)));
+  const leftOut = Object.fromEntries(
+    Object.entries(readLeftOut()).filter(([file]) => !folders.has(dirname(file))),
+  );
+  const isPrebuilt = files.length >= MANY_FILES;
+  const run = () => gateTests('affected-unit', files, { leftOut, isPrebuilt });
   const quick = new Set(quickTests());
   return files.every((file) => quick.has(file)) ? run() : withPacks(run);
 }
@@ -24,7 +30,7 @@ export async function checkFiles(files: readonly string[]): Promise<Outcome> {
   const { unit, browser, labs, transcripts } = affectedBy(files);
   const exists = (path: string) => existsSync(join(root, path));
   const outcomes = [await staticChecks(files)];
-  if (unit.length > 0) outcomes.push(await runUnitTests(unit));
+  if (unit.length > 0) outcomes.push(await runUnitTests(unit, files));
   for (const lab of labs.filter(exists))
     outcomes.push(await withPacks(() => check(lab, script('src/bin/labs.ts', lab))));
   for (const file of transcripts.filter(exists))

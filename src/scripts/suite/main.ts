@@ -1,18 +1,21 @@
 /** The test driver. docs/testing.md describes its four sets of tests. The last line is `N passed, N failed`. */
 import { existsSync } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+import { join } from 'node:path';
 import { sampleOffset } from '../../testing/sample';
-import { parseCommandLine } from '../../testing/usage';
+import { parseCommandLine, reportCounts } from '../../testing/usage';
+import { timeReferenceJob } from '../gate/reference-job';
 import { root } from '../install.mjs';
-import { changedFiles, checkoutDigest } from './changes';
+import { changedFiles, checkoutDigest, pathInCheckout } from './changes';
 import { checkFiles } from './check-files';
 import { skippedTests } from './platforms';
 import { startPacks } from './prerequisites';
 import { quickTests } from './quick';
 import type { Outcome } from './reports';
 import { runShards, type Shard } from './resume';
-import { REPORTS, vitest } from './runners';
+import { gateTests, RECORD } from './runners';
 import { ALL, GATE } from './shards';
+
+const MAX_FAILURES = 5;
 
 const USAGE = `Usage:  npm test -- [OPTIONS] [FILE...]
 
@@ -20,13 +23,14 @@ Run the quick tests, which need no browser
 
 Options:
   --fast         Check your changes, or FILE... (same as npm run check)
-  --full         Run the gate: static checks, and unit and browser tests of every feature
+  --full         Run the gate: static checks, unit tests, commands and browser journeys
   --all          Run every test that needs no root
 
 With --full or --all:
   --list         Print the names of the shards
   --shard NAME   Run only this shard (can be repeated)
-  --resume       Skip the shards that have passed`;
+  --resume       Skip the shards that have passed
+  --keep-going   Don't stop the gate after ${MAX_FAILURES} failures (--all never stops)`;
 
 const { values, positionals } = parseCommandLine(USAGE, {
   options: {
@@ -35,10 +39,13 @@ const { values, positionals } = parseCommandLine(USAGE, {
     all: { type: 'boolean' },
     list: { type: 'boolean' },
     resume: { type: 'boolean' },
+    'keep-going': { type: 'boolean' },
     shard: { type: 'string', multiple: true },
   },
   allowPositionals: true,
 });
+
+const isAll = values.all || (!values.fast && process.env['DRYDOCK_SHARE'] === 'all');
 
 function refuse(message: string): never {
   console.error(`${message}\n\n${USAGE}`);
@@ -46,9 +53,8 @@ function refuse(message: string): never {
 }
 
 function namedFile(name: string): string {
-  const path = resolve(process.env['INIT_CWD'] ?? root, name);
-  if (!existsSync(path)) refuse(`no such file: ${name}`);
-  return relative(root, path).replaceAll(sep, '/');
+  const path = pathInCheckout(name);
+  return existsSync(join(root, path)) ? path : refuse(`no such file: ${name}`);
 }
 
 /** The shards that the command line asks for; undefined for the quick tests and for `--fast`. */
@@ -56,9 +62,9 @@ function chosenShards(): readonly Shard[] | undefined {
   const { fast, full, all, list, resume, shard: names } = values;
   if (fast && (full || all)) refuse("--fast can't be combined with --full or --all");
   if (!fast && positionals.length > 0) refuse('FILE needs --fast');
-  const isAll = all || (!fast && process.env['DRYDOCK_SHARE'] === 'all');
   if (!isAll && !full) {
-    if (list || resume || names) refuse('--list, --shard and --resume need --full or --all');
+    if (list || resume || names || values['keep-going'])
+      refuse('--list, --shard, --resume and --keep-going need --full or --all');
     return undefined;
   }
   const shards = isAll ? ALL : GATE;
@@ -72,19 +78,20 @@ async function run(shards: readonly Shard[] | undefined): Promise<Outcome> {
     console.log('DRYDOCK_TURN or DRYDOCK_SHARE is set, so sampled unit tests play other cases.');
   if (values.fast)
     return checkFiles(positionals.length > 0 ? positionals.map(namedFile) : changedFiles());
+  const jobMs = timeReferenceJob();
+  console.log(`The reference job takes ${(jobMs / 1000).toFixed(2)} s on this computer.`);
   if (shards && shards.length > 1 && !values.resume) startPacks();
   if (shards)
     return runShards(shards, {
-      record: join(REPORTS, 'passed.json'),
+      record: RECORD,
       checkout: checkoutDigest(),
+      jobMs,
       resumes: values.resume === true,
+      maxFailures: isAll || values['keep-going'] ? Infinity : MAX_FAILURES,
       print: console.log,
     });
   console.log('Running the quick tests ...');
-  const outcome = await vitest('quick', quickTests(), {
-    DRYDOCK_BUILT: '1',
-    DRYDOCK_CASES: 'gate',
-  });
+  const outcome = await gateTests('quick', quickTests());
   console.log('\nFor static checks, every lab and the browser tests, run: npm test -- --full');
   return outcome;
 }
@@ -103,6 +110,5 @@ else {
   );
   printList('Passed only on retry, and must be fixed:', flaky);
   printList('Failed:', failed);
-  console.log(`${passed} passed, ${failed.length} failed`);
-  process.exitCode = failed.length === 0 ? 0 : 1;
+  process.exitCode = reportCounts(passed, failed.length);
 }

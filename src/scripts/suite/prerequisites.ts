@@ -12,11 +12,15 @@ function prerequisite(make: () => Promise<Outcome>): Prerequisite {
   let making: Promise<Outcome> | undefined;
   return async (tests) => {
     const made = await (making ??= make());
-    return made.failed.length > 0 ? made : tests();
+    return made.failed.length > 0 ? made : sum([{ ...NOTHING, times: made.times }, await tests()]);
   };
 }
 
-export const withPacks = prerequisite(() => check('packs', script('src/scripts/generate/all.ts')));
+/** The packs' time isn't reported, because the gate's budget has a fixed amount for them. */
+export const withPacks = prerequisite(async () => ({
+  ...(await check('packs', script('src/scripts/generate/all.ts'))),
+  times: {},
+}));
 
 /** Making the packs takes minutes on one core, so it pays to start beside the static checks. */
 export const startPacks = (): void => void withPacks(() => Promise.resolve(NOTHING));
@@ -30,6 +34,6 @@ export const withBuild = prerequisite(async () => {
     if (browser !== undefined) process.env['DRYDOCK_BROWSER'] = browser;
     return built;
   } catch (error) {
-    return sum([built, { passed: 0, failed: [String(error)], flaky: [] }]);
+    return sum([built, { ...NOTHING, failed: [String(error)] }]);
   }
 });

@@ -13,8 +13,10 @@ const GATE_ONLY = [
 /** The quick tests that run whole nodes. */
 const ON_WHOLE_NODES: readonly string[] = ['src/labs/built-in/main-labs.test.ts'];
 
+export const wholeNodeTests = (): string[] => testsReaching(WHOLE_NODE);
+
 export function quickTests(): string[] {
-  const slow = new Set(testsReaching(WHOLE_NODE));
+  const slow = new Set(wholeNodeTests());
   return [
     ...ON_WHOLE_NODES,
     ...unitTests().filter(

@@ -7,14 +7,19 @@ test('a browser test that passes only on retry is named', () => {
   const spec = (title: string, status: string) => ({
     file: 'a.spec.ts',
     title,
-    tests: [{ status }],
+    tests: [{ status, results: [{ duration: 100 }] }],
   });
   const inner = { specs: [spec('shaky', 'flaky'), spec('broken', 'unexpected')] };
   const suites = [{ specs: [spec('fine', 'expected')], suites: [inner] }];
-  expect(playwrightOutcome(JSON.stringify({ stats: { expected: 1, flaky: 1 }, suites }))).toEqual({
+  expect(
+    playwrightOutcome(
+      JSON.stringify({ config: { workers: 2 }, stats: { expected: 1, flaky: 1 }, suites }),
+    ),
+  ).toEqual({
     passed: 2,
     failed: ['e2e/a.spec.ts: broken'],
     flaky: ['e2e/a.spec.ts: shaky'],
+    times: { 'e2e/a.spec.ts': 150 },
   });
 });
 

@@ -1,6 +1,6 @@
-/** The JSON reports of Vitest and Playwright, reduced to counts and names. */
+/** The JSON reports of Vitest and Playwright, reduced to counts, names and times. */
 import { relative } from 'node:path';
-import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
+import type { JSONReport, JSONReportSpec, JSONReportSuite } from '@playwright/test/reporter';
 import type { JsonTestResults } from 'vitest/node';
 import { root } from '../install.mjs';
 
@@ -9,15 +9,24 @@ export interface Outcome {
   readonly failed: readonly string[];
   /** Tests that failed first and passed on retry. They count as passed. */
   readonly flaky: readonly string[];
+  /** The milliseconds that each test file, or other step, adds to a run on two cores. */
+  readonly times: Readonly<Record<string, number>>;
 }
 
-export const NOTHING: Outcome = { passed: 0, failed: [], flaky: [] };
+export const NOTHING: Outcome = { passed: 0, failed: [], flaky: [], times: {} };
 
 /** Adds up outcomes. A failure that several of them share, such as a failed build, counts once. */
 export const sum = (outcomes: readonly Outcome[]): Outcome => ({
   passed: outcomes.reduce((count, { passed }) => count + passed, 0),
   failed: [...new Set(outcomes.flatMap(({ failed }) => failed))],
   flaky: outcomes.flatMap(({ flaky }) => flaky),
+  times: Object.fromEntries(outcomes.flatMap(({ times }) => Object.entries(times))),
+});
+
+/** For steps that ran side by side, so many at a time. */
+export const inLanes = (outcome: Outcome, lanes: number): Outcome => ({
+  ...outcome,
+  times: Object.fromEntries(Object.entries(outcome.times).map(([item, ms]) => [item, ms / lanes])),
 });
 
 export function vitestOutcome(json: string): Outcome {
@@ -29,23 +38,27 @@ export function vitestOutcome(json: string): Outcome {
     if (own.length === 0 && status === 'failed') return [file];
     return own.map(({ fullName }) => `${file}: ${fullName}`);
   });
-  return { passed: numPassedTests, failed, flaky: [] };
+  return { ...NOTHING, passed: numPassedTests, failed };
 }
 
-function namesIn(suites: readonly JSONReportSuite[], status: string): string[] {
-  return suites.flatMap(({ specs, suites: inner = [] }) => [
-    ...specs
-      .filter(({ tests }) => tests.some((test) => test.status === status))
-      .map(({ file, title }) => `e2e/${file}: ${title}`),
-    ...namesIn(inner, status),
-  ]);
-}
+const specsIn = (suites: readonly JSONReportSuite[]): JSONReportSpec[] =>
+  suites.flatMap(({ specs, suites: inner = [] }) => [...specs, ...specsIn(inner)]);
 
 export function playwrightOutcome(json: string): Outcome {
-  const { stats, suites } = JSON.parse(json) as JSONReport;
+  const { config, stats, suites } = JSON.parse(json) as JSONReport;
+  const specs = specsIn(suites);
+  const namesWith = (status: string) =>
+    specs
+      .filter(({ tests }) => tests.some((test) => test.status === status))
+      .map(({ file, title }) => `e2e/${file}: ${title}`);
+  const times: Record<string, number> = {};
+  for (const { file, tests } of specs)
+    for (const { duration } of tests.flatMap(({ results }) => results.slice(-1)))
+      times[`e2e/${file}`] = (times[`e2e/${file}`] ?? 0) + duration / config.workers;
   return {
     passed: stats.expected + stats.flaky,
-    failed: namesIn(suites, 'unexpected'),
-    flaky: namesIn(suites, 'flaky'),
+    failed: namesWith('unexpected'),
+    flaky: namesWith('flaky'),
+    times,
   };
 }

@@ -1,11 +1,12 @@
-/** Running shards in order, with a record of those that passed, so that an interrupted run can go on. */
+/** Running shards in order, with a record of how each went, so that an interrupted run can go on. */
 import { existsSync, readFileSync } from 'node:fs';
 import { writeAtomically } from '../generate/write';
 import { sum, type Outcome } from './reports';
 
 export interface Shard {
   readonly name: string;
-  readonly run: () => Promise<Outcome>;
+  /** Stops once so many tests have failed. */
+  readonly run: (maxFailures: number) => Promise<Outcome>;
 }
 
 interface Options {
@@ -13,33 +14,46 @@ interface Options {
   readonly record: string;
   /** A digest of the files under test. */
   readonly checkout: string;
-  /** Whether to skip the shards that the record has. */
+  /** The time of the reference job (gate/reference-job.ts). */
+  readonly jobMs: number;
+  /** Whether to skip the shards that have passed. */
   readonly resumes: boolean;
+  readonly maxFailures: number;
   readonly print: (line: string) => void;
 }
 
-type Passed = Record<string, { readonly outcome: Outcome; readonly checkout: string }>;
+interface ShardRun extends Pick<Options, 'checkout' | 'jobMs'> {
+  readonly outcome: Outcome;
+  readonly isCutShort: boolean;
+}
 
-/** Runs every shard, also after one has failed, so that one run names every fault. */
+export const readRecord = (file: string): Record<string, ShardRun> =>
+  existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, ShardRun>) : {};
+
 export async function runShards(
   shards: readonly Shard[],
-  { record, checkout, resumes, print }: Options,
+  { record, checkout, jobMs, resumes, maxFailures, print }: Options,
 ): Promise<Outcome> {
-  const passed = existsSync(record) ? (JSON.parse(readFileSync(record, 'utf8')) as Passed) : {};
-  const save = () => writeAtomically(record, JSON.stringify(passed));
-  if (!resumes) for (const { name } of shards) delete passed[name];
+  const runs = readRecord(record);
+  const save = () => writeAtomically(record, JSON.stringify(runs));
+  for (const { name } of shards)
+    if (!resumes || runs[name]?.outcome.failed.length) delete runs[name];
   save();
-  const outcomes: Outcome[] = [];
+  let total = sum([]);
   for (const [i, { name, run }] of shards.entries()) {
-    const earlier = passed[name];
-    print(`== ${name} (${i + 1} of ${shards.length})${earlier ? ': passed earlier' : ''}`);
-    const outcome = earlier?.outcome ?? (await run());
-    outcomes.push(outcome);
-    if (outcome.failed.length === 0) passed[name] ??= { outcome, checkout };
+    print(`== ${name} (${i + 1} of ${shards.length})${runs[name] ? ': passed earlier' : ''}`);
+    const outcome = runs[name]?.outcome ?? (await run(maxFailures - total.failed.length));
+    total = sum([total, outcome]);
+    const isCutShort = total.failed.length >= maxFailures;
+    runs[name] ??= { outcome, checkout, jobMs, isCutShort };
     save();
+    if (isCutShort) {
+      print(`\nStopped after ${total.failed.length} failures. To see them all, add --keep-going.`);
+      break;
+    }
   }
-  const stale = shards.filter(({ name }) => passed[name] && passed[name].checkout !== checkout);
+  const stale = shards.filter(({ name }) => runs[name] && runs[name].checkout !== checkout);
   if (stale.length > 0)
     print(`\nFiles have changed since these passed: ${stale.map(({ name }) => name).join(', ')}`);
-  return sum(outcomes);
+  return total;
 }

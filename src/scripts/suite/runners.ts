@@ -2,13 +2,18 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { runStep, tool } from '../../testing/tools';
+import { totalOf } from '../gate/budget';
+import { COMMAND_TESTS, readLeftOut } from '../gate/selection';
+import { writeAtomically } from '../generate/write';
 import { root } from '../install.mjs';
 import { NOTHING, playwrightOutcome, vitestOutcome, type Outcome } from './reports';
 
 type Environment = Readonly<Record<string, string>>;
 
-/** The test runners' latest reports, with the duration of every test, and the record of passed shards. */
+/** The test runners' latest reports, with the duration of every test. */
 export const REPORTS = join(root, '.cache/suite');
+/** The record of how each shard went. */
+export const RECORD = join(REPORTS, 'shards.json');
 
 /** Arguments for Node that run one of our TypeScript files. */
 export const script = (file: string, ...args: readonly string[]): string[] => [
@@ -19,8 +24,10 @@ export const script = (file: string, ...args: readonly string[]): string[] => [
 
 /** Runs a program that counts as one test. */
 export async function check(name: string, args: readonly string[]): Promise<Outcome> {
+  const started = performance.now();
   const isOk = await runStep(name, args, { isQuiet: true });
-  return { ...NOTHING, passed: Number(isOk), failed: isOk ? [] : [name] };
+  const times = { [name]: performance.now() - started };
+  return { ...NOTHING, passed: Number(isOk), failed: isOk ? [] : [name], times };
 }
 
 async function reported(
@@ -31,23 +38,73 @@ async function reported(
   const report = join(REPORTS, `${name}.json`);
   mkdirSync(REPORTS, { recursive: true });
   rmSync(report, { force: true });
+  const started = performance.now();
   const isOk = await run(report);
   const outcome = existsSync(report) ? read(readFileSync(report, 'utf8')) : NOTHING;
   const failedOutside = outcome.failed.length === 0 && (!isOk || outcome.passed === 0);
-  return failedOutside ? { ...outcome, failed: [name] } : outcome;
+  const overhead = performance.now() - started - totalOf(outcome.times);
+  const times = { ...outcome.times, [`${name}, outside the tests`]: overhead };
+  return { ...outcome, times, ...(failedOutside && { failed: [name] }) };
 }
 
-export function vitest(name: string, args: readonly string[], env: Environment): Promise<Outcome> {
+const limit = (flag: string, value: number) => (value === Infinity ? [] : [`--${flag}=${value}`]);
+
+export function vitest(
+  name: string,
+  args: readonly string[],
+  { env, maxFailures = Infinity }: { readonly env: Environment; readonly maxFailures?: number },
+): Promise<Outcome> {
   const reporters = ['minimal', 'json', './src/scripts/suite/vitest-progress.ts'];
-  const command = tool('vitest', 'run', ...reporters.map((each) => `--reporter=${each}`), ...args);
+  const flags = [...reporters.map((each) => `--reporter=${each}`), ...limit('bail', maxFailures)];
+  const times = join(REPORTS, `${name}.times.json`);
   const run = (report: string) =>
-    runStep(name, [...command, `--outputFile.json=${report}`], { env });
-  return reported(name, run, vitestOutcome);
+    runStep(name, tool('vitest', 'run', ...flags, `--outputFile.json=${report}`, ...args), {
+      env: { ...env, DRYDOCK_TIMES: times },
+    });
+  return reported(name, run, (json) => ({
+    ...vitestOutcome(json),
+    times: JSON.parse(readFileSync(times, 'utf8')) as Outcome['times'],
+  }));
 }
 
-export function playwright(name: string, args: readonly string[]): Promise<Outcome> {
+/** Runs the gate's part of these unit test files. */
+export function gateTests(
+  name: string,
+  files: readonly string[],
+  { maxFailures = Infinity, leftOut = readLeftOut(), isPrebuilt = true } = {},
+): Promise<Outcome> {
+  const kept = files.filter((file) => leftOut[file] !== 'all');
+  // Given no files, Vitest would run all of them.
+  if (kept.length === 0) return Promise.resolve(NOTHING);
+  const list = join(REPORTS, `${name}.left-out.json`);
+  writeAtomically(list, JSON.stringify(leftOut));
+  const env = {
+    DRYDOCK_CASES: 'gate',
+    DRYDOCK_LEFT_OUT: list,
+    ...(isPrebuilt && { DRYDOCK_BUILT: '1' }),
+  };
+  return vitest(name, kept, { env, maxFailures });
+}
+
+export function commandTests(name: string, cases: 'gate' | 'all', maxFailures = Infinity) {
+  const env = { DRYDOCK_CASES: cases };
+  return vitest(name, ['--config', `${COMMAND_TESTS}vitest.config.ts`], { env, maxFailures });
+}
+
+export function playwright(
+  name: string,
+  args: readonly string[],
+  maxFailures = Infinity,
+): Promise<Outcome> {
   const reporters = '--reporter=./src/scripts/suite/playwright-progress.ts,json';
-  const command = tool('playwright', 'test', reporters, `--output=test-results/${name}`, ...args);
+  const command = tool(
+    'playwright',
+    'test',
+    reporters,
+    `--output=test-results/${name}`,
+    ...limit('max-failures', maxFailures),
+    ...args,
+  );
   const run = (report: string) =>
     runStep(name, command, { env: { PLAYWRIGHT_JSON_OUTPUT_NAME: report } });
   return reported(name, run, playwrightOutcome);

@@ -1,62 +1,67 @@
-/** The shards of the gate (`npm test -- --full`), and those that `--all` adds. */
+/** The shards of the gate (`npm test -- --full`), cheapest first, and those that `--all` adds. */
+import { JOURNEYS, readLeftOut } from '../gate/selection';
 import { withBuild, withPacks } from './prerequisites';
+import { quickTests } from './quick';
 import { sum, type Outcome } from './reports';
 import type { Shard } from './resume';
-import { check, playwright, script, vitest } from './runners';
+import { check, commandTests, gateTests, playwright, script, vitest } from './runners';
 import { staticChecks } from './static-checks';
-import { testsReaching } from './unit-tests';
+import { testsReaching, unitTests } from './unit-tests';
 
-/** The part of each list of cases to run (testing/sample.ts). */
-type Cases = 'gate' | 'rest';
-
-/** The tag of the browser tests outside the gate (e2e/helpers/gate.ts). */
-const ALL_ONLY = '@all-only';
 const LAB_SHARDS = 6;
-const JOURNEY_SHARDS = 4;
+const OTHER_BROWSER_SHARDS = 5;
 
-function unit(name: string, cases: Cases, files: () => string[]): Shard {
-  const env = { DRYDOCK_BUILT: '1', DRYDOCK_CASES: cases };
-  // The gate has every case of some files, which leaves those files empty in the rest.
-  const flags = cases === 'rest' ? ['--passWithNoTests'] : [];
-  return { name, run: () => withPacks(() => vitest(name, [...flags, ...files()], env)) };
-}
-
-const commands = (name: string, cases: Cases): Promise<Outcome> =>
-  vitest(name, ['--config', 'e2e/commands/vitest.config.ts'], { DRYDOCK_CASES: cases });
-
-const built = (name: string, tests: (name: string) => Promise<Outcome>): Shard => ({
+const built = (
+  name: string,
+  tests: (name: string, maxFailures: number) => Promise<Outcome>,
+): Shard => ({
   name,
-  run: () => withBuild(() => tests(name)),
+  run: (maxFailures) => withBuild(() => tests(name, maxFailures)),
 });
 
-function browser(prefix: string, count: number, ...args: readonly string[]): Shard[] {
-  return Array.from({ length: count }, (_, i) =>
-    built(`${prefix}-${i + 1}`, (name) => playwright(name, [...args, `--shard=${i + 1}/${count}`])),
-  );
+function slowTests(): string[] {
+  const quick = new Set(quickTests());
+  return unitTests().filter((file) => !quick.has(file));
 }
-
-const sampling = (inLabs: boolean) => () =>
-  testsReaching(['src/testing/sample.ts']).filter(
-    (file) => file.startsWith('src/labs/') === inLabs,
-  );
 
 export const GATE: readonly Shard[] = [
   { name: 'static', run: () => staticChecks() },
-  unit('unit', 'gate', () => []),
-  built('commands', async (name) =>
+  { name: 'quick', run: (maxFailures) => gateTests('quick', quickTests(), { maxFailures }) },
+  built('commands', async (name, maxFailures) =>
     sum([
       await check('download sizes', script('src/testing/check-sizes.ts')),
-      await commands(name, 'gate'),
+      await commandTests(name, 'gate', maxFailures),
     ]),
   ),
-  built('browser', (name) => playwright(name, ['--grep-invert', ALL_ONLY])),
+  built('browser', (name, maxFailures) => playwright(name, [JOURNEYS], maxFailures)),
+  {
+    name: 'unit',
+    run: (maxFailures) => withPacks(() => gateTests('unit', slowTests(), { maxFailures })),
+  },
 ];
+
+/** The files of which the gate has only a part. They run whole, because a test may build on an earlier one. */
+function moreUnit(name: string, folders: RegExp): Shard {
+  const files = () =>
+    testsReaching(['src/testing/sample.ts', ...Object.keys(readLeftOut())]).filter((file) =>
+      folders.test(file),
+    );
+  const env = { DRYDOCK_BUILT: '1', DRYDOCK_CASES: 'all' };
+  return { name, run: () => withPacks(() => vitest(name, files(), { env })) };
+}
+
+function moreBrowser(prefix: string, count: number, files: string): Shard[] {
+  return Array.from({ length: count }, (_, i) =>
+    built(`${prefix}-${i + 1}`, (name) => playwright(name, [files, `--shard=${i + 1}/${count}`])),
+  );
+}
 
 export const ALL: readonly Shard[] = [
   ...GATE,
-  unit('more-unit', 'rest', sampling(false)),
-  unit('more-unit-labs', 'rest', sampling(true)),
-  built('more-commands', (name) => commands(name, 'rest')),
-  ...browser('more-browser', JOURNEY_SHARDS, '--grep', ALL_ONLY, 'e2e/(?!labs/)'),
-  ...browser('more-browser-labs', LAB_SHARDS, '--grep', ALL_ONLY, 'e2e/labs/'),
+  moreUnit('more-unit', /^src\/(?!labs\/|testing\/)/),
+  moreUnit('more-unit-labs', /^src\/labs\//),
+  moreUnit('more-unit-testing', /^src\/testing\//),
+  built('more-commands', (name) => commandTests(name, 'all')),
+  ...moreBrowser('more-browser', OTHER_BROWSER_SHARDS, 'e2e/(?!labs/|journeys/)'),
+  ...moreBrowser('more-browser-labs', LAB_SHARDS, 'e2e/labs/'),
 ];

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { tool } from '../../testing/tools';
 import { root } from '../install.mjs';
-import { sum, type Outcome } from './reports';
+import { inLanes, sum, type Outcome } from './reports';
 import { check, script } from './runners';
 
 const STYLED = ['src', 'workers', 'e2e', 'vite.config.ts', 'playwright.config.ts'];
@@ -33,6 +33,7 @@ export async function staticChecks(changed?: readonly string[]): Promise<Outcome
     'types, pure part': types('pure'),
     'import rule': script('src/scripts/check-imports.ts'),
     'untranslated text': script('src/scripts/check-messages.ts'),
+    budget: script('src/scripts/gate/check-budget.ts'),
     format: tool('oxfmt', '--check', ...STYLED),
   });
   const outcomes: Outcome[] = [];
@@ -41,5 +42,5 @@ export async function staticChecks(changed?: readonly string[]): Promise<Outcome
       outcomes.push(await check(...next));
   };
   await Promise.all(Array.from({ length: LANES }, lane));
-  return sum(outcomes);
+  return inLanes(sum(outcomes), LANES);
 }

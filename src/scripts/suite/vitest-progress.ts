@@ -1,5 +1,9 @@
-/** A Vitest reporter that prints progress. The `minimal` reporter adds the details of failures. */
-import type { Reporter, TestCase, TestSpecification } from 'vitest/node';
+/**
+ * A Vitest reporter that prints progress, and saves each file's time. The JSON report's times leave out imports and
+ * shared setups. The `minimal` reporter adds the details of failures.
+ */
+import { writeFileSync } from 'node:fs';
+import type { Reporter, TestCase, TestModule, TestSpecification } from 'vitest/node';
 import { Progress } from './progress';
 
 // eslint-disable-next-line import/no-default-export -- the test runner loads the default export
@@ -17,5 +21,14 @@ export default class VitestProgress implements Reporter {
 
   onTestModuleEnd(): void {
     this.progress?.advance();
+  }
+
+  onTestRunEnd(files: readonly TestModule[]): void {
+    const times = files.map((file) => {
+      const { environmentSetupDuration, collectDuration, duration } = file.diagnostic();
+      const ms = environmentSetupDuration + collectDuration + duration;
+      return [file.relativeModuleId, ms / file.project.vitest.config.maxWorkers];
+    });
+    writeFileSync(process.env['DRYDOCK_TIMES']!, JSON.stringify(Object.fromEntries(times)));
   }
 }

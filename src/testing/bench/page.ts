@@ -63,7 +63,7 @@ export const measurePage: Measurement = async () => {
       { what: `${what}, cold`, value: ms(cold), aim: '', figure: 'first-prompt-cold' },
       { what: 'initial JavaScript of the page, gzip', value: kilobytes(page), aim: '' },
       { what: "the workers' JavaScript, gzip", value: kilobytes(scripts - page), aim: '' },
-      { what: 'the offline cache, gzip', value: kilobytes(offline), aim: 'under 7000 kB' },
+      { what: 'the offline cache, gzip', value: kilobytes(offline), aim: 'under 7600 kB' },
       ...(await firstLabRows()),
       ...(await frameRows(server.address)),
     ] satisfies Row[];

@@ -10,6 +10,7 @@ import { delimiter, join } from 'node:path';
 export const FOLDER =
   process.env['DRYDOCK_CLIENTS'] ?? join(homedir(), '.cache', 'drydock-clients');
 
+const CHECKOUT = join(import.meta.dirname, '../../..');
 const CONDA = `micromamba create -y -p ${FOLDER}`;
 const PLACES = [
   join(FOLDER, 'conda', 'bin'),
@@ -28,7 +29,7 @@ export const ADVICE = {
   'compose 2': `${CONDA}/compose2 -c conda-forge docker-compose=2`,
   'compose 5': `${CONDA}/conda -c conda-forge docker-cli docker-buildx docker-compose`,
   'docker-py': `python3 -m venv ${FOLDER}/python && ${FOLDER}/python/bin/pip install docker`,
-  dockerode: `npm install --prefix ${FOLDER} dockerode`,
+  dockerode: 'npm ci',
   testcontainers: `npm install --prefix ${FOLDER} testcontainers@11`,
 } as const;
 export type ClientName = keyof typeof ADVICE;
@@ -80,6 +81,6 @@ export function find(client: ClientName): string | undefined {
     }
     case 'dockerode':
     case 'testcontainers':
-      return existsSync(join(FOLDER, 'node_modules', client)) ? FOLDER : undefined;
+      return [CHECKOUT, FOLDER].find((folder) => existsSync(join(folder, 'node_modules', client)));
   }
 }

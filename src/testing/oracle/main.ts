@@ -108,7 +108,7 @@ async function main(): Promise<number> {
   if (excused > 0)
     console.log(`${excused} passed with known differences (e2e/recordings/known-differences.json)`);
   console.log(`${passed} passed, ${failed} failed`);
-  return news.length > 0 ? 1 : 0;
+  return news.length > 0 || passed + failed === 0 ? 1 : 0;
 }
 
 process.exitCode = await main();
