@@ -1,0 +1,73 @@
+/** The dialogs and forms that act on a cluster. They share one simulated node. */
+import { render, screen, waitFor } from '@testing-library/react';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import {
+  button,
+  click,
+  dialog,
+  downloaded,
+  expectAlert,
+  expectText,
+  fill,
+  textsOf,
+  user,
+  valueOf,
+} from '../../testing/dom';
+import { Share } from '../sharing/Share';
+import { simulated, startSession } from '../state/cluster';
+import { currentModel } from '../state/cluster-store';
+import { readRun } from '../state/run/read-run';
+import { FilePicker } from '../terminal/editor/FilePicker';
+import { openWhatIf } from '../views/what-if/open';
+
+beforeAll(async () => {
+  await startSession({ nodes: 1, seed: 1, kind: 'inline' });
+  simulated().pause();
+  const command = 'mkdir app; touch app/main.py; docker run -d --name web alpine sleep 1d; sleep 1';
+  await simulated().exec({ node: 'node1', command });
+  await waitFor(() => expect(currentModel().detailed[0]!.engine!.containers).toHaveLength(1));
+});
+afterAll(() => simulated().stop());
+
+test('a shared link and its file have the run and the caption, but no language', async () => {
+  history.replaceState(null, '', '?nodes=1&lang=en');
+  render(<Share />);
+  await dialog('Share this run');
+  await waitFor(async () => expect(await valueOf('Link to this run')).toContain('?nodes=1#run='));
+  await fill('Caption', 'Watch web');
+  await click('Copy the link');
+  await expectText('Copied.');
+  const link = await navigator.clipboard.readText();
+  expect(readRun(link)).toMatchObject({
+    run: expect.stringContaining('docker run -d --name web'),
+    moment: { caption: 'Watch web' },
+  });
+  expect(String(await downloaded('Save as a file'))).toBe(link);
+});
+
+test('a what-if turns its choices into a script, and refuses a wrong line', async () => {
+  openWhatIf();
+  await dialog('What if');
+  await click('Edit as a script');
+  const first = await valueOf('What-if');
+  expect(first).toMatch(/^change node1\$ docker .*web/m);
+  await click('Edit');
+  await user.click(screen.getAllByRole('radio').at(-1)!);
+  await click('Edit as a script');
+  expect(await valueOf('What-if')).not.toBe(first);
+  expect((await button('Compare')).disabled).toBe(false);
+  await fill('What-if', first.replace('\n', '\njump\n'));
+  await expectAlert('Line 2:');
+  expect((await button('Compare')).disabled).toBe(true);
+  await click('Close');
+  expect(textsOf('dialog')).toEqual([]);
+});
+
+test('the file picker browses a node’s folders', async () => {
+  render(<FilePicker node="node1" />);
+  expect((await button('Open')).disabled).toBe(true);
+  await click('app');
+  await expectText(/\/root\/app on node1.*main\.py/);
+  await click('..');
+  await expectText('/root on node1');
+});

@@ -1,0 +1,202 @@
+/** The page's menu, and the dialogs that need no running cluster. */
+import { render, screen, waitFor } from '@testing-library/react';
+import { beforeAll, beforeEach, expect, test } from 'vitest';
+import {
+  button,
+  click,
+  dialog,
+  downloaded,
+  enter,
+  expectAlert,
+  expectText,
+  fill,
+  textsOf,
+  upload,
+  user,
+  valueOf,
+  visited,
+} from '../../testing/dom';
+import { parseRun } from '../../host';
+import { readGolden } from '../../testing/compatibility/golden';
+import { Catalog } from '../catalog/Catalog';
+import { readRecords } from '../lesson/lab-records';
+import { MyRuns } from '../runs/MyRuns';
+import { startSession } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import { usePage } from '../state/page-store';
+import { isAllowed, withProgress } from '../state/registry/dialogs';
+import { readRun } from '../state/run/read-run';
+import type { SharedRun } from '../state/run/run-link';
+import { SizesDialog } from '../views/large/Sizes';
+import { Starting } from '../views/large/Starting';
+import { TopBar } from './bar/TopBar';
+import { Help } from './help/Help';
+import { Palette } from './search/Palette';
+
+/** The page without its workspace, whose terminals and pictures need a browser. */
+function Page() {
+  const page = usePage();
+  return (
+    <>
+      <TopBar phone={false} />
+      {page.paletteOpen && <Palette />}
+      {page.helpOpen && <Help />}
+      {page.runsOpen && <MyRuns />}
+      {page.catalogOpen && <Catalog />}
+      {page.sizesOpen && <SizesDialog />}
+    </>
+  );
+}
+
+async function openFromMenu(item: string): Promise<void> {
+  render(<Page />);
+  await click('Menu');
+  await click(item, 'menuitem');
+}
+
+beforeAll(() => void startSession({ nodes: 3, seed: 1, kind: 'worker' }));
+beforeEach(() => usePage.setState(usePage.getInitialState()));
+
+test('the keyboard opens Help from the menu, and Escape returns the focus', async () => {
+  render(<Page />);
+  await click('Menu');
+  await user.keyboard('{End}{Enter}');
+  expect(await dialog('Help')).toBe(document.activeElement);
+  await expectText(/Legend.*Find in the terminal.*chaos help.*Drydock \d+\.\d+/);
+  await user.keyboard('{Escape}');
+  expect(textsOf('dialog')).toEqual([]);
+  expect(await button('Menu')).toBe(document.activeElement);
+});
+
+test('the menu switches the theme, and the browser remembers it', async () => {
+  const theme = usePage.getState().theme === 'dark' ? 'light' : 'dark';
+  await openFromMenu(`Switch to ${theme} theme`);
+  expect(document.documentElement.dataset['theme']).toBe(theme);
+  expect(localStorage.getItem('drydock.theme')).toBe(theme);
+});
+
+async function search(text: string): Promise<void> {
+  await dialog('Search');
+  await user.clear(await screen.findByRole('combobox'));
+  await user.paste(text);
+}
+
+test('the palette finds faults and actions, and Enter runs the first', async () => {
+  render(<Page />);
+  await click('Search');
+  await search('xqzzy');
+  await expectText('No results.');
+  await search('crash node2');
+  expect(textsOf('option')[0]).toContain('chaos crash node2');
+  await search('shortcuts');
+  await user.keyboard('{Enter}');
+  expect([await dialog('Help')]).toEqual(screen.getAllByRole('dialog'));
+});
+
+test('on the first page, the palette leads to a lab', async () => {
+  render(<Palette isHome />);
+  await search('bind mounts');
+  await user.keyboard('{Enter}');
+  expect(visited).toHaveBeenCalledWith('?lab=04-volumes');
+});
+
+test('the catalog corrects a search, and Escape clears it before it closes', async () => {
+  await openFromMenu('All labs');
+  await dialog('Labs');
+  await expectText('Start here');
+  await user.paste('quorom');
+  await expectText('labs match “quorum”');
+  await user.paste(' penguin');
+  await expectText('No labs match');
+  await click('quorum');
+  expect(document.querySelector('h2 [href="?lab=03-quorum"]')).not.toBeNull();
+  await enter('Search labs', 'https://school.example/week1.md');
+  expect(visited).toHaveBeenCalledWith(expect.stringMatching(/lab=https.*week1\.md/));
+  await user.keyboard('{Escape}');
+  expect(await valueOf('Search labs')).toBe('');
+  await click(/Know Docker, new to Swarm/, 'tab');
+  expect(document.querySelector('h2 [href="?lab=91-swarm-review"]')).not.toBeNull();
+  await user.keyboard('{Escape}');
+  expect(textsOf('dialog')).toEqual([]);
+});
+
+test('the catalog imports, exports and resets progress', async () => {
+  await openFromMenu('All labs');
+  await upload('Import progress', 'other.json', '[]');
+  await expectAlert('other.json was not imported');
+  await upload('Import progress', 'progress.json', readGolden('samples', 'lab-progress.json'));
+  await expectText(/\d+ of \d+ done.*Imported the progress/s);
+  const { labs } = JSON.parse(String(await downloaded('Export progress'))) as { labs: object };
+  await click('Reset progress');
+  expect(Object.keys(readRecords())).toEqual(Object.keys(labs));
+  await click('Reset');
+  await expectText(/\d+ in total.*Your progress was reset/s);
+  expect(readRecords()).toEqual({});
+});
+
+test('a run is imported, renamed, exported and deleted', async () => {
+  const link = readGolden('5835c5859', '01-swarm-recovery/link.txt');
+  const runIn = (text: string) => parseRun((readRun(text) as SharedRun).run)!;
+  await openFromMenu('My runs');
+  await dialog('My runs');
+  await expectText('No saved runs yet.');
+  await upload('Import', 'notes.txt', 'Buy milk');
+  await expectAlert(/\brun\b/);
+  await upload('Import', 'first.txt', link);
+  await click('Rename first');
+  await fill('Name of first', 'Discarded');
+  await user.keyboard('{Escape}');
+  await click('Rename first');
+  await enter('Name of first', 'Recovery');
+  expect(runIn(String(await downloaded('Export Recovery'))).inputs).toEqual(runIn(link).inputs);
+  await click('Delete Recovery');
+  await expectAlert('Permanently delete “Recovery”?');
+  await click('Delete run');
+  await expectText('No saved runs yet.');
+});
+
+test('a large cluster is offered only in the sizes that fit the device', async () => {
+  await openFromMenu('Start a large cluster');
+  const links = (await dialog('Start a large cluster')).querySelectorAll('a[href]');
+  expect(Array.from(links, (link) => link.getAttribute('href'))).toEqual(
+    [100, 300, 1000].map((nodes) => `?managers=3&nodes=${nodes}`),
+  );
+  await expectText(/2,?000 nodes too large for this device/);
+  await click('Close');
+  expect(textsOf('dialog')).toEqual([]);
+});
+
+test('a cluster’s start shows its progress', async () => {
+  render(<Starting />);
+  await dialog('Starting 3 nodes…');
+  await expectText('The nodes are booting.');
+  useCluster.setState({ forming: { done: 2, total: 3 } });
+  await expectText('joining the swarm: 66%');
+  useCluster.setState({ forming: undefined });
+});
+
+test.each([
+  ['Enter', false, () => user.keyboard('{Enter}')],
+  ['Escape', false, () => user.keyboard('{Escape}')],
+  ['Allow', true, () => click('Allow')],
+])('a download asks only once, and %s means %s', async (subject, answer, respond) => {
+  const ask = () =>
+    isAllowed(subject, () => ({ title: 'Download packages', question: '', detail: '' }));
+  const first = ask();
+  await dialog('Download packages');
+  await respond();
+  expect([await first, await ask(), textsOf('dialog')]).toEqual([answer, answer, []]);
+});
+
+test('a download shows its progress, and can be canceled', async () => {
+  void withProgress(
+    () => 'Downloading',
+    (watcher) => {
+      watcher.progress(1, 4);
+      return new Promise((resolve) => watcher.signal.addEventListener('abort', resolve));
+    },
+  );
+  await expectText('Files: 1 of 4');
+  await click('Cancel');
+  await waitFor(() => expect(textsOf('dialog')).toEqual([]));
+});

@@ -1,0 +1,111 @@
+/** The Grade tab, with a saved gradebook whose runs need no replay. */
+import { render, screen, waitFor } from '@testing-library/react';
+import { strFromU8, unzipSync } from 'fflate';
+import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import {
+  click,
+  confirmed,
+  downloaded,
+  enter,
+  expectAlert,
+  expectText,
+  field,
+  upload,
+  user,
+} from '../../../testing/dom';
+import { canvasSheet } from '../../../testing/class/lms-files';
+import { readGolden } from '../../../testing/compatibility/golden';
+import { openGradebook } from './add-files';
+import { keptRecords } from './book-db';
+import { closeSheet, removePage, useBook } from './book-store';
+import { Grade } from './Grade';
+
+const golden = (file: string) => readGolden('5835c5859', 'class', file);
+const add = (name: string, text = golden(name)) => upload('Add files', name, text);
+
+async function expectTotals(...totals: string[]): Promise<void> {
+  await click('All assignments');
+  const rows = screen
+    .getAllByRole('rowheader')
+    .map((name) => `${name.textContent}: ${name.parentElement!.lastChild!.textContent}`);
+  expect(rows).toEqual(totals);
+  await click('Homework 3');
+}
+
+beforeAll(openGradebook);
+beforeEach(async () => {
+  render(<Grade />);
+  await add('gradebook.jsonl');
+  await click('Homework 3');
+});
+afterEach(() => {
+  closeSheet();
+  for (const page of useBook.getState().pages!) removePage(page);
+});
+
+test('a step’s points take a decimal comma, and apply to everyone', async () => {
+  await expectTotals('Student One: 5', 'Student Two: 4');
+  await enter(/Write the sign/, 'many');
+  await expectAlert('Enter a number from 0 to');
+  await enter(/Write the sign/, '2,5');
+  await expectTotals('Student One: 6.5', 'Student Two: 4');
+});
+
+test('a student’s corrected points, name and comment are stored and exported', async () => {
+  await click(/Student Two/);
+  await expectText('the sign says: Closed');
+  await enter(/^Corrected points/, '9');
+  await expectAlert('from 0 to 1,');
+  await enter(/^Corrected points/, '0.5');
+  await enter('Comment for the student', 'Use <your> name.');
+  await enter('Name in the gradebook', 'Tess');
+  await click(/Student One/);
+  await enter(/^Corrected total/, '6');
+  await expectTotals('Student One: 6', 'Tess: 4.5');
+  expect(String(await downloaded('Export CSV'))).toMatch(/^"Tess",.*,4\.5,6,/m);
+  expect(await keptRecords()).toContainEqual(
+    expect.objectContaining({ comment: 'Use <your> name.' }),
+  );
+  await click('All assignments');
+  const feedback = unzipSync(await downloaded('Download feedback'));
+  expect(strFromU8(feedback['Tess_feedback.html']!)).toContain('Use &lt;your&gt; name.');
+});
+
+test('a ruling on an answer changes the grades', async () => {
+  await click(/^Undo.*2377\/tcp/);
+  await expectTotals('Student One: 5', 'Student Two: 3');
+  await click(/^Accept.*7946/);
+  await click(/^Withdraw.*2377$/);
+  await expectTotals('Student One: 4', 'Student Two: 4');
+});
+
+test('a sheet gets the grades in the chosen column, and names who is missing', async () => {
+  await add('canvas.csv', Buffer.from(canvasSheet(['Student One'], ['Quiz', 'Lab'])).toString());
+  await user.selectOptions(await field('Column for Homework 3'), 'Lab (72)');
+  await expectText(/Grades filled in: 1.*no row of the sheet matches Student Two/);
+  expect(String(await downloaded('Download the filled-in sheet'))).toContain(',A,,8.33,');
+});
+
+test('a damaged submission, and one for another assignment, are refused', async () => {
+  await add('cut.json', golden('submissions/one.json').slice(0, 300));
+  await expectText(/Refused files.*cut\.json: truncated/);
+  await add('other.json', readGolden('490d5d50', 'class/submissions/one.json'));
+  await expectText('add that assignment’s file, and then the submissions again');
+});
+
+test('removing and merging ask first, and a saved gradebook restores the grades', async () => {
+  await click(/Student Two/);
+  await click('Remove this row');
+  confirmed.mockReturnValue(false);
+  await click('Remove assignment');
+  await add('gradebook.jsonl');
+  await waitFor(() => expect(confirmed).toHaveBeenCalledTimes(3));
+  await expectTotals('Student One: 5');
+
+  const saved = String(await downloaded('Save gradebook'));
+  confirmed.mockReturnValue(true);
+  await click('Remove assignment');
+  await expectText('or a saved gradebook');
+  await add('saved.jsonl', saved);
+  await expectTotals('Student One: 5');
+});

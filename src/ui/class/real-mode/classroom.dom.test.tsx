@@ -1,0 +1,105 @@
+/** The teacher's panel in real mode, against a fake backend. */
+import { render } from '@testing-library/react';
+import { beforeEach, expect, test } from 'vitest';
+import {
+  button,
+  click,
+  dialog,
+  enter,
+  expectAlert,
+  expectText,
+  fetched,
+  fill,
+  valueOf,
+} from '../../../testing/dom';
+import type { ClassList, ClassRoster } from '../../../host';
+import { Classroom } from './Classroom';
+import { GB } from './lists';
+
+const LIST: ClassList = {
+  limit: 4,
+  waiting: 2,
+  announcement: 'Welcome',
+  cpu: { cores: 2, pressure: 0.8, isOverloaded: true },
+  clusters: [
+    {
+      id: 'c1',
+      number: 1,
+      name: 'Ann',
+      own: false,
+      from: '',
+      ageMs: 0,
+      idleMs: 0,
+      leftMs: 600_000,
+      machines: [{ name: 'node1', power: 'off' }],
+      memoryBytes: 2 ** 28,
+    },
+  ],
+};
+const TERMS = { until: new Date(2040, 0, 31, 12).getTime(), machines: 2 };
+const ROSTER: ClassRoster = {
+  pupils: [{ id: 'ann', name: 'Ann', list: '7b', terms: TERMS, usedMs: 0, token: 'token' }],
+  openToken: '',
+  most: { machines: 5, diskBytes: 8 * GB },
+};
+const ANSWERS: Readonly<Record<string, object>> = { '/class': LIST, '/class/pupils': ROSTER };
+
+/** The requests that change something. */
+const changes = () =>
+  fetched.mock.calls.flatMap(([url, { method, body = 'null' } = {}]) =>
+    method ? [[`${method} ${url}`, JSON.parse(body as string) as unknown]] : [],
+  );
+
+beforeEach(async () => {
+  fetched.mockImplementation(async (url) => Response.json(ANSWERS[url] ?? {}));
+  render(<Classroom />);
+  await dialog('Your class');
+});
+
+test('the panel shows the load, and ends a cluster on the second click', async () => {
+  await expectText(/1 of 4 clusters, 2 waiting, 256 MB.*pressure: 80%.*1 node, 1 off/);
+  await click('End Ann’s cluster');
+  expect(changes()).toEqual([]);
+  await click('End Ann’s cluster: confirm');
+  expect(changes()).toEqual([['DELETE /class/clusters/c1', null]]);
+});
+
+test('an announcement is withdrawn or replaced, but is never blank', async () => {
+  await click('Withdraw');
+  await fill('Announcement to the class', ' ');
+  expect((await button('Announce')).disabled).toBe(true);
+  await enter('Announcement to the class', 'Break');
+  expect(changes()).toEqual(['', 'Break'].map((text) => ['POST /class/announcement', { text }]));
+});
+
+test('new students get their quotas, within the server’s limits', async () => {
+  await click('Add students');
+  await fill('List', '8a');
+  await fill('Names, one per line', 'Bo\nCy');
+  await fill('Total hours', '1.5');
+  await fill('Disk in GB', '2');
+  await enter('Nodes', '6');
+  expect(changes()).toEqual([]);
+  await enter('Nodes', '3');
+  const terms = { machines: 3, timeMs: 5_400_000, diskBytes: 2 * GB };
+  expect(changes()).toMatchObject([
+    ['POST /class/pupils', { verb: 'add', list: '8a', names: 'Bo\nCy', terms }],
+  ]);
+  await button('Add students');
+});
+
+test('a refused change of limits keeps its form open', async () => {
+  await click('Limits for Ann');
+  fetched.mockImplementation(async () => Response.json({ error: 'Disk full.' }, { status: 500 }));
+  await enter('Nodes', '4');
+  await expectAlert('Disk full.');
+  expect(await valueOf('Nodes')).toBe('4');
+  expect(changes()).toEqual([
+    ['POST /class/pupils', { verb: 'terms', ids: ['ann'], terms: { ...TERMS, machines: 4 } }],
+  ]);
+});
+
+test('a student’s link can be copied', async () => {
+  await click('Copy link for Ann');
+  expect(await navigator.clipboard.readText()).toBe(`${location.origin}/?join=token`);
+});

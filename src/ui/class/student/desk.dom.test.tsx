@@ -1,0 +1,120 @@
+/** A student's dialog: opening an assignment, handing it in, and joining a class. */
+import { render } from '@testing-library/react';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import {
+  click,
+  confirmed,
+  dialog,
+  downloaded,
+  enter,
+  expectAlert,
+  expectText,
+  FakeSocket,
+  field,
+  fill,
+  textsOf,
+  upload,
+} from '../../../testing/dom';
+import { studentCopy } from '../../../labs/class';
+import { REFUSED } from '../../../labs/class/protocol';
+import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam';
+import { readGolden } from '../../../testing/compatibility/golden';
+import { endLoading, noteRunLoaded } from '../../lesson/lab-store';
+import { host, startSession } from '../../state/cluster';
+import { setDesk } from '../../state/page-store';
+import { Desk } from './Desk';
+import { useDesk } from './desk-store';
+import { leaveClass } from './live';
+import { forgetAssignment, keptAssignments } from './records';
+
+const golden = (file: string) => readGolden('5835c5859', 'class', file);
+
+beforeAll(async () => {
+  // Taking work from a file waits for the cluster, and for the page's lab.
+  await startSession({ nodes: 1, seed: 1, kind: 'inline' });
+  endLoading();
+  noteRunLoaded();
+});
+afterAll(() => host().stop());
+afterEach(async () => {
+  leaveClass();
+  useDesk.setState(useDesk.getInitialState());
+  for (const { id } of keptAssignments()) await forgetAssignment(id);
+});
+
+async function openAssignment(text = golden('assignment.json')): Promise<void> {
+  setDesk('open');
+  render(<Desk />);
+  await dialog('Assignments');
+  await upload('Open an assignment file', 'assignment.json', text);
+}
+
+test('a damaged assignment is refused', async () => {
+  await openAssignment(golden('assignment.json').slice(0, 300));
+  await expectAlert('This assignment can’t be opened');
+});
+
+test('an assignment asks for a valid name, and remembers it', async () => {
+  await openAssignment();
+  await dialog('Homework 3');
+  await enter('Your name', 'Ann\u0007');
+  expect((await field('Your name')).validationMessage).toContain('without control characters');
+  await enter('Your name', ' Ann ');
+  await expectText(/Working as Ann\..*0 of 5 steps.*0 of 1 step/);
+  await click('Change name');
+  await expectText('another name starts them over');
+  await enter('Your name', 'Bo');
+  await click('Other assignments');
+  await click(/^Open ?Homework 3/);
+  await expectText('Working as Bo.');
+});
+
+test('a student continues only from their own file, and hands it in again', async () => {
+  await openAssignment();
+  await enter('Your name', 'Student One');
+  await upload('Continue from a file', 'two.json', golden('submissions/two.json'));
+  await expectAlert('it has the work of Student Two, and you’re working as Student One');
+  await upload('Continue from a file', 'one.json', golden('submissions/one.json'));
+  await expectText(/5 of 5 steps.*Your work from the file is now in this browser/);
+  const work = String(await downloaded('Hand in'));
+  expect(JSON.parse(work)).toMatchObject({ assignment: 'jzh25wm4n8qt', name: 'Student One' });
+  await expectText(/Send this file to your teacher\.$/);
+  await upload('Continue from a file', 'again.json', work);
+  await expectText('Nothing changed');
+});
+
+async function join(): Promise<FakeSocket> {
+  setDesk('join');
+  render(<Desk />);
+  await dialog('Join the class');
+  await fill('Your name', 'Ann');
+  await enter('Join code', 'ABC-DEF');
+  await expectText('Joining…');
+  expect(FakeSocket.latest.sent).toMatchObject([{ type: 'join', code: 'ABC-DEF', name: 'Ann' }]);
+  return FakeSocket.latest;
+}
+
+test.each([
+  [REFUSED, 'Wrong code.'],
+  [1006, 'The connection to the class was lost.'],
+])('a connection that closes with %i is explained', async (code, message) => {
+  (await join()).onclose!({ code, reason: 'Wrong code.' });
+  await expectAlert(message);
+});
+
+test('a student in a class gets its exam and the teacher’s messages, and can leave', async () => {
+  const server = await join();
+  const assignment = studentCopy(examOf(SMALL_EXAM, [0, 1]));
+  server.receive({ type: 'welcome', token: 'seat', name: 'Ann', seen: 0, assignment, earlier: [] });
+  await dialog('Midterm');
+  await expectText(/Working as Ann.*only if your answer is right\. Hints are off\./);
+  server.receive({ type: 'notice', notice: { id: 1, text: 'Five more minutes' } });
+  await expectAlert('Your teacher: Five more minutes');
+  server.receive({ type: 'ask' });
+  await click('Decline');
+  expect(server.sent).toContainEqual({ type: 'decline' });
+  expect(textsOf('alert').join()).not.toContain('asks to show');
+  await click('Leave the class');
+  expect(confirmed).toHaveBeenCalledOnce();
+  await dialog('Join the class');
+});

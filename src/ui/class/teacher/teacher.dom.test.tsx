@@ -1,0 +1,201 @@
+/** The teacher's forms: assignments, exams, corrections, a course's term and the live class. */
+import { render, screen, waitFor } from '@testing-library/react';
+import { beforeEach, expect, test } from 'vitest';
+import {
+  click,
+  downloaded,
+  enter,
+  expectAlert,
+  expectText,
+  FakeSocket,
+  field,
+  fill,
+  textsOf,
+  upload,
+  user,
+  valueOf,
+  visited,
+} from '../../../testing/dom';
+import { readAssignment, type Assignment, type ToTeacher } from '../../../labs/class';
+import type { Course } from '../../../labs/format/course';
+import { NEWEST_LABS } from '../../../labs/released';
+import { SMALL_EXAM } from '../../../testing/class/small-exam';
+import { TeacherOverview } from '../course/Plans';
+import { rememberedTerm } from '../term';
+import { Assign } from './Assign';
+import { connectClass, useClass } from './class-store';
+import { Live } from './Live';
+import { setAssignment } from './teach-store';
+
+const HOMEWORK: Assignment = {
+  drydock: 'assignment',
+  version: 1,
+  id: 'homework1',
+  title: 'Homework',
+  allowsHints: true,
+  allowsSolutions: false,
+  labs: [{ files: [['lab.md', SMALL_EXAM]], counted: [0, 1] }],
+};
+const LINK = 'Link for your students';
+const savedAssignment = async () => readAssignment(String(await downloaded('Download file')));
+
+beforeEach(() => {
+  localStorage.clear();
+  setAssignment(undefined);
+  useClass.setState(useClass.getInitialState());
+});
+
+/** A search keeps the list of labs short, and so the test quick. */
+async function openForm(search = 'penguin'): Promise<void> {
+  render(<Assign />);
+  await fill('Search labs', search);
+}
+
+test('an assignment has the chosen title, term, steps and help', async () => {
+  await openForm();
+  await upload('Add your own lab', 'midterm.md', SMALL_EXAM);
+  await fill('Title', ' Week 1 ');
+  await fill('Term', 'Fall 2027');
+  for (const name of ['Files', 'Allow hints', /Do it for me/]) await click(name, 'checkbox');
+  await click('Make the assignment');
+  await expectText('Hints are off. “Do it for me” is allowed.');
+  const made = await savedAssignment();
+  expect(made).toMatchObject({
+    title: 'Week 1',
+    term: 'Fall 2027',
+    allowsHints: false,
+    allowsWhy: true,
+    allowsSolutions: true,
+    labs: [{ counted: [0] }],
+  });
+  await click('Copy link');
+  expect(readAssignment(await navigator.clipboard.readText())).toEqual(made);
+  await click('Make another assignment');
+  expect(await valueOf('Term')).toBe('Fall 2027');
+});
+
+test('the form refuses an empty assignment, and a lab without goals', async () => {
+  await openForm();
+  await expectText('No lab matches.');
+  await upload('Add your own lab', 'midterm.md', SMALL_EXAM);
+  await click('Remove Midterm');
+  await click('Make the assignment');
+  await expectAlert(/add 1 to \d+ labs/);
+  await upload('Add your own lab', 'text.md', '---\nformat: 2\ntitle: Text\n---\n## Read\n\nText.');
+  await expectAlert('“Text” has no check or question to grade');
+});
+
+test('a built-in lab gets a short link, unless its text is included', async () => {
+  await openForm('publish a port');
+  await user.selectOptions(await field('Learning path'), 'Practice tasks');
+  await click('Add Publish a port');
+  await screen.findByRole('group', { name: 'Publish a port' });
+  await click('Make the assignment');
+  const short = await valueOf(LINK);
+  await click(/Include the labs’ text/, 'checkbox');
+  const whole = await valueOf(LINK);
+  expect(short.length).toBeLessThan(whole.length / 2);
+  expect(readAssignment(whole).title).toBe('Publish a port');
+});
+
+test('an exam warns of public solutions, and only its teacher’s copy has the key', async () => {
+  await openForm('vote twice');
+  await click('Add Vote twice');
+  await click('Make this an exam', 'checkbox');
+  await expectText('Anyone can look up the solutions');
+  expect(screen.queryByLabelText('Allow hints')).toBeNull();
+  await click('Remove Vote twice');
+  // Without commands, there are no variants to try on a cluster.
+  await upload('Add your own lab', 'quiz.md', SMALL_EXAM.replace(/## Serve.*(?=## Files)/s, ''));
+  await field('Files');
+  await click('Make the assignment');
+  expect(String(await downloaded('Download the teacher’s copy'))).toMatch(/\[x\].*classified/s);
+  const copy = await savedAssignment();
+  expect(copy.exam).toBe('student');
+  expect(JSON.stringify(copy)).not.toMatch(/classified|\[x\]/);
+  expect(readAssignment(await valueOf(LINK))).toEqual(copy);
+});
+
+test('a correction keeps the assignment’s ID, and a new term gets another', async () => {
+  setAssignment(HOMEWORK);
+  render(<Assign />);
+  await click('Correct a lab');
+  await fill('Text of the lab', SMALL_EXAM.replace(/## Files.*/s, ''));
+  await click('Save the correction');
+  await expectAlert('step');
+  await fill('Text of the lab', SMALL_EXAM.replace('[x]', '[ ]').replace('[ ]', '[x]'));
+  await click('Save the correction');
+  await expectText(/The lab is corrected.*Answers that were right before still count/);
+  const { id, labs } = await savedAssignment();
+  expect([id, labs[0]!.files[0]![1]]).toEqual([
+    HOMEWORK.id,
+    expect.stringContaining('[x] Into the image'),
+  ]);
+
+  await click('Reuse in a new term');
+  await enter('Name of the new term', 'Fall 2028');
+  await expectText('This is the new term’s assignment.');
+  const next = await savedAssignment();
+  expect(next.term).toBe('Fall 2028');
+  expect(next.id).not.toBe(id);
+});
+
+test('a course hides its link until a changed term is set', async () => {
+  const course: Partial<Course> = { id: 'ops', title: 'Ops', term: 'Spring', weeks: [], plan: [] };
+  render(<TeacherOverview course={course as Course} />);
+  expect(await valueOf(LINK)).toMatch(/\?course=ops&term=Spring$/);
+  await expectText('This link works only on your computer');
+  expect(screen.getByText(/^Start over/).getAttribute('href')).toContain(`release=${NEWEST_LABS}`);
+  await fill('Term', 'Fall');
+  expect(screen.queryByLabelText(LINK)).toBeNull();
+  await click('Set the term');
+  expect(visited).toHaveBeenCalledWith('?course=ops&term=Fall&release=auto&plan');
+  expect(rememberedTerm()).toBe('Fall');
+});
+
+function openClass(): FakeSocket {
+  history.replaceState(null, '', '?teach#secret');
+  connectClass();
+  FakeSocket.latest.receive({
+    type: 'class',
+    code: 'ABC-DEF',
+    address: 'http://class.test/join',
+    otherAddresses: [],
+    formerAddress: undefined,
+    assignment: HOMEWORK,
+    earlier: [],
+    students: [{ id: 'ann', name: 'Ann', isOnline: true, status: undefined }],
+  } satisfies ToTeacher);
+  render(<Live live={useClass.getState().live!} />);
+  return FakeSocket.latest;
+}
+
+test('the teacher sends a message, a fault, a hint and a request', async () => {
+  const server = openClass();
+  expect([server.url, location.hash]).toEqual([expect.stringMatching(/\?secret$/), '']);
+  await click('Message everyone');
+  await enter('Message to everyone', 'Five more minutes');
+  await click('Send a fault to everyone');
+  await click('Crash node1', 'menuitem');
+  expect(textsOf('status')).toEqual(expect.arrayContaining(['Sent.', 'Sent: chaos crash node1']));
+  await click(/Ann/);
+  await enter('Hint for Ann', 'Check the port');
+  await click('Ask to show this cluster');
+  await expectText('Waiting for Ann to agree…');
+  expect(server.sent).toEqual([
+    { type: 'message', text: 'Five more minutes' },
+    { type: 'fault', text: 'crash node1' },
+    { type: 'message', text: 'Check the port', to: 'ann' },
+    { type: 'ask', id: 'ann' },
+  ]);
+  server.receive({ type: 'run', id: 'ann' });
+  await expectText('Ann didn’t share the cluster.');
+});
+
+test('a message stays in its field while the server is away', async () => {
+  openClass().close();
+  await click('Message everyone');
+  await enter('Message to everyone', 'Hello');
+  await waitFor(() => expect(useClass.getState().trouble).toContain('Nothing was sent.'));
+  expect(await valueOf('Message to everyone')).toBe('Hello');
+});
