@@ -13,15 +13,20 @@ test('every group has a module', () => {
   expect(new Set(ALL.map(groupOf))).toEqual(new Set(LAYERS.flat()));
 });
 
-test.each(ALL)('%s cannot import a higher layer, or another group of its own layer', (module) => {
-  const forbidden = ALL.filter(
-    (other) => groupOf(other) !== groupOf(module) && layerOf(other) >= layerOf(module),
-  );
-  for (const other of forbidden)
-    expect(violation(`src/${module}/planted.ts`, indexOf(other))).toBe(
-      `${module} may not import ${other}`,
+const BELOW_TOP = ALL.filter((module) => layerOf(module) < LAYERS.length - 1);
+
+test.each(BELOW_TOP)(
+  '%s cannot import a higher layer, or another group of its own layer',
+  (module) => {
+    const forbidden = ALL.filter(
+      (other) => groupOf(other) !== groupOf(module) && layerOf(other) >= layerOf(module),
     );
-});
+    for (const other of forbidden)
+      expect(violation(`src/${module}/planted.ts`, indexOf(other))).toBe(
+        `${module} may not import ${other}`,
+      );
+  },
+);
 
 test.each([
   ['src/cluster/raft/a.ts', 'src/cluster/swarm/index.ts', 'may not import'],

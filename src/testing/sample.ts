@@ -1,6 +1,6 @@
 /**
- * The gate's part of long lists of test cases. The test driver sets `DRYDOCK_CASES` to `gate` for it. `--all`, and a
- * test file that is run by itself, have every case.
+ * The gate's part of long lists of test cases. The test driver sets `DRYDOCK_CASES` to `gate` for it. `--all`,
+ * and a test file that is run by itself, have every case.
  */
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,6 +1,6 @@
 /**
- * Tests that every variation of every incident is explained by its true cause, and that only right fixes pass. Each
- * is set up once, and its tests play on copies.
+ * Tests that every variation of every incident is explained by its true cause, and that only right fixes pass.
+ * Each is set up once, and its tests play on copies.
  */
 import { afterAll, describe, expect, test } from 'vitest';
 import { withTokens } from '../../host/run/play-script';

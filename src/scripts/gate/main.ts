@@ -1,5 +1,5 @@
 /** `npm run gen:gate`: chooses the gate's unit tests, and records what the gate's items cost. */
-import { mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseCommandLine } from '../../testing/usage';
 import { writeStale } from '../committed/generator';
@@ -14,7 +14,7 @@ import { choose } from './choose';
 import { timeReferenceJob } from './reference-job';
 import { COMMAND_TESTS, gateFiles, JOURNEYS, LEFT_OUT } from './selection';
 
-const USAGE = `Usage:  npm run gen:gate
+const USAGE = `Usage:  npm run gen:gate -- [--reuse]
         npm run gen:gate -- FILE...
         npm run gen:gate -- --costs
 
@@ -22,6 +22,7 @@ Choose the gate's unit tests by the functions that they execute. With FILE..., o
 test files and record their costs
 
 Options:
+  --reuse   Choose from the latest recording, without running the tests
   --costs   Only record every cost, from the latest run of the gate`;
 
 const json = (value: unknown) => `${JSON.stringify(value, undefined, 2)}\n`;
@@ -34,13 +35,18 @@ function stop(message: string, exitCode = 1): never {
 const passing = (outcome: Outcome) =>
   outcome.failed.length === 0 ? outcome : stop('Tests failed, so nothing was written.');
 
-async function select(): Promise<void> {
-  const recording = join(REPORTS, 'recording');
-  rmSync(recording, { recursive: true, force: true });
-  mkdirSync(recording, { recursive: true });
-  const env = { DRYDOCK_BUILT: '1', DRYDOCK_CASES: 'gate', DRYDOCK_RECORDING: recording };
+const RECORDING = join(REPORTS, 'recording');
+
+async function record(): Promise<void> {
+  rmSync(RECORDING, { recursive: true, force: true });
+  mkdirSync(RECORDING, { recursive: true });
+  const env = { DRYDOCK_BUILT: '1', DRYDOCK_CASES: 'gate', DRYDOCK_RECORDING: RECORDING };
   passing(await withPacks(() => vitest('recording', [], { env })));
-  const { leftOut, summary } = choose(recording);
+}
+
+function select(): void {
+  if (!existsSync(RECORDING)) stop('There is no recording yet. Run: npm run gen:gate');
+  const { leftOut, summary } = choose(RECORDING);
   writeStale({ [LEFT_OUT]: json(leftOut) });
   console.log(`${summary}\nRun the gate, and then: npm run gen:gate -- --costs`);
 }
@@ -51,9 +57,9 @@ const inJobs = ({ times }: Outcome, jobMs: number): Costs =>
   );
 
 function latestCosts(): Costs {
-  const record = readRecord(RECORD);
+  const runs = readRecord(RECORD);
   const costs = GATE.flatMap(({ name }) => {
-    const run = record[name] ?? stop(`The shard ${name} hasn't run. Run: npm test -- --full`);
+    const run = runs[name] ?? stop(`The shard ${name} hasn't run. Run: npm test -- --full`);
     if (run.isCutShort) stop(`The shard ${name} stopped early. Run the gate again.`);
     return Object.entries(inJobs(run.outcome, run.jobMs));
   });
@@ -88,10 +94,14 @@ function writeCosts(costs: Costs): void {
 }
 
 const { values, positionals } = parseCommandLine(USAGE, {
-  options: { costs: { type: 'boolean' } },
+  options: { costs: { type: 'boolean' }, reuse: { type: 'boolean' } },
   allowPositionals: true,
 });
-if (values.costs && positionals.length > 0) stop(`--costs takes no FILE\n\n${USAGE}`, 2);
+if ([values.costs, values.reuse, positionals[0]].filter(Boolean).length > 1)
+  stop(`--costs, --reuse and FILE can't be combined\n\n${USAGE}`, 2);
 if (values.costs) writeCosts(latestCosts());
 else if (positionals.length > 0) writeCosts(await measure(positionals.map(pathInCheckout)));
-else await select();
+else {
+  if (!values.reuse) await record();
+  select();
+}

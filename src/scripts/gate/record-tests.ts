@@ -1,4 +1,6 @@
-/** A setup file that records the cost of each unit test, and the functions that it executes (mark-functions.ts). */
+/**
+ * A setup file that records the cost of each unit test, and the functions that it executes (mark-functions.ts).
+ */
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';

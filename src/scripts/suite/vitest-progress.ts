@@ -1,6 +1,6 @@
 /**
- * A Vitest reporter that prints progress, and saves each file's time. The JSON report's times leave out imports and
- * shared setups. The `minimal` reporter adds the details of failures.
+ * A Vitest reporter that prints progress, and saves each file's time. The JSON report's times leave out imports
+ * and shared setups. The `minimal` reporter adds the details of failures.
  */
 import { writeFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule, TestSpecification } from 'vitest/node';
