@@ -1,24 +1,31 @@
 /** The choice of the gate's unit tests, from a recording of what each of them executes (record-tests.ts). */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { wholeNodeTests } from '../suite/quick';
+import { slowTests } from '../suite/quick';
 import { cover, type Work } from './cover';
 import type { LeftOut } from './selection';
 
-/** Tests that guard content, not code, so their functions don't show their worth. Each matches `FILE: TEST`. */
+/** Tests whose functions don't show their worth. Each pattern matches `FILE: TEST`. */
 const ALWAYS = [
-  /\/main-labs\.test\.ts:/,
-  /\/built-in\/(play|practice|experiments)\.test\.ts:/,
+  // One play of everything that is built in.
+  /\/built-in\/(play|practice|experiments|lab)\.test\.ts:/,
   /\/incident-plays\.test\.ts: .* variation \d+$/,
   /\/challenge\/count\.test\.ts:/,
   /\/inline\/demos\.test\.ts: a built-in demo/,
+  // Stored formats, and generated files.
   /^src\/testing\/compatibility\//,
-  /^src\/scripts\/committed\//,
+  /: .*(golden|a saved run with a formed swarm)/,
+  /^src\/scripts\//,
+  // Forms and dialogs, the fuzzing of parsers, and what keeps students from cheating.
+  /\.dom\.test\.tsx:/,
+  /^src\/(?!sim\/|model\/story\/|testing\/).*\bfuzz\.test\.ts:/,
+  /\/class\/server\.test\.ts:/,
+  /\/class\/grade\.test\.ts: .*trusts nothing/,
 ];
 /** A test this cheap stays: executing a function isn't the same as checking it. */
 const CHEAP_MS = 50;
 /** The share of functions that the gate may leave to `--all`. The last few cost the most. */
-const MAY_MISS = 0.005;
+const MAY_MISS = 0.01;
 
 interface Recorded {
   readonly file: string;
@@ -57,7 +64,7 @@ export function choose(recording: string): { leftOut: LeftOut; summary: string }
     if (matched.length === 0) throw new Error(`No test matches ${pattern}. Update choose.ts.`);
     return matched;
   });
-  const slowFiles = new Set(wholeNodeTests());
+  const slowFiles = new Set(slowTests());
   const candidates = new Set(tests.filter(({ file, ms }) => slowFiles.has(file) && ms > CHEAP_MS));
   for (const test of always) candidates.delete(test);
   const keptOf = () => {

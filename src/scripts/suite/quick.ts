@@ -13,14 +13,17 @@ const GATE_ONLY = [
 /** The quick tests that run whole nodes. */
 const ON_WHOLE_NODES: readonly string[] = ['src/labs/built-in/main-labs.test.ts'];
 
-export const wholeNodeTests = (): string[] => testsReaching(WHOLE_NODE);
-
 export function quickTests(): string[] {
-  const slow = new Set(wholeNodeTests());
+  const slow = new Set(testsReaching(WHOLE_NODE));
   return [
     ...ON_WHOLE_NODES,
     ...unitTests().filter(
       (test) => !slow.has(test) && !GATE_ONLY.some((pattern) => pattern.test(test)),
     ),
   ];
+}
+
+export function slowTests(): string[] {
+  const quick = new Set(quickTests());
+  return unitTests().filter((file) => !quick.has(file));
 }

@@ -1,12 +1,12 @@
 /** The shards of the gate (`npm test -- --full`), cheapest first, and those that `--all` adds. */
 import { JOURNEYS, readLeftOut } from '../gate/selection';
 import { withBuild, withPacks } from './prerequisites';
-import { quickTests } from './quick';
+import { quickTests, slowTests } from './quick';
 import { sum, type Outcome } from './reports';
 import type { Shard } from './resume';
 import { check, commandTests, gateTests, playwright, script, vitest } from './runners';
 import { staticChecks } from './static-checks';
-import { testsReaching, unitTests } from './unit-tests';
+import { testsReaching } from './unit-tests';
 
 const LAB_SHARDS = 6;
 const OTHER_BROWSER_SHARDS = 5;
@@ -18,11 +18,6 @@ const built = (
   name,
   run: (maxFailures) => withBuild(() => tests(name, maxFailures)),
 });
-
-function slowTests(): string[] {
-  const quick = new Set(quickTests());
-  return unitTests().filter((file) => !quick.has(file));
-}
 
 export const GATE: readonly Shard[] = [
   { name: 'static', run: () => staticChecks() },
