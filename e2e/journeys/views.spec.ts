@@ -9,8 +9,6 @@ import { chooseOnTimeline } from '../helpers/menu';
 import { openPage, speed, type } from '../helpers/terminal';
 import { openView, VIEWS } from '../helpers/views';
 
-test.use({ viewport: { width: 1366, height: 657 } });
-
 /** What each view says about a swarm that runs the service web. */
 const CONTENTS: Readonly<Record<(typeof VIEWS)[number], string | RegExp>> = {
   Overview: 'web.3',
@@ -34,6 +32,7 @@ test('every view shows its subject and fits a laptop', async ({ page }) => {
   const titles = table.match(/(?<=(title:|',) (t`|'))[^`']+/g)!;
   expect(titles.toSorted()).toEqual([...VIEWS, 'Beyond'].toSorted());
 
+  await page.setViewportSize({ width: 1366, height: 657 });
   await start(page, '/?nodes=3&managers=3&seed=1');
   await speed(page, '10×');
   const create = 'docker service create -q --name web -p 80:80 --replicas 3 nginx';
@@ -104,7 +103,7 @@ test('a service is explained, sent traffic and forked', async ({ page }) => {
 
   await test.step('services: explains why a task is pending and how to fix it, and shows a hint', async () => {
     await speed(page, '10×');
-    await type(page, 'node1', 'docker swarm init', 'is now a manager');
+    await type(page, 'node1', 'docker swarm init', 'join-token manager');
     const create = 'docker service create -d --name db --constraint disk==ssd redis';
     await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
     await expect(page.getByRole('note')).toContainText('--constraint-rm disk==ssd');
