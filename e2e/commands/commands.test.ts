@@ -14,6 +14,8 @@ const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
 const DRYDOCK = 'node src/bin/command.js';
 const GOLDEN = 'e2e/golden/332bc3f9';
 const CLASS = 'e2e/golden/class-1';
+const COURSE = 'e2e/golden/samples/my-course';
+const SITE = `${DRYDOCK} site "${scratch}/site"`;
 const PASSED = /^[1-9]\d* passed, 0 failed$/m;
 const HASH = /^[0-9a-f]{16}\n$/m;
 const UP_TO_DATE = /^Up to date\.$/m;
@@ -86,7 +88,7 @@ const TOOLS: readonly Command[] = [
 ];
 
 const COMMANDS: readonly Command[] = [
-  [`${DRYDOCK} labs e2e/golden/samples/my-course`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
+  [`${DRYDOCK} labs ${COURSE}`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
   ['npm run test:clients -- dockerode', PASSED],
   ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   [`${DRYDOCK} --help`, /^ {2}labs /m],
@@ -98,7 +100,11 @@ const COMMANDS: readonly Command[] = [
   [`${DRYDOCK} grades e2e/golden/samples/gradebook.jsonl`, /^Ana Núñez +8 /m],
   [`${DRYDOCK} labs ${GOLDEN}/own-lab --read`, /^2 read, 0 failed$/m],
   [`${DRYDOCK} labs src/sim/loop/demos/content/01-leader-crash.md`, /^1 proved, 0 failed$/m],
-  [`${DRYDOCK} site "${scratch}/site"`, /\d+ files/],
+  [
+    `${SITE} --course ${COURSE} --repo=ann/shop=${COURSE} && ${SITE}`,
+    /^(?=[^]*\d+ files)[^]*Removed the course my-course.*\nRemoved the repository \S+ann\/shop /,
+  ],
+  ['node --test-reporter=tap docs/examples/swarm-backup.test.mjs', /^# pass [1-9]/m],
   [`${DRYDOCK} site --single "${scratch}/one.html"`, /one\.html \([\d.]+ MB\)/],
 ];
 

@@ -2,7 +2,7 @@
  * Browser tests for the output of `drydock site`: a folder for any web server, and a single file that needs
  * no server.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
@@ -73,18 +73,6 @@ test('the folder works under any path of a web server', async ({ page }) => {
   } finally {
     await site.close();
   }
-});
-
-test('writing a site again names the courses and snapshots that it removes', () => {
-  const course = 'e2e/golden/samples/my-course';
-  const kept = `--repo=ann/kept=${course}`;
-  write(folder, '--course', course, `--repo=ann/shop=${course}`, kept);
-  const again = spawnSync(process.execPath, ['src/bin/command.js', 'site', folder, kept]);
-  expect(again.status).toBe(0);
-  expect(String(again.stderr).match(/(?<=^Removed the ).*(?= from the site)/gm)).toEqual([
-    'course my-course',
-    'repository github.com/ann/shop (main)',
-  ]);
 });
 
 test('the single-file page needs no server', async ({ page }) => {

@@ -26,7 +26,7 @@ test('long numbers are parsed as Node parses them', () => {
   fc.assert(
     fc.property(fc.bigInt(), radixes, (n, radix) => {
       const text = ` ${n.toString(radix)}!`;
-      return fromRadix(text, radix) === parseInt(text, radix);
+      expect(fromRadix(text, radix)).toBe(parseInt(text, radix));
     }),
     RUNS,
   );

@@ -15,10 +15,17 @@ describe.each(['28', '29'] as const)('Docker %s', (release) => {
     expect(cases.map(keyOf).filter((key) => !(key in answers))).toEqual([]);
   });
 
-  test.each(allCases())('$name', (each) => {
+  const comparable = allCases().filter((each) => knownDifference(each, release) === undefined);
+  const others = allCases().filter((each) => knownDifference(each, release) !== undefined);
+
+  test.each(others)('$name, with its known difference, gets an answer', (each) => {
+    expect(answerText(each, runConfig(each, release))).not.toBe('');
+  });
+
+  test.each(comparable)('$name', (each) => {
     const ours = answerText(each, runConfig(each, release));
     const seen = answers[keyOf(each)]!;
-    if (!seen.includes(ours) && knownDifference(each, release) === undefined)
-      expect(ours).toBe(seen[0]);
+    // The real Compose words some errors in several ways.
+    expect(ours).toBe(seen.find((answer) => answer === ours) ?? seen[0]);
   });
 });

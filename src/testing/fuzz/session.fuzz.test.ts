@@ -20,5 +20,6 @@ it('survives whatever is typed', () => {
       const replay = `npm run test:fuzz -- --seeds ${seed} --lines ${number}`;
       expect.fail(`${replay}: ${kind} on ${node}: ${JSON.stringify(text)}\n${error.why}`);
     }
+    expect(number).toBeGreaterThanOrEqual(INPUTS);
   }
 });

@@ -132,12 +132,9 @@ describe('jobs', () => {
       const service = tx.get('service', job)!;
       return tx.update('service', { ...service, JobStatus: { JobIteration: { Index: 7 } } });
     });
-    cluster.runUntil(
-      () =>
-        cluster
-          .tasks(job)
-          .filter((t) => t.JobIteration?.Index === 7 && t.Status.State === 'complete').length === 2,
-    );
+    const repeated = () => cluster.tasks(job).filter((t) => t.JobIteration?.Index === 7);
+    cluster.runUntil(() => repeated().filter((t) => t.Status.State === 'complete').length === 2);
+    expect(repeated()).toHaveLength(2);
   });
 });
 

@@ -3,7 +3,7 @@
  * throws anything else.
  */
 import { fc } from '../../../../testing/properties';
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { encodeUtf8 } from '../../../../lib/base';
 import { readTree } from './context-tar';
 import { parseDockerfile } from './dockerfile';
@@ -55,7 +55,7 @@ function tolerate(work: () => unknown): void {
   try {
     work();
   } catch (error) {
-    if (!(error instanceof BuildFailure)) throw error;
+    expect(error).toBeInstanceOf(BuildFailure);
   }
 }
 
