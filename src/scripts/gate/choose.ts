@@ -21,6 +21,8 @@ const ALWAYS = [
   /^src\/(?!sim\/|model\/story\/|testing\/).*\bfuzz\.test\.ts:/,
   /\/class\/server\.test\.ts:/,
   /\/class\/grade\.test\.ts: .*trusts nothing/,
+  // Tests that build on each other.
+  /\/(serve\/wait|story\/beats)\.test\.ts:|\/user-code\.test\.ts: node >/,
 ];
 /** A test this cheap stays: executing a function isn't the same as checking it. */
 const CHEAP_MS = 50;

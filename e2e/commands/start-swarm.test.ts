@@ -1,6 +1,6 @@
 /** Tests of `startSwarm`, with which a user's own test drives a cluster. */
 import { expect, test } from 'vitest';
-import { startSwarm } from './testing';
+import { startSwarm } from '../../src/bin/testing';
 
 test('invalid options and commands are rejected with a message', async () => {
   await expect(startSwarm({ managers: 9 })).rejects.toThrow(
