@@ -4,7 +4,7 @@
  * Prebuilding avoids that: each file becomes a native Node module under its original name, and Vitest transforms
  * only a one-line stub that imports the built test.
  */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build, normalizePath, transformWithOxc, type Plugin } from 'vite';
@@ -55,7 +55,7 @@ export function builtTests(options: Options): Plugin {
     enforce: 'pre',
     async load(id) {
       if (!entries.has(id)) return undefined;
-      await (built ??= buildAll([...entries], options));
+      await (built ??= buildOnce([...entries], options));
       const file = join(FOLDER, relative(ROOT, id).replace(/\.tsx?$/, '.js'));
       // The setup file must rerun for each test file in a worker, so its URL gets a random query. The modules
       // that it imports are still loaded only once.
@@ -67,6 +67,14 @@ export function builtTests(options: Options): Plugin {
 
 /** Matches the prebuilt test files, which Node must load directly, without Vitest transforming them. */
 export const BUILT_FILES = /\/\.cache\/built-tests\//;
+
+/** The shards of one run of the test driver share a build. A new build empties the folder, with its stamp. */
+async function buildOnce(input: string[], options: Options): Promise<void> {
+  const run = process.env['DRYDOCK_RUN'];
+  if (run && existsSync(join(FOLDER, run))) return;
+  await buildAll(input, options);
+  if (run) writeFileSync(join(FOLDER, run), '');
+}
 
 function buildAll(input: string[], { define, plugins }: Options): Promise<unknown> {
   return build({

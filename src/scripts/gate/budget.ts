@@ -7,10 +7,10 @@ export type Costs = Readonly<Record<string, number>>;
 
 export const COSTS = 'src/scripts/gate/costs.json';
 /** The reference job's time on a 2 GHz core. docs/testing.md says where the figure comes from. */
-const JOB_SECONDS = 1;
+const JOB_SECONDS = 1.6;
 const BUDGET_MINUTES = 25;
-/** Only a fresh clone installs the dependencies and the browser and makes the packs, so no run records this. */
-const SETUP_COST = 150;
+/** Only a fresh clone installs the dependencies and the browser, so no run records this cost. */
+const SETUP_COST = 40;
 const LARGEST_SHOWN = 10;
 
 export const readCosts = (): Costs => JSON.parse(readFileSync(pathOf(COSTS), 'utf8')) as Costs;

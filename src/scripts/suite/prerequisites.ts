@@ -16,7 +16,7 @@ function prerequisite(make: () => Promise<Outcome>): Prerequisite {
   };
 }
 
-/** The packs' time isn't reported, because the gate's budget has a fixed amount for them. */
+/** The packs' time isn't reported, because they are made beside the static checks, whose times show it. */
 export const withPacks = prerequisite(async () => ({
   ...(await check('packs', script('src/scripts/generate/all.ts'))),
   times: {},

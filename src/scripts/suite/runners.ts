@@ -15,6 +15,9 @@ export const REPORTS = join(root, '.cache/suite');
 /** The record of how each shard went. */
 export const RECORD = join(REPORTS, 'shards.json');
 
+/** Identifies this run of the driver (build/built-tests.ts). */
+const RUN = crypto.randomUUID();
+
 /** Arguments for Node that run one of our TypeScript files. */
 export const script = (file: string, ...args: readonly string[]): string[] => [
   'src/scripts/run.mjs',
@@ -59,7 +62,7 @@ export function vitest(
   const times = join(REPORTS, `${name}.times.json`);
   const run = (report: string) =>
     runStep(name, tool('vitest', 'run', ...flags, `--outputFile.json=${report}`, ...args), {
-      env: { ...env, DRYDOCK_TIMES: times },
+      env: { ...env, DRYDOCK_TIMES: times, DRYDOCK_RUN: RUN },
     });
   return reported(name, run, (json) => ({
     ...vitestOutcome(json),
