@@ -21,7 +21,8 @@ import type { Situation } from '../guide/observation';
 import { isAboutTerminal } from '../format/check';
 import { isEndless } from '../commands/endless';
 import type { Effect } from '../effects/rehearsal';
-import { agreesWith, listed, objectOf, portsOf, type State } from '../effects/state';
+import { entriesIn, idsIn, objectOf, type ObjectId } from '../effects/object-id';
+import { agreesWith, listed, portsOf, type State } from '../effects/state';
 import { expectedOf } from '../guide/expected';
 import { isChallenge, type LabScript } from '../lab/lab';
 import { scriptCommand } from '../checks/script';
@@ -82,7 +83,7 @@ function concernsStep({ about }: Advice, situation: Situation): boolean {
   const { lab, progress } = situation;
   const awaited = awaitedIn(situation);
   if (isChallenge(lab) || (!awaited && progress.results.every(({ done }) => done))) return false;
-  const names = Object.keys(awaited?.effect.changes ?? {}).map((id) => objectOf(id).name);
+  const names = idsIn(awaited?.effect.changes).map((id) => objectOf(id).name);
   const actions = actionsIn(about, situation);
   return (
     actions.length === 0 ||
@@ -129,15 +130,15 @@ function obstaclesTo(
   { lab, rehearsal, progress, view }: Situation,
 ) {
   const { existing } = expectedOf(lab, rehearsal, progress.step);
-  const isInTheWay = ([id, facts]: [string, State[string]]) => {
+  const isInTheWay = ([id, facts]: [ObjectId, State[ObjectId]]) => {
     const { kind, node, name } = objectOf(id);
-    const sharesPort = (other: string) =>
+    const sharesPort = (other: ObjectId) =>
       other.startsWith(`${kind}|${node}|`) &&
       portsOf(changes![other]).some((port) => portsOf(facts).includes(port));
     if (/host|node|swarm|image|traffic/.test(kind) || name.startsWith(':')) return false;
     return made.includes(id) || (made.some(sharesPort) && !existing.includes(id));
   };
-  return Object.entries(listed(view))
+  return entriesIn(listed(view))
     .filter(isInTheWay)
     .map(([id]) => objectOf(id));
 }

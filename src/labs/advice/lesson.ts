@@ -7,7 +7,8 @@ import { heldCommand } from '../progress/cards';
 import { isSameCommand } from '../progress/command-attempts';
 import { actionsOf, refusalsIn, type Action } from '../effects/actions';
 import { partsOfLines, playedLines, type Effect } from '../effects/rehearsal';
-import { agreesWith, objectOf } from '../effects/state';
+import { idsIn, objectOf } from '../effects/object-id';
+import { agreesWith } from '../effects/state';
 import { isAlike } from '../guide/deeds';
 import { textOf, type Check, type LabCommand, type LabStep } from '../lab/lab';
 import { plainLine, type Lesson, type Line, type Rule, type Typed } from './rule';
@@ -56,7 +57,7 @@ export function isIntended(typed: Typed, situation: Situation): boolean {
     const { changes = {} } = effect;
     // Running a change twice fails, but does no harm.
     const isRepeat = effect.actions?.some(({ verb }) => verb === given.at(-1)?.verb);
-    const isNamed = Object.keys(changes).some((id) => words.includes(objectOf(id).name));
+    const isNamed = idsIn(changes).some((id) => words.includes(objectOf(id).name));
     return (!hasFailed || isRepeat) && isNamed && agreesWith(changes, view);
   };
   return playedLines(step).some((line, i) => {

@@ -1,7 +1,7 @@
 /** Tests that the picture shows what each exercise of the three paths is aiming for. */
 import { expect, test } from 'vitest';
 import { expectedOf } from '../guide/expected';
-import { objectOf } from '../effects/state';
+import { objectOf } from '../effects/object-id';
 import { storedRehearsal } from '../effects/stored';
 import { allLabs } from './every-lab';
 import { isChallenge, type Lab } from '../lab/lab';

@@ -10,7 +10,8 @@ import { actionsOf, nameOf, refusalsIn, type Action, type TracedAction } from '.
 import type { LineSyntax } from './line-syntax';
 import type { Effect } from './rehearsal';
 import { UNKNOWN, type Facts } from './specs';
-import { idOf, objectOf, type State } from './state';
+import { entriesIn, idOf, idsIn, isKind, objectOf, type ObjectId } from './object-id';
+import type { State } from './state';
 
 function mainActions({ commands, words }: LineSyntax, all: readonly TracedAction[]): Action[] {
   const hasLookups = commands.some(({ isInSubshell }) => isInSubshell);
@@ -39,7 +40,7 @@ function mainActions({ commands, words }: LineSyntax, all: readonly TracedAction
 }
 
 /** Whether a line asked for a change to this object. Its other changes are side effects. */
-function isOwn(id: string, played: Played, actions: readonly Action[]) {
+function isOwn(id: ObjectId, played: Played, actions: readonly Action[]) {
   const { kind, node, name } = objectOf(id);
   const { commands, syntax } = played;
   const writes = commands.flatMap((each) => each.writes);
@@ -80,10 +81,10 @@ interface Played extends Required<Pick<Effect, 'found' | 'made' | 'cycled'>> {
 }
 
 /** Separates the changes that were asked for from the drifts. */
-export function splitChanges(changed: State, isAsked: (id: string) => boolean) {
-  const changes: Record<string, Facts | null> = {};
+export function splitChanges(changed: State, isAsked: (id: ObjectId) => boolean) {
+  const changes: Record<ObjectId, Facts | null> = {};
   const drifts: typeof changes = {};
-  for (const [id, facts] of Object.entries(changed))
+  for (const [id, facts] of entriesIn(changed))
     if (isAsked(id)) changes[id] = facts;
     else drifts[id] = facts && {};
   return { changes, drifts };
@@ -112,7 +113,7 @@ export function effectOf(played: Played): Effect {
   const { changes, drifts } = splitChanges(changed, (id) => isChange && isOwn(id, played, actions));
   // A registry's image is the same for everyone.
   if (actions.some(({ verb }) => verb === 'image pull'))
-    for (const id in changes) if (id.startsWith('image')) changes[id] &&= { '*': UNKNOWN };
+    for (const id of idsIn(changes)) if (isKind(id, 'image')) changes[id] &&= { '*': UNKNOWN };
   const hosts = commands.flatMap(({ faults, changesHost, lines }) => [
     ...faults.flatMap(({ nodes }) => nodes),
     ...(changesHost ? lines.map(({ node }) => node) : []),
@@ -128,7 +129,7 @@ export function effectOf(played: Played): Effect {
     ...(isChange && { isChange }),
     ...(isComposite && { isComposite }),
     ...(isDisruptive && { isDisruptive }),
-    found: Object.fromEntries(Object.entries(played.found).filter(([id]) => id in changes)),
+    found: Object.fromEntries(entriesIn(played.found).filter(([id]) => id in changes)),
     made: played.made.filter((id) => id in changes),
     cycled: [...played.cycled, ...new Set(hosts.map((name) => idOf('host', '', name)))],
   };

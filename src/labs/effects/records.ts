@@ -5,14 +5,15 @@ import { textOf, type Lab } from '../lab/lab';
 import type { Look } from './files';
 import { playedLines } from './rehearsal';
 import { UNKNOWN, type Facts } from './specs';
-import { containerOf, listed, objectOf, read, survey, volumesOf } from './state';
+import { entriesIn, idsIn, isByPort, isKind, objectOf, type ObjectId } from './object-id';
+import { containerOf, listed, read, survey, volumesOf } from './state';
 import type { Scene, State } from './state';
 
 const wordsIn = (text: string) => text.match(/\w+/g) ?? [];
 
 /** What can't be read for a while, such as a node's role without a leader, hasn't changed. */
-function filled(id: string, facts: Facts | null, before: Facts | null | undefined): Facts | null {
-  if (!facts || !before || id.startsWith('file')) return facts;
+function filled(id: ObjectId, facts: Facts | null, before: Facts | null | undefined): Facts | null {
+  if (!facts || !before || isKind(id, 'file')) return facts;
   const known = Object.entries(facts).flatMap(([aspect, value]) =>
     aspect === '*'
       ? []
@@ -22,10 +23,10 @@ function filled(id: string, facts: Facts | null, before: Facts | null | undefine
 }
 
 export class Records {
-  private state: Record<string, Facts | null> = {};
+  private state: Record<ObjectId, Facts | null> = {};
   /** For each container, its ID and the time of its latest start. */
-  private lives = new Map<string, readonly [id: string, startedAt: string]>();
-  private readonly files = new Set<string>();
+  private lives = new Map<ObjectId, readonly [container: string, startedAt: string]>();
+  private readonly files = new Set<ObjectId>();
   /** The files that the current line may change, and whose earlier contents nothing has recorded. */
   private candidates: State = {};
   /** The values that another run may not repeat, such as a date. */
@@ -48,15 +49,15 @@ export class Records {
   }
 
   /** Starts to watch files. Resolves to the new ones that already exist. */
-  async watch(ids: readonly string[]): Promise<State> {
+  async watch(ids: readonly ObjectId[]): Promise<State> {
     const fresh = ids.filter((id) => !this.files.has(id));
     this.candidates = await survey(fresh, this.scene(), this.look);
-    const found = Object.entries(this.candidates).filter(([, facts]) => facts);
+    const found = entriesIn(this.candidates).filter(([, facts]) => facts);
     return Object.fromEntries(found.map(([id, facts]) => [id, this.masked(id, facts, true)]));
   }
 
   /** Records the files that a setup has written. */
-  keep(ids: readonly string[]): void {
+  keep(ids: readonly ObjectId[]): void {
     for (const id of ids) this.files.add(id);
   }
 
@@ -64,16 +65,16 @@ export class Records {
   async update(mayVary: boolean) {
     const { state, candidates } = this;
     const before = { ...candidates, ...state };
-    const seen = Object.entries(await survey(await this.ids(), this.scene(), this.look));
+    const seen = entriesIn(await survey(await this.ids(), this.scene(), this.look));
     const now = Object.fromEntries(seen.map(([id, facts]) => [id, filled(id, facts, before[id])]));
-    const ids = Object.keys(now).filter((id) => !isEqual(now[id], before[id] ?? null));
+    const ids = idsIn(now).filter((id) => !isEqual(now[id], before[id] ?? null));
     const lives = await this.readLives(now);
     const livesAnew = (part: 0 | 1) =>
-      Object.keys(now).filter((id) => lives.get(id)?.[part] !== this.lives.get(id)?.[part]);
+      idsIn(now).filter((id) => lives.get(id)?.[part] !== this.lives.get(id)?.[part]);
     const made = [...ids.filter((id) => !before[id]), ...livesAnew(0)].filter((id) => now[id]);
     const cycled = livesAnew(1).filter((id) => !made.includes(id) && now[id]);
     for (const id of ids) state[id] = now[id]!;
-    this.keep(ids.filter((id) => id.startsWith('file')));
+    this.keep(ids.filter((id) => isKind(id, 'file')));
     this.lives = new Map([...this.lives].filter(([id]) => !(id in now)).concat([...lives]));
     this.candidates = {};
     const changed = [...new Set([...ids, ...made])].map(
@@ -83,25 +84,25 @@ export class Records {
   }
 
   /** A container that the lab doesn't name is known by its port. */
-  private async ids(): Promise<string[]> {
+  private async ids(): Promise<ObjectId[]> {
     const scene = this.scene();
     const all = listed(scene);
     // The page knows only some nodes of a large cluster.
     if (isLarge(this.lab.nodes))
-      return Object.keys({ ...all, ...this.state }).filter((id) => id.startsWith('service'));
-    const named = Object.keys(all).filter((id) => {
+      return idsIn({ ...all, ...this.state }).filter((id) => isKind(id, 'service'));
+    const named = idsIn(all).filter((id) => {
       const object = objectOf(id);
       if (object.kind !== 'container') return true;
       const isUnnamed = isGeneratedName(containerOf(scene, object)!.Names[0]!);
-      return object.name.startsWith(':') === isUnnamed;
+      return isByPort(id) === isUnnamed;
     });
-    const known = [...this.files, ...Object.keys({ ...this.state, ...this.candidates })];
+    const known = [...this.files, ...idsIn({ ...this.state, ...this.candidates })];
     return [...new Set([...known, ...named, ...(await volumesOf(scene, this.look))])];
   }
 
   private async readLives(state: State) {
-    const lives = new Map<string, readonly [string, string]>();
-    for (const id of Object.keys(state).filter((each) => each.startsWith('container'))) {
+    const lives = new Map<ObjectId, readonly [string, string]>();
+    for (const id of idsIn(state).filter((each) => isKind(each, 'container'))) {
       const object = objectOf(id);
       const path = `/containers/${containerOf(this.scene(), object)?.Id}/json`;
       const details = await read<ContainerDetails>(this.look, object.node, path);
@@ -111,7 +112,7 @@ export class Records {
   }
 
   /** A file's text, or a number from an expansion, is certain only if the lab's own text has it. */
-  private masked(id: string, facts: Facts | null, mayVary: boolean): Facts | null {
+  private masked(id: ObjectId, facts: Facts | null, mayVary: boolean): Facts | null {
     const entries = Object.entries(facts ?? {}).map(([aspect, value]) => {
       const key = `${id} ${aspect} ${value}`;
       const foreign = wordsIn(value).filter((word) => !this.words.has(word));

@@ -4,6 +4,7 @@ import { isSameCommand } from '../progress/command-attempts';
 import { isChallenge, shownSolution, textOf } from '../lab/lab';
 import type { Lab, LabStep, SolutionLine } from '../lab/lab';
 import type { Action } from './actions';
+import type { ObjectId } from './object-id';
 import type { State } from './state';
 
 /** Empty fields are left out. */
@@ -15,9 +16,9 @@ export interface Effect {
   /** The files that were already there when the line first changed them. */
   readonly found?: State;
   /** The objects that the line created or replaced. */
-  readonly made?: readonly string[];
+  readonly made?: readonly ObjectId[];
   /** The objects that it stopped or started, or that may have been down while it ran. */
-  readonly cycled?: readonly string[];
+  readonly cycled?: readonly ObjectId[];
   readonly actions?: readonly Action[];
   /** The indexes of the goals that the line brought about. */
   readonly goals?: readonly number[];

@@ -12,7 +12,7 @@ import { directoryIn, syntaxOf, type LineSyntax } from './line-syntax';
 import { Records } from './records';
 import { playedLines } from './rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from './rehearsal';
-import { idOf, objectOf } from './state';
+import { idOf, isKind, objectOf, type ObjectId } from './object-id';
 
 export interface StageCluster extends LabCluster {
   look: Look;
@@ -93,7 +93,8 @@ export class Rehearser extends Learner {
     const named = calls
       .filter(({ command }) => /(build|tag|commit|volume create)$/.test(command))
       .flatMap(({ words }) => words.map(plainImage));
-    const isOwn = (id: string) => !/^(image|volume)/.test(id) || named.includes(objectOf(id).name);
+    const isOwn = (id: ObjectId) =>
+      !isKind(id, 'image', 'volume') || named.includes(objectOf(id).name);
     const mayVary = acts.some((act) => 'text' in act && syntaxOf(act.text).mayVary);
     return splitChanges((await this.records.update(mayVary)).changed, isOwn);
   }

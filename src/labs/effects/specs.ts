@@ -6,6 +6,7 @@
 import { plainImage } from '../../api';
 import type { ContainerDetails, FileReference, MountPoint, PortConfig, Service } from '../../api';
 import { formatDuration } from '../../lib/go-compat';
+import { FLAGS } from './field-flags';
 
 /** Values by flag, or else by field. Defaults are left out. The items of a set are sorted, one on each line. */
 export type Facts = Readonly<Record<string, string>>;
@@ -26,43 +27,6 @@ const RANDOM = /SWMTKN[\w-]+|\b([\da-f]{64}|[\da-f]{12}|[\da-z]{25})\b/g;
 /** The lists whose order matters, and the objects whose keys are data. */
 const SEQUENCE = /(Cmd|Entrypoint|Command|Args|Test|Shell)$/;
 const MAP = /(Labels|\bOptions|Opts|Sysctls|Tmpfs|Annotations|LogConfig\.Config)$/;
-
-/** `FIELD FLAG DEFAULT`. A field matches the end of a path, and the first match counts. */
-const FLAGS = `
-  Env --env, Labels --label, Cmd command, Args command, Entrypoint --entrypoint,
-  Command --entrypoint, User --user, WorkingDir --workdir, Dir --workdir, Hostname --hostname,
-  Init --init, Privileged --privileged, ReadonlyRootfs --read-only, ReadOnly --read-only,
-  AutoRemove --rm, PublishAllPorts --publish-all, CapAdd --cap-add, CapDrop --cap-drop,
-  CapabilityAdd --cap-add, CapabilityDrop --cap-drop, Tmpfs --tmpfs, SecurityOpt --security-opt,
-  Sysctls --sysctl, Ulimits --ulimit, GroupAdd --group-add, Devices --device, Dns --dns,
-  ExtraHosts --add-host, Links --link, VolumesFrom --volumes-from, PidMode --pid, UTSMode --uts,
-  IpcMode --ipc private, CgroupnsMode --cgroupns private, ShmSize --shm-size 64m,
-  Runtime --runtime runc, Limits.MemoryBytes --limit-memory, Limits.NanoCPUs --limit-cpu,
-  Reservations.MemoryBytes --reserve-memory, Reservations.NanoCPUs --reserve-cpu, Memory --memory,
-  MemorySwap --memory-swap, NanoCpus --cpus, CpuShares --cpu-shares, CpusetCpus --cpuset-cpus,
-  PidsLimit --pids-limit, StopSignal --stop-signal, StopTimeout --stop-timeout,
-  StopGracePeriod --stop-grace-period 10s, Isolation --isolation default,
-  LogConfig.Type --log-driver json-file, LogConfig.Config --log-opt, LogDriver.Name --log-driver,
-  LogDriver.Options --log-opt, Test --health-cmd, Healthcheck.Interval --health-interval,
-  Healthcheck.Timeout --health-timeout, Retries --health-retries, StartPeriod --health-start-period,
-  RestartPolicy.Name --restart no, Condition --restart-condition any,
-  RestartPolicy.Delay --restart-delay 5s, MaxAttempts --restart-max-attempts,
-  Window --restart-window, Constraints --constraint, Preferences --placement-pref,
-  MaxReplicas --replicas-max-per-node, Replicas --replicas 1,
-  UpdateConfig.Parallelism --update-parallelism 1, UpdateConfig.Delay --update-delay,
-  UpdateConfig.FailureAction --update-failure-action pause,
-  UpdateConfig.Monitor --update-monitor 5s, UpdateConfig.MaxFailureRatio --update-max-failure-ratio,
-  UpdateConfig.Order --update-order stop-first, RollbackConfig.Parallelism --rollback-parallelism 1,
-  RollbackConfig.Delay --rollback-delay,
-  RollbackConfig.FailureAction --rollback-failure-action pause,
-  RollbackConfig.Monitor --rollback-monitor 5s, RollbackConfig.Order --rollback-order stop-first,
-  EndpointSpec.Mode --endpoint-mode vip, Mode --mode replicated, Role --role,
-  Availability --availability active, IPAM.Driver --ipam-driver default, Driver --driver,
-  Options --opt, Internal --internal, Attachable --attachable, EnableIPv6 --ipv6,
-  TaskHistoryRetentionLimit --task-history-limit 5, AutoLockManagers --autolock,
-  HeartbeatPeriod --dispatcher-heartbeat 5s, SnapshotInterval --snapshot-interval 10000`
-  .split(',')
-  .map((entry) => entry.trim().split(' ') as [field: string, flag: string, standard?: string]);
 
 export const FLAG_NAMES = FLAGS.map(([, flag]) => flag);
 

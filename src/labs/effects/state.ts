@@ -8,48 +8,17 @@ import type { ContainerDetails, ContainerSummary, NodeScreen } from '../../api';
 import type { ClusterReport } from '../../host';
 import { decodeUtf8 } from '../../lib/base';
 import { leaderOf, type LabView } from '../../sim/conditions/view';
+import { entriesIn, idOf, isKind, objectOf, type LabObject, type ObjectId } from './object-id';
 import { fileFacts, type Look } from './files';
 import { containerFacts, flatten, imageFacts, isAnonymous, portText } from './specs';
 import { serviceFacts, UNKNOWN, type Facts, type ImageConfig } from './specs';
 
-/** In the order in which they depend on each other, which is the order of repair. */
-export const KINDS = [
-  'host',
-  'node',
-  'swarm',
-  'file',
-  'image',
-  'network',
-  'volume',
-  'secret',
-  'config',
-  'container',
-  'service',
-  'traffic',
-] as const;
-type Kind = (typeof KINDS)[number];
-
-export interface LabObject {
-  readonly kind: Kind;
-  /** `:8080` is whichever container publishes that port, and `web:/note` a file in a container. */
-  readonly name: string;
-  /** The node that has the object, or '' if it belongs to the swarm. */
-  readonly node: string;
-}
-
-/** Objects by `KIND|NODE|NAME`. Null means that one doesn't exist. An unknown one has no entry. */
-export type State = Readonly<Record<string, Facts | null>>;
+/** Null means that an object doesn't exist. An unknown one has no entry. */
+export type State = Readonly<Record<ObjectId, Facts | null>>;
 
 /** The nodes' reports, and the faults if the cluster reports them. */
 export type Scene = Pick<LabView, 'screens' | 'requests'> &
   Partial<Pick<ClusterReport, 'nodes' | 'links'>>;
-
-export const idOf = (kind: Kind, node: string, name = ''): string => `${kind}|${node}|${name}`;
-
-export function objectOf(id: string): LabObject {
-  const [kind, node = '', ...name] = id.split('|');
-  return { kind: kind as Kind, node, name: name.join('|') };
-}
 
 export const portsOf = (facts: Facts | null | undefined): string[] =>
   facts?.['--publish']?.match(/(?<=published=)\d+|(?<=^|:)\d+(?=:\d+(\/\w+)?$)/gm) ?? [];
@@ -85,7 +54,7 @@ function hostFacts({ name, power, info }: NodeScreen, { nodes, links }: Scene): 
   });
 }
 
-type Entry = readonly [id: string, facts: Facts];
+type Entry = readonly [id: ObjectId, facts: Facts];
 
 function* nodeEntries(screen: NodeScreen, scene: Scene): Generator<Entry> {
   const { name: node, images, networks, containers } = screen;
@@ -211,12 +180,12 @@ async function specOf(object: LabObject, scene: Scene, look: Look) {
 }
 
 /** The whole specs of some objects. */
-export async function survey(ids: readonly string[], scene: Scene, look: Look): Promise<State> {
+export async function survey(ids: readonly ObjectId[], scene: Scene, look: Look): Promise<State> {
   const state = listed(scene);
   const entries = ids.map(async (id) => {
     const object = objectOf(id);
     if (!isVisible(object, scene)) return [];
-    const isDeep = /swarm|file|volume|image|container/.test(object.kind);
+    const isDeep = isKind(id, 'swarm', 'file', 'volume', 'image', 'container');
     const facts = isDeep ? await specOf(object, scene, look) : (state[id] ?? null);
     return facts === undefined ? [] : [[id, facts] as const];
   });
@@ -224,7 +193,7 @@ export async function survey(ids: readonly string[], scene: Scene, look: Look): 
 }
 
 /** The IDs of the named volumes, which the nodes' reports lack. */
-export async function volumesOf({ screens }: Scene, look: Look): Promise<string[]> {
+export async function volumesOf({ screens }: Scene, look: Look): Promise<ObjectId[]> {
   const lists = Object.keys(screens).map(async (node) => {
     const found = await read<{ Volumes: { Name: string }[] | null }>(look, node, '/volumes');
     const names = (found?.Volumes ?? []).map(({ Name }) => Name).filter((n) => !isAnonymous(n));
@@ -251,10 +220,10 @@ export function mismatches(own: Facts | null, lab: Facts | null): string[] {
 /** Whether the nodes' reports agree with some changes, as far as they go. */
 export function agreesWith(changes: State, scene: Scene): boolean {
   const state = listed(scene);
-  return Object.entries(changes).every(([id, facts]) => {
+  return entriesIn(changes).every(([id, facts]) => {
     const [object, own = null] = [objectOf(id), state[id]];
-    if (/file|volume/.test(object.kind)) return true;
-    const isPartial = own && /container|image/.test(object.kind);
+    if (isKind(id, 'file', 'volume')) return true;
+    const isPartial = own && isKind(id, 'container', 'image');
     // Only a running container lists its ports.
     const ports = own?.['state'] === 'running' && { '--publish': '' };
     const known = isPartial ? { '*': UNKNOWN, ...ports, ...own } : own;

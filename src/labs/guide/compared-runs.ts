@@ -1,7 +1,7 @@
 /** The learner's commands and the lab's that led to a difference, for playing them side by side. */
 import { joinLines } from '../../lib/base';
 import { commandFacts } from '../../model/commands/facts';
-import { objectOf } from '../effects/state';
+import { objectOf } from '../effects/object-id';
 import type { Difference } from './difference';
 import { expectedOf } from './expected';
 import type { GuideState, Situation } from './observation';

@@ -4,7 +4,7 @@ import type { CommandFacts } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions/view';
 import { isSameCommand } from '../progress/command-attempts';
 import { actionsOf, covers, type Action, type TracedAction } from '../effects/actions';
-import { idOf } from '../effects/state';
+import { idOf } from '../effects/object-id';
 import { onlyLooks } from '../commands/synonyms';
 import type { Difference } from './difference';
 
@@ -91,6 +91,11 @@ interface Search {
   readonly refused?: string | undefined;
 }
 
+export interface Match {
+  readonly at: number;
+  readonly differences: readonly Difference[];
+}
+
 export class Deeds {
   private readonly unused: Map<TracedAction, CommandFacts>;
 
@@ -109,7 +114,7 @@ export class Deeds {
   }
 
   /** Uses up the learner's actions that do what the lab's do. */
-  take(wanted: readonly Action[], search: Search) {
+  take(wanted: readonly Action[], search: Search): Match | undefined {
     const { since, after, acceptsFailure, acceptsFlags, refused } = search;
     const isRefused = ({ lines }: CommandFacts) =>
       refused !== undefined && isSameCommand(refused, lines.map(({ text }) => text).join('\n'));

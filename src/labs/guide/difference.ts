@@ -1,8 +1,9 @@
 /** A difference between the learner's run and the lab's. */
+import type { ObjectId } from '../effects/object-id';
 import { isVital, type Version } from './expected';
 
 export interface Difference {
-  readonly id: string;
+  readonly id: ObjectId;
   /** A flag, a field, or one of `exists`, `state`, `power` and `member`. */
   readonly aspect: string;
   /** The learner's value and the lab's. '' means the default. */
@@ -11,7 +12,7 @@ export interface Difference {
   /** The version that it is measured against. A command whose container is already removed has none. */
   readonly version?: Version;
   /** The learner's other object that publishes a port which this one needs. */
-  readonly holder?: string;
+  readonly holder?: ObjectId;
 }
 
 export const keyOf = ({ id, aspect, own }: Difference): string => `${id} ${aspect} ${own}`;

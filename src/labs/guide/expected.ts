@@ -6,7 +6,8 @@ import { textFacts } from '../effects/files';
 import { partsOfLines, playedLines } from '../effects/rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from '../effects/rehearsal';
 import { UNKNOWN, type Facts } from '../effects/specs';
-import { idOf, innerPortsOf, mismatches, objectOf, portsOf, type State } from '../effects/state';
+import { entriesIn, idOf, idsIn, isKind, objectOf, type ObjectId } from '../effects/object-id';
+import { innerPortsOf, mismatches, portsOf, type State } from '../effects/state';
 import { fileOf, isChallenge, textOf } from '../lab/lab';
 import type { Lab, LabStep, SolutionLine } from '../lab/lab';
 
@@ -32,12 +33,12 @@ export interface Line {
 export interface Expected {
   readonly lines: readonly Line[];
   /** The versions of the objects that the step concerns, oldest first. */
-  readonly objects: ReadonlyMap<string, readonly Version[]>;
+  readonly objects: ReadonlyMap<ObjectId, readonly Version[]>;
   /** All objects that exist at the start of the step. */
-  readonly existing: readonly string[];
+  readonly existing: readonly ObjectId[];
 }
 
-export const changedBy = ({ effect }: Line): string[] => Object.keys(effect.changes ?? {});
+export const changedBy = ({ effect }: Line): ObjectId[] => idsIn(effect.changes);
 
 const LOOSE: Facts = { '*': UNKNOWN };
 const ABSENT: Version = { line: -1, facts: null, recipe: [], isPristine: false };
@@ -68,7 +69,7 @@ function linesOf(step: LabStep, effects: readonly Effect[]): Line[] {
 
 /** Without a rehearsal, only the step's files are known. */
 function unrehearsed(step: LabStep): Expected {
-  const objects = new Map<string, Version[]>();
+  const objects = new Map<ObjectId, Version[]>();
   const effects = playedLines(step).map((line, i): Effect => {
     if (line.kind !== 'write') return {};
     const { node, path, text } = fileOf(step, line)!;
@@ -103,7 +104,7 @@ export function wordsIn(text: string, lines: readonly Pick<Line, 'effect'>[] = [
   return new Set([...whole, ...whole.flatMap((word) => word.split(/[/:]/))]);
 }
 
-export function isMentioned(id: string, facts: Version['facts'], words: ReadonlySet<string>) {
+export function isMentioned(id: ObjectId, facts: Version['facts'], words: ReadonlySet<string>) {
   const { kind, name } = objectOf(id);
   if (kind === 'traffic') return words.has('requests') || words.has(facts?.['port'] ?? '');
   const own = kind === 'file' ? name.split('/').slice(-2) : [name.replace(/^:/, '')];
@@ -124,8 +125,8 @@ const usesCompose = (each: Line) => wordsIn(textOf(each.line)).has('compose');
 
 /** Follows the objects through a rehearsal. */
 class Ledger {
-  private readonly actual = new Map<string, Facts | null>();
-  private readonly versions = new Map<string, Version>();
+  private readonly actual = new Map<ObjectId, Facts | null>();
+  private readonly versions = new Map<ObjectId, Version>();
   /** Set once the rehearsal has left the learner's path, because a solution is withheld or has failed. */
   private isBlind = false;
 
@@ -143,17 +144,19 @@ class Ledger {
     // The 80 in `81:80` doesn't name the object that publishes port 80.
     const inner = later.flatMap(([id]) => innerPortsOf(this.actual.get(id)));
     if (!sendsRequests) for (const port of inner) all.delete(port);
-    const isConcerned = ([id, { facts }]: [string, Version]) =>
+    const isConcerned = ([id, { facts }]: [ObjectId, Version]) =>
       // A node that the lab hasn't put in a swarm may be in one, unless it is about to join.
-      (/^(host|node|swarm)/.test(id) && facts?.['member'] !== 'no') ||
-      (id.startsWith('file') && played.lines.some(readsFiles)) ||
-      (/^file.*compose\.ya?ml$/.test(id) && lines.some(usesCompose)) ||
+      (isKind(id, 'host', 'node', 'swarm') && facts?.['member'] !== 'no') ||
+      (isKind(id, 'file') && played.lines.some(readsFiles)) ||
+      (isKind(id, 'file') &&
+        /compose\.ya?ml$/.test(objectOf(id).name) &&
+        lines.some(usesCompose)) ||
       // A request may pass through any service on an overlay network.
-      (sendsRequests && id.startsWith('service') && this.actual.get(id)?.['--network']) ||
-      (!id.startsWith('node') && isMentioned(id, facts, all));
+      (sendsRequests && isKind(id, 'service') && this.actual.get(id)?.['--network']) ||
+      (!isKind(id, 'node') && isMentioned(id, facts, all));
     const isFree = step.assumesNothingElse || this.lab.isExam || isChallenge(this.lab);
     const inherited = isFree ? [] : [...start].filter(isConcerned);
-    const objects = new Map<string, Version[]>();
+    const objects = new Map<ObjectId, Version[]>();
     for (const [id] of [...inherited, ...later]) {
       const first = { ...(start.get(id) ?? ABSENT), line: -1 };
       const own = later.flatMap(([other, version]) => (other === id ? version : []));
@@ -172,24 +175,24 @@ class Ledger {
   private setUp(step: LabStep, { setup, lines }: StepRehearsal): void {
     const first = lines.findIndex(({ isChange, actions }) => isChange && actions);
     const end = first < 0 ? lines.length : first + 1;
-    const found = lines.slice(0, end).flatMap((line) => Object.entries(line.found ?? {}));
+    const found = lines.slice(0, end).flatMap((line) => entriesIn(line.found));
     // A file that a later line finds may be the work of an earlier command.
     for (const line of lines.slice(end)) this.drift(line.found);
-    for (const [id, facts] of [...Object.entries(setup.changes ?? {}), ...found]) {
+    for (const [id, facts] of [...entriesIn(setup.changes), ...found]) {
       const isNew = !this.actual.get(id) && !this.isBlind;
       this.versions.set(id, { ...ABSENT, facts: this.changed(id, facts, isNew) });
     }
     this.drift(setup.drifts);
     // A container that exits by itself may do so sooner for a slow learner.
     const exits = lines.flatMap(({ drifts = {}, isDisruptive }) =>
-      isDisruptive ? [] : Object.entries(drifts),
+      isDisruptive ? [] : entriesIn(drifts),
     );
     this.drift(
-      Object.fromEntries(exits.filter(([id]) => id.startsWith('container') && this.actual.get(id))),
+      Object.fromEntries(exits.filter(([id]) => isKind(id, 'container') && this.actual.get(id))),
     );
     const acts = [...(step === this.lab.steps[0] ? this.lab.setup : []), ...step.setup];
     if (acts.some((act) => act.kind === 'chaos' && act.after > 0))
-      this.forget((id) => /^(host|container)/.test(id));
+      this.forget((id) => isKind(id, 'host', 'container'));
   }
 
   /** Returns the versions that a line leads to. */
@@ -197,7 +200,7 @@ class Ledger {
     const { changes = {}, made = [], writes = [], directory } = effect;
     const own = wordsIn(textOf(line), [{ effect }]);
     // A service that is created again wouldn't have the placement that a drain or a crash left.
-    const movesTasks = Object.keys(changes).some((id) => /^(host|node)/.test(id));
+    const movesTasks = idsIn(changes).some((id) => isKind(id, 'host', 'node'));
     for (const [id, version] of this.versions) {
       const { kind, name } = objectOf(id);
       const isStale = kind !== 'file' && (line.kind === 'write' || directory || own.has('build'));
@@ -211,22 +214,23 @@ class Ledger {
         this.versions.set(id, { ...version, recipe, isPristine: false });
     }
     const hasOwnFiles = () =>
-      [...this.versions].some(([id, { facts }]) => id.startsWith('file') && facts?.['*']);
+      [...this.versions].some(([id, { facts }]) => isKind(id, 'file') && facts?.['*']);
     const isOpen = this.isBlind || (readsFiles(effect) && hasOwnFiles());
-    const versions = Object.entries(changes).map(([id, facts]): [string, Version] => {
-      const isMade = made.includes(id) || id.startsWith('file');
+    const versions = entriesIn(changes).map(([id, facts]): [ObjectId, Version] => {
+      const isMade = made.includes(id) || isKind(id, 'file');
       const recipe = isMade ? [line] : (this.versions.get(id)?.recipe ?? []);
       const isPristine = isMade && !effect.isComposite && !readsFiles(effect);
       const earlier = isMade ? undefined : this.versions.get(id)?.facts;
       const exact = this.changed(id, facts, made.includes(id) || line.kind === 'write');
-      const isNamed = isShown || id.startsWith('file') || isMentioned(id, facts, words);
+      const isNamed = isShown || isKind(id, 'file') || isMentioned(id, facts, words);
       const kept = isShown && !isOpen ? exact : isNamed ? loosened(facts, earlier) : undefined;
       // In an exercise, the learner may pick another node.
-      if (!isNamed && /^(host|node)/.test(id)) this.forget((other) => /^(host|node)/.test(other));
+      if (!isNamed && isKind(id, 'host', 'node'))
+        this.forget((other) => isKind(other, 'host', 'node'));
       this.versions.set(id, { line: index, facts: kept, recipe, isPristine });
       return [id, { line: index, facts: isShown ? kept : undefined, recipe, isPristine }];
     });
-    const drifted = this.drift(effect.drifts).map((id): [string, Version] => [
+    const drifted = this.drift(effect.drifts).map((id): [ObjectId, Version] => [
       id,
       { ...this.versions.get(id)!, line: index },
     ]);
@@ -234,7 +238,7 @@ class Ledger {
   }
 
   /** An object's facts after a change. What was unknown stays so, unless the object is new. */
-  private changed(id: string, facts: Facts | null, isNew: boolean): Facts | null {
+  private changed(id: ObjectId, facts: Facts | null, isNew: boolean): Facts | null {
     const [before, known] = [this.actual.get(id), this.versions.get(id)?.facts];
     this.actual.set(id, facts);
     if (!facts || isNew) return facts;
@@ -245,8 +249,8 @@ class Ledger {
   }
 
   /** Returns the objects of which less is known than before. */
-  private drift(drifts: State = {}): string[] {
-    return Object.entries(drifts).flatMap(([id, exists]) => {
+  private drift(drifts: State = {}): ObjectId[] {
+    return entriesIn(drifts).flatMap(([id, exists]) => {
       const version = this.versions.get(id);
       const { facts } = version ?? {};
       // What changes by itself is still there: a container with its settings, and a service with any.
@@ -257,7 +261,7 @@ class Ledger {
     });
   }
 
-  private forget(isGone: (id: string) => boolean): void {
+  private forget(isGone: (id: ObjectId) => boolean): void {
     for (const [id, version] of this.versions)
       if (isGone(id)) this.versions.set(id, { ...version, facts: undefined });
   }

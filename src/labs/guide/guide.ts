@@ -5,8 +5,7 @@
  * 1. Only goals and questions decide whether a step is done (`withGoals`). Any read of an object opens the card
  *    that asks for a look, and a goal that has stopped holding is marked.
  * 2. Changes are compared whole. Each line of the step is the same as in the lab's own run, different, or not yet
- *    done (judge.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
- *    The evidence for a line is, in this order: its command or actions, its objects, and its goals.
+ *    done (rules.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
  * 3. The author's text and answers are facts only about the same run (`withDifferences`). With another setting,
  *    the learner goes on, but the text is labeled and predictions aren't graded. If an object is missing, stopped
  *    or in the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
@@ -16,6 +15,7 @@ import { isEqual } from '../../model';
 import { commandFacts } from '../../model/commands/facts';
 import { followCards, isOver } from '../progress/cards';
 import { isAboutTerminal } from '../format/check';
+import type { ObjectId } from '../effects/object-id';
 import { listed } from '../effects/state';
 import type { Check } from '../lab/lab';
 import {
@@ -30,17 +30,20 @@ import { scriptKey } from '../checks/script';
 import { watched, withAssumptions } from './assumed';
 import { isBlocking, keyOf, type Difference } from './difference';
 import { expectedOf } from './expected';
-import { Judge, latestChange } from './judge';
+import { judge } from './judge';
 import type { GuideState, Observation, Results, Seen } from './observation';
+import { latestChange } from './rules';
 import { withGrounds, withRuns } from './runs';
 
 export interface Guidance {
   readonly state: GuideState;
   readonly progress: LabProgress;
+  /** Empty until the objects have been surveyed. */
+  readonly results: Results;
   /** Changes whenever the objects or the results of scripts may have. */
   readonly stamp: string;
   /** The objects to survey. No card opens and no verdict is given until that is done. */
-  readonly reads: readonly string[];
+  readonly reads: readonly ObjectId[];
   /** The goals that have yet to be tried on a copy of the cluster. */
   readonly scripts: readonly Check[];
   /** The scripts to run once for each stamp: assumptions, and goals that may have stopped holding. */
@@ -78,7 +81,7 @@ export function newAttempt(
 
 /** The time that an engine gets to finish what a command has begun. */
 const SETTLE_US = 2 * SECOND_US;
-const NOTHING = { stamp: '', reads: [], scripts: [], rechecks: [], isSettling: false };
+const NOTHING = { results: [], stamp: '', reads: [], scripts: [], rechecks: [], isSettling: false };
 
 export function guide(before: GuideState, observed: Observation): Guidance {
   const { lab, rehearsal, view, now, survey } = observed;
@@ -94,7 +97,7 @@ export function guide(before: GuideState, observed: Observation): Guidance {
   let progress = withGoals(given);
   const seen = { ...given, progress };
   state = withAssumptions({ openedAt: now, ...state }, seen);
-  const judgment = isRead ? new Judge(state, seen).judge() : undefined;
+  const judgment = isRead ? judge(state, seen) : undefined;
   const differences = worthTelling(judgment?.differences ?? [], state, seen);
   const isSettling = differences.some((each) => maySettle(each, state, seen));
   if (judgment && !isSettling) {
@@ -115,6 +118,7 @@ export function guide(before: GuideState, observed: Observation): Guidance {
   return {
     state,
     progress,
+    results: judgment?.results ?? [],
     stamp,
     reads: isRead ? [] : [...seen.objects.keys()],
     scripts: step.checks.filter(

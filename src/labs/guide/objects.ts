@@ -1,6 +1,16 @@
 /** The learner's objects beside the lab's: the version that each has reached, and the differences that count. */
 import { UNKNOWN, type Facts } from '../effects/specs';
-import { KINDS, listed, mismatches, objectOf, portsOf } from '../effects/state';
+import {
+  entriesIn,
+  idOf,
+  isByPort,
+  isKind,
+  KINDS,
+  objectOf,
+  ownerOf,
+  type ObjectId,
+} from '../effects/object-id';
+import { listed, mismatches, portsOf } from '../effects/state';
 import { textOf } from '../lab/lab';
 import { commandsAfter, openPredictions } from '../progress/progress';
 import { isBlocking, keyOf, type Difference } from './difference';
@@ -8,7 +18,7 @@ import { flagDifferences, type Deeds } from './deeds';
 import { changedBy, isMentioned, isVital, wordsIn, type Line, type Version } from './expected';
 import type { Results, Seen } from './observation';
 
-const HOST = 'host||node1';
+const HOST = idOf('host', '', 'node1');
 
 export interface Comparison {
   readonly version: Version;
@@ -41,12 +51,12 @@ export class Objects {
     private readonly deeds: Deeds,
   ) {}
 
-  isRead(id: string): boolean {
+  isRead(id: ObjectId): boolean {
     return this.seen.survey?.objects[id] !== undefined;
   }
 
   /** The version that the learner's object is, or is an attempt at. Undefined if it can't be read now. */
-  comparison(id: string): Comparison | undefined {
+  comparison(id: ObjectId): Comparison | undefined {
     const [own, all] = [this.seen.survey?.objects[id], this.seen.objects.get(id)];
     if (own === undefined || !all) return undefined;
     const from = all.findLastIndex(({ line }) => line < 0 || this.results[line]?.kind === 'same');
@@ -74,8 +84,8 @@ export class Objects {
     return tried.toSorted((a, b) => a.differences.length - b.differences.length)[0] ?? current;
   }
 
-  private compare(id: string, own: Facts | null, version: Version): Comparison {
-    // Where anything goes, the learner's own facts are right.
+  private compare(id: ObjectId, own: Facts | null, version: Version): Comparison {
+    // A version without facts prescribes nothing, so the object is compared with itself.
     const { facts: lab = own } = version;
     const differences = mismatches(own, lab)
       .map((aspect) => ({
@@ -91,7 +101,7 @@ export class Objects {
   }
 
   /** Whether the learner is free to change the object, because they have come to this version's exercise. */
-  private isFree(id: string, own: Facts | null, { facts, line: index }: Version): boolean {
+  private isFree(id: ObjectId, own: Facts | null, { facts, line: index }: Version): boolean {
     const { lines, isTouched } = this.seen;
     const isLacking = (line: Line, i: number) =>
       i < index && !this.results[i] && line.isShown && changedBy(line).includes(id);
@@ -102,13 +112,13 @@ export class Objects {
   }
 
   /** Whether the learner has run a command on the object like the one that leads to this version. */
-  private isTried(id: string, { facts, line }: Version): boolean {
+  private isTried(id: ObjectId, { facts, line }: Version): boolean {
     const actions = (facts && this.seen.lines[line]?.effect.actions) ?? [];
     return actions.some((each) => this.deeds.attemptAt(each, objectOf(id).name)?.isChange);
   }
 
   /** Until a prediction is tested, the objects that it is about must not be ahead of its commands. */
-  lastLineFor(id: string): number {
+  lastLineFor(id: ObjectId): number {
     const { lines, objects, step, progress } = this.seen;
     const [at = Infinity] = openPredictions(step, progress);
     const [part, parts] = [step.parts[at], commandsAfter(step, at)];
@@ -122,7 +132,7 @@ export class Objects {
   }
 
   differences(): Difference[] {
-    const rank = (id: string) => KINDS.indexOf(objectOf(id).kind);
+    const rank = (id: ObjectId) => KINDS.indexOf(objectOf(id).kind);
     const ids = [...this.seen.objects.keys()].sort((a, b) => rank(a) - rank(b));
     const found = ids.flatMap((id) => this.comparison(id)?.differences ?? []);
     const lasting = found.filter((each) => !this.isOnTheWay(each));
@@ -144,11 +154,10 @@ export class Objects {
     return flags.length > 0 ? flags.map((flag) => ({ ...difference, ...flag, id })) : [difference];
   }
 
-  private isReplacedBy(id: string, index: number): boolean {
+  private isReplacedBy(id: ObjectId, index: number): boolean {
     const { made = [], changes = {} } = this.seen.lines[index]?.effect ?? {};
     // A container's files go with it.
-    const owner = id.replace(/^file(\|.*\|[^/]+):.*/, 'container$1');
-    return [id, owner].some((each) => made.includes(each) || changes[each] === null);
+    return [id, ownerOf(id)].some((each) => made.includes(each) || changes[each] === null);
   }
 
   /** Another engine has other defaults than the rehearsal's, so only flags that one of the runs used count. */
@@ -162,14 +171,14 @@ export class Objects {
     const isTyped = calls.some(({ flags }) =>
       flags.some(([name]) => `--${name}`.startsWith(aspect)),
     );
-    return !id.startsWith('image') && aspect.startsWith('--') && (lab !== '' || isTyped);
+    return !isKind(id, 'image') && aspect.startsWith('--') && (lab !== '' || isTyped);
   };
 
   /** A route may stop or remove an object that a line has yet to stop, start or replace. */
   private isOnTheWay({ id, aspect, own, lab }: Difference): boolean {
     const { isTouched, progress } = this.seen;
     if (aspect === 'exists' ? own : !isVital(aspect) && !aspect.startsWith('chaos')) return false;
-    const places = [id, `host||${objectOf(id).node}`];
+    const places = [id, idOf('host', '', objectOf(id).node)];
     return this.seen.lines.some(({ effect: { cycled = [], changes, isDisruptive } }, i) => {
       const isDown =
         isDisruptive && aspect !== 'exists' && places.some((each) => cycled.includes(each));
@@ -184,8 +193,8 @@ export class Objects {
   /** The learner's objects from before the step that publish a port which one of its commands needs. */
   private takenPorts(): Difference[] {
     const { seen, inherited, results } = this;
-    const others = Object.entries(listed(seen.view)).filter(
-      ([id]) => !seen.objects.has(id) && !seen.existing.includes(id) && !id.includes('|:'),
+    const others = entriesIn(listed(seen.view)).filter(
+      ([id]) => !seen.objects.has(id) && !seen.existing.includes(id) && !isByPort(id),
     );
     const due = seen.lines.filter(({ isShown }, i) => isShown && !results[i]);
     const made = due.flatMap(({ effect: { made: ids = [], changes } }) =>
@@ -195,7 +204,8 @@ export class Objects {
       others.flatMap(([holder, facts]) => {
         const lab = portsOf(facts).find((port) => ports.includes(port)) ?? '';
         const difference = { id, aspect: '--publish', own: holder, lab, holder };
-        const isBeside = holder.startsWith(id.slice(0, id.lastIndexOf('|') + 1));
+        const { kind, node } = objectOf(holder);
+        const isBeside = isKind(id, kind) && objectOf(id).node === node;
         const isEarlier = !seen.isTouched || inherited.includes(keyOf(difference));
         return lab && isBeside && isEarlier ? difference : [];
       }),

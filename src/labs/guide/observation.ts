@@ -12,8 +12,14 @@ import type { Expected } from './expected';
 export interface Result {
   readonly kind: 'same' | 'different' | 'assumed';
   readonly at: number;
-  /** Whether it is the printed command, whose output the cards and verdicts can read. */
-  readonly isTyped?: boolean;
+  /** The rule that decided (rules.ts). */
+  readonly rule:
+    | 'printed command'
+    | 'same actions'
+    | 'unreadable file'
+    | 'same objects'
+    | 'goals met'
+    | 'look skipped';
 }
 
 /** One for each line. Undefined means "not yet". */

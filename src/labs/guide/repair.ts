@@ -5,7 +5,8 @@
  */
 import { SECOND_US } from '../../lib/base';
 import { leaderOf, type LabView } from '../../sim/conditions';
-import { containerOf, objectOf, type LabObject } from '../effects/state';
+import { idOf, objectOf, type LabObject } from '../effects/object-id';
+import { containerOf } from '../effects/state';
 import type { Check, SolutionLine } from '../lab/lab';
 import { isBlocking, keyOf, type Difference } from './difference';
 import { troubleOf, type Trouble } from './guide';
@@ -41,7 +42,7 @@ function asDifference({ statement, goal }: Check, view: LabView): Difference | u
   const own = containerOf(view, { kind: 'container', name, node })?.State;
   const isState = statement?.kind === 'container web is running on node1' && !goal;
   return isState && own
-    ? { id: `container|${node}|${name}`, aspect: 'state', own, lab }
+    ? { id: idOf('container', node, name), aspect: 'state', own, lab }
     : undefined;
 }
 

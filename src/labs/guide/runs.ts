@@ -20,7 +20,7 @@ export function withRuns(state: GuideState, { progress, lines }: Seen, results: 
     if (lacksFiles) {
       if (run && !run.basis && run.at >= state.openedAt! && !run.lacksFiles)
         runs[part] = { ...run, lacksFiles };
-    } else if (result && !result.isTyped && counts) {
+    } else if (result && result.rule !== 'printed command' && counts) {
       const isKept =
         run &&
         (run.lacksFiles ? result.at <= run.at : run.basis === 'effect' || run.basis === basis);
@@ -50,14 +50,13 @@ export function withGrounds({ lab, step, progress, lines }: Seen, results: Resul
     );
     const testedAt = results[last!]?.at ?? Infinity;
     return lines.slice(0, last! + 1).some(({ effect, isShown, part }, i) => {
-      const result = results[i];
-      const isMissing = isShown && effect.isChange && (i < last! || progress.runs?.[part]?.basis);
-      const isUnproven =
-        !result ||
-        (result.kind === 'assumed' && effect.changes) ||
-        (i < first! && result.at > testedAt);
-      const isUnmet = i < first! && effect.isChange && !areMet(progress, effect.goals ?? []);
-      return (isMissing && isUnproven) || isUnmet;
+      if (!effect.isChange) return false;
+      const [result, isAboveTest] = [results[i], i < first!];
+      if (isAboveTest && !areMet(progress, effect.goals ?? [])) return true;
+      // An exercise has only its goals, and the test's printed command is judged by its output.
+      if (!isShown || (i === last && !progress.runs?.[part]?.basis)) return false;
+      if (!result || (result.kind === 'assumed' && effect.changes)) return true;
+      return isAboveTest && result.at > testedAt;
     });
   });
   return early.join() === (progress.early ?? []).join() ? progress : { ...progress, early };

@@ -4,7 +4,7 @@ import type { LabView } from '../../sim/conditions';
 import { parseCheck } from '../format/check';
 import { goalOf, reasonText } from '../translation/check-words';
 import { defaultOf } from '../effects/specs';
-import { objectOf } from '../effects/state';
+import { isByPort, objectOf } from '../effects/object-id';
 import type { Check } from '../lab/lab';
 import type { Difference } from './difference';
 import type { Trouble } from './guide';
@@ -20,7 +20,7 @@ function assumptionOf({ id, aspect, lab, holder }: Difference): string {
     return lab === 'yes'
       ? english`${name} is in the swarm`
       : english`${name} is not in a swarm yet`;
-  if (name.startsWith(':'))
+  if (isByPort(id))
     return lab
       ? english`a running container publishes port ${port} on ${node}`
       : english`port ${port} is free`;

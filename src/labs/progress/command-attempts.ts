@@ -1,4 +1,4 @@
-/** The learner's attempts at a lab's command as it is printed. Other ways are recognized in guide/judge.ts. */
+/** The learner's attempts at a lab's command as it is printed. Other ways are recognized in guide/rules.ts. */
 import { hasPipe } from '../../linux/shell/syntax/script-commands';
 import { failureOf, type CommandFacts, type ShellLine } from '../../model';
 import { leavesPrompt } from '../commands/prompts';

@@ -25,7 +25,7 @@ export interface FirstAnswer {
 /** The learner's latest run of one of the step's commands. */
 export interface CommandRun {
   /**
-   * Set if the learner took another way (guide/judge.ts). `effect`: it did what the command does. `signs`: only
+   * Set if the learner took another way (guide/rules.ts). `effect`: it did what the command does. `signs`: only
    * the goals or later work vouch for it, so a verdict still needs the expected output.
    */
   readonly basis?: 'effect' | 'signs' | undefined;

@@ -43,6 +43,8 @@ const HASTE_US = SECOND_US / 2;
 export class CarelessLearner extends Learner {
   /** By the prediction's index in the step. */
   verdicts = new Map<number, Verdict>();
+  /** The guide's latest result for each of the step's lines. */
+  results: Guidance['results'] = [];
   /** The first trouble or difference that the guide showed in this step. */
   alarm: string | undefined;
   /** The lines that took long enough to be interrupted. */
@@ -247,7 +249,11 @@ export class CarelessLearner extends Learner {
     const seen = { ...situation, view, now: cluster.now, editedAt, isTouched, survey: this.survey };
     const guidance = guide(this.state, seen);
     const { reads, stamp } = guidance;
-    [this.state, this.progress] = [guidance.state, guidance.progress];
+    [this.state, this.progress, this.results] = [
+      guidance.state,
+      guidance.progress,
+      guidance.results,
+    ];
     if (reads.length > 0) {
       this.survey = { stamp, objects: await survey(reads, view, cluster.look) };
       return this.consult(scripts);

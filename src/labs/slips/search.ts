@@ -6,7 +6,7 @@ import { SECOND_US } from '../../lib/base';
 import { leaderOf } from '../../sim/conditions';
 import { callsIn, type Call } from '../commands/command-calls';
 import { rehearse } from '../effects/rehearse';
-import { objectOf } from '../effects/state';
+import { objectOf } from '../effects/object-id';
 import { expectedOf } from '../guide/expected';
 import { textOf, type Lab, type LabStep } from '../lab/lab';
 import { CarelessLearner, type ForkableCluster, type Verdict } from './careless-learner';

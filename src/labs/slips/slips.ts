@@ -4,7 +4,7 @@ import { clusterOf } from '../../sim/conditions';
 import { isChaosLine } from '../commands/chaos-line';
 import { callsIn, flagText, hostPortOf, rewritten, type Call } from '../commands/command-calls';
 import type { Effect } from '../effects/rehearsal';
-import type { LabObject } from '../effects/state';
+import type { LabObject } from '../effects/object-id';
 import { textOf, type LabStep, type SolutionLine } from '../lab/lab';
 
 type Command = Extract<SolutionLine, { kind: 'command' }>;

@@ -1,0 +1,206 @@
+/**
+ * The rules that decide whether the learner has done a line of a step. The first rule with an answer decides, and the
+ * result names it. rules.test.ts plays each rule's example.
+ * Untranslated: the strings are names and commands.
+ */
+import type { CommandFacts } from '../../model/commands/facts';
+import type { Action } from '../effects/actions';
+import { entriesIn, isKind } from '../effects/object-id';
+import { UNKNOWN } from '../effects/specs';
+import { attemptAt } from '../progress/command-attempts';
+import { areMet } from '../progress/progress';
+import { isLook, type Deeds, type Match } from './deeds';
+import { changedBy, isVital, type Line } from './expected';
+import type { Comparison, Objects } from './objects';
+import type { Result, Results, Seen } from './observation';
+
+/** What a rule knows about a line. */
+export interface Evidence {
+  readonly seen: Seen;
+  readonly line: Line;
+  readonly index: number;
+  /** The time of the learner's latest change above the line. */
+  readonly since: number;
+  /** Whether the work that the line depends on is done. */
+  readonly isDue: boolean;
+  /** The learner's actions that do what the line's do. */
+  readonly match: Match | undefined;
+  /** The indexes of the lines whose commands test an open prediction. */
+  readonly tests: readonly number[];
+  readonly objects: Objects;
+  readonly deeds: Deeds;
+  readonly results: Results;
+}
+
+type Answer = Omit<Result, 'rule'> | undefined;
+
+export interface Rule {
+  readonly name: Result['rule'];
+  /** A step's blocks as `[KIND, TEXT]`, and a command with which a learner does its first line by this rule. */
+  readonly example: {
+    readonly step: readonly (readonly [string, string])[];
+    readonly typed: string;
+  };
+  /** Set if the rule reads the results of later lines, so that it is applied after all others. */
+  readonly looksAhead?: true;
+  readonly apply: (evidence: Evidence) => Answer;
+}
+
+export const RULES: readonly Rule[] = [
+  {
+    name: 'printed command',
+    example: { step: [['run', 'docker ps']], typed: 'docker ps' },
+    apply: printedCommand,
+  },
+  {
+    name: 'same actions',
+    example: { step: [['run', 'docker ps']], typed: 'docker container ls -q' },
+    apply: sameActions,
+  },
+  {
+    name: 'unreadable file',
+    example: { step: [['file large.txt', 'text '.repeat(2000)]], typed: 'true' },
+    apply: unreadableFile,
+  },
+  {
+    name: 'same objects',
+    example: {
+      step: [['run', 'docker volume create data']],
+      typed: 'docker create -v data:/d alpine',
+    },
+    apply: sameObjects,
+  },
+  {
+    name: 'goals met',
+    example: {
+      step: [
+        ['check', 'volume data exists on node1'],
+        ['solution', 'node1$ docker volume create data'],
+      ],
+      typed: 'docker create -v data:/d alpine',
+    },
+    apply: goalsMet,
+  },
+  {
+    name: 'look skipped',
+    example: {
+      step: [
+        ['run', 'docker ps'],
+        ['run', 'docker volume create data'],
+      ],
+      typed: 'docker volume create data',
+    },
+    looksAhead: true,
+    apply: lookSkipped,
+  },
+];
+
+/** A trace doesn't show the writing of files, so any program but a client may have changed something. */
+export const latestChange = (commands: readonly CommandFacts[]): CommandFacts | undefined =>
+  commands.findLast(
+    ({ changeCount, mayWrite, changesHost, docker, requests }) =>
+      changeCount > 0 || mayWrite || changesHost || docker.length + requests.length === 0,
+  );
+
+function isChanging({ commands }: Seen): boolean {
+  const { isTyped, status, changeCount = 0, mayWrite } = latestChange(commands) ?? {};
+  return Boolean(isTyped && status === undefined && (changeCount > 0 || mayWrite));
+}
+
+const keepsRunning = ({ line }: Line) => line.kind === 'command' && line.typed === 'moment';
+
+const canRead = ({ effect }: Line, objects: Objects) =>
+  entriesIn(effect.changes).some(
+    ([id, facts]) => objects.isRead(id) && facts?.['text'] !== UNKNOWN,
+  );
+
+/** The learner has typed the command as it is printed, and it ended as the lab's does. */
+export function printedCommand({
+  seen,
+  line,
+  since,
+  isDue,
+}: Pick<Evidence, 'seen' | 'line' | 'since' | 'isDue'>): Answer {
+  const { step, progress, commands } = seen;
+  const [run, block] = [progress.runs?.[line.part], step.parts[line.part]];
+  if (!isDue || !run || run.basis || block?.kind !== 'command') return undefined;
+  if (run.at < since && !line.effect.isChange) return undefined;
+  const { state } = attemptAt(block.command, {
+    commands,
+    after: -1,
+    run,
+    keepsRunning: keepsRunning(line),
+  });
+  return state === 'done' ? { kind: 'same', at: run.at } : undefined;
+}
+
+/** Another command has made the same calls, requests or faults. */
+function sameActions({ line, match, objects }: Evidence): Answer {
+  // A program's arguments don't say what it wrote, so a file is judged by its text.
+  const writesFile = changedBy(line).some((id) => isKind(id, 'file'));
+  if (!match || (writesFile && canRead(line, objects))) return undefined;
+  return { kind: match.differences.length > 0 ? 'different' : 'same', at: match.at };
+}
+
+/** A file that Drydock can't compare holds nobody back. */
+function unreadableFile({ line, since, isDue, objects }: Evidence): Answer {
+  const isUnreadable = isDue && line.line.kind === 'write' && !canRead(line, objects);
+  return isUnreadable ? { kind: 'assumed', at: since } : undefined;
+}
+
+/** The objects that the line changes are as it leaves them, perhaps with other settings. */
+function sameObjects({ seen, line, index, since, isDue, objects, deeds }: Evidence): Answer {
+  if (!isDue || !line.isShown) return undefined;
+  const { commands, editedAt } = seen;
+  const ids = changedBy(line);
+  const onlyFiles = ids.every((id) => isKind(id, 'file'));
+  if (!onlyFiles && (commands.length === 0 || (isChanging(seen) && !keepsRunning(line))))
+    return undefined;
+  const all = ids.flatMap((id) => objects.comparison(id) ?? []);
+  // After `docker rm -f web; docker run --name web nginx`, web looks as it did before. The only sign that the
+  // learner has replaced it is that one of their commands created something.
+  const isReplaced = ({ version }: Comparison) =>
+    version.facts &&
+    line.effect.made?.length &&
+    commands.some(({ at, writes }) => at >= since && writes.some((w) => w.action === 'create')) &&
+    seen.objects.get(ids[0]!)![0]!.facts;
+  const isThere = (each: Comparison) =>
+    (each.version.line >= index || isReplaced(each)) &&
+    !each.differences.some(({ aspect }) => isVital(aspect));
+  const hasOtherSettings = all.some((each) => isThere(each) && each.fresh.length > 0);
+  if (all.length === 0 || !(all.every(isThere) || hasOtherSettings)) return undefined;
+  // Some work leaves no trace in the objects: a request, a command that fails, or a build of the same image.
+  const isTraceless = ({ verb, failure }: Action) =>
+    verb === 'request' || failure || (onlyFiles && / (?!cp)/.test(verb));
+  const rest = line.effect.actions?.filter(isTraceless) ?? [];
+  const search = { since, after: -1, acceptsFailure: true, acceptsFlags: false };
+  if (rest.length > 0 && !deeds.take(rest, search)) return undefined;
+  const at = Math.max(since, latestChange(commands)?.at ?? -1, onlyFiles ? editedAt : -1);
+  return { kind: hasOtherSettings ? 'different' : 'same', at };
+}
+
+/** The goals vouch for the line that reaches them, and for those above it that leave nothing to compare. */
+function goalsMet({ seen, line, index, since, tests, objects }: Evidence): Answer {
+  const { lines, progress } = seen;
+  const next = lines.findIndex(({ effect }, i) => i >= index && effect.goals);
+  if (tests.includes(index)) {
+    // A goal doesn't show that a prediction was tested if a later line reaches it, or if it was met before a repair.
+    const isUnrelated = line.effect.isChange
+      ? !tests.includes(next)
+      : progress.voidedAt !== undefined;
+    if (isUnrelated) return undefined;
+  }
+  const holds = ({ effect }: Line) => areMet(progress, effect.goals ?? []);
+  if (next < 0 || !lines.slice(0, next + 1).every(holds)) return undefined;
+  const isComparable = line.isShown && changedBy(line).some((id) => objects.isRead(id));
+  if (isComparable && (next > index || isChanging(seen))) return undefined;
+  return { kind: 'assumed', at: Math.max(since, 0) };
+}
+
+/** Looking never holds back a learner who has gone on, and neither does a `cd` that they didn't need. */
+function lookSkipped({ line: { effect }, index, tests, results }: Evidence): Answer {
+  if (effect.isChange || !(effect.actions ?? []).every(isLook) || tests.includes(index))
+    return undefined;
+  const later = results.slice(index + 1).find((result) => result && result.kind !== 'assumed');
+  return later && { kind: 'assumed', at: later.at };
+}
