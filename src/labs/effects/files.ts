@@ -2,7 +2,7 @@
  * Files as facts, on a host or in a container, and the files that a command may have written.
  * Untranslated: the strings are paths.
  */
-import { jsonRequest, type ApiRequest, type LookAnswer } from '../../api';
+import { jsonRequest, plainImage, type ApiRequest, type LookAnswer } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import { cleanPath } from '../../lib/go-compat';
 import { UNKNOWN, type Facts } from './specs';
@@ -17,12 +17,26 @@ const MAX_PATHS = 8;
 /** Paths whose contents change by themselves. */
 const VOLATILE = /^\/($|root$|proc|sys|dev|run|var\/(lib|run))/;
 
+/** Whether an aspect of a file is what the file says. */
+export const isContents = (aspect: string): boolean => aspect === 'text' || aspect === 'meaning';
+
 export const pathFrom = (directory: string | undefined, path: string): string =>
   cleanPath(/^[/~]/.test(path) ? path.replace(/^~/, '/root') : `${directory ?? '/root'}/${path}`);
 
+/** A Dockerfile with each instruction on one line, in capitals, and with the short names of images. */
+const plainDockerfile = (text: string) =>
+  text
+    .replace(/\\[ \t\r]*\n/g, '')
+    .replace(/^[ \t]*[a-z]+(?=[ \t])/gim, (instruction) => instruction.trim().toUpperCase())
+    .replace(
+      /^FROM +(\S+)( +as\b)?/gim,
+      (_, image: string, as = '') => `FROM ${plainImage(image)}${as && ' AS'}`,
+    );
+
 /** Line endings, spacing, blank lines, comments and YAML's optional quotes change nothing that a lab shows. */
 export function textFacts(path: string, text: string): Facts {
-  const lines = (/\.ya?ml$/.test(path) ? text.replace(/['"]/g, '') : text)
+  const plain = /\bDockerfile[^/]*$/.test(path) ? plainDockerfile(text) : text;
+  const lines = (/\.ya?ml$/.test(path) ? text.replace(/['"]/g, '') : plain)
     .split('\n')
     .map((line) => line.trim().replace(/\s+/g, ' ').replace(/ ?, ?/g, ', '))
     .filter((line) => line !== '' && !/^#(?!!)/.test(line));
@@ -30,6 +44,14 @@ export function textFacts(path: string, text: string): Facts {
   const names = new Set(lines.map((line) => line.split('=')[0]));
   if (path.endsWith('.env') && names.size === lines.length && !text.includes('$')) lines.sort();
   return { text: text.length > MAX_BYTES ? UNKNOWN : lines.join('\n') };
+}
+
+/** The parser is large, so it loads only in a lab that has such a file. */
+async function parsedFacts(path: string, text: string): Promise<Facts> {
+  const isParsed = /\.(ya?ml|json)$/.test(path) && text.length <= MAX_BYTES;
+  const parser = isParsed ? await import('./file-meaning').catch(() => undefined) : undefined;
+  const meaning = parser?.meaningOf(text);
+  return { ...textFacts(path, text), ...(meaning && { meaning }) };
 }
 
 const withMode = (facts: Facts, mode: number): Facts =>
@@ -47,7 +69,7 @@ export async function fileFacts(node: string, name: string, look: Look) {
   if (status !== 200) return undefined;
   if (!container) {
     const mode = headers['X-File-Mode'];
-    return mode ? withMode(textFacts(path, decodeUtf8(body!)), parseInt(mode, 8)) : {};
+    return mode ? withMode(await parsedFacts(path, decodeUtf8(body!)), parseInt(mode, 8)) : {};
   }
   const stat = atob(headers['X-Docker-Container-Path-Stat']!);
   const { size, mode } = JSON.parse(stat) as { size: number; mode: number };
@@ -55,7 +77,7 @@ export async function fileFacts(node: string, name: string, look: Look) {
   if (mode >= 2 ** 24) return {};
   const archive = size <= MAX_BYTES ? await ask('GET') : undefined;
   const text = archive && decodeUtf8(archive.body.subarray(TAR_HEADER, TAR_HEADER + size));
-  return withMode(text === undefined ? { text: UNKNOWN } : textFacts(path, text), mode);
+  return withMode(text === undefined ? { text: UNKNOWN } : await parsedFacts(path, text), mode);
 }
 
 /** Every word of a command that could be a path, on its host and in the containers that it names. */

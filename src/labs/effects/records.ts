@@ -118,7 +118,8 @@ export class Records {
       const foreign = wordsIn(value).filter((word) => !this.words.has(word));
       const isExpanded =
         mayVary && /^(--(?!image)|command)/.test(aspect) && /\d/.test(foreign.join());
-      if (isExpanded || (/^(text|Data)$/.test(aspect) && foreign.length > 0)) this.chance.add(key);
+      if (isExpanded || (/^(text|meaning|Data)$/.test(aspect) && foreign.length > 0))
+        this.chance.add(key);
       return [aspect, this.chance.has(key) ? UNKNOWN : value] as const;
     });
     return facts && Object.fromEntries(entries);

@@ -45,6 +45,8 @@ export interface StepRehearsal {
   readonly standing: readonly number[];
   /** The indexes of the step's `assume` checks that held after every line. */
   readonly kept: readonly number[];
+  /** Set if traffic was flowing, and none of its requests failed during the step. */
+  readonly losesNoRequest?: true;
   readonly isSolved: boolean;
 }
 

@@ -1,5 +1,5 @@
 /** The player that rehearses a lab on a cluster of its own. */
-import { isLarge, plainImage } from '../../api';
+import { isLarge, plainImage, sumOfCounts } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { commandFacts } from '../../model';
 import { isAboutTerminal } from '../format/check';
@@ -58,6 +58,8 @@ export class Rehearser extends Learner {
   async rehearse(step: LabStep): Promise<StepRehearsal> {
     const setup = withoutEmpty(await this.rehearseSetup(step));
     const played = playedLines(step);
+    const failed = () => sumOfCounts(this.view().requests?.failed);
+    const failedBefore = failed();
     const lines: Effect[] = [];
     const kept = new Map(step.assumes?.entries());
     for (const [i, line] of played.entries()) {
@@ -79,6 +81,7 @@ export class Rehearser extends Learner {
       lines: lines.map(withoutEmpty),
       standing,
       kept: [...kept.keys()],
+      ...(this.view().requests?.rate && failed() === failedBefore && { losesNoRequest: true }),
       isSolved: areMet(this.progress),
     };
   }

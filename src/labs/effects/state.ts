@@ -211,9 +211,11 @@ const isSameValue = (aspect: string, own: string, lab: string) =>
 /** The aspects in which two objects differ. If one has the aspect `*`, only those that it lists are known. */
 export function mismatches(own: Facts | null, lab: Facts | null): string[] {
   if (!own || !lab) return own === lab ? [] : ['exists'];
+  // Two parsed files are compared by meaning, and any others by text.
+  const unused = own['meaning'] && lab['meaning'] ? 'text' : 'meaning';
   return Object.keys({ ...own, ...lab }).filter((aspect) => {
     const [mine, wanted] = [own, lab].map((facts) => facts[aspect] ?? facts['*'] ?? '');
-    return !isSameValue(aspect, mine!, wanted!);
+    return aspect !== unused && !isSameValue(aspect, mine!, wanted!);
   });
 }
 

@@ -83,7 +83,7 @@ interface Search {
   readonly since: number;
   /** Its line must start after this time. */
   readonly after: number;
-  /** Whether the run is different, so that a request or a query may end differently too. */
+  /** Whether a setting differs, so that a request or a query may end differently too. */
   readonly acceptsFailure: boolean;
   /** Whether a `docker run` with other flags counts, as a different one. */
   readonly acceptsFlags: boolean;
@@ -94,6 +94,8 @@ interface Search {
 export interface Match {
   readonly at: number;
   readonly differences: readonly Difference[];
+  /** How the learner's action ended, if the lab's ends the other way. */
+  readonly otherEnding: 'failed' | 'succeeded' | undefined;
 }
 
 export class Deeds {
@@ -113,6 +115,14 @@ export class Deeds {
     );
   }
 
+  /** Whether the learner has tried a change that works in the lab's run, and it failed. */
+  hasFailedAt(wanted: Action, since: number): boolean {
+    return [...this.unused.keys()].some(
+      (given) =>
+        given.failure && given.at >= since && covers({ ...given, failure: undefined }, wanted),
+    );
+  }
+
   /** Uses up the learner's actions that do what the lab's do. */
   take(wanted: readonly Action[], search: Search): Match | undefined {
     const { since, after, acceptsFailure, acceptsFlags, refused } = search;
@@ -127,7 +137,8 @@ export class Deeds {
           ? { ...given, failure: action.failure }
           : given;
       const all = (test: typeof covers) => open.filter(([given]) => test(outcomeOf(given), action));
-      const same = all(covers)[0] ?? all(isAlike)[0];
+      const alike = [...all(covers), ...all(isAlike)];
+      const same = alike.find(([given]) => given.failure === action.failure) ?? alike[0];
       const [given, facts] = same ?? (acceptsFlags ? all(runsAlike).at(-1) : undefined) ?? [];
       return (
         given && { given, at: facts!.at, differences: same ? [] : flagDifferences(given, action) }
@@ -136,6 +147,8 @@ export class Deeds {
     if (found.length === 0 || !found.every((each) => each !== undefined)) return undefined;
     for (const { given } of found) this.unused.delete(given);
     const differences = found.flatMap((each) => each.differences);
-    return { at: Math.max(since, ...found.map(({ at }) => at)), differences };
+    const other = found.find(({ given }, i) => given.failure !== wanted[i]!.failure);
+    const otherEnding = other && (other.given.failure ? 'failed' : 'succeeded');
+    return { at: Math.max(since, ...found.map(({ at }) => at)), differences, otherEnding };
   }
 }

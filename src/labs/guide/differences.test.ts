@@ -4,30 +4,7 @@ import { commandsOf, type Command, type Group } from '../../docker/cli';
 import { RELEASES } from '../../api/versions';
 import { ownLab } from '../../testing/own-labs';
 import { FLAG_NAMES } from '../effects/specs';
-import { parseLab } from '../format/read-lab';
-import type { Lab } from '../lab/lab';
-import type { CarelessLearner } from '../slips/careless-learner';
-import { learnerAt, moves } from '../testdata/learner';
-import { settingOf } from './words';
-
-const block = (kind: string, text: string) => `~~~${kind}\n${text}\n~~~\n`;
-const labOf = (setup: string, ...steps: string[]) =>
-  parseLab(
-    'x',
-    `---\nformat: 2\nengine: 29\nnodes: 1\n---\n${block('setup', setup)}${steps.map((text, i) => `## Step ${i}\n${text}So.\n`).join('')}`,
-  );
-
-const told = ({ differences }: CarelessLearner) =>
-  differences.map(settingOf).map(({ name, own, lab }) => `${name}: ${own} / ${lab}`);
-
-async function after(lab: Lab, step: number, ...lines: string[]) {
-  const learner = await learnerAt(lab, step);
-  await learner.follow(moves([...lines, 'wait 3']));
-  return learner;
-}
-
-const verdicts = (learner: CarelessLearner) =>
-  learner.step.parts.flatMap(({ kind }, i) => (kind === 'prediction' ? learner.prediction(i) : []));
+import { after, block, labOf, learnerAt, moves, told, verdicts } from '../testdata/learner';
 
 const SETUP = 'docker swarm init; docker service create -q --name api nginx:alpine';
 const RUN = 'docker run -d --name web';
@@ -117,27 +94,6 @@ test('every flag that a difference can name is one of the client’s', () => {
       : item.flags.map(({ name }) => `--${name}`);
   const known = flagsOf(commandsOf(RELEASES.at(-1)!));
   expect(FLAG_NAMES.filter((name) => name.startsWith('--') && !known.includes(name))).toEqual([]);
-});
-
-test('a difference lasts until it is undone, and voids only the predictions about its object', async () => {
-  const predict = (name: string) =>
-    block('predict', 'Well?\n= yes') + block('run', `docker logs ${name}`);
-  const start = block('run', `${RUN} -e A=1 nginx:alpine`);
-  const lab = labOf('docker run -d --name db redis', start, predict('db'), predict('web'));
-  const learner = await after(lab, 1, `${RUN} nginx:alpine`, 'docker run -d --name mine alpine');
-  const next = async (...lines: string[]) => {
-    learner.next();
-    await learner.open();
-    await learner.follow(moves(lines));
-    return [told(learner), verdicts(learner)];
-  };
-  expect(await next('docker logs db')).toEqual([[], ['wrong']]);
-  expect(await next('docker logs web')).toEqual([['--env:  / A=1'], ['different']]);
-  expect(learner.hold).toBeUndefined();
-  await learner.follow(moves([`docker rm -f web; ${RUN} -e A=1 nginx:alpine`, 'wait 3']));
-  expect([told(learner), verdicts(learner)]).toEqual([[], ['run']]);
-  await learner.follow(moves(['docker logs web']));
-  expect(verdicts(learner)).toEqual(['wrong']);
 });
 
 test.each([
@@ -265,6 +221,7 @@ describe('in the built-in labs', () => {
       ['different'],
     ]);
     expect([learner.unmet, learner.hold]).toEqual([[], undefined]);
+    expect(learner.consequence?.kind).toBe('requests');
   });
 
   test('a port in host mode leaves a later prediction ungraded', async () => {

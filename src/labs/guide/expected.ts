@@ -2,7 +2,7 @@
  * What the lab's own run says about each step: the objects that it concerns, and every version that they go
  * through. Only what a lab shows is prescribed. An exercise leaves the details of its objects to the learner.
  */
-import { textFacts } from '../effects/files';
+import { isContents, textFacts } from '../effects/files';
 import { partsOfLines, playedLines } from '../effects/rehearsal';
 import type { Effect, Rehearsal, StepRehearsal } from '../effects/rehearsal';
 import { UNKNOWN, type Facts } from '../effects/specs';
@@ -243,6 +243,8 @@ class Ledger {
     this.actual.set(id, facts);
     if (!facts || isNew) return facts;
     const aspects = before ? mismatches(facts, before) : [];
+    if (aspects.some(isContents))
+      aspects.push(...Object.keys({ ...before, ...facts }).filter(isContents));
     const unknown = Object.keys(facts).filter((aspect) => facts[aspect] === UNKNOWN);
     const delta = [...aspects, ...unknown].map((aspect) => [aspect, facts[aspect] ?? ''] as const);
     return { ...(known ?? LOOSE), ...Object.fromEntries(delta) };

@@ -6,9 +6,9 @@
  *    that asks for a look, and a goal that has stopped holding is marked.
  * 2. Changes are compared whole. Each line of the step is the same as in the lab's own run, different, or not yet
  *    done (rules.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
- * 3. The author's text and answers are facts only about the same run (`withDifferences`). With another setting,
- *    the learner goes on, but the text is labeled and predictions aren't graded. If an object is missing, stopped
- *    or in the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
+ * 3. Consequences count, not settings (consequence.ts). A prediction whose claim holds is graded, whatever the
+ *    learner typed, and another setting changes nothing until something follows from it. If an object is missing,
+ *    stopped or in the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
  */
 import { SECOND_US } from '../../lib/base';
 import { isEqual } from '../../model';
@@ -28,9 +28,10 @@ import {
 import type { LabProgress } from '../progress/progress';
 import { scriptKey } from '../checks/script';
 import { watched, withAssumptions } from './assumed';
+import { consequenceOf, failedRequests, restsOnOutcome } from './consequence';
 import { isBlocking, keyOf, type Difference } from './difference';
 import { expectedOf } from './expected';
-import { judge } from './judge';
+import { judge, type Judgment } from './judge';
 import type { GuideState, Observation, Results, Seen } from './observation';
 import { latestChange } from './rules';
 import { withGrounds, withRuns } from './runs';
@@ -69,6 +70,12 @@ export type Trouble = Difference | Check;
 export const troubleOf = ({ differences, broken }: GuideState): Trouble | undefined =>
   differences.find(isBlocking) ?? broken[0];
 
+const hasOtherSetting = ({ differences }: GuideState) => !differences.every(isBlocking);
+
+/** The settings that differ from the lab's, and that no earlier step has told. */
+export const untoldSettings = ({ differences, said }: GuideState): Difference[] =>
+  differences.filter((each) => !isBlocking(each) && !said.includes(keyOf(each)));
+
 /** The state for a new attempt at a step. A later step doesn't tell the same differences again. */
 export function newAttempt(
   { step: last, said, differences }: GuideState,
@@ -96,18 +103,23 @@ export function guide(before: GuideState, observed: Observation): Guidance {
   const isRead = given.objects.size === 0 || survey?.stamp === stamp;
   let progress = withGoals(given);
   const seen = { ...given, progress };
-  state = withAssumptions({ openedAt: now, ...state }, seen);
+  state = withAssumptions({ openedAt: now, failedBefore: failedRequests(seen), ...state }, seen);
   const judgment = isRead ? judge(state, seen) : undefined;
   const differences = worthTelling(judgment?.differences ?? [], state, seen);
-  const isSettling = differences.some((each) => maySettle(each, state, seen));
+  let isSettling = differences.some((each) => maySettle(each, state, seen));
   if (judgment && !isSettling) {
+    const hadOtherSetting = hasOtherSetting(state);
     state = withJudgment({ ...state, differences }, seen, judgment.results);
-    progress = withDifferences(state, seen);
-    // The judgment still counts the tests that have just been voided.
-    if (progress.voidedAt !== seen.progress.voidedAt) return guide(state, { ...seen, progress });
+    progress = withTrouble(state, seen);
+    // The judgment still counts the tests that have just been voided, and hasn't allowed for a new setting.
+    if (
+      progress.voidedAt !== seen.progress.voidedAt ||
+      (hasOtherSetting(state) && !hadOtherSetting)
+    )
+      return guide(state, { ...seen, progress });
     progress = withRuns(state, { ...seen, progress }, judgment.results);
     progress = withGrounds({ ...seen, progress }, judgment.results);
-    progress = withVerdicts(step, progress, view);
+    ({ state, progress, isSettling } = withOutcome(state, { ...seen, progress }, judgment));
     progress = followCards(lab, progress, view.commands && commands);
   }
   const { results } = progress;
@@ -193,17 +205,32 @@ function withJudgment(state: GuideState, seen: Seen, results: Results): GuideSta
   return { ...state, inherited, wasBlocked, reached: Object.fromEntries(reached) };
 }
 
-/** Rule 3. Once the run is the same again, the commands that test an open prediction must run again. */
-function withDifferences({ differences, broken }: GuideState, seen: Seen): LabProgress {
+/** Rule 3. Once the run is repaired, the commands that test an open prediction must run again. */
+function withTrouble(state: GuideState, seen: Seen): LabProgress {
   const { step, progress, isRevisit, commands } = seen;
-  const isAny = differences.length + broken.length > 0;
-  const isOffTrack = isRevisit ? isAny : broken.length > 0 || differences.some(isBlocking);
-  const isDifferent = isRevisit ? Boolean(progress.isDifferent) : !differences.every(isBlocking);
-  if (isOffTrack === Boolean(progress.isOffTrack) && isDifferent === Boolean(progress.isDifferent))
-    return progress;
-  if (isOffTrack || isDifferent) return { ...progress, isOffTrack, isDifferent };
+  const isOffTrack = troubleOf(state) !== undefined || Boolean(isRevisit && hasOtherSetting(state));
+  if (isOffTrack) return progress.isOffTrack ? progress : { ...progress, isOffTrack };
+  const isUndone = progress.isDifferent && !hasOtherSetting(state) && !isRevisit;
+  if (!progress.isOffTrack && !isUndone) return progress;
   const stale = openPredictions(step, progress).flatMap((at) => commandsAfter(step, at));
   const runs = Object.entries(progress.runs ?? {}).filter(([at]) => !stale.includes(Number(at)));
   const voidedAt = commands.at(-1)?.at;
+  const isDifferent = progress.isDifferent && !isUndone;
   return { ...progress, isOffTrack, isDifferent, voidedAt, runs: Object.fromEntries(runs) };
+}
+
+/** Rule 3. With another setting, only a prediction's claim or the same outcome can settle it. */
+function withOutcome(state: GuideState, seen: Seen, judgment: Judgment) {
+  const { step, view, isRevisit, progress: before } = seen;
+  const isCompared = hasOtherSetting(state) && !before.isOffTrack;
+  const found = isCompared ? consequenceOf(state, seen, judgment) : undefined;
+  const consequence = found === 'pending' ? undefined : found;
+  const isDifferent = isRevisit ? Boolean(before.isDifferent) : consequence !== undefined;
+  const marked = isDifferent === Boolean(before.isDifferent) ? before : { ...before, isDifferent };
+  const needsClaim = (at: number) => isDifferent || (isCompared && !restsOnOutcome(seen, at));
+  return {
+    state: { ...state, consequence },
+    progress: withVerdicts(step, marked, view, needsClaim),
+    isSettling: found === 'pending',
+  };
 }

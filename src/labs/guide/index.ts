@@ -2,6 +2,6 @@
 export { needsRehearsal, type Rehearsal } from '../effects/rehearsal';
 export { survey } from '../effects/state';
 export { isBlocking, keyOf, type Difference } from './difference';
-export { guide, newAttempt, NEW_GUIDE, troubleOf } from './guide';
+export { guide, newAttempt, NEW_GUIDE, troubleOf, untoldSettings } from './guide';
 export type { Guidance } from './guide';
 export type { GuideState, Observation } from './observation';

@@ -1,9 +1,12 @@
-/** The judgment of the learner's run against the lab's: its differences, and the result of each of the step's lines. */
+/**
+ * The judgment of the learner's run against the lab's: its differences, and the result of each of the step's
+ * lines.
+ */
 import { fileOf, textOf } from '../lab/lab';
 import { cardsOf, openCard } from '../progress/cards';
 import { commandsAfter, openPredictions } from '../progress/progress';
-import { Deeds } from './deeds';
-import type { Difference } from './difference';
+import { Deeds, type Match } from './deeds';
+import { isBlocking, type Difference } from './difference';
 import { changedBy, type Line } from './expected';
 import { Objects } from './objects';
 import type { GuideState, Result, Results, Seen } from './observation';
@@ -12,6 +15,8 @@ import { printedCommand, RULES, type Evidence } from './rules';
 export interface Judgment {
   readonly results: Results;
   readonly differences: readonly Difference[];
+  /** How one of the step's commands ended, if it ends the other way in the lab's run. */
+  readonly otherEnding: Match['otherEnding'];
 }
 
 function firstAnswer(evidence: Evidence, looksAhead?: true): Result | undefined {
@@ -42,7 +47,7 @@ export function judge(state: GuideState, seen: Seen): Judgment {
     );
     const isDue = !isEarly && ids.every((id) => index <= objects.lastLineFor(id));
     const known = { seen, line, index, since, isDue, tests, objects, deeds, results };
-    const evidence = { ...known, match: isDue ? takeActions(known) : undefined };
+    const evidence = { ...known, match: isDue ? takeActions(known, state) : undefined };
     judged.push(evidence);
     const answer = firstAnswer(evidence);
     if (answer?.rule === 'same actions') passing.push(...evidence.match!.differences);
@@ -52,14 +57,22 @@ export function judge(state: GuideState, seen: Seen): Judgment {
     else if (line.isShown && !isOnEarlierCard(line, seen)) undone.push(line);
   }
   for (const evidence of judged) results[evidence.index] ??= firstAnswer(evidence, true);
-  return { results, differences: [...objects.differences(), ...passing] };
+  const otherEnding = judged.map(otherEndingOf).find(Boolean);
+  return { results, differences: [...objects.differences(), ...passing], otherEnding };
+}
+
+function otherEndingOf({ line, index, results, match, deeds, since, isDue }: Evidence) {
+  if (results[index] || !isDue) return match?.otherEnding;
+  return line.effect.actions?.some((action) => deeds.hasFailedAt(action, since))
+    ? 'failed'
+    : undefined;
 }
 
 /** Uses up the actions that match a line, whichever rule decides it, so that they can't count for a later line. */
-function takeActions(evidence: Omit<Evidence, 'match'>) {
+function takeActions(evidence: Omit<Evidence, 'match'>, { differences }: GuideState) {
   const { seen, line, since, deeds } = evidence;
-  const { isDifferent, isOffTrack, voidedAt = -1, runs } = seen.progress;
-  const acceptsFailure = Boolean(isDifferent && !isOffTrack) && !line.effect.isChange;
+  const { isOffTrack, voidedAt = -1, runs } = seen.progress;
+  const acceptsFailure = !differences.every(isBlocking) && !isOffTrack && !line.effect.isChange;
   const isRefused = runs?.[line.part] && !acceptsFailure && !printedCommand(evidence);
   return deeds.take(line.effect.actions ?? [], {
     since,

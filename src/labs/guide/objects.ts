@@ -166,7 +166,7 @@ export class Objects {
     const rehearsed = this.seen.objects.get(HOST)?.map(({ facts }) => facts?.['docker']) ?? [];
     const isOther = rehearsed.length > 0 && engine !== UNKNOWN && !rehearsed.includes(engine);
     if (!(isOther || this.seen.isOtherEngine)) return true;
-    if (isVital(aspect) || /^(image|text|chaos)/.test(aspect)) return true;
+    if (isVital(aspect) || /^(image|text|meaning|chaos)/.test(aspect)) return true;
     const calls = this.seen.commands.flatMap(({ docker }) => docker);
     const isTyped = calls.some(({ flags }) =>
       flags.some(([name]) => `--${name}`.startsWith(aspect)),

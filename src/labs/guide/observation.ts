@@ -25,14 +25,26 @@ export interface Result {
 /** One for each line. Undefined means "not yet". */
 export type Results = readonly (Result | undefined)[];
 
+/**
+ * What followed from another setting (consequence.ts). The first three kinds are about one of the step's
+ * commands.
+ */
+export type Consequence =
+  | { readonly kind: 'failed' | 'succeeded' | 'output' }
+  | { readonly kind: 'requests'; readonly count: number }
+  | { readonly kind: 'unmet'; readonly check: Check };
+
 /** What the guide remembers of one attempt at a step. */
 export interface GuideState {
   readonly step: number;
   /** The virtual time of the first observation. */
   readonly openedAt?: number;
+  /** The number of the traffic's requests that had failed by then. */
+  readonly failedBefore?: number;
   /** The changes that the learner has made as the lab does, by line. Later work may hide them. */
   readonly reached: Readonly<Record<number, Result>>;
   readonly differences: readonly Difference[];
+  readonly consequence?: Consequence | undefined;
   /** The keys of the differences that earlier steps have told, and of all that the step began with. */
   readonly said: readonly string[];
   readonly inherited: readonly string[];

@@ -1,11 +1,9 @@
 import { expect, test } from 'vitest';
-import { parseLab } from '../format/read-lab';
-import { learnerAt, moves } from '../testdata/learner';
+import { after, block, labOf } from '../testdata/learner';
 import { RULES } from './rules';
 
 test.each(RULES)('the rule $name decides its example', async ({ name, example }) => {
-  const blocks = example.step.map(([kind, text]) => `~~~${kind}\n${text}\n~~~\n`).join('');
-  const learner = await learnerAt(parseLab('x', `---\nnodes: 1\n---\n## Step\n${blocks}So.`), 1);
-  await learner.follow(moves([example.typed, 'wait 3']));
+  const blocks = example.step.map(([kind, text]) => block(kind, text)).join('');
+  const learner = await after(labOf('true', blocks), 1, example.typed);
   expect(learner.results[0]?.rule).toBe(name);
 });

@@ -74,10 +74,10 @@ export const RULES: readonly Rule[] = [
     name: 'goals met',
     example: {
       step: [
-        ['check', 'volume data exists on node1'],
-        ['solution', 'node1$ docker volume create data'],
+        ['check', 'container web is running on node1'],
+        ['solution', 'node1$ docker run -d --name web nginx'],
       ],
-      typed: 'docker create -v data:/d alpine',
+      typed: 'docker create --name web nginx; docker start web',
     },
     apply: goalsMet,
   },
@@ -184,7 +184,8 @@ function goalsMet({ seen, line, index, since, tests, objects }: Evidence): Answe
   const { lines, progress } = seen;
   const next = lines.findIndex(({ effect }, i) => i >= index && effect.goals);
   if (tests.includes(index)) {
-    // A goal doesn't show that a prediction was tested if a later line reaches it, or if it was met before a repair.
+    // A goal doesn't show that a prediction was tested if a later line reaches it, or if it was met
+    // before a repair.
     const isUnrelated = line.effect.isChange
       ? !tests.includes(next)
       : progress.voidedAt !== undefined;

@@ -1,13 +1,15 @@
 /** The wording of troubles and differences. */
-import { english, language, t, translated } from '../../i18n';
+import { english, form, language, plural, t, translated } from '../../i18n';
 import type { LabView } from '../../sim/conditions';
 import { parseCheck } from '../format/check';
 import { goalOf, reasonText } from '../translation/check-words';
+import { isContents } from '../effects/files';
 import { defaultOf } from '../effects/specs';
 import { isByPort, objectOf } from '../effects/object-id';
 import type { Check } from '../lab/lab';
 import type { Difference } from './difference';
 import type { Trouble } from './guide';
+import type { Consequence } from './observation';
 
 export const oneLine = (command: string): string => command.replace(/ *\\?\n */g, ' ');
 
@@ -62,6 +64,29 @@ export function troubleText(trouble: Trouble, view: LabView): string {
     : t`This step assumes something that isn’t true now: ${goal}.`;
 }
 
+export function consequenceText(consequence: Consequence): string {
+  switch (consequence.kind) {
+    case 'failed':
+      return t`Your command failed in a way that the lab’s doesn’t.`;
+    case 'succeeded':
+      return t`Your command worked, but the lab’s fails.`;
+    case 'output':
+      return t`Your command printed something other than the lab’s.`;
+    case 'requests': {
+      const n = consequence.count;
+      return plural(
+        n,
+        form`${n} request failed. In the lab’s run, none do.`,
+        form`${n} requests failed. In the lab’s run, none do.`,
+      );
+    }
+    case 'unmet': {
+      const goal = goalOf(consequence.check);
+      return t`True in the lab’s run, but not in yours: ${goal}.`;
+    }
+  }
+}
+
 export interface Setting {
   /** A flag, a field, or a file's name. */
   readonly name: string;
@@ -84,7 +109,7 @@ export function settingOf({ id, aspect, own, lab }: Difference): Setting {
   // The same lines in another order.
   const values =
     mine || wanted ? { own: mine, lab: wanted } : { own: oneLine(own), lab: oneLine(lab) };
-  if (kind === 'file' && aspect === 'text')
+  if (kind === 'file' && isContents(aspect))
     return { name: name.replace(/^\/root\//, ''), object: '', ...values };
   return { name: aspect, object: name, ...values };
 }

@@ -89,7 +89,7 @@ export interface LabProgress {
    * True while something that the step needs is missing, stopped or in the way. No prediction gets a verdict then.
    */
   readonly isOffTrack?: boolean;
-  /** True while a setting differs from the lab's. The learner goes on, but predictions aren't graded. */
+  /** True once another setting has had a consequence. A prediction is then graded only if its claim holds. */
   readonly isDifferent?: boolean | undefined;
   /** The time of the last command before a repair. Predictions must be tested again after it. */
   readonly voidedAt?: number | undefined;
@@ -241,11 +241,17 @@ export function evaluateGoals(lab: Lab, progress: LabProgress, view: LabView): L
   return changed ? { ...progress, results } : progress;
 }
 
-export function withVerdicts(step: LabStep, progress: LabProgress, view: LabView): LabProgress {
+/** `needsClaim` says whether only its `expect` check can settle a prediction. */
+export function withVerdicts(
+  step: LabStep,
+  progress: LabProgress,
+  view: LabView,
+  needsClaim = (_at: number) => Boolean(progress.isDifferent),
+): LabProgress {
   let next = progress;
   for (const [i, part] of step.parts.entries()) {
     if (part.kind !== 'prediction') continue;
-    const outcome = outcomeOf(step, next, i, view);
+    const outcome = outcomeOf(step, next, i, view, needsClaim(i));
     if (outcome !== next.outcomes?.[i])
       next = { ...next, outcomes: { ...next.outcomes, [i]: outcome } };
     const { click } = part.question;
@@ -270,8 +276,12 @@ export function commandsAfter({ parts }: LabStep, at: number): number[] {
   return commands;
 }
 
-const questionAt = ({ parts }: LabStep, at: number) =>
+export const questionAt = ({ parts }: LabStep, at: number) =>
   (parts[at] as { readonly question: LabQuestion }).question;
+
+/** Whether all commands that test a prediction have ended. */
+export const isTested = (step: LabStep, { runs }: LabProgress, at: number): boolean =>
+  commandsAfter(step, at).every((command) => runs?.[command] && hasFinished(runs[command]));
 
 const isFault = (part: LabPart) => part.kind === 'command' && isChaosLine(part.command.text);
 
@@ -285,7 +295,7 @@ export const areMet = ({ results }: LabProgress, goals: Iterable<number> = resul
   [...goals].every((goal) => results[goal]?.done);
 
 // untranslated: lab syntax
-function isAboutOutput({ expect }: LabQuestion): boolean {
+export function isAboutOutput({ expect }: LabQuestion): boolean {
   if (!expect?.statement) return false;
   const { kind, values } = expect.statement;
   const [, verb, , output] = values;
@@ -303,12 +313,18 @@ function isTestedOtherwise(step: LabStep, { runs = {} }: LabProgress, at: number
   );
 }
 
-function outcomeOf(step: LabStep, progress: LabProgress, at: number, view: LabView) {
+function outcomeOf(
+  step: LabStep,
+  progress: LabProgress,
+  at: number,
+  view: LabView,
+  needsClaim: boolean,
+) {
   const before = progress.outcomes?.[at];
-  const isOpen = isUnfounded(progress) || progress.isDifferent || lacksGrounds(progress, at);
-  if (before === 'known' || isOpen) return before;
   const { expect } = questionAt(step, at);
-  if (isTestedOtherwise(step, progress, at)) return 'known';
+  const isOpen = isUnfounded(progress) || (needsClaim && !expect) || lacksGrounds(progress, at);
+  if (before === 'known' || isOpen) return before;
+  if (!needsClaim && isTestedOtherwise(step, progress, at)) return 'known';
   if (expect && !expect.evaluate(view).done) return 'unmet';
   const [command] = commandsAfter(step, at);
   if (command === undefined) return expect || areMet(progress) ? 'known' : undefined;
@@ -339,7 +355,7 @@ function lacksPrerequisite(step: LabStep, at: number, { output }: CommandRun): b
  * - `later`: the prediction has no command, so the outcome shows as the learner works through the step.
  * - `waiting`: the command or the cluster is still busy.
  * - `unfounded`: something that the prediction assumes is false.
- * - `different`: the learner's run differs from the one that the prediction is about.
+ * - `different`: another setting has led to another outcome than the one that the prediction is about.
  * - `unjudged`: the outcome is known, but the run doesn't say which object in the picture is right.
  * - `early`: the work above the prediction isn't done yet.
  * - `off-track`: the command didn't run as the step intends, so its result proves nothing.
@@ -358,7 +374,7 @@ export type PredictionState =
   | 'wrong';
 
 /** How long the cluster may take to reach the state that a prediction expects. */
-const SETTLE_US = 60 * SECOND_US;
+export const SETTLE_US = 60 * SECOND_US;
 
 /** The state of the prediction at this index in the step. `now` is the virtual time. */
 export function predictionState(
@@ -379,7 +395,7 @@ export function predictionState(
     return isRight ? 'right' : 'wrong';
   }
   if (isUnfounded(progress)) return 'unfounded';
-  if (progress.isDifferent) return 'different';
+  if (progress.isDifferent && isTested(step, progress, at)) return 'different';
   const commands = commandsAfter(step, at);
   if (commands.length === 0) return 'later';
   const runs = commands.flatMap((command) => progress.runs?.[command] ?? []);

@@ -12,7 +12,7 @@ import { cardsOf, heldCommand, openCard, revealedParts } from '../progress/cards
 import type { StageCluster } from '../effects/rehearse';
 import { guide, newAttempt, NEW_GUIDE, survey, troubleOf } from '../guide';
 import type { Difference, Guidance, Observation, Rehearsal } from '../guide';
-import { repairsFor, repairStep, settingText, troubleText } from '../guide/telling';
+import { repairsFor, repairStep, runsBehind, settingText, troubleText } from '../guide/telling';
 import { isSameCommand } from '../progress/command-attempts';
 import { shellName, textOf, type Check, type Lab, type LabShell, type LabStep } from '../lab/lab';
 import { answerPart, noteEntered, predictionState } from '../progress/progress';
@@ -51,6 +51,8 @@ export class CarelessLearner extends Learner {
   readonly slow = new Set<Move>();
   /** Whether to watch during commands too, as the page does. That is slow, so forks don't. */
   watchesClosely = false;
+  /** Whether the learner uses other settings on purpose, so that only a consequence is an alarm. */
+  hasOwnSettings = false;
   private played = new Map<Move, boolean>();
   private state = NEW_GUIDE;
   private survey: Observation['survey'];
@@ -86,6 +88,15 @@ export class CarelessLearner extends Learner {
 
   get differences(): readonly Difference[] {
     return this.state.differences;
+  }
+
+  get consequence() {
+    return this.state.consequence;
+  }
+
+  /** The commands that **Compare both runs** plays for a difference. */
+  comparedRuns(difference: Difference) {
+    return runsBehind(difference, this.state, this.situation());
   }
 
   /** Whether the guide takes what the learner did for the command at this index in the step. */
@@ -258,7 +269,7 @@ export class CarelessLearner extends Learner {
       this.survey = { stamp, objects: await survey(reads, view, cluster.look) };
       return this.consult(scripts);
     }
-    const [difference] = this.differences;
+    const [difference] = this.hasOwnSettings && !this.consequence ? [] : this.differences;
     // untranslated: for lab authors
     this.alarm ??= this.trouble
       ? troubleText(this.trouble, view)

@@ -2,6 +2,8 @@
 import { labCluster } from '../../testing/lab-cluster';
 import { rehearse } from '../effects/rehearse';
 import { storedRehearsal } from '../effects/stored';
+import { parseLab } from '../format/read-lab';
+import { settingOf } from '../guide/words';
 import type { Lab, SolutionLine } from '../lab/lab';
 import { CarelessLearner } from '../slips/careless-learner';
 import { typed } from '../slips/slips';
@@ -40,3 +42,29 @@ export const moves = (lines: readonly string[]): SolutionLine[] =>
     if (first === 'click') return { kind: 'chaos', line: rest.join(' ') };
     return first.endsWith('$') ? typed(first.slice(0, -1), rest.join(' ')) : typed('node1', line);
   });
+
+export const block = (kind: string, text: string) => `~~~${kind}\n${text}\n~~~\n`;
+export const labOf = (setup: string, ...steps: string[]) =>
+  parseLab(
+    'x',
+    `---\nformat: 2\nengine: 29\nnodes: 1\n---\n${block('setup', setup)}${steps.map((text, i) => `## Step ${i}\n${text}So.\n`).join('')}`,
+  );
+
+export const told = ({ differences }: CarelessLearner) =>
+  differences.map(settingOf).map(({ name, own, lab }) => `${name}: ${own} / ${lab}`);
+
+export async function after(lab: Lab, step: number, ...lines: string[]) {
+  const learner = await learnerAt(lab, step);
+  await learner.follow(moves([...lines, 'wait 3']));
+  return learner;
+}
+
+export const verdicts = (learner: CarelessLearner) =>
+  learner.step.parts.flatMap(({ kind }, i) => (kind === 'prediction' ? learner.prediction(i) : []));
+
+export async function inNextStep(learner: CarelessLearner, ...lines: string[]) {
+  learner.next();
+  await learner.open();
+  await learner.follow(moves([...lines, 'wait 3']));
+  return learner;
+}

@@ -12,7 +12,7 @@ import { oneLine } from '../guide/words';
 import { textOf, type Lab, type SolutionLine } from '../lab/lab';
 import { CarelessLearner, type ForkableCluster } from '../slips/careless-learner';
 import { missedChanges, nearMisses } from './flags';
-import { WAYS } from './ways';
+import { WAYS, withLabel } from './ways';
 
 export interface WayFinding {
   readonly kind:
@@ -83,6 +83,20 @@ async function nearMissReport(
   return { way: 'a flag dropped or altered', commands: [], findings };
 }
 
+/** This learner keeps one cluster throughout the lab, because a setting may cost a verdict in a later step. */
+async function harmlessReport(learner: CarelessLearner): Promise<WayReport> {
+  await learner.open();
+  const { solution } = learner.step;
+  const lines = solution.map(withLabel);
+  const commands = lines
+    .filter((line) => !solution.includes(line))
+    .map(textOf)
+    .map(oneLine);
+  const findings = await findingsOf(learner, lines);
+  learner.next();
+  return { way: 'a label on each container and service so far', commands, findings };
+}
+
 const managersOf = (learner: CarelessLearner) =>
   Object.values(learner.view().screens).flatMap(({ name, raft }) => (raft?.leader ? name : []));
 
@@ -90,6 +104,7 @@ const managersOf = (learner: CarelessLearner) =>
 export async function* findWays(lab: Lab, cluster: ForkableCluster, rehearsal: Rehearsal) {
   const learner = new CarelessLearner(lab, cluster, rehearsal);
   await learner.begin();
+  const labeler = Object.assign(learner.fork(), { hasOwnSettings: true });
   for (const [index, { title, solution }] of lab.steps.entries()) {
     await learner.open();
     const start = learner.fork();
@@ -121,7 +136,8 @@ export async function* findWays(lab: Lab, cluster: ForkableCluster, rehearsal: R
       copy.patienceUs = cluster.now - start.cluster.now + MARGIN_US;
       reports.push({ way, commands, findings: await findingsOf(copy, lines) });
     }
-    if (own.length === 0) reports.push(await nearMissReport(start, effects));
+    const harmless = await harmlessReport(labeler);
+    if (own.length === 0) reports.push(harmless, await nearMissReport(start, effects));
     yield { title, reports };
     if (learner.unmet.length > 0) return;
     learner.next();

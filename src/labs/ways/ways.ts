@@ -60,6 +60,17 @@ const shortFlagsAndVariable = spelling((call, definition) => {
   return `D=${program}; ${call.replacedBy(['$D', ...words].join(' '))}`;
 });
 
+/** A setting that changes nothing: a label on each new container and service. */
+export function withLabel(line: SolutionLine): SolutionLine {
+  if (line.kind !== 'command' || line.typed === 'program') return line;
+  const call = callsIn(line.command.text).find(({ name }) =>
+    /^(container run|service create)$/.test(name),
+  );
+  return call
+    ? withText(line, rewritten(call, { flags: [...call.flags, ['label', 'mine=yes']] }))
+    : line;
+}
+
 const valueOf = ({ flags }: Call, flag: string) => flags.find(([name]) => name === flag)?.[1];
 const without = ({ flags }: Call, flag: string) => flags.filter(([name]) => name !== flag);
 

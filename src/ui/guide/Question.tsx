@@ -44,11 +44,11 @@ const PREDICTION_STATUS: Partial<Record<State, string>> = localized(() => ({
   waiting: t`Waiting for the result…`,
   'off-track': t`The command didn’t run as this step intends, so there’s no verdict yet. Check the earlier commands, and run it again. If that doesn’t help, reset the step.`,
   early: t`There’s no verdict until you’ve done the work above. Then run the command again.`,
-  different: t`Your run differs from the lab’s, so this prediction isn’t graded.`,
+  different: t`Your run went another way. Here’s what happens in the lab’s.`,
   unfounded: t`There’s no verdict yet, because the cluster isn’t in the state that this prediction assumes.`,
   unjudged: t`The cluster hasn’t reported the answer, so there’s no verdict.`,
   right: t`Your prediction was right.`,
-  wrong: t`Your prediction was wrong.`,
+  wrong: t`Surprise: that’s not what happened.`,
 }));
 const QUESTION_STATUS: Partial<Record<State, string>> = localized(() => ({
   checking: t`Checking…`,
@@ -89,6 +89,7 @@ export function Question({ step, at, question, isAction }: Props & { readonly is
     <form
       className="question"
       data-verdict={state}
+      data-prediction={isPrediction}
       data-action={isAction}
       ref={form}
       onSubmit={(event) => void confirm(event)}
@@ -111,6 +112,7 @@ export function Question({ step, at, question, isAction }: Props & { readonly is
       </fieldset>
       <div className="question-status" role="status" tabIndex={-1} ref={status}>
         {state !== 'open' && <p>{(isPrediction ? PREDICTION_STATUS : QUESTION_STATUS)[state]}</p>}
+        {state === 'different' && <LabAnswer question={question} />}
         {(hasVerdict || state === 'unjudged') && (
           <Feedback
             question={question}
@@ -224,6 +226,12 @@ export function Feedback({ question, answer, isAnswered, isWrong }: FeedbackProp
       {isWrong && see && <ReviewLink {...see} />}
     </>
   );
+}
+
+/** The lab's answer and its explanation, without a verdict on the learner's. */
+function LabAnswer({ question: { choices, answers, after } }: Pick<Props, 'question'>) {
+  const right = choices.filter(({ isRight }) => isRight).flatMap(({ text, why }) => [text, why]);
+  return [...right, answers[0], after].map((text) => text && <Prose key={text} markdown={text} />);
 }
 
 /** A command's trace arrives after its output. Until then, even the right command seems to be off track. */

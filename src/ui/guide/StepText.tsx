@@ -19,6 +19,7 @@ import {
   labText,
   langOf,
 } from '../../labs';
+import { untoldSettings } from '../../labs/guide';
 import { goalOf } from '../../labs/translation/check-words';
 import { Picture } from './challenge/Picture';
 import { lazyPart } from '../errors/lazy-part';
@@ -28,6 +29,7 @@ import { currentAction } from './current-action';
 import { Earlier } from './Earlier';
 import { explainWords } from './explain';
 import { FileBlock } from './FileBlock';
+import { useGuide } from './guide-store';
 import { Hints } from './Hints';
 import { htmlOf, ProseHtml } from './Prose';
 import { Question } from './Question';
@@ -36,13 +38,13 @@ import { HeldNote, StepCard } from './StepCard';
 import { DRAFT, urlOption, useLab } from '../lesson/lab-store';
 import { WhatIfButton } from './WhatIfButton';
 import { WhileOnTrack } from './WhileOnTrack';
-import { WithLabCommand } from './WithLabCommand';
 
 const ExperimentCard = lazyPart(() => import('./ExperimentCard').then((m) => m.ExperimentCard));
 const IncidentLine = lazyPart(() => import('./incident/IncidentLine').then((m) => m.IncidentLine));
 const PlacementNote = lazyPart(() =>
   import('./practice/PlacementNote').then((m) => m.PlacementNote),
 );
+const QuietDifference = lazyPart(() => import('./QuietDifference').then((m) => m.QuietDifference));
 const Score = lazyPart(() => import('./challenge/Score').then((m) => m.Score));
 
 interface Props {
@@ -81,7 +83,9 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
             parts={card.map((i) => step.parts[i]!)}
             age={Math.max(0, open - index)}
           >
-            {index === open && <WithLabCommand />}
+            {index === open && progress.isDifferent && (
+              <h2 className="guide-lab-run">{t`With the lab’s command`}</h2>
+            )}
             {card.map(
               (i) =>
                 i < shown && (
@@ -96,9 +100,18 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
             parts={cards[open]!.map((i) => step.parts[i]!)}
           />
         )}
+        <OtherSettings />
       </WhileOnTrack>
     </>
   );
+}
+
+/** Once a setting has a consequence, the adviser tells it instead. */
+function OtherSettings() {
+  const isFurthest = useLab(({ progress, reached }) => progress.step === reached);
+  const guide = useGuide();
+  const differences = isFurthest && !guide.consequence ? untoldSettings(guide) : [];
+  return differences.length > 0 && <QuietDifference differences={differences} />;
 }
 
 interface PartProps {

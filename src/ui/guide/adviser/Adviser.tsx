@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../i18n';
-import { isBlocking, keyOf, troubleOf } from '../../../labs/guide';
+import { troubleOf } from '../../../labs/guide';
 import { lazyPart } from '../../errors/lazy-part';
 import { isBusy, useLab } from '../../lesson/lab-store';
 import { useWhy } from '../../lesson/why-store';
@@ -44,14 +44,11 @@ function useDiagnosis(): Message | undefined {
   const isOwn = trouble && 'aspect' in trouble && (trouble.version?.line ?? -1) >= 0;
   if (maySpeak && trouble && !(isOwn && spoken?.advice.kind === 'finding'))
     return { key: 'trouble', kind: 'trouble', label: t`Problem with this step`, body: <Trouble /> };
-  const differences = guide.differences.filter(
-    (each) => !isBlocking(each) && !guide.said.includes(keyOf(each)),
-  );
   // A typo is newer than the difference, and says nothing about it.
   const isTypo = spoken?.advice.kind === 'tip' && !spoken.advice.remark.needsFix;
-  if (maySpeak && differences.length > 0 && !isTypo) {
+  if (maySpeak && guide.consequence && !isTypo) {
     const diagnosis = spoken && <Diagnosis spoken={spoken} isBrief />;
-    const body = <Difference differences={differences}>{diagnosis}</Difference>;
+    const body = <Difference>{diagnosis}</Difference>;
     return { key: 'difference', kind: 'difference', label: t`Difference from the lab`, body };
   }
   return (

@@ -1,41 +1,35 @@
-/** The adviser's message that the learner's run differs from the lab's, and what followed from that. */
+/** The adviser's message about what followed from a setting that differs from the lab's. */
 import type { ReactNode } from 'react';
 import { t } from '../../../i18n';
-import type { Difference as Found } from '../../../labs/guide';
-import { runsBehind, settingOf, settingText } from '../../../labs/guide/telling';
-import { statementText } from '../../../model/story';
+import { untoldSettings, type Difference as Found } from '../../../labs/guide';
+import { consequenceText, runsBehind, settingOf, settingText } from '../../../labs/guide/telling';
 import { rich } from '../../kit/language';
 import { useLab } from '../../lesson/lab-store';
-import { useCommands, type CommandRecord } from '../../state/command-store';
-import { useBeats } from '../../state/use-beats';
+import { host } from '../../state/cluster';
 import { canCompareRuns, compareRuns } from '../../views/what-if/compare-runs';
 import { useGuide } from '../guide-store';
 import { observation } from '../observation';
 import { currentRepairs, repair } from '../run-repair';
+import { planOf } from './Trouble';
 
 const MAX_ROWS = 3;
 
 interface Props {
-  readonly differences: readonly Found[];
-  /** The diagnosis of a failure that followed, which takes the story's place. */
+  /** The diagnosis of a failure that followed. */
   readonly children?: ReactNode;
 }
 
-export function Difference({ differences, children }: Props) {
+export function Difference({ children }: Props) {
+  const guide = useGuide();
+  // A setting from this step is a likelier cause than one that has been harmless so far.
+  const untold = untoldSettings(guide);
+  const differences = untold.length > 0 ? untold : guide.differences;
   const runs = differences
-    .map((each) => ({ each, runs: runsBehind(each, useGuide.getState(), observation()) }))
+    .map((each) => ({ each, runs: runsBehind(each, guide, observation()) }))
     .find((found) => found.runs);
-  const command = useCommands((s) => s.commands.findLast(({ facts }) => facts?.changeCount));
-  const hasPrediction = useLab(({ lab, progress }) =>
-    lab.steps[progress.step]!.parts.some(
-      ({ kind }, i) =>
-        kind === 'prediction' &&
-        progress.answered.includes(i) &&
-        progress.outcomes?.[i] !== 'known',
-    ),
-  );
   const isSolved = useLab(({ progress }) => progress.results.every(({ done }) => done));
-  const undo = currentRepairs().find(({ kind }) => kind === 'rewind') ?? currentRepairs()[0];
+  const repairs = currentRepairs(differences[0]);
+  const undo = repairs.find(({ kind }) => kind === 'rewind') ?? (isSolved ? undefined : repairs[0]);
   const compare = () =>
     void compareRuns({
       ...runs!.runs!,
@@ -44,7 +38,7 @@ export function Difference({ differences, children }: Props) {
     });
   return (
     <>
-      <h2>{t`You did it differently`}</h2>
+      <h2>{guide.consequence && consequenceText(guide.consequence)}</h2>
       <dl className="adviser-settings">
         {differences.slice(0, MAX_ROWS).map((each) => (
           <Row
@@ -55,20 +49,20 @@ export function Difference({ differences, children }: Props) {
         ))}
       </dl>
       {differences.length > MAX_ROWS && <More differences={differences.slice(MAX_ROWS)} />}
-      {(!isSolved && children) || (
-        <p>
-          {runs && command && <Story command={command} />}
-          {hasPrediction && t`Your prediction isn’t graded.`}
-        </p>
-      )}
+      {!isSolved && children}
       <div className="adviser-choices">
         {runs && canCompareRuns() && (isSolved || !children) && (
           <button type="button" className="adviser-action" onClick={compare}>
             {t`Compare both runs`}
           </button>
         )}
-        {undo && undo.kind !== 'commands' && (
-          <button type="button" className="adviser-why" onClick={() => void repair(undo)}>
+        {undo && host().can.rewind && (
+          <button
+            type="button"
+            className="adviser-why"
+            title={planOf(undo)}
+            onClick={() => void repair(undo)}
+          >
             {undo.kind === 'rewind' ? t`Rewind` : t`Repair`}
           </button>
         )}
@@ -77,7 +71,7 @@ export function Difference({ differences, children }: Props) {
   );
 }
 
-function More({ differences }: Pick<Props, 'differences'>) {
+function More({ differences }: { readonly differences: readonly Found[] }) {
   const names = [...new Set(differences.map((each) => settingOf(each).name))];
   const settings = <code>{names.join(', ')}</code>;
   return <p>{rich`Also different: ${settings}.`}</p>;
@@ -104,14 +98,4 @@ function Row({
       <dd>{own && lab ? rich`${mine}, not ${wanted}` : own ? added : omitted}</dd>
     </div>
   );
-}
-
-/** The story's first beat only repeats the command, and the story itself shows a good outcome. */
-function Story({ command }: { readonly command: CommandRecord }) {
-  const beats = useBeats(command);
-  const middle = beats.filter(
-    ({ tone, isOutcome }, i) => tone === 'broken' || (i > 0 && !isOutcome),
-  );
-  const told = middle.length > 0 ? middle.slice(-2) : beats.slice(-1);
-  return <span className="adviser-story">{told.map((beat) => t`${statementText(beat)}. `)}</span>;
 }

@@ -1,0 +1,125 @@
+/** Tests that another setting counts only by what follows from it. */
+import { describe, expect, test } from 'vitest';
+import { ownLab } from '../../testing/own-labs';
+import { after, block, inNextStep, labOf, moves, told, verdicts } from '../testdata/learner';
+
+const RUN = 'docker run -d --name web';
+
+describe('in the first lab', () => {
+  const lab = ownLab('01-first-container');
+
+  test.each(['curl localhost', 'wget -qO- node1'])(
+    'nginx:alpine costs `%s` no verdict',
+    async (line) => {
+      const learner = await after(lab, 1, `${RUN} nginx:alpine`);
+      expect([told(learner), learner.consequence]).toEqual([
+        ['image: nginx:alpine / nginx'],
+        undefined,
+      ]);
+      await inNextStep(learner, 'docker ps');
+      await inNextStep(learner, line);
+      expect([verdicts(learner), learner.consequence]).toEqual([['wrong'], undefined]);
+    },
+  );
+
+  test('a published port makes the request work, so the lab’s answer isn’t asserted', async () => {
+    const learner = await after(lab, 1, `${RUN} -p 80:80 nginx`);
+    await inNextStep(learner, 'docker ps');
+    await inNextStep(learner, 'curl localhost');
+    expect([verdicts(learner), learner.consequence]).toEqual([
+      ['different'],
+      { kind: 'succeeded' },
+    ]);
+  });
+
+  test('the attempt that led to the present state is compared', async () => {
+    const run = 'docker run -d --name site -p';
+    const last = `${run} 8080:80 nginx:alpine`;
+    const learner = await after(lab, 4, `${run} 80:8080 nginx`, last, 'docker rm -f site', last);
+    expect(learner.comparedRuns(learner.differences[0]!)!.own).toEqual([
+      { node: 'node1', text: last },
+    ]);
+  });
+});
+
+test('a Compose file in another order and spelling is the same file', async () => {
+  const write = (port: number) =>
+    `mkdir -p shop; echo 'services: {web: {ports: ["${port}:80"], image: nginx:latest}}' > shop/compose.yaml`;
+  const learner = await after(ownLab('05-compose'), 2, write(8081));
+  expect(told(learner)).toEqual([
+    'shop/compose.yaml: services.web.ports: 8081:80 / services.web.ports: 8080:80',
+  ]);
+  await learner.follow(moves([write(8080), 'wait 3']));
+  expect(told(learner)).toEqual([]);
+});
+
+describe('a prediction with a claim', () => {
+  const lab = labOf(
+    'true',
+    block('run', `${RUN} -e A=one nginx:alpine`),
+    block('predict', 'Well?\n= one\nexpect: node1 printed "A=one"') +
+      block('run', 'docker exec web env'),
+  );
+
+  test.each([
+    ['-e A=one -e B=2', 'docker exec web env', 'wrong', undefined],
+    ['-e A=two', 'docker exec web env', 'different', { kind: 'output' }],
+    ['-e A=two', 'docker exec web printenv', 'different', { kind: 'output' }],
+    ['-e A=two', 'true', 'run', undefined],
+  ])('after %s and `%s` is %s', async (flags, line, verdict, consequence) => {
+    const learner = await inNextStep(await after(lab, 1, `${RUN} ${flags} nginx:alpine`), line);
+    expect([verdicts(learner), learner.consequence]).toEqual([[verdict], consequence]);
+  });
+});
+
+describe('a prediction without a claim', () => {
+  const start = (flags: string) => `${RUN} ${flags} nginx:alpine`;
+  const lab = labOf(
+    'true',
+    block('run', start('-p 80:80')),
+    block('predict', 'Well?\n= yes') + block('run', 'curl localhost'),
+  );
+
+  test('is graded if the outcome is the same', async () => {
+    const learner = await inNextStep(
+      await after(lab, 1, start('-p 80:80 -e A=1')),
+      'curl localhost',
+    );
+    expect([verdicts(learner), learner.consequence]).toEqual([['wrong'], undefined]);
+  });
+
+  test('is graded after another outcome only once it is repaired and tested again', async () => {
+    const learner = await inNextStep(await after(lab, 1, start('-p 81:80')), 'curl localhost');
+    expect([verdicts(learner), learner.consequence, learner.hold]).toEqual([
+      ['different'],
+      { kind: 'failed' },
+      undefined,
+    ]);
+    await learner.follow(moves([`docker rm -f web; ${start('-p 80:80')}`, 'wait 3']));
+    expect([told(learner), verdicts(learner)]).toEqual([[], ['run']]);
+    await learner.follow(moves(['curl localhost']));
+    expect(verdicts(learner)).toEqual(['wrong']);
+  });
+});
+
+test('a change that an earlier setting prevents is a consequence', async () => {
+  const touch = 'docker exec web touch /note';
+  const lab = labOf('true', block('run', `${RUN} alpine sleep 1d`), block('run', touch));
+  const learner = await inNextStep(
+    await after(lab, 1, `${RUN} --read-only alpine sleep 1d`),
+    touch,
+  );
+  expect(learner.consequence).toEqual({ kind: 'failed' });
+});
+
+test('so is a goal that doesn’t come true in time', async () => {
+  const start = (probe: string) => `${RUN} --health-interval 5s --health-cmd ${probe} nginx:alpine`;
+  const lab = labOf(
+    'true',
+    block('run', start('true')) + block('check', 'container web is healthy on node1'),
+  );
+  const learner = await after(lab, 1, start('false'));
+  expect(learner.consequence).toBeUndefined();
+  await learner.follow(moves(['wait 60']));
+  expect(learner.consequence).toEqual({ kind: 'unmet', check: learner.step.checks[0] });
+});
