@@ -66,6 +66,9 @@ test('a demo is read in the gallery and presented', async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto('./?demos');
     await expect(page.locator('.gallery li')).toHaveCount(DEMOS.length);
+    const easy = page.locator('.gallery-easy').getByRole('link', { name: 'Watch' });
+    await expect(easy).toContainText(['Killed container', 'Worker crash', 'Bad update']);
+    await expect(easy.first()).toBeInViewport({ ratio: 1 });
     const thumbnail = page.locator('.gallery li .scene-picture').first();
     const before = await thumbnail.innerHTML();
     await page.getByRole('button', { name: 'Play the pictures' }).click();

@@ -2,11 +2,12 @@
 import { demoText } from '../../../labs';
 import { useEffect, useState } from 'react';
 import { form, plural, t } from '../../../i18n';
-import { DEMOS, type Demo } from '../../../host';
+import type { Demo } from '../../../host';
 import { markdownHtml } from '../../../labs/markdown';
 import { useIsPhone } from '../../kit/use-is-phone';
 import { ScenePicture } from '../../views/diagram/ScenePicture';
 import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
+import { demoAfter } from './order';
 import { stillsOf } from './stills';
 import { Logo } from '../../runs/Logo';
 import { LanguageMenu } from '../../kit/translation/LanguageMenu';
@@ -44,7 +45,7 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
   });
   const { scene, view, highlight, text, notes, seconds } = stills[at]!;
   const [number, total] = [at + 1, stills.length];
-  const next = DEMOS[(DEMOS.indexOf(demo) + 1) % DEMOS.length]!;
+  const next = demoAfter(demo);
   return (
     <div className="gallery explainer">
       <header>

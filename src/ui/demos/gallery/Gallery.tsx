@@ -1,9 +1,11 @@
 /** The list of failure demos. Each thumbnail steps through its demo's pauses. */
 import { demoText } from '../../../labs';
+import { Play, Presentation } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { t } from '../../../i18n';
-import { demoGroups, type Demo } from '../../../host';
+import { inContext, t } from '../../../i18n';
+import type { Demo } from '../../../host';
 import { ScenePicture } from '../../views/diagram/ScenePicture';
+import { EASY_DEMOS, OTHER_GROUPS } from './order';
 import { stillsOf } from './stills';
 import { Logo } from '../../runs/Logo';
 import { LanguageMenu } from '../../kit/translation/LanguageMenu';
@@ -33,7 +35,15 @@ export function Gallery({ unknown }: { readonly unknown: string }) {
         <h1>{t`Failure demos`}</h1>
         <p>{t`See what a swarm does when something breaks. Each demo takes about a minute.`}</p>
         {unknown !== '' && <p role="alert">{t`There is no demo named “${unknown}”.`}</p>}
-        {demoGroups().map(([title, demos]) => (
+        <section className="gallery-easy">
+          <h2 className="visually-hidden">{t`Start here`}</h2>
+          <ul>
+            {EASY_DEMOS.map((demo) => (
+              <Card key={demo.name} demo={demo} frame={frame} />
+            ))}
+          </ul>
+        </section>
+        {OTHER_GROUPS.map(({ title, demos }) => (
           <section key={title}>
             <h2>{demoText(title)}</h2>
             <ul>
@@ -55,14 +65,19 @@ function Card({ demo, frame }: { readonly demo: Demo; readonly frame: number }) 
     <li>
       <a href={`?demos=${demo.name}`}>
         <div aria-hidden>
-          <ScenePicture scene={scene} view={view} />
+          <ScenePicture scene={scene} view={view} isNarrow={EASY_DEMOS.includes(demo)} />
         </div>
         <h3>{demoText(demo.title)}</h3>
         <p>{demoText(demo.summary)}</p>
+        <span className="gallery-watch">
+          <Play size={14} fill="currentColor" aria-hidden /> {inContext('a demo')`Watch`}
+        </span>
       </a>
-      <a className="gallery-present" href={`?stage=${demo.name}`}>
-        {t`Present`}
-        <span className="visually-hidden"> {demoText(demo.title)}</span>
+      <a className="gallery-present" href={`?stage=${demo.name}`} title={t`Present`}>
+        <Presentation size={16} aria-hidden />
+        <span className="visually-hidden">
+          {t`Present`} {demoText(demo.title)}
+        </span>
       </a>
     </li>
   );
