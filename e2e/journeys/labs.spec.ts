@@ -6,6 +6,7 @@ import { button, shot } from '../helpers/class-steps';
 import { start, test } from '../helpers/journey';
 import { expectFirstStep } from '../helpers/language-steps';
 import { chooseTool } from '../helpers/menu';
+import { onScreen } from '../helpers/on-screen';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
 
 const block = (kind: string, ...lines: string[]) => `~~~${kind}\n${lines.join('\n')}\n~~~`;
@@ -232,6 +233,31 @@ test('a lesson is tried on a copy, and an outdated one opens on an older Docker'
 
 test('a lab is found in the catalog, and notices another setting', async ({ page }) => {
   await openPage(page, '/?nodes=1#labs');
+  await test.step('the first screen has at most 150 words, with and without progress', async () => {
+    const catalog = page.getByRole('dialog', { name: 'Labs' });
+    const expectFewWords = async (card: string) => {
+      await expect(catalog.getByRole('link', { name: card })).toBeVisible();
+      for (const tab of await catalog.getByRole('tab').all()) {
+        await tab.click();
+        await catalog.evaluate((dialog) => dialog.scrollTo(0, 0));
+        const { words, controls } = await onScreen(page);
+        expect(words.join(' ')).toContain(card);
+        expect(words.length, words.join(' ')).toBeLessThanOrEqual(150);
+        expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(24);
+      }
+    };
+    const viewport = page.viewportSize()!;
+    await page.setViewportSize({ width: 1366, height: 657 });
+    await expectFewWords('Start here');
+    await catalog
+      .getByLabel('Import progress')
+      .setInputFiles('src/ui/guide/testdata/progress-v1.json');
+    await expectFewWords('Continue');
+    await catalog.getByRole('button', { name: 'Reset progress' }).click();
+    await catalog.getByRole('button', { name: 'Reset', exact: true }).click();
+    await catalog.getByRole('tab', { name: 'New to Docker' }).click();
+    await page.setViewportSize(viewport);
+  });
   await page
     .getByRole('dialog', { name: 'Labs' })
     .getByRole('link', { name: ownLab('01-first-container').title, exact: true })

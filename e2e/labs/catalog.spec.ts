@@ -8,13 +8,16 @@ import { skipPreloading } from '../helpers/preloading';
 test.beforeEach(skipPreloading);
 
 const catalogOf = (page: Page) => page.getByRole('dialog', { name: 'Labs' });
-const cardOf = (page: Page, id: string) => page.locator(`.lab-card:has(h2 [href="?lab=${id}"])`);
+const cardOf = (page: Page, id: string) =>
+  page.locator(`.lab-card:has(:is(h2, h3) [href="?lab=${id}"])`);
 
 test('a new visitor finds a lab by path and by search', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('link', { name: 'Labs' }).click();
   const catalog = catalogOf(page);
-  await expect(cardOf(page, '01-first-container')).toContainText('Start here');
+  await expect(catalog.getByRole('link', { name: 'Start here' })).toContainText(
+    ownLab('01-first-container').title,
+  );
   await accessible(page);
   await page.keyboard.type('quorom');
   await expect(catalog.getByRole('status')).toContainText('match “quorum”');
@@ -24,7 +27,7 @@ test('a new visitor finds a lab by path and by search', async ({ page }) => {
   await expect(cardOf(page, '03-quorum')).toContainText(ownLab('03-quorum').summary!);
   await page.keyboard.press('Escape');
   await catalog.getByRole('tab', { name: 'Know Docker, new to Swarm' }).click();
-  await expect(cardOf(page, '91-swarm-review')).toContainText('Review quiz');
+  await expect(cardOf(page, '91-swarm-review')).toContainText(ownLab('91-swarm-review').title);
 
   await page.keyboard.press('Control+Shift+K');
   await page.keyboard.type('bind mounts');
@@ -43,10 +46,9 @@ test('the catalog remembers progress, on a phone too', async ({ page }) => {
   await expect(page.getByRole('heading', { name: steps[1]!.title })).toBeVisible();
   await chooseFromMenu(page, 'All labs');
   await expect(cardOf(page, id)).toContainText(`Step 2 of ${steps.length}`);
+  await page.getByRole('searchbox').fill('Dockerfile');
   const first = ownLab(requires![0]!).title;
-  await cardOf(page, id)
-    .getByRole('link', { name: `Not done: ${first}` })
-    .click();
+  await cardOf(page, id).getByRole('link', { name: first }).click();
   await expect(page.locator('.bar-lab')).toHaveText(first);
   await chooseFromMenu(page, 'All labs');
   const catalog = catalogOf(page);

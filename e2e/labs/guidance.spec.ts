@@ -16,7 +16,10 @@ test('a lab that was skipped to its end stays open', async ({ page }) => {
   }
   await expect(page.getByText('the lab isn’t marked as done')).toBeVisible();
   await chooseFromMenu(page, 'All labs');
-  await expect(page.getByRole('dialog', { name: 'Labs' })).toContainText(/\d+ in total/);
+  await expect(page.locator('.lab-card:has(h3 [href$="91-swarm-review"])')).toHaveAttribute(
+    'data-status',
+    'begun',
+  );
 });
 
 test('the guide shows the actual tokens, and a mistake gets a helpful hint', async ({ page }) => {

@@ -106,7 +106,10 @@ test('lab progress is imported, continued and exported', async ({ page }) => {
   await catalog.getByLabel('Import progress').setInputFiles('package.json');
   await expect(catalog.getByRole('alert')).toContainText('it is not a lab progress file');
   await catalog.getByLabel('Import progress').setInputFiles(file);
-  await expect(catalog.locator('header').getByText(/^2 of \d+ done$/)).toBeVisible();
+  for (const name of ['Here for Raft and gossip', 'Challenges']) {
+    await catalog.getByRole('tab', { name }).click();
+    await expect(catalog.getByText(/^1 of \d+ done$/)).toBeVisible();
+  }
   await accessible(page);
   const exported = await downloadBy(catalog.getByRole('button', { name: 'Export progress' }));
   expect(JSON.parse(String(exported))).toMatchObject({

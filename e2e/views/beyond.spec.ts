@@ -18,7 +18,7 @@ test('a challenge shows its goal and remembers the lowest command count', async 
   await type(page, 'node1', 'docker update --restart always web', /^web$/m);
   await expect(counts).toHaveText(['2', '2', '1']);
   await chooseFromMenu(page, 'All labs');
-  await expect(page.locator('.lab-card:has(h2 [href$="14-after-the-restart"])')).toContainText(
+  await expect(page.locator('.lab-card:has(h3 [href$="14-after-the-restart"])')).toContainText(
     'Done in 2 commands',
   );
 });

@@ -14,8 +14,6 @@ const UNSEEN = [
   '[data-card=canvas] > :not(.card-canvas), [data-card=terminal] > :not(.card-terminal)',
   // A run is named after a command, which may be of any length.
   '.runs-name',
-  // A lab lists only the keywords that fit in one line.
-  '.lab-card-keywords > :not(:first-child)',
 ];
 
 /** All text that is shown or read aloud, each with the class of a nearby element. Runs in the page. */

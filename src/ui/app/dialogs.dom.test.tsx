@@ -115,7 +115,7 @@ test('the catalog corrects a search, and Escape clears it before it closes', asy
   await user.keyboard('{Escape}');
   expect(await valueOf('Search labs')).toBe('');
   await click(/Know Docker, new to Swarm/, 'tab');
-  expect(document.querySelector('h2 [href="?lab=91-swarm-review"]')).not.toBeNull();
+  expect(document.querySelector('h3 [href="?lab=91-swarm-review"]')).not.toBeNull();
   await user.keyboard('{Escape}');
   expect(textsOf('dialog')).toEqual([]);
 });
@@ -125,12 +125,12 @@ test('the catalog imports, exports and resets progress', async () => {
   await upload('Import progress', 'other.json', '[]');
   await expectAlert('other.json was not imported');
   await upload('Import progress', 'progress.json', readGolden('samples', 'lab-progress.json'));
-  await expectText(/\d+ of \d+ done.*Imported the progress/s);
+  await expectText(/Continue where you left off.*Imported the progress/s);
   const { labs } = JSON.parse(String(await downloaded('Export progress'))) as { labs: object };
   await click('Reset progress');
   expect(Object.keys(readRecords())).toEqual(Object.keys(labs));
   await click('Reset');
-  await expectText(/\d+ in total.*Your progress was reset/s);
+  await expectText(/Start here.*Your progress was reset/s);
   expect(readRecords()).toEqual({});
 });
 

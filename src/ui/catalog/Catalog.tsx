@@ -15,15 +15,15 @@ import { setCatalog } from '../state/page-store';
 import { countOf, useSiteLabs } from '../guide/workshop/site-labs';
 import { addressOf } from '../guide/workshop/Collection';
 import './catalog.css';
+import { Continue } from './Continue';
 import { LabList } from './LabList';
-import { leftLab, nextLab } from '../guide/next-lab';
 import { chosenLab, openLab } from './open-lab';
 import { Paths } from './Paths';
 import { ProgressFooter } from './ProgressFooter';
 import { searchLabs, similarQueries } from './search';
-import { Shortcuts } from './Shortcuts';
 import { mainPages, pagesMatching, teachUrl, useFoundPages } from './site-pages';
 import { SiteLabs } from './SiteLabs';
+import { suggestedLab } from './suggested-lab';
 
 // translators: Search suggestions, separated by commas. Use words from the labs' titles or search terms.
 const popularQueries = () =>
@@ -40,9 +40,6 @@ export function Catalog() {
   const field = useRef<HTMLInputElement>(null);
   const isSearching = query.trim() !== '';
   const link = lessonLink(query);
-  const done = LAB_INDEX.filter(({ id }) => records[id]?.isDone).length;
-  const builtIn = LAB_INDEX.length;
-  const total = builtIn + countOf(useSiteLabs(''));
   const search = (text: string) => {
     setQuery(text);
     field.current?.focus();
@@ -54,7 +51,6 @@ export function Catalog() {
         <div className="catalog-name">
           <Logo />
           <h1>{t`Labs`}</h1>
-          <p>{done === 0 ? t`${total} in total` : t`${done} of ${builtIn} done`}</p>
         </div>
         <SearchField ref={field} query={query} search={search} />
         <div className="catalog-end">
@@ -79,7 +75,7 @@ export function Catalog() {
         ) : (
           <>
             <SiteLabs query="" />
-            <Shortcuts records={records} />
+            <Continue records={records} />
             <Paths records={records} selected={path} onSelect={setPath} />
           </>
         )}
@@ -94,7 +90,7 @@ function firstPath(records: LabRecords): string {
   const open = labCard(chosenLab() ?? '');
   // A practice task is listed under the path that teaches it.
   const chosen = open?.kind === 'practice' ? labCard(open.requires[0]!) : open;
-  return (chosen ?? leftLab(records) ?? nextLab(records) ?? LAB_INDEX[0]!).path;
+  return (chosen ?? suggestedLab(records) ?? LAB_INDEX[0]!).path;
 }
 
 interface SearchProps {

@@ -1,7 +1,8 @@
-/** A list of labs as cards: those of a learning path, or search results. */
+/** A list of labs as rows: the titles of a chapter, or search results with their details. */
 import { form, inContext, localized, plural, t } from '../../i18n';
 import { labText } from '../../labs';
-import { Circle, CircleCheck, CircleDashed } from 'lucide-react';
+import { Check } from 'lucide-react';
+import { createElement } from 'react';
 import { labCard, type LabCard } from '../../labs/built-in/catalog-index';
 import { realLimit, realVariation } from '../../labs/built-in/real-limits';
 import { currentMode } from '../state/cluster';
@@ -9,8 +10,8 @@ import type { LabRecords } from '../lesson/lab-records';
 import './lab-list.css';
 import { LabLink } from './LabLink';
 import { formatStep, statusOf } from '../guide/next-lab';
-import { keywordsOf } from './search';
 import { Thumbnail } from './thumbnail/Thumbnail';
+import { topicIcon } from './thumbnail/topic-icons';
 
 interface Item {
   readonly lab: LabCard;
@@ -21,8 +22,7 @@ interface Item {
 interface Props {
   readonly items: readonly Item[];
   readonly records: LabRecords;
-  /** Numbers the labs, and points out the first one that isn't done. */
-  readonly isPath?: boolean;
+  readonly isChapter?: boolean;
 }
 
 const KINDS = localized(() => ({
@@ -33,37 +33,20 @@ const KINDS = localized(() => ({
   practice: '',
 }));
 
-export function LabList({ items, records, isPath = false }: Props) {
-  const next = isPath ? items.findIndex(({ lab }) => !records[lab.id]?.isDone) : -1;
+export function LabList({ items, records, isChapter = false }: Props) {
   return (
     <ol className="lab-list">
       {items.map(({ lab, command }, i) => (
-        <li key={lab.id} className="lab-card" data-kind={lab.kind}>
-          <Thumbnail lab={lab} />
-          <div className="lab-card-head">
-            <h2>
-              {isPath && <span aria-hidden>{i + 1}</span>}
-              <LabLink id={lab.id}>{labText(lab.title)}</LabLink>
-            </h2>
-            <p>{labText(lab.summary)}</p>
-          </div>
-          <p className="lab-card-keywords">
-            {command !== undefined && <code>{command}</code>}
-            {keywordsOf(lab).map((keyword) => (
-              <span key={keyword}>{keyword} </span>
-            ))}
-          </p>
+        <li key={lab.id} className="lab-card" data-status={statusOf(lab.id, records)}>
+          {isChapter ? (
+            <ChapterEntry lab={lab} above={items.slice(0, i)} records={records} />
+          ) : (
+            <SearchResult lab={lab} command={command} records={records} />
+          )}
           <div className="lab-card-facts">
-            {i === next && statusOf(lab.id, records) === 'open' && (
-              <b data-tone="next">{i === 0 ? t`Start here` : inContext('the next lab')`Next`}</b>
-            )}
+            {!isChapter && lab.kind !== 'lesson' && <b>{KINDS[lab.kind]}</b>}
             <Progress lab={lab} records={records} />
-            {lab.kind !== 'lesson' && !(isPath && lab.kind === 'challenge') && (
-              <b>{KINDS[lab.kind]}</b>
-            )}
-            <span>{t`${lab.minutes} min`}</span>
-            {currentMode() === 'real' && <RealMark id={lab.id} />}
-            <Prerequisites lab={lab} records={records} />
+            <RealMark id={lab.id} />
           </div>
         </li>
       ))}
@@ -71,52 +54,76 @@ export function LabList({ items, records, isPath = false }: Props) {
   );
 }
 
-interface LabProps {
-  readonly lab: LabCard;
+interface LabProps extends Item {
   readonly records: LabRecords;
+}
+
+const missingLabs = (lab: LabCard, records: LabRecords) =>
+  lab.requires.flatMap((id) => labCard(id) ?? []).filter(({ id }) => !records[id]?.isDone);
+
+function ChapterEntry({ lab, above, records }: LabProps & { readonly above: readonly Item[] }) {
+  const icon = records[lab.id]?.isDone ? Check : topicIcon(lab);
+  // The order of the chapters already shows the prerequisites within a path. A chapter names any other once.
+  const elsewhere = missingLabs(lab, records).filter(
+    ({ id, path }) => path !== lab.path && !above.some((item) => item.lab.requires.includes(id)),
+  );
+  return (
+    <>
+      {createElement(icon, { className: 'lab-card-icon', size: 18, 'aria-hidden': true })}
+      <div>
+        <h3 title={labText(lab.summary)}>
+          <LabLink id={lab.id}>{labText(lab.title)}</LabLink>
+        </h3>
+        <Prerequisites labs={elsewhere} />
+      </div>
+    </>
+  );
+}
+
+function SearchResult({ lab, command, records }: LabProps) {
+  return (
+    <>
+      <Thumbnail lab={lab} />
+      <div>
+        <h2>
+          <LabLink id={lab.id}>{labText(lab.title)}</LabLink>
+        </h2>
+        <p>{labText(lab.summary)}</p>
+        {command !== undefined && <code>{command}</code>}
+        <Prerequisites labs={missingLabs(lab, records)} />
+      </div>
+    </>
+  );
 }
 
 function Progress({ lab, records }: LabProps) {
   const record = records[lab.id];
-  if (!record || statusOf(lab.id, records) === 'open') return null;
+  if (!record || statusOf(lab.id, records) === 'open') return <span>{t`${lab.minutes} min`}</span>;
   const { fewest } = record;
-  return record.isDone ? (
-    <b data-tone="done">
-      <CircleCheck size={14} aria-hidden />{' '}
-      {fewest === undefined
-        ? inContext('status of a lab')`Done`
-        : plural(fewest, form`Done in ${fewest} command`, form`Done in ${fewest} commands`)}
-    </b>
-  ) : (
-    <b data-tone="begun">
-      <CircleDashed size={14} aria-hidden /> {formatStep(record)}
-    </b>
-  );
+  const done =
+    fewest === undefined
+      ? inContext('status of a lab')`Done`
+      : plural(fewest, form`Done in ${fewest} command`, form`Done in ${fewest} commands`);
+  return <b className="lab-card-progress">{record.isDone ? done : formatStep(record)}</b>;
 }
 
 /** A label on the labs that real engines can't finish. The lab's first step says why. */
-function RealMark({ id }: { readonly id: string }) {
-  const limit = realLimit(id, realVariation(id));
+export function RealMark({ id }: { readonly id: string }) {
+  const limit = currentMode() === 'real' && realLimit(id, realVariation(id));
   if (!limit) return null;
   return <b>{limit.where ? t`May need the simulator` : t`Simulator only`}</b>;
 }
 
-function Prerequisites({ lab, records }: LabProps) {
-  const labs = lab.requires.flatMap((id) => labCard(id) ?? []);
+function Prerequisites({ labs }: { readonly labs: readonly LabCard[] }) {
   if (labs.length === 0) return null;
   return (
-    <span className="lab-card-requires">
+    <p className="lab-card-requires">
       {t`Requires`}{' '}
       {labs.map(({ id, title }) => (
         <LabLink key={id} id={id}>
-          {records[id]?.isDone ? (
-            <CircleCheck size={12} data-tone="done" role="img" aria-label={t`Done:`} />
-          ) : (
-            <Circle size={12} role="img" aria-label={t`Not done:`} />
-          )}
-          <span title={labText(title)}>{labText(title)}</span>
+          {labText(title)}
         </LabLink>
       ))}
-    </span>
+    </p>
   );
 }

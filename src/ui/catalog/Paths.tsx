@@ -1,16 +1,16 @@
-/** The catalog's entry points, one for each learning path, and the labs of the selected path. */
-import { form, plural, t } from '../../i18n';
+/** A tab for each learning path, and the chapters of the selected path. */
+import { t } from '../../i18n';
 import { isIncident } from '../../labs';
-import { LAB_PATHS, type LabPath } from '../../labs/built-in/catalog-index';
+import { LAB_PATHS } from '../../labs/built-in/catalog-index';
 import { SERIES_PATH } from '../../labs/built-in/puzzle-labs';
 import { hasManual } from '../kit/manual/links';
 import { PuzzleList } from '../guide/puzzles/PuzzleList';
 import { Tabs } from '../kit/controls/Tabs';
 import type { LabRecords } from '../lesson/lab-records';
 import { GoOnCall } from '../guide/incident/GoOnCall';
+import { chaptersOf, type Chapter } from './chapters';
 import { LabList } from './LabList';
 import { Skills } from './Skills';
-import { formatMinutes, statusOf } from '../guide/next-lab';
 
 interface Props {
   readonly records: LabRecords;
@@ -19,10 +19,11 @@ interface Props {
 }
 
 export function Paths({ records, selected, onSelect }: Props) {
-  const { title, labs } = LAB_PATHS.find(({ id }) => id === selected)!;
-  const tabs = LAB_PATHS.map((path) => ({
-    id: path.id,
-    label: <EntryPoint path={path} records={records} />,
+  const path = LAB_PATHS.find(({ id }) => id === selected)!;
+  const tabs = LAB_PATHS.map(({ id, title, summary }) => ({
+    id,
+    label: title,
+    attributes: { title: summary },
   }));
   return (
     <>
@@ -33,14 +34,16 @@ export function Paths({ records, selected, onSelect }: Props) {
         selected={selected}
         onSelect={onSelect}
       />
-      <div role="tabpanel" aria-label={title}>
+      <div role="tabpanel" aria-label={path.title}>
         {isIncident({ path: selected }) && (
           <GoOnCall
             title={t`Go on call`}
             note={t`Get a random incident. Names, nodes and causes vary.`}
           />
         )}
-        <LabList items={labs.map((lab) => ({ lab }))} records={records} isPath />
+        {chaptersOf(path).map((chapter) => (
+          <ChapterSection key={chapter.title} {...chapter} records={records} />
+        ))}
         <Skills path={selected} records={records} />
         {selected === SERIES_PATH && hasManual() && (
           <PuzzleList records={records} target="_blank" />
@@ -50,24 +53,16 @@ export function Paths({ records, selected, onSelect }: Props) {
   );
 }
 
-function EntryPoint({ path, records }: { readonly path: LabPath; readonly records: LabRecords }) {
-  const { title, summary, labs } = path;
+function ChapterSection({ title, labs, records }: Chapter & { readonly records: LabRecords }) {
   const count = labs.length;
   const done = labs.filter(({ id }) => records[id]?.isDone).length;
   return (
-    <>
-      <strong>{title}</strong> <span>{summary}</span>{' '}
-      <small>
-        {done > 0
-          ? t`${done} of ${count} done`
-          : plural(count, form`${count} lab`, form`${count} labs`)}{' '}
-        · {formatMinutes(labs.reduce((sum, { minutes }) => sum + minutes, 0))}
-      </small>
-      <span className="catalog-meter" aria-hidden>
-        {labs.map(({ id }) => (
-          <i key={id} data-status={statusOf(id, records)} />
-        ))}
-      </span>
-    </>
+    <section className="catalog-chapter">
+      <hgroup>
+        <h2>{title}</h2>
+        {done > 0 && <p>{t`${done} of ${count} done`}</p>}
+      </hgroup>
+      <LabList items={labs.map((lab) => ({ lab }))} records={records} isChapter />
+    </section>
   );
 }

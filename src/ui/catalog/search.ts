@@ -52,8 +52,7 @@ function wordsIn(text: string): string[] {
 }
 
 /** A lab's keywords in the active language. */
-export const keywordsOf = ({ keywords }: LabCard): string[] =>
-  splitList(labText(keywords.join(', ')));
+const keywordsOf = ({ keywords }: LabCard): string[] => splitList(labText(keywords.join(', ')));
 
 /** Learners also search with the English terms. */
 const inBothLanguages = (text: string) => [...new Set([text, labText(text)])];
