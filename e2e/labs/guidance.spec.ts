@@ -18,7 +18,7 @@ test('a lab that was skipped to its end stays open', async ({ page }) => {
   await chooseFromMenu(page, 'All labs');
   await expect(page.locator('.lab-card:has(h3 [href$="91-swarm-review"])')).toHaveAttribute(
     'data-status',
-    'begun',
+    'open',
   );
 });
 
