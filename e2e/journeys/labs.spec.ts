@@ -7,6 +7,7 @@ import { start, test } from '../helpers/journey';
 import { expectFirstStep } from '../helpers/language-steps';
 import { chooseTool } from '../helpers/menu';
 import { onScreen } from '../helpers/on-screen';
+import { ROLLING_UPDATE, updateAllAtOnce } from '../helpers/other-outcome';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
 
 const block = (kind: string, ...lines: string[]) => `~~~${kind}\n${lines.join('\n')}\n~~~`;
@@ -265,18 +266,11 @@ test('a lab is found in the catalog, and notices another setting', async ({ page
     .click();
   await expectFirstStep(page, 'en', '01-first-container');
 
-  await test.step('a rewind takes a difference back', async () => {
+  await test.step('a harmless setting gets one quiet line', async () => {
     const step = page.locator('.guide-body');
     await type(page, 'node1', 'docker run -d --name web --cap-drop NET_RAW nginx');
-    await expect(page.locator('[data-difference="--cap-drop"]')).toContainText('NET_RAW added');
-    await button(page, 'Compare both runs').click();
-    await expect(page.getByRole('dialog')).toContainText(/Your run.*The lab’s run/s);
-    await page.keyboard.press('Escape');
-    await button(page, 'Rewind').click();
+    await expect(step.locator('[data-difference="--cap-drop"]')).toContainText('NET_RAW');
     await expect(step).not.toContainText('With the lab’s command');
-    await expect(page.locator('.step-status')).toBeHidden();
-    await prompt(page);
-    await type(page, 'node1', 'docker run --name=web -d nginx');
     await expect(step).toContainText('last line is the container');
     await expect(page.locator('.adviser')).toHaveCount(0);
 
@@ -284,4 +278,21 @@ test('a lab is found in the catalog, and notices another setting', async ({ page
     await expect(page.locator('.check')).toHaveAttribute('data-state', 'open');
     await expect(page.locator('.check')).toContainText('it has exited');
   });
+});
+
+test('a setting with a consequence is explained, compared and rewound', async ({ page }) => {
+  const [step, adviser] = [page.locator('.guide-body'), page.locator('.adviser')];
+  await openPage(page, ROLLING_UPDATE);
+  await updateAllAtOnce(page);
+  await expect(adviser).toContainText(/\d+ requests failed.*--update-parallelism.*5, not 1/);
+  await expect(step.locator('.question')).toHaveAttribute('data-verdict', 'different');
+  await expect(step.getByText('The other four replicas')).toBeVisible();
+  await expect(step).toContainText(/With the lab’s command.*one by one/s);
+
+  await button(page, 'Compare both runs').click();
+  await expect(page.getByRole('dialog')).toContainText(/Your run.*The lab’s run/s);
+  await page.keyboard.press('Escape');
+  await button(page, 'Rewind').click();
+  await expect(step).not.toContainText('With the lab’s command');
+  await expect(adviser).toHaveCount(0);
 });

@@ -1,6 +1,7 @@
 /** Tours of the main page: its views, dialogs and menus. */
 import { drop } from '../../helpers/folder-drop';
 import { chooseFromMenu, chooseOnTimeline, chooseTool, LANGUAGE_MENU } from '../../helpers/menu';
+import { ROLLING_UPDATE, updateAllAtOnce } from '../../helpers/other-outcome';
 import { run } from '../../helpers/scenes';
 import { enter, prompt } from '../../helpers/terminal';
 import { openView, showPicture, VIEWS } from '../../helpers/views';
@@ -93,6 +94,9 @@ export async function difference(tour: Tour): Promise<void> {
   await tour.page.locator('.terminal-screen').click();
   await enter(tour.page, 'docker run -d --name web --cap-drop NET_RAW nginx');
   await tour.stop('difference', '[data-difference]');
+  await tour.open('update', ROLLING_UPDATE, '.guide-body .question');
+  await updateAllAtOnce(tour.page);
+  await tour.stop('consequence', '.adviser [data-difference]');
   await tour.click('Compare both runs');
   await tour.popup('RunsDialog');
 }

@@ -8,7 +8,8 @@
  *    done (rules.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
  * 3. Consequences count, not settings (consequence.ts). A prediction whose claim holds is graded, whatever the
  *    learner typed, and another setting changes nothing until something follows from it. If an object is missing,
- *    stopped or in the way, the text is held back until a repair. What Drydock can't read, it neither blocks nor asserts.
+ *    stopped or in the way, the text is held back until a repair. What Drydock can't read,
+ *    it neither blocks nor asserts.
  */
 import { SECOND_US } from '../../lib/base';
 import { isEqual } from '../../model';

@@ -1,6 +1,6 @@
 /**
- * The rules that decide whether the learner has done a line of a step. The first rule with an answer decides, and the
- * result names it. rules.test.ts plays each rule's example.
+ * The rules that decide whether the learner has done a line of a step. The first rule with an answer decides,
+ * and the result names it. rules.test.ts plays each rule's example.
  * Untranslated: the strings are names and commands.
  */
 import type { CommandFacts } from '../../model/commands/facts';

@@ -6,11 +6,10 @@ import { rich } from '../kit/language';
 export function QuietDifference({ differences }: { readonly differences: readonly Difference[] }) {
   const first = differences[0]!;
   const own = <code>{settingText(first, 'own')}</code>;
-  const lab = <code>{settingText(first, 'lab')}</code>;
   const all = differences.map((each) => settingText(each, 'own')).join('\n');
   return (
     <p className="guide-difference" data-difference={settingOf(first).name} title={all}>
-      {rich`Yours: ${own}. The lab’s: ${lab}.`}
+      {rich`Different from the lab: ${own}`}
     </p>
   );
 }
