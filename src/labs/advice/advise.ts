@@ -7,7 +7,14 @@ import { explain, factText, type Chain, type Source } from '../../model/why';
 import type { Situation } from '../guide/observation';
 import { allows } from '../progress/help';
 import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
-import { isIntended, lessonOf, onOtherDirectory, onOtherEffect, onStepLine } from './lesson';
+import {
+  isIntended,
+  lessonOf,
+  onBindForVolume,
+  onOtherDirectory,
+  onOtherEffect,
+  onStepLine,
+} from './lesson';
 import { linesOf, type Known, type Remark, type Rule, type Typed } from './rule';
 import { tipText } from './tip-words';
 import {
@@ -59,8 +66,8 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
     return remark && { kind: 'tip', about, remark };
   };
   const finding = async (about: Typed): Promise<Advice | undefined> => {
-    if (!about.facts || !mayHaveFailed(about.facts)) return undefined;
-    const chain = await explain(source, { type: 'command', name: String(about.facts.id) });
+    const chain = about.facts && (await chainOf(about.facts, source));
+    if (!about.facts || !chain) return undefined;
     const isTypo = chain.links.at(-1)?.fact.kind === 'name-typo' && failureOf(about.facts);
     // Anywhere else, a diagnosis is a hint that the learner has to ask for.
     const mayDiagnose = allowsWhy && allows('diagnosis', situation);
@@ -81,14 +88,33 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
     const isRefused = change.changeCount === 0 && failureOf(change);
     return isRefused ? undefined : ((await finding(earlier)) ?? tip([onOtherEffect], earlier));
   };
-  if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? onEarlier();
+  const start = commands.findLast((each) => each.isTyped && isOwn(each) && startsSomething(each));
+  const onMount = start && tip([onBindForVolume], typedOf(start));
+  if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? onMount ?? onEarlier();
   return (
     tip([...TYPOS, onOtherDirectory]) ??
     (isMisread(last.facts) ? tip([onStepLine]) : undefined) ??
+    onMount ??
     (await finding(last)) ??
     tip([onOtherEffect, onStepLine]) ??
     onEarlier()
   );
+}
+
+/** Why a command failed or, after a restart, why an edit of the Compose file had no effect. */
+async function chainOf(facts: CommandFacts, source: Source): Promise<Chain | undefined> {
+  const own = mayHaveFailed(facts)
+    ? await explain(source, { type: 'command', name: String(facts.id) })
+    : undefined;
+  const isRestart = facts.docker.some(
+    ({ command, status }) => / (re)?start$/.test(command) && status === 0,
+  );
+  if (own?.verdict === 'cause' || !isRestart) return own;
+  for (const { name, node } of facts.writes.filter(({ action }) => action.endsWith('start'))) {
+    const chain = await explain(source, { type: 'container', name, node });
+    if (chain.links.at(-1)?.fact.kind === 'settings-changed') return chain;
+  }
+  return own;
 }
 
 const startsSomething = ({ docker }: CommandFacts) =>

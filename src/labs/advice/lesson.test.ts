@@ -96,6 +96,45 @@ test('a command on another node or in another directory is offered where it belo
   expect(await after(labOf(WEB), 1, `node2$ ${WEB}`)).toBe(`other-node | ${WEB}`);
 });
 
+const VOLUMES = ownLab('04-volumes');
+
+test.each(["'s/Monday/Sunday/'", '-e s/Mon/Sun/g'])(
+  'sed -i %s in another directory names the directory',
+  async (script) => {
+    const edit = `sed -i ${script} site/index.html`;
+    expect(await after(VOLUMES, 9, 'cd site', edit)).toBe(`other-directory | cd /root && ${edit}`);
+  },
+);
+
+test('a tip names the mistyped word, and not the quotes beside it', async () => {
+  const learner = await learnerAt(VOLUMES, 9);
+  await learner.follow(moves(["sed -i 's/Monday/Sunday/' site/index.htm"]));
+  expect(await learner.advice()).toMatchObject({ remark: { tip: { own: 'site/index.htm' } } });
+});
+
+test('a slash before a volume’s name is explained, also after the next command', async () => {
+  const run = 'docker run -d --name web -p 80:80 -v pages:/usr/share/nginx/html nginx:1.28';
+  const lines = ['docker rm -f web', run.replace('pages', '/pages')];
+  const write = "docker exec web sh -c 'echo Open at nine > /usr/share/nginx/html/index.html'";
+  const said = `bind-for-volume | docker rm -f web && ${run}`;
+  expect(await after(VOLUMES, 3, ...lines)).toBe(said);
+  expect(await after(VOLUMES, 3, ...lines, write)).toBe(said);
+  expect(await after(VOLUMES, 3, ...lines, 'docker rm -f web', run)).toBe('');
+});
+
+test('a restart doesn’t apply an edit of the Compose file', async () => {
+  const [lab, restart] = [ownLab('05-compose'), 'docker compose restart'];
+  expect(await after(lab, 5, 'sed -i s/8080/9090/ compose.yaml', restart)).toMatch(
+    /^settings-changed . .*compose up/,
+  );
+  expect(await after(lab, 5, restart)).toBe('');
+});
+
+test('an intended failure gets no advice, even with another flag', async () => {
+  const run = 'node2$ docker run -d --name page -p 80:80 -l mine page:1';
+  expect(await after(ownLab('03-push-again'), 2, run)).toBe('');
+});
+
 test('a challenge gets only tips about typing, and an exam gets none', async () => {
   const lab = parseLab('a', '---\nformat: 2\nnodes: 1\npath: challenges\n---\n## A\nFix it.');
   expect(await after(lab, 1, 'curl localhost')).toBe('');

@@ -1,8 +1,9 @@
 /** Comparisons of the learner's command with the lab: it is what the step intends, or it nearly is. */
 import { distance, joinLines, nearest } from '../../lib/base';
 import { failureOf } from '../../model';
-import { changesDirectory } from '../commands/lesson-words';
+import { changesDirectory, lessonWords, quotedLike } from '../commands/lesson-words';
 import type { Situation } from '../guide/observation';
+import { allows } from '../progress/help';
 import { heldCommand } from '../progress/cards';
 import { isSameCommand } from '../progress/command-attempts';
 import { actionsOf, refusalsIn, type Action } from '../effects/actions';
@@ -34,6 +35,13 @@ export const actionsIn = ({ facts }: Typed, { view }: Situation): Action[] =>
 const isAkin = (a: Action, b: Action) =>
   a.verb === b.verb || a.terms.some((term) => /^in \w/.test(term) && b.terms.includes(term));
 
+/** Whether an action failed as the wanted one does, perhaps with more flags. */
+const failsLike = (given: Action, { verb, failure, terms }: Action) =>
+  Boolean(failure) &&
+  given.failure === failure &&
+  given.verb === verb &&
+  terms.every((term) => given.terms.includes(term));
+
 /** Whether a command did what one of the step's lines does, even if that is to fail or to break something. */
 export function isIntended(typed: Typed, situation: Situation): boolean {
   const { lab, rehearsal, progress, view } = situation;
@@ -51,6 +59,7 @@ export function isIntended(typed: Typed, situation: Situation): boolean {
       .some((wanted) => given.some((each) => isAlike(each, wanted)));
   const failsAlike = ({ actions = [], goals, refusals = [] }: Effect) =>
     refusalsIn(facts, view).some((refusal) => refusals.includes(refusal)) ||
+    actions.some((wanted) => given.some((each) => failsLike(each, wanted))) ||
     (goals?.every((goal) => progress.results[goal]?.done) &&
       actions.some((wanted) => wanted.failure && given.some((each) => isAkin(each, wanted))));
   const endsAlike = (effect: Effect) => {
@@ -93,7 +102,7 @@ export function lessonOf(situation: Situation, node: string): Lesson {
   };
 }
 
-/** One of the step's commands failed in a directory other than the step's. */
+/** One of the step's commands failed, or one of its files wasn't found, in a directory other than the step's. */
 export const onOtherDirectory: Rule = (line, { lesson }) => {
   const ran = line.facts?.lines.at(-1);
   const [word, meant] = [ran?.directory, lesson?.directory];
@@ -102,12 +111,36 @@ export const onOtherDirectory: Rule = (line, { lesson }) => {
   // A request or a container fails alike in every directory.
   if (line.facts!.requests.length > 0 || /^container (?!cp)/.test(line.call?.command ?? ''))
     return undefined;
-  const at = lesson!.solution.map(plainLine).indexOf(plainLine(line.text));
+  const missing = lessonWords(line.text).filter(
+    (path) => /^\w.*[./]/.test(path) && ran.error.includes(`${path}: No such file`),
+  );
+  const at = lesson!.solution
+    .map(plainLine)
+    .findIndex(
+      (text) =>
+        quotedLike(plainLine(line.text), text) === text ||
+        lessonWords(text).some((path) => missing.includes(path)),
+    );
   if (at < 0 || lesson!.solution.slice(at).some(changesDirectory)) return undefined;
   return {
     tip: { kind: 'other-directory', word, meant },
     command: { node: line.node, text: `cd ${meant} && ${line.text}` },
   };
+};
+
+/** A container has a host's directory where the step mounts a volume of the same name. */
+export const onBindForVolume: Rule = ({ node }, { lesson }) => {
+  if (!lesson || !allows('diagnosis', lesson.situation)) return undefined;
+  const { view, progress } = lesson.situation;
+  if (progress.results.every(({ done }) => done)) return undefined;
+  const asked = lesson.solution.flatMap(lessonWords);
+  const mounts = view.screens[node]?.containers.flatMap(({ Mounts }) => Mounts) ?? [];
+  for (const { Type, Source: word, Destination } of mounts) {
+    const meant = word.split('/').at(-1)!;
+    if (Type === 'bind' && asked.includes(`${meant}:${Destination}`))
+      return { tip: { kind: 'bind-for-volume', word, meant }, needsFix: true };
+  }
+  return undefined;
 };
 
 /** The command succeeded and resembles the awaited one, but it ran elsewhere or made something else. */
@@ -167,11 +200,12 @@ export const onStepLine: Rule = (line, { lesson }) => {
   if (!lesson || line.facts?.status === undefined || !mayBeTypo(line)) return undefined;
   const typed = plainLine(line.text);
   const all = [...lesson.shown, ...lesson.solution];
-  if (all.some((text) => `&& ${typed}`.endsWith(`&& ${plainLine(text)}`))) return undefined;
+  const isTyped = (text: string) => `&& ${quotedLike(typed, text)}`.endsWith(`&& ${text}`);
+  if (all.map(plainLine).some(isTyped)) return undefined;
   const meant = closest(typed, all.filter(isLiteral));
   // An attempt at the step's task isn't a mistyped example, and the task's command stays hidden.
   if (meant === undefined || !lesson.shown.includes(meant)) return undefined;
-  const tip = difference(typed, meant);
+  const tip = difference(quotedLike(typed, meant), meant);
   const { lab, progress } = lesson.situation;
   const isInGoal = ({ script }: Check) => script?.text.split(/\s+/).includes(tip.own);
   if (lab.steps[progress.step]?.checks.some(isInGoal)) return undefined;

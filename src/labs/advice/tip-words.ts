@@ -38,6 +38,8 @@ const TIP_WORDS: Wording<Tip> = {
   'other-directory': ({ word, meant }) =>
     t`Your shell is in \`${word}\`, but this step works in \`${meant}\`:`,
   'other-node': ({ word, meant }) => t`You ran that on ${word}, but this step runs it on ${meant}:`,
+  'bind-for-volume': ({ word, meant }) =>
+    t`The slash makes \`${word}\` a path on the host, so Docker made a bind mount instead of the volume \`${meant}\`.`,
   'step-continues': ({ step }) =>
     t`The step's command continues with \`${step}\` on the same line:`,
   'step-also-has': ({ step }) => t`The step's command also has \`${step}\`:`,

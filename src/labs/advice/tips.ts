@@ -18,5 +18,5 @@ export type Tip =
   | Typo<'placeholder-example' | 'missing-space' | 'one-dash' | 'typographic-dash'>
   | (Typo<'unknown-command'> & { readonly group: string })
   | (Named<'token'> & { readonly leader: string })
-  | Typo<'other-directory' | 'other-node'>
+  | Typo<'other-directory' | 'other-node' | 'bind-for-volume'>
   | Difference;

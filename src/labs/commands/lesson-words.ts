@@ -24,6 +24,25 @@ const wordLists = (text: string) =>
 
 export const lessonCommands = (text: string): string[][] => wordLists(text).map(plainWords);
 
+/** The words whose quotes change nothing, each with its spelling. */
+const literalsIn = (text: string) =>
+  commandsOfScript(text).flatMap(({ words, sources }) =>
+    words.flatMap((word, i) =>
+      word === undefined || /^[^'"]*[*?~{[]/.test(sources[i]!)
+        ? []
+        : [[word, sources[i]!] as const],
+    ),
+  );
+
+/** A line with the quotes that `model` has on the same words. */
+export function quotedLike(text: string, model: string): string {
+  const spellings = new Map(literalsIn(model));
+  let line = `${text} `;
+  for (const [word, source] of literalsIn(text))
+    line = line.replace(` ${source} `, () => ` ${spellings.get(word) ?? source} `);
+  return line.trimEnd();
+}
+
 export const isDockerLine = (text: string): boolean => lessonCommands(text)[0]?.[0] === 'docker';
 
 export const changesDirectory = (text: string): boolean =>
