@@ -54,7 +54,7 @@ const resultOf = (deed: Deed, view: LabView, port?: number) =>
   isDone(deed, view) ? yes(true) : unless(false, shortfallOf(deed, view, port));
 
 /** The output of a command line, and of the lines typed into a shell that it opened. */
-function outputOf({ id, output, events }: CommandTrace, view: LabView): string {
+export function outputOf({ id, output, events }: CommandTrace, view: LabView): string {
   const inner = view.commands!.filter((each) => each.id > id && commandFacts(each).within === id);
   const isWhole = output !== undefined && output.length < MAX_TRACED_OUTPUT;
   // Only the terminal has the rest of a long output.

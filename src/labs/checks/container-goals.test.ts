@@ -10,6 +10,10 @@ import { observationsIn } from './observation';
 type Case = [step: number, lines: string[], unmet: string[]];
 
 const GREETER = 'docker run -d --name hello -p 8080:80 -e AUDIENCE=Docker';
+const MOUNTED = [
+  'docker rm -f web',
+  'docker run -d --name web -p 80:80 -v pages:/usr/share/nginx/html nginx:1.28',
+];
 const IN_STORE = 'docker exec store redis-cli ping';
 
 const CASES: Record<string, Case[]> = {
@@ -22,6 +26,13 @@ const CASES: Record<string, Case[]> = {
     ],
   ],
   '04-volumes': [
+    [3, MOUNTED, ['The volume contains your page']],
+    [
+      3,
+      [...MOUNTED, "docker exec web sh -c 'echo Open at 9 > /usr/share/nginx/html/index.html'"],
+      [],
+    ],
+    [9, ['sed -i s/Monday/Friday/ site/index.html', 'curl localhost:8080'], []],
     [6, ['docker run -d --name store redis:7-alpine'], ['Redis left a volume behind']],
     [6, ['docker create --name store redis:7-alpine', 'docker rm store'], []],
   ],

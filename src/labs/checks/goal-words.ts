@@ -181,6 +181,8 @@ const HOSTS: Goals = {
         );
   },
   'container web is running on node1': containerGoal,
+  'container job exited with code 137 on node1': ([name, code, node]) =>
+    t`Container ${name} exited with code ${code} on ${node}`,
   'container c1 healthy': ([node = 'node1', name, state]) => containerGoal([name, state, node]),
   'container web publishes port 8080 on node1': ([name, port, node]) =>
     t`Container ${name} publishes port ${port} on ${node}`,
@@ -238,6 +240,16 @@ const TERMINALS: Goals = {
       output,
     );
   },
+  'a command on node1 printed "Up" but not "unhealthy"': ([node, wanted, unwanted]) =>
+    t`A command on ${node} printed “${wanted}” but not “${unwanted}”`,
+  'a build on node1 reused "COPY"': ([node, verb, instruction]) =>
+    verb === 'reused'
+      ? t`A build on ${node} took “${instruction}” from the cache`
+      : t`A build on ${node} ran “${instruction}”`,
+  'node1 pushed 2 layers': ([node, verb, n]) =>
+    verb === 'push'
+      ? t`Layers that ${node} uploaded: ${n}`
+      : t`Layers that ${node} downloaded: ${n}`,
   'node1 got an answer from port 8080': ([node, verb, port, output]) =>
     withOutput(
       verb === 'got an answer from'
@@ -293,6 +305,8 @@ const TRAFFIC: Goals = {
           form`The last request was answered`,
           form`The last ${n} requests were answered`,
         ),
+  'requests failed for 10 to 30 seconds': ([least, most]) =>
+    t`Requests failed for ${least} to ${most} seconds`,
   'no request failed': () => t`No request failed`,
 };
 

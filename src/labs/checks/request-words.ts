@@ -41,6 +41,11 @@ export const REQUEST_GOALS: Goals = {
   'service web uses image nginx': ([name, image]) => t`Service ${name} uses image ${image}`,
   'service web mounts /etc/hostname at /srv/name': ([name, source, target]) =>
     t`Service ${name} mounts ${source} at ${target}`,
+  'service web updates 2 tasks at a time, stop-first': ([name, n, order]) =>
+    t`Service ${name} updates with parallelism ${n} and order ${order}`,
+  'the last update of web stopped 2 tasks': ([name, n]) =>
+    t`Tasks that the last update of ${name} stopped: ${n}`,
+  'service web replaced a failed task': ([name]) => t`Service ${name} replaced a failed task`,
   'the managers agree on a leader': () => t`The managers agree on a leader`,
   'node3 is not in a swarm': ([node]) => t`${node} is not in a swarm`,
 };

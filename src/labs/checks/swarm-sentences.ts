@@ -1,11 +1,13 @@
 /**
- * Check sentences about a service's settings and a swarm's members. Only labs of format 2 have them.
+ * Check sentences about a service's settings and tasks, and a swarm's members. Only labs of format 2 have them.
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
-import { familiarImage, withoutDigest, type Service } from '../../api';
+import { familiarImage, withoutDigest, type Service, type Task } from '../../api';
 import {
   aboutService,
+  count,
   leaderOf,
+  tasksOf,
   unless,
   type CheckResult,
   type LabView,
@@ -38,6 +40,34 @@ function mounts({ Spec }: Service, [, source = '', target]: readonly string[]) {
   return unless(targets.includes(target!), { kind: 'mounted-at', value: targets[0]! });
 }
 
+function updates({ Spec }: Service, [, n, wanted]: readonly string[]) {
+  const { Parallelism = 1, Order: order = 'stop-first' } = Spec.UpdateConfig ?? {};
+  const isSo = Parallelism === Number(n) && order === wanted;
+  return unless(isSo, { kind: 'update-settings', count: Parallelism, order });
+}
+
+/** A rollback restores the earlier settings, so only the tasks show what the update did. */
+function stoppedByUpdate({ UpdateStatus }: Service, [name, n]: readonly string[], view: LabView) {
+  if (!UpdateStatus?.StartedAt) return unless(false, { kind: 'no-update' });
+  const start = Date.parse(UpdateStatus.StartedAt);
+  const stopped = tasksOf(view, name!).filter(
+    ({ CreatedAt, Status: { State, Timestamp } }) =>
+      State === 'shutdown' && Date.parse(CreatedAt) < start && Date.parse(Timestamp) >= start,
+  );
+  return count(stopped.length, Number(n));
+}
+
+const slotOf = ({ Slot, NodeID }: Task) => Slot ?? NodeID;
+
+function replacedTask(_: Service, [name]: readonly string[], view: LabView) {
+  const tasks = tasksOf(view, name!);
+  const hasFailed = ({ Status }: Task) => Status.State === 'failed';
+  const slots = new Set(tasks.filter(hasFailed).map(slotOf));
+  const isReplacement = (task: Task) =>
+    slots.has(slotOf(task)) && !hasFailed(task) && /^(ready|running)$/.test(task.DesiredState);
+  return count(Number(tasks.some(isReplacement)), 1);
+}
+
 /** Whether the running managers are a quorum, and all follow one leader in its term. */
 function managersAgree({ screens }: LabView): CheckResult {
   const raft = leaderOf(screens)?.raft;
@@ -63,6 +93,21 @@ export const SWARM_SENTENCES: typeof SENTENCES = [
     'service web mounts /etc/hostname at /srv/name',
     /^service (\S+) mounts (\S+) at (\S+)$/,
     aboutService(mounts),
+  ],
+  [
+    'service web updates 2 tasks at a time, stop-first',
+    /^service (\S+) updates (\d+) tasks? at a time, (stop-first|start-first)$/,
+    aboutService(updates),
+  ],
+  [
+    'the last update of web stopped 2 tasks',
+    /^the last update of (\S+) stopped (\d+) tasks?$/,
+    aboutService(stoppedByUpdate),
+  ],
+  [
+    'service web replaced a failed task',
+    /^service (\S+) replaced a failed task$/,
+    aboutService(replacedTask),
   ],
   [
     'the managers agree on a leader',

@@ -90,6 +90,18 @@ export function splitChanges(changed: State, isAsked: (id: ObjectId) => boolean)
   return { changes, drifts };
 }
 
+/** The hosts that a fault may hit in another run, if its line looks the node up, as in `chaos crash $(…)`. */
+function possibleTargets({ syntax, commands, before }: Played): ObjectId[] {
+  const isLookedUp = syntax.commands.some(
+    ({ words }) => words[0] === 'chaos' && words.includes(undefined),
+  );
+  const hit = commands.flatMap(({ faults }) => faults.flatMap(({ nodes }) => nodes));
+  if (!isLookedUp || hit.every((node) => syntax.words.includes(node))) return [];
+  return Object.keys(before.screens)
+    .filter((node) => hit.includes(node) || node !== commands[0]!.node)
+    .map((node) => idOf('host', '', node));
+}
+
 export function effectOf(played: Played): Effect {
   const { syntax, commands, all, before, changed } = played;
   const traced = commands.flatMap((facts) => actionsOf(facts, all, before));
@@ -110,7 +122,10 @@ export function effectOf(played: Played): Effect {
   const isDisruptive =
     commands.some(({ changesHost }) => changesHost) ||
     traced.some(({ verb }) => /^(chaos (?!traffic)|p?kill|systemctl|apt-get)/.test(verb));
-  const { changes, drifts } = splitChanges(changed, (id) => isChange && isOwn(id, played, actions));
+  const targets = possibleTargets(played);
+  const isAsked = (id: ObjectId) => isChange && !targets.includes(id) && isOwn(id, played, actions);
+  const { changes, drifts } = splitChanges(changed, isAsked);
+  for (const id of targets) drifts[id] = {};
   // A registry's image is the same for everyone.
   if (actions.some(({ verb }) => verb === 'image pull'))
     for (const id of idsIn(changes)) if (isKind(id, 'image')) changes[id] &&= { '*': UNKNOWN };

@@ -7,6 +7,7 @@ import { REQUEST_SENTENCES } from '../checks/request-sentences';
 import { STATE_SENTENCES } from '../checks/state-sentences';
 import { SURVIVAL_SENTENCE, survivalOf } from '../checks/survival-sentence';
 import { SWARM_SENTENCES } from '../checks/swarm-sentences';
+import { WORK_SENTENCES } from '../checks/work-sentences';
 import { LATEST_FORMAT } from './vocabulary';
 import type { Check } from '../lab/lab';
 import { commandCheck } from '../checks/script';
@@ -15,6 +16,7 @@ export { plainSentence } from '../../sim/script';
 
 export const FORMAT_2_SENTENCES = [
   ...COMMAND_SENTENCES,
+  ...WORK_SENTENCES,
   ...REQUEST_SENTENCES,
   ...STATE_SENTENCES,
   ...SWARM_SENTENCES,
@@ -69,6 +71,7 @@ export const isAboutRequests = ({ statement }: Check): boolean =>
 /** Whether a check is about what was typed, sent or printed in its step, and not about the cluster's state. */
 export const isAboutTerminal = (check: Check): boolean =>
   /^node\d (printed|ran|tried|sent|got) /.test(check.statement?.kind ?? '') ||
+  WORK_SENTENCES.some(([kind]) => kind === check.statement?.kind) ||
   isAboutRequests(check);
 
 function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined {

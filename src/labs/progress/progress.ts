@@ -300,7 +300,7 @@ export function isAboutOutput({ expect }: LabQuestion): boolean {
   const { kind, values } = expect.statement;
   const [, verb, , output] = values;
   if (kind === 'node1 ran "docker ps"') return verb === 'ran';
-  return kind.startsWith('node1 printed ') || (verb === 'got an answer from' && !!output);
+  return kind.includes('node1 printed ') || (verb === 'got an answer from' && !!output);
 }
 
 /** Whether the learner has tested a prediction with their own commands, which may word the result differently. */

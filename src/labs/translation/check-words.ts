@@ -77,6 +77,10 @@ const REASONS: Wording<Reason> = {
   'host-off': ({ name }) => t`${name} is powered off`,
   'not-manager': ({ name }) => t`${name} isn't a running manager`,
   replicas: ({ count }) => t`it's scaled to ${count}`,
+  outage: ({ count }) => t`they failed for ${count} s`,
+  'update-settings': ({ count, order }) =>
+    t`its parallelism is ${count}, and its order is ${order}`,
+  'exit-code': ({ value }) => t`its exit code is ${value}`,
   'no-tasks': () => t`it has no tasks at all`,
   changing: () => t`its tasks are still changing`,
   'no-update': () => t`it hasn't been updated`,

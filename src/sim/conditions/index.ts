@@ -1,6 +1,15 @@
 export { DEMO_SENTENCES } from './demo-sentences';
 export { parseCondition, parseStatement, ALL_CONDITIONS } from './parse';
 export type { Reason, Statement } from './reason';
-export { aboutService, SENTENCES, serviceNamed, unless, yes } from './sentences';
+export {
+  aboutContainer,
+  aboutService,
+  count,
+  SENTENCES,
+  serviceNamed,
+  tasksOf,
+  unless,
+  yes,
+} from './sentences';
 export * from './view';
 export { CONDITIONS } from './wait-conditions';

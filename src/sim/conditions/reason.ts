@@ -8,7 +8,8 @@ export interface Statement {
 
 export type Reason =
   | { readonly kind: 'too-few' | 'too-many'; readonly have: number; readonly want: number }
-  | { readonly kind: 'requests-failed' | 'replicas'; readonly count: number }
+  | { readonly kind: 'requests-failed' | 'replicas' | 'outage'; readonly count: number }
+  | { readonly kind: 'update-settings'; readonly count: number; readonly order: string }
   | { readonly kind: 'update-lost-requests'; readonly count: number; readonly name: string }
   | { readonly kind: 'update-not-measured'; readonly name: string }
   | { readonly kind: 'no-stack' | 'not-steady'; readonly name: string }
@@ -50,6 +51,7 @@ export type Reason =
       readonly kind:
         | 'role'
         | 'state'
+        | 'exit-code'
         | 'engine'
         | 'availability'
         | 'label'

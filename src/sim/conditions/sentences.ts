@@ -23,7 +23,8 @@ export const unless = (done: boolean, reason: Reason): CheckResult =>
 export const count = (have: number, want: number): CheckResult => ({
   done: have === want,
   ...(have !== want && { reason: { kind: have > want ? 'too-many' : 'too-few', have, want } }),
-  begun: have > 0 && want > 0,
+  // A count that has to fall is too high from the start, which is no progress.
+  begun: have > 0 && have <= want,
 });
 
 const atLeast = (have: number, want: number) => (have >= want ? yes(true) : count(have, want));
@@ -121,7 +122,7 @@ export function noContainer(name: string, view: LabView): Reason {
   return node ? { kind: 'other-node', name, node } : { kind: 'no-container', name };
 }
 
-const aboutContainer = about(containerIn, 'no-container');
+export const aboutContainer = about(containerIn, 'no-container');
 export const aboutNode = about(([name], view) => nodeNamed(view, name!), 'no-node');
 const aboutPlace = about(([place], view) => nodesIn(view, place!), 'no-place');
 export const aboutService = about(([name], view) => serviceNamed(view, name!), 'no-service');
