@@ -123,3 +123,17 @@ test('so is a goal that doesn’t come true in time', async () => {
   await learner.follow(moves(['wait 60']));
   expect(learner.consequence).toEqual({ kind: 'unmet', check: learner.step.checks[0] });
 });
+
+test('a claim that is false once the goals are met ends its prediction, even without a difference', async () => {
+  const lab = labOf(
+    'true',
+    block('predict', 'Well?\n= yes\nexpect: container web publishes port 80 on node1') +
+      block('task', 'Start web.') +
+      block('check', 'container web is running on node1') +
+      block('solution', `node1$ ${RUN} -p 80:80 nginx:alpine`),
+  );
+  const learner = await after(lab, 1, `${RUN} nginx:alpine`);
+  expect([told(learner), verdicts(learner)]).toEqual([[], ['later']]);
+  await learner.follow(moves(['wait 10', 'wait 1']));
+  expect(verdicts(learner)).toEqual(['different']);
+});

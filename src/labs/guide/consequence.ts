@@ -13,11 +13,14 @@ import {
   questionAt,
   SETTLE_US,
 } from '../progress/progress';
+import { hasOtherSetting } from './difference';
 import type { Judgment } from './judge';
 import type { Consequence, GuideState, Seen } from './observation';
 
 /** A command's trace arrives after its output. */
 const TRACE_LAG_US = SECOND_US;
+/** The time that a claim gets once the step's goals are met. */
+const AFTER_GOALS_US = 10 * SECOND_US;
 
 export const failedRequests = ({ view }: Pick<Seen, 'view'>): number =>
   sumOfCounts(view.requests?.failed);
@@ -46,30 +49,39 @@ function timeSince(at: number, { commands, now }: Seen): number {
   return now - (status === undefined ? at + SETTLE_US : (endedAt ?? at));
 }
 
-/** The claims and goals that are still false although their work is done, each with the time that it has left. */
-function awaited(seen: Seen, { results }: Judgment) {
-  const { step, progress, view, lines } = seen;
-  const claims = openPredictions(step, progress).flatMap((at) => {
-    const question = questionAt(step, at);
-    const { expect } = question;
-    const run = progress.runs?.[commandsAfter(step, at).at(-1) ?? -1];
-    if (!expect || !run || !isTested(step, progress, at) || progress.early?.includes(at)) return [];
-    if (expect.evaluate(view).done || restsOnOutcome(seen, at)) return [];
-    const isOutput = isAboutOutput(question);
-    const consequence: Consequence = isOutput
-      ? { kind: 'output' }
-      : { kind: 'unmet', check: expect };
-    // Once the goals are met, the cluster has settled.
-    const isFinal = isOutput || (step.checks.length > 0 && areMet(progress));
-    return { consequence, leftUs: (isFinal ? TRACE_LAG_US : SETTLE_US) - timeSince(run.at, seen) };
-  });
-  const goals = lines.flatMap(({ effect }, i) => {
-    const goal = effect.goals?.find((each) => !areMet(progress, [each]));
+/** A claim or a goal that is still false although its work is done, with the time that it has left. */
+interface Awaited {
+  readonly consequence: Consequence;
+  readonly leftUs: number;
+}
+
+/**
+ * A setting can leave no difference behind, as in an exercise or after a rollback. The goals then end the wait.
+ */
+function awaitedClaim(state: GuideState, seen: Seen, at: number): Awaited | [] {
+  const { step, progress, view, now } = seen;
+  const question = questionAt(step, at);
+  const { expect } = question;
+  if (!expect || !isTested(step, progress, at) || progress.early?.includes(at)) return [];
+  if (expect.evaluate(view).done || restsOnOutcome(seen, at)) return [];
+  const run = progress.runs?.[commandsAfter(step, at).at(-1) ?? -1];
+  const sinceTest = run ? timeSince(run.at, seen) : Infinity;
+  const isBlamable = run !== undefined && hasOtherSetting(state);
+  if (run && isAboutOutput(question))
+    return isBlamable ? { consequence: { kind: 'output' }, leftUs: TRACE_LAG_US - sinceTest } : [];
+  const consequence = { kind: 'unmet', check: expect } as const;
+  if (state.solvedAt !== undefined)
+    return { consequence, leftUs: AFTER_GOALS_US - Math.min(sinceTest, now - state.solvedAt) };
+  return isBlamable ? { consequence, leftUs: SETTLE_US - sinceTest } : [];
+}
+
+function awaitedGoals(seen: Seen, { results }: Judgment): Awaited[] {
+  return seen.lines.flatMap(({ effect }, i) => {
+    const goal = effect.goals?.find((each) => !areMet(seen.progress, [each]));
     if (goal === undefined || !results[i]) return [];
-    const consequence: Consequence = { kind: 'unmet', check: step.checks[goal]! };
+    const consequence = { kind: 'unmet', check: seen.step.checks[goal]! } as const;
     return { consequence, leftUs: SETTLE_US - timeSince(results[i].at, seen) };
   });
-  return [...claims, ...goals];
 }
 
 /** `pending` means that only time can tell. */
@@ -78,11 +90,15 @@ export function consequenceOf(
   seen: Seen,
   judgment: Judgment,
 ): Consequence | 'pending' | undefined {
-  const count = failedRequests(seen) - (state.failedBefore ?? 0);
-  if (seen.played?.losesNoRequest && count > 0) return { kind: 'requests', count };
-  if (judgment.otherEnding) return { kind: judgment.otherEnding };
-  const open = awaited(seen, judgment);
-  return (
-    open.find(({ leftUs }) => leftUs <= 0)?.consequence ?? (open.length > 0 ? 'pending' : undefined)
+  const awaited = openPredictions(seen.step, seen.progress).flatMap((at) =>
+    awaitedClaim(state, seen, at),
   );
+  if (hasOtherSetting(state)) {
+    const count = failedRequests(seen) - (state.failedBefore ?? 0);
+    if (seen.played?.losesNoRequest && count > 0) return { kind: 'requests', count };
+    if (judgment.otherEnding) return { kind: judgment.otherEnding };
+    awaited.push(...awaitedGoals(seen, judgment));
+  }
+  if (awaited.length === 0) return undefined;
+  return awaited.find(({ leftUs }) => leftUs <= 0)?.consequence ?? 'pending';
 }

@@ -20,3 +20,6 @@ export const keyOf = ({ id, aspect, own }: Difference): string => `${id} ${aspec
 /** Whether the step can't work as written, because something is missing, stopped or in the way. */
 export const isBlocking = ({ aspect, holder }: Difference): boolean =>
   isVital(aspect) || holder !== undefined;
+
+export const hasOtherSetting = (run: { readonly differences: readonly Difference[] }): boolean =>
+  !run.differences.every(isBlocking);

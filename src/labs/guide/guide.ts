@@ -30,7 +30,7 @@ import type { LabProgress } from '../progress/progress';
 import { scriptKey } from '../checks/script';
 import { watched, withAssumptions } from './assumed';
 import { consequenceOf, failedRequests, restsOnOutcome } from './consequence';
-import { isBlocking, keyOf, type Difference } from './difference';
+import { hasOtherSetting, isBlocking, keyOf, type Difference } from './difference';
 import { expectedOf } from './expected';
 import { judge, type Judgment } from './judge';
 import type { GuideState, Observation, Results, Seen } from './observation';
@@ -71,8 +71,6 @@ export type Trouble = Difference | Check;
 export const troubleOf = ({ differences, broken }: GuideState): Trouble | undefined =>
   differences.find(isBlocking) ?? broken[0];
 
-const hasOtherSetting = ({ differences }: GuideState) => !differences.every(isBlocking);
-
 /** The settings that differ from the lab's, and that no earlier step has told. */
 export const untoldSettings = ({ differences, said }: GuideState): Difference[] =>
   differences.filter((each) => !isBlocking(each) && !said.includes(keyOf(each)));
@@ -111,7 +109,7 @@ export function guide(before: GuideState, observed: Observation): Guidance {
   if (judgment && !isSettling) {
     const hadOtherSetting = hasOtherSetting(state);
     state = withJudgment({ ...state, differences }, seen, judgment.results);
-    progress = withTrouble(state, seen);
+    progress = withTrouble(state, seen, hadOtherSetting);
     // The judgment still counts the tests that have just been voided, and hasn't allowed for a new setting.
     if (
       progress.voidedAt !== seen.progress.voidedAt ||
@@ -203,15 +201,17 @@ function withJudgment(state: GuideState, seen: Seen, results: Results): GuideSta
   );
   const inherited = seen.isTouched ? state.inherited : [...state.said, ...differences.map(keyOf)];
   const wasBlocked = state.wasBlocked || differences.some(isBlocking) || state.broken.length > 0;
-  return { ...state, inherited, wasBlocked, reached: Object.fromEntries(reached) };
+  const isSolved = seen.step.checks.length > 0 && areMet(seen.progress);
+  const solvedAt = isSolved ? (state.solvedAt ?? seen.now) : undefined;
+  return { ...state, inherited, wasBlocked, solvedAt, reached: Object.fromEntries(reached) };
 }
 
 /** Rule 3. Once the run is repaired, the commands that test an open prediction must run again. */
-function withTrouble(state: GuideState, seen: Seen): LabProgress {
+function withTrouble(state: GuideState, seen: Seen, hadOtherSetting: boolean): LabProgress {
   const { step, progress, isRevisit, commands } = seen;
   const isOffTrack = troubleOf(state) !== undefined || Boolean(isRevisit && hasOtherSetting(state));
   if (isOffTrack) return progress.isOffTrack ? progress : { ...progress, isOffTrack };
-  const isUndone = progress.isDifferent && !hasOtherSetting(state) && !isRevisit;
+  const isUndone = progress.isDifferent && hadOtherSetting && !hasOtherSetting(state) && !isRevisit;
   if (!progress.isOffTrack && !isUndone) return progress;
   const stale = openPredictions(step, progress).flatMap((at) => commandsAfter(step, at));
   const runs = Object.entries(progress.runs ?? {}).filter(([at]) => !stale.includes(Number(at)));
@@ -223,12 +223,12 @@ function withTrouble(state: GuideState, seen: Seen): LabProgress {
 /** Rule 3. With another setting, only a prediction's claim or the same outcome can settle it. */
 function withOutcome(state: GuideState, seen: Seen, judgment: Judgment) {
   const { step, view, isRevisit, progress: before } = seen;
-  const isCompared = hasOtherSetting(state) && !before.isOffTrack;
-  const found = isCompared ? consequenceOf(state, seen, judgment) : undefined;
+  const found = before.isOffTrack ? undefined : consequenceOf(state, seen, judgment);
   const consequence = found === 'pending' ? undefined : found;
   const isDifferent = isRevisit ? Boolean(before.isDifferent) : consequence !== undefined;
   const marked = isDifferent === Boolean(before.isDifferent) ? before : { ...before, isDifferent };
-  const needsClaim = (at: number) => isDifferent || (isCompared && !restsOnOutcome(seen, at));
+  const needsClaim = (at: number) =>
+    isDifferent || (hasOtherSetting(state) && !restsOnOutcome(seen, at));
   return {
     state: { ...state, consequence },
     progress: withVerdicts(step, marked, view, needsClaim),

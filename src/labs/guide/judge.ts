@@ -6,7 +6,7 @@ import { fileOf, textOf } from '../lab/lab';
 import { cardsOf, openCard } from '../progress/cards';
 import { commandsAfter, openPredictions } from '../progress/progress';
 import { Deeds, type Match } from './deeds';
-import { isBlocking, type Difference } from './difference';
+import { hasOtherSetting, type Difference } from './difference';
 import { changedBy, type Line } from './expected';
 import { Objects } from './objects';
 import type { GuideState, Result, Results, Seen } from './observation';
@@ -69,10 +69,10 @@ function otherEndingOf({ line, index, results, match, deeds, since, isDue }: Evi
 }
 
 /** Uses up the actions that match a line, whichever rule decides it, so that they can't count for a later line. */
-function takeActions(evidence: Omit<Evidence, 'match'>, { differences }: GuideState) {
+function takeActions(evidence: Omit<Evidence, 'match'>, state: GuideState) {
   const { seen, line, since, deeds } = evidence;
   const { isOffTrack, voidedAt = -1, runs } = seen.progress;
-  const acceptsFailure = !differences.every(isBlocking) && !isOffTrack && !line.effect.isChange;
+  const acceptsFailure = hasOtherSetting(state) && !isOffTrack && !line.effect.isChange;
   const isRefused = runs?.[line.part] && !acceptsFailure && !printedCommand(evidence);
   return deeds.take(line.effect.actions ?? [], {
     since,

@@ -41,6 +41,8 @@ export interface GuideState {
   readonly openedAt?: number;
   /** The number of the traffic's requests that had failed by then. */
   readonly failedBefore?: number;
+  /** The time since which the step's goals have been met. */
+  readonly solvedAt?: number | undefined;
   /** The changes that the learner has made as the lab does, by line. Later work may hide them. */
   readonly reached: Readonly<Record<number, Result>>;
   readonly differences: readonly Difference[];

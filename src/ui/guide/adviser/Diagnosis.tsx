@@ -13,7 +13,7 @@ import type { Spoken } from './advice-store';
 
 interface Props {
   readonly spoken: Spoken;
-  /** Set below a difference, which already names what a tip would. */
+  /** Set below a difference, which already names what a tip about the step's command would. */
   readonly isBrief?: boolean;
 }
 
@@ -21,7 +21,8 @@ export function Diagnosis({ spoken: { advice, fix }, isBrief }: Props) {
   const mayAsk = useHelp('diagnosis');
   const [text = '', title] = adviceTexts(advice).toReversed();
   const { command, interrupts } = advice.kind === 'tip' ? advice.remark : {};
-  if (isBrief && advice.kind === 'tip') return <FixToRun fix={fix} />;
+  if (isBrief && advice.kind === 'tip' && advice.remark.tip.kind.startsWith('step-'))
+    return <FixToRun fix={fix} />;
   return (
     <>
       {title && !isBrief && (
