@@ -26,7 +26,7 @@ test('other commands open the cards, and a mistake gets one fix that suits the s
   await page.getByRole('radio', { name: 'nginx sends its welcome page' }).check();
   await page.getByRole('button', { name: 'Confirm prediction' }).click();
   await type(page, 'node1', 'wget -qO- 127.0.0.1');
-  await expect(step).toContainText('Surprise: that’s not what happened.');
+  await expect(step).toContainText('Surprise: it isn’t what you predicted.');
   await expect(step).toContainText('It never reaches');
   await expect(adviser).toHaveCount(0);
   await next(page);

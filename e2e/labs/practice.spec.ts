@@ -39,7 +39,7 @@ test('a lab, a failed task a week later, and its return', async ({ page }) => {
   await guide(page).getByRole('radio', { name: 'red' }).check();
   await button(page, 'Confirm prediction').click();
   await solve(page, 'docker run --rm alpine env; docker run --rm -e COLOR=blue alpine env');
-  await expect(guide(page)).toContainText('Surprise: that’s not what happened.');
+  await expect(guide(page)).toContainText('Surprise: it isn’t what you predicted.');
   await page.getByRole('button', { name: `Step ${steps.length}:` }).click();
   await expect(guide(page).locator('h1')).toHaveText(steps.at(-1)!.title, { timeout: 60_000 });
   await solve(

@@ -54,10 +54,16 @@ function runsAlike(given: Action, wanted: Action): boolean {
   return wanted.verb === 'container run' && core(given) === core(wanted);
 }
 
+/** The engine has refused both commands with the same status, so a further flag changed nothing. */
+const isRefusedAlike = (given: Action, wanted: Action) =>
+  Number(wanted.failure) > 0 &&
+  covers({ ...given, terms: given.terms.filter((term) => wanted.terms.includes(term)) }, wanted);
+
 /** Whether an action matches one of the lab's, without any difference. */
 export const isAlike = (given: Action, wanted: Action): boolean =>
   covers(given, wanted) ||
   readsAlike(given, wanted) ||
+  isRefusedAlike(given, wanted) ||
   (runsAlike(given, wanted) && flagDifferences(given, wanted).length === 0);
 
 /** Nothing is left of a container that is removed at once, so its command's flags are compared instead. */

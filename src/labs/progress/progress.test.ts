@@ -180,3 +180,11 @@ test('a question stays open until it is answered correctly, and its first answer
     first: { 0: { answer: [WRONG], isRight: false } },
   });
 });
+
+test('a command has finished when a prompt follows its long progress display', () => {
+  const display = 'verify: Waiting 1 seconds\r'.repeat(50);
+  expect(progress.hasFinished({ node: 'node1', at: 0, output: display })).toBe(false);
+  expect(progress.hasFinished({ node: 'node1', at: 0, output: `${display}[node1] ~ # ` })).toBe(
+    true,
+  );
+});

@@ -130,8 +130,11 @@ export function notePrinted(progress: LabProgress, node: string, text: string): 
 }
 
 /** Whether the output ends in a prompt. A bare `> ` doesn't count, since it is the continuation prompt. */
-export const hasFinished = ({ output, basis }: CommandRun) =>
-  basis !== undefined || /\n.*([#$]|\S>) $/.test(output.replaceAll('\r', ''));
+export function hasFinished({ output, basis }: CommandRun): boolean {
+  // A progress display redraws its lines without line feeds, so the kept part of a long one may have none.
+  const lines = output.replaceAll('\r', output.length < OUTPUT_MAX ? '' : '\n');
+  return basis !== undefined || /\n.*([#$]|\S>) $/.test(lines);
+}
 
 /** Whether a command was typed, or is a fault that was injected in the picture, unlike a setup script. */
 export const isByLearner = ({ isTyped, lines, faults }: CommandFacts): boolean =>

@@ -48,7 +48,7 @@ const PREDICTION_STATUS: Partial<Record<State, string>> = localized(() => ({
   unfounded: t`There’s no verdict yet, because the cluster isn’t in the state that this prediction assumes.`,
   unjudged: t`The cluster hasn’t reported the answer, so there’s no verdict.`,
   right: t`Your prediction was right.`,
-  wrong: t`Surprise: that’s not what happened.`,
+  wrong: t`Surprise: it isn’t what you predicted.`,
 }));
 const QUESTION_STATUS: Partial<Record<State, string>> = localized(() => ({
   checking: t`Checking…`,
