@@ -1,7 +1,7 @@
 /** Entry point for the guide. */
 export { needsRehearsal, type Rehearsal } from '../effects/rehearsal';
 export { survey } from '../effects/state';
-export { isBlocking, keyOf, type Difference } from './difference';
+export { keyOf, type Difference } from './difference';
 export { guide, newAttempt, NEW_GUIDE, troubleOf, untoldSettings } from './guide';
 export type { Guidance } from './guide';
 export type { GuideState, Observation } from './observation';

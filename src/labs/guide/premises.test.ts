@@ -75,7 +75,9 @@ test('a container that was changed is made again by commands only if there is no
   const touch = 'docker exec web touch a';
   const lab = labOf(block('run', touch), block('run', 'docker diff web'));
   const [version] = expectedOf(lab, await rehearsalOf(lab), 2).objects.get(WEB)!;
-  const differences = [{ id: WEB, aspect: 'exists', own: '', lab: 'yes', version: version! }];
+  const differences = [
+    { id: WEB, aspect: 'exists', own: '', lab: 'yes', version: version! },
+  ] as const;
   const state = { ...NEW_GUIDE, differences, inherited: [`${WEB} exists `] };
   const repairs = (canReplay: boolean) =>
     repairsFor(state, { screens: {}, printed: {} }, { canRewind: true, canReplay }).map((repair) =>

@@ -89,16 +89,12 @@ export function Question({ step, at, question, isAction }: Props & { readonly is
     <form
       className="question"
       data-verdict={state}
-      data-prediction={isPrediction}
       data-action={isAction}
       ref={form}
       onSubmit={(event) => void confirm(event)}
     >
       <fieldset disabled={isAnswered}>
-        <legend>
-          {isPrediction && <span className="question-kind">{t`Predict`}</span>}
-          <Prose markdown={question.ask} />
-        </legend>
+        <Ask markdown={question.ask} isPrediction={isPrediction} />
         <Answer
           question={question}
           at={at}
@@ -165,6 +161,21 @@ async function judge(question: LabQuestion, answer: GivenAnswer): Promise<boolea
 interface AnswerProps {
   readonly answer: GivenAnswer;
   readonly change: (answer: GivenAnswer) => void;
+}
+
+function Ask({
+  markdown,
+  isPrediction,
+}: {
+  readonly markdown: string;
+  readonly isPrediction: boolean;
+}) {
+  return (
+    <legend>
+      {isPrediction && <span className="question-kind">{t`Predict`}</span>}
+      <Prose markdown={markdown} />
+    </legend>
+  );
 }
 
 function Answer(props: AnswerProps & Omit<Props, 'step'> & { readonly hasVerdict: boolean }) {
