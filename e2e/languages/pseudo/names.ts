@@ -6,7 +6,7 @@ const NAMES = new Set(
     'Drydock Docker Hub Swarm Kubernetes Mesos LinuxKit CRI OCI DNS ID kB MB GB KiB MiB GiB ms Control Ctrl Shift Alt Esc AM PM',
     'Dockerfile pip wget kubelet containerd CRI-O kube-controller-manager kube-apiserver mesos-master',
     // Values that Docker prints
-    'Ready Down Drain DOCKER-INGRESS ingress-sbox',
+    'Ready Down Drain stop-first DOCKER-INGRESS ingress-sbox',
     // Linux's namespaces, mount options and users
     'pid net mnt uts ipc cgroup rw root',
     // Objects in demos
