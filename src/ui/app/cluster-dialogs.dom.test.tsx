@@ -18,6 +18,7 @@ import { simulated, startSession } from '../state/cluster';
 import { currentModel } from '../state/cluster-store';
 import { readRun } from '../state/run/read-run';
 import { FilePicker } from '../terminal/editor/FilePicker';
+import { openImage } from '../views/layers/images';
 import { openWhatIf } from '../views/what-if/open';
 
 beforeAll(async () => {
@@ -70,4 +71,14 @@ test('the file picker browses a node’s folders', async () => {
   await expectText(/\/root\/app on node1.*main\.py/);
   await click('..');
   await expectText('/root on node1');
+});
+
+test('the Layers view loads each image once for all nodes, and retries after a failure', async () => {
+  await expect(openImage('node1', 'copy')).rejects.toThrow('No such image');
+  const command = 'docker exec web touch /new; docker commit web copy';
+  await simulated().exec({ node: 'node1', command });
+  const base = await openImage('node1', 'alpine');
+  expect(base.layers).toHaveLength(1);
+  expect((await openImage('node1', 'copy')).layers).toHaveLength(2);
+  expect(await openImage('node2', 'alpine')).toBe(base);
 });

@@ -110,3 +110,12 @@ test('every image that is built from a course repository has a placeholder', () 
   for (const name of Object.keys(COURSE_SOURCES))
     expect(notesOf(pulled(name).config).join(), name).toContain('is a placeholder');
 });
+
+test.each([
+  ['bitnami/postgresql', ['9', '13', '17'], ['8', '18']],
+  ['bitnami/kubectl', ['1.20', '1.31'], ['1.19', '1.32']],
+  ['docker.elastic.co/apm/apm-server', ['7.0.0', '7.17.0', '8.15.0'], ['7.18.0', '8.16.0']],
+])('the tag ranges of %s include both ends, and no more', (name, inside, outside) => {
+  const listed = offersIn(name).flatMap(({ tags }) => tags);
+  expect([...inside, ...outside].filter((tag) => listed.includes(tag))).toEqual(inside);
+});
