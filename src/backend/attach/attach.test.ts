@@ -5,11 +5,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, test } from 'vitest';
 import type { SystemInfo } from '../../api';
+import type { ControlGroups } from '../cluster/control-groups';
+import { NODE_ROOT } from '../cluster/user-namespace';
 import { openGuardedProxy } from '../engine/engine-proxy';
 import { factsOf, type Inspected } from '../engine/facts-by-api';
 import { greet, readAddress } from './address';
 import { errorAbout } from './one-swarm';
 import { refusalOf } from './permitted';
+import { openBench } from './workbench';
 
 describe('a read-only viewer', () => {
   it('may send the queries that the page and the docker client send', () => {
@@ -174,4 +177,20 @@ test("a container's facts are derived from its engine's responses", () => {
   const ofDocker29 = factsOf({ ...container, Driver: 'overlayfs' }, top, stats, 7, 'systemd');
   expect(ofDocker29.mounts[0]).toMatchObject({ path: '/', type: 'overlay' });
   expect(ofDocker29.cgroup?.path).toBe('/system.slice/docker-ab12.scope');
+});
+
+test('a terminal has the requested size, and a sandbox that can write only to its proxy', async () => {
+  let line = '';
+  // The sandbox needs root, so another program runs in its place.
+  const within: ControlGroups['within'] = (_path, command) => {
+    line = command.join(' ');
+    return ['true'];
+  };
+  const bench = { name: 'node1', proxy: '/proxy.sock', greeting: 'Hello' };
+  const pty = openBench({ within } as ControlGroups, bench, 120, 30);
+  await new Promise((resolve) => pty.onExit(resolve));
+  expect([pty.cols, pty.rows]).toEqual([120, 30]);
+  expect(line).toContain(`setpriv --reuid ${NODE_ROOT} --regid ${NODE_ROOT} --clear-groups bwrap`);
+  expect(line).toMatch(/--unshare-all .*--hostname node1 .*--clearenv .* Hello$/);
+  expect(line.match(/--bind \S+ \S+/g)).toEqual(['--bind /proxy.sock /run/docker.sock']);
 });

@@ -1,5 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import type { Command, Group } from './command';
+import { root } from './commands';
 import { runDocker, type FakeAnswer } from './fake-kernel';
 
 /** Splits a command line into words. Quoted text stays one word. */
@@ -196,4 +198,29 @@ test('completion offers commands, flags and names', () => {
   expect(complete('service', 'rm', 'web', '')).toBe('web\ndb\n');
   expect(complete('node', 'update', '--av')).toBe('--availability\n');
   expect(complete('node', 'update', '--availability', 'd')).toBe('drain\n');
+});
+
+test('commands require as many arguments as their usage lines show', () => {
+  const mismatches = (item: Command | Group): string[] => {
+    if (item.kind === 'group')
+      return item.commands.flatMap(mismatches).map((rest) => `${item.name} ${rest}`);
+    const required = item.usage
+      .split('\n')[0]!
+      .replace(/\[(\[[^\]]*\]|[^\]])*\]| \| /g, '')
+      .match(/\S+/g);
+    return (required?.length ?? 0) === item.args.min ? [] : [item.name];
+  };
+  const exceptions = [
+    'buildx dap build',
+    'buildx history import',
+    'buildx policy eval',
+    'buildx policy test',
+    'buildx use',
+    'compose scale',
+    'context use',
+    'trust signer add',
+    'volume update',
+    'checkpoint',
+  ];
+  expect(root.commands.flatMap(mismatches)).toEqual(exceptions);
 });

@@ -167,3 +167,16 @@ test('an unknown size raises a notice', () => {
   layer('debian:12', `${INSTALL} jq libunheard-of-dev`);
   expect(run('chaos limits')).toContain('the size of libunheard-of-dev,');
 });
+
+test('a cache mount keeps its files between builds, until a build with --no-cache uses it', () => {
+  const filesAfter = (file: string, id: string, flags = '') => {
+    const step = `RUN --mount=type=cache,id=${id},target=/c touch /c/${file} && ls /c > /seen`;
+    cluster.writeFile('node1', '/root/app/Dockerfile', `FROM alpine\n${step}\n`, 0o644);
+    run(`docker build -q ${flags} -t app /root/app`);
+    return run('docker run --rm app cat /seen').split('\n');
+  };
+  expect(filesAfter('a', 'one')).toEqual(['a']);
+  expect(filesAfter('b', 'two', '--no-cache')).toEqual(['b']);
+  expect(filesAfter('c', 'one')).toEqual(['a', 'c']);
+  expect(filesAfter('d', 'one', '--no-cache')).toEqual(['d']);
+});

@@ -1,5 +1,6 @@
 /** Tests that each lab can be solved on every Docker version. */
 import { it } from 'vitest';
+import { ownPlays } from '../../testing/own-labs';
 import { IS_GATE } from '../../testing/sample';
 import { enginesOf } from '../authoring/engines';
 import type { Lab } from '../lab/lab';
@@ -23,4 +24,14 @@ const PLAYS = LABS.flatMap((lab) => enginesOf(lab).map((engine) => [lab.id, engi
 
 it.skipIf(IS_GATE).each(PLAYS)('%s can be played with Docker %s', (_id, engine, lab) =>
   expectSolvable(withSequel(lab), engine),
+);
+
+// A solution can't show that a check is too lenient, so the gate also plays the `reject` blocks.
+const ALTERNATIVES = LABS.filter(({ steps }) => steps.some((step) => step.alternatives))
+  .flatMap(({ id }) => ownPlays(id))
+  .filter(({ name, lab }) => (IS_GATE ? lab.steps.at(-1)!.mustFail : name !== ''));
+
+it.each(ALTERNATIVES.map(({ name, lab }) => [lab.id, name, lab] as const))(
+  '%s %s',
+  (_id, _name, lab) => expectSolvable(lab),
 );

@@ -1,6 +1,6 @@
 /** The dialogs and forms that act on a cluster. They share one simulated node. */
 import { render, screen, waitFor } from '@testing-library/react';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import {
   button,
   click,
@@ -20,6 +20,7 @@ import { readRun } from '../state/run/read-run';
 import { FilePicker } from '../terminal/editor/FilePicker';
 import { openImage } from '../views/layers/images';
 import { openWhatIf } from '../views/what-if/open';
+import { RunsDialog } from '../views/what-if/RunsDialog';
 
 beforeAll(async () => {
   await startSession({ nodes: 1, seed: 1, kind: 'inline' });
@@ -81,4 +82,23 @@ test('the Layers view loads each image once for all nodes, and retries after a f
   expect(base.layers).toHaveLength(1);
   expect((await openImage('node1', 'copy')).layers).toHaveLength(2);
   expect(await openImage('node2', 'alpine')).toBe(base);
+});
+
+test('a comparison of two runs labels each side, and shows a failure', async () => {
+  const close = vi.fn();
+  const source = {
+    use: () => Promise.reject(new Error('No snapshot')),
+    hasSeeds: false,
+    close: vi.fn(),
+  };
+  const runs = { at: 0, own: [], lab: [], ownLabel: '--replicas 5', labLabel: '--replicas 1' };
+  render(<RunsDialog source={source} runs={runs} close={close} />);
+  expect(textsOf('heading')).toEqual([
+    'Compare both runs',
+    'Your run --replicas 5',
+    'The lab’s run --replicas 1',
+  ]);
+  await expectAlert('No snapshot');
+  await click('Close');
+  expect(close).toHaveBeenCalled();
 });
