@@ -21,6 +21,8 @@ const ALWAYS = [
   /^src\/(?!sim\/|model\/story\/|testing\/).*\bfuzz\.test\.ts:/,
   /\/class\/server\.test\.ts:/,
   /\/class\/grade\.test\.ts: .*trusts nothing/,
+  // Faults that no other test of the same functions finds.
+  /: .*a cache mount keeps its files/,
   // Tests that build on each other.
   /\/(serve\/wait|story\/beats)\.test\.ts:|\/user-code\.test\.ts: node >/,
 ];

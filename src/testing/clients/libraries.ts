@@ -28,7 +28,7 @@ await step('pull', async () => void (await follow(await docker.pull('alpine:late
 await step('run', async () => {
   const out = new PassThrough();
   const [{ StatusCode }] = await docker.run('alpine', ['echo', 'hi'], out);
-  out.end();
+  // The exit status can arrive before the output, so dockerode must be the one to end the stream.
   return StatusCode === 0 && (await text(out)).trim() === 'hi';
 });
 await step('build', async () => {
