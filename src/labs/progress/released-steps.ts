@@ -1,14 +1,33 @@
 /**
- * Step numbers from before steps had IDs. `released-steps.json` has the outlines of the built-in labs in the last
- * release that saved only numbers. Never edit it.
+ * The steps of released labs, as links and saved progress name them (CONTRIBUTING.md#edit-a-released-lab).
+ * - `released-steps.json` has the labs' outlines in the last release that saved only numbers. Never edit it.
+ * - `later-steps.json` continues each lab's numbers with those that later releases added. Only append to it.
+ * - `replaced-steps.json` maps the ID of each removed step to the step that took its place.
  */
 import type { Lab } from '../lab/lab';
 import outlines from './released-steps.json' with { type: 'json' };
+import later from './later-steps.json' with { type: 'json' };
+import replaced from './replaced-steps.json' with { type: 'json' };
 import { stepIdOf, type LabOutline } from '../lab/step-id';
 
 export const RELEASED_STEPS = new Map(
   Object.entries(outlines as unknown as Record<string, LabOutline>),
 );
+
+const LATER_STEPS = new Map<string, readonly string[]>(Object.entries(later));
+export const REPLACED_STEPS = new Map(Object.entries<Record<string, string>>(replaced));
+
+/** The IDs that a lab's step numbers stand for. */
+export const numberedSteps = (labId: string): string[] => [
+  ...(RELEASED_STEPS.get(labId) ?? []).map(([id]) => id),
+  ...(LATER_STEPS.get(labId) ?? []),
+];
+
+/** The index among `ids` of a step, or else of the step that replaced it, or -1. */
+export function currentStep(labId: string, ids: readonly string[], stepId: string): number {
+  const successor = ids.includes(stepId) ? stepId : REPLACED_STEPS.get(labId)?.[stepId];
+  return successor === undefined ? -1 : ids.indexOf(successor);
+}
 
 /** Where a learner left a built-in lab that had `steps` steps at the time. */
 interface StoredPlace {
@@ -19,9 +38,10 @@ interface StoredPlace {
 
 /** The index of a stored place among a lab's current step IDs. A finished lab is past its last step. */
 export function storedStep(labId: string, ids: readonly string[], place: StoredPlace): number {
-  const { step, steps, stepId = RELEASED_STEPS.get(labId)?.[step]?.[0] } = place;
+  const { step, steps, stepId = numberedSteps(labId)[step] } = place;
   if (steps && step >= steps) return ids.length;
-  return stepId !== undefined && ids.includes(stepId) ? ids.indexOf(stepId) : step;
+  const current = stepId === undefined ? -1 : currentStep(labId, ids, stepId);
+  return current < 0 ? step : current;
 }
 
 /** The index of the step that a link names by title, ID or number. There may be no step at that index. */
@@ -32,7 +52,7 @@ export function linkedStep({ id, steps }: Lab, name: string): number {
   const ids = steps.map((step) => step.id);
   return /^\d+$/.test(name)
     ? storedStep(id, ids, { step: Number(name) - 1 })
-    : ids.indexOf(stepIdOf(name));
+    : currentStep(id, ids, stepIdOf(name));
 }
 
 /** The step at which to offer resuming a lab, or 0 if the lab wasn't started or was finished. */

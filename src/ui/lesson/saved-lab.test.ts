@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { EDITION, mistakesIn, NOT_YET, outlineOf } from '../../labs';
+import { linkedStep, REPLACED_STEPS, stepToResume } from '../../labs/progress/released-steps';
 import { parseLab } from '../../labs/texts';
 import { ownLab } from '../../testing/own-labs';
 import { fc } from '../../testing/properties';
@@ -99,11 +100,24 @@ describe('work in a lab that was edited since', () => {
     });
   });
 
+  test('starts over in the step that replaced its own, and runs no earlier setup', () => {
+    REPLACED_STEPS.set('rewritten', { 'step-2': 'step-4' });
+    onTestFinished(() => void REPLACED_STEPS.delete('rewritten'));
+    const lab = parseLab('rewritten', TEXT.replace('Step 2', 'Another topic'));
+    const saved = { ...SAVED, outline: outlineOf(LAB), reached: 1, prepared: [-1, 0, 1] };
+    expect(readSavedLab(saved, lab, false)).toMatchObject({
+      progress: { step: 3, results: [NOT_YET], answered: [] },
+      prepared: [-1, 0, 1, 2],
+    });
+    expect(linkedStep(lab, 'Step 2')).toBe(3);
+    expect(stepToResume(lab, { step: 1, stepId: 'step-2' })).toBe(3);
+  });
+
   test('uses the released steps if it has no outline', () => {
-    const lab = ownLab('01-first-container');
+    const lab = ownLab('01-swarm');
     const edited = { ...lab, steps: [LAB.steps[0]!, ...lab.steps] };
     const { step } = readSavedLab(SAVED, edited, false).progress;
-    expect(edited.steps[step]!.id).toBe('list-your-containers');
+    expect(edited.steps[step]!.id).toBe('add-two-workers');
   });
 });
 

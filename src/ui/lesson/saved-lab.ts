@@ -16,7 +16,7 @@ import {
   type LabProgress,
 } from '../../labs';
 import { TERMS_FILE } from '../../labs/variants/terms';
-import { RELEASED_STEPS } from '../../labs/progress/released-steps';
+import { currentStep, RELEASED_STEPS } from '../../labs/progress/released-steps';
 
 /** A fault that a lab has scheduled. `at` is in virtual microseconds. */
 export interface DueFault {
@@ -143,7 +143,7 @@ export function readSavedLab(
   const released = isExternal ? undefined : RELEASED_STEPS.get(lab.id);
   const outline = parsed.outline ?? released ?? outlineOf(lab);
   const numbered = parsed.edition ? parsed : fromFirstEdition(parsed, lab, outline, isExternal);
-  const saved = afterEdits(numbered, outline, outlineOf(lab));
+  const saved = afterEdits(numbered, outline, lab);
   const { length } = lab.steps;
   const steps = (list: readonly number[] = []) => [...new Set(list)].filter((i) => i < length);
   const progress = fitted(saved.progress, lab);
@@ -166,19 +166,25 @@ export function readSavedLab(
   };
 }
 
-/** Moves saved work from the steps and questions of one outline to those of another. */
-function afterEdits(saved: Saved, before: LabOutline, now: LabOutline): Saved {
+/** Moves saved work from the steps and questions of one outline to those of today's lab. */
+function afterEdits(saved: Saved, before: LabOutline, lab: Lab): Saved {
+  const now = outlineOf(lab);
   const [oldIds, ids] = [before.map(([id]) => id), now.map(([id]) => id)];
+  const successor = (old: number) => currentStep(lab.id, ids, oldIds[old] ?? '');
   /** A step's index today, or nothing if it was removed. -1 is the lab's own setup. */
   const moved = (old: number): number[] => {
     const id = oldIds[old];
     if (id === undefined) return [old < 0 ? old : ids.length];
     if (ids[old] !== id && ids.includes(id)) return [ids.indexOf(id)];
+    // A replacement has other goals and questions, so it inherits no work.
+    if (!ids.includes(id) && successor(old) >= 0) return [];
     // A new ID in the place of a missing one is a reworded title.
     return ids[old] === id || (old < ids.length && !oldIds.includes(ids[old]!)) ? [old] : [];
   };
   const firstFrom = (old: number) =>
-    stepsBefore(before.length).slice(old).flatMap(moved)[0] ?? ids.length;
+    moved(old).length === 0 && successor(old) >= 0
+      ? successor(old)
+      : (stepsBefore(before.length).slice(old).flatMap(moved)[0] ?? ids.length);
   const movedProgress = (progress: Saved['progress']) => {
     const [step] = moved(progress.step);
     if (step === undefined) return undefined;
@@ -203,7 +209,8 @@ function afterEdits(saved: Saved, before: LabOutline, now: LabOutline): Saved {
   const visited = Object.values(saved.visited).flatMap((each) => movedProgress(each) ?? []);
   const reached = Math.max(progress.step, firstFrom(saved.reached));
   // The cluster is past these steps, so going back to one must not run its setup.
-  const inserted = stepsBefore(reached).filter((i) => !oldIds.includes(ids[i]!));
+  const passed = oldIds.slice(0, Math.max(saved.reached, saved.progress.step) + 1);
+  const inserted = stepsBefore(reached).filter((i) => !passed.includes(ids[i]!));
   return {
     ...saved,
     progress,
