@@ -1,7 +1,9 @@
 /** The rules that every built-in lab follows, beyond being valid (CONTRIBUTING.md#add-a-built-in-lab). */
+import { cardsOf } from '../labs/progress/cards';
 import { allows } from '../labs/progress/help';
 import {
   isChallenge,
+  isExperimentOnly,
   isIncident,
   isPractice,
   type Lab,
@@ -14,12 +16,30 @@ import { untaught } from './taught-commands';
 const WORDS_A_MINUTE = 130;
 const ACTIONS_PER_MINUTE = 2;
 const PARAGRAPH_WORDS = 55;
+const CARD_WORDS = 60;
+const PATHS = new Set(['containers', 'swarm', 'inside']);
 const SUMMARY_LENGTH = 90;
 const COMMAND_LINE_LENGTH = 100;
 
 const wordsIn = (text: string) => text.match(/\S+/g)?.length ?? 0;
 const textsOf = (parts: readonly LabPart[]) =>
   parts.flatMap((part) => ('markdown' in part ? part.markdown : []));
+
+/** The words that a card shows before any answer: its prose, tasks, questions and choices. */
+function cardWords(parts: readonly LabPart[]): number {
+  const asked = parts.flatMap((part) =>
+    'question' in part ? [part.question.ask, ...part.question.choices.map(({ text }) => text)] : [],
+  );
+  return wordsIn([...textsOf(parts), ...asked].join(' '));
+}
+
+const longCards = (step: LabStep) =>
+  cardsOf(step).flatMap((card, i) => {
+    const words = cardWords(card.map((at) => step.parts[at]!));
+    return words > CARD_WORDS
+      ? `has at most ${CARD_WORDS} words in card ${i + 1}, not ${words}`
+      : [];
+  });
 
 /** Whether a lab is a review quiz, which has questions and then tasks. */
 export const isQuiz = ({ id }: Lab): boolean => id.endsWith('-review');
@@ -55,6 +75,8 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
           'says in its introduction what you will be able to do': /\bable to\b/.test(lab.intro),
           'has a prediction': isQuiz(lab) || has('prediction'),
         }),
+    'gives its experiment a step of its own':
+      !lab.experiment || lab.steps.some((step) => isExperimentOnly(lab, step)),
     'has a task': has('task'),
     // An open prediction hides what follows it.
     'shows each task of a challenge before its prediction':
@@ -70,7 +92,8 @@ export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
   };
   const inSteps = lab.steps.flatMap((step) =>
     [
-      ...broken(stepRules(step, isQuiz(lab), labs, allows('views', { lab }))),
+      ...broken(stepRules(step, lab, labs)),
+      ...(PATHS.has(lab.path ?? '') ? longCards(step) : []),
       ...(isChallenge(lab) ? [] : untaught(lab, step, labs)).map(
         (needed) => `hides \`${needed}\` only after a lab has taught it`,
       ),
@@ -121,7 +144,9 @@ function practiceRules(
 const broken = (rules: Record<string, boolean>) =>
   Object.keys(rules).filter((rule) => !rules[rule]);
 
-function stepRules(step: LabStep, isReview: boolean, labs: readonly Lab[], hasViews: boolean) {
+function stepRules(step: LabStep, lab: Lab, labs: readonly Lab[]) {
+  const isReview = isQuiz(lab);
+  const isExperiment = isExperimentOnly(lab, step);
   const { parts, checks, solution, hints, show } = step;
   const questions = parts.flatMap((part) => ('question' in part ? part.question : []));
   const commands = parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
@@ -130,8 +155,9 @@ function stepRules(step: LabStep, isReview: boolean, labs: readonly Lab[], hasVi
     line.kind === 'command' ? !commands.includes(line.command.text) : line.kind === 'chaos',
   );
   return {
-    'has something to type or answer': solution.length + questions.length > 0,
-    'names its view': isReview || !hasViews || show?.view !== undefined,
+    'has something to type or answer': isExperiment || solution.length + questions.length > 0,
+    'names its view':
+      isReview || isExperiment || !allows('views', { lab }) || show?.view !== undefined,
     [`has paragraphs of at most ${PARAGRAPH_WORDS} words`]: paragraphs.every(
       (text) => wordsIn(text) <= PARAGRAPH_WORDS,
     ),

@@ -4,6 +4,7 @@ import { playExperiment } from '../../bin/labs/verify-experiment';
 import { allLabs } from './every-lab';
 import { experimentStep } from '../lab/lab';
 import { parseLab, readLab } from '../format/read-lab';
+import { isThrough } from '../progress/progress';
 
 const labs = allLabs().filter(({ experiment }) => experiment);
 
@@ -43,10 +44,17 @@ test.each(labs)('the experiment of $id teaches its lesson', async (lab) => {
 const SCRIPT = '\n\nA | B\nparameter n 1 from 1 to 2\nchange node1$ test {n} = 1\nwait 1s';
 const textOf = (block: string) => `---\nformat: 2\n---\n## One\n~~~experiment\n${block}\n~~~\n`;
 
-test('an experiment is offered in its own step, unless the end of the lab comes next', () => {
+test('an experiment is offered in its step, unless that is the last one and has other work', () => {
   const text = textOf(`ask: Why?${SCRIPT}`);
   expect(experimentStep(parseLab('x', `${text}## Two\nText.`))?.title).toBe('One');
-  expect(experimentStep(parseLab('x', text))).toBeUndefined();
+  expect(experimentStep(parseLab('x', text))?.title).toBe('One');
+  expect(experimentStep(parseLab('x', `${text}~~~run node1\nls\n~~~`))).toBeUndefined();
+});
+
+test('a lab is completed without its experiment, and not by it', () => {
+  const work = '## Work\n~~~check\nservice web exists\n~~~\n'.repeat(3);
+  const lab = parseLab('x', textOf(`ask: Why?${SCRIPT}`).replace('## One', `${work}## One`));
+  expect([[2], [0, 3]].map((done) => isThrough(lab, done))).toEqual([true, false]);
 });
 
 test('verification tries the ends of the slider', async () => {

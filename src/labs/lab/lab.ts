@@ -297,12 +297,19 @@ export const isPractice = ({ path }: { readonly path?: string | undefined }): bo
 export const isChallenge = (lab: Pick<Lab, 'path'>): boolean =>
   lab.path === 'challenges' || isIncident(lab) || isPractice(lab);
 
-/**
- * The step that contains the lab's experiment, unless that is the last one, which the lab's end follows anyway.
- */
-export function experimentStep({ steps, experiment }: Lab): LabStep | undefined {
-  const step = experiment && steps.findLast(({ line }) => line < experiment.line);
-  return step === steps.at(-1) ? undefined : step;
+/** Whether a step has only the lab's experiment, and perhaps text that introduces it. */
+export const isExperimentOnly = (lab: Lab, step: LabStep): boolean =>
+  step === stepWithExperiment(lab) &&
+  step.checks.length + step.solution.length === 0 &&
+  step.parts.every(({ kind }) => kind === 'prose');
+
+const stepWithExperiment = ({ steps, experiment }: Lab) =>
+  experiment && steps.findLast(({ line }) => line < experiment.line);
+
+/** The step that offers the lab's experiment. A last step with other work leaves that to the lab's end. */
+export function experimentStep(lab: Lab): LabStep | undefined {
+  const step = stepWithExperiment(lab);
+  return step && (step !== lab.steps.at(-1) || isExperimentOnly(lab, step)) ? step : undefined;
 }
 
 /** The puzzle that a step asks for, and the index of its question among the step's parts. */

@@ -12,7 +12,13 @@ import { NOT_YET, type LabView, type CheckResult } from '../../sim/conditions/vi
 import { stripControls } from '../../sim/script/prompt';
 import { clickAnswers } from '../lab/click-answers';
 import { allows } from './help';
-import type { Lab, LabPart, LabQuestion, LabStep } from '../lab/lab';
+import {
+  isExperimentOnly,
+  type Lab,
+  type LabPart,
+  type LabQuestion,
+  type LabStep,
+} from '../lab/lab';
 
 /** Indexes of the picked choices, or the typed text. */
 export type GivenAnswer = readonly number[] | string;
@@ -435,11 +441,13 @@ export function stepDone({ parts }: LabStep, { results, answered }: LabProgress)
 
 /**
  * Whether a learner at the end of a lab completed it rather than skipping ahead: either the last step's checks
- * passed, or at least half of the steps are listed in `done`.
+ * passed, or at least half of the steps are listed in `done`. An experiment's step doesn't count.
  */
-export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
-  const hasEnded = done.includes(steps.length - 1) && steps.at(-1)!.checks.length > 0;
-  return hasEnded || 2 * done.length >= steps.length;
+export function isThrough(lab: Lab, done: readonly number[]): boolean {
+  const steps = lab.steps.filter((step) => !isExperimentOnly(lab, step));
+  const completed = steps.filter((step) => done.includes(lab.steps.indexOf(step)));
+  const hasEnded = completed.some((step) => step === steps.at(-1) && step.checks.length > 0);
+  return hasEnded || 2 * completed.length >= steps.length;
 }
 
 /**
