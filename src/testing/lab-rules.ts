@@ -170,6 +170,9 @@ function stepRules(step: LabStep, lab: Lab, labs: readonly Lab[]) {
     'gives a goal to each check of the terminal': checks.every(
       ({ sentence, goal, script }) => script || goal !== undefined || !/ printed /.test(sentence),
     ),
+    'labels each goal that joins two sentences': checks.every(
+      ({ proviso, goal }) => !proviso || goal !== undefined,
+    ),
     'gives each task a check, a hint, and a solution that the text does not show':
       !parts.some(({ kind }) => kind === 'task') ||
       (checks.length > 0 && hints.length > 0 && isLeftToLearner),

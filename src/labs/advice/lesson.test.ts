@@ -79,7 +79,7 @@ test('a mistyped tag leads to the step’s image, and not to a rollback', async 
 });
 
 test('leaving on the wrong node asks for a repair', async () => {
-  const learner = await learnerAt(SWARM, 8);
+  const learner = await learnerAt(SWARM, 9);
   await learner.follow(moves(['node2$ docker swarm leave']));
   expect(learner.trouble).toMatchObject({ id: 'node||node2', aspect: 'member' });
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { printsCommand, untaught } from '../../testing/taught-commands';
 import { allLabs } from './every-lab';
-import { isChallenge } from '../lab/lab';
+import { isChallenge, isExperimentOnly } from '../lab/lab';
 import { parseLab } from '../texts';
 
 /** Lower this when more steps become exercises. */
@@ -11,7 +11,7 @@ const PRINTED_SHARE = 0.46;
 const labs = allLabs().filter((lab) => !isChallenge(lab));
 
 test('the share of steps that print a command does not grow', () => {
-  const steps = labs.flatMap((lab) => lab.steps);
+  const steps = labs.flatMap((lab) => lab.steps.filter((step) => !isExperimentOnly(lab, step)));
   const { length } = steps.filter(printsCommand);
   expect(length / steps.length, `${length} of ${steps.length}`).toBeLessThanOrEqual(PRINTED_SHARE);
 });

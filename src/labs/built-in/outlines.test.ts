@@ -33,6 +33,7 @@ const WITHOUT_OUTLINE: Readonly<Record<string, readonly string[]>> = {
     '04-debugging look-from-the-inside',
     '04-networks connect-by-ip-address',
     '13-remote connect-with-your-certificate',
+    '90-swarm-project visit-the-storefront',
   ],
   'leaves the name of the new object open': [
     '04-volumes spot-an-anonymous-volume',

@@ -13,6 +13,18 @@ const BREAK =
   'docker service update harbour_web --update-failure-action rollback --image nginx:1.99';
 const KILL = 'docker kill $(docker ps -q)';
 const APP = 'alice/python-hello-world';
+const SWEEP = "echo 'RUN rm -rf /usr/local/go' >> boat/Dockerfile";
+const BUILD_SWEPT = 'docker build -t boat:swept boat';
+const REBUILD = 'linuxkit build -q --docker --name again --format tar box.yml';
+const WELCOME = [
+  'sed -i s/Hello/Welcome/ /root/counter/app.py',
+  'docker build -t localhost:5000/counter:2 /root/counter',
+  'docker push localhost:5000/counter:2',
+  'docker rm -f app',
+  'docker run -d --name app --network backend -p 8080:5000 --health-cmd true --health-interval 2s localhost:5000/counter:2',
+  'wait 5',
+  'curl localhost:8080',
+];
 
 const CASES: Record<string, Case[]> = {
   '01-environment': [
@@ -33,6 +45,31 @@ const CASES: Record<string, Case[]> = {
     [3, [LOG, 'docker build --no-cache -t app:2 app'], false],
     [3, [LOG, 'docker build --progress plain -t app:2 app'], true],
     [3, [LOG, 'docker build -q -t app:2 app'], true],
+  ],
+  '06-disk-space': [
+    [3, ['docker system prune -f; docker volume prune -af'], false],
+    [3, ['docker system prune -af'], true],
+  ],
+  '03-small-images': [
+    [3, [SWEEP, BUILD_SWEPT], true],
+    [
+      3,
+      [SWEEP, "printf 'FROM scratch\\nCOPY --from=0 /boat /\\n' >> boat/Dockerfile", BUILD_SWEPT],
+      false,
+    ],
+  ],
+  '90-containers-project': [
+    [4, WELCOME, true],
+    [4, ['docker exec db redis-cli del visits', ...WELCOME], false],
+  ],
+  '05-names': [[7, ['docker exec $(docker ps -qf name=shop) nslookup shop'], false]],
+  '12-rumours': [
+    [5, ['sleep 9; docker node ls -f name=node7'], false],
+    [5, ['click freeze node7', 'wait 5', 'docker node ls', 'wait 20'], true],
+  ],
+  '17-linuxkit': [
+    [7, [REBUILD, 'sha256sum box.tar again.tar'], true],
+    [7, ['linuxkit build -q --name again --format tar box.yml; diff -s box.tar again.tar'], false],
   ],
   '03-push-again': [[6, ['node2$ docker pull -q alice/page:2'], true]],
   '07-by-hand': [[7, ['docker run --name greedy --memory 50m alpine tail /dev/none'], false]],

@@ -59,7 +59,7 @@ const CASES: Record<string, Case[]> = {
     [
       3,
       ['docker exec two touch /note', 'docker exec one sh -c "touch /note; rm /etc/issue"'],
-      ['You added /note, only in one'],
+      ['You added /note, only in container one'],
     ],
   ],
   '03-small-images': [[3, ['docker tag boat:big boat:swept'], ['boat:swept deletes the compiler']]],

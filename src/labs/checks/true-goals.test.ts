@@ -1,6 +1,7 @@
 /** Tests that the goals of the Swarm labs accept other correct commands, and refuse similar wrong ones. */
 import { describe, expect, test } from 'vitest';
 import { ownLab, pathLabIds } from '../../testing/own-labs';
+import { isExperimentOnly } from '../lab/lab';
 import { goalOf } from '../translation/check-words';
 import { learnerAt, moves } from '../testdata/learner';
 
@@ -41,11 +42,11 @@ const CASES: Record<string, Case[]> = {
     ],
     [6, ['docker service ps -f desired-state=shutdown nginx1'], []],
     [
-      7,
+      8,
       [`${NGINX2} -p 81:81 nginx:1.29`, 'wait 15'],
       ['Service nginx2 uses image nginx:1.28', 'Service nginx2 forwards port 81 to port 80'],
     ],
-    [7, [`${NGINX2} --publish published=81,target=80 nginx:1.28`, 'wait 15'], []],
+    [8, [`${NGINX2} --publish published=81,target=80 nginx:1.28`, 'wait 15'], []],
   ],
   '03-quorum': [
     [
@@ -54,9 +55,9 @@ const CASES: Record<string, Case[]> = {
       ['The followers elected a new leader', 'The new leader has marked node1 as Unreachable'],
     ],
     [7, ['node2$ chaos start node1', 'wait 60'], ['The managers elected a leader without node1']],
-    [9, [CUT_OFF, 'wait 30'], [AGREE]],
-    [9, [CUT_OFF, 'node2$ chaos heal', 'wait 60'], []],
-    [9, ['node2$ docker service scale -d web=4'], [FAILED, AGREE]],
+    [10, [CUT_OFF, 'wait 30'], [AGREE]],
+    [10, [CUT_OFF, 'node2$ chaos heal', 'wait 60'], []],
+    [10, ['node2$ docker service scale -d web=4'], [FAILED, AGREE]],
   ],
 };
 
@@ -72,7 +73,9 @@ test('every step of the Swarm and internals paths is graded, and none by its tex
   const labs = pathLabIds()
     .map(ownLab)
     .filter(({ path }) => path === 'swarm' || path === 'inside');
-  for (const { title, checks, parts } of labs.flatMap(({ steps }) => steps)) {
+  // An experiment runs on a cluster of its own, and has nothing to grade.
+  const steps = labs.flatMap((lab) => lab.steps.filter((step) => !isExperimentOnly(lab, step)));
+  for (const { title, checks, parts } of steps) {
     expect(checks.length > 0 || parts.some((part) => 'question' in part), title).toBe(true);
     for (const { sentence, script } of checks)
       if (!script) expect(sentence, title).not.toMatch(/\b(ran|tried|printed) /);

@@ -293,7 +293,7 @@ describe('in the built-in labs', () => {
   });
 
   test('a crash alone isn’t the write that fails after it', async () => {
-    expect((await after(ownLab('03-quorum'), 9, 'node2$ chaos crash node1 node3')).hold).toMatch(
+    expect((await after(ownLab('03-quorum'), 10, 'node2$ chaos crash node1 node3')).hold).toMatch(
       /^card 1/,
     );
   });

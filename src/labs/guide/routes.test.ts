@@ -40,7 +40,7 @@ const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
   ],
   '04-networks': [
     [
-      5,
+      6,
       'docker network create -d bridge street',
       'docker run --net street redis redis-cli -h store info',
     ],
@@ -62,7 +62,7 @@ const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
     [1, 'docker image build . --tag large'],
     [2, 'for n in two one; do docker run -d --name $n large; done', 'docker ps --size'],
     [
-      7,
+      8,
       'docker stop -t 1 one',
       'docker rm one',
       'docker create --name=one large',
@@ -76,7 +76,7 @@ const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
   ],
   '03-quorum': [
     [5, 'click crash node1', 'wait 40', 'node3$ docker node ls'],
-    [9, 'node2$ chaos crash node3 node1 && docker service scale -d web=4', 'click start node3'],
+    [10, 'node2$ chaos crash node3 node1 && docker service scale -d web=4', 'click start node3'],
   ],
 };
 
