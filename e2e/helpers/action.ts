@@ -13,9 +13,7 @@ function problemsOf(action: Element): string[] {
     return [backgroundColor, borderWidth, boxShadow, fontSize, fontWeight].join();
   };
   const back = skip?.parentElement!.firstElementChild;
-  const more = document.querySelector('.step-more')?.getBoundingClientRect();
   return [
-    ...(more && more.top > top && more.bottom < bottom ? ['Read more covers it'] : []),
     ...(right > left && isAt(top + 4) ? [] : ['its start is out of view']),
     ...(isAt(bottom - 4) ? [] : ['its end is out of view']),
     ...(skip && lookOf(skip) !== lookOf(back!) ? ['Skip is too bold'] : []),

@@ -1,15 +1,18 @@
-/** Checks that a lab's unmet goals share the screen with its text, the picture and the terminal. */
+/** Checks that a lab's unmet goals can be read beside the picture and the terminal. */
 import type { Page } from '@playwright/test';
 import { expectNone } from './expect-none';
 
 /** Lists what is cut off or covered. Runs in the page. */
 function hiddenParts(): string[] {
   const isHidden = (element: Element) => {
+    if (element.matches('.check')) element.scrollIntoView({ block: 'nearest' });
     const { left, width, top, bottom } = element.getBoundingClientRect();
     const isAt = (y: number) => element.contains(document.elementFromPoint(left + width / 4, y));
     return !isAt(top + 2) || !isAt(bottom - 2);
   };
-  const goals = [...document.querySelectorAll('.check:not([data-state="done"]), .guide-next')];
+  const goals = [
+    ...document.querySelectorAll('.check:not([data-state="done"], [hidden]), .guide-next'),
+  ];
   const isLow = (selector: string) => document.querySelector(selector)!.clientHeight < 60;
   return [
     ...goals.filter(isHidden).map(({ textContent }) => textContent),

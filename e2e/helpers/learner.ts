@@ -407,7 +407,7 @@ export class Learner {
     const label = say(this.language, speed);
     const command = say(this.language, 'Speed {label}: {hint}').replace(/\{label\}.*/, label);
     if (this.speed === '1×' && (await menu.count()) === 0) {
-      await page.locator('.bar-search').dispatchEvent('click');
+      await page.keyboard.press('Control+Shift+K');
       await page.locator('[cmdk-input]').fill(command);
       await page.locator('[cmdk-item]', { hasText: command }).dispatchEvent('click');
     } else {

@@ -11,5 +11,13 @@ export const chooseHelp = chooser('More help');
 export const chooseOnTimeline = chooser(/^Speed: /);
 export const chooseTool = chooser('Terminal tools');
 
+export async function chooseStep(page: Page, number: number): Promise<void> {
+  await page.locator('.guide-progress').click();
+  await page
+    .getByRole('menuitemradio')
+    .nth(number - 1)
+    .click();
+}
+
 /** The workspace lists the languages in its main menu. */
 export const LANGUAGE_MENU = '.language > button, .bar-end > [aria-haspopup=menu]';

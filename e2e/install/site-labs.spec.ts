@@ -20,7 +20,7 @@ test("a site's own labs are listed, found, opened and assigned", async ({ page }
   await page.getByRole('searchbox', { name: 'Search labs' }).fill('one FILE');
   await section.getByRole('link').click();
   await expect(page).toHaveURL(/\?lab=site-labs%2Fevery-feature\.md/);
-  await expect(page.getByRole('button', { name: /^Step 1: / })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Step 1 of / })).toBeVisible();
   await prompt(page);
 
   await page.goto('/?teach');

@@ -20,12 +20,6 @@ test.describe('on a phone', () => {
       const command = page.locator('.guide-body .command');
       await expectActionInView(command);
       await expect(page.locator('.guide-body h1')).toBeInViewport();
-      const more = page.getByRole('button', { name: 'Read more' });
-      await expect(more).toBeVisible();
-      await expect(async () => {
-        await more.dispatchEvent('click', {}, { timeout: 200 }).catch(() => undefined);
-        await expect(more).toBeHidden({ timeout: 200 });
-      }).toPass({ timeout: 20_000 });
       const text = (await page.locator('.step-card > .prose').last().boundingBox())!;
       expect(text.y + text.height).toBeLessThanOrEqual((await command.boundingBox())!.y);
     });

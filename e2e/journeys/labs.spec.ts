@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
+import { expectCalmSteps } from '../helpers/calm';
 import { button, shot } from '../helpers/class-steps';
 import { start, test } from '../helpers/journey';
 import { expectFirstStep } from '../helpers/language-steps';
@@ -71,6 +72,8 @@ test('the guide names each slip, withholds the verdict, and repairs it', async (
 
   await run('docker run -d --name web nginx; echo one', '\none\n');
   await run('docker run -d --name web -p 8080:80 nginx', 'Conflict');
+  await expect(page.locator('.adviser')).toHaveAttribute('data-side');
+  await page.getByRole('button', { name: 'Show a fix' }).click();
   await expect(page.locator('.adviser')).toContainText('docker rm -f web && docker run');
   await page.locator('.adviser .command-run').click();
   await button(page, 'Next step').click();
@@ -296,3 +299,6 @@ test('a setting with a consequence is explained, compared and rewound', async ({
   await expect(step).not.toContainText('With the lab’s command');
   await expect(adviser).toHaveCount(0);
 });
+
+test('each step of the first lab is calm, also after a slip', ({ page }) =>
+  expectCalmSteps(page, '01-first-container'));

@@ -1,6 +1,7 @@
 /** Browser tests for the guide's cards, and for the room that it leaves to the terminal. */
 import { expect, test } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
+import { chooseStep } from '../helpers/menu';
 import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
 
 test.use({ viewport: { width: 1366, height: 657 } });
@@ -20,9 +21,11 @@ test('text about a result waits for that result, and a learner can always read o
   const run = step.getByRole('button', { name: 'Run on node1' });
   const result = step.getByText('last line is the container');
   await run.click();
+  await page.getByRole('button', { name: 'Show a fix' }).click();
   await expect(page.locator('.adviser')).toContainText('docker rm -f web && docker run');
   await expect(result).toHaveCount(0);
 
+  await page.locator('.adviser-close').click();
   await step.getByRole('button', { name: 'Read ahead' }).click();
   await enter(page, 'docker start web; docker ps');
   await shows(page, /^[\da-f]{12} +nginx .*8080->80\/tcp +web$/m);
@@ -32,8 +35,9 @@ test('text about a result waits for that result, and a learner can always read o
   await step.getByRole('button', { name: /^Earlier in this step/ }).click();
   await expect(run).toBeVisible();
 
-  await page.getByRole('button', { name: /^Step 3/ }).click();
-  const premise = step.getByText('nginx is running in');
+  await type(page, 'node1', 'docker rm -f web; docker run -d --name web nginx', /web\n\w{64}/);
+  await chooseStep(page, 7);
+  const premise = step.getByText('nginx listens on port 80');
   await expect(premise).toBeVisible();
   await type(page, 'node1', 'docker stop web');
   await expect(premise).toBeHidden();
@@ -50,7 +54,7 @@ test('a command that is typed before its file is written doesn’t count', async
   );
   await openPage(page, '/?nodes=1&lab=./list.md');
   const step = page.locator('.guide-body');
-  await expect(step).toContainText('after you run this');
+  await expect(step).toContainText('Write it for me');
   await type(page, 'node1', 'ls');
   await expect(step).toContainText('before writing the file');
   await step.getByRole('button', { name: 'Write it for me' }).click();

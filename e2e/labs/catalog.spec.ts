@@ -2,7 +2,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
-import { chooseFromMenu } from '../helpers/menu';
+import { chooseFromMenu, chooseStep } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 
 test.beforeEach(skipPreloading);
@@ -42,7 +42,7 @@ test('the catalog remembers progress, on a phone too', async ({ page }) => {
   const { id, steps, requires } = ownLab('02-images');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`/?lab=${id}`);
-  await page.getByRole('button', { name: /^Step 2:/ }).click();
+  await chooseStep(page, 2);
   await expect(page.getByRole('heading', { name: steps[1]!.title })).toBeVisible();
   await chooseFromMenu(page, 'All labs');
   await expect(cardOf(page, id)).toContainText(`Step 2 of ${steps.length}`);

@@ -1,7 +1,7 @@
 /** Browser tests of a run that differs from the lab's: what the guide says, and how it is undone. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
-import { chooseHelp } from '../helpers/menu';
+import { chooseHelp, chooseStep } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, front, openPage, prompt, shows, type } from '../helpers/terminal';
 
@@ -18,7 +18,7 @@ test('a harmless setting costs no verdict and no explanation', async ({ page }) 
   await accessible(page);
   await button(page, 'Next step').click();
   await expect(page.locator('[data-difference]')).toHaveCount(0);
-  await page.locator('.guide-next').click();
+  await chooseStep(page, 7);
   await page.getByRole('radio', { name: 'nginx sends its welcome page' }).check();
   await button(page, 'Confirm prediction').click();
   await type(page, 'node1', 'curl localhost');
@@ -54,6 +54,7 @@ test('a rewind undoes a command that was typed while the lab loaded', async ({ p
   await enter(page, 'docker run -d --name web --cap-drop NET_RAW nginx');
   release();
   await shows(page, 'Downloaded newer image');
+  await button(page, 'Hint').click();
   await chooseHelp(page, 'Reset the step');
   await expect(page.locator('.xterm-rows')).toHaveText('[node1] ~ #');
 });

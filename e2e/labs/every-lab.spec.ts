@@ -1,6 +1,6 @@
 /**
  * Browser tests that play the built-in labs from the first step to the last.
- * Each card must show its unmet goals and the objects that its step highlights, without scrolling.
+ * Each card must show its unmet goals, and the picture the objects that its step highlights.
  * In the first lab of each path, the next action must be in view too, on both screens and in two languages.
  * `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each step.
  */

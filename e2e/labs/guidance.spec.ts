@@ -4,7 +4,7 @@ import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { drop } from '../helpers/folder-drop';
 import { enter, openPage, prompt, shows } from '../helpers/terminal';
-import { chooseFromMenu } from '../helpers/menu';
+import { chooseFromMenu, chooseStep } from '../helpers/menu';
 
 const FIRST_LAB = ownLab('01-first-container');
 
@@ -27,6 +27,7 @@ test('the guide shows the actual tokens, and a mistake gets a helpful hint', asy
   await prompt(page);
   await enter(page, 'swarm init');
   const remark = page.getByRole('note', { name: 'Tip' });
+  await page.getByRole('button', { name: 'Show a fix' }).click();
   await remark.getByRole('button', { name: 'Run on node1' }).click();
   await expect(page.locator('.machine[data-rank="leader"]')).toContainText('node1');
   await page.getByRole('button', { name: 'Next step' }).click();
@@ -48,7 +49,10 @@ test('a learner who is new to terminals can get through', async ({ page }) => {
   await expect(remark).toContainText('A quote or parenthesis is still open');
   await run.click();
   await page.getByRole('button', { name: 'Next step' }).click();
-  await expect(page.locator('.guide-body h1')).toHaveText(FIRST_LAB.steps[1]!.title);
+  await chooseStep(page, 6);
+  await expect(page.locator('.guide-body h1')).toHaveText(FIRST_LAB.steps[5]!.title);
+  await expect(run).toBeEnabled();
+  await page.locator('.guide-body h1').click();
   await prompt(page);
   await page.keyboard.type('docker ru');
   await shows(page, /docker ru$/);
@@ -63,13 +67,12 @@ test('a learner who is new to terminals can get through', async ({ page }) => {
   await remark.getByRole('button', { name: 'Run on node1' }).click();
   await prompt(page);
   await expect(remark).toHaveCount(0);
-  await page.getByRole('button', { name: /^Step 4/ }).click();
-  const marks = page.locator('.guide-progress button');
+  await chooseStep(page, 7);
+  const marks = page.locator('.guide-progress i');
   await expect(marks.nth(0)).toHaveAttribute('data-state', 'done');
   await expect(marks.nth(2)).toHaveAttribute('data-state', 'skipped');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('button', { name: 'Guide', exact: true }).click();
-  await run.first().click();
   await expect(page.locator('.question legend')).toBeInViewport();
   await expect(page.locator('[data-object="container:site"]')).toBeInViewport();
   await expect(page.locator('.xterm-rows > div').nth(2)).toBeInViewport();

@@ -1,6 +1,7 @@
 /** Browser tests that the next action is in view. `every-lab.spec.ts` checks this on each step of whole labs. */
 import { expect, test, type Page } from '@playwright/test';
 import { expectActionInView } from '../helpers/action';
+import { chooseStep } from '../helpers/menu';
 import { enter, openPage, prompt } from '../helpers/terminal';
 
 const LAPTOP = { width: 1366, height: 657 };
@@ -25,33 +26,31 @@ for (const screen of [LAPTOP, PHONE])
 
     test(`the adviser leaves room for the lesson (${place})`, async ({ page }) => {
       await open(page, screen, `lab=01-first-container&step=4&lang=${language}`);
-      await expect(page.locator('.guide-progress button').nth(3)).toHaveAttribute(
-        'data-state',
-        'now',
-        { timeout: 120_000 },
-      );
+      await expect(page.locator('.guide-progress i').nth(1)).toHaveAttribute('data-state', 'now', {
+        timeout: 120_000,
+      });
       await page.locator(READY).waitFor();
       await page.locator('.terminal-screen').click();
       await enter(page, 'dokcer ps');
       await expect(page.locator('.adviser')).toContainText('dokcer');
-      await expectActionInView(page.locator('.command:has(.command-run:visible)'));
+      await expectActionInView(page.locator('.adviser-link'));
       await prompt(page);
       await enter(page, 'docker run -d --name site nginx -p 8080:80');
       await expect(page.locator('.adviser')).toContainText('8080');
-      await expectActionInView(page.locator('.adviser :is(.command, .adviser-action)').first());
+      await expectActionInView(page.locator('.adviser .adviser-link').first());
       await expectActionInView(page.locator('.adviser-message > p').first());
       await expectActionInView(page.locator('.guide-checks'));
       expect((await page.locator('.guide-body').boundingBox())!.height).toBeGreaterThan(6 * 24);
     });
   }
 
-test('the next lab is in view below a missed prediction', async ({ page }) => {
+test('the next lab is in view above a missed prediction', async ({ page }) => {
   await open(page, LAPTOP, 'lab=01-first-container&step=3');
   await page.getByLabel('nginx sends its welcome page').check({ timeout: 120_000 });
   await page.getByRole('button', { name: 'Confirm prediction' }).click();
   await page.locator('.command-run').click();
   await expect(page.locator('.question')).toHaveAttribute('data-verdict', 'wrong');
-  await page.locator('.guide-progress button').last().click();
+  await chooseStep(page, 12);
   await expect(page.locator('.guide-body h1')).toHaveText('Clean up', { timeout: 120_000 });
   await page.locator(READY).click();
   await expect(page.locator('.ask-again')).toBeVisible();

@@ -1,6 +1,7 @@
 /** Browser tests of a learner who types their own commands, and of the one adviser who answers a mistake. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from '../helpers/accessible';
+import { chooseStep } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, type } from '../helpers/terminal';
 
@@ -17,30 +18,31 @@ test('other commands open the cards, and a mistake gets one fix that suits the s
   await type(page, 'node1', 'docker create --name=web nginx:latest && docker start web');
   await expect(step).toContainText('last line is the container');
   await next(page);
+  await type(page, 'node1', 'docker run -d --name site -p 80:8080 nginx');
+  await type(page, 'node1', 'curl localhost:80');
+  await adviser.getByRole('button', { name: 'Show a fix' }).click();
+  await expect(adviser).toContainText('docker rm -f site && docker run -d --name site -p 8080:80');
+  await expect(adviser).toContainText('it does what this step needs');
+  await accessible(page);
+  await adviser.getByRole('button', { name: 'Why?' }).click();
+  await expect(page.locator('.why-fix')).toContainText('-p 8080:80');
+  await page.keyboard.press('Escape');
+  await adviser.getByRole('button', { name: 'Run on node1' }).click();
+  await expect(step).toContainText('The browser now shows');
+  await expect(adviser).toHaveCount(0);
+
+  await chooseStep(page, 6);
+  await expect(step.locator('h1')).toHaveText('List your containers');
+  await expect(step.locator('.command-run')).toBeEnabled();
   await type(page, 'node1', 'docker container ls');
   await expect(step).toContainText('Each row is one container');
   await type(page, 'node1', 'nginx -v');
-  await page.getByRole('radio', { name: 'and for how long' }).check();
-  await page.getByRole('button', { name: 'Check answer' }).click();
   await next(page);
   await page.getByRole('radio', { name: 'nginx sends its welcome page' }).check();
   await page.getByRole('button', { name: 'Confirm prediction' }).click();
   await type(page, 'node1', 'wget -qO- 127.0.0.1');
   await expect(step).toContainText('Surprise: it isn’t what you predicted.');
   await expect(step).toContainText('It never reaches');
-  await expect(adviser).toHaveCount(0);
-  await next(page);
-
-  await type(page, 'node1', 'docker run -d --name site -p 80:8080 nginx');
-  await type(page, 'node1', 'curl localhost:80');
-  await expect(adviser).toContainText('docker rm -f site && docker run -d --name site -p 8080:80');
-  await expect(adviser).toContainText('it does what this step needs');
-  await accessible(page);
-  await adviser.getByRole('button', { name: 'Why, step by step' }).click();
-  await expect(page.locator('.why-fix')).toContainText('-p 8080:80');
-  await page.keyboard.press('Escape');
-  await adviser.getByRole('button', { name: 'Run on node1' }).click();
-  await expect(step).toContainText('Where does the request stop?');
   await expect(adviser).toHaveCount(0);
 });
 

@@ -4,7 +4,7 @@ import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { button } from '../helpers/class-steps';
 import { savedBy } from '../helpers/gradebook-steps';
-import { chooseFromMenu } from '../helpers/menu';
+import { chooseFromMenu, chooseStep } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 import { enter, openPage, prompt, speed } from '../helpers/terminal';
 
@@ -40,7 +40,7 @@ test('a lab, a failed task a week later, and its return', async ({ page }) => {
   await button(page, 'Confirm prediction').click();
   await solve(page, 'docker run --rm alpine env; docker run --rm -e COLOR=blue alpine env');
   await expect(guide(page)).toContainText('Surprise: it isn’t what you predicted.');
-  await page.getByRole('button', { name: `Step ${steps.length}:` }).click();
+  await chooseStep(page, steps.length);
   await expect(guide(page).locator('h1')).toHaveText(steps.at(-1)!.title, { timeout: 60_000 });
   await solve(
     page,

@@ -17,7 +17,7 @@ for (const lab of ALL) {
     await page.goto(labAddress(lab));
     // CSS selectors are much cheaper to poll than roles.
     const failure = page.locator('.guide [role="alert"]');
-    const marks = page.locator('.guide-progress button');
+    const marks = page.locator('.guide-progress i');
     const enabled = (selector: string) => page.locator(`${selector}[aria-disabled="false"]`);
     for (const [i, { title, solution }] of lab.steps.entries()) {
       // Dispatch the event directly, because Playwright's click() would wait for several frames.
@@ -39,7 +39,7 @@ for (const lab of ALL) {
   test(`${lab.id} opens at its last step`, async ({ page }) => {
     await page.goto(`${labAddress(lab)}&step=${lab.steps.at(-1)!.id}`);
     const failure = page.locator('.guide [role="alert"]');
-    const last = page.locator('.guide-progress li:last-child [aria-current]');
+    const last = page.locator('.guide-progress i:last-child[data-state="now"]');
     await last.or(failure).first().waitFor({ timeout: 200_000 });
     expect(await failure.allTextContents()).toEqual([]);
   });

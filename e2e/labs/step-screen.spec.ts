@@ -2,6 +2,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
+import { chooseStep } from '../helpers/menu';
 import { enter, openPage, prompt } from '../helpers/terminal';
 
 const TAUGHT_IN = ownLab('01-first-container').steps[1]!.title;
@@ -50,19 +51,6 @@ async function openLab(page: Page, body = LAB): Promise<void> {
   await openPage(page, '/?nodes=1&lab=./lab.md');
   await prompt(page);
 }
-
-test('the guide offers to scroll to a question until its end is visible', async ({ page }) => {
-  const choices = Array.from({ length: 30 }, (_, i) => `- [${i === 0 ? 'x' : ' '}] Port ${i}\n`);
-  await openLab(
-    page,
-    `---\nnodes: 1\n---\n## Ports\n~~~question\nWhich?\n${choices.join('')}~~~\n`,
-  );
-  const offer = page.getByRole('button', { name: 'Answer the question' });
-  await expect(page.locator('.question legend')).toBeInViewport();
-  await expect(offer).toBeVisible();
-  await page.getByRole('button', { name: 'Check answer' }).scrollIntoViewIfNeeded();
-  await expect(offer).toBeHidden();
-});
 
 const START = 'docker run -d --name web alpine sleep infinity';
 
@@ -117,7 +105,7 @@ test('a step directs the screen, and the lab offers only what it needs', async (
 
   const terminalHeight = async () => (await page.locator('.app-terminals').boundingBox())!.height;
   const before = await terminalHeight();
-  await page.getByRole('button', { name: /^Step 2/ }).click();
+  await chooseStep(page, 2);
   await expect(selected).toHaveText('Layers');
   await expect(page.locator('[data-highlighted]')).toHaveAttribute(
     'data-object',

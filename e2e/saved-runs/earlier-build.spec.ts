@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { chooseFromMenu } from '../helpers/menu';
+import { chooseFromMenu, chooseHelp, chooseStep } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, shows, type } from '../helpers/terminal';
 
@@ -43,7 +43,7 @@ test('a step whose command the old build lacks is finished after a rebuild', asy
 test('a rebuild keeps the step, the done steps and the answers', async ({ page }) => {
   await openPage(page, `/${fragmentOf('7d17cb3f/02-lab-with-answers')}`);
   await expect(button(page, BADGE)).toBeVisible(REPLAY);
-  const steps = page.locator('.guide-progress button');
+  const steps = page.locator('.guide-progress i');
   const states = () => steps.evaluateAll((all) => all.map((step) => step.dataset['state']));
   const answer = page.getByRole('radio', { checked: true, disabled: true });
   await shows(page, '5040 notes/big.txt');
@@ -53,9 +53,9 @@ test('a rebuild keeps the step, the done steps and the answers', async ({ page }
   await rebuild(page);
   expect(await states()).toEqual(before);
   // On the new nodes, the step starts again with the commands above its question.
-  await button(page, 'Read ahead').click();
+  for (const _ of ['inspect', 'cat']) await chooseHelp(page, 'Read ahead');
   await expect(answer).toHaveAccessibleName(/^The same file that web serves/);
-  await steps.nth(before.indexOf('done')).click();
+  await chooseStep(page, before.indexOf('done') + 1);
   await expect(answer).not.toHaveAccessibleName(/^The same file/);
   await chooseFromMenu(page, 'My runs');
   await expect(page.getByRole('dialog', { name: 'My runs' }).getByRole('listitem')).toHaveCount(2);

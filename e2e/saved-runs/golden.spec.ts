@@ -122,7 +122,7 @@ test.describe('7d17cb3f', () => {
     await openLink(page, release, '02-lab-with-answers/link.txt');
     await expectSavedLab(page);
     await expect(page.locator('.check')).toHaveCount(0);
-    const marks = page.locator('.guide-progress button');
+    const marks = page.locator('.guide-progress i');
     for (const step of lab!.done)
       await expect(marks.nth(step)).toHaveAttribute('data-state', 'done');
     for (const step of lab!.assisted)

@@ -12,7 +12,7 @@ import { openView } from '../helpers/views';
 test.beforeEach(skipPreloading);
 test.use({ viewport: { width: 1366, height: 657 } });
 
-/** Each tab counts. The marks of one row, which are steps, beats or failed requests, count once. */
+/** Each tab counts. The marks of one row, which are beats or failed requests, count once. */
 function visibleControls(): string[] {
   const isOnScreen = (element: Element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
@@ -23,7 +23,7 @@ function visibleControls(): string[] {
   ]
     .filter((each) => each.checkVisibility({ opacityProperty: true }) && isOnScreen(each))
     .filter((each) => !each.closest('[data-picture]') || each.closest('.room-tools, .tabs'))
-    .map((each) => each.closest('.guide-progress, .story, .traffic-bars') ?? each);
+    .map((each) => each.closest('.story, .traffic-bars') ?? each);
   return [...new Set(controls)].map((each) => each.ariaLabel ?? each.textContent);
 }
 
@@ -46,7 +46,9 @@ async function expectRoomThroughMistake(page: Page, share: number, name: string)
   await expect(page.locator('.traffic')).toContainText('nginx');
   await expectRoom(page, share, `${name}-traffic`);
   await type(page, 'node1', 'docker service update --image nginx:1.299 nginx1', 'paused');
-  await expect(page.locator('.adviser .command-run')).toBeVisible({ timeout: 90_000 });
+  await expect(page.locator('.adviser :is(.command-run, .adviser-link)')).toBeVisible({
+    timeout: 90_000,
+  });
   await expectRoom(page, share, `${name}-mistake`);
   expect(await pictureOf(page)).toEqual(before);
   await accessible(page);

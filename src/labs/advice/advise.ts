@@ -2,8 +2,8 @@
  * The one piece of advice about the learner's latest command: a typing tip, a difference from the lab's command,
  * or the short form of a Why? finding. Correct work gets none.
  */
-import { failureOf, type CommandFacts } from '../../model';
-import { explain, factText, type Chain, type Source } from '../../model/why';
+import { failureOf, type ClusterModel, type CommandFacts } from '../../model';
+import { explain, factText, focusOf, type Chain, type Link, type Source } from '../../model/why';
 import type { Situation } from '../guide/observation';
 import { allows } from '../progress/help';
 import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
@@ -11,6 +11,7 @@ import {
   isIntended,
   lessonOf,
   onBindForVolume,
+  onHostRedirect,
   onOtherDirectory,
   onOtherEffect,
   onStepLine,
@@ -92,7 +93,7 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
   const onMount = start && tip([onBindForVolume], typedOf(start));
   if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? onMount ?? onEarlier();
   return (
-    tip([...TYPOS, onOtherDirectory]) ??
+    tip([...TYPOS, onOtherDirectory, onHostRedirect]) ??
     (isMisread(last.facts) ? tip([onStepLine]) : undefined) ??
     onMount ??
     (await finding(last)) ??
@@ -139,17 +140,52 @@ export const typedOf = (facts: CommandFacts): Typed => ({
   facts,
 });
 
+/** The links that state a finding's cause. There are none if its symptom does. */
+function causeOf(chain: Chain): Link[] {
+  const links = chain.links.filter(({ relation }) => relation !== 'evidence');
+  const at = links.findLastIndex(({ relation }) => relation !== 'and');
+  // A cause that names nothing refers to the link before it.
+  const isNaming = valuesOf(links[at]!).some((value) => typeof value === 'string');
+  return links.slice(Math.max(1, isNaming ? at : at - 1), at + 1);
+}
+
+const valuesOf = ({ fact: { kind: _, ...values } }: Link): unknown[] =>
+  Object.values(values).flat();
+
 /** One sentence for a tip. A finding has its symptom and its cause. */
 export function adviceTexts(advice: Advice): string[] {
   if (advice.kind === 'tip') return [tipText(advice.remark)];
-  const links = advice.chain.links.filter(({ relation }) => relation !== 'evidence');
-  const at = links.findLastIndex(({ relation }) => relation !== 'and');
-  // A cause that names nothing refers to the link before it.
-  const { kind: _, ...values } = links[at]!.fact;
-  const isNaming = Object.values(values)
-    .flat()
-    .some((value) => typeof value === 'string');
-  const from = isNaming ? at : at - 1;
-  const cause = links.slice(Math.max(1, from), at + 1).map(factText);
-  return [factText(links[0]!), cause.join(' ')].filter(Boolean);
+  const { chain } = advice;
+  return [factText(chain.links[0]!), causeOf(chain).map(factText).join(' ')].filter(Boolean);
+}
+
+/** The cause alone, for a learner who has just seen the symptom. */
+export function causeText(advice: Advice): string {
+  if (advice.kind === 'tip') return tipText({ tip: advice.remark.tip });
+  const cause = causeOf(advice.chain);
+  return (cause.length > 0 ? cause : advice.chain.links.slice(0, 1)).map(gistOf).join(' ');
+}
+
+/** A sentence's end, outside code. */
+const SENTENCE_END = /(?<=\. |。)(?=(?:[^`]*`[^`]*`)*[^`]*$)/;
+
+/** A fact's first sentence. The rest is a general rule or advice, unless it has more of the fact's own values. */
+function gistOf(link: Link): string {
+  const text = factText(link);
+  const first = text.split(SENTENCE_END, 1)[0]!.trim();
+  const isLeftOut = (value: string) => text.includes(value) && !first.includes(value);
+  return valuesOf(link).map(String).some(isLeftOut) ? text : first;
+}
+
+/** The objects that advice is about, as `KIND:NAME`, starting with the one nearest to its cause. */
+export function objectsOf(advice: Advice, model: ClusterModel): string[] {
+  if (advice.kind === 'finding') {
+    const objects = focusOf({ ...advice.chain, links: advice.chain.links.toReversed() }, model);
+    // A single host fills the picture, so nothing can stand beside it.
+    return objects.filter((object) => model.nodes.length > 1 || !object.startsWith('node:'));
+  }
+  const { remark, about } = advice;
+  if (remark.tip.kind === 'bind-for-volume') return [`bind:${remark.tip.word}`];
+  const writes = remark.needsFix ? (about.facts?.writes ?? []) : [];
+  return writes.toReversed().map(({ object, name }) => `${object}:${name}`);
 }

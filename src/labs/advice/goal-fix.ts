@@ -25,8 +25,9 @@ import { entriesIn, idsIn, objectOf, type ObjectId } from '../effects/object-id'
 import { agreesWith, listed, portsOf, type State } from '../effects/state';
 import { expectedOf } from '../guide/expected';
 import { isChallenge, type LabScript } from '../lab/lab';
+import { isSameCommand } from '../progress/command-attempts';
 import { scriptCommand } from '../checks/script';
-import type { Advice } from './advise';
+import { isUrgent, type Advice } from './advise';
 import { actionsIn, awaitedIn, type Awaited } from './lesson';
 
 type Copier = Parameters<typeof tryFixes>[0];
@@ -39,11 +40,18 @@ export interface AdvisedFix extends TriedFix {
 /** The pause before each look at the result, in seconds. The first lets a container that crashes at once do so. */
 const PAUSES = [3, 20];
 
+/** In a lab, even the correction of a typo is tried, because the line may have a second mistake. */
+export const needsTrial = (advice: Advice, situation: Situation | undefined): boolean =>
+  advice.kind === 'finding' ||
+  Boolean(advice.remark.needsFix ?? (situation && advice.remark.command && !isUrgent(advice)));
+
 export async function fixFor(
   host: Copier,
   advice: Advice,
   situation: Situation | undefined,
 ): Promise<AdvisedFix | undefined> {
+  const corrected = situation && (await correctionOf(host, advice, situation));
+  if (corrected) return corrected;
   const fixes =
     advice.kind === 'finding' ? advice.chain.fixes.map((fix) => withRemoval(fix, advice)) : [];
   if (!situation || !concernsStep(advice, situation)) return tryFixes(host, fixes);
@@ -51,7 +59,7 @@ export async function fixFor(
   const cures = fixes.filter(({ edits }) => edits.length === 0).map(({ commands }) => commands);
   const sandbox = await host.sandbox();
   try {
-    const trial = new Trial(sandbox, situation, advice.about.facts?.lines.at(-1)?.directory);
+    const trial = new Trial(sandbox, situation, directoryOf(advice));
     // An exercise's own command stays hidden until the learner asks for it.
     const candidates = awaited
       ? candidatesFor(awaited, cures, situation)
@@ -69,6 +77,29 @@ export async function fixFor(
     await sandbox.close();
   }
 }
+
+/** A tip's corrected line, if it succeeds on a copy, or fails there as the step's own command is meant to. */
+async function correctionOf(host: Copier, advice: Advice, situation: Situation) {
+  const line = advice.kind === 'tip' ? advice.remark.command : undefined;
+  if (!line || isEndless(line.text)) return undefined;
+  const awaited = awaitedIn(situation);
+  const isMeantToFail =
+    awaited?.effect.actions?.some(({ failure }) => failure) &&
+    isSameCommand(awaited.command.text, line.text);
+  const sandbox = await host.sandbox();
+  try {
+    const trial = new Trial(sandbox, situation, directoryOf(advice, line.node));
+    const probe = { node: line.node, command: line.text };
+    if ((await trial.runs(probe)) === Boolean(isMeantToFail)) return undefined;
+    const fix = { edits: [], commands: [probe], probe, costs: [], isRetry: true } as const;
+    return isMeantToFail ? ({ ...fix, isForStep: true } as const) : fix;
+  } finally {
+    await sandbox.close();
+  }
+}
+
+const directoryOf = ({ about }: Advice, node = about.node) =>
+  node === about.node ? about.facts?.lines.at(-1)?.directory : undefined;
 
 /** One click should finish a removal that Docker refused, and not only clear its way. */
 function withRemoval(fix: Fix, { about: { facts, node, text } }: Advice): Fix {
@@ -156,9 +187,7 @@ class Trial {
     const { lab, rehearsal, progress } = this.situation;
     await sandbox.step({ restore: 0 });
     const before = await readVitals(sandbox);
-    for (const { node, command } of commands)
-      if (!(await this.succeeds({ node, text: `cd ${singleQuote(this.directory)}; ${command}` })))
-        return undefined;
+    for (const command of commands) if (!(await this.runs(command))) return undefined;
     if (!(await this.isFurther(effect))) return undefined;
     const costs = harmBetween(before, await readVitals(sandbox));
     // The objects that the step uses, and that none of its lines change.
@@ -185,6 +214,10 @@ class Trial {
         if (goal.script ? await this.succeeds(goal.script) : goal.evaluate(view).done) return true;
     }
     return false;
+  }
+
+  runs({ node, command }: NodeCommand): Promise<boolean> {
+    return this.succeeds({ node, text: `cd ${singleQuote(this.directory)}; ${command}` });
   }
 
   private async succeeds({ node, text }: LabScript): Promise<boolean> {

@@ -4,6 +4,7 @@ import { ownLab } from '../../testing/own-labs';
 import { parseLab } from '../format/read-lab';
 import type { Lab } from '../lab/lab';
 import { learnerAt, moves } from '../testdata/learner';
+import { causeText } from './advise';
 import { summaryOf } from './testdata/terminals';
 
 async function after(lab: Lab, step: number, ...lines: string[]): Promise<string> {
@@ -46,28 +47,56 @@ test.each([
     'docker run -dp 8080:6379 --name mine redis',
     SITE,
   ],
-  ['curl localhost:8080', SITE, 'curl localhost8080'],
 ])('the fix is %s after %s', async (fix, ...lines) => {
-  expect(offer(await after(FIRST, 4, ...lines))).toBe(fix);
+  expect(offer(await after(FIRST, 2, ...lines))).toBe(fix);
 });
 
 test('trying something else, or the same thing twice, gets no advice', async () => {
-  expect(await after(FIRST, 4, 'docker run -d --name mine nginx')).toBe('');
-  expect(await after(FIRST, 4, SITE, SITE)).toBe('');
+  expect(await after(FIRST, 2, 'docker run -d --name mine nginx')).toBe('');
+  expect(await after(FIRST, 2, SITE, SITE)).toBe('');
 });
 
 test('advice doesn’t give away the solution of an exercise', async () => {
-  const done = [SITE, 'curl localhost:8080'];
   for (const slip of ['docker run -D --name shop -p 9090:80 nginx', 'curl localhost:9091'])
-    expect(offer(await after(FIRST, 4, ...done, slip)), slip).toBeUndefined();
+    expect(offer(await after(FIRST, 10, slip)), slip).toBeUndefined();
 });
 
 test('in an exercise, a taken port leads to the learner’s own command', async () => {
   const own = 'docker run -dp 9090:80 --name shop nginx';
-  const before = [SITE, 'curl localhost:8080', 'docker run -dp 9090:81 --name old nginx'];
-  expect(offer(await after(FIRST, 4, ...before, own))).toBe(
+  const before = ['docker run -dp 9090:81 --name old nginx'];
+  expect(offer(await after(FIRST, 10, ...before, own))).toBe(
     `docker rm -f old && docker rm -f shop && ${own}`,
   );
+});
+
+test('a mistyped address leads to the step’s request', async () => {
+  expect(offer(await after(FIRST, 11, 'curl localhost9090'))).toBe('curl localhost:9090');
+});
+
+test('a cause takes one sentence', async () => {
+  const learner = await learnerAt(FIRST, 2);
+  await learner.follow(moves(['docker run -d --name site -p 80:8080 nginx', 'wait 2']));
+  expect(causeText((await learner.advice())!)).toBe(
+    'The ports of `site` are swapped in `80:8080`.',
+  );
+});
+
+test('a correction with a second mistake isn’t offered', async () => {
+  const learner = await learnerAt(FIRST, 1);
+  await learner.follow(moves(['Docker run -d --name web ngnix']));
+  expect(await learner.fix((await learner.advice())!)).toMatchObject({
+    commands: [{ command: WEB }],
+  });
+});
+
+test('a redirection outside the quotes is named', async () => {
+  const write = 'docker exec site echo Hi > /usr/share/nginx/html/index.html';
+  expect(await after(FIRST, 3, write)).toMatch(/^host-redirect . docker exec site sh -c/);
+});
+
+test('a replacement that is refused isn’t taken for a harmless repeat', async () => {
+  const run = 'docker run -d --name web -p 80:80 nginx:1.29';
+  expect(offer(await after(ownLab('04-volumes'), 2, run))).toBe(`docker rm -f web && ${run}`);
 });
 
 const SWARM = ownLab('01-swarm-at-work');

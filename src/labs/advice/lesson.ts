@@ -1,6 +1,6 @@
 /** Comparisons of the learner's command with the lab: it is what the step intends, or it nearly is. */
 import { distance, joinLines, nearest } from '../../lib/base';
-import { failureOf } from '../../model';
+import { commandFacts, failureOf } from '../../model';
 import { changesDirectory, lessonWords, quotedLike } from '../commands/lesson-words';
 import type { Situation } from '../guide/observation';
 import { allows } from '../progress/help';
@@ -62,10 +62,16 @@ export function isIntended(typed: Typed, situation: Situation): boolean {
     actions.some((wanted) => given.some((each) => failsLike(each, wanted))) ||
     (goals?.every((goal) => progress.results[goal]?.done) &&
       actions.some((wanted) => wanted.failure && given.some((each) => isAkin(each, wanted))));
+  const hasWorked = view.commands
+    ?.map(commandFacts)
+    .some((each) => each.isAction && !failureOf(each));
   const endsAlike = (effect: Effect) => {
     const { changes = {} } = effect;
     // Running a change twice fails, but does no harm.
-    const isRepeat = effect.actions?.some(({ verb }) => verb === given.at(-1)?.verb);
+    const isRepeat =
+      hasWorked &&
+      effect.actions?.some(({ verb }) => verb === given.at(-1)?.verb) &&
+      (effect.goals ?? []).every((goal) => progress.results[goal]?.done);
     const isNamed = idsIn(changes).some((id) => words.includes(objectOf(id).name));
     return (!hasFailed || isRepeat) && isNamed && agreesWith(changes, view);
   };
@@ -126,6 +132,16 @@ export const onOtherDirectory: Rule = (line, { lesson }) => {
     tip: { kind: 'other-directory', word, meant },
     command: { node: line.node, text: `cd ${meant} && ${line.text}` },
   };
+};
+
+/** The host's shell took a redirection that the step gives to a shell in the container. */
+export const onHostRedirect: Rule = ({ node, text }, { lesson }) => {
+  const isOnHost = (line: string) => /\bexec .*>/.test(line.replace(/'[^']*'|"[^"]*"/g, ''));
+  const path = /> *([\w./-]+)$/.exec(text)?.[1];
+  const isInContainer = (line: string) =>
+    line.includes(`> ${path}`) && /\bexec /.test(line) && !isOnHost(line);
+  if (!path || !isOnHost(text) || !lesson?.solution.some(isInContainer)) return undefined;
+  return { tip: { kind: 'host-redirect', node }, needsFix: true };
 };
 
 /** A container has a host's directory where the step mounts a volume of the same name. */

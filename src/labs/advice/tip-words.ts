@@ -38,6 +38,8 @@ const TIP_WORDS: Wording<Tip> = {
   'other-directory': ({ word, meant }) =>
     t`Your shell is in \`${word}\`, but this step works in \`${meant}\`:`,
   'other-node': ({ word, meant }) => t`You ran that on ${word}, but this step runs it on ${meant}:`,
+  'host-redirect': ({ node }) =>
+    t`The \`>\` is outside the quotes of \`sh -c\`, so it writes to a file on ${node}, not in the container.`,
   'bind-for-volume': ({ word, meant }) =>
     t`The slash makes \`${word}\` a path on the host, so Docker made a bind mount instead of the volume \`${meant}\`.`,
   'step-continues': ({ step }) =>

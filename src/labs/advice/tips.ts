@@ -12,7 +12,7 @@ export interface Difference {
 
 export type Tip =
   | { readonly kind: 'open-quote' | 'pasted-prompt' | 'capital' }
-  | { readonly kind: 'container-shell'; readonly node: string }
+  | { readonly kind: 'container-shell' | 'host-redirect'; readonly node: string }
   | Named<'endless' | 'ignores-interrupt' | 'attached' | 'without-docker'>
   | Named<'placeholder' | 'token-without-swarm'>
   | Typo<'placeholder-example' | 'missing-space' | 'one-dash' | 'typographic-dash'>

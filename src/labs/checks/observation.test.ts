@@ -77,11 +77,7 @@ describe('a sentence', () => {
   test.each([
     ['service web is gone', 'true', "it's still there"],
     ['service web is scaled to 4', 'true', "it's scaled to 1"],
-    [
-      'leader while node3 is switched on',
-      'true',
-      'not true at the same time: node3 is switched on',
-    ],
+    ['leader while node3 is switched on', 'true', 'also needed: node3 is switched on'],
     ['node1 ran "docker top"', 'docker ps', 'no command on node1 has done this yet'],
     ['node1 ran "docker top"', 'docker top nothing', 'the command failed'],
     ['node1 ran "docker top" and printed "x1"', 'docker top web', "the output didn't show it"],
@@ -108,7 +104,7 @@ describe('a script', () => {
     ['ok echo unmet: nothing', ''],
     ['ok curl -s localhost:1 | grep x', 'the request to port 1 was refused'],
     ['ok curl -sf localhost:8080/missing', 'the request to port 8080 got HTTP status 404'],
-    ['ok curl -s localhost:8080 | grep Open', 'port 8080 answered, but the check still fails'],
+    ['ok curl -s localhost:8080 | grep Open', 'port 8080 answers, but not as this step needs'],
     ['ok docker port shop 2>/dev/null | grep 80', 'No such container: shop'],
     ['ok docker service inspect shop', 'no such service: shop'],
     ['ok ! docker port shop && docker ps | grep shop', 'the check ran and failed'],

@@ -47,7 +47,7 @@ test.each([
     'the request to port 80 got HTTP status 404',
   ],
   ['a request to port 82 was answered', 'curl node2:82', 'the request to port 82 was refused'],
-  ['a request to port 80 was refused', 'curl node2', 'port 80 answered, but the check still fails'],
+  ['a request to port 80 was refused', 'curl node2', 'port 80 answers, but not as this step needs'],
   ['a request to port 82 of node1 was refused', 'curl localhost:82', true],
   ['a request to port 80 of node2 was sent', 'chaos crash node2; curl -m 1 node2', true],
   [

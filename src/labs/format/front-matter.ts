@@ -94,6 +94,7 @@ export function readSettings(
     source: word('source'),
     summary: word('summary'),
     ...readLists(values, refuse),
+    screen: readScreen(values, refuse),
   };
   const settings: Omit<LabSettings, 'title'> = {
     ending: word('ending') ?? '',
@@ -135,6 +136,13 @@ function readEngines(text: string | undefined, format: number, isDemo: boolean, 
     refuse('engine', `${isDemo ? 'the engine of a demo' : 'a list of engines'} needs "format: 2"`);
   else return { engine, ...(otherEngines.length > 0 && { otherEngines }) };
   return {};
+}
+
+function readScreen(values: ReadonlyMap<Field, Value>, refuse: Refuse) {
+  const text = values.get('screen')?.text;
+  const screen = (['plain', 'full'] as const).find((name) => name === text?.toLowerCase());
+  if (text !== undefined && !screen) refuse('screen', 'screen must be plain or full');
+  return screen;
 }
 
 /** The settings whose values are comma-separated lists. */

@@ -63,6 +63,13 @@ export function readShow(
         error('goal needs a check sentence that names an object, for example: service web exists');
     } else if (field === 'settings') {
       show = { ...show, settings: topicsNamed(value, error) };
+    } else if (field === 'story') {
+      if (/^(on|off)$/i.test(value)) show = { ...show, story: /on/i.test(value) };
+      else error('story must be on or off');
+    } else if (field === 'browser') {
+      const browser = /^\d+$/.test(value) ? Number(value) : 0;
+      if (browser >= 1 && browser <= 65_535) show = { ...show, browser };
+      else error('browser needs a port number, for example: browser: 8080');
     } else if (field === 'view') {
       const view = viewNamed(value);
       if (view === undefined) error(unknownWord('view', value, VIEW_NAMES));

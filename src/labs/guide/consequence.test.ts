@@ -7,6 +7,12 @@ const RUN = 'docker run -d --name web';
 
 describe('in the first lab', () => {
   const lab = ownLab('01-first-container');
+  async function solveUntilRequest(learner: Awaited<ReturnType<typeof after>>) {
+    while (learner.step.id !== 'list-your-containers') {
+      await inNextStep(learner);
+      await learner.follow(learner.step.solution);
+    }
+  }
 
   test.each(['curl localhost', 'wget -qO- node1'])(
     'nginx:alpine costs `%s` no verdict',
@@ -16,7 +22,7 @@ describe('in the first lab', () => {
         ['image: nginx:alpine / nginx'],
         undefined,
       ]);
-      await inNextStep(learner, 'docker ps');
+      await solveUntilRequest(learner);
       await inNextStep(learner, line);
       expect([verdicts(learner), learner.consequence]).toEqual([['wrong'], undefined]);
     },
@@ -24,7 +30,7 @@ describe('in the first lab', () => {
 
   test('a published port makes the request work, so the lab’s answer isn’t asserted', async () => {
     const learner = await after(lab, 1, `${RUN} -p 80:80 nginx`);
-    await inNextStep(learner, 'docker ps');
+    await solveUntilRequest(learner);
     await inNextStep(learner, 'curl localhost');
     expect([verdicts(learner), learner.consequence]).toEqual([
       ['different'],
@@ -35,7 +41,7 @@ describe('in the first lab', () => {
   test('the attempt that led to the present state is compared', async () => {
     const run = 'docker run -d --name site -p';
     const last = `${run} 8080:80 nginx:alpine`;
-    const learner = await after(lab, 4, `${run} 80:8080 nginx`, last, 'docker rm -f site', last);
+    const learner = await after(lab, 2, `${run} 80:8080 nginx`, last, 'docker rm -f site', last);
     expect(learner.comparedRuns(learner.differences[0]!)!.own).toEqual([
       { node: 'node1', text: last },
     ]);

@@ -4,7 +4,16 @@ import { commandsOf, type Command, type Group } from '../../docker/cli';
 import { RELEASES } from '../../api/versions';
 import { ownLab } from '../../testing/own-labs';
 import { FLAG_NAMES } from '../effects/specs';
-import { after, block, labOf, learnerAt, moves, told, verdicts } from '../testdata/learner';
+import {
+  after,
+  block,
+  inNextStep,
+  labOf,
+  learnerAt,
+  moves,
+  told,
+  verdicts,
+} from '../testdata/learner';
 
 const SETUP = 'docker swarm init; docker service create -q --name api nginx:alpine';
 const RUN = 'docker run -d --name web';
@@ -257,9 +266,8 @@ describe('in the built-in labs', () => {
     expect(learner.lapsed.map(({ sentence }) => sentence)).toEqual([
       'container web is running on node1',
     ]);
-    learner.next();
-    await learner.open();
-    await learner.follow(moves(['docker ps', 'wait 3']));
+    await inNextStep(learner, 'docker run -d --name site -p 8080:80 nginx');
+    await inNextStep(learner, 'docker ps');
     expect(learner.trouble).toMatchObject({ aspect: 'state', own: 'exited' });
   });
 
@@ -276,12 +284,12 @@ describe('in the built-in labs', () => {
 
   test('swapped ports are named, and no prediction is blamed', async () => {
     const lines = ['docker run -d --name site -p 80:8080 nginx', 'curl localhost:8080'];
-    const learner = await after(ownLab('01-first-container'), 4, ...lines);
+    const learner = await after(ownLab('01-first-container'), 2, ...lines);
     expect([learner.trouble, told(learner)]).toEqual([undefined, ['--publish: 80:8080 / 8080:80']]);
   });
 
   test('a forced removal doesn’t test a prediction about a refused one', async () => {
-    const learner = await after(ownLab('01-first-container'), 6, 'docker rm -f web', 'docker ps');
+    const learner = await after(ownLab('01-first-container'), 8, 'docker rm -f web', 'docker ps');
     await learner.repair();
     expect([verdicts(learner), learner.hold]).toEqual([['run'], expect.stringMatching(/^card 1/)]);
   });

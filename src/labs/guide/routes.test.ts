@@ -9,18 +9,17 @@ const PAGE = '/usr/share/nginx/html';
 
 const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
   '01-first-container': [
-    [2, 'docker container ls', 'nginx -v'],
-    [3, 'curl localhost'],
-    [3, 'curl http://127.0.0.1'],
-    [3, 'wget -qO- 192.168.0.11'],
-    [
-      4,
-      'docker run -dp 8080:80 --name site nginx',
-      'wait 1',
-      'curl -I localhost:8080',
-      'docker run -dp 9090:80 --name shop nginx:alpine',
-    ],
-    [7, 'docker rm -f $(docker ps -qf name=web)'],
+    [2, 'docker run -dp 8080:80 --name site nginx'],
+    [3, 'echo Mine > a', 'docker cp a site:/usr/share/nginx/html/index.html'],
+    [4, 'docker stop site'],
+    [5, 'docker restart site'],
+    [6, 'docker container ls', 'nginx -v'],
+    [7, 'curl localhost'],
+    [7, 'curl http://127.0.0.1'],
+    [7, 'wget -qO- 192.168.0.11'],
+    [9, 'docker rm -f $(docker ps -qf name=web)'],
+    [10, 'docker run -dp 9090:80 --name shop nginx:alpine'],
+    [11, 'curl -I localhost:9090', 'docker container logs shop'],
   ],
   '04-volumes': [
     [
@@ -68,7 +67,7 @@ const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
       'docker create --name=one large',
       'docker start one',
     ],
-    [5, 'docker exec one echo >> /large', 'docker exec one sh -c "echo >>/large"', 'docker ps -s'],
+    [5, 'docker exec one sh -c "echo >>/large"', 'docker ps -s'],
     [5, 'docker exec -it one sh', 'echo >> /large', 'exit', 'docker container ls -as'],
   ],
   '01-swarm-at-work': [
@@ -86,16 +85,6 @@ describe.each(Object.keys(OWN_WAYS).map(ownLab))('$id', (lab) => {
     const files = learner.step.solution.filter(({ kind }) => kind === 'write');
     expect(await findingsOf(learner, [...files, ...moves(lines)])).toEqual([]);
   });
-});
-
-test('a request that one step accepts is also accepted in the logs', async () => {
-  const learner = await learnerAt(ownLab('01-first-container'), 4);
-  await learner.follow(
-    moves(['docker run -dp 8080:80 --name site nginx', 'wait 1', 'curl -I localhost:8080']),
-  );
-  learner.next();
-  await learner.open();
-  expect(await findingsOf(learner, learner.step.solution)).toEqual([]);
 });
 
 test('writing in the wrong container is named at once', async () => {

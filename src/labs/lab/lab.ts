@@ -168,6 +168,10 @@ export interface LabShow {
   readonly goals?: readonly Check[];
   /** The settings to draw inside containers, instead of those that the step's commands are about. */
   readonly settings?: readonly Topic[];
+  /** Whether the timeline tells the story of each command. */
+  readonly story?: boolean;
+  /** The port whose page a small browser in the picture shows. */
+  readonly browser?: number;
 }
 
 export interface LabStep {
@@ -259,6 +263,8 @@ export interface LabSettings {
   readonly views?: readonly string[];
   /** The controls that the lab offers, from `CONTROL_NAMES`. By default, those that it needs. */
   readonly controls?: readonly string[];
+  /** A plain screen leaves out the tools and details that a beginner has no use for. */
+  readonly screen?: 'plain' | 'full';
   /**
    * Converts progress saved before the lab was rewritten: for each step of its original version, the number of
    * the step that replaced it, counted from 1.

@@ -6,13 +6,17 @@ import { allows } from './help';
 import type { Lab } from '../lab/lab';
 import type { LabProgress } from './progress';
 
-/** The objects of the unmet goals. There are none where they would give away an answer. */
-export function goalObjects(lab: Lab, progress: LabProgress): GoalObject[] {
+/** The objects of the unmet goals that are `shown`. There are none where they would give away an answer. */
+export function goalObjects(
+  lab: Lab,
+  progress: LabProgress,
+  shown?: readonly boolean[],
+): GoalObject[] {
   const step = lab.steps[progress.step];
   if (!step || !allows('drawnGoals', { lab })) return [];
   const { checks, parts, show } = step;
   const { results, answered } = progress;
-  const open = checks.filter((_, i) => !results[i]?.done);
+  const open = checks.filter((_, i) => !results[i]?.done && shown?.[i] !== false);
   const objects = [...open, ...(open.length > 0 ? (show?.goals ?? []) : [])].flatMap(objectsOf);
   const asked = parts.findIndex(({ kind }, i) => kind === 'prediction' && !answered.includes(i));
   if (asked < 0) return objects;

@@ -14,7 +14,8 @@ export const observationText = (line: string, passage = labText): string =>
 const REASONS: Wording<Reason> = {
   'too-few': ({ have, want }) => t`${have} of ${want} so far`,
   // translators: The current count, which is too high.
-  'too-many': ({ have }) => t`${have} now`,
+  'too-many': ({ have }) =>
+    plural(have, form`there is still ${have}`, form`there are still ${have}`),
   // translators: Requests.
   'requests-failed': ({ count }) => plural(count, form`${count} failed`, form`${count} failed`),
   'update-lost-requests': ({ count, name }) =>
@@ -44,6 +45,8 @@ const REASONS: Wording<Reason> = {
   'no-place': ({ name }) => t`no node is in ${name}`,
   'no-service': ({ name }) => t`no service is named ${name}`,
   'no-network': ({ name }) => t`no network is named ${name}`,
+  'no-volume': ({ name }) => t`no volume is named ${name}`,
+  'not-running': () => t`the container isn't running`,
   'no-label': ({ name }) => t`it has no label ${name}`,
   'not-mounted': ({ name }) => t`it doesn't mount ${name}`,
   leader: ({ name }) => t`${name} is the leader`,
@@ -90,7 +93,7 @@ const REASONS: Wording<Reason> = {
   timer: ({ value }) => t`the timer is at ${value}`,
   // translators: A number of Raft log entries.
   behind: ({ value }) => t`it's behind by ${value}`,
-  proviso: (proviso) => t`not true at the same time: ${goalOf(proviso)}`,
+  proviso: (proviso) => t`also needed: ${goalOf(proviso)}`,
   'not-printed': ({ name }) => t`the terminal on ${name} hasn't shown it`,
   'not-run': ({ name }) => t`no command on ${name} has done this yet`,
   'not-requested': ({ name }) => t`${name} hasn't sent that request yet`,
@@ -101,7 +104,7 @@ const REASONS: Wording<Reason> = {
   reset: ({ port }) => t`the request to port ${port} was reset`,
   unanswered: ({ port }) => t`the request to port ${port} got no answer`,
   'http-error': ({ port, status }) => t`the request to port ${port} got HTTP status ${status}`,
-  answered: ({ port }) => t`port ${port} answered, but the check still fails`,
+  answered: ({ port }) => t`port ${port} answers, but not as this step needs`,
   'script-said': ({ text }) => observationText(text),
   'docker-error': ({ text }) => text,
   'script-failed': () => t`the check ran and failed`,

@@ -33,6 +33,7 @@ export type Reason =
         | Absent
         | 'leader'
         | 'no-network'
+        | 'no-volume'
         | 'no-label'
         | 'not-mounted'
         | 'no-secret'
@@ -74,6 +75,7 @@ export type Reason =
         | 'detached'
         | 'not-pushed'
         | 'no-image'
+        | 'not-running'
         | 'still-there'
         | 'no-health-check'
         | 'no-traffic'

@@ -24,6 +24,7 @@ import { aboutCluster, changeMode } from '../state/mode';
 import { applyNotice, useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 import { copyText } from '../kit/clipboard';
+import { useIsPlain } from '../state/screen-store';
 import { useSeek } from '../state/seek';
 import { StallNotice, WaitingNote, WayBack } from '../sharing/StallNotice';
 import { RunLine } from '../runs/RunLine';
@@ -81,6 +82,7 @@ export function App() {
     (s) => !s.failure && (s.ready ? !!s.forming : isLarge(s.model.nodes.length)),
   );
   const phone = useIsPhone();
+  const isPlain = useIsPlain();
   usePageKeys(PAGE_ACTIONS);
   useEffect(holdInputDuringSetup, []);
   useEffect(followWork, []);
@@ -94,7 +96,12 @@ export function App() {
     return () => clearTimeout(timer);
   }, [ready]);
   return (
-    <div className="app" data-guide={guideOpen ? 'open' : 'folded'} data-phone={phone}>
+    <div
+      className="app"
+      data-guide={guideOpen ? 'open' : 'folded'}
+      data-phone={phone}
+      data-plain={isPlain}
+    >
       {!stageOpen && <TopBar phone={phone} />}
       {failure !== undefined && <Failure message={failure} />}
       {failure === undefined && notice !== '' && <Notice text={notice} />}

@@ -6,14 +6,19 @@ import { reasonText } from '../../labs/translation/check-words';
 interface Props {
   readonly goal: string;
   readonly result: CheckResult;
+  /** What to tell of the result's observation. */
+  readonly reason?: CheckResult['reason'];
+  readonly isHidden?: boolean;
 }
 
-export function CheckLine({ goal, result }: Props) {
+export function CheckLine({ goal, result, reason, isHidden }: Props) {
   const isMet = result.done && !result.hasLapsed;
   const state = isMet ? 'done' : result.begun && !result.done ? 'partly' : 'open';
-  const observed = result.reason ? reasonText(result) : result.hasLapsed && t`no longer true`;
+  const observed = reason
+    ? reasonText({ ...result, reason })
+    : result.hasLapsed && t`no longer true`;
   return (
-    <li className="check" data-state={state}>
+    <li className="check" data-state={state} hidden={isHidden}>
       <svg width="20" height="20" viewBox="0 0 14 14" aria-hidden>
         <circle cx="7" cy="7" r="5.5" fill="none" stroke="currentColor" strokeWidth="1.2" />
         {state === 'partly' && <path d="M7 1.5a5.5 5.5 0 0 1 0 11z" fill="currentColor" />}

@@ -1,8 +1,12 @@
-/** The end of a lab: its summary and recap, and what to do next. */
+/** The end of a lab: what the learner built, the next lab, and the recap. */
 import { ArrowRight } from 'lucide-react';
 import { t } from '../../i18n';
 import { isIncident, isPractice, isThrough, SEQUELS, type Lab } from '../../labs';
 import { labCard } from '../../labs/built-in/catalog-index';
+import type { ClusterModel } from '../../model';
+import { currentModel } from '../state/cluster-store';
+import { builtRows } from './built';
+import { Picture } from './challenge/Picture';
 import { nextLab } from './next-lab';
 import { ExperimentCard } from './ExperimentCard';
 import { GoOnCall } from './incident/GoOnCall';
@@ -18,7 +22,13 @@ import { TaskEnding } from './practice/TaskEnding';
 import { Prose } from './Prose';
 import { UpNext } from './UpNext';
 
-export function Finished({ lab }: { readonly lab: Lab }) {
+interface Props {
+  readonly lab: Lab;
+  /** The cluster before the lab cleaned it up. */
+  readonly built: ClusterModel | undefined;
+}
+
+export function Finished({ lab, built }: Props) {
   const { id, ending, recap, path } = lab;
   const isInAssignment = useLab(isAssigned);
   const heading = isIncident({ path }) ? t`Debrief` : t`Recap`;
@@ -28,20 +38,10 @@ export function Finished({ lab }: { readonly lab: Lab }) {
   return (
     <>
       <h1>{t`Lab finished`}</h1>
-      <Prose markdown={ending} />
-      {isSkipped && !readRecords()[id]?.isDone && (
-        <p>{t`You skipped most of the steps, so the lab isn’t marked as done.`}</p>
-      )}
-      <AskAgain lab={lab} />
-      {!isForeign && <ClosingTask lab={id} />}
-      <ExperimentCard lab={lab} />
-      {recap !== undefined && (
-        <section className="guide-recap" aria-label={heading}>
-          <h2>{heading}</h2>
-          <Prose markdown={recap} />
-          {isIncident({ path }) && <ReplayCause />}
-        </section>
-      )}
+      {!isIncident(lab) && <Built model={built ?? currentModel()} />}
+      <div className="guide-ending">
+        <Prose markdown={ending} />
+      </div>
       {isInAssignment ? (
         <Onward>
           <button type="button" className="guide-on" onClick={() => setDesk('open')}>
@@ -50,13 +50,32 @@ export function Finished({ lab }: { readonly lab: Lab }) {
           </button>
         </Onward>
       ) : (
-        <NextSteps id={id} isSkipped={isSkipped} />
+        <NextLab id={id} isSkipped={isSkipped} />
       )}
+      {isSkipped && !readRecords()[id]?.isDone && (
+        <p>{t`You skipped most of the steps, so the lab isn’t marked as done.`}</p>
+      )}
+      {!isForeign && <ClosingTask lab={id} />}
+      {recap !== undefined && (
+        <section className="guide-recap" aria-label={heading}>
+          <h2>{heading}</h2>
+          <Prose markdown={recap} />
+          {isIncident({ path }) && <ReplayCause />}
+        </section>
+      )}
+      <ExperimentCard lab={lab} />
+      <AskAgain lab={lab} />
+      {!isInAssignment && <OtherWays id={id} />}
     </>
   );
 }
 
-function NextSteps({ id, isSkipped }: { readonly id: string; readonly isSkipped: boolean }) {
+function Built({ model }: { readonly model: ClusterModel }) {
+  const rows = builtRows(model);
+  return rows.length > 0 && <Picture rows={rows} caption={t`What you built`} />;
+}
+
+function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: boolean }) {
   const isForeign = useLab((s) => s.isForeign);
   const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
   const next = sequel ?? nextLab(readRecords(), isSkipped ? id : undefined);
@@ -75,17 +94,22 @@ function NextSteps({ id, isSkipped }: { readonly id: string; readonly isSkipped:
           open={sequel ? goOnWithLab : beginLab}
         />
       )}
-      <ul className="guide-ways">
-        <li>
-          <button type="button" onClick={() => setCatalog(true)}>{t`All labs`}</button>
-        </li>
-        <li>
-          <button type="button" onClick={() => beginLab(id)}>{t`Start this lab again`}</button>
-        </li>
-        <li>
-          <button type="button" onClick={writeLab}>{t`Write your own lab`}</button>
-        </li>
-      </ul>
     </>
+  );
+}
+
+function OtherWays({ id }: { readonly id: string }) {
+  return (
+    <ul className="guide-ways">
+      <li>
+        <button type="button" onClick={() => setCatalog(true)}>{t`All labs`}</button>
+      </li>
+      <li>
+        <button type="button" onClick={() => beginLab(id)}>{t`Start this lab again`}</button>
+      </li>
+      <li>
+        <button type="button" onClick={writeLab}>{t`Write your own lab`}</button>
+      </li>
+    </ul>
   );
 }

@@ -1,22 +1,20 @@
 /** A lab in the guide, one step at a time. */
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { t, translated } from '../../i18n';
-import { revealedParts, type Lab, labText } from '../../labs';
-import { moveFocus } from '../kit/controls/arrow-keys';
+import type { ClusterModel } from '../../model';
 import { lazyPart } from '../errors/lazy-part';
 import { currentMode } from '../state/cluster';
+import { currentModel } from '../state/cluster-store';
 import { Announcer } from './Announcer';
 import { useDirectedScreen } from './direct-screen';
 import { beginLab, loadText } from './lab-loading';
 import { DRAFT, FIRST, isAssigned, useLab } from '../lesson/lab-store';
-import { moveStep } from './move-step';
 import { recordAttempt } from './practice/record-attempt';
 import { useSpotlight } from './spotlight';
 import { StepActions } from './StepActions';
+import { Steps } from './Steps';
 import { StepHelp, StepText } from './StepText';
 import { useCardInView } from './use-card-in-view';
-import { usePinnedAction } from './use-pinned-action';
-import { useUnread } from './use-unread';
 
 const Finished = lazyPart(() => import('./Finished').then((m) => m.Finished));
 const Elsewhere = lazyPart(() => import('./workshop/Elsewhere').then((m) => m.Elsewhere));
@@ -39,13 +37,8 @@ export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
   const step = lab.steps[progress.step];
   useDirectedScreen(lab, step);
   useSpotlight(body);
+  const built = useBuilt();
   useCardInView(body);
-  const covered = usePinnedAction(body);
-  const shown = step ? revealedParts(step, progress) : 0;
-  // A verdict adds text, and pushes down whatever follows it.
-  const verdicts = Object.values(progress.outcomes ?? {}).filter((each) => each === 'known').length;
-  const text = `${lab.id} ${step?.title} ${shown} ${verdicts}`;
-  const [textEnd, isTextUnread] = useUnread(body, text);
   const setup = preparation !== undefined && <Preparation />;
   return (
     <>
@@ -61,14 +54,32 @@ export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
         {step && (
           <StepText key={`${lab.id} ${progress.step}`} lab={lab} step={step} progress={progress} />
         )}
-        <div ref={textEnd} />
+        {step && adviser}
         {step && <StepHelp lab={lab} step={step} progress={progress} />}
-        {!step && (lab.steps.length > 0 ? <Finished lab={lab} /> : <NoText />)}
+        {!step && (lab.steps.length > 0 ? <Finished lab={lab} built={built} /> : <NoText />)}
+        {!step && adviser}
       </div>
-      {adviser}
-      <StepActions body={body} hasMore={step !== undefined && isTextUnread} covered={covered} />
+      <StepActions />
     </>
   );
+}
+
+/** The cluster after the last step that left a container running, because many labs end by cleaning up. */
+function useBuilt(): ClusterModel | undefined {
+  const [built, setBuilt] = useState<ClusterModel>();
+  useEffect(
+    () =>
+      useLab.subscribe(({ lab, reached }, before) => {
+        if (lab !== before.lab || reached < before.reached) return setBuilt(undefined);
+        if (reached === before.reached) return;
+        const containers = currentModel().detailed.flatMap(
+          ({ engine }) => engine?.containers ?? [],
+        );
+        if (containers.some(({ state }) => state === 'running')) setBuilt(currentModel());
+      }),
+    [],
+  );
+  return built;
 }
 
 export function ForeignNote({ isDraft }: { readonly isDraft: boolean }) {
@@ -80,41 +91,6 @@ export function ForeignNote({ isDraft }: { readonly isDraft: boolean }) {
       {t`External lab, shown without images or links to other sites.`}{' '}
       <button type="button" onClick={() => beginLab(FIRST)}>{t`Leave this lab`}</button>
     </p>
-  );
-}
-
-/** The step indicator: one button per step. */
-export function Steps({ lab, current }: { readonly lab: Lab; readonly current: number }) {
-  const { done, assisted, visited, reached } = useLab();
-  const { length } = lab.steps;
-  const stateOf = (i: number) =>
-    i === current ? 'now' : done.includes(i) ? 'done' : i < reached ? 'skipped' : 'later';
-  const isSolved = (i: number) =>
-    assisted.includes(i) && visited[i]?.results.every((result) => result.done);
-  const tooltipOf = (title: string, i: number) => {
-    if (stateOf(i) !== 'skipped') return title;
-    return isSolved(i) ? t`${title} (solved for you)` : t`${title} (skipped)`;
-  };
-  return (
-    <ol
-      className="guide-progress"
-      onKeyDown={(event) => moveFocus(event)}
-      aria-label={current < length ? t`Step ${current + 1} of ${length}` : t`All steps`}
-    >
-      {lab.steps.map((s, i) => (
-        <li key={s.title}>
-          <button
-            type="button"
-            title={tooltipOf(labText(s.title), i)}
-            aria-label={t`Step ${i + 1}: ${labText(s.title)}`}
-            aria-current={i === current ? 'step' : undefined}
-            tabIndex={i === Math.min(current, length - 1) ? 0 : -1}
-            data-state={stateOf(i)}
-            onClick={() => moveStep(i)}
-          />
-        </li>
-      ))}
-    </ol>
   );
 }
 

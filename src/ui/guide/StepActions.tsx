@@ -1,6 +1,6 @@
 /** The guide's footer: the buttons that move through a step and between steps. */
-import { ChevronDown, Ellipsis } from 'lucide-react';
-import { useEffect, useState, type ReactNode, type RefObject } from 'react';
+import { Ellipsis } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
 import { inContext, t } from '../../i18n';
 import {
   cardsOf,
@@ -15,16 +15,15 @@ import { applicable } from '../kit/controls/action';
 import { MenuButton } from '../kit/controls/Menu';
 import { currentMode, host } from '../state/cluster';
 import { afterFirstPrompt } from '../state/first-prompt';
+import { useIsPlain } from '../state/screen-store';
 import { useSeek } from '../state/seek';
 import { resetStep, solveStep, stopCatchingUp } from './catch-up';
 import { CatchUpStatus } from './CatchUpStatus';
-import { showHint } from './Hints';
+import { showHint, useShownHints } from './Hints';
 import { useHelp } from '../lesson/allowed-help';
 import { DRAFT, isBusy, isCatchingUp, needsSolution, useLab } from '../lesson/lab-store';
 import { moveStep } from './move-step';
-import { useIsOffTrack } from './guide-store';
-import { scrollWithin } from './scroll-within';
-import { StepGoals } from './StepText';
+import { readAhead } from './StepCard';
 import './step-actions.css';
 
 const EarlierBuild = lazyPart(() => import('./EarlierBuild').then((m) => m.EarlierBuild));
@@ -32,14 +31,7 @@ const VerdictCount = lazyPart(() =>
   afterFirstPrompt(() => import('./verdicts/VerdictCount').then((m) => m.VerdictCount)),
 );
 
-interface StepActionsProps {
-  readonly body: RefObject<HTMLElement | null>;
-  readonly hasMore: boolean;
-  /** The distance up to the pinned action's top, or 0 if it covers no text. */
-  readonly covered: number;
-}
-
-export function StepActions({ body, hasMore, covered }: StepActionsProps) {
+export function StepActions() {
   const state = useLab();
   const { lab, progress, reached, catchUp } = state;
   const [confirming, setConfirming] = useState<number>();
@@ -58,11 +50,9 @@ export function StepActions({ body, hasMore, covered }: StepActionsProps) {
     lab.source && !lab.run && lab.id !== DRAFT && currentMode() === 'simulated' && !isOlder;
   return (
     <div className="step-actions">
-      {!catchUp && <ScrollOffer body={body} hasMore={hasMore} covered={covered} />}
       {isOlder && !catchUp && <EarlierBuild />}
       {catchUp && <CatchUpStatus status={catchUp} />}
       {confirming === progress.step && <ConfirmReset close={() => setConfirming(undefined)} />}
-      {step && <StepGoals step={step} results={progress.results} />}
       {hasVerdicts && mayDiagnose && <VerdictCount lab={lab} />}
       <nav aria-label={t`Steps`}>
         <Action
@@ -85,7 +75,7 @@ export function StepActions({ body, hasMore, covered }: StepActionsProps) {
         {isPlaying && <button type="button" onClick={stopCatchingUp}>{t`Stop`}</button>}
         {step && (
           <Action
-            className={isReady && !hasMore && !hasCards ? 'guide-next primary' : 'guide-next'}
+            className={isReady && !hasCards ? 'guide-next primary' : 'guide-next'}
             isSkip={!isReady}
             isOff={isWaiting}
             title={isUnsolved ? t`Run this step’s solution and go to the next step` : undefined}
@@ -107,7 +97,14 @@ function MoreHelp({ step, reset }: { readonly step: LabStep; readonly reset: () 
   const state = useLab();
   const hasSolution = step.solution.length > 0;
   const hasWork = hasSolution || step.checks.length > 0 || state.lab.isExam === true;
+  const [cards, card] = [cardsOf(step), lastShownCard(step, state.progress)];
+  const isHeld =
+    card < cards.length - 1 && unansweredIn(step, cards[card]!, state.progress) === undefined;
+  // A plain screen offers one kind of help at a time.
+  const isHinted = useShownHints((s) => s.step === step);
+  const waitsForHint = useIsPlain() && step.hints.length > 0 && !isHinted;
   const items = applicable([
+    { label: t`Read ahead`, applies: () => isHeld, run: readAhead },
     { label: t`Reset the step`, applies: () => hasWork && host().can.rewind, run: reset },
     {
       label: t`Do it for me`,
@@ -115,38 +112,12 @@ function MoreHelp({ step, reset }: { readonly step: LabStep; readonly reset: () 
       run: () => void solveStep(),
     },
   ]);
-  if (items.length === 0) return null;
+  if (items.length === 0 || waitsForHint) return null;
   const label = t`More help`;
   return (
     <MenuButton label={label} title={label} items={items} aria-disabled={isBusy(state)}>
       <Ellipsis size={16} aria-hidden />
     </MenuButton>
-  );
-}
-
-/** A button that scrolls to unread text, or to the question that alone keeps the step open. */
-function ScrollOffer({ body, hasMore, covered }: StepActionsProps) {
-  const progress = useLab((s) => s.progress);
-  const step = useLab((s) => s.lab.steps[s.progress.step]);
-  const isAsked =
-    step !== undefined &&
-    unansweredIn(step, cardsOf(step)[lastShownCard(step, progress)]!, progress) !== undefined &&
-    progress.results.every(({ done }) => done) &&
-    !stepDone(step, progress);
-  const isQuestionInView = useQuestionInView(body, isAsked ? progress : undefined);
-  const isOffTrack = useIsOffTrack();
-  const isCutOff = isAsked && !isQuestionInView;
-  if (isOffTrack || !(isCutOff || covered > 0 || (hasMore && !isAsked))) return null;
-  return (
-    <button
-      type="button"
-      className="step-more"
-      data-raised={covered > 0 && !isCutOff}
-      style={{ marginBottom: isCutOff ? 0 : covered }}
-      onClick={() => (isCutOff ? showQuestion(body.current) : readOn(body.current, covered))}
-    >
-      {isCutOff ? t`Answer the question` : t`Read more`} <ChevronDown size={14} aria-hidden />
-    </button>
   );
 }
 
@@ -184,36 +155,4 @@ function ConfirmReset({ close }: { readonly close: () => void }) {
       <button type="button" onClick={close}>{t`Cancel`}</button>
     </div>
   );
-}
-
-/** Scrolls less than a page, so the last lines stay visible. */
-function readOn(body: HTMLElement | null, covered: number): void {
-  body?.scrollBy({ top: 0.75 * (body.clientHeight - covered) });
-  // The button disappears at the end, so move focus to the text.
-  body?.focus();
-}
-
-// untranslated: a CSS selector
-const OPEN_FIELD = '.question input:enabled';
-
-/** Whether the end of the unanswered question is on the screen. Each change of `progress` finds it again. */
-function useQuestionInView(body: StepActionsProps['body'], progress: object | undefined): boolean {
-  const [isInView, setInView] = useState(false);
-  useEffect(() => {
-    const field = progress && body.current?.querySelector(OPEN_FIELD);
-    if (!field) return undefined;
-    const observer = new IntersectionObserver((entries) =>
-      setInView(entries.at(-1)!.isIntersecting),
-    );
-    observer.observe(field.closest('.question')!.querySelector('[type=submit]')!);
-    return () => observer.disconnect();
-  }, [body, progress]);
-  return isInView;
-}
-
-/** Scrolls to the unanswered question, which may be out of view. */
-function showQuestion(body: HTMLElement | null): void {
-  const field = body?.querySelector<HTMLElement>(OPEN_FIELD);
-  if (field) scrollWithin(field.closest('.question')!, body!);
-  field?.focus({ preventScroll: true });
 }

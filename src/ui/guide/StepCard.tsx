@@ -59,32 +59,41 @@ function Summary({ parts }: Pick<Props, 'parts'>) {
   return <code>{onOneLine(lines.join('; '))}</code>;
 }
 
-const HOLDS: Readonly<Record<Exclude<CardHold, 'unanswered'>, string>> = localized(() => ({
-  untried: t`The step continues after you run this.`,
-  unwritten: t`You ran a command before writing the file above it. Write the file, and run the command again.`,
-  running: t`The step continues when the command ends.`,
-  pending: t`The step continues when its goals are met.`,
-  failed: t`The command failed, so the text that follows may not apply. Read its output, and try again.`,
-  succeeded: t`This step expects the command to fail, but it succeeded. The text that follows may not apply.`,
-}));
+const HOLDS: Readonly<Record<Exclude<CardHold, 'unanswered' | 'running'>, string>> = localized(
+  () => ({
+    untried: t`The step continues after you run this.`,
+    unwritten: t`You ran a command before writing the file above it. Write the file, and run the command again.`,
+    pending: t`The step continues when its goals are met.`,
+    failed: t`The command failed, so the text that follows may not apply. Read its output, and try again.`,
+    succeeded: t`This step expects the command to fail, but it succeeded. The text that follows may not apply.`,
+  }),
+);
 
 /** After some slips, neither waiting nor another try ends these. */
 const MAY_LAST: readonly CardHold[] = ['pending', 'failed', 'succeeded'];
 
+export function readAhead(): void {
+  recordProgress(nextCard(useLab.getState().progress));
+  lookSoon();
+}
+
+interface HeldProps extends Pick<Props, 'parts'> {
+  readonly isLast: boolean;
+  readonly isTried: boolean;
+}
+
 /** The way on is always open, because the guide can't recognize every way to get a result. */
-export function HeldNote({ parts, isLast }: Pick<Props, 'parts'> & { readonly isLast: boolean }) {
+export function HeldNote({ parts, isLast, isTried }: HeldProps) {
   const hold = useLab((s) => s.progress.cards?.hold ?? 'untried');
   const command = useLab(({ lab, progress }) => heldCommand(lab, progress));
   const isOneOfMany = parts.filter(({ kind }) => kind === 'command').length > 1;
   const canReset = useLab((s) => s.progress.step === s.reached && !isBusy(s)) && host().can.rewind;
   if (hold === 'unanswered' || (isLast && hold !== 'unwritten')) return null;
+  // Until a command has failed to open the next card, the Run button says it all.
+  if (hold === 'running' || (hold === 'untried' && (!isTried || isOneOfMany))) return null;
   const leave = ({ currentTarget }: MouseEvent, act: () => unknown) => {
     currentTarget.closest<HTMLElement>('.guide-body')?.focus({ preventScroll: true });
     act();
-  };
-  const readOn = () => {
-    recordProgress(nextCard(useLab.getState().progress));
-    lookSoon();
   };
   return (
     <p className="guide-held" data-hold={hold}>
@@ -93,7 +102,7 @@ export function HeldNote({ parts, isLast }: Pick<Props, 'parts'> & { readonly is
         {HOLDS[hold]}
       </span>{' '}
       {!isLast && (
-        <button type="button" onClick={(event) => leave(event, readOn)}>{t`Read ahead`}</button>
+        <button type="button" onClick={(event) => leave(event, readAhead)}>{t`Read ahead`}</button>
       )}
       {canReset && MAY_LAST.includes(hold) && (
         <button

@@ -1,6 +1,6 @@
 /** A lab step: its text, commands, files and questions, its goals, and its hints. */
 import { useLanguage } from '../kit/language';
-import { useMemo } from 'react';
+import { Fragment, useMemo } from 'react';
 import { t } from '../../i18n';
 import {
   cardsOf,
@@ -12,29 +12,28 @@ import {
   unansweredIn,
   isChallenge,
   isIncident,
-  NOT_YET,
   type Lab,
   type LabProgress,
   type LabStep,
   labText,
   langOf,
 } from '../../labs';
-import { untoldSettings } from '../../labs/guide';
-import { goalOf } from '../../labs/translation/check-words';
+import { isWork, untoldSettings } from '../../labs/guide';
 import { Picture } from './challenge/Picture';
 import { lazyPart } from '../errors/lazy-part';
-import { CheckLine } from './CheckLine';
 import { CommandBlock } from './CommandBlock';
 import { currentAction } from './current-action';
 import { Earlier } from './Earlier';
 import { explainWords } from './explain';
 import { FileBlock } from './FileBlock';
+import { useIsTried } from './goal-store';
 import { useGuide } from './guide-store';
 import { Hints } from './Hints';
 import { htmlOf, ProseHtml } from './Prose';
 import { Question } from './Question';
 import { RealScripts } from './RealScripts';
 import { HeldNote, StepCard } from './StepCard';
+import { StepGoals } from './StepGoals';
 import { DRAFT, urlOption, useLab } from '../lesson/lab-store';
 import { WhatIfButton } from './WhatIfButton';
 import { WhileOnTrack } from './WhileOnTrack';
@@ -54,6 +53,8 @@ interface Props {
 
 export function StepText({ lab, step, progress }: Props & { readonly progress: LabProgress }) {
   const [intro, ...texts] = useTexts(step === lab.steps[0] ? lab.intro : '', step);
+  // A teacher's introduction may have instructions for the whole step.
+  const isForeign = useLab((s) => s.isForeign);
   // Authors see the whole text, spoilers included.
   const isDraft = lab.id === DRAFT;
   const cards = isDraft ? [[...step.parts.keys()]] : cardsOf(step);
@@ -62,6 +63,14 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
   const shown = isDraft ? Infinity : revealedParts(step, progress);
   const action = isDraft ? undefined : currentAction(step, progress);
   const isAnswered = unansweredIn(step, cards[last]!, progress) === undefined;
+  const isTried = useIsTried(open);
+  const goals = step.checks.length > 0 && (
+    <StepGoals step={step} progress={progress} isTried={isTried} />
+  );
+  const lastWork = cards
+    .slice(open, last + 1)
+    .flat()
+    .findLast((i) => i < shown && isWork(step.parts[i]!));
   return (
     <>
       <Earlier />
@@ -70,7 +79,7 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
       )}
       {isIncident(lab) && <IncidentLine />}
       {urlOption('placement') !== null && <PlacementNote id={lab.id} />}
-      {intro !== '' && (
+      {intro !== '' && (open === 0 || isForeign) && (
         <div className="guide-intro">
           <ProseHtml html={intro!} />
         </div>
@@ -83,19 +92,21 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
             parts={card.map((i) => step.parts[i]!)}
             age={Math.max(0, open - index)}
           >
-            {index === open && progress.isDifferent && (
+            {index === open && index > 0 && progress.isDifferent && (
               <h2 className="guide-lab-run">{t`With the lab’s command`}</h2>
             )}
-            {card.map(
-              (i) =>
-                i < shown && (
-                  <Part key={i} step={step} at={i} html={texts[i]!} isAction={i === action} />
-                ),
-            )}
+            {card.map((i) => (
+              <Fragment key={i}>
+                {i < shown && <Part step={step} at={i} html={texts[i]!} isAction={i === action} />}
+                {i === lastWork && goals}
+              </Fragment>
+            ))}
           </StepCard>
         ))}
+        {lastWork === undefined && goals}
         {!isDraft && isAnswered && (
           <HeldNote
+            isTried={isTried}
             isLast={last === cards.length - 1}
             parts={cards[open]!.map((i) => step.parts[i]!)}
           />
@@ -127,7 +138,8 @@ function Part({ step, at, html, isAction }: PartProps) {
   if (part.kind === 'prose') return <ProseHtml html={html} />;
   if (part.kind === 'command') return <CommandBlock command={part.command} isAction={isAction} />;
   if (part.kind === 'file') return <FileBlock file={part.file} isAction={isAction} />;
-  if (part.kind === 'picture') return <Picture rows={part.rows} isGoal={isGoal} />;
+  if (part.kind === 'picture')
+    return <Picture rows={part.rows} caption={isGoal ? t`Your goal` : undefined} />;
   if (part.kind === 'whatif') return <WhatIfButton text={part.text} />;
   if (part.kind === 'question' && part.question.puzzle)
     return (
@@ -155,17 +167,6 @@ function useTexts(intro: string, { parts }: LabStep): readonly string[] {
     const html = [intro, ...texts].map((text) => htmlOf(text, isForeign));
     return isExam ? html : explainWords(html, language);
   }, [intro, parts, isForeign, isExam, language]);
-}
-
-export function StepGoals({ step, results }: Pick<Props, 'step'> & Pick<LabProgress, 'results'>) {
-  if (step.checks.length === 0) return null;
-  return (
-    <ul className="guide-checks" aria-label={t`Goals of this step`} tabIndex={0}>
-      {step.checks.map((check, i) => (
-        <CheckLine key={i} goal={goalOf(check)} result={results[i] ?? NOT_YET} />
-      ))}
-    </ul>
-  );
 }
 
 export function StepHelp({ lab, step, progress }: Props & { readonly progress: LabProgress }) {

@@ -14,6 +14,7 @@ import { lookAtNode } from '../views/layers/layers-store';
 import { openView, VIEW_LINKS } from '../views/links';
 import { chooseContainer, showTab } from '../views/processes/chosen';
 import { useDrawnGoals } from './drawn-goals';
+import { useDrawnPage } from './drawn-page';
 import { labControls, labViews, stepScreen, stepTopics } from './lab-screen';
 import { DRAFT } from '../lesson/lab-store';
 
@@ -38,10 +39,13 @@ export function directScreen(lab: Lab, step: LabStep): void {
 /** Lets the lab in the guide direct the screen. `step` is undefined at the end of the lab. */
 export function useDirectedScreen(lab: Lab, step: LabStep | undefined): void {
   useDrawnGoals();
+  useDrawnPage((step ?? lab.steps.at(-1))?.show);
   useEffect(() => {
     if (lab.steps.length === 0 || lab.id === DRAFT) return undefined;
     const views = labViews(lab).flatMap((name) => VIEW_LINKS.get(name)?.view ?? []);
-    offerOnly({ views, controls: labControls(lab) });
+    const isPlain = lab.screen === 'plain';
+    const hasStory = step?.show?.story ?? !(isPlain || lab.path === 'containers');
+    offerOnly({ views, controls: labControls(lab), isPlain, hasStory });
     const { offersAll, directedBy } = useScreen.getState();
     // In free play the guide shows the start of a lab that nobody asked for.
     const isIgnored = offersAll && step === lab.steps[0] && typeof directedBy !== 'object';

@@ -1,16 +1,18 @@
-/** Hands the unmet goals of the guide's step to the picture. */
+/** Hands the unmet goals that the guide shows to the picture. */
 import { useEffect } from 'react';
 import { goalObjects, type GoalObject } from '../../labs';
 import { isSettingUp, useLab } from '../lesson/lab-store';
 import { drawGoals, useScreen } from '../state/screen-store';
+import { useShownGoals } from './goal-store';
 
 export function useDrawnGoals(): void {
   const directedBy = useScreen((s) => s.directedBy);
+  const { shown } = useShownGoals();
   // As text, the goals compare by value.
   const text = useLab((state) => {
     const { lab, progress } = state;
     const isShown = directedBy === lab.steps[progress.step] && !isSettingUp(state);
-    return JSON.stringify(isShown ? goalObjects(lab, progress) : []);
+    return JSON.stringify(isShown ? goalObjects(lab, progress, shown) : []);
   });
   useEffect(() => {
     drawGoals(JSON.parse(text) as GoalObject[]);

@@ -26,6 +26,7 @@ import {
   recordProgress,
   useLab,
 } from '../lesson/lab-store';
+import { useScriptStamp, workStamp } from './goal-store';
 import { recordGuide, useGuide } from './guide-store';
 import { observation } from './observation';
 import { useRehearsal } from './rehearsal';
@@ -222,12 +223,13 @@ export function forgetOutput(): void {
 }
 
 async function askScripts(checks: readonly Check[], isNews: boolean): Promise<void> {
-  const asked = attempt;
+  const [asked, stamp] = [attempt, workStamp()];
   const { runScripts } = await import('./script-checks');
   const answers = await runScripts(checks, isNews, useLab.getState().isForeign);
   // Too early to run them again. Retry later, in case something has changed.
   if (answers === undefined) return lookSoon(LATER_MS);
   if (asked === attempt && !isBusy()) evaluateChecks(answers);
+  useScriptStamp.setState(stamp, true);
   // A fix can take effect later without any visible change, as when a node rejoins gossip.
   if (isIncident(useLab.getState().lab)) lookSoon(LATER_MS);
 }

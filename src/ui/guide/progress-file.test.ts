@@ -33,7 +33,7 @@ test.each([
 
 test('a file with step IDs keeps them', async () => {
   const golden = readFileSync('e2e/golden/samples/lab-progress.json', 'utf8');
-  browserWith({ '01-first-container': { step: 5, stepId: 'send-a-request', edition: EDITION } });
+  browserWith({ '01-first-container': { step: 5, stepId: 'run-a-container', edition: EDITION } });
   await importText(golden);
   expect(exportProgress()).toBe(golden);
 });

@@ -19,7 +19,7 @@ export function useCardInView(body: RefObject<HTMLElement | null>): void {
   }, [body, open]);
   useEffect(() => {
     const note = body.current!.querySelector('.guide-held');
-    if (note && (hold === 'failed' || hold === 'succeeded' || hold === 'unwritten'))
+    if (note?.clientHeight && (hold === 'failed' || hold === 'succeeded' || hold === 'unwritten'))
       scrollWithin(note, body.current!);
   }, [body, hold]);
 }

@@ -172,9 +172,11 @@ describe('links as Share writes them', () => {
   };
 
   test('in a built-in lab', () => {
-    const work = readSavedLab(labIn('built-in-lab.txt'), ownLab('01-first-container'), false);
-    expect(work).toMatchObject({ progress: { step: 1 }, done: [], assisted: [0] });
-    expect(work.starts[1]).toEqual({ at: 6668392, input: 3, due: [] });
+    const lab = ownLab('01-first-container');
+    const work = readSavedLab(labIn('built-in-lab.txt'), lab, false);
+    const step = lab.steps.findIndex(({ id }) => id === 'list-your-containers');
+    expect(work).toMatchObject({ progress: { step }, done: [], assisted: [0] });
+    expect(work.starts[step]).toEqual({ at: 6668392, input: 3, due: [] });
   });
 
   test('in an external lab', () => {

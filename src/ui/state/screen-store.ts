@@ -8,6 +8,17 @@ import { usePage, type View } from './page-store';
 export interface Offer {
   readonly views: readonly View[];
   readonly controls: readonly string[];
+  /** Whether to leave out the tools and details that a beginner has no use for. */
+  readonly isPlain?: boolean;
+  readonly hasStory?: boolean;
+}
+
+/** What a browser would show at a port of a node. */
+export interface DrawnPage {
+  readonly node: string;
+  readonly port: number;
+  readonly text: string;
+  readonly isError: boolean;
 }
 
 interface ScreenState {
@@ -20,6 +31,7 @@ interface ScreenState {
   /** Objects in the picture, as `KIND:NAME`. */
   readonly highlight: readonly string[];
   readonly goals: readonly GoalObject[];
+  readonly page?: DrawnPage | undefined;
   /** The container settings that the step is about. */
   readonly topics: readonly Topic[];
 }
@@ -49,6 +61,9 @@ export function useOffers(control: 'clock' | 'rewind' | 'faults' | 'nodes'): boo
   return useOffer()?.controls.includes(control) ?? true;
 }
 
+export const useIsPlain = (): boolean => useOffer()?.isPlain ?? false;
+export const useHasStory = (): boolean => useOffer()?.hasStory ?? true;
+
 /** Keeps the current step from overriding a saved run's view. Earlier releases didn't save `offersAll`. */
 export function restoreScreen(offersAll: unknown): void {
   useScreen.setState({
@@ -60,6 +75,7 @@ export function restoreScreen(offersAll: unknown): void {
 export const offerAll = (offersAll: boolean): void => useScreen.setState({ offersAll });
 export const offerOnly = (offer: Offer): void => useScreen.setState({ offer });
 export const drawGoals = (goals: readonly GoalObject[]): void => useScreen.setState({ goals });
+export const drawPage = (page: DrawnPage | undefined): void => useScreen.setState({ page });
 export const drawTopics = (topics: readonly Topic[]): void => useScreen.setState({ topics });
 export const enlargePicture = (): void => useScreen.setState({ split: 'picture' });
 export const highlightObjects = (highlight: readonly string[]): void =>

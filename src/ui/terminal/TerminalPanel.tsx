@@ -11,6 +11,7 @@ import { lazyPart } from '../errors/lazy-part';
 import { useIsPhone } from '../kit/use-is-phone';
 import { useNodeNames } from '../state/cluster-store';
 import { setFinding, setShells, usePage } from '../state/page-store';
+import { useIsPlain } from '../state/screen-store';
 import { frontShell, shellsOn } from '../state/shells';
 import { FindBar } from './FindBar';
 import { Panes } from './Panes';
@@ -37,6 +38,7 @@ export function TerminalPanel({ canEnlarge = false }: { readonly canEnlarge?: bo
   // The phone layout places the keys itself, below its hints.
   const hasKeys = !useIsPhone() && hasTouch();
   const shells = useMemo(() => shellsOn(wanted, names), [wanted, names]);
+  const isBare = useIsPlain() && names.length === 1 && shells.more.length === 0 && !editing;
 
   useEffect(() => themeTerminals(theme), [theme]);
   useEffect(() => readTerminalsAloud(screenReader), [screenReader]);
@@ -50,7 +52,7 @@ export function TerminalPanel({ canEnlarge = false }: { readonly canEnlarge?: bo
   if (names.length === 0) return <section className="terminals" aria-label={t`Terminals`} />;
   const front = frontShell(shells);
   return (
-    <section className="terminals" aria-label={t`Terminals`}>
+    <section className="terminals" aria-label={t`Terminals`} data-bare={isBare}>
       <div className="terminal-bar">
         <TerminalTabs front={front} />
         <Tools node={front.node} />

@@ -66,7 +66,7 @@ export const COMMAND_WORDS = {
   'no-container': ({ node, name }: Values<'node' | 'name'>) =>
     t`\`${node}\` has no container named \`${name}\`.`,
   'name-typo': ({ name, meant }: Values<'name' | 'meant'>) =>
-    t`\`${name}\` wasn't found. The closest name is \`${meant}\`.`,
+    t`\`${name}\` wasn't found, and the closest name is \`${meant}\`.`,
   'not-listed': ({ name, command }: Values<'name' | 'command'>) =>
     t`The swarm has no \`${name}\`. \`${command}\` lists the names that exist.`,
   'image-not-container': ({ name }: Values<'name'>) =>

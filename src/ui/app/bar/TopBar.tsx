@@ -7,8 +7,9 @@ import { useLab } from '../../lesson/lab-store';
 import { Logo } from '../../runs/Logo';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
-import { PAGE_ACTIONS } from '../../state/page-actions';
+import { hostCan, PAGE_ACTIONS } from '../../state/page-actions';
 import { setClass, setShare, usePage } from '../../state/page-store';
+import { useIsPlain } from '../../state/screen-store';
 import { hasClass } from '../../state/mode';
 import { useHasGuide } from '../panes/Guide';
 import './bar.css';
@@ -18,6 +19,7 @@ import { languageItems, TranslatorNote } from '../../kit/translation/LanguageMen
 
 export function TopBar({ phone }: { readonly phone: boolean }) {
   const hasLabs = useCluster(() => host().can.own);
+  const isPlain = useIsPlain();
   return (
     <header className="bar">
       <div className="bar-row">
@@ -29,17 +31,19 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
         <ViewBar />
         <div className="bar-end">
           {!phone && <TranslatorNote />}
-          <button
-            type="button"
-            className="bar-button bar-search"
-            aria-label={PAGE_ACTIONS.search.label}
-            aria-keyshortcuts={PAGE_ACTIONS.search.shortcut.name}
-            title={t`Search views, labs and actions (${PAGE_ACTIONS.search.shortcut.text})`}
-            onClick={PAGE_ACTIONS.search.run}
-          >
-            <Search size={14} aria-hidden /> <span>{t`Search`}</span>
-          </button>
-          {hasClass() && currentMode() === 'real' ? <ClassButton /> : <ShareButton />}
+          {!isPlain && (
+            <button
+              type="button"
+              className="bar-button bar-search"
+              aria-label={PAGE_ACTIONS.search.label}
+              aria-keyshortcuts={PAGE_ACTIONS.search.shortcut.name}
+              title={t`Search views, labs and actions (${PAGE_ACTIONS.search.shortcut.text})`}
+              onClick={PAGE_ACTIONS.search.run}
+            >
+              <Search size={14} aria-hidden /> <span>{t`Search`}</span>
+            </button>
+          )}
+          {hasClass() && currentMode() === 'real' ? <ClassButton /> : !isPlain && <ShareButton />}
           <MainMenu phone={phone} />
         </div>
       </div>
@@ -65,10 +69,16 @@ function LabTitle() {
 function MainMenu({ phone }: { readonly phone: boolean }) {
   const { search, labs, demos, runs, largeCluster, present, theme, guide, help } = PAGE_ACTIONS;
   const hasGuide = useHasGuide();
+  const isPlain = useIsPlain();
+  const share = { label: t`Share`, applies: hostCan('rewind'), run: () => setShare(true) };
   const items = () => [
     labs,
     demos,
-    ...(phone ? [search, runs, largeCluster] : [runs, largeCluster, present]),
+    ...(phone || isPlain ? [search] : []),
+    ...(isPlain ? [share, PAGE_ACTIONS.showAll] : []),
+    runs,
+    largeCluster,
+    ...(phone ? [] : [present]),
     { ...theme, startsGroup: true },
     ...(phone || !hasGuide ? [] : [guide]),
     ...languageItems(),

@@ -12,14 +12,19 @@ import { useLab } from '../../lesson/lab-store';
 import { Why } from '../../guide/why/Why';
 import { LazyInspector } from '../../views/inspector/LazyInspector';
 import { enlargeTerminal, usePage } from '../../state/page-store';
-import { useScreen } from '../../state/screen-store';
+import { useHasStory, useScreen } from '../../state/screen-store';
 import { isDockerfile, useEditor } from '../../terminal/editor/editor-store';
 import { TerminalPanel } from '../../terminal/TerminalPanel';
 import { PaneSeparator } from '../../kit/PaneSeparator';
 import { terminalShare } from './split';
 
-function defaultLayout() {
-  const terminals = terminalShare(innerHeight, useScreen.getState().split, allowsHelp('views'));
+function defaultLayout(hasStory: boolean) {
+  const terminals = terminalShare(
+    innerHeight,
+    useScreen.getState().split,
+    allowsHelp('views'),
+    hasStory,
+  );
   return { picture: 100 - terminals, terminals };
 }
 
@@ -45,7 +50,8 @@ export function Desktop() {
   const guideOpen = usePage((s) => s.guideOpen) && hasGuide;
   const isLarge = usePage((s) => s.isTerminalLarge);
   const isHidden = !useHelp('views');
-  const [initial] = useState(defaultLayout);
+  const hasStory = useHasStory();
+  const [initial] = useState(() => defaultLayout(hasStory));
   const split = useScreen((s) => s.split);
   useEffect(() => {
     if (!isLarge) return undefined;
@@ -62,17 +68,17 @@ export function Desktop() {
   }, [isLarge]);
   // The split follows the lab's step and the window's height, until the user moves the divider.
   useEffect(() => {
-    let layout = defaultLayout();
+    let layout = defaultLayout(hasStory);
     group.current?.setLayout(layout);
     const follow = () => {
       const current = group.current?.getLayout()['terminals'] ?? 0;
       if (Math.abs(current - layout.terminals) > 0.1) return;
-      layout = defaultLayout();
+      layout = defaultLayout(hasStory);
       group.current?.setLayout(layout);
     };
     addEventListener('resize', follow);
     return () => removeEventListener('resize', follow);
-  }, [split, isHidden]);
+  }, [split, isHidden, hasStory]);
   useRoomForPreview(group);
   return (
     <main className="app-middle">

@@ -6,6 +6,8 @@ const TOP_BAR_PX = 44;
 const MIN_TERMINAL_PX = 168;
 /** The picture and the timeline on a laptop. No step takes that room from them. */
 const MIN_PICTURE_PX = 445;
+/** The timeline. The terminals get its room in a step without a story. */
+const STORY_PX = 72;
 /** The terminals' part of the height beyond those two. */
 const SHARES = { picture: 0.1, usual: 0.65, even: 0.9, terminal: 1 };
 const MAX_PX = { picture: 240, usual: 340, even: Infinity, terminal: Infinity };
@@ -15,9 +17,11 @@ export function terminalShare(
   windowHeight: number,
   split: LabShow['split'] | 'usual' = 'usual',
   hasPicture = true,
+  hasStory = true,
 ): number {
   const height = Math.max(1, windowHeight - TOP_BAR_PX);
   const spare = Math.max(0, height - MIN_TERMINAL_PX - (hasPicture ? MIN_PICTURE_PX : 0));
-  const wanted = Math.min(MAX_PX[split], MIN_TERMINAL_PX + SHARES[split] * spare);
+  const wanted =
+    Math.min(MAX_PX[split], MIN_TERMINAL_PX + SHARES[split] * spare) + (hasStory ? 0 : STORY_PX);
   return Math.min(split === 'terminal' ? 54 : 50, (100 * wanted) / height);
 }

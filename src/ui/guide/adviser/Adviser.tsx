@@ -1,20 +1,24 @@
 /** The adviser: one message and one main action at a time. Notices wait behind a count. */
 import { X } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../i18n';
 import { troubleOf } from '../../../labs/guide';
 import { lazyPart } from '../../errors/lazy-part';
+import { useIsPhone } from '../../kit/use-is-phone';
+import { observeSize } from '../../kit/use-size';
 import { isBusy, useLab } from '../../lesson/lab-store';
 import { useWhy } from '../../lesson/why-store';
 import { usePage } from '../../state/page-store';
 import { dismissOffer, usePreview } from '../../terminal/editor/preview-store';
 import { frontTerminal } from '../../terminal/terminal-session';
 import { useGuide } from '../guide-store';
+import { scrollWithin } from '../scroll-within';
 import { dismissVerdict, useExplainedVerdict } from '../verdicts/verdict-store';
-import { dismissAdvice, labSituation, useAdvice } from './advice-store';
+import { dismissAdvice, labSituation, useAdvice, type Spoken } from './advice-store';
 import './adviser.css';
 import { Notice } from './Notice';
 import { dismissNotices, isFromLastCommand, noticeKey, useNotices } from './notice-store';
+import { useCallout } from './use-callout';
 
 const Diagnosis = lazyPart(() => import('./Diagnosis').then((m) => m.Diagnosis));
 const BuildOffer = lazyPart(() => import('./BuildOffer').then((m) => m.BuildOffer));
@@ -27,8 +31,14 @@ interface Message {
   readonly kind: 'trouble' | 'difference' | 'advice' | 'notice' | 'verdict';
   readonly label: string;
   readonly body: ReactNode;
+  /** The objects in the picture that it may stand beside, best first. */
+  readonly objects?: readonly string[];
   readonly dismiss?: { readonly label: string; readonly run: () => void };
 }
+
+/** A difference already names what such a tip would. */
+const isAboutStepLine = ({ advice }: Spoken) =>
+  advice.kind === 'tip' && advice.remark.tip.kind.startsWith('step-');
 
 /** A repair restores what the whole step needs, so only a blocked terminal comes before it. */
 function useDiagnosis(): Message | undefined {
@@ -37,6 +47,8 @@ function useDiagnosis(): Message | undefined {
   const isAtWork = useLab(
     (s) => s.isStarted && s.progress.step === s.reached && !s.progress.finished && !isBusy(s),
   );
+  const isSolved = useLab(({ progress }) => progress.results.every(({ done }) => done));
+  const isInLab = useLab((s) => s.isStarted) && isGuided;
   const guide = useGuide();
   const maySpeak = isGuided && isAtWork && !spoken?.isUrgent;
   const trouble = troubleOf(guide);
@@ -44,10 +56,12 @@ function useDiagnosis(): Message | undefined {
   const isOwn = trouble && 'aspect' in trouble && (trouble.version?.line ?? -1) >= 0;
   if (maySpeak && trouble && !(isOwn && spoken?.advice.kind === 'finding'))
     return { key: 'trouble', kind: 'trouble', label: t`Problem with this step`, body: <Trouble /> };
+  // While a goal is unmet, a cause with its fix says more than a list of settings.
+  const isCurable = !isSolved && spoken?.fix !== undefined;
   // A typo is newer than the difference, and says nothing about it.
   const isTypo = spoken?.advice.kind === 'tip' && !spoken.advice.remark.needsFix;
-  if (maySpeak && guide.consequence && !isTypo) {
-    const diagnosis = spoken && <Diagnosis spoken={spoken} isBrief />;
+  if (maySpeak && guide.consequence && !isTypo && !isCurable) {
+    const diagnosis = spoken && !isAboutStepLine(spoken) && <Diagnosis spoken={spoken} isBrief />;
     const body = <Difference>{diagnosis}</Difference>;
     return { key: 'difference', kind: 'difference', label: t`Difference from the lab`, body };
   }
@@ -56,7 +70,8 @@ function useDiagnosis(): Message | undefined {
       key: spoken.key,
       kind: 'advice',
       label: t`Tip`,
-      body: <Diagnosis spoken={spoken} />,
+      body: <Diagnosis spoken={spoken} isBrief={isInLab} />,
+      objects: isInLab ? spoken.objects : [],
       dismiss: { label: t`Dismiss the tip`, run: () => dismissAdvice(spoken) },
     }
   );
@@ -116,13 +131,35 @@ function useWithVerdict(messages: Message[]): Message[] {
   return isChosen || same ? [own, ...others] : [...others, own];
 }
 
+/** In the guide's column, a new or longer message may be below the fold. */
+function useInView(message: HTMLElement | null, key: string | undefined): void {
+  useEffect(() => {
+    const pane = message?.closest('.guide-body');
+    return message && pane ? observeSize(message, () => scrollWithin(message, pane)) : undefined;
+  }, [message, key]);
+}
+
 export function Adviser() {
   const messages = useWithVerdict(useMessages());
   const isExplaining = useWhy((s) => s.question !== undefined);
+  const isTrying = useAdvice((s) => s.spoken?.fix === 'trying');
   const [paging, setPaging] = useState({ keys: '', at: 0 });
   const [keys, count] = [messages.map(({ key }) => key).join(), messages.length];
   const at = paging.keys === keys ? paging.at : 0;
   const shown = messages[at];
+  const isPhone = useIsPhone();
+  const isCovered = usePage(
+    (s) =>
+      s.web !== undefined ||
+      s.selection !== undefined ||
+      s.isTerminalLarge ||
+      s.workshopOpen ||
+      (isPhone && s.card === 'terminal'),
+  );
+  const { message, setMessage, setPointer, place } = useCallout(
+    (!isCovered && shown?.objects) || [],
+  );
+  useInView(place || shown?.kind === 'verdict' ? null : message, shown?.key);
   // Screen readers announce changes only in a live region that already exists.
   return (
     <div className="adviser-place" aria-live="polite" data-covered={isExplaining}>
@@ -131,9 +168,14 @@ export function Adviser() {
           className="adviser"
           role="note"
           aria-label={shown.label}
+          aria-busy={isTrying}
           data-kind={shown.kind}
+          data-side={place?.side}
+          style={place?.style}
+          ref={setMessage}
           tabIndex={0}
         >
+          {place && <i className="adviser-pointer" ref={setPointer} style={place.pointer} />}
           {shown.dismiss && (
             <button
               type="button"

@@ -1,28 +1,36 @@
 /** The adviser's message about a command, with its one action. */
 import { CircleCheck } from 'lucide-react';
+import { useState, type MouseEvent } from 'react';
 import { t } from '../../../i18n';
-import { adviceTexts, trialText } from '../../../labs/advice';
-import { isLoss, harmTexts } from '../../../model/why';
+import { adviceTexts, causeText, trialText } from '../../../labs/advice';
+import { isLoss, harmTexts, type Fix } from '../../../model/why';
 import { CodeText } from '../../kit/CodeText';
 import { useHelp } from '../../lesson/allowed-help';
 import { interrupt } from '../../lesson/run-command';
 import { askWhy } from '../../lesson/why-store';
 import { CommandBlock } from '../CommandBlock';
 import { LossWarning } from '../why/LossWarning';
+import { OfferedFix } from '../why/OfferedFix';
 import type { Spoken } from './advice-store';
 
 interface Props {
   readonly spoken: Spoken;
-  /** Set below a difference, which already names what a tip about the step's command would. */
-  readonly isBrief?: boolean;
+  /** In a lab, the message is one sentence of cause, and the fix waits for a click. */
+  readonly isBrief: boolean;
 }
 
-export function Diagnosis({ spoken: { advice, fix }, isBrief }: Props) {
+export function Diagnosis({ spoken: { advice, fix, isUrgent, isTried }, isBrief }: Props) {
   const mayAsk = useHelp('diagnosis');
-  const [text = '', title] = adviceTexts(advice).toReversed();
+  const [isAsked, setAsked] = useState(false);
+  const isOpen = isAsked || isUrgent || !isBrief;
+  const [text = '', title] = isOpen ? adviceTexts(advice).toReversed() : [causeText(advice)];
   const { command, interrupts } = advice.kind === 'tip' ? advice.remark : {};
-  if (isBrief && advice.kind === 'tip' && advice.remark.tip.kind.startsWith('step-'))
-    return <FixToRun fix={fix} />;
+  const correction = isTried ? undefined : command;
+  const showFix = ({ currentTarget }: MouseEvent) => {
+    // The button is about to disappear.
+    currentTarget.closest<HTMLElement>('.adviser')!.focus({ preventScroll: true });
+    setAsked(true);
+  };
   return (
     <>
       {title && !isBrief && (
@@ -33,7 +41,7 @@ export function Diagnosis({ spoken: { advice, fix }, isBrief }: Props) {
       <p>
         <CodeText text={text} />
       </p>
-      {command && <CommandBlock command={command} />}
+      {isOpen && correction && <CommandBlock command={correction} />}
       {interrupts !== undefined && (
         <button
           type="button"
@@ -44,24 +52,34 @@ export function Diagnosis({ spoken: { advice, fix }, isBrief }: Props) {
           Ctrl C <span className="visually-hidden">{interrupts}</span>
         </button>
       )}
-      <FixToRun fix={fix} />
-      {advice.kind === 'finding' && mayAsk && (
-        <button
-          type="button"
-          className="adviser-why"
-          onClick={() => askWhy(advice.chain.subject)}
-        >{t`Why, step by step`}</button>
-      )}
+      {isOpen && <FixToRun fix={fix} />}
+      {isAsked && typeof fix === 'object' && !isOneLine(fix) && <OfferedFix fix={fix} />}
+      <div className="adviser-choices">
+        {!isOpen && (correction || typeof fix === 'object') && (
+          <button type="button" className="adviser-link" onClick={showFix}>{t`Show a fix`}</button>
+        )}
+        {advice.kind === 'finding' && mayAsk && (
+          <button
+            type="button"
+            className="adviser-why"
+            onClick={() => askWhy(advice.chain.subject)}
+          >
+            {isBrief ? t`Why?` : t`Why, step by step`}
+          </button>
+        )}
+      </div>
     </>
   );
 }
 
-/** A fix that edits a file or needs several nodes takes more than one click, so only the explanation shows it. */
+/** A fix that edits a file or needs several nodes takes more than one click. */
+const isOneLine = ({ edits, commands }: Fix) =>
+  edits.length === 0 && new Set(commands.map(({ node }) => node)).size === 1;
+
 function FixToRun({ fix }: Pick<Spoken, 'fix'>) {
   if (fix === 'trying') return <small>{t`Trying a fix on a copy of the cluster…`}</small>;
-  const node = fix?.commands[0]?.node;
-  if (!fix || !node || fix.edits.length > 0 || fix.commands.some((each) => each.node !== node))
-    return null;
+  if (!fix || !isOneLine(fix)) return null;
+  const { node } = fix.commands[0]!;
   const text = fix.commands.map(({ command }) => command).join(' && ');
   return (
     <div className="adviser-fix" data-warns={!('costs' in fix) || fix.costs.length > 0}>

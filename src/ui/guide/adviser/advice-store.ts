@@ -19,6 +19,10 @@ export interface Spoken {
   /** Tells it from other advice. */
   readonly key: string;
   readonly isUrgent: boolean;
+  /** The objects that it is about, as `KIND:NAME`. */
+  readonly objects: readonly string[];
+  /** Whether only a fix that has worked on a copy is offered. */
+  readonly isTried?: boolean;
   /** It is untried if the cluster can't be copied. */
   readonly fix?: AdvisedFix | Fix | 'trying' | undefined;
 }
@@ -47,7 +51,8 @@ async function advise(): Promise<void> {
   // Failure scenarios have their own narration.
   if (last?.did !== 'type' || last.by !== undefined || isPast || isBusy(lab) || !allowsHelp('tips'))
     return useAdvice.setState({ spoken: undefined });
-  const { adviceOn, fixFor, isUrgent } = await import('../../../labs/advice');
+  const { adviceOn, fixFor, isUrgent, needsTrial, objectsOf } =
+    await import('../../../labs/advice');
   const [model, situation] = [currentModel(), labSituation()];
   const source = { model, commands: traces?.map(commandFacts), look: host().look.bind(host()) };
   // A challenge keeps its rules while the guide shows something else.
@@ -56,20 +61,21 @@ async function advise(): Promise<void> {
   if (!advice) return useAdvice.setState({ spoken: undefined });
   const { kind } = advice.kind === 'tip' ? advice.remark.tip : advice.chain.links.at(-1)!.fact;
   const key = `${advice.about.facts?.at ?? last.at} ${kind}`;
+  const objects = objectsOf(advice, model);
   const earlier = useAdvice.getState().spoken;
   // The same cause keeps its fix, but it may have moved to another task or node.
-  if (key === earlier?.key) return useAdvice.setState({ spoken: { ...earlier, advice } });
-  const spoken = { advice, key, isUrgent: isUrgent(advice) };
+  if (key === earlier?.key) return useAdvice.setState({ spoken: { ...earlier, advice, objects } });
+  const spoken = { advice, key, objects, isUrgent: isUrgent(advice) };
   if (currentMode() === 'real' || host().isOlder) {
     const fix = advice.kind === 'finding' && !situation ? advice.chain.fixes[0] : undefined;
     return useAdvice.setState({ spoken: { ...spoken, fix } });
   }
-  const tries =
-    model.nodes.length <= MAX_NODES_TRIED && (advice.kind === 'finding' || advice.remark.needsFix);
-  useAdvice.setState({ spoken: { ...spoken, fix: tries ? 'trying' : undefined } });
-  if (!tries) return;
+  const isTried = model.nodes.length <= MAX_NODES_TRIED && needsTrial(advice, situation);
+  useAdvice.setState({ spoken: { ...spoken, isTried, fix: isTried ? 'trying' : undefined } });
+  if (!isTried) return;
   const fix = await fixFor(simulated(), advice, situation);
-  if (useAdvice.getState().spoken?.key === key) useAdvice.setState({ spoken: { ...spoken, fix } });
+  if (useAdvice.getState().spoken?.key === key)
+    useAdvice.setState({ spoken: { ...spoken, isTried, fix } });
 }
 
 let isAdvising = false;

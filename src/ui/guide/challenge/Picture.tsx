@@ -1,4 +1,4 @@
-/** A lab's diagram of the goal state, drawn as boxes and arrows. A screen reader gets all of it as text. */
+/** A diagram in a lab, drawn as boxes and arrows. A screen reader gets all of it as text. */
 import { labText } from '../../../labs';
 import { Crown, X } from 'lucide-react';
 import { Fragment } from 'react';
@@ -8,14 +8,14 @@ import './challenge.css';
 
 interface Props {
   readonly rows: readonly (readonly PictureBox[])[];
-  readonly isGoal: boolean;
+  readonly caption?: string | undefined;
 }
 
-export function Picture({ rows, isGoal }: Props) {
+export function Picture({ rows, caption }: Props) {
   const kinds = [...new Set(rows.flat().flatMap(({ holds }) => holds))];
   return (
     <figure className="picture" aria-label={t`Picture`}>
-      {isGoal && <figcaption>{t`Your goal`}</figcaption>}
+      {caption && <figcaption>{caption}</figcaption>}
       {rows.map((row, i) => (
         <div key={i}>
           {row.map((box, k) => (

@@ -12,6 +12,7 @@ import { showCard } from '../../state/page-store';
 import { openFile } from '../../terminal/editor/editor-store';
 import { Diff } from './Diff';
 import { LossWarning } from './LossWarning';
+import './why.css';
 
 export function OfferedFix({ fix }: { readonly fix: Fix | TriedFix }) {
   const { edits, commands } = fix;

@@ -64,6 +64,8 @@ const VALUES = new Map<string, readonly string[]>([
   ['path', LAB_PATHS.map(({ id }) => id)],
   ['requires', LAB_INDEX.map(({ id }) => id)],
   ['split', SPLITS],
+  ['screen', ['plain', 'full']],
+  ['story', ['on', 'off']],
   ['settings', TOPICS],
 ]);
 

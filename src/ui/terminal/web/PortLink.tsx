@@ -7,6 +7,7 @@ import { currentMode, host } from '../../state/cluster';
 import { useModel, useCluster } from '../../state/cluster-store';
 import { aboutCluster } from '../../state/mode';
 import { openWeb, showCard } from '../../state/page-store';
+import { useIsPlain } from '../../state/screen-store';
 import { chaos } from '../../state/session';
 
 const REQUESTS_PER_SECOND = 10;
@@ -55,6 +56,7 @@ export function PortLink({ node, port, children }: Props) {
 /** Starts or stops steady traffic to the port. */
 function TrafficButton({ port }: { readonly port: number }) {
   const isFlowing = useCluster((s) => s.requests?.port === port && s.requests.rate > 0);
+  if (useIsPlain() && !isFlowing) return null;
   // untranslated: a command
   const line = isFlowing ? 'traffic stop' : `traffic ${port} ${REQUESTS_PER_SECOND}`;
   const label = isFlowing ? t`Stop traffic to port ${port}` : t`Send traffic to port ${port}`;

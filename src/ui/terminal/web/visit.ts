@@ -86,7 +86,7 @@ async function framed(body: string, type: string, url: URL): Promise<Framed> {
  * Hides inline styles from a strict policy, which blocks them even in a parser. The frame's script applies them.
  * Like `<style>`, `<noframes>` holds raw text and is never displayed.
  */
-function renameStyles(html: string): string {
+export function renameStyles(html: string): string {
   return html
     .replace(/<style(?=[\s>])/gi, `<noframes ${SHEET}`)
     .replace(/<\/style(?=[\s>])/gi, '</noframes')

@@ -141,7 +141,7 @@ function PileMenu({
   );
 }
 
-function Face({ context: { layout }, card }: Props) {
+function Face({ context: { layout, isPlain }, card }: Props) {
   const { detail, model, boxes, faces } = layout;
   const { key, effect, imageId, command, exposed = '' } = card;
   const { title, image, state, notes } = faces.get(key)!;
@@ -151,12 +151,13 @@ function Face({ context: { layout }, card }: Props) {
   const failedAtOnce = card.tone === 'broken' && effect?.kind === 'new';
   const hasBadge = !isGone && !failedAtOnce && !isSmall(detail) && model.subjects.includes(key);
   const isBadgeInline = textWidth(state, text) + 15 + effectWidth(card) <= room;
-  const badge = hasBadge && (
+  const badge = hasBadge && (isBadgeInline || !isPlain) && (
     <em className="host-effect" data-edge={!isBadgeInline}>
       {fitText(effectText(effect), room - 6)}
     </em>
   );
   const hasPort = isLarge(detail) && !isGone && codeWidth(`${image} ${exposed}`, text) <= room;
+  const hasLayer = isLarge(detail) && imageId !== undefined && !isGone && !card.pile;
   const dot = <i className="host-dot" />;
   return (
     <>
@@ -169,7 +170,7 @@ function Face({ context: { layout }, card }: Props) {
           <code>{image}</code> {hasPort && <code>{exposed}</code>}
         </span>
       )}
-      {detail === 'huge' && (
+      {detail === 'huge' && !isPlain && (
         <code className="host-command">{fitText(command, room, codeWidth)}</code>
       )}
       {state && (
@@ -183,7 +184,7 @@ function Face({ context: { layout }, card }: Props) {
         <span key={i} className="host-line">{`${note} `}</span>
       ))}
       <SettingLines settings={card.settings} />
-      {isLarge(detail) && imageId !== undefined && !isGone && !card.pile && (
+      {hasLayer && (!isPlain || (card.writtenBytes !== undefined && effect?.kind === 'exec')) && (
         <WritableLayer card={card} />
       )}
     </>

@@ -70,7 +70,7 @@ function partsOf(layout: Layout, { name, address }: NodeFacts, facts: string) {
 
 export function Header({ context, node }: { readonly context: Context; readonly node: NodeFacts }) {
   const { name, address } = node;
-  const { layout } = context;
+  const { layout, isPlain } = context;
   const facts = useCluster((s) => factsOf(s, name));
   const { box, isTwoLines, group, counted, own, note, legend, about, hasAddress } = partsOf(
     layout,
@@ -83,8 +83,8 @@ export function Header({ context, node }: { readonly context: Context; readonly 
         {name}
       </strong>
       {group && <GroupTitle context={context} group={group} />}
-      {about && <span title={facts}>{about}</span>}
-      {hasAddress && <code>{address}</code>}
+      {about && !isPlain && <span title={facts}>{about}</span>}
+      {hasAddress && !isPlain && <code>{address}</code>}
       {counted && <span title={layout.counts.join(' · ')}>{counted}</span>}
       {legend && <span>{legend}</span>}
       {own && (

@@ -7,6 +7,7 @@ import { goalsIn, type Item } from '../../../model/host';
 import { useCluster, useNode } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
 import { UnknownEngine } from '../parts/UnknownEngine';
+import { Browser } from './Browser';
 import { ContainerCard } from './ContainerCard';
 import { GoalBox } from './GoalBox';
 import { Header } from './Header';
@@ -55,7 +56,7 @@ function Scene({ node, engine, width, height }: SceneProps) {
   const scene = useScene(node, engine);
   const layout = useMemo(() => layOut(scene, { width, height }), [scene, width, height]);
   const { focus, selected, handlers } = usePointed(node.name);
-  const context = { node: node.name, layout, selected };
+  const context = { node: node.name, layout, selected, isPlain: scene.isPlain };
   const box = layout.boxes.get('host')!;
   const { padding, title, text } = METRICS[layout.detail];
   const style = {
@@ -87,6 +88,7 @@ function Scene({ node, engine, width, height }: SceneProps) {
         </div>
         {isEmpty(layout) && <p className="host-empty">{t`No images or containers yet`}</p>}
       </section>
+      <Browser layout={layout} />
       <Client context={context} />
       <Registry layout={layout} isDown={scene.isRegistryDown} />
       <WireLayer layout={layout} focus={focus} />

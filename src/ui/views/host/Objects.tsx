@@ -1,5 +1,5 @@
 /** The images, networks, mounts and groups in the host scene. A click opens an object in the inspector. */
-import { countOf, namedText } from '../words/terms';
+import { countOf, kindText, namedText } from '../words/terms';
 import { Cylinder, FileCog, Folder, KeyRound, Layers } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import { form, formatNumber, plural, t } from '../../../i18n';
@@ -24,6 +24,7 @@ export interface Context {
   readonly node: string;
   readonly layout: Layout;
   readonly selected: string | undefined;
+  readonly isPlain: boolean | undefined;
 }
 
 export const styleOf = ({ x, y, width, height }: Box): CSSProperties => ({
@@ -73,15 +74,26 @@ function HostObject({ context, kind, item, about, look, box, style, children }: 
         {badge}
       </div>
     );
+  const drawn = {
+    ...common,
+    'data-object': `${kind}:${name}`,
+    'data-key': key,
+    'data-focus': selected === key || layout.model.subjects.includes(key),
+    'aria-label': [namedText(kind, name), about, effectText(effect)].filter(Boolean).join(', '),
+  };
+  // On a plain screen, only containers open the inspector.
+  if (context.isPlain)
+    return (
+      <div {...drawn} role="img">
+        {children}
+        {badge}
+      </div>
+    );
   return (
     <button
       type="button"
-      {...common}
-      data-object={`${kind}:${name}`}
+      {...drawn}
       onContextMenu={(event) => openMenu(event, { kind, node, id })}
-      data-key={key}
-      data-focus={selected === key || layout.model.subjects.includes(key)}
-      aria-label={[namedText(kind, name), about, effectText(effect)].filter(Boolean).join(', ')}
       onClick={(event) => {
         event.stopPropagation();
         select({ kind, node, id });
@@ -135,7 +147,7 @@ export function ImageStack({
       {imageLabels(image).map((label, i) => (
         <code key={i}>{label}</code>
       ))}
-      <span>{props.about}</span>
+      <span>{context.isPlain ? kindText('image') : props.about}</span>
     </HostObject>
   );
 }

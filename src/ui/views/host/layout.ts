@@ -32,6 +32,9 @@ export interface Scene {
   /** The objects that a lab's step or an explanation is about, as `KIND:NAME`. */
   readonly highlight: readonly string[];
   readonly isRegistryDown?: boolean;
+  readonly isPlain?: boolean;
+  /** The port that a browser beside the host shows. */
+  readonly browsedPort?: number | undefined;
 }
 
 export interface Layout extends FloorPlan, Pick<Floor, 'faces'> {
@@ -57,7 +60,11 @@ interface Level {
   readonly hasWall: boolean;
 }
 
-const SIDE = 148;
+const BROWSER: Size = { width: 220, height: 150 };
+/** The height of the browser when it is below the host, with its margin. */
+const BROWSER_ROW = 46;
+/** The room beside the host. */
+const sideOf = ({ browsedPort }: Scene) => (browsedPort ? BROWSER.width + 100 : 148);
 /** Below this width, there is no room beside the host. */
 const SIDE_FROM = 720;
 /** Below this width, the header has two lines. */
@@ -69,11 +76,15 @@ const FEW_CARDS = 4;
 const MAX_WALL_PORTS = 5;
 
 /** Every way to save space, by how much a reader loses with it. */
-function levelsFor({ model: { groups, containers, ports }, requests }: Scene): Level[] {
+function levelsFor({
+  model: { groups, containers, ports },
+  requests,
+  browsedPort,
+}: Scene): Level[] {
   // The networks and dependencies of a project say more than its images.
   const isProject = groups.length > 0;
   const hasNeeds = containers.some(({ needs }) => needs.length > 0);
-  const hasClient = requests.some(({ from }) => from === undefined);
+  const hasClient = browsedPort !== undefined || requests.some(({ from }) => from === undefined);
   let levels = [{ level: {} as Level, loss: 0 }];
   const vary = <K extends keyof Level>(
     key: K,
@@ -134,11 +145,11 @@ function frameOf(
   wall: Layout['wall'],
   pills: readonly Block[],
   { width, height }: Size,
-  toolbar: Size,
+  { toolbar, scene }: Search,
 ) {
   if (wall !== 'none' && pills.length > MAX_WALL_PORTS) return undefined;
   if (wall !== 'top' && width >= NARROW) {
-    const x = wall === 'left' ? SIDE : 0;
+    const x = wall === 'left' ? sideOf(scene) : 0;
     const ports = column(wall === 'left' ? pills : [], 8);
     const left = x + (wall === 'left' ? Math.max(38, ports.width / 2) + 16 : PADDING);
     if (ports.height > height - 100) return undefined;
@@ -177,10 +188,11 @@ function isBehind(container: string, boxes: ReadonlyMap<string, Box>): boolean {
 function placeOnLeftWall(
   boxes: Map<string, Box>,
   pills: readonly Block[],
-  { model, requests }: Scene,
+  scene: Scene,
   height: number,
   lane: number,
 ): void {
+  const { model, requests, browsedPort } = scene;
   const wanted = (pill: Block) => {
     const port = model.ports.find(({ key }) => pill.boxes.has(key));
     const member = (port ? port.members[0] : requests[0]?.from) ?? '';
@@ -197,9 +209,10 @@ function placeOnLeftWall(
         y,
         Math.min(wanted(pill) - pill.height / 2, height - 56 - 36 * (pills.length - i)),
       );
-      for (const [key, box] of moved(pill, SIDE - pill.width / 2, y)) boxes.set(key, box);
+      for (const [key, box] of moved(pill, sideOf(scene) - pill.width / 2, y)) boxes.set(key, box);
       y += 36;
     });
+  if (browsedPort) return placeBrowser(boxes, scene, height);
   const request = requests.find(({ from }) => from === undefined);
   if (!request) return;
   const entry =
@@ -208,6 +221,21 @@ function placeOnLeftWall(
     boxes.get(request.to ?? '');
   const top = Math.min((entry ? middleY(entry) : height / 2) - 48, height - 156);
   boxes.set('client', { x: 0, y: Math.max(0, Math.round(top)), width: 84, height: 96 });
+}
+
+/**
+ * The browser takes the client's place. Its arrow ends at its port or, without one, at the wall above the
+ * others.
+ */
+function placeBrowser(boxes: Map<string, Box>, scene: Scene, height: number): void {
+  const { model, browsedPort } = scene;
+  const port = boxes.get(model.ports.find((each) => each.port === browsedPort)?.key ?? '');
+  const others = model.ports.map(({ key }) => boxes.get(key)!.y - 20);
+  const y = port ? middleY(port) : Math.min(height / 2, ...others);
+  const top = Math.max(0, Math.min(y - BROWSER.height / 2, height - BROWSER.height - 60));
+  const width = (port?.x ?? sideOf(scene)) - BROWSER.width - 6;
+  boxes.set('browser', { x: 0, y: Math.round(top), ...BROWSER });
+  boxes.set('browser-arrow', { x: BROWSER.width, y: Math.round(y) - 1, width, height: 2 });
 }
 
 type Contents = Pick<FloorPlan, 'model' | 'islands'>;
@@ -222,7 +250,7 @@ interface Search {
 
 /** Everything but the containers: the pills for the wall, and the items for the shelf. */
 function surroundingsOf(
-  { requests, isRegistryDown }: Scene,
+  { requests, isRegistryDown, isPlain }: Scene,
   model: Shown,
   wall: Layout['wall'],
   hasStacks: boolean,
@@ -243,7 +271,8 @@ function surroundingsOf(
   const stacks = hasStacks ? stacksOf(model.images) : undefined;
   const items = [...shelfItems(model, stacks), ...(wall === 'none' ? pills : [])];
   const isRemote = !transfer?.container && model.images.some(({ key }) => key === transfer?.image);
-  const hasRegistry = isRemote || isRegistryDown || (wall === 'left' && hasStacks && !transfer);
+  const hasRegistry =
+    isRemote || isRegistryDown || (wall === 'left' && hasStacks && !transfer && !isPlain);
   if (hasRegistry && wall !== 'left') {
     const label = Math.max(110, textWidth(`${t`registry`} · ${t`down`}`) + 16);
     const width = textWidth(shortName(transfer?.registry ?? DOCKER_HUB)) + label;
@@ -275,12 +304,8 @@ const wiresWanted = (requests: readonly HostRequest[]) => ({
   hasBarrier: requests.some(({ barrier }) => barrier),
 });
 
-function attempt(
-  { scene, kept, toolbar, floors }: Search,
-  contents: Contents,
-  level: Level,
-  size: Size,
-): Layout | undefined {
+function attempt(search: Search, contents: Contents, level: Level, size: Size): Layout | undefined {
+  const { scene, kept, floors } = search;
   const { requests } = scene;
   const wall = !level.hasWall ? 'none' : size.width < SIDE_FROM ? 'top' : 'left';
   const isCounted = level.shelf === 'few' || level.shelf === 'shared';
@@ -293,7 +318,8 @@ function attempt(
     wall,
     level.shelf === 'stacks',
   );
-  const frame = frameOf(wall, pills, size, toolbar);
+  const below = scene.browsedPort && wall !== 'left' ? BROWSER_ROW : 0;
+  const frame = frameOf(wall, pills, { ...size, height: size.height - below }, search);
   if (!frame) return undefined;
   const { host, header, inside } = frame;
   const plan: FloorPlan = {
@@ -330,6 +356,8 @@ function attempt(
     if (wall === 'left') placeOnLeftWall(boxes, pills, scene, size.height, lane);
     if (wall === 'left' && hasRegistry)
       boxes.set('registry', { x: 0, y: size.height - 54, width: 124, height: 46 });
+    if (below)
+      boxes.set('browser', { ...size, x: 0, y: size.height - below + 6, height: below - 6 });
     const counts = countsOf(scene.model, model);
     return {
       ...plan,
@@ -357,7 +385,8 @@ const LAST: Level = {
 export function layOut(scene: Scene, size: Size): Layout {
   const kept = keptIn(scene);
   // The canvas is about 40 px wider than the scene.
-  const toolbar = size.width + 40 > size.height ? TOOLBAR : { width: 0, height: 0 };
+  const toolbar =
+    size.width + 40 > size.height && !scene.isPlain ? TOOLBAR : { width: 0, height: 0 };
   const search: Search = { scene, kept, toolbar, floors: new Map() };
   const whole = withFewPorts(focused(scene.model), kept);
   const known: Partial<Record<Piling, Contents>> = {};

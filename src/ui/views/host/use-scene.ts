@@ -30,7 +30,7 @@ import { currentMode } from '../../state/cluster';
 import { useCluster, useModel } from '../../state/cluster-store';
 import { lastChange, modelBefore, useCommands } from '../../state/command-store';
 import { readJson, readText } from '../../state/look';
-import { useScreen } from '../../state/screen-store';
+import { useIsPlain, useScreen } from '../../state/screen-store';
 import { useReading } from '../../state/use-reading';
 import { useShownProject } from '../compose/chosen';
 import { useChosenRequest } from '../request/chosen';
@@ -39,6 +39,7 @@ import { useFocus } from '../settings/use-focus';
 import { withGoals } from './goals';
 import type { Scene } from './layout';
 import { withOneOffPlaced } from './one-off';
+import { plainModel } from './plain';
 
 /** The engine's events since the cluster's clock showed `since`, as JSON lines. */
 async function readEvents(node: string, since: number): Promise<string | undefined> {
@@ -94,6 +95,8 @@ export function useScene(node: NodeFacts, engine: EngineFacts): Scene {
   const chosen = useChosenRequest((s) => s.request);
   const highlight = useScreen((s) => s.highlight);
   const goals = useScreen((s) => s.goals);
+  const isPlain = useIsPlain();
+  const browsedPort = useScreen(({ page }) => (page?.node === name ? page.port : undefined));
   const isAlone = useModel(({ nodes }) => nodes.length === 1);
   const read = useCallback(
     (known: Details = NO_DETAILS) => readDetails(readerOf(name), engine, command, known),
@@ -128,14 +131,17 @@ export function useScene(node: NodeFacts, engine: EngineFacts): Scene {
   const isRegistryDown = node.faults.some(({ of }) => of === 'registry');
   const containers = detailed.containers.map((c) => (hasReasons ? c : { ...c, reason: undefined }));
   const placed = withOneOffPlaced({ model: { ...detailed, containers }, requests });
+  const drawn = withGoals(placed.model, goals, name, isAlone);
   // The scene keeps its identity until it changes, so that it isn't laid out on every update.
   const text = JSON.stringify({
     // The layout measures text, so another language makes another scene.
     language: useLanguage(),
-    model: withGoals(placed.model, goals, name, isAlone),
+    model: isPlain ? plainModel(drawn, highlight) : drawn,
     requests: placed.requests,
     highlight,
     isRegistryDown,
+    isPlain,
+    browsedPort,
   });
   return useMemo(() => JSON.parse(text) as Scene, [text]);
 }

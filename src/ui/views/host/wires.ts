@@ -30,7 +30,8 @@ const FEW = 6;
 const MAX_OPTIONAL = 16;
 
 /** Whether a box is a border or a line, which wires may cross. */
-export const isFrame = (key: string): boolean => /^(host$|region:|line:|stem:)/.test(key);
+export const isFrame = (key: string): boolean =>
+  /^(host$|browser-arrow$|region:|line:|stem:)/.test(key);
 
 function requestLinks({ boxes, attachedPorts }: Layout, request: HostRequest): Link[] {
   const { id, from = 'client', to = '', publishedPort, deadEnd, refusal, barrier } = request;

@@ -13,7 +13,7 @@ import { useCluster } from '../../state/cluster-store';
 import { lastChange, useCommands } from '../../state/command-store';
 import { TIME_ACTIONS } from '../../state/page-actions';
 import { usePage } from '../../state/page-store';
-import { useOffers } from '../../state/screen-store';
+import { useHasStory, useOffers } from '../../state/screen-store';
 import { useSeek } from '../../state/seek';
 import { percentOf, rangeOf, type TimeRange } from '../../state/time-range';
 import { WhatHappened } from '../WhatHappened';
@@ -51,8 +51,17 @@ export function Timeline({ first, isFixed }: Props) {
   const canRewind = (useOffers('rewind') || isAdjusted || isZoomedOut) && !isFixed;
   const hasClock = (useOffers('clock') || canRewind || hasRequests) && !isFixed;
   const Zoom = isWhole ? ZoomIn : ZoomOut;
+  const hasError = usePage((s) => s.errorMessage !== '');
+  const hasWords = useHasStory() || isFixed || isWhole || hasError;
+  if (!hasWords && !hasClock) return null;
   return (
-    <div className="timeline" role="group" aria-label={t`Timeline`} data-fixed={isFixed}>
+    <div
+      className="timeline"
+      data-words={hasWords}
+      role="group"
+      aria-label={t`Timeline`}
+      data-fixed={isFixed}
+    >
       {hasClock && <TimeControls canRewind={canRewind} />}
       {canRewind && <Scrubber range={range} />}
       {hasStrip && !isHidden && (
@@ -70,9 +79,8 @@ export function Timeline({ first, isFixed }: Props) {
           )}
         </div>
       )}
-      {isWhole ? (
-        <Commands range={range} />
-      ) : (
+      {isWhole && <Commands range={range} />}
+      {!isWhole && hasWords && (
         <div className="timeline-story">
           <Boundary name={t`The story`} isHidden>
             <WhatHappened first={first} range={range} />

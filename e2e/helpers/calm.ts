@@ -1,0 +1,76 @@
+/** Checks that every step of a beginner's lab stays calm, on arrival and after a slip. */
+import { expect, test, type Page } from '@playwright/test';
+import { ownLab } from '../../src/testing/own-labs';
+import { onScreen } from './on-screen';
+import { enter, openPage, prompt } from './terminal';
+
+const [MAX_WORDS, MAX_CONTROLS] = [120, 16];
+const HTML = '/usr/share/nginx/html';
+
+/** A likely slip for each step. */
+const SLIPS = {
+  '01-first-container': [
+    'docker run -d --name web ngnix',
+    'docker run -d --name site -p 80:8080 nginx',
+    `docker exec site echo Hello > ${HTML}/index.html`,
+    'docker kill sit',
+    'docker run -d --name site nginx',
+    'dokcer ps',
+    'curl locahost:80',
+    'docker rm wbe',
+    'docker stop nginx',
+    'docker run -d --name shop -p 8080:80 nginx',
+    'curl localhost:9009',
+    'docker rm shop',
+  ],
+  '01-environment': [
+    'exprot COLOR=red',
+    'docker run -d --name hello -p 8080:80 greeter -e AUDIENCE=Docker',
+    'docker run -d --name shop -p 9090:80 --env-file shop.env greeter',
+    'sed -i s/Welcome/Goodbye/ shop.evn',
+    'docker run -d --name shop -p 9090:80 --env-file shop.env greeter',
+  ],
+  '04-volumes': [
+    'docker run -d --name web nginx:1.28',
+    'docker run -d --name web -p 80:80 nginx:1.29',
+    `docker rm -f web; docker run -d --name web -p 80:80 -v /pages:${HTML} nginx:1.28`,
+    'docker rm web',
+    'docker volume inspect page',
+    'docker run -d --name store redis:7-alpin',
+    'docker volume rm pages',
+    `docker run -d --name preview -p 80:80 -v /root/site:${HTML} nginx:1.29`,
+    'cd site; sed -i s/Monday/Sunday/ site/index.html',
+  ],
+};
+
+async function expectCalm(page: Page, place: string): Promise<void> {
+  await expect(page.locator('.host-browser > p:empty')).toHaveCount(0);
+  const { words, controls } = await onScreen(page, '.xterm');
+  const folder = process.env['DRYDOCK_SHOTS'];
+  if (folder) await page.screenshot({ path: `${folder}/${place}.png` });
+  expect.soft(words.length, `${place}: ${words.join(' ')}`).toBeLessThanOrEqual(MAX_WORDS);
+  expect.soft(controls.length, `${place}: ${controls.join()}`).toBeLessThanOrEqual(MAX_CONTROLS);
+}
+
+export async function expectCalmSteps(page: Page, id: keyof typeof SLIPS): Promise<void> {
+  const { steps } = ownLab(id);
+  expect(SLIPS[id]).toHaveLength(steps.length);
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await openPage(page, `/?lab=${id}`);
+  const next = page.locator('.guide-next[aria-disabled="false"]');
+  for (const [i, { title }] of steps.entries())
+    await test.step(title, async () => {
+      await expect(page.locator('.guide-body h1')).toHaveText(title);
+      await next.waitFor();
+      await prompt(page);
+      await expectCalm(page, `${id} ${i + 1} on arrival`);
+      await expect(page.locator('.step-cards')).toBeInViewport({ ratio: 1 });
+      await page.locator('.xterm-helper-textarea').focus();
+      await enter(page, SLIPS[id][i]!);
+      await expect(page.locator('.adviser[aria-busy="false"] p').first()).toBeInViewport();
+      await expectCalm(page, `${id} ${i + 1} after a slip`);
+      await next.click();
+    });
+  await expect(page.getByText('What you built')).toBeInViewport();
+  await expect(page.locator('.guide-onward')).toBeInViewport({ ratio: 1 });
+}

@@ -1,0 +1,44 @@
+/** What the guide needs to show a step's goals: whose turn has come, and whether the learner has tried them. */
+import { useState } from 'react';
+import { create } from 'zustand';
+import { partsOfGoals, shownGoals } from '../../labs/guide';
+import { commandFacts } from '../../model';
+import { DRAFT, useLab } from '../lesson/lab-store';
+import { useCommands } from '../state/command-store';
+import { useRehearsal } from './rehearsal';
+import { stepCommands } from './step-commands';
+
+/** Changes when the learner's latest command starts, and when it ends. */
+export function workStamp({ commands } = useCommands.getState()): string {
+  const last = commands.at(-1);
+  return `${last?.at} ${last?.facts?.endedAt}`;
+}
+
+/** The `workStamp` at which the goals' scripts last ran. */
+export const useScriptStamp = create(() => '');
+
+export function useShownGoals() {
+  const [lab, progress] = [useLab((s) => s.lab), useLab((s) => s.progress)];
+  const step = lab.steps[progress.step];
+  const played = useRehearsal((s) => (s.lab === lab ? s.steps[progress.step] : undefined));
+  const owners = step?.checks.length ? partsOfGoals(step, played) : [];
+  const shown =
+    step && lab.id !== DRAFT ? shownGoals(step, progress, owners) : owners.map(() => true);
+  return { owners, shown };
+}
+
+/**
+ * Whether a command has ended since the card at this index opened. True if the cluster doesn't report commands.
+ */
+export function useIsTried(card: number): boolean {
+  const ended = useCommands(
+    () =>
+      stepCommands()
+        ?.map(commandFacts)
+        .filter(({ isTyped, status }) => !isTyped || status !== undefined).length,
+  );
+  const [start, setStart] = useState({ card, ended: 0 });
+  if (ended === undefined) return true;
+  if (start.card !== card || ended < start.ended) setStart({ card, ended });
+  return ended > start.ended;
+}
