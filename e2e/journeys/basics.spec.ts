@@ -188,11 +188,11 @@ test('a host has a terminal, an editor and a web tab', async ({ page }) => {
     await type(
       page,
       'node1',
-      `docker run -d --cpu-shares 512 -p 8080:80 nginx; ${wait}`,
+      `docker run -d --device-write-iops /dev/sda:9 -p 8080:80 nginx; ${wait}`,
       'Welcome to nginx!',
     );
     await expect(page.getByRole('note', { name: 'Simulation notice' })).toContainText(
-      '--cpu-shares',
+      '--device-write-iops',
     );
     await button(page, ':8080').click();
     await expect(page.frameLocator('.web iframe').getByRole('heading')).toHaveText(

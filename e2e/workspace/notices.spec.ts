@@ -8,7 +8,7 @@ import { enter, openPage, prompt, shows, type } from '../helpers/terminal';
 test.beforeEach(skipPreloading);
 
 const NOTICE = { name: 'Simulation notice' };
-const CREATE = 'docker create --device-read-bps /dev/sda:1mb --cpu-shares 512 alpine';
+const CREATE = 'docker create --device-read-bps /dev/sda:1mb --device-write-iops /dev/sda:9 alpine';
 
 test('a notice appears once, and chaos limits still lists it after it is dismissed', async ({
   page,
@@ -17,7 +17,7 @@ test('a notice appears once, and chaos limits still lists it after it is dismiss
   await prompt(page);
   await enter(page, CREATE);
   const notice = page.getByRole('note', NOTICE);
-  await expect(notice).toContainText('--cpu-shares');
+  await expect(notice).toContainText('--device-write-iops');
   await expect(notice.getByRole('link')).toHaveAttribute('href', './manual/limits.html#notices');
   await notice.getByRole('button', { name: 'Next (1/2)' }).click();
   await expect(notice).toContainText('--device-read-bps');
@@ -41,7 +41,7 @@ test('a large embedded cluster shows the notice of any node, until it is rewound
   const { seconds } = await cluster.state();
   await cluster.run('node40', `sleep 1; ${CREATE}`);
   const notice = page.frameLocator('iframe').getByRole('note', NOTICE);
-  await expect(notice).toContainText('--cpu-shares');
+  await expect(notice).toContainText('--device-write-iops');
   await cluster.seek(seconds);
   await expect(notice).toBeHidden();
 });

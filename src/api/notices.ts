@@ -10,7 +10,6 @@ export const NOTICES = {
   clientLog: english`The client's own log messages don't change.`,
   clusterVolume: english`The volume is local to this node. A real cluster volume needs a CSI plugin.`,
   contentTrust: english`The signatures of base images aren't checked.`,
-  cpuContention: english`Containers don't compete for CPUs and aren't pinned to them. Use --cpus to limit one.`,
   deviceAccess: english`Device permissions aren't enforced, and devices appear only under /dev.`,
   diskRate: english`Disk I/O isn't throttled.`,
   entitlements: english`Build steps get no extra privileges.`,

@@ -2,6 +2,7 @@
  * Cgroups as a single tree (cgroup v1 shows it once per controller): membership; memory, CPU and process
  * limits; freezing; and the counters behind `docker stats`.
  */
+import { logarithm, memoized, power } from '../../lib/base';
 import type { TreeNode } from './proc/generated-tree';
 import type { Process } from './process';
 
@@ -23,6 +24,22 @@ export interface CgroupLimits {
 
 /** Docker's default cpu.cfs_period_us. */
 export const CPU_PERIOD_US = 100_000;
+/** The default cpu.shares of cgroup v1, and cpu.weight of cgroup v2. */
+export const DEFAULT_SHARES = 1024;
+export const DEFAULT_WEIGHT = 100;
+
+/** runc maps shares to a weight along a curve through their minimums, defaults and maximums. */
+const weightOf = memoized(64, (shares: number) => {
+  const bits = logarithm(shares) / logarithm(2);
+  return Math.ceil(power(10, (bits * bits + 125 * bits) / 612 - 7 / 34) - 1e-6);
+});
+
+const maskOf = memoized(64, (list: string) =>
+  list.split(',').reduce((mask, range) => {
+    const [first = 0n, last = first] = range.split('-').map(BigInt);
+    return mask | ((2n << last) - (1n << first));
+  }, 0n),
+);
 
 export class Cgroup {
   readonly children = new Map<string, Cgroup>();
@@ -32,6 +49,10 @@ export class Cgroup {
   frozen = false;
   /** Total CPU time of all processes that ever ran in this cgroup or its descendants. */
   cpuUs = 0;
+  /** Total time that those processes waited because others had the CPUs. */
+  stalledUs = 0;
+  /** The number of its own members in the run queue. */
+  runnable = 0;
   oomKills = 0;
   refusedForks = 0;
   readonly peaks = { memoryBytes: 0, pids: 0 };
@@ -46,6 +67,7 @@ export class Cgroup {
    * its time spent waiting.
    */
   readonly throttling = { periods: 0, throttled: 0, waitedUs: 0 };
+  private isThrottled = false;
   private periodStart = 0;
   private usedInPeriodUs = 0;
 
@@ -120,38 +142,58 @@ export class Cgroup {
     return this.parent?.refusesProcess() ?? false;
   }
 
-  /**
-   * Charges `costUs` of CPU time at `at` and returns the earliest completion time. That is later than `at +
-   * costUs` if a quota is exhausted, which throttles the work until the next period.
-   */
-  charge(at: number, costUs: number): number {
-    this.cpuUs += costUs;
-    const end = this.throttle(at, costUs);
-    return this.parent ? Math.max(end, this.parent.charge(at, costUs)) : end;
+  /** The CPUs of its cpuset as bits, if it has one. */
+  get cpuMask(): bigint | undefined {
+    const { cpuSet } = this.limits;
+    return cpuSet === undefined ? this.parent?.cpuMask : maskOf(cpuSet);
   }
 
-  private throttle(at: number, costUs: number): number {
+  get cpuShares(): number {
+    return Math.min(Math.max(this.limits.cpuShares ?? DEFAULT_SHARES, 2), 262_144);
+  }
+
+  get cpuWeight(): number {
+    return weightOf(this.cpuShares);
+  }
+
+  /** Counts CPU time that was used from `at` on, and the time that the process waited for a CPU meanwhile. */
+  charge(at: number, us: number, stalledUs: number): void {
+    this.cpuUs += us;
+    this.stalledUs += stalledUs;
+    if (this.limits.cpuQuotaUs && at >= this.periodStart) this.usedInPeriodUs += us;
+    this.parent?.charge(at, us, stalledUs);
+  }
+
+  /** The CPU time that its own quota and those of its ancestors still allow in their current periods. */
+  quotaLeftUs(now: number): number {
+    const above = this.parent?.quotaLeftUs(now) ?? Infinity;
     const { cpuQuotaUs: quota, cpuPeriodUs: period = CPU_PERIOD_US } = this.limits;
-    if (quota === undefined || quota <= 0) return at + costUs;
-    if (at >= this.periodStart + period) {
-      const start = at - (at % period);
-      // The cgroup's processes share one quota, so CPU time used beyond it carries over to later periods.
-      // Subtract one quota for each period that has elapsed.
-      const paidUs = ((start - this.periodStart) / period) * quota;
-      const usedUs = this.usedInPeriodUs;
-      this.usedInPeriodUs = Math.max(0, usedUs - Math.ceil(paidUs));
-      const periods = Math.ceil(Math.min(paidUs, usedUs) / quota);
-      const throttled = Math.floor(Math.min(paidUs, usedUs) / quota);
-      this.throttling.periods += periods;
-      this.throttling.throttled += throttled;
-      this.throttling.waitedUs += throttled * Math.max(0, period - quota);
-      this.periodStart = start;
+    if (!quota) return above;
+    if (now >= this.periodStart + period) {
+      this.periodStart = now - (now % period);
+      // Time used beyond the quota carries over.
+      this.usedInPeriodUs = Math.max(0, this.usedInPeriodUs - quota);
+      this.isThrottled = false;
+      this.throttling.periods++;
     }
-    this.usedInPeriodUs += costUs;
-    if (this.usedInPeriodUs <= quota) return at + costUs;
-    const over = this.usedInPeriodUs - quota;
-    const periods = Math.ceil(over / quota);
-    return this.periodStart + periods * period + (over - (periods - 1) * quota);
+    return Math.min(above, Math.max(0, quota - this.usedInPeriodUs));
+  }
+
+  /**
+   * Throttles the cgroup if it has used up its quota. Returns the time until that changes, if its processes use
+   * `cpus` CPUs.
+   */
+  throttle(now: number, cpus: number): number {
+    const { cpuQuotaUs = Infinity, cpuPeriodUs = CPU_PERIOD_US } = this.limits;
+    const restUs = this.periodStart + cpuPeriodUs - now;
+    const leftUs = cpuQuotaUs - this.usedInPeriodUs;
+    if (leftUs > 0) return Math.min(restUs, leftUs / cpus);
+    if (!this.isThrottled) {
+      this.throttling.throttled++;
+      this.throttling.waitedUs += restUs;
+    }
+    this.isThrottled = true;
+    return restUs;
   }
 }
 

@@ -138,7 +138,7 @@ function result(bench: Bench): unknown {
     exits: [...recorder.exits],
     now: runtime.now,
     calls: kernel.scheduler.callsDone,
-    busy: kernel.scheduler.busyUs,
+    busy: kernel.rootCgroup.cpuUs,
     log: bench.read('/tmp/log'),
   };
 }

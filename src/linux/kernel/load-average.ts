@@ -12,7 +12,7 @@ export class LoadAverage {
   private busyUs = 0;
   private readonly load: number[] = [0, 0, 0];
 
-  /** Records CPU time used at `now`. */
+  /** Records time in which a process ran or waited for a CPU. */
   add(now: number, costUs: number): void {
     if (now >= this.sampledAt + SAMPLE_US) this.sample(now);
     this.busyUs += costUs;

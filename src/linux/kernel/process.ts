@@ -184,8 +184,14 @@ export class Process implements Waiter {
   stopSignal: Signal | undefined;
   /** True if the process became due to run while it was stopped or frozen. */
   turnHeld = false;
-  /** Whether the process is using CPU time for a system call or for startup. */
-  isOnCpu = false;
+  /** The cgroup in which the run queue counts the process, while it is runnable. */
+  queuedIn: Cgroup | undefined;
+  /** The CPU time that its job in the run queue still needs. */
+  owedUs = 0;
+  /** Signs of a busy loop (busy-loops.ts): CPU time without a pause, and clock readings in a row and in total. */
+  busyUs = 0;
+  clockReadings = 0;
+  timestamps = 0;
   /** A stop or continue that waitpid has not yet reported. */
   report: WaitStatus | undefined;
   exitStatus: ExitStatus | undefined;

@@ -1,14 +1,14 @@
 /**
  * Runs processes in virtual time. A system call takes effect only after the CPU time that it costs has
- * elapsed. A call that must block registers on wait queues or a timer and is retried when woken. With more
- * runnable processes than CPUs, each gets an equal share, so none waits for another's long call to finish.
+ * elapsed. A call that must block registers on wait queues or a timer and is retried when woken. The run
+ * queue (run-queue.ts) decides how long that CPU time takes.
  *
- * Differences from the Linux scheduler: the share is fixed when a call starts, and keystrokes are handled
- * without time passing (see `beginTyping`), so you can type into a paused node.
+ * Unlike in Linux, keystrokes are handled without time passing (see `beginTyping`), so you can type into a paused
+ * node.
  */
 import { refuseAllocation } from './oom';
-import { SECOND_US, OverLimit, assert, noteFault, type Wakeable } from '../../lib/base';
-import type { ResourceLimit } from './confinement';
+import { OverLimit, assert, noteFault, type Wakeable } from '../../lib/base';
+import { noteProgress, withSurcharge } from './busy-loops';
 import { callCost } from './costs';
 import type { Step } from './continuation';
 import { dispatch } from './dispatch';
@@ -16,8 +16,8 @@ import { errnoText } from './errno-text';
 import { noteFailedCall, noteNextCall } from './evidence';
 import { Unanswered } from './files/remote-calls';
 import type { Kernel } from './kernel';
-import { LoadAverage } from './load-average';
 import { ListenerFault, type Process } from './process';
+import { RunQueue } from './run-queue';
 import { slowReader } from './slow-reader';
 import { SysError, type Syscall } from './syscalls';
 import { BLOCKED } from './waiting';
@@ -67,8 +67,6 @@ export class Scheduler implements Wakeable {
    * process, because the process may outlive that request.
    */
   readonly answersForItself = true;
-  /** The number of processes with `isOnCpu` set. */
-  private running = 0;
   /** Processes woken by the keystroke being handled. */
   private typed: Process[] = [];
   private isTyping = false;
@@ -77,15 +75,15 @@ export class Scheduler implements Wakeable {
   current: Process | undefined;
   /** The current process, if the system call it is executing is a write. */
   private writer: Process | undefined;
-  /** Total CPU time of all processes since boot. */
-  busyUs = 0;
   callsDone = 0;
-  readonly load = new LoadAverage();
+  readonly queue: RunQueue;
 
   constructor(
     private readonly kernel: Kernel,
-    private readonly processors: number,
-  ) {}
+    processors: number,
+  ) {
+    this.queue = new RunQueue(kernel, processors);
+  }
 
   wake(tag: string, data: unknown): void {
     if (tag === 'alarm') {
@@ -101,38 +99,7 @@ export class Scheduler implements Wakeable {
   /** Schedules a new process to run for the first time, after charging it `costUs` of CPU time. */
   begin(process: Process, costUs: number): void {
     process.phase = 'starting';
-    process.timer = this.kernel.runtime.setTimer(
-      this.charge(process, costUs) - this.kernel.runtime.now,
-      this,
-      'turn',
-      process,
-    );
-  }
-
-  /** RLIMIT_CPU: signals the process for each second past the soft limit and kills it at the hard limit. */
-  private checkCpuTime(process: Process, [soft, hard]: ResourceLimit, us: number): void {
-    const { cpuUs } = process;
-    const second = Math.floor((cpuUs + us) / SECOND_US);
-    if (second === Math.floor(cpuUs / SECOND_US) || second < soft) return;
-    this.kernel.signalling.send(process, second >= hard ? 'KILL' : 'XCPU');
-  }
-
-  private setOnCpu(process: Process, isOnCpu: boolean): void {
-    if (process.isOnCpu !== isOnCpu) this.running += isOnCpu ? 1 : -1;
-    process.isOnCpu = isOnCpu;
-  }
-
-  /** Charges CPU time and returns the time at which it will have elapsed. */
-  private charge(process: Process, costUs: number): number {
-    const { now } = this.kernel.runtime;
-    this.setOnCpu(process, true);
-    const shared = Math.max(1, this.running / this.processors);
-    const limits = process.confinement.limits.cpu;
-    if (limits) this.checkCpuTime(process, limits, costUs);
-    process.cpuUs += costUs;
-    this.busyUs += costUs;
-    this.load.add(now, costUs);
-    return Math.max(now + Math.ceil(costUs * shared), process.cgroup.charge(now, costUs));
+    this.queue.run(process, costUs);
   }
 
   wakeProcess(process: Process): void {
@@ -181,7 +148,7 @@ export class Scheduler implements Wakeable {
 
   /** Removes a process that will never run again. */
   retire(process: Process): void {
-    this.setOnCpu(process, false);
+    this.queue.leave(process);
     process.leaveQueues();
     this.kernel.runtime.cancelTimer(process.timer);
     this.kernel.runtime.cancelTimer(process.alarm?.timer);
@@ -220,12 +187,12 @@ export class Scheduler implements Wakeable {
    * and any further calls that it can make immediately.
    */
   private turn(process: Process): void {
-    this.setOnCpu(process, false);
     if (!process.isAlive) return;
     if (process.isHeld) {
       process.turnHeld = true;
-      return;
+      return this.queue.leave(process);
     }
+    if (process.owedUs > 0) return this.queue.run(process, Math.ceil(process.owedUs));
     const before = this.current;
     const { runtime } = this.kernel;
     const { cause } = runtime;
@@ -285,12 +252,13 @@ export class Scheduler implements Wakeable {
       }
       if (error) noteFailedCall(process, request, error.errno);
       else if (process.miss) noteNextCall(process, request);
+      if (!error) noteProgress(process, request, value);
       process.tracedBy?.done(process, request, value, error?.errno);
       this.kernel.dropPending(process);
       process.progress = {};
       this.proceed(process, value, error);
     }
-    return process.isAlive && process.phase === 'charged' && process.timer === undefined;
+    return process.isAlive && process.phase === 'charged' && !process.timer && process.owedUs === 0;
   }
 
   /**
@@ -305,6 +273,8 @@ export class Scheduler implements Wakeable {
       return true;
     }
     process.phase = 'blocked';
+    process.busyUs = 0;
+    this.queue.leave(process);
     this.letReadersRun(process);
     return false;
   }
@@ -348,9 +318,7 @@ export class Scheduler implements Wakeable {
       return;
     }
     process.graceCalls = 0;
-    const { runtime } = this.kernel;
-    const at = this.charge(process, cost);
-    process.timer = runtime.setTimer(at - runtime.now, this, 'turn', process);
+    this.queue.run(process, withSurcharge(process, request, cost));
   }
 
   /**

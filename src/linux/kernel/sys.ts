@@ -303,6 +303,8 @@ export const uname = () =>
 /** Unix time and time since boot, both in microseconds. */
 export const clock = () =>
   call<{ unixUs: number; monotonicUs: number; cpuUs: number }>({ call: 'clock' });
+/** Reads the process's own CPU time. */
+export const cpuClock = () => call<{ cpuUs: number }>({ call: 'clock', isCpuTime: true });
 export const sleep = (us: number) => call<void>({ call: 'sleep', us });
 /** Sleeps, but wakes early if one of these files, already read to its end, grows or is truncated (inotify). */
 export const awaitChange = (fds: readonly number[], us: number) =>
@@ -339,8 +341,12 @@ export const connect = (
  * Opens a listening socket. The address `::` gives one socket for both IPv6 and IPv4. `*` and `localhost` give
  * a pair of sockets, one for each address family.
  */
-export const listen = (address: string, port: number, protocol: 'tcp' | 'udp' = 'tcp') =>
-  call<number>({ call: 'listen', address, port, protocol });
+export const listen = (
+  address: string,
+  port: number,
+  protocol: 'tcp' | 'udp' = 'tcp',
+  backlog?: number,
+) => call<number>({ call: 'listen', address, port, protocol, backlog });
 /** With `noWait`, fails with EAGAIN if no connection is pending. */
 export const accept = (fd: number, noWait = false) =>
   call<T.Accepted>({ call: 'accept', fd, noWait });

@@ -375,7 +375,7 @@ export type Syscall =
   | { call: 'ptrace'; pid: number; follows: boolean }
   | { call: 'traced' }
   // --- system calls for time and randomness
-  | { call: 'clock' }
+  | { call: 'clock'; isCpuTime?: boolean }
   | { call: 'sleep'; us: number }
   | { call: 'awaitchange'; fds: readonly number[]; us: number }
   /** Schedules SIGALRM after this delay; 0 cancels it. */
@@ -395,7 +395,13 @@ export type Syscall =
       noWait?: boolean;
     }
   | { call: 'runsApps' }
-  | { call: 'listen'; address: string; port: number; protocol: 'tcp' | 'udp' | 'unix' }
+  | {
+      call: 'listen';
+      address: string;
+      port: number;
+      protocol: 'tcp' | 'udp' | 'unix';
+      backlog?: number | undefined;
+    }
   | { call: 'accept'; fd: number; noWait?: boolean }
   | { call: 'shutdown'; fd: number }
   | { call: 'resolve'; name: string; type: 'A' | 'AAAA' | 'PTR' | 'host' }

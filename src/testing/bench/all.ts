@@ -18,6 +18,7 @@ import { LAPTOP_PARTS } from './laptop';
 import type { BENCHMARKS } from './names';
 import { measureLayersView } from './layers-view';
 import { measureLesson } from './lesson';
+import { LOAD_PARTS } from './load';
 import { measurePage } from './page';
 import { measurePuzzles } from './puzzles';
 import { measurePractice } from './practice';
@@ -41,6 +42,7 @@ const MEASUREMENTS: Readonly<
   queue: measureQueue,
   cluster: measureCluster,
   busy: measureBusy,
+  load: LOAD_PARTS,
   damaged: measureDamaged,
   scale: SCALE_PARTS,
   updates: measureUpdates,

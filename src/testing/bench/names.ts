@@ -6,6 +6,7 @@ export const BENCHMARKS = [
   'queue',
   'cluster',
   'busy',
+  'load',
   'damaged',
   'scale',
   'updates',

@@ -17,8 +17,6 @@ const FIELDS: readonly (readonly [keyof HostConfig, string, NoticeName])[] = [
   ['BlkioWeightDevice', '--blkio-weight-device', 'diskRate'],
   ['CpuRealtimePeriod', '--cpu-rt-period', 'realtime'],
   ['CpuRealtimeRuntime', '--cpu-rt-runtime', 'realtime'],
-  ['CpuShares', '--cpu-shares', 'cpuContention'],
-  ['CpusetCpus', '--cpuset-cpus', 'cpuContention'],
   ['DeviceCgroupRules', '--device-cgroup-rule', 'deviceAccess'],
   ['KernelMemory', '--kernel-memory', 'kernelMemory'],
   ['KernelMemoryTCP', 'KernelMemoryTCP', 'kernelMemory'],

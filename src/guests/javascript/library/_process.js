@@ -65,7 +65,7 @@ Object.assign(process, {
     },
     { rss: () => $.memory() },
   ),
-  cpuUsage: () => ({ user: $.clock().cpuUs, system: 0 }),
+  cpuUsage: (before) => ({ user: $.cpuTime() - (before?.user ?? 0), system: 0 }),
   nextTick(fn, ...args) {
     if (typeof fn !== 'function') throw $.invalid('callback', 'of type function', fn);
     $.tick(fn, args);

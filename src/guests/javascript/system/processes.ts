@@ -93,8 +93,11 @@ export const PROCESSES = natives(
       return undefined;
     },
     *clock(vm) {
-      const { unixUs, monotonicUs, cpuUs } = yield* sys.clock();
-      return record(vm, { unixUs, monotonicUs, cpuUs });
+      const { unixUs, monotonicUs } = yield* sys.clock();
+      return record(vm, { unixUs, monotonicUs });
+    },
+    *cpuTime() {
+      return (yield* sys.cpuClock()).cpuUs;
     },
     *random(vm, _self, [count]) {
       const size = Number(count);

@@ -410,7 +410,7 @@ function timeModule(): Names {
           return float((yield* sys.clock()).monotonicUs / 1e6);
         },
         *process_time() {
-          return float((yield* sys.clock()).cpuUs / 1e6);
+          return float((yield* sys.cpuClock()).cpuUs / 1e6);
         },
         *sleep(vm, [seconds]) {
           const s = toFloat(seconds!);

@@ -85,12 +85,6 @@ const members: File = {
   },
 };
 
-/** runc maps shares to a weight along a curve through their minimums, defaults and maximums. */
-function cpuWeight({ limits: { cpuShares = 1024 } }: Cgroup): number {
-  const bits = logarithm(Math.min(Math.max(cpuShares, 2), 262_144)) / logarithm(2);
-  return Math.ceil(power(10, (bits * bits + 125 * bits) / 612 - 7 / 34) - 1e-6);
-}
-
 const memoryEvents: File = {
   read: ({ oomKills: kills }) =>
     keyed({ low: 0, high: 0, max: kills, oom: kills, oom_kill: kills, oom_group_kill: 0 }),
@@ -148,9 +142,9 @@ const COMPUTED: Record<string, File> = {
       }),
   },
   'cpu.stat.local': { read: (group) => `throttled_usec ${group.throttling.waitedUs}` },
-  'cpu.weight': { read: cpuWeight },
+  'cpu.weight': { read: (group) => group.cpuWeight },
   'cpu.weight.nice': {
-    read: (group) => Math.round(logarithm(100 / cpuWeight(group)) / logarithm(1.25)),
+    read: (group) => Math.round(logarithm(100 / group.cpuWeight) / logarithm(1.25)),
   },
   'cpuset.cpus': { read: (group) => group.limits.cpuSet ?? '' },
   'cpuset.cpus.effective': { read: (group, kernel) => group.cpuList(kernel.cpus) },

@@ -20,7 +20,6 @@ type Node = TreeNode<Group>;
 
 /** The memory controller's "no limit" value: the largest multiple of the page size. */
 const NO_MEMORY_LIMIT = '9223372036854771712';
-const DEFAULT_SHARES = 1024;
 
 /** Controllers, ordered by hierarchy ID in /proc/PID/cgroup. */
 export const CONTROLLERS: readonly string[] = Object.freeze([
@@ -156,7 +155,7 @@ function controllerOf(dir: Node): string {
 }
 
 function processorText(group: Cgroup, name: string): string {
-  const { cpuQuotaUs = -1, cpuPeriodUs = CPU_PERIOD_US, cpuShares = DEFAULT_SHARES } = group.limits;
+  const { cpuQuotaUs = -1, cpuPeriodUs = CPU_PERIOD_US } = group.limits;
   const { periods, throttled, waitedUs } = group.throttling;
   switch (name) {
     case 'cpu.cfs_quota_us':
@@ -164,7 +163,7 @@ function processorText(group: Cgroup, name: string): string {
     case 'cpu.cfs_period_us':
       return `${cpuPeriodUs}\n`;
     case 'cpu.shares':
-      return `${cpuShares}\n`;
+      return `${group.cpuShares}\n`;
     case 'cpuacct.usage':
       return `${group.cpuUs * 1000}\n`;
     case 'cpuacct.stat':

@@ -107,13 +107,13 @@ function cpuinfo(cpus: number): string {
 function loadavg(kernel: Kernel, namespace: PidNamespace): string {
   let running = 0;
   for (const process of namespace.processes.values()) if (process.stateLetter === 'R') running++;
-  const load = kernel.scheduler.load.text(kernel.runtime.now);
+  const load = kernel.scheduler.queue.load.text(kernel.runtime.now);
   return `${load} ${running}/${namespace.processes.size} ${namespace.lastAllocated}\n`;
 }
 
 function uptime(kernel: Kernel): string {
   const us = kernel.runtime.now - kernel.bootedAt;
-  const idle = Math.max(0, us * kernel.cpus - kernel.scheduler.busyUs);
+  const idle = Math.max(0, us * kernel.cpus - kernel.rootCgroup.cpuUs);
   return `${hundredths(us)} ${hundredths(idle)}\n`;
 }
 
@@ -124,7 +124,7 @@ function hundredths(us: number): string {
 
 /** CPU times are in hundredths of a second (USER_HZ). */
 function machineStat(kernel: Kernel): string {
-  const busy = Math.floor(kernel.scheduler.busyUs / 10_000);
+  const busy = Math.floor(kernel.rootCgroup.cpuUs / 10_000);
   const us = kernel.runtime.now - kernel.bootedAt;
   const idle = Math.max(0, Math.floor((us * kernel.cpus) / 10_000) - busy);
   const times = (user: number, rest: number) => `${user} 0 0 ${rest} 0 0 0 0 0 0`;

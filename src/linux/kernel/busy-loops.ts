@@ -1,0 +1,55 @@
+/**
+ * The surcharge that keeps busy loops cheap to simulate. A process that only computes is charged more and more CPU
+ * time for the same work. It looks just as busy, but the simulator interprets fewer passes of its loop.
+ */
+import { SECOND_US } from '../../lib/base';
+import { RegularFile } from './files/regular-file';
+import type { Process } from './process';
+import type { Syscall } from './syscalls';
+
+/** The CPU time without a surcharge, and the further time in which the factor rises to its maximum. */
+const FREE_US = SECOND_US;
+const RISE_US = 2 * SECOND_US;
+const FACTOR_MAX = 100;
+/** A caught signal waits for the current call, so the surcharge makes no call longer than this. */
+const CALL_MAX_US = 250_000;
+/** A process that moves this much of a file at once is copying data, not spinning. */
+const BULK_BYTES = 4096;
+/** More readings of a clock in a row are a loop that waits for it, whose length doesn't depend on its speed. */
+const READINGS_FREE = 8;
+const CPU_READING_US = 2000;
+/** Ordinary loops take timestamps too, so the time of day gets many more free readings, once per process. */
+const TIMESTAMPS_FREE = 200_000;
+const TIMESTAMP_US = 250;
+
+/** Ends the surcharge if a finished call shows real work. An overloaded server, for one, never blocks. */
+export function noteProgress(process: Process, request: Syscall, result: unknown): void {
+  if (request.call !== 'read' && request.call !== 'write' && request.call !== 'copy') return;
+  const file = process.descriptors.find(request.call === 'copy' ? request.to : request.fd)?.file;
+  const data = request.call === 'write' ? request.data : result;
+  const bytes = data instanceof Uint8Array ? data.length : BULK_BYTES;
+  if (file instanceof RegularFile ? bytes >= BULK_BYTES : file?.shutdown && bytes > 0)
+    process.busyUs = 0;
+}
+
+function clockCost(process: Process, request: Syscall): number {
+  const { call } = request;
+  if (call !== 'clock') {
+    if (call !== 'work' && call !== 'turn' && call !== 'checkpoint') process.clockReadings = 0;
+    return 0;
+  }
+  if (++process.clockReadings <= READINGS_FREE) return 0;
+  if (request.isCpuTime) return CPU_READING_US;
+  return ++process.timestamps > TIMESTAMPS_FREE ? TIMESTAMP_US : 0;
+}
+
+/** The CPU time to charge for a call that normally costs `costUs`. */
+export function withSurcharge(process: Process, request: Syscall, costUs: number): number {
+  let us = Math.max(costUs, clockCost(process, request));
+  if (process.busyUs > FREE_US) {
+    const rise = Math.min(1, (process.busyUs - FREE_US) / RISE_US);
+    us = Math.max(us, Math.min(CALL_MAX_US, Math.floor(costUs * FACTOR_MAX * rise * rise * rise)));
+  }
+  process.busyUs += us;
+  return us;
+}

@@ -1,0 +1,81 @@
+/** CPU sharing between cgroups, and the surcharge for busy loops. */
+import { expect, test } from 'vitest';
+import { SECOND_US } from '../../lib/base';
+import type { CgroupLimits } from './cgroup';
+import { Bench } from './harness';
+import * as sys from './sys';
+import type { ProcessStart, Sys } from './syscalls';
+
+function* hog({ argv }: ProcessStart): Sys<number> {
+  for (;;) yield* sys.work(Number(argv[1]), 0);
+}
+
+function* spin(): Sys<number> {
+  while ((yield* sys.cpuClock()).cpuUs < 50_000);
+  return 0;
+}
+
+type Group = readonly [path: string, processes: number, limits?: CgroupLimits];
+
+function start(bench: Bench, [path, processes, limits = {}]: Group, sliceUs: number) {
+  const cgroup = bench.kernel.rootCgroup.descendant(path.split('/'));
+  cgroup.limits = limits;
+  for (let i = 0; i < processes; i++) bench.start('hog', [`${sliceUs}`], { cgroup });
+  return cgroup;
+}
+
+const PINNED = { cpuSet: '0' };
+const HALF = { cpuQuotaUs: 50_000 };
+
+test.each<[string, number[], ...Group[]]>([
+  ['equal weights', [1, 1], ['a', 2], ['b', 8]],
+  ['unequal weights', [1.6, 0.4], ['a', 2], ['b', 2, { cpuShares: 256 }]],
+  ['a weight that one process cannot use', [1, 1], ['a', 1], ['b', 2, { cpuShares: 2 }]],
+  ['one cpuset', [0.8, 0.2], ['a', 1, PINNED], ['b', 1, { ...PINNED, cpuShares: 256 }]],
+  ['overlapping cpusets', [0.5, 0.5, 1], ['a', 1, PINNED], ['b', 3, PINNED], ['c', 2]],
+  ['a quota', [0.5, 1.5], ['a', 4, HALF], ['b', 2]],
+  ['nested cgroups', [0.5, 0.5, 1], ['a/x', 1], ['a/y', 3], ['b', 2]],
+  ["a parent's quota", [0.5, 0.25, 0.25], ['a', 0, HALF], ['a/x', 1], ['a/y', 1]],
+])('two CPUs are divided with %s', (_, cpus, ...groups) => {
+  for (const sliceUs of [400, 70_000]) {
+    const bench = new Bench({ hog }, 2);
+    const cgroups = groups.map((group) => start(bench, group, sliceUs));
+    bench.run(SECOND_US);
+    expect(cgroups.map(({ cpuUs }) => cpuUs / SECOND_US)).toEqual(
+      cpus.map((each) => expect.closeTo(each, 1)),
+    );
+  }
+});
+
+test('long work stops while it is frozen, and follows a new quota', () => {
+  const bench = new Bench({ hog });
+  const cgroup = start(bench, ['a', 1], 10 * SECOND_US);
+  bench.run(SECOND_US);
+  bench.kernel.freeze(cgroup);
+  bench.run(2 * SECOND_US);
+  cgroup.limits = HALF;
+  bench.kernel.thaw(cgroup);
+  bench.run(bench.runtime.now + SECOND_US);
+  expect(cgroup.cpuUs / SECOND_US).toBeCloseTo(1.5, 1);
+  expect(cgroup.throttling.throttled).toBe(10);
+});
+
+test('a busy loop runs at full speed for a second, and then stays busy with few passes', () => {
+  const bench = new Bench({ hog });
+  const cgroup = start(bench, ['a', 1], 1000);
+  const [first, third, fourth] = [1, 3, 4].map((second) => {
+    bench.run(second * SECOND_US);
+    return bench.kernel.scheduler.callsDone;
+  });
+  expect(first).toBeGreaterThan(990);
+  expect(fourth! - third!).toBeLessThan(12);
+  expect(cgroup.cpuUs / SECOND_US).toBeCloseTo(4, 1);
+});
+
+test('a loop that waits for its CPU time ends on time, after few passes', () => {
+  const bench = new Bench({ spin });
+  bench.start('spin');
+  bench.run();
+  expect(bench.runtime.now / SECOND_US).toBeCloseTo(0.05, 2);
+  expect(bench.kernel.scheduler.callsDone).toBeLessThan(50);
+});
