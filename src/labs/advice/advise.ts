@@ -7,15 +7,8 @@ import { explain, factText, focusOf, type Chain, type Link, type Source } from '
 import type { Situation } from '../guide/observation';
 import { allows } from '../progress/help';
 import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
-import {
-  isIntended,
-  lessonOf,
-  onBindForVolume,
-  onHostRedirect,
-  onOtherDirectory,
-  onOtherEffect,
-  onStepLine,
-} from './lesson';
+import { onHostRedirect, onOtherMount, onOtherTarget } from './host-or-container';
+import { isIntended, lessonOf, onOtherDirectory, onOtherEffect, onStepLine } from './lesson';
 import { linesOf, type Known, type Remark, type Rule, type Typed } from './rule';
 import { tipText } from './tip-words';
 import {
@@ -90,12 +83,12 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
     return isRefused ? undefined : ((await finding(earlier)) ?? tip([onOtherEffect], earlier));
   };
   const start = commands.findLast((each) => each.isTyped && isOwn(each) && startsSomething(each));
-  const onMount = start && tip([onBindForVolume], typedOf(start));
-  if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? onMount ?? onEarlier();
+  const onSetting = start && tip([onOtherMount, onOtherTarget], typedOf(start));
+  if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? onSetting ?? onEarlier();
   return (
     tip([...TYPOS, onOtherDirectory, onHostRedirect]) ??
     (isMisread(last.facts) ? tip([onStepLine]) : undefined) ??
-    onMount ??
+    onSetting ??
     (await finding(last)) ??
     tip([onOtherEffect, onStepLine]) ??
     onEarlier()
@@ -186,6 +179,7 @@ export function objectsOf(advice: Advice, model: ClusterModel): string[] {
   }
   const { remark, about } = advice;
   if (remark.tip.kind === 'bind-for-volume') return [`bind:${remark.tip.word}`];
+  if (remark.tip.kind === 'volume-for-bind') return [`volume:${remark.tip.name}`];
   const writes = remark.needsFix ? (about.facts?.writes ?? []) : [];
   return writes.toReversed().map(({ object, name }) => `${object}:${name}`);
 }

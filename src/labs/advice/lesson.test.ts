@@ -89,6 +89,20 @@ test('a correction with a second mistake isn’t offered', async () => {
   });
 });
 
+test('a port or a mount that leads elsewhere is named, without solving the exercise', async () => {
+  expect(await after(FIRST, 10, 'docker run -d --name shop -p 9090:9090 nginx')).toBe(
+    'other-target',
+  );
+  const run = 'docker run -dp 8080:80 --name preview -v site:/usr/share/nginx/html nginx:1.29';
+  expect(await after(ownLab('04-volumes'), 8, run)).toBe('volume-for-bind');
+});
+
+test('a tip blames the port, and not the tag beside it', async () => {
+  const learner = await learnerAt(FIRST, 2);
+  await learner.follow(moves(['docker run -d --name site -p 8000:80 nginx:alpine', 'wait 2']));
+  expect(await learner.advice()).toMatchObject({ remark: { tip: { own: '--publish=8000:80' } } });
+});
+
 test('a redirection outside the quotes is named', async () => {
   const write = 'docker exec site echo Hi > /usr/share/nginx/html/index.html';
   expect(await after(FIRST, 3, write)).toMatch(/^host-redirect . docker exec site sh -c/);

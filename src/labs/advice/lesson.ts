@@ -3,7 +3,6 @@ import { distance, joinLines, nearest } from '../../lib/base';
 import { commandFacts, failureOf } from '../../model';
 import { changesDirectory, lessonWords, quotedLike } from '../commands/lesson-words';
 import type { Situation } from '../guide/observation';
-import { allows } from '../progress/help';
 import { heldCommand } from '../progress/cards';
 import { isSameCommand } from '../progress/command-attempts';
 import { actionsOf, refusalsIn, type Action } from '../effects/actions';
@@ -134,31 +133,6 @@ export const onOtherDirectory: Rule = (line, { lesson }) => {
   };
 };
 
-/** The host's shell took a redirection that the step gives to a shell in the container. */
-export const onHostRedirect: Rule = ({ node, text }, { lesson }) => {
-  const isOnHost = (line: string) => /\bexec .*>/.test(line.replace(/'[^']*'|"[^"]*"/g, ''));
-  const path = /> *([\w./-]+)$/.exec(text)?.[1];
-  const isInContainer = (line: string) =>
-    line.includes(`> ${path}`) && /\bexec /.test(line) && !isOnHost(line);
-  if (!path || !isOnHost(text) || !lesson?.solution.some(isInContainer)) return undefined;
-  return { tip: { kind: 'host-redirect', node }, needsFix: true };
-};
-
-/** A container has a host's directory where the step mounts a volume of the same name. */
-export const onBindForVolume: Rule = ({ node }, { lesson }) => {
-  if (!lesson || !allows('diagnosis', lesson.situation)) return undefined;
-  const { view, progress } = lesson.situation;
-  if (progress.results.every(({ done }) => done)) return undefined;
-  const asked = lesson.solution.flatMap(lessonWords);
-  const mounts = view.screens[node]?.containers.flatMap(({ Mounts }) => Mounts) ?? [];
-  for (const { Type, Source: word, Destination } of mounts) {
-    const meant = word.split('/').at(-1)!;
-    if (Type === 'bind' && asked.includes(`${meant}:${Destination}`))
-      return { tip: { kind: 'bind-for-volume', word, meant }, needsFix: true };
-  }
-  return undefined;
-};
-
 /** The command succeeded and resembles the awaited one, but it ran elsewhere or made something else. */
 export const onOtherEffect: Rule = (line, { lesson }) => {
   const awaited = lesson && awaitedIn(lesson.situation);
@@ -168,7 +142,12 @@ export const onOtherEffect: Rule = (line, { lesson }) => {
   if (!awaited || !given || given.failure || wanted.failure) return undefined;
   const { command } = awaited;
   const only = (a: Action, b: Action) => a.terms.filter((term) => !b.terms.includes(term));
-  const [own, step] = [only(given, wanted), only(wanted, given)];
+  // Another tag of the image is seldom the cause, if a flag is missing too.
+  const isSameImage = given.terms[0]?.split(':')[0] === wanted.terms[0]?.split(':')[0];
+  const tags =
+    isSameImage && only(wanted, given).length > 1 ? [given.terms[0], wanted.terms[0]] : [];
+  const untagged = (terms: string[]) => terms.filter((term) => !tags.includes(term));
+  const [own, step] = [untagged(only(given, wanted)), untagged(only(wanted, given))];
   if (line.node !== command.node)
     return own.length > 0 &&
       own.map((term) => term.replace(line.node, command.node)).join() === step.join()
@@ -181,9 +160,7 @@ export const onOtherEffect: Rule = (line, { lesson }) => {
       .toLowerCase();
   const [name, meant] = [nameOf(given), nameOf(wanted)];
   const isAttempt =
-    name && meant
-      ? nearest(name, [meant])
-      : given.terms[0] === wanted.terms[0] || wanted.verb === 'image build';
+    name && meant ? nearest(name, [meant]) : isSameImage || wanted.verb === 'image build';
   // A service can get the rest of its settings in a later update.
   const isPartial = wanted.verb.startsWith('service ') && own.length === 0 && name === meant;
   if (

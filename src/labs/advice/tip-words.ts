@@ -42,6 +42,10 @@ const TIP_WORDS: Wording<Tip> = {
     t`The \`>\` is outside the quotes of \`sh -c\`, so it writes to a file on ${node}, not in the container.`,
   'bind-for-volume': ({ word, meant }) =>
     t`The slash makes \`${word}\` a path on the host, so Docker made a bind mount instead of the volume \`${meant}\`.`,
+  'volume-for-bind': ({ name }) =>
+    t`Without a slash, \`${name}\` names a volume, not the directory on the host.`,
+  'other-target': ({ name, port, exposed }) =>
+    t`You published port ${port} of \`${name}\`, but its image uses port ${exposed}.`,
   'step-continues': ({ step }) =>
     t`The step's command continues with \`${step}\` on the same line:`,
   'step-also-has': ({ step }) => t`The step's command also has \`${step}\`:`,

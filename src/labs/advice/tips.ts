@@ -19,4 +19,6 @@ export type Tip =
   | (Typo<'unknown-command'> & { readonly group: string })
   | (Named<'token'> & { readonly leader: string })
   | Typo<'other-directory' | 'other-node' | 'bind-for-volume'>
+  | Named<'volume-for-bind'>
+  | (Named<'other-target'> & { readonly port: number; readonly exposed: number })
   | Difference;

@@ -38,6 +38,10 @@ describe('in the first lab', () => {
     ]);
   });
 
+  test('a paused container can still be killed, so it needs no repair', async () => {
+    expect((await after(lab, 4, 'docker pause site')).trouble).toBeUndefined();
+  });
+
   test('the attempt that led to the present state is compared', async () => {
     const run = 'docker run -d --name site -p';
     const last = `${run} 8080:80 nginx:alpine`;
@@ -46,6 +50,11 @@ describe('in the first lab', () => {
       { node: 'node1', text: last },
     ]);
   });
+});
+
+test('an image’s own page isn’t taken for the learner’s', async () => {
+  const learner = await after(ownLab('04-volumes'), 1, `${RUN} -p 80:80 nginx:1.28`);
+  expect(learner.hold).toMatch(/^card 2.*untried/);
 });
 
 test('a Compose file in another order and spelling is the same file', async () => {

@@ -121,11 +121,14 @@ export class Deeds {
     );
   }
 
-  /** Whether the learner has tried a change that works in the lab's run, and it failed. */
+  /** Whether the learner has tried a change that works in the lab's run, and it failed on objects that exist. */
   hasFailedAt(wanted: Action, since: number): boolean {
     return [...this.unused.keys()].some(
       (given) =>
-        given.failure && given.at >= since && covers({ ...given, failure: undefined }, wanted),
+        given.failure &&
+        Number(given.failure) !== 404 &&
+        given.at >= since &&
+        covers({ ...given, failure: undefined }, wanted),
     );
   }
 

@@ -3,6 +3,6 @@ export { needsRehearsal, type Rehearsal } from '../effects/rehearsal';
 export { survey } from '../effects/state';
 export { keyOf, type Difference } from './difference';
 export { guide, newAttempt, NEW_GUIDE, troubleOf, untoldSettings } from './guide';
-export { isWork, partsOfGoals, plainReason, shownGoals } from './shown-goals';
+export { partsOfGoals, plainReason, shownGoals } from './shown-goals';
 export type { Guidance } from './guide';
 export type { GuideState, Observation } from './observation';

@@ -183,7 +183,10 @@ export class Objects {
       const isDown =
         isDisruptive && aspect !== 'exists' && places.some((each) => cycled.includes(each));
       if (isDown) return isTouched;
-      const isCycled = cycled.includes(id) || (changes?.[id]?.['state'] ?? lab) !== lab;
+      const state = changes?.[id]?.['state'];
+      // A container can be stopped from any state.
+      const isCycled =
+        cycled.includes(id) || (state ?? lab) !== lab || (state === 'exited' && own === 'paused');
       const isDue = this.results[i]?.kind !== 'same' && i <= this.lastLineFor(id);
       const isAsked = this.isReplacedBy(id, i) || (aspect === 'state' && isCycled);
       return isDue && isAsked && progress.cards?.hold !== 'failed';

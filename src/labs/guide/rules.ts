@@ -169,6 +169,9 @@ function sameObjects({ seen, line, index, since, isDue, objects, deeds }: Eviden
     !each.differences.some(({ aspect }) => isVital(aspect));
   const hasOtherSettings = all.some((each) => isThere(each) && each.fresh.length > 0);
   if (all.length === 0 || !(all.every(isThere) || hasOtherSettings)) return undefined;
+  // A file with unknown text matches any other, so only the goal shows that a command has written it.
+  const isUnproven = line.part >= 0 && !areMet(seen.progress, line.effect.goals ?? []);
+  if (onlyFiles && !hasOtherSettings && isUnproven) return undefined;
   // Some work leaves no trace in the objects: a request, a command that fails, or a build of the same image.
   const isTraceless = ({ verb, failure }: Action) =>
     verb === 'request' || failure || (onlyFiles && / (?!cp)/.test(verb));

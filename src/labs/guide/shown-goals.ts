@@ -5,7 +5,7 @@ import type { Check, LabPart, LabStep } from '../lab/lab';
 import { cardsOf, lastShownCard, openCard, revealedParts, unansweredIn } from '../progress/cards';
 import type { LabProgress } from '../progress/progress';
 
-export const isWork = ({ kind }: LabPart): boolean =>
+const isWork = ({ kind }: LabPart): boolean =>
   kind === 'command' || kind === 'task' || kind === 'file';
 
 /** For each goal, the index of the part that asks for it: the command or task that reaches it in the lab's run. */
@@ -23,9 +23,14 @@ export function partsOfGoals(step: LabStep, played: StepRehearsal | undefined): 
     at = Math.max(at, shown[i]!, asking);
     return at;
   });
+  const prose = Math.max(
+    0,
+    [...parts, undefined].findIndex((part) => !part || 'question' in part) - 1,
+  );
   return checks.map((_, goal) => {
     const line = played?.lines.findIndex(({ goals }) => goals?.includes(goal)) ?? -1;
-    return Math.max(0, owners[line] ?? parts.findLastIndex(isWork));
+    // A step may ask for its work in prose.
+    return [owners[line] ?? -1, parts.findLastIndex(isWork)].find((part) => part >= 0) ?? prose;
   });
 }
 

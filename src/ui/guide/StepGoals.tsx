@@ -3,6 +3,7 @@ import { t } from '../../i18n';
 import { NOT_YET, type LabProgress, type LabStep } from '../../labs';
 import { plainReason } from '../../labs/guide';
 import { goalOf } from '../../labs/translation/check-words';
+import { isEqual } from '../../model';
 import { useCommands } from '../state/command-store';
 import { CheckLine } from './CheckLine';
 import { useScriptStamp, useShownGoals, workStamp } from './goal-store';
@@ -17,22 +18,32 @@ interface Props {
 export function StepGoals({ step, progress, isTried }: Props) {
   const { owners, shown } = useShownGoals();
   const areScriptsCurrent = useCommands(workStamp) === useScriptStamp();
+  // Writing a file or changing the directory only prepares for a goal about the cluster.
+  const isPreparing = useCommands(({ commands }) => {
+    const facts = commands.at(-1)?.facts;
+    return facts && facts.docker.length + facts.requests.length + facts.faults.length === 0;
+  });
+  const results = step.checks.map((_, i) => progress.results[i] ?? NOT_YET);
+  const reasons = step.checks.map((check, i) => {
+    const reason = shown[i] ? plainReason(check, results[i]!) : undefined;
+    const isDue =
+      isTried &&
+      owners[i]! <= (progress.cards?.heldAt ?? Infinity) &&
+      (!isPreparing || reason?.kind === 'script-said');
+    const isTold = check.script ? isDue && areScriptsCurrent : isDue || results[i]!.begun;
+    return isTold ? reason : undefined;
+  });
   return (
     <ul className="guide-checks" aria-label={t`Goals of this step`} hidden={!shown.includes(true)}>
-      {step.checks.map((check, i) => {
-        const result = progress.results[i] ?? NOT_YET;
-        const isDue = isTried && owners[i]! <= (progress.cards?.heldAt ?? Infinity);
-        const isTold = check.script ? isDue && areScriptsCurrent : isDue || result.begun;
-        return (
-          <CheckLine
-            key={i}
-            goal={goalOf(check)}
-            result={result}
-            reason={isTold ? plainReason(check, result) : undefined}
-            isHidden={!shown[i]}
-          />
-        );
-      })}
+      {step.checks.map((check, i) => (
+        <CheckLine
+          key={i}
+          goal={goalOf(check)}
+          result={results[i]!}
+          reason={isEqual(reasons[i], reasons[i - 1]) ? undefined : reasons[i]}
+          isHidden={!shown[i]}
+        />
+      ))}
     </ul>
   );
 }

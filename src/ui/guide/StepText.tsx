@@ -18,7 +18,7 @@ import {
   labText,
   langOf,
 } from '../../labs';
-import { isWork, untoldSettings } from '../../labs/guide';
+import { untoldSettings } from '../../labs/guide';
 import { Picture } from './challenge/Picture';
 import { lazyPart } from '../errors/lazy-part';
 import { CommandBlock } from './CommandBlock';
@@ -26,7 +26,7 @@ import { currentAction } from './current-action';
 import { Earlier } from './Earlier';
 import { explainWords } from './explain';
 import { FileBlock } from './FileBlock';
-import { useIsTried } from './goal-store';
+import { useIsTried, useShownGoals } from './goal-store';
 import { useGuide } from './guide-store';
 import { Hints } from './Hints';
 import { htmlOf, ProseHtml } from './Prose';
@@ -67,10 +67,10 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
   const goals = step.checks.length > 0 && (
     <StepGoals step={step} progress={progress} isTried={isTried} />
   );
-  const lastWork = cards
-    .slice(open, last + 1)
-    .flat()
-    .findLast((i) => i < shown && isWork(step.parts[i]!));
+  const { owners, shown: shownGoals } = useShownGoals();
+  // The goals stand under the last task that has one. Those of earlier cards come before the open card's text.
+  const goalsAt = Math.max(...owners.filter((_, i) => shownGoals[i]));
+  const areGoalsEarlier = goalsAt < (cards[open]![0] ?? Infinity);
   return (
     <>
       <Earlier />
@@ -92,18 +92,18 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
             parts={card.map((i) => step.parts[i]!)}
             age={Math.max(0, open - index)}
           >
+            {index === open && areGoalsEarlier && goals}
             {index === open && index > 0 && progress.isDifferent && (
               <h2 className="guide-lab-run">{t`With the lab’s command`}</h2>
             )}
             {card.map((i) => (
               <Fragment key={i}>
                 {i < shown && <Part step={step} at={i} html={texts[i]!} isAction={i === action} />}
-                {i === lastWork && goals}
+                {i === goalsAt && !areGoalsEarlier && goals}
               </Fragment>
             ))}
           </StepCard>
         ))}
-        {lastWork === undefined && goals}
         {!isDraft && isAnswered && (
           <HeldNote
             isTried={isTried}

@@ -1,6 +1,7 @@
 /** What the guide needs to show a step's goals: whose turn has come, and whether the learner has tried them. */
 import { useState } from 'react';
 import { create } from 'zustand';
+import { isByLearner } from '../../labs';
 import { partsOfGoals, shownGoals } from '../../labs/guide';
 import { commandFacts } from '../../model';
 import { DRAFT, useLab } from '../lesson/lab-store';
@@ -9,9 +10,10 @@ import { useRehearsal } from './rehearsal';
 import { stepCommands } from './step-commands';
 
 /** Changes when the learner's latest command starts, and when it ends. */
-export function workStamp({ commands } = useCommands.getState()): string {
-  const last = commands.at(-1);
-  return `${last?.at} ${last?.facts?.endedAt}`;
+export function workStamp({ commands, traces } = useCommands.getState()): string {
+  // Only the traces have the lines that were typed into a container's shell.
+  const last = traces?.map(commandFacts).findLast(isByLearner);
+  return `${commands.at(-1)?.at} ${last?.at} ${last?.endedAt}`;
 }
 
 /** The `workStamp` at which the goals' scripts last ran. */
