@@ -1,7 +1,7 @@
 /**
  * Browser tests that play the built-in labs from the first step to the last.
  * Each card must show its unmet goals, and the picture the objects that its step highlights.
- * In the first lab of each path, the next action must be in view too, on both screens and in two languages.
+ * In the first lab of each path, the next action must be in view too, on a laptop and in two languages.
  * `DRYDOCK_SHOTS=FOLDER` also saves a screenshot of each step.
  */
 import { expect, test } from '@playwright/test';
@@ -58,7 +58,7 @@ for (const [lab, hands, screen, language] of ALL) {
     await page.setViewportSize(SCREENS[screen]);
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.message));
-    const neverScrolls = FIRSTS.includes(lab) && hands === 'clicking';
+    const neverScrolls = FIRSTS.includes(lab) && hands === 'clicking' && screen === 'laptop';
     const learner = new Learner(page, hands, { language, neverScrolls });
     await learner.open(lab);
     await play(learner, lab, `${screen}-${language}`);

@@ -1,5 +1,6 @@
 export * from './lab/answers';
 export * from './progress/cards';
+export { isSameCommand } from './progress/command-attempts';
 export * from './built-in/catalog';
 export * from './progress/editions';
 export type { GoalObject, HostGoal } from './lab/goal-objects';

@@ -159,6 +159,8 @@ export function causeText(advice: Advice): string {
   return (cause.length > 0 ? cause : advice.chain.links.slice(0, 1)).map(gistOf).join(' ');
 }
 
+/** A shorter sentence, such as "node2 is a worker", doesn't say why that matters. */
+const SHORTEST_GIST = 24;
 /** A sentence's end, outside code. */
 const SENTENCE_END = /(?<=\. |。)(?=(?:[^`]*`[^`]*`)*[^`]*$)/;
 
@@ -167,7 +169,7 @@ function gistOf(link: Link): string {
   const text = factText(link);
   const first = text.split(SENTENCE_END, 1)[0]!.trim();
   const isLeftOut = (value: string) => text.includes(value) && !first.includes(value);
-  return valuesOf(link).map(String).some(isLeftOut) ? text : first;
+  return first.length < SHORTEST_GIST || valuesOf(link).map(String).some(isLeftOut) ? text : first;
 }
 
 /** The objects that advice is about, as `KIND:NAME`, starting with the one nearest to its cause. */

@@ -170,6 +170,9 @@ test('a restart doesn’t apply an edit of the Compose file', async () => {
   expect(await after(lab, 5, 'sed -i s/8080/9090/ compose.yaml', restart)).toMatch(
     /^settings-changed . .*compose up/,
   );
+  expect(await after(lab, 5, `sed -i s/8080/9090/ compose.yaml; ${restart}`)).toMatch(
+    /^settings-changed/,
+  );
   expect(await after(lab, 5, restart)).toBe('');
 });
 

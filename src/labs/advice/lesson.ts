@@ -55,6 +55,8 @@ export function isIntended(typed: Typed, situation: Situation): boolean {
   const actsAlike = ({ actions = [] }: Effect) =>
     actions
       .filter(({ verb, failure }) => Boolean(failure) === hasFailed || verb === 'nslookup')
+      // Work on the right file doesn't excuse a wrong `docker` command on the same line.
+      .filter(({ verb }) => verb !== 'cat' || facts.changeCount === 0)
       .some((wanted) => given.some((each) => isAlike(each, wanted)));
   const failsAlike = ({ actions = [], goals, refusals = [] }: Effect) =>
     refusalsIn(facts, view).some((refusal) => refusals.includes(refusal)) ||

@@ -57,6 +57,13 @@ test('an image’s own page isn’t taken for the learner’s', async () => {
   expect(learner.hold).toMatch(/^card 2.*untried/);
 });
 
+test('traffic to another port isn’t blamed on an earlier setting', async () => {
+  const create = 'docker service create --name cared --replicas 3 -p 80:80 nginx:alpine';
+  const learner = await after(ownLab('02-wish'), 1, 'docker run -d --name alone nginx', create);
+  await inNextStep(learner, 'chaos traffic 8080 10');
+  expect([told(learner).length, learner.consequence]).toEqual([1, undefined]);
+});
+
 test('a Compose file in another order and spelling is the same file', async () => {
   const write = (port: number) =>
     `mkdir -p shop; echo 'services: {web: {ports: ["${port}:80"], image: nginx:latest}}' > shop/compose.yaml`;

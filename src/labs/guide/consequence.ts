@@ -25,6 +25,10 @@ const AFTER_GOALS_US = 10 * SECOND_US;
 export const failedRequests = ({ view }: Pick<Seen, 'view'>): number =>
   sumOfCounts(view.requests?.failed);
 
+/** A moment's loss is a matter of timing, and traffic that was never answered is aimed at the wrong place. */
+const isOutage = (lost: number, { view: { requests } }: Seen) =>
+  lost > Math.max(2, (requests?.rate ?? 0) / 2) && sumOfCounts(requests?.answered) > 0;
+
 function testsOf({ step, lines }: Seen, at: number) {
   const parts = commandsAfter(step, at);
   return lines.filter(({ part }) => parts.includes(part));
@@ -95,7 +99,7 @@ export function consequenceOf(
   );
   if (hasOtherSetting(state)) {
     const count = failedRequests(seen) - (state.failedBefore ?? 0);
-    if (seen.played?.losesNoRequest && count > 0) return { kind: 'requests', count };
+    if (seen.played?.losesNoRequest && isOutage(count, seen)) return { kind: 'requests', count };
     if (judgment.otherEnding) return { kind: judgment.otherEnding };
     awaited.push(...awaitedGoals(seen, judgment));
   }

@@ -5,13 +5,19 @@ import { t } from '../../i18n';
 import type { Lab } from '../../labs';
 import { usePreparedWhatIf } from '../views/what-if/use-prepared';
 
-export function ExperimentCard({ lab }: { readonly lab: Lab }) {
+interface Props {
+  readonly lab: Lab;
+  /** Whether it is a step of its own, which has a title. */
+  readonly isStep?: boolean;
+}
+
+export function ExperimentCard({ lab, isStep }: Props) {
   usePreparedWhatIf(lab.experiment && lab);
   if (!lab.experiment) return null;
   const open = () => import('../views/what-if/open').then((m) => m.openExperiment(lab));
   return (
     <section aria-label={t`Experiment`}>
-      <h2>{t`Experiment`}</h2>
+      {!isStep && <h2>{t`Experiment`}</h2>}
       <div className="prose">
         <p>
           {labText(lab.experiment.ask)} {t`Drag the slider, and compare two simulated runs.`}

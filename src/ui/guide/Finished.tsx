@@ -1,7 +1,7 @@
 /** The end of a lab: what the learner built, the next lab, and the recap. */
 import { ArrowRight } from 'lucide-react';
 import { t } from '../../i18n';
-import { isIncident, isPractice, isThrough, SEQUELS, type Lab } from '../../labs';
+import { isExperimentOnly, isIncident, isPractice, isThrough, SEQUELS, type Lab } from '../../labs';
 import { labCard } from '../../labs/built-in/catalog-index';
 import type { ClusterModel } from '../../model';
 import { currentModel } from '../state/cluster-store';
@@ -63,7 +63,7 @@ export function Finished({ lab, built }: Props) {
           {isIncident({ path }) && <ReplayCause />}
         </section>
       )}
-      <ExperimentCard lab={lab} />
+      {!isExperimentOnly(lab, lab.steps.at(-1)!) && <ExperimentCard lab={lab} />}
       <AskAgain lab={lab} />
       {!isInAssignment && <OtherWays id={id} />}
     </>

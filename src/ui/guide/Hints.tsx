@@ -3,7 +3,7 @@ import { conditionOf } from '../../labs/translation/check-words';
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { t } from '../../i18n';
-import { fileOf, isPractice, type LabStep, type SolutionLine } from '../../labs';
+import { fileOf, isPractice, isSameCommand, type LabStep, type SolutionLine } from '../../labs';
 import { noteHinted, useLab } from '../lesson/lab-store';
 import { nameOf } from '../state/shells';
 import { CommandBlock } from './CommandBlock';
@@ -63,7 +63,7 @@ function hiddenSolution({ parts, solution }: LabStep): readonly SolutionLine[] {
     line.kind === 'wait' ||
     line.kind === 'pause' ||
     line.kind === 'write' ||
-    (line.kind === 'command' && shown.includes(line.command.text));
+    (line.kind === 'command' && shown.some((text) => isSameCommand(text, line.command.text)));
   return solution.every(isShown) ? [] : solution.filter((line) => line.kind !== 'pause');
 }
 

@@ -1,6 +1,7 @@
 /** A lab in the guide, one step at a time. */
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { t, translated } from '../../i18n';
+import { openCard } from '../../labs';
 import type { ClusterModel } from '../../model';
 import { lazyPart } from '../errors/lazy-part';
 import { currentMode } from '../state/cluster';
@@ -39,6 +40,9 @@ export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
   useSpotlight(body);
   const built = useBuilt();
   useCardInView(body);
+  // What followed from another setting comes before the text about the lab's own run.
+  const isAdviserFirst =
+    progress.isDifferent && !progress.isOffTrack && step && openCard(step, progress) > 0;
   const setup = preparation !== undefined && <Preparation />;
   return (
     <>
@@ -52,9 +56,15 @@ export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
           <Lacks lab={lab} />
         )}
         {step && (
-          <StepText key={`${lab.id} ${progress.step}`} lab={lab} step={step} progress={progress} />
+          <StepText
+            key={`${lab.id} ${progress.step}`}
+            lab={lab}
+            step={step}
+            progress={progress}
+            adviser={isAdviserFirst && adviser}
+          />
         )}
-        {step && adviser}
+        {step && !isAdviserFirst && adviser}
         {step && <StepHelp lab={lab} step={step} progress={progress} />}
         {!step && (lab.steps.length > 0 ? <Finished lab={lab} built={built} /> : <NoText />)}
         {!step && adviser}

@@ -119,12 +119,21 @@ export function Question({ step, at, question, isAction }: Props & { readonly is
         )}
       </div>
       {!isAnswered && (
-        <button type="submit" disabled={draft.length === 0}>
+        <button
+          type="submit"
+          disabled={draft.length === 0}
+          ref={draft.length > 0 ? reveal : undefined}
+        >
           {isPrediction ? t`Confirm prediction` : submitLabel(question)}
         </button>
       )}
     </form>
   );
+}
+
+/** Below a long list of choices, the button may be out of view. */
+function reveal(button: HTMLElement | null): void {
+  if (button) scrollWithin(button, button.closest('.guide-body')!);
 }
 
 /** Answers are checked against the English lab, which accepts "two" and "2 tasks", but not their translations. */

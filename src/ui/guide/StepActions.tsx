@@ -4,6 +4,7 @@ import { useState, type ReactNode } from 'react';
 import { inContext, t } from '../../i18n';
 import {
   cardsOf,
+  isExperimentOnly,
   isPractice,
   lastShownCard,
   stepDone,
@@ -75,7 +76,11 @@ export function StepActions() {
         {isPlaying && <button type="button" onClick={stopCatchingUp}>{t`Stop`}</button>}
         {step && (
           <Action
-            className={isReady && !hasCards ? 'guide-next primary' : 'guide-next'}
+            className={
+              isReady && !hasCards && !isExperimentOnly(lab, step)
+                ? 'guide-next primary'
+                : 'guide-next'
+            }
             isSkip={!isReady}
             isOff={isWaiting}
             title={isUnsolved ? t`Run this step’s solution and go to the next step` : undefined}

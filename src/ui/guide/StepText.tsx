@@ -1,10 +1,11 @@
 /** A lab step: its text, commands, files and questions, its goals, and its hints. */
 import { useLanguage } from '../kit/language';
-import { Fragment, useMemo } from 'react';
+import { Fragment, useMemo, type ReactNode } from 'react';
 import { t } from '../../i18n';
 import {
   cardsOf,
   experimentStep,
+  isExperimentOnly,
   isOver,
   lastShownCard,
   openCard,
@@ -49,9 +50,15 @@ const Score = lazyPart(() => import('./challenge/Score').then((m) => m.Score));
 interface Props {
   readonly lab: Lab;
   readonly step: LabStep;
+  readonly progress: LabProgress;
 }
 
-export function StepText({ lab, step, progress }: Props & { readonly progress: LabProgress }) {
+export function StepText({
+  lab,
+  step,
+  progress,
+  adviser,
+}: Props & { readonly adviser?: ReactNode }) {
   const [intro, ...texts] = useTexts(step === lab.steps[0] ? lab.intro : '', step);
   // A teacher's introduction may have instructions for the whole step.
   const isForeign = useLab((s) => s.isForeign);
@@ -92,6 +99,7 @@ export function StepText({ lab, step, progress }: Props & { readonly progress: L
             parts={card.map((i) => step.parts[i]!)}
             age={Math.max(0, open - index)}
           >
+            {index === open && adviser}
             {index === open && areGoalsEarlier && goals}
             {index === open && index > 0 && progress.isDifferent && (
               <h2 className="guide-lab-run">{t`With the lab’s command`}</h2>
@@ -169,12 +177,14 @@ function useTexts(intro: string, { parts }: LabStep): readonly string[] {
   }, [intro, parts, isForeign, isExam, language]);
 }
 
-export function StepHelp({ lab, step, progress }: Props & { readonly progress: LabProgress }) {
+export function StepHelp({ lab, step, progress }: Props) {
   return (
     <>
       <RealScripts step={step} />
       <Hints step={step} key={step.title} />
-      {step === experimentStep(lab) && isOver(step, progress) && <ExperimentCard lab={lab} />}
+      {step === experimentStep(lab) && isOver(step, progress) && (
+        <ExperimentCard lab={lab} isStep={isExperimentOnly(lab, step)} />
+      )}
       {lab.path === 'challenges' && step === lab.steps.at(-1) && (
         <Score lab={lab} progress={progress} />
       )}

@@ -18,6 +18,7 @@ export function workStamp({ commands, traces } = useCommands.getState()): string
 
 /** The `workStamp` at which the goals' scripts last ran. */
 export const useScriptStamp = create(() => '');
+export const noteScriptsRun = (stamp: string): void => useScriptStamp.setState(stamp, true);
 
 export function useShownGoals() {
   const [lab, progress] = [useLab((s) => s.lab), useLab((s) => s.progress)];

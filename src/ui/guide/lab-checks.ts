@@ -26,7 +26,7 @@ import {
   recordProgress,
   useLab,
 } from '../lesson/lab-store';
-import { useScriptStamp, workStamp } from './goal-store';
+import { noteScriptsRun, workStamp } from './goal-store';
 import { recordGuide, useGuide } from './guide-store';
 import { observation } from './observation';
 import { useRehearsal } from './rehearsal';
@@ -229,7 +229,7 @@ async function askScripts(checks: readonly Check[], isNews: boolean): Promise<vo
   // Too early to run them again. Retry later, in case something has changed.
   if (answers === undefined) return lookSoon(LATER_MS);
   if (asked === attempt && !isBusy()) evaluateChecks(answers);
-  useScriptStamp.setState(stamp, true);
+  noteScriptsRun(stamp);
   // A fix can take effect later without any visible change, as when a node rejoins gossip.
   if (isIncident(useLab.getState().lab)) lookSoon(LATER_MS);
 }

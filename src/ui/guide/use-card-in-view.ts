@@ -17,6 +17,13 @@ export function useCardInView(body: RefObject<HTMLElement | null>): void {
       if (element?.clientHeight) scrollWithin(element, pane);
     }
   }, [body, open]);
+  const answers = useLab((s) => s.progress.answered.length);
+  useEffect(() => {
+    // The command or task that tests a prediction may be below the fold.
+    // untranslated: a CSS selector
+    const action = body.current!.querySelector('.question ~ [data-action="true"]');
+    if (action) scrollWithin(action, body.current!);
+  }, [body, answers, hold]);
   useEffect(() => {
     const note = body.current!.querySelector('.guide-held');
     if (note?.clientHeight && (hold === 'failed' || hold === 'succeeded' || hold === 'unwritten'))
