@@ -102,9 +102,7 @@ export function Question({ step, at, question, isAction }: Props & { readonly is
           hasVerdict={hasVerdict}
           change={change}
         />
-        {needsDigits(question) && (
-          <p className="question-note">{t`Type only the number, in digits.`}</p>
-        )}
+        <DigitsNote question={question} />
       </fieldset>
       <div className="question-status" role="status" tabIndex={-1} ref={status}>
         {state !== 'open' && <p>{(isPrediction ? PREDICTION_STATUS : QUESTION_STATUS)[state]}</p>}
@@ -137,8 +135,10 @@ function reveal(button: HTMLElement | null): void {
 }
 
 /** Answers are checked against the English lab, which accepts "two" and "2 tasks", but not their translations. */
-const needsDigits = ({ answers }: LabQuestion) =>
-  language() !== 'en' && answers.some((answer) => /^\d+$/.test(answer));
+function DigitsNote({ question: { answers } }: Pick<Props, 'question'>) {
+  const needsDigits = language() !== 'en' && answers.some((answer) => /^\d+$/.test(answer));
+  return needsDigits && <p className="question-note">{t`Type only the number, in digits.`}</p>;
+}
 
 const submitLabel = ({ sealed }: LabQuestion) =>
   sealed ? t`Submit final answer` : t`Check answer`;

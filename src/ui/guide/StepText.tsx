@@ -80,12 +80,7 @@ export function StepText({
   const areGoalsEarlier = goalsAt < (cards[open]![0] ?? Infinity);
   return (
     <>
-      <Earlier />
-      {step === lab.steps[0] && lab.steps.every(({ title }) => langOf(title)) && (
-        <p className="guide-earlier" role="note">{t`This lab is in English.`}</p>
-      )}
-      {isIncident(lab) && <IncidentLine />}
-      {urlOption('placement') !== null && <PlacementNote id={lab.id} />}
+      <LabNotes lab={lab} step={step} />
       {intro !== '' && (open === 0 || isForeign) && (
         <div className="guide-intro">
           <ProseHtml html={intro!} />
@@ -121,6 +116,19 @@ export function StepText({
         )}
         <OtherSettings />
       </WhileOnTrack>
+    </>
+  );
+}
+
+function LabNotes({ lab, step }: Omit<Props, 'progress'>) {
+  return (
+    <>
+      <Earlier />
+      {step === lab.steps[0] && lab.steps.every(({ title }) => langOf(title)) && (
+        <p className="guide-earlier" role="note">{t`This lab is in English.`}</p>
+      )}
+      {isIncident(lab) && <IncidentLine />}
+      {urlOption('placement') !== null && <PlacementNote id={lab.id} />}
     </>
   );
 }
