@@ -29,6 +29,7 @@ export * from './refusals';
 export * from './request-report';
 export * from './retired';
 export * from './router';
+export * from './load';
 export * from './screen';
 export * from './sftp';
 export * from './shared-files';

@@ -5,6 +5,7 @@
 import type { ContainerSummary, ImageSummary, NetworkResource, SystemInfo } from './engine-wire';
 import type { Config, Network, Node, Secret, Service, Task } from './swarm-wire';
 import type { EntryChange } from './entry-change';
+import type { LoadScreen } from './load';
 
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
@@ -113,6 +114,7 @@ export interface NodeScreen {
   readonly gossip: GossipScreen | undefined;
   /** The TCP ports that the node's containers publish. A manager adds those of the routing mesh. */
   readonly ports?: readonly number[];
+  readonly load?: LoadScreen;
 }
 
 /** The parts of a node's displayed state (`NodeScreen`) that can be read separately, with their fields. */
@@ -122,10 +124,11 @@ export const SCREEN_FIELDS = {
   raft: ['raft'],
   gossip: ['gossip'],
   ports: ['ports'],
+  load: ['load'],
 } as const satisfies Record<string, readonly (keyof NodeScreen)[]>;
 export type ScreenPart = keyof typeof SCREEN_FIELDS;
 /**
  * The parts of a node's state that are read by default. `ports` is left out: it is for callers that need only
  * the published ports.
  */
-export const SCREEN_PARTS: readonly ScreenPart[] = ['engine', 'swarm', 'raft', 'gossip'];
+export const SCREEN_PARTS: readonly ScreenPart[] = ['engine', 'swarm', 'raft', 'gossip', 'load'];

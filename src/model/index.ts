@@ -12,6 +12,7 @@ export {
   taskWithId,
 } from './cluster/find';
 export { groupBy, groupsOf } from './cluster/groups';
+export { totalLoad } from './cluster/load';
 export { isRunningManager } from './cluster/managers';
 export { modelOf } from './cluster/model';
 export { containerName, imageName, instructionOf, tagOf } from './cluster/names';

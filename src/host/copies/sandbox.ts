@@ -9,7 +9,7 @@ import type { Sandbox, SandboxState, SandboxStep } from '../protocol/sandbox-dat
 import { ScreenStore } from '../protocol/screens';
 
 const COMMAND_US = 120 * SECOND_US;
-const PARTS = ['engine', 'swarm', 'raft'] as const;
+const PARTS = ['engine', 'swarm', 'raft', 'load'] as const;
 
 export class FleetSandbox implements Sandbox {
   private screens: ScreenStore | undefined;

@@ -91,7 +91,7 @@ it('misses no change by skipping the parts whose revision is the same', async ()
   await host.runTo((await host.clock()).now + 40 * SECOND_US);
   await run('node2', 'docker node demote node1; docker service rm web');
   await run('node3', 'docker swarm leave --force');
-  expect(seen.size).toBe(9);
+  expect(seen.size).toBe(12);
   expect(stale).toEqual([]);
 });
 

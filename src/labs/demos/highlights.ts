@@ -9,7 +9,7 @@ const DRAWN = {
   gossip: /^((node|link):(node\d+|leader)|wall:\d+)$/,
   layers: /^(container|image):.+$/,
   overview:
-    /^((node|link):(node\d+|leader)|wall:\d+|service:.+|registry:hub|port:(node\d+|leader):\d+|task:(running|starting|pending|failed|lost|stale))$/,
+    /^((node|link):(node\d+|leader)|wall:\d+|(service|load):.+|registry:hub|port:(node\d+|leader):\d+|task:(running|starting|pending|failed|lost|stale))$/,
 };
 
 /**
@@ -27,7 +27,8 @@ export function isDrawn(
   // A stack's service is named STACK_SERVICE, and a script has the two parts separately.
   const isStackService = (stack: string) =>
     name.startsWith(`${stack}_`) && script.includes(`${name.slice(stack.length + 1)}:`);
-  if (kind === 'service') return words.includes(name) || words.some(isStackService);
+  if (kind === 'service' || kind === 'load')
+    return words.includes(name) || words.some(isStackService);
   if (view === 'layers') return script.includes(name);
   const number = Number(/^(?:node|rack)(\d+)$/.exec(name)?.[1] ?? 1);
   const max = kind === 'rack' ? Math.ceil(nodes / RACK_SIZE) : nodes;

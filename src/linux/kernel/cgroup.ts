@@ -3,6 +3,7 @@
  * limits; freezing; and the counters behind `docker stats`.
  */
 import { logarithm, memoized, power } from '../../lib/base';
+import type { LoadMeter } from './load-meter';
 import type { TreeNode } from './proc/generated-tree';
 import type { Process } from './process';
 
@@ -58,6 +59,8 @@ export class Cgroup {
   readonly peaks = { memoryBytes: 0, pids: 0 };
   /** The ID of the container that this cgroup was created for. */
   container: string | undefined;
+  /** Set on a container's own cgroup. */
+  meter: LoadMeter | undefined;
   /** Whether that container is a RUN step of BuildKit. */
   isBuildStep = false;
   /** Its directory and files in cgroup v2, once they have been looked up. */
@@ -160,6 +163,7 @@ export class Cgroup {
   charge(at: number, us: number, stalledUs: number): void {
     this.cpuUs += us;
     this.stalledUs += stalledUs;
+    this.meter?.addCpu(at, us, stalledUs);
     if (this.limits.cpuQuotaUs && at >= this.periodStart) this.usedInPeriodUs += us;
     this.parent?.charge(at, us, stalledUs);
   }

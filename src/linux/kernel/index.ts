@@ -6,6 +6,7 @@ export * from './syscalls';
 export { CAPABILITIES, type Capability } from './capabilities';
 export { computeOutside, type Computed } from './computation';
 export { Cgroup, CPU_PERIOD_US } from './cgroup';
+export { LoadMeter, type MeteredSecond } from './load-meter';
 export type { Confinement, Refusals, ResourceLimit, ResourceName } from './confinement';
 export { rehearseReplays } from './continuation';
 export {

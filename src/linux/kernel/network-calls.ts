@@ -2,6 +2,7 @@
  * The interface between the kernel's process side and the network stack (net/). Each call runs in the calling
  * process's network namespace. Calls that take time return a `PendingCall`.
  */
+import type { LoadMeter } from './load-meter';
 import type { Witness } from '../../lib/base';
 import type { CaptureRequest } from './net/capture';
 import type { FilterChain } from './net/filter-table';
@@ -42,6 +43,8 @@ export interface SocketOwner extends Witness {
   readonly pid: number;
   readonly program: string;
   readonly isByCommand?: boolean;
+  /** For a listening socket in a container: the meter that counts its requests. */
+  readonly meter?: LoadMeter | undefined;
 }
 
 export interface ConnectRequest {

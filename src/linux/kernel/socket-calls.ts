@@ -120,7 +120,8 @@ export function listen(kernel: Kernel, process: Process, call: Call<'listen'>): 
       'privileged ports',
       english`On a real host, a process without NET_BIND_SERVICE gets "Permission denied" for a port below ${first}.`,
     );
-  return addSocket(process, stack.listen(namespace, address, port, protocol, ownerOf(process)));
+  const owner = { ...ownerOf(process), meter: process.cgroup.meter };
+  return addSocket(process, stack.listen(namespace, address, port, protocol, owner));
 }
 
 export function accept(_kernel: Kernel, process: Process, call: Call<'accept'>): unknown {

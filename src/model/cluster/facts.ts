@@ -1,5 +1,6 @@
 /** The types of the cluster model. A fact that didn't change keeps its identity from one model to the next. */
 import type {
+  ContainerLoad,
   ContainerSummary,
   GossipScreen,
   ImageSummary,
@@ -36,6 +37,24 @@ export interface ClusterModel {
   readonly services: readonly ServiceFacts[];
   /** The results of `chaos traffic`. Undefined before it starts, and after it was stopped and reset. */
   readonly requests: RequestFacts | undefined;
+  /** Load changes many times a second, so it isn't part of `nodes` and `services`. */
+  readonly load: LoadFacts;
+}
+
+/** Names are those of services, and of containers that belong to none. */
+export interface LoadFacts {
+  /** False for real engines and earlier simulator builds, whose load is unknown. */
+  readonly isMeasured: boolean;
+  /** By container ID. Idle containers are left out. */
+  readonly containers: Readonly<Record<string, ContainerLoad>>;
+  /** The names that have a queue or are short of CPU time, or recently were. */
+  readonly strained: readonly string[];
+  /** The names that have a queue because they lack CPU time, with their requests per second. */
+  readonly behind: readonly {
+    readonly name: string;
+    readonly arriving: number;
+    readonly answered: number;
+  }[];
 }
 
 /** One direction of a link. */

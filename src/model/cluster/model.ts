@@ -12,6 +12,7 @@ import type {
   SwarmFacts,
 } from './facts';
 import { groupBy } from './groups';
+import { loadOf } from './load';
 import { isRunningManager, managersBySwarm } from './managers';
 import { networkOf } from './network';
 import { hostsOf, isUp, type Host } from './nodes';
@@ -93,6 +94,7 @@ export function modelOf(report: ClusterReport, before?: ClusterModel): ClusterMo
     records: main?.records,
     services: placed.services,
     requests: requestsOf(report.requests),
+    load: loadOf(report, placed.detailed, before?.load),
   };
   const result = before && isSameList(Object.values(before), Object.values(model)) ? before : model;
   memories.set(result, { ...remembered, report, inputs, hosts });

@@ -26,7 +26,7 @@ export type Setting =
 export const SECRETS_DIRECTORY = '/run/secrets/';
 
 type List = readonly string[] | null | undefined;
-type ByTopic = Readonly<Record<Topic, () => Setting[]>>;
+type ByTopic = Readonly<Record<Exclude<Topic, 'load'>, () => Setting[]>>;
 
 const MAX_VARIABLES = 3;
 const NANO = 1e9;
@@ -143,7 +143,7 @@ export function containerSettings(
             when(path.startsWith(SECRETS_DIRECTORY), { kind: 'secret', path, name: undefined }),
           ),
   };
-  return topics.flatMap((topic) => own[topic]());
+  return topics.flatMap((topic) => (topic === 'load' ? [] : own[topic]()));
 }
 
 /** With more tasks than this, none has room for its settings. */
@@ -159,7 +159,7 @@ export function taskSettings({ services }: ClusterModel, focus: Focus): Record<s
   return Object.fromEntries(
     tasks.map(({ id, record }) => [
       id,
-      focus.topics.flatMap((topic) => ofTask(record.Spec)[topic]()),
+      focus.topics.flatMap((topic) => (topic === 'load' ? [] : ofTask(record.Spec)[topic]())),
     ]),
   );
 }

@@ -4,7 +4,15 @@
  */
 import type { DockerLine } from '../../api';
 
-export const TOPICS = ['variables', 'user', 'limits', 'health', 'restart', 'secrets'] as const;
+export const TOPICS = [
+  'variables',
+  'user',
+  'limits',
+  'health',
+  'restart',
+  'secrets',
+  'load',
+] as const;
 export type Topic = (typeof TOPICS)[number];
 
 export type TopicCall = Pick<DockerLine, 'command' | 'flags' | 'args'>;
@@ -18,7 +26,8 @@ interface Signs {
   readonly word?: RegExp;
 }
 
-const SIGNS: Readonly<Record<Topic, Signs>> = {
+/** No command makes the load the subject. It appears by itself once requests wait or a CPU is short. */
+const SIGNS: Readonly<Partial<Record<Topic, Signs>>> = {
   variables: { flag: /^env(-|$)/, field: /\.Env\b/, word: /^(env|printenv)$/ },
   user: {
     flag: /^(user|cap-add|cap-drop|privileged|read-only)$/,
@@ -40,6 +49,7 @@ const RUNS = /^container (run|exec)$/;
 
 export function topicsOf(calls: readonly TopicCall[]): Topic[] {
   return TOPICS.filter((topic) => {
+    if (!SIGNS[topic]) return false;
     const { flag, field, word } = SIGNS[topic];
     return calls.some(
       ({ command, flags, args }) =>

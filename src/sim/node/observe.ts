@@ -1,10 +1,12 @@
 /** The page's view of a node: a side-effect-free read of its current state. */
 import type { Glance, MachineConfig, MemberQuery, NodeScreen, ScreenPart } from '../../api';
 import { tcpPortsOf } from '../../api';
+import { loadOf } from './container-load'; // deferred
 import { findMember } from './gossip-xray';
 import type { System } from './system';
 
 const NOTHING = Object.freeze([]);
+const NO_LOAD = Object.freeze({ containers: Object.freeze({}) });
 const NO_ENGINE = { info: undefined, containers: NOTHING, images: NOTHING, networks: NOTHING };
 
 export function observeMachine(
@@ -26,7 +28,14 @@ export function observeMachine(
     raft: raft && system?.writes.isStalled ? { ...raft, isStalled: true } : raft,
     gossip: source('gossip')?.gossip.screen(),
     ...(daemon && parts.includes('ports') && { ports: portsOf(daemon) }),
+    ...(system && source('load') && { load: hasLoad(system) ? loadOf(system) : NO_LOAD }),
   };
+}
+
+function hasLoad({ daemon, runtime }: System): boolean {
+  for (const { running } of daemon?.engine.core.disk.containers.values() ?? NOTHING)
+    if (running?.cgroup.meter?.isIdle(runtime.now) === false) return true;
+  return false;
 }
 
 function portsOf({ engine, swarm }: NonNullable<System['daemon']>): number[] {
@@ -56,6 +65,8 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
       // On a manager, return undefined so that the Raft state is always reread: its election timer changes with
       // every tick and heartbeat.
       return manager ? undefined : [daemon];
+    case 'load':
+      return hasLoad(system) ? undefined : [daemon];
     case 'gossip':
       return [daemon, ...daemon.gossip.revision()];
   }

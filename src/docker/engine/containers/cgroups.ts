@@ -4,7 +4,7 @@
  */
 import type { ApiError } from '../../../api';
 import { cleanPath } from '../../../lib/go-compat';
-import type { Cgroup, Kernel } from '../../../linux/kernel';
+import { LoadMeter, type Cgroup, type Kernel } from '../../../linux/kernel';
 import type { Container } from './container';
 import type { HostConfig } from './host-config';
 
@@ -26,6 +26,7 @@ function cgroupNames(kernel: Kernel, { id, hostConfig: { CgroupParent } }: Conta
 export function makeCgroup(kernel: Kernel, container: Container): Cgroup {
   const cgroup = kernel.rootCgroup.descendant(cgroupNames(kernel, container));
   cgroup.container = container.id;
+  cgroup.meter = new LoadMeter();
   return cgroup;
 }
 

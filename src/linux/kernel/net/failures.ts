@@ -9,6 +9,7 @@ import type {
   Stop,
 } from '../../../api';
 import { decodeUtf8, type Runtime, type Witness } from '../../../lib/base';
+import type { LoadMeter } from '../load-meter';
 import type { Errno } from '../syscalls';
 import type { ListenSocket } from './listen-socket';
 import type { NetNamespace } from './namespace';
@@ -78,6 +79,10 @@ export interface SocketWatcher {
   received(data: Uint8Array): void;
   shutDown?(): void;
   closed?(byPeer: boolean): void;
+  /** The connection was reset or timed out. */
+  broken?(): void;
+  /** No process has the socket open, or will accept it. */
+  released?(): void;
 }
 
 const OUTCOMES: Readonly<Partial<Record<Errno, RequestOutcome>>> = {
@@ -181,14 +186,19 @@ export class ClientWatcher implements SocketWatcher {
   }
 }
 
+/** A container's requests to itself, such as its health checks, aren't its load. */
+const meterFor = ({ protocol, owner }: ListenSocket, client: string): LoadMeter | undefined =>
+  protocol === 'tcp' && !client.startsWith('127.') && client !== '::1' ? owner?.meter : undefined;
+
 /** One connection on the server's side. */
 export class ServerWatcher implements SocketWatcher {
   private askedAt = 0;
+  private request: 'waiting' | 'abandoned' | undefined;
 
   constructor(
     private readonly runtime: Runtime,
     private readonly listener: ListenSocket,
-    private readonly packet: Traced,
+    private readonly packet: Traced & Pick<Packet, 'src'>,
   ) {
     this.noteHung();
   }
@@ -202,9 +212,29 @@ export class ServerWatcher implements SocketWatcher {
   received(): void {
     this.askedAt = this.runtime.now;
     this.noteHung();
+    const meter = !this.request && meterFor(this.listener, this.packet.src);
+    if (!meter) return;
+    meter.arrive(this.askedAt);
+    this.request = 'waiting';
+  }
+
+  broken(): void {
+    if (this.request !== 'waiting') return;
+    this.listener.owner!.meter!.abandoned++;
+    this.request = 'abandoned';
+  }
+
+  released(): void {
+    this.finish(this.request === 'abandoned' ? 'wasted' : 'dropped');
+  }
+
+  private finish(how: Parameters<LoadMeter['finish']>[1]): void {
+    if (this.request) this.listener.owner!.meter!.finish(this.runtime.now, how);
+    this.request = undefined;
   }
 
   sent(data: Uint8Array): void {
+    this.finish('answered');
     const status = errorStatus(data);
     if (!status) return;
     const container = this.listener.owner?.container;

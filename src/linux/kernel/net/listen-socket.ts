@@ -65,7 +65,10 @@ export class ListenSocket extends Listener<StreamSocket> {
     if (this.closed) return;
     this.closed = true;
     this.namespace.listeners.delete(this);
-    for (const socket of this.backlog.splice(0)) socket.abort();
+    for (const socket of this.backlog.splice(0)) {
+      socket.watcher?.released?.();
+      socket.abort();
+    }
     this.waitQueue.wakeAll();
   }
 }

@@ -167,6 +167,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     if (!this.openHere) return;
     this.openHere = false;
     this.watcher?.closed?.(this.done);
+    this.watcher?.released?.();
     this.watcher = undefined;
     if (this.done) return;
     if (this.receivedBytes > 0 && !this.finReceived) return this.abort();
@@ -219,6 +220,7 @@ export class StreamSocket implements OpenFile, Wakeable {
   fail(error: Errno): void {
     if (this.done) return;
     this.watcher?.closed?.(error === 'ECONNRESET');
+    this.watcher?.broken?.();
     this.error = error;
     this.queued.length = 0;
     this.queuedBytes = 0;

@@ -6,4 +6,4 @@ export type IsLit = (kind: string, name: string) => boolean;
 
 /** The highlight, with the node `leader` replaced by that node's name. A service may be named "leader" too. */
 export const highlightOf = ({ highlight }: Pick<Beat, 'highlight'>, leader: string): string =>
-  highlight.replace(/^(?!service:)(\w+):leader\b/, `$1:${leader}`);
+  highlight.replace(/^(?!service:|load:)(\w+):leader\b/, `$1:${leader}`);

@@ -1,0 +1,104 @@
+/** The load of containers, and the services and containers whose load deserves attention. */
+import { LOAD_SECONDS, type ContainerLoad, type LoadScreen, type RequestLoad } from '../../api';
+import type { ClusterReport } from '../../host';
+import { SECOND_US } from '../../lib/base';
+import type { ClusterModel, ContainerFacts, LoadFacts, NodeFacts } from './facts';
+import { groupBy } from './groups';
+import { isEqual, share } from './share';
+
+/** A name stays strained for this long afterwards, and for as long as clients send requests. */
+const STRAINED_US = 30 * SECOND_US;
+/** A queue that ends for less time than this hasn't been worked off. */
+const BEHIND_US = 2 * SECOND_US;
+
+const IDLE: ContainerLoad = { cpus: 0, busy: 0 };
+
+/** For each name, the last time that it was strained or behind. */
+type Times = ReadonlyMap<string, number>;
+const memories = new WeakMap<LoadFacts, Record<'strained' | 'behind', Times>>();
+
+/** A task's load counts toward its service. */
+const loadName = ({ name, record }: ContainerFacts): string =>
+  record.Labels['com.docker.swarm.service.name'] ?? name;
+
+export function loadOf(
+  { screens, now = 0, requests }: ClusterReport,
+  nodes: readonly NodeFacts[],
+  before: LoadFacts | undefined,
+): LoadFacts {
+  const loaded = nodes.flatMap(({ name, engine }) => {
+    const screen = screens[name]?.load;
+    if (screen?.second === undefined) return [];
+    return (engine?.containers ?? []).flatMap((container) => {
+      const load = currentLoad(screen, container.id, now);
+      return load ? [{ id: container.id, name: loadName(container), load }] : [];
+    });
+  });
+  const memory = before && memories.get(before);
+  const groups = groupBy(loaded, ({ name }) => name);
+  const namesWith = (test: (load: ContainerLoad, name: string) => unknown) =>
+    loaded.filter(({ load, name }) => test(load, name)).map(({ name }) => name);
+  const strained = remember(
+    memory?.strained,
+    namesWith((load) => load.isShortOfCpu || load.requests?.isBehind),
+    [requests?.rate ? -Infinity : now - STRAINED_US, now],
+  );
+  // A hung container has a queue too, but it doesn't lack capacity.
+  const behind = remember(
+    memory?.behind,
+    namesWith((load, name) => load.requests?.isBehind && (load.limit || memory?.behind.has(name))),
+    [now - BEHIND_US, now],
+  );
+  const facts = share(before, {
+    isMeasured: nodes.some(({ name }) => screens[name]?.load),
+    containers: Object.fromEntries(
+      loaded.map(({ id, load }) => {
+        const old = before?.containers[id];
+        return [id, isEqual(old, load) ? old! : load];
+      }),
+    ),
+    strained: [...strained.keys()],
+    behind: [...behind.keys()].map((name) => {
+      const { arriving, answered } = sumOf((groups.get(name) ?? []).map(({ load }) => load));
+      return { name, arriving, answered };
+    }),
+  });
+  memories.set(facts, { strained, behind });
+  return facts;
+}
+
+/** An old reading comes from a node that has done nothing since. */
+function currentLoad({ containers, second = 0 }: LoadScreen, id: string, now: number) {
+  const load = containers[id];
+  if (now < (second + 1 + LOAD_SECONDS) * SECOND_US) return load;
+  if (!load?.requests?.waiting) return undefined;
+  return { ...IDLE, requests: { ...load.requests, arriving: 0, answered: 0, wasted: 0 } };
+}
+
+/** Keeps the times within a span. After a rewind, later ones haven't happened yet. */
+function remember(
+  times: Times = new Map(),
+  names: readonly string[],
+  [from, now]: readonly [number, number],
+): Times {
+  const kept = [...times].filter(([, at]) => at >= from && at <= now);
+  return new Map([...kept, ...names.map((name) => [name, now] as const)]);
+}
+
+function sumOf(loads: readonly (ContainerLoad | undefined)[]): RequestLoad {
+  const all = loads.flatMap((load) => load?.requests ?? []);
+  const sum = (field: Exclude<keyof RequestLoad, 'isBehind'>) =>
+    all.reduce((total, requests) => total + requests[field], 0);
+  return {
+    arriving: sum('arriving'),
+    answered: sum('answered'),
+    wasted: sum('wasted'),
+    waiting: sum('waiting'),
+    abandoned: sum('abandoned'),
+    isBehind: all.some(({ isBehind }) => isBehind),
+  };
+}
+
+/** The requests of several containers together, such as those of a service's tasks. */
+export const totalLoad = ({ load }: ClusterModel, ids: readonly string[]): RequestLoad =>
+  sumOf(ids.map((id) => load.containers[id]));

@@ -1,0 +1,89 @@
+/** The load of a node's containers, derived from their cgroups' meters and limits. Reading it changes nothing. */
+import { LOAD_SECONDS } from '../../api';
+import type { ContainerLoad, LoadLimit, LoadScreen, RequestLoad } from '../../api';
+import { SECOND_US } from '../../lib/base';
+import { CPU_PERIOD_US, type Cgroup, type MeteredSecond } from '../../linux/kernel';
+import type { System } from './system';
+
+/** A limit counts as reached from this fraction on. */
+const FULL = 0.93;
+/** A container waits for a CPU if it does so for this part of a second. */
+const STALLED = 0.15;
+/** A container without requests that uses less than this is idle. */
+const IDLE_CPUS = 0.02;
+/** A queue is at least two requests, and as many as the server finishes in this time. */
+const QUEUE_SECONDS = 0.25;
+
+type Seconds = readonly MeteredSecond[];
+
+const perSecond = (seconds: Seconds, field: keyof MeteredSecond) =>
+  seconds.reduce((sum, second) => sum + second[field], 0) / seconds.length;
+const cpusOf = (seconds: Seconds) => perSecond(seconds, 'cpuUs') / SECOND_US;
+const stalledOf = (seconds: Seconds) => perSecond(seconds, 'stalledUs') / SECOND_US;
+const rounded = (value: number) => Math.round(100 * value) / 100;
+
+const quotaOf = ({ limits: { cpuQuotaUs, cpuPeriodUs = CPU_PERIOD_US } }: Cgroup) =>
+  cpuQuotaUs ? cpuQuotaUs / cpuPeriodUs : Infinity;
+const cpusetSize = ({ cpuMask }: Cgroup) => cpuMask?.toString(2).replaceAll('0', '').length;
+
+export function loadOf({ daemon, disk, runtime: { now } }: System): LoadScreen {
+  const active = [...(daemon?.engine.core.disk.containers.values() ?? [])].flatMap(
+    ({ id, running }) => {
+      const meter = running?.cgroup.meter;
+      if (!meter || meter.isIdle(now)) return [];
+      const history = meter.read(now);
+      return [{ id, cgroup: running.cgroup, history, recent: history.slice(-LOAD_SECONDS) }];
+    },
+  );
+  const busy = active.filter(({ recent }) => cpusOf(recent) >= STALLED);
+  const node = {
+    cpus: disk.config.cpus,
+    mostShares: Math.max(0, ...busy.map(({ cgroup }) => cgroup.cpuShares)),
+  };
+  const loads = active.flatMap(({ id, cgroup, history, recent }) => {
+    const [cpus, quota] = [cpusOf(recent), quotaOf(cgroup)];
+    const limit = limitOf(cgroup, recent, node);
+    const requests = requestsOf(cgroup, recent);
+    if (!limit && !requests && cpus < IDLE_CPUS) return [];
+    const isShort = limit && history.every((second) => limitOf(cgroup, [second], node));
+    // A program that has never used a second CPU may be unable to.
+    const usable = cpus * FULL > 1 ? (cpusetSize(cgroup) ?? node.cpus) : 1;
+    const fraction = Math.max(cpus / quota, (cpus + stalledOf(recent)) / usable);
+    const load: ContainerLoad = {
+      cpus: rounded(cpus),
+      busy: fraction >= FULL && limit ? 1 : rounded(Math.min(1, fraction)),
+      ...(quota < Infinity && { quotaCpus: quota }),
+      ...(limit && { limit }),
+      ...(isShort && { isShortOfCpu: true }),
+      ...(requests && { requests }),
+    };
+    return [[id, load] as const];
+  });
+  const containers = Object.fromEntries(loads);
+  return loads.length > 0 ? { containers, second: Math.floor(now / SECOND_US) } : { containers };
+}
+
+function limitOf(
+  cgroup: Cgroup,
+  seconds: Seconds,
+  node: { readonly cpus: number; readonly mostShares: number },
+): LoadLimit | undefined {
+  const cpus = cpusOf(seconds);
+  if (cpus >= FULL * quotaOf(cgroup)) return 'quota';
+  const allowed = cpusetSize(cgroup) ?? node.cpus;
+  if (stalledOf(seconds) < STALLED && cpus < FULL * allowed)
+    return cpus >= FULL && cpus * FULL <= 1 ? 'thread' : undefined;
+  if (cgroup.cpuShares < node.mostShares && cpus < FULL * allowed) return 'weight';
+  return allowed < node.cpus ? 'cpuset' : 'node';
+}
+
+function requestsOf({ meter }: Cgroup, seconds: Seconds): RequestLoad | undefined {
+  const { waiting, abandoned } = meter!;
+  const arriving = perSecond(seconds, 'arrived');
+  const answered = perSecond(seconds, 'answered');
+  const wasted = perSecond(seconds, 'wasted');
+  if (waiting + arriving + answered + wasted === 0) return undefined;
+  const least = Math.min(waiting, ...seconds.map(({ leastWaiting }) => leastWaiting));
+  const isBehind = least >= Math.max(2, QUEUE_SECONDS * (answered + wasted));
+  return { arriving, answered, wasted, waiting, abandoned, isBehind };
+}
