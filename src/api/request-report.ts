@@ -9,10 +9,31 @@ import type { TrafficTarget } from './traffic-targets';
  */
 export type FailureReason = 'refused' | 'timeout' | 'reset' | '5xx' | 'invalid';
 
+/** The time from a request's first attempt to its answer. Failed requests have none. */
+export interface AnswerTime {
+  readonly medianUs: number;
+  readonly p95Us: number;
+}
+
+/** A request counts once, whatever its number of attempts. Earlier simulator builds lack the optional fields. */
 export interface RequestCounts {
   /** Answered requests, by the image of the container that answered. */
   readonly answered: Readonly<Record<string, number>>;
   readonly failed: Readonly<Partial<Record<FailureReason, number>>>;
+  /** Absent if no request was answered. */
+  readonly time?: AnswerTime;
+  /** The attempts that have ended, including retries. Each counts in the second in which it was sent. */
+  readonly attempts?: number;
+  /** How long the clients wait for an attempt. */
+  readonly timeoutUs?: number;
+}
+
+export const MAX_LATEST_REQUESTS = 200;
+
+export interface RequestEnding {
+  /** The time to answer; absent if the request failed. */
+  readonly timeUs?: number;
+  readonly attempts: number;
 }
 
 export interface RequestFailure {
@@ -55,6 +76,11 @@ export interface RequestReport extends RequestCounts {
   readonly port: number;
   /** Requests per second; 0 after the traffic has stopped. */
   readonly rate: number;
+  readonly maxRate?: number;
+  readonly retries?: number;
+  readonly backoffUs?: number;
+  /** The requests that finished most recently, oldest first. */
+  readonly latest?: readonly RequestEnding[];
   /** Per-second request counts for the most recent seconds that had any requests, oldest first. */
   readonly seconds: readonly RequestSecond[];
   /** The paths of the most recent requests, oldest first. Absent if the cluster doesn't trace them. */
@@ -67,6 +93,21 @@ export interface RequestReport extends RequestCounts {
 
 export interface TargetReport extends Omit<RequestReport, 'targets'> {
   readonly target: TrafficTarget;
+}
+
+/** Nearest-rank percentiles. `countOf` says how many requests took each time. */
+export function answerTimeOf(
+  timesUs: readonly number[],
+  countOf: (us: number) => number = () => 1,
+): AnswerTime | undefined {
+  if (timesUs.length === 0) return undefined;
+  const sorted = timesUs.toSorted((a, b) => a - b);
+  const total = sorted.reduce((sum, us) => sum + countOf(us), 0);
+  const at = (percent: number) => {
+    let seen = 0;
+    return sorted.find((us) => 100 * (seen += countOf(us)) >= percent * total)!;
+  };
+  return { medianUs: at(50), p95Us: at(95) };
 }
 
 export function sumOfCounts(counts: Readonly<Record<string, number>> = {}): number {

@@ -1,5 +1,8 @@
 /** The targets of `chaos traffic add`, which sends requests to several parts of a stack at once. */
+import { SECOND_US } from '../lib/base';
 import { secondsWord, settingWords } from './apps';
+
+export const MAX_BACKOFF_US = 60 * SECOND_US;
 
 export interface TrafficTarget {
   readonly name: string;
@@ -20,6 +23,10 @@ export interface TrafficTarget {
   readonly expect?: readonly [number, number] | undefined;
   /** How long the client waits, in addition to `slowUs`; 2 seconds by default. */
   readonly timeoutUs?: number | undefined;
+  /** How often a failed request is sent again; 0 by default. */
+  readonly retries?: number | undefined;
+  /** The wait before the first retry, which doubles for each further one; 0 by default. */
+  readonly backoffUs?: number | undefined;
   /** How long a placeholder works on each request. Other servers respond at once. */
   readonly slowUs?: number | undefined;
   readonly keepAlive?: boolean | undefined;
@@ -37,6 +44,8 @@ export function trafficLine(target: TrafficTarget): string {
     path,
     expect: target.expect?.join('-'),
     timeout: secondsWord(target.timeoutUs),
+    retries: target.retries,
+    backoff: secondsWord(target.backoffUs),
     slow: secondsWord(target.slowUs),
     'keep-alive': target.keepAlive,
   });

@@ -59,6 +59,10 @@ export interface RequestCounts {
   readonly failed: Readonly<
     Partial<Record<'refused' | 'timeout' | 'reset' | '5xx' | 'invalid', number>>
   >;
+  /** The time from a request's first attempt to its answer, in microseconds. Absent if none was answered. */
+  readonly time?: { readonly medianUs: number; readonly p95Us: number };
+  /** The attempts that have ended, including retries. The other counts count a request once. */
+  readonly attempts: number;
 }
 
 /** Request counts since the generated traffic was started or its counters were reset. */
@@ -186,7 +190,7 @@ export class Swarm {
     await this.ask('wait', { ...body, ...(node && { node }) });
   }
 
-  /** Returns the counts of the requests that `chaos('traffic PORT RATE')` has sent. */
+  /** Returns the counts and times of the requests that `chaos('traffic PORT RATE')` has sent. */
   async traffic(): Promise<Traffic> {
     return JSON.parse(await this.fetch('traffic')) as Traffic;
   }

@@ -4,12 +4,12 @@ import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { FailureReason } from '../../api';
-import { TIMEOUT_US } from '../../sim/loop';
+import type { TrafficPlan } from '../../sim/loop';
 import { DETACHED } from '../cluster/command';
 
 const PROGRAM = readFileSync(fileURLToPath(new URL('sender.cjs', import.meta.url)), 'utf8');
-/** The limit on unfinished requests. It is reached only if the process that sends them (sender.cjs) stalls. */
-const PENDING_MAX = 100;
+/** The limit on open connections, since all students of a class share one host. */
+const PENDING_MAX = 1300;
 
 export interface HttpResult {
   /** The reason that the request failed; absent if it was answered. */
@@ -41,11 +41,12 @@ export class HttpClient {
     });
   }
 
-  get(address: string, port: number, path: string, done: (result: HttpResult) => void): void {
-    if (this.pending.size >= PENDING_MAX) return;
+  get(address: string, plan: TrafficPlan, done: (result: HttpResult) => void): void {
+    if (this.pending.size >= PENDING_MAX) return done({ reason: 'refused', isConnected: false });
+    const { port, path, timeoutUs } = plan;
     const id = ++this.lastId;
     this.pending.set(id, done);
-    const request = { id, address, port, path: escapePath(path), timeoutMs: TIMEOUT_US / 1000 };
+    const request = { id, address, port, path: escapePath(path), timeoutMs: timeoutUs / 1000 };
     this.child.stdin.write(`${JSON.stringify(request)}\n`);
   }
 

@@ -79,6 +79,22 @@ it.concurrent.each([
   expect(report.seconds[0]!.firstFailure).toMatchObject({ reason, why, where: 'web' });
 });
 
+it.concurrent('measures the time to answer', async () => {
+  const { report, status } = await send('/nc');
+  expect(report.time!.medianUs).toBeGreaterThan(0);
+  expect(status).toContain('time to answer: median ');
+});
+
+it.concurrent('retries after its timeout, and counts each request once', async () => {
+  const { traffic, run } = clusterAt(port);
+  run(`${port} 2 /timeout timeout=100ms retries=2 backoff=10ms`);
+  expect(run('rate 5')).toMatch(/^sending 5 .* \(timeout=100ms retries=2 backoff=10ms\)/);
+  await vi.waitUntil(() => traffic.report()!.latest!.length > 0, 20_000).finally(() => run('stop'));
+  const { latest = [], failed } = traffic.report()!;
+  expect(latest[0]).toEqual({ attempts: 3 });
+  expect(failed).toEqual({ timeout: latest.length });
+});
+
 it('explains a refused connection', async () => {
   const closed = await listen();
   await once(closed.server.close(), 'close');

@@ -9,6 +9,7 @@ import {
   CHECK_EVERY_US,
   Tally,
   entryNodes,
+  retryDelayUs,
   type ChaosNode,
   type TrafficPlan,
   type TrafficSource,
@@ -39,13 +40,22 @@ export interface TrafficTarget {
   scriptCommand(script: string): readonly string[];
 }
 
-interface Uncounted extends FinishedRequest {
+interface Attempt {
+  readonly plan: TrafficPlan;
+  /** 1 for the first attempt at a request. */
+  readonly number: number;
+  readonly firstSentAt: number;
   readonly sentAt: number;
   /**
    * The success and failure counters that were in use when the request was sent. Its result is added to
    * them.
    */
   readonly tally: Tally;
+}
+
+interface Uncounted extends FinishedRequest, Attempt {
+  /** False if the request is retried. */
+  readonly isLast: boolean;
 }
 
 /** Times in the report are microseconds since the Unix epoch. */
@@ -60,6 +70,8 @@ export class RealTraffic implements TrafficSource {
   private uncounted: Uncounted[] = [];
   private client: HttpClient | undefined;
   private timers: NodeJS.Timeout[] = [];
+  /** The failed attempts that wait for their retry. */
+  private readonly waiting = new Map<Uncounted, NodeJS.Timeout>();
   private countTimer: NodeJS.Timeout | undefined;
   private sent = 0;
 
@@ -82,10 +94,19 @@ export class RealTraffic implements TrafficSource {
     ];
   }
 
-  /** Stops sending requests. Those already in flight still finish and are counted. */
+  setRate(rate: number): void {
+    this.start({ ...this.plan!, rate });
+  }
+
+  /** Stops sending requests. Those already in flight still finish and are counted, but aren't retried. */
   stop(): void {
     this.plan &&= { ...this.plan, rate: 0 };
     this.timers.forEach(clearInterval);
+    for (const [attempt, timer] of this.waiting) {
+      clearTimeout(timer);
+      this.countSoon({ ...attempt, isLast: true });
+    }
+    this.waiting.clear();
     this.client?.close();
     this.client = undefined;
   }
@@ -95,7 +116,7 @@ export class RealTraffic implements TrafficSource {
   }
 
   report(): RequestReport | undefined {
-    return this.plan && this.tally.report(this.plan);
+    return this.plan && this.tally.report(this.plan, MAX_RATE);
   }
 
   private startClient(): HttpClient {
@@ -124,26 +145,38 @@ export class RealTraffic implements TrafficSource {
 
   private request(plan: TrafficPlan): void {
     const sentAt = nowUs();
+    this.send({ plan, number: 1, firstSentAt: sentAt, sentAt, tally: this.tally });
+  }
+
+  private send(attempt: Attempt): void {
+    const { plan, sentAt } = attempt;
     const entries = entryNodes(plan, this.target.nodes, this.passedAt, sentAt);
     const node = entries[this.sent++ % entries.length];
     if (!node) return this.stop();
-    const { tally } = this;
-    this.client?.get(node.config.address, plan.port, plan.path, (result) => {
-      if (tally === this.tally) this.finish(node, sentAt, result);
-    });
+    this.client?.get(node.config.address, plan, (result) => this.finish(node, attempt, result));
   }
 
-  private finish(node: TrafficNode, sentAt: number, result: HttpResult): void {
+  private finish(node: TrafficNode, attempt: Attempt, result: HttpResult): void {
+    const { plan, number, firstSentAt, tally } = attempt;
+    if (plan.port !== this.plan?.port) return;
     const finishedAt = nowUs();
     // Any response also counts as a passed load balancer health check. `check` looks only for published
     // ports, so it misses a server on the host network.
     if (!result.reason) this.passedAt.set(node, finishedAt);
     const entry = { entry: node.config.name, isEntryDown: node.power === 'off' };
-    this.uncounted.push({ ...result, ...entry, sentAt, finishedAt, tally: this.tally });
-    this.countSoon();
+    const delayUs = this.client && result.reason && retryDelayUs(plan, number, result.reason);
+    const ended = { ...result, ...entry, ...attempt, finishedAt, isLast: delayUs === undefined };
+    if (delayUs === undefined) return this.countSoon(ended);
+    const retry = () => {
+      this.waiting.delete(ended);
+      this.countSoon(ended);
+      this.send({ plan, number: number + 1, firstSentAt, sentAt: nowUs(), tally });
+    };
+    this.waiting.set(ended, setTimeout(retry, delayUs / 1000));
   }
 
-  private countSoon(): void {
+  private countSoon(...attempts: Uncounted[]): void {
+    this.uncounted.push(...attempts);
     this.countTimer ??= setTimeout(() => {
       void this.count()
         .catch(logged('chaos traffic'))
@@ -165,8 +198,10 @@ export class RealTraffic implements TrafficSource {
     const delay = nowUs() - batch[0]!.finishedAt;
     for (const request of batch) {
       const { path, outcome } = servers.follow(request, routes);
-      request.tally.add(request.sentAt, outcome);
-      request.tally.addPath({ ...path, at: path.at + delay });
+      const { tally, firstSentAt, finishedAt, number } = request;
+      tally.addAttempt(request.sentAt, request.plan.timeoutUs);
+      if (request.isLast) tally.add(firstSentAt, finishedAt, outcome, number);
+      tally.addPath({ ...path, at: path.at + delay });
     }
   }
 }

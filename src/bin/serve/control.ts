@@ -95,8 +95,8 @@ async function saveRun(host: SimulatedHost): Promise<Answer> {
 
 async function traffic(host: SimulatedHost): Promise<Answer> {
   const { requests } = await stateAt(host, (await host.clock()).now);
-  const { answered = {}, failed = {}, seconds = [] } = requests ?? {};
-  return good({ answered, failed, seconds });
+  const { answered = {}, failed = {}, seconds = [], time, attempts = 0 } = requests ?? {};
+  return good({ answered, failed, seconds, time, attempts });
 }
 
 async function why(host: SimulatedHost, query: URLSearchParams): Promise<Answer> {

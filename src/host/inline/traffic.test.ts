@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { sumOfCounts } from '../../api';
 import { SECOND_US } from '../../lib/base';
+import { parseCondition } from '../../sim/conditions';
 import { InlineCluster } from './inline-cluster';
 
 const SLOW_START = `--args "sh -c 'sleep 3; exec nginx -g \\"daemon off;\\"'"`;
@@ -136,14 +137,16 @@ test('the load balancer finds the node of a container, and 5xx responses fail', 
   const mount = '-v /root/site.conf:/etc/nginx/conf.d/default.conf';
   run(cluster, `docker run -d --name site -p 8080:80 ${mount} nginx:1.24; sleep 1`, 'node2');
   expect(withTraffic('8080 5', 2, cluster).requests()!.answered).toEqual({ 'nginx:1.24': 10 });
-  expect(withTraffic('8080 5 /bad', 1, cluster).chaos('traffic').text).toBe(
+  const { text } = withTraffic('8080 5 /bad', 1, cluster).chaos('traffic');
+  expect(text.replace(/[\d.]+[mu]s/g, 'TIME')).toBe(
     [
       'sending 5 requests per second to /bad on port 8080 through a load balancer',
       'answered: 10',
       '  nginx:1.24: 10',
       'failed: 5',
       '  5xx: 5',
-      'recent failure: site on node2 responded with HTTP status 503.\n',
+      'recent failure: site on node2 responded with HTTP status 503.',
+      'time to answer: median TIME, 95th percentile TIME\n',
     ].join('\n'),
   );
 });
@@ -164,6 +167,63 @@ test('a clone, a replay and single steps give the same run, also on slow and los
   }
 });
 
+describe.each([
+  ['PORT RATE', (port: number, settings: string) => `${port} 10 ${settings}`],
+  ['add', (port: number, settings: string) => `add web port=${port} rate=10 ${settings}`],
+])('chaos traffic %s', (_, line) => {
+  const holds = (cluster: InlineCluster, sentence: string) =>
+    parseCondition(sentence)!({ screens: {}, printed: {}, requests: cluster.requests() }).done;
+
+  test('retries after a doubling backoff, and counts each request once', () => {
+    const cluster = withTraffic(line(81, 'retries=2 backoff=1s'), 2.9);
+    expect(cluster.requests()!.failed).toEqual({});
+    cluster.runFor(2.1 * SECOND_US);
+    expect(sumOfCounts(cluster.requests()!.failed)).toBeCloseTo(20, -0.5);
+    expect(cluster.requests()!.seconds.at(-2)!.attempts).toBeCloseTo(30, -0.5);
+    expect(holds(cluster, 'the last 10 requests needed at least 30 attempts')).toBe(true);
+    expect(holds(cluster, 'the last 10 requests needed at least 31 attempts')).toBe(false);
+    expect(holds(cluster, '100% of the last 10 requests failed')).toBe(true);
+    expect(holds(cluster, '1% of the last 50 requests failed')).toBe(false);
+    expect(cluster.chaos('traffic stop').text).toMatch(/^attempts: \d+$/m);
+    cluster.runFor(0.1 * SECOND_US);
+    const { attempts } = cluster.requests()!;
+    cluster.runFor(3 * SECOND_US);
+    expect(cluster.requests()!.attempts).toBe(attempts);
+    expect(sumOfCounts(cluster.requests()!.failed)).toBeCloseTo(50, -0.5);
+  });
+
+  test('measures the time to answer from the first attempt', () => {
+    const cluster = swarm.clone();
+    run(cluster, 'docker pause $(docker ps -q)', 'node2');
+    withTraffic(line(80, 'timeout=250ms retries=10'), 4, cluster);
+    const { time, failed, seconds } = cluster.requests()!;
+    expect(failed).toEqual({});
+    expect(time!.p95Us).toBeGreaterThanOrEqual(250_000);
+    expect(seconds[1]!.timeoutUs).toBe(250_000);
+    expect(holds(cluster, '100% of the last 20 requests were answered within 3 seconds')).toBe(
+      true,
+    );
+    expect(holds(cluster, '95% of the last 20 requests were answered within 0.2 seconds')).toBe(
+      false,
+    );
+    expect(holds(cluster, '10% of the last 20 requests were not answered within 0.2 seconds')).toBe(
+      true,
+    );
+  });
+
+  test('keeps its counts and settings when the rate changes', () => {
+    const cluster = withTraffic('rate 20', 2, withTraffic(line(80, 'retries=1'), 2));
+    const { rate, retries, answered, targets } = cluster.requests()!;
+    expect({ rate, retries }).toEqual({ rate: 20, retries: 1 });
+    expect(sumOfCounts(targets?.[0]!.answered ?? answered)).toBeCloseTo(60, -0.8);
+    expect(holds(cluster, 'the clients send at least 20 requests per second')).toBe(true);
+    expect(cluster.chaos('traffic rate 5 shop').text).toContain('no such target: shop');
+    cluster.chaos('traffic stop');
+    const resumed = withTraffic('rate 5', 2, cluster).requests()!;
+    expect(sumOfCounts(resumed.answered)).toBeCloseTo(70, -0.8);
+  });
+});
+
 test('only the most recent seconds are kept, but the totals cover all', () => {
   const cluster = withTraffic('80 1', 400, new InlineCluster({ nodes: 1 }));
   expect(cluster.requests()!.failed).toEqual({ refused: 400 });
@@ -176,6 +236,14 @@ test.each([
   ['http 10', 'PORT must be a whole number from 1 to 65535, not "http"'],
   ['80', 'RATE'],
   ['80 10 on node9', 'node9'],
+  ['80 10 timeout=2m', 'invalid timeout "2m"; use a value such as 5s (at most 1m)'],
+  ['80 10 timeout=0s', 'invalid timeout "0s"'],
+  ['80 10 on node1 retries=11', 'invalid retries "11"; use a value such as 3 (at most 10)'],
+  ['add a port=80 retries=-1', 'invalid retries "-1"'],
+  ['add a port=80 backoff=61s', 'invalid backoff "61s"; use a value such as 500ms (at most 1m)'],
+  ['80 10 retry=1', 'unknown setting "retry"; use timeout, retries, backoff'],
+  ['rate 101', 'from 1 to 100, not "101"'],
+  ['rate 5', 'no traffic'],
   ['stop now', '"now"'],
 ])('"chaos traffic %s" is refused', (line, message) => {
   const { text, exitCode } = swarm.chaos(`traffic ${line}`);

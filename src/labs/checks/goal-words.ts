@@ -3,7 +3,7 @@
  * it.
  * The tables are keyed by the kind of a statement, and a test verifies that none is missing.
  */
-import { form, formatList, localized, plural, t } from '../../i18n';
+import { form, formatList, formatNumber, localized, plural, t } from '../../i18n';
 import { parseStatement } from '../../sim/conditions';
 import { REQUEST_GOALS, type Goals } from './request-words';
 import { failuresIn } from './survival-sentence';
@@ -307,6 +307,24 @@ const TRAFFIC: Goals = {
         ),
   'requests failed for 10 to 30 seconds': ([least, most]) =>
     t`Requests failed for ${least} to ${most} seconds`,
+  '95% of the last 50 requests were answered within 0.5 seconds': ([percent, n, not, time]) => {
+    const seconds = formatNumber(Number(time));
+    return not
+      ? t`${percent}% of the last ${n} requests were not answered within ${seconds} s`
+      : t`${percent}% of the last ${n} requests were answered within ${seconds} s`;
+  },
+  '80% of the last 50 requests failed': ([percent, n, how]) =>
+    how === 'failed'
+      ? t`${percent}% of the last ${n} requests failed`
+      : t`${percent}% of the last ${n} requests were answered`,
+  'the last 50 requests needed at least 150 attempts': ([n, attempts]) =>
+    t`The last ${n} requests needed at least ${attempts} attempts`,
+  'the clients send at least 24 requests per second': ([n]) =>
+    plural(
+      Number(n),
+      form`The clients send at least ${n} request per second`,
+      form`The clients send at least ${n} requests per second`,
+    ),
   'no request failed': () => t`No request failed`,
 };
 

@@ -3,7 +3,13 @@
  * Untranslated: check sentences are lab syntax, which `goalOf` words.
  */
 import { sumOfCounts } from '../../api';
-import { aboutContainer, serviceNamed, unless, type SENTENCES } from '../../sim/conditions';
+import {
+  LOAD_SENTENCES,
+  aboutContainer,
+  serviceNamed,
+  unless,
+  type SENTENCES,
+} from '../../sim/conditions';
 
 export const STATE_SENTENCES: typeof SENTENCES = [
   [
@@ -39,4 +45,5 @@ export const STATE_SENTENCES: typeof SENTENCES = [
       return unless(count >= Number(least) && count <= Number(most), { kind: 'outage', count });
     },
   ],
+  ...LOAD_SENTENCES,
 ];

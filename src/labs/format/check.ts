@@ -1,5 +1,11 @@
 /** Parser for checks: short, natural English sentences about the cluster. */
-import { ALL_CONDITIONS, DEMO_SENTENCES, parseStatement, SENTENCES } from '../../sim/conditions';
+import {
+  ALL_CONDITIONS,
+  DEMO_SENTENCES,
+  LOAD_SENTENCES,
+  parseStatement,
+  SENTENCES,
+} from '../../sim/conditions';
 import { commandCondition } from '../../sim/script';
 import { withNodeOn } from '../checks/absence';
 import { COMMAND_SENTENCES } from '../checks/command-sentences';
@@ -89,7 +95,7 @@ export function similarSentence(sentence: string): string | undefined {
   // of object.
   let best = SENTENCES.find(([example]) => example.startsWith(`${all[0]} `))?.[0];
   let most = 1;
-  for (const [example] of [...SENTENCES, ...DEMO_SENTENCES]) {
+  for (const [example] of [...SENTENCES, ...DEMO_SENTENCES, ...LOAD_SENTENCES]) {
     const words = example.split(' ');
     const common = words.filter((word) => own.has(word)).length;
     const score = common / Math.sqrt(words.length);

@@ -1,5 +1,5 @@
 /** The wording of checks: their goals, and the reasons why they don't pass yet. */
-import { form, language, plural, t, translated } from '../../i18n';
+import { form, formatNumber, language, plural, t, translated } from '../../i18n';
 import { word, type Wording } from '../../lib/base';
 import type { CheckResult, Reason } from '../../sim/conditions';
 import { commandCondition } from '../../sim/script';
@@ -18,6 +18,12 @@ const REASONS: Wording<Reason> = {
     plural(have, form`there is still ${have}`, form`there are still ${have}`),
   // translators: Requests.
   'requests-failed': ({ count }) => plural(count, form`${count} failed`, form`${count} failed`),
+  'request-rate': ({ count }) => t`the rate is ${count} per second`,
+  'answer-time': ({ count, of, p95Us }) => {
+    if (p95Us === undefined) return t`none was answered`;
+    const seconds = formatNumber(Math.ceil(p95Us / 10_000) / 100);
+    return t`${count} of ${of} answered, 95% of those within ${seconds} s`;
+  },
   'update-lost-requests': ({ count, name }) =>
     t`${count} failed; change the settings of ${name}, and update it again with --force`,
   'update-not-measured': ({ name }) =>

@@ -109,8 +109,13 @@ export const DEMO_SENTENCES: typeof SENTENCES = [
     'the last 10 requests were answered',
     /^the last (\d+) requests (were answered|failed)$/,
     ([n, how], { requests }) => {
-      const last = requests?.recent?.slice(-Number(n)) ?? [];
-      const matching = last.filter(({ failure }) => (failure !== undefined) === (how === 'failed'));
+      const failures =
+        requests?.latest?.map(({ timeUs }) => timeUs === undefined) ??
+        requests?.recent?.map(({ failure }) => failure !== undefined) ??
+        [];
+      const matching = failures
+        .slice(-Number(n))
+        .filter((isFailed) => isFailed === (how === 'failed'));
       return count(matching.length, Number(n));
     },
   ],

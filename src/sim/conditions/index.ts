@@ -1,4 +1,5 @@
 export { DEMO_SENTENCES } from './demo-sentences';
+export { LOAD_SENTENCES } from './load-sentences';
 export { parseCondition, parseStatement, ALL_CONDITIONS } from './parse';
 export type { Reason, Statement } from './reason';
 export {

@@ -1,6 +1,7 @@
 /** Parser for the conditions that lab checks and failure demos state about a cluster. */
 import { DEMO_SENTENCES } from './demo-sentences';
 import { GOSSIP_SENTENCES } from './gossip-sentences';
+import { LOAD_SENTENCES } from './load-sentences';
 import type { Statement } from './reason';
 import { SENTENCES } from './sentences';
 import type { CheckResult, LabView } from './view';
@@ -10,11 +11,11 @@ import { CONDITIONS } from './wait-conditions';
 const SENTENCE_MAX = 4000;
 
 export const ALL_CONDITIONS: typeof SENTENCES = [...SENTENCES, ...CONDITIONS, ...DEMO_SENTENCES];
-const WITH_GOSSIP: typeof SENTENCES = [...ALL_CONDITIONS, ...GOSSIP_SENTENCES];
+const FOR_DEMOS: typeof SENTENCES = [...ALL_CONDITIONS, ...GOSSIP_SENTENCES, ...LOAD_SENTENCES];
 
 export function parseStatement(
   sentence: string,
-  table = WITH_GOSSIP,
+  table = FOR_DEMOS,
 ): { statement: Statement; evaluate: (view: LabView) => CheckResult } | undefined {
   if (sentence.length > SENTENCE_MAX) return undefined;
   for (const [kind, pattern, evaluate] of table) {
@@ -24,5 +25,5 @@ export function parseStatement(
   return undefined;
 }
 
-export const parseCondition = (sentence: string, table = WITH_GOSSIP) =>
+export const parseCondition = (sentence: string, table = FOR_DEMOS) =>
   parseStatement(sentence, table)?.evaluate;

@@ -9,6 +9,14 @@ export interface Statement {
 export type Reason =
   | { readonly kind: 'too-few' | 'too-many'; readonly have: number; readonly want: number }
   | { readonly kind: 'requests-failed' | 'replicas' | 'outage'; readonly count: number }
+  | { readonly kind: 'request-rate'; readonly count: number }
+  /** How many of the last requests were answered, and the 95th percentile of their times. */
+  | {
+      readonly kind: 'answer-time';
+      readonly count: number;
+      readonly of: number;
+      readonly p95Us: number | undefined;
+    }
   | { readonly kind: 'update-settings'; readonly count: number; readonly order: string }
   | { readonly kind: 'update-lost-requests'; readonly count: number; readonly name: string }
   | { readonly kind: 'update-not-measured'; readonly name: string }

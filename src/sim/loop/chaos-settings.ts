@@ -1,5 +1,6 @@
-/** The `KEY=VALUE` arguments of `chaos app` and `chaos traffic add`. */
-import { SIGTERM_BEHAVIORS, parseCall, type AppBehavior, type TrafficTarget } from '../../api';
+/** The `KEY=VALUE` arguments of `chaos app` and `chaos traffic`. */
+import { MAX_BACKOFF_US, SIGTERM_BEHAVIORS, parseCall } from '../../api';
+import type { AppBehavior, TrafficTarget } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { ChaosError, parseDelay, type Words } from './chaos-words';
 
@@ -14,6 +15,9 @@ type Keys<Settings> = {
 
 const MAX_ITEMS = 64;
 const MAX_DURATION_US = 900 * SECOND_US;
+/** `chaos traffic PORT RATE` keeps a connection open for each request that waits. */
+const MAX_TIMEOUT_US = 60 * SECOND_US;
+const MAX_RETRIES = 10;
 
 const oneOf =
   <Word extends string>(words: readonly Word[]): Parser<Word> =>
@@ -31,9 +35,9 @@ const flag: Parser<boolean> = (word) => (/^(true|false)$/.test(word) ? word === 
 const port = upTo(65535);
 const name = matching(/^\w[\w.:-]{0,252}$/);
 
-function duration(word: string): number | undefined {
+function duration(word: string, maxUs = MAX_DURATION_US): number | undefined {
   const us = parseDelay(word) ?? -1;
-  return us >= 0 && us <= MAX_DURATION_US ? us : undefined;
+  return us >= 0 && us <= maxUs ? us : undefined;
 }
 
 const listOf =
@@ -47,6 +51,15 @@ function statuses(word: string): [number, number] | undefined {
   const [, low, high = low] = /^([2-5]\d\d)(?:-([2-5]\d\d))?$/.exec(word) ?? [];
   return Number(low) <= Number(high) ? [Number(low), Number(high)] : undefined;
 }
+
+const RETRY_KEYS: Keys<Pick<TrafficTarget, 'retries' | 'backoffUs'>> = {
+  retries: [
+    'retries',
+    `3 (at most ${MAX_RETRIES})`,
+    (word) => (word === '0' ? 0 : upTo(MAX_RETRIES)(word)),
+  ],
+  backoffUs: ['backoff', '500ms (at most 1m)', (word) => duration(word, MAX_BACKOFF_US)],
+};
 
 function readSettings<Settings>(words: Words, keys: Keys<Settings>): Partial<Settings> {
   const settings: Partial<Settings> = {};
@@ -81,6 +94,16 @@ export function readApp(words: Words): { service: string; change: Partial<AppBeh
   return { service, change };
 }
 
+export const readClientSettings = (words: Words) =>
+  readSettings<Pick<TrafficTarget, 'timeoutUs' | 'retries' | 'backoffUs'>>(words, {
+    timeoutUs: [
+      'timeout',
+      '5s (at most 1m)',
+      (word) => duration(word, MAX_TIMEOUT_US) || undefined,
+    ],
+    ...RETRY_KEYS,
+  });
+
 export function readTarget(words: Words, maxRate: number): TrafficTarget {
   const given = words.value('name', 'shop', matching(/^[^=]{1,300}$/));
   const settings = readSettings<Omit<TrafficTarget, 'name'>>(words, {
@@ -94,6 +117,7 @@ export function readTarget(words: Words, maxRate: number): TrafficTarget {
     timeoutUs: ['timeout', '5s (at most 15m)', (word) => duration(word) || undefined],
     slowUs: ['slow', '3s (at most 15m)', duration],
     keepAlive: ['keep-alive', 'true', flag],
+    ...RETRY_KEYS,
   });
   const { protocol, host, path = '/', expect, slowUs, keepAlive } = settings;
   if (!settings.port) throw new ChaosError('missing port, such as port=80');

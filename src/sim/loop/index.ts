@@ -2,7 +2,7 @@ export { Deliveries, describeAction } from './agenda';
 export { Chaos, type ChaosEffect, type ChaosMemory, type ChaosNode, type Fault } from './chaos';
 export { CHECK_EVERY_US, entryNodes, type TrafficPlan } from './clients/balancer';
 export type { TrafficSource } from './clients/command';
-export { TIMEOUT_US } from './clients/request';
+export { retryDelayUs } from './clients/retries';
 export { Tally } from './clients/tally';
 export { Trail } from './clients/trail';
 export { SimulationLoop, type ChaosAnswer } from './simulation-loop';

@@ -1,6 +1,12 @@
 /** The load balancer of `chaos traffic`, for simulated and real clusters alike. */
 import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
+import type { ClientSettings } from './retries';
 
+/**
+ * The maximum requests per second. Every request is simulated packet by packet, so more would slow the simulation
+ * down.
+ */
+export const MAX_RATE = 100;
 export const CHECK_EVERY_US = 2 * SECOND_US;
 /**
  * How long a node counts as healthy after a successful health check. A node that misses two checks in a row
@@ -8,7 +14,7 @@ export const CHECK_EVERY_US = 2 * SECOND_US;
  */
 const HEALTHY_FOR_US = 2 * CHECK_EVERY_US + 100 * MILLISECOND_US;
 
-export interface TrafficPlan {
+export interface TrafficPlan extends ClientSettings {
   readonly port: number;
   readonly rate: number;
   readonly path: string;

@@ -3,7 +3,7 @@
  * Their packets take the same path through a node as any other, and their links never fail.
  *
  * By default they reach the cluster through a load balancer, as Docker recommends for the routing mesh. It sends
- * requests round-robin to the nodes that recently passed a health check, and it doesn't retry. The health check
+ * requests round-robin to the nodes that recently passed a health check, and leaves retries to the clients. The health check
  * only tests whether the node publishes the port; a real load balancer such as HAProxy would connect all the way
  * to a task.
  *
@@ -26,9 +26,10 @@ import { ChaosError } from '../chaos-words';
 import type { Lan } from '../lan';
 import type { NodeOutput } from '../entry';
 import type { NodeEntry } from '../node-table';
-import { CHECK_EVERY_US, entryNodes, type TrafficPlan } from './balancer';
-import { MAX_RATE, type TrafficSource } from './command';
-import { Request, TIMEOUT_US, type Exchange, type Ticket, type Wire } from './request';
+import { CHECK_EVERY_US, MAX_RATE, entryNodes, type TrafficPlan } from './balancer';
+import type { TrafficSource } from './command';
+import { Request, type Exchange, type Ticket, type Wire } from './request';
+import { retryDelayUs } from './retries';
 import { Stream, rateOf } from './stream';
 import { Tally } from './tally';
 import { Trail } from './trail';
@@ -54,21 +55,28 @@ const SENDER = -1;
 const STALE_US = 10 * MILLISECOND_US;
 const MAX_TOTAL_RATE = 400;
 
-const plainExchanges = oncePer(({ path, port }: TrafficPlan) =>
+const plainExchanges = oncePer(({ path, port, timeoutUs }: TrafficPlan) =>
   memoized(64, (address: string): Exchange =>
     Object.freeze({
       text: encodeUtf8(
         `GET ${path} HTTP/1.1\r\nHost: ${address}:${port}\r\nUser-Agent: chaos-traffic\r\nConnection: close\r\n\r\n`,
       ),
-      timeoutUs: TIMEOUT_US,
+      timeoutUs,
       expect: [0, 499] as const,
       keepAlive: false,
     }),
   ),
 );
 
+/** A request's attempts up to this one, and the time of the first. */
+const progressOf = ({ earlier, sentAt }: Ticket) => ({
+  attempts: (earlier?.attempts ?? 0) + 1,
+  sentAt: earlier?.sentAt ?? sentAt,
+});
+
 type ClientEvent =
   | { readonly kind: 'due'; readonly stream: Stream }
+  | { readonly kind: 'retry'; readonly ticket: Ticket; readonly failure: RequestFailure }
   /** The node, or its daemon, has lost the connections that it was forwarding. */
   | { readonly kind: 'restarted'; readonly node: number }
   | { readonly kind: 'down'; readonly node: number }
@@ -95,6 +103,8 @@ export class Clients implements Wire, TrafficSource {
   private cause = 0;
   private firstAt = 0;
   private sent = 0;
+  /** Counts the attempts, to choose nodes round-robin. */
+  private turn = 0;
   private requestAt = Infinity;
   private checkAt = Infinity;
   private lastFlow = 0;
@@ -121,13 +131,31 @@ export class Clients implements Wire, TrafficSource {
     }
     this.plan = plan;
     this.cause = cause;
-    this.sent = 0;
+    this.sent = this.turn = 0;
     this.firstAt = this.requestAt = this.now + FIRST_REQUEST_US;
     this.checkAt = plan.nodes.length === 0 ? this.now : Infinity;
   }
 
-  /** Adds a target, or replaces the one with its name. The first target replaces all earlier traffic. */
-  add(target: TrafficTarget, cause: number): void {
+  targetNames(): string[] {
+    return [...this.streams.keys()];
+  }
+
+  setRate(rate: number, cause: number, name?: string): void {
+    const stream = this.streams.get(name ?? '');
+    if (stream) return this.add({ ...stream.target, rate }, cause, stream.tally);
+    const plan = { ...this.plan!, rate };
+    if (this.plan!.rate === 0) return this.start(plan, cause);
+    this.plan = plan;
+    this.sent = 0;
+    this.firstAt = Math.min(this.requestAt, this.now + Math.floor(SECOND_US / rate));
+    this.requestAt = this.firstAt;
+  }
+
+  /**
+   * Adds a target, or replaces the one with its name. The first target replaces all earlier traffic, unless it
+   * continues the counts in `kept`.
+   */
+  add(target: TrafficTarget, cause: number, kept?: Tally): void {
     const { streams } = this;
     const others = [...streams.values()].filter(
       (each) => !each.isStopped && each.target.name !== target.name,
@@ -138,26 +166,25 @@ export class Clients implements Wire, TrafficSource {
         `all targets together can get at most ${MAX_TOTAL_RATE} requests per second`,
         1,
       );
-    if (others.length === 0) {
+    if (others.length === 0 && !kept) {
       this.stop();
       this.reset();
       streams.clear();
     }
-    const old = streams.get(target.name);
-    if (old) old.isStopped = true;
-    const stream = new Stream(target, this.now);
+    streams.get(target.name)?.stop();
+    const stream = new Stream(target, this.now, kept);
     streams.set(target.name, stream);
     this.events.push(stream.nextAt(), { kind: 'due', stream });
-    this.plan = { port: (others[0] ?? stream).target.port, rate, path: '/', nodes: [] };
+    this.plan = { ...(others[0] ?? stream).plan, rate };
     this.cause = cause;
     this.reported = undefined;
   }
 
-  /** Stops sending requests. Those already in flight still finish and are counted. */
+  /** Stops sending requests. Those already in flight still finish and are counted, but aren't retried. */
   stop(): void {
     this.plan &&= { ...this.plan, rate: 0 };
     this.requestAt = this.checkAt = Infinity;
-    for (const stream of this.streams.values()) stream.isStopped = true;
+    for (const stream of this.streams.values()) stream.stop();
   }
 
   /** Clears the counts. Requests in flight don't count anymore. */
@@ -167,7 +194,7 @@ export class Clients implements Wire, TrafficSource {
   }
 
   report(): RequestReport | undefined {
-    const totals = this.plan && this.tally.report(this.plan);
+    const totals = this.plan && this.tally.report(this.plan, MAX_RATE);
     if (!totals || this.streams.size === 0) return totals;
     if (this.reported?.totals !== totals) {
       const targets = Array.from(this.streams.values(), (stream) => stream.report());
@@ -240,18 +267,38 @@ export class Clients implements Wire, TrafficSource {
   finished(request: Request, reason: FailureReason | undefined): void {
     const { trail, ticket } = request;
     const { stream } = ticket;
-    if (stream && reason && this.retries(request, stream, reason)) return;
+    if (stream && reason && this.redirects(request, stream, reason)) return;
     if (request.isIdle) stream?.idle.push(request);
-    this.count(ticket, reason ? this.failureOf(request, reason) : trail.image);
+    this.attempted(ticket, reason ? this.failureOf(request, reason) : trail.image);
     ticket.tally.addPath(trail.path(this.now, reason));
   }
 
   // --- private helpers
 
-  private count({ tally, stream, sentAt }: Ticket, outcome: string | RequestFailure): void {
-    if (tally !== this.tally) return;
-    tally.add(sentAt, outcome);
-    stream?.tally.add(sentAt, outcome);
+  private talliesOf({ tally, stream }: Ticket): Tally[] {
+    if (tally !== this.tally) return [];
+    return stream ? [tally, stream.tally] : [tally];
+  }
+
+  private attempted(ticket: Ticket, outcome: string | RequestFailure): void {
+    const { sentAt, exchange, plan } = ticket;
+    for (const tally of this.talliesOf(ticket)) tally.addAttempt(sentAt, exchange.timeoutUs);
+    if (typeof outcome === 'string') return this.count(ticket, outcome);
+    const delayUs = retryDelayUs(plan, progressOf(ticket).attempts, outcome.reason);
+    if (delayUs === undefined || this.plan!.rate === 0) return this.count(ticket, outcome);
+    this.events.push(this.now + Math.max(1, delayUs), { kind: 'retry', ticket, failure: outcome });
+  }
+
+  private count(ticket: Ticket, outcome: string | RequestFailure): void {
+    const { sentAt, attempts } = progressOf(ticket);
+    for (const tally of this.talliesOf(ticket)) tally.add(sentAt, this.now, outcome, attempts);
+  }
+
+  private retry(failed: Ticket, failure: RequestFailure): void {
+    if (this.plan!.rate === 0) return this.count(failed, failure);
+    const ticket = { ...failed, sentAt: this.now, skipped: [], earlier: progressOf(failed) };
+    if (ticket.stream) this.sendTo(ticket.stream, ticket);
+    else if (!this.sendPlain(ticket)) this.count(failed, failure);
   }
 
   private failureOf(
@@ -291,8 +338,8 @@ export class Clients implements Wire, TrafficSource {
     return connected.length > 0 ? connected : up;
   }
 
-  /** Sends a request again if its failure wasn't the stack's. */
-  private retries(
+  /** Sends an attempt again if its failure wasn't the stack's. */
+  private redirects(
     { trail, ticket, node, offset, reader }: Request,
     stream: Stream,
     reason: FailureReason,
@@ -315,13 +362,17 @@ export class Clients implements Wire, TrafficSource {
   private requestFor(stream: Stream): void {
     if (stream.isStopped) return;
     this.events.push(stream.nextAt(), { kind: 'due', stream });
-    const ticket = { exchange: stream.exchange, sentAt: this.now, tally: this.tally, stream };
+    const { exchange, plan } = stream;
+    this.sendTo(stream, { exchange, plan, sentAt: this.now, tally: this.tally, stream });
+  }
+
+  private sendTo(stream: Stream, ticket: Ticket): void {
     for (let kept = stream.idle.pop(); kept; kept = stream.idle.pop())
       if (kept.isIdle && !kept.isClosed && this.usableNodes().includes(this.lan.node(kept.node)!))
         return kept.reuse(ticket);
     if (this.dispatch(stream, ticket)) return;
     const where = this.cluster.nodes[0]?.config.name ?? '';
-    this.count(ticket, {
+    this.attempted(ticket, {
       at: this.now,
       reason: 'timeout',
       where,
@@ -352,6 +403,7 @@ export class Clients implements Wire, TrafficSource {
 
   private handle(event: ClientEvent): void {
     if (event.kind === 'due') return this.requestFor(event.stream);
+    if (event.kind === 'retry') return this.retry(event.ticket, event.failure);
     if (event.kind === 'restarted') {
       for (const request of Array.from(this.open.values()))
         if (request.node === event.node && !request.trail.endsAtEntry) request.entryDown();
@@ -395,13 +447,19 @@ export class Clients implements Wire, TrafficSource {
   }
 
   private request(plan: TrafficPlan): void {
-    const { rate } = plan;
+    this.requestAt = this.firstAt + Math.floor((++this.sent * SECOND_US) / plan.rate);
+    if (!this.sendPlain({ plan, sentAt: this.now, tally: this.tally })) this.stop();
+  }
+
+  /** Sends an attempt of `chaos traffic PORT RATE` to the next node. Returns false if there is none. */
+  private sendPlain(ticket: Omit<Ticket, 'exchange'>): boolean {
+    const { plan } = ticket;
     const entries = entryNodes(plan, this.cluster.nodes, this.passedAt, this.now);
-    const node = entries[this.sent++ % entries.length];
-    this.requestAt = this.firstAt + Math.floor((this.sent * SECOND_US) / rate);
-    if (!node) return this.stop();
+    const node = entries[this.turn++ % entries.length];
+    if (!node) return false;
     const exchange = plainExchanges(plan)(node.config.address);
-    this.openRequest(node, plan, { exchange, sentAt: this.now, tally: this.tally });
+    this.openRequest(node, plan, { ...ticket, exchange });
+    return true;
   }
 
   private packet(prefix: string, { config }: NodeEntry, port: number, service?: string): NetPacket {

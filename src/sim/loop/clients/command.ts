@@ -1,16 +1,17 @@
 /** The `chaos traffic` command. Traffic is not a fault, so `chaos undo` and `chaos mend` leave it alone. */
 import { SECOND_US } from '../../../lib/base';
-import { sumOfCounts, type RequestReport, type TrafficTarget } from '../../../api';
-import { readTarget } from '../chaos-settings';
-import { ChaosError, Words } from '../chaos-words';
-import { CHECK_EVERY_US, type TrafficPlan } from './balancer';
-import { TIMEOUT_US } from './request';
+import {
+  settingWords,
+  sumOfCounts,
+  type AnswerTime,
+  type RequestReport,
+  type TrafficTarget,
+} from '../../../api';
+import { readClientSettings, readTarget } from '../chaos-settings';
+import { ChaosError, Words, formatDelay } from '../chaos-words';
+import { CHECK_EVERY_US, MAX_RATE, type TrafficPlan } from './balancer';
+import { TIMEOUT_US, clientSettings } from './retries';
 
-/**
- * The maximum requests per second. Every request is simulated packet by packet, so more would slow the simulation
- * down.
- */
-export const MAX_RATE = 100;
 const MAX_PORT = 65535;
 
 /** The clients that send the requests, whether simulated or real. */
@@ -20,14 +21,20 @@ export interface TrafficSource {
   readonly plan: TrafficPlan | undefined;
   start(plan: TrafficPlan, cause: number): void;
   add?(target: TrafficTarget, cause: number): void;
+  targetNames?(): readonly string[];
+  /** Changes the rate alone: of the target with this name, if there are targets. */
+  setRate(rate: number, cause: number, name?: string): void;
   stop(): void;
   reset(): void;
   report(): RequestReport | undefined;
 }
 
-const USAGE = `usage: chaos traffic PORT RATE [/PATH] [on NODE...]
+const USAGE = `usage: chaos traffic PORT RATE [/PATH] [KEY=VALUE...] [on NODE...]
        chaos traffic add NAME port=PORT [KEY=VALUE...]
+       chaos traffic rate RATE [NAME]
        chaos traffic [status|stop|reset]`;
+
+const NO_TRAFFIC = 'no traffic; start it with "chaos traffic PORT RATE"';
 
 export const TRAFFIC_ROW = [
   'traffic PORT RATE',
@@ -38,7 +45,11 @@ export const trafficHelp = (maxRate = MAX_RATE): string => `${USAGE}
 
 Sends RATE HTTP requests per second (1 to ${maxRate}) to a published port, from outside
 the cluster. A request fails if it is refused or reset, gets a 5xx status, or
-takes more than ${TIMEOUT_US / SECOND_US} seconds.
+takes more than ${TIMEOUT_US / SECOND_US} seconds. These keys change how the clients behave:
+
+  timeout=5s     how long they wait for each attempt
+  retries=3      how often they send a failed request again (default: 0)
+  backoff=500ms  their wait before the first retry, which then doubles
 
 A load balancer spreads the requests over the nodes that publish the port. It
 checks them every ${CHECK_EVERY_US / SECOND_US} seconds, and skips a node that missed two checks. With "on",
@@ -46,8 +57,9 @@ the requests go straight to the named nodes, even if they are down.
 
   add     add one of several targets, behind a load balancer that never picks a
           bad node. Keys: service, rate, protocol, host, path, expect, timeout,
-          slow, keep-alive
-  status  print the counts (default)
+          retries, backoff, slow, keep-alive
+  rate    change only the rate, and keep the counts
+  status  print the counts and the time to answer (default)
   stop    stop sending requests
   reset   clear the counts
 `;
@@ -67,8 +79,9 @@ export function trafficCommand(
     clients.add(target, cause);
     return `sending requests to ${target.name}\n`;
   }
+  if (first === 'rate') return changeRate(clients, new Words(rest.slice(1), names, USAGE), cause);
   if (!['status', 'stop', 'reset'].includes(first)) {
-    const plan = parsePlan(new Words(rest, names, USAGE), clients.maxRate);
+    const plan = parsePlan(rest, names, clients.maxRate);
     clients.start(plan, cause);
     return `${describePlan(plan)}\n`;
   }
@@ -81,13 +94,35 @@ export function trafficCommand(
   return status(clients);
 }
 
-function parsePlan(words: Words, maxRate: number): TrafficPlan {
+function changeRate(clients: TrafficSource, words: Words, cause: number): string {
+  const rate = takeRate(words, clients.maxRate);
+  const given = words.peek() && words.take('NAME');
+  words.end();
+  if (!clients.plan) throw new ChaosError(NO_TRAFFIC, 1);
+  const targets = clients.targetNames?.() ?? [];
+  const name = given ?? (targets.length === 1 ? targets[0] : undefined);
+  if (name === undefined && targets.length > 0)
+    throw new ChaosError(`name one of the targets after the rate: ${targets.join(', ')}`);
+  if (name !== undefined && !targets.includes(name))
+    throw new ChaosError(`no such target: ${name}`, 1);
+  clients.setRate(rate, cause, name);
+  return `${name ? `sending ${perSecond(rate)} to ${name}` : describePlan(clients.plan)}\n`;
+}
+
+const takeRate = (words: Words, maxRate: number) =>
+  wholeNumber(words.take('RATE'), 'RATE (requests per second)', maxRate);
+
+function parsePlan(all: readonly string[], names: readonly string[], maxRate: number): TrafficPlan {
+  const isSetting = (word: string, i: number) => i >= 2 && /^[\w-]+=/.test(word);
+  const positional = all.filter((word, i) => !isSetting(word, i));
+  const words = new Words(positional, names, USAGE);
   const port = wholeNumber(words.take('PORT'), 'PORT', MAX_PORT);
-  const rate = wholeNumber(words.take('RATE'), 'RATE (requests per second)', maxRate);
+  const rate = takeRate(words, maxRate);
   const path = words.peek()?.startsWith('/') ? words.take('PATH') : '/';
   const nodes = words.skip('on') ? words.nodes() : [];
   words.end();
-  return { port, rate, path, nodes };
+  const settings = readClientSettings(new Words(all.filter(isSetting), names, USAGE));
+  return { port, rate, path, nodes, ...clientSettings(settings) };
 }
 
 function wholeNumber(word: string, name: string, max: number): number {
@@ -95,16 +130,25 @@ function wholeNumber(word: string, name: string, max: number): number {
   throw new ChaosError(`${name} must be a whole number from 1 to ${max}, not "${word}"\n${USAGE}`);
 }
 
-function describePlan({ port, rate, path, nodes }: TrafficPlan): string {
+const perSecond = (rate: number) => `${rate} ${rate === 1 ? 'request' : 'requests'} per second`;
+
+function describePlan(plan: TrafficPlan): string {
+  const { port, rate, path, nodes, timeoutUs, retries, backoffUs } = plan;
   if (rate === 0) return `traffic to port ${port} is stopped`;
   const target = `${path === '/' ? '' : `${path} on `}port ${port}`;
   const entry = nodes.length === 0 ? 'through a load balancer' : `on ${nodes.join(', ')}`;
-  return `sending ${rate} ${rate === 1 ? 'request' : 'requests'} per second to ${target} ${entry}`;
+  const settings = settingWords({
+    timeout: timeoutUs === TIMEOUT_US ? undefined : formatDelay(timeoutUs),
+    retries: retries || undefined,
+    backoff: backoffUs ? formatDelay(backoffUs) : undefined,
+  });
+  const how = settings.length > 0 ? ` (${settings.join(' ')})` : '';
+  return `sending ${perSecond(rate)} to ${target} ${entry}${how}`;
 }
 
 function status(clients: TrafficSource): string {
   const report = clients.report();
-  if (!report) return 'no traffic; start it with "chaos traffic PORT RATE"\n';
+  if (!report) return `${NO_TRAFFIC}\n`;
   if (!report.targets) return describeCounts(describePlan(clients.plan!), report);
   return report.targets
     .map((each) =>
@@ -118,17 +162,24 @@ function status(clients: TrafficSource): string {
     .join('\n');
 }
 
+const describeTime = ({ medianUs, p95Us }: AnswerTime) =>
+  `time to answer: median ${formatDelay(medianUs)}, 95th percentile ${formatDelay(p95Us)}`;
+
 function describeCounts(heading: string, report: RequestReport): string {
   const section = (title: string, counts: Readonly<Record<string, number>>) => [
     `${title}: ${sumOfCounts(counts)}`,
     ...Object.entries(counts).map(([name, count]) => `  ${name}: ${count}`),
   ];
   const recent = report.seconds.findLast(({ firstFailure }) => firstFailure)?.firstFailure;
+  const { time, attempts = 0, answered, failed } = report;
+  const isRetried = attempts > sumOfCounts(answered) + sumOfCounts(failed);
   return [
     heading,
-    ...section('answered', report.answered),
-    ...section('failed', report.failed),
+    ...section('answered', answered),
+    ...section('failed', failed),
     ...(recent ? [`recent failure: ${recent.why}`] : []),
+    ...(time ? [describeTime(time)] : []),
+    ...(isRetried ? [`attempts: ${attempts}`] : []),
     '',
   ].join('\n');
 }

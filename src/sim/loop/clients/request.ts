@@ -4,11 +4,11 @@
  */
 import { MILLISECOND_US, NO_BYTES, SECOND_US, oncePer } from '../../../lib/base';
 import { HttpReader, type FailureReason, type NetPacket, type Segment } from '../../../api';
+import type { TrafficPlan } from './balancer';
 import type { Stream } from './stream';
 import type { Tally } from './tally';
 import type { Trail } from './trail';
 
-export const TIMEOUT_US = 2 * SECOND_US;
 /** Linux's first retransmission timeouts, for a SYN and for data. */
 const SYN_AGAIN_US = SECOND_US;
 const DATA_AGAIN_US = 200 * MILLISECOND_US;
@@ -43,13 +43,16 @@ export interface Exchange {
   readonly keepAlive: boolean;
 }
 
-/** One request, which the load balancer may take to several nodes. */
+/** One attempt at a request, which the load balancer may take to several nodes. */
 export interface Ticket {
   readonly exchange: Exchange;
   readonly sentAt: number;
   /** The counts that were current when the request was sent. */
   readonly tally: Tally;
+  readonly plan: TrafficPlan;
   readonly stream?: Stream;
+  /** Set for a retry: the number of failed attempts, and when the first was sent. */
+  readonly earlier?: { readonly attempts: number; readonly sentAt: number };
   /** The indexes of the nodes that couldn't take the request. */
   readonly skipped?: readonly number[];
 }

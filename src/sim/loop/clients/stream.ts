@@ -1,7 +1,9 @@
 /** The requests to one target of `chaos traffic add`: their content, their schedule and their counts. */
 import { APP_HEADERS, STACK_AGENT, type TargetReport, type TrafficTarget } from '../../../api';
 import { NO_BYTES, RandomStream, SECOND_US, encodeUtf8 } from '../../../lib/base';
-import { TIMEOUT_US, type Exchange, type Request } from './request';
+import { MAX_RATE, type TrafficPlan } from './balancer';
+import type { Exchange, Request } from './request';
+import { TIMEOUT_US, clientSettings } from './retries';
 import { Tally } from './tally';
 
 const DEFAULT_RATE = 2;
@@ -29,22 +31,33 @@ function exchangeOf(target: TrafficTarget): Exchange {
 
 export class Stream {
   readonly exchange: Exchange;
-  tally = new Tally();
+  /** The rate is 0 once the stream has been stopped. */
+  plan: TrafficPlan;
   /** The kept-alive connections that may take another request. */
   readonly idle: Request[] = [];
   /** Counts the connection attempts, to choose nodes round-robin. */
   turn = 0;
-  isStopped = false;
   private slot: number;
   private readonly random: RandomStream;
 
   constructor(
     readonly target: TrafficTarget,
     now: number,
+    public tally = new Tally(),
   ) {
     this.exchange = exchangeOf(target);
+    const settings = clientSettings({ ...target, timeoutUs: this.exchange.timeoutUs });
+    this.plan = { ...settings, port: target.port, rate: rateOf(target), path: '/', nodes: [] };
     this.slot = Math.ceil((now * rateOf(target)) / SECOND_US);
     this.random = new RandomStream(this.slot, target.name);
+  }
+
+  get isStopped(): boolean {
+    return this.plan.rate === 0;
+  }
+
+  stop(): void {
+    this.plan = { ...this.plan, rate: 0 };
   }
 
   /**
@@ -58,14 +71,14 @@ export class Stream {
   }
 
   report(): TargetReport {
-    const { target } = this;
-    const plan = { port: target.port, rate: this.isStopped ? 0 : rateOf(target) };
+    const { target, plan } = this;
     return Object.freeze({
-      ...plan,
+      port: plan.port,
+      rate: plan.rate,
       answered: {},
       failed: {},
       seconds: [],
-      ...this.tally.report(plan),
+      ...this.tally.report(plan, MAX_RATE),
       target,
     });
   }

@@ -1,6 +1,9 @@
-/** Request counts: totals, and a bounded history with one entry per second. */
+/** Request counts and times: totals, and a bounded history with one entry per second. */
 import { SECOND_US, deepFreeze, english } from '../../../lib/base';
-import type { RequestFailure, RequestPath, RequestReport, RequestSecond } from '../../../api';
+import { MAX_LATEST_REQUESTS, answerTimeOf } from '../../../api';
+import type { RequestEnding, RequestFailure, RequestPath } from '../../../api';
+import type { RequestReport, RequestSecond } from '../../../api';
+import type { ClientSettings } from './retries';
 
 const MAX_SECONDS = 300;
 const MAX_PATHS = 24;
@@ -14,73 +17,131 @@ const OTHER_IMAGES = english`other images`;
  */
 type Outcome = string | RequestFailure;
 
-/** Counts by image and by failure reason. */
+type Sending = ClientSettings & Pick<RequestReport, 'port' | 'rate'>;
+
+/** Three significant digits, so that the times of any number of requests take little memory. */
+function rounded(us: number): number {
+  let unit = 10;
+  while (us >= 1000 * unit) unit *= 10;
+  return Math.round(us / unit) * unit;
+}
+
+/** Counts by image, by failure reason and by time to answer. */
 class Counts {
   readonly answered = new Map<string, number>();
   private readonly failed = new Map<string, number>();
+  private readonly times = new Map<number, number>();
+  private attempts = 0;
+  private timeoutUs = 0;
   private firstFailure: RequestFailure | undefined;
   private shown: RequestSecond | undefined;
 
   constructor(readonly second = 0) {}
 
-  add(outcome: Outcome): void {
+  addAttempt(timeoutUs: number): void {
     this.shown = undefined;
-    if (typeof outcome === 'string') return increment(this.answered, outcome);
-    increment(this.failed, outcome.reason);
-    this.firstFailure ??= outcome;
+    this.attempts++;
+    this.timeoutUs = Math.max(this.timeoutUs, timeoutUs);
+  }
+
+  add(outcome: Outcome, timeUs: number): void {
+    this.shown = undefined;
+    if (typeof outcome === 'string') {
+      increment(this.answered, outcome);
+      increment(this.times, timeUs);
+    } else {
+      increment(this.failed, outcome.reason);
+      this.firstFailure ??= outcome;
+    }
   }
 
   /** Returns the same object until a count changes. */
   report(): RequestSecond {
-    return (this.shown ??= deepFreeze({
+    if (this.shown) return this.shown;
+    const time = answerTimeOf([...this.times.keys()], (us) => this.times.get(us)!);
+    return (this.shown = deepFreeze({
       ...(this.firstFailure && { firstFailure: this.firstFailure }),
       second: this.second,
       answered: Object.fromEntries(this.answered),
       failed: Object.fromEntries(this.failed),
+      ...(time && { time }),
+      attempts: this.attempts,
+      timeoutUs: this.timeoutUs,
     }));
   }
 }
 
-function increment(counts: Map<string, number>, key: string): void {
+function increment<Key>(counts: Map<Key, number>, key: Key): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
 }
 
 export class Tally {
   private readonly totals = new Counts();
   private readonly seconds: Counts[] = [];
-  private lastReport: RequestReport | undefined;
-  /** The paths of the most recent requests, which the page draws. */
+  private last: { sending: Sending; totals: RequestSecond; report: RequestReport } | undefined;
+  /** The paths of the most recent attempts, which the page draws. */
   private readonly recent: RequestPath[] = [];
+  private readonly latest: RequestEnding[] = [];
 
   addPath(path: RequestPath): void {
     if (this.recent.push(Object.freeze(path)) > MAX_PATHS) this.recent.shift();
   }
 
-  add(sentAt: number, given: Outcome): void {
+  /** Counts an attempt that has ended. */
+  addAttempt(sentAt: number, timeoutUs: number): void {
+    this.totals.addAttempt(timeoutUs);
+    this.secondOf(sentAt).addAttempt(timeoutUs);
+  }
+
+  /** Counts a request whose last attempt has ended. `sentAt` is the time of its first one. */
+  add(sentAt: number, endedAt: number, given: Outcome, attempts: number): void {
     const outcome = typeof given === 'string' ? this.imageKey(given) : given;
-    this.totals.add(outcome);
-    const second = Math.floor(sentAt / SECOND_US);
-    const { seconds } = this;
-    // Search backward for the second in which the request was sent, since a slow request can finish after
-    // requests that were sent later.
-    let index = seconds.findLastIndex((entry) => entry.second <= second);
-    if (seconds[index]?.second !== second) seconds.splice(++index, 0, new Counts(second));
-    seconds[index]!.add(outcome);
-    if (seconds.length > MAX_SECONDS) seconds.shift();
+    const us = rounded(endedAt - sentAt);
+    this.totals.add(outcome, us);
+    this.secondOf(sentAt).add(outcome, us);
+    const ending = Object.freeze({ ...(typeof given === 'string' && { timeUs: us }), attempts });
+    if (this.latest.push(ending) > MAX_LATEST_REQUESTS) this.latest.shift();
   }
 
   /**
    * Returns the traffic statistics, or undefined if there are none. The same object is returned until the
-   * statistics change.
+   * statistics or `sending` change.
    */
-  report({ port, rate }: Pick<RequestReport, 'port' | 'rate'>): RequestReport | undefined {
+  report(sending: Sending, maxRate: number): RequestReport | undefined {
+    const { port, rate, timeoutUs, retries, backoffUs } = sending;
     if (rate === 0 && this.seconds.length === 0) return undefined;
-    const { answered, failed } = this.totals.report();
-    const last = this.lastReport;
-    if (last?.rate === rate && last.answered === answered && last.failed === failed) return last;
-    const seconds = Object.freeze(this.seconds.map((counts) => counts.report()));
-    const recent = Object.freeze([...this.recent]);
-    return (this.lastReport = Object.freeze({ port, rate, answered, failed, seconds, recent }));
+    const totals = this.totals.report();
+    if (this.last?.sending === sending && this.last.totals === totals) return this.last.report;
+    const { answered, failed, time, attempts = 0 } = totals;
+    const report = Object.freeze({
+      port,
+      rate,
+      maxRate,
+      timeoutUs,
+      retries,
+      backoffUs,
+      answered,
+      failed,
+      ...(time && { time }),
+      attempts,
+      seconds: Object.freeze(this.seconds.map((counts) => counts.report())),
+      recent: Object.freeze([...this.recent]),
+      latest: Object.freeze([...this.latest]),
+    });
+    this.last = { sending, totals, report };
+    return report;
+  }
+
+  private secondOf(sentAt: number): Counts {
+    const second = Math.floor(sentAt / SECOND_US);
+    const { seconds } = this;
+    // Search backward, since a slow request can finish after requests that were sent later.
+    const index = seconds.findLastIndex((entry) => entry.second <= second);
+    if (seconds[index]?.second === second) return seconds[index];
+    const counts = new Counts(second);
+    seconds.splice(index + 1, 0, counts);
+    if (seconds.length > MAX_SECONDS) seconds.shift();
+    return counts;
   }
 
   private imageKey(image: string): string {
