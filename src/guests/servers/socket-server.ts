@@ -76,16 +76,21 @@ export function* bindAddress(host: string): Sys<string> {
 }
 
 /** Opens one socket for a list of hosts. With several, of which one isn't loopback, it takes all interfaces. */
-export function* listenOn(hosts: readonly string[], port: number, all = '*'): Sys<number> {
+export function* listenOn(
+  hosts: readonly string[],
+  port: number,
+  all = '*',
+  backlog?: number,
+): Sys<number> {
   const outer = hosts.filter((host) => !/^(127\.0\.0\.1|localhost|-?::1|)$/.test(host));
   for (const host of outer) {
     if (!/^[1-9a-z][\w.-]*$/i.test(host)) continue;
     // Fails for an address that isn't the container's.
-    const fd = yield* sys.listen(yield* bindAddress(host), port);
+    const fd = yield* sys.listen(yield* bindAddress(host), port, 'tcp', backlog);
     if (hosts.length === 1) return fd;
     yield* sys.close(fd);
   }
-  return yield* sys.listen(outer.length > 0 ? all : '127.0.0.1', port);
+  return yield* sys.listen(outer.length > 0 ? all : '127.0.0.1', port, 'tcp', backlog);
 }
 
 /** Listens on a Unix socket, replacing the file that a killed server left behind. */

@@ -95,6 +95,7 @@ export interface NetworkCalls {
     port: number,
     protocol: 'tcp' | 'udp',
     owner: SocketOwner,
+    backlog?: number,
   ): OpenFile;
   /** Resolves a name. Fails with ENOTFOUND if the name is unknown. */
   resolve(

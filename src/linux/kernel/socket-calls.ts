@@ -111,7 +111,7 @@ export function socketpair(kernel: Kernel, process: Process): readonly [number, 
 }
 
 export function listen(kernel: Kernel, process: Process, call: Call<'listen'>): number {
-  const { address, port, protocol } = call;
+  const { address, port, protocol, backlog } = call;
   if (protocol === 'unix') return addSocket(process, bindUnix(kernel, process, address));
   const [stack, namespace] = stackOf(kernel, process);
   const first = Number(namespace.settings.get('net/ipv4/ip_unprivileged_port_start') ?? 1024);
@@ -121,7 +121,7 @@ export function listen(kernel: Kernel, process: Process, call: Call<'listen'>): 
       english`On a real host, a process without NET_BIND_SERVICE gets "Permission denied" for a port below ${first}.`,
     );
   const owner = { ...ownerOf(process), meter: process.cgroup.meter };
-  return addSocket(process, stack.listen(namespace, address, port, protocol, owner));
+  return addSocket(process, stack.listen(namespace, address, port, protocol, owner, backlog));
 }
 
 export function accept(_kernel: Kernel, process: Process, call: Call<'accept'>): unknown {

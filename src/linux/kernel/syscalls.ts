@@ -479,6 +479,8 @@ export interface NetInfo {
     readonly peer?: SocketAddress;
     /** True for an IPv6 socket that also accepts IPv4. */
     readonly isDualStack?: boolean;
+    /** A listener's connections that wait for `accept`, and its backlog. */
+    readonly queue?: readonly [waiting: number, limit: number];
     readonly pid?: number;
     readonly program?: string;
   }[];

@@ -23,7 +23,7 @@ const FIELDS: readonly (readonly [keyof HostConfig, string, NoticeName])[] = [
   ['OomKillDisable', '--oom-kill-disable', 'oomKiller'],
 ];
 const ULIMITS = /^(cpu|fsize|nofile|nproc)$/;
-const SYSCTLS = /^net\.(ipv4\.tcp_keepalive_|ipv6\.conf\.(all|lo)\.disable_ipv6$)/;
+const SYSCTLS = /^net\.(core\.somaxconn$|ipv4\.tcp_keepalive_|ipv6\.conf\.(all|lo)\.disable_ipv6$)/;
 const CAPABILITIES =
   /^(CAP_)?(ALL|CHOWN|DAC_OVERRIDE|FOWNER|KILL|MKNOD|NET_(ADMIN|RAW)|SET[GU]ID|SYS_(ADMIN|CHROOT|PTRACE|RESOURCE|TIME))$/i;
 const TMPFS_OPTIONS = /^(|r[ow]|(no)?(exec|suid)|dev|(size|mode|uid|gid)=.*)$/;

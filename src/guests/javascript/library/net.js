@@ -182,6 +182,7 @@ class Server extends EventEmitter {
   listen(port, host, backlog, done) {
     const args = [port, host, backlog, done];
     done = args.find((each) => typeof each === 'function');
+    backlog = port?.backlog || [host, backlog].find((each) => typeof each === 'number') || 511;
     if (port !== null && typeof port === 'object') {
       host = port.host;
       port = port.port;
@@ -207,13 +208,13 @@ class Server extends EventEmitter {
       if (wanted === 0)
         for (own = 32768 + ((process.pid * 977) % 20000); ; own++) {
           try {
-            this._fd = $.listen(address, own);
+            this._fd = $.listen(address, own, backlog);
             break;
           } catch (e) {
             if (e.code !== 'EADDRINUSE') throw e;
           }
         }
-      else this._fd = $.listen(address, own);
+      else this._fd = $.listen(address, own, backlog);
       this._address = { address: at, family: at.includes(':') ? 'IPv6' : 'IPv4', port: own };
     } catch (error) {
       process.nextTick(() => {

@@ -11,9 +11,9 @@ const parts = ({ address, port }: SocketAddress): Value[] => [address, port];
 export const NETWORK = natives(
   {},
   {
-    *listen(vm, _self, [host, port]) {
+    *listen(vm, _self, [host, port, backlog]) {
       const address = String(host as string);
-      const result = yield* sys.attempt(sys.listen(address, Number(port)));
+      const result = yield* sys.attempt(sys.listen(address, Number(port), 'tcp', Number(backlog)));
       if (!(result instanceof SysError)) return result;
       throw networkFault(
         vm,

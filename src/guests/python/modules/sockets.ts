@@ -104,10 +104,12 @@ const METHODS: Record<string, Native> = wordTable({
     (self as PyObject).names.set('$bound', address!);
     return null;
   },
-  *listen(vm, [self]) {
+  *listen(vm, [self, given]) {
+    const backlog = given === undefined ? 128 : Math.max(0, asIndex(given) ?? 0);
     const [host, port] = addressOf((self as PyObject).names.get('$bound') ?? tuple('', 0));
     const address = yield* lookUp(vm, host);
-    (self as PyObject).names.set('$fd', yield* vm.wait(() => sys.listen(address, port)));
+    const fd = yield* vm.wait(() => sys.listen(address, port, 'tcp', backlog));
+    (self as PyObject).names.set('$fd', fd);
     yield* applyKeepalive(self);
     return null;
   },

@@ -245,7 +245,7 @@ const remark = ({ logs, settings }: Running, module: string, text: string) =>
 function* begin(options: Options, before: State | undefined): Sys<State | number> {
   const settings = yield* load(options);
   if (typeof settings === 'number') return settings;
-  const sockets = yield* listenOn(settings.ports, before);
+  const sockets = yield* listenOn(settings, before);
   if (!sockets) return 1;
   const logs = yield* openLogs(settings);
   if (typeof logs === 'string') {
@@ -274,7 +274,7 @@ function* begin(options: Options, before: State | undefined): Sys<State | number
 
 /** Ports that it listens on already stay open. */
 function* listenOn(
-  ports: readonly number[],
+  { ports, backlog }: Settings,
   before: State | undefined,
 ): Sys<readonly number[] | undefined> {
   const old = before ? [before.listener, ...(before.listeners ?? [])] : [];
@@ -283,7 +283,7 @@ function* listenOn(
   for (const [i, port] of oldPorts.entries()) if (!ports.includes(port)) yield* sys.close(old[i]!);
   for (const port of ports) {
     const known = old[oldPorts.indexOf(port)];
-    const fd = known ?? (yield* sys.attempt(sys.listen('::', port)));
+    const fd = known ?? (yield* sys.attempt(sys.listen('::', port, 'tcp', backlog)));
     if (fd instanceof SysError) {
       const cause = fd.errno === 'EACCES' ? '(13)Permission denied' : '(98)Address already in use';
       for (const host of ['[::]', '0.0.0.0'])

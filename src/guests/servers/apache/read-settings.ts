@@ -49,6 +49,7 @@ export function* readSettings(reading: Reading): Sys<Read> {
     prefix,
     modules: reading.modules,
     ports: [...ports],
+    backlog: Number(last('listenbacklog')) || 511,
     main,
     hosts,
     overrideFiles,

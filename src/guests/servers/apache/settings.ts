@@ -104,6 +104,7 @@ export interface Settings {
   readonly user: string | undefined;
   readonly group: string | undefined;
   readonly pidFile: string | undefined;
+  readonly backlog: number;
   readonly prefix: string;
   readonly modules: readonly string[];
   readonly ports: readonly number[];

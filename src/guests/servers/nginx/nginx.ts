@@ -201,7 +201,7 @@ function* master(start: ProcessStart, version: string, file: string): Sys<number
     const detached = start.image as Detached | undefined;
     const listeners = [...(detached?.listeners ?? [])];
     for (const port of detached ? [] : settings.ports) {
-      const fd = yield* listenOn(port, settings.ports6);
+      const fd = yield* listenOn(port, settings);
       if (fd === undefined) return 1;
       listeners.push(fd);
     }
@@ -239,8 +239,9 @@ function* listensOn6(port: number): Sys<boolean> {
   return sockets.some(({ local }) => local.address === '::' && local.port === port);
 }
 
-function* listenOn(port: number, ports6: readonly number[]): Sys<number | undefined> {
-  const result = yield* sys.attempt(sys.listen(ports6.includes(port) ? '*' : '0.0.0.0', port));
+function* listenOn(port: number, { ports6, backlogs }: Settings): Sys<number | undefined> {
+  const address = ports6.includes(port) ? '*' : '0.0.0.0';
+  const result = yield* sys.attempt(sys.listen(address, port, 'tcp', backlogs[port] ?? 511));
   if (!(result instanceof SysError)) return result;
   const reason = numberedError(result);
   yield* sys.write(2, `nginx: [emerg] bind() to 0.0.0.0:${port} failed (${reason})\n`);
@@ -274,7 +275,7 @@ function* reload(start: ProcessStart, state: MasterState): Sys<MasterState> {
         'nginx listen [::]',
         english`A reload neither adds IPv6 to an open port nor removes it. Restart nginx instead.`,
       );
-    const fd = known < 0 ? yield* listenOn(port, settings.ports6) : state.listeners[known];
+    const fd = known < 0 ? yield* listenOn(port, settings) : state.listeners[known];
     if (fd === undefined) return state;
     listeners.push(fd);
   }

@@ -35,11 +35,12 @@ export function* readSettings(main: readonly Directive[]): Sys<Settings> {
   const servers: VirtualServer[] = [];
   for (const directive of all(http, 'server')) servers.push(yield* reader.server(directive.block!));
   checkVariables(http);
-  const { tls, upstreams, ports6 } = reader;
+  const { tls, upstreams, ports6, backlogs } = reader;
   return {
     servers,
     tls,
     ports6,
+    backlogs,
     ports: [...new Set(servers.flatMap((server) => server.ports))],
     upstreams: Object.fromEntries(upstreams),
     maps: mapsOf(http),
@@ -82,6 +83,7 @@ const markOf = (text: string) => /^~\*?/.exec(text)![0];
 class Reader {
   readonly upstreams = new Map<string, Upstream>();
   readonly ports6: number[] = [];
+  readonly backlogs: Record<number, number> = {};
   readonly tls: Record<number, Settings['tls'][number]> = {};
   private readonly formats = new Map([['combined', COMBINED]]);
   private readonly defaults = new Set<number>();
@@ -113,6 +115,10 @@ class Reader {
       if (place.startsWith('[')) this.ports6.push(Number(/:(\d+)$/.exec(place)?.[1] ?? 80));
       if (port === undefined) continue;
       if (tls) this.tls[port] ??= tls;
+      const backlog = options.find((option) => option.startsWith('backlog='));
+      if (backlog && !/^backlog=0*[1-9]\d*$/.test(backlog))
+        throw faultAt(`invalid backlog "${backlog}"`, directive);
+      if (backlog) this.backlogs[port] = Number(backlog.slice('backlog='.length));
       if (ports.includes(port)) throw faultAt(`a duplicate listen 0.0.0.0:${port}`, directive);
       ports.push(port);
       if (!options.includes('default_server') && !options.includes('default')) continue;

@@ -182,6 +182,8 @@ export interface Settings {
   readonly ports: readonly number[];
   /** The ports that also accept IPv6. */
   readonly ports6: readonly number[];
+  /** Of the ports whose `listen` has a `backlog=`. */
+  readonly backlogs: Readonly<Record<number, number>>;
   /** Of the ports that speak TLS. */
   readonly tls: Readonly<Record<number, ServerTls>>;
   readonly upstreams: Readonly<Record<string, Upstream>>;

@@ -140,7 +140,8 @@ function* begin(version: string, options: Options): Sys<SocketServer<World> | nu
   const port = Number(settingOf(world, 'port'));
   yield* reportIgnored('redis', ignoredSettings(world));
   const hosts = settingOf(world, 'bind').split(' ');
-  const listener = yield* sys.attempt(listenOn(hosts, port));
+  const backlog = Number(settingOf(world, 'tcp-backlog'));
+  const listener = yield* sys.attempt(listenOn(hosts, port, '*', backlog));
   if (listener instanceof SysError) {
     const place = `${hosts[0]}:${port}: bind: ${errnoText(listener.errno)}`;
     yield* say('M', '#', `Warning: Could not create server TCP listening socket ${place}`);

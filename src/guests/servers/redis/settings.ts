@@ -100,7 +100,7 @@ const UNITS: Readonly<Record<string, number>> = wordTable({
 });
 
 const SIMULATED =
-  /^(appendonly|bind|daemonize|dbfilename|dir|port|protected-mode|requirepass|save|stop-writes-on-bgsave-error|tcp-keepalive)$/;
+  /^(appendonly|bind|daemonize|dbfilename|dir|port|protected-mode|requirepass|save|stop-writes-on-bgsave-error|tcp-backlog|tcp-keepalive)$/;
 
 /** The settings that differ from their defaults, but have no effect here. */
 export const ignoredSettings = ({ settings }: World): string[] =>

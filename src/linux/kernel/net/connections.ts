@@ -11,10 +11,11 @@ import type { Captures } from './capture';
 import { noteRouted, noteSegment } from './flows'; // deferred
 import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding'; // deferred
 import type { Internet } from './internet';
+import type { ListenSocket } from './listen-socket';
 import type { NetNamespace } from './namespace';
 import type { Peer } from './packet-filter';
 import type { PathHost, Verdict } from './path';
-import { HOP_US, bridgeForward, walkInput, walkOutput, walkToService } from './path'; // deferred
+import { HOP_US, walkArrived, walkOutput, walkToService } from './path'; // deferred
 import { lacksMasquerade } from './nat';
 import { PendingConnect, type ConnectHost } from './pending-connect'; // deferred
 import { copyPacket, HEADER_BYTES, VXLAN_BYTES } from './segment';
@@ -43,8 +44,6 @@ export interface ConnectionHost extends PathHost {
   readonly internet: Internet | undefined;
   /** True for the LAN's DNS server, which is reachable but listens on no other port. */
   isNameServer(address: string): boolean;
-  /** The namespace that holds the VXLAN device with this VNI. */
-  overlayOf(vni: number): NetNamespace | undefined;
 }
 
 interface SegmentDue {
@@ -262,7 +261,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       this.tracks.delete(track.key);
       return this.begin(pending, track.flow);
     }
-    if (track.server.kind === 'lan') this.repeatConnect(track);
+    if (track.server.kind === 'lan' || track.server.kind === 'listener') this.repeatConnect(track);
   }
 
   dropConnect(pending: PendingConnect, timedOut: boolean): void {
@@ -326,6 +325,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     if (track.server.kind !== 'listener') return;
     const { listener } = track.server;
     if (listener.closed) return this.refuse(track);
+    if (listener.isFull) return this.overflow(track, listener);
     const { packet } = track;
     const socket = new StreamSocket(
       this,
@@ -347,9 +347,18 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     this.on.hop(track.flow, { step: 'accept', in: label, to, port, from, container, image });
     if (listener.keepalive) socket.setKeepalive(listener.keepalive);
     if (listener.proxyTo || listener.hangsUp) track.forsaken = true;
-    else if (!listener.offer(socket)) return socket.abort();
-    else if (packet.early) return socket.takeEarly(packet.early);
+    else listener.offer(socket);
+    if (packet.early && !track.forsaken) return socket.takeEarly(packet.early);
     this.toward(track, false, { kind: 'accepted', mtu: packet.mtu });
+  }
+
+  /** Drops a first packet that finds the backlog full. The client sends it again, until it gives up. */
+  private overflow({ flow, packet, client }: Track, { limit, owner }: ListenSocket): void {
+    const drop = { by: 'backlog', limit, container: owner?.container } as const;
+    this.on.hop(flow, { step: 'dropped', ...drop });
+    recordStop(this.runtime, packet, { why: 'dropped', drop });
+    if (client.kind === 'pending') client.pending.startRetries();
+    else if (client.kind === 'lan') this.answerArp(client);
   }
 
   private refuse(track: Track): void {
@@ -485,7 +494,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const { service } = payload.packet;
     const verdict = service
       ? walkToService(this.on, service, packet)
-      : this.walkArrived(packet, vni);
+      : walkArrived(this.on, packet, vni);
     noteRouted(this.on, this.tracks, packet, verdict);
     if (verdict.kind === 'deliver' || verdict.kind === 'lan') {
       this.open(flow, leg, packet, client, verdict);
@@ -506,28 +515,6 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     if (sender.vni === undefined) this.sendLan(sender, 'arp', 0, { net: 'arp' });
   }
 
-  /** Routes a packet from the LAN. It enters through the NIC or, if it has a VNI, through a VXLAN device. */
-  walkArrived(packet: Packet, vni: number | undefined): Verdict {
-    if (vni === undefined) {
-      const { host } = this.on;
-      for (const device of host.interfaces.values())
-        if (device.kind === 'ethernet') {
-          const child = !host.holder(packet.dst) && this.on.childHolding(device.index, packet.dst);
-          if (child) return walkInput(this.on, child.namespace, child.device, packet, 0);
-          return walkInput(this.on, host, device, packet, 0);
-        }
-      return { kind: 'dropped' };
-    }
-    const ns = this.on.overlayOf(vni);
-    if (!ns) return { kind: 'dropped' };
-    for (const device of ns.interfaces.values()) {
-      if (device.kind !== 'vxlan' || device.vni !== vni || device.master === undefined) continue;
-      const bridge = ns.interfaces.get(device.master);
-      if (bridge) return bridgeForward(this.on, ns, bridge, device, packet.dst, packet, 0);
-    }
-    return { kind: 'dropped' };
-  }
-
   /**
    * Handles the retransmission of a connection's first packet, which means that the reply was lost or is
    * still in flight.
@@ -536,6 +523,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     track.seenAt = this.runtime.now;
     this.on.captures?.routed(track.packet);
     if (track.server.kind === 'lan') this.sendConnect(track, track.server);
+    else if (track.server.kind === 'listener') this.arrive(track);
     else if (track.server.kind === 'socket')
       this.toward(track, false, { kind: 'accepted', mtu: track.packet.mtu });
   }

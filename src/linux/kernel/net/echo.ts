@@ -9,7 +9,7 @@ import { NEIGHBOUR_TIMEOUT_US } from './pending-connect'; // deferred
 import type { PendingCall, PingRequest } from '../network-calls';
 import type { ConnectionHost, Connections } from './connections';
 import type { NetNamespace } from './namespace';
-import { HOP_US, walkOutput } from './path'; // deferred
+import { HOP_US, walkArrived, walkOutput } from './path'; // deferred
 import { lacksMasquerade } from './nat';
 import { PendingAnswer } from './pending-answer'; // deferred
 import type { NetPayload, Packet } from './segment';
@@ -188,7 +188,7 @@ export class Echoes {
     const arrives = filter?.passesFirst('INPUT', peer, packet) !== false;
     captures?.firstCrossed('INPUT', peer, packet, arrives);
     if (!arrives) return;
-    const verdict = this.connections.walkArrived(packet, payload.vni);
+    const verdict = walkArrived(this.on, packet, payload.vni);
     noteRouted(this.on, this.connections.tracks, packet, verdict);
     if (verdict.kind !== 'deliver') return;
     const leaves = filter?.passesEchoReply('OUTPUT', peer, verdict.namespace, packet) !== false;

@@ -12,8 +12,8 @@ import type { NetNamespace } from './namespace';
 import { socketStat } from './socket-file';
 import type { StreamSocket } from './stream-socket';
 
-/** Maximum backlog length (net.core.somaxconn). */
-export const BACKLOG_MAX = 4096;
+/** The default of net.core.somaxconn, which caps every backlog. */
+const SOMAXCONN = 4096;
 
 export class ListenSocket extends Listener<StreamSocket> {
   /** True if the socket's protocol isn't simulated: it accepts connections, and resets them when data arrives. */
@@ -26,6 +26,8 @@ export class ListenSocket extends Listener<StreamSocket> {
   keepalive: KeepaliveOptions | undefined;
   /** The virtual time at which it began to listen. */
   since = 0;
+  /** The backlog that `listen(2)` granted. */
+  limit = SOMAXCONN;
 
   constructor(
     readonly namespace: NetNamespace,
@@ -40,11 +42,20 @@ export class ListenSocket extends Listener<StreamSocket> {
     super(inode);
   }
 
-  /** Queues an incoming connection. Returns false if the backlog is full. */
-  offer(socket: StreamSocket): boolean {
-    if (this.closed || this.backlog.length >= BACKLOG_MAX) return false;
+  /** A negative backlog asks for the maximum. */
+  setLimit(asked = -1): void {
+    const most = Number(this.namespace.settings.get('net/core/somaxconn') ?? SOMAXCONN);
+    this.limit = asked < 0 || !(asked < most) ? most : asked;
+  }
+
+  /** As in `sk_acceptq_is_full`, the queue holds one connection more than its limit. */
+  get isFull(): boolean {
+    return this.backlog.length > this.limit;
+  }
+
+  /** Queues an incoming connection. */
+  offer(socket: StreamSocket): void {
     this.arrived(socket);
-    return true;
   }
 
   accept(): (AcceptedFile & { readonly file: StreamSocket }) | undefined {

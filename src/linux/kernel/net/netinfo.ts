@@ -64,6 +64,7 @@ function socketsOf(ns: NetNamespace): NetInfo['sockets'] {
     state: 'LISTEN' as const,
     local: { address: socket.isDualStack ? '::' : socket.address, port: socket.port },
     isDualStack: socket.isDualStack,
+    ...(socket.protocol === 'tcp' && { queue: [socket.backlog.length, socket.limit] as const }),
     ...(socket.owner && { pid: socket.owner.pid, program: socket.owner.program }),
   }));
   const also = [...ns.listeners].flatMap(({ address6: address, isDualStack, port }, i) =>

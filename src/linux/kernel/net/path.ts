@@ -51,6 +51,8 @@ export interface PathHost {
     address: string,
   ): { readonly namespace: NetNamespace; readonly device: NetInterface } | undefined;
   hop(flow: string, step: HopStep): void;
+  /** The namespace that holds the VXLAN device with this VNI. */
+  overlayOf(vni: number): NetNamespace | undefined;
 }
 
 /** Routes a packet sent by a process in `ns`. */
@@ -131,7 +133,7 @@ function denied({ errno, rule }: Denial): Verdict {
 }
 
 /** Routes a packet that arrives on `device` in `ns`. */
-export function walkInput(
+function walkInput(
   on: PathHost,
   ns: NetNamespace,
   device: NetInterface,
@@ -411,7 +413,7 @@ function transmit(
 }
 
 /** Forwards a frame on a bridge: to the bridge itself, to the port with the next hop, or into a VXLAN. */
-export function bridgeForward(
+function bridgeForward(
   on: PathHost,
   ns: NetNamespace,
   bridge: NetInterface,
@@ -445,4 +447,26 @@ export function bridgeForward(
     return { kind: 'lan', to: neighbour.vtep, vni: port.vni };
   }
   return { kind: 'no-neighbour' };
+}
+
+/** Routes a packet from the LAN. It enters through the NIC or, if it has a VNI, through a VXLAN device. */
+export function walkArrived(on: PathHost, packet: Packet, vni: number | undefined): Verdict {
+  if (vni === undefined) {
+    const { host } = on;
+    for (const device of host.interfaces.values())
+      if (device.kind === 'ethernet') {
+        const child = !host.holder(packet.dst) && on.childHolding(device.index, packet.dst);
+        if (child) return walkInput(on, child.namespace, child.device, packet, 0);
+        return walkInput(on, host, device, packet, 0);
+      }
+    return { kind: 'dropped' };
+  }
+  const ns = on.overlayOf(vni);
+  if (!ns) return { kind: 'dropped' };
+  for (const device of ns.interfaces.values()) {
+    if (device.kind !== 'vxlan' || device.vni !== vni || device.master === undefined) continue;
+    const bridge = ns.interfaces.get(device.master);
+    if (bridge) return bridgeForward(on, ns, bridge, device, packet.dst, packet, 0);
+  }
+  return { kind: 'dropped' };
 }

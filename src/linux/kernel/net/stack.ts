@@ -159,8 +159,12 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     port: number,
     protocol: 'tcp' | 'udp',
     owner: SocketOwner,
+    backlog?: number,
   ): ListenSocket {
-    return this.listenFor(this.mine(namespace), { address, port }, protocol, owner, undefined);
+    const ns = this.mine(namespace);
+    const socket = this.listenFor(ns, { address, port }, protocol, owner, undefined);
+    if (protocol === 'tcp') socket.setLimit(backlog);
+    return socket;
   }
 
   /**

@@ -59,7 +59,8 @@ function* runNetstat(tool: Context): Sys<number> {
     const peer = (s.peer ? `${s.peer.address}:${s.peer.port}` : `${anywhere(s)}:*`).padEnd(23);
     const name = `${s.protocol}${isSix(s) && !tool.busybox ? '6' : ''}`.padEnd(5);
     const owner = flags.has('p') ? ` ${s.pid ? `${s.pid}/${s.program ?? ''}` : '-'}` : '';
-    yield* tool.print(`${name}      0      0 ${local} ${peer} ${state.padEnd(pad)}${owner}\n`);
+    const waiting = String(s.queue?.[0] ?? 0).padStart(6);
+    yield* tool.print(`${name} ${waiting}      0 ${local} ${peer} ${state.padEnd(pad)}${owner}\n`);
   }
   return 0;
 }
@@ -119,8 +120,7 @@ function* runSs(tool: Context): Sys<number> {
     rows.push([
       `${s.protocol} `,
       `${state} `,
-      '0 ',
-      listens && s.protocol === 'tcp' ? '4096 ' : '0 ',
+      ...(s.queue ?? [0, listens && s.protocol === 'tcp' ? 4096 : 0]).map((n) => `${n} `),
       address(s, s.local.address || anywhere(s)),
       `${s.local.port} `,
       address(s, s.peer?.address ?? anywhere(s)),

@@ -2,7 +2,7 @@
 import type { DropCause, Stop } from '../../../api';
 import { nodeNamed } from '../../cluster/find';
 import type { Fix, NodeCommand } from '../chain';
-import { because, cause, fixBy, link, type Finding } from '../finding';
+import { because, cause, fixBy, link, open, type Finding } from '../finding';
 import type { Inquiry, Inspected } from '../inquiry';
 import { networksOf, nodeNetworks } from './peers';
 
@@ -18,6 +18,8 @@ export async function droppedPacket(
     return cause(
       link({ kind: 'ipvs-expired', seconds: drop.seconds }, node, 'ipvsadm -l --timeout', about),
     );
+  if (drop.by === 'backlog')
+    return open(link({ kind: 'backlog-full', server: node, limit: drop.limit }, node, 'ss -ltnp'));
   const address = nodeNamed(q.model, node)?.address ?? node;
   const neighbor = q.nodes.find((name) => name !== node) ?? node;
   if (drop.by === 'mtu') {

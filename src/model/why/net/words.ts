@@ -233,6 +233,8 @@ const NETWORK_WORDS = {
     t`A packet of ${f.bytes} bytes was dropped at \`${f.node}\`, where the MTU is ${f.mtu}. Small packets still get through.`,
   'ipvs-expired': (f: Values<never, 'seconds'>) =>
     t`The service's load balancer (IPVS) forgot the connection after ${f.seconds} idle seconds. Send TCP keepalives more often than that, or bypass it with \`--endpoint-mode dnsrr\`.`,
+  'backlog-full': (f: Values<'server', 'limit'>) =>
+    t`\`${f.server}\` didn't accept connections fast enough. Its backlog of ${f.limit} was full, so the kernel dropped new ones.`,
   'network-missing': (f: Values<'network'>) => t`The network \`${f.network}\` didn't exist.`,
   'network-prefixed': (f: Values<'network' | 'actual'>) =>
     t`There is no network \`${f.network}\`. Compose puts the project's name in front, so it is called \`${f.actual}\`.`,

@@ -54,6 +54,8 @@ export class Trail {
     else if (hop.step === 'bridge' && hop.container) this.container = { name: hop.into, node };
     else if (hop.step === 'accept') {
       this.isAccepted = this.isPublished = true;
+      // A repeated SYN got through.
+      this.drop = undefined;
       this.image = unpinned(hop.image ?? HOST_NETWORK);
     }
   }

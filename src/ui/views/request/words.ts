@@ -113,6 +113,7 @@ export function hopValue(hop: Hop): string {
       return hop.why === 'no-listener' ? `${hop.to}:${hop.port}` : t`no running task`;
     case 'dropped':
       if (hop.by === 'ipvs') return t`idle timeout`;
+      if (hop.by === 'backlog') return t`backlog full`;
       return hop.by === 'mtu' ? `MTU ${hop.mtu}` : hop.traffic;
     default:
       return `${hop.to}:${hop.port}`;

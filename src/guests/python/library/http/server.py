@@ -184,6 +184,7 @@ class SimpleHTTPRequestHandler(BaseHTTPRequestHandler):
             self.wfile.write(data)
 
 class HTTPServer:
+    request_queue_size = 5
     def __init__(self, server_address, RequestHandlerClass, bind_and_activate=True):
         self.server_address = server_address
         self.server_port = server_address[1]
@@ -191,7 +192,7 @@ class HTTPServer:
         self.socket = socket.socket()
         self.socket.bind(server_address)
         try:
-            self.socket.listen(5)
+            self.socket.listen(self.request_queue_size)
         except OSError as error:
             raise OSError(error.errno, error.strerror)
     def __enter__(self):

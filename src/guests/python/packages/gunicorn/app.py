@@ -138,7 +138,7 @@ def _listen(bind, *others):
     host, _, port = (bind if ':' in bind else bind + ':8000').rpartition(':')
     server = socket.socket()
     server.bind((host.strip('[]') or '0.0.0.0', int(port)))
-    server.listen(128)
+    server.listen(settings['backlog'])
     _say('Listening at: http://%s:%s (%d)' % (host or '0.0.0.0', port, os.getpid()))
     return server
 

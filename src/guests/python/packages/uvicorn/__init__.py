@@ -35,11 +35,11 @@ def load(name, factory=False):
         found = getattr(found, part)
     return found() if factory else found
 
-def _listen(host, port):
+def _listen(host, port, backlog):
     listener = socket.socket()
     try:
         listener.bind((host, port))
-        listener.listen(2048)
+        listener.listen(int(backlog))
     except OSError as error:
         _say('[Errno %s] error while attempting to bind on address (%r, %d): %s' % (error.errno, host, port, str(error.strerror).lower()), 'ERROR')
         sys.exit(1)
@@ -72,7 +72,7 @@ def _supervise(serve, listener, workers, reload):
     return parent.failure
 
 def run(app, *, host='127.0.0.1', port=8000, workers=None, reload=False, factory=False, access_log=True, log_level=None, app_dir=None,
-        env_file=None, timeout_graceful_shutdown=None, **options):
+        env_file=None, timeout_graceful_shutdown=None, backlog=2048, **options):
     global _quiet
     if options.get('ssl_keyfile'):
         raise NotImplementedError('not simulated: TLS in Python')
@@ -91,9 +91,9 @@ def run(app, *, host='127.0.0.1', port=8000, workers=None, reload=False, factory
     if reload:
         _say("Will watch for changes in these directories: ['%s']" % os.getcwd())
     if workers == 1 and not reload:
-        code = serve(lambda: _listen(host, int(port)))
+        code = serve(lambda: _listen(host, int(port), backlog))
     elif isinstance(app, str):
-        code = _supervise(serve, _listen(host, int(port)), workers, reload)
+        code = _supervise(serve, _listen(host, int(port), backlog), workers, reload)
     else:
         _say("You must pass the application as an import string to enable 'reload' or 'workers'.", 'WARNING')
         code = 1

@@ -10,7 +10,7 @@ import time
 import traceback
 from _http_request import read
 
-SHORT = {'s': 'socket', 'w': 'module', 'p': 'processes', 'H': 'home', 'M': 'master', 'b': 'buffer-size'}
+SHORT = {'s': 'socket', 'w': 'module', 'p': 'processes', 'H': 'home', 'M': 'master', 'b': 'buffer-size', 'l': 'listen'}
 FLAGS = (
     'master', 'vacuum', 'die-on-term', 'enable-threads', 'need-app', 'lazy-apps', 'lazy', 'thunder-lock',
     'single-interpreter', 'disable-logging', 'log-master', 'strict', 'show-config', 'auto-procname', 'ignore-sigpipe',
@@ -161,7 +161,7 @@ def run():
         sys.exit(1)
     server = socket.socket()
     server.bind((host or '0.0.0.0', int(port)))
-    server.listen(100)
+    server.listen(int(settings.get('listen', 100)))
     _say('uwsgi socket 0 bound to TCP address %s fd 3' % bind)
     try:
         app = _load(settings)
