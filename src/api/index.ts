@@ -30,6 +30,7 @@ export * from './request-report';
 export * from './retired';
 export * from './router';
 export * from './load';
+export * from './sample-app';
 export * from './screen';
 export * from './sftp';
 export * from './shared-files';

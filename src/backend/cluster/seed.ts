@@ -15,6 +15,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SHOP_PROGRAM } from '../../api';
 import type { SourceSnapshot } from '../../host/node/snapshots';
 import { nodeAddress } from '../../sim/loop';
 import { HUB_NAMES } from '../hub/answers';
@@ -147,6 +148,7 @@ async function buildImages(
     await must(['mkdir', '/tmp/images']);
     const { stdout } = await attempt(['tar', '-C', IMAGES, '-c', '.']);
     await must(['tar', '-C', '/tmp/images', '--no-same-owner', '-x'], stdout);
+    await must(['tee', '/tmp/images/shop/shop.py'], Buffer.from(SHOP_PROGRAM));
     if (existsSync(NGINX)) {
       const copy = 'cat >"$0" && chmod 755 "$0"';
       await must(['sh', '-c', copy, '/tmp/images/host-nginx'], readFileSync(NGINX));
@@ -175,7 +177,7 @@ function archivesIn(folder: string): string[] {
 
 /** A cache key that covers all inputs of the prebuilt node disk. */
 function keyOf({ diskBytes, snapshots }: SeedPlan, archives: readonly string[]): string {
-  const hash = createHash('sha256').update(`${diskBytes} ${NODE_ROOT}`);
+  const hash = createHash('sha256').update(`${diskBytes} ${NODE_ROOT}`).update(SHOP_PROGRAM);
   const own = [IMAGES, FILES].flatMap((folder) =>
     readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
   );

@@ -108,10 +108,11 @@ make_python() {
   docker tag python:3.10.5-alpine python:latest
   docker tag python:3.10.5-alpine python:3.13-alpine
   tell "python:3.13-alpine is $("$python" --version); its pip works offline and can install $wheels"
+  docker build -q -t lab/shop shop
 }
 if [ -d "$site/flask" ] && ls /usr/share/python-wheels/pip-*.whl; then try python
 else
-  tell 'python is missing, and the image lab needs it. Run: apt-get install python3-flask python3-pip-whl'
+  tell 'python is missing, and the image and capacity labs need it. Run: apt-get install python3-flask python3-pip-whl'
 fi
 
 make_redis() {

@@ -1,4 +1,5 @@
-/** Images from well-known courses: DockerCoins, docker-curriculum.com, Docker Mastery. */
+/** Images from well-known courses: DockerCoins, docker-curriculum.com, Docker Mastery, and Drydock's own labs. */
+import { SHOP_PROGRAM } from '../../../api';
 import type { Family } from './recipe';
 import { FLASK_APPS } from './flask-apps';
 import { STATIC_SITE, WELCOME } from './lesson-pages';
@@ -119,6 +120,13 @@ EXPOSE 5000
 CMD ["python", "./app.py"]`,
     `latest; 2021-06-27; on:3.8 60/22`,
     FLASK_APPS,
+  ),
+  plain(
+    'lab/shop',
+    'python:%-alpine',
+    'COPY shop.py /\n  rest &shop\nEXPOSE 80\nCMD ["python", "/shop.py"]',
+    `latest; 2025-01-06; on:3.13 44.502/16.701`,
+    { shop: (layer) => layer.file('/shop.py', SHOP_PROGRAM) },
   ),
   plain(
     'polinux/stress',

@@ -146,6 +146,7 @@ dockercoins/webui 1 DockerCoins: shows the mining speed
 dockercoins/worker 1 DockerCoins: asks the others and finds coins
 prakhar1989/static-site 26 A static site for docker-curriculum.com
 prakhar1989/catnip 12 A random cat picture for docker-curriculum.com
+lab/shop 0 Drydock's sample app, whose requests cost a set amount of CPU time
 jpetazzo/clock 6 Shows the time each second
 jpetazzo/crashtest 0 Exits at once, as an exercise in debugging
 maven 1552 Apache Maven is a software project management and comprehension tool.
