@@ -63,4 +63,5 @@ export const OBJECT_KINDS: readonly string[] = [
   'wall',
   'entry',
   'rack',
+  'load',
 ];
