@@ -36,14 +36,13 @@ const MOCKING = [
   'src/backend/server/sessions.test.ts',
   'src/docker/engine/requests.test.ts',
   'src/host/updates/subscriptions.test.ts',
-  'src/model/cluster/random-faults.test.ts',
+  'src/model/cluster/planted-mistakes.test.ts',
   'src/ui/app/welcome/living-swarm.test.ts',
   'src/ui/guide/adviser/Trouble.test.ts',
   'src/ui/lesson/why-store.test.ts',
   'src/ui/state/cluster-waits.test.ts',
   'src/ui/state/join-all.test.ts',
   'src/ui/terminal/editor/machine-files.test.ts',
-  'src/ui/views/inspector/NodeFacts.test.ts',
   'src/ui/views/links.test.ts',
 ];
 const SKIPPED = skippedTests().flatMap(({ files }) => files);

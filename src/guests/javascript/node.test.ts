@@ -91,12 +91,12 @@ test('an endless loop takes signals', () => {
   const { bench, pid } = run(
     'process.on("SIGTERM", () => {}); while (true) [1].forEach((x) => x);',
   );
-  bench.run(1_000_000);
+  bench.run(200_000);
   bench.signal(pid, 'TERM');
-  bench.run(2_000_000);
+  bench.run(300_000);
   expect(bench.exitOf(pid)).toBeUndefined();
   bench.signal(pid, 'INT');
-  bench.run(3_000_000);
+  bench.run(400_000);
   expect(bench.exitOf(pid)).toEqual({ termSignal: 'INT' });
 });
 

@@ -72,20 +72,20 @@ describe('the same run on every host', () => {
   });
 });
 
+it('a run is not affected by a dry run in a copy', async () => {
+  const plain = await story(await open(local, 0));
+  for (const [connect, workers] of [[local, 0] as const, [worker, 2] as const]) {
+    const host = await open(connect, workers);
+    expect(await story(host, ['compute', 'wait'])).toEqual(plain);
+    const { exitCode, stdout } = await host.attempt({ node: 'node1', command: 'compute' });
+    expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/./)]);
+  }
+});
+
 describe.each([
   ['inline', local],
   ['worker', worker],
 ])('the %s host', (_name, connect) => {
-  it('is not affected by a dry run in a copy', async () => {
-    const plain = await story(await open(local, 0));
-    for (const [connect, workers] of [[local, 0] as const, [worker, 2] as const]) {
-      const host = await open(connect, workers);
-      expect(await story(host, ['compute', 'wait'])).toEqual(plain);
-      const { exitCode, stdout } = await host.attempt({ node: 'node1', command: 'compute' });
-      expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/./)]);
-    }
-  });
-
   it('echoes in a terminal while paused', async () => {
     const host = await open(connect, 2);
     const text = await new Promise<string>((resolve) => {

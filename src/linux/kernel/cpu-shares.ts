@@ -60,7 +60,7 @@ function stepsTo({ claims, cpus }: Bound): number {
 }
 
 /**
- * Returns the fraction of a CPU that each process of a cgroup gets, given the number of runnable processes in each.
+ * Returns the fraction of a CPU that each process of a cgroup gets, given each cgroup's runnable processes.
  * All claims grow by weight until they reach a bound (weighted max-min fairness).
  */
 export function divideCpus(

@@ -6,8 +6,8 @@ import { pathOf } from '../committed/generator';
 export type Costs = Readonly<Record<string, number>>;
 
 export const COSTS = 'src/scripts/gate/costs.json';
-/** The reference job's time on a 2 GHz core. docs/testing.md says where the figure comes from. */
-const JOB_SECONDS = 1.6;
+/** The reference job's time on a 2 GHz Xeon core. */
+const JOB_SECONDS = 1.7;
 const BUDGET_MINUTES = 25;
 /** Only a fresh clone installs the dependencies and the browser, so no run records this cost. */
 const SETUP_COST = 40;

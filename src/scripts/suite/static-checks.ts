@@ -20,17 +20,29 @@ function toLint(changed: readonly string[]): string[] {
   return ['vite.config.ts', ...changed.filter(isStyled)];
 }
 
-/** Runs every static check. With `changed`, the linter reads only those files. */
-export async function staticChecks(changed?: readonly string[]): Promise<Outcome> {
+const LINT = ['--type-aware', '--quiet'];
+
+/** The compiler remembers its last run, so it is the quicker way to check a few changes. */
+function lintAndTypesOf(changed: readonly string[]) {
   // Run tsc single-threaded: with more threads, each thread would recheck the shared code.
   const types = (part: string) =>
     tool('tsc', '--singleThreaded', '-p', `src/tsconfig.${part}.json`);
-  const waiting = Object.entries({
-    lint: tool('oxlint', '--type-aware', '--quiet', ...(changed ? toLint(changed) : STYLED)),
+  return {
+    lint: tool('oxlint', ...LINT, ...toLint(changed)),
     'types, node': types('node'),
     'types, browser': types('browser'),
-    'dead code': tool('knip', '--no-progress'),
     'types, pure part': types('pure'),
+  };
+}
+
+/** Runs every static check. With `changed`, the linter reads only those files. */
+export async function staticChecks(changed?: readonly string[]): Promise<Outcome> {
+  const waiting = Object.entries({
+    // The linter works out every file's types anyway, and reports the compiler's errors too.
+    ...(changed
+      ? lintAndTypesOf(changed)
+      : { 'lint and types': tool('oxlint', ...LINT, '--type-check', ...STYLED) }),
+    'dead code': tool('knip', '--no-progress'),
     'import rule': script('src/scripts/check-imports.ts'),
     'untranslated text': script('src/scripts/check-messages.ts'),
     budget: script('src/scripts/gate/check-budget.ts'),

@@ -18,6 +18,7 @@ import { simulated, startSession } from '../state/cluster';
 import { currentModel } from '../state/cluster-store';
 import { readRun } from '../state/run/read-run';
 import { FilePicker } from '../terminal/editor/FilePicker';
+import { NodeFacts } from '../views/inspector/NodeFacts';
 import { openImage } from '../views/layers/images';
 import { openWhatIf } from '../views/what-if/open';
 import { RunsDialog } from '../views/what-if/RunsDialog';
@@ -101,4 +102,13 @@ test('a comparison of two runs labels each side, and shows a failure', async () 
   await expectAlert('No snapshot');
   await click('Close');
   expect(close).toHaveBeenCalled();
+});
+
+// This comes last, because it powers off the node.
+test("the inspector doesn't claim that a node without power has no images or containers", async () => {
+  render(<NodeFacts name="node1" />);
+  await expectText(/Images.*alpine/);
+  await simulated().chaos('crash node1');
+  await expectText('This node is powered off');
+  expect(document.body.textContent).not.toMatch(/Images|Containers|docker run/);
 });

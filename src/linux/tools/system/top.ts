@@ -27,7 +27,7 @@ function* measure(before?: Sample): Sys<{ list: Measured[]; sample: Sample }> {
   return { list, sample: { atUs, ticks: Object.fromEntries(list.map((r) => [r.pid, r.ticks])) } };
 }
 
-/** The sample for the first screen. Ticks are coarse, so busy processes are watched longer than in the real top. */
+/** The first screen's sample. Ticks are coarse, so busy processes are watched longer than in the real top. */
 function* firstSample(): Sys<Sample> {
   const { list, sample } = yield* measure();
   yield* sys.sleep(list.filter(({ state }) => state === 'R').length > 1 ? 1e6 : 1e5);

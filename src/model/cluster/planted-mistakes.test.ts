@@ -1,0 +1,51 @@
+/** Shows that the runs of random-faults.test.ts would catch a mistake in the model. */
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import * as managers from './managers';
+import * as network from './network';
+import * as nodes from './nodes';
+import * as quorum from './quorum';
+import * as tasks from './tasks';
+import { closeCalls, disagreements, play, type Observation } from './testdata/random-faults';
+
+let runs: Observation[][];
+
+beforeAll(() => void (runs = [...closeCalls(), ...[1, 2, 3].map(play)]));
+afterEach(() => void vi.restoreAllMocks());
+
+const { reaches } = network;
+const { judgeManagers } = quorum;
+const { shownTasks, taskOf } = tasks;
+
+const MISTAKES: Readonly<Record<string, () => unknown>> = {
+  'one direction of a link is enough': () =>
+    vi
+      .spyOn(network, 'areLinked')
+      .mockImplementation((n, a, b) => reaches(n, a, b) || reaches(n, b, a)),
+  'a frozen manager votes': () =>
+    vi.spyOn(managers, 'isRunningManager').mockImplementation(({ state }) => state !== 'off'),
+  'reaching a majority is enough': () =>
+    vi
+      .spyOn(quorum, 'judgeManagers')
+      .mockImplementation((source) =>
+        judgeManagers(source).map((m) =>
+          m.standing === 'no-leader' ? { ...m, standing: 'commits' } : m,
+        ),
+      ),
+  'every container is up': () => vi.spyOn(nodes, 'isUp').mockReturnValue(true),
+  'the leader is right about every task': () =>
+    vi.spyOn(tasks, 'taskOf').mockImplementation((...args) => {
+      const task = taskOf(...args);
+      return task.believed === 'running' ? { ...task, phase: 'running' } : task;
+    }),
+  'a replaced task has stopped': () =>
+    vi
+      .spyOn(tasks, 'shownTasks')
+      .mockImplementation((history) =>
+        shownTasks(history).map((task) => (task.isWanted ? task : { ...task, phase: 'stopped' })),
+      ),
+};
+
+test.each(Object.keys(MISTAKES))('a planted mistake is caught: %s', (mistake) => {
+  MISTAKES[mistake]!();
+  expect(runs.flatMap(disagreements)).not.toEqual([]);
+});
