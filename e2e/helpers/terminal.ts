@@ -26,8 +26,13 @@ export async function openPage(page: Page, address = CLASSROOM): Promise<void> {
 
 /** Brings the terminal of a node to the front. */
 export async function front(page: Page, node: string): Promise<void> {
-  await page.getByRole('tab', { name: new RegExp(`^${node}\\b`) }).click();
-  await expect(page.getByRole('tabpanel', { name: `${node}, terminal` })).toBeVisible();
+  const panel = page.getByRole('tabpanel', { name: `${node}, terminal` });
+  const tab = page
+    .locator('.terminals[data-bare="false"]')
+    .getByRole('tab', { name: new RegExp(`^${node}\\b`) });
+  // A plain screen hides the only tab.
+  await tab.or(page.locator('.terminals[data-bare="true"] .xterm-screen')).click();
+  await expect(panel).toBeVisible();
 }
 
 /**

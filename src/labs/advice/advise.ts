@@ -16,6 +16,7 @@ import {
   onDashes,
   onPlaceholder,
   onPrompt,
+  onScalePair,
   onUnknownWord,
   withoutDocker,
 } from './typed';
@@ -35,7 +36,15 @@ export interface Occasion extends Pick<Known, 'unread'> {
 }
 
 const TRAPS = [onOpenQuote, onContainerShell, onHeldTerminal];
-const TYPOS = [onPrompt, onPlaceholder, onCapital, withoutDocker, onUnknownWord, onDashes];
+const TYPOS = [
+  onPrompt,
+  onPlaceholder,
+  onCapital,
+  withoutDocker,
+  onUnknownWord,
+  onDashes,
+  onScalePair,
+];
 
 /** Whether the terminal accepts no commands, so that nothing else could help. */
 export const isUrgent = (advice: Advice): boolean =>

@@ -34,16 +34,20 @@ export const onOtherMount: Rule = ({ node }, { lesson }) => {
   return undefined;
 };
 
-/** A new container publishes the step's host port, but not from the port that its image exposes. */
+/** A new container publishes the step's host port, but not from the port that the step uses for its image. */
 export const onOtherTarget: Rule = ({ node, facts }, { lesson }) => {
-  const asked = lesson?.solution.flatMap(lessonWords) ?? [];
-  for (const { Id, Names, Ports } of suspectsOn(node, lesson)) {
+  const repositoryOf = (image: string) => image.replace(/:[^/]*$/, '');
+  for (const { Id, Names, Image, Ports } of suspectsOn(node, lesson)) {
     if (!facts?.writes.some(({ name }) => name === Id)) continue;
+    const asked = lesson!.solution
+      .map(lessonWords)
+      .filter((words) => words.map(repositoryOf).includes(repositoryOf(Image)))
+      .flat();
     for (const { PublicPort, PrivatePort: port } of Ports) {
-      const exposed = Ports.find(
-        (each) => !each.PublicPort && asked.includes(`${PublicPort}:${each.PrivatePort}`),
-      )?.PrivatePort;
-      if (exposed)
+      const exposed = Number(
+        asked.find((word) => word.startsWith(`${PublicPort}:`))?.split(':')[1],
+      );
+      if (exposed && exposed !== port)
         return {
           tip: { kind: 'other-target', name: Names[0]!.slice(1), port, exposed },
           needsFix: true,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { ownLab } from '../../testing/own-labs';
 import { parseLab } from '../format/read-lab';
 import type { Lab } from '../lab/lab';
-import { learnerAt, moves } from '../testdata/learner';
+import { labOf, learnerAt, moves } from '../testdata/learner';
 import { causeText } from './advise';
 import { summaryOf } from './testdata/terminals';
 
@@ -16,6 +16,7 @@ async function after(lab: Lab, step: number, ...lines: string[]): Promise<string
 
 const offer = (said: string) => said.split(' | ')[1];
 const FIRST = ownLab('01-first-container');
+const SERVICE_LAB = labOf('docker swarm init; docker service create -q --name web nginx', '');
 const WEB = 'docker run -d --name web nginx';
 const SITE = 'docker run -d --name site -p 8080:80 nginx';
 
@@ -95,6 +96,29 @@ test('a port or a mount that leads elsewhere is named, without solving the exerc
   );
   const run = 'docker run -dp 8080:80 --name preview -v site:/usr/share/nginx/html nginx:1.29';
   expect(await after(ownLab('04-volumes'), 8, run)).toBe('volume-for-bind');
+});
+
+test('a wrong container port is named, even if the image exposes none', async () => {
+  const run = 'docker run -d -p 5001:80 python-hello-world';
+  expect(await after(ownLab('02-images'), 4, run)).toBe('other-target');
+});
+
+test('a flag after the image is named, even if the server rejects it first', async () => {
+  const run = 'docker run --rm redis --net shop redis-cli -h store ping';
+  expect(await after(FIRST, 1, run)).toContain('flag-after-image');
+});
+
+test('a service that is still starting gets no advice about its settings', async () => {
+  const learner = await learnerAt(ownLab('01-swarm'), 5);
+  const ports = '--publish published=80,target=80';
+  await learner.follow(moves([`docker service create -d --name nginx1 ${ports} nginx:alpine`]));
+  expect(await learner.advice()).toBeUndefined();
+});
+
+test.each(['web 2', 'web = 2'])('`service scale %s` gets its equals sign', async (pair) => {
+  expect(await after(SERVICE_LAB, 1, `docker service scale ${pair}`)).toBe(
+    'scale-pair | docker service scale web=2',
+  );
 });
 
 test('a tip blames the port, and not the tag beside it', async () => {

@@ -34,12 +34,14 @@ export const actionsIn = ({ facts }: Typed, { view }: Situation): Action[] =>
 const isAkin = (a: Action, b: Action) =>
   a.verb === b.verb || a.terms.some((term) => /^in \w/.test(term) && b.terms.includes(term));
 
-/** Whether an action failed as the wanted one does, perhaps with more flags. */
+/** Whether an action failed as the wanted one does, perhaps with more flags, or with a program in another image. */
 const failsLike = (given: Action, { verb, failure, terms }: Action) =>
   Boolean(failure) &&
   given.failure === failure &&
   given.verb === verb &&
-  terms.every((term) => given.terms.includes(term));
+  terms.every(
+    (term, i) => given.terms.includes(term) || (i === 0 && terms[1]?.startsWith('--program=')),
+  );
 
 /** Whether a command did what one of the step's lines does, even if that is to fail or to break something. */
 export function isIntended(typed: Typed, situation: Situation): boolean {
@@ -136,7 +138,7 @@ export const onOtherDirectory: Rule = (line, { lesson }) => {
 };
 
 /** The command succeeded and resembles the awaited one, but it ran elsewhere or made something else. */
-export const onOtherEffect: Rule = (line, { lesson }) => {
+export const onOtherEffect: Rule = (line, { lesson, model }) => {
   const awaited = lesson && awaitedIn(lesson.situation);
   const wanted = awaited?.effect.actions?.at(-1);
   const given =
@@ -165,11 +167,18 @@ export const onOtherEffect: Rule = (line, { lesson }) => {
     name && meant ? nearest(name, [meant]) : isSameImage || wanted.verb === 'image build';
   // A service can get the rest of its settings in a later update.
   const isPartial = wanted.verb.startsWith('service ') && own.length === 0 && name === meant;
+  // Until a service's tasks run, nobody knows whether its settings matter. Slower traffic only takes longer.
+  const isStarting =
+    wanted.verb === 'chaos traffic' ||
+    model.services.some(
+      (each) => each.name === (name ?? given.terms[0]) && each.running < each.desired,
+    );
   if (
     !wanted.isChange ||
     !wanted.verb.includes(' ') ||
     !isAttempt ||
     isPartial ||
+    isStarting ||
     step.length === 0
   )
     return undefined;

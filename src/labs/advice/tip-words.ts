@@ -31,6 +31,7 @@ const TIP_WORDS: Wording<Tip> = {
   'missing-space': ({ word, meant }) => t`A space is missing between ${meant} and ${word}:`,
   'unknown-command': ({ group, word, meant }) =>
     t`\`${group}\` has no command ${word}. Did you mean ${meant}?`,
+  'scale-pair': () => t`Join the service’s name and its number of replicas with \`=\`:`,
   'one-dash': ({ meant }) => t`A long flag starts with two dashes, as in \`${meant}\`:`,
   'typographic-dash': ({ word, meant }) =>
     t`${word} starts with a typographic dash. Type \`${meant}\` with the hyphen key:`,

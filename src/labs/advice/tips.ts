@@ -11,7 +11,7 @@ export interface Difference {
 }
 
 export type Tip =
-  | { readonly kind: 'open-quote' | 'pasted-prompt' | 'capital' }
+  | { readonly kind: 'open-quote' | 'pasted-prompt' | 'capital' | 'scale-pair' }
   | { readonly kind: 'container-shell' | 'host-redirect'; readonly node: string }
   | Named<'endless' | 'ignores-interrupt' | 'attached' | 'without-docker'>
   | Named<'placeholder' | 'token-without-swarm'>

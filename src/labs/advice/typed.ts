@@ -118,6 +118,14 @@ export const onUnknownWord: Rule = (line, { lesson }) => {
   };
 };
 
+/** `web 3`, `web = 3` or `web:3`, where `docker service scale` wants `web=3`. */
+export const onScalePair: Rule = (line) => {
+  if (line.call?.command !== 'service scale' || !hasFailed(line.call)) return undefined;
+  const text = line.text.replace(/(?<=\bscale\b.* \w[\w.-]*)(?: *[=:] *| +)(?=\d+( |$))/g, '=');
+  if (text === line.text) return undefined;
+  return { tip: { kind: 'scale-pair' }, command: corrected(line, text) };
+};
+
 export const onDashes: Rule = (line) => {
   const { call } = line;
   if (!call || !hasFailed(call)) return undefined;

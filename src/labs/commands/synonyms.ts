@@ -57,6 +57,14 @@ function asVolume(mount: string): string {
   return `${field('src|source')}:${field('dst|destination|target')}${mode}`;
 }
 
+/** The short form of a `--publish`, if it has one. */
+function asShortPort(publish: string): string {
+  const fields = publish.split(',').filter((field) => !/^(protocol=tcp|mode=ingress)$/.test(field));
+  const [, published, target] =
+    /^published=(\d+),target=(\d+)$/.exec(fields.toSorted().join()) ?? [];
+  return published ? `${published}:${target}` : publish.replace(/\/tcp$/, '');
+}
+
 /** The same call with one name for each setting: `--mount` becomes `--volume`, and `--replicas` a `scale`. */
 export function inCommonForm<Call extends DockerLine>(call: Call): Call {
   const { command, args } = call;
@@ -67,6 +75,7 @@ export function inCommonForm<Call extends DockerLine>(call: Call): Call {
   }
   const flags = call.flags.map(([name, value]) => {
     if (name === 'mount' && command.startsWith('container ')) return ['volume', asVolume(value)];
+    if (/^publish(-add)?$/.test(name)) return [name, asShortPort(value)];
     return [name === 'net' ? 'network' : name, value];
   });
   return { ...call, flags };

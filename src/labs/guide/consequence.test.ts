@@ -64,6 +64,28 @@ test('traffic to another port isn’t blamed on an earlier setting', async () =>
   expect([told(learner).length, learner.consequence]).toEqual([1, undefined]);
 });
 
+test('a claim that holds is graded, whichever client showed it', async () => {
+  const ping = 'docker run --rm --net street busybox ping -c 2 -w 3 172.18.0.2';
+  const learner = await after(ownLab('04-networks'), 7, 'docker inspect store', ping);
+  expect([verdicts(learner), await learner.advice()]).toEqual([['wrong'], undefined]);
+});
+
+test('a slip in an exercise isn’t blamed on another object’s setting', async () => {
+  const lab = labOf(
+    'true',
+    block('run', `${RUN} -p 80:80 nginx`),
+    block('task', 'Start `shop`, and request its page.') +
+      block('check', 'node1 got an answer from port 8080') +
+      block(
+        'solution',
+        'node1$ docker run -d --name shop -p 8080:80 nginx\nnode1$ curl localhost:8080',
+      ),
+  );
+  const learner = await after(lab, 1, `${RUN} -p 80:80 nginx:alpine`);
+  await inNextStep(learner, 'docker run -d --name shop -p 8080:81 nginx', 'curl localhost:8080');
+  expect([told(learner).length, learner.consequence]).toEqual([1, undefined]);
+});
+
 test('a Compose file in another order and spelling is the same file', async () => {
   const write = (port: number) =>
     `mkdir -p shop; echo 'services: {web: {ports: ["${port}:80"], image: nginx:latest}}' > shop/compose.yaml`;

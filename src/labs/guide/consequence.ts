@@ -4,6 +4,8 @@
  */
 import { sumOfCounts } from '../../api';
 import { SECOND_US } from '../../lib/base';
+import { isKind } from '../effects/object-id';
+import { textOf } from '../lab/lab';
 import {
   areMet,
   commandsAfter,
@@ -14,6 +16,7 @@ import {
   SETTLE_US,
 } from '../progress/progress';
 import { hasOtherSetting } from './difference';
+import { isMentioned, wordsIn } from './expected';
 import type { Judgment } from './judge';
 import type { Consequence, GuideState, Seen } from './observation';
 
@@ -88,6 +91,20 @@ function awaitedGoals(seen: Seen, { results }: Judgment): Awaited[] {
   });
 }
 
+/**
+ * Whether another setting can be why a step goes wrong. In an exercise, the learner's new work is the likelier
+ * cause, so a container or service counts only if the solution names it or sends it a request.
+ */
+function isSuspect({ differences }: GuideState, { lines }: Seen): boolean {
+  if (lines.every(({ isShown, effect }) => isShown || !effect.isChange)) return true;
+  const names = [...wordsIn(lines.map(({ line }) => textOf(line)).join(' '))];
+  const words = new Set([...names.filter((word) => /\D/.test(word)), ...wordsIn('', lines)]);
+  return differences.some(
+    ({ id, version }) =>
+      !isKind(id, 'container', 'service') || isMentioned(id, version?.facts, words),
+  );
+}
+
 /** `pending` means that only time can tell. */
 export function consequenceOf(
   state: GuideState,
@@ -100,6 +117,8 @@ export function consequenceOf(
   if (hasOtherSetting(state)) {
     const count = failedRequests(seen) - (state.failedBefore ?? 0);
     if (seen.played?.losesNoRequest && isOutage(count, seen)) return { kind: 'requests', count };
+  }
+  if (hasOtherSetting(state) && isSuspect(state, seen)) {
     if (judgment.otherEnding) return { kind: judgment.otherEnding };
     awaited.push(...awaitedGoals(seen, judgment));
   }

@@ -16,7 +16,7 @@ import { isEqual } from '../../model';
 import { commandFacts } from '../../model/commands/facts';
 import { followCards, isOver } from '../progress/cards';
 import { isAboutTerminal } from '../format/check';
-import type { ObjectId } from '../effects/object-id';
+import { isKind, type ObjectId } from '../effects/object-id';
 import { listed } from '../effects/state';
 import type { Check } from '../lab/lab';
 import {
@@ -72,8 +72,14 @@ export const troubleOf = ({ differences, broken }: GuideState): Trouble | undefi
   differences.find(isBlocking) ?? broken[0];
 
 /** The settings that differ from the lab's, and that no earlier step has told. */
-export const untoldSettings = ({ differences, said }: GuideState): Difference[] =>
-  differences.filter((each) => !isBlocking(each) && !said.includes(keyOf(each)));
+export function untoldSettings({ differences, said }: GuideState): Difference[] {
+  // A file's text changes with each edit, but it stays the same difference.
+  const isTold = (each: Difference) =>
+    isKind(each.id, 'file')
+      ? said.some((key) => key.startsWith(keyOf({ ...each, own: '' })))
+      : said.includes(keyOf(each));
+  return differences.filter((each) => !isBlocking(each) && !isTold(each));
+}
 
 /** The state for a new attempt at a step. A later step doesn't tell the same differences again. */
 export function newAttempt(

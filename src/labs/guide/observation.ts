@@ -19,6 +19,7 @@ export interface Result {
     | 'unreadable file'
     | 'same objects'
     | 'goals met'
+    | 'claim holds'
     | 'look skipped';
 }
 

@@ -7,8 +7,9 @@ import type { CommandFacts } from '../../model/commands/facts';
 import type { Action } from '../effects/actions';
 import { entriesIn, isKind } from '../effects/object-id';
 import { UNKNOWN } from '../effects/specs';
+import { isAboutTerminal } from '../format/check';
 import { attemptAt } from '../progress/command-attempts';
-import { areMet } from '../progress/progress';
+import { areMet, commandsAfter, questionAt } from '../progress/progress';
 import { isLook, type Deeds, type Match } from './deeds';
 import { changedBy, isVital, type Line } from './expected';
 import type { Comparison, Objects } from './objects';
@@ -80,6 +81,17 @@ export const RULES: readonly Rule[] = [
       typed: 'docker create --name web nginx; docker start web',
     },
     apply: goalsMet,
+  },
+  {
+    name: 'claim holds',
+    example: {
+      step: [
+        ['predict', 'Which Linux?\n= Alpine\nexpect: node1 printed "Alpine Linux"'],
+        ['run', 'docker run --rm alpine cat /etc/os-release'],
+      ],
+      typed: 'docker run --rm nginx:alpine cat /etc/os-release',
+    },
+    apply: claimHolds,
   },
   {
     name: 'look skipped',
@@ -199,6 +211,20 @@ function goalsMet({ seen, line, index, since, tests, objects }: Evidence): Answe
   const isComparable = line.isShown && changedBy(line).some((id) => objects.isRead(id));
   if (isComparable && (next > index || isChanging(seen))) return undefined;
   return { kind: 'assumed', at: Math.max(since, 0) };
+}
+
+/** Since the learner made the prediction that the line tests, some command of theirs has shown its outcome. */
+function claimHolds({ seen, line, since, isDue }: Evidence): Answer {
+  const { step, progress, view, commands } = seen;
+  // What was printed before a repair proves nothing.
+  if (!isDue || line.effect.isChange || progress.isOffTrack || progress.voidedAt) return undefined;
+  // A claim that has never been false has no outcome yet.
+  const at = progress.answered.find(
+    (each) => progress.outcomes?.[each] && commandsAfter(step, each).includes(line.part),
+  );
+  const claim = at === undefined ? undefined : questionAt(step, at).expect;
+  if (!claim || !isAboutTerminal(claim) || !claim.evaluate(view).done) return undefined;
+  return { kind: 'assumed', at: Math.max(since, commands.at(-1)?.at ?? 0) };
 }
 
 /** Looking never holds back a learner who has gone on, and neither does a `cd` that they didn't need. */

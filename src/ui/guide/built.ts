@@ -9,8 +9,11 @@ const runningOn = ({ engine }: NodeFacts) =>
 
 function containerRow({ name, ports, record }: ContainerFacts): PictureBox[] {
   const published = [...new Set(ports.flatMap(({ PublicPort }) => PublicPort ?? []))];
-  const holds = record.Mounts.map(({ Name, Source }) => Name || Source).filter(
-    (mount) => !/[\da-f]{64}/.test(mount),
+  const mounts = record.Mounts.map(({ Name, Source }) => Name || Source);
+  const networks = Object.keys(record.NetworkSettings.Networks);
+  // Docker made the anonymous volumes and the default networks, and not the learner.
+  const holds = [...mounts, ...networks].filter(
+    (each) => !/[\da-f]{64}|^bridge$|_default$/.test(each),
   );
   const box = { name, note: record.Image.replace(/@?sha256:.*/, ''), holds };
   if (published.length === 0) return [box];
@@ -36,7 +39,7 @@ function nodeBox(node: NodeFacts): PictureBox {
 }
 
 /**
- * One host's containers with their ports and mounts, or a cluster's nodes. Empty if they don't fit a small
+ * One host's containers with their ports, mounts and networks, or a cluster's nodes. Empty if they don't fit a small
  * picture.
  */
 export function builtRows({ nodes }: ClusterModel): PictureBox[][] {

@@ -37,7 +37,7 @@ export const isShell = (program = ''): boolean => /^(b?a|da|z)?sh$/.test(baseOf(
 
 /** Programs have flags such as `-p`, `-e` and `--name` too, but not with these meanings and values. */
 const ONLY_DOCKERS =
-  /^(publish=[\d.]+:\d|env=[A-Z_]+=|volume=\S+:\/|(network|env-file|restart|mount|entrypoint|rm)=)/;
+  /^(publish=[\d.]+:\d|env=[A-Z_]+=|volume=\S+:\/|(net|network|env-file|restart|mount|entrypoint|rm)=)/;
 
 const commandShown = ({ container, role, shows }: Site) =>
   container && role !== 'other'

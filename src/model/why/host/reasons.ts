@@ -13,6 +13,7 @@ import {
   explainCrlf,
   explainExec,
   explainJsonForm,
+  explainLateFlag,
   explainModule,
   isShellText,
 } from './programs';
@@ -162,7 +163,7 @@ export async function explainReason(site: Site, reason: FatalReason, program?: s
     case 'module-missing':
       return explainModule(site, reason);
     case 'config-invalid':
-      return explainConfig(site, reason);
+      return because(await explainConfig(site, reason), await explainLateFlag(site));
     case 'pull-failed':
     case 'push-failed':
       return explainRegistry(site, reason);

@@ -46,6 +46,9 @@ export function explainSwarmName(site: Site, call: DockerCall): Finding | undefi
   const type = /^(service|node) (?!create|ls)/.exec(call.command)?.[1];
   if (!type || call.isRemote || managerNamed(model, call.node)?.standing !== 'commits')
     return undefined;
+  // The client refuses these arguments before it looks up any name.
+  if (call.command === 'service scale' && !call.args.every((arg) => /.=./.test(arg)))
+    return undefined;
   const known =
     type === 'service'
       ? model.services.flatMap((service) => [service, ...service.history])
