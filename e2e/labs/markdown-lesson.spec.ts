@@ -84,3 +84,23 @@ test('a project with pages is offered as a lesson, whose links open', async ({ p
   await page.getByRole('button', { name: 'http://localhost:81' }).click();
   await expect(page.frameLocator('iframe').getByText('Welcome to nginx!')).toBeVisible();
 });
+
+test('a command is only typed at the prompt that it belongs at', async ({ page }) => {
+  await openPage(page);
+  await drop(page, 'course', {
+    'a.md': '# Inside\n\n    docker run -it alpine\n    rm -r /opt\n    docker ps',
+  });
+  const card = (text: string) => page.locator('.command', { hasText: text });
+  const run = (text: string) => card(text).getByRole('button', { name: 'Run on node1' }).first();
+  await expect(card('rm -r')).toContainText('Inside the container');
+  await prompt(page);
+  await run('rm -r').click();
+  await card('rm -r').getByRole('alert').getByRole('button', { name: 'Run on node1' }).click();
+  await shows(page, /\/ #$/);
+  await run('rm -r').click();
+  await shows(page, /\/ # rm -r \/opt\n\/ #$/);
+  await run('docker ps').click();
+  await page.getByRole('button', { name: 'Exit and run' }).click();
+  await shows(page, /~ # docker ps\nCONTAINER ID/);
+  await type(page, 'node1', 'ls -d /opt', /^\/opt$/m);
+});

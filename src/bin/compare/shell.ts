@@ -1,8 +1,9 @@
 /** A terminal whose prompt shows the exit status, and the output of its commands as it ends up on the screen. */
 import headless from '@xterm/headless';
+import { seatAt, typeAndWait } from '../../host/run/play-script';
 import type { LabCluster, LabTerminal } from '../../labs/writing';
 import { SECOND_US } from '../../lib/base';
-import { endsInPrompt, keysOfLine, stripControls } from '../../sim/script';
+import { keysOfLine, stripControls } from '../../sim/script';
 
 const COLUMNS = 200;
 const ROWS = 50;
@@ -29,8 +30,8 @@ export class Shell {
 
   static async open(cluster: LabCluster, node: string): Promise<Shell> {
     const terminal = cluster.openTerminal(node, COLUMNS, ROWS);
-    await cluster.runUntil(() => terminal.closed || endsInPrompt(terminal.text, 0), START_US);
     const shell = new Shell(cluster, terminal);
+    await shell.waitFor(START_US);
     shell.start(SET_PROMPT);
     await shell.wait(START_US);
     return shell;
@@ -51,7 +52,16 @@ export class Shell {
 
   /** Returns whether the command has ended. */
   async wait(limitUs: number): Promise<boolean> {
-    return this.cluster.runUntil(() => this.isClosed || this.status !== undefined, limitUs);
+    return this.waitFor(limitUs, () => this.status !== undefined);
+  }
+
+  private waitFor(limitUs: number, isOver?: () => boolean): Promise<boolean> {
+    const { cluster, terminal } = this;
+    return typeAndWait(seatAt(cluster, terminal), '', {
+      now: () => cluster.now,
+      until: (holds) => cluster.runUntil(holds, limitUs),
+      ...(isOver && { isOver }),
+    });
   }
 
   private get status(): number | undefined {

@@ -3,7 +3,7 @@
  * fails before its step and passes after it. Exits with code 1 if a lab fails, and 2 on a usage error.
  */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseRun, type Demo } from '../../host';
 import { readDemo } from '../../labs/demos/read-demo';
@@ -130,7 +130,12 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
       (await judge(found, options, verdicts)) &&
       (await judgeTranslations(found, options.translate));
     if (!isRight) wrong++;
-    lessons.push({ path: found.path, ok: isRight, commands: verdicts.records });
+    lessons.push({
+      path: found.path,
+      ok: isRight,
+      commands: verdicts.records,
+      error: verdicts.error,
+    });
   }
   if (options.json) printJson({ ok: wrong === 0 && count > 0, lessons });
   const told = options.read ? 'read' : options.type ? 'typed' : 'proved';
@@ -225,6 +230,7 @@ async function judge(
   const { engine, read, slips, type, ways } = options;
   if (fault !== undefined) {
     print(`\n${path}\n  WRONG  ${fault}`);
+    verdicts.refuse(fault);
     return false;
   }
   const reading = readDemo(id, text);
@@ -251,7 +257,9 @@ async function judge(
   print(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
   if (left?.length) print(`  not imported: ${left.join('; ')}`);
   for (const problem of problems) print(problemLine(problem, file));
-  if (!lab || problems.some(({ isError }) => isError)) return false;
+  const error = problems.find(({ isError }) => isError);
+  if (error) verdicts.refuse(left ? error.text : `${basename(file)}:${error.line}: ${error.text}`);
+  if (!lab || error) return false;
   let plays: LabPlay[];
   try {
     plays = playsOf((variation) => (variation === 1 ? lab : parseLab(id, text, beside, variation)));
@@ -259,10 +267,14 @@ async function judge(
     return failed(error);
   }
   if (read) return true;
+  const refused = (thrown: unknown) => {
+    verdicts.refuse(thrown instanceof Error ? thrown.message : String(thrown));
+    return failed(thrown);
+  };
   let isRight = true;
   for (const name of engine ? [engine] : enginesOf(lab).slice(0, slips || ways ? 1 : undefined))
     for (const play of type || slips || ways ? plays.slice(0, 1) : plays)
-      isRight = (await prove(play, name, options, verdicts).catch(failed)) && isRight;
+      isRight = (await prove(play, name, options, verdicts).catch(refused)) && isRight;
   if (!isRight && left && !type)
     print('  Line numbers refer to the converted lab. To test the lesson itself, use --type.');
   return isRight;

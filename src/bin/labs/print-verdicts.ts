@@ -3,12 +3,19 @@ import { basename, join } from 'node:path';
 import { versionNamed } from '../../api/versions';
 import type { InlineCluster } from '../../host/inline';
 import { shellName, type Lab, type LabCommand } from '../../labs/lab/lab';
-import { playLesson, verdictLabel, verdictText, type Played } from '../../labs/verdicts';
+import {
+  commentFor,
+  playLesson,
+  verdictLabel,
+  verdictText,
+  type Played,
+} from '../../labs/verdicts';
 import type { FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
 import { print } from './print';
 
 const LINES_SHOWN = 6;
+const LINE_SHOWN = 300;
 const WORDS = { well: 'ok', open: 'open', failed: 'FAILED', setup: 'SETUP', skipped: 'skip' };
 const RESULTS = {
   well: 'succeeded',
@@ -17,6 +24,7 @@ const RESULTS = {
   setup: 'setup-failed',
   skipped: 'skipped',
 };
+const PLACES = { outside: undefined, inside: 'container', prompt: 'program' };
 
 type Start = (version: string) => InlineCluster;
 /** Only a Markdown lesson's commands know their line. */
@@ -31,29 +39,45 @@ export async function playInline(lab: Lab, engine: string, start: Start) {
   return results;
 }
 
+const fileOf = (path: string, page: string) => (page === basename(path) ? path : join(path, page));
+
 export class VerdictReport {
   readonly records: object[] = [];
+  /** The reason why the lesson couldn't be played. */
+  error: { text: string; file: string; line?: number } | undefined;
 
   constructor(private readonly found: FoundLab) {}
+
+  /** Notes the first such reason. The importer's messages start with a page and a line. */
+  refuse(message: string): void {
+    const { path } = this.found;
+    const [, page, line, text = message] = /^([^:\n]+):(\d+): ([^]*)/.exec(message) ?? [];
+    const file = page === undefined ? path : fileOf(path, page);
+    this.error ??= { text, file, ...(line !== undefined && { line: Number(line) }) };
+  }
 
   /** Plays the lab and prints its verdicts. Resolves to whether it passed. */
   async play(lab: Lab, engine: string, start: Start): Promise<boolean> {
     const { path } = this.found;
     const locate: Locate = ({ source }) => ({
-      file: !source || source.file === basename(path) ? path : join(path, source.file),
+      file: source ? fileOf(path, source.file) : path,
       line: source?.line,
     });
     const results = await playInline(lab, engine, start);
+    if (results.length === 0) this.refuse('no command found');
     this.records.push(...results.map((played) => verdictRecord(played, engine, locate)));
     return printVerdicts(results, engine, locate);
   }
 }
 
-function verdictRecord({ command, end, verdict }: Played, engine: string, locate: Locate) {
+function verdictRecord(played: Played, engine: string, locate: Locate) {
+  const { command, end, verdict } = played;
   return {
     ...locate(command),
     engine,
     node: command.node,
+    terminal: (command.slot ?? 0) + 1,
+    place: command.place && PLACES[command.place],
     command: command.text,
     result: RESULTS[end],
     verdict: verdict.kind,
@@ -62,16 +86,24 @@ function verdictRecord({ command, end, verdict }: Played, engine: string, locate
       verdict.reason?.kind === 'filled' && { filled: verdict.reason.command }),
     ...(verdict.kind === 'fails' && { worksOn: verdict.worksOn, fix: verdict.instead?.command }),
     ...(verdict.kind === 'beyond' && { realMode: verdict.realMode }),
-    ...(verdict.kind === 'earlier' && { needs: locate(verdict.command) }),
+    ...(verdict.kind === 'earlier' && verdict.command && { needs: locate(verdict.command) }),
+    comment: commentFor(played),
   };
 }
+
+/** A progress display redraws its line, and only the last version stays on the screen. */
+const asShown = (line: string) => line.split('\r').findLast(Boolean)?.slice(0, LINE_SHOWN) ?? '';
 
 /** Returns whether there were commands, and none failed. */
 function printVerdicts(results: readonly Played[], engine: string, locate: Locate): boolean {
   const detail = (text: string) => print(`           ${text}`.trimEnd());
-  for (const { command, end, printed, verdict } of results) {
+  for (const played of results) {
+    const { command, end, printed, verdict } = played;
     const text = command.text.replace(/\n[^]*/, ' ...');
-    print(`    ${WORDS[end].padEnd(6)} ${shellName(command)}$ ${text}`);
+    const within = command.place && PLACES[command.place];
+    print(
+      `    ${WORDS[end].padEnd(6)} ${shellName(command)}${within ? ` (${within})` : ''}$ ${text}`,
+    );
     const { file, line } = locate(command);
     const place = line === undefined ? file : `${file}:${line}`;
     detail(`${place}: ${verdictLabel(verdict, engine)}. ${verdictText(verdict)}`);
@@ -79,8 +111,11 @@ function printVerdicts(results: readonly Played[], engine: string, locate: Locat
       if (verdict.worksOn) detail(`It works on Drydock's Docker ${verdict.worksOn}.`);
       if (verdict.instead) detail(`This works: ${verdict.instead.command}`);
     }
+    const comment = commentFor(played);
+    if (comment && !verdictText(verdict).includes(comment))
+      detail(`If that is right for this lesson, settle it with ${comment}`);
     if (end !== 'well' && printed !== '')
-      for (const each of printed.split('\n').slice(-LINES_SHOWN)) detail(`  | ${each}`);
+      for (const each of printed.split('\n').slice(-LINES_SHOWN)) detail(`  | ${asShown(each)}`);
   }
   const count = (wanted: Played['end']) => results.filter(({ end }) => end === wanted).length;
   const isEmpty = count('setup') === results.length;

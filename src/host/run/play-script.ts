@@ -11,6 +11,7 @@ import type { Action, Setup } from '../../sim/script/actions';
 import { fillValues, tokensIn, type Token, type Values } from '../../sim/script/values';
 
 export { answerWith, keysOfLine, TIMING, type Failure } from '../../sim/script/player';
+export { seatAt, typeAndWait } from './type-line';
 export { failureText } from '../../sim/script/words';
 
 type Soon<T> = T | Promise<T>;

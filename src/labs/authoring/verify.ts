@@ -9,20 +9,32 @@ import { commandFacts } from '../../model';
 import { playSurvivals } from '../checks/survival-runs';
 import { clickAnswers } from '../lab/click-answers';
 import { fileOf, isIncident, shellName } from '../lab/lab';
-import type { Check, Lab, LabAct, LabScript, LabShell, LabStep, SolutionLine } from '../lab/lab';
+import type {
+  Check,
+  Lab,
+  LabAct,
+  LabCommand,
+  LabScript,
+  LabShell,
+  LabStep,
+  SolutionLine,
+} from '../lab/lab';
 import { hasObject } from '../lab/objects';
+import { isNested, promptIn } from '../lab/place';
 import * as way from '../progress/progress';
 import { scriptCommand, scriptKey, scriptResult, type ScriptAnswer } from '../checks/script';
 import {
   answerWith,
   failureText,
   playAction,
+  seatAt,
   TIMING,
+  typeAndWait,
   withTokens,
   type ScriptDriver,
 } from '../../host/run/play-script';
 import { leaderOf, parseCondition, type LabView, type Reason } from '../../sim/conditions';
-import { endsInPrompt, keysOfLine, stripControls, tokenCommand } from '../../sim/script';
+import { keysOfLine, stripControls, tokenCommand } from '../../sim/script';
 import type { Action, Setup, Token } from '../../sim/script';
 
 /** A cluster, on this thread or in a worker, whose virtual time advances only through this interface. */
@@ -197,7 +209,15 @@ export class Learner {
     if (line.kind === 'write') {
       const { node, path, text } = fileOf(step, line)!;
       await this.machines.writeFile(node, path, text);
-    } else if (line.kind !== 'step') await this.play(line, step.line);
+    } else if (line.kind === 'command' && this.lacksPrompt(line.command))
+      this.fail(step.line, `no container's prompt is open for: ${line.command.text}`);
+    else if (line.kind !== 'step') await this.play(line, step.line);
+  }
+
+  private lacksPrompt(command: LabCommand): boolean {
+    return (
+      isNested(command) && promptIn(seatAt(this.machines, this.terminalOf(command))) === 'node'
+    );
   }
 
   protected async setUp(step: LabStep): Promise<void> {
@@ -294,34 +314,23 @@ export class Learner {
 
   /** Resolves to whether a prompt follows in time. */
   protected async type(shell: LabShell, keys: string, limitUs: number): Promise<boolean> {
-    const terminal = await this.enter(shell);
-    const from = terminal.text.length;
-    this.machines.type(terminal, keys);
-    return this.waitForPrompt(terminal, from, limitUs);
+    return this.typeIn(await this.enter(shell), keys, limitUs);
   }
 
   private async enter(shell: LabShell): Promise<LabTerminal> {
     const terminal = this.terminalOf(shell);
     // Wait for a new shell's first prompt, so that it isn't mistaken for the end of the first command.
-    if (shell.slot !== undefined && terminal.text === '') await this.waitForPrompt(terminal, 0);
+    if (shell.slot !== undefined && terminal.text === '')
+      await this.typeIn(terminal, '', this.patienceUs);
     this.lastShell = shell;
     return terminal;
   }
 
-  /** Waits for the shell's prompt, or for that of a program asking for input. */
-  private async waitForPrompt(
-    terminal: LabTerminal,
-    from: number,
-    limitUs = this.patienceUs,
-  ): Promise<boolean> {
-    let length = 0;
-    let since = this.machines.now;
-    return this.pass(() => {
-      const { now } = this.machines;
-      if (terminal.closed) return true;
-      if (terminal.text.length !== length) [length, since] = [terminal.text.length, now];
-      return endsInPrompt(terminal.text.slice(Math.max(from, length - 400)), now - since);
-    }, limitUs);
+  private typeIn(terminal: LabTerminal, keys: string, limitUs: number): Promise<boolean> {
+    return typeAndWait(seatAt(this.machines, terminal), keys, {
+      now: () => this.machines.now,
+      until: (holds) => this.pass(holds, limitUs),
+    });
   }
 
   /**

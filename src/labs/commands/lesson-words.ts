@@ -9,10 +9,11 @@ import { commandsOfScript, hereDocumentsOfScript } from '../../linux/shell/synta
 export const withoutBlanks = (text: string): string =>
   text.replace(/(?<!<)<\p{L}[^<>\n|;&]{0,60}(?<! | \d)>/gu, () => '${blank}');
 
-/** A command without `sudo`, and with `docker compose` for `docker-compose`. */
+/** A command without `sudo`, with `docker compose` for `docker-compose`, and with `docker` for `podman`. */
 export function plainWords(words: readonly string[]): string[] {
   const start = words[0] === 'sudo' ? words.findIndex((word, i) => i > 0 && word[0] !== '-') : 0;
   const own = words.slice(Math.max(0, start));
+  if (own[0] === 'podman') return own.with(0, 'docker');
   return own[0] === 'docker-compose' ? ['docker', 'compose', ...own.slice(1)] : own;
 }
 
@@ -66,7 +67,7 @@ export function dockerCallsIn(text: string) {
   return wordLists(text)
     .flatMap((words) => (WRAPPERS.has(words[0]!) ? wordLists(words.join(' ')) : [words]))
     .flatMap((words) => {
-      const at = words.findIndex((word) => word === 'docker' || word === 'docker-compose');
+      const at = words.findIndex((word) => /^(docker(-compose)?|podman)$/.test(word));
       if (at < 0 || (at > 0 && !WRAPPERS.has(words[0]!))) return [];
       const [, first = '', ...rest] = plainWords(words.slice(at));
       const [noun = '', verb = first === 'inspect' ? '' : rest.shift()] = fullCommandName(

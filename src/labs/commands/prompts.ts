@@ -18,6 +18,30 @@ export function promptAfter(line: string): Prompt | undefined {
   return prompt && !hasPipeOrInput(withoutBlanks(line)) ? prompt : undefined;
 }
 
+/** `maybe`: the prompt depends on an image or a container that the command doesn't describe. */
+export type Opened = Prompt | 'maybe';
+
+/** Like `promptAfter`, but also for clients outside of `docker` commands. `isNested`: typed in a container. */
+export function promptOpenedBy(line: string, isNested = false): Opened | undefined {
+  const words = lessonCommands(line).at(-1) ?? [];
+  const known = promptAfter(line);
+  if (known || words.length === 0 || hasPipeOrInput(withoutBlanks(line))) return known;
+  if (words.some((word) => /^(--version|--help|-V)$/.test(word))) return undefined;
+  if (CLIENTS.test(words[0]!)) return promptOfProgram(words);
+  if (isNested) return /^(su( -)?( \w+)?|(ba)?sh)$/.test(words.join(' ')) ? 'shell' : undefined;
+  const call = words.join(' ').replace('docker container ', 'docker ');
+  if (/^docker (attach |start .*(-a?i|--interactive))/.test(call)) return 'maybe';
+  const verb = /^docker (run|exec) /.exec(call)?.[1];
+  const rest = verb ? words.slice(words.indexOf(verb) + 1) : [];
+  const flags = rest.splice(0, afterFlags(rest));
+  const isInteractive = flags.some((flag) => /^(-t?it?|--interactive)$/.test(flag));
+  const isDetached = flags.some((flag) => /^(-[it]*d|--detach$)/.test(flag));
+  // A flag that isn't known here may have swallowed the image's name.
+  const hasShell = rest.some((word) => SHELLS.test(word) || /^(su|fish)$/.test(word));
+  const mayOpen = rest.length <= 1 || (hasShell && !rest.some((word) => ONE_LINE.test(word)));
+  return isInteractive && !isDetached && mayOpen ? 'maybe' : undefined;
+}
+
 function promptOf(words: readonly string[]): Prompt | undefined {
   if (words.length === 1) return INTERPRETERS.test(words[0]!) ? 'interpreter' : undefined;
   const verbAt = words.findIndex((word) => word === 'run' || word === 'exec');

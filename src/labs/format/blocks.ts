@@ -79,6 +79,18 @@ function withoutSource(block: Block, { format }: Reading) {
   return { block: { ...block, rest: block.rest.slice(0, found.index) }, source };
 }
 
+/** The words that can follow a command's node. */
+const MARKS = new Map<string, Partial<LabCommand>>([
+  ['fails', { fails: true }],
+  ['template', { isTemplate: true }],
+  ['outside', { place: 'outside' }],
+  ['inside', { place: 'inside' }],
+  ['prompt', { place: 'prompt' }],
+  ['opens', { opens: true }],
+  ['unsure', { isUnsure: true }],
+  ['skip', { isSkipped: true, byHand: true }],
+]);
+
 export function readCommand(written: Block, reading: Reading): LabCommand | undefined {
   const { block, source } = withoutSource(written, reading);
   const { problems } = reading;
@@ -90,21 +102,22 @@ export function readCommand(written: Block, reading: Reading): LabCommand | unde
   }
   if (text === '') problems.error(block.line, 'this block is empty: add a command');
   const [, number, words = ''] = /^(?::([1-9])\b)?\s*([^]*)$/.exec(place.words)!;
-  const fails = reading.format >= 2 && words.trim() === 'fails';
-  const isTemplate = reading.format >= 2 && words.trim() === 'template';
+  const marks = words
+    .split(/\s+/)
+    .map((word) => (reading.format >= 2 ? MARKS.get(word) : undefined));
+  const isMarked = marks.every(Boolean);
   if (words.startsWith(':'))
     problems.advise(
       block.line,
       'invalid shell number: use node1:2 to node1:9 for additional shells',
     );
-  else if (words !== '' && !fails && !isTemplate)
+  else if (words !== '' && !isMarked)
     problems.advise(block.line, `"${words}" is ignored: put the command on the next line`);
   adviseOnScript(block, problems);
   return {
     ...shellOf(place.node, number),
     text,
-    ...(fails && { fails }),
-    ...(isTemplate && { isTemplate }),
+    ...(isMarked && marks.reduce((all, mark) => ({ ...all, ...mark }))),
     ...(source && { source }),
     ...(block.block === 'type' ? { byHand: true } : {}),
   };

@@ -19,7 +19,7 @@ import type {
   LabStep,
   SolutionLine,
 } from '../lab/lab';
-import { puzzleIn, shownSolution } from '../lab/lab';
+import { puzzleIn, shellName, shownSolution } from '../lab/lab';
 import { stepIdOf } from '../lab/step-id';
 import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
 import { readExperiment } from './experiment';
@@ -368,10 +368,10 @@ function stepOf(draft: Draft, problems: Problems): LabStep {
 
 /** Replaces a solution's commands with the imported blocks that they repeat, which know their source. */
 function withSources(lines: readonly SolutionLine[], parts: readonly LabPart[]): SolutionLine[] {
-  const keyOf = ({ node, text }: LabCommand) => `${node} ${text.replace(/\s/g, '')}`;
+  const keyOf = (command: LabCommand) => `${shellName(command)} ${command.text.replace(/\s/g, '')}`;
   const shown = new Map<string, LabCommand[]>();
   for (const part of parts.toReversed()) {
-    if (part.kind !== 'command' || !part.command.source) continue;
+    if (part.kind !== 'command' || !part.command.source || part.command.isSkipped) continue;
     const same = shown.get(keyOf(part.command)) ?? [];
     same.push(part.command);
     shown.set(keyOf(part.command), same);

@@ -13,7 +13,8 @@ import {
   lessonCommands,
   lessonWords,
 } from '../commands/lesson-words';
-import { leavesPrompt, promptAfter, type Prompt } from '../commands/prompts';
+import { leavesPrompt, promptAfter, type Opened, type Prompt } from '../commands/prompts';
+import type { LabCommand } from '../lab/lab';
 import { enclosed } from './enclosed';
 
 /** The Docker Hub username that imported labs log in with. The simulated Hub accepts any name and password. */
@@ -32,6 +33,11 @@ const IDS: readonly (readonly [RegExp, string])[] = [
   [/yourcontainerid\b/g, '$(docker ps -q | head -1)'],
   [/<?IMAGE_ID>?/g, '$(docker images -qf dangling=true | head -1)'],
 ];
+
+/** The place of a Markdown lesson's command, which needs no guessing here. */
+export interface KnownPlace extends Pick<LabCommand, 'place'> {
+  readonly opens?: Opened | undefined;
+}
 
 /**
  * Simulates a student who follows the instructions of an imported lesson, and produces the lines of the lab's
@@ -57,6 +63,9 @@ export class Hands {
   /** The registry username and password that the lesson set up. */
   private account: readonly string[] = [READER, 'harbour'];
 
+  /** Undefined unless places are known. True once the text has named the keys that detach from a container. */
+  private detaches: boolean | undefined;
+
   isInside(node: string): boolean {
     return this.inside.has(node);
   }
@@ -75,7 +84,8 @@ export class Hands {
     this.last = '';
     for (const { inside } of enclosed(text, /^ *```.*\n/gm, /^ *```/gm))
       if (/^\s*FROM .*\n\s*\S/.test(inside)) this.shown = inside.trim();
-    if (DETACHES.test(text)) {
+    if (this.detaches !== undefined) this.detaches ||= DETACHES.test(text);
+    else if (DETACHES.test(text)) {
       this.inside.delete(node);
       lines.push(`${node}^ ^P ^Q`);
     }
@@ -103,8 +113,26 @@ export class Hands {
    * Returns the lines that the lab's solution must type before a command, such as leaving a container's shell
    * before running `docker`.
    */
-  meet(node: string, command: string): string[] {
+  meet(node: string, command: string, known?: KnownPlace): string[] {
     [this.node, this.last] = [node, command];
+    const lines = known ? this.goTo(node, command, known) : this.guessPlace(node, command);
+    this.password = rootPasswordIn(command) ?? this.password;
+    this.account = accountIn(command) ?? this.account;
+    if (known && known.place !== 'outside') return lines;
+    return [...lines, ...this.goToProject(node, command), ...this.writeShown(node, command)];
+  }
+
+  private goTo(node: string, command: string, { place, opens }: KnownPlace): string[] {
+    const left = place === 'outside' ? this.inside.get(node) : undefined;
+    const keys = left && (this.detaches ? '^ ^P ^Q' : LEAVE[left]);
+    if (place === 'outside' || leavesPrompt(command)) this.inside.delete(node);
+    if (place === 'outside' || this.detaches === undefined) this.detaches = false;
+    if (place === 'inside' && !leavesPrompt(command)) this.inside.set(node, 'shell');
+    if (opens && opens !== 'maybe' && !this.inside.has(node)) this.inside.set(node, opens);
+    return keys ? [node + keys] : [];
+  }
+
+  private guessPlace(node: string, command: string): string[] {
     const left = isDockerLine(command) ? this.inside.get(node) : undefined;
     if (left !== undefined) this.inside.delete(node);
     for (const line of command.replaceAll('\\\n', ' ').split('\n')) {
@@ -112,10 +140,7 @@ export class Hands {
       if (prompt !== undefined) this.inside.set(node, prompt);
       else if (leavesPrompt(line)) this.inside.delete(node);
     }
-    this.password = rootPasswordIn(command) ?? this.password;
-    const lines = left === undefined ? [] : [node + LEAVE[left]];
-    this.account = accountIn(command) ?? this.account;
-    return [...lines, ...this.goToProject(node, command), ...this.writeShown(node, command)];
+    return left === undefined ? [] : [node + LEAVE[left]];
   }
 
   private writeShown(node: string, command: string): string[] {

@@ -4,7 +4,8 @@ import { absolute } from '../format/paths';
 import { Problems } from '../format/problems';
 import { readQuestion } from '../format/question';
 import { settingText } from '../format/setting-value';
-import { Hands, heredoc, typed } from './by-hand';
+import { shellName } from '../lab/lab';
+import { Hands, heredoc, typed, type KnownPlace } from './by-hand';
 import { folderAfter, pathIn } from './folders';
 import { LAB_MAX, tooLong } from './limits';
 import { asProse, fenceFor } from './markdown';
@@ -50,13 +51,29 @@ export class LabText {
   private isByHand = false;
   /** The Markdown fragments collected so far for the current hint block. */
   private folded: string[] | undefined;
-  /** Working directory of the first node's first shell. */
+  /** Working directory of the first node's terminal that is in use, and of those that were. */
   private folder = '/root';
+  private terminal = 'node1';
+  private readonly folders = new Map<string, string>();
   /** The file that the last command created as an empty file or opened in an editor. */
   begun: string | undefined;
 
   get isInContainer(): boolean {
-    return this.hands.isInside('node1');
+    return this.hands.isInside(this.terminal);
+  }
+
+  /** Resolves file names in this terminal of the first node from now on. Returns whether it is new. */
+  useTerminal(slot: number): boolean {
+    this.folders.set(this.terminal, this.folder);
+    this.terminal = shellName({ node: 'node1', slot });
+    const known = this.folders.get(this.terminal);
+    this.folder = known ?? '/root';
+    return known === undefined;
+  }
+
+  /** Adds a setup script above everything else. */
+  setUpFirst(node: string, script: string): void {
+    this.lines.unshift(...fenced(`setup ${node}`, script));
   }
 
   /** Resolves a file name against the current working directory. */
@@ -124,7 +141,7 @@ export class LabText {
   }
 
   /** `source` is the `from FILE:LINE` of a lesson's block. */
-  block(head: string, text: string, source?: string): void {
+  block(head: string, text: string, source?: string, place?: KnownPlace): void {
     if (text.trim() === '' && /^(run|check)\b/.test(head)) return;
     if (/^file \S+ .*\s/.test(head))
       return void this.left.add('a file whose name contains a space');
@@ -152,9 +169,10 @@ export class LabText {
       [this.isOtherWay, this.isByHand] = [false, true];
       return;
     }
-    this.byHand(this.hands.meet(node, inside));
+    this.byHand(this.hands.meet(node, inside, place));
     this.solution.push(typed(node, inside.trim()));
-    const isHere = node === 'node1' && !this.hands.isInside(node);
+    const isHere =
+      node === this.terminal && (place ? place.place === 'outside' : !this.hands.isInside(node));
     if (isHere) this.folder = folderAfter(this.folder, inside);
     const begun = isHere ? BEGINS_FILE.exec(inside)?.[1] : undefined;
     this.begun = begun === undefined ? undefined : this.pathOf(begun);

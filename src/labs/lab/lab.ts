@@ -55,6 +55,14 @@ export interface LabCommand extends LabShell {
   readonly of?: string;
   /** The learner has to complete the command, as in `docker stop <id>`. No solution runs it. */
   readonly isTemplate?: boolean;
+  /** Where in its terminal it belongs: the node's own shell, a container's shell, or a program's prompt. */
+  readonly place?: 'outside' | 'inside' | 'prompt';
+  /** Later commands belong at a prompt that this one opens. */
+  readonly opens?: boolean;
+  /** The place is a guess. Without a place, it is the prompt that the opening command happens to leave. */
+  readonly isUnsure?: boolean;
+  /** The lesson's author has excluded it. It has no button, and isn't tested. */
+  readonly isSkipped?: boolean;
   readonly source?: LabSource;
 }
 /** A file that the guide offers to write, or that the learner types in the editor. */
@@ -352,7 +360,8 @@ export function solutionOf(lab: Lab): SolutionLine[] {
 /** Builds a step's default solution, which runs every command and writes every file that the step shows. */
 export function shownSolution({ title, parts }: Pick<LabStep, 'title' | 'parts'>): SolutionLine[] {
   return parts.flatMap((part): SolutionLine[] => {
-    if (part.kind === 'command') return part.command.isTemplate ? [] : [part];
+    if (part.kind === 'command')
+      return part.command.isTemplate || part.command.isSkipped ? [] : [part];
     return part.kind === 'file' ? [{ kind: 'write', path: part.file.path, step: title }] : [];
   });
 }

@@ -91,7 +91,11 @@ export class Blanks {
       .filter((row) => row !== '' && hints.every((hint) => row.includes(hint)))
       .map((row) => row.replace(/ .*/, ''))
       .filter((name) => !taken.has(name));
-    const name = names.find((each) => each === this.meanings.get(blank)) ?? names[0];
+    // A lesson may show how to stop a container, and then an example of it.
+    const stopped =
+      hasVerb(text, ['stop']) && taken.size === 0 && [...this.meanings.values()].at(-1);
+    const name =
+      names.find((each) => each === this.meanings.get(blank)) ?? names[0] ?? (stopped || undefined);
     if (name !== undefined) this.meanings.set(blank, name);
     return name;
   }

@@ -24,6 +24,8 @@ test.each([
   ['export TAG=<your tag>', "cat > notes <<'END'\n$TAG\nEND", false],
   ['export TAG=<your tag>', 'echo \\$TAG # $TAG', false],
   ['docker run --name web nginx', 'docker logs db # not web', false],
+  ['docker build -t shop .', 'cd code/shop', false],
+  ['docker build -t shop .', 'docker pull ada/shop', false],
   ['TAG=1 make', 'echo $TAG', false],
 ])('after %j fails, %j depends on it: %s', (first, second, depends) => {
   const dependencies = new Dependencies();

@@ -13,7 +13,13 @@ import type { Link } from '../../model/why';
 import { shellName, type LabCommand } from '../lab/lab';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
 import { hostPortOf } from '../commands/command-calls';
-import { isDockerLine, lessonCommands, lessonWords, withoutBlanks } from '../commands/lesson-words';
+import {
+  changesDirectory,
+  isDockerLine,
+  lessonCommands,
+  lessonWords,
+  withoutBlanks,
+} from '../commands/lesson-words';
 import {
   clonedBy,
   imagesMadeBy,
@@ -24,6 +30,7 @@ import {
   type PlannedCall,
 } from '../commands/planned-calls';
 import { baseName } from '../commands/synonyms';
+import { blockerIn } from './faults';
 import { mentions } from './lacks';
 import type { Typed } from './typist';
 
@@ -36,7 +43,6 @@ const OUTPUT_FLAGS = new Map([
 /** Facts of Why? that follow if the command of this name is missing. */
 const CONSEQUENCES = [
   [/^swarm (init|join)$/, ['not-in-swarm']],
-  [/^container (stop|rm|kill)$/, ['port-held-by-container', 'name-taken']],
   [/^login$/, ['registry-no-login']],
   [/^compose (up|watch)$/, ['service-down']],
   [
@@ -50,6 +56,10 @@ const CONSEQUENCES = [
     ],
   ],
 ] as const;
+const REMOVES = /^container (stop|rm|kill)$/;
+/** Stands for the containers that a template or a substitution would have named. */
+const ANY = '*';
+const NEEDS_NODES = /^(service|stack|node) /;
 /** The rest of a longer command is data. */
 const MAX_LENGTH = 1000;
 
@@ -77,10 +87,15 @@ function namesOf(call: PlannedCall): string[] {
 export class Dependencies {
   /** The command that should have made each name, set each variable, or prevented each fact. */
   private readonly names = new Map<string, LabCommand>();
+  /** The names that are Docker's. One that ends a path is a file, or another image. */
+  private readonly objects = new Set<string>();
   private readonly variables = new Map<string, LabCommand>();
   private readonly facts = new Map<string, LabCommand>();
   /** For each shell, the command that should have opened a container's prompt there. */
   private readonly prompts = new Map<string, LabCommand>();
+  /** The command that should have stopped or removed each container, and joined each node to the swarm. */
+  private readonly removals = new Map<string, LabCommand>();
+  private readonly joins = new Map<string, LabCommand>();
 
   /** `culprit` is the command itself or an earlier one. It is undefined if the command did its work. */
   note(command: LabCommand, culprit: LabCommand | undefined): void {
@@ -94,16 +109,38 @@ export class Dependencies {
     const calls = plannedCalls(text);
     const names = calls.map(({ docker, words }) => docker?.command ?? words[0] ?? '');
     mark(this.names, calls.flatMap(namesOf));
+    for (const call of calls)
+      for (const name of namesOf(call))
+        if (call.docker) this.objects.add(name);
+        else this.objects.delete(name);
     mark(this.variables, variablesOfScript(withoutBlanks(text)));
     for (const [pattern, kinds] of CONSEQUENCES)
       if (names.some((name) => pattern.test(name))) mark(this.facts, kinds);
-    if (promptAfter(text)) mark(this.prompts, [shellName(command)]);
+    if (promptAfter(text) && !command.opens && !command.isSkipped)
+      mark(this.prompts, [shellName(command)]);
+    if (names.includes('swarm join'))
+      if (culprit) this.joins.set(command.node, command);
+      else this.joins.delete(command.node);
+    for (const { docker } of calls) {
+      const isVague = command.isTemplate || text.includes('$');
+      if (docker && REMOVES.test(docker.command))
+        mark(this.removals, isVague ? [ANY] : docker.args);
+      // An earlier removal wouldn't have taken a container that is made now.
+      else if (docker && !culprit && /^container (run|create)$/.test(docker.command))
+        mark(this.removals, [ANY, ...flagValues(docker, 'name')]);
+    }
+  }
+
+  /** The join that would have given this command the swarm that its lesson has. */
+  missingJoin({ command, facts }: Typed): LabCommand | undefined {
+    const needsNodes = facts?.docker.some((call) => NEEDS_NODES.test(call.command));
+    return command.source && needsNodes ? [...this.joins.values()][0] : undefined;
   }
 
   /** The command that failed to open the prompt for which this one is meant. */
   missingPrompt(command: LabCommand): LabCommand | undefined {
     const shell = shellName(command);
-    if (isDockerLine(command.text)) this.prompts.delete(shell);
+    if (command.place || isDockerLine(command.text)) this.prompts.delete(shell);
     const culprit = this.prompts.get(shell);
     if (leavesPrompt(command.text)) this.prompts.delete(shell);
     return culprit;
@@ -125,7 +162,9 @@ export class Dependencies {
 
   private makerOf(text: string, command: LabCommand): LabCommand | undefined {
     const own = namesMadeBy(command);
-    return [...this.names].findLast(([name]) => !own.includes(name) && mentions(text, name))?.[1];
+    const isUsed = (name: string) =>
+      mentions(this.objects.has(name) ? text.replaceAll(`/${name}`, '/') : text, name);
+    return [...this.names].findLast(([name]) => !own.includes(name) && isUsed(name))?.[1];
   }
 
   culpritOf({ command, facts }: Typed, links: readonly Link[]): LabCommand | undefined {
@@ -134,6 +173,11 @@ export class Dependencies {
       ...(facts?.requests.flatMap(({ outcome, port }) => (outcome === 'accept' ? [] : port)) ?? []),
       ...(facts?.docker.some(({ usage }) => usage) ? [] : [facts?.error]),
     ].join('\n');
+    const blocker = links.map(({ fact }) => blockerIn(fact)).find(Boolean);
+    if (blocker !== undefined) return this.removals.get(blocker) ?? this.removals.get(ANY);
+    // A `cd` names its own folder, which an earlier `cd` wouldn't have made.
+    if (changesDirectory(command.text) && !facts?.docker.length)
+      return this.makerOf(missing, command);
     return (
       links.map(({ fact }) => this.facts.get(fact.kind)).find(Boolean) ??
       this.makerOf(missing, command)

@@ -1,13 +1,20 @@
 /** The rules that give each typed command its verdict. */
 import { SECOND_US } from '../../lib/base';
 import { commandsOfScript, hasFallback, scriptsIn } from '../../linux/shell/syntax/script-commands';
-import { commandFacts, failureOf, modelOf, type CommandFacts } from '../../model';
+import {
+  commandFacts,
+  failureOf,
+  modelOf,
+  type ClusterModel,
+  type CommandFacts,
+} from '../../model';
 import { explain, type Chain, type Link, type Source } from '../../model/why';
 import { stripControls } from '../../sim/script';
 import type { LabCommand } from '../lab/lab';
 import { mayBeEndless } from '../commands/endless';
 import { leavesPrompt, promptAfter } from '../commands/prompts';
 import type { Dependencies } from './dependencies';
+import { plainMistake, refusedProxies, showsError, type Context } from './faults';
 import {
   lackBehind,
   needsGitHub,
@@ -41,22 +48,26 @@ const LESSON_FAULTS = new Set([
 const BREAKDOWNS = /^(exited|restart-loop|start-failed|service-short|update-paused|rolled-back)$/;
 const STARTS = /^service (create|update|scale)$| (run|start|up|deploy)$/;
 const TO_REPLACE = /\.\.\.|[A-Z]{3}/;
+const PODMAN = /(^|[\s(])podman /;
+// untranslated: a command
+const LAST_LOGS = 'docker logs $(docker ps -lq) 2>&1';
 const TRIAL_US = 30 * SECOND_US;
 
 export class Judge {
   private dependencies: Dependencies | undefined;
   private readonly placeholders = new Map<string, string>();
+  private readonly proxies = new Set<string>();
 
   constructor(private readonly cluster: LessonCluster) {}
 
   /** The verdict on a command that isn't typed. */
   async skip(command: LabCommand): Promise<Verdict> {
-    if (command.isTemplate) await this.note(command, command);
+    if (command.isTemplate || command.isSkipped) await this.note(command, command);
+    if (command.isSkipped) return { kind: 'unknown', reason: { kind: 'excluded' } };
     return { kind: 'unknown', reason: { kind: command.isTemplate ? 'template' : 'skipped' } };
   }
 
-  /** `shown` is the text below the command in the lesson. */
-  async judge(typed: Typed, shown: string): Promise<Verdict> {
+  async judge(typed: Typed, context: Context): Promise<Verdict> {
     const { dependencies } = this;
     const { command, facts } = typed;
     const source = sourceOf(this.cluster);
@@ -64,9 +75,10 @@ export class Judge {
     const needed = dependencies?.missingPrompt(command) ?? dependencies?.missingVariable(command);
     let verdict: Verdict;
     if (needed) verdict = { kind: 'earlier', command: needed };
-    else if (chain && showsError(shown, typed))
+    else if (chain && (await this.isShown(typed, chain, context)))
       verdict = { kind: 'works', reason: { kind: 'intended' } };
-    else verdict = chain ? await this.onFailure(typed, chain) : this.onSuccess(typed, source);
+    else if (chain) verdict = await this.onFailure(typed, chain, context, source.model);
+    else verdict = this.onSuccess(typed, source);
     const culprit = verdict.kind === 'earlier' ? verdict.command : command;
     const isAtOwnPrompt = facts?.endedAt === undefined && typed.end !== 'open';
     // A placeholder may end without the prompt that the next commands are meant for.
@@ -76,7 +88,17 @@ export class Judge {
       ((chain && !isAtOwnPrompt) || lacksPrompt || needed || typed.isAsking);
     if (facts) await this.note(command, isUndone ? culprit : undefined);
     for (const { id, state } of placeholdersIn(source.model)) this.placeholders.set(id, state);
-    return verdict;
+    for (const [id] of refusedProxies(source.model)) this.proxies.add(id);
+    const join = verdict.kind === 'works' && dependencies?.missingJoin(typed);
+    return join ? { kind: 'earlier', command: join, lacks: 'node' } : verdict;
+  }
+
+  private async isShown(typed: Typed, { links }: Trouble, context: Context): Promise<boolean> {
+    const { command, end } = typed;
+    if (!command.source || context.laterOutput === '') return false;
+    const isInBackground = end !== 'failed' && links.some(isBreakdown);
+    const logs = isInBackground && (await this.cluster.attempt(command.node, LAST_LOGS, TRIAL_US));
+    return showsError(context, typed, logs ? logs.stdout : '');
   }
 
   private async note(command: LabCommand, culprit: LabCommand | undefined): Promise<void> {
@@ -94,15 +116,31 @@ export class Judge {
       return { kind: 'unknown', reason: { kind: 'unread' } };
     if (facts && end === 'open' && !mayBeEndless(facts))
       return { kind: 'unknown', reason: { kind: 'unfinished' } };
+    const proxy = command.source && refusedProxies(model).find(([id]) => !this.proxies.has(id));
+    if (proxy && !command.fails) return { kind: 'fails', reason: proxy[1] };
+    if (command.source && command.fails)
+      return proxy
+        ? { kind: 'works', reason: { kind: 'intended' } }
+        : { kind: 'unknown', reason: { kind: 'no-failure' } };
+    if (command.source && PODMAN.test(command.text))
+      return { kind: 'works', reason: { kind: 'podman' } };
     return { kind: 'works', reason: notices[0] && { kind: 'notice', notice: notices[0] } };
   }
 
-  private async onFailure(typed: Typed, chain: Trouble): Promise<Verdict> {
+  private async onFailure(
+    typed: Typed,
+    chain: Trouble,
+    context: Context,
+    model: ClusterModel,
+  ): Promise<Verdict> {
     const { links } = chain;
     const refused = refusedFeature(typed);
     if (refused && needsGitHub(typed)) return { kind: 'unknown', reason: { kind: 'unfetched' } };
     if (refused) return { kind: 'beyond', ...refused };
     if (typed.command.fails) return { kind: 'works', reason: { kind: 'intended' } };
+    // Podman has commands and flags of its own.
+    if (PODMAN.test(typed.command.text) && typed.facts?.docker.some(({ usage }) => usage))
+      return { kind: 'beyond', reason: { kind: 'podman' }, realMode: 'unknown' };
     // Why? follows a broken container back to its cause, which belongs to the command that started it.
     const isBystander = !startsSomething(typed.facts) && links.some(isBreakdown);
     const starter = isBystander && this.dependencies?.missingName(typed.command);
@@ -113,7 +151,11 @@ export class Judge {
     const culprit = this.dependencies?.culpritOf(typed, links);
     if (culprit) return { kind: 'earlier', command: culprit };
     const lack = lackBehind(typed, links, this.cluster.notices());
-    return lack ? { kind: 'beyond', ...lack } : { kind: 'unknown', reason: reasonOf(typed, chain) };
+    if (lack) return { kind: 'beyond', ...lack };
+    const mistake = typed.command.source && plainMistake(typed, links, context, model);
+    return mistake
+      ? { kind: 'fails', reason: mistake }
+      : { kind: 'unknown', reason: reasonOf(typed, chain) };
   }
 
   private async retry({ fixes }: Trouble) {
@@ -142,24 +184,12 @@ async function troubleOf(
   const request = facts.requests.at(-1);
   // A pipe hides its first command's status, and curl succeeds with an error page.
   const isHidden = failureOf(facts) ?? (request && (request.httpError ?? !request.reached));
-  const hasFailed = end === 'failed' || (!isHandled && isHidden);
+  // So does a substitution, as in `eval $(docker-machine env)`.
+  const isLost = command.source !== undefined && facts.notFound.length > 0;
+  const hasFailed = end === 'failed' || (!isHandled && (isHidden || isLost));
   if (!hasFailed && !startsSomething(facts)) return undefined;
   const chain = await explain(source, { type: 'command', name: String(facts.id) });
   return hasFailed || (chain.links.some(isBreakdown) && !isHandled) ? chain : undefined;
-}
-
-/**
- * Whether the lesson prints the error that a command got. Only its last phrase counts, as IDs and prefixes vary.
- */
-function showsError(shown: string, { command, facts }: Typed): boolean {
-  const error = stripControls((facts && failureOf(facts)?.error) ?? '');
-  const [line = ''] = error
-    .trim()
-    .toLowerCase()
-    .split(/[\r\n]/);
-  const phrase = line.split(': ').findLast((clause) => /^(?!error).* /.test(clause));
-  const output = /^```.*\n([^]*?)^```/m.exec(shown.toLowerCase())?.[1] ?? '';
-  return command.source !== undefined && phrase !== undefined && output.includes(phrase);
 }
 
 const startsSomething = (facts: CommandFacts | undefined) =>

@@ -16,6 +16,9 @@ import type { Lack } from './verdict';
 /** Clients of other orchestrators and clouds, which no step in prose could make work here. */
 const OTHER_PLATFORM = /^(kubectl|helm|minikube|podman|docker-machine|aws|az|gcloud)$/;
 
+/** Whether a real swarm can be that large depends on its host. */
+const SIZE_LIMIT = /\bmore than \d/;
+
 /** These come with a command that Drydock carries out, so they don't explain a failure. */
 const isRemark = ({ subject, text }: RaisedNotice) =>
   ['docker login', BUILT_NOTICE, HISTORY_NOTICE].includes(subject) ||
@@ -33,7 +36,7 @@ export function refusedFeature({ facts, answer, notices }: Typed): Lack | undefi
   const isEngines = facts?.apiErrors.some(({ status }) => status === 501);
   return {
     reason: { kind: 'output', output: output.trim() },
-    realMode: isEngines ? 'yes' : 'unknown',
+    realMode: isEngines && !SIZE_LIMIT.test(output) ? 'yes' : 'unknown',
   };
 }
 

@@ -3,7 +3,15 @@
  */
 import { RELEASES, releaseOf, versionNamed } from '../../api/versions';
 import { SECOND_US } from '../../lib/base';
-import { fileOf, type Lab, type LabAct, type LabCommand, type LabStep } from '../lab/lab';
+import {
+  fileOf,
+  type Lab,
+  type LabAct,
+  type LabCommand,
+  type LabStep,
+  type SolutionLine,
+} from '../lab/lab';
+import { isOnNode } from '../lab/place';
 import { Reader, type Played } from './reader';
 import { Typist, type LessonCluster } from './typist';
 
@@ -64,7 +72,7 @@ async function* playOnce(lab: Lab, version: string, start: Start): AsyncGenerato
   const cluster = await start(version);
   try {
     const typist = new Typist(cluster);
-    const reader = new Reader(cluster, typist);
+    const reader = new Reader(lab, cluster, typist);
     await cluster.runFor(SECOND_US);
     yield* setUp(lab.setup, typist);
     for (const step of lab.steps) yield* playStep(step, typist, reader);
@@ -81,22 +89,39 @@ async function* setUp(acts: readonly LabAct[], typist: Typist): AsyncGenerator<P
   }
 }
 
+/** The typist leaves a prompt by itself, when it knows that one is open. */
+function isWayOut(line: SolutionLine, next: SolutionLine | undefined): boolean {
+  if (next?.kind !== 'command' || !isOnNode(next.command)) return false;
+  if (line.kind === 'keys') return line.keys[0] === '\u0004';
+  return (
+    line.kind === 'command' && line.typed === 'program' && line.command.text.includes('/.dockerenv')
+  );
+}
+
 async function* playStep(step: LabStep, typist: Typist, reader: Reader): AsyncGenerator<Played> {
   yield* setUp(step.setup, typist);
   const [shown, waiting] = [commandsOf(step), commandsOf(step)];
-  for (const [i, line] of step.solution.entries()) {
+  const lines = step.solution.filter((line, i) => !isWayOut(line, step.solution[i + 1]));
+  for (const [i, line] of lines.entries()) {
     if (line.kind === 'write') await typist.prepare({ kind: 'file', file: fileOf(step, line)! });
-    if (line.kind === 'keys') await typist.press(line, line.keys);
+    if (line.kind === 'keys' && !reader.hasWithheld) await typist.press(line, line.keys);
     if (line.kind !== 'command') continue;
     const text = bare(line.command.text);
-    const isSame = (command: LabCommand) => bare(command.text) === text;
+    const isSame = (command: LabCommand) => !command.isSkipped && bare(command.text) === text;
     const passed = waiting.splice(0, waiting.findIndex(isSame) + 1);
     const part = passed.pop();
     for (const offered of passed) yield await reader.tryOffered(offered, step);
-    const next = step.solution[i + 1];
+    const next = lines[i + 1];
     const isAnswered =
       next?.kind === 'keys' || (next?.kind === 'command' && next.typed === 'program');
     const command = part?.source ? part : line.command;
+    const withheld = await reader.withhold(command);
+    if (withheld) {
+      yield withheld;
+      continue;
+    }
+    // The answers and keys that follow a withheld command would go to the wrong program.
+    if (line.typed === 'program' && reader.hasWithheld) continue;
     const typed = await typist.type(command, isAnswered, line.typed === 'program');
     const isInHint = step.hints.some((hint) => bare(hint).includes(`\`\`\`${text}\`\`\``));
     // A command that is only in the lab's solution isn't reported.

@@ -1,7 +1,9 @@
 /** The initiative that a lesson expects of its reader: filling in templates, and removing leftover containers. */
 import { singleQuote } from '../../lib/base';
-import type { LabCommand, LabStep } from '../lab/lab';
+import type { Lab, LabCommand, LabPart, LabStep } from '../lab/lab';
+import { isNested, openersOf } from '../lab/place';
 import { Blanks } from './blanks';
+import { blockerIn, contextOf, NO_CONTEXT } from './faults';
 import { Judge } from './judge';
 import type { LessonCluster, Typed, Typist } from './typist';
 import type { Verdict } from './verdict';
@@ -16,20 +18,46 @@ export interface Played extends Pick<Typed, 'command' | 'printed'>, Partial<Pick
 const NOT_STARTED = 125;
 
 export class Reader {
+  /** Whether the latest command of the lesson wasn't typed. */
+  hasWithheld = false;
+  private readonly openers: ReadonlyMap<LabCommand, LabCommand>;
+  private readonly working = new Set<LabCommand>();
   private readonly judge: Judge;
   private readonly blanks: Blanks;
 
   constructor(
+    private readonly lab: Lab,
     private readonly cluster: LessonCluster,
     private readonly typist: Typist,
   ) {
+    this.openers = openersOf(lab);
     this.judge = new Judge(cluster);
     this.blanks = new Blanks(cluster);
   }
 
+  /** The result of a command whose prompt isn't open. Undefined if it can be typed. */
+  async withhold(command: LabCommand): Promise<Played | undefined> {
+    if (!command.source) return undefined;
+    this.hasWithheld = false;
+    const opener = this.openers.get(command);
+    if (opener && (await this.typist.isAtPromptOf(opener, command))) return undefined;
+    // An image that opened no prompt leaves its reader on the node.
+    if (!isNested(command) && (!opener || this.working.has(opener))) return undefined;
+    this.hasWithheld = true;
+    const verdict = { kind: 'earlier', command: opener, lacks: 'prompt' } as const;
+    return { command, end: 'skipped', printed: '', verdict };
+  }
+
   async assess(typed: Typed, step: LabStep, written = typed.command): Promise<Played> {
     const { command } = typed;
-    let verdict = await this.judge.judge(typed, textBelow(written, step));
+    const context = contextOf(written, step.parts, () => this.textUpTo(step));
+    let verdict = await this.judge.judge(typed, context);
+    if (verdict.kind === 'works') this.working.add(written);
+    const opener = written.isUnsure && this.openers.get(written);
+    if (opener && typed.facts?.within !== undefined && /works|unknown|fails/.test(verdict.kind)) {
+      const isLikely = verdict.kind === 'works' && !isNested(written);
+      verdict = { kind: isLikely ? 'works' : 'unknown', reason: { kind: 'guessed', opener } };
+    }
     const container = command.source && leftoverOf(verdict);
     const isCleared = container !== undefined && (await this.worksWithout(container, command));
     if (isCleared) verdict = { kind: 'unknown', reason: { kind: 'leftover', container } };
@@ -47,6 +75,10 @@ export class Reader {
 
   /** Plays a command that isn't in the lab's solution. */
   async tryOffered(command: LabCommand, step: LabStep): Promise<Played> {
+    const withheld = command.isSkipped ? undefined : await this.withhold(command);
+    if (withheld) return withheld;
+    // Leaving a container can remove it, and a blank must not get its name.
+    if (command.isTemplate && !command.isSkipped) await this.typist.arrive(command);
     const text = command.isTemplate ? await this.blanks.fill(command) : undefined;
     if (text === undefined) {
       if (command.isTemplate) this.blanks.note(command, false);
@@ -70,20 +102,22 @@ export class Reader {
     const failed = '$(docker ps -lqf status=created)';
     await this.cluster.exec(command.node, `docker rm -f ${singleQuote(container)} ${failed}`);
     const again = await this.typist.type(command, false, false);
-    return (await this.judge.judge(again, '')).kind === 'works';
+    return (await this.judge.judge(again, NO_CONTEXT)).kind === 'works';
+  }
+
+  private textUpTo(step: LabStep): string {
+    const { steps } = this.lab;
+    const parts = steps.slice(0, steps.indexOf(step) + 1).flatMap((each) => each.parts);
+    return parts.map(textOfPart).join('\n');
   }
 }
 
-/** The container that has the name or port that a command needed. */
 function leftoverOf(verdict: Verdict): string | undefined {
-  if (verdict.kind !== 'unknown' || verdict.reason?.kind !== 'fact') return undefined;
-  const { fact } = verdict.reason;
-  if (fact.kind === 'port-held-by-container' && 'holder' in fact) return String(fact.holder);
-  return fact.kind === 'name-taken' && 'name' in fact ? String(fact.name) : undefined;
+  const reason = verdict.kind === 'unknown' ? verdict.reason : undefined;
+  return reason?.kind === 'fact' ? blockerIn(reason.fact) : undefined;
 }
 
-function textBelow(command: LabCommand, { parts }: LabStep): string {
-  const at = parts.findIndex((part) => part.kind === 'command' && part.command === command);
-  const next = parts[at + 1];
-  return next?.kind === 'prose' ? next.markdown : '';
+function textOfPart(part: LabPart): string {
+  if (part.kind === 'command') return part.command.text;
+  return part.kind === 'file' ? part.file.text : part.kind === 'prose' ? part.markdown : '';
 }

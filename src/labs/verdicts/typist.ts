@@ -3,14 +3,15 @@
  * Untranslated: its strings are typed into terminals.
  */
 import type { RaisedNotice } from '../../api';
-import { withTokens } from '../../host/run/play-script';
+import { seatAt, typeAndWait, withTokens } from '../../host/run/play-script';
 import { SECOND_US, singleQuote } from '../../lib/base';
 import { commandFacts, type CommandFacts } from '../../model';
 import type { Source } from '../../model/why';
 import { keysOfLine, stripControls, tokenCommand } from '../../sim/script';
 import { shellName, type LabAct, type LabCommand, type LabShell } from '../lab/lab';
+import { isOnNode } from '../lab/place';
 import { isEndless } from '../commands/endless';
-import { isDockerLine, lessonCommands } from '../commands/lesson-words';
+import { lessonCommands } from '../commands/lesson-words';
 import { leavesPrompt } from '../commands/prompts';
 import { scriptCommand } from '../checks/script';
 import type { LabCluster, LabTerminal } from '../authoring/verify';
@@ -39,6 +40,8 @@ export interface Typed {
 /** A line at a program's prompt, such as that of `psql`, has no exit status. */
 const ERROR = /not found|no such file|denied|\berror\b|can't |cannot |refused/i;
 const QUESTION = /((name|word): |\]:)$/;
+/** The simulated Hub accepts any password. */
+const PASSWORD = 'harbour';
 const PATIENCE_US = 120 * SECOND_US;
 const VIEWING_US = 30 * SECOND_US;
 /** The time that a reader takes between two commands. */
@@ -73,6 +76,8 @@ export class Typist {
   private readonly busy = new Map<LabTerminal, number | undefined>();
   /** The ID of the latest `docker` command in each terminal, which may have opened a container's prompt. */
   private readonly entered = new Map<LabTerminal, number>();
+  /** The ID of each command that opens a prompt, by its source, which a filled template shares. */
+  private readonly opened = new Map<LabCommand['source'], number>();
 
   constructor(private readonly cluster: LessonCluster) {}
 
@@ -96,27 +101,43 @@ export class Typist {
     await this.cluster.runFor(SECOND_US);
   }
 
+  /** Gets the command's terminal ready: ends what blocks it, and leaves a container that the command isn't for. */
+  async arrive(command: LabCommand): Promise<void> {
+    await this.free(command);
+    if (isOnNode(command)) await this.leaveContainer(command);
+  }
+
+  /** Ends what blocks the command's terminal. Resolves to whether the opener's prompt is then still open. */
+  async isAtPromptOf(opener: LabCommand, shell: LabShell): Promise<boolean> {
+    await this.free(shell);
+    return this.isRunning(this.opened.get(opener.source));
+  }
+
   /**
    * `isAnswered` means that the next line is input for the program that this one starts. `isAnswer` means that
    * this line is itself input for a running program.
    */
   async type(command: LabCommand, isAnswered: boolean, isAnswer: boolean): Promise<Typed> {
     const { cluster } = this;
-    if (!isAnswer) await this.free(command);
-    if (command.source && isDockerLine(command.text)) await this.leaveContainer(command);
+    if (!isAnswer) await this.arrive(command);
     const terminal = await this.terminalOf(command);
     const text = await this.filled(command.text);
     const from = terminal.text.length;
     const lastId = Math.max(0, ...this.commands().map(({ id }) => id));
     const known = new Set(cluster.notices().map(noticeKey));
     const ownFacts = () => this.commands().find(({ id }) => id > lastId);
-    cluster.type(terminal, keysOfLine(text));
     const patienceUs = command.source && isViewer(text) ? VIEWING_US : PATIENCE_US;
-    const isOpen = !(await this.waitForPrompt(terminal, from, ownFacts, patienceUs)) && !isAnswered;
+    let hasPrompt = await this.send(terminal, keysOfLine(text), ownFacts, patienceUs);
+    const isLogin = command.source && ownFacts()?.docker.at(-1)?.command === 'login';
+    if (isLogin && !isAnswered && terminal.text.endsWith('Password: '))
+      hasPrompt = await this.send(terminal, keysOfLine(PASSWORD), ownFacts, patienceUs);
+    const isOpen = !hasPrompt && !isAnswered;
     const shown = stripControls(terminal.text.slice(from));
     await cluster.runFor(READING_US);
     const facts = ownFacts();
-    if (facts?.docker.length) this.entered.set(terminal, facts.id);
+    if (facts && command.opens) this.opened.set(command.source, facts.id);
+    if (facts && (facts.docker.length > 0 || command.opens) && !this.isAttached(terminal))
+      this.entered.set(terminal, facts.id);
     const isAsking = !isAnswered && (QUESTION.test(shown) || facts?.hasOpenQuote === true);
     // Another format's lesson may give the answer as its next command.
     if (isOpen || (isAsking && command.source)) this.busy.set(terminal, facts?.id);
@@ -138,22 +159,23 @@ export class Typist {
   }
 
   private isAttached(terminal: LabTerminal): boolean {
-    const entered = this.entered.get(terminal);
-    return this.commands().some(({ id, endedAt }) => id === entered && endedAt === undefined);
+    return this.isRunning(this.entered.get(terminal));
+  }
+
+  private isRunning(id: number | undefined): boolean {
+    return this.commands().some((each) => each.id === id && each.endedAt === undefined);
   }
 
   /**
    * A lesson rarely says when to leave a container. One that has the Docker socket may be meant to run `docker`.
    */
-  private async leaveContainer(shell: LabShell): Promise<void> {
+  private async leaveContainer(shell: LabCommand): Promise<void> {
     const id = this.entered.get(await this.terminalOf(shell));
     for (let depth = 0; depth <= MAX_PROMPTS; depth++) {
       const facts = this.commands().find((each) => each.id === id);
       if (!facts || facts.endedAt !== undefined) return;
-      if (
-        facts.docker.some(({ flags }) => flags.some(([, value]) => value.includes('docker.sock')))
-      )
-        return;
+      const values = facts.docker.flatMap(({ flags }) => flags.map(([, value]) => value));
+      if (!shell.place && values.some((value) => value.includes('docker.sock'))) return;
       await this.press(shell, ['\u0004']);
     }
     await this.replaceTerminal(shell, id);
@@ -165,9 +187,8 @@ export class Typist {
     if (!this.busy.delete(terminal)) return;
     const facts = () => this.commands().find((each) => each.id === id);
     for (const keys of QUIT_KEYS) {
-      const from = terminal.text.length;
-      for (const key of keys) await this.press(shell, [key]);
-      if (await this.waitForPrompt(terminal, from, facts, LEAVING_US)) return;
+      for (const key of keys.slice(0, -1)) await this.press(shell, [key]);
+      if (await this.send(terminal, keys.at(-1)!, facts, LEAVING_US)) return;
     }
     await this.replaceTerminal(shell, id);
   }
@@ -179,23 +200,30 @@ export class Typist {
     if (directory) await this.press(shell, [keysOfLine(`cd ${singleQuote(directory)}`)]);
   }
 
-  /** Waits for the command's end, or for a prompt of its own that is followed by a pause. */
-  private async waitForPrompt(
+  /** Types keys, and waits for the command's end, or for a prompt of its own that is followed by a pause. */
+  private send(
     terminal: LabTerminal,
-    from: number,
+    keys: string,
     facts: () => CommandFacts | undefined,
     forUs: number,
   ): Promise<boolean> {
     const { cluster } = this;
-    let [length, since] = [0, cluster.now];
-    for (const end = since + forUs; cluster.now < end; await cluster.runFor(SECOND_US)) {
-      if (terminal.closed || (facts()?.endedAt ?? Infinity) < cluster.now - SECOND_US) return true;
-      if (terminal.text.length !== length) [length, since] = [terminal.text.length, cluster.now];
-      const tail = stripControls(terminal.text.slice(Math.max(from, length - 400)));
-      if (/\[y\/n\] $/i.test(tail)) cluster.type(terminal, 'y\r');
-      if ((/[#$>] $/.test(tail) || QUESTION.test(tail)) && cluster.now > since) return true;
-    }
-    return false;
+    const seat = seatAt(cluster, terminal);
+    return typeAndWait(seat, keys, {
+      now: () => cluster.now,
+      // Each look at a cluster in a worker is a round trip.
+      async until(holds) {
+        for (const end = cluster.now + forUs; cluster.now < end; await cluster.runFor(SECOND_US))
+          if (holds()) return true;
+        return false;
+      },
+      isOver(output, quietUs) {
+        const tail = stripControls(output);
+        if ((facts()?.endedAt ?? Infinity) < cluster.now - SECOND_US) return true;
+        if (/\[y\/n\] $/i.test(tail)) seat.send('y\r');
+        return (/[#$>] $/.test(tail) || QUESTION.test(tail)) && quietUs > 0;
+      },
+    });
   }
 
   private async terminalOf(shell: LabShell): Promise<LabTerminal> {

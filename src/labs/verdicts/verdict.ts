@@ -15,7 +15,17 @@ export type Reason =
   | { readonly kind: 'leftover'; readonly container: string }
   | { readonly kind: 'placeholder'; readonly image: string }
   | { readonly kind: 'template' | 'skipped' | 'asking' | 'unfinished' | 'unread' | 'intended' }
-  | { readonly kind: 'unfetched' };
+  | { readonly kind: 'unfetched' | 'excluded' | 'no-failure' | 'podman' }
+  /** The place of the command is a guess. */
+  | { readonly kind: 'guessed'; readonly opener: LabCommand }
+  /** The command ends too early, and this is the rest of it. */
+  | { readonly kind: 'backslash'; readonly line: string }
+  | {
+      readonly kind: 'old-api';
+      readonly image: string;
+      readonly api: string;
+      readonly replacement: string;
+    };
 
 export interface Lack {
   readonly reason: Reason;
@@ -33,4 +43,10 @@ export type Verdict =
       readonly instead?: Fix['commands'][number] | undefined;
     }
   | ({ readonly kind: 'beyond' } & Lack)
-  | { readonly kind: 'earlier'; readonly command: LabCommand };
+  | {
+      readonly kind: 'earlier';
+      /** Undefined if the lesson has no command that opens the missing prompt. */
+      readonly command: LabCommand | undefined;
+      /** `prompt`: the command wasn't typed. `node`: it ran on a swarm that lacks one of the lesson's nodes. */
+      readonly lacks?: 'prompt' | 'node';
+    };

@@ -12,6 +12,9 @@ function quotable(text: string): string {
   return line.length > MAX_QUOTED ? `${line.slice(0, MAX_QUOTED)}…` : line;
 }
 
+// untranslated: lesson syntax
+const [INSIDE, OUTSIDE] = ['<!-- drydock: in container -->', '<!-- drydock: on host -->'];
+
 const REASONS: Wording<Reason> = {
   filled(reason) {
     const command = quotable(reason.command);
@@ -34,6 +37,20 @@ const REASONS: Wording<Reason> = {
   unfetched: () =>
     t`This command wasn't tested, because there is no snapshot of the repository. In the browser, you can run it and allow the download from GitHub.`,
   intended: () => t`This command is meant to fail.`,
+  'no-failure': () => t`This command is meant to fail, but it succeeded.`,
+  excluded: () =>
+    t`This command wasn't tested, because the lesson's author marked it to be skipped.`,
+  podman: () => t`\`podman\` runs \`docker\` here.`,
+  guessed(reason) {
+    const [command, inside, outside] = [quotable(reason.opener.text), INSIDE, OUTSIDE];
+    return t`The lesson doesn't say where this command runs, so it was tested at the prompt of \`${command}\`. The author can put \`${inside}\` or \`${outside}\` above it.`;
+  },
+  backslash(reason) {
+    const line = quotable(reason.line);
+    return t`This command ends before \`${line}\`, because its last line has no backslash.`;
+  },
+  'old-api': ({ image, api, replacement }) =>
+    t`\`${image}\` starts, but only uses Engine API ${api}, which this engine rejects as too old. Use \`${replacement}\`.`,
 };
 
 const REAL_MODE = {
@@ -53,14 +70,23 @@ export function verdictLabel({ kind }: Verdict, version: string): string {
   }[kind];
 }
 
+function missingStep({ command: step, lacks }: Verdict & { kind: 'earlier' }): string {
+  const outside = OUTSIDE;
+  if (!step)
+    return t`This command wasn't run, because it belongs in a container that no command of the lesson opens. If it belongs on the node, the author can put \`${outside}\` above it.`;
+  const [command, { node }] = [quotable(step.text), step];
+  if (lacks === 'prompt')
+    return t`This command wasn't run, because it belongs at the prompt of \`${command}\`, which wasn't open.`;
+  if (lacks === 'node')
+    return t`This command ran on a swarm without \`${node}\`, which didn't join with \`${command}\`.`;
+  return step.isTemplate
+    ? t`This command depends on \`${command}\`, where you need to fill in a value.`
+    : t`This command depends on \`${command}\`, which didn't work in Drydock's test.`;
+}
+
 /** The sentences that explain a verdict; '' if it needs none. */
 export function verdictText(verdict: Verdict): string {
-  if (verdict.kind === 'earlier') {
-    const command = quotable(verdict.command.text);
-    return verdict.command.isTemplate
-      ? t`This command depends on \`${command}\`, where you need to fill in a value.`
-      : t`This command depends on \`${command}\`, which didn't work in Drydock's test.`;
-  }
+  if (verdict.kind === 'earlier') return missingStep(verdict);
   const reason = verdict.reason ? word(REASONS, verdict.reason) : '';
   return verdict.kind === 'beyond'
     ? `${reason.replace(/`$/, '`.')} ${REAL_MODE[verdict.realMode]()}`

@@ -15,11 +15,13 @@ import { nameOf } from '../state/shells';
 import './command.css';
 import { currentLab, isBusy, noteStarted, useLab } from '../lesson/lab-store';
 import { reportNoToken, runCommand } from '../lesson/run-command';
+import type { Missing } from './verdicts/terminal-place';
 import { shortPath, unwrittenFiles, writeStepFile } from './step-files';
 
 const VerdictMark = lazyPart(() =>
   afterFirstPrompt(() => import('./verdicts/VerdictMark').then((m) => m.VerdictMark)),
 );
+const MissingStep = lazyPart(() => import('./verdicts/MissingStep').then((m) => m.MissingStep));
 
 /** Longer commands get a row of their own. The threshold is higher when no node name is shown. */
 const LONG = 20;
@@ -33,21 +35,28 @@ interface Props {
   readonly takesOver?: boolean;
   /** Whether this is the step's next action. */
   readonly isAction?: boolean;
+  readonly onRun?: () => void;
 }
 
-export function CommandBlock({ command, takesOver = false, isAction }: Props) {
+export function CommandBlock({ command, takesOver = false, isAction, onRun }: Props) {
   // Beginners tend to type the node's name too, so hide it when there is only one node.
   const isOnly = useModel((model) => model.nodes.length === 1) && !command.slot;
   const isWaiting = useLab(isBusy);
   const [offer, setOffer] = useState<{ command: LabCommand; files: readonly LabFile[] }>();
+  const [lack, setLack] = useState<{ command: LabCommand; missing: Missing }>();
   const text = useTokens(command);
   const node = nameOf(command);
   const where = <span translate="no">{node}</span>;
   const Icon = command.isTemplate ? Pencil : CornerDownLeft;
   // The shell can edit only one line.
   const canType = !command.isTemplate || !/(?<!\\|\||&&)\n/.test(text);
-  const run = async () => {
+  const run = async (isAnywhere = false) => {
     noteStarted();
+    const place = command.source && !isAnywhere && (await import('./verdicts/terminal-place'));
+    const missing = place && (await place.missingFor(command));
+    setLack(missing ? { command, missing } : undefined);
+    if (missing) return;
+    onRun?.();
     const files = await unwrittenFiles(currentLab(), command);
     setOffer(files.length > 0 ? { command, files } : undefined);
     if (files.length === 0) await runCommand(command, takesOver);
@@ -58,6 +67,12 @@ export function CommandBlock({ command, takesOver = false, isAction }: Props) {
       data-action={isAction}
       data-long={command.source !== undefined || text.length > (isOnly ? LONG_ALONE : LONG)}
     >
+      {command.place === 'inside' && (
+        <span className="command-place">{t`Inside the container`}</span>
+      )}
+      {command.place === 'prompt' && (
+        <span className="command-place">{t`At the program’s prompt`}</span>
+      )}
       <code data-one-line={!text.includes('\n')}>
         <Words text={text} />
       </code>
@@ -85,6 +100,9 @@ export function CommandBlock({ command, takesOver = false, isAction }: Props) {
             </button>
           )}
         </>
+      )}
+      {lack?.command === command && (
+        <MissingStep {...lack} Block={CommandBlock} close={() => setLack(undefined)} run={run} />
       )}
       {offer?.command === command && !isWaiting && (
         <WriteFirst {...offer} close={() => setOffer(undefined)} />

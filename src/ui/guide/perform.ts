@@ -3,15 +3,14 @@ import { commandsOfScript } from '../../linux/shell/syntax/script-commands';
 import { conditionOf } from '../../labs/translation/check-words';
 import { t } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
-import { keysOfLine, playAction, TIMING, type ScriptDriver } from '../../host/run/play-script';
 import {
-  commandCheck,
-  endsInPrompt,
-  fileOf,
-  isEndless,
-  scriptCommand,
-  stripControls,
-} from '../../labs';
+  keysOfLine,
+  playAction,
+  TIMING,
+  typeAndWait,
+  type ScriptDriver,
+} from '../../host/run/play-script';
+import { commandCheck, fileOf, isEndless, scriptCommand, stripControls } from '../../labs';
 import type { Check, LabCommand, LabShell, SolutionLine } from '../../labs';
 import { chaos } from '../state/session';
 import { shortLine } from '../state/words';
@@ -67,6 +66,10 @@ export function isMet(check: Check): boolean {
 /** Resolves to false if the line timed out. */
 export async function perform(line: SolutionLine, pace: Pace): Promise<boolean> {
   if (line.kind === 'step') return true;
+  if (line.kind === 'command' && line.command.source && line.command.place !== undefined) {
+    const { missingFor } = await import('./verdicts/terminal-place');
+    if (await missingFor(line.command)) return false;
+  }
   if (line.kind !== 'write') return !(await playAction(line, labDriver(pace)));
   const steps = currentLab().steps.filter(({ title }) => title === line.step);
   const file = fileOf(steps.find((step) => step.solution.includes(line)) ?? steps[0], line);
@@ -111,7 +114,7 @@ export async function reclaimShell(command: LabCommand, pace: Pace): Promise<voi
   const isStuck =
     session.hasBegunLine() || isEndless(last) || (session.wantsMore() && hasOpenQuote(last));
   if (session.atPrompt()) return;
-  if (isStuck || !(await waitForPrompt(session, 0, pace, LEFTOVER_US)))
+  if (isStuck || !(await sendAndWait(session, '', pace, LEFTOVER_US)))
     await sendAndWait(session, '\x03', pace, LEFTOVER_US);
   const isOnNode = () => !session.isOpen || NODE_PROMPT.test(stripControls(session.tail));
   const program = commandsOfScript(command.text)[0]?.words[0];
@@ -126,29 +129,17 @@ async function openShell(shell: LabShell, pace: Pace): Promise<TerminalSession> 
   // Let the terminal mount first, so that its shell starts with the right size.
   await session.drawn();
   session.start();
-  if (session.tail === '') await waitForPrompt(session, 0, pace, LEFTOVER_US);
+  if (session.tail === '') await sendAndWait(session, '', pace, LEFTOVER_US);
   // The session reads its screen to tell a command from a program's input.
   await session.drawn();
   return session;
 }
 
 function sendAndWait(session: TerminalSession, keys: string, pace: Pace, limitUs = PATIENCE_US) {
-  const from = session.received;
-  session.send(keys);
-  return waitForPrompt(session, from, pace, limitUs);
-}
-
-/** Waits for a prompt in the output after `from`, or for the shell to end. */
-function waitForPrompt(session: TerminalSession, from: number, pace: Pace, limitUs: number) {
-  let seen = -1;
-  let since = 0;
-  const isWaiting = () => {
-    const { received, tail, isOpen } = session;
-    if (received !== seen) [seen, since] = [received, pace.now()];
-    const output = received > from ? tail.slice(from - received) : '';
-    return !isOpen || endsInPrompt(from === 0 ? tail : output, pace.now() - since);
-  };
-  return pace.until(isWaiting, { limitUs });
+  return typeAndWait(session, keys, {
+    now: pace.now,
+    until: (holds) => pace.until(holds, { limitUs }),
+  });
 }
 
 async function letPass(us: number, pace: Pace): Promise<void> {

@@ -131,6 +131,10 @@ function* drivers(
   }
 }
 
+const HTTP_NOTE =
+  'It looks like you are trying to access MongoDB over HTTP on the native driver port.\r\n';
+const HTTP_ANSWER = `HTTP/1.0 200 OK\r\nConnection: close\r\nContent-Type: text/plain\r\nContent-Length: ${HTTP_NOTE.length}\r\n\r\n${HTTP_NOTE}`;
+
 export function* answer(begun: World, client: Client): Sys<Turn<World>> {
   let world = begun;
   let { held } = client;
@@ -149,6 +153,7 @@ export function* answer(begun: World, client: Client): Sys<Turn<World>> {
     // What was counted meanwhile counts.
     return { ...turn, world: { ...turn.world, count: Math.max(world.count, turn.world.count) } };
   }
+  if (held.startsWith('GET ')) return { world, held: '', reply: HTTP_ANSWER, isOver: true };
   for (let end = held.indexOf('\n'); end >= 0; end = held.indexOf('\n')) {
     const line = unpacked(held.slice(0, end));
     held = held.slice(end + 1);

@@ -10,6 +10,8 @@ export interface Segment {
   /** The index of its first line in the block. */
   readonly at: number;
   readonly prompt?: string;
+  /** It is from a block of SQL, so it is a command only while a database client is open. */
+  readonly isStatement?: true;
 }
 
 const SCRIPT = /^(bash|sh|shell|zsh|shell-?script)$/;
@@ -27,8 +29,14 @@ const PROGRAMS = new Set(
   sysctl systemctl tail tar tee time top touch tree umount uname unset unzip uptime useradd vi
   vim watch wc wget which whoami yarn yum`.split(/\s+/),
 );
-const SHELL_SYNTAX = /^(\.{1,2}\/[\w./-]+(\s|$)|for \w+ in |(while|until) \S|if .*; *then\b|\\q$)/;
-const SQL = /^(SELECT .*;$|SHOW \w+;$|INSERT INTO |CREATE (TABLE|DATABASE) )/;
+const SHELL_SYNTAX = /^(\.{1,2}\/[\w./-]+(\s|$)|for \w+ in |(while|until) \S|if .*; *then\b)/;
+const VERBS = 'SELECT|SHOW|INSERT|CREATE|DROP|ALTER|GRANT|REVOKE|UPDATE|DELETE|FLUSH|DESCRIBE|USE';
+/** In lowercase, or as a printed command tag such as `CREATE TABLE`, the words alone mean nothing. */
+const SQL = [
+  new RegExp(`^(?:${VERBS}) .*;$`, 'i'),
+  /^(?:INSERT INTO |CREATE (?:TABLE|DATABASE) )|^\\[a-z]{1,2}\+?(?: \w+)?$/,
+];
+export const isStatement = (line: string): boolean => SQL.some((pattern) => pattern.test(line));
 const ASSIGNMENTS = /^(?:[A-Za-z_]\w*=(?:"[^"]*"|[^\s"]*)(?: +|$))+/;
 
 const PROMPTS = [
@@ -61,7 +69,7 @@ function isText(line: string): boolean {
 }
 
 export function startsWithProgram(line: string): boolean {
-  if (SQL.test(line)) return true;
+  if (isStatement(line)) return true;
   const command = line.replace(ASSIGNMENTS, '');
   const isKnown = PROGRAMS.has(command.split(/[\s;]/, 1)[0]!) || SHELL_SYNTAX.test(command);
   return (isKnown || /^\w+="?\$\(/.test(line)) && !isText(line);
@@ -133,15 +141,39 @@ const withPlainMarks = (command: string): string =>
 /** Slides highlight a value with backticks, which the shell would run. */
 const HIGHLIGHTED = /`([<\d-][^`\n]*)`/g;
 
-/** Splits a block into commands and the text between them. Returns nothing if it has no command. */
-export function segmentsOf(written: readonly string[], language: string): Segment[] {
+/** The statements of a block of SQL. */
+export function statementsOf(written: readonly string[], language: string): Segment[] {
+  if (!/^(my|pg|p)?sql$/.test(language)) return [];
+  const lines = written.map(typable);
+  const segments: Segment[] = [];
+  let at = 0;
+  for (const [i, line] of lines.entries()) {
+    if (i === at && /^\s*(--|$)/.test(line)) at++;
+    if (i < at || !line.endsWith(';')) continue;
+    const text = lines.slice(at, i + 1).join('\n');
+    segments.push({ isCommand: true, text, at, isStatement: true });
+    at = i + 1;
+  }
+  const isPlain = segments.every(({ text }) => isStatement(text.replace(/\s+/g, ' ').trim()));
+  return isPlain && at === lines.length ? segments : [];
+}
+
+/**
+ * Splits a block into commands and the text between them. Returns nothing if it has no command. `isForced`: its
+ * author says that it has commands, so without prompts every line is one.
+ */
+export function segmentsOf(
+  written: readonly string[],
+  language: string,
+  isForced = false,
+): Segment[] {
   const isScript = SCRIPT.test(language);
   const lines = written.map(typable);
   const texts = lines.map((line) => line.trim());
   // A trailing backtick or caret continues a line on Windows.
   const isOther = texts[0]?.startsWith('#!') || texts.some((text) => /docker .* [`^]$/.test(text));
   const isSession = SESSION.test(language) || texts[0]?.startsWith('$ docker ');
-  if (isOther || language === 'powershell' || !(isScript || isSession)) return [];
+  if (!isForced && (isOther || language === 'powershell' || !(isScript || isSession))) return [];
   const first = texts.findIndex((text) => text !== '' && !/^(#|\/\/)/.test(text));
   const opening = texts[first] ?? '';
   const isBare =
@@ -161,6 +193,7 @@ export function segmentsOf(written: readonly string[], language: string): Segmen
     if (prompt !== undefined) return /^% +[^a-z.]/.test(text) ? undefined : prompt;
     const weak = hasWeakPrompts ? WEAK_PROMPT.exec(text)?.[0] : undefined;
     if (weak !== undefined) return startsWithProgram(text.slice(weak.length)) ? weak : undefined;
+    if (isForced && !hasPrompts) return '';
     if (!isBare || (hasOutput && isDeeper)) return undefined;
     const isFirst = at === first || texts[at - 1]?.startsWith('#') === true;
     const isTyped =

@@ -80,6 +80,7 @@ test('tells templates from shell syntax', () => {
     'docker rm -f 63f',
     'docker stop happy_turing',
     'docker run ...',
+    "docker commit -m 'Add ping' 786 tools",
   ];
   const commands = [
     'cat <a >b',

@@ -1,11 +1,16 @@
-/** A lesson's page, split into headings, prose and the blocks that may hold commands or a file. */
+/**
+ * A lesson's page, split into headings, prose and the blocks that may hold commands or a file.
+ * Untranslated: its messages are for lab authors.
+ */
 import type { MarkdownNode } from '../../format/markdown-nodes';
 import { splitMarkdown, type Prose } from '../../format/markdown-split';
 import { nodesOf } from '../markdown';
-import { segmentsOf, startsWithProgram, type Segment } from './commands';
+import { segmentsOf, startsWithProgram, statementsOf, type Segment } from './commands';
+import { directivesIn, withMore, withoutDirectives, type Directives } from './directives';
 import { fileShown, fileUsed, type CodeBlock } from './files';
-import { commandsOrdered } from './instructions';
+import { commandsOrdered, isListedOrder } from './instructions';
 import { indentOf, outdented, plainInline, withoutContainers } from './markup';
+import { isWindowsCommand, WindowsParts } from './windows';
 
 export interface FilePiece {
   readonly kind: 'file';
@@ -14,13 +19,22 @@ export interface FilePiece {
   readonly text: string;
   /** The paragraph above the block. */
   readonly before: string;
+  readonly said?: Directives | undefined;
+}
+
+export interface CommandsPiece {
+  readonly kind: 'commands';
+  readonly line: number;
+  readonly segments: readonly Segment[];
+  /** The author's comments above the block. */
+  readonly said?: Directives | undefined;
 }
 
 export type Piece =
   | Prose
   | FilePiece
   | { readonly kind: 'heading'; readonly level: number; readonly text: string }
-  | { readonly kind: 'commands'; readonly line: number; readonly segments: readonly Segment[] };
+  | CommandsPiece;
 
 /** Deeper headings stay in their step's text. */
 const STEP_LEVEL = 3;
@@ -32,14 +46,14 @@ const NEARBY = { paragraph: 3, file: 12 };
 const ANNOUNCES_OUTPUT =
   /\b(output|prints|should see)\b(?![^]*\b(run|command|use|type)\b)[^.]*[.:]?$/i;
 
-export function piecesOfPage(source: readonly string[]): Piece[] {
+export function piecesOfPage(source: readonly string[], file: string): Piece[] {
   const { lines, forWindows } = withoutContainers(source);
   const nodes = nodesOf(lines);
   const plain = nodes.filter(
     (node) => node.kind === 'paragraph' && startsWithProgram(node.text.slice(0, PARAGRAPH_MAX)),
   );
   let before: string[] = [];
-  const ordered = new Map<MarkdownNode, Piece>();
+  const ordered = new Map<MarkdownNode, CommandsPiece>();
   const withOrders = nodes.flatMap((node, i) => {
     const piece = !forWindows.has(node.start) && orderIn(node, below(nodes, i, NEARBY.paragraph));
     if (!piece) return [node];
@@ -49,12 +63,30 @@ export function piecesOfPage(source: readonly string[]): Piece[] {
     return [node, slot];
   });
   const indexes = new Map(nodes.map((node, i) => [node, i]));
-  return splitMarkdown<Piece>([...lines, ''], withOrders, (node) => {
-    if (ordered.has(node)) return [ordered.get(node)!];
-    const block = forWindows.has(node.start) ? undefined : blockOf(node, plain.length >= SHEET_MIN);
+  const windows = new WindowsParts();
+  const isSheet = plain.length >= SHEET_MIN;
+  const isTarget = (node: MarkdownNode) =>
+    ordered.has(node) || blockOf(node, isSheet) !== undefined;
+  const directives = directivesOf(withOrders, lines, file, isTarget);
+  const shown = [...lines, ''];
+  for (const { kind, start, end } of directives.size > 0 ? nodes : [])
+    if (kind === 'paragraph')
+      for (let i = start; i < end; i++) shown[i] = withoutDirectives(shown[i]!);
+  return splitMarkdown<Piece>(shown, withOrders, (node) => {
+    const said = directives.get(node);
+    const order = ordered.get(node);
+    if (order) return said || !windows.covers(node) ? [{ ...order, said }] : undefined;
+    const found = blockOf(node, isSheet);
+    if (!found) windows.read(node);
+    const isForWindows = (found && windows.takes(node, found)) || forWindows.has(node.start);
+    const block = isForWindows && !said?.run && !said?.file ? undefined : found;
     const line = node.start + (node.kind === 'fence' ? 2 : 1);
-    const piece =
-      block && pieceOf(block, line, before, below(nodes, indexes.get(node)!, NEARBY.file));
+    const after = () => below(nodes, indexes.get(node)!, NEARBY.file);
+    const piece = block && pieceOf(block, line, before, after(), said);
+    if (said && !said.skip && !piece)
+      throw new Error(
+        `${file}:${line}: the comment above has no command to apply to: add "run" to it`,
+      );
     if (node.kind === 'heading' || node.kind === 'fence' || block) before = [];
     if (piece) return [piece];
     if (node.kind === 'heading' || node.kind === 'paragraph')
@@ -63,6 +95,29 @@ export function piecesOfPage(source: readonly string[]): Piece[] {
     const text = plainInline(node.text).replace(/\[([^[\]]*)\]\([^()]*\)|`|\*\*/g, '$1');
     return [{ kind: 'heading', level: node.level, text: text.trim() }];
   });
+}
+
+/** The author's comments, by the block or inline command that follows each. */
+function directivesOf(
+  nodes: readonly MarkdownNode[],
+  lines: readonly string[],
+  file: string,
+  isTarget: (node: MarkdownNode) => boolean,
+): Map<MarkdownNode, Directives> {
+  const directives = new Map<MarkdownNode, Directives>();
+  let pending: Directives | undefined;
+  let where = '';
+  for (const node of nodes) {
+    const isText = node.kind === 'comment' || node.kind === 'paragraph';
+    const text = isText ? lines.slice(node.start, node.end).join('\n') : '';
+    const own = directivesIn(text, `${file}:${node.start + 1}`);
+    if (own) [pending, where] = [withMore(pending, own), `${file}:${node.start + 1}`];
+    if (!pending || !isTarget(node)) continue;
+    directives.set(node, pending);
+    pending = undefined;
+  }
+  if (pending) throw new Error(`${where}: this comment needs a command or a code block below it`);
+  return directives;
 }
 
 const below = (nodes: readonly MarkdownNode[], i: number, count: number) =>
@@ -80,8 +135,9 @@ const ordersOf = (node: MarkdownNode): string[] =>
     : [];
 
 /** The commands that a paragraph asks for, unless the block below it repeats them. */
-function orderIn(node: MarkdownNode, after: readonly MarkdownNode[]): Piece | undefined {
+function orderIn(node: MarkdownNode, after: readonly MarkdownNode[]): CommandsPiece | undefined {
   const segments = ordersOf(node)
+    .filter((text) => !isWindowsCommand(text))
     .filter((text) => !firstBlock(after).includes(text.replace(/ <.*/, '')))
     .map((text) => ({ isCommand: true, text, at: 0 }));
   return segments.length > 0 ? { kind: 'commands', line: node.start + 1, segments } : undefined;
@@ -103,9 +159,9 @@ function blockOf(node: MarkdownNode, isSheet: boolean): CodeBlock | undefined {
     const language = /^[{. ]*([\w-]*)(?![\w=])/.exec(info)?.[1] ?? '';
     return { language: language.toLowerCase(), info, text: flushLeft(node.lines) };
   }
-  // A list of commands is a summary more often than an instruction.
-  if (node.kind !== 'paragraph' || node.parent?.start === node.start) return undefined;
+  if (node.kind !== 'paragraph') return undefined;
   const span = /^`+([^`\n]+)`+$/.exec(node.text)?.[1];
+  if (node.parent?.start === node.start && !isListedOrder(span ?? '')) return undefined;
   const text = span ?? node.text;
   const isMarked = span !== undefined || isSheet || text.startsWith('$ ');
   const isCommand =
@@ -125,21 +181,31 @@ function pieceOf(
   line: number,
   before: readonly string[],
   after: readonly MarkdownNode[],
+  said: Directives | undefined,
 ): Piece | undefined {
-  const segments = segmentsOf(block.text.split('\n'), block.language);
+  const lines = block.text.split('\n');
+  const segments = segmentsOf(lines, block.language, said?.run).map((segment) =>
+    said?.run || !isWindowsCommand(segment.text) ? segment : { ...segment, isCommand: false },
+  );
+  const hasCommands = segments.some((each) => each.isCommand);
   const text = block.text.replace(/^\n+/, '');
   const last = before.at(-1) ?? '';
+  if (said?.file) return { kind: 'file', line, name: said.file, text, before: '', said };
+  if (said && hasCommands) return { kind: 'commands', line, segments, said };
+  if (said?.skip) return undefined;
   const name =
     fileShown({ ...block, text }, before, segments.length > 0) ??
     fileUsed({ ...block, text }, nextCommands(after));
-  if (name !== undefined) return { kind: 'file', line, name, text, before: last };
+  if (name !== undefined) return { kind: 'file', line, name, text, before: last, said };
+  const statements = hasCommands ? [] : statementsOf(lines, block.language);
+  if (statements.length > 0) return { kind: 'commands', line, segments: statements, said };
   const isCertain = segments.some(
-    (each) => each.prompt || /^(docker|curl|cat|SELECT) /.test(each.text),
+    (each) => each.prompt || /^(docker|podman|curl|cat|SELECT) /.test(each.text),
   );
   // Some authors mark every block as a script, output too.
   const isScript =
     /sh/.test(block.language) &&
     segments.some((each) => each.isCommand && startsWithProgram(each.text));
   const isOutput = !isCertain && !isScript && ANNOUNCES_OUTPUT.test(last);
-  return segments.length === 0 || isOutput ? undefined : { kind: 'commands', line, segments };
+  return !hasCommands || isOutput ? undefined : { kind: 'commands', line, segments };
 }

@@ -23,6 +23,12 @@ const USES_FOLDER =
   /^(?:sudo )?docker(?:[ -]compose (?:up|build|run|watch)\b| (?:\w+ )?build\b.* \.(?!\S)| stack deploy )/;
 const MAKES_FILES = /\b(?:git clone|mkdir|unzip|tar) |> *\S*(?:Dockerfile|\.ya?ml)/;
 const PROJECT_FILE = /\/(?:Dockerfile|(?:docker-)?compose\.ya?ml)$/;
+const MADE =
+  /\b(?:make|create) an? (?:new |empty )?(?:(?:directory|folder),? (?:named|called) `([\w./-]+)`|`([\w./-]+)` (?:directory|folder))/i;
+const IN_THAT_FOLDER =
+  /\b(?:in|inside|within) (?:(?:that|this|the new) (?:directory|folder)|it\b)/i;
+/** A `docker` command that doesn't depend on the working directory. */
+const ANYWHERE = /^(?:docker|podman) (?![^]*(?:compose|build|pwd|PWD| \.))|^curl /;
 /** A home comes from a link, and ends up in a command. */
 const PLAIN_PATH = /^[\p{L}\d_ ./~+-]*$/u;
 
@@ -39,6 +45,12 @@ export class Workplace {
   private implied: string | undefined;
   /** The lesson's repository, until the lesson has any files. */
   private home: LessonHome | undefined;
+  /** The clone that was added for the lesson, with the lesson's own folder in it. */
+  private checkout: { readonly top: string; readonly folder: string } | undefined;
+  /** The folder that the text or a `mkdir` made last, which "that directory" means. */
+  private made: string | undefined;
+  /** The folder's name as the text gave it. */
+  private orderedName: string | undefined;
 
   constructor(
     private readonly lab: LabText,
@@ -50,8 +62,19 @@ export class Workplace {
   read(prose: string): void {
     const name = folderEntered(prose)?.replace(/\/$/, '');
     if (this.lab.isInContainer) return;
+    const made = MADE.exec(prose);
+    if (made) this.made = pathIn(this.ordered ?? this.lab.pathOf('.'), made[1] ?? made[2]!);
     if (name === undefined || this.lab.pathOf('.').endsWith(`/${name}`)) return;
-    this.ordered = this.clones.get(name) ?? pathIn(this.project, name);
+    this.orderedName = name;
+    this.ordered = this.clones.get(name) ?? this.inProject(name);
+  }
+
+  /** A lesson in a repository names folders from the top, or from its own folder. */
+  private inProject(name: string): string {
+    if (!this.checkout) return pathIn(this.project, name);
+    const { top, folder } = this.checkout;
+    const isFromTop = name === '.' || name.split('/')[0] === folder.split('/')[0];
+    return pathIn(isFromTop ? top : pathIn(top, `./${folder}`), name);
   }
 
   /** Whether a command is for readers who unpacked GitHub's ZIP file instead of cloning. */
@@ -64,7 +87,10 @@ export class Workplace {
   pathOfFile({ name, before }: FilePiece): string {
     // "In the `app` directory, create..." often comes before any `cd`.
     const named = /([\w.-]+)\/?` (?:directory|folder)/.exec(before)?.[1] ?? '';
-    const path = pathIn(this.clones.get(named) ?? this.ordered ?? this.lab.pathOf('.'), name);
+    const isInMade = IN_THAT_FOLDER.test(before) || this.made?.endsWith(`/${named}`);
+    const made = isInMade && !name.includes('/') ? this.made : undefined;
+    const folder = this.clones.get(named) ?? made ?? this.ordered ?? this.lab.pathOf('.');
+    const path = pathIn(folder, name);
     if (PROJECT_FILE.test(path)) this.implied = pathIn(path, '..');
     // Compose prefers `compose.yaml`, so a later version under the conventional name would be ignored.
     const preferred = path.replace(/docker-compose\.yml$/, 'compose.yaml');
@@ -72,14 +98,18 @@ export class Workplace {
   }
 
   /** What has to run before a command of the lesson. */
-  before(text: string): Addition | undefined {
+  before(text: string, slot: number): Addition | undefined {
     const { lab, home } = this;
     const moves = /(?:^|[;&] *)cd /.test(text);
     const usesFolder = USES_FOLDER.test(text);
-    if (home && lab.files.size === 0 && (usesFolder || /^(?:cd \w|\.\/\w)/.test(text))) {
+    const needsFiles = usesFolder || /^(?:cd \w|\.\/\w)/.test(text) || this.ordered !== undefined;
+    if (home && lab.files.size === 0 && needsFiles && !CLONE.test(text)) {
       this.home = undefined;
       return ['the lesson assumes that you are in its repository', this.enter(home, moves)];
     }
+    const lastFolder = lab.pathOf('.');
+    // A new terminal starts in the home directory, but its reader goes on in the same folder.
+    if (!ANYWHERE.test(text) && lab.useTerminal(slot)) this.ordered ??= lastFolder;
     // A Compose file builds the Dockerfiles below it, and a flag names its own file.
     const isPlaced = / -[fc] |-file\b/.test(text) || (/compose/.test(text) && this.hasCompose());
     const folder = this.ordered ?? (usesFolder && !isPlaced ? this.implied : undefined);
@@ -98,6 +128,9 @@ export class Workplace {
       if (here === from) this.implied = this.project;
     }
     if (here !== from || text.startsWith('mkdir ')) this.project = here;
+    if (folder !== undefined || text.startsWith('mkdir ')) this.checkout = undefined;
+    const made = /^mkdir (?:-p )?([\w./~-]+)$/.exec(text)?.[1];
+    if (made !== undefined || here !== from) this.made = made && pathIn(from, made);
     if (MAKES_FILES.test(text)) this.home = undefined;
   }
 
@@ -110,7 +143,9 @@ export class Workplace {
     const top = this.lab.pathOf(repository.replace(/.*\//, ''));
     const flag = branch === undefined ? '' : `-b ${quoted(branch)} `;
     const clone = `git clone ${flag}${quoted(`https://${repository}`)}`;
-    this.project = pathIn(top, `./${folder}`);
+    this.checkout = { top, folder };
+    const name = moves || this.ordered === undefined ? undefined : this.orderedName;
+    this.project = name === undefined ? pathIn(top, `./${folder}`) : this.inProject(name);
     this.ordered = undefined;
     // Such lessons name each example's folder from the top, and never say `cd ..`.
     const search = moves ? ` && CDPATH=${quoted(`:${top}`)}` : '';

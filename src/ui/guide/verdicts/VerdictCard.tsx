@@ -29,6 +29,9 @@ export function VerdictCard({ verdict }: { readonly verdict: Verdict }) {
         <CodeText text={verdictText(verdict)} />
       </p>
       {instead && <CommandBlock command={{ node: instead.node, text: instead.command }} />}
+      {verdict.kind === 'earlier' && verdict.lacks && verdict.command && (
+        <CommandBlock command={verdict.command} />
+      )}
       {worksOn && !isInAssignment && (
         <button type="button" className="lesson-link" onClick={() => openOn(worksOn)}>
           {t`Open this lesson on Docker ${worksOn}`}

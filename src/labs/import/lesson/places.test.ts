@@ -1,0 +1,219 @@
+import { expect, test } from 'vitest';
+import { importLab, type LessonHome } from '..';
+import { parseLab } from '../../format/read-lab';
+import { shellName, type LabCommand } from '../../lab/lab';
+import { isNested, openersOf } from '../../lab/place';
+
+/** A paragraph that starts with `$` is a code block, with `;` between its lines and without that first `$`. */
+function labOf(paragraphs: readonly string[], home?: LessonHome) {
+  const block = (text: string) => `\`\`\`sh\n${text.slice(1).replaceAll(' ; ', '\n')}\n\`\`\``;
+  const page = paragraphs.map((text) => (text.startsWith('$') ? block(text) : text)).join('\n\n');
+  return parseLab('x', importLab(new Map([['a.md', page]]), home)?.text ?? '## None');
+}
+
+const partsOf = (paragraphs: readonly string[], home?: LessonHome) =>
+  labOf(paragraphs, home).steps.flatMap(({ parts }) => parts);
+const commandsOf = (paragraphs: readonly string[], home?: LessonHome) =>
+  partsOf(paragraphs, home).flatMap((part) => (part.kind === 'command' ? part.command : []));
+const textsOf = (paragraphs: readonly string[]) => commandsOf(paragraphs).map(({ text }) => text);
+const placeOf = (command: LabCommand) =>
+  `${shellName(command)}${isNested(command) ? ` ${command.place}` : ''}${command.isUnsure ? '?' : ''}`;
+
+const OPEN = '$docker run -it alpine';
+const [HOST, INSIDE] = ['node1', 'node1 inside'];
+
+// Each row has a rule, a page, and the places of its commands after the first.
+test.each<[string, string[], string[]]>([
+  ['a command follows the open prompt', [OPEN, '$ls'], [INSIDE]],
+  ['`docker` leaves it', [OPEN, '$docker ps ; ls'], [HOST, HOST]],
+  [
+    'unless it has the socket',
+    ['$docker run -it -v /run/docker.sock:/s docker sh ; docker ps'],
+    [INSIDE],
+  ],
+  ['`exit` leaves it', [OPEN, 'Exit the container:', '$exit ; ls'], [INSIDE, HOST]],
+  ['an instruction leaves it', [OPEN, 'Now leave the container.', '$ls'], [HOST]],
+  ['so do the keys that detach', [OPEN, 'Detach with Ctrl-P Ctrl-Q.', '$ls'], [HOST]],
+  ['and `sudo`', [OPEN, '$sudo ls'], [HOST]],
+  ['a tip only raises doubt', [OPEN, 'You can go with `exit`.', '$rm -r /a'], [`${INSIDE}?`]],
+  ['so does a heading', [OPEN, '## Next', '$rm -r /a'], [`${INSIDE}?`]],
+  ['a later `exit` settles that', [OPEN, '## Next', '$rm -r /a ; exit'], [INSIDE, INSIDE]],
+  ['a section that starts a project is on the node', [OPEN, '## Next', '$mkdir a'], [HOST]],
+  ["a container's prompt decides", ['$docker ps', '$/ # ls'], [INSIDE]],
+  ['so does a change of prompt', ['$$ docker run -it alpine ; / # ls ; $ ls'], [INSIDE, HOST]],
+  ['but not `$` everywhere', ['$$ docker run -it alpine ; $ ls ; $ ls'], [INSIDE, INSIDE]],
+  [
+    'prose can name a shell that never opens',
+    ['$ls', 'Inside the container:', '$id ; ls'],
+    [INSIDE, INSIDE],
+  ],
+  ['a description names no place', ['$ls', 'The file is now inside the container.', '$ls'], [HOST]],
+  [
+    'a mentioned shell is added',
+    ['$ls', 'The shell is `docker run -it debian`.', 'In the container:', '$ls'],
+    [HOST, INSIDE],
+  ],
+  ['an unknown image may open one', ['$docker run -it shop ; ls'], ['node1?']],
+  ['so may a login shell', ['$docker exec -it web bash -l ; ls'], ['node1?']],
+  [
+    'a client nests',
+    [OPEN, '$mysql ; SHOW TABLES; ; exit ; ls'],
+    [INSIDE, 'node1 prompt', 'node1 prompt', INSIDE],
+  ],
+  ['a shell command leaves a client', ['$docker exec -it db psql', '$ls'], [HOST]],
+  [
+    'SQL needs a client',
+    [
+      '$docker exec -it db psql',
+      '```sql\nSELECT 1\nFROM a;\n```',
+      '$docker ps',
+      '```sql\nSELECT 2;\n```',
+    ],
+    ['node1 prompt', HOST],
+  ],
+  [
+    'a second terminal',
+    [OPEN, 'In another terminal:', '$ls', 'In the first terminal:', '$ls'],
+    ['node1:2', INSIDE],
+  ],
+  ['in another language', [OPEN, 'En otro terminal:', '$docker ps'], ['node1:2']],
+  ['a free terminal needs no second', ['$ls', 'Open a new terminal.', '$ls'], [HOST]],
+  [
+    'Ctrl-C returns to the first',
+    ['$docker run nginx', 'In a new terminal:', '$ls', 'Press Ctrl+C.', '$ls'],
+    ['node1:2', HOST],
+  ],
+  ['a prompt that is used again stays open', [OPEN, '$docker ps', '$/ # ls'], ['node1:2', INSIDE]],
+  [
+    'prose names a node',
+    ['$ls', 'Switch to Node 2.', '$ls', '$id', 'Back on the manager:', '$ls'],
+    ['node2', 'node2', HOST],
+  ],
+  [
+    'each member leaves once',
+    ['$docker swarm init', 'Join node2.', '$docker swarm leave -f ; docker swarm leave -f'],
+    ['node2', HOST, 'node2'],
+  ],
+  [
+    'a login names a node',
+    ['$ls ; ssh me@<first ip> ; ls ; ssh me@<second ip> ; ls ; exit ; ls'],
+    [HOST, 'node2', HOST],
+  ],
+  ['a description names no node', ['$ls', 'The task now runs on node2.', '$ls'], [HOST]],
+  [
+    'a worker gets no service commands',
+    ['$docker swarm init', 'On worker1:', '$ls', '$docker service ls'],
+    ['node2', HOST],
+  ],
+  [
+    'a comment decides',
+    [
+      OPEN,
+      '<!-- drydock: on host -->',
+      '$ls',
+      '<!-- drydock: on node2, terminal 3, in container -->',
+      '$ls',
+    ],
+    [HOST, 'node2:3 inside'],
+  ],
+])('%s', (_, page, places) => {
+  expect(commandsOf(page).slice(1).map(placeOf)).toEqual(places);
+});
+
+test('a nested command knows the command that opens its prompt', () => {
+  const openers = [...openersOf(labOf([OPEN, '$mysql ; SHOW TABLES; ; exit ; ls']))];
+  const outer = OPEN.slice(1);
+  expect(openers.map(([, opener]) => opener.text)).toEqual([outer, 'mysql', 'mysql', outer]);
+});
+
+const INIT = '$docker swarm init';
+const JOIN = '$docker swarm join --token <token> <manager-ip>:2377';
+
+test.each<[string, string[], string[]]>([
+  ['by name', [INIT, 'Join node3 with that command.', '$docker node ls'], ['node3']],
+  ['as a group', [INIT, 'Join the other nodes.', '$docker node ls'], ['node2', 'node3']],
+  ['in its output', [INIT, '$$ docker node ls ; a1 worker1 Ready'], ['node2']],
+  ['with one block for both', [INIT, 'Join node2 and node3:', JOIN, '$ls'], ['node2', 'node3']],
+  [
+    'later, by itself',
+    [INIT, 'Other nodes join soon.', '$ls', 'On node3:', JOIN, JOIN],
+    ['node3', 'node2'],
+  ],
+  ['not at all', [INIT, '$docker node ls'], []],
+])('the nodes that a lesson joins %s', (_, page, nodes) => {
+  const joins = commandsOf(page).filter(({ text }) => text.includes('swarm join'));
+  const text = 'docker swarm join --token {worker-token} 192.168.0.11:2377';
+  expect(joins).toMatchObject(nodes.map((node) => ({ node, text })));
+});
+
+test('a comment can skip a block, expect a failure, fill in a value, and name commands or a file', () => {
+  const page = [
+    '<!-- drydock: skip -->\n```sh\napt install docker\n```',
+    'This one breaks: <!-- drydock: fails, use <name>=web, use ID=7 -->',
+    '$docker rm <name> ID',
+    '{/* drydock: run */}',
+    '```ruby\nfrobnicate\n```',
+    '<!-- drydock: file a/b.conf -->',
+    '```\nname <name> UID\n```',
+  ];
+  expect(partsOf(page).filter(({ kind }) => kind !== 'prose')).toMatchObject([
+    { command: { isSkipped: true, byHand: true } },
+    { command: { text: 'docker rm web 7', fails: true } },
+    { command: { text: 'frobnicate' } },
+    { file: { path: '/root/a/b.conf', text: 'name web UID\n' } },
+  ]);
+  expect(JSON.stringify(partsOf(page))).not.toContain('drydock:');
+});
+
+test.each([
+  [['Text.', '<!-- drydock: skipp -->', '$ls'], 'a.md:3: unknown comment "drydock: skipp"'],
+  [['$ls', '<!-- drydock: skip -->'], 'a.md:5: this comment needs a command'],
+  [['<!-- drydock: fails -->', '```json\n{}\n```'], 'a.md:4: the comment above has no command'],
+  [['<!-- drydock: file a, fails -->', '$ls'], 'a.md:1: "file" can only be combined'],
+])('a comment is never ignored: %j', (page, error) => {
+  expect(() => labOf(page)).toThrow(error);
+});
+
+test.each<[string[], string[]]>([
+  [['Windows (Git Bash):', '$ls', '$pwd'], ['pwd']],
+  [['If you are on Windows, start it this way, from the same folder:', '$ls', '$pwd'], ['pwd']],
+  [['## On Windows', '$ls', '$id', '## On Linux', '$pwd'], ['pwd']],
+  [['> Windows needs more.\n>\n> Then:\n> ```sh\n> ls\n> ```', '$pwd'], ['pwd']],
+  [['```sh [Windows]\nls\n```', '$pwd'], ['pwd']],
+  [['$winpty docker exec -it a sh ; docker run -v %cd%:/a b ; pwd'], ['pwd']],
+  [['Linux, Mac or Windows:', '$pwd'], ['pwd']],
+  [['This lists them. On Windows, you can use `tasklist`.', '$pwd'], ['pwd']],
+  [['Open two terminal windows:', '$pwd'], ['pwd']],
+  [['## Override CMD', '$pwd'], ['pwd']],
+])('a variant for Windows gets no button: %j', (page, commands) => {
+  expect(textsOf(page)).toEqual(commands);
+});
+
+test.each<[string, string[]]>([
+  ['* `docker pull busybox`', ['docker pull busybox']],
+  ['* `docker ps -a`', ['docker ps -a']],
+  ['- `docker image prune`\n- `docker rm`', []],
+  ['- Launch a server: `docker run -d nginx`', ['docker run -d nginx']],
+  ['Spin up a cache with `docker run -d redis`.', ['docker run -d redis']],
+  ['For example: `docker run -d nginx`', []],
+  ['Now run `docker run example-course/greeter`.', ['docker run example-course/greeter']],
+])('finds the commands in %j', (text, commands) => {
+  expect(textsOf([text])).toEqual(commands);
+});
+
+test('a file goes into the folder that was just made', () => {
+  const file = ['Inside that directory, create `a.html`:', '```html\n<p>Hi</p>\n```'];
+  for (const made of ['Make a folder named `site`.', '$mkdir site'])
+    expect(partsOf([made, ...file]).at(-1)).toMatchObject({ file: { path: '/root/site/a.html' } });
+});
+
+test('a second terminal goes on in the same folder', () => {
+  const page = ['$cd /srv ; docker compose up', 'In a new terminal:', '$docker compose ps'];
+  expect(commandsOf(page).at(-2)).toMatchObject({ slot: 1, text: 'cd /srv' });
+});
+
+test.each(['lessons/page/', 'page'])('a repository is cloned to enter its folder %s', (name) => {
+  const home = { repository: 'github.com/a/shop', folder: 'lessons' };
+  const [clone] = commandsOf([`Navigate to the \`${name}\` directory.`, '$cat hello.txt'], home);
+  expect(clone!.text).toBe('git clone https://github.com/a/shop && cd /root/shop/lessons/page');
+});
