@@ -24,6 +24,8 @@ export interface RequestCounts {
   readonly time?: AnswerTime;
   /** The attempts that have ended, including retries. Each counts in the second in which it was sent. */
   readonly attempts?: number;
+  /** Those of `attempts` that were retries; absent if none were. */
+  readonly retried?: number;
   /** How long the clients wait for an attempt. */
   readonly timeoutUs?: number;
 }

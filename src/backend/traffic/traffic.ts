@@ -199,7 +199,7 @@ export class RealTraffic implements TrafficSource {
     for (const request of batch) {
       const { path, outcome } = servers.follow(request, routes);
       const { tally, firstSentAt, finishedAt, number } = request;
-      tally.addAttempt(request.sentAt, request.plan.timeoutUs);
+      tally.addAttempt(request.sentAt, request.plan.timeoutUs, number > 1);
       if (request.isLast) tally.add(firstSentAt, finishedAt, outcome, number);
       tally.addPath({ ...path, at: path.at + delay });
     }

@@ -33,10 +33,14 @@ export class LoadMeter {
     second.stalledUs += stalledUs;
   }
 
-  /** Counts a request. One that found the accept queue full doesn't wait here. */
-  arrive(now: number, waits = true): void {
+  arrive(now: number): void {
     this.at(now).arrived++;
-    if (waits) this.waiting++;
+  }
+
+  /** Starts a request's wait. If it found the accept queue full, that is later than its arrival, or never. */
+  enqueue(now: number): void {
+    this.at(now);
+    this.waiting++;
   }
 
   /** Ends a request's wait. `dropped`: the connection was closed without an answer. */

@@ -2,6 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { SECOND_US } from '../../lib/base';
 import { modelOf, totalLoad, type ClusterModel } from '..';
+import { follow as listen, textOf } from '../story/testdata/audience';
 import { inject, must } from './testdata/swarm';
 
 let idle: InlineCluster;
@@ -39,7 +40,7 @@ test('a queue grows at the CPU limit, fills with abandoned requests, and empties
   expect(slow.shop).toMatchObject({ busy: 1, limit: 'quota', requests: { isBehind: true } });
   expect(slow.behind).toEqual([{ name: 'shop', arriving: 7, answered: expect.closeTo(5, -0.1) }]);
 
-  const { model, shop } = after(8);
+  const { model, shop } = after(10);
   const total = totalLoad(model, Object.keys(model.load.containers));
   expect(total).toEqual(shop.requests);
   expect(total).toMatchObject({ arriving: 7, answered: 0, wasted: expect.closeTo(5, -0.1) });
@@ -49,6 +50,14 @@ test('a queue grows at the CPU limit, fills with abandoned requests, and empties
   const quiet = after(12, 'traffic stop');
   expect(quiet).toMatchObject({ shop: undefined, behind: [], strained: ['shop'] });
   expect(after(30).strained).toEqual([]);
+});
+
+test('the story tells when a container falls behind, and when it catches up', () => {
+  const { start } = listen(idle.clone());
+  const rush = start('chaos traffic 80 7', 5)();
+  expect(textOf(rush)).toBe('shop falls behind, and requests wait');
+  expect(rush[0]!.why).toEqual({ type: 'container', name: 'shop' });
+  expect(textOf(start('docker update --cpus 1 shop', 6)())).toContain('shop catches up');
 });
 
 test.each([
@@ -61,8 +70,8 @@ test.each([
   must(cluster, 'node1', `docker run -d --name hog ${flags} progrium/stress --cpu ${workers}`);
   if (rival !== undefined) must(cluster, 'node1', 'docker run -d progrium/stress --cpu 4');
   const after = follow(cluster);
-  expect(after(3).strained).toEqual([]);
-  expect(after(3).hog).toMatchObject({ limit, busy: 1, isShortOfCpu: true });
+  expect(after(2).strained).toEqual([]);
+  expect(after(4).hog).toMatchObject({ limit, busy: 1, isShortOfCpu: true });
 });
 
 test('a hung container has a queue, but no limit', () => {

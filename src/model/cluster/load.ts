@@ -11,14 +11,14 @@ const STRAINED_US = 30 * SECOND_US;
 /** A queue that ends for less time than this hasn't been worked off. */
 const BEHIND_US = 2 * SECOND_US;
 
-const IDLE: ContainerLoad = { cpus: 0, busy: 0 };
+export const IDLE: ContainerLoad = { cpus: 0, busy: 0 };
 
 /** For each name, the last time that it was strained or behind. */
 type Times = ReadonlyMap<string, number>;
 const memories = new WeakMap<LoadFacts, Record<'strained' | 'behind', Times>>();
 
 /** A task's load counts toward its service. */
-const loadName = ({ name, record }: ContainerFacts): string =>
+export const loadName = ({ name, record }: ContainerFacts): string =>
   record.Labels['com.docker.swarm.service.name'] ?? name;
 
 export function loadOf(

@@ -150,6 +150,8 @@ export interface HostContainer extends Item {
   readonly imageId: string | undefined;
   readonly image: string;
   readonly command: string;
+  /** Its load is drawn. */
+  readonly hasLoad?: boolean;
   /** The first port that it exposes, such as "80/tcp". */
   readonly exposed?: string | undefined;
   /** Docker's message: why a task is pending, a start failed, or the last health probe did. */

@@ -2,7 +2,8 @@
  * Scenes: the facts that the stage draws. A scene is plain data, and omits details such as addresses so that
  * it is readable on a projector.
  */
-import type { EntryChange, GossipScreen } from '../../api';
+import type { ContainerLoad, EntryChange, GossipScreen } from '../../api';
+import type { AnswerTimes } from '../cluster/answer-times';
 import type { Dot } from '../cluster/dots';
 import type { Side, UpdateFacts } from '../cluster/facts';
 
@@ -105,7 +106,19 @@ export interface SceneLayers {
   }[];
 }
 
+export interface SceneLoad {
+  readonly isShortOfCpu: boolean;
+  /** The running ones, by the ID of their `SceneTask`. `owner` is the name of the service, if there is one. */
+  readonly tasks: Readonly<
+    Record<string, { readonly name: string; readonly owner: string; readonly load: ContainerLoad }>
+  >;
+  /** `from` is the first second of the request chart. */
+  readonly clients: (AnswerTimes & { readonly rate: number; readonly from: number }) | undefined;
+}
+
 export interface Scene {
+  /** Set only if the scene is about load. */
+  readonly load?: SceneLoad | undefined;
   /** Set only for the Layers view. */
   readonly layers?: SceneLayers | undefined;
   /** Set only for the Gossip view. */

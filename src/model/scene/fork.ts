@@ -5,7 +5,7 @@ import { modelOf } from '../cluster/model';
 import { beliefsOf, type Beliefs } from './beliefs';
 import { layersOf } from './layers';
 import { fromOlderScene, type OlderScene } from './older';
-import { sceneOf } from './scene';
+import { sceneOf, withLoad } from './scene';
 import type { Scene } from './facts';
 
 export interface Fork extends Pick<ForkRecording, 'commands' | 'builds' | 'forkMs'> {
@@ -53,10 +53,14 @@ function healthOf(models: readonly ClusterModel[]): NonNullable<Fork['health']> 
   }));
 }
 
+/** Both sides of a what-if draw the load if a CPU is short on either. */
+export const isShortOfCpu = (forks: readonly Fork[] = []): boolean =>
+  forks.some(({ frames }) => frames.some(({ load }) => load?.isShortOfCpu));
+
 /** A what-if is about the service that gets the requests. */
 function sceneOfTraffic(model: ClusterModel): Scene {
   const service = model.services.find(({ ports }) =>
     ports.includes(model.requests?.report.port ?? 0),
   );
-  return sceneOf(model, service && `service:${service.name}`);
+  return withLoad(sceneOf(model, service && `service:${service.name}`), model);
 }

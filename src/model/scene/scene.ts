@@ -11,6 +11,7 @@ import type {
 import { managerNamed, nodeNamed } from '../cluster/find';
 import { quorumOf } from '../cluster/quorum';
 import { gossipOf } from './gossip';
+import { sceneLoadOf } from './load';
 import { hasLog, writesOf } from './log';
 import { serviceOf, tasksOn } from './tasks';
 import type { Scene, SceneNode, SceneNote } from './facts';
@@ -25,6 +26,7 @@ const FAR_BEHIND = 100;
  */
 export function sceneOf(model: ClusterModel, subject = '', view?: string): Scene {
   const [kind, subjectName] = subject.split(':');
+  const isService = kind === 'service' || kind === 'load';
   const { nodes, network, requests } = model;
   const isRacked = isLarge(nodes.length);
   const groups = isRacked ? [] : network.partitions;
@@ -44,7 +46,7 @@ export function sceneOf(model: ClusterModel, subject = '', view?: string): Scene
       .map(({ from, to }) => [from, to]),
     network: worstLink(network),
     isRegistryDown: nodes.some(({ faults }) => faults.some(({ of }) => of === 'registry')),
-    service: serviceOf(model, kind === 'service' ? subjectName : undefined),
+    service: serviceOf(model, isService ? subjectName : undefined),
     ...(isRacked && {
       racks: { dots: dotsOf(model), down: nodes.filter(({ isDown }) => isDown).length },
     }),
@@ -53,6 +55,13 @@ export function sceneOf(model: ClusterModel, subject = '', view?: string): Scene
     }),
     ...(requests && { requests: requestsOf(requests) }),
   };
+}
+
+/** Adds the load to the scene of that model. */
+export function withLoad(scene: Scene, model: ClusterModel): Scene {
+  const seconds = model.requests?.report.seconds ?? [];
+  const from = Math.max(seconds[0]?.second ?? 0, (seconds.at(-1)?.second ?? 0) + 1 - STRIP_SECONDS);
+  return { ...scene, load: sceneLoadOf(model, from) };
 }
 
 export function quorumsOf(

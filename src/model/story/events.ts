@@ -1,6 +1,7 @@
 /** Events: the differences between two consecutive models of a cluster. */
 import type { ClusterModel } from '../cluster/facts';
 import type { Change, ClusterEvent } from './facts';
+import { loadChanges } from './load-changes';
 import { linkChanges, nodeChanges } from './node-changes';
 import { managerChanges, swarmChanges } from './swarm-changes';
 
@@ -21,6 +22,7 @@ export function withEvents(
     ...nodeChanges(before.nodes, after.nodes),
     ...managerChanges(before, after),
     ...swarmChanges(before, after),
+    ...loadChanges(before, after),
   ];
   const fresh = changes.map((change): ClusterEvent => ({ ...change, since, at }));
   const all = fresh.length === 0 ? events : [...events, ...fresh].slice(-KEPT);

@@ -86,6 +86,8 @@ export type Happening =
       | 'task-rejected'
     >
   | With<'task-exited', { code: number | undefined }>
+  /** A service or container has a queue because it lacks CPU time, or has worked that queue off. */
+  | Plain<'falls-behind' | 'catches-up'>
   /** The total of failed requests rose between these two values. */
   | With<'traffic-failed', { from: number; to: number }>
   | With<

@@ -107,6 +107,8 @@ const ROLES: Readonly<Record<StoryFact['kind'], Role>> = {
   'task-running': [6, 'plain', 'task'],
   'update-ended': [0, 'plain', 'service'],
   removed: [6, 'plain'],
+  'falls-behind': [8, 'pending', 'service'],
+  'catches-up': [9, 'good', 'service'],
   'traffic-failed': [8, 'broken'],
   'request-pending': [8, 'pending'],
   'request-refused': [8, 'broken'],

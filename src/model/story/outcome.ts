@@ -9,6 +9,7 @@ import { isClientWrite } from '../commands/entries';
 import { failureOf, type CommandFacts } from '../commands/facts';
 import type { ClusterEvent, Ending, StoryFact } from './facts';
 import { toneOf } from './kinds';
+import { loadStates } from './load-changes';
 import { isClusterWide, type StorySource } from './scope';
 import { isWritten, serviceStates } from './service-states';
 import { swarmStates } from './swarm-states';
@@ -79,6 +80,13 @@ function* statesOf(source: StorySource, events: readonly ClusterEvent[]): Genera
       );
   }
   yield* containerStates(model, topics, events);
+  // A queue is part of the outcome of whatever changes the requests or the capacity.
+  const isAboutLoad = involvesAll || topics.has('traffic') || facts?.faults.length;
+  const subjects = new Set([
+    ...model.services.filter(isSubject).map(({ name }) => name),
+    ...events.flatMap(({ names }) => names),
+  ]);
+  yield* loadStates(model).filter(({ names }) => isAboutLoad || subjects.has(names[0]!));
 }
 
 /** States that differ only in their objects and counts become one. */

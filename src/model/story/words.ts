@@ -247,6 +247,13 @@ const WORDING: Wording<Values> = {
     if (code === undefined) return plural(n, form`${who} fails`, form`${who} fail`);
     return plural(n, form`${who} exits with code ${code}`, form`${who} exit with code ${code}`);
   },
+  'falls-behind': ({ who, n }) =>
+    plural(
+      n,
+      form`${who} falls behind, and requests wait`,
+      form`${who} fall behind, and requests wait`,
+    ),
+  'catches-up': ({ who, n }) => plural(n, form`${who} catches up`, form`${who} catch up`),
   'traffic-failed': ({ to, from }) =>
     plural(to - from, form`1 client request fails`, form`${to - from} client requests fail`),
   'request-accepted': ({ count, address, who, where }) =>

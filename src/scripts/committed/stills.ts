@@ -5,7 +5,8 @@ import type { InlineCluster } from '../../host/inline';
 import { DEMOS, demoNamed, type Demo } from '../../sim/loop';
 import { modelOf, type ClusterModel } from '../../model';
 import { DISK_LOOK, layersOf } from '../../model/scene/layers';
-import { sceneOf } from '../../model/scene/scene';
+import { isAboutLoad } from '../../model/scene/load';
+import { sceneOf, withLoad } from '../../model/scene/scene';
 import type { Files } from './generator';
 
 /** Plays a demo, and returns how it went and its file of stills. */
@@ -21,7 +22,8 @@ export function playForStills(demo: Demo, onTick: (cluster: InlineCluster) => vo
       view === 'layers'
         ? cluster.machine(DISK_LOOK.node).look!(DISK_LOOK.request, cluster.now)
         : undefined;
-    const scene = { ...sceneOf(model, highlight, view), layers: layersOf(model, disk) };
+    const plain = { ...sceneOf(model, highlight, view), layers: layersOf(model, disk) };
+    const scene = isAboutLoad(demo.beats) ? withLoad(plain, model) : plain;
     stills.push(JSON.stringify({ text, seconds, leader, scene }));
   };
   const played = playDemo(demo, {}, { onTick, onBeat });

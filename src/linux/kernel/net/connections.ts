@@ -6,7 +6,7 @@ import { assert, english, SECOND_US } from '../../../lib/base';
 import type { Runtime, Wakeable } from '../../../lib/base';
 import type { Envelope } from '../../../api';
 import type { ConnectRequest, SocketOwner } from '../network-calls';
-import { ClientWatcher, ServerWatcher, errorStatus, recordStop } from './failures';
+import { ClientWatcher, ServerWatcher, errorStatus, meterFor, recordStop } from './failures';
 import type { Captures } from './capture';
 import { noteRouted, noteSegment } from './flows'; // deferred
 import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding'; // deferred
@@ -339,7 +339,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       track.client.kind === 'lan',
       listener.owner,
     );
-    socket.watcher = new ServerWatcher(this.runtime, listener, packet);
+    socket.watcher = new ServerWatcher(this.runtime, listener, packet, track.hasOverflowed);
     track.server = { kind: 'socket', socket };
     const { label, container } = listener.namespace;
     const image = packet.reportsImage && listener.namespace.image;
@@ -353,7 +353,10 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   }
 
   /** Drops a first packet that finds the backlog full. The client sends it again, until it gives up. */
-  private overflow({ flow, packet, client }: Track, { limit, owner }: ListenSocket): void {
+  private overflow(track: Track, listener: ListenSocket): void {
+    const [{ flow, packet, client }, { limit, owner }] = [track, listener];
+    if (!track.hasOverflowed) meterFor(listener, packet.src)?.arrive(this.runtime.now);
+    track.hasOverflowed = true;
     const drop = { by: 'backlog', limit, container: owner?.container } as const;
     this.on.hop(flow, { step: 'dropped', ...drop });
     recordStop(this.runtime, packet, { why: 'dropped', drop });

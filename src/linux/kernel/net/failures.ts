@@ -187,7 +187,10 @@ export class ClientWatcher implements SocketWatcher {
 }
 
 /** A container's requests to itself, such as its health checks, aren't its load. */
-const meterFor = ({ protocol, owner }: ListenSocket, client: string): LoadMeter | undefined =>
+export const meterFor = (
+  { protocol, owner }: ListenSocket,
+  client: string,
+): LoadMeter | undefined =>
   protocol === 'tcp' && !client.startsWith('127.') && client !== '::1' ? owner?.meter : undefined;
 
 /** One connection on the server's side. */
@@ -199,6 +202,8 @@ export class ServerWatcher implements SocketWatcher {
     private readonly runtime: Runtime,
     private readonly listener: ListenSocket,
     private readonly packet: Traced & Pick<Packet, 'src'>,
+    /** The first request was counted when it found the backlog full. */
+    private isCounted = false,
   ) {
     this.noteHung();
   }
@@ -214,7 +219,9 @@ export class ServerWatcher implements SocketWatcher {
     this.noteHung();
     const meter = !this.request && meterFor(this.listener, this.packet.src);
     if (!meter) return;
-    meter.arrive(this.askedAt);
+    if (!this.isCounted) meter.arrive(this.askedAt);
+    this.isCounted = false;
+    meter.enqueue(this.askedAt);
     this.request = 'waiting';
   }
 

@@ -64,6 +64,8 @@ export interface Track extends Flow {
    * reset when its first data arrives.
    */
   forsaken?: boolean;
+  /** True once its first packet has found the backlog full. */
+  hasOverflowed?: boolean;
   /** When the last segment passed. Kept only for connections that IPVS balances on this node. */
   activeAt: number;
   clientFin: boolean;

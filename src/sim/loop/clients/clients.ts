@@ -282,7 +282,9 @@ export class Clients implements Wire, TrafficSource {
 
   private attempted(ticket: Ticket, outcome: string | RequestFailure): void {
     const { sentAt, exchange, plan } = ticket;
-    for (const tally of this.talliesOf(ticket)) tally.addAttempt(sentAt, exchange.timeoutUs);
+    const isRetry = progressOf(ticket).attempts > 1;
+    for (const tally of this.talliesOf(ticket))
+      tally.addAttempt(sentAt, exchange.timeoutUs, isRetry);
     if (typeof outcome === 'string') return this.count(ticket, outcome);
     const delayUs = retryDelayUs(plan, progressOf(ticket).attempts, outcome.reason);
     if (delayUs === undefined || this.plan!.rate === 0) return this.count(ticket, outcome);

@@ -32,15 +32,17 @@ class Counts {
   private readonly failed = new Map<string, number>();
   private readonly times = new Map<number, number>();
   private attempts = 0;
+  private retried = 0;
   private timeoutUs = 0;
   private firstFailure: RequestFailure | undefined;
   private shown: RequestSecond | undefined;
 
   constructor(readonly second = 0) {}
 
-  addAttempt(timeoutUs: number): void {
+  addAttempt(timeoutUs: number, isRetry: boolean): void {
     this.shown = undefined;
     this.attempts++;
+    if (isRetry) this.retried++;
     this.timeoutUs = Math.max(this.timeoutUs, timeoutUs);
   }
 
@@ -66,6 +68,7 @@ class Counts {
       failed: Object.fromEntries(this.failed),
       ...(time && { time }),
       attempts: this.attempts,
+      ...(this.retried > 0 && { retried: this.retried }),
       timeoutUs: this.timeoutUs,
     }));
   }
@@ -88,9 +91,9 @@ export class Tally {
   }
 
   /** Counts an attempt that has ended. */
-  addAttempt(sentAt: number, timeoutUs: number): void {
-    this.totals.addAttempt(timeoutUs);
-    this.secondOf(sentAt).addAttempt(timeoutUs);
+  addAttempt(sentAt: number, timeoutUs: number, isRetry: boolean): void {
+    this.totals.addAttempt(timeoutUs, isRetry);
+    this.secondOf(sentAt).addAttempt(timeoutUs, isRetry);
   }
 
   /** Counts a request whose last attempt has ended. `sentAt` is the time of its first one. */

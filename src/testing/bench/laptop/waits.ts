@@ -1,5 +1,8 @@
 /** How long input waits, and how old the picture is, while Chromium slows the page's thread. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page } from '@playwright/test';
+import { isAboutLoad } from '../../../model/scene/load';
+import { DEMOS } from '../../../sim/loop';
 import { effort, median, type Row } from '../row';
 import { SCENES, visit } from './scenes';
 
@@ -34,21 +37,28 @@ window.MessageChannel = class extends MessageChannel {
   }
 };`;
 
+/** Asks the page's thread for an answer four times a second, and returns how long each one took. */
+async function waitsUntil(page: Page, scene: string, isOver: () => boolean): Promise<number[]> {
+  const waits: number[] = [];
+  while (!isOver()) {
+    const sentMs = performance.now();
+    const answered = page.evaluate(ROUND_TRIP).catch(() => undefined);
+    await Promise.race([answered, sleep(FROZEN_MS, 0, { ref: false })]);
+    waits.push(performance.now() - sentMs);
+    if (waits.at(-1)! >= FROZEN_MS) throw new Error(`the page froze in the ${scene} scene`);
+    await sleep(250);
+  }
+  return waits;
+}
+
 function waitsIn(scene: keyof typeof SCENES, rate: number, seconds: number) {
   return visit(async ({ page, session }) => {
     await page.addInitScript(LOG_AGES);
     await SCENES[scene](page);
     await page.evaluate('window.isSlowed = true');
     await session.send('Emulation.setCPUThrottlingRate', { rate });
-    const waits: number[] = [];
-    for (const end = performance.now() + seconds * 1000; performance.now() < end;) {
-      const sentMs = performance.now();
-      const answered = page.evaluate(ROUND_TRIP).catch(() => undefined);
-      await Promise.race([answered, sleep(FROZEN_MS, 0, { ref: false })]);
-      waits.push(performance.now() - sentMs);
-      if (waits.at(-1)! >= FROZEN_MS) throw new Error(`the page froze in the ${scene} scene`);
-      await sleep(250);
-    }
+    const end = performance.now() + seconds * 1000;
+    const waits = await waitsUntil(page, scene, () => performance.now() >= end);
     return { waits, ages: await page.evaluate<number[]>('ages') };
   });
 }
@@ -73,6 +83,38 @@ export async function slowedFourTimes(): Promise<Row[]> {
       value: summary(ages),
       aim: '500 ms',
       ...(scene === 'gossip' && { figure: 'slow-age' }),
+    });
+  }
+  return rows;
+}
+
+/** Plays each demo about load on the stage, from its first beat to its last. */
+export async function slowedUnderLoad(): Promise<Row[]> {
+  const demos = DEMOS.filter(({ beats }) => isAboutLoad(beats));
+  const rows: Row[] = [];
+  for (const { name, beats } of demos.slice(0, effort(demos.length, 1))) {
+    const waits = await visit(async ({ page, session }) => {
+      page.setDefaultTimeout(120_000);
+      await page.goto(`?stage=${name}`);
+      await page.getByText('Press → to start').waitFor();
+      await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+      let isOver = false;
+      const present = async () => {
+        for (const { caption } of beats.slice(0, effort(beats.length, 1))) {
+          await page.keyboard.press('PageDown');
+          await page.locator('.stage-beat').getByText(caption).waitFor();
+        }
+      };
+      const [found] = await Promise.all([
+        waitsUntil(page, name, () => isOver),
+        present().finally(() => (isOver = true)),
+      ]);
+      return found;
+    });
+    rows.push({
+      what: `demo ${name}, CPU slowed 4×: wait for the page's thread`,
+      value: summary(waits),
+      aim: 'at most 500 ms',
     });
   }
   return rows;

@@ -6,7 +6,7 @@ import type { LookAnswer } from '../../../api';
 import { t, translated } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { DISK_LOOK, layersOf } from '../../../model/scene/layers';
-import { sceneOf } from '../../../model/scene/scene';
+import { sceneOf, withLoad } from '../../../model/scene/scene';
 import { useIsPhone } from '../../kit/use-is-phone';
 import { highlightOf } from '../../views/diagram/highlight';
 import { ScenePicture } from '../../views/diagram/ScenePicture';
@@ -36,14 +36,14 @@ function useDisk(isWanted: boolean): LookAnswer | undefined {
   return useReading(String(isWanted), read, { everyMs: 0 });
 }
 
-export function BeatPicture({ beat }: Props) {
+export function BeatPicture({ beat, hasLoad }: Props & { readonly hasLoad: boolean }) {
   const model = useCluster((s) => s.model);
   useTopic(beat.view === 'gossip' ? 'gossip' : undefined);
   const disk = useDisk(beat.view === 'layers');
-  const scene = useMemo(
-    () => ({ ...sceneOf(model, beat.highlight, beat.view), layers: layersOf(model, disk) }),
-    [model, beat, disk],
-  );
+  const scene = useMemo(() => {
+    const plain = { ...sceneOf(model, beat.highlight, beat.view), layers: layersOf(model, disk) };
+    return hasLoad ? withLoad(plain, model) : plain;
+  }, [model, beat, disk, hasLoad]);
   const highlight = highlightOf(beat, beat.leader);
   return (
     <ScenePicture

@@ -5,6 +5,7 @@
 import { showText } from './show-text';
 import { useEffect, useLayoutEffect, type CSSProperties } from 'react';
 import { t } from '../../../i18n';
+import { isAboutLoad } from '../../../model/scene/load';
 import { demoNamed } from '../../../host';
 import { Canvas } from '../../workspace/Canvas';
 import { Boundary } from '../../errors/Boundary';
@@ -66,7 +67,7 @@ export function Stage() {
       <StageBar />
       {parts !== 'terminal' && (
         <div className="stage-view" inert={isCovered} onPointerDown={stopTyping}>
-          {beat && isSimple && <BeatPicture beat={beat} />}
+          {beat && isSimple && <BeatPicture beat={beat} hasLoad={isAboutLoad(demo?.beats ?? [])} />}
           {hasPuzzle && <LabPuzzle isOnStage />}
           {!hasPuzzle && !(isSimple && (curtain ?? show?.demo)) && <Canvas isFixed first={null} />}
           <LazyInspector />

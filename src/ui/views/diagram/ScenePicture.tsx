@@ -3,6 +3,7 @@ import { stateWord, roleWord } from '../words/terms';
 import { t } from '../../../i18n';
 import type { Beat } from '../../../host';
 import type { Scene } from '../../../model';
+import { latestTime, loadText, retriesText } from '../load/load-words';
 import { HEIGHT, layOut, NARROW, WIDE } from './columns';
 import { doubtsIn, GossipScene } from './GossipScene';
 import type { IsLit } from './highlight';
@@ -60,7 +61,7 @@ export function ScenePicture({ scene, view, highlight = '', isNarrow = false }: 
   );
 }
 
-function describe({ partitions, racks, service, requests, gossip }: Scene): string {
+function describe({ partitions, racks, service, requests, gossip, load }: Scene): string {
   const sides = partitions.map((nodes) =>
     nodes
       .map(({ name, role, power, note }) =>
@@ -78,6 +79,10 @@ function describe({ partitions, racks, service, requests, gossip }: Scene): stri
     racks && t`${nodes} nodes, ${off} powered off, ${racks.down} Down`,
     service && t`${service.name} runs ${service.running} of ${service.desired} replicas`,
     requests && t`${requests.answered} requests answered, ${requests.failed} failed`,
+    ...Object.values(load?.tasks ?? {}).map((task) => `${task.name}: ${loadText(task.load)}`),
+    load?.clients &&
+      `${t`Clients send ${load.clients.rate} per second`} ${retriesText(load.clients)}`,
+    load?.clients && `${t`Time to answer`}: ${latestTime(load.clients).text}`,
   ]
     .filter(Boolean)
     .join('. ');

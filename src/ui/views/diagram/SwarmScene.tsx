@@ -1,12 +1,13 @@
 /** The nodes of a scene with their tasks, the service's replica count, and the requests that reach it. */
 import { stateWord } from '../words/terms';
 import { localized, t } from '../../../i18n';
-import type { SceneTask, SceneService, Scene } from '../../../model';
+import type { SceneLoad, SceneTask, SceneService, Scene } from '../../../model';
 import { textWidth } from '../../kit/measure-text';
 import { imageColor, imageLabel } from '../parts/image-look';
 import { WIDE, xOf, type Column, type Layout } from './columns';
 import type { IsLit } from './highlight';
 import { Islands } from './Islands';
+import { cardOf, cellsIn, ClientsRate, LoadedTask } from './LoadScene';
 import { Box, Clock, Cross, Crown, Label, Ring, Spinner, Tick } from './marks';
 import { Requests } from './Requests';
 import { noteText } from './note-words';
@@ -40,21 +41,31 @@ const LABELS: Partial<Record<SceneTask['state'], string>> = localized(() => ({
 }));
 
 export function SwarmScene({ scene, layout, isLit }: Props) {
-  const { service, requests, cuts } = scene;
-  const bottom = requests ? 610 : 740;
+  const { service, requests, cuts, load } = scene;
+  const clients = load?.clients;
+  const bottom = clients ? 570 : requests ? 610 : 740;
   const hasIslands =
     layout.sides.length > 1 ||
     scene.quorums.some((quorum) => quorum && (quorum.total > 1 || !quorum.hasQuorum));
   const top = hasIslands ? TOP + 76 : TOP;
   return (
     <>
-      {service && <Service service={service} layout={layout} isLit={isLit} />}
+      {service && (
+        <Service
+          service={clients ? { ...service, note: undefined } : service}
+          layout={layout}
+          isLit={isLit}
+        />
+      )}
       {/* A pending task takes the same corner. */}
       {scene.isRegistryDown && !service?.pending[0] && <Registry layout={layout} isLit={isLit} />}
+      {clients && !scene.isRegistryDown && !service?.pending[0] && (
+        <ClientsRate clients={clients} layout={layout} />
+      )}
       {hasIslands && (
         <Islands scene={scene} layout={layout} isLit={isLit} top={TOP - 6} bottom={bottom + 70} />
       )}
-      <Forwarding scene={scene} layout={layout} y={bottom} />
+      {!clients && <Forwarding scene={scene} layout={layout} y={bottom} />}
       {cuts.map(([from, to]) => {
         const [a, b] = [xOf(layout, from)!, xOf(layout, to)!];
         const middle = { x: (a + b) / 2, y: bottom + 42 };
@@ -79,9 +90,10 @@ export function SwarmScene({ scene, layout, isLit }: Props) {
           isLit={isLit}
           top={top}
           bottom={bottom}
+          load={load}
         />
       ))}
-      {requests && <Traffic requests={requests} layout={layout} isLit={isLit} />}
+      {requests && <Traffic requests={requests} clients={clients} layout={layout} isLit={isLit} />}
     </>
   );
 }
@@ -116,10 +128,11 @@ function Forwarding({ scene: { cuts }, layout, y }: Omit<Props, 'isLit'> & { rea
 
 interface TrafficProps extends Omit<Props, 'scene'> {
   readonly requests: NonNullable<Scene['requests']>;
+  readonly clients: SceneLoad['clients'];
 }
 
 /** An arrow into each node that requests were recently sent to, and the chart of all requests. */
-function Traffic({ requests, layout, isLit }: TrafficProps) {
+function Traffic({ requests, clients, layout, isLit }: TrafficProps) {
   const portOn = ({ node }: Column) => `${node.name}:${requests.port}`;
   const isPortLit = (column: Column) => isLit('port', portOn(column));
   return (
@@ -141,8 +154,8 @@ function Traffic({ requests, layout, isLit }: TrafficProps) {
       })}
       <Requests
         requests={requests}
+        clients={clients}
         layout={layout}
-        top={700}
         isLit={layout.columns.some(isPortLit)}
       />
     </>
@@ -201,9 +214,10 @@ interface NodeProps extends Omit<Props, 'scene'> {
   readonly column: Column;
   readonly top: number;
   readonly bottom: number;
+  readonly load: SceneLoad | undefined;
 }
 
-function Node({ column: { node, x }, layout, isLit, top, bottom }: NodeProps) {
+function Node({ column: { node, x }, layout, isLit, top, bottom, load }: NodeProps) {
   const { name, role, power, note, tasks, version } = node;
   const isWide = layout.cell > 400;
   const width = layout.cell - (isWide ? 60 : 16);
@@ -215,6 +229,10 @@ function Node({ column: { node, x }, layout, isLit, top, bottom }: NodeProps) {
   const across = Math.max(1, Math.ceil(tasks.length / rows));
   const step = (width - 2 * GAP) / across;
   const isSick = power !== 'on' || (note !== undefined && note.kind !== 'drain');
+  const hasFooter = states !== '' || version !== undefined;
+  const area = { left: x - width / 2 + GAP, top: top + 76, width: width - 2 * GAP };
+  const cells =
+    load && cellsIn({ ...area, height: box.height - (hasFooter ? 140 : 92) }, tasks.length);
   return (
     <g data-object={`node:${name}`} data-role={role} data-power={power}>
       {isLit('node', name) && <Ring {...box} />}
@@ -223,17 +241,20 @@ function Node({ column: { node, x }, layout, isLit, top, bottom }: NodeProps) {
       <Label x={x} y={top + 48} size={isWide ? 46 : 34} isName>
         {name}
       </Label>
-      {tasks.map((task, i) => (
-        <Tile
-          key={task.id}
-          x={x + step * ((i % across) - (across - 1) / 2)}
-          y={top + 132 + Math.floor(i / across) * (TILE + GAP)}
-          width={step - GAP}
-          task={task}
-          isLit={isLit}
-        />
-      ))}
-      {(states !== '' || version) && (
+      {tasks.map((task, i) => {
+        const [cell, loaded] = [cells?.[i], task.state === 'running' && load?.tasks[task.id]];
+        if (cell && loaded)
+          return <LoadedTask key={task.id} task={loaded} cell={cell} isLit={isLit} />;
+        const place = cell
+          ? cardOf(cell)
+          : {
+              x: x + step * ((i % across) - (across - 1) / 2),
+              y: top + 132 + Math.floor(i / across) * (TILE + GAP),
+              width: step - GAP,
+            };
+        return <Tile key={task.id} {...place} task={task} isLit={isLit} />;
+      })}
+      {hasFooter && (
         <Label
           x={x}
           y={bottom - 34}
@@ -251,11 +272,12 @@ function Node({ column: { node, x }, layout, isLit, top, bottom }: NodeProps) {
 }
 
 interface TileProps extends Record<'x' | 'y' | 'width', number> {
+  readonly height?: number;
   readonly task: SceneTask;
   readonly isLit: IsLit;
 }
 
-function Tile({ task: { state, note }, isLit, ...place }: TileProps) {
+function Tile({ task: { state, note }, isLit, height = TILE, ...place }: TileProps) {
   const { x, y, width } = place;
   const Icon =
     state === 'running'
@@ -282,8 +304,8 @@ function Tile({ task: { state, note }, isLit, ...place }: TileProps) {
       data-tone={TONES[state]}
       data-dashed={TONES[state] === 'pending'}
     >
-      {isLit('task', state) && <Ring {...place} width={width - 8} height={TILE - 8} />}
-      <Box {...place} height={TILE} />
+      {isLit('task', state) && <Ring {...place} width={width - 8} height={height - 8} />}
+      <Box {...place} height={height} />
       {hasIcon && <Icon x={x - (hasLabel ? labelWidth / 2 + 6 : 0)} y={y} size={size + 4} />}
       {hasLabel && (
         <g

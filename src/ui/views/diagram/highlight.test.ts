@@ -69,6 +69,15 @@ test("port:NODE:PORT marks the chart and NODE's arrow, if the traffic goes to PO
   expect(marks('port:node1:80')).toEqual([]);
 });
 
+test("load:NAME marks the tasks of that service, and no other's", () => {
+  const tasks = ['web', 'db'].map((id) => ({ id, state: 'running' as const }));
+  const loaded = tasks.map(({ id }) => [id, { name: id, owner: id, load: { cpus: 1, busy: 1 } }]);
+  const load = { isShortOfCpu: true, tasks: Object.fromEntries(loaded), clients: undefined };
+  const scene = { ...SCENE, partitions: [[{ ...node(1), tasks }]], load };
+  expect(marked(scene, 'overview', 'load:db')).toEqual(['load:db']);
+  expect(marked(scene, 'overview', 'task:running')).toEqual(['task:running', 'task:running']);
+});
+
 test('service:NAME never marks another service', () => {
   const large: Scene = { ...SCENE, partitions: [], racks: { dots: ['off'], down: 0 } };
   for (const scene of [SCENE, large]) {

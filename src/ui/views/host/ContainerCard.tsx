@@ -10,9 +10,11 @@ import {
   isRemoved,
   type HostContainer,
 } from '../../../model/host';
+import { lazyPart } from '../../errors/lazy-part';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
 import { host } from '../../state/cluster';
 import { select, usePage, type Selection } from '../../state/page-store';
+import { ownerOf } from '../load/use-load';
 import { imageColor } from '../parts/image-look';
 import { settingsText } from '../settings/setting-lines';
 import { SettingLines } from '../settings/SettingLines';
@@ -22,7 +24,9 @@ import { containerActions } from '../menu/container-actions';
 import type { Card } from './crowd';
 import { effectText, stateText } from './host-words';
 import { styleOf, type Context } from './Objects';
-import { METRICS, effectWidth, isLarge, isSmall } from './sizes';
+import { GAUGE, METRICS, effectWidth, hasGauge, isLarge, isSmall } from './sizes';
+
+const Gauge = lazyPart(() => import('../load/Gauge').then((m) => m.Gauge));
 
 interface Props {
   readonly context: Context;
@@ -75,6 +79,7 @@ export function ContainerCard({ context, card }: Props) {
     title: label,
     style: { '--image': image && !isGone ? imageColor(image) : undefined } as CSSProperties,
     'aria-label': label,
+    'aria-describedby': hasGauge(card, layout.detail) ? `load-${card.id}` : undefined,
     'data-tone': isGone && !isOneOff(card) ? 'stopped' : tone,
     'data-one-off': isOneOff(card) || undefined,
     'data-state': isGone ? undefined : state.kind,
@@ -157,7 +162,9 @@ function Face({ context: { layout, isPlain }, card }: Props) {
     </em>
   );
   const hasPort = isLarge(detail) && !isGone && codeWidth(`${image} ${exposed}`, text) <= room;
-  const hasLayer = isLarge(detail) && imageId !== undefined && !isGone && !card.pile;
+  const isGauged = hasGauge(card, detail);
+  const beside = hasProblem(card) ? 0 : room - textWidth(title, METRICS[detail].title) - 8;
+  const hasLayer = isLarge(detail) && !isGauged && imageId !== undefined && !isGone && !card.pile;
   const dot = <i className="host-dot" />;
   return (
     <>
@@ -184,6 +191,16 @@ function Face({ context: { layout, isPlain }, card }: Props) {
         <span key={i} className="host-line">{`${note} `}</span>
       ))}
       <SettingLines settings={card.settings} />
+      {isGauged && (
+        <Gauge
+          id={card.id}
+          owner={ownerOf(card)}
+          width={room}
+          queueHeight={GAUGE.queue}
+          beside={beside}
+          hasCaption
+        />
+      )}
       {hasLayer && (!isPlain || (card.writtenBytes !== undefined && effect?.kind === 'exec')) && (
         <WritableLayer card={card} />
       )}

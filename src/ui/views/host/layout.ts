@@ -108,6 +108,8 @@ function levelsFor({
   return levels.sort((a, b) => a.loss - b.loss).map(({ level }) => level);
 }
 
+const MAX_GAUGES = 6;
+
 /** The keys of the objects that are never piled or counted. */
 function keptIn({ model, requests, highlight }: Scene): Set<string> {
   const { containers, images, mounts, ports, subjects, transfer } = model;
@@ -115,8 +117,10 @@ function keptIn({ model, requests, highlight }: Scene): Set<string> {
     highlight.some((object) =>
       [object, `${object}:latest`].some((each) => each.endsWith(`:${name}`)),
     );
+  const loaded = containers.filter(({ hasLoad }) => hasLoad);
   const keys = [
     ...subjects,
+    ...(loaded.length <= MAX_GAUGES ? loaded.map(({ key }) => key) : []),
     ...goalsIn(model).map(({ key }) => key),
     ...containers.filter(({ settings }) => settings?.length).map(({ key }) => key),
     ...[...containers, ...mounts, ...ports]

@@ -54,6 +54,13 @@ const MAX_SETTING_WIDTH = 260;
 /** The room of the writable layer, which a removed container no longer has. */
 const WRITABLE_HEIGHT = 24;
 
+/** A gauge's least width, and the heights of its queue and of the whole. They match load.css. */
+export const GAUGE = { width: 170, queue: 18, height: 46 };
+
+/** A pile stands for containers with different loads, and a chip has no room. */
+export const hasGauge = ({ hasLoad, pile }: Card, detail: Detail): boolean =>
+  hasLoad === true && !pile && detail !== 'chip';
+
 /** Only a name can make a state too long. */
 const shortState = (state: Card['state']) =>
   stateText('on' in state ? { ...state, on: shortName(state.on, 12) } : state);
@@ -118,6 +125,7 @@ export function faceOf(card: Card, detail: Detail, listsNeeds: boolean): Face {
     titleWidth + (detail === 'chip' ? DOT_WIDTH : 0),
     textWidth(state, text) + (detail === 'chip' ? 0 : DOT_WIDTH),
     codeWidth(image, text),
+    hasGauge(card, detail) ? GAUGE.width : 0,
     Math.min(210, textWidth(reason)),
     Math.min(
       210,
@@ -137,8 +145,9 @@ export function faceOf(card: Card, detail: Detail, listsNeeds: boolean): Face {
     height:
       metrics.height +
       NOTE_HEIGHT * extra.length +
-      SETTING_HEIGHT * settings.length -
-      (isOneOff(card) && isLarge(detail) ? WRITABLE_HEIGHT : 0),
+      SETTING_HEIGHT * settings.length +
+      (hasGauge(card, detail) ? GAUGE.height : 0) -
+      ((isOneOff(card) || hasGauge(card, detail)) && isLarge(detail) ? WRITABLE_HEIGHT : 0),
   };
 }
 

@@ -16,6 +16,8 @@ import {
   contentsOf,
   failedConnections,
   hasFailed,
+  isAlive,
+  isRemoved,
   readDetails,
   readSettings,
   requestOf,
@@ -33,6 +35,7 @@ import { readJson, readText } from '../../state/look';
 import { useIsPlain, useScreen } from '../../state/screen-store';
 import { useReading } from '../../state/use-reading';
 import { useShownProject } from '../compose/chosen';
+import { useShowsLoad } from '../load/use-load';
 import { useChosenRequest } from '../request/chosen';
 import { flowsOf } from '../request/flows';
 import { useFocus } from '../settings/use-focus';
@@ -129,7 +132,12 @@ export function useScene(node: NodeFacts, engine: EngineFacts): Scene {
   }, [chosen, hops, command, node, model, details, hasReasons]);
   const detailed = useSettings(name, model, details.removed, swarm);
   const isRegistryDown = node.faults.some(({ of }) => of === 'registry');
-  const containers = detailed.containers.map((c) => (hasReasons ? c : { ...c, reason: undefined }));
+  const showsLoad = useShowsLoad();
+  const containers = detailed.containers.map((c) => ({
+    ...c,
+    reason: hasReasons ? c.reason : undefined,
+    ...(isAlive(c) && !isRemoved(c) && showsLoad?.(c) && { hasLoad: true }),
+  }));
   const placed = withOneOffPlaced({ model: { ...detailed, containers }, requests });
   const drawn = withGoals(placed.model, goals, name, isAlone);
   // The scene keeps its identity until it changes, so that it isn't laid out on every update.

@@ -6,6 +6,8 @@ import { areLinked } from '../../../model';
 import { lazyPart } from '../../errors/lazy-part';
 import { textWidth } from '../../kit/measure-text';
 import { useModel } from '../../state/cluster-store';
+import { useOffer } from '../../state/screen-store';
+import { useIsAboutLoad } from '../load/use-load';
 import { PortLink } from '../../terminal/web/PortLink';
 import { MIN_BOX, boxStyle, fits, type Grid } from './layout';
 import { linkHandlers } from '../menu/menu-store';
@@ -16,7 +18,12 @@ import { fromMesh, overLan, svgPath } from './routes';
 const Islands = lazyPart(() => import('./Islands').then((m) => m.Islands));
 const FaultyLinks = lazyPart(() => import('./FaultyLinks').then((m) => m.FaultyLinks));
 const NetworkLines = lazyPart(() => import('./Resource').then((m) => m.NetworkLines));
+const RateSlider = lazyPart(() => import('../load/Clients').then((m) => m.RateSlider));
+const Retries = lazyPart(() => import('../load/Clients').then((m) => m.Retries));
+const Shortfall = lazyPart(() => import('../load/Clients').then((m) => m.Shortfall));
 
+/** The room that the slider and the figures of load take in the clients' bar. */
+const LOAD_WIDTH = 420;
 const MAX_WIRED = 12;
 
 interface Props {
@@ -80,11 +87,12 @@ interface MeshProps {
 function Mesh({ scene: { nodes, services }, grid, rate }: MeshProps) {
   const entry = nodes.find(({ isOnMesh }) => isOnMesh)?.name;
   const all = services.flatMap(({ ports, label }) => ports.map((port) => ({ port, label })));
-  const isWide = grid.mesh.width > 560;
+  const hasLoad = useIsAboutLoad() && rate > 0;
+  const hasSlider = (useOffer() === undefined || hasLoad) && rate > 0;
+  const width = grid.mesh.width - (hasLoad ? LOAD_WIDTH : hasSlider ? LOAD_WIDTH / 2 : 0);
+  const isWide = width > 560;
   const room =
-    grid.mesh.width -
-    Math.max(250, textWidth(t`Clients` + t`routing mesh`) + 120) -
-    (isWide ? 110 : 0);
+    width - Math.max(250, textWidth(t`Clients` + t`routing mesh`) + 120) - (isWide ? 110 : 0);
   const widths = all.map(({ port, label }) => textWidth(`:${port}${isWide ? label : ''}`) + 60);
   const shown = all.filter(
     (_, i) => i === 0 || widths.slice(0, i + 1).reduce((a, b) => a + b) <= room,
@@ -98,9 +106,12 @@ function Mesh({ scene: { nodes, services }, grid, rate }: MeshProps) {
       aria-label={t`Routing mesh`}
     >
       <span className="mesh-clients">
-        <Users size={13} aria-hidden /> <b>{t`Clients`}</b> {rate > 0 && t`${rate} req/s`}
+        <Users size={13} aria-hidden /> <b>{t`Clients`}</b>{' '}
+        {hasSlider && <RateSlider rate={rate} />}
+        {rate > 0 && t`${rate} req/s`} {hasLoad && <Retries />}
       </span>
-      {all.length > 0 && <span>{t`routing mesh`}</span>}
+      {hasLoad && <Shortfall isWide={grid.mesh.width > 560} />}
+      {all.length > 0 && (!hasSlider || width > 300) && <span>{t`routing mesh`}</span>}
       {entry !== undefined &&
         shown.map(({ port, label }) => (
           <span

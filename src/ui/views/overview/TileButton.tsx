@@ -1,8 +1,10 @@
 /** A task, a container or a group of them. A new task moves in from where it was waiting, or from its service. */
 import { namedText } from '../words/terms';
 import { useLayoutEffect, useRef, type CSSProperties } from 'react';
+import { lazyPart } from '../../errors/lazy-part';
 import { useHelp } from '../../lesson/allowed-help';
 import { lookInside, select } from '../../state/page-store';
+import { ownerOf } from '../load/use-load';
 import { imageColor, imageLabel } from '../parts/image-look';
 import { SETTING_HEIGHT, settingsText } from '../settings/setting-lines';
 import { SettingLines } from '../settings/SettingLines';
@@ -13,6 +15,8 @@ import { openMenu } from '../menu/menu-store';
 import type { TileFace } from './tile-layout';
 import type { Tile } from '../swarm/tiles';
 import './tiles.css';
+
+const Gauge = lazyPart(() => import('../load/Gauge').then((m) => m.Gauge));
 
 interface Props {
   readonly face: TileFace;
@@ -47,9 +51,9 @@ const describe = (
     .join(', ');
 
 export function TileButton({ face, node, place }: Props) {
-  const { tiles, detail, label, image, state, settingLines = 0 } = face;
+  const { tiles, detail, label, image, state, settingLines = 0, gauge } = face;
   const tile = tiles[0]!;
-  const { kind, name, mark, selection } = tile;
+  const { kind, name, mark, selection, containerId } = tile;
   const element = useRef<HTMLButtonElement>(null);
   const highlight = useHighlight(tile.service, tile.id);
   const isPlaced = place !== undefined;
@@ -81,7 +85,9 @@ export function TileButton({ face, node, place }: Props) {
         data-mark={isRest ? undefined : mark}
         data-old={tile.isOld}
         data-highlight={highlight && !isRest}
+        data-gauge={gauge && true}
         aria-label={description}
+        aria-describedby={gauge && containerId && `load-${containerId}`}
         title={description}
         onClick={(event) => {
           event.stopPropagation();
@@ -96,6 +102,7 @@ export function TileButton({ face, node, place }: Props) {
         {image && <small translate="no">{image}</small>}
         {state && <span>{state}</span>}
         {settingLines > 0 && <SettingLines settings={tile.settings} />}
+        {gauge && containerId && <Gauge id={containerId} owner={ownerOf(tile)} {...gauge} />}
       </button>
       {face.hasWhy && place && (
         <span

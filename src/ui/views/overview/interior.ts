@@ -4,6 +4,7 @@ import { countOf } from '../words/terms';
 import { t } from '../../../i18n';
 import { fitText, textWidth } from '../../kit/measure-text';
 import { MIN_BOX, MIN_CHIP, MIN_FLAT_BOX, fits, type Size } from './layout';
+import { loadTiles } from './load-tiles';
 import type { NodeModel } from '../swarm/model';
 import type { Condition } from '../words/node-words';
 import { LEVEL, dots, placeTiles, type PlacedTile } from './tile-layout';
@@ -71,11 +72,12 @@ export function interiorOf(node: NodeModel, size: Size, from = 0, volumes?: Volu
       width: size.width - 2 * inset,
       height: free - lines * BADGE_LINE,
     };
+    const loaded = node.hasLoad && loadTiles(node.tiles, area);
     return {
       detail,
       caption: { ...own, text, place, hasWhy },
       badges,
-      ...placeTiles(node.tiles, area, from),
+      ...(loaded ? { level: from, tiles: loaded } : placeTiles(node.tiles, area, from)),
     };
   };
   const { alerts, controls, labels } = badgesOf(node);
@@ -89,6 +91,7 @@ export function interiorOf(node: NodeModel, size: Size, from = 0, volumes?: Volu
   // Counts are shown only if they cost the tiles no detail.
   const rich =
     detail === 'large' &&
+    !node.hasLoad &&
     alerts.length === 0 &&
     plain.level < LEVEL.row &&
     layOut([...needed, ...countsOf(node, volumes)]);

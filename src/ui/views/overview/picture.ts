@@ -6,7 +6,7 @@ import type { Interior } from './interior';
 import { centerOf, type Contents, type Grid, type Point, type Rect, type Size } from './layout';
 import { faultsOf } from './links';
 import type { ResourceModel, SceneModel } from '../swarm/model';
-import { LEVEL } from './tile-layout';
+import { LEVEL, type PlacedTile } from './tile-layout';
 
 /** Where things are in the scene. */
 export interface Places {
@@ -72,13 +72,17 @@ export function placesOf(
 ): Places {
   const indexes = new Map(nodes.map(({ name }, i) => [name, i]));
   const published = new Set(services.flatMap(({ id, ports }) => (ports.length > 0 ? [id] : [])));
-  const inScene = (i: number, place: Rect) => ({
-    x: grid.boxes[i]!.x + place.x / scale,
-    y: grid.boxes[i]!.y + place.y / scale,
-    width: place.width / scale,
-    height: place.height / scale,
-    isOnTop: place.y === interiors[i]!.tiles[0]!.y,
-  });
+  const inScene = (i: number, place: PlacedTile) => {
+    // Requests arrive at the back of the queue.
+    const queue = place.gauge?.queueHeight ?? 0;
+    return {
+      x: grid.boxes[i]!.x + place.x / scale,
+      y: grid.boxes[i]!.y + (place.y - queue) / scale,
+      width: place.width / scale,
+      height: (place.height + queue) / scale,
+      isOnTop: place.y === interiors[i]!.tiles[0]!.y,
+    };
+  };
   return {
     grid,
     names: [...indexes.keys()],

@@ -5,7 +5,9 @@ import { groupBy, tagOf } from '../../../model';
 import { codeWidth, fitText, shorten, textWidth } from '../../kit/measure-text';
 import { imageLabel } from '../parts/image-look';
 import { SETTING_HEIGHT } from '../settings/setting-lines';
+import type { GaugeProps } from '../load/Gauge';
 import type { Rect } from './layout';
+import type { LoadDetail } from './load-tiles';
 import type { Tile } from '../swarm/tiles';
 
 /** Cards, from the largest. The sizes match tiles.css. `isStacked`: the image has a line of its own. */
@@ -84,13 +86,14 @@ export interface TileFace {
   /** One tile, or those that a group stands for. */
   readonly tiles: readonly Tile[];
   /** `rest` counts the tiles that have no room. */
-  readonly detail: (typeof CARDS)[number]['detail'] | 'row' | 'rest' | 'dot';
+  readonly detail: (typeof CARDS)[number]['detail'] | LoadDetail | 'row' | 'rest' | 'dot';
   readonly label: string;
   readonly image?: string | undefined;
   readonly state?: string | undefined;
   readonly hasWhy?: boolean;
   /** The number of lines that the card has for settings. */
   readonly settingLines?: number;
+  readonly gauge?: Omit<GaugeProps, 'id' | 'owner'>;
 }
 export interface PlacedTile extends TileFace, Rect {}
 

@@ -5,6 +5,7 @@ import { useMemo, useState } from 'react';
 import { taskSettings, type Setting } from '../../../model/host/settings';
 import { useModel } from '../../state/cluster-store';
 import { useScreen } from '../../state/screen-store';
+import { useShowsLoad } from '../load/use-load';
 import { useFocus } from '../settings/use-focus';
 import { withNodeGoals } from './goals';
 import { commonLevel, interiorOf } from './interior';
@@ -36,8 +37,19 @@ function useTaskSettings(scene: SceneModel): SceneModel {
   }, [scene, text]);
 }
 
+function useLoad(scene: SceneModel): SceneModel {
+  const showsLoad = useShowsLoad();
+  return useMemo(() => {
+    if (!showsLoad) return scene;
+    const nodes = scene.nodes.map((node) =>
+      node.tiles.some(showsLoad) ? { ...node, hasLoad: true } : node,
+    );
+    return { ...scene, nodes };
+  }, [scene, showsLoad]);
+}
+
 export function usePicture(plain: SceneModel, area: Rect) {
-  const actual = useTaskSettings(plain);
+  const actual = useLoad(useTaskSettings(plain));
   const goals = useScreen((s) => s.goals);
   const language = useLanguage();
   // The layout measures text, so another language makes another scene.

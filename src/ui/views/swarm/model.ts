@@ -35,6 +35,8 @@ export interface NodeModel {
   readonly tiles: readonly Tile[];
   /** The roles, labels and stored objects that a lab asks for. */
   readonly goals?: readonly string[];
+  /** Its tiles show their load. */
+  readonly hasLoad?: boolean;
 }
 
 type Counts = 'desired' | 'running' | 'current' | 'starting';

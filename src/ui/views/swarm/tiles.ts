@@ -35,6 +35,8 @@ export interface Tile extends Look {
   readonly why: Subject | undefined;
   /** Only those that are the subject. */
   readonly settings?: readonly Setting[] | undefined;
+  /** Set while its container runs. */
+  readonly containerId?: string | undefined;
 }
 
 export function taskTile(
@@ -58,6 +60,7 @@ export function taskTile(
     isOld,
     error: record.Status.Err || (look.disc === 'failed' && replaces?.record.Status.Err) || '',
     service: service.id,
+    containerId: task.actual === 'running' ? task.container!.id : undefined,
     selection: { kind: 'task', task: id },
     why: culprit && { type: 'task', name: culprit.id },
   };
@@ -133,6 +136,7 @@ export function containerTile(node: string, container: ContainerFacts): Tile {
     isOld: false,
     error: '',
     service: undefined,
+    containerId: state === 'running' ? id : undefined,
     selection: { kind: 'container', node, id },
     why: isBroken ? { type: 'container', name: id, node } : undefined,
   };

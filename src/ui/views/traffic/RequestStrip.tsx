@@ -14,10 +14,12 @@ import { useCluster, useModel } from '../../state/cluster-store';
 import { seekTo, useSeek } from '../../state/seek';
 import { percentOf, type TimeRange } from '../../state/time-range';
 import { formatClock } from '../../state/virtual-time';
+import { useIsAboutLoad } from '../load/use-load';
 import { imageColor, imageLabel } from '../parts/image-look';
 import { WhyButton } from '../why/WhyButton';
 import { legendOf } from './bars';
 import { updateMark } from './marks';
+import { TimeToAnswer } from './TimeToAnswer';
 import './traffic.css';
 
 const LEGEND_CHARS = 14;
@@ -58,6 +60,7 @@ export function RequestStrip({ range }: Pick<Props, 'range'>) {
   const isThere = useCluster((s) => s.clock.now === target);
   const rewound = canRewind() && (isSeeking || isThere) ? selection : undefined;
   const report = rewound?.report ?? live;
+  const hasTimes = useIsAboutLoad();
   if (!report) return null;
 
   const at = (canRewind() ? rewound : selection)?.failure.at;
@@ -76,6 +79,7 @@ export function RequestStrip({ range }: Pick<Props, 'range'>) {
       className="traffic"
       aria-label={report.targets ? t`Requests to all targets` : t`Requests to port ${report.port}`}
     >
+      {hasTimes && <TimeToAnswer report={report} range={range} />}
       <Summary report={shown} />
       <Chart report={shown} range={range} selected={selected} select={select} />
       <p className="traffic-failure" role="status">

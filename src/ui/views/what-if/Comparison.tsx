@@ -7,6 +7,7 @@ import { FRAME_US } from '../../../host';
 import { fillParameter, playBoth, timelineOf, type WhatIf } from '../../../labs/texts';
 import { Outcome } from './Outcome';
 import { PlaybackControls } from './PlaybackControls';
+import { isShortOfCpu } from '../../../model/scene/fork';
 import { Side } from './Side';
 import type { Source } from './sources';
 import { Spread } from './Spread';
@@ -47,6 +48,7 @@ export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
             <Side
               key={i}
               fork={shown?.[i]}
+              hasLoad={isShortOfCpu(shown)}
               title={title}
               frame={frame}
               last={last}

@@ -9,6 +9,7 @@ import type { Fork } from '../../../model';
 import { Dialog } from '../../kit/controls/Dialog';
 import { playRuns, secondsToSettle, type Runs } from './play-runs';
 import { PlaybackControls } from './PlaybackControls';
+import { isShortOfCpu } from '../../../model/scene/fork';
 import { Side } from './Side';
 import type { Source } from './sources';
 import { useForks, type Play } from './use-forks';
@@ -49,6 +50,7 @@ export function RunsDialog({ source, runs, close }: Props) {
             <Side
               key={i}
               fork={shown?.[i]}
+              hasLoad={isShortOfCpu(shown)}
               title={name}
               label={i === 0 ? runs.ownLabel : runs.labLabel}
               frame={frame}

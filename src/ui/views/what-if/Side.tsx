@@ -20,6 +20,7 @@ interface Props {
   readonly fork: Fork | undefined;
   /** How much of the what-if has been computed, from 0 to 1. */
   readonly progress: number | undefined;
+  readonly hasLoad: boolean;
   readonly frame: number;
   readonly last: number;
   /** The time of the first frame, after the fork. */
@@ -28,11 +29,13 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function Side({ title, label, fork, progress, frame, last, from, children }: Props) {
+export function Side(props: Props) {
+  const { title, label, fork, progress, hasLoad, frame, last, from, children } = props;
   // A side with traffic draws its request strip. Otherwise the strip shows when the swarm had a leader.
   const hasTraffic = fork?.frames.at(-1)!.requests !== undefined;
   const hasSwarm = fork?.frames.some(({ quorums }) => quorums.some(Boolean));
-  const isAboutRaft = !children && hasSwarm && !hasTraffic && !fork?.frames.some(hasContainers);
+  const isAboutRaft =
+    !children && !hasLoad && hasSwarm && !hasTraffic && !fork?.frames.some(hasContainers);
   const past = fork?.frames.slice(0, frame + 1) ?? [];
   return (
     <section aria-label={title}>
@@ -54,7 +57,11 @@ export function Side({ title, label, fork, progress, frame, last, from, children
           <GossipSide beliefs={fork.beliefs} frame={frame} last={last} />
         </>
       ) : fork ? (
-        <ScenePicture scene={past.at(-1)!} view={isAboutRaft ? 'raft' : 'overview'} isNarrow />
+        <ScenePicture
+          scene={hasLoad ? past.at(-1)! : { ...past.at(-1)!, load: undefined }}
+          view={isAboutRaft ? 'raft' : 'overview'}
+          isNarrow
+        />
       ) : (
         <p role="status">
           {t`Simulating…`} <progress aria-label={t`Simulation progress`} value={progress} />

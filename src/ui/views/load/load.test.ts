@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import type { RequestLoad, RequestReport, RequestSecond } from '../../../api';
+import { answerTimesOf } from '../../../model/cluster/answer-times';
+import { cpuTexts, latestTime, loadText, retriesText } from './load-words';
+import { queuePaths, timePaths } from './shapes';
+
+const QUEUE: RequestLoad = {
+  arriving: 12,
+  answered: 4.5,
+  wasted: 0,
+  waiting: 20,
+  abandoned: 5,
+  isBehind: true,
+};
+
+test('a queue has a mark for each request, and keeps its proportions when it is cut short', () => {
+  const marks = (width: number) =>
+    Object.values(queuePaths(QUEUE, { width, height: 20 }, 10)).map((d) => d.split('M').length - 1);
+  expect(marks(200)).toEqual([5, 15]);
+  expect(marks(40)).toEqual([2, 6]);
+});
+
+test('the words name the limit and the queue', () => {
+  const load = { cpus: 0.25, busy: 1, quotaCpus: 0.25, limit: 'quota', requests: QUEUE } as const;
+  expect(loadText(load)).toBe(
+    'at its CPU limit of 0.25, answers 5 per second, requests waiting: 20, of those, clients that gave up: 5',
+  );
+  expect(cpuTexts({ cpus: 0.2, busy: 0.81, quotaCpus: 0.25 })[0]).toBe(
+    '80% of its CPU limit of 0.25',
+  );
+});
+
+const answered = (count: number, p95Us: number) => ({
+  answered: { shop: count },
+  attempts: count,
+  time: { medianUs: p95Us, p95Us },
+});
+
+function timesOf(...given: Partial<RequestSecond>[]) {
+  const seconds = given.map((each, second) => ({ second, answered: {}, failed: {}, ...each }));
+  const report: RequestReport = { port: 80, rate: 4, answered: {}, failed: {}, seconds };
+  expect(answerTimesOf(report)).toBeUndefined();
+  return answerTimesOf({ ...report, timeoutUs: 2e6 })!;
+}
+
+test('the time to answer leaves out a second whose slow requests are still waiting', () => {
+  const times = timesOf(answered(4, 50_000), answered(4, 1.5e6), answered(1, 50_000));
+  expect(latestTime(times)).toEqual({ text: '1.5 s', tone: 'pending' });
+});
+
+test('timeouts are drawn at the timeout, and refusals leave a gap', () => {
+  const times = timesOf(
+    answered(4, 1e6),
+    { failed: { refused: 4 }, attempts: 4 },
+    { ...answered(3, 1e6), failed: { timeout: 1 }, attempts: 4 },
+    { attempts: 8, retried: 4 },
+    { attempts: 5, retried: 2 },
+  );
+  expect(timePaths(times, (second) => 10 * second, 100)).toEqual({
+    line: 'M4 50h0M24 0h0L34 0',
+    retries: 'M30 100V50H38V100Z',
+  });
+  expect([latestTime(times).text, retriesText(times)]).toEqual(['over 2 s', '+ 4 retries']);
+});

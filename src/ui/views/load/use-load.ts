@@ -1,0 +1,33 @@
+/** The rule for drawing load: once requests wait or a CPU is short, or when a lab's step asks for it. */
+import { useCallback } from 'react';
+import { useHelp } from '../../lesson/allowed-help';
+import { useModel } from '../../state/cluster-store';
+import { useScreen } from '../../state/screen-store';
+
+const useIsAsked = () =>
+  useScreen((s) => s.topics.includes('load') || s.highlight.some((one) => one.startsWith('load:')));
+
+type Named = Readonly<Record<'kind' | 'name', string>>;
+
+/** The name of a task's service, or a container's own. */
+export const ownerOf = ({ kind, name }: Named): string =>
+  kind === 'task' ? name.replace(/\.[^.]+$/, '') : name;
+
+/** Whether the clients' bar and the request chart are about load. Real engines have those too. */
+export function useIsAboutLoad(): boolean {
+  const isStrained = useModel(({ load }) => load.strained.length > 0);
+  const [isAllowed, isAsked] = [useHelp('settings'), useIsAsked()];
+  return isAllowed && (isAsked || isStrained);
+}
+
+/** A test for the tasks and containers that show their load. Undefined if none does. */
+export function useShowsLoad(): ((named: Named) => boolean) | undefined {
+  const isAsked = useIsAsked();
+  const strained = useModel(({ load }) => load.strained);
+  const isMeasured = useModel(({ load }) => load.isMeasured);
+  const shows = useCallback(
+    (named: Named) => isAsked || strained.includes(ownerOf(named)),
+    [isAsked, strained],
+  );
+  return useIsAboutLoad() && isMeasured ? shows : undefined;
+}

@@ -1,0 +1,43 @@
+/** The upper part of the request strip when load is the subject: the time to answer, and retries. */
+import type { RequestReport } from '../../../api';
+import { t } from '../../../i18n';
+import { SECOND_US } from '../../../lib/base';
+import { answerTimesOf } from '../../../model/cluster/answer-times';
+import type { TimeRange } from '../../state/time-range';
+import { latestTime, secondsText } from '../load/load-words';
+import { timePaths } from '../load/shapes';
+
+interface Props {
+  readonly report: RequestReport;
+  readonly range: TimeRange;
+}
+
+const WIDTH = 1000;
+const HEIGHT = 100;
+
+export function TimeToAnswer({ report, range: { from, to } }: Props) {
+  const times = answerTimesOf(report);
+  if (!times) return null;
+  const seconds = times.seconds.filter(({ second }) => second * SECOND_US >= from);
+  const xOf = (second: number) => WIDTH * Math.min(1, (second * SECOND_US - from) / (to - from));
+  const { line, retries } = timePaths({ ...times, seconds }, xOf, HEIGHT);
+  const { text, tone } = latestTime(times);
+  return (
+    <>
+      <p className="traffic-time" title={t`The 95th percentile of the latest second's requests`}>
+        {t`Time to answer`} <strong data-tone={tone}>{text}</strong>
+      </p>
+      <div className="traffic-times">
+        <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden>
+          <path className="time-retries" d={retries} />
+          <path className="time-limit" d={`M0 0H${WIDTH}`} />
+          <path className="time-line" d={line} />
+        </svg>
+      </div>
+      <p className="traffic-key">
+        <span>{t`Clients give up after ${secondsText(times.timeoutUs)}`}</span>{' '}
+        {retries && <span className="traffic-retries">{t`retries`}</span>}
+      </p>
+    </>
+  );
+}
