@@ -214,7 +214,7 @@ test('a lesson is tried on a copy, and an outdated one opens on an older Docker'
     (route) => route.fulfill({ body: LESSON }),
   );
   await openPage(page, '/?lab=week3.md');
-  const step = page.getByRole('region', { name: 'Step' });
+  const step = page.getByRole('region', { name: 'Lesson' }).locator('section[data-step="0"]');
   await expect(step.locator('.lesson-verdict')).toHaveText(['Works', 'Fails on Docker 29']);
   await expect(page.getByText('Of 4 commands, 1 works here.')).toBeVisible();
   await page.getByRole('button', { name: 'Which?' }).click();

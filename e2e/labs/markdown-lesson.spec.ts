@@ -10,13 +10,13 @@ test.beforeEach(skipPreloading);
 const WEEK = readFileSync('e2e/golden/lesson-1/week3.md', 'utf8');
 const ADDRESS = 'http://labs.test/week3.md';
 const HTML = `
-![spy](http://labs.test/a.png) <img src="http://labs.test/b.png"> [link](javascript:void(0))
+![spy](http://other.test/a.png) <img src="http://other.test/b.png"> [link](javascript:void(0))
 <script src="http://labs.test/c.js"></script> <iframe src="http://labs.test/d"></iframe>
 `;
 
 test('a pasted address opens as a lab', async ({ page }) => {
   const asked: string[] = [];
-  await page.route('http://labs.test/**', (route) => {
+  await page.route('http://*.test/**', (route) => {
     asked.push(route.request().url());
     return route.fulfill({ body: WEEK + HTML, headers: { 'access-control-allow-origin': '*' } });
   });
@@ -32,8 +32,7 @@ test('a pasted address opens as a lab', async ({ page }) => {
   await page.getByRole('button', { name: 'Insert on node1' }).click();
   await shows(page, /docker stop <id>\s*$/);
   await page.keyboard.press('Control+u');
-  await page.getByRole('button', { name: 'Next step' }).click();
-  const step = page.getByRole('region', { name: 'Step' });
+  const step = page.getByRole('region', { name: 'Lesson' });
   await expect(step).toContainText('[spy]');
   await expect(step.locator('.prose').locator('img, a, script, iframe')).toHaveCount(0);
   await type(page, 'node1', 'docker -v; docker ps -aq | wc -l', /version 29.*\n0\n/);
@@ -46,16 +45,18 @@ test('a dropped folder of pages opens as one lab', async ({ page }) => {
   await openPage(page);
   await drop(page, 'course', {
     'week3.md': WEEK,
-    'week10.md': '# Later\n\n    docker ps',
-    'a.png': '',
+    'week10.md': '# Later\n\n    docker ps\n\n![Dot](a.svg)',
+    'a.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>',
   });
   await expect(page.getByText('Worksheet 3, from week3.md')).toBeVisible();
   await page.getByRole('button', { name: 'Run on node1' }).first().click();
   await shows(page, /Downloaded newer image/);
-  for (const title of ['Build an image', 'Later']) {
-    await page.getByRole('button', { name: 'Next step' }).click();
-    await expect(page.getByRole('heading', { name: title })).toBeVisible();
-  }
+  await page.getByRole('button', { name: 'Contents' }).click();
+  await page.getByRole('menuitem', { name: 'Build an image' }).click();
+  await expect(page.getByRole('heading', { name: 'Build an image' })).toBeInViewport();
+  await page.getByRole('button', { name: 'Next page' }).click();
+  await expect(page.getByRole('heading', { name: 'Later' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Dot' })).toHaveJSProperty('naturalWidth', 9);
 });
 
 test('a lesson from a slow server still gets its own cluster', async ({ page }) => {

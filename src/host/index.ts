@@ -10,7 +10,7 @@ export { printedError } from './older/printed-error';
 export { TraceSource } from './updates/trace-source';
 export { changeOfOlderEntry } from './older/entries';
 export * from './protocol/cluster-host';
-export { readContentPolicy } from './platform/content-policy';
+export { readContentPolicy, type ContentPolicy } from './platform/content-policy';
 export type { SimulatedHost } from './protocol/sim-host';
 export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './protocol/messages';
 export type { FromCluster, RawUpdate, TerminalPurpose, ToCluster } from './protocol/messages';

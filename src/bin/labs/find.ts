@@ -1,6 +1,6 @@
 /** Finds labs on the local disk: folders with a `lab.md`, Markdown files, and folders that contain either. */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, extname, join, resolve, sep } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { LAB_FILE } from '../../labs/format/problems';
 import { fileNamed, plainPath } from '../../labs/format/paths';
 import { readLab, type LabFiles } from '../../labs/format/read-lab';
@@ -8,7 +8,6 @@ import { Wanted } from '../../labs/format/wanted';
 import {
   importLab,
   INDEX_FILE,
-  isLesson,
   isMarkdown,
   isScenarioIndex,
   type LessonHome,
@@ -16,6 +15,7 @@ import {
 import { decodeTextFile } from '../../labs/files';
 import { languageOfFile } from '../../labs/format/po-files';
 import { isPacked, labFolders, unpackTexts } from '../../ui/guide/workshop/unpack';
+import { FILE_MAX, withFilesWanted } from './lesson-files';
 
 export interface FoundLab {
   /** The lab's path, as the user would type it. */
@@ -32,14 +32,12 @@ export interface FoundLab {
   readonly left?: readonly string[];
 }
 
-/** Larger files aren't considered part of a lab. */
-const FILE_MAX = 16 << 20;
-const DEPTH_MAX = 5;
+export const DEPTH_MAX = 5;
 /** Markdown files that sit next to labs but aren't labs. */
 const NO_LABS = /^(readme|catalogue|license|contributing)\.md$/i;
 
 /** Converts labs in other formats to ours. */
-function foundLab(path: string, id: string, files: LabFiles, home?: LessonHome): FoundLab {
+export function foundLab(path: string, id: string, files: LabFiles, home?: LessonHome): FoundLab {
   const none = { path, id, file: 'imported text', text: '', beside: new Map<string, string>() };
   try {
     const imported = importLab(files, home);
@@ -77,49 +75,11 @@ export function findLabs(path: string, depth = 0): FoundLab[] {
   });
 }
 
-/**
- * Joins each folder's pages into one lesson, as the page does with a dropped folder, because a page builds on
- * those before it. Pages that are too long for one lesson stay separate.
- */
-export function withPagesJoined(
-  labs: readonly FoundLab[],
-  checkouts: readonly Checkout[] = [],
-): FoundLab[] {
-  const pages = labs.filter(({ path, id, text, left }) => {
-    if (!isMarkdown(path) || !existsSync(path)) return false;
-    return left ? readLab(id, text).lab?.source : isLesson(new Map([[basename(path), text]]));
-  });
-  let all = [...labs];
-  for (const folder of new Set(pages.map(({ path }) => dirname(path)))) {
-    const own = pages.filter(({ path }) => dirname(path) === folder);
-    const files = new Map(own.map(({ path }) => [basename(path), textOf(path)]));
-    const { path, id } = own.length > 1 ? { path: folder, id: idOf(resolve(folder)) } : own[0]!;
-    const lesson = foundLab(path, id, files, homeOf(resolve(folder), checkouts));
-    if (lesson.left)
-      all = all.with(all.indexOf(own[0]!), lesson).filter((each) => !own.includes(each));
-  }
-  return all;
-}
-
-export interface Checkout {
-  readonly repository: string;
-  readonly top: string;
-}
-
-function homeOf(folder: string, checkouts: readonly Checkout[]): LessonHome | undefined {
-  const own = checkouts.find(({ top }) => (folder + sep).startsWith(top + sep));
-  if (!own) return undefined;
-  return {
-    repository: own.repository,
-    folder: folder.slice(own.top.length + 1).replaceAll(sep, '/'),
-  };
-}
-
 export const COURSE_FILE = 'course.md';
 export const WEEK_FILE = 'week.md';
 
 /** Without a week, `course.md` is just a lab with that name. */
-const isCourse = (path: string): boolean =>
+export const isCourse = (path: string): boolean =>
   existsSync(join(path, COURSE_FILE)) &&
   readdirSync(path).some((name) => existsSync(join(path, name, WEEK_FILE)));
 
@@ -146,15 +106,16 @@ export function usedFiles({ id, text, beside }: FoundLab): LabFiles {
   return files;
 }
 
-const idOf = (path: string): string => basename(path, extname(path));
+export const idOf = (path: string): string => basename(path, extname(path));
 
-const textOf = (path: string): string => decodeTextFile(readFileSync(path));
+export const textOf = (path: string): string => decodeTextFile(readFileSync(path));
 
 const folderLab = (path: string): FoundLab =>
   foundLab(path, idOf(resolve(path)), new Map(filesOf(path, '', 0)));
 
 function single(path: string): FoundLab {
-  return foundLab(path, idOf(path), new Map([[basename(path), textOf(path)]]));
+  const page = new Map([[basename(path), textOf(path)]]);
+  return foundLab(path, idOf(path), withFilesWanted(dirname(path), page));
 }
 
 function filesOf(folder: string, below: string, depth: number): [string, string][] {

@@ -26,15 +26,9 @@ import { isCluster, readTalk } from '../../ui/embed/talk/read-talk';
 import { SLIDES_FILE } from '../course/course-folder';
 import { playSlides } from '../course/play-slides';
 import { readCourse, type CourseReading } from '../course/read-course';
-import {
-  findCourses,
-  findLabs,
-  WEEK_FILE,
-  withPagesJoined,
-  type Checkout,
-  type FoundLab,
-} from './find';
+import { findCourses, findLabs, WEEK_FILE, type FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
+import { withPagesJoined, type Checkout } from './join-pages';
 import { print, printError, printJson, reserveStdout } from './print';
 import { printSlips } from './print-slips';
 import { VerdictReport } from './print-verdicts';
@@ -106,7 +100,9 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
     for (const path of options.paths) {
       const found = findLabs(path);
       sources.push(...found);
-      labs.push(...(options.type ? withPagesJoined(found, options.checkouts) : found));
+      const joined = options.type ? withPagesJoined(path, found, options.checkouts) : undefined;
+      if (joined?.note) print(joined.note);
+      labs.push(...(joined?.labs ?? found));
       courses.push(...(await Promise.all(findCourses(path).map(readCourse))));
     }
     // A course reports its labs' syntax errors itself.
@@ -229,8 +225,9 @@ async function judge(
 ): Promise<boolean> {
   const { engine, read, slips, type, ways } = options;
   if (fault !== undefined) {
-    print(`\n${path}\n  WRONG  ${fault}`);
     verdicts.refuse(fault);
+    const { file: page, line, text: why } = verdicts.error!;
+    print(`\n${path}\n  WRONG  ${line === undefined ? '' : `${page}:${line}: `}${why}`);
     return false;
   }
   const reading = readDemo(id, text);

@@ -31,7 +31,16 @@ type Piece = ReturnType<typeof piecesOf>['pieces'][number];
 
 const KEPT_SETTING =
   /^\s*((format|title|minutes|machines|nodes|seed|engine|container-start|start|views?|controls)\s*:|path: *incidents)/i;
-const KEPT_BLOCKS = new Set(['run', 'type', 'file', 'picture', 'setup', 'chaos']);
+const KEPT_BLOCKS = new Set([
+  'run',
+  'type',
+  'file',
+  'picture',
+  'setup',
+  'chaos',
+  'lesson-page',
+  'lesson-image',
+]);
 const KEPT_SHOW = /^\s*(view|split)\s*:/i;
 
 /** A student's copy has a file for each variation, because the `vary` block may name causes and answers. */

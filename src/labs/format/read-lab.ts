@@ -17,6 +17,7 @@ import type {
   LabPart,
   LabShow,
   LabStep,
+  LessonPage,
   SolutionLine,
 } from '../lab/lab';
 import { puzzleIn, shellName, shownSolution } from '../lab/lab';
@@ -24,6 +25,7 @@ import { stepIdOf } from '../lab/step-id';
 import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
 import { readExperiment } from './experiment';
 import { readFormat, readSettings } from './front-matter';
+import { readImage, readPage } from './lesson-blocks';
 import { markdownNodes, type MarkdownNode } from './markdown-nodes';
 import { fileNamed } from './paths';
 import { readPicture } from './picture';
@@ -65,6 +67,8 @@ interface Draft {
   readonly experiments: Experiment[];
   solution: Placed[] | undefined;
   show?: LabShow;
+  page?: LessonPage;
+  images?: [name: string, data: string][];
   assumes?: Check[];
   assumesNothingElse?: boolean;
   evidence?: Check[];
@@ -251,6 +255,11 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
     }
     case 'picture':
       return void step.parts.push({ kind: 'picture', rows: readPicture(block, problems) });
+    case 'lesson-page':
+      step.page = readPage(block, problems);
+      return;
+    case 'lesson-image':
+      return void (step.images ??= []).push(readImage(block, problems));
     case 'whatif':
       if (block.rest !== '') problems.error(block.line, `put "${block.rest}" on a line of its own`);
       readWhatIf(block.lines, block.line + 1, problems);

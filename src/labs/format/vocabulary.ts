@@ -32,6 +32,8 @@ export const VOCABULARY = {
     whatif: 1,
     assume: 2,
     experiment: 2,
+    'lesson-page': 2,
+    'lesson-image': 2,
     evidence: 1,
     accept: 1,
     reject: 1,

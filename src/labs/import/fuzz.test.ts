@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../lib/base';
+import { IS_GATE } from '../../testing/sample';
 import { readLab } from '../format/read-lab';
 import { needsScript } from '../authoring/needs';
 import { importLab } from '.';
@@ -134,6 +135,57 @@ test('any Markdown becomes a lab that does nothing by itself, and cites the righ
       expect(text, told).not.toMatch(/[^\P{Cc}\n]/u);
       expect(source.split('\n')[at!.line - 1], told).toContain(/^\w{0,2}/.exec(text)![0]);
     }
+  }
+});
+
+const SITE_MARKUP = [
+  '\n!!! note\n    ',
+  '\n??? tip "A"\n',
+  '\n:::\n',
+  '\n::: code-group\n',
+  `\n${F}sh [A]\n`,
+  `\n${F}yaml title="a.yml"\n`,
+  '\n<details>\n',
+  '\n<summary>A</summary>\n',
+  '\n</details>\n',
+  '\n{{< /tab >}}\n',
+  '\n{{< file path="a" >}}\n',
+  '\n--8<-- "b.md"\n',
+  '\n--8<-- "c.txt:1:2"\n',
+  '\n{{#include gone}}\n',
+  '\n<<< c.txt\n',
+  '\necho {{% param "a" %}}\n',
+  '![a](d.png)',
+  '[b](b.md)',
+  '\n[^1]: ',
+  '++a++',
+];
+
+test("any site's markup becomes a lab, whatever its line endings, and is never typed or written", () => {
+  const pieces = [
+    ...PIECES.filter((piece) => !/setup|check|chaos|term|lab|\r/.test(piece)),
+    ...MARKUP.filter((piece) => !/raw|setup/.test(piece)),
+    ...SITE_MARKUP,
+    ...SITE_MARKUP,
+  ];
+  for (let seed = 1; seed <= (IS_GATE ? 50 : 300); seed++) {
+    const random = new RandomStream(seed, 'site');
+    const some = () =>
+      Array.from({ length: random.below(30) }, () => pieces[random.below(pieces.length)]).join('');
+    const texts = { 'a.md': `${F}\nls\n${F}\n${some()}`, 'b.md': some(), 'c.txt': 'pwd\nid\n' };
+    const told = JSON.stringify(texts);
+    const [text, ...others] = ['\n', '\r\n', '\r'].map((end) => {
+      const files = Object.entries(texts).map(
+        ([name, own]) =>
+          [name, (end === '\n' ? '' : '\ufeff') + own.replaceAll('\n', end)] as const,
+      );
+      return importLab(new Map([...files, ['d.png', 'data:image/png;base64,AAAA']]))!.text;
+    });
+    expect(others, told).toEqual([text, text]);
+    const { lab, problems } = readLab('x', text!);
+    expect([...problems.filter(({ isError }) => isError), ...lab!.setup], told).toEqual([]);
+    const actions = lab!.steps.flatMap(({ parts }) => parts).filter(({ kind }) => kind !== 'prose');
+    expect(JSON.stringify(actions), told).not.toMatch(/8<--|\{\{[#%<]/);
   }
 });
 

@@ -4,6 +4,7 @@
  */
 import { isMarkdown } from '../format/paths';
 import { LAB_FILE } from '../format/problems';
+import { Wanted } from '../format/wanted';
 import { importKatacoda } from './katacoda';
 import type { Imported } from './lab-text';
 import { importLesson } from './lesson/lesson';
@@ -11,9 +12,13 @@ import { hasLabSyntax } from './lesson/pages';
 import type { LessonHome } from './lesson/workplace';
 import { plainPages } from './limits';
 import { importPlayWithDocker, isPost } from './posts';
+import { INDEX_FILE } from './scenario-file';
 import { importSlides, isChapter } from './slides';
 
 export { INDEX_FILE, isScenarioIndex } from './scenario-file';
+export { INDEX_PAGES } from './lesson/addresses';
+export { NAV_FILES } from './lesson/order';
+export { isPicture, lessonFile } from './lesson/pictures';
 export { isMarkdown, type Imported, type LessonHome };
 
 /**
@@ -29,7 +34,7 @@ export function importLab(
   const pages = [...files].filter(([name]) => isMarkdown(name));
   const source = pages.length === 1 ? pages[0]![1] : '';
   if (!isPost(source) && !isChapter(source))
-    return isLesson(files) ? importLesson(pages, home) : undefined;
+    return isLesson(files) ? importLesson(files, home) : undefined;
   const [text = ''] = plainPages([source]);
   return isPost(text) ? importPlayWithDocker(text) : importSlides(text);
 }
@@ -47,4 +52,31 @@ export function isLesson(files: ReadonlyMap<string, string>): boolean {
     !(pages.length > 1 && files.has(LAB_FILE)) &&
     !pages.some((name) => hasLabSyntax(files.get(name)!))
   );
+}
+
+/** Bounds the work for a lesson that names files without end. */
+const WANTED_MAX = 2000;
+
+/**
+ * Yields the paths that a lesson's pages refer to, such as pictures, includes and the site's navigation.
+ * The caller adds those that exist to `files`, which may refer to more. Only pictures and `mkdocs.yml` can be
+ * above the lesson.
+ */
+export function* filesWanted(files: ReadonlyMap<string, string>): Generator<string> {
+  const asked = new Set<string>();
+  for (let known = -1; known < files.size && isLesson(files);) {
+    known = files.size;
+    const wanting = new Wanted(files);
+    try {
+      importLesson(wanting);
+    } catch {
+      // The import itself reports this.
+    }
+    for (const path of wanting.wanted) {
+      // These would turn the lesson into another format.
+      if (asked.has(path) || OF_A_LAB.test(path) || path === INDEX_FILE) continue;
+      if (asked.add(path).size > WANTED_MAX) return;
+      yield path;
+    }
+  }
 }

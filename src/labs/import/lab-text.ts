@@ -58,6 +58,9 @@ export class LabText {
   /** The file that the last command created as an empty file or opened in an editor. */
   begun: string | undefined;
 
+  /** `keptInfo` returns what a code block in the prose keeps of its first line. */
+  constructor(private readonly keptInfo?: (info: string) => string) {}
+
   get isInContainer(): boolean {
     return this.hands.isInside(this.terminal);
   }
@@ -130,9 +133,14 @@ export class LabText {
   prose(text: string): void {
     // Even without prose, an earlier command may be waiting for input that the solution must provide.
     if (text.trim() === '') return this.byHand(this.hands.read(''));
-    (this.folded ?? this.lines).push(asProse(text), '');
+    (this.folded ?? this.lines).push(asProse(text, this.keptInfo), '');
     this.isOtherWay = /(^|\n)\W*or\W*$/i.test(text.trimEnd().slice(-20));
-    this.byHand(this.hands.read(text));
+    this.byHand(this.hands.read(text.replace(/<\/?kbd>/g, '')));
+  }
+
+  /** Adds a line of layout, which says nothing about the commands around it. */
+  mark(line: string): void {
+    this.lines.push(line, '');
   }
 
   /** Adds a paragraph above everything else. */

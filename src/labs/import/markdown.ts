@@ -36,9 +36,9 @@ export function fenceFor(text: string, sign = '`'): string {
 /**
  * Rewrites prose so that it cannot affect the lab around it. Its headings rank below step headings, its code
  * blocks and comments end within it, and its code blocks lose their language tag, because `file` or `setup`
- * has a meaning in a lab.
+ * has a meaning in a lab. `keptInfo` returns what may stay of it.
  */
-export function asProse(text: string): string {
+export function asProse(text: string, keptInfo = (_info: string) => ''): string {
   return rewritten(text.trim(), (node, own) => {
     if (node.kind === 'heading' && node.level <= 2 && !node.parent) return [`### ${node.text}`];
     if (node.kind === 'paragraph' || node.kind === 'heading') {
@@ -52,7 +52,7 @@ export function asProse(text: string): string {
     const indent = head.replace(/[^\s>]/g, ' ').replace(/>$/, '> ');
     const mark = fenceFor(node.lines.join('\n'), node.mark[0]);
     return [
-      head + mark,
+      head + mark + keptInfo(`${node.word} ${node.rest}`),
       ...[...node.lines, mark].map((line) => (line === '' ? indent.trimEnd() : indent + line)),
     ];
   });

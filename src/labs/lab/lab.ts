@@ -40,6 +40,14 @@ export interface LabSource {
   readonly line: number;
 }
 
+/** A page of a Markdown lesson. */
+export interface LessonPage {
+  readonly file: string;
+  readonly title: string;
+  /** The titles of the chapters around it, outermost first. */
+  readonly chapters: readonly string[];
+}
+
 /** One command that the guide offers to run. */
 export interface LabCommand extends LabShell {
   /** The command line, which may contain `{worker-token}` and `{manager-token}`. */
@@ -189,6 +197,10 @@ export interface LabStep {
   /** Line number of the step's heading in the lab's text. */
   readonly line: number;
   readonly show?: LabShow;
+  /** The page of an imported lesson that starts here. */
+  readonly page?: LessonPage;
+  /** The names and data URLs of pictures, which any step of an imported lesson can show. */
+  readonly images?: readonly (readonly [name: string, data: string])[];
   readonly setup: readonly LabAct[];
   readonly parts: readonly LabPart[];
   readonly checks: readonly Check[];

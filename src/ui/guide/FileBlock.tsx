@@ -1,5 +1,6 @@
 /** A lab file, which the learner can type in the editor or have the guide write. */
 import { Check, FilePen } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { t } from '../../i18n';
 import type { LabFile } from '../../labs';
 import { openFile } from '../terminal/editor/editor-store';
@@ -11,9 +12,11 @@ import { shortPath, useWritten, writeStepFile } from './step-files';
 interface Props {
   readonly file: LabFile;
   readonly isAction?: boolean;
+  /** The file's text with colors. */
+  readonly text?: ReactNode;
 }
 
-export function FileBlock({ file, isAction }: Props) {
+export function FileBlock({ file, isAction, text = file.text }: Props) {
   const isWritten = useWritten((files) => files.has(file));
   const isWaiting = useLab(isBusy);
   const name = shortPath(file);
@@ -31,7 +34,7 @@ export function FileBlock({ file, isAction }: Props) {
           {file.node}
         </span>
       </figcaption>
-      <pre>{file.text}</pre>
+      <pre>{text}</pre>
       <p>
         <button
           type="button"

@@ -1,15 +1,16 @@
 /** A lab in the guide, one step at a time. */
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { t, translated } from '../../i18n';
-import { openCard } from '../../labs';
+import { isDocument, openCard } from '../../labs';
 import type { ClusterModel } from '../../model';
 import { lazyPart } from '../errors/lazy-part';
 import { currentMode } from '../state/cluster';
 import { currentModel } from '../state/cluster-store';
 import { Announcer } from './Announcer';
 import { useDirectedScreen } from './direct-screen';
-import { beginLab, loadText } from './lab-loading';
-import { DRAFT, FIRST, isAssigned, useLab } from '../lesson/lab-store';
+import { ForeignNote } from './ForeignNote';
+import { loadText } from './lab-loading';
+import { DRAFT, useLab, type LabState } from '../lesson/lab-store';
 import { recordAttempt } from './practice/record-attempt';
 import { useSpotlight } from './spotlight';
 import { StepActions } from './StepActions';
@@ -24,9 +25,21 @@ const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Prepara
 const CleanStart = lazyPart(() => import('./CleanStart').then((m) => m.CleanStart));
 const RealLimit = lazyPart(() => import('./RealLimit').then((m) => m.RealLimit));
 
+const LessonDocument = lazyPart(() =>
+  import('./document/LessonDocument').then((m) => m.LessonDocument),
+);
+
 useLab.subscribe(recordAttempt);
 
+const showsDocument = ({ lab, progress }: LabState) =>
+  progress.step < lab.steps.length && lab.id !== DRAFT && isDocument(lab);
+
 export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
+  const Guide = useLab(showsDocument) ? LessonDocument : StepByStep;
+  return <Guide adviser={adviser} />;
+}
+
+function StepByStep({ adviser }: { readonly adviser: ReactNode }) {
   const lab = useLab((s) => s.lab);
   const progress = useLab((s) => s.progress);
   const preparation = useLab((s) => s.preparation);
@@ -46,7 +59,7 @@ export function LabGuide({ adviser }: { readonly adviser: ReactNode }) {
   const setup = preparation !== undefined && <Preparation />;
   return (
     <>
-      {isForeign && <ForeignNote isDraft={lab.id === DRAFT} />}
+      {isForeign && <ForeignNote />}
       <Announcer body={body} />
       <Steps lab={lab} current={progress.step} />
       <div className="guide-body" ref={body} tabIndex={0} role="region" aria-label={t`Step`}>
@@ -90,18 +103,6 @@ function useBuilt(): ClusterModel | undefined {
     [],
   );
   return built;
-}
-
-export function ForeignNote({ isDraft }: { readonly isDraft: boolean }) {
-  const isInAssignment = useLab(isAssigned);
-  if (isInAssignment) return null;
-  if (isDraft) return <p className="guide-foreign">{t`Preview of your lab.`}</p>;
-  return (
-    <p className="guide-foreign">
-      {t`External lab, shown without images or links to other sites.`}{' '}
-      <button type="button" onClick={() => beginLab(FIRST)}>{t`Leave this lab`}</button>
-    </p>
-  );
 }
 
 /** Shown while the lab's text loads, or if it fails to load. */

@@ -28,8 +28,11 @@ export function htmlOf(markdown: string, isForeign: boolean, say = labText): str
     text: say(text),
     lang: say(text) === text ? langOf(text) : undefined,
   }));
-  const safe = isForeign ? withLocalLinks(plainHtml(made)) : made;
-  return safe.replace(
+  return withViewButtons(isForeign ? withLocalLinks(plainHtml(made)) : made);
+}
+
+export function withViewButtons(html: string): string {
+  return html.replace(
     NAMES,
     (_, name: string) =>
       `<button type="button" value="${name}">${escapeHtml(titleOf(name))}</button>`,

@@ -32,12 +32,18 @@ const VerdictCount = lazyPart(() =>
   afterFirstPrompt(() => import('./verdicts/VerdictCount').then((m) => m.VerdictCount)),
 );
 
-export function StepActions() {
+interface Props {
+  /** In a document, the steps at which the pages before and after this one start. */
+  readonly pages?: { readonly back: number; readonly next: number };
+}
+
+export function StepActions({ pages }: Props) {
   const state = useLab();
   const { lab, progress, reached, catchUp } = state;
   const [confirming, setConfirming] = useState<number>();
   const isOlder = useSeek((s) => s.isOlder);
   const step = lab.steps[progress.step];
+  const { back, next } = pages ?? { back: progress.step - 1, next: progress.step + 1 };
   const isWaiting = isBusy(state);
   const isPlaying = isCatchingUp(state);
   const isUnsolved = needsSolution(state);
@@ -56,10 +62,7 @@ export function StepActions() {
       {confirming === progress.step && <ConfirmReset close={() => setConfirming(undefined)} />}
       {hasVerdicts && mayDiagnose && <VerdictCount lab={lab} />}
       <nav aria-label={t`Steps`}>
-        <Action
-          isOff={isWaiting || progress.step === 0}
-          run={() => moveStep(progress.step - 1)}
-        >{t`Back`}</Action>
+        <Action isOff={isWaiting || back < 0} run={() => moveStep(back)}>{t`Back`}</Action>
         {step && step.hints.length > 0 && (
           <button
             type="button"
@@ -84,12 +87,13 @@ export function StepActions() {
             isSkip={!isReady}
             isOff={isWaiting}
             title={isUnsolved ? t`Run this step’s solution and go to the next step` : undefined}
-            run={() => moveStep(progress.step + 1)}
+            run={() => moveStep(next)}
           >
             {isReady ? t`Next` : t`Skip`}
             <span className="visually-hidden">
               {' '}
-              {isReady ? inContext('after Next')`step` : t`this step`}
+              {pages && inContext('after Next')`page`}
+              {!pages && (isReady ? inContext('after Next')`step` : t`this step`)}
             </span>
           </Action>
         )}

@@ -47,6 +47,9 @@ const PlacementNote = lazyPart(() =>
 const QuietDifference = lazyPart(() => import('./QuietDifference').then((m) => m.QuietDifference));
 const Score = lazyPart(() => import('./challenge/Score').then((m) => m.Score));
 
+const LessonParts = lazyPart(() => import('./document/LessonParts').then((m) => m.LessonParts));
+const LessonIntro = lazyPart(() => import('./document/LessonParts').then((m) => m.LessonIntro));
+
 interface Props {
   readonly lab: Lab;
   readonly step: LabStep;
@@ -78,14 +81,16 @@ export function StepText({
   // The goals stand under the last task that has one. Those of earlier cards come before the open card's text.
   const goalsAt = Math.max(...owners.filter((_, i) => shownGoals[i]));
   const areGoalsEarlier = goalsAt < (cards[open]![0] ?? Infinity);
+  const draw = (i: number) => (
+    <Fragment key={i}>
+      {i < shown && <Part step={step} at={i} html={texts[i]!} isAction={i === action} />}
+      {i === goalsAt && !areGoalsEarlier && goals}
+    </Fragment>
+  );
   return (
     <>
       <LabNotes lab={lab} step={step} />
-      {intro !== '' && (open === 0 || isForeign) && (
-        <div className="guide-intro">
-          <ProseHtml html={intro!} />
-        </div>
-      )}
+      {intro !== '' && (open === 0 || isForeign) && <Intro html={intro!} />}
       <h1 lang={langOf(step.title)}>{labText(step.title)}</h1>
       <WhileOnTrack>
         {cards.slice(0, last + 1).map((card, index) => (
@@ -99,12 +104,7 @@ export function StepText({
             {index === open && index > 0 && progress.isDifferent && (
               <h2 className="guide-lab-run">{t`With the lab’s command`}</h2>
             )}
-            {card.map((i) => (
-              <Fragment key={i}>
-                {i < shown && <Part step={step} at={i} html={texts[i]!} isAction={i === action} />}
-                {i === goalsAt && !areGoalsEarlier && goals}
-              </Fragment>
-            ))}
+            <CardParts step={step} card={card} shown={shown} draw={draw} />
           </StepCard>
         ))}
         {!isDraft && isAnswered && (
@@ -118,6 +118,29 @@ export function StepText({
       </WhileOnTrack>
     </>
   );
+}
+
+const useIsLesson = () => useLab((s) => s.lab.source !== undefined);
+
+function Intro({ html }: { readonly html: string }) {
+  const isLesson = useIsLesson();
+  return (
+    <div className="guide-intro">{isLesson ? <LessonIntro /> : <ProseHtml html={html} />}</div>
+  );
+}
+
+interface CardProps {
+  readonly step: LabStep;
+  readonly card: readonly number[];
+  readonly shown: number;
+  readonly draw: (at: number) => ReactNode;
+}
+
+/** An imported lesson draws its own prose, whose boxes can reach around other parts. */
+function CardParts({ step, card, shown, draw }: CardProps) {
+  if (!useIsLesson()) return card.map(draw);
+  const to = Math.min(shown, (card.at(-1) ?? -1) + 1);
+  return <LessonParts parts={step.parts} from={card[0]} to={to} draw={draw} />;
 }
 
 function LabNotes({ lab, step }: Omit<Props, 'progress'>) {
@@ -151,7 +174,8 @@ interface PartProps {
 function Part({ step, at, html, isAction }: PartProps) {
   const isGoal = useLab((s) => isChallenge(s.lab));
   const part = step.parts[at]!;
-  if (part.kind === 'prose') return <ProseHtml html={html} />;
+  const isLesson = useIsLesson();
+  if (part.kind === 'prose') return !isLesson && <ProseHtml html={html} />;
   if (part.kind === 'command') return <CommandBlock command={part.command} isAction={isAction} />;
   if (part.kind === 'file') return <FileBlock file={part.file} isAction={isAction} />;
   if (part.kind === 'picture')

@@ -48,14 +48,14 @@ export class Actions {
     this.workplace.read(prose);
   }
 
-  take(piece: FilePiece | CommandsPiece, file: string): void {
+  take(piece: FilePiece | CommandsPiece, sourceAt: (line: number) => string): void {
     this.hasAny = true;
     if (piece.kind === 'file') {
       const head = `file ${piece.said?.node ?? 'node1'} ${this.workplace.pathOfFile(piece)}`;
-      return this.lab.block(head, this.places.withValues(piece.text), `from ${file}:${piece.line}`);
+      return this.lab.block(head, this.places.withValues(piece.text), sourceAt(piece.line));
     }
     for (const segment of piece.segments) {
-      const source = `from ${file}:${piece.line + segment.at}`;
+      const source = sourceAt(piece.line + segment.at);
       const all = this.plan.get(segment) ?? [];
       if (all.length === 0) this.lab.prose(asCode(segment.text));
       for (const placed of all) {

@@ -121,7 +121,7 @@ test.each([
     `${open.replace('@', name)}\n${fence('sh', command).replace(/^/gm, '    ')}\n${close}\n`;
   const text = tab('Linux', 'ls') + tab('PowerShell', 'cd C:') + fence('sh', 'pwd');
   expect(textsOf(text)).toEqual(['ls', 'pwd']);
-  expect(partsOf(labOf(text))[0]).toEqual({ kind: 'prose', markdown: '**Linux**' });
+  expect(partsOf(labOf(text))[0]).toEqual({ kind: 'prose', markdown: '::: tab Linux' });
 });
 
 test("a Swarm lesson uses the lab's nodes", () => {

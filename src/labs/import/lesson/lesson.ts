@@ -4,74 +4,109 @@
  */
 import { readCollection } from '../../format/collection';
 import { LabText, type Imported } from '../lab-text';
-import { plainPages } from '../limits';
 import { Actions } from './actions';
-import { hasSiteMarkup, plainProse } from './markup';
-import { inReadingOrder, pageOf, type Page } from './pages';
-import { piecesOfPage } from './pieces';
+import { OpenBoxes } from './boxes';
+import { readCourse, type Course, type CoursePage } from './course';
+import { placeOf, plainName } from './includes';
+import { hasSiteMarkup } from './markup';
+import { piecesOfPage, type Piece } from './pieces';
+import { codeInfo, PageProse } from './prose';
 import type { LessonHome } from './workplace';
 
 const ENGINE = '29';
-const NAME_MAX = 200;
+const MISSING_MAX = 10;
 
 /** Returns undefined for a single page with nothing to convert, which is read as it is. */
 export function importLesson(
-  files: readonly (readonly [string, string])[],
+  files: ReadonlyMap<string, string>,
   home?: LessonHome,
 ): Imported | undefined {
-  const texts = plainPages(files.map(([, text]) => text));
-  // A name goes on the first line of fenced blocks.
-  const names = files.map(([name]) => name.slice(-NAME_MAX).replace(/[`\s]/g, ' '));
-  const pages = inReadingOrder(texts.map((text, i) => pageOf(names[i]!, text)));
-  const lesson = new Lesson(texts.join('\n'), home);
-  const [title = ''] = pages.map((page) => lesson.takePage(page));
+  const course = readCourse(files);
+  const pages = [...course.pages.values()];
+  const lesson = new Lesson(course, pages.flatMap(({ lines }) => lines).join('\n'), home);
+  const [first = ''] = pages.map((page) => lesson.takePage(page));
+  const [title, only] = [course.title ?? first, files.get(pages[0]!.file)!];
   const { lab, actions } = lesson;
   const isText = !actions.hasAny && pages.length === 1;
-  if (isText && (!hasSiteMarkup(texts[0]!) || readCollection(texts[0]!))) return undefined;
+  if (isText && (!hasSiteMarkup(only) || readCollection(only))) return undefined;
   if (lab.steps === 0) lab.step(title);
+  course.pictures.writeTo(lab);
+  for (const name of course.missing.slice(0, MISSING_MAX))
+    lab.left.add(`the included file ${name}`);
   const nodes = actions.finish();
-  const settings = { format: 2, title, source: pages[0]!.file, nodes, engine: ENGINE };
+  const settings = { format: 2, title, source: plainName(pages[0]!.file), nodes, engine: ENGINE };
   return { text: lab.whole(settings), left: [...lab.left] };
 }
 
-class Lesson {
-  readonly lab = new LabText();
-  readonly actions: Actions;
+/** A tab's label may say where its commands run. */
+function withLabelAsProse(piece: Piece): Piece[] {
+  if (piece.kind !== 'box') return [piece];
+  return piece.box?.label ? [{ kind: 'prose', markdown: piece.box.label }] : [];
+}
 
-  constructor(text: string, home: LessonHome | undefined) {
+class Lesson {
+  readonly lab = new LabText(codeInfo);
+  readonly actions: Actions;
+  /** The titles of the pages so far, by file. */
+  private readonly titles = new Map<string, string>();
+
+  constructor(
+    private readonly course: Course,
+    text: string,
+    home: LessonHome | undefined,
+  ) {
     this.actions = new Actions(this.lab, text, home);
   }
 
   /** Returns the page's title. */
-  takePage({ file, lines, title: given }: Page): string {
-    const { lab, actions } = this;
-    const pieces = piecesOfPage(lines, file);
-    actions.startPage(pieces);
+  takePage(page: CoursePage): string {
+    const { lab, actions, course } = this;
+    const { file, title: given } = page;
+    const pieces = piecesOfPage(page);
+    actions.startPage(pieces.flatMap(withLabelAsProse));
+    const text = new PageProse(file, page.lines, course.pages, course.pictures);
+    const boxes = new OpenBoxes(lab);
     const first = pieces.find((piece) => piece.kind === 'heading');
     const top = first?.level === 1 && (given ?? first.text) === first.text ? first : undefined;
-    const title = given ?? (top?.text || file.replace(/^.*\/|\.\w+$/g, ''));
+    const title = given ?? (top?.text || page.listedAs || file.replace(/^.*\/|\.\w+$/g, ''));
+    this.titles.set(file, title);
     // A heading without text of its own shares a step with the next one.
     let headings: string[] = [];
     let hasStep = false;
-    const opening = pieces.find((piece) => piece !== top && piece.kind !== 'prose');
+    const opening = pieces.find((piece) => piece !== top && !/prose|box/.test(piece.kind));
     const hasIntro = lab.steps === 0 && opening?.kind === 'heading';
     for (const piece of pieces.filter((each) => each !== top)) {
       if (piece.kind === 'heading') {
         headings.push(piece.text);
         continue;
       }
-      const prose = piece.kind === 'prose' ? plainProse(piece.markdown).trimEnd() : undefined;
+      const prose = piece.kind === 'prose' ? text.of(piece.markdown).trimEnd() : undefined;
       if (prose === '') continue;
+      if (piece.kind === 'box' && !boxes.endsLabel(piece)) {
+        boxes.take(piece);
+        continue;
+      }
       if (headings.length > 0 || !(hasStep || hasIntro)) {
+        boxes.closeTo(0);
         lab.step((headings.slice(-2).join(': ') || title).replaceAll('{#', '{ #'));
+        if (!hasStep) this.startPage(page, title);
         headings = [];
         hasStep = true;
       }
-      if (piece.kind === 'prose') {
+      boxes.beforeContent((label) => text.inline(label));
+      if (piece.kind === 'box') boxes.take(piece);
+      else if (piece.kind === 'prose') {
         lab.prose(prose!);
         actions.read(piece.markdown);
-      } else actions.take(piece, file);
+      } else actions.take(piece, (line) => `from ${placeOf(page, line)}`);
     }
+    boxes.closeTo(0);
     return title;
+  }
+
+  private startPage({ file, chapters }: CoursePage, title: string): void {
+    const titles = [...chapters.map((name) => this.titles.get(name) ?? name), title];
+    const lines = titles.map((text) => text.replace(/\s+/g, ' ').trim());
+    this.lab.block(`lesson-page ${plainName(file)}`, lines.join('\n').trim() || file);
   }
 }

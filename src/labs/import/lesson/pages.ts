@@ -1,4 +1,4 @@
-/** The pages of a Markdown lesson: telling them from labs, their front matter, and their order. */
+/** The pages of a Markdown lesson: telling them from labs, and their front matter. */
 import { settingValue } from '../../format/setting-value';
 import { namesOf } from '../../format/vocabulary';
 
@@ -7,6 +7,8 @@ export interface Page {
   readonly title: string | undefined;
   /** The position that the front matter gives the page among its siblings. */
   readonly weight: number;
+  /** The front matter's plain values, by name, however deeply nested. */
+  readonly settings: ReadonlyMap<string, string>;
   /** Front matter is blanked, so that line numbers stay those of the file. */
   readonly lines: readonly string[];
 }
@@ -38,23 +40,12 @@ export function pageOf(file: string, written: string): Page {
   const head = frontMatterOf(text);
   const title = /^title *[:=](.*)/im.exec(head)?.[1] ?? '';
   const weight = /^ *(?:weight|sidebar_position|nav_order|order) *[:=] *(-?\d+)/m.exec(head)?.[1];
+  const settings = [...head.matchAll(/^ *([\w-]+) *[:=] *["']?([\w.:/@+-]+)["']? *$/gm)];
   return {
     file,
     title: settingValue(title, 'name', () => undefined).replace(/^[|>]-?$/, '') || undefined,
     weight: Number(weight ?? Number.MAX_SAFE_INTEGER),
+    settings: new Map(settings.map(([, name, value]) => [name!, value!])),
     lines: (head.replace(/[^\n]/g, '') + text.slice(head.length)).split('\n'),
   };
 }
-
-const folderOf = ({ file }: Page): string => file.slice(0, file.lastIndexOf('/') + 1);
-const isIndex = ({ file }: Page): boolean => /(^|\/)(_?index|readme)\.\w+$/i.test(file);
-const byName = (a: string, b: string): number => a.localeCompare(b, 'en', { numeric: true });
-
-export const inReadingOrder = (pages: readonly Page[]): Page[] =>
-  pages.toSorted(
-    (a, b) =>
-      byName(folderOf(a), folderOf(b)) ||
-      Number(isIndex(b)) - Number(isIndex(a)) ||
-      a.weight - b.weight ||
-      byName(a.file, b.file),
-  );

@@ -3,11 +3,13 @@
  * Untranslated: its messages are for lab authors.
  */
 import type { MarkdownNode } from '../../format/markdown-nodes';
-import { splitMarkdown, type Prose } from '../../format/markdown-split';
+import type { Prose } from '../../format/markdown-split';
 import { nodesOf } from '../markdown';
+import { splitWithBoxes, type BoxPiece } from './boxes';
 import { segmentsOf, startsWithProgram, statementsOf, type Segment } from './commands';
 import { directivesIn, withMore, withoutDirectives, type Directives } from './directives';
 import { fileShown, fileUsed, type CodeBlock } from './files';
+import { placeOf, type Expanded } from './includes';
 import { commandsOrdered, isListedOrder } from './instructions';
 import { indentOf, outdented, plainInline, withoutContainers } from './markup';
 import { isWindowsCommand, WindowsParts } from './windows';
@@ -32,6 +34,7 @@ export interface CommandsPiece {
 
 export type Piece =
   | Prose
+  | BoxPiece
   | FilePiece
   | { readonly kind: 'heading'; readonly level: number; readonly text: string }
   | CommandsPiece;
@@ -46,8 +49,8 @@ const NEARBY = { paragraph: 3, file: 12 };
 const ANNOUNCES_OUTPUT =
   /\b(output|prints|should see)\b(?![^]*\b(run|command|use|type)\b)[^.]*[.:]?$/i;
 
-export function piecesOfPage(source: readonly string[], file: string): Piece[] {
-  const { lines, forWindows } = withoutContainers(source);
+export function piecesOfPage(page: Expanded): Piece[] {
+  const { lines, forWindows, boxes } = withoutContainers(page.lines);
   const nodes = nodesOf(lines);
   const plain = nodes.filter(
     (node) => node.kind === 'paragraph' && startsWithProgram(node.text.slice(0, PARAGRAPH_MAX)),
@@ -55,7 +58,10 @@ export function piecesOfPage(source: readonly string[], file: string): Piece[] {
   let before: string[] = [];
   const ordered = new Map<MarkdownNode, CommandsPiece>();
   const withOrders = nodes.flatMap((node, i) => {
-    const piece = !forWindows.has(node.start) && orderIn(node, below(nodes, i, NEARBY.paragraph));
+    const piece =
+      !forWindows.has(node.start) &&
+      !isIncomplete(node, page) &&
+      orderIn(node, below(nodes, i, NEARBY.paragraph));
     if (!piece) return [node];
     // An empty node after the paragraph takes its commands, so that the sentence stays.
     const slot = { ...node, start: node.end };
@@ -67,12 +73,13 @@ export function piecesOfPage(source: readonly string[], file: string): Piece[] {
   const isSheet = plain.length >= SHEET_MIN;
   const isTarget = (node: MarkdownNode) =>
     ordered.has(node) || blockOf(node, isSheet) !== undefined;
-  const directives = directivesOf(withOrders, lines, file, isTarget);
-  const shown = [...lines, ''];
+  const directives = directivesOf(withOrders, lines, page, isTarget);
+  const shown = [...lines];
   for (const { kind, start, end } of directives.size > 0 ? nodes : [])
     if (kind === 'paragraph')
       for (let i = start; i < end; i++) shown[i] = withoutDirectives(shown[i]!);
-  return splitMarkdown<Piece>(shown, withOrders, (node) => {
+  return splitWithBoxes<Piece>(shown, withOrders, boxes, (node) => {
+    if (isIncomplete(node, page)) return undefined;
     const said = directives.get(node);
     const order = ordered.get(node);
     if (order) return said || !windows.covers(node) ? [{ ...order, said }] : undefined;
@@ -85,7 +92,7 @@ export function piecesOfPage(source: readonly string[], file: string): Piece[] {
     const piece = block && pieceOf(block, line, before, after(), said);
     if (said && !said.skip && !piece)
       throw new Error(
-        `${file}:${line}: the comment above has no command to apply to: add "run" to it`,
+        `${placeOf(page, line)}: the comment above has no command to apply to: add "run" to it`,
       );
     if (node.kind === 'heading' || node.kind === 'fence' || block) before = [];
     if (piece) return [piece];
@@ -101,7 +108,7 @@ export function piecesOfPage(source: readonly string[], file: string): Piece[] {
 function directivesOf(
   nodes: readonly MarkdownNode[],
   lines: readonly string[],
-  file: string,
+  page: Expanded,
   isTarget: (node: MarkdownNode) => boolean,
 ): Map<MarkdownNode, Directives> {
   const directives = new Map<MarkdownNode, Directives>();
@@ -110,14 +117,21 @@ function directivesOf(
   for (const node of nodes) {
     const isText = node.kind === 'comment' || node.kind === 'paragraph';
     const text = isText ? lines.slice(node.start, node.end).join('\n') : '';
-    const own = directivesIn(text, `${file}:${node.start + 1}`);
-    if (own) [pending, where] = [withMore(pending, own), `${file}:${node.start + 1}`];
+    const own = directivesIn(text, placeOf(page, node.start + 1));
+    if (own) [pending, where] = [withMore(pending, own), placeOf(page, node.start + 1)];
     if (!pending || !isTarget(node)) continue;
     directives.set(node, pending);
     pending = undefined;
   }
   if (pending) throw new Error(`${where}: this comment needs a command or a code block below it`);
   return directives;
+}
+
+/** Whether a block has an include or a parameter that couldn't be filled in. */
+function isIncomplete({ kind, start, end }: MarkdownNode, { withheld }: Expanded): boolean {
+  if (kind !== 'fence' && kind !== 'code' && kind !== 'paragraph') return false;
+  for (let line = start; line < end; line++) if (withheld.has(line)) return true;
+  return false;
 }
 
 const below = (nodes: readonly MarkdownNode[], i: number, count: number) =>
@@ -194,6 +208,7 @@ function pieceOf(
   if (said && hasCommands) return { kind: 'commands', line, segments, said };
   if (said?.skip) return undefined;
   const name =
+    / path="([^"]+)"$/.exec(block.info)?.[1] ??
     fileShown({ ...block, text }, before, segments.length > 0) ??
     fileUsed({ ...block, text }, nextCommands(after));
   if (name !== undefined) return { kind: 'file', line, name, text, before: last, said };

@@ -1,15 +1,18 @@
 /** Detects a dropped lab by its file names, and opens it. */
 import { t, translated } from '../../../i18n';
 import { readTextFile } from '../../../labs/files';
-import { isLesson, isMarkdown } from '../../../labs/import';
+import { isLesson, isMarkdown, isPicture } from '../../../labs/import';
 import { isLab, openDropped, openPacked } from '../../guide/workshop/drop-lab';
 import { isPacked } from '../../guide/workshop/unpack';
 import { setDrop } from './drop-store';
+import { withFilesWanted } from './lesson-drop';
 import { childrenOf, gatherFiles, type Found } from '../../kit/dropped-files';
 
-/** Pictures, and the files that a site generator or a file manager keeps next to pages. */
-const BESIDE_PAGES = /\.(png|jpe?g|gif|svg|webp|pdf)$|(^|\/)([._][^/]*|LICENSE|Thumbs\.db)$/i;
-const belongsToLesson = (path: string) => isMarkdown(path) || BESIDE_PAGES.test(path);
+/** The files that a site generator or a file manager keeps next to pages. */
+const BESIDE_PAGES =
+  /\.pdf$|(^|\/)([._][^/]*|LICENSE|Thumbs\.db|mkdocs\.ya?ml)$|stylesheets\/.*\.css$/i;
+const belongsToLesson = (path: string) =>
+  isMarkdown(path) || isPicture(path) || BESIDE_PAGES.test(path);
 
 /** Opens Markdown pages as one lesson. Returns false if there are other files, which make them a project. */
 async function dropPages(entries: readonly FileSystemEntry[]): Promise<boolean> {
@@ -18,7 +21,7 @@ async function dropPages(entries: readonly FileSystemEntry[]): Promise<boolean> 
   if (!files.every(({ path }) => belongsToLesson(path))) return false;
   const pages = await textsOf(files.filter(({ path }) => isMarkdown(path)));
   if (!isLesson(pages)) return false;
-  openDropped(pages);
+  openDropped(await withFilesWanted(pages, files));
   return true;
 }
 
@@ -33,9 +36,9 @@ export async function lessonOpener(files: readonly Found[]): Promise<(() => void
   );
   if (!isLesson(pages) || ![...pages.values()].some((text) => DOCKER_COMMAND.test(text)))
     return undefined;
-  return () => {
+  const open = async () => {
     try {
-      openDropped(pages);
+      openDropped(await withFilesWanted(pages, files));
     } catch (error) {
       const reason = translated((error as Error).message);
       setDrop({
@@ -44,6 +47,7 @@ export async function lessonOpener(files: readonly Found[]): Promise<(() => void
       });
     }
   };
+  return () => void open();
 }
 
 async function textsOf(files: readonly Found[]) {

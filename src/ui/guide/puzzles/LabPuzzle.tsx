@@ -4,7 +4,7 @@ import { puzzleIn } from '../../../labs';
 import { termsIn } from '../../../labs/variants/terms';
 import { formatMoves, puzzleNamed } from '../../../sim/experiments/puzzles';
 import { showHint } from '../Hints';
-import { ForeignNote } from '../LabGuide';
+import { ForeignNote } from '../ForeignNote';
 import { Steps } from '../Steps';
 import { moveStep } from '../move-step';
 import { Prose } from '../Prose';
@@ -57,7 +57,7 @@ function PuzzleStep({ children, isOnStage }: Props) {
         progress={
           <>
             {children}
-            {isForeign && <ForeignNote isDraft={false} />}
+            {isForeign && <ForeignNote />}
             <Steps lab={lab} current={progress.step} />
           </>
         }

@@ -11,6 +11,9 @@ const IS_A_PAGE = {
 const RAW_FILES = 'raw.githubusercontent.com';
 export const RAW_GISTS = 'gist.githubusercontent.com';
 
+/** A folder such as `lab-1.2` has none. */
+const HAS_EXTENSION = /\.[a-z]\w*$/i;
+
 /** Converts the URL of a GitHub file, folder, repository or gist to a raw one, which allows cross-origin reads. */
 export function rawAddress(asked: URL): URL {
   const [, owner, name, rest = ''] =
@@ -26,11 +29,19 @@ export function rawAddress(asked: URL): URL {
   return isGitHub && path ? new URL(`https://${RAW_FILES}/${owner}/${name}/${path}`) : asked;
 }
 
+/** The URL that a lab is read from. That of a folder ends with a slash. */
+export function addressOfLab(url: string): URL {
+  const address = rawAddress(new URL(url, location.href));
+  if (!HAS_EXTENSION.test(address.pathname) && !address.pathname.endsWith('/'))
+    address.pathname += '/';
+  return address;
+}
+
 /** The repository of a lesson that is opened by its address on GitHub. */
 export function homeOnGitHub(url: string): LessonHome | undefined {
   if (!/^https:\/\/(?:(?:www\.)?github|raw\.githubusercontent)\.com\//.test(url)) return undefined;
   const path = rawAddress(new URL(url)).pathname.replace('/refs/heads/', '/');
-  const [, owner, name, ref, ...folders] = path.replace(/\/[^/]*\.\w+$|\/$/, '').split('/');
+  const [, owner, name, ref, ...folders] = path.replace(/\/[^/]*\.[a-z]\w*$|\/$/i, '').split('/');
   if (ref === undefined) return undefined;
   return {
     repository: `github.com/${owner}/${name}`,

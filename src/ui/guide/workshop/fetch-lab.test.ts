@@ -70,3 +70,35 @@ test.each([
   vi.stubGlobal('fetch', async () => new Response('<p>', { status, headers }));
   await expect(fetchLab('https://example.org/a.md')).rejects.toThrow(message);
 });
+
+const LESSON = '# Shop\n\n    docker ps\n';
+
+test.each(['readme.md', 'index.md', '_index.md'])(
+  "a folder's address finds its %s",
+  async (name) => {
+    serve({ [`${RAW}/main/lab-1.2/${name}`]: LESSON });
+    expect(await fetchLab('https://github.com/ann/labs/tree/main/lab-1.2')).toEqual(
+      new Map([[name, LESSON]]),
+    );
+  },
+);
+
+test.each([
+  'https://github.com/ann/labs/tree/main/a',
+  'https://gitlab.com/ann/labs/-/blob/main/a.md',
+])('the error for %s names that address', async (url) => {
+  serve({});
+  await expect(fetchLab(url)).rejects.toThrow(`${url} has no lab or index page`);
+});
+
+test("a lesson's includes are fetched only from its folder", async () => {
+  const page = `${LESSON}\n--8<-- "b.txt"\n--8<-- "../c.txt"\n--8<-- "//other.example/d.txt"\n`;
+  const others = [`${RAW}/main/a/b.txt`, `${RAW}/main/c.txt`, 'https://other.example/d.txt'];
+  serve({ [`${RAW}/main/a/a.md`]: page, ...Object.fromEntries(others.map((url) => [url, 'B'])) });
+  expect(await fetchLab(`${RAW}/main/a/a.md`)).toEqual(
+    new Map([
+      ['a.md', page],
+      ['b.txt', 'B'],
+    ]),
+  );
+});

@@ -14,9 +14,10 @@ import {
   languageOfFile,
   poFile,
 } from '../../../labs/texts';
-import { fetchFile, RAW_GISTS, rawAddress } from './fetch-file';
+import { addressOfLab, fetchFile, RAW_GISTS } from './fetch-file';
 
 const TEXT_MAX = 2_000_000;
+const INCLUDES_MAX = 40;
 
 export interface FetchedCollection {
   readonly collection: LabCollection;
@@ -29,12 +30,12 @@ export async function fetchLab(
   url: string,
   languages = Object.keys(LANGUAGES),
 ): Promise<LabFiles | FetchedCollection> {
-  const address = rawAddress(new URL(url, location.href));
+  const address = addressOfLab(url);
   if (!/^https?:$/.test(address.protocol))
     throw new Error(english`${address.href} is not a web address`);
+  if (/\/-\/(blob|tree)\//.test(address.pathname)) throw new Error(noLessonAt(url));
   if (/\.zip$/i.test(address.pathname)) return fetchZip(address);
-  const isFolder = !/\.\w+$/.test(address.pathname);
-  if (isFolder && !address.pathname.endsWith('/')) address.pathname += '/';
+  const isFolder = address.pathname.endsWith('/');
   const index = isFolder ? new URL(INDEX_FILE, address) : address;
   if (index.pathname.endsWith(`/${INDEX_FILE}`)) {
     const text = await fetchText(index, true);
@@ -50,9 +51,10 @@ export async function fetchLab(
   try {
     text = first ?? (await fetchText(place, false))!;
   } catch (error) {
-    const readme = isFolder ? await fetchReadme(address) : undefined;
-    if (readme) return readme;
-    throw error;
+    if (!isFolder) throw error;
+    const page = await fetchIndexPage(address);
+    if (page) return page;
+    throw new Error(noLessonAt(url), { cause: error });
   }
   const lesson = await asLesson(place, text);
   if (lesson) return lesson;
@@ -75,8 +77,10 @@ export async function fetchLab(
 }
 
 /** A Markdown lesson under its own name, which verdicts cite. A `lab.md` may have other files next to it. */
-async function asLesson({ pathname }: URL, text: string): Promise<LabFiles | undefined> {
-  const { importLab, isLesson, isMarkdown } = await import('../../../labs/import');
+async function asLesson(place: URL, text: string): Promise<LabFiles | undefined> {
+  const { pathname } = place;
+  const { filesWanted, importLab, isLesson, isMarkdown, isPicture } =
+    await import('../../../labs/import');
   const encoded = pathname
     .slice(pathname.lastIndexOf('/') + 1)
     .replace(/[&+]/g, encodeURIComponent);
@@ -85,13 +89,33 @@ async function asLesson({ pathname }: URL, text: string): Promise<LabFiles | und
   const files = new Map([[name, text]]);
   if (name === LAB_FILE || !isMarkdown(name) || !isLesson(files)) return undefined;
   // A lesson may start with a table of contents, but a list of labs has no commands.
-  return !readCollection(text) || importLab(files) ? files : undefined;
+  if (readCollection(text) && !importLab(files)) return undefined;
+  let requests = 0;
+  for (const path of filesWanted(files)) {
+    // The page loads pictures when it shows them.
+    if (isPicture(path) || ++requests > INCLUDES_MAX) continue;
+    const own = new URL(`./${path.split('/').map(encodeURIComponent).join('/')}`, place);
+    const included = await fetchText(own, true);
+    if (included !== undefined) files.set(path, included);
+  }
+  return files;
 }
 
-async function fetchReadme(folder: URL): Promise<LabFiles | undefined> {
-  const place = new URL('README.md', folder);
-  const text = await fetchText(place, true);
-  return text === undefined ? undefined : asLesson(place, text);
+const noLessonAt = (url: string): string =>
+  english`${url} has no lab or index page that Drydock can read. Paste the address of the Markdown file itself, or drop the file onto the page`;
+
+async function fetchIndexPage(folder: URL): Promise<LabFiles | undefined> {
+  const { INDEX_PAGES } = await import('../../../labs/import');
+  // GitHub also shows a repository's README from these folders.
+  const elsewhere = folder.pathname.endsWith('/HEAD/')
+    ? ['.github/README.md', 'docs/README.md']
+    : [];
+  for (const name of [...INDEX_PAGES, ...elsewhere]) {
+    const place = new URL(name, folder);
+    const text = await fetchText(place, true);
+    if (text !== undefined) return (await asLesson(place, text)) ?? new Map([[LAB_FILE, text]]);
+  }
+  return undefined;
 }
 
 /** The names that PO editors and Weblate suggest instead. A web server can't list a folder. */

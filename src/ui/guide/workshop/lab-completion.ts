@@ -52,6 +52,8 @@ const BLOCK_DETAILS: Readonly<Record<(typeof BLOCKS)[number], string>> = localiz
   reject: t`a wrong fix that the checks must reject`,
   vary: t`choices that make variations of the lab`,
   whatif: t`two copies of the cluster, side by side`,
+  'lesson-page': t`the start of an imported lesson’s page`,
+  'lesson-image': t`a picture of an imported lesson`,
 }));
 
 /** The possible values of settings and of `show` lines. */

@@ -4,7 +4,7 @@
  */
 import { Check } from 'lucide-react';
 import { Fragment, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { ButtonHTMLAttributes, KeyboardEvent, ReactNode } from 'react';
+import type { ButtonHTMLAttributes, CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { zoomOf } from '../zoom';
 import { applicable, type Action } from './action';
@@ -19,6 +19,8 @@ export interface MenuItem extends Action {
   readonly isChecked?: boolean;
   /** The label's language, if it is the same on every page. */
   readonly lang?: string;
+  /** The item's level in an outline, from 0. */
+  readonly depth?: number;
   /** Draws a separator above the item. */
   readonly startsGroup?: boolean;
 }
@@ -88,6 +90,7 @@ function Item({ item, onClose }: { readonly item: MenuItem; readonly onClose: ()
       aria-checked={item.isChecked}
       lang={item.lang}
       translate={item.lang ? 'no' : undefined}
+      style={{ '--depth': item.depth } as CSSProperties}
       tabIndex={-1}
       onClick={() => {
         // Return the focus first, so that a dialog that the item opens can return it there too.

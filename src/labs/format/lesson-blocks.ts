@@ -1,0 +1,21 @@
+/**
+ * The blocks that keep an imported lesson's pages and pictures.
+ * Untranslated: its messages are for lab authors.
+ */
+import { IMAGE_DATA } from '../lab/document';
+import type { LessonPage } from '../lab/lab';
+import type { Block } from './pieces';
+import type { Problems } from './problems';
+
+export function readPage({ line, rest, lines }: Block, problems: Problems): LessonPage {
+  const titles = lines.map((text) => text.trim()).filter(Boolean);
+  if (titles.length === 0) problems.error(line, "this block is empty: add the page's title");
+  return { file: rest, title: titles.at(-1) ?? '', chapters: titles.slice(0, -1) };
+}
+
+export function readImage({ line, rest, lines }: Block, problems: Problems): [string, string] {
+  const data = lines.join('').trim();
+  if (rest !== '' && IMAGE_DATA.test(data)) return [rest, data];
+  problems.error(line, 'this block needs a name, and a picture as a base64 data URL');
+  return [rest, ''];
+}

@@ -1,0 +1,38 @@
+/** The model of an imported lesson as a document: its pages, boxes and pictures (docs/lab-syntax.md). */
+import type { Lab, LessonPage } from './lab';
+
+export const BOX_KINDS = ['note', 'tip', 'warning', 'details', 'tab'] as const;
+export type BoxKind = (typeof BOX_KINDS)[number];
+
+/** The HTML that a lesson's prose may have. These tags load and run nothing, and lose their attributes. */
+// untranslated: HTML
+export const KEPT_TAGS =
+  'kbd sup sub b i em strong code mark del br table thead tbody tr th td ul ol li'.split(' ');
+
+export const IMAGE_DATA = /^data:image\/(?:png|jpeg|gif|webp|avif|svg\+xml);base64,[\w+/=]+$/;
+
+/** A page with the indexes of its first step, and of the step after its last. */
+export interface PageOfSteps extends LessonPage {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A lesson without page blocks is one page. */
+export function pagesOfLesson({ steps, title, source = '' }: Lab): PageOfSteps[] {
+  const starts = steps.flatMap(({ page }, i) => (page || i === 0 ? i : []));
+  return starts.map((start, i) => ({
+    ...(steps[start]!.page ?? { file: source, title, chapters: [] }),
+    start,
+    end: starts[i + 1] ?? steps.length,
+  }));
+}
+
+/** Whether a lab is a lesson that is only read and tried. Checks, questions and setups need one step at a time. */
+export const isDocument = ({ source, steps }: Lab): boolean =>
+  source !== undefined &&
+  steps.every(
+    ({ checks, hints, setup, parts, show }) =>
+      checks.length + hints.length + setup.length === 0 &&
+      !show &&
+      parts.every(({ kind }) => kind === 'prose' || kind === 'command' || kind === 'file'),
+  );
