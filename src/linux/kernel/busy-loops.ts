@@ -10,6 +10,8 @@ import type { Syscall } from './syscalls';
 /** The CPU time without a surcharge, and the further time in which the factor rises to its maximum. */
 const FREE_US = SECOND_US;
 const RISE_US = 2 * SECOND_US;
+/** The part of that time which a process never shares. */
+const OWN_FREE_US = FREE_US / 10;
 const FACTOR_MAX = 100;
 /** A caught signal waits for the current call, so the surcharge makes no call longer than this. */
 const CALL_MAX_US = 250_000;
@@ -22,6 +24,17 @@ const CPU_READING_US = 2000;
 const TIMESTAMPS_FREE = 200_000;
 const TIMESTAMP_US = 250;
 
+/** A loop that starts programs pauses for each one, so it is charged for its starts beyond the free ones. */
+const STARTS_FREE = 2000;
+const START_US = 6000;
+/** One more start is free after each such time. */
+const START_RENEWED_US = 20_000;
+
+export function notePause(process: Process): void {
+  process.busyUs = 0;
+  process.hasPaused = true;
+}
+
 /** Ends the surcharge if a finished call shows real work. An overloaded server, for one, never blocks. */
 export function noteProgress(process: Process, request: Syscall, result: unknown): void {
   if (request.call !== 'read' && request.call !== 'write' && request.call !== 'copy') return;
@@ -29,7 +42,7 @@ export function noteProgress(process: Process, request: Syscall, result: unknown
   const data = request.call === 'write' ? request.data : result;
   const bytes = data instanceof Uint8Array ? data.length : BULK_BYTES;
   if (file instanceof RegularFile ? bytes >= BULK_BYTES : file?.shutdown && bytes > 0)
-    process.busyUs = 0;
+    notePause(process);
 }
 
 function clockCost(process: Process, request: Syscall): number {
@@ -43,11 +56,27 @@ function clockCost(process: Process, request: Syscall): number {
   return ++process.timestamps > TIMESTAMPS_FREE ? TIMESTAMP_US : 0;
 }
 
+function startsCost(process: Process, now: number): number {
+  const due = Math.max(now, process.startsPaidAt) + START_RENEWED_US;
+  const most = now + STARTS_FREE * START_RENEWED_US;
+  process.startsPaidAt = Math.min(due, most);
+  return due > most ? START_US : 0;
+}
+
 /** The CPU time to charge for a call that normally costs `costUs`. */
-export function withSurcharge(process: Process, request: Syscall, costUs: number): number {
+export function withSurcharge(
+  process: Process,
+  request: Syscall,
+  costUs: number,
+  now: number,
+): number {
   let us = Math.max(costUs, clockCost(process, request));
-  if (process.busyUs > FREE_US) {
-    const rise = Math.min(1, (process.busyUs - FREE_US) / RISE_US);
+  if (request.call === 'spawn') us += startsCost(process, now);
+  // Loops that start together share the free time, or eight would stall the page eight times as long.
+  const isOneOfMany = !process.hasPaused && process.busyUs > OWN_FREE_US;
+  const busyUs = process.busyUs * (isOneOfMany ? Math.max(1, process.cgroup.runnable) : 1);
+  if (busyUs > FREE_US) {
+    const rise = Math.min(1, (busyUs - FREE_US) / RISE_US);
     us = Math.max(us, Math.min(CALL_MAX_US, Math.floor(costUs * FACTOR_MAX * rise * rise * rise)));
   }
   process.busyUs += us;

@@ -190,6 +190,9 @@ export class Process implements Waiter {
   owedUs = 0;
   /** Signs of a busy loop (busy-loops.ts): CPU time without a pause, and clock readings in a row and in total. */
   busyUs = 0;
+  hasPaused = false;
+  /** The time at which all its free starts of programs are renewed. */
+  startsPaidAt = 0;
   clockReadings = 0;
   timestamps = 0;
   /** A stop or continue that waitpid has not yet reported. */

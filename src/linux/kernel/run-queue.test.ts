@@ -1,10 +1,12 @@
 /** CPU sharing between cgroups, and the surcharge for busy loops. */
 import { expect, test } from 'vitest';
 import { SECOND_US } from '../../lib/base';
+import { withSurcharge } from './busy-loops';
 import type { CgroupLimits } from './cgroup';
 import { Bench } from './harness';
+import type { Process } from './process';
 import * as sys from './sys';
-import type { ProcessStart, Sys } from './syscalls';
+import type { ProcessStart, Sys, Syscall } from './syscalls';
 
 function* hog({ argv }: ProcessStart): Sys<number> {
   for (;;) yield* sys.work(Number(argv[1]), 0);
@@ -70,6 +72,26 @@ test('a busy loop runs at full speed for a second, and then stays busy with few 
   expect(first).toBeGreaterThan(990);
   expect(fourth! - third!).toBeLessThan(12);
   expect(cgroup.cpuUs / SECOND_US).toBeCloseTo(4, 1);
+});
+
+test('eight busy loops in a cgroup make hardly more passes than one', () => {
+  const [one, eight] = [1, 8].map((processes) => {
+    const bench = new Bench({ hog });
+    start(bench, ['a', processes], 1000);
+    bench.run(10 * SECOND_US);
+    return bench.kernel.scheduler.callsDone;
+  });
+  expect(eight).toBeLessThan(1.3 * one!);
+});
+
+test('a loop that starts programs slows down after 2,000 of them', () => {
+  const process = { startsPaidAt: 0, busyUs: 0, hasPaused: true } as Process;
+  const costAt = (now: number) => withSurcharge(process, { call: 'spawn' } as Syscall, 150, now);
+  const costs = Array.from({ length: 2200 }, (_, i) => costAt(1000 * i));
+  expect(new Set(costs.slice(0, 2000))).toEqual(new Set([150]));
+  expect(costs.at(-1)).toBeGreaterThan(6000);
+  process.busyUs = 0;
+  expect(costAt(60 * SECOND_US)).toBe(150);
 });
 
 test('a loop that waits for its CPU time ends on time, after few passes', () => {

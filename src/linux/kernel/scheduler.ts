@@ -8,7 +8,7 @@
  */
 import { refuseAllocation } from './oom';
 import { OverLimit, assert, noteFault, type Wakeable } from '../../lib/base';
-import { noteProgress, withSurcharge } from './busy-loops';
+import { notePause, noteProgress, withSurcharge } from './busy-loops';
 import { callCost } from './costs';
 import type { Step } from './continuation';
 import { dispatch } from './dispatch';
@@ -273,7 +273,7 @@ export class Scheduler implements Wakeable {
       return true;
     }
     process.phase = 'blocked';
-    process.busyUs = 0;
+    notePause(process);
     this.queue.leave(process);
     this.letReadersRun(process);
     return false;
@@ -318,7 +318,7 @@ export class Scheduler implements Wakeable {
       return;
     }
     process.graceCalls = 0;
-    this.queue.run(process, withSurcharge(process, request, cost));
+    this.queue.run(process, withSurcharge(process, request, cost, this.kernel.runtime.now));
   }
 
   /**

@@ -6,6 +6,9 @@ import { cpuSeconds, effort, type Row } from './row';
 const LOOPS = [
   `alpine sh -c 'while :; do :; done'`,
   `debian bash -c 'while true; do i=$((i+1)); done'`,
+  `alpine sh -c 'for i in 1 2 3 4; do while :; do :; done & done; wait'`,
+  `alpine sh -c 'while :; do i=$(expr 1 + 1); done'`,
+  `alpine sh -c 'cat /dev/urandom > /dev/null'`,
   `alpine awk 'BEGIN { while (1) i++ }'`,
   `alpine sh -c 'yes > /dev/null'`,
   `alpine dd if=/dev/zero of=/dev/null`,

@@ -91,6 +91,9 @@ export function openDevice(
   throw new SysError('ENXIO');
 }
 
+/** The kernel generates about 200 MB of random bytes per second. */
+const RANDOM_BYTES_PER_US = 200;
+
 export class DeviceFile implements OpenFile {
   readonly waitQueue = new WaitQueue();
 
@@ -110,7 +113,8 @@ export class DeviceFile implements OpenFile {
       case 'full':
         return ZEROS.subarray(0, count);
       default:
-        return this.kernel.runtime.random('dev/random').bytes(Math.min(count, READ_BYTES_MAX));
+        this.kernel.disk.addWork(Math.floor(count / RANDOM_BYTES_PER_US));
+        return this.kernel.runtime.random('dev/random').bytes(count);
     }
   }
 
