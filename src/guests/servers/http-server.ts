@@ -3,7 +3,7 @@
  * connections by poll(2), requests parsed as they come, keep-alive, and a checkpoint every few turns so that
  * a clone of the machine starts here again.
  */
-import { STACK_AGENT, parseHead } from '../../api';
+import { STACK_AGENT, TRAFFIC_AGENT, parseHead } from '../../api';
 import {
   NO_BYTES,
   decodeUtf8,
@@ -92,6 +92,8 @@ export interface ServerState {
    * one lost upstream would otherwise look like an outage.
    */
   isConcurrent?: boolean;
+  /** Any `chaos traffic` makes a proxy concurrent, so that more upstream servers add capacity. */
+  readonly isProxy?: boolean;
   background?: Suspended[];
   /** The stop signal, while the server finishes its requests. */
   drainsFor?: Signal;
@@ -324,7 +326,9 @@ function* digest<Config>(
     }
     const { request } = parsed;
     rest = parsed.length === rest.length ? NO_BYTES : rest.subarray(parsed.length);
-    if (request.headers['user-agent'] === STACK_AGENT) state.isConcurrent = true;
+    const agent = request.headers['user-agent'];
+    if (agent === STACK_AGENT || (agent === TRAFFIC_AGENT && state.isProxy))
+      state.isConcurrent = true;
     let response: HttpResponse;
     if (state.isConcurrent) {
       const next = yield* proceed(

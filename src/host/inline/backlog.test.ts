@@ -60,6 +60,12 @@ function countObjects(root: object): number {
   return seen.size;
 }
 
+test.skipIf(IS_GATE)("httpd's own load generator gets through a small backlog", () => {
+  const cluster = serve('python:alpine python -m http.server 80');
+  const ab = cluster.exec('node1', 'docker run --link web httpd:alpine ab -n 40 -c 20 http://web/');
+  expect(ab.stdout).toMatch(/Complete requests: +40\nFailed requests: +0/);
+});
+
 const PYTHON = 'import socket, time; s = socket.socket(); s.bind(("", 80));';
 const NGINX = 'echo "server { listen 80 backlog=7; }" > /etc/nginx/conf.d/default.conf';
 

@@ -36,6 +36,7 @@ const httpd: Family = {
       const page = '<html><body><h1>It works!</h1></body></html>\n';
       layer.file(`${root}/htdocs/index.html`, page).dir(`${root}/logs`).dir(`${root}/cgi-bin`);
       layer
+        .program(`${root}/bin/ab`)
         .program(`${root}/bin/apachectl`)
         .program(`${root}/bin/htpasswd`)
         .file(`${root}/conf/httpd.conf`, HTTPD_CONF);

@@ -54,11 +54,14 @@ export function* nginxWorker(start: ProcessStart): Sys<number> {
     accepted: 0,
     memory: EMPTY,
     tls,
+    isProxy: settings.servers.some(({ locations, rest }) => [...locations, rest].some(hasProxy)),
     config,
   };
   yield* serve(state, config, answer, resumed !== undefined);
   return 0;
 }
+
+const hasProxy = ({ proxy, inner }: Location): boolean => !!proxy || inner.some(hasProxy);
 
 function* openAccessLogs({ servers }: Settings): Sys<Record<string, number>> {
   const logs: Record<string, number> = {};

@@ -3,7 +3,7 @@
  * Their packets take the same path through a node as any other, and their links never fail.
  *
  * By default they reach the cluster through a load balancer, as Docker recommends for the routing mesh. It sends
- * requests round-robin to the nodes that recently passed a health check, and leaves retries to the clients. The health check
+ * requests round-robin to the nodes that recently passed a health check, and it doesn't retry. The health check
  * only tests whether the node publishes the port; a real load balancer such as HAProxy would connect all the way
  * to a task.
  *
@@ -20,7 +20,7 @@ import {
   english,
 } from '../../../lib/base';
 import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '../../../api';
-import { APP_HEADERS, parseCall, parseHead } from '../../../api';
+import { APP_HEADERS, TRAFFIC_AGENT, parseCall, parseHead } from '../../../api';
 import type { FailureReason, RequestFailure, TrafficTarget } from '../../../api';
 import { ChaosError } from '../chaos-words';
 import type { Lan } from '../lan';
@@ -59,7 +59,7 @@ const plainExchanges = oncePer(({ path, port, timeoutUs }: TrafficPlan) =>
   memoized(64, (address: string): Exchange =>
     Object.freeze({
       text: encodeUtf8(
-        `GET ${path} HTTP/1.1\r\nHost: ${address}:${port}\r\nUser-Agent: chaos-traffic\r\nConnection: close\r\n\r\n`,
+        `GET ${path} HTTP/1.1\r\nHost: ${address}:${port}\r\nUser-Agent: ${TRAFFIC_AGENT}\r\nConnection: close\r\n\r\n`,
       ),
       timeoutUs,
       expect: [0, 499] as const,

@@ -19,7 +19,7 @@ export function clientSettings({
   return { timeoutUs, retries, backoffUs };
 }
 
-/** The wait before the next attempt, or undefined if the client gives up. Another try won't fix an invalid response. */
+/** The wait before the next attempt; undefined if the client gives up. A retry won't fix an invalid response. */
 export function retryDelayUs(
   { retries, backoffUs }: ClientSettings,
   attempts: number,
