@@ -63,6 +63,10 @@ export interface ContainerDetails {
     readonly Init?: boolean | null;
     readonly Memory: number;
     readonly NanoCpus: number;
+    readonly CpuShares?: number;
+    readonly CpuQuota?: number;
+    readonly CpuPeriod?: number;
+    readonly CpusetCpus?: string;
     readonly PidsLimit: number | null;
     readonly PidMode: string;
     readonly CapAdd: List;

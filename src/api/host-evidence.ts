@@ -1,4 +1,5 @@
 /** Evidence about processes, files, servers, containers and builds. Messages and output are only for display. */
+import type { ContainerLoad } from './load';
 import type { CacheMissCause } from './build-xray';
 import type { ContainerDetails } from './container-details';
 
@@ -209,6 +210,12 @@ export type HostEvidence =
     }
   /** `wasStarting`: no check had passed yet. `seconds` count from the container's start. */
   | { readonly kind: 'turned-unhealthy'; readonly wasStarting: boolean; readonly seconds: number }
+  /** The load of the container and of the busiest others on its node, by ID. `caller` sent its latest request. */
+  | {
+      readonly kind: 'overloaded';
+      readonly loads: Readonly<Record<string, ContainerLoad>>;
+      readonly caller: string | undefined;
+    }
   | { readonly kind: 'chaos-killed' }
   | { readonly kind: 'registry-plain'; readonly registry: string }
   | { readonly kind: 'init-failed' }

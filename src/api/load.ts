@@ -49,3 +49,12 @@ export interface LoadScreen {
   /** The virtual second of the reading, unless it is empty. A node with nothing to do isn't read again. */
   readonly second?: number;
 }
+
+/** Requests wait although the server finishes some: it is at a CPU limit, or slower than they arrive. */
+export function isOverloaded({ limit, busy, requests }: ContainerLoad): boolean {
+  if (!requests || requests.waiting < 2) return false;
+  const finished = requests.answered + requests.wasted;
+  if (limit) return finished > 0;
+  // A container that has just become busy doesn't show its limit yet.
+  return requests.isBehind && busy < 0.7 && finished > 0 && finished < 0.9 * requests.arriving;
+}

@@ -113,7 +113,7 @@ export interface Explanation {
     readonly commands: readonly NodeCommand[];
     /** Set if the last command replaces the one that failed. `probe` is then that command, as it was tried. */
     readonly isRetry?: boolean;
-    /** The command that fails without the change, and succeeds with it. */
+    /** The command that fails without the change, and succeeds with it. For an overload, it shows the load. */
     readonly probe: NodeCommand;
     /** Its side effects in English, starting with anything that it erases. */
     readonly costs: readonly string[];

@@ -33,3 +33,4 @@ export { hideStoreFiles, isContentDeleted } from './store-files';
 export { errnoWords } from './errno-words';
 export { pathsEndingIn, storageXray } from './containers/storage-xray';
 export { imageFiles } from './images/files-xray';
+export { loadOf } from './containers/load';

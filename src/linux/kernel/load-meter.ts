@@ -22,10 +22,15 @@ export interface MeteredSecond {
 export class LoadMeter {
   waiting = 0;
   abandoned = 0;
+  /** The ID of the container that sent the latest request, if a container did. */
+  caller: string | undefined;
   /** The seconds in which something happened, oldest first. */
   private readonly seconds: MeteredSecond[] = [];
   /** For each of those, the requests that waited at its start. */
   private readonly waitingBefore: number[] = [];
+
+  /** `listener` hears of each request that has to wait for others, or whose client gives up. */
+  constructor(readonly listener: { noteWait(): void }) {}
 
   addCpu(now: number, us: number, stalledUs: number): void {
     const second = this.at(now);
@@ -35,6 +40,7 @@ export class LoadMeter {
 
   arrive(now: number): void {
     this.at(now).arrived++;
+    if (this.waiting > 0) this.listener.noteWait();
   }
 
   /** Starts a request's wait. If it found the accept queue full, that is later than its arrival, or never. */

@@ -1,4 +1,5 @@
 /** One side of a what-if as a series of scenes. */
+import type { AnswerTime } from '../../api';
 import type { ForkRecording } from '../../host';
 import type { ClusterModel, ContainerFacts } from '../cluster/facts';
 import { modelOf } from '../cluster/model';
@@ -12,6 +13,8 @@ export interface Fork extends Pick<ForkRecording, 'commands' | 'builds' | 'forkM
   /** One scene for every `FRAME_US` of virtual time. */
   readonly frames: readonly Scene[];
   readonly beliefs?: Beliefs;
+  /** The time to answer of all the requests that were answered. */
+  readonly time?: AnswerTime | undefined;
   /** The containers at the end, each with its health in every frame. */
   readonly health?: readonly { readonly name: string; readonly states: readonly Health[] }[];
 }
@@ -38,6 +41,7 @@ export function forkReader(view?: View): (recording: ForkRecording) => Fork {
       frames: reports ? [...scenes] : (older as readonly OlderScene[]).map(fromOlderScene),
       commands,
       forkMs,
+      time: models.at(-1)?.requests?.report.time,
       ...(view === 'Build' && { builds }),
       ...(view === 'Gossip' && reports && { beliefs: beliefsOf(models) }),
       ...(view === 'Health' && reports && { health: healthOf(models) }),

@@ -83,6 +83,8 @@ export interface Fix {
   readonly isDisruptive?: boolean;
   /** The cure waits for a server that takes long to start. */
   readonly isSlow?: boolean;
+  /** The overloaded service or container. The trial goes by its load, and `probe` only shows that load. */
+  readonly relieves?: string;
   /** `explain` derives this from the commands, so that no rule can forget it. */
   readonly erases?: readonly Erasure[];
 }

@@ -60,7 +60,7 @@ export function fixBy(probe: NodeCommand | undefined, node: string, ...commands:
 export const probedBy = (probe: NodeCommand, finding: Finding): Finding => ({
   ...finding,
   probe,
-  fixes: finding.fixes.map((fix) => ({ ...fix, probe })),
+  fixes: finding.fixes.map((fix) => (fix.relieves ? fix : { ...fix, probe })),
 });
 
 /** Adds a fact that may matter to a finding whose cause is unknown. A trial decides about its fixes. */

@@ -3,6 +3,8 @@ import { MAX_COPIED_NODES } from '../../api';
 import type { Sandbox, SimulatedHost } from '../../host';
 import { SECOND_US, singleQuote } from '../../lib/base';
 import type { ClusterModel } from '../cluster/facts';
+import { totalLoad } from '../cluster/load';
+import { modelOf } from '../cluster/model';
 import type { Edit, Fix, NodeCommand } from './chain';
 import { isCertain } from './erasures';
 import { harmBetween, isLoss, worksIn, type Harm } from './harm';
@@ -11,6 +13,10 @@ import { readVitals, type Vitals } from './vitals';
 /** The pause before each run of the probe, in seconds. The first lets a container that crashes at once do so. */
 const PAUSES = [3, 7, 20];
 const SLOW_PAUSES = [...PAUSES, 60, 90];
+/** An overload has ended once this many readings in a row show no queue. */
+const CALM_READINGS = 3;
+const LOAD_READINGS = 14;
+const READING_US = 5 * SECOND_US;
 /** The pause before each search for harm. The second lets a rolling update finish. */
 const SETTLING = [10, 40];
 /** The sandbox's snapshots. */
@@ -75,7 +81,8 @@ async function costsOf(sandbox: Sandbox, start: Vitals, fix: Fix): Promise<Harm[
 }
 
 /** Undefined if the probe doesn't finish, which proves nothing. */
-async function passes(sandbox: Sandbox, { probe: { node, command }, isSlow }: Fix) {
+async function passes(sandbox: Sandbox, { probe: { node, command }, isSlow, relieves }: Fix) {
+  if (relieves !== undefined) return keepsUp(sandbox, relieves);
   for (const seconds of isSlow ? SLOW_PAUSES : PAUSES) {
     const { stdout, error, missingPack } = await sandbox.step({
       commands: [{ node, command: `sleep ${seconds}; (\n${command}\n) >/dev/null; echo $?` }],
@@ -84,6 +91,24 @@ async function passes(sandbox: Sandbox, { probe: { node, command }, isSlow }: Fi
     if (stdout === '0\n') return true;
   }
   return false;
+}
+
+/** Whether a service or container catches up. A restart empties a queue too, but not for long. */
+async function keepsUp(sandbox: Sandbox, name: string): Promise<boolean> {
+  let calm = 0;
+  for (let i = 0; i < LOAD_READINGS && calm < CALM_READINGS; i++) {
+    const model = modelOf((await sandbox.step({ forUs: READING_US })).report);
+    const service = model.services.find((each) => each.name === name);
+    const containers = service
+      ? service.tasks.flatMap(({ container }) => container ?? [])
+      : model.nodes.flatMap((node) => node.otherContainers.filter((each) => each.name === name));
+    const ids = containers.map(({ id }) => id);
+    const { answered, wasted, abandoned, isBehind } = totalLoad(model, ids);
+    const isWhole = !service || service.current >= service.desired;
+    calm = isWhole && answered > 0 && wasted + abandoned === 0 && !isBehind ? calm + 1 : 0;
+    if (calm === 0 && i + CALM_READINGS >= LOAD_READINGS) break;
+  }
+  return calm === CALM_READINGS;
 }
 
 /** Edits from the bottom up, so that line numbers hold, and in place, so that mounts and modes do. */

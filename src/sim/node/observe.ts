@@ -1,7 +1,7 @@
 /** The page's view of a node: a side-effect-free read of its current state. */
 import type { Glance, MachineConfig, MemberQuery, NodeScreen, ScreenPart } from '../../api';
 import { tcpPortsOf } from '../../api';
-import { loadOf } from './container-load'; // deferred
+import { loadOf } from '../../docker/engine'; // deferred
 import { findMember } from './gossip-xray';
 import type { System } from './system';
 
@@ -28,7 +28,8 @@ export function observeMachine(
     raft: raft && system?.writes.isStalled ? { ...raft, isStalled: true } : raft,
     gossip: source('gossip')?.gossip.screen(),
     ...(daemon && parts.includes('ports') && { ports: portsOf(daemon) }),
-    ...(system && source('load') && { load: hasLoad(system) ? loadOf(system) : NO_LOAD }),
+    ...(system &&
+      source('load') && { load: hasLoad(system) ? loadOf(system.daemon!.engine.core) : NO_LOAD }),
   };
 }
 

@@ -5,8 +5,10 @@
 import type { ApiError } from '../../../api';
 import { cleanPath } from '../../../lib/go-compat';
 import { LoadMeter, type Cgroup, type Kernel } from '../../../linux/kernel';
+import type { EngineCore } from '../core';
 import type { Container } from './container';
 import type { HostConfig } from './host-config';
+import { OverloadRecorder } from './load'; // deferred
 
 const NAME_MAX = 255;
 const PATH_MAX = 4096;
@@ -23,10 +25,11 @@ function cgroupNames(kernel: Kernel, { id, hostConfig: { CgroupParent } }: Conta
   return [...parts.map((_, i) => `${parts.slice(0, i + 1).join('-')}.slice`), `docker-${id}.scope`];
 }
 
-export function makeCgroup(kernel: Kernel, container: Container): Cgroup {
+export function makeCgroup(core: EngineCore, container: Container): Cgroup {
+  const { kernel } = core;
   const cgroup = kernel.rootCgroup.descendant(cgroupNames(kernel, container));
   cgroup.container = container.id;
-  cgroup.meter = new LoadMeter();
+  cgroup.meter = new LoadMeter(new OverloadRecorder(core, container.id));
   return cgroup;
 }
 

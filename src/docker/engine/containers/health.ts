@@ -139,6 +139,7 @@ export class HealthMonitor implements Wakeable, ExecListener {
     } else {
       const witness = { container: container.id, session: exec.pid };
       recordEvidence(core.runtime, { kind: 'probe-failed', isTimeout: timedOut }, witness);
+      container.running!.cgroup.meter?.listener.noteWait();
       const graceUs = (check.StartPeriod ?? 0) / 1000;
       const sinceStart = core.runtime.now - container.running!.startedAt;
       if (!(before === 'starting' && sinceStart < graceUs)) {

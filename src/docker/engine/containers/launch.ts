@@ -192,7 +192,7 @@ function startProcess(
   if (isApiError(pids)) return { error: pids, exitCode: 128 };
   const ipc = ipcNamespaceOf(core, container);
   if (isApiError(ipc)) return { error: ipc, exitCode: 128 };
-  const cgroup = makeCgroup(kernel, container);
+  const cgroup = makeCgroup(core, container);
   const seen = { pid: pids, ipc, cgroup };
   const { namespace, terminals } = mountContainer(core, container, seen);
   const namespaces = namespacesOf(core, container, { ...seen, mnt: namespace }, network);

@@ -6,7 +6,7 @@ import { assert, english, SECOND_US } from '../../../lib/base';
 import type { Runtime, Wakeable } from '../../../lib/base';
 import type { Envelope } from '../../../api';
 import type { ConnectRequest, SocketOwner } from '../network-calls';
-import { ClientWatcher, ServerWatcher, errorStatus, meterFor, recordStop } from './failures';
+import { ClientWatcher, ServerWatcher, errorStatus, recordOverflow, recordStop } from './failures';
 import type { Captures } from './capture';
 import { noteRouted, noteSegment } from './flows'; // deferred
 import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding'; // deferred
@@ -354,12 +354,9 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
 
   /** Drops a first packet that finds the backlog full. The client sends it again, until it gives up. */
   private overflow(track: Track, listener: ListenSocket): void {
-    const [{ flow, packet, client }, { limit, owner }] = [track, listener];
-    if (!track.hasOverflowed) meterFor(listener, packet.src)?.arrive(this.runtime.now);
+    const { flow, client } = track;
+    this.on.hop(flow, { step: 'dropped', ...recordOverflow(this.runtime, listener, track) });
     track.hasOverflowed = true;
-    const drop = { by: 'backlog', limit, container: owner?.container } as const;
-    this.on.hop(flow, { step: 'dropped', ...drop });
-    recordStop(this.runtime, packet, { why: 'dropped', drop });
     if (client.kind === 'pending') client.pending.startRetries();
     else if (client.kind === 'lan') this.answerArp(client);
   }

@@ -2,6 +2,7 @@
 import { recordEvidence } from '../../../api';
 import type {
   Dial,
+  DropCause,
   FailedRequest,
   Listening,
   RequestOutcome,
@@ -15,6 +16,7 @@ import type { ListenSocket } from './listen-socket';
 import type { NetNamespace } from './namespace';
 import { GIVE_UP_US } from './pending-connect'; // deferred
 import type { Packet } from './segment';
+import type { Track } from './track';
 
 const MAX_REMEMBERED = 32;
 
@@ -187,11 +189,22 @@ export class ClientWatcher implements SocketWatcher {
 }
 
 /** A container's requests to itself, such as its health checks, aren't its load. */
-export const meterFor = (
-  { protocol, owner }: ListenSocket,
-  client: string,
-): LoadMeter | undefined =>
+const meterFor = ({ protocol, owner }: ListenSocket, client: string): LoadMeter | undefined =>
   protocol === 'tcp' && !client.startsWith('127.') && client !== '::1' ? owner?.meter : undefined;
+
+/** Records a first packet that found the backlog full. However often it is repeated, it is one request. */
+export function recordOverflow(
+  runtime: Runtime,
+  listener: ListenSocket,
+  { packet, hasOverflowed }: Track,
+): DropCause {
+  const container = listener.owner?.container;
+  const drop = { by: 'backlog', limit: listener.limit, container } as const;
+  const isHung = container && container === listener.namespace.history.hungContainer;
+  recordStop(runtime, packet, isHung ? { why: 'hung', container } : { why: 'dropped', drop });
+  if (!hasOverflowed) meterFor(listener, packet.src)?.arrive(runtime.now);
+  return drop;
+}
 
 /** One connection on the server's side. */
 export class ServerWatcher implements SocketWatcher {
@@ -219,6 +232,7 @@ export class ServerWatcher implements SocketWatcher {
     this.noteHung();
     const meter = !this.request && meterFor(this.listener, this.packet.src);
     if (!meter) return;
+    meter.caller = this.packet.dial?.container;
     if (!this.isCounted) meter.arrive(this.askedAt);
     this.isCounted = false;
     meter.enqueue(this.askedAt);
@@ -227,7 +241,9 @@ export class ServerWatcher implements SocketWatcher {
 
   broken(): void {
     if (this.request !== 'waiting') return;
-    this.listener.owner!.meter!.abandoned++;
+    const meter = this.listener.owner!.meter!;
+    meter.abandoned++;
+    meter.listener.noteWait();
     this.request = 'abandoned';
   }
 

@@ -3,6 +3,7 @@ import { SECOND_US } from '../../../lib/base';
 import { alsoSeen, because, follow, type Finding } from '../finding';
 import type { Inquiry, Inspected } from '../inquiry';
 import { peersOf, type Peer } from '../net/peers';
+import { queuedProbe } from '../overload';
 import { changeFix } from './fixes';
 import { explainExec } from './programs';
 import { explainProcess } from './reasons';
@@ -94,11 +95,17 @@ async function explainCheck(outer: ContainerSite): Promise<Finding> {
     name: shortName(container),
     command,
   });
-  if (probe?.fact.isTimeout)
-    return because(
-      symptom,
-      causeAt(site, { kind: 'probe-timeout', seconds: (check?.Timeout || 30e9) / 1e9 }),
-    );
+  const queued = probe && (await queuedProbe(site.q, container, probe.at));
+  if (probe?.fact.isTimeout) {
+    const seconds = (check?.Timeout || 30e9) / 1e9;
+    return because(symptom, because(causeAt(site, { kind: 'probe-timeout', seconds }), queued));
+  }
+  // A check may have a timeout of its own, as with `curl -m 1`.
+  const hasGivenUp = (await evidenceAt(site, 'request-failed')).some(
+    ({ session, fact }) =>
+      session === probe?.session && ['silent', 'timeout'].includes(fact.outcome),
+  );
+  if (queued && hasGivenUp) return because(symptom, queued);
   const failure =
     probe &&
     (await evidenceAt(site, 'process-failed')).findLast(({ session }) => session === probe.session);

@@ -4,7 +4,10 @@ import type { CommandFacts } from '../../commands/facts';
 import type { Subject } from '../chain';
 import { cause, link, type Finding } from '../finding';
 import { serviceSurprise } from '../history/services';
-import type { Failure, Inquiry, Rules } from '../inquiry';
+import { shortName } from '../host/site';
+import type { Failure, Inquiry, Inspected, Rules } from '../inquiry';
+import { overloadOf } from '../overload';
+import { projectOf } from '../recreate';
 import { swarmCommand } from '../swarm/commands';
 import { withNetworkFault } from '../swarm/links';
 import { explainNode, managerOf } from '../swarm/nodes';
@@ -74,6 +77,14 @@ async function explainRequest(q: Inquiry, { name, node }: Subject) {
   return name === String(q.model.requests?.report.port) ? failedTraffic(q, Infinity) : undefined;
 }
 
+/** A container by its own name, its task's or its Compose service's. */
+async function busyContainer(q: Inquiry, { name = '', node }: Subject) {
+  const isNamed = (each: Inspected) =>
+    [each.Id, each.name, shortName(each), projectOf(each)?.service].includes(name);
+  if (!q.isAsked) return undefined;
+  return overloadOf(q, undefined, (each) => isNamed(each) && (node ?? each.node) === each.node);
+}
+
 async function explain(q: Inquiry, subject: Subject): Promise<Finding | undefined> {
   const { type, name } = subject;
   if (type === 'request') return explainRequest(q, subject);
@@ -88,12 +99,17 @@ async function explain(q: Inquiry, subject: Subject): Promise<Finding | undefine
     );
   const task =
     type === 'task' ? findTask(q, name) : type === 'container' && q.isAsked && strayTask(q, name);
-  if (task) return withPolicy(q, task, await explainTask(q, task));
+  if (task) return withPolicy(q, task, await explainTask(q, task)) ?? busyContainer(q, subject);
   const service =
     type === 'service' && q.model.services.find((each) => [each.id, each.name].includes(name));
-  if (!service) return undefined;
+  if (!service)
+    return type === 'container' || type === 'service' ? busyContainer(q, subject) : undefined;
   const found = await explainService(q, service);
-  if (found) return found;
+  // A present overload matters more than a task that was lost, unless it is what kills the tasks.
+  const isKept = found?.links.some(({ fact }) => fact.kind === 'overloaded');
+  const overload =
+    q.isAsked && !isKept && (await overloadOf(q, undefined, (_, of) => of === service));
+  if (overload || found) return overload || found;
   const sent = (await requestsOf(q)).findLast(
     ({ container }) => container && service.tasks.some((each) => each.container?.id === container),
   );

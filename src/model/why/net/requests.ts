@@ -1,5 +1,5 @@
 /** Failed requests, from the client's error to the point where they went wrong. */
-import type { Dial, Evidence, EvidenceOf, FailedRequest, Stop } from '../../../api';
+import type { Dial, DropCause, Evidence, EvidenceOf, FailedRequest, Stop } from '../../../api';
 import { splitVersion, withoutDigest } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { nodeNamed } from '../../cluster/find';
@@ -7,6 +7,7 @@ import type { NodeCommand } from '../chain';
 import { because, cause, fixBy, follow, link, open, probedBy, type Finding } from '../finding';
 import { explainAnswer } from '../host/answers';
 import type { Inquiry } from '../inquiry';
+import { overloadBehind, overloadOf } from '../overload';
 import { commandLine, inFolder } from '../recreate';
 import { unattended } from '../retry';
 import { silentPeer, withoutTasks } from '../swarm/mesh';
@@ -243,6 +244,7 @@ export async function stoppedAt(
       return silentPeer(request, node, stop.peer, stop.isTunnel);
     case 'dropped': {
       const { drop } = stop;
+      if (drop.by === 'backlog') return fullBacklog(then, node, drop);
       // Docker's own rules keep bridge networks apart.
       const apart = drop.by === 'iptables' && (await unreachedAddress(then, node, dial.address));
       const found =
@@ -259,6 +261,21 @@ export async function stoppedAt(
     case 'internet':
       return undefined;
   }
+}
+
+async function fullBacklog(
+  { q, at, probe }: Request,
+  node: string,
+  drop: DropCause & { by: 'backlog' },
+): Promise<Finding> {
+  const server = await peerOf(q, node, drop.container, at);
+  if (!server) return droppedPacket(q, node, drop, probe);
+  const { label, name, Id, State } = server;
+  const full = about(server, 'sockets', { kind: 'backlog-full', server: label, limit: drop.limit });
+  if (State.Status !== 'paused')
+    return because(full, await overloadOf(q, at, (container) => container.Id === Id));
+  const paused = about(server, 'state', { kind: 'target-paused', server: label });
+  return because(full, cause(paused, fixBy(probe, node, `docker unpause ${name}`)));
 }
 
 async function pollingOf(q: Inquiry, proxy: Peer | undefined) {
@@ -384,6 +401,9 @@ async function withoutStop(request: Request, { fact }: Failed): Promise<Finding 
     return cause(
       link({ kind: 'plain-http', port: dial.port }, dial.node, `curl -i http://${targetOf(dial)}`),
     );
+  const overload =
+    ['silent', 'timeout'].includes(fact.outcome) && (await overloadBehind(q, dial, at));
+  if (overload) return overload;
   const host =
     isLoopback(dial.address) && !dial.container
       ? dial.node

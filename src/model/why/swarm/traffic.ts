@@ -1,12 +1,20 @@
 /** Failed requests of `chaos traffic`. */
-import { APP_HEADERS, type SandboxXray, type TrafficTarget } from '../../../api';
+import {
+  APP_HEADERS,
+  type RequestFailure,
+  type SandboxXray,
+  type TrafficTarget,
+} from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { nodeNamed } from '../../cluster/find';
+import type { Link } from '../chain';
 import { because, cause, follow, link, probedBy, type Finding } from '../finding';
-import type { Failure, Inquiry } from '../inquiry';
+import type { Failure, Inquiry, Inspected } from '../inquiry';
 import { sandboxesOf, type Request } from '../net/peers';
 import { failedRequest, stoppedAt, stopsOf, type Stopped } from '../net/requests';
+import { overloadOf } from '../overload';
 import { commandLine } from '../recreate';
+import type { Fact } from '../words';
 import { withoutTasks } from './mesh';
 import { managerOf, nodeOutage } from './nodes';
 
@@ -57,7 +65,11 @@ export async function failedTraffic(q: Inquiry, second: number): Promise<Finding
   const { report } = q.model.requests!;
   const target: TrafficTarget = report.targets?.find((each) => each.target.name === failure.target)
     ?.target ?? { name: '', port: report.port };
-  const { port, timeoutUs = TIMEOUT_US, slowUs = 0 } = target;
+  const {
+    port,
+    timeoutUs = (!failure.target && report.timeoutUs) || TIMEOUT_US,
+    slowUs = 0,
+  } = target;
   const node = managerOf(q);
   const command = commandFor(target, node);
   const probe = {
@@ -79,6 +91,9 @@ export async function failedTraffic(q: Inquiry, second: number): Promise<Finding
   const runs = (await Promise.all(q.nodes.map((each) => sandboxesOf(q, each))))
     .flat()
     .filter(({ name, container }) => container && name === where);
+  const isRun = ({ Id }: Inspected) => runs.some(({ container }) => container === Id);
+  const overload = reason === 'timeout' ? await overloadOf(q, at, isRun) : undefined;
+  if (overload?.isCause) return because(symptom, overload);
   const fits = ({ node: on, fact: { stop } }: Stopped) => {
     if (stop.why === 'unanswered')
       return reason === 'timeout' && stop.peer === nodeNamed(q.model, where)?.address;
@@ -108,12 +123,23 @@ export async function failedTraffic(q: Inquiry, second: number): Promise<Finding
     return because(symptom, await withoutTasks(request, service));
   const upstream = reason === 'timeout' && (await abandonedCall(q, runs, at));
   if (upstream) return follow([symptom], 'and', await failedRequest(q, upstream));
+  if (overload) return because(symptom, overload);
+  return withoutEvidence(q, failure, symptom, runs);
+}
+
+/** A failure on which the network has nothing to say: the server stopped, or its node did. */
+async function withoutEvidence(
+  q: Inquiry,
+  { at, reason, where }: RequestFailure,
+  symptom: Link<Fact>,
+  runs: readonly SandboxXray[],
+): Promise<Finding> {
   const ended =
     reason === 'reset' && runs.find(({ until = Infinity }) => Math.abs(until - at) < SECOND_US);
   if (!ended) return because(symptom, nodeOutage(q, where));
   const cut = link(
     { kind: 'stopped-mid-request', task: where },
-    node,
+    managerOf(q),
     'docker events --since 5m --until 0s',
   );
   const exit = await q.explain({ type: 'container', name: ended.container });

@@ -1,6 +1,6 @@
 /** The caption of a what-if: what happens to the two sides and, at the end, how each one did. */
 import { rich } from '../../kit/language';
-import { t, translated } from '../../../i18n';
+import { formatNumber, t, translated } from '../../../i18n';
 import { damageOf, secondsWithoutLeader, type timelineOf } from '../../../labs/texts';
 import type { Fork } from '../../../model';
 import { shorten } from '../../kit/measure-text';
@@ -16,6 +16,15 @@ interface Props {
 }
 
 const MAX_LENGTH = 150;
+/** A smaller difference between two times to answer isn't worth a sentence. */
+const NOTICEABLE_US = 100_000;
+
+function timeText(forks: readonly Fork[]): string | undefined {
+  const [a, b] = forks.map(({ time }) => time?.p95Us);
+  if (a === undefined || b === undefined || Math.abs(a - b) < NOTICEABLE_US) return undefined;
+  const [first, second] = [a, b].map((us) => formatNumber(Math.ceil(us / 10_000) / 100));
+  return t`95% of the answers came within ${first} s and ${second} s.`;
+}
 
 export function Outcome({ timeline: { actions, from }, fault, forks, isSimulating }: Props) {
   const shown = actions.filter(({ node, text }) => node !== '' || !/^(traffic\b|$)/.test(text));
@@ -33,6 +42,7 @@ export function Outcome({ timeline: { actions, from }, fault, forks, isSimulatin
   // Containers outlive their leader, so a change to the managers may show only in this number.
   const [before, after] = forks?.map(({ frames }) => secondsWithoutLeader(frames)) ?? [];
   const isLeaderNews = before !== after && (before !== first?.value || after !== second?.value);
+  const timeNews = forks && timeText(forks);
   return (
     <div className="what-if-caption">
       {faults.length > 0 &&
@@ -46,6 +56,7 @@ export function Outcome({ timeline: { actions, from }, fault, forks, isSimulatin
         {first &&
           second?.unit === first.unit &&
           t`${translated(first.unit)}: ${first.value} without the change, ${second.value} with it.`}
+        {timeNews && ` ${timeNews}`}
         {isLeaderNews && ` ${t`Seconds without a leader: ${before} and ${after}.`}`}
       </p>
     </div>

@@ -1,9 +1,9 @@
 /** The load of a node's containers, derived from their cgroups' meters and limits. Reading it changes nothing. */
-import { LOAD_SECONDS } from '../../api';
-import type { ContainerLoad, LoadLimit, LoadScreen, RequestLoad } from '../../api';
-import { SECOND_US } from '../../lib/base';
-import { CPU_PERIOD_US, type Cgroup, type MeteredSecond } from '../../linux/kernel';
-import type { System } from './system';
+import { LOAD_SECONDS, isOverloaded, recordEvidence } from '../../../api';
+import type { ContainerLoad, LoadLimit, LoadScreen, RequestLoad } from '../../../api';
+import { SECOND_US } from '../../../lib/base';
+import { CPU_PERIOD_US, type Cgroup, type MeteredSecond } from '../../../linux/kernel';
+import type { EngineCore } from '../core';
 
 /** A limit counts as reached from this fraction on. */
 const FULL = 0.93;
@@ -13,6 +13,8 @@ const STALLED = 0.15;
 const IDLE_CPUS = 0.02;
 /** A queue is at least two requests, and as many as the server finishes in this time. */
 const QUEUE_SECONDS = 0.25;
+
+const RECORD_EVERY_US = 5 * SECOND_US;
 
 type Seconds = readonly MeteredSecond[];
 
@@ -26,18 +28,16 @@ const quotaOf = ({ limits: { cpuQuotaUs, cpuPeriodUs = CPU_PERIOD_US } }: Cgroup
   cpuQuotaUs ? cpuQuotaUs / cpuPeriodUs : Infinity;
 const cpusetSize = ({ cpuMask }: Cgroup) => cpuMask?.toString(2).replaceAll('0', '').length;
 
-export function loadOf({ daemon, disk, runtime: { now } }: System): LoadScreen {
-  const active = [...(daemon?.engine.core.disk.containers.values() ?? [])].flatMap(
-    ({ id, running }) => {
-      const meter = running?.cgroup.meter;
-      if (!meter || meter.isIdle(now)) return [];
-      const history = meter.read(now);
-      return [{ id, cgroup: running.cgroup, history, recent: history.slice(-LOAD_SECONDS) }];
-    },
-  );
+export function loadOf({ disk, kernel, runtime: { now } }: EngineCore): LoadScreen {
+  const active = [...disk.containers.values()].flatMap(({ id, running }) => {
+    const meter = running?.cgroup.meter;
+    if (!meter || meter.isIdle(now)) return [];
+    const history = meter.read(now);
+    return [{ id, cgroup: running.cgroup, history, recent: history.slice(-LOAD_SECONDS) }];
+  });
   const busy = active.filter(({ recent }) => cpusOf(recent) >= STALLED);
   const node = {
-    cpus: disk.config.cpus,
+    cpus: kernel.cpus,
     mostShares: Math.max(0, ...busy.map(({ cgroup }) => cgroup.cpuShares)),
   };
   const loads = active.flatMap(({ id, cgroup, history, recent }) => {
@@ -61,6 +61,30 @@ export function loadOf({ daemon, disk, runtime: { now } }: System): LoadScreen {
   });
   const containers = Object.fromEntries(loads);
   return loads.length > 0 ? { containers, second: Math.floor(now / SECOND_US) } : { containers };
+}
+
+/** Keeps the node's load as evidence while a container is overloaded, so that it can be explained later. */
+export class OverloadRecorder {
+  private nextAt = 0;
+
+  constructor(
+    private readonly core: EngineCore,
+    private readonly container: string,
+  ) {}
+
+  noteWait(): void {
+    const { core, container } = this;
+    const { now } = core.runtime;
+    if (now < this.nextAt) return;
+    const all = Object.entries(loadOf(core).containers);
+    const own = all.find(([id, load]) => id === container && isOverloaded(load));
+    this.nextAt = now + (own?.[1].limit ? RECORD_EVERY_US : SECOND_US);
+    if (!own) return;
+    const busiest = all.sort(([, a], [, b]) => b.cpus - a.cpus).slice(0, 2);
+    const loads = Object.fromEntries([own, ...busiest]);
+    const caller = core.disk.containers.get(container)?.running?.cgroup.meter?.caller;
+    recordEvidence(core.runtime, { kind: 'overloaded', loads, caller }, { container });
+  }
 }
 
 function limitOf(

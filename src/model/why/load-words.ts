@@ -1,0 +1,47 @@
+/** The sentences about overload. */
+import { form, formatNumber, plural, t } from '../../i18n';
+import type { FactsOf, Values } from './net/values';
+
+type Overload = Values<'name', 'tasks' | 'arriving' | 'answered' | 'wasted'>;
+
+function overloadText({ name, tasks, arriving, answered, wasted }: Overload): string {
+  const figures =
+    tasks > 1
+      ? t`${tasks} tasks of \`${name}\` are running, but overloaded. They get ${arriving} requests per second, and answer ${answered}.`
+      : plural(
+          arriving,
+          form`\`${name}\` is running, but overloaded. It gets ${arriving} request per second, and answers ${answered}.`,
+          form`\`${name}\` is running, but overloaded. It gets ${arriving} requests per second, and answers ${answered}.`,
+        );
+  if (wasted === 0) return figures;
+  const late = plural(
+    wasted,
+    form`Another ${wasted} per second finishes too late, after its client has given up.`,
+    form`Another ${wasted} per second finish too late, after their clients have given up.`,
+  );
+  return `${figures} ${late}`;
+}
+
+export const LOAD_WORDS = {
+  overloaded: overloadText,
+  'probe-queued': (f: Values<'name', 'waiting'>) =>
+    t`\`${f.name}\` was busy, not broken. The check had to wait, along with ${f.waiting} requests.`,
+  'waits-for-backend': (f: Values<'name' | 'backend'>) =>
+    t`Requests pile up in \`${f.name}\` while it waits for \`${f.backend}\`.`,
+  'clients-retry': (f: Values<never, 'rate' | 'attempts'>) =>
+    t`The clients retry. That raises the requests per second from ${f.rate} to ${f.attempts}.`,
+  'cpu-quota-reached': (f: Values<'name', 'cpus'>) =>
+    t`\`${f.name}\` is at its CPU limit of ${formatNumber(f.cpus)}.`,
+  'cpuset-full': (f: Values<'name'>) =>
+    t`\`${f.name}\` is confined to a cpuset, whose CPUs are fully used.`,
+  'node-cpus-full': (f: Values<'node'>) => t`All CPUs of \`${f.node}\` are in use.`,
+  'few-cpu-shares': (f: Values<'name' | 'node'>) =>
+    t`All CPUs of \`${f.node}\` are in use, and \`${f.name}\` has fewer CPU shares than another busy container.`,
+  'noisy-neighbor': (f: Values<'name' | 'node', 'percent'>) =>
+    t`\`${f.name}\` also runs on \`${f.node}\`, and uses ${f.percent}% CPU.`,
+  'single-thread': (f: Values<'name'>) =>
+    t`\`${f.name}\` keeps one CPU busy with a single thread, so the node's other CPUs don't help.`,
+  'too-few-workers': (f: Values<'name'>) =>
+    t`\`${f.name}\` has CPU time to spare. It works on too few requests at once, or waits for something else.`,
+};
+export type LoadFact = FactsOf<typeof LOAD_WORDS>;
