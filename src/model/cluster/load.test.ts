@@ -74,6 +74,15 @@ test.each([
   expect(after(4).hog).toMatchObject({ limit, busy: 1, isShortOfCpu: true });
 });
 
+test('a container that keeps up has no limit, although it sometimes waits for a CPU', () => {
+  const cluster = idle.clone();
+  must(cluster, 'node1', 'docker update --cpus 2 shop; docker run -d progrium/stress --cpu 2');
+  must(cluster, 'node1', 'docker run -d progrium/stress --cpu 2');
+  const { shop } = follow(cluster)(4, 'traffic 80 8');
+  expect(shop.busy).toBeGreaterThan(shop.cpus + 0.15);
+  expect(shop.limit).toBeUndefined();
+});
+
 test('a hung container has a queue, but no limit', () => {
   const { shop, behind } = follow(idle.clone())(4, 'hang shop on node1', 'traffic 80 3');
   expect(shop).toMatchObject({ busy: 0, requests: { answered: 0, isBehind: true } });

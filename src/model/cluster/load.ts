@@ -43,12 +43,12 @@ export function loadOf(
     namesWith((load) => load.isShortOfCpu || load.requests?.isBehind),
     [requests?.rate ? -Infinity : now - STRAINED_US, now],
   );
-  // A hung container has a queue too, but it doesn't lack capacity.
-  const behind = remember(
-    memory?.behind,
-    namesWith((load, name) => load.requests?.isBehind && (load.limit || memory?.behind.has(name))),
-    [now - BEHIND_US, now],
-  );
+  // A hung container has a queue too, but it doesn't lack capacity. Catching up takes more than one short queue.
+  const isBehind = ({ requests: own, limit }: ContainerLoad, name: string) =>
+    memory?.behind.has(name)
+      ? own?.isBehind || (limit && (own?.waiting ?? 0) > 2)
+      : own?.isBehind && limit;
+  const behind = remember(memory?.behind, namesWith(isBehind), [now - BEHIND_US, now]);
   const facts = share(before, {
     isMeasured: nodes.some(({ name }) => screens[name]?.load),
     containers: Object.fromEntries(

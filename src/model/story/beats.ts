@@ -29,7 +29,11 @@ const IMPLIED_BY: Partial<Record<StoryFact['kind'], readonly StoryFact['kind'][]
 const inOrder = (a: ClusterEvent, b: ClusterEvent) => a.at - b.at || rankOf(a) - rankOf(b);
 
 export function beatsOf(source: StorySource): Beat[] {
-  const events = withCommandEvents(source, eventsAfter(source)).sort(inOrder);
+  // A recovery that didn't last would contradict the outcome.
+  const isUndone = ({ fact, names }: ClusterEvent) =>
+    fact.kind === 'catches-up' && source.model.load.behind.some(({ name }) => name === names[0]);
+  const own = eventsAfter(source).filter((event) => !isUndone(event));
+  const events = withCommandEvents(source, own).sort(inOrder);
   const told = [
     ...groupBy(withoutImplied(withPace(events).sort(inOrder)), groupKey(events)).values(),
   ].map(beatOf);

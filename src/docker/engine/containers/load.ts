@@ -95,7 +95,10 @@ function limitOf(
   const cpus = cpusOf(seconds);
   if (cpus >= FULL * quotaOf(cgroup)) return 'quota';
   const allowed = cpusetSize(cgroup) ?? node.cpus;
-  if (stalledOf(seconds) < STALLED && cpus < FULL * allowed)
+  const stalled = stalledOf(seconds);
+  // A container that is idle part of the time gets all that it needs, only later.
+  if (cpus + stalled < FULL) return undefined;
+  if (stalled < STALLED && cpus < FULL * allowed)
     return cpus >= FULL && cpus * FULL <= 1 ? 'thread' : undefined;
   if (cgroup.cpuShares < node.mostShares && cpus < FULL * allowed) return 'weight';
   return allowed < node.cpus ? 'cpuset' : 'node';

@@ -81,7 +81,7 @@ export function LoadedTask({ task: { name, owner, load }, cell, isLit }: TaskPro
           {label}
         </Label>
         <Label x={left + room} y={nameY} size={SIZE} anchor="end" tone="quiet">
-          {firstWithin(beside, words.answerTexts(load))}
+          {firstWithin(beside, words.workTexts(load))}
         </Label>
         {isFull && (
           <Label

@@ -24,7 +24,7 @@ import { containerActions } from '../menu/container-actions';
 import type { Card } from './crowd';
 import { effectText, stateText } from './host-words';
 import { styleOf, type Context } from './Objects';
-import { GAUGE, METRICS, effectWidth, hasGauge, isLarge, isSmall } from './sizes';
+import { METRICS, effectWidth, gaugeOf, isLarge, isSmall } from './sizes';
 
 const Gauge = lazyPart(() => import('../load/Gauge').then((m) => m.Gauge));
 
@@ -79,7 +79,7 @@ export function ContainerCard({ context, card }: Props) {
     title: label,
     style: { '--image': image && !isGone ? imageColor(image) : undefined } as CSSProperties,
     'aria-label': label,
-    'aria-describedby': hasGauge(card, layout.detail) ? `load-${card.id}` : undefined,
+    'aria-describedby': gaugeOf(card, layout.detail) ? `load-${card.id}` : undefined,
     'data-tone': isGone && !isOneOff(card) ? 'stopped' : tone,
     'data-one-off': isOneOff(card) || undefined,
     'data-state': isGone ? undefined : state.kind,
@@ -162,9 +162,9 @@ function Face({ context: { layout, isPlain }, card }: Props) {
     </em>
   );
   const hasPort = isLarge(detail) && !isGone && codeWidth(`${image} ${exposed}`, text) <= room;
-  const isGauged = hasGauge(card, detail);
-  const beside = hasProblem(card) ? 0 : room - textWidth(title, METRICS[detail].title) - 8;
-  const hasLayer = isLarge(detail) && !isGauged && imageId !== undefined && !isGone && !card.pile;
+  const gauge = gaugeOf(card, detail);
+  const beside = hasProblem(card) ? 0 : room - textWidth(title, METRICS[detail].title) - 20;
+  const hasLayer = isLarge(detail) && !gauge && imageId !== undefined && !isGone && !card.pile;
   const dot = <i className="host-dot" />;
   return (
     <>
@@ -191,12 +191,12 @@ function Face({ context: { layout, isPlain }, card }: Props) {
         <span key={i} className="host-line">{`${note} `}</span>
       ))}
       <SettingLines settings={card.settings} />
-      {isGauged && (
+      {gauge && (
         <Gauge
           id={card.id}
           owner={ownerOf(card)}
           width={room}
-          queueHeight={GAUGE.queue}
+          queueHeight={gauge.queue}
           beside={beside}
           hasCaption
         />

@@ -54,12 +54,15 @@ const MAX_SETTING_WIDTH = 260;
 /** The room of the writable layer, which a removed container no longer has. */
 const WRITABLE_HEIGHT = 24;
 
-/** A gauge's least width, and the heights of its queue and of the whole. They match load.css. */
-export const GAUGE = { width: 170, queue: 18, height: 46 };
+/** The height of a gauge's bar and caption, which matches load.css. */
+const GAUGE_HEIGHT = 28;
 
-/** A pile stands for containers with different loads, and a chip has no room. */
-export const hasGauge = ({ hasLoad, pile }: Card, detail: Detail): boolean =>
-  hasLoad === true && !pile && detail !== 'chip';
+/** A gauge's least width and the height of its queue. A pile has none, because its containers' loads differ. */
+export function gaugeOf({ hasLoad, pile }: Card, detail: Detail) {
+  if (!hasLoad || pile) return undefined;
+  if (isSmall(detail)) return { width: 110, queue: 0 };
+  return { width: 170, queue: isLarge(detail) ? 32 : 18 };
+}
 
 /** Only a name can make a state too long. */
 const shortState = (state: Card['state']) =>
@@ -118,6 +121,7 @@ export function faceOf(card: Card, detail: Detail, listsNeeds: boolean): Face {
   const hasReason = !isSmall(detail) && (!isRemoved(card) || isOneOff(card));
   const reason = hasReason ? (card.reason ?? '') : '';
   const settings = linesOf(card.settings);
+  const gauge = gaugeOf(card, detail);
   const titleWidth =
     textWidth(title, metrics.title) + (hasProblem(card) ? whyWidth() - padding + 4 : 0);
   const inner = Math.max(
@@ -125,7 +129,7 @@ export function faceOf(card: Card, detail: Detail, listsNeeds: boolean): Face {
     titleWidth + (detail === 'chip' ? DOT_WIDTH : 0),
     textWidth(state, text) + (detail === 'chip' ? 0 : DOT_WIDTH),
     codeWidth(image, text),
-    hasGauge(card, detail) ? GAUGE.width : 0,
+    gauge?.width ?? 0,
     Math.min(210, textWidth(reason)),
     Math.min(
       210,
@@ -146,8 +150,8 @@ export function faceOf(card: Card, detail: Detail, listsNeeds: boolean): Face {
       metrics.height +
       NOTE_HEIGHT * extra.length +
       SETTING_HEIGHT * settings.length +
-      (hasGauge(card, detail) ? GAUGE.height : 0) -
-      ((isOneOff(card) || hasGauge(card, detail)) && isLarge(detail) ? WRITABLE_HEIGHT : 0),
+      (gauge ? GAUGE_HEIGHT + gauge.queue : 0) -
+      ((isOneOff(card) || gauge) && isLarge(detail) ? WRITABLE_HEIGHT : 0),
   };
 }
 

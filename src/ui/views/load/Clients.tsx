@@ -82,7 +82,7 @@ export function Retries() {
 }
 
 /** The first service that has fallen behind. */
-export function Shortfall({ isWide }: { readonly isWide: boolean }) {
+export function Shortfall() {
   const behind = useModel(({ load, services }) =>
     load.behind.find(({ name }) => services.some((service) => service.name === name)),
   );
@@ -90,7 +90,7 @@ export function Shortfall({ isWide }: { readonly isWide: boolean }) {
   const [name, rate] = [shorten(behind.name, 16), Math.round(behind.answered)];
   return (
     <span className="clients-shortfall" data-short={behind.answered < 0.9 * behind.arriving}>
-      {isWide && <strong>{t`${name} answers ${rate}`}</strong>}
+      <strong>{t`${name} answers ${rate}`}</strong>
       <WhyButton subject={{ type: 'service', name: behind.name }} />
     </span>
   );

@@ -3,7 +3,7 @@ import type { ContainerLoad } from '../../../api';
 import { IDLE } from '../../../model/cluster/load';
 import { textWidth } from '../../kit/measure-text';
 import { useModel } from '../../state/cluster-store';
-import { answerTexts, cpuTexts, gaveUpText, loadText, queueOf, waitText } from './load-words';
+import { workTexts, cpuTexts, gaveUpText, loadText, queueOf, waitText } from './load-words';
 import { queuePaths } from './shapes';
 import './load.css';
 
@@ -13,7 +13,7 @@ export interface GaugeProps {
   /** The name of its service or, without one, its own. */
   readonly owner: string;
   readonly width: number;
-  /** The room for the queue. */
+  /** The room for the queue. With too little, its length is shown beside the name. */
   readonly queueHeight: number;
   /** The room for the rate of answers, beside the name. */
   readonly beside: number;
@@ -22,6 +22,7 @@ export interface GaugeProps {
 }
 
 const LINE = 16;
+const MIN_QUEUE = 10;
 
 const firstWithin = (width: number, texts: readonly string[]) =>
   texts.find((text) => textWidth(text) <= width);
@@ -29,13 +30,17 @@ const firstWithin = (width: number, texts: readonly string[]) =>
 /** The gauge selects its own facts, so that their frequent changes redraw nothing else. */
 export function Gauge({ id, owner, width, queueHeight, beside, hasCaption }: GaugeProps) {
   const load = useModel((model) => model.load.containers[id] ?? IDLE);
+  const hasQueue = queueHeight >= MIN_QUEUE;
+  const queue = hasQueue ? undefined : queueOf(load);
   return (
     <div className="load-gauge" data-limit={load.limit}>
       <div id={`load-${id}`} hidden>
         {loadText(load)}
       </div>
-      <Queue load={load} width={width} height={queueHeight} />
-      <div className="load-rate">{firstWithin(beside, answerTexts(load))}</div>
+      {hasQueue && <Queue load={load} width={width} height={queueHeight} />}
+      <div className="load-rate" data-queue={queue !== undefined}>
+        {firstWithin(beside, queue ? [waitText(queue), String(queue.waiting)] : workTexts(load))}
+      </div>
       <div className="load-bar" data-object={`load:${owner}`}>
         <div style={{ scale: `${load.busy} 1` }} />
       </div>

@@ -4,6 +4,8 @@ import { form, formatNumber, plural, t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import type { AnswerTimes } from '../../../model/cluster/answer-times';
 
+const SLOW_US = SECOND_US / 2;
+
 const LIMITS: Readonly<Record<LoadLimit, (quota: string) => string[]>> = {
   quota: (quota) => [t`at its CPU limit of ${quota}`, t`at its CPU limit`, t`at limit`],
   cpuset: () => [t`the CPUs of its cpuset are full`, t`cpuset is full`],
@@ -22,8 +24,10 @@ export function cpuTexts({ busy, limit, quotaCpus }: ContainerLoad): string[] {
   return quotaCpus ? [t`${percent}% of its CPU limit of ${quota}`, ...plain] : plain;
 }
 
-export function answerTexts({ requests }: ContainerLoad): string[] {
-  if (!requests) return [];
+/** The work that it gets done: its answers or, without requests, its CPU use as `docker stats` counts it. */
+export function workTexts({ requests, cpus }: ContainerLoad): string[] {
+  const percent = 5 * Math.round(20 * cpus);
+  if (!requests) return percent > 0 ? [t`${percent}% CPU`] : [];
   const rate = Math.round(requests.answered);
   return [t`answers ${rate} per second`, t`answers ${rate}/s`, t`${rate}/s`];
 }
@@ -44,7 +48,7 @@ export function loadText(load: ContainerLoad): string {
   const { waiting, abandoned } = queue ?? {};
   return [
     cpuTexts(load)[0],
-    answerTexts(load)[0],
+    workTexts(load)[0],
     queue && t`requests waiting: ${waiting}`,
     abandoned && t`of those, clients that gave up: ${abandoned}`,
   ]
@@ -64,7 +68,10 @@ export function latestTime({ seconds, timeoutUs }: AnswerTimes) {
   const us = seconds.at(-1)?.us;
   if (us === undefined) return { text: '–', tone: 'quiet' };
   if (us >= timeoutUs) return { text: t`over ${secondsText(timeoutUs)}`, tone: 'broken' };
-  return { text: secondsText(us), tone: 4 * us > timeoutUs ? 'pending' : 'good' };
+  return {
+    text: secondsText(us),
+    tone: us > Math.min(SLOW_US, timeoutUs / 4) ? 'pending' : 'good',
+  };
 }
 
 export function retriesText({ seconds }: AnswerTimes): string {

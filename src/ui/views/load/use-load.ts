@@ -16,8 +16,8 @@ export const ownerOf = ({ kind, name }: Named): string =>
 /** Whether the clients' bar and the request chart are about load. Real engines have those too. */
 export function useIsAboutLoad(): boolean {
   const isStrained = useModel(({ load }) => load.strained.length > 0);
-  const [isAllowed, isAsked] = [useHelp('settings'), useIsAsked()];
-  return isAllowed && (isAsked || isStrained);
+  const [isAllowed, isAsked] = [useHelp('reasons'), useIsAsked()];
+  return isAsked || (isAllowed && isStrained);
 }
 
 /** A test for the tasks and containers that show their load. Undefined if none does. */

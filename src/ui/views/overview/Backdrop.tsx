@@ -91,6 +91,7 @@ function Mesh({ scene: { nodes, services }, grid, rate }: MeshProps) {
   const hasSlider = (useOffer() === undefined || hasLoad) && rate > 0;
   const width = grid.mesh.width - (hasLoad ? LOAD_WIDTH : hasSlider ? LOAD_WIDTH / 2 : 0);
   const isWide = width > 560;
+  const isNarrow = grid.mesh.width < 640;
   const room =
     width - Math.max(250, textWidth(t`Clients` + t`routing mesh`) + 120) - (isWide ? 110 : 0);
   const widths = all.map(({ port, label }) => textWidth(`:${port}${isWide ? label : ''}`) + 60);
@@ -106,11 +107,11 @@ function Mesh({ scene: { nodes, services }, grid, rate }: MeshProps) {
       aria-label={t`Routing mesh`}
     >
       <span className="mesh-clients">
-        <Users size={13} aria-hidden /> <b>{t`Clients`}</b>{' '}
+        <Users size={13} aria-hidden /> {!(hasLoad && isNarrow) && <b>{t`Clients`}</b>}{' '}
         {hasSlider && <RateSlider rate={rate} />}
         {rate > 0 && t`${rate} req/s`} {hasLoad && <Retries />}
       </span>
-      {hasLoad && <Shortfall isWide={grid.mesh.width > 560} />}
+      {hasLoad && !isNarrow && <Shortfall />}
       {all.length > 0 && (!hasSlider || width > 300) && <span>{t`routing mesh`}</span>}
       {entry !== undefined &&
         shown.map(({ port, label }) => (

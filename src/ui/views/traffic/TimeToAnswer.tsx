@@ -3,7 +3,10 @@ import type { RequestReport } from '../../../api';
 import { t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { answerTimesOf } from '../../../model/cluster/answer-times';
+import { useModel } from '../../state/cluster-store';
+import { usePage } from '../../state/page-store';
 import type { TimeRange } from '../../state/time-range';
+import { RateSlider } from '../load/Clients';
 import { latestTime, secondsText } from '../load/load-words';
 import { timePaths } from '../load/shapes';
 
@@ -17,6 +20,10 @@ const HEIGHT = 100;
 
 export function TimeToAnswer({ report, range: { from, to } }: Props) {
   const times = answerTimesOf(report);
+  const { rate } = report;
+  // One node from inside has no clients' bar.
+  const isInside = usePage((s) => s.openNode !== undefined);
+  const hasClients = useModel(({ nodes }) => rate > 0 && (isInside || nodes.length === 1));
   if (!times) return null;
   const seconds = times.seconds.filter(({ second }) => second * SECOND_US >= from);
   const xOf = (second: number) => WIDTH * Math.min(1, (second * SECOND_US - from) / (to - from));
@@ -24,9 +31,16 @@ export function TimeToAnswer({ report, range: { from, to } }: Props) {
   const { text, tone } = latestTime(times);
   return (
     <>
-      <p className="traffic-time" title={t`The 95th percentile of the latest second's requests`}>
-        {t`Time to answer`} <strong data-tone={tone}>{text}</strong>
-      </p>
+      <div className="traffic-time">
+        {hasClients && (
+          <p className="traffic-clients">
+            <b>{t`Clients`}</b> <RateSlider rate={rate} /> {t`${rate} req/s`}
+          </p>
+        )}
+        <p title={t`The 95th percentile of the latest second's requests`}>
+          {t`Time to answer`} <strong data-tone={tone}>{text}</strong>
+        </p>
+      </div>
       <div className="traffic-times">
         <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden>
           <path className="time-retries" d={retries} />
