@@ -28,5 +28,5 @@ test.each([
       expect(touched).toEqual([a]);
     }
   }
-  expect(loadTiles(tilesOf(40), { x: 0, y: 0, width, height })).toBeUndefined();
+  expect(loadTiles(tilesOf(50), { x: 0, y: 0, width, height })).toBeUndefined();
 });

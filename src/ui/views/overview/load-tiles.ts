@@ -8,8 +8,8 @@ import type { Rect } from './layout';
 const SHAPES = [
   { detail: 'load', height: 80, least: 130, queue: 34, pad: 10, namePx: 16 },
   { detail: 'small-load', height: 54, least: 80, queue: 20, pad: 6, namePx: 12 },
-  { detail: 'flat-load', height: 28, least: 60, queue: 16, pad: 6, namePx: 12 },
-  { detail: 'flat-load', height: 23, least: 60, queue: 2, pad: 6, namePx: 12 },
+  { detail: 'flat-load', height: 28, least: 90, queue: 16, pad: 6, namePx: 12 },
+  { detail: 'flat-load', height: 23, least: 90, queue: 2, pad: 6, namePx: 12 },
 ] as const;
 const GAP = 6;
 const MAX_WIDTH = 400;
