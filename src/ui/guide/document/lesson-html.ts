@@ -19,7 +19,7 @@ export interface Surroundings {
   readonly say?: (text: string) => string;
 }
 
-export type ProsePiece =
+type ProsePiece =
   | { readonly kind: 'html'; readonly html: string }
   /** The label is HTML. */
   | { readonly kind: 'open'; readonly box: BoxKind; readonly label: string }
