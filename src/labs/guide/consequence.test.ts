@@ -70,6 +70,11 @@ test('a claim that holds is graded, whichever client showed it', async () => {
   expect([verdicts(learner), await learner.advice()]).toEqual([['wrong'], undefined]);
 });
 
+test('a command that follows a builtin at the same instant opens its card', async () => {
+  const lab = labOf('true', [block('run', 'export A=1'), block('run', 'docker ps')].join('So.\n'));
+  expect((await after(lab, 1, 'export A=1', 'docker ps')).hold).toBeUndefined();
+});
+
 test('a slip in an exercise isn’t blamed on another object’s setting', async () => {
   const lab = labOf(
     'true',

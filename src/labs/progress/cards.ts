@@ -117,7 +117,8 @@ export function followCards(
       if (part.kind !== 'command' || part.command.isTemplate) return [];
       const attempt = attemptAt(part.command, {
         commands,
-        after,
+        // A shell's builtin takes no time, so the next line may start at the same instant.
+        after: isRepeated(step, i) ? after : after - 1,
         run: next.runs?.[i],
         // Labs of format 1 can't say that a command is meant to fail.
         acceptsFailure: predictions.length > 0 ? isKnown : isSolved && (lab.format ?? 1) < 2,
@@ -146,6 +147,12 @@ export function followCards(
     next = nextCard(next);
   }
   return next;
+}
+
+/** Whether the step has the same command further up. */
+function isRepeated({ parts }: LabStep, at: number): boolean {
+  const texts = parts.map((part) => (part.kind === 'command' ? part.command.text : ''));
+  return texts.slice(0, at).some((text) => isSameCommand(text, texts[at]!));
 }
 
 /** A card's last command must run again if it came before the others, or if a repair has voided its result. */
