@@ -1,4 +1,7 @@
-/** The load of containers, as their node's kernel measures it. Real engines and earlier simulator builds have none. */
+/**
+ * The load of containers, as their node's kernel measures it. Real engines and earlier simulator builds have
+ * none.
+ */
 
 /** Rates are averages over this many whole seconds. */
 export const LOAD_SECONDS = 2;

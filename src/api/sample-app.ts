@@ -1,7 +1,7 @@
 /**
  * The program of the image `lab/shop`, which the lessons about load use. The simulated Docker Hub and real mode
- * build the image from this one source. The loop reads its own CPU time, so a request costs the same on any computer,
- * and little to simulate (linux/kernel/busy-loops.ts).
+ * build the image from this one source. The loop reads its own CPU time, so a request costs the same on any
+ * computer, and little to simulate (linux/kernel/busy-loops.ts).
  */
 export const SHOP_PROGRAM = `"""A web server that answers one request at a time. Each costs COST_MS of CPU time."""
 import os

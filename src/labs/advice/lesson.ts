@@ -34,7 +34,10 @@ export const actionsIn = ({ facts }: Typed, { view }: Situation): Action[] =>
 const isAkin = (a: Action, b: Action) =>
   a.verb === b.verb || a.terms.some((term) => /^in \w/.test(term) && b.terms.includes(term));
 
-/** Whether an action failed as the wanted one does, perhaps with more flags, or with a program in another image. */
+/**
+ * Whether an action failed as the wanted one does, perhaps with more flags, or with a program in another
+ * image.
+ */
 const failsLike = (given: Action, { verb, failure, terms }: Action) =>
   Boolean(failure) &&
   given.failure === failure &&

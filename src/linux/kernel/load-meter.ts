@@ -1,6 +1,6 @@
 /**
- * A container's CPU time and requests in each of the last few seconds. The meter only counts: it sets no timer, and
- * nothing in a run depends on it.
+ * A container's CPU time and requests in each of the last few seconds. The meter only counts: it sets no timer,
+ * and nothing in a run depends on it.
  */
 import { SECOND_US } from '../../lib/base';
 

@@ -67,12 +67,7 @@ export function CommandBlock({ command, takesOver = false, isAction, onRun }: Pr
       data-action={isAction}
       data-long={command.source !== undefined || text.length > (isOnly ? LONG_ALONE : LONG)}
     >
-      {command.place === 'inside' && (
-        <span className="command-place">{t`Inside the container`}</span>
-      )}
-      {command.place === 'prompt' && (
-        <span className="command-place">{t`At the program’s prompt`}</span>
-      )}
+      <Place command={command} />
       <code data-one-line={!text.includes('\n')}>
         <Words text={text} />
       </code>
@@ -109,6 +104,12 @@ export function CommandBlock({ command, takesOver = false, isAction, onRun }: Pr
       )}
     </div>
   );
+}
+
+function Place({ command: { place } }: Pick<Props, 'command'>) {
+  if (place !== 'inside' && place !== 'prompt') return null;
+  const text = place === 'inside' ? t`Inside the container` : t`At the program’s prompt`;
+  return <span className="command-place">{text}</span>;
 }
 
 interface WriteFirstProps {

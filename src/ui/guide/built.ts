@@ -39,8 +39,8 @@ function nodeBox(node: NodeFacts): PictureBox {
 }
 
 /**
- * One host's containers with their ports, mounts and networks, or a cluster's nodes. Empty if they don't fit a small
- * picture.
+ * One host's containers with their ports, mounts and networks, or a cluster's nodes. Empty if they don't fit a
+ * small picture.
  */
 export function builtRows({ nodes }: ClusterModel): PictureBox[][] {
   if (nodes.length === 1) return hostRows(nodes[0]!).slice(-MAX_ROWS);
