@@ -60,6 +60,7 @@ test('a failure that a step in prose could prevent is undecided, and printed wor
   await expectVerdicts(
     ['unknown', 'docker build .'],
     ['unknown', 'docker service ls'],
+    ['unknown', 'eval $(no-such-tool env)'],
     ['unknown', 'git clone https://github.com/teacher/shop'],
     ['unknown', 'docker rm $(docker ps -aq)'],
     ['works', 'docker rm old || true'],

@@ -208,8 +208,9 @@ function isAsWritten({ command, facts }: Typed): boolean {
   );
 }
 
-function reasonOf({ facts }: Typed, { verdict, links }: Trouble): Reason | undefined {
-  const error = (facts && failureOf(facts)?.error) ?? '';
+function reasonOf({ facts, answer }: Typed, { verdict, links }: Trouble): Reason | undefined {
+  const lost = facts?.notFound.length ? /^.*not found$/m.exec(answer)?.[0] : undefined;
+  const error = (facts && failureOf(facts)?.error) ?? lost ?? '';
   const plain = stripControls(error);
   const lines = plain.trim().split('\n');
   // An error comes first, unless a progress display was drawn above it.

@@ -6,6 +6,7 @@ import { isDockerLine, lessonCommands } from '../../commands/lesson-words';
 import { shellName } from '../../lab/lab';
 import type { LabText } from '../lab-text';
 import type { Segment } from './commands';
+import { Values } from './directives';
 import { Hosts } from './hosts';
 import { asCode } from './markup';
 import type { CommandsPiece, FilePiece, Piece } from './pieces';
@@ -24,6 +25,9 @@ export class Actions {
   private readonly places: Places;
   private readonly workplace: Workplace;
   private readonly names: ReadonlySet<string>;
+  private readonly values = new Values();
+  /** The page's blocks with the author's values filled in. */
+  private filled = new Map<Piece, Piece>();
   private plan = new Map<Segment, Placed[]>();
   private readonly podmanNodes = new Set<string>();
   private isLoggedIn = false;
@@ -41,18 +45,20 @@ export class Actions {
 
   /** A command's place can depend on what comes after it, so a page is read before it is written. */
   startPage(pieces: readonly Piece[]): void {
-    this.plan = this.places.plan(pieces);
+    this.filled = new Map(pieces.map((piece) => [piece, this.withValues(piece)]));
+    this.plan = this.places.plan([...this.filled.values()]);
   }
 
   read(prose: string): void {
     this.workplace.read(prose);
   }
 
-  take(piece: FilePiece | CommandsPiece, sourceAt: (line: number) => string): void {
+  take(written: FilePiece | CommandsPiece, sourceAt: (line: number) => string): void {
+    const piece = this.filled.get(written) as typeof written;
     this.hasAny = true;
     if (piece.kind === 'file') {
       const head = `file ${piece.said?.node ?? 'node1'} ${this.workplace.pathOfFile(piece)}`;
-      return this.lab.block(head, this.places.withValues(piece.text), sourceAt(piece.line));
+      return this.lab.block(head, piece.text, sourceAt(piece.line));
     }
     for (const segment of piece.segments) {
       const source = sourceAt(piece.line + segment.at);
@@ -75,6 +81,16 @@ export class Actions {
         '**Adapted:** the commands use the node names, addresses and join tokens of this cluster.',
       );
     return hosts.count;
+  }
+
+  private withValues(piece: Piece): Piece {
+    if (piece.kind !== 'file' && piece.kind !== 'commands') return piece;
+    const fill = (text: string) => this.values.fill(text, piece.said);
+    if (piece.kind === 'file') return { ...piece, text: fill(piece.text) };
+    const segments = piece.segments.map((each) =>
+      each.isCommand ? { ...each, text: fill(each.text) } : each,
+    );
+    return { ...piece, segments };
   }
 
   private takeCommand(written: Placed, source: string, fails = false): void {

@@ -71,7 +71,7 @@ const SENTENCE_MAX = 500;
 
 /** Adds the cues of a piece of prose. A later sentence overrides an earlier one. */
 export function readCues(markdown: string, cues: Cues): void {
-  const paragraphs = markdown.replace(/^[ >]*(`{3,}|~{3,})[^]*?^[ >]*\1|^ {4,}\S+ {3}.*/gm, '');
+  const paragraphs = markdown.replace(/^[ >]*(```|~~~)[^]*?^[ >]*\1|^ {4,}\S+ {3}.*/gm, '');
   for (const paragraph of paragraphs.split(/\n\s*\n|\n(?= *(?:[-*]|\d+\.) )/)) {
     // "In the container, ..." introduces only the block right below it.
     if (cues.side === 'inside' && paragraph.trim() !== '') cues.side = undefined;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { importLab, type LessonHome } from '..';
+import { RandomStream } from '../../../lib/base';
 import { parseLab } from '../../format/read-lab';
 import { shellName, type LabCommand } from '../../lab/lab';
 import { isNested, openersOf } from '../../lab/place';
@@ -169,8 +170,13 @@ test.each([
   [['Text.', '<!-- drydock: skipp -->', '$ls'], 'a.md:3: unknown comment "drydock: skipp"'],
   [['$ls', '<!-- drydock: skip -->'], 'a.md:5: this comment needs a command'],
   [['<!-- drydock: fails -->', '```json\n{}\n```'], 'a.md:4: the comment above has no command'],
+  [
+    [`<!-- drydock: use a=${'b'.repeat(400)} -->`, `$echo ${'a '.repeat(600)}`],
+    'a.md:1: "use" can',
+  ],
+  [['Text <!-- drydock: skip, and more', '$ls'], 'a.md:1: unknown comment'],
   [['<!-- drydock: file a, fails -->', '$ls'], 'a.md:1: "file" can only be combined'],
-])('a comment is never ignored: %j', (page, error) => {
+])('a comment is never ignored: case %#', (page, error) => {
   expect(() => labOf(page)).toThrow(error);
 });
 
@@ -216,4 +222,19 @@ test.each(['lessons/page/', 'page'])('a repository is cloned to enter its folder
   const home = { repository: 'github.com/a/shop', folder: 'lessons' };
   const [clone] = commandsOf([`Navigate to the \`${name}\` directory.`, '$cat hello.txt'], home);
   expect(clone!.text).toBe('git clone https://github.com/a/shop && cd /root/shop/lessons/page');
+});
+
+test('any mix of places and comments becomes a lab, and `rm` never follows an open shell to the node', () => {
+  const comments = ['skip', 'run', 'fails', 'on node3', 'terminal 2', 'in container', 'use a=`b'];
+  const others = [OPEN, INIT, JOIN, '$exit', '$/ # id', '$ssh a', '$psql', '## A', 'On node2:'];
+  const pieces = [...others, ...comments.map((text) => `<!-- drydock: ${text} -->`)];
+  for (let seed = 1; seed <= 100; seed++) {
+    const random = new RandomStream(seed, 'places');
+    const some = Array.from(
+      { length: random.below(12) },
+      () => pieces[random.below(pieces.length)]!,
+    );
+    const page = [...some, '$docker ps', OPEN, '$rm -r /a'];
+    expect(commandsOf(page).at(-1), page.join('\n')).toMatchObject({ place: 'inside' });
+  }
 });

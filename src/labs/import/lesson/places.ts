@@ -70,7 +70,6 @@ export class Places {
   /** The node that the prose named last, and the terminal in use on each node. */
   private node = 'node1';
   private readonly slots = new Map<string, number>();
-  private readonly values = new Map<string, string>();
   private createsSwarm: boolean;
   private hasSwarm = false;
   private isLoggedIn = false;
@@ -99,17 +98,6 @@ export class Places {
     return plan;
   }
 
-  /** A text with the values that the author's comments have given so far. */
-  withValues(text: string): string {
-    let filled = text;
-    for (const [word, value] of this.values) {
-      const literal = word.replace(/[^\w\s]/g, '\\$&');
-      const whole = `${/^\w/.test(word) ? '\\b' : ''}${literal}${/\w$/.test(word) ? '\\b' : ''}`;
-      filled = filled.replace(new RegExp(whole, 'g'), () => value);
-    }
-    return filled;
-  }
-
   private entriesOf(pieces: readonly Piece[]): Entry[] {
     const entries: Entry[] = [];
     let cues: Cues = {};
@@ -122,13 +110,12 @@ export class Places {
       if (piece.kind !== 'commands' && piece.kind !== 'file') continue;
       const said = piece.said ?? {};
       if (said.node) this.hosts.nodeIn(said.node);
-      for (const [word, value] of said.values ?? []) this.values.set(word, value);
       if (piece.kind === 'file') continue;
       for (const [i, segment] of piece.segments.entries()) {
         if (!segment.isCommand) continue;
         const next = piece.segments[i + 1];
         const printed = next?.isCommand === false ? next.text : '';
-        const text = this.withValues(segment.text);
+        const { text } = segment;
         entries.push({ segment, text, cues: said.skip ? {} : cues, said, printed, after });
         if (!said.skip) [cues, after] = [{}, undefined];
       }

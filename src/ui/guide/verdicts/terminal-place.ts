@@ -1,6 +1,6 @@
 /** Compares the prompt in a terminal with the place of a lesson's command. */
 import type { LabCommand } from '../../../labs';
-import { isNested, isOnNode, promptIn } from '../../../labs/verdicts';
+import { isNested, isOnNode, promptAfter, promptIn } from '../../../labs/verdicts';
 import { bringShell } from '../../lesson/run-command';
 import { waitInCluster } from '../../state/cluster-waits';
 
@@ -14,11 +14,15 @@ const MAX_PROMPTS = 3;
 /** Undefined if the command can be typed. A line that is typed ahead would go to whichever prompt comes next. */
 export async function missingFor(command: LabCommand): Promise<Missing | undefined> {
   const session = bringShell(command);
-  if (isOnNode(command)) return promptIn(session) === 'other' ? 'exit' : undefined;
-  if (!isNested(command) && !command.isUnsure) return undefined;
-  await waitInCluster(() => promptIn(session) !== undefined, PATIENCE_MS);
-  const prompt = promptIn(session);
-  return prompt === 'other' ? undefined : prompt === 'node' ? 'prompt' : 'idle';
+  const isOuter = isOnNode(command);
+  if (!isOuter && !isNested(command) && !command.isUnsure) return undefined;
+  const isUndecided = () =>
+    promptIn(session) === undefined && (!isOuter || !!promptAfter(session.lastLine ?? ''));
+  await waitInCluster(() => !isUndecided(), PATIENCE_MS);
+  if (isUndecided()) return 'idle';
+  const isAtOther = promptIn(session) === 'other';
+  if (isOuter) return isAtOther ? 'exit' : undefined;
+  return isAtOther ? undefined : 'prompt';
 }
 
 export async function leavePrompts(command: LabCommand): Promise<void> {
