@@ -1,6 +1,7 @@
 /**
- * Plays every failure demo with five seeds. A condition that a demo step (beat) waits for must be false when
- * the step starts, and become true in time. The step's checks must hold when the demo pauses after it.
+ * Plays every failure demo with five seeds, and those about load with twelve. A condition that a demo step (beat)
+ * waits for must be false when the step starts, and become true in time. The step's checks must hold when the demo
+ * pauses after it.
  */
 import { describe, expect, it } from 'vitest';
 import { playDemo } from '../../bin/labs/verify-demo';
@@ -67,7 +68,9 @@ describe('a built-in demo', () => {
     expect(staleMessages(`gen:stills -- ${demo.name}`, files)).toEqual([]);
   });
 
-  const seeded = [2, 3, 4, 5].flatMap((seed) => DEMOS.map((demo) => ({ ...demo, seed })));
+  const seeded = DEMOS.flatMap((demo) =>
+    Array.from({ length: demo.group === 'Load' ? 11 : 4 }, (_, i) => ({ ...demo, seed: i + 2 })),
+  );
   it.skipIf(IS_GATE).each(seeded)('goes as scripted with seed $seed: $name', (demo) =>
     expectAsScripted(playDemo(demo, {}), demo),
   );

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { versionNamed } from '../../api/versions';
 import { playExperiment } from '../../bin/labs/verify-experiment';
+import { IS_GATE } from '../../testing/sample';
 import { allLabs } from './every-lab';
 import { experimentStep } from '../lab/lab';
 import { parseLab, readLab } from '../format/read-lab';
@@ -26,13 +27,17 @@ const LESSONS: Readonly<Record<string, (left: number[], right: number[]) => bool
     left[1]! > 30 && left[2]! > left[1]! + 30 && Math.max(...right) === 0,
   '08-two-copies': (left, right) => right.every((failed) => failed > 0 && failed < left[0]! / 3),
   '12-rumours': (left, right) => Math.min(...left) === 4 && right[0] === 0 && right[2] === 4,
+  capacity: (left, right) => right[0]! > left[0]! / 2 && right.at(-1)! < left[0]! / 3,
 };
 
 test('every built-in experiment has a lesson', () => {
   expect(labs.map(({ id }) => id).sort()).toEqual(Object.keys(LESSONS).sort());
 });
 
-test.each(labs)('the experiment of $id teaches its lesson', async (lab) => {
+// The demo `overloaded-survivors` shows the gate the same effect as this long experiment.
+const played = labs.filter(({ id }) => !IS_GATE || id !== 'capacity');
+
+test.each(played)('the experiment of $id teaches its lesson', async (lab) => {
   const results = await playExperiment(lab, versionNamed(lab.engine)!);
   const holds = LESSONS[lab.id]!(
     results.map(({ left }) => left),

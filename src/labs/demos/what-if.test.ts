@@ -3,6 +3,7 @@ import { NEWEST_VERSION } from '../../api/versions';
 import { DEMOS, demoNamed } from '../../host';
 import { createHost } from '../../host/create';
 import type { Fork } from '../../model';
+import { IS_GATE } from '../../testing/sample';
 import { Problems } from '../format/problems';
 import { playBoth, playSide } from './play-sides';
 import { damageOf, prepareDemo } from './play-what-if';
@@ -44,6 +45,11 @@ const LESSONS: Readonly<Record<string, (left: Fork, right: Fork) => boolean>> = 
   'container-killed': (left, right) => damage(right) > damage(left) + 10,
   'registry-down': (left, right) => damage(left) > 50 && damage(right) === 0,
   'bad-update': (left, right) => damage(left) > 50 && damage(right) === 0,
+  'too-few-replicas': (left, right) => damage(left) > 50 && damage(right) === 0,
+  'overloaded-survivors': (left, right) => damage(left) > 150 && damage(right) < damage(left) / 3,
+  'retry-storm': (left, right) => damage(left) > 90 && damage(right) < damage(left) / 2,
+  'busy-but-healthy': (left, right) => damage(left) > 20 && damage(right) === 0,
+  'noisy-neighbor': (left, right) => damage(left) > 50 && damage(right) === 0,
 };
 
 test('every built-in what-if has a lesson', () => {
@@ -51,7 +57,10 @@ test('every built-in what-if has a lesson', () => {
   expect(names).toEqual(Object.keys(LESSONS));
 });
 
-test.each(Object.keys(LESSONS))('%s', async (name) => {
+// The what-ifs about load are long, and their demos show the gate the same effects.
+const played = Object.keys(LESSONS).filter((name) => !IS_GATE || demoNamed(name)!.group !== 'Load');
+
+test.each(played)('%s', async (name) => {
   const [left, right] = await play(name);
   expect(LESSONS[name]!(left, right), `${damage(left)} and ${damage(right)}`).toBe(true);
 });

@@ -1,7 +1,9 @@
-/** Benchmarks of busy containers: the simulator's CPU time for each simulated second. */
+/** Benchmarks of busy containers and demos: the simulator's CPU time for each simulated second. */
+import { playDemo } from '../../bin/labs/verify-demo';
 import { InlineCluster } from '../../host/inline';
 import { SECOND_US } from '../../lib/base';
-import { cpuSeconds, effort, type Row } from './row';
+import { DEMOS, type Demo } from '../../sim/loop';
+import { cpuSeconds, effort, IS_QUICK, type Row } from './row';
 
 const LOOPS = [
   `alpine sh -c 'while :; do :; done'`,
@@ -31,6 +33,20 @@ function loopRow(what: string): Row {
   return { what, value: `${cost.toFixed(2)} CPU s per second`, aim: '0.2 or less' };
 }
 
+/** Measures the beats, without the setup. An earlier play loads the code and builds the images. */
+function demoRow(demo: Demo): Row {
+  if (!IS_QUICK) playDemo(demo, {});
+  let start: NodeJS.CpuUsage | undefined;
+  const { beats, failures } = playDemo(demo, {}, { onBeat: () => (start ??= process.cpuUsage()) });
+  const { user, system } = process.cpuUsage(start);
+  if (failures[0]) throw new Error(`${demo.name}: ${failures[0].text}`);
+  const cost = (user + system) / (beats.at(-1)!.to - beats[0]!.to);
+  return { what: demo.name, value: `${cost.toFixed(2)} CPU s per second`, aim: '0.25 or less' };
+}
+
+const LOAD_DEMOS = DEMOS.filter(({ group }) => group === 'Load');
+
 export const LOAD_PARTS = {
+  demos: () => LOAD_DEMOS.slice(0, effort(LOAD_DEMOS.length)).map(demoRow),
   loops: () => LOOPS.slice(-effort(LOOPS.length)).map(loopRow),
 };
