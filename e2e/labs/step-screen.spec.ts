@@ -77,7 +77,7 @@ test('a prediction works by keyboard, and is judged only by a command that ran a
   const expectVerdict = async () => {
     await expect(step).toContainText('Held back');
     await expect(status).toContainText(
-      /was wrong.*Only docker run prints an ID.*It prints what you gave it/s,
+      /Surprise.*Only docker run prints an ID.*It prints what you gave it/s,
     );
     await expect(step.locator('[data-mark="right"]')).toContainText('The name');
     await expect(step.locator('[data-mark="wrong"]')).toContainText('your answer');

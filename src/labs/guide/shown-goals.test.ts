@@ -58,3 +58,9 @@ test.each<[Reason, string | undefined]>([
   const reason = plainReason(STEP.checks[1]!, result);
   expect(reason && reasonText({ ...result, reason })).toBe(text);
 });
+
+test('a goal whose wording counts nothing shows no count', () => {
+  const check = { ...STEP.checks[1]!, goal: 'The manager noticed the failure' };
+  const reason = { kind: 'too-few', have: 2, want: 3 } as const;
+  expect(plainReason(check, { done: false, begun: true, reason })).toBeUndefined();
+});

@@ -71,12 +71,14 @@ const ERRORS = [
   [/container \S+ is (?:not running|restarting|paused)/i, 'not-running'],
 ] as const;
 
+const COUNTS = /\b(\d+|two|three|four|five|six|seven|all|both|each|every)\b/i;
+
 /** What a check observed, if that means something to a learner who hasn't read the check. */
 export function plainReason({ goal }: Check, { reason }: CheckResult): Reason | undefined {
   if (!reason || EMPTY.includes(reason.kind)) return undefined;
-  // An author's own wording of a goal doesn't say what is counted.
-  if ('have' in reason && goal !== undefined && (reason.kind === 'too-many' || reason.want === 1))
-    return undefined;
+  // An author's own wording of a goal may not say what is counted.
+  const isCounted = COUNTS.test(goal ?? '') && reason.kind !== 'too-many';
+  if ('have' in reason && goal !== undefined && (!isCounted || reason.want === 1)) return undefined;
   if (reason.kind !== 'docker-error') return reason;
   const found = ERRORS.find(([pattern]) => pattern.test(reason.text));
   return found && { kind: found[1], name: found[0].exec(reason.text)![1] ?? '' };
