@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { versionNamed } from '../../api/versions';
 import { playExperiment } from '../../bin/labs/verify-experiment';
-import { IS_GATE } from '../../testing/sample';
 import { allLabs } from './every-lab';
 import { experimentStep } from '../lab/lab';
 import { parseLab, readLab } from '../format/read-lab';
@@ -34,10 +33,7 @@ test('every built-in experiment has a lesson', () => {
   expect(labs.map(({ id }) => id).sort()).toEqual(Object.keys(LESSONS).sort());
 });
 
-// The demo `overloaded-survivors` shows the gate the same effect as this long experiment.
-const played = labs.filter(({ id }) => !IS_GATE || id !== 'capacity');
-
-test.each(played)('the experiment of $id teaches its lesson', async (lab) => {
+test.each(labs)('the experiment of $id teaches its lesson', async (lab) => {
   const results = await playExperiment(lab, versionNamed(lab.engine)!);
   const holds = LESSONS[lab.id]!(
     results.map(({ left }) => left),
