@@ -49,6 +49,13 @@ test('clients that give up leave no more than the backlog behind', () => {
   expect(cluster.chaos('traffic').text).toContain('backlog of 20 waiting connections is full');
 });
 
+test('a Node server survives answering clients that have left', () => {
+  const server = 'http.createServer((_, s) => setTimeout(() => s.end("late"), 300)).listen(80)';
+  const cluster = serve(`node:alpine node -e '${server}'`);
+  cluster.exec('node1', 'chaos traffic 80 5 timeout=100ms on node1; sleep 2');
+  expect(cluster.exec('node1', 'curl -s localhost').stdout).toBe('late');
+});
+
 function countObjects(root: object): number {
   const seen = new Set<unknown>([root]);
   for (const each of seen) {

@@ -359,7 +359,8 @@ class OutgoingMessage extends Writable {
   __send(bytes, done) {
     const all = this.__waiting ? Buffer.concat([this.__waiting, bytes]) : bytes;
     this.__waiting = undefined;
-    this.socket.write(all, done);
+    // Only the socket reports a failed write, so a server survives a client that has left.
+    this.socket.write(all, () => done());
   }
   _flush(done) {
     if (this.__waiting) this.__send(Buffer.alloc(0), done);

@@ -182,13 +182,11 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     const address = isAny ? '0.0.0.0' : at.address === 'localhost' ? '127.0.0.1' : at.address;
     const refusal = (other?: ListenSocket) => {
       const holder = other && listeningOf(other);
+      // Evidence is plain data, which a meter isn't.
+      const { meter: _, ...witness }: Partial<SocketOwner> = owner ?? {};
+      const fact = { kind: 'bind-failed', address, port: at.port, holder } as const;
       // The engine records the failures of docker-proxy, because it may try another port.
-      if (!proxyTo)
-        recordEvidence(
-          this.runtime,
-          { kind: 'bind-failed', address, port: at.port, holder },
-          owner,
-        );
+      if (!proxyTo) recordEvidence(this.runtime, fact, witness);
       return new SysError(other ? 'EADDRINUSE' : 'EADDRNOTAVAIL');
     };
     if (address !== '0.0.0.0' && !ns.holder(address)) throw refusal();

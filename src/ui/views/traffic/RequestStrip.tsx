@@ -98,7 +98,7 @@ function Summary({ report }: Pick<Props, 'report'>) {
   const failed = sumOfCounts(report.failed);
   const total = failed + sumOfCounts(report.answered);
   return (
-    <header>
+    <header className="traffic-summary">
       <b>{report.targets ? t`All requests` : t`Requests :${report.port}`}</b>{' '}
       <span data-failed={failed > 0}>
         {failed > 0
