@@ -72,6 +72,7 @@ test('the guide names each slip, withholds the verdict, and repairs it', async (
 
   await run('docker run -d --name web nginx; echo one', '\none\n');
   await run('docker run -d --name web -p 8080:80 nginx', 'Conflict');
+  await expect(page.locator('.adviser')).toContainText('already existed');
   await expect(page.locator('.adviser')).toHaveAttribute('data-side');
   await page.getByRole('button', { name: 'Show a fix' }).click();
   await expect(page.locator('.adviser')).toContainText('docker rm -f web && docker run');
