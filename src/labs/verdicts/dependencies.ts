@@ -57,7 +57,7 @@ const CONSEQUENCES = [
   ],
 ] as const;
 const REMOVES = /^container (stop|rm|kill)$/;
-/** Stands for the containers that a template or a substitution would have named. */
+/** A placeholder for the containers that a template or a substitution would have named. */
 const ANY = '*';
 const NEEDS_NODES = /^(service|stack|node) /;
 /** The rest of a longer command is data. */

@@ -10,7 +10,7 @@ export interface Box {
   /** The indexes of its first line, and of the line after its last. A box that is never closed has no end. */
   readonly start: number;
   end?: number;
-  /** The index of the heading that stands for its label in the page's lines. */
+  /** The index of the heading that represents its label in the page's lines. */
   labelAt?: number;
 }
 
@@ -35,7 +35,7 @@ export function splitWithBoxes<Piece>(
   ].toSorted((a, b) => a.line - b.line);
   const slots = new Map<MarkdownNode, BoxPiece>();
   let reached = 0;
-  // An empty node takes each edge. It stands before the next node, so that it never divides a block.
+  // Each edge is an empty node before the next node, so that it never divides a block.
   const slotsBefore = (start: number, parent: MarkdownNode['parent']) => {
     const own: MarkdownNode[] = [];
     while ((edges[reached]?.line ?? Infinity) <= start) {

@@ -54,7 +54,7 @@ export class Hosts {
     return this.nodesIn(name)[0];
   }
 
-  /** The node that stands for the target of a login. Unknown hosts get the nodes in order. */
+  /** The node that a login leads to. Unknown hosts get the nodes in order. */
   nodeFor(target: string): string {
     const host = target.replace(/^\S*@/, '');
     if (!this.logins.includes(host)) this.logins.push(host);
