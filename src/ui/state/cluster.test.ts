@@ -18,3 +18,9 @@ test('the URL sets the container start time, or gets a warning', () => {
   expect(invalid).not.toHaveProperty('containerStartUs');
   expect(invalid.warning).toContain('from 10ms to 60s');
 });
+
+test('a link to an unknown lab gets a warning', () => {
+  expect(optionsFromAddress('?lab=03-qorum').warning).toBe('This site has no lab named 03-qorum.');
+  for (const search of ['?lab=', '?lab=03-quorum', '?lab=lesson.md'])
+    expect(optionsFromAddress(search)).not.toHaveProperty('warning');
+});

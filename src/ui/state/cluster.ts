@@ -84,7 +84,8 @@ export function optionsFromAddress(search: string, hash = ''): SessionOptions {
     };
   }
   const isExternal = foreignIdIn(search, hash) !== undefined;
-  const lab = isExternal ? undefined : labOf(query.get('lab'));
+  const labId = query.get('lab');
+  const lab = isExternal ? undefined : labOf(labId);
   const nodes = whole('nodes', lab?.nodes ?? 3, 1, Infinity);
   const managers = Math.min(nodes, whole('managers', lab?.managers ?? 0, 1, 7));
   const engineVersion =
@@ -96,6 +97,7 @@ export function optionsFromAddress(search: string, hash = ''): SessionOptions {
   return {
     nodes,
     ...(containerStartUs && { containerStartUs }),
+    ...(labId && !isExternal && !lab && { warning: english`This site has no lab named ${labId}.` }),
     ...(start &&
       !askedStartUs && {
         warning: english`container-start is ignored: it must be ${CONTAINER_START_RANGE}.`,
