@@ -63,6 +63,16 @@ test('a link has everything but the terminal output, and nothing for free play',
   expect(labToShare(undefined)).toBeUndefined();
 });
 
+test('an earlier step stays solved, or unsolved, when its goals have been edited', () => {
+  const read = (step: number, results: unknown[]) => {
+    const visited = { [step]: { ...progressAt(step), results } };
+    return readSavedLab({ ...SAVED, visited }, LAB, false).visited[step]!.results;
+  };
+  expect(read(0, [PASSED, PASSED])).toEqual([PASSED]);
+  expect(read(0, [PASSED, NOT_YET])).toEqual([NOT_YET]);
+  expect(read(SAVED.reached, [PASSED, PASSED])).toEqual([NOT_YET]);
+});
+
 test('results and answers that do not fit their step are dropped', () => {
   const read = (change: object) =>
     readSavedLab({ ...SAVED, progress: { ...progressAt(1), ...change } }, LAB, false).progress;

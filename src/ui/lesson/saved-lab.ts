@@ -158,7 +158,9 @@ export function readSavedLab(
     starts,
     progress,
     reached,
-    visited: Object.fromEntries(visited.map((each) => [each.step, fitted(each, lab)])),
+    visited: Object.fromEntries(
+      visited.map((each) => [each.step, fitted(each, lab, each.step < reached)]),
+    ),
     done: steps(saved.done),
     assisted: steps(saved.assisted),
     prepared: steps(saved.prepared ?? [-1, progress.step]),
@@ -232,7 +234,7 @@ function rekeyed<T>(values: Record<string, T>, keysOf: (old: number) => number[]
 }
 
 /** Results and answers are stored by position, so they are dropped if the step no longer matches them. */
-function fitted(saved: Saved['progress'], lab: Lab): LabProgress {
+function fitted(saved: Saved['progress'], lab: Lab, isPast = false): LabProgress {
   const fresh = goToStep(lab, saved.step);
   const step = lab.steps[saved.step];
   if (!step) return fresh;
@@ -245,9 +247,12 @@ function fitted(saved: Saved['progress'], lab: Lab): LabProgress {
   const answered = saved.answered.filter((i) => fits(i, saved.given[i]));
   const given = Object.entries(saved.given).filter(([i]) => answered.includes(Number(i)));
   const first = Object.entries(saved.first).filter(([i, { answer }]) => fits(Number(i), answer));
+  // A solved step stays solved when its goals are edited, because the cluster has moved on.
+  const isSolved = isPast && saved.results.length > 0 && saved.results.every(({ done }) => done);
+  const edited = isSolved ? step.checks.map(() => ({ done: true, begun: true })) : fresh.results;
   const progress = {
     ...saved,
-    results: step.checks.length === saved.results.length ? saved.results : fresh.results,
+    results: step.checks.length === saved.results.length ? saved.results : edited,
     answered,
     finished: false,
     given: Object.fromEntries(given),
