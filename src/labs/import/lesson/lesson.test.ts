@@ -39,6 +39,24 @@ test.each([
 });
 
 test.each([
+  ['Start _MariaDB_.', 'Start MariaDB.'],
+  ['*Run* __it__ ***now***', 'Run it now'],
+  ['[_Hub_](https://hub.docker.com) and **`a_b`**', 'Hub and a_b'],
+  ['MY_DB_NAME, `__init__.py` and 2 * 3 * 4', 'MY_DB_NAME, __init__.py and 2 * 3 * 4'],
+])('the heading %s loses only its markup', (heading, title) => {
+  expect(labOf(`# Page\n\n## ${heading}\n\n    docker ps`).steps[0]!.title).toBe(title);
+});
+
+test('a list keeps counting after a command', () => {
+  const item = (number: number) => `${number}. Look\n\n   Closely:\n\n       docker ps\n\n`;
+  const texts = partsOf(labOf(`## A\n\n${item(9)}${item(1)}## B\n\n${item(1)}${item(1)}`)).flatMap(
+    (part) => (part.kind === 'prose' ? part.markdown : []),
+  );
+  expect(texts.map((text) => parseInt(text))).toEqual([9, 10, 1, 2]);
+  expect(texts[1]).toBe('10. Look\n\n    Closely:');
+});
+
+test.each([
   ['bash', '# List them\ndocker ps\nCONTAINER ID   IMAGE\nls', ['docker ps', 'ls']],
   ['', 'me@box:~/a$ ls\nfile\n/ # id\n[root@1a2 /]# pwd\nmysql> exit', ['ls', 'id', 'pwd', 'exit']],
   ['', '# docker ps\n# Now stop it', ['docker ps']],

@@ -11,6 +11,7 @@ import { directivesIn, withMore, withoutDirectives, type Directives } from './di
 import { fileShown, fileUsed, type CodeBlock } from './files';
 import { placeOf, type Expanded } from './includes';
 import { commandsOrdered, isListedOrder } from './instructions';
+import { withItemNumbers } from './lists';
 import { indentOf, outdented, plainInline, withoutContainers } from './markup';
 import { isWindowsCommand, linesForWindows, WindowsParts } from './windows';
 
@@ -79,7 +80,7 @@ export function piecesOfPage(page: Expanded): Piece[] {
   for (const { kind, start, end } of directives.size > 0 ? nodes : [])
     if (kind === 'paragraph')
       for (let i = start; i < end; i++) shown[i] = withoutDirectives(shown[i]!);
-  return splitWithBoxes<Piece>(shown, withOrders, boxes, (node) => {
+  return splitWithBoxes<Piece>(withItemNumbers(shown, nodes), withOrders, boxes, (node) => {
     if (isIncomplete(node, page)) return undefined;
     const said = directives.get(node);
     const order = ordered.get(node);
@@ -100,10 +101,19 @@ export function piecesOfPage(page: Expanded): Piece[] {
     if (node.kind === 'heading' || node.kind === 'paragraph')
       before.push(node.text.slice(-PARAGRAPH_MAX));
     if (node.kind !== 'heading' || node.parent || node.level > STEP_LEVEL) return undefined;
-    const text = plainInline(node.text).replace(/\[([^[\]]*)\]\([^()]*\)|`|\*\*/g, '$1');
-    return [{ kind: 'heading', level: node.level, text: text.trim() }];
+    return [{ kind: 'heading', level: node.level, text: plainHeading(node.text) }];
   });
 }
+
+/** Matches `_MariaDB_` and `*now*`, but not `MY_DB_NAME`. Code is matched too, so that its marks stay. */
+const CODE_OR_EMPHASIS =
+  /`([^`]*)`|(?<![\p{L}\p{N}])(_{1,3}|\*{1,3})(?! )([^_*]+)(?<! )\2(?![\p{L}\p{N}])/gu;
+
+const plainHeading = (text: string): string =>
+  plainInline(text)
+    .replace(CODE_OR_EMPHASIS, '$1$3')
+    .replace(/\[([^[\]]*)\]\([^()]*\)|`|\*\*/g, '$1')
+    .trim();
 
 /** The author's comments, by the block or inline command that follows each. */
 function directivesOf(

@@ -121,7 +121,7 @@ function Page({ lab, page, use, explained, adviser }: PageProps) {
             if ((target as Element).closest('button')) use(page.start + i);
           }}
         >
-          {step.title !== page.title && <Headings step={step} />}
+          {(i > 0 || step.title !== page.title) && <Headings step={step} />}
           <LessonParts
             parts={step.parts}
             draw={(at) => {
