@@ -70,7 +70,8 @@ test("a page's address opens its course at that page", async ({ page }) => {
   const files: Record<string, string> = {
     '/mkdocs.yml': 'nav:\n  - b.md\n  - a.md',
     '/docs/b.md': '# First\n\n    docker ps',
-    '/docs/a.md': '# Second\n\n## Part\n\n### Detail\n\n    docker ps\n\n![Dot](a.svg)',
+    '/docs/a.md':
+      '# Second\n\n## Part\n\n### Detail\n\n    docker ps\n\n## Second\n\n![Dot](a.svg)',
     '/docs/a.svg': '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>',
   };
   await page.route('http://labs.test/**', (route) => {
@@ -82,6 +83,7 @@ test("a page's address opens its course at that page", async ({ page }) => {
   await openPage(page, '/?lab=http://labs.test/docs/a.md');
   await expect(page.getByText('Page 2 of 2')).toBeVisible();
   await expect(page.getByRole('heading', { name: 'Detail', level: 3 })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Second', level: 2 })).toBeVisible();
   await expect(page.getByRole('img', { name: 'Dot' })).toHaveJSProperty('naturalWidth', 9);
 });
 
@@ -134,4 +136,18 @@ test('a command is only typed at the prompt that it belongs at', async ({ page }
   await type(page, 'node1', 'docker run -it busybox', /Status: [^]*\/ #$/);
   await run('rm -r').click();
   await expect(card('rm -r').getByRole('alert')).toContainText("a prompt that isn't open");
+});
+
+test('a command runs as soon as Ctrl-C has stopped the one before it', async ({ page }) => {
+  await openPage(page);
+  await drop(page, 'course', {
+    'a.md':
+      '# Busy\n\n    docker run --init alpine sleep 999\n    docker ps -a --format {{.Status}}',
+  });
+  const run = page.getByRole('region', { name: 'Lesson' }).getByRole('button', { name: 'Run on' });
+  await run.first().click();
+  await shows(page, 'Downloaded newer image');
+  await run.last().click();
+  await page.getByRole('button', { name: 'Press Ctrl-C and run' }).click();
+  await shows(page, /\^C\[node1\].*\nExited \(130\) (Less than a|\d) second/);
 });

@@ -62,8 +62,11 @@ export const stopCommand = (command: LabCommand): Promise<void> =>
 
 async function press(session: TerminalSession, keys: string, ms: number): Promise<void> {
   const { received } = session;
+  // After a running command any prompt is new, even one that follows `^C` on the same line.
+  const wasBusy = !promptIn(session);
   session.type(keys);
-  const isNewPrompt = () => session.tail.slice(received - session.received).includes('\n');
+  const isNewPrompt = () =>
+    wasBusy || session.tail.slice(received - session.received).includes('\n');
   await waitInCluster(
     () => session.received > received && isNewPrompt() && !!promptIn(session),
     ms,
