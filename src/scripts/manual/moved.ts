@@ -2,7 +2,7 @@
 
 /**
  * The new place of each old page's sections, by their old anchors. A place without an anchor keeps the old one.
- * The empty anchor stands for a whole page that has become a section.
+ * An empty anchor means that the whole page has become a section.
  */
 const MOVED: Record<string, Record<string, string>> = {
   architecture: {

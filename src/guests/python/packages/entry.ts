@@ -1,4 +1,4 @@
-/** What the simulated package index knows of a package, and how an entry is made of our files. */
+/** The entries of the simulated package index, which are built from our Python files. */
 import TEXTS from './texts.json';
 
 export interface Package {
@@ -22,7 +22,7 @@ export interface Package {
 }
 
 const anywhere = 'py3-none-any';
-/** Stands for the platform tag of a compiled wheel, which `wheelName` fills in. */
+/** A placeholder for the platform tag of a compiled wheel, which `wheelName` fills in. */
 export const native = 'native';
 
 export function named(

@@ -26,7 +26,7 @@ const knownImages = ({ model }: Inquiry) => [
 export const isKnownImage = (q: Inquiry, image: string): boolean =>
   knownImages(q).includes(repository(image));
 
-/** The image that a misspelled reference stands for, with the same tag. */
+/** The image that a misspelled reference was meant to name, with the same tag. */
 export function meantImage(q: Inquiry, image: string): string | undefined {
   const name = repository(image);
   const meant = nearest(name, knownImages(q));

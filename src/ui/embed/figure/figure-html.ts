@@ -15,7 +15,7 @@ export interface FigureLook {
   /** Unique in the page. */
   readonly id: string;
   readonly translate?: (text: string) => string;
-  /** The start of the addresses of its stills, if it has any. */
+  /** The URL prefix of the screenshots that are shown until the figure is live. */
   readonly stills?: string | undefined;
 }
 
