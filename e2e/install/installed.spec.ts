@@ -1,6 +1,6 @@
 /**
  * Installation tests: Drydock is installed from a tarball and from a git URL, and started in a fresh clone.
- * Each one forms a swarm in the page, and opens the teacher's guide with the network off.
+ * Each one serves the article, forms a swarm in the page, and opens the teacher's guide with the network off.
  */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { nameOfCommit } from '../../src/scripts/machines/name';
 import { goldenPath } from '../../src/testing/compatibility/golden';
 import { BUDGETS } from '../../src/testing/sizes';
+import { figureIds, liveFigure } from '../helpers/article';
 import { Installed, ROOT } from '../helpers/installed';
 import { openTeachersGuide } from '../helpers/manual';
 import type { Program } from '../helpers/program';
@@ -32,6 +33,8 @@ test.afterEach(() => installed.remove());
 
 async function formsSwarm(page: Page, server: Program): Promise<void> {
   const [, address] = await server.prints(/ready at (http:\S+)/);
+  await page.goto(`${address}how-it-works.html`);
+  await liveFigure(page, (await figureIds(page))[0]!);
   await openPage(page, `${address}?nodes=3`);
   await type(page, 'node1', 'docker swarm init', 'Swarm initialized');
   await type(page, 'node1', 'docker node ls', 'Leader');
