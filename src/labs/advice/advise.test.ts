@@ -23,6 +23,8 @@ test('typing mistakes', async () => {
   const { type } = terminals(1);
   for (const slip of [
     'Docker run -d --name web nginx',
+    'dokcer run -d --name web nginx',
+    'doker run -d --name web nginx',
     'run -d --name web nginx',
     'docker rnu -d --name web nginx',
     'docker run -d -name web nginx',

@@ -14,6 +14,7 @@ import { tipText } from './tip-words';
 import {
   onCapital,
   onDashes,
+  onMisspelledDocker,
   onPlaceholder,
   onPrompt,
   onScalePair,
@@ -40,6 +41,7 @@ const TYPOS = [
   onPrompt,
   onPlaceholder,
   onCapital,
+  onMisspelledDocker,
   withoutDocker,
   onUnknownWord,
   onDashes,

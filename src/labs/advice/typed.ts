@@ -1,5 +1,5 @@
 /** Tips about commands that aren't understood: copied placeholders, a missing `docker`, and typos. */
-import { nearest } from '../../lib/base';
+import { distance, nearest } from '../../lib/base';
 import { nodeNamed } from '../../model';
 import { dockerCallsIn, lessonWords } from '../commands/lesson-words';
 import { containersOn, corrected, hasFailed, withWord } from './rule';
@@ -85,6 +85,18 @@ export const onCapital: Rule = (line) => {
   const [name] = line.facts?.notFound.find(([first]) => first?.toLowerCase() === 'docker') ?? [];
   if (name === undefined || name === 'docker') return undefined;
   return { tip: { kind: 'capital' }, command: withWord(line, name, 'docker') };
+};
+
+export const onMisspelledDocker: Rule = (line) => {
+  const meant = 'docker';
+  const isNear = (name = '') => name.length <= meant.length + 1 && distance(name, meant) === 1;
+  const [word] = line.facts?.notFound.find(([name]) => isNear(name)) ?? [];
+  // If Docker did run, the missing program may be a container's.
+  if (word === undefined || line.call) return undefined;
+  return {
+    tip: { kind: 'unknown-command', group: line.node, word, meant },
+    command: withWord(line, word, meant),
+  };
 };
 
 /** `[node1] ~ # `, or the `$ ` or `# ` in documentation. After `#`, the shell sees a comment and runs nothing. */
