@@ -53,7 +53,16 @@ const CASES: WhyCase[] = [
     name: 'removal of a running container',
     run: ['docker run -d --name app nginx; sleep 2', 'docker rm app'],
     kinds: ['remove-running'],
-    cures: true,
+    cures: 'docker stop app\ndocker rm app',
+  },
+  {
+    name: 'removal of a stopped and a running container',
+    run: [
+      'docker create --name old nginx; docker run -d --name app nginx; sleep 2',
+      'docker rm old app',
+    ],
+    kinds: ['remove-running'],
+    cures: 'docker stop app\ndocker rm app',
   },
   {
     name: 'exec in a stopped container',

@@ -229,12 +229,11 @@ async function explainApiError(
         await nameFixes(own, call, name),
       );
     if (action === 'remove')
-      return causeAt(
-        own,
-        { kind: 'remove-running', name },
-        'docker ps',
-        disruptive(commandFix({ ...site, probe: site.shows }, [`docker stop ${name}`])),
-      );
+      return causeAt(own, { kind: 'remove-running', name }, 'docker ps', [
+        ...retryFix(q, call, { first: [`docker stop ${name}`] }),
+        // The same command fails again if it has already removed other containers.
+        ...retryFix(q, call, { first: [`docker stop ${name}`], words: ['rm', name] }),
+      ]);
     if (action === 'rename' || container?.State.Status === 'running') return undefined;
     return because(
       causeAt(
