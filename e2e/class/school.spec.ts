@@ -152,19 +152,19 @@ async function listen(page: Page) {
 }
 
 async function answer(page: Page, { answers, choices, click }: LabQuestion): Promise<void> {
-  const inputs = page.locator('.question input');
+  const inputs = page.locator('.question input:enabled');
   await expect(inputs.first()).toBeVisible();
   await reach(inputs.first(), 'Tab');
   if (answers.length > 0) await page.keyboard.type(answers[0]!);
   else {
     const right = click
-      ? page.getByRole('radio', { name: 'site' })
+      ? page.getByRole('radio', { name: 'shop' })
       : inputs.nth(choices.findIndex(({ isRight }) => isRight));
     await reach(right, 'ArrowDown');
     await page.keyboard.press('Space');
   }
   for (const key of ['Tab', 'Enter']) await page.keyboard.press(key);
-  await expect(page.locator('.question-status')).toBeFocused();
+  await expect(page.locator('.question-status').last()).toBeFocused();
 }
 
 test('a whole lab can be done with a keyboard and a screen reader', async ({ page }) => {

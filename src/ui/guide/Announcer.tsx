@@ -1,7 +1,15 @@
 /** Screen reader announcements of a lab's progress, which is otherwise only visible. */
 import { useEffect, useState, type RefObject } from 'react';
 import { t } from '../../i18n';
-import { lastShownCard, stepDone, type Lab, type LabProgress, labText } from '../../labs';
+import {
+  cardsOf,
+  lastShownCard,
+  stepDone,
+  type Lab,
+  type LabProgress,
+  type LabStep,
+  labText,
+} from '../../labs';
 import { goalOf } from '../../labs/translation/check-words';
 import { PAGE_ACTIONS } from '../state/page-actions';
 import { usePage } from '../state/page-store';
@@ -15,6 +23,11 @@ function describeStep({ steps }: Lab, at: number): string {
     : t`You reached the end of the lab.`;
 }
 
+/** A step without goals is complete once its last card has opened. */
+const isComplete = (step: LabStep, progress: LabProgress) =>
+  stepDone(step, progress) &&
+  (step.checks.length > 0 || lastShownCard(step, progress) === cardsOf(step).length - 1);
+
 /** The goals that were just reached, and whether that completes the step. */
 function describeGoals({ steps }: Lab, now: LabProgress, before: LabProgress): string {
   const step = steps[now.step];
@@ -23,7 +36,7 @@ function describeGoals({ steps }: Lab, now: LabProgress, before: LabProgress): s
     .filter((_, i) => now.results[i]?.done && !before.results[i]?.done)
     .map((check) => t`Goal reached: ${goalOf(check)}.`);
   if (lastShownCard(step, now) > lastShownCard(step, before)) news.push(t`The guide has new text.`);
-  if (stepDone(step, now) && !stepDone(step, before)) news.push(t`Step complete.`);
+  if (isComplete(step, now) && !isComplete(step, before)) news.push(t`Step complete.`);
   return news.join(' ');
 }
 
