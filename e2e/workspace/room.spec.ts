@@ -61,6 +61,8 @@ test('a lab keeps 42% of the window for its picture', async ({ page }) => {
   await page.locator('.question input').first().check();
   await page.getByRole('button', { name: 'Confirm prediction' }).click();
   await expectRoomThroughMistake(page, 0.42, 'lab');
+  await page.getByRole('button', { name: 'Dismiss the tip' }).click();
+  await expect(page.locator('.adviser')).toContainText('placeholder');
 });
 
 test('free play keeps 55%, and a node has one menu in every view', async ({ page }) => {

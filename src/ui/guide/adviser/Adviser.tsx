@@ -1,6 +1,7 @@
 /** The adviser: one message and one main action at a time. Notices wait behind a count. */
 import { X } from 'lucide-react';
 import { useEffect, useState, type ReactNode } from 'react';
+import { noticeKind } from '../../../api';
 import { t } from '../../../i18n';
 import { troubleOf } from '../../../labs/guide';
 import { lazyPart } from '../../errors/lazy-part';
@@ -91,7 +92,10 @@ function useMessages(): Message[] {
   const hasFix = useAdvice(
     ({ spoken }) => spoken?.advice.kind === 'tip' || typeof spoken?.fix === 'object',
   );
-  const messages = notices.map((notice): Message => ({
+  // A lab offers one way out at a time, so a placeholder waits until the fix is dismissed.
+  const isFixFirst = hasFix && diagnosis?.kind === 'advice' && labSituation();
+  const due = notices.filter((notice) => !isFixFirst || noticeKind(notice) !== 'offer');
+  const messages = due.map((notice): Message => ({
     key: noticeKey(notice),
     kind: 'notice',
     label: t`Simulation notice`,
