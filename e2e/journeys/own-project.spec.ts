@@ -72,7 +72,9 @@ test('a dropped project starts, and can be changed and rebuilt', async ({ page }
   await shows(page, 'good morning');
 
   await test.step('the editor previews the next build of a picked file', async () => {
+    await expect(page.locator('.drop-told')).toBeVisible();
     await chooseTool(page, 'Edit a file');
+    await expect(page.locator('.drop-told')).toBeHidden();
     for (const name of ['shop', 'web', 'Dockerfile'])
       await page.locator('.editor').getByRole('button', { name }).click();
     await expect(page.locator('.cm-line', { hasText: 'COPY' })).toHaveAttribute(

@@ -3,6 +3,7 @@ import type { ServiceReport } from '../../../api';
 import { create } from 'zustand';
 import { currentModel } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
+import { useEditor } from '../../terminal/editor/editor-store';
 
 export type Drop =
   | { readonly kind: 'none' }
@@ -21,6 +22,12 @@ export type Drop =
 export const useDrop = create<{ readonly drop: Drop }>(() => ({ drop: { kind: 'none' } }));
 
 export const setDrop = (drop: Drop): void => useDrop.setState({ drop });
+
+// The report would cover the editor.
+useEditor.subscribe(({ shown }, before) => {
+  if (shown && !before.shown && useDrop.getState().drop.kind === 'loaded')
+    setDrop({ kind: 'none' });
+});
 
 export function frontNode(): string {
   const { nodes } = currentModel();
