@@ -1,5 +1,6 @@
 /** `npm run gen:figures`: runs the benchmarks behind docs/figures.md, and records their results. */
 import { availableParallelism, cpus, totalmem, type } from 'node:os';
+import about from '../../package.json' with { type: 'json' };
 import { ALL } from '../testing/bench/all';
 import { FIGURES } from '../testing/bench/figures';
 import { parseCommandLine } from '../testing/usage';
@@ -19,7 +20,8 @@ Options:
 function thisMachine(): string {
   const model = cpus()[0]?.model.trim() ?? 'an unknown processor';
   const memory = `${Math.round(totalmem() / 2 ** 30)} GiB of memory`;
-  return `${availableParallelism()} cores of ${model}, with ${memory}, ${type()} and Node.js ${process.versions.node}`;
+  const software = `${type()}, Node.js ${process.versions.node} and Drydock ${about.version}`;
+  return `${availableParallelism()} cores of ${model}, with ${memory}, ${software}`;
 }
 
 const { values, positionals } = parseCommandLine(USAGE, {
