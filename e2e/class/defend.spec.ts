@@ -98,6 +98,8 @@ test('an exam gives no diagnosis, and Hand in says what won’t count', async ({
         .observe(document, { childList: true, characterData: true, subtree: true })`);
   await button(page, 'Next step').click({ timeout: 60_000 });
   const goal = page.locator('.check');
+  // A goal says nothing until the learner has tried something.
+  await run(page, 'docker service update -d --env-add A=1 shop-wzx');
   await expect.poll(() => page.evaluate('[...reasons].join()')).toContain('playing the failures');
   await expect(goal.locator('em')).toHaveCount(0, { timeout: 60_000 });
   await run(page, 'chaos crash node3; chaos mend; docker service scale -d shop-wzx=3');

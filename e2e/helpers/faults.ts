@@ -23,6 +23,16 @@ export async function listenToCluster(page: Page): Promise<void> {
           const batch = Array.isArray(data) ? (data as FromCluster[]) : [];
           const last = batch.findLast((message) => message.kind === 'update');
           if (last) Object.assign(window, { planted: { port, update: last.update } });
+          // The cluster may resend a node's whole state at any time, which would undo a planted crash.
+          const { crashes } = window as { crashes?: Record<string, string> };
+          const patches = batch.flatMap((each) =>
+            each.kind === 'update' ? each.update.patches : [],
+          );
+          for (const { node, patch } of patches) {
+            const screen = patch.kind === 'value' && (patch.is as { power: string });
+            if (crashes?.[node] && screen && screen.power === 'off')
+              Object.assign(screen, { crashed: crashes[node] });
+          }
         });
       }
     };
@@ -36,7 +46,12 @@ export async function plantFaults(
   faults: readonly Omit<FaultRecord, 'kind'>[],
 ): Promise<void> {
   const crash = faults.find(({ scope }) => scope === 'machine');
-  if (crash) await plantScreen(page, node, { power: 'off', crashed: crash.message });
+  if (crash) {
+    await page.evaluate((crashes) => void Object.assign(window, { crashes }), {
+      [node]: crash.message,
+    });
+    await plantScreen(page, node, { power: 'off', crashed: crash.message });
+  }
   await page.evaluate(
     ([name, records]) => {
       const { port, update } = (window as unknown as { planted: Planted }).planted;

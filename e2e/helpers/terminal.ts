@@ -30,8 +30,9 @@ export async function front(page: Page, node: string): Promise<void> {
   const tab = page
     .locator('.terminals[data-bare="false"]')
     .getByRole('tab', { name: new RegExp(`^${node}\\b`) });
-  // A plain screen hides the only tab.
-  await tab.or(page.locator('.terminals[data-bare="true"] .xterm-screen')).click();
+  // A plain screen hides the only tab, which can happen during the click if its lab is still loading.
+  const target = tab.or(page.locator('.terminals[data-bare="true"] .xterm-screen'));
+  await expect(() => target.click({ timeout: 10_000 })).toPass({ timeout: 60_000 });
   await expect(panel).toBeVisible();
 }
 

@@ -26,6 +26,7 @@ test('text about a result waits for that result, and a learner can always read o
   await expect(result).toHaveCount(0);
 
   await page.locator('.adviser-close').click();
+  await step.getByRole('button', { name: 'Show it anyway' }).click();
   await step.getByRole('button', { name: 'Read ahead' }).click();
   await enter(page, 'docker start web; docker ps');
   await shows(page, /^[\da-f]{12} +nginx .*8080->80\/tcp +web$/m);

@@ -19,6 +19,8 @@ test('other commands open the cards, and a mistake gets one fix that suits the s
   await expect(step).toContainText('last line is the container');
   await next(page);
   await type(page, 'node1', 'docker run -d --name site -p 80:8080 nginx');
+  // Otherwise the click below could reach this tip, just before the next one replaces it.
+  await adviser.getByRole('button', { name: 'Dismiss the tip' }).click();
   await type(page, 'node1', 'curl localhost:80');
   await adviser.getByRole('button', { name: 'Show a fix' }).click();
   await expect(adviser).toContainText('docker rm -f site && docker run -d --name site -p 8080:80');

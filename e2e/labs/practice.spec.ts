@@ -36,6 +36,7 @@ test('a lab, a failed task a week later, and its return', async ({ page }) => {
   const { steps } = ownLab('01-environment');
   await setDay(page, 1);
   await openPage(page, '/?lab=01-environment');
+  await guide(page).locator('.command-run:enabled').click();
   await guide(page).getByRole('radio', { name: 'red' }).check();
   await button(page, 'Confirm prediction').click();
   await solve(page, 'docker run --rm alpine env; docker run --rm -e COLOR=blue alpine env');

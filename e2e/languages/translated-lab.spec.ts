@@ -47,8 +47,8 @@ async function playStep(page: Page, { parts, solution }: LabStep): Promise<void>
       const [typed] = part.question.answers;
       const right = part.question.choices.findIndex(({ isRight }) => isRight);
       const choices = page.locator('.question-choice');
-      if (typed) await page.locator('.question input').fill(typed);
-      else await (right < 0 ? choices.filter({ hasText: 'site' }) : choices.nth(right)).click();
+      if (typed) await page.locator('.question input[type="text"]').fill(typed);
+      else await (right < 0 ? choices.filter({ hasText: 'shop' }) : choices.nth(right)).click();
       await page.locator('.question [type="submit"]').click();
     } else if (part.kind === 'task') {
       await expect(page.locator('.guide-task')).toBeVisible();

@@ -31,23 +31,27 @@ test('a translated lab stays up to date, and keeps its commands and names', asyn
   const { id, steps } = ownLab('01-first-container');
   await openPage(page, `/?lab=${id}`);
   const soon = expect.configure({ soft: true, timeout: 10_000 });
-  for (const { id: step, title } of steps.slice(0, 4)) {
+  const last = steps.findIndex((step) => step.id === 'read-the-logs');
+  for (const { id: step, title } of steps.slice(0, last)) {
     await expect(page.locator('.guide-body h1')).toHaveText(title.toUpperCase());
     if (step === 'send-a-request')
       await soon(page.locator('.check')).toHaveText([/^YOU SENT A REQUEST TO PORT 80.*NOT YET$/]);
     await page.locator('.guide-next[aria-disabled="false"]').dispatchEvent('click');
   }
-  await expect(page.locator('.guide-body h1')).toHaveText(steps[4]!.title.toUpperCase());
+  await expect(page.locator('.guide-body h1')).toHaveText(steps[last]!.title.toUpperCase());
   await shows(page, 'docker run');
 
-  for (const name of ['web', 'site']) {
+  for (const name of ['shop', 'site']) {
     const card = page.locator(`[data-object="container:${name}"]`);
     await soon(card.locator('strong')).toHaveText(name);
     await soon(card.locator('.host-state')).toContainText('RUNNING');
   }
-  await soon(page.locator('.command code').first()).toHaveText('docker logs site');
-  await page.locator('.command-run:enabled').click();
-  await soon(page.locator('.prose code')).toContainText(['GET /', 'HTTP/1.1']);
+  await page.locator('.question-choice', { hasText: 'shop' }).click();
+  await page.locator('.question [type="submit"]').click();
+  await soon(page.locator('.command code').first()).toHaveText('curl localhost:9090');
+  for (const hasText of ['curl localhost:9090', 'docker logs shop'])
+    await page.locator('.command', { hasText }).locator('.command-run:enabled').click();
+  await soon(page.locator('.question code')).toContainText(['HTTP/1.1']);
   await soon(page.locator('.terminal-tab')).toContainText('node1');
   await soon(page.getByText('because of a bug in Drydock')).toHaveCount(0);
   expect(errors).toEqual([]);

@@ -17,7 +17,7 @@ for (const name of ['01-swarm-recovery', '02-lesson-clone'])
     await openLink(page, RELEASE, `${name}/link.txt`);
     await shows(page, expectedOf(RELEASE, name).shows['node1']!.at(-1)!);
     if (name.startsWith('02'))
-      await expect(page.locator('.guide h1')).toHaveText('Build and run it');
+      await expect(page.getByRole('heading', { name: 'Build and run it' })).toBeInViewport();
     await expect(page.getByText('differs from the saved run')).toHaveCount(0);
   });
 

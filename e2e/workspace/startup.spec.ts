@@ -23,7 +23,7 @@ test('a lab in English preloads the other views, and loads no translation', asyn
   try {
     await page.goto(`${site.address}?lab=01-first-container`);
     await page.getByRole('region', { name: 'Step', exact: true }).waitFor();
-    for (const late of ['deferred-code', 'PaletteList', 'run-repair', 'addon-webgl'])
+    for (const late of ['deferred-code', 'PaletteList', 'Trouble', 'addon-webgl'])
       await expect.poll(paths).toContain(late);
     await page.locator('body[data-preloaded]').waitFor();
     expect(paths()).toContain('RaftView');

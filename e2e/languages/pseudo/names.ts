@@ -10,7 +10,7 @@ const NAMES = new Set(
     // Linux's namespaces, mount options and users
     'pid net mnt uts ipc cgroup rw root',
     // Objects in demos
-    'demo-web my-state',
+    'demo-web demo-shop my-state',
     // Objects and people in the tours
     'web db gpu back front shop shop-web shop-job job data nginx redis redis-server alpine ingress bridge tickets photos uploads Ann Ben Cy',
   ].flatMap((line) => line.split(' ')),

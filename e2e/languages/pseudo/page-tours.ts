@@ -24,6 +24,9 @@ export async function labs(tour: Tour): Promise<void> {
   await tour.open('lab', '/?lab=01-first-container', LAB_READY);
   await tour.page.locator('.command-run:enabled').first().click();
   await tour.stop('lab after a command', '[data-object^="container:"]');
+  await tour.click(/^Step 1 of/);
+  await tour.popup('Steps');
+  await tour.click('Hint');
   await tour.click('More help');
   await tour.popup('StepActions');
   await tour.stopOnPhone('lab');
@@ -93,6 +96,8 @@ export async function lesson(tour: Tour): Promise<void> {
     (route) => route.fulfill({ body }),
   );
   await tour.open('lesson', '/?lab=1.md', '.lesson-count button');
+  await tour.click('Contents');
+  await tour.popup('Contents');
   await tour.click('Which?');
   await tour.popup('VerdictCount');
 }
