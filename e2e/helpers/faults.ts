@@ -28,10 +28,12 @@ export async function listenToCluster(page: Page): Promise<void> {
           const patches = batch.flatMap((each) =>
             each.kind === 'update' ? each.update.patches : [],
           );
-          for (const { node, patch } of patches) {
-            const screen = patch.kind === 'value' && (patch.is as { power: string });
-            if (crashes?.[node] && screen && screen.power === 'off')
-              Object.assign(screen, { crashed: crashes[node] });
+          for (const each of patches.filter(({ node }) => crashes?.[node])) {
+            const screen = each.patch.kind === 'value' && (each.patch.is as { power: string });
+            // A gap in the numbers makes the page ask for the whole state.
+            if (!screen) Object.assign(each, { number: Infinity });
+            else if (screen.power === 'off')
+              Object.assign(screen, { crashed: crashes![each.node] });
           }
         });
       }

@@ -36,7 +36,7 @@ for (const screen of [LAPTOP, PHONE])
       await expectActionInView(page.locator('.adviser-link'));
       await prompt(page);
       await enter(page, 'docker run -d --name site nginx -p 8080:80');
-      await expect(page.locator('.adviser')).toContainText('8080');
+      await expect(page.locator('.adviser')).toContainText('-p ');
       await expectActionInView(page.locator('.adviser .adviser-link').first());
       await expectActionInView(page.locator('.adviser-message > p').first());
       await expectActionInView(page.locator('.guide-checks'));

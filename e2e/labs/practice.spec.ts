@@ -79,7 +79,7 @@ test('a lab, a failed task a week later, and its return', async ({ page }) => {
   await expect(observation).toHaveCount(0);
   await page.locator('.xterm-helper-textarea').first().focus();
   await enter(page, 'docker rm -f blog');
-  await expect(observation).toContainText('No such container: blog', { timeout: 30_000 });
+  await expect(observation).toContainText('no container is named blog', { timeout: 30_000 });
   await enter(page, 'docker run -d --name blog -e LEVEL=debug nginx');
   await expect(observation).toContainText('REGION has lost its value', { timeout: 30_000 });
   await solve(
