@@ -72,6 +72,7 @@ test('a practice task, a missed prediction and a puzzle are solved', async ({ pa
   await test.step('a puzzle gives a hint, and is won and debriefed', async () => {
     await page.goto('/?puzzles');
     await page.getByRole('link', { name: 'Vote twice' }).click();
+    await expect(page.locator('.guide-progress [data-state=now]')).toBeVisible();
     await button(page, 'Hint').click();
     await expect(page.locator('[data-hinted=true]')).toBeVisible();
     await win(page, 'double-vote');

@@ -63,9 +63,10 @@ export function PuzzlePage({ puzzle, query, go }: Props) {
             aria-label={puzzleWords(each).title}
             aria-current={each === puzzle ? 'step' : undefined}
             tabIndex={each === puzzle ? 0 : -1}
-            data-state={each === puzzle ? 'now' : bestOf(each, records) ? 'done' : 'later'}
             onClick={() => each === puzzle || open(each)}
-          />
+          >
+            <i data-state={each === puzzle ? 'now' : bestOf(each, records) ? 'done' : 'later'} />
+          </button>
         </li>
       ))}
     </ol>
