@@ -5,7 +5,9 @@ import { expectNone } from './expect-none';
 /** Runs in the page. */
 function problemsOf(action: Element): string[] {
   const { left, right, top, bottom } = action.getBoundingClientRect();
-  const isAt = (y: number) => action.contains(document.elementFromPoint(right - 8, y));
+  // The adviser's text flows around its close button.
+  const x = action.matches('.adviser p') ? left + 8 : right - 8;
+  const isAt = (y: number) => action.contains(document.elementFromPoint(x, y));
   const skip = document.querySelector('.guide-next[data-skip="true"]');
   const lookOf = (button: Element) => {
     const { backgroundColor, borderWidth, boxShadow, fontSize, fontWeight } =
