@@ -35,11 +35,8 @@ const WHAT_IFS: Record<string, (page: Page) => Promise<() => Promise<void>>> = {
     await page.goto('?demos=bad-update');
     return pointAt(page, 'What if…', MOMENT_MS);
   },
-  async 'at the end of a lab'(page) {
-    await page.goto('?lab=07-no-gap&step=1');
-    const experiment = page.getByRole('button', { name: 'Run the experiment' });
-    const next = page.locator('.guide-next[aria-disabled="false"]');
-    while (!(await experiment.isVisible())) await next.click({ timeout: 1000 }).catch(() => {});
+  async 'in a lab'(page) {
+    await page.goto('?lab=07-no-gap&step=vary-the-startup-time');
     return pointAt(page, 'Run the experiment', MOMENT_MS);
   },
 };
