@@ -35,6 +35,14 @@ describe('gRPC', () => {
     ]);
   });
 
+  test('headers that need several frames arrive whole', () => {
+    const client = new GrpcConnection('client');
+    const value = 'x'.repeat(40_000);
+    client.call('/a.B/C', [['long', value]]);
+    const { b } = exchange(client, new GrpcConnection('server'));
+    expect(JSON.stringify(b)).toContain(value);
+  });
+
   test('data beyond the flow control window waits and arrives intact', () => {
     const client = new GrpcConnection('client');
     const server = new GrpcConnection('server');
