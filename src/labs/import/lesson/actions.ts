@@ -3,6 +3,7 @@
  * Untranslated: its messages are for lab authors.
  */
 import { isDockerLine, lessonCommands } from '../../commands/lesson-words';
+import { highlightsOf, type LineRange } from '../../lab/document';
 import { shellName } from '../../lab/lab';
 import type { LabText } from '../lab-text';
 import type { Segment } from './commands';
@@ -11,6 +12,7 @@ import { Hosts } from './hosts';
 import { asCode } from './markup';
 import type { CommandsPiece, FilePiece, Piece } from './pieces';
 import { Places, type Placed } from './places';
+import { codeInfo } from './prose';
 import { givenNames, isTemplate } from './templates';
 import { Workplace, type Addition, type LessonHome } from './workplace';
 
@@ -61,10 +63,11 @@ export class Actions {
       const head = `file ${piece.said?.node ?? 'node1'} ${this.workplace.pathOfFile(piece)}`;
       return this.lab.block(head, piece.text, sourceAt(piece.line));
     }
+    const highlights = highlightsOf(codeInfo(piece.info ?? ''));
     for (const segment of piece.segments) {
       const source = sourceAt(piece.line + segment.at);
       const all = this.plan.get(segment) ?? [];
-      if (all.length === 0) this.lab.prose(asCode(segment.text));
+      if (all.length === 0) this.lab.prose(outputOf(segment, highlights));
       for (const placed of all) {
         if (piece.said?.skip) this.lab.offer(placed.text, `run ${placed.node} skip ${source}`);
         else this.takeCommand(placed, source, piece.said?.fails && !placed.reason);
@@ -137,6 +140,15 @@ export class Actions {
       ];
     }
   }
+}
+
+/** The text between a block's commands, as a block of its own with the same lines highlighted. */
+function outputOf({ text, at }: Segment, highlights: readonly LineRange[]): string {
+  const { length } = text.split('\n');
+  const own = highlights
+    .filter(([from, to]) => to > at && from <= at + length)
+    .map(([from, to]) => `${Math.max(1, from - at)}-${Math.min(length, to - at)}`);
+  return asCode(text, own.length > 0 ? `text hl_lines="${own.join(' ')}"` : '');
 }
 
 /** `outside` goes without saying for a `docker` command. */

@@ -205,7 +205,9 @@ export function segmentsOf(
   let from = 0;
   const flush = (end: number) => {
     const text = lines.slice(from, end).join('\n').replace(/^\n+/, '').trimEnd();
-    if (text !== '') segments.push({ isCommand: false, text, at: from });
+    if (text === '') return;
+    while (lines[from] === '') from++;
+    segments.push({ isCommand: false, text, at: from });
   };
   for (let at = 0; at < lines.length; at = Math.max(at + 1, from)) {
     const prompt = promptAt(at);

@@ -47,6 +47,16 @@ test.each([
   expect(labOf(`# Page\n\n## ${heading}\n\n    docker ps`).steps[0]!.title).toBe(title);
 });
 
+test('output keeps its highlighted lines', () => {
+  const session = '$ docker ps\none\ntwo\n$ docker images\n\nthree\nfour\nfive\n$ ls\nsix';
+  const { text } = imported({
+    'a.md': `## A\n\n${fence('console hl_lines="1 3-4 7-8"', session)}`,
+  })!;
+  expect(text).toContain(fence('text hl_lines="2-2"', 'one\ntwo'));
+  expect(text).toContain(fence('text hl_lines="2-3"', 'three\nfour\nfive'));
+  expect(text).toContain(fence('', 'six'));
+});
+
 test('a list keeps counting after a command', () => {
   const item = (number: number) => `${number}. Look\n\n   Closely:\n\n       docker ps\n\n`;
   const texts = partsOf(labOf(`## A\n\n${item(9)}${item(1)}## B\n\n${item(1)}${item(1)}`)).flatMap(

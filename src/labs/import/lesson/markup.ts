@@ -181,4 +181,5 @@ export function plainInline(text: string, convert: Convert = (masked) => masked)
   return unmasked(plain);
 }
 
-export const asCode = (text: string): string => [fenceFor(text), text, fenceFor(text)].join('\n');
+export const asCode = (text: string, info = ''): string =>
+  [fenceFor(text) + info, text, fenceFor(text)].join('\n');

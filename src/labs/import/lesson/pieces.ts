@@ -29,6 +29,8 @@ export interface CommandsPiece {
   readonly kind: 'commands';
   readonly line: number;
   readonly segments: readonly Segment[];
+  /** The text after the block's opening fence. */
+  readonly info?: string;
   /** The author's comments above the block. */
   readonly said?: Directives | undefined;
 }
@@ -216,7 +218,8 @@ function pieceOf(
   const text = block.text.replace(/^\n+/, '');
   const last = before.at(-1) ?? '';
   if (said?.file) return { kind: 'file', line, name: said.file, text, before: '', said };
-  if (said && hasCommands) return { kind: 'commands', line, segments, said };
+  const commands = { kind: 'commands', line, segments, info: block.info, said } as const;
+  if (said && hasCommands) return commands;
   if (said?.skip) return undefined;
   const name =
     / path="([^"]+)"$/.exec(block.info)?.[1] ??
@@ -224,7 +227,7 @@ function pieceOf(
     fileUsed({ ...block, text }, nextCommands(after));
   if (name !== undefined) return { kind: 'file', line, name, text, before: last, said };
   const statements = hasCommands ? [] : statementsOf(lines, block.language);
-  if (statements.length > 0) return { kind: 'commands', line, segments: statements, said };
+  if (statements.length > 0) return { ...commands, segments: statements };
   const isCertain = segments.some(
     (each) => each.prompt || /^(docker|podman|curl|cat|SELECT) /.test(each.text),
   );
@@ -233,5 +236,5 @@ function pieceOf(
     /sh/.test(block.language) &&
     segments.some((each) => each.isCommand && startsWithProgram(each.text));
   const isOutput = !isCertain && !isScript && ANNOUNCES_OUTPUT.test(last);
-  return !hasCommands || isOutput ? undefined : { kind: 'commands', line, segments };
+  return !hasCommands || isOutput ? undefined : commands;
 }

@@ -5,7 +5,7 @@
  */
 import MarkdownIt, { type Token } from 'markdown-it';
 import { full as emoji } from 'markdown-it-emoji';
-import { BOX_KINDS, KEPT_TAGS, type BoxKind } from '../../../labs';
+import { BOX_KINDS, KEPT_TAGS, highlightsOf, type BoxKind } from '../../../labs';
 import { withLocalLinks } from '../local-links';
 
 export interface Surroundings {
@@ -59,9 +59,8 @@ rules['code_inline'] = (tokens, i) => {
 export function codeHtml(code: string, info: string, { highlight }: Surroundings): string {
   const text = code.replace(/\n$/, '');
   const lines = highlight?.(text, info.split(' ')[0]!) ?? text.split('\n').map(escapeHtml);
-  const ranges = [...(/\bhl_lines="([^"]*)"/.exec(info)?.[1] ?? '').matchAll(/(\d+)(?:-(\d+))?/g)];
-  const isMarked = (line: number) =>
-    ranges.some(([, from, to = from]) => line >= Number(from) && line <= Number(to));
+  const ranges = highlightsOf(info);
+  const isMarked = (line: number) => ranges.some(([from, to]) => line >= from && line <= to);
   return lines.map((line, i) => (isMarked(i + 1) ? `<mark>${line}</mark>` : line)).join('\n');
 }
 
