@@ -148,6 +148,7 @@ test('a command runs as soon as Ctrl-C has stopped the one before it', async ({ 
   await run.first().click();
   await shows(page, 'Downloaded newer image');
   await run.last().click();
+  await expect(page.getByRole('button', { name: 'Waiting…' })).toBeDisabled();
   await page.getByRole('button', { name: 'Press Ctrl-C and run' }).click();
   await shows(page, /\^C\[node1\].*\nExited \(130\) (Less than a|\d) second/);
 });

@@ -44,16 +44,17 @@ export function CommandBlock({ command, takesOver = false, isAction, onRun }: Pr
   const isWaiting = useLab(isBusy);
   const [offer, setOffer] = useState<{ command: LabCommand; files: readonly LabFile[] }>();
   const [lack, setLack] = useState<{ command: LabCommand; placed: LabCommand; missing: Missing }>();
+  const [isPending, setPending] = useState(false);
   const text = useTokens(command);
-  const node = nameOf(command);
-  const where = <span translate="no">{node}</span>;
-  const Icon = command.isTemplate ? Pencil : CornerDownLeft;
+  const where = <span translate="no">{nameOf(command)}</span>;
   // The shell can edit only one line.
   const canType = !command.isTemplate || !/(?<!\\|\||&&)\n/.test(text);
   const run = async (placed = command) => {
     noteStarted();
     const place = command.source && (await import('./verdicts/terminal-place'));
-    const missing = place && (await place.missingFor(placed));
+    const missing = await place
+      ?.missingFor(placed, () => setPending(true))
+      .finally(() => setPending(false));
     setLack(missing ? { command, placed, missing } : undefined);
     if (missing) return;
     onRun?.();
@@ -78,22 +79,7 @@ export function CommandBlock({ command, takesOver = false, isAction, onRun }: Pr
       {!command.byHand && (
         <>
           <CopyButton command={command} />
-          {canType && (
-            <button
-              type="button"
-              className="command-run"
-              disabled={isWaiting}
-              title={
-                command.isTemplate
-                  ? t`Insert this command in the terminal, then fill in your values`
-                  : undefined
-              }
-              onClick={() => void run()}
-            >
-              {command.isTemplate ? t`Insert` : t`Run`} <Icon size={13} aria-hidden />
-              <span className="visually-hidden"> {t`on ${node}`}</span>
-            </button>
-          )}
+          {canType && <RunButton command={command} isPending={isPending} run={run} />}
         </>
       )}
       {lack?.command === command && (
@@ -103,6 +89,37 @@ export function CommandBlock({ command, takesOver = false, isAction, onRun }: Pr
         <WriteFirst {...offer} close={() => setOffer(undefined)} />
       )}
     </div>
+  );
+}
+
+interface RunButtonProps {
+  readonly command: LabCommand;
+  /** Whether a click is waiting for a busy terminal. The button keeps the focus meanwhile. */
+  readonly isPending: boolean;
+  readonly run: () => Promise<void>;
+}
+
+function RunButton({ command, isPending, run }: RunButtonProps) {
+  const isWaiting = useLab(isBusy);
+  const node = nameOf(command);
+  const label = command.isTemplate ? t`Insert` : t`Run`;
+  const Icon = command.isTemplate ? Pencil : CornerDownLeft;
+  return (
+    <button
+      type="button"
+      className="command-run"
+      disabled={isWaiting}
+      title={
+        command.isTemplate
+          ? t`Insert this command in the terminal, then fill in your values`
+          : undefined
+      }
+      aria-disabled={isPending || undefined}
+      onClick={isPending ? undefined : () => void run()}
+    >
+      {isPending ? t`Waiting…` : label} <Icon size={13} aria-hidden />
+      <span className="visually-hidden"> {t`on ${node}`}</span>
+    </button>
   );
 }
 

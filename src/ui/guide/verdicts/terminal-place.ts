@@ -35,8 +35,14 @@ function runningIn({ node, lastLine }: TerminalSession): string[] {
   return isKnown && lastLine !== undefined ? [lastLine] : lines;
 }
 
-/** Undefined if the command can be typed. A line that is typed ahead could reach any program. */
-export async function missingFor(command: LabCommand): Promise<Missing | undefined> {
+/**
+ * Undefined if the command can be typed. A line that is typed ahead could reach any program, so a busy terminal
+ * gets a few seconds. `onBusy` is called before that wait.
+ */
+export async function missingFor(
+  command: LabCommand,
+  onBusy?: () => void,
+): Promise<Missing | undefined> {
   const session = bringShell(command);
   if (!isOnNode(command) && !isNested(command) && !command.isUnsure) return undefined;
   // Run interrupts such a command by itself.
@@ -44,6 +50,7 @@ export async function missingFor(command: LabCommand): Promise<Missing | undefin
     return undefined;
   const openers = openersOf(currentLab());
   const missing = () => missingAt(session, runningIn(session), command, openers);
+  if (missing() === 'idle') onBusy?.();
   await waitInCluster(() => missing() !== 'idle', PATIENCE_MS);
   await waitInCluster(() => missing() !== 'prompt', TRACE_MS);
   return missing();
