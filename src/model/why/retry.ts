@@ -1,5 +1,5 @@
 /** Fixes that run a failed `docker` command again: corrected, on another node, or after other commands. */
-import { flagValues, type DockerCall } from '../commands/facts';
+import { flagValues, type CommandFacts, type DockerCall } from '../commands/facts';
 import type { Fix } from './chain';
 import type { Inquiry } from './inquiry';
 import { commandLine, inFolder } from './recreate';
@@ -36,6 +36,18 @@ export function retryFix(
       isDisruptive: STOPS.test(call.command),
     },
   ];
+}
+
+/** Stops the containers that `docker rm` refused, and repeats it for those alone, because the others are gone. */
+export function stopFirstFix(q: Inquiry, { apiErrors }: CommandFacts, call: DockerCall): Fix[] {
+  const isRefused = (arg: string) =>
+    apiErrors.some(({ at, name, status }) => at >= call.at && name === arg && status === 409);
+  const refused = call.args.filter(isRefused);
+  if (refused.length === 0) return [];
+  // A container can be named like a word of the command, so search from the end.
+  const words = [...call.words];
+  for (const arg of call.args) if (!isRefused(arg)) words.splice(words.lastIndexOf(arg), 1);
+  return retryFix(q, call, { first: [commandLine(['docker', 'stop', ...refused])], words });
 }
 
 /** A call in a form that ends by itself, without a terminal. */

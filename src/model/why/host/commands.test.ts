@@ -65,6 +65,15 @@ const CASES: WhyCase[] = [
     cures: 'docker stop app\ndocker rm app',
   },
   {
+    name: 'removal of several running containers, with their volumes',
+    run: [
+      'docker create --name old nginx; for n in one two; do docker run -d --name $n nginx; done',
+      'docker container rm -v one old two',
+    ],
+    kinds: ['remove-running'],
+    cures: 'docker stop one two\ndocker container rm -v one two',
+  },
+  {
     name: 'exec in a stopped container',
     run: ['docker run -d --name app alpine; sleep 2', 'docker exec app ls'],
     kinds: ['needs-running', 'exited', 'no-stdin'],

@@ -8,7 +8,7 @@ import { because, disruptive, follow, type Finding } from '../finding';
 import { explainImport } from '../history/copies';
 import type { Inquiry } from '../inquiry';
 import { commandLine, inFolder } from '../recreate';
-import { retryFix, unattended, withArgument } from '../retry';
+import { retryFix, stopFirstFix, unattended, withArgument } from '../retry';
 import { linesOf, resolvePath, rewrite, yamlKey } from '../settings';
 import { explainBuild } from './builds';
 import { explainFiles } from './compose-files';
@@ -197,6 +197,7 @@ function explainUsage(
 
 async function explainApiError(
   site: Site,
+  command: CommandFacts,
   call: DockerCall,
   { object, action, name, status, message }: ApiFailure,
 ): Answer {
@@ -229,11 +230,12 @@ async function explainApiError(
         await nameFixes(own, call, name),
       );
     if (action === 'remove')
-      return causeAt(own, { kind: 'remove-running', name }, 'docker ps', [
-        ...retryFix(q, call, { first: [`docker stop ${name}`] }),
-        // The same command fails again if it has already removed other containers.
-        ...retryFix(q, call, { first: [`docker stop ${name}`], words: ['rm', name] }),
-      ]);
+      return causeAt(
+        own,
+        { kind: 'remove-running', name },
+        'docker ps',
+        stopFirstFix(q, command, call),
+      );
     if (action === 'rename' || container?.State.Status === 'running') return undefined;
     return because(
       causeAt(
@@ -360,7 +362,7 @@ async function explainRefusal(
     ? stated.fact.kind === 'registry-plain'
       ? causeAt(site, stated.fact, 'docker info')
       : await explainReason(site, stated.fact)
-    : error && (await explainApiError({ ...site, node: error.node }, call, error));
+    : error && (await explainApiError({ ...site, node: error.node }, command, call, error));
   if (found?.links[0]!.fact.kind === 'fixed-name')
     return { ...found, fixes: await unnamedFix(site, call, String(found.links[0]!.fact.subject)) };
   if (found) return because(found, await explainImageName(site, call, found));
