@@ -17,6 +17,7 @@ import { Share } from '../sharing/Share';
 import { simulated, startSession } from '../state/cluster';
 import { currentModel } from '../state/cluster-store';
 import { readRun } from '../state/run/read-run';
+import { AllowPlaceholders } from '../terminal/AllowPlaceholders';
 import { FilePicker } from '../terminal/editor/FilePicker';
 import { NodeFacts } from '../views/inspector/NodeFacts';
 import { openImage } from '../views/layers/images';
@@ -64,6 +65,16 @@ test('a what-if turns its choices into a script, and refuses a wrong line', asyn
   expect((await button('Compare')).disabled).toBe(true);
   await click('Close');
   expect(textsOf('dialog')).toEqual([]);
+});
+
+test('the offer of placeholders follows the cluster', async () => {
+  render(<AllowPlaceholders />);
+  await click('Allow placeholders');
+  await expectText('Placeholders allowed');
+  await simulated().chaos('placeholder off');
+  await expectText('Allow placeholders');
+  await simulated().chaos('placeholder on');
+  await expectText('Placeholders allowed');
 });
 
 test('the file picker browses a node’s folders', async () => {

@@ -2,17 +2,25 @@
 import { useState } from 'react';
 import { t } from '../../i18n';
 import { ALLOW_PLACEHOLDERS } from '../../api';
+import { useModel } from '../state/cluster-store';
+import { useSeek } from '../state/seek';
 import { chaos } from '../state/session';
 import './allow-placeholders.css';
 
 export function AllowPlaceholders() {
-  const [isAllowed, setAllowed] = useState(false);
+  const isReported = useModel(({ nodes }) => nodes.some((node) => node.allowsPlaceholders));
+  // An older simulator build may not report the setting.
+  const isOlder = useSeek((s) => s.isOlder);
+  const [wasClicked, setClicked] = useState(false);
+  const isAllowed = isReported || (isOlder && wasClicked);
+  const allow = () => void chaos(ALLOW_PLACEHOLDERS).then(() => setClicked(true));
   return (
     <button
       type="button"
       className="allow-placeholders"
       title={`chaos ${ALLOW_PLACEHOLDERS}`}
-      onClick={() => void chaos(ALLOW_PLACEHOLDERS).then(() => setAllowed(true))}
+      aria-disabled={isAllowed}
+      onClick={isAllowed ? undefined : allow}
     >
       {isAllowed ? t`Placeholders allowed` : t`Allow placeholders`}
     </button>
