@@ -16,7 +16,7 @@ import { useHasStory, useScreen } from '../../state/screen-store';
 import { isDockerfile, isYaml, useEditor } from '../../terminal/editor/editor-store';
 import { TerminalPanel } from '../../terminal/TerminalPanel';
 import { PaneSeparator } from '../../kit/PaneSeparator';
-import { terminalShare } from './split';
+import { MIN_SHARE, terminalShare } from './split';
 
 function defaultLayout(hasStory: boolean) {
   const terminals = terminalShare(
@@ -92,7 +92,7 @@ export function Desktop() {
       <Boundary name={t`The guide`}>{guideOpen && <Guide />}</Boundary>
       <div className="app-center">
         <Group orientation="vertical" groupRef={group} defaultLayout={initial}>
-          <Panel id="picture" minSize="15%" className="app-canvas">
+          <Panel id="picture" minSize={`${MIN_SHARE}%`} className="app-canvas">
             <Canvas first={<First />} />
             <LazyInspector />
           </Panel>
@@ -102,7 +102,7 @@ export function Desktop() {
             label={t`Height of the terminals`}
             className="app-separator"
           />
-          <Panel id="terminals" minSize="15%" className="app-terminals">
+          <Panel id="terminals" minSize={`${MIN_SHARE}%`} className="app-terminals">
             <Boundary name={t`The terminals`}>
               <TerminalPanel canEnlarge />
             </Boundary>

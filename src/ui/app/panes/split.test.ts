@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest';
-import { terminalShare } from './split';
+import { MIN_SHARE, terminalShare } from './split';
 
 test('a laptop keeps its picture and seven lines, whatever the step asks for', () => {
   for (const split of ['picture', undefined, 'even', 'terminal'] as const)
     expect((terminalShare(657, split) / 100) * 613).toBeCloseTo(168);
   expect(terminalShare(657, 'terminal', false)).toBe(54);
   expect(terminalShare(300)).toBe(50);
+});
+
+// The page would take a share that the panes corrected for the user's own choice, and keep it in a small window.
+test('a very tall window gets a share that the panes accept', () => {
+  expect(terminalShare(2160, 'picture')).toBe(MIN_SHARE);
 });
 
 test.each([768, 900, 1080])(

@@ -1,6 +1,8 @@
 /** The split between the picture and the terminals. */
 import type { LabShow } from '../../../labs';
 
+/** The least share of either pane, in percent. */
+export const MIN_SHARE = 15;
 const TOP_BAR_PX = 44;
 /** The tab row and seven lines. */
 const MIN_TERMINAL_PX = 168;
@@ -23,5 +25,5 @@ export function terminalShare(
   const spare = Math.max(0, height - MIN_TERMINAL_PX - (hasPicture ? MIN_PICTURE_PX : 0));
   const wanted =
     Math.min(MAX_PX[split], MIN_TERMINAL_PX + SHARES[split] * spare) + (hasStory ? 0 : STORY_PX);
-  return Math.min(split === 'terminal' ? 54 : 50, (100 * wanted) / height);
+  return Math.min(split === 'terminal' ? 54 : 50, Math.max(MIN_SHARE, (100 * wanted) / height));
 }
