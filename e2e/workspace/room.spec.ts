@@ -54,6 +54,24 @@ async function expectRoomThroughMistake(page: Page, share: number, name: string)
   await accessible(page);
 }
 
+test('the toolbar stays in the header of a single host', async ({ page }) => {
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  for (const size of [
+    { width: 1366, height: 657 },
+    { width: 1920, height: 1200 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(async () => {
+      const host = (await page.locator('.react-flow__node-host').boundingBox())!;
+      const tools = (await page.locator('.room-tools').boundingBox())!;
+      expect(host.x + host.width / 2).toBeCloseTo(size.width / 2, -1);
+      expect(tools.x + tools.width).toBeLessThan(host.x + host.width);
+      expect(tools.y).toBeGreaterThan(host.y);
+    }).toPass({ timeout: 10_000 });
+  }
+});
+
 test('a lab keeps 42% of the window for its picture', async ({ page }) => {
   const { id, steps } = ownLab('01-swarm-at-work');
   await openPage(page, `/?lab=${id}&step=${steps[4]!.id}`);

@@ -84,6 +84,8 @@ function Diagram() {
   const isLarge = useIsLarge();
   const cutting = usePage((s) => s.cutting);
   const host = useHost(width, height);
+  // The toolbar stays in the host's corner.
+  const slack = host && arrangeHost({ width, height })?.slack;
   const [topRef, { height: top } = { height: 0 }] = useSize();
   const [bottomRef, { height: bottom } = { height: 0 }] = useSize();
   const margin = width < 560 ? 10 : 16;
@@ -91,14 +93,7 @@ function Diagram() {
   const { nodes, places } = usePicture(scene, area);
   const listed = host ? 0 : scene.services.length + scene.resources.length;
   const isReady = width > 0 && bottom > 0 && nodes.length > 0;
-  const isLate = useIsLate();
-  const canAnimate = useCluster((s) => !s.clock.paused) && isReady && !isLate;
-  // Tiles that are there from the start don't move in.
-  const [animate, setAnimate] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setAnimate(canAnimate && !host), 200);
-    return () => clearTimeout(timer);
-  }, [canAnimate, host]);
+  const animate = useAnimate(isReady && !host);
   const player = useRef<MotionPlayer>(undefined);
   useResetZoom(host, width, height);
   const extent = useMemo(
@@ -118,7 +113,11 @@ function Diagram() {
       data-animate={animate}
       onClickCapture={(event) => selectMessage(event, player.current)}
     >
-      <div ref={topRef} className="swarm-top">
+      <div
+        ref={topRef}
+        className="swarm-top"
+        style={{ marginInline: slack?.x, marginTop: slack?.y }}
+      >
         <div className="swarm-services">{!host && <TopRow listed={listed} width={width} />}</div>
         <ClusterTools isInside={isLarge || (host !== undefined && nodes.length > 1)} />
       </div>
@@ -143,6 +142,18 @@ function Diagram() {
       </div>
     </div>
   );
+}
+
+/** Whether tiles move. It turns on late, so that the tiles that are there from the start don't move in. */
+function useAnimate(hasTiles: boolean): boolean {
+  const isLate = useIsLate();
+  const canAnimate = useCluster((s) => !s.clock.paused) && hasTiles && !isLate;
+  const [animate, setAnimate] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setAnimate(canAnimate), 200);
+    return () => clearTimeout(timer);
+  }, [canAnimate]);
+  return animate;
 }
 
 function TopRow({ listed, width }: { readonly listed: number; readonly width: number }) {

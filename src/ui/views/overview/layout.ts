@@ -58,16 +58,22 @@ export const centerOf = ({ x, y, width, height }: Rect): Point => ({
 
 export const boxStyle = ({ x, y, width, height }: Rect) => ({ left: x, top: y, width, height });
 
-/** The place of one node that fills the canvas; undefined if the canvas is too small for that. */
-export function arrangeHost(canvas: Size): Rect | undefined {
+/**
+ * The place of one node that fills the canvas; undefined if the canvas is too small for that. `slack` is the
+ * unused room on each side of a large canvas.
+ */
+export function arrangeHost(canvas: Size): (Rect & { readonly slack: Point }) | undefined {
   const isPhone = canvas.width <= 720 && canvas.height > canvas.width;
   const [left, top] = isPhone ? [10, 36] : [20, 0];
   const space = { width: canvas.width - 2 * left, height: canvas.height - top - 2 };
   if (!fits(space, HOST_MIN)) return undefined;
   const width = Math.min(space.width, HOST_MAX.width);
   const height = Math.min(space.height, HOST_MAX.height);
-  const x = Math.round(left + (space.width - width) / 2);
-  return { x, y: Math.round(top + (space.height - height) / 2), width, height };
+  const slack = {
+    x: Math.round((space.width - width) / 2),
+    y: Math.round((space.height - height) / 2),
+  };
+  return { x: left + slack.x, y: top + slack.y, width, height, slack };
 }
 
 export interface Contents {
