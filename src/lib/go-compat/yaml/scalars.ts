@@ -27,10 +27,6 @@ class Gap {
     this.isBroken = true;
   }
 
-  get isEmpty(): boolean {
-    return !this.isBroken && this.blanks === '';
-  }
-
   /**
    * Returns the pending whitespace with YAML line folding applied, and clears it. Called when more text
    * follows.
