@@ -7,4 +7,5 @@ export interface Import {
   readonly to: string | undefined;
 }
 
+export function listModules(folders: readonly string[]): string[];
 export function readModules(folders: readonly string[]): ReadonlyMap<string, readonly Import[]>;

@@ -15,6 +15,10 @@ function* sources(dir) {
   }
 }
 
+/** The modules in these folders, by their paths from the root. */
+export const listModules = (folders) =>
+  folders.flatMap((folder) => [...sources(join(root, folder))].map(nameOf));
+
 /** A module's imports: each specifier, and whether the import remains at run time. */
 function importsOf(path) {
   const text = readFileSync(path, 'utf8');
@@ -49,12 +53,13 @@ function resolve(from, specifier) {
  */
 export function readModules(folders) {
   const modules = new Map();
-  for (const path of folders.flatMap((folder) => [...sources(join(root, folder))])) {
+  for (const name of listModules(folders)) {
+    const path = join(root, name);
     const imports = importsOf(path).map(({ specifier, runs, names }) => {
       const target = resolve(path, specifier);
       return { specifier, runs, names, to: target && nameOf(target) };
     });
-    modules.set(nameOf(path), imports);
+    modules.set(name, imports);
   }
   return modules;
 }

@@ -1,12 +1,16 @@
 /** The unit test files, and the modules that each of them runs. */
-import { readModules } from '../module-graph.mjs';
+import { listModules, readModules } from '../module-graph.mjs';
+
+const FOLDERS = ['src', 'workers'];
 
 let modules: ReturnType<typeof readModules> | undefined;
 
-const graph = () => (modules ??= readModules(['src', 'workers']));
+const graph = () => (modules ??= readModules(FOLDERS));
 
 export const unitTests = (): string[] =>
-  [...graph().keys()].filter((file) => /[.]test[.]tsx?$/.test(file)).sort();
+  listModules(FOLDERS)
+    .filter((file) => /[.]test[.]tsx?$/.test(file))
+    .sort();
 
 /** The unit tests that are among these files, or that import one of them, directly or not. */
 export function testsReaching(files: readonly string[]): string[] {
