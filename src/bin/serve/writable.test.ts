@@ -72,6 +72,18 @@ it("syncs a container's writes here, and local changes to the container", async 
   expect(said).toEqual([]);
 });
 
+it('syncs a path whose type changes, and a link that gets another target', async () => {
+  fs.mkdirSync(join(shared, 'kinds/folder'), { recursive: true });
+  write('shared/kinds/file', 'old\n');
+  fs.symlinkSync('file', join(shared, 'kinds/link'));
+  const script = 'rm -r file folder link; mkdir file; echo new > folder; ln -s folder link';
+  expect(await run('shared/kinds', `cd /app; ${script}`)).toBe('');
+  expect(fs.statSync(join(shared, 'kinds/file')).isDirectory()).toBe(true);
+  expect(read('shared/kinds/link')).toBe('new\n');
+  expect(said).toEqual([]);
+  fs.rmSync(join(shared, 'kinds'), { recursive: true });
+});
+
 it('writes nothing to other folders', async () => {
   fs.mkdirSync(join(top, 'other'));
   write('other/f', 'mine\n');

@@ -104,6 +104,22 @@ describe.each([
     expect((await host.clock()).now).toBe(0);
   });
 
+  it.each([0, 1])(
+    'gives up on a command at its timeout, at speed %i',
+    async (speed) => {
+      const host = await open(connect, 1, speed);
+      await host.chaos('freeze node1');
+      const { exitCode, startedAt, endedAt } = await host.exec({
+        node: 'node1',
+        command: 'wait',
+        timeoutUs: 20_000,
+      });
+      expect(exitCode).toBeUndefined();
+      expect(endedAt - startedAt).toBeGreaterThanOrEqual(20_000);
+    },
+    30_000,
+  );
+
   it('answers API requests', async () => {
     const host = await open(connect, 1);
     const request = { method: 'GET', path: '/_ping', headers: {}, body: new Uint8Array() };

@@ -30,6 +30,9 @@ test('every kind of check has a translated goal that keeps its numbers', () => {
 
 test.each([
   ['node1 has no stopped containers', 'node1 has 0 stopped containers'],
+  ['node1 has 2 running containers', 'node1 runs 2 containers'],
+  ['node1 runs 1 container of redis', 'node1 runs 1 container of redis'],
+  ['node1 has 1 container of redis', 'node1 has 1 container of redis'],
   ['node2 is paused', 'The availability of node2 is Pause'],
   ['config site is gone', 'Config site is gone'],
   ['container db mounts /srv on node2', 'Container db on node2 mounts /srv'],

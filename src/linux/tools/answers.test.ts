@@ -46,6 +46,11 @@ const CASES: readonly Case[] = [
     '1\n',
   ],
   ['bash', 'echo aabc | tr --delete c | tr --squeeze-repeats a', 'ab\n'],
+  [
+    'bash',
+    'export TERM=xterm-256color; for n in 7 8 15 16; do tput setaf $n; done; tput setab 9; tput cup 2 3',
+    '\x1b[37m\x1b[90m\x1b[97m\x1b[38;5;16m\x1b[101m\x1b[3;4H',
+  ],
   ['bash', 'ps --nosuch 2>&1 | head -n 1', 'error: unknown gnu long option\n'],
   ['bash', 'SECONDS=100; echo $SECONDS; ((SECONDS+=5)); echo $SECONDS', '100\n105\n'],
   ['bash', "TIMEFORMAT='%0R %1lR %P%%'; time sleep 0.1", '0 0m0.1s 0.00%\n'],

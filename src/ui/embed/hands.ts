@@ -3,10 +3,10 @@
  * Untranslated: the embed API's errors are for programmers.
  */
 import { keysOfLine, type ScriptDriver } from '../../host/run/play-script';
-import { endsInPrompt } from '../../labs';
 import { currentModel, useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 import { terminalOf, type TerminalSession } from '../terminal/terminal-session';
+import { promptWatcher } from './prompt-watcher';
 
 /** How long to wait for a command, in virtual time. */
 const PATIENCE_US = 120_000_000;
@@ -31,16 +31,6 @@ export const typeLine: ScriptDriver['type'] = async ({ shell, text, typed }) => 
     await settled(session, () => !session.isOpen || (unsent <= 0 && isReady()), PATIENCE_US);
   feed.dispose();
 };
-
-/** Returns a test for whether the shell, or a program in it, is waiting for input. */
-function promptWatcher(session: TerminalSession): () => boolean {
-  let [seen, since] = [-1, 0];
-  return () => {
-    const { now } = useCluster.getState().clock;
-    if (session.received !== seen) [seen, since] = [session.received, now];
-    return session.atPrompt() || (now > since && endsInPrompt(session.tail, now - since));
-  };
-}
 
 /** Resolves when the condition holds, or after `most` microseconds of virtual time. */
 function settled({ terminal }: TerminalSession, holds: () => boolean, most: number): Promise<void> {

@@ -1,0 +1,16 @@
+/** Prompt detection for scripts. A program's question has no marker, so it shows only as a pause in the output. */
+import { endsInPrompt } from '../../labs';
+import { useCluster } from '../state/cluster-store';
+import type { TerminalSession } from '../terminal/terminal-session';
+
+/** Returns a test for whether the shell, or a program in it, is waiting for input. */
+export function promptWatcher(
+  session: Pick<TerminalSession, 'received' | 'tail' | 'atPrompt'>,
+): () => boolean {
+  let [seen, since] = [-1, 0];
+  return () => {
+    const { now } = useCluster.getState().clock;
+    if (session.received !== seen) [seen, since] = [session.received, now];
+    return session.atPrompt() || (now > since && endsInPrompt(session.tail, now - since));
+  };
+}
