@@ -11,10 +11,10 @@ export const KEPT_TAGS =
 
 export const IMAGE_DATA = /^data:image\/(?:png|jpeg|gif|webp|avif|svg\+xml);base64,[\w+/=]+$/;
 
-/** The first and the last of some lines, counted from 1. */
+/** An inclusive range of lines, counted from 1. */
 export type LineRange = readonly [from: number, to: number];
 
-/** The lines that a code block's first line highlights, as in `hl_lines="1 3-5"`. */
+/** The highlighted lines of a code block, from an attribute such as `hl_lines="1 3-5"`. */
 export function highlightsOf(info: string): LineRange[] {
   const list = /\bhl_lines="([^"]*)"/.exec(info)?.[1] ?? '';
   return Array.from(list.matchAll(/(\d+)(?:-(\d+))?/g), ([, from, to = from]) => [

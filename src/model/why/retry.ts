@@ -38,13 +38,13 @@ export function retryFix(
   ];
 }
 
-/** Stops the containers that `docker rm` refused, and repeats it for those alone, because the others are gone. */
+/** Stops the containers that `docker rm` refused, and then removes only those. The others no longer exist. */
 export function stopFirstFix(q: Inquiry, { apiErrors }: CommandFacts, call: DockerCall): Fix[] {
   const isRefused = (arg: string) =>
     apiErrors.some(({ at, name, status }) => at >= call.at && name === arg && status === 409);
   const refused = call.args.filter(isRefused);
   if (refused.length === 0) return [];
-  // A container can be named like a word of the command, so search from the end.
+  // Search from the end, because a container can have a name such as `rm`.
   const words = [...call.words];
   for (const arg of call.args) if (!isRefused(arg)) words.splice(words.lastIndexOf(arg), 1);
   return retryFix(q, call, { first: [commandLine(['docker', 'stop', ...refused])], words });

@@ -8,7 +8,7 @@ test('a laptop keeps its picture and seven lines, whatever the step asks for', (
   expect(terminalShare(300)).toBe(50);
 });
 
-// The page would take a share that the panes corrected for the user's own choice, and keep it in a small window.
+// If the panes correct a share, the page treats it as the user's choice and keeps it when the window shrinks.
 test('a very tall window gets a share that the panes accept', () => {
   expect(terminalShare(2160, 'picture')).toBe(MIN_SHARE);
 });

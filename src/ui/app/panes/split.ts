@@ -1,7 +1,7 @@
 /** The split between the picture and the terminals. */
 import type { LabShow } from '../../../labs';
 
-/** The least share of either pane, in percent. */
+/** The minimum share of either pane, in percent. */
 export const MIN_SHARE = 15;
 const TOP_BAR_PX = 44;
 /** The tab row and seven lines. */

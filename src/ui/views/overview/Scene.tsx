@@ -144,7 +144,7 @@ function Diagram() {
   );
 }
 
-/** Whether tiles move. It turns on late, so that the tiles that are there from the start don't move in. */
+/** Whether tiles are animated. Animation starts after a delay, so that the first tiles don't slide in. */
 function useAnimate(hasTiles: boolean): boolean {
   const isLate = useIsLate();
   const canAnimate = useCluster((s) => !s.clock.paused) && hasTiles && !isLate;
