@@ -5,6 +5,7 @@ import { sample } from '../../testing/sample';
 import { exampleStack, inlinePool, planOf } from '../../testing/stack-trials';
 import { adviceLines, findingLabel, findingLines, groupsOf, StackTrial, todoOf } from '.';
 import { idOf } from './failures';
+import type { Pool } from './report';
 
 const web = (...settings: string[]) =>
   ['services:\n  web:', 'image: example/web:1', 'ports: ["80:3000"]', ...settings].join('\n    ');
@@ -22,6 +23,28 @@ const CASES: Record<string, () => Promise<void>> = {
     expect(rejected).toContainEqual([{ kind: 'start-first', service: 'web' }]);
     expect(fix!.changes.map(({ kind }) => kind)).toEqual(['start-first', 'health-check']);
     expect(fix!.after.verdict).toBe('unaffected');
+  },
+
+  async 'offers no change and no patch that Docker refuses'() {
+    const { report, first, advise } = await play(web(), /update:/);
+    const accepted = await advise();
+    const open: Pool['open'] = async (scenario) => {
+      const sandbox = await inlinePool().open(scenario);
+      const spoiled = (text: string) => text.replace('start-first', 'first');
+      return {
+        step: ({ files = [], ...step }) =>
+          sandbox.step({
+            ...step,
+            files: files.map((file) => ({ ...file, text: spoiled(file.text) })),
+          }),
+        close: () => sandbox.close(),
+      };
+    };
+    const strict = new StackTrial(report.plan, { size: 1, open });
+    const { fix, rejected } = await strict.advise(report, first);
+    expect(rejected).toContainEqual(accepted.fix!.changes);
+    expect(fix?.changes ?? []).not.toContainEqual({ kind: 'start-first', service: 'web' });
+    expect(await strict.patch(report, [accepted])).toBeUndefined();
   },
 
   async 'names the assumption behind a verdict, unless the user has settled it'() {

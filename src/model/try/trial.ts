@@ -53,7 +53,7 @@ export class StackTrial {
     return this.playOn(this.plan, watch, only);
   }
 
-  /** Combines the fixes into one patch, and plays the failures again with it. Undefined if there is no fix. */
+  /** Combines the fixes into one patch, and plays the failures with it. Undefined if Docker accepts none. */
   async patch(
     report: Report,
     advice: readonly Advice[],
@@ -63,6 +63,7 @@ export class StackTrial {
     const combined = combine(this.plan, advice);
     if (!combined) return undefined;
     const after = await this.playOn(combined.plan, watch, only);
+    if (after.error !== undefined) return undefined;
     return { changes: combined.changes, after, worse: worseAfter(report, after) };
   }
 

@@ -5,6 +5,7 @@
 import type { ContainerSummary, Evidence, LookAnswer } from '../../api';
 import type { Sandbox } from '../../host';
 import { SECOND_US } from '../../lib/base';
+import type { ServiceFacts } from '../cluster/facts';
 import { modelOf } from '../cluster/model';
 import type { Fix, NodeCommand } from './chain';
 import { isHandled } from './handled';
@@ -93,6 +94,20 @@ async function read(sandbox: Sandbox, seconds = 0) {
 
 type Reading = Awaited<ReturnType<typeof read>>;
 
+/** A rejected task has no container, and so no evidence. The command that deployed it has succeeded. */
+const rejectionsOf = ({ name, history }: ServiceFacts) =>
+  history.flatMap(({ believed, record }) =>
+    believed === 'rejected' ? `${name} ${record.Status.Err}` : [],
+  );
+
+function hasNewRejection(start: Reading, { q }: Reading): boolean {
+  const earlier = start.q.model.services.flatMap(rejectionsOf);
+  return q.model.services
+    .filter(({ current, desired }) => current < desired)
+    .flatMap(rejectionsOf)
+    .some((each) => !earlier.includes(each));
+}
+
 export class ErrorWatch {
   /** The inputs before and after the fix's commands. Others, such as tests, aren't the fix's doing. */
   private inputs = { before: 0, after: 0 };
@@ -128,6 +143,7 @@ export class ErrorWatch {
     const unrelated = errors.map(({ gist }) => gist).filter((gist) => !explained.includes(gist));
     for (const seconds of PAUSES) {
       const reading = await read(this.sandbox, seconds);
+      if (hasNewRejection(this.start, reading)) continue;
       const suspects = reading.errors.filter(
         (each) =>
           (action && each.cause === lastInput) ||

@@ -7,6 +7,7 @@ import { withHistory } from './history';
 import { HOST_RULES } from './host';
 import { Inquiry, type Source } from './inquiry';
 import { NET_RULES } from './net';
+import { withRefusedSetting } from './refused-settings';
 import { withUsableCommand } from './removed';
 import { endsInQuote, hasOpenEnd } from './restatements';
 import { withServerCause } from './server';
@@ -48,7 +49,8 @@ async function chainOf(
 ): Promise<Chain<Fact>> {
   if (!finding) return { subject, verdict: 'no-failure', links: [], fixes: [] };
   const judged = hasOpenEnd(finding) ? { ...finding, isCause: false } : finding;
-  const whole = await withHistory(q, await withServerCause(q, subject, judged));
+  const traced = await withHistory(q, await withServerCause(q, subject, judged));
+  const whole = await withRefusedSetting(q, subject, traced);
   const fixes = await withErrors(q, subject, whole.links, safestFirst(q.model, whole.fixes));
   const links = await Promise.all(whole.links.map((link) => withUsableCommand(q, link)));
   if (whole.isCause && endsInQuote(whole))

@@ -95,10 +95,9 @@ function placementError(task: TaskSpec): RpcRefusal | undefined {
     : undefined;
 }
 
-/** Validates the Go templates in a task spec, such as `{{.Node.Hostname}}`, by expanding them for a dummy task. */
-function expanded(task: TaskSpec): ContainerSpec | string {
+export function dummyTask(task: TaskSpec): StoredTask {
   const at = '';
-  const trial: StoredTask = {
+  return {
     ID: 'taskid',
     Version: { Index: 0 },
     CreatedAt: at,
@@ -112,9 +111,13 @@ function expanded(task: TaskSpec): ContainerSpec | string {
     Status: { Timestamp: at, State: 'new', Message: '', PortStatus: {} },
     DesiredState: 'running',
   };
+}
+
+/** Validates the Go templates in a task spec, such as `{{.Node.Hostname}}`, by expanding them for a dummy task. */
+function expanded(task: TaskSpec): ContainerSpec | string {
   const node = { hostname: 'nodeHostname', architecture: 'architecture', os: 'os' };
   try {
-    return expandContainer(trial, node);
+    return expandContainer(dummyTask(task), node);
   } catch (error) {
     if (!(error instanceof TemplateError)) throw error;
     return error.message;

@@ -1,12 +1,13 @@
 /** The loader of `docker compose`, for use without a node. Call it inside `withRelease`. */
 import type { EvidenceFact } from '../../../api';
+import { API, COMPOSE } from '../../../api/versions';
 import { NO_BYTES } from '../../../lib/base';
-import { SysError, type Syscall } from '../../../linux/kernel';
+import { SysError, type Sys, type Syscall } from '../../../linux/kernel';
+import { inRelease } from '../release';
+import { requestWith } from './converge/container-config';
 import { readProject } from './load-project';
-import type { Project, ProjectOptions } from './project';
+import type { Project, ProjectOptions, ServiceConfig } from './project';
 
-export { resourcesOf } from './converge/resources';
-export { restartPolicy } from './converge/restart-policy';
 export { COMPOSE_SPEC, type Rule as ComposeRule } from './model/schema';
 
 export interface Outside {
@@ -16,12 +17,25 @@ export interface Outside {
   warn(this: void, text: string, fact?: EvidenceFact): void;
 }
 
-/** Loads a project, and answers the loader's system calls itself. The services' env files aren't read. */
+/** Loads a project. The services' env files aren't read. */
 export function projectFrom(options: ProjectOptions, outside: Outside): Project {
-  const program = readProject(options, outside.warn, { readsEnvFiles: 'never' });
+  return run(readProject(options, outside.warn, { readsEnvFiles: 'never' }), outside);
+}
+
+/** The request that would create a service's first container, without its labels and links. */
+export function requestFor(project: Project, service: ServiceConfig, outside: Outside) {
+  const session = { separator: '-', compose: inRelease(COMPOSE) } as const;
+  const choice = { session, project, service, number: 1, links: [], useAliases: true };
+  const options = { useAliases: true, labels: {} };
+  return run(requestWith(choice, inRelease(API).version, [], options), outside).body;
+}
+
+/** Answers a program's system calls itself. What the program prints is dropped. */
+function run<T>(program: Sys<T>, outside: Outside): T {
   let unread = NO_BYTES;
   const answer = (request: Syscall): unknown => {
     if (request.call === 'getcwd') return outside.cwd;
+    if (request.call === 'clock') return { unixUs: 0 };
     if (request.call === 'read') {
       const bytes = unread;
       unread = NO_BYTES;

@@ -2,7 +2,6 @@
  * A container's cgroup: where the cgroup driver puts it, and its limits. Docker uses the cgroupfs driver on cgroup
  * v1, and the systemd driver on cgroup v2 (moby `daemon/oci_linux.go`: WithCgroups; runc's `ExpandSlice`).
  */
-import type { ApiError } from '../../../api';
 import { OOM_KILLED_AT_ONCE, ROUNDS_CPU_QUOTA } from '../../../api/versions';
 import { SECOND_US } from '../../../lib/base';
 import { cleanPath } from '../../../lib/go-compat';
@@ -79,18 +78,6 @@ export function setLimits(core: EngineCore, { hostConfig: host }: Container, cgr
     ...(host.CpusetCpus !== '' && { cpuSet: host.CpusetCpus }),
     ...(host.PidsLimit !== null && host.PidsLimit > 0 && { pids: host.PidsLimit }),
   };
-}
-
-/** Settings that dockerd refuses only on cgroup v2. */
-export function validateUnified(host: Partial<HostConfig>): ApiError | undefined {
-  const refuse = (message: string) => ({ status: 400, message });
-  if (host.CpuRealtimePeriod || host.CpuRealtimeRuntime)
-    return refuse('Your kernel does not support CPU real-time scheduler');
-  if (host.BlkioWeight && (host.BlkioWeight < 10 || host.BlkioWeight > 1000))
-    return refuse('Range of blkio weight is from 10 to 1000');
-  if (host.CgroupParent && !/.\.slice$/.test(host.CgroupParent))
-    return refuse('cgroup-parent for systemd cgroup should be a valid slice named as "xxx.slice"');
-  return undefined;
 }
 
 /** runc's error for values that are rejected only when the cgroup is created and its limits are written. */

@@ -7,15 +7,12 @@ import { english } from '../../../lib/base';
 import { compareText } from '../../../lib/go-compat';
 import {
   LOGS_BURSTS_BY_STREAM,
-  CHECKS_NAMESPACES_EARLY,
   FOLLOWS_CLIENT,
   HOST_DEFAULTS,
-  MOUNTS_PARTS,
   WARNS_OF_KERNEL_MEMORY,
   COMPLETES_PORT_BINDINGS,
   DEPRECATES_LINKS,
   IMAGE_MOUNTS_ARE_STABLE,
-  ALLOWS_READ_ONLY_ANONYMOUS_VOLUME,
 } from '../../../api/versions';
 import {
   familiarString,
@@ -39,28 +36,21 @@ import { newId } from '../ids';
 import { layerFolder } from '../images/view';
 import { chainsOf } from '../images/store';
 import { attempt, SysError } from '../../../linux/kernel';
-import { mountpointOf, refuseVolumeName } from '../volumes/volumes';
+import { mountpointOf } from '../volumes/volumes';
 import { errnoWords } from '../errno-words';
 import { Container, type ContainerMount } from './container';
 import { fillHostConfig, type CreateRequest, type HostConfig } from './host-config';
 import { registerLinks } from './links';
 import { ContainerLog } from './log';
-import {
-  anonymousVolume,
-  missingSource,
-  parseBind,
-  parseMount,
-  type MountSpec,
-} from './mount-specs';
+import { anonymousVolume, missingSource, withDriver, type MountSpec } from './mount-specs';
 import { checkPlaces, mountFolder } from './mount-points';
 import { noticeHostConfig } from './notices';
 import { noticeEndpoint } from '../network/notices';
 import { initLayer } from './rootfs';
-import { validateConfig, validateHostConfig } from './validate';
-import { namespaceFlaw, validateModes } from './validate-modes';
+import { requestedMounts, validateName, validateRequest } from './validate';
 import { resourceWarnings } from './validate-resources';
 import type { ServiceBinding } from '../network/contract';
-import { logConfigOf, withCreateDefaults } from '../settings';
+import { withCreateDefaults } from '../settings';
 import { platformWarnings } from './architecture';
 import { prepareSnapshot } from '../containerd/rootfs';
 
@@ -79,8 +69,6 @@ export interface Created {
   readonly warnings: string[];
 }
 
-const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/;
-
 export function createContainer(
   core: EngineCore,
   request: CreateRequest,
@@ -88,19 +76,7 @@ export function createContainer(
 ): Created | ApiError {
   const given = request.HostConfig ?? undefined;
   const flaw =
-    validateModes(request) ??
-    validateConfig(request) ??
-    (given
-      ? validateHostConfig(
-          {
-            ...given,
-            LogConfig: logConfigOf(core.settings, given),
-            ...(core.disk.images.keepsContent && { StorageOpt: {} }),
-          },
-          core.kernel,
-        )
-      : undefined) ??
-    (given && core.inRelease(CHECKS_NAMESPACES_EARLY) ? namespaceFlaw(given) : undefined) ??
+    validateRequest(core, request, core.disk.images.keepsContent) ??
     (options.service || core.inRelease(FOLLOWS_CLIENT) ? undefined : checkEndpoints(request)) ??
     checkPlatform(options.platform);
   if (flaw) return flaw;
@@ -277,11 +253,9 @@ export function chooseName(core: EngineCore, wanted: string): string | ApiError 
       if (!core.containerNamed(name)) return name;
     }
   }
+  const flaw = validateName(wanted);
+  if (flaw) return flaw;
   const name = wanted.replace(/^\//, '');
-  if (!NAME.test(name)) {
-    const text = `Invalid container name (${wanted}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`;
-    return { status: 400, message: text };
-  }
   const holder = core.containerNamed(name);
   if (!holder) return name;
   const message =
@@ -338,53 +312,18 @@ function collectMounts(
   host: HostConfig,
   config: ContainerConfig,
 ): MountSpec[] | ApiError {
+  const requested = requestedMounts(core, host);
+  if (isApiError(requested)) return requested;
   const byTarget = new Map<string, MountSpec>();
-  // Mount targets that the request itself uses. Using one twice is an error, whereas overriding a mount
-  // inherited through `--volumes-from` is allowed.
-  const taken = new Set<string>();
+  // The request's own mounts override those that it inherits through `--volumes-from`.
   for (const from of host.VolumesFrom ?? []) inheritMounts(core, from, byTarget);
-  for (const text of host.Binds ?? []) {
-    const parsed = parseBind(text);
-    if (isApiError(parsed)) return parsed;
-    const spec = withDriver(parsed, host);
-    const named = spec.kind === 'volume' && spec.source !== '';
-    const badName = named ? refuseVolumeName(spec.source) : undefined;
-    if (badName) return badName;
-    if (taken.has(spec.target)) return duplicate(spec.target);
-    taken.add(spec.target);
-    byTarget.set(spec.target, spec);
-  }
-  for (const target of Object.keys(host.Tmpfs ?? {}))
-    if (!target.startsWith('/')) {
-      const message = `invalid mount path: '${target}' mount path must be absolute`;
-      return { status: 400, message };
-    }
-  for (const mount of host.Mounts ?? []) {
-    const spec = parseMount(
-      mount,
-      core.inRelease(MOUNTS_PARTS),
-      core.inRelease(ALLOWS_READ_ONLY_ANONYMOUS_VOLUME),
-    );
-    if (isApiError(spec)) return spec;
-    if (taken.has(spec.target)) return duplicate(spec.target);
-    taken.add(spec.target);
-    byTarget.set(spec.target, spec);
-  }
+  for (const spec of requested) byTarget.set(spec.target, spec);
   for (const target of Object.keys(config.Volumes ?? {})) {
     const spec = withDriver(anonymousVolume(target), host);
     if (!byTarget.has(spec.target) && !(spec.target in (host.Tmpfs ?? {})))
       byTarget.set(spec.target, spec);
   }
   return [...byTarget.values()];
-}
-
-/** `--volume-driver` applies to all volumes except those from `--mount`. */
-function withDriver(spec: MountSpec, { VolumeDriver: driver }: HostConfig): MountSpec {
-  return spec.kind === 'volume' ? { ...spec, driver } : spec;
-}
-
-function duplicate(target: string): ApiError {
-  return { status: 400, message: `Duplicate mount point: ${target}` };
 }
 
 function inheritMounts(core: EngineCore, text: string, into: Map<string, MountSpec>): void {

@@ -22,7 +22,8 @@ import type { Container, RunningPart } from './container';
 import { linkEnvironment, linkFlaw } from './links';
 import type { StartedSandbox } from '../network/contract';
 import { logDriverFlaw } from './log-drivers';
-import { logFlaw, openLogFile } from './log-file';
+import { openLogFile } from './log-file';
+import { logFlaw } from './log-rotation';
 import { ipcNamespaceOf, namespacesOf, pidNamespaceOf } from './namespaces';
 import { privilegesOf } from './privileges';
 import { MountFailure } from './kernel-mounts';
@@ -30,7 +31,8 @@ import { CONTAINER_INIT, mountContainer } from './rootfs';
 import { profileFlaw } from './seccomp';
 import { Stdio, type StdioOwner } from './stdio';
 import { resolveGroup, resolveUser } from './users';
-import { applySysctls, checkSysctls } from './sysctls';
+import { applySysctls } from './sysctls';
+import { checkSysctls } from './validate-modes';
 import { mountVolumes, unmountVolumes } from './volume-use';
 import { makeWorkingDir } from './working-dir';
 import { userOf, forcedApp, forMissingCommand } from '../placeholders/containers';
@@ -73,7 +75,10 @@ export function launch(
 ): Launched | LaunchFailure {
   container.hasBeenStarted = true;
   container.log.reopen();
-  const flaw = logFlaw(container) ?? logDriverFlaw(core, container) ?? linkFlaw(container);
+  const flaw =
+    logFlaw(container.hostConfig.LogConfig) ??
+    logDriverFlaw(core, container) ??
+    linkFlaw(container);
   if (flaw) return { error: flaw, exitCode: 128 };
   openLogFile(core, container);
   const { networks } = core;
@@ -275,7 +280,7 @@ export function containerEnvironment(
 
 const checkSettings = (core: EngineCore, container: Container) =>
   checkGroups(container) ??
-  checkSysctls(container) ??
+  checkSysctls(container.hostConfig) ??
   checkCgroup(core, container) ??
   profileFlaw(container.hostConfig.SecurityOpt);
 

@@ -5,6 +5,7 @@
  */
 import { cleanPath } from '../../../lib/go-compat';
 import { rejection, type ApiError, type Labels, type Mount } from '../../../api';
+import type { HostConfig } from './host-config';
 
 export interface MountSpec {
   readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';
@@ -211,4 +212,12 @@ export function anonymousVolume(target: string): MountSpec {
     mode: '',
     readOnly: false,
   };
+}
+
+/** `--volume-driver` applies to all volumes except those from `--mount`. */
+export function withDriver(
+  spec: MountSpec,
+  { VolumeDriver: driver = '' }: Partial<HostConfig>,
+): MountSpec {
+  return spec.kind === 'volume' ? { ...spec, driver } : spec;
 }

@@ -1,7 +1,4 @@
-/**
- * `--sysctl`: the kernel settings a container may set (runc `validate.sysctl`), and their application to its
- * namespaces before its command starts.
- */
+/** `--sysctl`: kernel settings, which are applied to a container's namespaces before its command starts. */
 import { wordTable } from '../../../lib/base';
 import type { ApiError } from '../../../api';
 import { attempt, SysError, presetSysctl, type Namespaces } from '../../../linux/kernel';
@@ -15,26 +12,6 @@ const OF_EVERY_CONTAINER: Readonly<Record<string, string>> = wordTable({
   'net.ipv4.ip_unprivileged_port_start': '0',
   'net.ipv4.ping_group_range': '0 2147483647',
 });
-
-/** Validates sysctls. A name's prefix determines the namespace it belongs to. */
-export function checkSysctls(container: Container): ApiError | undefined {
-  for (const name of Object.keys(container.hostConfig.Sysctls ?? {})) {
-    const reason = refusal(container, name);
-    if (reason === undefined) continue;
-    const where = 'failed to create shim task: OCI runtime create failed: runc create failed';
-    const message = `${where}: sysctl ${JSON.stringify(name)} ${reason}: unknown`;
-    return { status: 500, message };
-  }
-  return undefined;
-}
-
-function refusal({ hostConfig, networkMode }: Container, name: string): string | undefined {
-  if (name.startsWith('net.'))
-    return networkMode === 'host' ? 'not allowed in host network namespace' : undefined;
-  if (!/^(fs\.mqueue\.|kernel\.(msg|sem|shm))/.test(name))
-    return 'is not in a separate kernel namespace';
-  return hostConfig.IpcMode === 'host' ? 'is not allowed in the hosts ipc namespace' : undefined;
-}
 
 /**
  * True if a volume is mounted at the container's root, as with `-v /` and `-v ''`. The empty volume then

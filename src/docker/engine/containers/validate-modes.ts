@@ -1,6 +1,6 @@
 /**
  * Validation of options that conflict with shared namespaces (moby `runconfig/hostconfig.go` and
- * `runconfig/errors.go`). These checks run while the request is decoded.
+ * `runconfig/errors.go`). Most checks run while the request is decoded.
  */
 import type { ApiError } from '../../../api';
 import type { CreateRequest, HostConfig } from './host-config';
@@ -61,4 +61,24 @@ function macConflict(request: CreateRequest, mode: string): ApiError | undefined
   return shared && (request.MacAddress ?? '') !== ''
     ? conflict('mac-address and the network mode')
     : undefined;
+}
+
+/** runc's check at the start (`validate.sysctl`). A name's prefix determines the namespace it belongs to. */
+export function checkSysctls(host: Partial<HostConfig>): ApiError | undefined {
+  for (const name of Object.keys(host.Sysctls ?? {})) {
+    const reason = sysctlRefusal(host, name);
+    if (reason === undefined) continue;
+    const where = 'failed to create shim task: OCI runtime create failed: runc create failed';
+    const message = `${where}: sysctl ${JSON.stringify(name)} ${reason}: unknown`;
+    return { status: 500, message };
+  }
+  return undefined;
+}
+
+function sysctlRefusal(host: Partial<HostConfig>, name: string): string | undefined {
+  if (name.startsWith('net.'))
+    return host.NetworkMode === 'host' ? 'not allowed in host network namespace' : undefined;
+  if (!/^(fs\.mqueue\.|kernel\.(msg|sem|shm))/.test(name))
+    return 'is not in a separate kernel namespace';
+  return host.IpcMode === 'host' ? 'is not allowed in the hosts ipc namespace' : undefined;
 }

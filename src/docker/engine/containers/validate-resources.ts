@@ -3,15 +3,16 @@
  * verifyPlatformContainerResources), and the cases that only produce warnings. With cgroup v1, there are no
  * block device weights, as in the recordings.
  */
-import { MEMORY_MIN_BYTES, type ApiError } from '../../../api';
-import { validateUnified } from './cgroups';
+import type { ApiError } from '../../../api';
 import type { HostConfig } from './host-config';
 
 export interface Hardware {
   readonly cpus: number;
-  readonly memoryBytes: number;
   readonly cgroupVersion?: 1 | 2;
 }
+
+/** The lowest memory limit allowed: 6 MiB (`linuxMinMemory`). */
+const MEMORY_MIN_BYTES = 6 * 1024 * 1024;
 
 function bad(message: string): ApiError {
   return { status: 400, message };
@@ -84,6 +85,17 @@ function validateSets(host: Partial<HostConfig>, hardware: Hardware): ApiError |
   if (typeof nodes === 'string') return bad(`Invalid value ${mems} for cpuset mems: ${nodes}`);
   if (nodes.some((n) => n > 0))
     return bad(`Requested memory nodes are not available - requested ${mems}, available: 0`);
+  return undefined;
+}
+
+/** Settings that dockerd refuses only on cgroup v2. */
+function validateUnified(host: Partial<HostConfig>): ApiError | undefined {
+  if (host.CpuRealtimePeriod || host.CpuRealtimeRuntime)
+    return bad('Your kernel does not support CPU real-time scheduler');
+  if (host.BlkioWeight && (host.BlkioWeight < 10 || host.BlkioWeight > 1000))
+    return bad('Range of blkio weight is from 10 to 1000');
+  if (host.CgroupParent && !/.\.slice$/.test(host.CgroupParent))
+    return bad('cgroup-parent for systemd cgroup should be a valid slice named as "xxx.slice"');
   return undefined;
 }
 

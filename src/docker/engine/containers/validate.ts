@@ -1,21 +1,96 @@
 /**
  * Validation of a create request (moby `daemon/container.go: verifyContainerSettings`, `daemon_unix.go`,
- * `runconfig`). It checks only the request itself; images, names and networks are checked later.
+ * `runconfig`). It checks only the request itself; images, taken names and networks are checked later.
  */
-import { RESTART_POLICIES, type ApiError } from '../../../api';
+import { isApiError, RESTART_POLICIES, type ApiError } from '../../../api';
+import {
+  ALLOWS_READ_ONLY_ANONYMOUS_VOLUME,
+  CHECKS_NAMESPACES_EARLY,
+  MOUNTS_PARTS,
+  type ByRelease,
+} from '../../../api/versions';
 import { CAPABILITIES } from '../../../linux/kernel';
+import { logConfigOf, type DaemonSettings } from '../settings';
+import { refuseVolumeName } from '../volumes/volumes';
 import { validateLogging } from './log-drivers';
+import { parseBind, parseMount, withDriver, type MountSpec } from './mount-specs';
 import { parseSignal } from './signal-names';
+import { namespaceFlaw, validateModes } from './validate-modes';
 import { validateResources, type Hardware } from './validate-resources';
 import type { CreateRequest, HostConfig, PortBinding } from './host-config';
 
+/** The part of a daemon that validation depends on. */
+export interface Validator {
+  readonly settings: DaemonSettings;
+  readonly kernel: Hardware;
+  inRelease<T>(difference: ByRelease<T>): T;
+}
+
+const NAME = /^\/?[a-zA-Z0-9][a-zA-Z0-9_.-]+$/;
 const CAPABILITY_NAMES: readonly string[] = [...CAPABILITIES, 'ALL'];
 
 function bad(message: string, status = 400): ApiError {
   return { status, message };
 }
 
-export function validateConfig(request: CreateRequest): ApiError | undefined {
+/** The containerd image store ignores storage options. */
+export function validateRequest(
+  daemon: Validator,
+  request: CreateRequest,
+  ignoresStorageOptions: boolean,
+): ApiError | undefined {
+  const given = request.HostConfig;
+  const flaw = validateModes(request) ?? validateConfig(request);
+  if (flaw || !given) return flaw;
+  const host = {
+    ...given,
+    LogConfig: logConfigOf(daemon.settings, given),
+    ...(ignoresStorageOptions && { StorageOpt: {} }),
+  };
+  return (
+    validateHostConfig(host, daemon.kernel) ??
+    (daemon.inRelease(CHECKS_NAMESPACES_EARLY) ? namespaceFlaw(given) : undefined)
+  );
+}
+
+export function validateName(name: string): ApiError | undefined {
+  if (NAME.test(name)) return undefined;
+  return bad(`Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`);
+}
+
+/** The mounts that the request itself names. No two of them may have the same target. */
+export function requestedMounts(
+  daemon: Validator,
+  host: Partial<HostConfig>,
+): MountSpec[] | ApiError {
+  const byTarget = new Map<string, MountSpec>();
+  const duplicate = ({ target }: MountSpec) => bad(`Duplicate mount point: ${target}`);
+  for (const text of host.Binds ?? []) {
+    const spec = parseBind(text);
+    if (isApiError(spec)) return spec;
+    const named = spec.kind === 'volume' && spec.source !== '';
+    const badName = named ? refuseVolumeName(spec.source) : undefined;
+    if (badName) return badName;
+    if (byTarget.has(spec.target)) return duplicate(spec);
+    byTarget.set(spec.target, withDriver(spec, host));
+  }
+  for (const target of Object.keys(host.Tmpfs ?? {}))
+    if (!target.startsWith('/'))
+      return bad(`invalid mount path: '${target}' mount path must be absolute`);
+  for (const mount of host.Mounts ?? []) {
+    const spec = parseMount(
+      mount,
+      daemon.inRelease(MOUNTS_PARTS),
+      daemon.inRelease(ALLOWS_READ_ONLY_ANONYMOUS_VOLUME),
+    );
+    if (isApiError(spec)) return spec;
+    if (byTarget.has(spec.target)) return duplicate(spec);
+    byTarget.set(spec.target, spec);
+  }
+  return [...byTarget.values()];
+}
+
+function validateConfig(request: CreateRequest): ApiError | undefined {
   const dir = request.WorkingDir ?? '';
   if (dir !== '' && !dir.startsWith('/'))
     return bad(`the working directory '${dir}' is invalid, it needs to be an absolute path`);
@@ -38,10 +113,7 @@ function validateHealth(request: CreateRequest): ApiError | undefined {
   return undefined;
 }
 
-export function validateHostConfig(
-  host: Partial<HostConfig>,
-  hardware: Hardware,
-): ApiError | undefined {
+function validateHostConfig(host: Partial<HostConfig>, hardware: Hardware): ApiError | undefined {
   return (
     validateIsolation(host) ??
     validateRestart(host.RestartPolicy, host.AutoRemove ?? false) ??

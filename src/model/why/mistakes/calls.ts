@@ -1,5 +1,6 @@
 /** The files that a `docker compose` or `docker stack` command has loaded, and their mistakes. */
-import { releaseOf, NEWEST_VERSION, type Release } from '../../../api/versions';
+import { releaseOf, NEWEST_VERSION } from '../../../api/versions';
+import type { KnownDaemon } from '../../../host/objections';
 import { oncePer } from '../../../lib/base';
 import { nodeNamed } from '../../cluster/find';
 import { flagValues, type DockerCall } from '../../commands/facts';
@@ -7,8 +8,16 @@ import type { Inquiry } from '../inquiry';
 import { verdictOn, type Project, type Read } from './project';
 import { diagnose } from './search';
 
-export const releaseOn = ({ model }: Inquiry, node: string): Release =>
-  releaseOf(nodeNamed(model, node)?.engine?.info.ServerVersion ?? NEWEST_VERSION);
+export async function daemonOn(q: Inquiry, node: string): Promise<KnownDaemon> {
+  const info = nodeNamed(q.model, node)?.engine?.info;
+  const settings = (await q.file(node, '/etc/docker/daemon.json')) ?? '';
+  return {
+    release: releaseOf(info?.ServerVersion ?? NEWEST_VERSION),
+    // Any node may get a stack's task.
+    cpus: Math.max(...q.model.nodes.map(({ engine }) => engine?.info.NCPU ?? 0)) || undefined,
+    logDriver: /"log-driver"\s*:\s*"(.*?)"/.exec(settings)?.[1],
+  };
+}
 
 /** The files that a call names. The flags of `docker compose` itself come before its subcommand. */
 function filesOf(call: DockerCall): string[] {
@@ -29,7 +38,7 @@ export async function projectOfCall(q: Inquiry, call: DockerCall): Promise<Proje
   )?.fact.input;
   const loader = command.startsWith('stack ') ? 'stack' : 'compose';
   const input = recorded ?? { loader, files: filesOf(call), env: { HOME: '/root' } };
-  return { ...input, release: releaseOn(q, node), cwd: input.env['PWD'] ?? q.folderOf(call) };
+  return { ...input, ...(await daemonOn(q, node)), cwd: input.env['PWD'] ?? q.folderOf(call) };
 }
 
 /** The files of one node, for a loader that can't wait for them. */

@@ -3,7 +3,7 @@ import { encodeUtf8, nearest } from '../../../lib/base';
 import { baseOf, dirOf } from '../../../lib/go-compat';
 import { loadsFiles } from '../host/compose-files';
 import { Inquiry, type Source } from '../inquiry';
-import { NodeFiles, projectOfCall, releaseOn } from './calls';
+import { daemonOn, NodeFiles, projectOfCall } from './calls';
 import type { Mistake } from './mistake';
 import type { Project } from './project';
 import { childrenOf, neighbor, rowsOf, bodyAt } from './rows';
@@ -34,7 +34,7 @@ async function projectsOf(q: Inquiry, files: NodeFiles, draft: FileDraft): Promi
   const { node, path } = draft;
   const calls = q.calls.filter((call) => call.node === node && loadsFiles(call)).slice(-CALLS_MAX);
   const used = await Promise.all(calls.reverse().map((call) => projectOfCall(q, call)));
-  const own = { release: releaseOn(q, node), cwd: dirOf(path), env: { HOME: '/root' } };
+  const own = { ...(await daemonOn(q, node)), cwd: dirOf(path), env: { HOME: '/root' } };
   const usual: Project = { ...own, loader: 'compose', files: [] };
   for (const project of new Map([...used, usual].map((one) => [JSON.stringify(one), one])).values())
     if ((await files.verdictOn(project)).paths.includes(path)) return [project];

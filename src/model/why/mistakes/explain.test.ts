@@ -4,6 +4,7 @@ import { InlineCluster } from '../../../host/inline';
 import { sample } from '../../../testing/sample';
 import { sourceOf, whyCases, type WhyCase } from '../../../testing/why-cases';
 import { compose } from '../../../testing/why-rows';
+import { explain, tryFixes } from '..';
 import { mistakesInDraft } from './draft';
 
 const UP = 'docker compose up -d';
@@ -23,6 +24,9 @@ const refused = (name: string, text: string, says: string, more?: Partial<WhyCas
   cures: true,
   ...more,
 });
+
+const DEPLOY = ['docker swarm init', 'docker stack deploy -c compose.yaml shop && sleep 15'];
+const BY_DAEMON = { rule: 'setting that the daemon refuses', kinds: ['file-mistake'] } as const;
 
 // The cases of search.test.ts, with a trial of each fix.
 whyCases(
@@ -61,6 +65,40 @@ whyCases(
       refused('quotes that only the daemon refuses', WEB.replace('nginx', '“nginx”'), 'Line 3'),
       refused('the same in a stack', WEB.replace('nginx', '“nginx”'), 'Line 3', {
         run: ['docker swarm init', 'docker stack deploy -c compose.yaml shop'],
+      }),
+      refused(
+        'a policy that only the daemon refuses',
+        `${WEB}    restart: "false"\n`,
+        'Line 4 of `compose.yaml`: Docker refuses this `restart` setting',
+        { ...BY_DAEMON, cures: 'restart: "no"' },
+      ),
+      refused(
+        'a sysctl that fails the start',
+        `${WEB}    sysctls: [vm.swappiness=1]\n`,
+        '`sysctls`',
+        {
+          ...BY_DAEMON,
+          ask: 'container:web',
+          kinds: ['start-failed', 'file-mistake'],
+          cures: false,
+        },
+      ),
+      refused(
+        'a constraint that Swarm refuses',
+        `${WEB}    deploy:\n      placement:\n        constraints: [node.role=manager]\n`,
+        'Line 6',
+        {
+          ...BY_DAEMON,
+          run: DEPLOY,
+          kinds: ['constraint-malformed', 'file-mistake'],
+          cures: 'role==manager',
+        },
+      ),
+      refused('a capability that a node refuses', `${WEB}    cap_add: [net-admin]\n`, '`cap_add`', {
+        ...BY_DAEMON,
+        run: DEPLOY,
+        kinds: ['service-short', 'file-mistake'],
+        cures: false,
       }),
       refused('a tab', WEB.replace('    image', '\timage'), 'tabs'),
     ],
@@ -117,6 +155,35 @@ whyCases([
     cures: false,
   }),
 ]);
+
+test.each(
+  sample(
+    [
+      ['a taken port', PORTS.replace('ports', 'prots'), UP, 'docker rm -f other'],
+      [
+        'a missing bind source',
+        `${WEB}    volume:\n      - /srv/site:/site\n`,
+        DEPLOY.join('; '),
+        'mkdir -p /srv/site',
+      ],
+    ],
+    2,
+  ),
+)(
+  'the trial withholds a repair that meets %s',
+  async (_, text, command, clear) => {
+    const cluster = new InlineCluster({ nodes: 1, ...options });
+    cluster.writeFile('node1', '/root/compose.yaml', text);
+    cluster.exec('node1', 'docker run -d --name other -p 80:80 nginx');
+    cluster.exec('node1', command);
+    const { fixes } = await explain(sourceOf(cluster));
+    expect(fixes).toHaveLength(1);
+    expect(await tryFixes(cluster, fixes)).toBeUndefined();
+    cluster.exec('node1', clear);
+    expect(await tryFixes(cluster, fixes)).toBeDefined();
+  },
+  60_000,
+);
 
 test('a draft is checked as it is likely to be used', async () => {
   const cluster = new InlineCluster({ nodes: 1, ...options });

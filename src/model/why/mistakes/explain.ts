@@ -1,9 +1,9 @@
-/** A command's refusal of its Compose or stack files, as a part of a chain. */
+/** The client's or the daemon's refusal of Compose or stack files, as a part of a chain. */
 import { yamlText } from '../../../docker/cli/stack/loader';
 import { decodeUtf8, differences } from '../../../lib/base';
 import type { DockerCall } from '../../commands/facts';
 import type { Edit, Fix } from '../chain';
-import { cause, follow, link } from '../finding';
+import { cause, follow, link, type Finding } from '../finding';
 import { causeAt, messageOf, observed, type Site } from '../host/site';
 import { commandLine, inFolder } from '../recreate';
 import { retryFix, unattended } from '../retry';
@@ -11,6 +11,7 @@ import { rule, type Answer } from '../rule';
 import { NodeFiles, projectOfCall } from './calls';
 import { isExplained, type Mistake, type Remedy } from './mistake';
 import { TYPOGRAPHIC_QUOTE, type Project } from './project';
+import type { Diagnosis } from './search';
 
 /** A longer chain would bury its fix, which has the others too. */
 const SHOWN_MAX = 3;
@@ -52,7 +53,7 @@ export async function explainMistakes(
   const { q, node } = site;
   const project = await projectOfCall(q, call);
   const files = new NodeFiles(q, node);
-  const { error = '', paths } = await files.verdictOn(project);
+  const { error = '' } = await files.verdictOn(project);
   const isSame = stated ? error.includes(stated) : error && call.error.includes(error.trim());
   const isFromDaemon = TYPOGRAPHIC_QUOTE.test(error) && /invalid|not a valid/i.test(call.error);
   if (!isSame && (stated || !isFromDaemon)) return undefined;
@@ -62,31 +63,66 @@ export async function explainMistakes(
   const first = mistakes.find(isExplained) ?? mistakes[0];
   if (!first || (isStack && first.reading === 'unset') || (!stated && !corrected)) return undefined;
   if (!isExplained(first)) return refusedLine(site, project, first, error);
-  const bytesOf = (path: string) => files.known.get(path) ?? new Uint8Array();
-  const edits = [...(corrected ?? [])].flatMap(([path, text]) =>
-    editsOf(node, path, bytesOf(path), text),
-  );
-  const texts = paths.map((path) => decodeUtf8(bytesOf(path))).join('\n');
   const found = mistakes.slice(0, SHOWN_MAX).map((mistake) => fileMistake(site, project, mistake));
   const format = isStack && (await composeOnly(site, project, files, first));
   if (format) found.push(format);
-  const whole = found.reduce((all, each) => follow(all.links, 'and', each));
-  const fixes = corrected ? retried(site, call, project, texts) : [];
-  return { ...whole, fixes: fixes.map((fix) => ({ ...fix, edits })) };
+  return { ...joined(found), fixes: await repairFix(site, call, project, files, corrected) };
 }
 
+const joined = (found: readonly Finding[]) =>
+  found.reduce((all, each) => follow(all.links, 'and', each));
+
+async function repairFix(
+  site: Site,
+  call: DockerCall,
+  project: Project,
+  files: NodeFiles,
+  corrected: Diagnosis['corrected'],
+): Promise<Fix[]> {
+  if (!corrected) return [];
+  const { paths } = await files.verdictOn(project);
+  const bytesOf = (path: string) => files.known.get(path) ?? new Uint8Array();
+  const edits = [...corrected].flatMap(([path, text]) =>
+    editsOf(site.node, path, bytesOf(path), text),
+  );
+  const texts = paths.map((path) => decodeUtf8(bytesOf(path))).join('\n');
+  return retried(site, call, project, texts).map((fix) => ({ ...fix, edits }));
+}
+
+/**
+ * Undefined unless the files, as they are now, meet an objection that is among the `reported` errors. With
+ * `isWorded`, the chain has already given the reason.
+ */
+export async function explainObjection(
+  site: Site,
+  call: DockerCall,
+  reported: string,
+  isWorded: boolean,
+): Answer {
+  const project = { ...(await projectOfCall(site.q, call)), reported };
+  const files = new NodeFiles(site.q, site.node);
+  const { error, objection } = await files.verdictOn(project);
+  if (error || !objection || !reported.includes(objection.message)) return undefined;
+  const { mistakes, corrected } = await files.diagnose(project);
+  if (mistakes.length === 0) return undefined;
+  const found = mistakes.slice(0, SHOWN_MAX).map((mistake) => {
+    const isRepeated = isWorded && mistakes.length === 1 && mistake.remedy === 'error';
+    return refusedSetting(site, project, isRepeated ? { ...mistake, remedy: 'none' } : mistake);
+  });
+  return { ...joined(found), fixes: await repairFix(site, call, project, files, corrected) };
+}
+
+function mistakeAt(site: Site, project: Project, mistake: Mistake): Finding {
+  const fact = { ...mistake, kind: 'file-mistake', path: relative(project, mistake) } as const;
+  const flags = mistake.reading === 'tab' ? '-nT' : '-n';
+  return causeAt(site, fact, commandLine(['cat', flags, mistake.path]));
+}
+
+/** The daemon's validation gives the reported error for the files, but not without this line. */
+const refusedSetting = rule('setting that the daemon refuses', mistakeAt);
+
 /** An edit of the line lets the loader read further, or the schema says what the line lacks. */
-const fileMistake = rule(
-  'mistake in a Compose file',
-  (site: Site, project: Project, mistake: Mistake) => {
-    const fact = { ...mistake, kind: 'file-mistake', path: relative(project, mistake) } as const;
-    return causeAt(
-      site,
-      fact,
-      commandLine(['cat', mistake.reading === 'tab' ? '-nT' : '-n', mistake.path]),
-    );
-  },
-);
+const fileMistake = rule('mistake in a Compose file', mistakeAt);
 
 /** The loader stops at the line, and no small edit gets it further. */
 const refusedLine = rule(
@@ -107,15 +143,13 @@ const refusedLine = rule(
 
 const OF_FORMAT: readonly Remedy[] = ['remove', 'write', 'takes-list', 'takes-value'];
 
-/** Compose's loader accepts the files that the stack's loader refuses. */
+/** Compose and the daemon accept the files that the stack's loader refuses. */
 const composeOnly = rule(
   'valid only for Compose',
   async ({ node }: Site, project: Project, files: NodeFiles, { remedy }: Mistake) => {
-    if (
-      !OF_FORMAT.includes(remedy) ||
-      (await files.verdictOn({ ...project, loader: 'compose' })).error
-    )
-      return undefined;
+    if (!OF_FORMAT.includes(remedy)) return undefined;
+    const { error, objection } = await files.verdictOn({ ...project, loader: 'compose' });
+    if (error || objection) return undefined;
     return cause(link({ kind: 'stack-format' }, node, 'docker stack deploy --help'));
   },
 );

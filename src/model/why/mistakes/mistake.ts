@@ -40,6 +40,7 @@ export type Reading =
   | 'unknown-anchor'
   | 'version'
   | 'value'
+  | 'refused'
   | 'syntax';
 
 export type Remedy =
@@ -96,4 +97,4 @@ export interface Mistake extends Remark {
 
 /** Whether more is known than the line at which Docker gave up. */
 export const isExplained = ({ reading, remedy }: Remark): boolean =>
-  remedy !== 'error' && (remedy !== 'none' || reading !== 'syntax');
+  reading === 'refused' || (remedy !== 'error' && (remedy !== 'none' || reading !== 'syntax'));

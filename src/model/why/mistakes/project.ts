@@ -1,7 +1,7 @@
-/** Docker's verdict on a set of files. It comes from the loaders that the commands use. */
-import { MEMORY_MIN_BYTES, RESTART_POLICIES, type ComposeInput } from '../../../api';
-import { SERVICE_NEEDS_IMAGE, valueIn, type Release } from '../../../api/versions';
-import { projectFrom, resourcesOf, restartPolicy } from '../../../docker/cli/compose/loader';
+/** Docker's verdict on a set of files. It comes from the commands' loaders and the daemon's validation. */
+import type { ComposeInput } from '../../../api';
+import { SERVICE_NEEDS_IMAGE, valueIn } from '../../../api/versions';
+import { projectFrom, requestFor, type Outside } from '../../../docker/cli/compose/loader';
 import {
   absolute,
   CliError,
@@ -13,21 +13,28 @@ import {
   withRelease,
   yamlText,
 } from '../../../docker/cli/stack/loader';
+import { containerObjection, serviceObjection, type KnownDaemon } from '../../../host/objections';
 import { dirOf } from '../../../lib/go-compat';
 
-export interface Project extends ComposeInput {
-  readonly release: Release;
+export interface Project extends ComposeInput, KnownDaemon {
   readonly cwd: string;
+  /** The errors that the files have met. Of several services' objections, one that is in here comes first. */
+  readonly reported?: string;
 }
 
 /** Returns a file's contents, by its absolute path. */
 export type Read = (path: string) => Uint8Array | undefined;
 
+export interface Objection {
+  readonly service: string;
+  readonly message: string;
+}
+
 export interface Verdict {
   /** Undefined if Docker accepts the files, or if Drydock doesn't simulate what they ask for. */
   readonly error: string | undefined;
   /** The daemon's objection to files that load. */
-  readonly objection: string | undefined;
+  readonly objection: Objection | undefined;
   /** The YAML files that were read, in order. */
   readonly paths: readonly string[];
   /** The variables that the files use, and that aren't set. */
@@ -39,37 +46,43 @@ export type Refusal = Verdict & { readonly error: string };
 /** The loaders accept typographic quotes around a name, and leave their refusal to the daemon. */
 export const TYPOGRAPHIC_QUOTE = /[“”„‘’]/;
 
-/** The settings of a service that only the daemon checks. */
-interface Unchecked {
+interface LoadedService {
+  readonly service: string;
+  /** Names that the loader doesn't check. */
   readonly names: readonly unknown[];
-  readonly memory: readonly (number | undefined)[];
-  readonly restart?: string;
+  /** The daemon's objection. */
+  readonly message: string | undefined;
 }
 
-// untranslated: Docker's errors
-function objectionTo({ memory, restart }: Unchecked): string | undefined {
-  if (restart && !RESTART_POLICIES.includes(restart)) return `invalid restart policy '${restart}'`;
-  const isTooSmall = memory.some((bytes) => bytes && bytes < MEMORY_MIN_BYTES);
-  return isTooSmall ? 'Minimum memory limit allowed is 6MB' : undefined;
+/** The client's message, unless it is about something that Drydock doesn't simulate. */
+function refusalIn(thrown: unknown): string | undefined {
+  if (!(thrown instanceof CliError || thrown instanceof ValueError)) throw thrown;
+  return thrown.message.startsWith('not simulated') ? undefined : thrown.message;
 }
 
-function loadProject(project: Project, read: Read, unset: Set<string>): Unchecked[] {
+function loadProject(project: Project, read: Read, unset: Set<string>): LoadedService[] {
   const { cwd, envFiles = [], profiles = [] } = project;
-  const { services } = projectFrom(
-    { ...project, envFiles, profiles, services: [] },
-    { cwd, read, warn: (_, fact) => fact?.kind === 'variable-unset' && unset.add(fact.name) },
-  );
-  return Object.values(services).map((service) => {
-    const { Memory, MemoryReservation } = resourcesOf(service);
-    return {
-      names: [service.image, service.container_name, service.restart],
-      memory: [Memory, MemoryReservation],
-      restart: restartPolicy(service).Name,
-    };
+  const outside: Outside = {
+    cwd,
+    read,
+    warn: (_, fact) => fact?.kind === 'variable-unset' && unset.add(fact.name),
+  };
+  const loaded = projectFrom({ ...project, envFiles, profiles, services: [] }, outside);
+  return Object.values(loaded.services).map((config) => {
+    const { name: service, image, container_name: name, restart } = config;
+    const own = { service, names: [image, name, restart] };
+    try {
+      const request = requestFor(loaded, config, outside);
+      return { ...own, message: containerObjection(project, request, name)?.message };
+    } catch (thrown) {
+      // Compose itself refuses a few values only when it makes the request.
+      return { ...own, message: refusalIn(thrown) };
+    }
   });
 }
 
-function loadStack({ files, cwd, env }: Project, read: Read, unset: Set<string>): Unchecked[] {
+function loadStack(project: Project, read: Read, unset: Set<string>): LoadedService[] {
+  const { files, cwd, env } = project;
   const parsed = files
     .map((file) => ({ file, path: absolute(cwd, file, '') }))
     // Every file is asked for before one of them can fail.
@@ -94,10 +107,11 @@ function loadStack({ files, cwd, env }: Project, read: Read, unset: Set<string>)
     if (!image && needsImage) throw new CliError(needsImage(name));
   return services.map(([name, { env_file: _, ...service }]) => {
     try {
-      const { Placement, Resources } = serviceSpec(name, service, context).TaskTemplate;
+      const spec = serviceSpec(name, service, context);
       return {
-        names: [service['image'], ...(Placement?.Constraints ?? [])],
-        memory: [Resources?.Limits?.MemoryBytes],
+        service: name,
+        names: [service['image'], ...(spec.TaskTemplate.Placement?.Constraints ?? [])],
+        message: serviceObjection(project, spec),
       };
     } catch (error) {
       if (!(error instanceof CliError || error instanceof ValueError)) throw error;
@@ -108,7 +122,7 @@ function loadStack({ files, cwd, env }: Project, read: Read, unset: Set<string>)
 }
 
 export function verdictOn(project: Project, readFile: Read): Verdict {
-  const { loader, release, cwd, files } = project;
+  const { loader, release, cwd, files, reported = '' } = project;
   const paths = new Set<string>();
   const unset = new Set<string>();
   const named = files.map((file) => absolute(cwd, file, ''));
@@ -118,17 +132,17 @@ export function verdictOn(project: Project, readFile: Read): Verdict {
     return bytes;
   };
   let error: string | undefined;
-  let objection: string | undefined;
+  let objection: Objection | undefined;
   try {
     const load = loader === 'stack' ? loadStack : loadProject;
     const services = withRelease(release, () => load(project, read, unset));
     error = services
       .flatMap(({ names }) => names.map(String))
       .find((name) => TYPOGRAPHIC_QUOTE.test(name));
-    objection = services.map(objectionTo).find(Boolean);
+    const all = services.flatMap(({ service, message }) => (message ? { service, message } : []));
+    objection = all.find(({ message }) => reported.includes(message)) ?? all[0];
   } catch (thrown) {
-    if (!(thrown instanceof CliError || thrown instanceof ValueError)) throw thrown;
-    if (!thrown.message.startsWith('not simulated')) error = thrown.message;
+    error = refusalIn(thrown);
   }
   return { error, objection, paths: [...paths], unset };
 }

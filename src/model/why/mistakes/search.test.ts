@@ -6,7 +6,14 @@ import { diagnose } from './search';
 import { mistakeText } from './words';
 
 const PATH = '/root/compose.yaml';
-const COMPOSE: Project = { loader: 'compose', release: '29', files: [], cwd: '/root', env: {} };
+const COMPOSE: Project = {
+  loader: 'compose',
+  release: '29',
+  files: [],
+  cwd: '/root',
+  env: {},
+  cpus: 2,
+};
 const STACK: Project = { ...COMPOSE, loader: 'stack', files: [PATH] };
 
 function run(files: string | Record<string, string>, project = COMPOSE) {
@@ -139,6 +146,13 @@ const COMPOSE_CASES: readonly Case[] = [
     'It belongs under `build`, with',
     web(`${LONG_BUILD}|  args:|    B: c|environment:|  A: b`),
   ],
+  [web('restart: "false"'), '4: Docker refuses this `restart` setting.', web('restart: "no"')],
+  [
+    web('deploy:|  replicas: 1|  restart: "false"'),
+    'It belongs under `web`',
+    web('deploy:|  replicas: 1|restart: "no"'),
+  ],
+  [web('logging:|  driver: json_file'), 'Write `json-file`.', web('logging:|  driver: json-file')],
   [web('ports: ["80:http"]'), 'It reports: `invalid containerPort: http`', undefined],
   [web('healthcheck: curl localhost'), '`healthcheck` takes keys', undefined],
   [web('secrets: [key]'), "4: `key` isn't declared under the top-level key `secrets`.", undefined],
@@ -152,6 +166,16 @@ const COMPOSE_CASES: readonly Case[] = [
 ];
 
 const STACK_CASES: readonly Case[] = [
+  [
+    web('deploy:|  restart_policy:|    condition: on_failure'),
+    '6: Docker refuses this `deploy.restart_policy.condition` setting. Write `on-failure`.',
+    web('deploy:|  restart_policy:|    condition: on-failure'),
+  ],
+  [
+    web('deploy:|  constraints: [node.role=manager]'),
+    'It belongs under `placement`.',
+    web('deploy:|  placement:|    constraints: [node.role==manager]'),
+  ],
   [memory('512'), 'Write `512M`.', memory('512M')],
   [web('restart: false'), 'Write `"no"`.', web('restart: "no"')],
   [web('volumes:|  - src/app:/data'), '`./src/app`', web('volumes:|  - ./src/app:/data')],
@@ -187,6 +211,54 @@ test.each([
   const { said, fixed } = run(broken, project);
   expect(said, broken).toContain(says);
   expect(fixed, said).toBe(wanted);
+});
+
+test.each([
+  [COMPOSE, 'cap_add:|  - NET_ADMIN|  - NET_ADMN', 6, 'cap_add'],
+  [COMPOSE, 'sysctls:|  net.core.somaxconn: 9|  vm.swappiness: 1', 6, 'sysctls.vm.swappiness'],
+  [COMPOSE, 'logging:|  driver: json', 5, 'logging.driver'],
+  [COMPOSE, 'logging:|  driver: syslog|  options:|    max-size: 1m', 7, 'logging.options.max-size'],
+  [COMPOSE, 'logging:|  options:|    max-size: lots', 6, 'logging.options.max-size'],
+  [COMPOSE, 'stop_signal: SIGTREM', 4, 'stop_signal'],
+  [COMPOSE, 'ports:|  - target: 80|    published: http', 6, 'ports.published'],
+  [COMPOSE, 'volumes:|  - ./a:/a|  - ./b:data', 6, 'volumes'],
+  [COMPOSE, 'container_name: my web', 4, 'container_name'],
+  [COMPOSE, 'security_opt: [none]', 4, 'security_opt'],
+  [COMPOSE, 'cap_add: [NONE]|working_dir: app', 5, 'working_dir'],
+  [COMPOSE, 'secrets: [a]|pid: hots', 5, 'pid'],
+  [STACK, 'deploy:|  restart_policy:|    condition: always', 6, 'deploy.restart_policy.condition'],
+  [STACK, 'deploy:|  resources:|    limits:|      cpus: "4"', 7, 'deploy.resources.limits.cpus'],
+  [STACK, 'hostname: "{{.Nod}}"', 4, 'hostname'],
+  [STACK, 'cap_add: [NONE]', 4, 'cap_add'],
+])(
+  'a value that the daemon refuses has its setting and line: %#',
+  (project, lines, line, owner) => {
+    const secret = lines.includes('secrets') ? 'secrets:\n  a:\n    file: ./absent\n' : '';
+    const { mistakes, corrected } = run(web(lines) + secret, project);
+    expect(mistakes).toMatchObject([{ reading: 'refused', line, owner }]);
+    expect(corrected).toBeUndefined();
+  },
+);
+
+test('a refused value is found in its anchor, and in the service that was reported', () => {
+  const shared = `x-base: &base\n  init: true\n  stop_signal: NONE\n${web('<<: *base')}`;
+  expect(run(shared).mistakes).toMatchObject([{ line: 3, owner: 'stop_signal' }]);
+  const two = `${web('pid: hots')}  worker:\n    image: redis\n    pid: none\n`;
+  const lineFor = (reported: string) => run(two, { ...COMPOSE, reported }).mistakes[0]?.line;
+  expect(['invalid PID mode: hots', 'invalid PID mode: none'].map(lineFor)).toEqual([4, 7]);
+});
+
+test.each([
+  [COMPOSE, 'stop_signl: SIGTREM'],
+  [COMPOSE, 'cpu: 4'],
+  [COMPOSE, 'deploy:|  cap_add: [NONE]'],
+  [STACK, 'cap_ad: [NONE]'],
+  [STACK, 'deploy:|  condition: always'],
+  [STACK, 'deploy:|  cpus: "4"'],
+])('no repair is stated if the daemon refuses its result: %#', (project, lines) => {
+  const { mistakes, corrected } = run(web(lines), project);
+  expect(mistakes).toMatchObject([{ reading: 'unknown-key', remedy: 'none' }]);
+  expect(corrected).toBeUndefined();
 });
 
 test('a valid file has no mistakes, however odd it looks', () => {

@@ -1,13 +1,14 @@
 /**
  * The search for the mistakes in a project's files. It tries small edits near the first fault, and takes the
- * likeliest one after which Docker reads furthest. That edit is the explanation. It repeats until the files load.
+ * likeliest one after which Docker reads furthest. That edit is the explanation. It repeats until the daemon would
+ * accept the files.
  */
 import { CliError, yamlText } from '../../../docker/cli/stack/loader';
 import { encodeUtf8 } from '../../../lib/base';
 import { survey, type Fault, type Grammar } from './faults';
 import type { Remark, Mistake } from './mistake';
 import { placementRepairs, reductions } from './placement';
-import { verdictOn, type Project, type Read, type Verdict } from './project';
+import { verdictOn, type Objection, type Project, type Read, type Verdict } from './project';
 import type { Repair } from './repair';
 import {
   childrenOf,
@@ -28,7 +29,14 @@ import {
 } from './rows';
 import { schemaOf } from './shapes';
 import { spellingRepairs } from './spelling';
-import { rowsLike, valueRemark, valueRepairs, versionRepair, without } from './values';
+import {
+  rowsLike,
+  settingsLike,
+  valueRemark,
+  valueRepairs,
+  versionRepair,
+  without,
+} from './values';
 
 export interface Diagnosis {
   /** Docker's error for the files as they are. */
@@ -60,8 +68,23 @@ type Step = { readonly path: string } & (
   | { readonly plain: Remark | undefined; readonly repair: Repair }
 );
 
+/** The row that causes an error. `rest` is the error without it. */
+interface Located {
+  readonly path: string;
+  readonly at: number;
+  readonly masked: readonly number[];
+  readonly rest: string | undefined;
+}
+
 /** For the paths of a verdict, which the loader has read. */
 const bytesOf = (read: Read, path: string) => read(path) ?? new Uint8Array();
+
+/** A repair counts only if the daemon accepts the result too. `objection` stays set only if it is the error. */
+function withObjection(verdict: Verdict): Verdict {
+  const { error, objection } = verdict;
+  if (error || !objection) return { ...verdict, objection: undefined };
+  return { ...verdict, error: `${objection.service}: ${objection.message}` };
+}
 
 export const isTooLarge = (bytes: Uint8Array): boolean =>
   bytes.length > FILE_BYTES_MAX || bytes.filter((byte) => byte === 10).length > FILE_LINES_MAX;
@@ -150,12 +173,17 @@ class Search {
       return rows ? encodeUtf8(textOf(rows)) : this.read(path);
     });
     for (const rows of this.files.values()) this.work += LOAD_WORK * rows.length;
-    // A repair counts only if the daemon accepts the result too.
-    return { ...verdict, error: verdict.error ?? verdict.objection };
+    return withObjection(verdict);
   }
 
   private errorWith(path: string, rows: Rows): string | undefined {
     return this.load(new Map([[path, rows]])).error;
+  }
+
+  /** Only the loader chooses between keys. Another key that takes a refused value has another meaning. */
+  private loadsWith(path: string, rows: Rows): boolean {
+    const { error, objection } = this.load(new Map([[path, rows]]));
+    return !error || objection !== undefined;
   }
 
   private get isSpent(): boolean {
@@ -217,7 +245,7 @@ class Search {
       // The usual case: the likeliest edit that passes is the whole correction.
       const isFirst = passed.filter((each) => each.reach === Infinity).length === 1;
       const isLikeliest = isFirst && cost <= (passed[0]?.cost ?? cost) + MISTAKE_COST;
-      if (!next && isLikeliest && folded === 0 && !this.errorWith(path, repair.rows)) return repair;
+      if (!next && isLikeliest && folded === 0 && this.loadsWith(path, repair.rows)) return repair;
     }
     const furthest = Math.max(...passed.map(({ reach }) => reach));
     for (const each of passed) if (each.reach < furthest) each.cost += MISTAKE_COST;
@@ -230,7 +258,7 @@ class Search {
       const next = this.survey(path, repair.rows).fault;
       if (next && next.row.line <= fault.row.line) continue;
       if (next) return best ?? repair;
-      if (!this.errorWith(path, repair.rows)) return repair;
+      if (this.loadsWith(path, repair.rows)) return repair;
       best ??= repair;
     }
     return best;
@@ -260,7 +288,7 @@ class Search {
    * Docker's other errors name no line. Their row is one that has their words, and whose removal changes them.
    * Several rows can cause the same error, so equally likely ones stay removed as `masked`.
    */
-  private locate(error: string) {
+  private locate(error: string): Located | undefined {
     const { paths } = this.verdict;
     const likely = paths
       .toReversed()
@@ -283,8 +311,32 @@ class Search {
     return undefined;
   }
 
+  /**
+   * The daemon speaks of the API's fields, which only resemble the file's keys. Its row is the likeliest one
+   * without which the service passes or, if it has a second bad value, meets another objection.
+   */
+  private locateRefused(objection: Objection): Located | undefined {
+    const likely = this.verdict.paths
+      .toReversed()
+      .flatMap((path) =>
+        settingsLike(this.rowsIn(path), objection).map((each) => ({ ...each, path })),
+      )
+      .sort((a, b) => b.score - a.score);
+    let second: Located | undefined;
+    for (const { path, at, isMentioned } of likely) {
+      if (this.isSpent || (second && !isMentioned)) break;
+      const after = this.load(new Map([[path, without(this.rowsIn(path), [at])]]));
+      if (after.error === this.verdict.error || (after.error && !after.objection)) continue;
+      const found = { path, at, masked: [], rest: after.error };
+      if (after.objection?.service !== objection.service) return found;
+      if (isMentioned) second ??= found;
+    }
+    return second;
+  }
+
   private repairValue(error: string): Step | undefined {
-    const found = this.locate(error);
+    const { objection } = this.verdict;
+    const found = objection ? this.locateRefused(objection) : this.locate(error);
     const path = found?.path ?? this.verdict.paths[0];
     if (!path) return undefined;
     const rows = this.rowsIn(path);
@@ -353,8 +405,9 @@ function withoutDoubtful(steps: readonly Step[]): readonly Step[] {
 export function diagnose(
   project: Project,
   read: Read,
-  verdict = verdictOn(project, read),
+  loaded = verdictOn(project, read),
 ): Diagnosis {
+  const verdict = withObjection(loaded);
   const { error, paths } = verdict;
   if (!error || paths.some((path) => isTooLarge(bytesOf(read, path))))
     return { error, mistakes: [] };

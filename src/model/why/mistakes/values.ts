@@ -2,7 +2,7 @@
 import { RESTART_POLICIES } from '../../../api';
 import { nearest } from '../../../lib/base';
 import type { Remark } from './mistake';
-import type { Refusal } from './project';
+import type { Objection, Refusal } from './project';
 import type { Repair, Suspect } from './repair';
 import {
   childNamed,
@@ -41,12 +41,33 @@ const UNITLESS_MAX = 100_000;
 /** The rows that an error may be about, with the number of its words that each has in its text and its path. */
 export function rowsLike(rows: Rows, error: string) {
   const said = new Set(wordsOf(error));
-  if (said.has('memory')) for (const key of MEMORY_KEYS) said.add(key);
   const own = rows.map(({ body }) => wordsOf(body).filter((word) => said.has(word)));
   return own.flatMap((words, at) => {
     if (words.length === 0) return [];
     const path = lineage(rows, at);
     return { at, score: new Set(path.flatMap((each) => own[each] ?? [])).size, depth: path.length };
+  });
+}
+
+/**
+ * The rows that an objection may be about. A row scores for its words in the message, then for those of its keys,
+ * and then for its depth, so that a value comes before the block that it is in.
+ */
+export function settingsLike(rows: Rows, { service, message }: Objection) {
+  const partsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]+|\d+/g) ?? [];
+  const said = partsOf(message.replace(/(?<=[a-z])(?=[A-Z])/g, ' '));
+  const isSaid = (part: string) =>
+    said.some((word) => word === part || (part.length > 2 && word.startsWith(part)));
+  const counts = rows.map(({ body }) => partsOf(body).filter(isSaid).length);
+  return rows.flatMap((row, at) => {
+    const path = lineage(rows, at).reverse();
+    const [section, name] = path.map((each) => keyAt(rows, each));
+    if (!row.body || row.key === '<<' || path.length < (section === 'services' ? 3 : 2)) return [];
+    const mentions = path.slice(1).reduce((sum, each) => sum + (counts[each] ?? 0), 0);
+    const own = isOpen(row) ? 0 : 2 * (counts[at] ?? 0);
+    const score = (name === service ? 100 : 0) + own + mentions + path.length / 100;
+    // The value of an alias is in its anchor.
+    return { at, score: row.value.startsWith('*') ? 0 : score, isMentioned: mentions > 0 };
   });
 }
 
@@ -104,6 +125,7 @@ export function valueRemark(suspect: Suspect, verdict: Refusal): Remark {
   } as const;
   const unset = unsetAt(suspect, verdict);
   if (unset) return unset;
+  if (verdict.objection) return withChoices(suspect, refusedRemark(suspect, verdict.objection));
   const reference = referenceAt(suspect, verdict.error);
   if (reference?.isInProfile) return { ...own, reading: 'in-profile', text: reference.name };
   // No volume's name can have a slash.
@@ -128,8 +150,29 @@ export function valueRemark(suspect: Suspect, verdict: Refusal): Remark {
     text: shown(row.isItem ? row.body.replace(/^- +/, '') : row.body),
     to: shown(verdict.error.replace(/^validating \S+ /, '').replace(/\s+/g, ' '), ERROR_MAX),
   } as const;
+  return withChoices(suspect, value);
+}
+
+function withChoices(suspect: Suspect, remark: Remark): Remark {
   const choices = choicesAt(suspect);
-  return choices ? { ...value, remedy: 'choose', to: choices.join(', ') } : value;
+  return choices ? { ...remark, remedy: 'choose', to: choices.join(', ') } : remark;
+}
+
+/** The row with its setting's keys from the service down, such as `deploy.update_config.order`. */
+function refusedRemark({ rows, at, row }: Suspect, { message }: Objection): Remark {
+  const path = rowsAt(rows, lineage(rows, at)).reverse();
+  const keys = path
+    .slice(path[0]?.key === 'services' ? 2 : 1)
+    .flatMap(({ key, isItem }) => (key && !isItem ? key : []));
+  const reason = message.replace(/^rpc error: .*? desc = |^.*runc create failed: /, '');
+  return {
+    line: row.line,
+    reading: 'refused',
+    remedy: 'error',
+    text: shown(row.isItem ? row.body.replace(/^- +/, '') : row.body),
+    owner: shown(keys.join('.')),
+    to: shown(reason, ERROR_MAX),
+  };
 }
 
 function* references(suspect: Suspect, error: string, plain: Remark): Iterable<Repair> {
@@ -184,6 +227,7 @@ function* scalars(suspect: Suspect, plain: Remark): Iterable<Repair> {
   const isUnitless = MEMORY_KEYS.includes(owner) && Number(bare) > 0 && Number(bare) < UNITLESS_MAX;
   // Quotes would only pass such a value on to the daemon, which refuses it.
   const needsQuotes = isTyped && !isUnitless && (!choices || choices.includes(bare));
+  const isRefused = plain.reading === 'refused';
   const options: readonly (readonly [Remark['reading'], string | false | undefined])[] = [
     ['value', isOff ? quoted('no') : nearest(bare, choices ?? [])],
     ['bytes', isUnitless && bare + (Number(bare) <= 16 ? 'G' : 'M')],
@@ -191,6 +235,9 @@ function* scalars(suspect: Suspect, plain: Remark): Iterable<Repair> {
     ['quoted', isTyped && bare],
     ['no-unit', /^\d+$/.test(bare) && `${bare}s`],
     ['value', value.replace(/ *: */g, ':').replace(/(?<=\d) (?=[a-z]+["']?$)/i, '')],
+    ['value', isRefused && value.replaceAll('_', '-')],
+    ['value', isRefused && value.replace(/^([^=!]+)=(?!=)/, '$1==')],
+    ['value', isRefused && /^[a-z-]+$/i.test(bare) && value.toLowerCase()],
     ['variable', /\$\{\w+["']?$/.test(value) && value.replace(/(["']?)$/, '}$1')],
     ['variable', value.replace(/\$\$|\$(?![a-z_]|\{\w+[}:?+-])/gi, () => '$$')],
   ];
@@ -201,7 +248,10 @@ function* scalars(suspect: Suspect, plain: Remark): Iterable<Repair> {
     yield {
       rows: rows.with(at, rewritten(row, withValue(row, next))),
       cost: 1 + 0.01 * i,
-      remark: () => ({ line, reading, remedy: 'write', text, owner, to }),
+      remark: () =>
+        isRefused && reading === 'value'
+          ? { ...plain, remedy: 'write', to }
+          : { line, reading, remedy: 'write', text, owner, to },
     };
   }
   const twin = rowsAt(rows, childrenOf(rows, parentOf(rows, at))).find(

@@ -48,6 +48,7 @@ const READINGS: Readonly<Record<Reading, Sentence>> = {
   'unknown-anchor': ({ text }) => t`\`${text}\` refers to an anchor that isn't defined above it.`,
   version: () => t`\`docker stack\` needs another format version for this file.`,
   value: ({ text }) => t`Docker doesn't accept \`${text}\` here.`,
+  refused: ({ owner }) => t`Docker refuses this \`${owner}\` setting.`,
   syntax: ({ text }) => t`Docker can't read \`${text}\` as part of a Compose file.`,
 };
 

@@ -8,7 +8,7 @@ import { nameOf, projectContainers, type Container } from './containers';
 import { endpointSettings, networksByPriority, type EndpointChoice } from './endpoints';
 import { serviceHash } from '..';
 import { LABEL } from './labels';
-import { containerMounts } from './mounts';
+import { containerMounts, inheritedMounts, type Mount } from './mounts';
 import { apiVersion, imageOf, isAtLeast } from './names';
 import { orNull, resourcesOf } from './resources';
 import { restartPolicy } from './restart-policy';
@@ -55,8 +55,22 @@ export function* createRequest(
   const version = yield* apiVersion();
   const links = yield* linksOf(session, project, service, number);
   const choice = { session, project, service, number, links, useAliases: options.useAliases };
+  const kept = inherit
+    ? yield* inheritedMounts(imageOf(service, project, session), inherit, service)
+    : [];
+  return yield* requestWith(choice, version, kept, { ...options, labels });
+}
+
+/** The request, once nothing more has to be asked of the engine. */
+export function* requestWith(
+  choice: EndpointChoice,
+  version: string,
+  kept: readonly Mount[],
+  options: CreateOptions,
+): Sys<CreateRequest> {
+  const { session, project, service, links } = choice;
   const { mode, endpoints, later } = networkSettings(choice, version);
-  const { binds, mounts } = yield* containerMounts(session, project, service, inherit);
+  const { binds, mounts } = yield* containerMounts(project, service, kept);
   const security = yield* securityOptions(project, service);
   const ports = portsOf(service, session.compose.expandsPorts);
   const isOpen = service.stdin_open ?? false;
@@ -80,7 +94,7 @@ export function* createRequest(
     Entrypoint: service.entrypoint ?? null,
     ...(isAtLeast(version, '1.44') ? {} : { MacAddress: service.mac_address }),
     OnBuild: null,
-    Labels: labels,
+    Labels: options.labels,
     StopSignal: service.stop_signal,
     StopTimeout:
       service.stop_grace_period === undefined

@@ -5,7 +5,7 @@ import { orNull } from './resources';
 import type { Session } from './session';
 
 export interface EndpointChoice {
-  readonly session: Session;
+  readonly session: Pick<Session, 'separator' | 'compose'>;
   readonly project: Project;
   readonly service: ServiceConfig;
   readonly number: number;

@@ -7,10 +7,8 @@ import { CliError } from '../../errors';
 import { API_SOCKET, RECURSIVE } from '../../values/mount';
 import { warn } from '../../invocation';
 import type { Container } from './containers';
-import { imageOf } from './names';
-import type { Session } from './session';
 
-interface Mount {
+export interface Mount {
   readonly Type: string;
   readonly Source?: string | undefined;
   readonly Target: string;
@@ -23,19 +21,14 @@ interface Mount {
 }
 
 export function* containerMounts(
-  session: Session,
   project: Project,
   service: ServiceConfig,
-  inherit: Container | undefined,
+  kept: readonly Mount[],
 ): Sys<{ readonly binds: readonly string[]; readonly mounts: readonly Mount[] }> {
-  const all = new Map<string, Mount>();
-  let volumes = service.volumes ?? [];
-  if (inherit) {
-    const kept = yield* inherited(imageOf(service, project, session), inherit, volumes);
-    for (const mount of kept) all.set(mount.Target, mount);
-    const isKept = ({ target, source }: ServiceVolumeConfig) => !source && all.has(target);
-    volumes = volumes.filter((volume) => !isKept(volume));
-  }
+  const all = new Map(kept.map((mount) => [mount.Target, mount]));
+  const volumes = (service.volumes ?? []).filter(
+    ({ target, source }) => source || !all.has(target),
+  );
   for (const volume of volumes) {
     const mount = mountOf(project, volume);
     all.set(mount.Target, mount);
@@ -67,10 +60,10 @@ export function* containerMounts(
 }
 
 /** Anonymous volumes that the replacement container inherits. */
-function* inherited(
+export function* inheritedMounts(
   image: string,
   container: Container,
-  volumes: readonly ServiceVolumeConfig[],
+  { volumes = [] }: ServiceConfig,
 ): Sys<Mount[]> {
   const found = container.Mounts.filter(({ Type }) => Type !== 'tmpfs');
   if (found.length === 0) return [];

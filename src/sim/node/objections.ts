@@ -1,0 +1,19 @@
+/** The objections that a container or a service would meet in any state of the cluster, for use without a node. */
+import { isApiRefusal, type ServiceSpec } from '../../api';
+import { withWording } from '../../api/versions';
+import { taskOrObjection } from '../../cluster/swarm/control/objection';
+import { containerObjection, type KnownDaemon } from '../../docker/engine/containers/objection';
+import { mountError, taskContainer } from './task-container';
+
+export { containerObjection, type KnownDaemon };
+
+/** The manager's objection, or else that of the node that gets a task. */
+export function serviceObjection(daemon: KnownDaemon, spec: ServiceSpec): string | undefined {
+  const found = taskOrObjection(spec);
+  if (isApiRefusal(found)) return withWording(daemon.release, found).message;
+  const { task } = found;
+  return (
+    mountError(task.Spec.ContainerSpec?.Mounts ?? []) ??
+    containerObjection(daemon, taskContainer(task, 'node').request)?.message
+  );
+}
