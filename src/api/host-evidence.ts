@@ -251,6 +251,8 @@ export type HostEvidence =
       readonly caller: string | undefined;
     }
   | { readonly kind: 'chaos-killed' }
+  /** A program met something that isn't simulated, even if it then went on. */
+  | { readonly kind: 'not-simulated'; readonly text: string }
   | { readonly kind: 'registry-plain'; readonly registry: string }
   | { readonly kind: 'init-failed' }
   /** An error ended a PHP script. PHP may still answer with status 200. `extension` is one that it lacked. */
@@ -288,6 +290,8 @@ export type HostEvidence =
   /** A database's client got no user or no database, and filled in this name. */
   | { readonly kind: 'login-default'; readonly part: 'user' | 'database'; readonly name: string }
   | { readonly kind: 'output-buffered' }
+  /** A container ended because a manager wanted its task stopped, and not because it failed. */
+  | { readonly kind: 'task-stopped'; readonly service: string; readonly task: string }
   | { readonly kind: 'volume-removed' | 'variable-unset'; readonly name: string }
   /** Docker created a missing bind source, or a database's entrypoint found data and skipped its setup. */
   | { readonly kind: 'source-created' | 'data-found'; readonly path: string }

@@ -23,6 +23,7 @@ import { proxyHas } from './proxies';
 import { ABSENT } from './absent';
 import { lookup, store } from './reading';
 import type { Realm } from './realm';
+import { refusalIn } from './refusals';
 import { ROOT_CODE } from './root-code';
 import { steps } from './steps';
 import { failedCall } from './system/failures';
@@ -79,6 +80,8 @@ export class Vm {
   thrownAt = '';
   /** The value of the last statement at the prompt. */
   result: Value = undefined;
+  /** What an exception said isn't simulated, until it is recorded as evidence. */
+  private refusal: string | undefined;
 
   constructor() {
     this.frame = new Frame(ROOT_CODE, new Scope([], undefined, []), undefined, undefined, []);
@@ -115,6 +118,11 @@ export class Vm {
           yield* this.pace.keep(this, () => heapSize(this));
         try {
           const work = steps(this, base);
+          if (this.refusal !== undefined) {
+            const text = `node: not simulated: ${this.refusal}`;
+            this.refusal = undefined;
+            yield* sys.evidence({ kind: 'not-simulated', text });
+          }
           if (work === undefined) yield* this.pause();
           else if (work !== DONE) {
             const { frame } = this;
@@ -314,6 +322,7 @@ export class Vm {
   private unwind(thrown: Thrown): void {
     while (this.frames.length > this.base) {
       const { frame } = this;
+      this.refusal ??= refusalIn(this, thrown.value);
       const block = frame.takeBlock();
       if (block) {
         frame.stack.length = block.height;

@@ -9,13 +9,14 @@ import { NATIVE_MODULES, SOURCE_MODULES } from './importing';
 import { isAbsentMember } from './absent-members';
 import { typeOf } from './classes';
 import { absentNames } from './absent-names';
+import type { Frame } from './frame';
 import type { PyObject } from './values';
 import { argsOf } from './calling';
 
 const BUILT_IN_NAMES: ReadonlySet<string> = new Set('compile'.split(' '));
 const MARK = 'not simulated: ';
 
-/** What is not simulated, for an exception that nobody caught; undefined where it is the program's own. */
+/** What is not simulated, for an exception; undefined where it is the program's own. */
 export function notModelled(vm: Vm, error: PyObject): string | undefined {
   const message = argsOf(error)[0];
   if (typeof message !== 'string') return undefined;
@@ -33,6 +34,21 @@ export function notModelled(vm: Vm, error: PyObject): string | undefined {
   const part = attribute ?? name ?? below;
   return home !== undefined && isLeftOut(vm, home, part!) ? `${home}.${part}` : undefined;
 }
+
+/**
+ * The same for an exception that is passing the top frame, and may yet be caught. Libraries probe for features, so
+ * a missing name, or any refusal while a library is imported, counts only once it reaches the program's own code.
+ */
+export function refusalIn(vm: Vm, error: PyObject): string | undefined {
+  if (!isInLibrary(vm.frame)) return notModelled(vm, error);
+  const [message] = argsOf(error);
+  if (typeof message !== 'string' || !message.startsWith(MARK)) return undefined;
+  const module = vm.frames.findLast(({ code }) => code.name === '<module>');
+  const isProbe = module && isInLibrary(module) && module.globals.get('__name__') !== '__main__';
+  return isProbe ? undefined : message.slice(MARK.length);
+}
+
+const isInLibrary = ({ code }: Frame) => code.file.includes('/lib/python3');
 
 function absentMember(vm: Vm, error: PyObject, message: string): string | undefined {
   const [, name] = /^'[\w.]+' object has no attribute '(\w+)'$/.exec(message) ?? [];

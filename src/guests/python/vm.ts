@@ -24,6 +24,7 @@ import { steps } from './steps';
 import { IgnoredOptions } from './ignored-options';
 import { libraryPath } from './library-names';
 import { osError } from './os-error';
+import { refusalIn } from './unmodelled';
 import { setRunning } from './asking';
 import { makeException, raised, exceptionType, typeError } from './classes';
 import {
@@ -110,6 +111,8 @@ export class Vm {
   /** Of the version: 12 of Python 3.12. */
   readonly minor: number;
   readonly ignored = new IgnoredOptions();
+  /** What an exception said isn't simulated, until it is recorded as evidence. */
+  private refusal: string | undefined;
   /** Where its library lies. */
   readonly library: string;
 
@@ -198,6 +201,12 @@ export class Vm {
         try {
           setRunning(this);
           work ??= steps(this, base);
+          if (this.refusal !== undefined) {
+            const text = `python: not simulated: ${this.refusal}`;
+            this.refusal = undefined;
+            yield* sys.evidence({ kind: 'not-simulated', text });
+            setRunning(this);
+          }
           if (this.ignored.pending.length > 0) {
             yield* this.ignored.print();
             setRunning(this);
@@ -451,6 +460,7 @@ export class Vm {
     for (; this.frames.length > this.base;) {
       const { frame } = this;
       if (!again) trace.unshift(this.lineOfFrame(frame));
+      this.refusal ??= refusalIn(this, value);
       const { block } = frame;
       if (block) {
         frame.block = block.outer;

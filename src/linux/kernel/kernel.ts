@@ -11,6 +11,7 @@ import { UNCONFINED } from './confinement';
 import { startCost } from './costs';
 import { Description } from './descriptors';
 import { witness } from './evidence';
+import { noteRefusal } from './refusals';
 import { DeviceFile } from './files/devices';
 import { FileLocks } from './file-locks';
 import { Disk } from './files/disk';
@@ -517,7 +518,9 @@ export class Kernel {
 
   /** Best-effort write to a process's stderr. */
   complain(process: Process, text: string): void {
-    attempt(() => process.descriptors.find(2)?.file.write(encodeUtf8(text), process));
+    const data = encodeUtf8(text);
+    noteRefusal(process, data);
+    attempt(() => process.descriptors.find(2)?.file.write(data, process));
   }
 }
 

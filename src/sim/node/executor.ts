@@ -339,6 +339,10 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   containerExited(container: Container): void {
     container.exitWaiters.delete(this);
     const run = this.runOf(container);
+    if (run?.stopping && run.cause === '') {
+      const { ID: task, ServiceID: service = '' } = run.task;
+      recordEvidence(this.runtime, { kind: 'task-stopped', service, task });
+    }
     if (!run || run.stopping) return;
     this.engine.core.networks.deactivateService(container.id);
     const { exitCode, error } = container;

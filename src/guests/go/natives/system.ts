@@ -71,6 +71,12 @@ export const SYSTEM: Readonly<Record<string, Native>> = {
   'internal/ignored.report': {
     waits: (_vm: Vm, subject: string, what: string) => reportIgnored(subject, fromBytes(what)),
   },
+  'internal/refusal.Note': {
+    *waits(_vm: Vm, message: string) {
+      yield* sys.evidence({ kind: 'not-simulated', text: `go: ${fromBytes(message)}` });
+      return message;
+    },
+  },
   'os.seek': {
     *waits(vm: Vm, fd: number, offset: number, whence: number) {
       const from = (['set', 'cur', 'end'] as const)[whence] ?? 'set';

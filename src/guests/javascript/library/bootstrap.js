@@ -160,7 +160,7 @@ late(
 );
 // Packages that would rather use it have another way.
 class CompileError extends Error {}
-const refused = () => {
+const refused = function () {
   throw new CompileError('not simulated: WebAssembly');
 };
 hidden(globalThis, 'WebAssembly', {

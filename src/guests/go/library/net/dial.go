@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"internal/poll"
+	"internal/refusal"
 	"strconv"
 	"strings"
 	"time"
@@ -125,7 +126,7 @@ func (d *Dialer) DialContext(ctx context.Context, network, address string) (Conn
 
 func targets(ctx context.Context, network, address string) (found []string, port string, err error) {
 	if !strings.HasPrefix(network, "tcp") {
-		return nil, "", errors.New("not simulated: network " + network)
+		return nil, "", errors.New(refusal.Note("not simulated: network " + network))
 	}
 	host, port, err := SplitHostPort(address)
 	if err != nil {

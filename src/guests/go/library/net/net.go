@@ -3,6 +3,7 @@ package net
 import (
 	"errors"
 	"internal/poll"
+	"internal/refusal"
 	"io"
 	"os"
 	"strconv"
@@ -213,7 +214,7 @@ type TCPListener struct {
 
 func Listen(network, address string) (Listener, error) {
 	if !strings.HasPrefix(network, "tcp") {
-		return nil, &OpError{Op: "listen", Net: network, Err: errors.New("not simulated: network " + network)}
+		return nil, &OpError{Op: "listen", Net: network, Err: errors.New(refusal.Note("not simulated: network " + network))}
 	}
 	host, port, err := SplitHostPort(address)
 	var n int

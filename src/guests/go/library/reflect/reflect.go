@@ -1,6 +1,9 @@
 package reflect
 
-import "strconv"
+import (
+	"internal/refusal"
+	"strconv"
+)
 
 type Kind uint
 
@@ -545,10 +548,10 @@ func (v Value) OverflowInt(x int64) bool {
 }
 func (v Value) NumMethod() int { return len(methodsOf(v.t)) }
 func (v Value) Method(i int) Value {
-	panic("not simulated: reflect.Value.Method")
+	panic(refusal.Note("not simulated: reflect.Value.Method"))
 }
-func (v Value) MethodByName(name string) Value { panic("not simulated: reflect.Value.MethodByName") }
-func (v Value) Call(in []Value) []Value        { panic("not simulated: reflect.Value.Call") }
+func (v Value) MethodByName(name string) Value { panic(refusal.Note("not simulated: reflect.Value.MethodByName")) }
+func (v Value) Call(in []Value) []Value        { panic(refusal.Note("not simulated: reflect.Value.Call")) }
 func (v Value) Convert(t Type) Value {
 	made := Value{t.carrier(), create(t.carrier(), -1, 0), true}
 	switch {

@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"internal/refusal"
 	"io"
 	"net/url"
 	"strings"
@@ -187,7 +188,7 @@ func (r *Request) ParseForm() error {
 	return err
 }
 func (r *Request) ParseMultipartForm(maxMemory int64) error {
-	return errors.New("not simulated: multipart forms")
+	return errors.New(refusal.Note("not simulated: multipart forms"))
 }
 func (r *Request) FormValue(key string) string     { r.ParseForm(); return r.Form.Get(key) }
 func (r *Request) PostFormValue(key string) string { r.ParseForm(); return r.PostForm.Get(key) }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"internal/refusal"
 	"io"
 	"log"
 	"net"
@@ -443,7 +444,7 @@ func (srv *Server) Serve(l net.Listener) error {
 	}
 }
 func (srv *Server) ListenAndServeTLS(certFile, keyFile string) error {
-	return errors.New("not simulated: TLS in Go programs")
+	return errors.New(refusal.Note("not simulated: TLS in Go programs"))
 }
 func (srv *Server) RegisterOnShutdown(f func()) { srv.onShutdown = append(srv.onShutdown, f) }
 func (srv *Server) keepsAlive() bool             { return !srv.noKeepAlives && !srv.closing }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"internal/refusal"
 	"io"
 	"net"
 	"net/url"
@@ -142,7 +143,7 @@ func (t *Transport) RoundTrip(r *Request) (*Response, error) {
 		return nil, errors.New("http: no Host in request URL")
 	}
 	if r.URL.Scheme == "https" {
-		return nil, errors.New("not simulated: TLS in Go programs")
+		return nil, errors.New(refusal.Note("not simulated: TLS in Go programs"))
 	}
 	if r.URL.Scheme != "http" {
 		return nil, errors.New("unsupported protocol scheme \"" + r.URL.Scheme + "\"")
