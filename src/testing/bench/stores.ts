@@ -6,19 +6,16 @@ import { serialiseRun } from '../../host';
 import { breakStore, checkStore, type StorePromise, type TrialCopy } from '../../labs/search';
 import { SECOND_US } from '../../lib/base';
 import { PORT, deployStore, searchOn } from '../stores/deploy';
+import { CONVERGENT, DURABLE, FLAWS, FRESH } from '../stores/flaws';
 import { effort, median, type Measurement, type Row } from './row';
 
-const DURABLE: StorePromise = { kind: 'durable' };
-const CONVERGENT: StorePromise = { kind: 'convergent', withinUs: 5 * SECOND_US };
-const FRESH: StorePromise = { kind: 'fresh' };
-
 const FLAWED = {
+  ...Object.fromEntries(Object.entries(FLAWS).map(([file, { breaks }]) => [file, breaks])),
+  // The stores of the lab and the challenge.
   'early-answer.py': DURABLE,
   'two-primaries.py': DURABLE,
   'local-read.py': FRESH,
   'no-retry.js': CONVERGENT,
-  'no-read-repair.js': FRESH,
-  'arrival-order.go': CONVERGENT,
 };
 const CORRECT = { 'majority.py': FRESH, 'last-writer.js': CONVERGENT, 'quorum.go': FRESH };
 

@@ -1,11 +1,14 @@
 /** The key-value stores of the labs and of `e2e/stores`, deployed as a global service on three nodes. */
 import { readFileSync } from 'node:fs';
 import { extname } from 'node:path';
+import type { Trial, TrialEvent } from '../../api';
 import { InlineCluster } from '../../host/inline';
 import { textOf } from '../../labs/lab/lab';
-import { replicasOf, type SearchOptions } from '../../labs/search';
+import { replicasOf, type SearchOptions, type StoreGoal } from '../../labs/search';
+import { parseEvent } from '../../labs/search/trial-text';
 import { SECOND_US, assert } from '../../lib/base';
 import { ownLab } from '../own-labs';
+import { DURABLE, FLAWS } from './flaws';
 
 export const PORT = 8000;
 
@@ -24,7 +27,15 @@ const TAUGHT: Readonly<Record<string, { lab: string; edits: number }>> = {
   'no-retry.js': { lab: 'diverging-replicas', edits: 0 },
 };
 
+export function edited(source: string, before: string, after: string): string {
+  const parts = source.split(before);
+  assert(parts.length === 2, `the store must contain this exactly once: ${before}`);
+  return parts.join(after);
+}
+
 export function storeSource(file: string): string {
+  const flaw = FLAWS[file];
+  if (flaw) return edited(storeSource(flaw.store), flaw.correct, flaw.flawed);
   const taught = TAUGHT[file];
   if (!taught) return readFileSync(new URL(`../../../e2e/stores/${file}`, import.meta.url), 'utf8');
   const { setup, steps } = ownLab(taught.lab);
@@ -44,7 +55,12 @@ export function storeSource(file: string): string {
 
 export const screensOf = (cluster: InlineCluster) => cluster.report().screens;
 
-export function deployStore(file: string, seed = 1, source = storeSource(file)): InlineCluster {
+export function deployStore(
+  file: string,
+  seed = 1,
+  source = storeSource(file),
+  flags = '',
+): InlineCluster {
   const cluster = new InlineCluster({ nodes: 3, managers: 1, seed, engineVersion: '29' });
   const extension = extname(file);
   cluster.writeFile('node1', '/root/store', source);
@@ -54,13 +70,23 @@ export function deployStore(file: string, seed = 1, source = storeSource(file)):
       --publish mode=host,published=${PORT},target=${PORT} --env 'NODE={{.Node.Hostname}}' \
       --host node1:192.168.0.11 --host node2:192.168.0.12 --host node3:192.168.0.13 \
       --config source=store,target=/store${extension} --mount source=store,target=/data \
-      ${RUNTIMES[extension]}`,
+      ${flags} ${RUNTIMES[extension]}`,
   );
   assert(exitCode === 0, stderr);
   for (let s = 0; s < 60 && replicasOf(screensOf(cluster), PORT).length < 3; s++)
     cluster.runFor(SECOND_US);
   return cluster;
 }
+
+export const trialOf = (...lines: string[]): Trial => ({
+  events: lines.map((line) => parseEvent(line, []) as TrialEvent),
+});
+
+export const durable = (...trials: Trial[]): StoreGoal => ({
+  port: PORT,
+  promise: DURABLE,
+  trials,
+});
 
 export const searchOn = (cluster: InlineCluster): SearchOptions => ({
   screens: screensOf(cluster),

@@ -1,0 +1,54 @@
+/** Stores with exactly one classic flaw. Each is a correct store with one edit, so undoing the edit fixes it. */
+import type { StorePromise } from '../../labs/search';
+import { SECOND_US } from '../../lib/base';
+
+export const DURABLE: StorePromise = { kind: 'durable' };
+export const CONVERGENT: StorePromise = { kind: 'convergent', withinUs: 5 * SECOND_US };
+export const FRESH: StorePromise = { kind: 'fresh' };
+
+export interface Flaw {
+  readonly store: string;
+  readonly correct: string;
+  readonly flawed: string;
+  readonly breaks: StorePromise;
+}
+
+export const FLAWS: Readonly<Record<string, Flaw>> = {
+  'late-save.py': {
+    store: 'majority.py',
+    correct: ' or len(copy_to_all(key, entry)) < 2:\n        return 503, "no majority"\n',
+    flawed:
+      ':\n        return 503, "no majority"\n    threading.Timer(0.2, copy_to_all, [key, entry]).start()\n',
+    breaks: DURABLE,
+  },
+  'stale-read.py': {
+    store: 'majority.py',
+    correct: 'def read(key):\n',
+    flawed: 'def read(key):\n    if load(key)[0]: return 200, load(key)[1]\n',
+    breaks: FRESH,
+  },
+  'send-once.js': {
+    store: 'last-writer.js',
+    correct: 'setTimeout(deliver, 1000, node, key)',
+    flawed: '{}',
+    breaks: CONVERGENT,
+  },
+  'arrival-order.js': {
+    store: 'last-writer.js',
+    correct: 'newer(entry, known) === known',
+    flawed: 'entry === ABSENT',
+    breaks: CONVERGENT,
+  },
+  'split-brain.go': {
+    store: 'quorum.go',
+    correct: 'return own, false',
+    flawed: 'return own, true',
+    breaks: DURABLE,
+  },
+  'no-read-repair.go': {
+    store: 'quorum.go',
+    correct: '\tif ok {\n\t\t_, ok = majority(key, newest)\n\t}\n',
+    flawed: '',
+    breaks: FRESH,
+  },
+};
