@@ -2,6 +2,7 @@
  * Trials of a replicated key-value store: what is played, what is recorded, and what was found.
  * Recorded times are the run's virtual times.
  */
+import type { ContainerSummary } from './engine-wire';
 import type { FailureReason } from './request-report';
 
 /** One request that a client sends by itself, with `chaos traffic send`. */
@@ -85,12 +86,16 @@ export interface ReplicaMessage {
   readonly body: string;
 }
 
-export type PlayedFault = TrialFault & { readonly from: number; readonly until: number };
+/** A trial's own fault, or `replace`: Swarm stopped the node's replica, which answered again at `until`. */
+export type PlayedFault = (TrialFault | { readonly kind: 'replace'; readonly node: string }) & {
+  readonly from: number;
+  readonly until: number;
+};
 
 export interface TrialRecording {
   readonly replicas: readonly string[];
   readonly startedAt: number;
-  /** When the last fault had ended, and every crashed replica answered again. */
+  /** When the last fault had ended, and every crashed or replaced replica answered again. */
   readonly healedAt: number;
   readonly endedAt: number;
   /** In the order of sending, like `messages`. */
@@ -120,6 +125,10 @@ export type Violation =
 /** The reason why a trial has no verdict. */
 export type Doubt =
   | { readonly kind: 'not-simulated'; readonly node: string; readonly text: string }
+  /** Swarm stopped this node's replica, and more than a minority was down. */
+  | { readonly kind: 'majority-down'; readonly node: string }
+  /** The node's replica didn't fail by itself, and nothing started it again. */
+  | { readonly kind: 'not-restarted'; readonly node: string }
   | { readonly kind: 'too-much-work' };
 
 /** The reason why no trial can be played. */
@@ -151,6 +160,21 @@ export const TRIAL_LIMITS = {
   /** The wait before the final reads, unless the promise states one. */
   settleUs: 10_000_000,
 } as const;
+
+/** The running containers that publish the port on their node, or else those that use the node's network. */
+export function replicasAmong(
+  nodes: readonly { readonly name: string; readonly containers: readonly ContainerSummary[] }[],
+  port: number,
+): { node: string; container: ContainerSummary }[] {
+  const matching = (fits: (container: ContainerSummary) => boolean) =>
+    nodes.flatMap(({ name, containers }) => {
+      const container = containers.find((each) => each.State === 'running' && fits(each));
+      return container ? [{ node: name, container }] : [];
+    });
+  const publishing = matching(({ Ports }) => Ports.some(({ PublicPort }) => PublicPort === port));
+  if (publishing.length > 0) return publishing;
+  return matching(({ HostConfig }) => HostConfig.NetworkMode === 'host');
+}
 
 /** Whether a read returned something older than an acknowledged write that had ended before the read was sent. */
 export function misses(

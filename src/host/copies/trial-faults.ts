@@ -2,10 +2,26 @@
  * The faults of a trial as `chaos` commands, and the rule that at most a minority of the replicas is down.
  * Untranslated: its strings are chaos commands.
  */
-import type { FaultEvent, PlayedFault, TrialFault } from '../../api';
+import type { FaultEvent, PlayedFault, StoreRequest, TrialFault } from '../../api';
 
-const isPower = ({ kind }: TrialFault) => kind === 'crash' || kind === 'freeze';
-const takesDown = (fault: TrialFault) => isPower(fault) || fault.kind === 'isolate';
+type Kind = Pick<PlayedFault, 'kind'>;
+/** The requests that have ended, in the order of sending. */
+type Requests = readonly StoreRequest[];
+
+const isPower = ({ kind }: Kind) => kind === 'crash' || kind === 'freeze';
+const restarts = ({ kind }: Kind) => kind === 'crash' || kind === 'replace';
+const takesDown = ({ kind }: Kind) => kind !== 'cut' && kind !== 'delay';
+
+const firstAnswer = ({ node, from }: PlayedFault, requests: Requests) =>
+  requests.find((each) => each.isAnswered && each.node === node && each.sentAt > from);
+
+/** A replica that restarts is down until it has answered a request. */
+function isDownAt(time: number, fault: PlayedFault, requests: Requests): boolean {
+  if (!takesDown(fault) || time < fault.from) return false;
+  return (
+    time < (restarts(fault) ? (firstAnswer(fault, requests)?.endedAt ?? Infinity) : fault.until)
+  );
+}
 
 function lineOf(fault: TrialFault): string {
   if (fault.kind === 'isolate') return `partition ${fault.node}`;
@@ -15,8 +31,8 @@ function lineOf(fault: TrialFault): string {
 }
 
 export class TrialFaults {
-  readonly played: PlayedFault[] = [];
-  private active: PlayedFault[] = [];
+  private readonly played: PlayedFault[] = [];
+  private active: (PlayedFault & TrialFault)[] = [];
 
   constructor(private readonly replicaCount: number) {}
 
@@ -24,13 +40,59 @@ export class TrialFaults {
     return Math.min(...this.active.map(({ until }) => until));
   }
 
-  /** `restarting` are the crashed replicas that haven't answered yet, which still count as down. */
-  allows(fault: TrialFault, restarting: readonly string[]): boolean {
+  latestNode(): string | undefined {
+    return this.played.at(-1)?.node;
+  }
+
+  allows(fault: TrialFault, now: number, requests: Requests): boolean {
     if (!takesDown(fault)) return true;
     if (isPower(fault) && this.active.some((each) => isPower(each) && each.node === fault.node))
       return false;
-    const down = this.active.filter(takesDown).map(({ node }) => node);
-    return 2 * new Set([fault.node, ...down, ...restarting]).size < this.replicaCount;
+    return this.isMinority([fault, ...this.downAt(now, requests)]);
+  }
+
+  /** Counts the replicas that Swarm has stopped. Returns whether any of them is new. */
+  addStops(stops: readonly { node: string; at: number }[]): boolean {
+    const known = this.played.filter(({ kind }) => kind === 'replace');
+    const added = stops.filter(
+      ({ node, at }) => !known.some((each) => each.node === node && each.from === at),
+    );
+    for (const { node, at } of added)
+      this.played.push({ kind: 'replace', node, from: at, until: at });
+    return added.length > 0;
+  }
+
+  /** A node whose replica Swarm had stopped at a time when more than a minority was down. */
+  excess(requests: Requests): string | undefined {
+    return this.played
+      .map(({ from }) => this.downAt(from, requests))
+      .filter((down) => !this.isMinority(down))
+      .flat()
+      .find(({ kind }) => kind === 'replace')?.node;
+  }
+
+  /** The replicas that have answered no request since they crashed or were stopped. */
+  restarting(requests: Requests): string[] {
+    return [...new Set(this.downAt(Number.MAX_VALUE, requests).map(({ node }) => node))];
+  }
+
+  /** In the order of their starts. */
+  recorded(now: number, requests: Requests): PlayedFault[] {
+    return this.played
+      .map((fault) =>
+        fault.kind === 'replace'
+          ? { ...fault, until: firstAnswer(fault, requests)?.sentAt ?? now }
+          : fault,
+      )
+      .sort((a, b) => a.from - b.from);
+  }
+
+  private downAt(time: number, requests: Requests): PlayedFault[] {
+    return this.played.filter((fault) => isDownAt(time, fault, requests));
+  }
+
+  private isMinority(down: readonly { node: string }[]): boolean {
+    return 2 * new Set(down.map(({ node }) => node)).size < this.replicaCount;
   }
 
   /** Returns the command that starts the fault. */

@@ -9,6 +9,8 @@ import { SECOND_US } from '../../lib/base';
 import { serialiseRun } from '../../sim/loop';
 import { TODAYS } from '../older/machines';
 import type { Copy, Kept } from './copy';
+import { evidenceSince, hasFailedByItself, refusalIn } from './trial-evidence';
+import { runningReplicas, swarmStopsIn, type NodeEvidence, type Replica } from './trial-evidence';
 import { TrialFaults } from './trial-faults';
 import { NoVerdict, TrialSession } from './trial-session';
 
@@ -22,6 +24,9 @@ interface Stage {
   readonly kept: Kept;
   /** A key that nobody has written. Probes use the same name with a suffix. */
   readonly key: string;
+  readonly replicas: readonly Replica[];
+  /** When the test of the API began. Swarm may have stopped a replica since it passed. */
+  readonly since: number;
 }
 
 const stages = new WeakMap<Copy, Stage>();
@@ -33,12 +38,14 @@ export async function playTrial(copy: Copy, order: TrialOrder): Promise<TrialRes
     if (stage) copy.restore(stage.kept);
     else {
       const key = `fruit${Math.floor(copy.loop.now / SECOND_US)}`;
-      const problem = await testApi(copy, order, key);
+      const since = copy.loop.edge();
+      const replicas = await runningReplicas(copy, order);
+      const problem = await testApi(copy, order, replicas, key);
       if (problem) return { kind: 'not-ready', problem };
-      stage = { kept: copy.keepUntilClosed(), key };
+      stage = { kept: copy.keepUntilClosed(), key, replicas, since };
       stages.set(copy, stage);
     }
-    return { kind: 'played', recording: await record(copy, order, stage.key) };
+    return { kind: 'played', recording: await record(copy, order, stage) };
   } catch (error) {
     if (!(error instanceof NoVerdict)) throw error;
     const { doubt } = error;
@@ -49,14 +56,14 @@ export async function playTrial(copy: Copy, order: TrialOrder): Promise<TrialRes
 }
 
 /** Repairs the cluster. Then each replica must report an absent key, take a write, and return it. */
-async function testApi(copy: Copy, { port, replicas }: TrialOrder, name: string) {
+async function testApi(copy: Copy, order: TrialOrder, replicas: readonly Replica[], name: string) {
   // These fail, harmlessly, if there is nothing to stop or repair.
   for (const line of ['demo stop', 'traffic stop', 'mend']) await copy.chaos(line);
-  const session = new TrialSession(copy, port);
-  const problem = await firstBadAnswer(session, replicas, name);
-  await session.readLogs(replicas);
+  const session = new TrialSession(copy, order.port);
+  const problem = await firstBadAnswer(session, order.replicas, name);
   if (!problem) await session.runTo(session.now + PAUSE_US);
-  return problem;
+  // A replica may lack a thread or a server that was refused when it started.
+  return refusalIn(await evidenceSince(copy, session.startedAt, replicas)) ?? problem;
 }
 
 async function firstBadAnswer(session: TrialSession, replicas: readonly string[], name: string) {
@@ -85,51 +92,68 @@ const isFinal = ({ kind, status = 0, failure }: StoreRequest) =>
   [400, 405, 415, 501].includes(status) ||
   (kind === 'write' && status === 404);
 
-async function record(copy: Copy, order: TrialOrder, key: string): Promise<TrialRecording> {
-  const { replicas } = order;
+async function record(copy: Copy, order: TrialOrder, stage: Stage): Promise<TrialRecording> {
   const session = new TrialSession(copy, order.port);
-  const faults = new TrialFaults(replicas.length);
-  await playEvents(session, faults, order, key);
+  const faults = new TrialFaults(order.replicas.length);
+  await playEvents(session, faults, order, stage.key);
   await session.drain();
+  let ending: Ending;
+  let evidence: NodeEvidence[];
+  let isUnsettled: boolean;
+  // Swarm may stop a replica well after the fault that it reacts to. Healing then starts over.
+  do {
+    ending = await heal(session, faults, order, stage.key);
+    evidence = await evidenceSince(copy, stage.since);
+    const refusal = refusalIn(evidence);
+    if (refusal) throw new NoVerdict(refusal);
+    isUnsettled = faults.addStops(swarmStopsIn(evidence, stage.replicas));
+    const node = faults.excess(session.requests());
+    if (node) throw new NoVerdict({ kind: 'majority-down', node });
+  } while (isUnsettled);
+  const silent = ending.unanswered?.node;
+  if (silent && !hasFailedByItself(evidence, silent)) {
+    const running = await runningReplicas(copy, order);
+    if (!running.some(({ node }) => node === silent))
+      throw new NoVerdict({ kind: 'not-restarted', node: silent });
+  }
+  const requests = session.requests();
+  return {
+    ...ending,
+    replicas: order.replicas,
+    startedAt: session.startedAt,
+    endedAt: session.now,
+    requests,
+    messages: session.wiretap.messages(),
+    faults: faults.recorded(session.now, requests),
+    run: order.saves ? serialiseRun({ ...copy.loop.save(), machines: TODAYS }) : undefined,
+  };
+}
+
+type Ending = Pick<TrialRecording, 'healedAt' | 'finalReads' | 'unanswered'>;
+
+/** Waits for the replicas that restart, reads every replica, and tests that the store takes a write. */
+async function heal(
+  session: TrialSession,
+  faults: TrialFaults,
+  order: TrialOrder,
+  key: string,
+): Promise<Ending> {
   const probe = { key: `${key}-probe`, phase: 'probe' } as const;
   const repairedAt = session.now;
   let unanswered: StoreRequest | undefined;
-  for (const node of restarting(session, faults)) {
+  for (const node of faults.restarting(session.requests())) {
     const request = await session.insist({ ...probe, node }, repairedAt);
     if (!request.isAnswered) unanswered ??= request;
   }
   const healedAt = session.now;
-  const finalReads = unanswered ? [] : await readAll(session, order, key);
-  unanswered ??= finalReads.find(({ isAnswered }) => !isAnswered);
+  const reads = unanswered ? [] : await readAll(session, order, key);
+  unanswered ??= reads.find(({ isAnswered }) => !isAnswered);
   if (!unanswered) {
-    const node = faults.played.at(-1)?.node ?? replicas[0]!;
+    const node = faults.latestNode() ?? order.replicas[0]!;
     const write = await session.insist({ ...probe, node, value: 'test' }, session.now);
     if (!write.isAnswered) unanswered = write;
   }
-  const recording = {
-    replicas,
-    startedAt: session.startedAt,
-    healedAt,
-    endedAt: session.now,
-    requests: session.requests(),
-    messages: session.wiretap.messages(),
-    faults: faults.played,
-    finalReads: finalReads.filter(({ isAnswered }) => isAnswered),
-    unanswered,
-    run: order.saves ? serialiseRun({ ...copy.loop.save(), machines: TODAYS }) : undefined,
-  };
-  await session.readLogs(replicas);
-  return recording;
-}
-
-/** The replicas that have answered no request since they crashed. */
-function restarting(session: TrialSession, faults: TrialFaults): string[] {
-  const answered = session.requests().filter(({ isAnswered }) => isAnswered);
-  const silent = faults.played.filter(
-    ({ kind, node, from }) =>
-      kind === 'crash' && !answered.some((each) => each.node === node && each.sentAt > from),
-  );
-  return [...new Set(silent.map(({ node }) => node))];
+  return { healedAt, finalReads: reads.filter(({ isAnswered }) => isAnswered), unanswered };
 }
 
 /** A fault whose time has come. It starts at a count of messages, or else at a deadline. */
@@ -153,7 +177,7 @@ async function playEvents(
   for (;;) {
     for (const line of faults.end(session.now)) await session.chaos(line);
     for (const each of armed) {
-      if (!isDue(each) || !faults.allows(each.fault, restarting(session, faults))) continue;
+      if (!isDue(each) || !faults.allows(each.fault, session.now, session.requests())) continue;
       armed.delete(each);
       await session.chaos(faults.start(each.fault, session.now));
     }

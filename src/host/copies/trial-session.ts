@@ -119,22 +119,6 @@ export class TrialSession {
     }
   }
 
-  /** Ends the trial if a replica has logged something that isn't simulated, which raises no notice. */
-  async readLogs(replicas: readonly string[]): Promise<void> {
-    this.copy.onWindow = undefined;
-    const seconds = Math.ceil((this.now - this.startedAt) / SECOND_US);
-    // Searching the files first saves running the client, which takes a sixth of a trial.
-    const command = `grep -qs 'not simulated' /var/lib/docker/containers/*/*-json.log; [ $? = 1 ] || {
-      for id in $(docker ps -qf publish=${this.port}; docker ps -qf network=host); do docker logs $id; done
-      for id in $(docker ps -qf status=exited); do docker logs --since ${seconds}s $id; done
-    } 2>&1 | grep -m1 'not simulated'`;
-    for (const node of replicas) {
-      const until = this.now + TRIAL_LIMITS.requestUs;
-      const { stdout } = await this.copy.exec({ node, command }, { until });
-      if (stdout !== '') throw new NoVerdict({ kind: 'not-simulated', node, text: stdout.trim() });
-    }
-  }
-
   private collect(): void {
     for (const [flow, ask] of this.open) {
       const sent = this.copy.loop.clients.singles.get(flow);

@@ -1,5 +1,5 @@
 /** A store's promise, as a check states it, and the replicas that must keep it. */
-import type { ContainerSummary, NodeScreen, Trial } from '../../api';
+import { replicasAmong, type ContainerSummary, type NodeScreen, type Trial } from '../../api';
 
 export type StorePromise =
   | { readonly kind: 'durable' | 'fresh' }
@@ -22,16 +22,12 @@ function startOf({ Id, Created, NetworkSettings }: ContainerSummary): string {
   return [Id, Created, ...endpoints].join(' ');
 }
 
-/** The running containers that publish the port on their node, or else those that use the node's network. */
 export function replicasOf(screens: Screens, port: number): { node: string; id: string }[] {
-  const matching = (fits: (container: ContainerSummary) => boolean) =>
-    Object.values(screens).flatMap(({ name, power, containers }) => {
-      const found = containers.find((each) => each.State === 'running' && fits(each));
-      return found && power === 'on' ? [{ node: name, id: startOf(found) }] : [];
-    });
-  const publishing = matching(({ Ports }) => Ports.some(({ PublicPort }) => PublicPort === port));
-  if (publishing.length > 0) return publishing;
-  return matching(({ HostConfig }) => HostConfig.NetworkMode === 'host');
+  const nodes = Object.values(screens).filter(({ power }) => power === 'on');
+  return replicasAmong(nodes, port).map(({ node, container }) => ({
+    node,
+    id: startOf(container),
+  }));
 }
 
 /** The ports that at least two nodes publish in host mode, for offering the search outside a lab. */

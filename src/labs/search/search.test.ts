@@ -1,22 +1,10 @@
 import { expect, it } from 'vitest';
-import type { Trial, TrialEvent } from '../../api';
 import { parseRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
-import { PORT, deployStore, searchOn, storeSource } from '../../testing/stores/deploy';
+import { deployStore, durable, searchOn, storeSource, trialOf } from '../../testing/stores/deploy';
 import { playSurvivals } from '../checks/survival-runs';
 import { storeCheck } from '../checks/store-sentence';
 import { breakStore, checkStore, problemText, trialText, violationText } from '.';
-import type { StoreGoal } from './goal';
-import { parseEvent } from './trial-text';
-
-const trialOf = (...lines: string[]): Trial => ({
-  events: lines.map((line) => parseEvent(line, []) as TrialEvent),
-});
-const durable = (...trials: Trial[]): StoreGoal => ({
-  port: PORT,
-  promise: { kind: 'durable' },
-  trials,
-});
 
 const SPLIT = ['0s isolate node1 for 6s', '0s write plum to node1', '2s write pear to node2'];
 
@@ -91,9 +79,9 @@ it.each([
     'Later, node1 returned “["test"]”.',
   ],
   [
-    'uses UDP',
+    'tries UDP when it starts, and ignores the error',
     READ,
-    `${READ}    import socket; socket.socket(type=socket.SOCK_DGRAM)\n`,
+    `import socket\ntry: socket.socket(type=socket.SOCK_DGRAM)\nexcept Exception: pass\n${READ}`,
     'not simulated: UDP in Python',
   ],
 ])(

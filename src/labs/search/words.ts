@@ -101,6 +101,10 @@ export function problemText(problem: StoreProblem): string {
       return t`Trials can't be played on this cluster.`;
     case 'not-simulated':
       return t`No verdict, because the store met something that Drydock doesn't simulate: ${problem.text}`;
+    case 'majority-down':
+      return t`No verdict, because Swarm replaced the replica on ${problem.node}, so more than a minority was down at once.`;
+    case 'not-restarted':
+      return t`No verdict, because nothing restarted the replica on ${problem.node}. Use a global service or a restart policy.`;
     case 'too-much-work':
       return t`No verdict, because the store did too much work to simulate. Look for a loop that never waits.`;
   }

@@ -53,7 +53,7 @@ const MAX_QUOTE_LENGTH = 80;
 
 const oneLine = (text: string) => text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
 const quoted = (text: string) => shorten(oneLine(text), MAX_QUOTE_LENGTH);
-const isPower = ({ kind }: PlayedFault) => kind === 'crash' || kind === 'freeze';
+const isOutage = ({ kind }: PlayedFault) => ['crash', 'freeze', 'replace'].includes(kind);
 
 export function durationText(us: number): string {
   if (us < SECOND_US) return t`${formatNumber(Math.round(us / MILLISECOND_US))} ms`;
@@ -155,7 +155,7 @@ interface Scene {
 function placesOf(fault: PlayedFault, { lanes, laneOf }: Scene): number[] {
   const lane = laneOf(fault.node);
   if ('peer' in fault) return [lane + Math.sign(laneOf(fault.peer) - lane) / 2];
-  if (isPower(fault)) return [lane];
+  if (isOutage(fault)) return [lane];
   return [-1, 1].flatMap((side) => (lanes[lane + side]?.isClient === false ? lane + side / 2 : []));
 }
 
@@ -166,6 +166,8 @@ function faultLabel(fault: PlayedFault): string {
       return t`${node} has no power`;
     case 'freeze':
       return t`${node} is frozen`;
+    case 'replace':
+      return t`Swarm restarts ${node}'s replica`;
     case 'isolate':
       return t`${node} is cut off`;
     case 'cut':
@@ -182,7 +184,7 @@ function clientArrows(request: StoreRequest, name: string, { laneOf, faults }: S
   const replica = laneOf(node);
   const outage = faults.find(
     (fault) =>
-      isPower(fault) && fault.node === node && fault.from <= sentAt && sentAt < fault.until,
+      isOutage(fault) && fault.node === node && fault.from <= sentAt && sentAt < fault.until,
   );
   const isLost = outage !== undefined && outage.until >= endedAt;
   const arrivedAt = outage && !isLost ? outage.until : sentAt;

@@ -1,0 +1,87 @@
+import { beforeAll, expect, it } from 'vitest';
+import type { TrialOrder, TrialResult } from '../../api';
+import type { InlineCluster } from '../../host/inline';
+import { deployStore, durable, edited, searchOn } from '../../testing/stores/deploy';
+import { storeSource, trialOf } from '../../testing/stores/deploy';
+import { lostWrite } from '../../testing/stores/failure';
+import { FLAWS } from '../../testing/stores/flaws';
+import { breakStore, checkStore, problemText } from '.';
+
+/** Certain values make every replica that saves them misbehave. */
+const MISCHIEF = `def save(key, entry):
+    if entry[1] == "exit": threading.Timer(1, os._exit, [1]).start()
+    if entry[1] == "sick": open("/sick", "w").close()
+    if entry[1] == "udp":
+        try: import socket; socket.socket(type=socket.SOCK_DGRAM)
+        except Exception: return [0, ""]
+`;
+const HEALTH = `--health-cmd 'test ! -e /sick' --health-interval 2s --health-retries 1`;
+
+/** The store has no volume, so a replica's data ends with its container. */
+let forgetful: InlineCluster;
+
+beforeAll(() => {
+  const source = edited(storeSource('majority.py'), '/data/store.json', '/store.json');
+  const changed = edited(source, 'def save(key, entry):\n', MISCHIEF);
+  forgetful = deployStore('majority.py', 1, changed, `--stop-signal KILL ${HEALTH}`);
+}, 120_000);
+
+async function outcomeOf(lines: string[], cluster = forgetful): Promise<string> {
+  const result = await checkStore(durable(trialOf(...lines)), searchOn(cluster));
+  if (result.kind === 'failed') return result.violation.kind;
+  if (result.kind === 'not-ready') return result.problem.kind;
+  return result.doubts.map(problemText).join() || 'no failure';
+}
+
+const WRITE = '0s write apple to node1';
+
+it.each([
+  [[WRITE, '1s isolate node1 for 20s', '35s read from node1'], 'Swarm replaced the replica on'],
+  [['0s write exit to node1', '1.5s crash node2 for 1s'], 'lost'],
+  [['0s write sick to node1', '8s read from node1'], 'lost'],
+  [['0s write udp to node1'], 'python: not simulated: UDP in Python'],
+])(
+  'plays %j, with the outcome: %s',
+  async (lines, expected) => {
+    expect(await outcomeOf(lines)).toContain(expected);
+  },
+  120_000,
+);
+
+it('records a replica that Swarm replaced, and heals only once it answers', async () => {
+  const { events } = trialOf(WRITE, '1s isolate node2 for 20s', '35s read from node1');
+  const trial = { port: 8000, replicas: ['node1', 'node2', 'node3'], events, settleUs: 1 };
+  const sandbox = forgetful.sandbox();
+  const { trial: result } = await sandbox.step({ trial });
+  await sandbox.close();
+  if (result?.kind !== 'played') return expect.unreachable(result?.kind);
+  const { faults, healedAt } = result.recording;
+  expect(faults).toMatchObject([{ kind: 'isolate' }, { kind: 'replace', node: 'node2' }]);
+  expect(healedAt).toBeGreaterThan(faults[1]?.until ?? Infinity);
+}, 120_000);
+
+it('gives no verdict on a replica that nothing restarts', async () => {
+  const cluster = deployStore('last-writer.js', 1, undefined, '--restart-condition none');
+  expect(await outcomeOf([WRITE, '1s crash node2 for 1s'], cluster)).toContain(
+    'nothing restarted the replica on node2',
+  );
+}, 120_000);
+
+it('keeps the events without which a failing trial has no verdict', async () => {
+  const needed = trialOf(WRITE, '1s crash node1 for 1s', '3s read from node1').events;
+  const play = ({ events }: TrialOrder): TrialResult =>
+    needed.every((each) => events.includes(each))
+      ? { kind: 'played', recording: lostWrite().recording }
+      : { kind: 'no-verdict', doubt: { kind: 'majority-down', node: 'node2' } };
+  const goal = durable({ events: [...needed, ...trialOf('4s read from node2').events] });
+  const result = await breakStore(goal, {
+    ...searchOn(forgetful),
+    open: () => ({ step: async ({ trial }) => ({ trial: play(trial) }), close: async () => {} }),
+  });
+  expect(result).toMatchObject({ kind: 'failed', events: needed });
+}, 120_000);
+
+it('derives each flawed store from a correct one', () => {
+  for (const [file, { store }] of Object.entries(FLAWS))
+    expect(storeSource(file)).not.toBe(storeSource(store));
+});
