@@ -82,6 +82,12 @@ describe('constraints', () => {
     expect(check(expression)).toBe(expected);
   });
 
+  it('treat an engine without labels as one that lacks the label', () => {
+    const Engine = { EngineVersion: '20.10.24', Plugins: [] };
+    const plain: ConstraintNode = { ...NODE, Description: { ...NODE.Description, Engine } };
+    expect(check('engine.labels.zone!=a', plain)).toBe(true);
+  });
+
   it('place a node without an address in no subnet', () => {
     const joining: ConstraintNode = { ...NODE, Status: { State: 'unknown', Addr: '' } };
     expect(check('node.ip==0.0.0.0/0', joining)).toBe(false);

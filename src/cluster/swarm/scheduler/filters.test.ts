@@ -17,7 +17,7 @@ import {
 
 /** A node that already runs one task of the service, which publishes 8080/tcp in host mode. */
 function busyNode(fields: NodeFields = {}): NodeInfo {
-  const node = new NodeInfo(nodeOf('node1', fields));
+  const node = new NodeInfo(nodeOf('id1', { Hostname: 'node1', ...fields }));
   node.addTask(taskOf('running', publishing(8080)));
   return node;
 }

@@ -40,6 +40,19 @@ test('a task that is being stopped keeps its reservations, but is no longer load
   expect(load(node)).toEqual([0, 0]);
 });
 
+test('a task takes as many GPUs as it reserves', () => {
+  const node = gpuNode();
+  node.addTask(taskOf('training', reserving(gpus(2))));
+  expect(node.generic.get('gpu')).toBe(1);
+});
+
+test('a host port without a protocol is a TCP port', () => {
+  const node = gpuNode();
+  const Ports = [{ TargetPort: 80, PublishedPort: 8080, PublishMode: 'host' } as const];
+  node.addTask(taskOf('web', { Endpoint: { Spec: {}, Ports } }));
+  expect([...node.usedHostPorts]).toEqual(['tcp/8080']);
+});
+
 test("a node's new size applies to the tasks that it already has", () => {
   const node = gpuNode();
   node.addTask(taskOf('cpu', reserving({ NanoCPUs: 1e9 })));
@@ -58,4 +71,11 @@ test('a failure counts for five minutes, and only against its version of the ser
   expect(others.map(counts)).toEqual(new Array(2).fill([0, 0, 0, 0]));
   for (const other of others) node.taskFailed(other, 250 * SECOND_US);
   expect(counts()).toEqual([2, 2, 1, 0]);
+});
+
+test("a recent failure still counts after the service's older ones have expired", () => {
+  const node = gpuNode();
+  for (const seconds of [0, 1, 200]) node.taskFailed(HEAVY, seconds * SECOND_US);
+  node.taskFailed(taskOf('db', { ServiceID: 'db' }), 400 * SECOND_US);
+  expect(node.recentFailures(HEAVY, 400 * SECOND_US)).toBe(1);
 });

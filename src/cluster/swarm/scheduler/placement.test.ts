@@ -72,6 +72,7 @@ describe('a spread preference', () => {
   test.each<[string, number, Host[], number[]]>([
     ['gives each value an equal share', 8, [zone('a'), zone('b'), zone('b')], [4, 2, 2]],
     ['gives the remainder to one value each', 5, [zone('a'), zone('b'), zone('c')], [2, 2, 1]],
+    ['serves every value despite a remainder', 4, [zone('a'), zone('b'), zone('c')], [2, 1, 1]],
     ['treats a missing label as a value', 4, [zone('a'), {}, {}], [2, 1, 1]],
     ['counts the running tasks', 4, [zone('a', { web: 2 }), zone('b')], [1, 3]],
     ['skips a value that has its share', 2, [zone('a', { web: 2 }), zone('b')], [0, 2]],
@@ -83,6 +84,18 @@ describe('a spread preference', () => {
       2,
       [zone('a', { web: 1, room: 0 }), zone('b', { web: 4 })],
       [0, 2],
+    ],
+    [
+      "divides a full value's share evenly",
+      8,
+      [zone('a', { web: 1, room: 0 }), zone('b'), zone('c')],
+      [0, 4, 4],
+    ],
+    [
+      'places the one task that a full value leaves over',
+      8,
+      [zone('a', { room: 1 }), zone('b'), zone('c'), zone('d')],
+      [1, 3, 2, 2],
     ],
     ['stops when all are full', 9, [zone('a', { room: 1 }), zone('b', { room: 2 })], [1, 2]],
   ])('%s', (_, count, hosts, added) => {
@@ -105,12 +118,18 @@ describe('a spread preference', () => {
     expect(spread(6, [host('a', 'x'), host('b', 'x'), host('b', 'y')], descriptor)).toEqual(added);
   });
 
+  const rack = (name: string, web = 0): Host => ({
+    Labels: { zone: name[0] ?? '', rack: name },
+    web,
+  });
+
   test('divides the share of the one before it', () => {
-    const rack = (name: string, web = 0): Host => ({
-      Labels: { zone: name[0] ?? '', rack: name },
-      web,
-    });
     const hosts = [rack('a1', 2), rack('a2'), rack('a2'), rack('b1')];
     expect(spread(10, hosts, 'node.labels.zone', 'node.labels.rack')).toEqual([1, 2, 1, 6]);
+  });
+
+  test("ends when a rack has taken more than its zone's share", () => {
+    const hosts = [rack('a1', 3), rack('a2', 1), rack('b1', 3)];
+    expect(spread(2, hosts, 'node.labels.zone', 'node.labels.rack')).toEqual([0, 2, 0]);
   });
 });

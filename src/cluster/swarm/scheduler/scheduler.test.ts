@@ -57,10 +57,11 @@ describe('a round of scheduling', () => {
     const leader = new Leader().start();
     leader.add('first');
     leader.isHeld = true;
-    leader.wait().scheduler.onStoreEvents([]);
     leader.add('second');
-    leader.wait().finish();
+    leader.wait().finishOne();
+    leader.wait(3000).finish();
     expect(['first', 'second'].map((id) => leader.wait().outcome(id))).toEqual(['n1', 'n1']);
+    expect(leader.task('second').Status.Timestamp).toMatch(/T00:00:03/);
   });
 
   test('never comes after the scheduler has stopped', () => {
@@ -252,6 +253,14 @@ describe.each<[string, TaskFields]>([
     expect(leader.store.get('task', 't')?.Status.State).not.toBe('assigned');
     leader.add('next', BIG);
     expect(leader.wait().outcome('next')).toBe('n1');
+  });
+
+  test('is dropped if the task changed and the node left meanwhile', () => {
+    const leader = racing((l) => {
+      l.change('t', { Labels: { new: 'label' } });
+      l.write((tx) => tx.remove('node', 'n1'));
+    });
+    expect(leader.task('t').Status.State).toBe('pending');
   });
 
   test('is made again in the next round if the log rejected it', () => {

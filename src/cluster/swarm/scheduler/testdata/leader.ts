@@ -45,6 +45,11 @@ export class Leader implements Proposer {
   /** Commits the open proposal, or rejects it. */
   finish(error?: RpcError): void {
     this.isHeld = false;
+    this.finishOne(error);
+  }
+
+  /** Like `finish`, but a log that is held also holds the next proposal. */
+  finishOne(error?: RpcError): void {
     this.commitIndex++;
     if (error) this.store.refused(this.token, error);
     else this.store.committed(this.token);
