@@ -25,28 +25,6 @@ const CASES: Record<string, () => Promise<void>> = {
     expect(fix!.after.verdict).toBe('unaffected');
   },
 
-  async 'offers no change and no patch that Docker refuses'() {
-    const { report, first, advise } = await play(web(), /update:/);
-    const accepted = await advise();
-    const open: Pool['open'] = async (scenario) => {
-      const sandbox = await inlinePool().open(scenario);
-      const spoiled = (text: string) => text.replace('start-first', 'first');
-      return {
-        step: ({ files = [], ...step }) =>
-          sandbox.step({
-            ...step,
-            files: files.map((file) => ({ ...file, text: spoiled(file.text) })),
-          }),
-        close: () => sandbox.close(),
-      };
-    };
-    const strict = new StackTrial(report.plan, { size: 1, open });
-    const { fix, rejected } = await strict.advise(report, first);
-    expect(rejected).toContainEqual(accepted.fix!.changes);
-    expect(fix?.changes ?? []).not.toContainEqual({ kind: 'start-first', service: 'web' });
-    expect(await strict.patch(report, [accepted])).toBeUndefined();
-  },
-
   async 'names the assumption behind a verdict, unless the user has settled it'() {
     const order = 'deploy: {replicas: 3}';
     const open = await play(web(order), /update:/);
@@ -167,6 +145,28 @@ const CASES: Record<string, () => Promise<void>> = {
       onProgress: ({ findings }) => findings.length > 0 && stopper.abort(),
     });
     expect(report).toMatchObject({ isComplete: false, findings: [{ id: 'killed:web' }] });
+  },
+
+  async 'offers no change and no patch that Docker refuses'() {
+    const { report, first, advise } = await play(web(), /update:/);
+    const accepted = await advise();
+    const open: Pool['open'] = async (scenario) => {
+      const sandbox = await inlinePool().open(scenario);
+      const spoiled = (text: string) => text.replace('start-first', 'first');
+      return {
+        step: ({ files = [], ...step }) =>
+          sandbox.step({
+            ...step,
+            files: files.map((file) => ({ ...file, text: spoiled(file.text) })),
+          }),
+        close: () => sandbox.close(),
+      };
+    };
+    const strict = new StackTrial(report.plan, { size: 1, open });
+    const { fix, rejected } = await strict.advise(report, first);
+    expect(rejected).toContainEqual(accepted.fix!.changes);
+    expect(fix?.changes ?? []).not.toContainEqual({ kind: 'start-first', service: 'web' });
+    expect(await strict.patch(report, [accepted])).toBeUndefined();
   },
 };
 
