@@ -4,6 +4,7 @@ import { Runtime, decodeUtf8, encodeUtf8, sizeStub } from '../../../lib/base';
 import { attempt, Disk, SysError, WallClock, type Inode } from '../../../linux/kernel';
 import { LayerBuilder, type LayerNode } from '../../content/layer';
 import { UnionFs } from './union-fs';
+import type { UnionInode } from './union-inode';
 
 const OWNER = { mode: 0o644, uid: 0, gid: 0 };
 const DISK_BYTES = 10_000;
@@ -128,6 +129,22 @@ test.each([
   expect(decodeUtf8(fs.read(at('etc/app/config'), offset, max))).toBe(text);
 });
 
+test('access checks see the owner and mode that were set last', () => {
+  const { fs, at } = mount();
+  const changed = { mode: 0o600, uid: 7, gid: 8 };
+  fs.setAttributes(at('top'), changed);
+  expect(fs.permissions(at('top'))).toEqual({ type: 'file', ...changed });
+});
+
+test.each([
+  ['file', 0o644],
+  ['dir', 0o2644],
+] as const)('a new %s in a setgid directory inherits its group', (type, mode) => {
+  const { fs, at, make } = mount();
+  fs.setAttributes(at('etc'), { mode: 0o2775, gid: 50 });
+  expect(fs.stat(make('new', type, at('etc')))).toMatchObject({ type, mode, gid: 50 });
+});
+
 test('the root is its own parent, and a moved directory has a new one', () => {
   const { fs, at, make } = mount();
   const dir = make('dir', 'dir');
@@ -175,11 +192,16 @@ describe('after its removal', () => {
     expect(attempts.map(errnoOf)).toEqual(['ENOENT', 'ENOENT', 'ENOENT']);
   });
 
-  test("a directory of the image can't be copied up", () => {
+  test.each([
+    ['etc/app', 'config', 'unlink'],
+    ['etc', 'empty', 'rmdir'],
+  ] as const)("the image's %s/%s is a whiteout, which blocks its copy-up", (dir, name, remove) => {
     const { fs, at } = mount();
-    const dir = at('etc/empty');
-    fs.rmdir(at('etc'), 'empty');
-    expect(errnoOf(() => fs.setAttributes(dir, { mode: 0o700 }))).toBe('ENOENT');
+    const open = at(`${dir}/${name}`);
+    fs[remove](at(dir), name);
+    const whiteout = (at(dir) as UnionInode).upper?.children?.get(name);
+    expect(whiteout).toMatchObject({ type: 'char', rdev: 0, mode: 0 });
+    expect(errnoOf(() => fs.setAttributes(open, { mode: 0o700 }))).toBe('EEXIST');
   });
 
   test("an open file can be written, but can't get a name again", () => {

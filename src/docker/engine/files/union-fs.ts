@@ -403,9 +403,9 @@ export class UnionFs implements FileSystem {
     if (inode.upper) return inode.upper;
     const above: UnionInode[] = [];
     for (let at = inode; !at.upper; at = at.parent) {
-      // Fail if the inode was unlinked. It can't be copied up, because its name in the upper directory is gone
-      // or belongs to another file.
-      if (!at.parent) throw new SysError(at.type === 'dir' ? 'ENOENT' : 'EEXIST');
+      // Fail if the inode was unlinked. It can't be copied up, because its name in the upper directory
+      // belongs to a whiteout or to another file.
+      if (!at.parent) throw new SysError('EEXIST');
       above.push(at);
     }
     while (above.length > 1) this.copyUpInto(above.pop()!, true);
