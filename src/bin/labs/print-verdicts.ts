@@ -62,10 +62,11 @@ export class VerdictReport {
   async play(lab: Lab, engine: string, start: Start): Promise<boolean> {
     const { path, left } = this.found;
     const locate: Locate = ({ source }) => {
-      const file = source && fileOf(path, source.file);
-      // A converted lab may have been moved away from its lesson.
-      const isReal = file && (left !== undefined || (file !== path && existsSync(file)));
-      return isReal ? { file, line: source.line } : { file: path };
+      if (!source) return { file: path };
+      const file = fileOf(path, source.file);
+      // A converted lab may have been moved away from its lesson. Only the page's name is known then.
+      const isFound = left !== undefined || (file !== path && existsSync(file));
+      return { file: isFound ? file : source.file, line: source.line };
     };
     const results = await playInline(lab, engine, start);
     if (results.length === 0) this.refuse('no command found');

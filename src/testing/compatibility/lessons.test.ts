@@ -71,9 +71,8 @@ async function expectWeek2(lesson: string, fileOf: (released: string) => string)
 test('a lesson with two pages and comments gets the same verdicts', () =>
   expectWeek2('lesson/week2', (file) => file));
 
-slowTest('so does its converted lab', () =>
-  expectWeek2('lesson/converted.md', (file) => basename(file)),
-);
+test('so does its converted lab', () =>
+  expectWeek2('lesson/converted.md', (file) => basename(file)));
 
 test("a site's snapshots have the files of their source folders", async () => {
   vi.stubGlobal('location', { protocol: 'https:' });
