@@ -74,6 +74,7 @@ describe('a spread preference', () => {
     ['gives the remainder to one value each', 5, [zone('a'), zone('b'), zone('c')], [2, 2, 1]],
     ['serves every value despite a remainder', 4, [zone('a'), zone('b'), zone('c')], [2, 1, 1]],
     ['treats a missing label as a value', 4, [zone('a'), {}, {}], [2, 1, 1]],
+    ['treats an empty label as a missing one', 6, [zone('a'), zone(''), {}], [3, 2, 1]],
     ['counts the running tasks', 4, [zone('a', { web: 2 }), zone('b')], [1, 3]],
     ['skips a value that has its share', 2, [zone('a', { web: 2 }), zone('b')], [0, 2]],
     ['skips a value that is above its share', 2, [zone('a', { web: 6 }), zone('b')], [0, 2]],

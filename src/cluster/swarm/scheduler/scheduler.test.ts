@@ -164,6 +164,11 @@ describe('a task without a suitable node', () => {
     );
   });
 
+  test('of an older spec is shut down even if it was never refused', () => {
+    const leader = full({ ...BIG, SpecVersion: { Index: 0 }, DesiredState: 'shutdown' });
+    expect(leader.outcome('waiting')).toBe('shutdown');
+  });
+
   test('is explained node by node, unlike a task that has a node', () => {
     const { scheduler } = full();
     expect(scheduler.explainTask('waiting')).toEqual({

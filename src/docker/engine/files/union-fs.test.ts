@@ -236,6 +236,13 @@ describe('the writable layer', () => {
     expect(space(disk)).toEqual([0, 0]);
   });
 
+  test("counts a new or copied symbolic link with its target's length", () => {
+    const { fs, at } = mount([new LayerBuilder(IMAGE_US).symlink('/old', 'abc').build()]);
+    fs.create(fs.root, 'new', { type: 'symlink', target: 'defg', ...OWNER });
+    fs.setAttributes(at('old'), { uid: 1 });
+    expect(fs.upperBytes()).toBe(7);
+  });
+
   test('frees its space when it is released', () => {
     const { fs, file, disk } = written();
     fs.release();
