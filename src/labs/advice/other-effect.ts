@@ -206,7 +206,9 @@ export const onEmptyNode: Rule = ({ call }, { lesson }) => {
     const own = tasks.filter(
       ({ ServiceID, DesiredState }) => ServiceID === service.ID && DesiredState === 'running',
     );
+    // Just after a detached `scale`, the new tasks don't exist yet.
     const isSettled =
+      own.length === service.Spec.Mode?.Replicated?.Replicas &&
       own.every(({ Status }) => Status.State === 'running') &&
       service.UpdateStatus?.State !== 'updating';
     if (isSettled && own.length >= nodes.length && own.every(({ NodeID }) => NodeID !== node.ID))
