@@ -32,6 +32,8 @@ export const MANNER =
   /^(detach|quiet|force|format|filter|no-trunc|pretty|tail|follow|timestamps|interactive|tty|rm|no-stream|progress|type|password|password-stdin|time|timeout|wait)$/;
 /** The commands in which one of those flags does change the effect. */
 const DECISIVE = ['container run detach', 'compose up detach', 'service update force'];
+/** The commands that may ask "Are you sure?" before they remove objects. */
+const ASKING = /^((system|container|image|volume|network) prune|(compose|network) rm)$/;
 /** Programs that only start others, or print what they are given. */
 const CARRIERS = /^(docker|sudo|ssh|xargs|watch|time|timeout|sleep|echo|printf|true|clear|seq)$/;
 
@@ -88,6 +90,13 @@ function objectsOf(call: DockerCall, facts: CommandFacts, view: LabView): string
   return [plainImage(image), ...program];
 }
 
+/** After the answer "no", a command exits with 0, although it has asked the engine for nothing. */
+const wasDeclined = (call: DockerCall, facts: CommandFacts) =>
+  ASKING.test(call.command) &&
+  call.status === 0 &&
+  flagValues(call, 'force').length === 0 &&
+  !facts.writes.some(({ at }) => at >= call.at);
+
 function dockerAction(typed: DockerCall, facts: CommandFacts, view: LabView): TracedAction[] {
   const call = inCommonForm(typed);
   const { command, flags, status, node, at } = call;
@@ -95,7 +104,7 @@ function dockerAction(typed: DockerCall, facts: CommandFacts, view: LabView): Tr
   const isStream = (has('follow') || / (stats|events)$/.test(command)) && call.error === '';
   // A real shell reports only the end of a line's last command.
   const ending = status ?? facts.status;
-  if (call.usage || (ending === undefined && !isStream)) return [];
+  if (call.usage || (ending === undefined && !isStream) || wasDeclined(call, facts)) return [];
   const failure = isStream || ending === 0 ? undefined : failureIn(facts, at);
   const settings = flags
     .filter(([name]) => !MANNER.test(name) || DECISIVE.includes(`${command} ${name}`))

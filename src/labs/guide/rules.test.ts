@@ -7,3 +7,13 @@ test.each(RULES)('the rule $name decides its example', async ({ name, example })
   const learner = await after(labOf('true', blocks), 1, example.typed);
   expect(learner.results[0]?.rule).toBe(name);
 });
+
+test.each([
+  ['y', 'same actions'],
+  ['n', undefined],
+])('a prune whose question gets the answer "%s" is decided by %s', async (answer, rule) => {
+  const lab = labOf('docker create --name old alpine', block('run', 'docker system prune -f'));
+  const learner = await after(lab, 1, `echo ${answer} | docker system prune`);
+  expect(learner.results[0]?.rule).toBe(rule);
+  expect(learner.trouble).toBeUndefined();
+});
