@@ -80,7 +80,13 @@ describe('quorum', () => {
       must(cluster, 'node1', `iptables -I INPUT -s 192.168.0.${peer} -j DROP`);
     expect(standings(after(cluster, 90))).toEqual(['no-leader', 'commits', 'commits']);
     must(cluster, 'node2', 'iptables -I INPUT -s 192.168.0.13 -j DROP');
-    expect(standings(after(cluster, 90))).toEqual(['no-quorum', 'no-quorum', 'no-quorum']);
+    let model = after(cluster, 90);
+    // Each election lets some requests through, which must not make the verdict flicker.
+    for (let seconds = 0; seconds < 30; seconds += 2) {
+      expect(standings(model)).toEqual(['no-quorum', 'no-quorum', 'no-quorum']);
+      cluster.runFor(2 * SECOND_US);
+      model = modelOf(cluster.report(), model);
+    }
   });
 
   test.each([

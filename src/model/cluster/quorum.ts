@@ -68,17 +68,19 @@ function peersOf(manager: Manager, { managers, network, hasTriedPeers }: QuorumS
   if (!isRunningManager(manager) || manager.raft.isStalled) return [];
   // The links don't show a firewall or a bad certificate. A manager's transport does, but only for peers
   // that it has sent to lately.
-  const hasTried = hasTriedPeers(manager);
-  // A follower that has a leader ignores candidates, so its silence proves nothing.
-  const isSilent = (other: Manager) =>
-    memberEntry(manager, other)?.reachable === false &&
-    (manager.state === 'leader' || other.raft.leader === '');
+  const getsNoAnswer = (from: Manager, to: Manager) =>
+    hasTriedPeers(from) &&
+    memberEntry(from, to)?.reachable === false &&
+    // A follower that has a leader ignores candidates, so its silence proves nothing.
+    (from.state === 'leader' || to.raft.leader === '');
   const isPeer = (other: Manager) =>
     isRunningManager(other) &&
     !other.raft.isStalled &&
     lists(manager, other) &&
     areLinked(network, manager.name, other.name) &&
-    !(hasTried && isSilent(other));
+    !getsNoAnswer(manager, other) &&
+    // A firewall may let a candidate's requests out, and drop the answers.
+    !(other.state === 'candidate' && getsNoAnswer(other, manager));
   return managers.filter((other) => other === manager || isPeer(other));
 }
 
