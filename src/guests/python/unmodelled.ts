@@ -4,7 +4,7 @@
  */
 import { nearestAttribute } from './suggestions';
 import { PACKAGES } from './packages/catalogue';
-import { type Vm } from './vm';
+import type { Vm } from './vm';
 import { NATIVE_MODULES, SOURCE_MODULES } from './importing';
 import { isAbsentMember } from './absent-members';
 import { typeOf } from './classes';
