@@ -398,7 +398,7 @@ export class Learner {
     const menu = page.locator('.timeline-speed');
     const label = say(this.language, speed);
     const command = say(this.language, 'Speed {label}: {hint}').replace(/\{label\}.*/, label);
-    if (this.speed === '1×' && (await menu.count()) === 0) {
+    if ((await menu.count()) === 0) {
       await page.keyboard.press('Control+Shift+K');
       await page.locator('[cmdk-input]').fill(command);
       await page.locator('[cmdk-item]', { hasText: command }).dispatchEvent('click');

@@ -25,6 +25,6 @@ export const LANGUAGE_MENU = '.language > button, .bar-end > [aria-haspopup=menu
 /** Opens Share or Search, which a guided lab keeps in the main menu. */
 export async function openTool(page: Page, name: 'Share' | 'Search'): Promise<void> {
   const button = page.getByRole('button', { name, exact: true });
-  await page.locator('.xterm').first().waitFor({ state: 'attached' });
+  await button.or(page.locator('.xterm')).first().waitFor({ state: 'attached' });
   await ((await button.count()) > 0 ? button.click() : chooseFromMenu(page, name));
 }

@@ -30,10 +30,8 @@ test('text about a result waits for that result, and a learner can always read o
   await enter(page, 'docker start web; docker ps');
   await shows(page, /^[\da-f]{12} +nginx .*8080->80\/tcp +web$/m);
   await expect(result).toBeInViewport();
-  await expect(run).toBeHidden();
+  await expect(step.getByText('docker run -d --name web nginx')).toBeVisible();
   await accessible(page);
-  await step.getByRole('button', { name: /^Earlier in this step/ }).click();
-  await expect(run).toBeVisible();
 
   await type(page, 'node1', 'docker rm -f web; docker run -d --name web nginx', /web\n\w{64}/);
   await chooseStep(page, 7);

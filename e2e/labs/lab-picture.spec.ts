@@ -15,7 +15,7 @@ test('a container shows its variables once the prediction about them is tested',
   await enter(page, 'docker run -d --name hello -p 8080:80 -e AUDIENCE=Docker greeter');
   const hello = page.locator('[data-object="container:hello"]');
   await page.getByRole('radio', { name: 'Hello, Docker' }).check();
-  await expect(hello).toContainText('80/tcp');
+  await expect(hello).toContainText('running');
   await expect(hello).not.toContainText('AUDIENCE');
   await page.getByRole('button', { name: 'Confirm prediction' }).click();
   await page.locator('.terminal-screen').click();

@@ -1,7 +1,7 @@
 /** Browser tests for slips in a guided lab: the step stays, and Undo leads back. */
 import { expect, test, type Page } from '@playwright/test';
 import { button } from '../helpers/class-steps';
-import { chooseHelp } from '../helpers/menu';
+import { chooseFromMenu, chooseHelp } from '../helpers/menu';
 import { front, openPage, prompt, rows, type } from '../helpers/terminal';
 
 test.use({ viewport: { width: 1366, height: 657 } });
@@ -59,6 +59,7 @@ test('running the command confirms the selected prediction', async ({ page }) =>
 
 test('a second swarm isn’t green, and Undo keeps the work before it', async ({ page }) => {
   await openStep(page, '01-swarm', 'Add two workers');
+  await chooseFromMenu(page, 'Show all views and controls');
   await button(page, 'Run on node2').click();
   await expect(page.locator('[data-tone="good"]').first()).toBeVisible();
   await type(page, 'node3', 'docker swarm init', 'To add a manager');
@@ -88,6 +89,7 @@ test('a prediction and its step follow the node that the learner crashes', async
 
 test('a click on a terminal’s tab takes the focus from the guide’s menu', async ({ page }) => {
   await openStep(page, '01-swarm', 'Add two workers');
+  await chooseFromMenu(page, 'Show all views and controls');
   for (const node of ['node3', 'node1', 'node3']) {
     await button(page, 'More help').click();
     await page.keyboard.press('Escape');
