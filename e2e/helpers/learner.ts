@@ -412,14 +412,17 @@ export class Learner {
 
   /** Tells when this much virtual time has passed. On a calm step, which has no clock, it assumes 10× speed. */
   private async timer(seconds: number): Promise<() => Promise<boolean>> {
-    const hasClock = (await this.page.locator('.clock').count()) > 0;
-    const read = async () => (hasClock ? this.seconds() : performance.now() / 100);
-    const end = (await read()) + seconds;
-    return async () => (await read()) > end;
+    const start = await this.seconds();
+    const startedMs = performance.now();
+    return async () => {
+      const now = await this.seconds();
+      const hasClock = start !== undefined && now !== undefined;
+      return (hasClock ? now - start : (performance.now() - startedMs) / 100) > seconds;
+    };
   }
 
-  private async seconds(): Promise<number> {
-    const clock = (await this.page.locator('.clock').textContent()) ?? '';
-    return clock.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
+  private async seconds(): Promise<number | undefined> {
+    const [clock] = await this.page.locator('.clock').allTextContents();
+    return clock?.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
   }
 }

@@ -23,10 +23,7 @@ const WINDOWS = [
   [390, 844],
 ] as const;
 
-/**
- * Measures how far the last row and a full line overflow the terminal's container, and how far the container
- * overflows the window.
- */
+/** Measures how far the last row and a full line overflow the terminal's container, or the window. */
 const overhang = (page: Page) =>
   page.evaluate(() => {
     const screen = document.querySelector('.terminal-screen')!;
@@ -43,7 +40,9 @@ const overhang = (page: Page) =>
       full.right - place.right,
       place.left - full.left,
       place.bottom - innerHeight,
-      place.right - innerWidth,
+      // On a laptop, half of the scrollbar is outside the window on purpose.
+      full.right - innerWidth,
+      document.documentElement.scrollWidth - innerWidth,
     );
   });
 

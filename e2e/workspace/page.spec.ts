@@ -20,8 +20,8 @@ test('first visit at every size, both themes', async ({ page }) => {
   await expect(page.getByRole('heading', { name: FIRST_STEP.title })).toBeVisible();
   for (const [size, width, height] of SIZES) {
     await page.setViewportSize({ width, height });
+    await expect(page.getByRole('button', { name: 'Run on node1' })).toBeVisible();
     if (size === 'phone') await page.getByRole('button', { name: 'Cluster' }).click();
-    await expect(page.getByText('press Run in the guide')).toBeVisible();
     await expect(page.locator('.machine')).toHaveCount(3);
     for (const theme of THEMES) {
       await chooseFromMenu(page, `Switch to ${theme} theme`);
