@@ -146,9 +146,10 @@ export function urlsOf({ all, operands, flags }: Options): string[] {
   return urls;
 }
 
-/** Raises a notice for the options that would change how long a transfer takes. */
-export function* reportIgnored({ flags }: Options, urls: number): Sys<void> {
-  const names = ['y', 'Y', 'speed-time', 'speed-limit', 'limit-rate', 'retry-max-time'];
+/** Raises a notice for the options that would change a transfer's route or duration. */
+export function* reportIgnored({ env }: Context, { flags }: Options, urls: number): Sys<void> {
+  if (env['http_proxy']) yield* sys.notice('curl', english`${'http_proxy'} has no effect`);
+  const names = ['x', 'y', 'Y', 'speed-time', 'speed-limit', 'limit-rate', 'retry-max-time'];
   for (const name of urls > 1 ? [...names, 'Z', 'parallel'] : names) {
     const option = `${name.length > 1 ? '--' : '-'}${name}`;
     if (flags.has(name)) yield* sys.notice('curl', english`${option} has no effect`);

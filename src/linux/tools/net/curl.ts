@@ -26,6 +26,7 @@ import {
 } from './curl-connect';
 import { parseOptions, reportIgnored, urlsOf, URLS_MAX, UsageFault } from './curl-options';
 import { secure } from './curl-tls';
+import { redirected, wholeAddress } from './redirects';
 import { statOrNone } from '../files/paths';
 import { type Context, type Options, type Tool } from '../tool';
 
@@ -320,28 +321,9 @@ function writeOut(t: Transfer, format: string, us: number, code: number): string
     .replace(/%%/g, '%');
 }
 
-/** Resolves a redirect location given as an absolute path or relative to the page's directory. */
-function redirected({ secure: isSecure, host, port, path }: Url, place: string): string {
-  const scheme = isSecure ? 'https' : 'http';
-  if (/^[a-z][a-z0-9+.-]*:\/\//i.test(place)) return place;
-  if (place.startsWith('//')) return `${scheme}:${place}`;
-  const page = path.replace(/\?.*$/, '');
-  const from = place.startsWith('/')
-    ? ''
-    : place.startsWith('?')
-      ? page
-      : page.replace(/[^/]*$/, '');
-  return `${scheme}://${host}:${port}${from}${place}`;
-}
-
-/** The redirect URL as normally written, without the default port. */
-const wholeAddress = (url: Url, place: string): string =>
-  redirected(url, place).replace(
-    url.secure ? /^(https:\/\/[^/]*):443\// : /^(http:\/\/[^/]*):80\//,
-    '$1/',
-  );
-
 function* follow(t: Transfer): Sys<void> {
+  const given = Number(t.options.values.get('max-redirs'));
+  const most = Number.isInteger(given) ? given : 50;
   yield* exchange(t);
   while (
     t.options.flags.has('L') &&
@@ -349,7 +331,7 @@ function* follow(t: Transfer): Sys<void> {
     t.head.status >= 300 &&
     t.head.status < 400
   ) {
-    if (t.redirects >= 50) throw new CurlFault(47, 'Maximum (50) redirects followed');
+    if (t.redirects === most) throw new CurlFault(47, `Maximum (${most}) redirects followed`);
     const place = t.head.location;
     // After a 301, 302 or 303 redirect, switch to GET and drop the body, as libcurl's `Curl_follow` does. An
     // upload (-T) drops its body only after a 303.
@@ -369,8 +351,13 @@ interface Wanted {
   readonly pool: Pool;
 }
 
-/** Transfers one URL and returns its exit code. */
-function* transfer(tool: Context, { options, body, pool }: Wanted, text: string): Sys<number> {
+interface Outcome {
+  readonly code: number;
+  readonly head: HttpHead | undefined;
+}
+
+/** Transfers one URL. */
+function* transfer(tool: Context, { options, body, pool }: Wanted, text: string): Sys<Outcome> {
   const silent = options.flags.has('s');
   const toFile = options.values.has('o') || options.flags.has('O');
   const apart = toFile || !(yield* sys.isatty(1));
@@ -427,29 +414,37 @@ function* transfer(tool: Context, { options, body, pool }: Wanted, text: string)
   const format = options.values.get('w');
   if (format !== undefined)
     yield* sys.write(1, writeOut(t, format, (yield* now()) - startUs, code));
-  return code;
+  return { code, head: t.head };
+}
+
+const TRANSIENT_STATUSES = [408, 429, 500, 502, 503, 504];
+const RETRY_WAIT_S_MAX = 600;
+
+/** The words of the warning, if `--retry` applies to this outcome. */
+function problemOf({ flags }: Options, { code, head }: Outcome): string | undefined {
+  if (code === 28 || code === 6) return ': timeout';
+  if (code === 7 && flags.has('retry-connrefused')) return ': connection refused';
+  if ((code === 0 || code === 22) && TRANSIENT_STATUSES.includes(head?.status ?? 0))
+    return ': HTTP error';
+  return code > 0 && flags.has('retry-all-errors') ? '(retrying all errors)' : undefined;
 }
 
 function* withRetries(tool: Context, wanted: Wanted, url: string): Sys<number> {
   const { options } = wanted;
-  const retries = Number(options.values.get('retry') ?? 0);
-  let wait = Number(options.values.get('retry-delay') ?? 1) || 1;
+  const retries = Number(options.values.get('retry')) || 0;
   for (let turn = 0; ; turn++) {
-    const code = yield* transfer(tool, wanted, url);
-    const again =
-      code === 28 ||
-      (code > 0 && options.flags.has('retry-all-errors')) ||
-      (code === 7 && options.flags.has('retry-connrefused'));
-    if (!again || turn >= retries) return code;
-    const left = retries - turn;
-    if (!options.flags.has('s')) {
-      yield* sys.write(
-        2,
-        `Warning: Problem: ${code === 28 ? 'timeout' : 'connection refused'}. Will retry in ${wait} seconds. ${left} \nWarning: ${left === 1 ? 'retry' : 'retries'} left.\n`,
-      );
-    }
+    const outcome = yield* transfer(tool, wanted, url);
+    const problem = turn < retries ? problemOf(options, outcome) : undefined;
+    if (problem === undefined) return outcome.code;
+    const wait =
+      Number(/^retry-after: *(\d+)\s*$/im.exec(outcome.head?.text ?? '')?.[1]) ||
+      Number(options.values.get('retry-delay')) ||
+      Math.min(2 ** turn, RETRY_WAIT_S_MAX);
+    const text = `Problem ${problem}. Will retry in ${wait} seconds. ${retries - turn} retries left.`;
+    // curl wraps a warning at 79 columns.
+    if (!options.flags.has('s'))
+      yield* sys.write(2, text.replace(/.{1,70}$|.{1,69} /g, 'Warning: $&\n'));
     yield* sys.sleep(wait * 1e6);
-    wait *= 2;
   }
 }
 
@@ -486,7 +481,7 @@ function* run(tool: Context): Sys<number> {
     return 2;
   }
   if (urls.length > URLS_MAX) return yield* tool.notSimulated(`more than ${URLS_MAX} URLs`);
-  yield* reportIgnored(options, urls.length);
+  yield* reportIgnored(tool, options, urls.length);
   const pool = { kept: new Map(), made: 0 };
   let code = 0;
   for (const url of urls) code = yield* withRetries(tool, { options, body, pool }, url);
