@@ -164,7 +164,7 @@ class mysqli {
     public function commit() { return $this->query('COMMIT'); }
     public function rollback() { return $this->query('ROLLBACK'); }
     public function ping() { return (bool) $this->query('SELECT 1'); }
-    public function options($option, $value) { return true; }
+    public function options($option, $value) { \drydock\ignored('mysqli::options()'); return true; }
     public function close() { return true; }
 }
 class mysqli_result implements IteratorAggregate {
@@ -208,13 +208,14 @@ class mysqli_stmt {
 class RedisException extends RuntimeException {}
 class Redis {
     private $link = null;
-    public function connect($host, $port = 6379, $timeout = 0) {
+    public function connect($host, $port = 6379, $timeout = 0, $persistentId = null, $retryInterval = 0, $readTimeout = 0) {
         if (!extension_loaded('redis')) throw new Error('Class "Redis" not found');
+        if ($timeout || $readTimeout) \drydock\ignored('the timeout of Redis::connect()');
         $this->link = \drydock\connect('redis', $host, $port, '', '', '');
         if (is_array($this->link)) throw new RedisException($this->link[2]);
         return true;
     }
-    public function pconnect($host, $port = 6379) { return $this->connect($host, $port); }
+    public function pconnect(...$args) { return $this->connect(...$args); }
     public function __call($name, $args) {
         if ($this->link === null) throw new RedisException('Redis server went away');
         $flat = [];

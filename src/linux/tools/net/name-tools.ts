@@ -2,6 +2,7 @@
  * nslookup, dig and drill, plus name lookup helpers for other tools. Models BusyBox `nslookup.c`, BIND's
  * tools and ldns 1.8.
  */
+import { english } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { formatTime, append } from '../../shell';
 import type { Context, Tool } from '../tool';
@@ -27,9 +28,15 @@ export function* nameOf(address: string): Sys<string | undefined> {
  * Looks up a name using only the name server, as nslookup and dig do. A result that came from /etc/hosts
  * instead of a server is ignored.
  */
-function* askServer(name: string): ReturnType<typeof lookup> {
-  const found = yield* lookup(name);
-  return found?.server === '' && !/^\d+\.\d+\.\d+\.\d+$/.test(name) ? undefined : found;
+function* askServer(tool: Context, name: string): ReturnType<typeof lookup> {
+  const found = yield* sys.attempt(sys.resolve(name, 'A'));
+  if (found instanceof SysError) {
+    const option = tool.args.find((word) => /^([-+](time\w*|tries|retry)=|-W)/.test(word));
+    if (option !== undefined && found.errno === 'EAI_AGAIN')
+      yield* sys.notice(tool.tool.name, english`${option} has no effect`);
+    return undefined;
+  }
+  return found.server === '' && !/^\d+\.\d+\.\d+\.\d+$/.test(name) ? undefined : found;
 }
 
 function* nameServer(): Sys<string> {
@@ -47,14 +54,14 @@ function fromArpa(name: string): string | undefined {
 }
 
 /** Formats the answer to one DNS query as BusyBox nslookup does; undefined if the name does not exist. */
-function* answerTo(name: string, type: string): Sys<string | undefined> {
+function* answerTo(tool: Context, name: string, type: string): Sys<string | undefined> {
   const reverse = fromArpa(name) ?? (isNumeric(name) ? name : undefined);
   if (type === 'ptr' || reverse !== undefined) {
     const arpa = `${(reverse ?? name).split('.').reverse().join('.')}.in-addr.arpa`;
     const host = yield* nameOf(reverse ?? name);
     return host === undefined ? undefined : `${arpa}\tname = ${host}\n`;
   }
-  const found = yield* askServer(name);
+  const found = yield* askServer(tool, name);
   // Docker's DNS server forwards non-address queries to the upstream server, which does not know container or
   // service names.
   if (!found || type === 'any') return undefined;
@@ -86,7 +93,7 @@ function* runBusyboxNslookup(tool: Context): Sys<number> {
   yield* tool.print(`Server:\t\t${server}\nAddress:\t${server}:53\n\n`);
   let status = 0;
   for (const type of types) {
-    const answer = yield* answerTo(name, type);
+    const answer = yield* answerTo(tool, name, type);
     if (answer === undefined) status = 1;
     yield* tool.print(
       answer === undefined
@@ -101,7 +108,7 @@ function* runNslookup(tool: Context): Sys<number> {
   if (tool.busybox) return yield* runBusyboxNslookup(tool);
   const name = tool.args.find((a) => !a.startsWith('-'));
   if (name === undefined) return yield* tool.usage();
-  const found = yield* askServer(name);
+  const found = yield* askServer(tool, name);
   const server = found?.server || (yield* nameServer());
   yield* tool.print(`Server:\t\t${server}\nAddress:\t${server}#53\n\n`);
   if (!found) {
@@ -147,7 +154,7 @@ function* digText(name: string, addresses: readonly string[] | undefined): Sys<s
 function* runDig(tool: Context): Sys<number> {
   const name = tool.args.find((a) => !/^[-+@]/.test(a) && !/^(A|AAAA|ANY)$/.test(a));
   if (name === undefined) return yield* tool.notSimulated('without a name');
-  const found = yield* askServer(name);
+  const found = yield* askServer(tool, name);
   if (!tool.args.includes('+short')) {
     yield* tool.print(yield* digText(name, found?.addresses));
     return 0;
@@ -162,7 +169,7 @@ function* runHost(tool: Context): Sys<number> {
   if (name === undefined) return yield* tool.notSimulated('without a name');
   const arpa = `${name.split('.').reverse().join('.')}.in-addr.arpa`;
   const owner = isNumeric(name) ? yield* nameOf(name) : undefined;
-  const addresses = isNumeric(name) ? [] : ((yield* askServer(name))?.addresses ?? []);
+  const addresses = isNumeric(name) ? [] : ((yield* askServer(tool, name))?.addresses ?? []);
   if (owner !== undefined) yield* tool.print(`${arpa} domain name pointer ${owner}.\n`);
   for (const address of addresses) yield* tool.print(`${name} has address ${address}\n`);
   if (owner !== undefined || addresses.length > 0) return 0;
@@ -175,7 +182,7 @@ function* runDrill(tool: Context): Sys<number> {
   const [name = '-'] = words;
   if (words.length !== 1 || /^[-@]/.test(name))
     return yield* tool.notSimulated('queries other than address lookups');
-  const found = (yield* askServer(name))?.addresses;
+  const found = (yield* askServer(tool, name))?.addresses;
   if (tool.args.includes('-Q')) {
     for (const address of found ?? []) yield* tool.print(`${address}\n`);
     return 0;

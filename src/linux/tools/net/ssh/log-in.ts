@@ -52,19 +52,23 @@ function* askPassword(prompt: string): Sys<string | undefined> {
   return line.replace(/\n$/, '');
 }
 
+/** The first value that `-o` gives to a setting, whose name is in lowercase. */
+export const settingOf = ({ all }: Options, name: string): string | undefined =>
+  all
+    .map(([letter, text = '']) => (letter === 'o' ? text.split(/\s*[= ]\s*/) : []))
+    .find(([key]) => key?.toLowerCase() === name)?.[1];
+
 /** Authenticates and returns the server's last reply. */
 export function* logIn(
   tool: Context,
-  { all }: Options,
+  options: Options,
   fd: number,
   host: string,
   request: Omit<SshRequest, 'isTrusted'>,
 ): Sys<Frame | undefined> {
-  const given = (letter: string) => all.flatMap(([own, value]) => (own === letter ? [value!] : []));
-  const setting = (name: string) =>
-    given('o')
-      .find((text) => text.toLowerCase().startsWith(`${name}=`))
-      ?.split('=')[1];
+  const given = (letter: string) =>
+    options.all.flatMap(([own, value]) => (own === letter ? [value!] : []));
+  const setting = (name: string) => settingOf(options, name);
   const prefers = (method: string) => setting('preferredauthentications')?.includes(method) ?? true;
   function* send(proof: Partial<SshRequest>) {
     yield* sys.write(fd, frame('open', JSON.stringify({ ...request, ...proof })));

@@ -3,11 +3,11 @@
  * nodes know each other's keys from the start, there is no host key prompt for other servers, and there is no
  * forwarding.
  */
-import { decodeUtf8 } from '../../../../lib/base';
+import { decodeUtf8, english } from '../../../../lib/base';
 import { errnoText, sys, SysError, type Sys, type Termios } from '../../../kernel';
 import { ToolExit, type Context, type Options, type Tool } from '../../tool';
 import { frame, nextFrame, SSH_PORT } from './frames';
-import { logIn } from './log-in';
+import { logIn, settingOf } from './log-in';
 
 const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] [-B bind_interface] [-b bind_address]
            [-c cipher_spec] [-D [bind_address:]port] [-E log_file]
@@ -31,14 +31,14 @@ function* fail(tool: Context, text: string): Sys<never> {
   throw new ToolExit(255);
 }
 
-function* connect(tool: Context, host: string, port: number): Sys<number> {
+function* connect(tool: Context, host: string, port: number, timeoutUs?: number): Sys<number> {
   const found = yield* sys.attemptExcept(sys.resolve(host), 'EINTR');
   if (found instanceof SysError)
     return yield* fail(
       tool,
       `ssh: Could not resolve hostname ${host}: ${found.errno === 'EAGAIN' ? 'Temporary failure in name resolution' : 'Name or service not known'}`,
     );
-  const fd = yield* sys.attemptExcept(sys.connect(found.addresses[0]!, port), 'EINTR');
+  const fd = yield* sys.attemptExcept(sys.connect(found.addresses[0]!, port, timeoutUs), 'EINTR');
   if (!(fd instanceof SysError)) return fd;
   return yield* fail(tool, `ssh: connect to host ${host} port ${port}: ${errnoText(fd.errno)}`);
 }
@@ -116,7 +116,11 @@ function* runSsh(tool: Context): Sys<number> {
   }
   const { host, ...place } = placeOf(target);
   const user = values.get('l') ?? place.user ?? tool.env['USER'] ?? 'root';
-  const fd = yield* connect(tool, host, Number(values.get('p') ?? place.port ?? SSH_PORT));
+  const timeoutUs = Number.parseInt(settingOf(options, 'connecttimeout') ?? '') * 1e6 || undefined;
+  const port = Number(values.get('p') ?? place.port ?? SSH_PORT);
+  const fd = yield* connect(tool, host, port, timeoutUs);
+  if (Number.parseInt(settingOf(options, 'serveraliveinterval') ?? '') > 0)
+    yield* sys.notice('ssh', english`${'ServerAliveInterval'} has no effect`);
   const command = words.join(' ');
   const hasKeys = (yield* sys.isatty(0)) && !flags.has('n');
   const hasTerminal = hasKeys && !flags.has('T') && (command === '' || flags.has('t'));
