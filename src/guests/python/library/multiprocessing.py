@@ -15,6 +15,8 @@ class AuthenticationError(ProcessError):
 
 _numbers = [0]
 _children = []
+# How many objects for sharing between processes have been made.
+_shared_count = [0]
 
 class _Parent:
     name, daemon = 'MainProcess', False
@@ -166,25 +168,36 @@ def Pipe(duplex=True):
     c, d = os.pipe()
     return Connection(a, d), Connection(c, b)
 
-class _Token:
+class _Bytes:
     # A pipe with as many bytes in it as may be taken.
     def __init__(self, count):
         self._r, self._w = os.pipe()
+        _shared_count[0] += 1
         if count:
             os.write(self._w, b'x' * count)
-    def acquire(self, block=True, timeout=None):
-        import select
-        if not block or timeout is not None:
-            if not select.select([self._r], [], [], timeout if block else 0)[0]:
-                return False
-        os.read(self._r, 1)
-        return True
+    def acquire(self):
+        return bool(os.read(self._r, 1))
     def release(self):
         os.write(self._w, b'x')
     def __enter__(self):
         return self.acquire()
     def __exit__(self, *info):
         self.release()
+class _Token(_Bytes):
+    def __init__(self, count):
+        _Bytes.__init__(self, count)
+        self._guard = _Bytes(1)
+    def _is_free(self, timeout):
+        import select
+        return bool(select.select([self._r], [], [], timeout)[0])
+    def acquire(self, block=True, timeout=None):
+        until = None if block and timeout is None else time.monotonic() + (timeout if block else 0)
+        while self._is_free(None if until is None else max(0, until - time.monotonic())):
+            # Several processes see the same byte, and those that lose it must not wait past their timeout.
+            with self._guard:
+                if self._is_free(0):
+                    return _Bytes.acquire(self)
+        return False
 class Lock(_Token):
     def __init__(self):
         _Token.__init__(self, 1)
@@ -210,39 +223,66 @@ class Semaphore(_Token):
         _Token.__init__(self, value)
 BoundedSemaphore = Semaphore
 
+_PIPE_BYTES = 65536
+_STATE_BYTES = 60
+
 class Queue:
+    # The messages wait in a file, because a full pipe would hold up the sender. It begins with their number and extent.
     def __init__(self, maxsize=0):
-        self._end, self._other = Pipe(False)
-        self._lock, self._put, self._items = Lock(), Lock(), Semaphore(0)
-        self._count = _Shared(0)
+        self._fd, self._guard, self._items = _shared_file(), _Bytes(1), Semaphore(0)
+        self._set_state(0, _STATE_BYTES, _STATE_BYTES)
+        self._maxsize = min(maxsize, _PIPE_BYTES)
+        self._room = Semaphore(self._maxsize) if maxsize > 0 else None
+    def _read(self, at, size):
+        os.lseek(self._fd, at, 0)
+        data = b''
+        while len(data) < size:
+            data += os.read(self._fd, size - len(data))
+        return data
+    def _write(self, at, data):
+        os.lseek(self._fd, at, 0)
+        os.write(self._fd, data)
+    def _state(self):
+        return [int(each) for each in self._read(0, _STATE_BYTES).split()]
+    def _set_state(self, *numbers):
+        self._write(0, ('%20d%20d%20d' % numbers).encode())
     def put(self, obj, block=True, timeout=None):
-        with self._put:
-            self._other.send(obj)
-            self._count.add(1)
+        import queue
+        data = pickle.dumps(obj)
+        if self._room and not self._room.acquire(block, timeout):
+            raise queue.Full
+        with self._guard:
+            count, start, end = self._state()
+            self._write(end, len(data).to_bytes(4, 'big') + data)
+            self._set_state(count + 1, start, end + 4 + len(data))
         self._items.release()
     def get(self, block=True, timeout=None):
         import queue
         if not self._items.acquire(block, timeout):
             raise queue.Empty
-        with self._lock:
-            # One message at a time, so that others find theirs.
-            self._end._held = b''
-            size = int.from_bytes(os.read(self._end._reads, 4), 'big')
-            data = b''
-            while len(data) < size:
-                data += os.read(self._end._reads, size - len(data))
-        self._count.add(-1)
+        with self._guard:
+            count, start, end = self._state()
+            data = self._read(start + 4, int.from_bytes(self._read(start, 4), 'big'))
+            start += 4 + len(data)
+            if start > max(end - start, _PIPE_BYTES):
+                self._write(_STATE_BYTES, self._read(start, end - start))
+                start, end = _STATE_BYTES, _STATE_BYTES + end - start
+                os.ftruncate(self._fd, end)
+            self._set_state(count - 1, start, end)
+        if self._room:
+            self._room.release()
         return pickle.loads(data)
     def put_nowait(self, obj):
         self.put(obj, False)
     def get_nowait(self):
         return self.get(False)
     def qsize(self):
-        return self._count.get()
+        with self._guard:
+            return self._state()[0]
     def empty(self):
         return self.qsize() == 0
     def full(self):
-        return False
+        return 0 < self._maxsize <= self.qsize()
     def close(self):
         pass
     def join_thread(self):
@@ -255,21 +295,27 @@ class JoinableQueue(Queue):
         self._left = _Shared(0)
     def put(self, *args, **kw):
         self._left.add(1)
-        Queue.put(self, *args, **kw)
+        try:
+            Queue.put(self, *args, **kw)
+        except BaseException:
+            self._left.add(-1)
+            raise
     def task_done(self):
         self._left.add(-1)
     def join(self):
         while self._left.get() > 0:
             time.sleep(0.001)
 
+def _shared_file():
+    path = '%s/pym-%d-%d' % ('/dev/shm' if os.path.isdir('/dev/shm') else '/tmp', os.getpid(), threading.get_ident())
+    fd = os.open(path, os.O_RDWR | os.O_CREAT | os.O_TRUNC)
+    os.unlink(path)
+    return fd
+
 class _Shared:
     # A value in a file that all of them have open.
     def __init__(self, value):
-        import tempfile
-        path = '/dev/shm' if os.path.isdir('/dev/shm') else '/tmp'
-        self._path = '%s/pym-%d-%d' % (path, os.getpid(), id(self))
-        self._fd, self._guard = os.open(self._path, os.O_RDWR | os.O_CREAT | os.O_TRUNC), Lock()
-        os.unlink(self._path)
+        self._fd, self._guard = _shared_file(), _Bytes(1)
         self.put(value)
     def put(self, value):
         data = pickle.dumps(value)
@@ -385,126 +431,9 @@ class _Manager:
 def Manager():
     return _Manager()
 
-class ApplyResult:
-    """`workers` are processes, each with its connection and the number of answers that it owes."""
-    def __init__(self, workers, count, is_list):
-        self._workers, self._answers, self._is_list = workers, [None] * count, is_list
-        self._collector = None
-    def _tell(self, callback, error_callback):
-        try:
-            self._collect(None)
-        except EOFError:
-            return  # The pool was terminated.
-        try:
-            value = self._value()
-        except Exception as error:
-            value, callback = error, error_callback
-        if callback:
-            callback(value)
-    def wait(self, timeout=None):
-        self._collector.join(timeout) if self._collector else self._collect(timeout)
-    def _collect(self, timeout):
-        until = None if timeout is None else time.monotonic() + timeout
-        while self._workers:
-            process, end, owed = worker = self._workers[0]
-            if not end.poll(None if until is None else max(0, until - time.monotonic())):
-                return
-            i, *answer = end.recv()
-            self._answers[i], worker[2] = answer, owed - 1
-            if owed == 1:
-                end.close()
-                process.join()
-                del self._workers[0]
-    def ready(self):
-        self.wait(0)
-        return not self._workers
-    def successful(self):
-        if not self.ready():
-            raise ValueError('%r not ready' % self)
-        return all([ok for ok, _ in self._answers])
-    def get(self, timeout=None):
-        self.wait(timeout)
-        if self._workers:
-            raise TimeoutError
-        return self._value()
-    def _value(self):
-        for ok, value in self._answers:
-            if not ok:
-                raise value
-        return [value for _, value in self._answers] if self._is_list else self._answers[0][1]
-AsyncResult = ApplyResult
-
-class Pool:
-    def __init__(self, processes=None, initializer=None, initargs=(), maxtasksperchild=None, context=None):
-        self._size = processes or os.cpu_count() or 1
-        if self._size < 1:
-            raise ValueError('Number of processes must be at least 1')
-        self._initializer, self._initargs, self._closed = initializer, initargs, False
-        self._pending = []
-    def _start(self, func, tasks, star, is_list=True):
-        if self._closed:
-            raise ValueError('Pool not running')
-        tasks, ends = list(tasks), []
-        count = min(self._size, len(tasks))
-        # Workers are forked for each call, so a call waits here until enough earlier ones have ended.
-        while sum([len(each._workers) for each in self._pending]) + count > self._size:
-            time.sleep(0.005)
-            for each in self._pending:
-                each.wait(0)
-        for n in range(count):
-            mine, theirs = Pipe(False)
-            def work():
-                if self._initializer:
-                    self._initializer(*self._initargs)
-                for i in range(n, len(tasks), count):
-                    try:
-                        answer = (i, True, func(*tasks[i]) if star else func(tasks[i]))
-                        pickle.dumps(answer)
-                    except Exception as error:
-                        answer = (i, False, error)
-                    theirs.send(answer)
-            process = Process(target=work, name='ForkPoolWorker-%d' % (n + 1), daemon=True)
-            process.start()
-            theirs.close()
-            ends.append([process, mine, len(range(n, len(tasks), count))])
-        result = ApplyResult(ends, len(tasks), is_list)
-        self._pending = [each for each in self._pending if each._workers or each._collector and each._collector.is_alive()] + [result]
-        return result
-    def map(self, func, iterable, chunksize=None):
-        return self._start(func, iterable, False).get()
-    def starmap(self, func, iterable, chunksize=None):
-        return self._start(func, iterable, True).get()
-    def imap(self, func, iterable, chunksize=1):
-        return iter(self.map(func, iterable))
-    imap_unordered = imap
-    def apply(self, func, args=(), kwds={}):
-        return self.apply_async(func, args, kwds).get()
-    def _told(self, result, callback, error_callback):
-        if callback or error_callback:
-            result._collector = threading.Thread(target=result._tell, args=(callback, error_callback), daemon=True)
-            result._collector.start()
-        return result
-    def apply_async(self, func, args=(), kwds={}, callback=None, error_callback=None):
-        return self._told(self._start(lambda _: func(*args, **kwds), [0], False, False), callback, error_callback)
-    def map_async(self, func, iterable, chunksize=None, callback=None, error_callback=None):
-        return self._told(self._start(func, iterable, False), callback, error_callback)
-    def starmap_async(self, func, iterable, chunksize=None, callback=None, error_callback=None):
-        return self._told(self._start(func, iterable, True), callback, error_callback)
-    def close(self):
-        self._closed = True
-    def terminate(self):
-        self._closed = True
-        for result in self._pending:
-            for process, _, _ in () if result.ready() else result._workers:
-                process.terminate()
-        self._pending = []
-    def join(self):
-        while self._pending:
-            self._pending.pop(0).wait()
-    def __enter__(self):
-        return self
-    def __exit__(self, *info):
-        self.terminate()
+def Pool(processes=None, initializer=None, initargs=(), maxtasksperchild=None):
+    from multiprocessing import pool
+    return pool.Pool(processes, initializer, initargs, maxtasksperchild)
 
 def _at_exit():
     for each in list(_children):

@@ -13,6 +13,22 @@ class PicklingError(PickleError):
 class UnpicklingError(PickleError):
     pass
 
+_BUILT_IN = {
+    type(''.join): lambda method: (getattr, (method.__self__, method.__name__)),
+    range: lambda numbers: (range, (numbers.start, numbers.stop, numbers.step)),
+    complex: lambda number: (complex, (number.real, number.imag)),
+}
+
+def _home_of(function, name):
+    """The module of a built-in function, which doesn't know it here."""
+    for module, names in list(sys.modules.items()):
+        if not module.startswith('_') and getattr(names, '__dict__', {}).get(name) is function:
+            return module
+
+def _method(name):
+    """Stands for a method such as `str.upper`, which doesn't know its type here."""
+    return lambda receiver, *args, **kwargs: getattr(receiver, name)(*args, **kwargs)
+
 class Pickler:
     def __init__(self, file, protocol=None, *, fix_imports=True, buffer_callback=None):
         self.file, self.proto = file, DEFAULT_PROTOCOL if protocol is None else HIGHEST_PROTOCOL if protocol < 0 else protocol
@@ -130,7 +146,15 @@ class Pickler:
         found = sys.modules.get(module)
         for part in name.split('.'):
             found = getattr(found, part, None)
-        if found is not obj:
+        is_built_in = found is not obj and type(obj) is type(len)
+        if is_built_in and (home := _home_of(obj, name)):
+            module = home
+        elif is_built_in and any([hasattr(kind, name) for kind in (str, bytes, int, float, list, dict, set)]):
+            self._save(_method)
+            self._save((name,))
+            self._out += b'R'
+            return
+        elif found is not obj:
             if '<locals>' in name or '<lambda>' in name:
                 local = '<locals>' in name
                 if local:
@@ -142,7 +166,7 @@ class Pickler:
         self._memoize(obj)
     def _reduced(self, obj):
         kind = type(obj)
-        reduce = dispatch_table.get(kind)
+        reduce = dispatch_table.get(kind) or _BUILT_IN.get(kind)
         if reduce:
             found = reduce(obj)
         elif '__reduce_ex__' in dir(kind) and getattr(kind, '__reduce_ex__', None):

@@ -3,10 +3,10 @@ import http.client
 import select
 import socket
 from urllib.parse import urlparse
-from .exceptions import ChunkedEncodingError, ConnectionError, ConnectTimeout, InvalidURL, ReadTimeout
+from urllib3.exceptions import ConnectTimeoutError, MaxRetryError, NameResolutionError, NewConnectionError, ProtocolError, ReadTimeoutError, ResponseError
+from urllib3.util.retry import Retry
+from .exceptions import ChunkedEncodingError, ConnectionError, ConnectTimeout, InvalidURL, ReadTimeout, RetryError
 from .models import Response
-
-_IDEMPOTENT = ('DELETE', 'GET', 'HEAD', 'OPTIONS', 'PUT', 'TRACE')
 
 def _timeouts(timeout):
     if isinstance(timeout, tuple) and len(timeout) != 2:
@@ -63,6 +63,11 @@ class _Body:
             self._pool.put(connection)
     def read(self, amt=None):
         return self._read(self._answer.read, amt)
+    def drain(self):
+        try:
+            self.read()
+        except OSError:
+            pass
     def next_part(self, size):
         # Each chunk is passed on as it arrives.
         return self._read(self._answer.read1, size or -1) if self._answer.chunked else self.read(size)
@@ -88,10 +93,10 @@ class _Body:
             self._connection.close()
         self._connection = None
 
-class _Failure(Exception):
-    """A failed attempt. `error` is raised for it if there are no retries, and `cause` is urllib3's."""
-    def __init__(self, cause, error=None, kind=ConnectionError):
-        self.cause, self.error, self.kind = cause, error, kind
+class _Name(str):
+    """Stands for urllib3's connection object in a message."""
+    def __repr__(self):
+        return str(self)
 
 class BaseAdapter:
     def send(self, request, **kwargs):
@@ -101,7 +106,8 @@ class BaseAdapter:
 
 class HTTPAdapter(BaseAdapter):
     def __init__(self, pool_connections=10, pool_maxsize=10, max_retries=0, pool_block=False):
-        self.max_retries, self._pool_count, self._pool_size, self._pools = max_retries, pool_connections, pool_maxsize, {}
+        self.max_retries = Retry(0, read=False) if max_retries == 0 else Retry.from_int(max_retries)
+        self._pool_count, self._pool_size, self._pools = pool_connections, pool_maxsize, {}
     def close(self):
         while self._pools:
             self._pools.popitem()[1].close()
@@ -116,29 +122,51 @@ class HTTPAdapter(BaseAdapter):
         if not parts.hostname:
             raise InvalidURL('Invalid URL %r: No host supplied' % request.url)
         pool, path = self._pool_for(parts), (parts.path or '/') + ('?' + parts.query if parts.query else '')
-        for _ in range(self.max_retries + 1):
+        try:
+            return self._retry(request, pool, path, timeouts)
+        except MaxRetryError as error:
+            kind = {ConnectTimeoutError: ConnectTimeout, ResponseError: RetryError}.get(type(error.reason), ConnectionError)
+            failure = kind(error, request=request)
+        except ReadTimeoutError as error:
+            failure = ReadTimeout(error, request=request)
+        except ProtocolError as error:
+            failure = ConnectionError(error, request=request)
+        raise failure
+    def _retry(self, request, pool, path, timeouts):
+        retries = Retry.from_int(self.max_retries)
+        while True:
             connection = pool.take()
             try:
-                return self._response(request, pool, connection, self._attempt(request, pool, connection, path, *timeouts))
+                answer = self._attempt(request, pool, connection, path, *timeouts)
             except BaseException as error:
                 connection.close()
-                if not isinstance(error, _Failure):
+                if not isinstance(error, (ConnectTimeoutError, ReadTimeoutError, ProtocolError)):
                     raise
-                failure = error
-            # The server may have acted on a request that was sent.
-            if failure.error is not None and not (self.max_retries and request.method in _IDEMPOTENT):
-                raise failure.error
-        raise failure.kind('%s: Max retries exceeded with url: %s (Caused by %s)' % (pool, path, failure.cause), request=request)
+                retries = retries.increment(request.method, path, error=error, _pool=pool)
+                retries.sleep()
+                continue
+            response = self._response(request, pool, connection, answer)
+            if not retries.is_retry(request.method, answer.status, 'Retry-After' in response.headers):
+                return response
+            try:
+                retries = retries.increment(request.method, path, response=answer, _pool=pool)
+            except MaxRetryError:
+                if not retries.raise_on_status:
+                    return response
+                response.raw.drain()
+                raise
+            response.raw.drain()
+            retries.sleep(answer)
     def _connect(self, connection):
-        own = '<urllib3.connection.%s object at 0x%x>' % (type(connection).__name__, 0x7f0000000000 + id(connection) % 0xffffffff)
+        own = _Name('<urllib3.connection.%s object at 0x%x>' % (type(connection).__name__, 0x7f0000000000 + id(connection) % 0xffffffff))
         try:
             connection.connect()
         except socket.gaierror as error:
-            raise _Failure('NameResolutionError(%r)' % ('%s: Failed to resolve %r (%s)' % (own, connection.host, error)))
+            raise NameResolutionError(connection.host, own, error)
         except TimeoutError:
-            raise _Failure("ConnectTimeoutError(%s, 'Connection to %s timed out. (connect timeout=%s)')" % (own, connection.host, connection.timeout), kind=ConnectTimeout)
+            raise ConnectTimeoutError(own, 'Connection to %s timed out. (connect timeout=%s)' % (connection.host, connection.timeout))
         except OSError as error:
-            raise _Failure("NewConnectionError('%s: Failed to establish a new connection: %s')" % (own, error))
+            raise NewConnectionError(own, 'Failed to establish a new connection: %s' % error)
     def _attempt(self, request, pool, connection, path, connect_timeout, read_timeout):
         connection.timeout, is_sent = connect_timeout, False
         if connection.sock is None:
@@ -154,10 +182,8 @@ class HTTPAdapter(BaseAdapter):
             return connection.getresponse()
         except (http.client.HTTPException, OSError) as error:
             if is_sent and isinstance(error, TimeoutError):
-                text = '%s: Read timed out. (read timeout=%s)' % (pool, read_timeout)
-                raise _Failure('ReadTimeoutError(%r)' % text, ReadTimeout(text, request=request))
-            text = repr(('Connection aborted.', error))
-            raise _Failure('ProtocolError' + text, ConnectionError(text, request=request))
+                raise ReadTimeoutError(pool, path, 'Read timed out. (read timeout=%s)' % read_timeout)
+            raise ProtocolError('Connection aborted.', error)
     def _response(self, request, pool, connection, answer):
         response = Response()
         response.status_code, response.reason, response.url, response.request = answer.status, answer.reason, request.url, request

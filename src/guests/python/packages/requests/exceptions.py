@@ -28,5 +28,7 @@ class InvalidURL(RequestException, ValueError):
     pass
 class ChunkedEncodingError(RequestException):
     pass
+class RetryError(RequestException):
+    pass
 class JSONDecodeError(RequestException, ValueError):
     pass
