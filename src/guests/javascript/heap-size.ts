@@ -35,6 +35,28 @@ export function* abortOnFullHeap(): Sys<number> {
   return SEGMENTATION_FAULT;
 }
 
+const HEAP_LIMIT_MIN_BYTES = 256 << 20;
+const OUTSIDE_HEAP_BYTES = 50 << 20;
+/** Far enough below the smallest default limit that no measurement skips both. */
+export const LARGE_HEAP_BYTES = HEAP_LIMIT_MIN_BYTES / 4;
+
+/** V8 takes half of the memory that it sees. Before version 20, Node doesn't see a limit of cgroup v2. */
+export function* defaultHeapLimit(vm: Vm): Sys<number> {
+  const numberIn = function* (path: string): Sys<number> {
+    const text = yield* sys.attempt(sys.readText(path));
+    return typeof text === 'string' ? Number(/\d+/.exec(text)?.[0] ?? Infinity) : Infinity;
+  };
+  const seesV2 = Number.parseInt(vm.held.get('version') as string) >= 20;
+  const seen = Math.min(
+    (yield* numberIn('/proc/meminfo')) * 1024,
+    yield* numberIn('/sys/fs/cgroup/memory/memory.limit_in_bytes'),
+    seesV2 ? yield* numberIn('/sys/fs/cgroup/memory.max') : Infinity,
+  );
+  // With less memory, the kernel kills Node before its heap is full. A late measurement mustn't preempt that.
+  if (seen < HEAP_LIMIT_MIN_BYTES + OUTSIDE_HEAP_BYTES) return Infinity;
+  return Math.max(HEAP_LIMIT_MIN_BYTES, seen / 2);
+}
+
 /** Throws `HeapFull`. The bytes of buffers are outside V8's heap, and don't count toward its limit. */
 export function heapSize(vm: Vm): HeapSize {
   const seen = new Set<object>();
@@ -61,7 +83,7 @@ export function heapSize(vm: Vm): HeapSize {
     else if (next instanceof MapEntry) pending.push(next.key, next.value, next.next);
     else for (const key in next) pending.push((next as Record<string, unknown>)[key]);
   }
-  if (bytes > vm.heapLimitBytes) throw new HeapFull();
+  if (bytes > (vm.heapLimitBytes ?? Infinity)) throw new HeapFull();
   bytes += bufferBytes;
   return { bytes, hostBytes: bytes + seen.size * HOST_OBJECT_BYTES + entries * HOST_ENTRY_BYTES };
 }

@@ -60,7 +60,7 @@ function* program(start: ProcessStart): Sys<number> {
     yield* sys.write(2, 'node: not simulated: --inspect: no debugger can attach\n');
   for (const flag of options.ignored) yield* reportIgnored('node', `the option ${flag}`);
   const vm = new Vm();
-  vm.heapLimitBytes = options.heapLimitBytes ?? Infinity;
+  vm.heapLimitBytes = options.heapLimitBytes;
   vm.lines = nodeLines(version);
   vm.held.set('version', version);
   installLanguage(vm);

@@ -175,7 +175,7 @@ function limitsOf(limits: ReadonlyMap<string, number>) {
   const [oldSpaceMb, heapMb, maxHeaderSize] = working.map((name) => limits.get(name));
   return {
     // V8 takes 0 for its default.
-    heapLimitBytes: (oldSpaceMb || heapMb || Infinity) * (1 << 20),
+    heapLimitBytes: (oldSpaceMb || heapMb || 0) * (1 << 20) || undefined,
     maxHeaderSize,
     ignored: [...limits.keys()]
       .filter((name) => !working.includes(name))

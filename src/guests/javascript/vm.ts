@@ -12,7 +12,7 @@ import { arrowAt, makeError, tooDeepAt } from './errors';
 import { Loop } from './event-loop';
 import { Fault, tooDeep } from './fault';
 import { FRAMES_MAX, Frame } from './frame';
-import { heapSize } from './heap-size';
+import { LARGE_HEAP_BYTES, defaultHeapLimit, heapSize } from './heap-size';
 import { DONE } from './handler';
 import { faultOfHost } from './host-errors';
 import { failGenerator } from './generators';
@@ -58,8 +58,8 @@ export class Vm {
   /** Work of a call that a native function has passed its own on to; only between two steps. */
   tailWork: Sys<Answer> | undefined;
   readonly pace = new Pace(BASE_BYTES, SLICE_US, SLICE);
-  /** From `--max-old-space-size`. */
-  heapLimitBytes = Infinity;
+  /** From `--max-old-space-size`. The default is looked up only when the heap gets large. */
+  heapLimitBytes: number | undefined;
   /** Stacks of calls that are over, for the next ones. */
   readonly spare: Value[][] = [];
   realm!: Realm;
@@ -141,6 +141,8 @@ export class Vm {
 
   /** Pays for a slice. Signals wait for the event loop, as in Node. */
   *pause(): Sys<void> {
+    if (this.pace.heap.bytes > LARGE_HEAP_BYTES)
+      this.heapLimitBytes ??= yield* defaultHeapLimit(this);
     if (yield* this.pace.pay(() => heapSize(this))) this.loop.signalled = true;
   }
 

@@ -1,4 +1,4 @@
-/** Classes that programs ask for ("is it a ReadableStream?") and make one of to see what is there. None can be used here. */
+/** Classes that programs ask for ("is it a WritableStream?") and make one of to see what is there. None can be used here. */
 'use strict';
 const unused = (name) => ({
   get(made, key) {

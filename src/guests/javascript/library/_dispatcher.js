@@ -1,6 +1,7 @@
 /** The connections of `fetch`, with the timeouts and errors of undici. */
 'use strict';
 const { Agent, request } = require('_http_client');
+const { ReadableStream } = require('_readable_stream');
 const CONNECT_MS = 10000;
 const SILENCE_MS = 300000;
 const IDLE_MS = 4000;
@@ -29,7 +30,7 @@ const timeout = (phase) =>
     `UND_ERR_${phase.toUpperCase()}_TIMEOUT`,
     `${phase} Timeout Error`,
   );
-/** Sends one request. `answered` gets the response and a promise of its body. */
+/** Sends one request. `answered` gets the response and a stream of its body. */
 module.exports = function dispatch(url, { method, headers, body, signal }, reject, answered) {
   if (signal?.aborted) return reject(signal.reason);
   const sent = request(url, {
@@ -62,15 +63,26 @@ module.exports = function dispatch(url, { method, headers, body, signal }, rejec
     ignoreSignal();
   });
   sent.on('response', (response) => {
-    const parts = [];
-    const read = new Promise((resolve, broken) => {
-      breakBody = broken;
-      response.on('data', (part) => parts.push(part));
-      response.on('end', () => resolve(Buffer.concat(parts)));
-      response.on('error', fail);
+    let isCanceled = false;
+    const stream = new ReadableStream({
+      start(controller) {
+        breakBody = controller.error;
+        response.on('data', (part) => {
+          if (isCanceled) return;
+          controller.enqueue(new Uint8Array(part));
+          // A slow reader holds up the server. A body that nobody reads frees its connection.
+          if (stream.locked && controller.desiredSize < 0) response.pause();
+        });
+        response.on('end', controller.close);
+        response.on('error', fail);
+      },
+      pull: () => response.resume(),
+      cancel() {
+        isCanceled = true;
+        sent.destroy();
+      },
     });
-    read.catch(() => {});
-    answered(response, read);
+    answered(response, stream);
   });
   sent.end(body);
 };

@@ -138,15 +138,41 @@ const bodyBytes = (body) =>
     : body instanceof URLSearchParams
       ? Buffer.from(String(body))
       : Buffer.from(body);
+const isStream = (body) => body?.[Symbol.toStringTag] === 'ReadableStream';
+async function readAll(stream) {
+  const reader = stream.getReader();
+  const parts = [];
+  for (let next = await reader.read(); !next.done; next = await reader.read())
+    parts.push(next.value);
+  return Buffer.concat(parts);
+}
+/** A stream of one chunk, which `make` returns when it is first read. */
+const streamOf = (make, cancel) =>
+  new (require('_readable_stream').ReadableStream)({
+    async pull(controller) {
+      const bytes = await make();
+      if (bytes.length > 0) controller.enqueue(new Uint8Array(bytes));
+      controller.close();
+    },
+    cancel,
+  });
 class Body {
-  constructor(body) {
-    Object.defineProperty(this, '_body', { value: body, writable: true });
-    this.bodyUsed = false;
+  #stream;
+  constructor(body = null) {
+    const bytes = body === null || isStream(body) ? body : bodyBytes(body);
+    Object.defineProperty(this, '_body', { value: bytes });
+    if (bytes === null || isStream(bytes)) this.#stream = bytes;
+  }
+  get body() {
+    if (this.#stream === undefined) this.#stream = streamOf(() => this._body);
+    return this.#stream;
+  }
+  get bodyUsed() {
+    return this.#stream?.__wasRead ?? false;
   }
   async _take() {
-    if (this.bodyUsed) throw new TypeError('Body is unusable');
-    this.bodyUsed = true;
-    return await this._body;
+    if (this.bodyUsed || this.body?.locked) throw new TypeError('Body is unusable');
+    return this.body ? readAll(this.body) : Buffer.alloc(0);
   }
   async text() {
     return (await this._take()).toString();
@@ -167,13 +193,13 @@ const asked = (request, options) => ({
   method: request.method,
   headers: request.headers,
   signal: request.signal,
-  ...(request._body.length > 0 ? { body: request._body } : {}),
+  ...(request._body ? { body: request._body } : {}),
   ...options,
 });
 class Request extends Body {
   constructor(url, given = {}) {
     const options = url instanceof Request ? asked(url, given) : given;
-    super(bodyBytes(options.body));
+    super(options.body);
     this.url = new URL(url.url || url).href;
     this.method = (options.method || 'GET').toUpperCase();
     this.headers = new Headers(options.headers);
@@ -182,7 +208,7 @@ class Request extends Body {
 }
 class Response extends Body {
   constructor(body, options = {}) {
-    super(body instanceof Promise ? body : bodyBytes(body));
+    super(body);
     this.status = options.status === undefined ? 200 : options.status;
     this.statusText = options.statusText || '';
     this.headers = new Headers(options.headers);
@@ -200,9 +226,14 @@ class Response extends Body {
     });
   }
 }
-function unpacked(bytes, encoding) {
-  if (bytes.length === 0 || !/^(gzip|deflate)$/.test(encoding)) return bytes;
-  return require('zlib')[encoding === 'gzip' ? 'gunzipSync' : 'inflateSync'](bytes);
+/** A compressed body arrives in one piece. */
+function unpacked(stream, encoding) {
+  if (!/^(gzip|deflate)$/.test(encoding)) return stream;
+  const unpack = require('zlib')[encoding === 'gzip' ? 'gunzipSync' : 'inflateSync'];
+  return streamOf(
+    () => readAll(stream).then((bytes) => (bytes.length === 0 ? bytes : unpack(bytes))),
+    () => stream.cancel(),
+  );
 }
 function fetch(target, given = {}) {
   // Node has no cache, cookie jar or origin, so the options for those do nothing there either.
@@ -210,6 +241,7 @@ function fetch(target, given = {}) {
   const isHandled = /^(follow|manual)$/.test(given?.redirect);
   require('_options').check('node', 'fetch()', given, working + (isHandled ? ' redirect' : ''));
   const options = target instanceof Request ? asked(target, given) : given;
+  if (isStream(options?.body)) $.notSimulated('a stream as the body of a request');
   return new Promise((resolve, reject) => {
     let url;
     try {
@@ -238,7 +270,7 @@ function fetch(target, given = {}) {
     ])
       if (!headers.has(name)) headers.set(name, value);
     const sent = { ...options, headers, body: body === undefined ? undefined : bodyBytes(body) };
-    require('_dispatcher')(url, sent, reject, (response, read) => {
+    require('_dispatcher')(url, sent, reject, (response, stream) => {
       const { statusCode: status, headers: given } = response;
       if (status >= 300 && status < 400 && given.location && options.redirect !== 'manual') {
         fetch(
@@ -252,9 +284,8 @@ function fetch(target, given = {}) {
         }, reject);
         return;
       }
-      const content = read.then((bytes) => unpacked(bytes, given['content-encoding']));
-      // A broken body is an error only for a program that reads it.
-      content.catch(() => {});
+      const isEmpty = /^head$/i.test(options.method) || [204, 205, 304].includes(status);
+      const content = isEmpty ? null : unpacked(stream, given['content-encoding']);
       const statusText = response.statusMessage;
       resolve(new Response(content, { status, statusText, headers: given, url: url.href }));
     });

@@ -143,9 +143,9 @@ late(['performance'], 'perf_hooks');
 late(['TextDecoder'], '_text_decoder');
 late(['Intl'], '_intl');
 late(['DataView'], '_data_view');
+late(['ReadableStream'], '_readable_stream');
 late(
   [
-    'ReadableStream',
     'WritableStream',
     'TransformStream',
     'CompressionStream',

@@ -84,6 +84,8 @@ const readable = {
       return false;
     }
     if (!this.__objects && typeof chunk === 'string') chunk = Buffer.from(chunk, encoding);
+    else if (!this.__objects && !(chunk instanceof Buffer) && chunk instanceof Uint8Array)
+      chunk = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length);
     this.__chunks.push(chunk);
     this.__flowSoon();
     return this.__chunks.length < 16;
@@ -406,6 +408,7 @@ Readable.from = (items, options) => {
     },
   });
 };
+Readable.fromWeb = (stream, options) => Readable.from(stream, { objectMode: false, ...options });
 class Writable extends Stream {
   constructor(options = {}) {
     super(options);
@@ -474,6 +477,7 @@ function finished(stream, options, done) {
 function pipeline(...streams) {
   const done = typeof streams[streams.length - 1] === 'function' ? streams.pop() : () => {};
   if (Array.isArray(streams[0])) streams = streams[0];
+  if (streams[0].getReader) streams = [Readable.fromWeb(streams[0]), ...streams.slice(1)];
   let told = false;
   const tell = (error) => {
     if (told) return;
