@@ -12,6 +12,7 @@ import {
   logTime,
   serve,
   targetPath,
+  type Hooks,
   type HttpRequest,
   type HttpResponse,
   type Peer,
@@ -65,10 +66,12 @@ const REASONS: Readonly<Record<number, string>> = {
   503: 'Service Unavailable',
 };
 
+/** From Apache's `MaxRequestWorkers`, and its settings for kept connections. */
+type Limits = Pick<Hooks<Site>, 'workers' | 'idleUs' | 'requestsMax'>;
+
 /** Plain data: what the server was told. */
 interface Site {
-  /** Apache's `MaxRequestWorkers`, if it is set. */
-  readonly limits?: { readonly workers?: number };
+  readonly limits?: Limits;
   readonly kind: 'apache' | 'own';
   readonly root: string;
   /** A script that is asked first. */
@@ -365,7 +368,7 @@ export function* apacheForeground(start: ProcessStart): Sys<number> {
   );
 }
 
-function* readLimits(): Sys<{ readonly workers?: number }> {
+function* readLimits(): Sys<Limits> {
   let text = '';
   for (const name of [
     'mods-available/mpm_prefork.conf',
@@ -375,10 +378,14 @@ function* readLimits(): Sys<{ readonly workers?: number }> {
     const read = yield* sys.attempt(sys.readText(`/etc/apache2/${name}`));
     if (typeof read === 'string') text += `${read}\n`;
   }
-  const workers = Number(
-    [...text.matchAll(/^\s*Max(?:RequestWorkers|Clients)\s+(\d+)/gim)].at(-1)?.[1],
-  );
-  return workers > 0 ? { workers } : {};
+  const last = (name: string) =>
+    [...text.matchAll(new RegExp(`^\\s*${name}\\s+(\\w+)`, 'gim'))].at(-1)?.[1];
+  const kept = Number(last('MaxKeepAliveRequests') ?? 100) || Infinity;
+  return {
+    workers: Number(last('Max(?:RequestWorkers|Clients)')) || PREFORK_HOOKS.workers,
+    idleUs: Number(last('KeepAliveTimeout')) * 1e6 || PREFORK_HOOKS.idleUs,
+    requestsMax: last('KeepAlive')?.toLowerCase() === 'off' ? 1 : kept + 1,
+  };
 }
 
 /** The enabled modules, sites and configuration files that this Apache doesn't read. */

@@ -3,7 +3,7 @@
  * connections by poll(2), requests parsed as they come, keep-alive, and a checkpoint every few turns so that
  * a clone of the machine starts here again.
  */
-import { NO_BYTES, SECOND_US, concatBytes, memoized, wordTable } from '../../lib/base';
+import { NO_BYTES, SECOND_US, concatBytes, encodeUtf8, memoized, wordTable } from '../../lib/base';
 import {
   SysError,
   sys,
@@ -44,7 +44,7 @@ interface Connection extends Peer {
   /** How the client left while its handler was waiting. After `closed`, it may still read the response. */
   readonly left?: 'closed' | 'reset';
   readonly requests: number;
-  /** When the server stops waiting for another request, on the monotonic clock. */
+  /** When the server stops waiting for a request, on the monotonic clock. */
   readonly untilUs?: number | undefined;
 }
 
@@ -71,6 +71,8 @@ export interface ServerState {
 export interface Hooks<Config> {
   /** How many requests it handles at once, if there is a limit. */
   readonly workers?: number;
+  /** A worker stays with its connection while it waits for a request, as in Apache's prefork module. */
+  readonly keepsWorker?: boolean;
   /** False for a request whose handler never waits, which saves the cost of a coroutine. */
   readonly mayWait?: (request: HttpRequest) => boolean;
   /** How long it keeps an unused connection, if there is a limit. */
@@ -92,8 +94,12 @@ export const APACHE_HOOKS = {
   requestsMax: 101,
   drainsOn: ['WINCH'],
 } as const;
-/** With PHP's module, Apache has a process for each request, up to `MaxRequestWorkers`. */
-export const PREFORK_HOOKS = { ...APACHE_HOOKS, workers: 150 };
+/** With PHP's module, Apache has a process for each connection, up to `MaxRequestWorkers`. */
+export const PREFORK_HOOKS = { ...APACHE_HOOKS, workers: 150, keepsWorker: true };
+/** With `TCP_DEFER_ACCEPT`, a silent connection reaches Apache only after this time. */
+const DEFER_US = 31 * SECOND_US;
+/** `RequestReadTimeout`: how long such a worker waits for a request's head, and for each piece of its body. */
+const READ_US = 20 * SECOND_US;
 /** Node's `keepAliveTimeout`. */
 export const NODE_HOOKS = { idleUs: 5 * SECOND_US };
 
@@ -160,7 +166,7 @@ export function* serveOn<State extends ServerState, Config>(
       // During a reload, another process may have taken the connection.
       const accepted = yield* sys.attempt(sys.accept(fd, true), 'EAGAIN');
       if (accepted instanceof SysError) continue;
-      const added = newConnection(state, accepted);
+      const added = newConnection(state, accepted, yield* deadlineIn(server, DEFER_US));
       if (accepted.isReadable) yield* update(server, added, advance(server, added));
       else state.connections = [...state.connections, added];
     }
@@ -168,15 +174,43 @@ export function* serveOn<State extends ServerState, Config>(
       const polled = connection.busy && outcomeOf(connection.busy.suspended, ready, nowUs);
       if (polled) yield* update(server, connection, digest(server, connection, NO_BYTES, polled));
       else if (!ready.some(({ fd }) => fd === connection.fd)) {
-        if (nowUs >= (connection.untilUs ?? Infinity)) yield* drop(state, connection);
-      } else if (isActive(connection) || !isFull(server))
+        if (nowUs >= (connection.untilUs ?? Infinity)) yield* expire(server, connection);
+      } else if (isActive(connection) || hasWorker(server, connection) || !isFull(server))
         yield* update(server, connection, advance(server, connection));
     }
   }
 }
 
-const isFull = <Config>({ workers, state }: Server<Config>) =>
-  workers !== undefined && state.connections.filter(({ busy }) => busy).length >= workers;
+/** A connection has `parts` from the first time that it is read. */
+const hasWorker = <Config>({ keepsWorker }: Server<Config>, { busy, parts }: Connection) =>
+  busy !== undefined || (keepsWorker === true && parts.length > 0);
+
+const isFull = <Config>(server: Server<Config>) =>
+  server.workers !== undefined &&
+  server.state.connections.filter((each) => hasWorker(server, each)).length >= server.workers;
+
+/** Only a server that gives a worker to a slow client limits its time. */
+function* deadlineIn<Config>(server: Server<Config>, us: number): Sys<number | undefined> {
+  return server.keepsWorker ? (yield* sys.clock()).monotonicUs + us : undefined;
+}
+
+const LINE_FEED = 10;
+const TIMED_OUT = 'HTTP/1.1 408 Request Timeout\r\nContent-Length: 0\r\nConnection: close\r\n\r\n';
+
+/** Closes a connection whose time is up, or gives a worker to one that has been silent so far. */
+function* expire<Config>(server: Server<Config>, connection: Connection): Sys<void> {
+  const { state } = server;
+  const { fd, parts } = connection;
+  if (parts.length > 0) {
+    // Apache answers only if it has read the request's first line.
+    if (parts.some((part) => part.includes(LINE_FEED)))
+      yield* sys.attempt(sys.writeNow(fd, encodeUtf8(TIMED_OUT)));
+    yield* drop(state, connection);
+  } else if (!isFull(server)) {
+    const next = { ...connection, parts: [NO_BYTES], untilUs: yield* deadlineIn(server, READ_US) };
+    state.connections = state.connections.map((each) => (each === connection ? next : each));
+  }
+}
 
 /** Everything that the server waits for, and its earliest deadline. */
 function waitOf<Config>(server: Server<Config>, listeners: readonly number[]) {
@@ -185,10 +219,13 @@ function waitOf<Config>(server: Server<Config>, listeners: readonly number[]) {
   const entries: PollEntry[] = takesMore ? listeners.map((fd) => ({ fd, read: true })) : [];
   const waits = background ? [...background] : [];
   let untilUs = Infinity;
-  for (const { fd, busy, unsent, left, untilUs: ownUs = Infinity } of connections) {
+  for (const connection of connections) {
+    const { fd, busy, unsent, left, untilUs: ownUs = Infinity } = connection;
     if (busy) waits.push(busy.suspended);
     if (unsent) entries.push({ fd, write: true });
-    else if (busy ? !left || busy.suspended.endsWithClient : takesMore) {
+    else if (
+      busy ? !left || busy.suspended.endsWithClient : takesMore || hasWorker(server, connection)
+    ) {
       entries.push({ fd, read: true });
       untilUs = Math.min(untilUs, ownUs);
     }
@@ -267,9 +304,23 @@ function* runBackground<Config>(
   }
 }
 
-function newConnection(state: ServerState, { fd, peer, local }: Accepted): Connection {
+function newConnection(
+  state: ServerState,
+  { fd, peer, local }: Accepted,
+  untilUs?: number,
+): Connection {
   const opening = state.tls?.[local.port] && [];
-  return { fd, number: ++state.accepted, peer, local, parts: [], needed: 0, requests: 0, opening };
+  return {
+    fd,
+    number: ++state.accepted,
+    peer,
+    local,
+    parts: [],
+    needed: 0,
+    requests: 0,
+    opening,
+    untilUs,
+  };
 }
 
 /** Replaces a connection with the result of `work`, or closes it. */
@@ -347,14 +398,20 @@ function* digest<Config>(
   const { state, handler, parse = parseRequest, idleUs, requestsMax = Infinity } = server;
   const parts = [...connection.parts, read];
   if (parts.reduce((sum, part) => sum + part.length, 0) < connection.needed)
-    return { ...connection, parts };
+    return { ...connection, parts, untilUs: yield* deadlineIn(server, READ_US) };
   let rest = concatBytes(parts);
   for (let { busy, requests } = connection; ; busy = undefined) {
     const parsed = busy ? { request: busy.request, length: 0 } : parse(rest, connection);
     if (typeof parsed === 'number') {
       if (rest.length > HEAD_BYTES_MAX && parsed === 0) return undefined;
       const isUnused = idleUs !== undefined && rest.length === 0;
-      const untilUs = isUnused ? (yield* sys.clock()).monotonicUs + idleUs : undefined;
+      const isSameHead =
+        parsed === 0 &&
+        requests === connection.requests &&
+        connection.parts.some(({ length }) => length > 0);
+      const untilUs = isUnused
+        ? (yield* sys.clock()).monotonicUs + idleUs
+        : ((isSameHead ? connection.untilUs : undefined) ?? (yield* deadlineIn(server, READ_US)));
       return { ...connection, parts: [rest], needed: parsed, busy, requests, untilUs };
     }
     if (!busy) requests++;

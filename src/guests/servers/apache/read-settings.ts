@@ -42,6 +42,7 @@ export function* readSettings(reading: Reading): Sys<Read> {
   yield* reportIgnored('httpd', ignoredIn(reading.directives));
   const last = (wanted: string) =>
     reading.directives.findLast(({ name }) => name.toLowerCase() === wanted)?.args[0];
+  const isPrefork = reading.modules.includes('mpm_prefork');
   const settings: Settings = {
     user: last('user'),
     group: last('group'),
@@ -51,7 +52,8 @@ export function* readSettings(reading: Reading): Sys<Read> {
     ports: [...ports],
     backlog: Number(last('listenbacklog')) || 511,
     capacity: {
-      workers: Number(last('maxrequestworkers') ?? last('maxclients')) || 400,
+      workers: Number(last('maxrequestworkers') ?? last('maxclients')) || (isPrefork ? 256 : 400),
+      keepsWorker: !reading.modules.includes('mpm_event'),
       idleUs: Number(last('keepalivetimeout') ?? 5) * 1e6 || 5e6,
       requestsMax: (Number(last('maxkeepaliverequests') ?? 100) || Infinity) + 1,
     },

@@ -107,7 +107,7 @@ export interface Settings {
   readonly pidFile: string | undefined;
   readonly backlog: number;
   /** `MaxRequestWorkers`, `KeepAliveTimeout` and `MaxKeepAliveRequests`. */
-  readonly capacity: Pick<Hooks<unknown>, 'workers' | 'idleUs' | 'requestsMax'>;
+  readonly capacity: Pick<Hooks<unknown>, 'workers' | 'keepsWorker' | 'idleUs' | 'requestsMax'>;
   readonly prefix: string;
   readonly modules: readonly string[];
   readonly ports: readonly number[];
