@@ -43,6 +43,33 @@ export function readTar(archive: Uint8Array): ReadEntry[] {
   return new TarReader(archive).readAll();
 }
 
+/** An entry without the data that follows its headers. Only a sparse file's `data` is filled in. */
+export interface TarHead {
+  readonly entry: ReadEntry;
+  /** The bytes of data that follow, and the padding after them. */
+  readonly size: number;
+  readonly padding: number;
+}
+
+class Incomplete extends ArchiveError {
+  constructor(readonly needed: number) {
+    super(SHORT);
+  }
+}
+
+/**
+ * Reads the first entry of an archive that arrives as a stream. Returns the total length that `bytes` needs if it
+ * is too short, or undefined at the end of the archive. `bytes` must be no longer than was asked for.
+ */
+export function readTarHead(bytes: Uint8Array): TarHead | number | undefined {
+  try {
+    return new TarReader(bytes, true).readHead();
+  } catch (error) {
+    if (error instanceof Incomplete) return error.needed;
+    throw error;
+  }
+}
+
 /** An incremental reader, for callers that also want the entries before an error. */
 export class TarReader {
   readonly entries: ReadEntry[] = [];
@@ -52,7 +79,19 @@ export class TarReader {
   private longName = '';
   private longLink = '';
 
-  constructor(private readonly archive: Uint8Array) {}
+  private unreadBytes = 0;
+
+  constructor(
+    private readonly archive: Uint8Array,
+    /** True if the archive goes on beyond these bytes. */
+    private readonly isStream = false,
+  ) {}
+
+  readHead(): TarHead | undefined {
+    while (this.entries.length === 0 && this.readNext());
+    const [entry] = this.entries;
+    return entry && { entry, size: this.unreadBytes, padding: this.at - this.archive.length };
+  }
 
   readAll(): ReadEntry[] {
     while (this.readNext());
@@ -65,7 +104,7 @@ export class TarReader {
    */
   private readNext(): boolean {
     const { archive } = this;
-    if (this.at >= archive.length) return false;
+    if (this.at >= archive.length && !this.isStream) return false;
     const block = this.take(BLOCK);
     if (isEmpty(block)) {
       if (this.at >= archive.length || isEmpty(this.take(BLOCK))) return false;
@@ -75,7 +114,9 @@ export class TarReader {
     const flag = String.fromCharCode(block[156]!);
     const size = this.sizeOf(block, flag);
     const old = flag === 'S' ? oldSparse(block, () => this.take(BLOCK)) : undefined;
-    const data = this.take(size);
+    if (this.isStream && !'SxgLK'.includes(flag) && !isSparse(this.records))
+      this.unreadBytes = size;
+    const data = this.take(size - this.unreadBytes);
     this.at += (BLOCK - (size % BLOCK)) % BLOCK;
     if (this.readExtension(flag, data)) return true;
     if (this.entries.length >= ENTRIES_MAX) throw new ArchiveError('archive has too many entries');
@@ -94,7 +135,7 @@ export class TarReader {
 
   private take(size: number): Uint8Array {
     const part = this.archive.subarray(this.at, this.at + size);
-    if (part.length < size) throw new ArchiveError(SHORT);
+    if (part.length < size) throw new Incomplete(this.at + size);
     this.at += size;
     return part;
   }
@@ -160,6 +201,9 @@ export class TarReader {
     };
   }
 }
+
+const isSparse = (records: ReadonlyMap<string, string>) =>
+  [...records.keys()].some((key) => key.startsWith('GNU.sparse.'));
 
 function isEmpty(block: Uint8Array): boolean {
   for (let i = 0; i < block.length; i++) if (block[i] !== 0) return false;

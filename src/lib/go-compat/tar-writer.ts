@@ -61,7 +61,7 @@ export function writeTar(entries: Iterable<TarEntry>, format: TarFormat = 'pax')
 export function tarParts(entries: Iterable<TarEntry>, format: TarFormat = 'pax'): Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (const entry of entries) {
-    if (format === 'gnu') parts.push(...longNames(entry), gnuHeader(entry));
+    if (format === 'gnu') parts.push(...gnuHeaders(entry));
     else {
       const extended = extendedRecords(entry);
       if (extended.length > 0) parts.push(...extendedHeader(entry.name, extended));
@@ -71,6 +71,11 @@ export function tarParts(entries: Iterable<TarEntry>, format: TarFormat = 'pax')
   }
   parts.push(new Uint8Array(2 * BLOCK));
   return parts;
+}
+
+/** An entry's blocks before its data, in GNU's format. */
+export function gnuHeaders(entry: TarEntry, size = entry.data?.length ?? 0): Uint8Array[] {
+  return [...longNames(entry), gnuHeader(entry, size)];
 }
 
 const ZEROS = new Uint8Array(BLOCK);
@@ -154,7 +159,7 @@ function putOctal(block: Uint8Array, at: number, length: FieldLength, value: num
 }
 
 /** Builds a GNU tar header. Text is written as UTF-8, and numbers that don't fit in octal use base 256. */
-function gnuHeader(entry: TarEntry, flag = TYPE_FLAGS[entry.type]): Uint8Array {
+function gnuHeader(entry: TarEntry, size: number, flag = TYPE_FLAGS[entry.type]): Uint8Array {
   const block = emptyBlock();
   const text = (at: number, length: number, value = '') =>
     block.set(encodeUtf8(value).subarray(0, length), at);
@@ -171,7 +176,7 @@ function gnuHeader(entry: TarEntry, flag = TYPE_FLAGS[entry.type]): Uint8Array {
   number(100, 8, entry.mode & 0o7777);
   number(108, 8, entry.uid);
   number(116, 8, entry.gid);
-  number(124, 12, entry.data?.length ?? 0);
+  number(124, 12, size);
   number(136, 12, entry.mtimeSeconds);
   text(156, 1, flag);
   text(157, 100, entry.linkname);
@@ -198,7 +203,7 @@ function longNames({ name, linkname = '' }: TarEntry): Uint8Array[] {
     if (data.length <= 101) continue;
     const owner = { uid: 0, gid: 0, uname: 'root', gname: 'root', mtimeSeconds: 0 };
     const entry = { name: '././@LongLink', type: 'file', mode: 0o644, ...owner, data } as const;
-    parts.push(gnuHeader(entry, flag), data, padding(data.length));
+    parts.push(gnuHeader(entry, data.length, flag), data, padding(data.length));
   }
   return parts;
 }

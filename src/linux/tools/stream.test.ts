@@ -1,10 +1,17 @@
 /** Tools on input of several chunks, which also replays them as clones, and on endless input. */
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../lib/base';
+import { SECOND_US, type Runtime } from '../../lib/base';
 import { sample } from '../../testing/sample';
 import { runShell, startShell } from '../shell/testdata/machine';
 
 const FILES = { '/tmp/f': Array.from({ length: 30_000 }, (_, i) => `${i + 1}\n`).join('') };
+
+function runUntil(runtime: Runtime, second: number): void {
+  while (runtime.nextAt() < second * SECOND_US) {
+    runtime.now = runtime.nextAt();
+    runtime.fireOne();
+  }
+}
 
 /** The answers are those of Debian 12's programs. */
 test.each([
@@ -41,8 +48,54 @@ test.each([
     'cat f f f f f f f >g; cksum <g; gzip -1 <g | gunzip | cksum',
     '543492534 1182258\n543492534 1182258\n',
   ],
+  [
+    'paste f - - <f | cksum; paste -sd,: f | cksum; sort f >s; sed 1~3d s >t; comm s t | cksum; join -a1 s t | cksum',
+    '417318909 367788\n2302865523 168894\n3967322205 208894\n1807437039 168894\n',
+  ],
+  [
+    "split -l 14000 f; split -b 70000 f y; wc -c x?? y?? | xargs; sed 's/0/\\t/' f | expand | unexpand -a | cksum; pr -t -2 f | wc -l; pr </dev/null",
+    '72894 xaa 84000 xab 12000 xac 70000 yaa 70000 yab 28894 yac 337788 total\n4035621204 168894\n15000\n',
+  ],
+  [
+    'base64 f | base64 -d | cksum; base32 f | base32 -d | cksum; xxd -p f | xxd -r -p | cksum; printf YQ==Yg==YW | base64 -d',
+    '3957459851 168894\n3957459851 168894\n3957459851 168894\nababase64: invalid input\n',
+  ],
+  [
+    "jq -c '[.]' f | jq . | jq -r '.[0]' | cksum; sed '29000s/.*/x/' f | jq 'select(. == 28999)' >g; cat g; jq -n '[inputs] | add' <f",
+    '3957459851 168894\nparse error: Invalid numeric literal at line 29001, column 0\n28999\n450015000\n',
+  ],
+  [
+    "xargs -n 14000 <f | wc; echo a,b | xargs -d, -n1 echo -; printf 'a\\\\\\nb c\\n' | xargs -n1; echo 'a \"b' | xargs 2>&1 | cut -c-29",
+    '      3   30000  168894\n- a\n- b\n\na\nb\nc\nxargs: unmatched double quote\na\n',
+  ],
+  [
+    'mkdir -p d/e; cp f d; cp f d/e/g; tar czf a d; tar xzOf a d/e | cksum; tar cf b d/f; tar rf b d/e; rm -r d; tar xvf b; cmp f d/e/g; head -c 100000 b | tar t 2>&1 | uniq; tar cf d/c d/f d/c',
+    '3957459851 168894\nd/f\nd/e/\nd/e/g\nd/f\ntar: Unexpected EOF in archive\ntar: Error is not recoverable: exiting now\ntar: d/c: file is the archive; not dumped\n',
+  ],
+  [
+    'gzip -k f; cat f.gz f.gz | gunzip | cksum; head -c 9000 f.gz >g.gz; gunzip g.gz; ls g*; (head -c -8 f.gz; printf 1234; tail -c 4 f.gz) | gzip -t; zcat -f f | cksum',
+    '1676395072 337788\n\ngzip: g.gz: unexpected end of file\ng.gz\n\ngzip: stdin: invalid compressed data--crc error\n3957459851 168894\n',
+  ],
 ])('%s', (script, answer) => {
   expect(runShell('bash', ['-c', script], FILES).text).toBe(answer);
+});
+
+test("BusyBox's xz, bzip2 and cpio read what they write", () => {
+  const script = `xz <f >x; cat x x | unxz | cksum; bzip2 -1 <f >b; cat b b | bunzip2 | cksum
+    mkdir d; echo f | cpio -o -H newc | (cd d; cpio -i); cmp f d/f`;
+  expect(runShell('ash', ['-c', script], FILES).text).toBe(
+    '1676395072 337788\n1676395072 337788\n331 blocks\n331 blocks\n',
+  );
+});
+
+test.each([
+  ['(echo 1; sleep 60) | xargs -n1 echo', '1\n'],
+  ['(echo [1]; sleep 60) | jq -c --unbuffered .', '[1]\n'],
+  ["seq 3 | xargs -P3 -I{} sh -c 'sleep $((4 - {})); echo {}'; sleep 60", '3\n2\n1\n'],
+])('%s answers within four seconds', (script, answer) => {
+  const { kernel, listener } = startShell('bash', ['-c', script]);
+  runUntil(kernel.runtime, 4);
+  expect(listener).toMatchObject({ text: answer, exit: undefined });
 });
 
 const ENDLESS = [
@@ -68,16 +121,23 @@ const ENDLESS = [
   'yes | uniq',
   'yes | tail',
   'yes | head -n 9999999999',
+  'gzip -1 </dev/urandom | gunzip',
+  'truncate -s 1000G f; tar c f | tar xO',
+  'truncate -s 3G f; echo f | cpio -o | cpio -t',
+  'yes | paste - -',
+  'yes | expand',
+  'base64 /dev/zero | base64 -d',
+  'base32 /dev/zero',
+  'yes 61 | xxd -r -p',
+  'yes | dos2unix',
+  'yes | less',
 ];
 
 test.each(sample(ENDLESS, 20))('%s keeps a CPU busy, in constant memory', (script) => {
   const { kernel, listener } = startShell('ash', ['-c', `${script} >/dev/null`]);
   const { runtime, rootCgroup } = kernel;
   const [early, late] = [6, 16].map((second) => {
-    while (runtime.nextAt() < second * SECOND_US) {
-      runtime.now = runtime.nextAt();
-      runtime.fireOne();
-    }
+    runUntil(runtime, second);
     const processes = [...kernel.namespaces.pid.processes.values()];
     const journal = Math.max(...processes.map(({ continuation }) => continuation.journalLength));
     return { cpuUs: rootCgroup.cpuUs, calls: kernel.scheduler.callsDone, journal };

@@ -17,6 +17,7 @@ export interface Cost {
 
 export const SCANNING: Cost = { byte: 1 / 150 };
 export const REWRITING: Cost = { byte: 1 / 60 };
+export const DECODING: Cost = { byte: 1 / 10 };
 export const BY_LINES: Cost = { byte: 1 / 60, line: 0.5, nonAscii: 1 };
 
 export interface Streaming {
@@ -80,6 +81,45 @@ export function* eachChunk(
     yield* spend(inputUs(bytes, cost) + outputUs, heldBytes?.(), effort);
     yield* tool.turn(key, states);
   }
+}
+
+export interface Repetition {
+  /** Objects with everything that a step changes, as plain data. */
+  readonly states: readonly object[];
+  /** The `line` is for each step. */
+  readonly cost: Cost;
+  /** The bytes handled so far. */
+  readonly progress: () => number;
+  /** The progress between two savings of the state, for a state that is costly to copy. */
+  readonly everyBytes?: number;
+}
+
+/** Calls `step` until it returns false, for a tool that reads at its own pace or from several inputs. */
+export function* repeat(
+  tool: Context,
+  { states, cost, progress, everyBytes = SHORT_BYTES }: Repetition,
+  step: () => Sys<boolean>,
+): Sys<void> {
+  const key = tool.newLoop();
+  const now = () => ({ bytes: progress(), printed: tool.printedBytes, steps: 0 });
+  const paid = now();
+  while (yield* step()) {
+    paid.steps++;
+    const bytes = progress() - paid.bytes;
+    if (bytes < everyBytes) continue;
+    const outputUs = (tool.printedBytes - paid.printed) * (cost.printed ?? 0);
+    yield* spend(bytes * cost.byte + paid.steps * (cost.line ?? 0) + outputUs);
+    yield* tool.turn(key, [Object.assign(paid, now()), ...states]);
+  }
+}
+
+/** Opens a file for reading, or stdin for `-`. */
+export function* openInput(path: string): Sys<number | SysError> {
+  if (path === '-') return 0;
+  const fd = yield* sys.attempt(sys.open(path, { read: true }));
+  if (fd instanceof SysError || (yield* sys.fstat(fd)).type !== 'dir') return fd;
+  yield* sys.close(fd);
+  return new SysError('EISDIR');
 }
 
 /** Streams a file, or stdin for `-`. Returns the error if it can't be opened or read. */

@@ -153,8 +153,9 @@ export class Context {
 
   /** Marks an iteration of a loop (`sys.turn`) that changes only the fields of `states`, and prints. */
   *turn(key: string, states: readonly object[]): Sys<void> {
-    const { out, outLength, printedBytes, status } = this;
-    const saved = yield* sys.turn(key, [{ out, outLength, printedBytes, status }, ...states]);
+    const { out, outLength, printedBytes, status, loops } = this;
+    const own = { out, outLength, printedBytes, status, loops };
+    const saved = yield* sys.turn(key, [own, ...states]);
     for (const [i, state] of [this, ...states].entries()) Object.assign(state, saved[i]);
   }
 

@@ -1,4 +1,5 @@
 /** The bzip2 decompressor, for a single stream or several concatenated ones. */
+import { NO_BYTES } from '../bytes';
 import {
   BLOCK_MAGIC,
   crcOfBlocks,
@@ -11,6 +12,7 @@ import {
 } from './bzip2-format';
 import { Growing } from './growing';
 import { PackingError } from './packing-error';
+import { InputEnded, unpackAll, Unpacker } from './unpacker';
 
 const broken = () => new PackingError('data integrity error');
 
@@ -18,10 +20,12 @@ const broken = () => new PackingError('data integrity error');
 class BitReader {
   private held = 0;
   private count = 0;
-  constructor(
-    private readonly data: Uint8Array,
-    public at: number,
-  ) {}
+  private at = 0;
+  constructor(private readonly data: Uint8Array) {}
+
+  get bitsRead(): number {
+    return 8 * this.at - this.count;
+  }
 
   /** Reads up to 24 bits. */
   read(bits: number): number {
@@ -41,17 +45,11 @@ class BitReader {
 
   skip(bits: number): void {
     this.count -= bits;
-    if (this.at - (this.count >> 3) > this.data.length) throw new PackingError('unexpected end');
+    if (this.bitsRead > 8 * this.data.length) throw new InputEnded('unexpected end');
   }
 
   word(): number {
     return this.read(16) * 65536 + this.read(16);
-  }
-
-  /** Skips to the next byte boundary. */
-  toByte(): void {
-    this.at -= this.count >> 3;
-    this.count = 0;
   }
 }
 
@@ -211,27 +209,50 @@ function readBlock(input: BitReader, size: number, out: Growing): number {
 export const isBzip2 = (data: Uint8Array): boolean =>
   data[0] === 0x42 && data[1] === 0x5a && data[2] === 0x68 && data[3]! >= 0x31 && data[3]! <= 0x39;
 
-/**
- * Decompresses bzip2 data, or throws a PackingError. Ignores trailing data after the last stream, as bzip2
- * does.
- */
-export function bunzip2(data: Uint8Array, bytesMax = Infinity): Uint8Array {
-  if (!isBzip2(data)) throw new PackingError('bad magic number');
-  const out = new Growing(bytesMax);
-  const input = new BitReader(data, 0);
-  while (isBzip2(data.subarray(input.at))) {
-    const size = 100_000 * (data[input.at + 3]! - 0x30);
-    input.at += 4;
-    let crc = 0;
-    for (;;) {
-      const a = input.read(24);
-      const b = input.read(24);
-      if (a === END_MAGIC[0] && b === END_MAGIC[1]) break;
-      if (a !== BLOCK_MAGIC[0] || b !== BLOCK_MAGIC[1]) throw broken();
-      crc = crcOfBlocks(crc, readBlock(input, size, out));
+/** Decodes a block at a time. Ignores trailing data after the last stream, as bzip2 does. */
+export class Bunzip2 extends Unpacker {
+  /** The block size of the current stream, or 0 between streams. */
+  private size = 0;
+  private crc = 0;
+  /** Blocks don't end on byte boundaries, so some bits of the input's first byte may be used up. */
+  private usedBits = 0;
+  private isFirst = true;
+
+  protected step(): Uint8Array | undefined {
+    if (this.size === 0) return this.startStream();
+    const input = new BitReader(this.input);
+    input.read(this.usedBits);
+    const a = input.read(24);
+    const b = input.read(24);
+    if (a === END_MAGIC[0] && b === END_MAGIC[1]) {
+      if (input.word() !== this.crc) throw broken();
+      this.input = this.input.subarray(Math.ceil(input.bitsRead / 8));
+      this.size = this.crc = this.usedBits = 0;
+      return NO_BYTES;
     }
-    if (input.word() !== crc) throw broken();
-    input.toByte();
+    if (a !== BLOCK_MAGIC[0] || b !== BLOCK_MAGIC[1]) throw broken();
+    const out = new Growing();
+    this.crc = crcOfBlocks(this.crc, readBlock(input, this.size, out));
+    this.input = this.input.subarray(Math.floor(input.bitsRead / 8));
+    this.usedBits = input.bitsRead % 8;
+    return out.bytes();
   }
-  return out.bytes();
+
+  private startStream(): Uint8Array | undefined {
+    const { input } = this;
+    if (input.length < 4 && !this.isEnded) return undefined;
+    if (!isBzip2(input)) {
+      if (this.isFirst) throw new PackingError('bad magic number');
+      this.input = input.slice(0, 4);
+      return undefined;
+    }
+    this.isFirst = false;
+    this.size = 100_000 * (input[3]! - 0x30);
+    this.input = input.subarray(4);
+    return NO_BYTES;
+  }
 }
+
+/** Decompresses bzip2 data, or throws a PackingError. */
+export const bunzip2 = (data: Uint8Array, bytesMax = Infinity): Uint8Array =>
+  unpackAll(new Bunzip2(), data, bytesMax);

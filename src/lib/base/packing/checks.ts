@@ -28,9 +28,10 @@ const LOW = Int32Array.from(TABLE_64, ([low]) => low);
 const HIGH = Int32Array.from(TABLE_64, ([, high]) => high);
 
 /** Returns the CRC as eight little-endian bytes. */
-export function crc64(bytes: Uint8Array): Uint8Array {
-  let low = -1;
-  let high = -1;
+export function crc64(bytes: Uint8Array, previous: Uint8Array = new Uint8Array(8)): Uint8Array {
+  const before = new DataView(previous.buffer, previous.byteOffset);
+  let low = ~before.getInt32(0, true);
+  let high = ~before.getInt32(4, true);
   for (const byte of bytes) {
     const entry = (low ^ byte) & 0xff;
     low = ((low >>> 8) | (high << 24)) ^ LOW[entry]!;

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { bunzip2, bzip2, PackingError, TooLarge, unxz, xz } from '.';
+import { Bunzip2, bunzip2, bzip2, PackingError, TooLarge, Unxz, unxz, xz, type Unpacker } from '.';
+import { concatBytes } from '../bytes';
+import { deepClone } from '../clone';
 import REAL from './testdata/real.json';
 
 /** Files created by bzip2 1.0.8 and XZ Utils 5.4. */
@@ -11,6 +13,21 @@ describe.each(REAL)('$name', ({ plain, ...packed }) => {
   test('is decompressed from the output of real bzip2 and xz', () => {
     expect(bunzip2(bytes(packed.bzip2))).toEqual(text);
     expect(unxz(bytes(packed.xz))).toEqual(text);
+  });
+
+  test.each([
+    ['bzip2', new Bunzip2()],
+    ['xz', new Unxz()],
+  ] as const)('is decompressed in chunks by clones of %s', (name, first) => {
+    const data = bytes(packed[name]);
+    const pieces: Uint8Array[] = [];
+    let unpacker: Unpacker = first;
+    for (let at = 0; !unpacker.isEnded; at += 7) {
+      unpacker.add(data.subarray(at, at + 7));
+      unpacker = deepClone(unpacker);
+      for (let piece = unpacker.next(); piece; piece = unpacker.next()) pieces.push(piece);
+    }
+    expect(concatBytes(pieces)).toEqual(text);
   });
 
   test('compresses to the same file as real bzip2', () => {

@@ -3,11 +3,14 @@
  *
  * Known differences: SHA-256 checks are not verified, and architecture-specific (BCJ) filters are rejected.
  */
+import { NO_BYTES } from '../bytes';
 import { crc32, crc64 } from './checks';
-import { Growing } from './growing';
+import type { Growing } from './growing';
+import { Dictionary } from './lzma-dictionary';
 import { LzmaModel } from './lzma-model';
 import { PackingError } from './packing-error';
 import { RangeReader } from './range-coder';
+import { InputEnded, unpackAll, Unpacker } from './unpacker';
 import {
   CHECK_LENGTHS,
   CRC32,
@@ -16,13 +19,18 @@ import {
   END_MAGIC,
   isXz,
   LZMA2,
+  MAGIC,
   PACKED,
   padded,
   PLAIN,
   PLAIN_AND_FORGET,
 } from './xz-format';
 
+/** The code of 256 MiB, four times the dictionary of `xz -9`. Matches from further back count as corrupt. */
+const DICTIONARY_CODE_MAX = 32;
+
 const corrupt = () => new PackingError('Compressed data is corrupt');
+const ended = () => new InputEnded('Unexpected end of input');
 
 class ByteReader {
   constructor(
@@ -31,8 +39,14 @@ class ByteReader {
   ) {}
 
   byte(): number {
-    if (this.at >= this.data.length) throw new PackingError('Unexpected end of input');
+    if (this.at >= this.data.length) throw ended();
     return this.data[this.at++]!;
+  }
+
+  bytes(count: number): Uint8Array {
+    if (this.at + count > this.data.length) throw ended();
+    this.at += count;
+    return this.data.subarray(this.at - count, this.at);
   }
 
   big(bytes: number): number {
@@ -65,17 +79,16 @@ class ByteReader {
   }
 }
 
-/**
- * Decodes one LZMA2 chunk until `out` has `end` bytes. `begin` is the offset in `out` at which the current
- * dictionary starts.
- */
+/** Decodes one LZMA2 chunk of `count` bytes, and appends it to `out`, the dictionary's buffer. */
 function readPacked(
   coder: RangeReader,
   model: LzmaModel,
+  { position, size }: Dictionary,
   out: Growing,
-  begin: number,
-  end: number,
+  count: number,
 ): void {
+  const begin = out.length - position;
+  const end = out.length + count;
   while (out.length < end) {
     const at = out.length - begin;
     const expected = () => out.data[out.length - 1 - model.distances[0]]!;
@@ -86,7 +99,7 @@ function readPacked(
     }
     const length = model.repetition(coder, at, 0, 0, 0);
     const distance = model.distances[0] + 1;
-    if (distance > at || out.length + length > end) throw corrupt();
+    if (distance > Math.min(at, size) || out.length + length > end) throw corrupt();
     out.repeat(distance, length);
   }
 }
@@ -102,37 +115,8 @@ function settingsFrom(byte: number): LzmaModel {
   return new LzmaModel(settings);
 }
 
-function readLzma2(input: ByteReader, out: Growing): void {
-  let begin = out.length;
-  let model: LzmaModel | undefined;
-  for (;;) {
-    const control = input.byte();
-    if (control === END) return;
-    if (control === PLAIN_AND_FORGET || control === PLAIN) {
-      if (control === PLAIN_AND_FORGET) begin = out.length;
-      const length = input.big(2) + 1;
-      if (input.at + length > input.data.length) throw new PackingError('Unexpected end of input');
-      out.add(input.data.subarray(input.at, input.at + length));
-      input.at += length;
-      continue;
-    }
-    if (control < PACKED) throw corrupt();
-    const length = (control & 0x1f) * 65536 + input.big(2) + 1;
-    const packed = input.big(2) + 1;
-    const reset = (control >> 5) & 3;
-    if (reset === 3) begin = out.length;
-    if (reset >= 2) model = settingsFrom(input.byte());
-    else if (reset === 1 && model) model = new LzmaModel(model.settings);
-    if (!model) throw corrupt();
-    if (input.at + packed > input.data.length) throw new PackingError('Unexpected end of input');
-    const coder = new RangeReader(input.data, input.at, input.at + packed);
-    readPacked(coder, model, out, begin, out.length + length);
-    input.at += packed;
-  }
-}
-
-/** Reads a block header. LZMA2 is the only supported filter. */
-function readBlockHeader(input: ByteReader): void {
+/** Reads a block header, and returns its dictionary size. LZMA2 is the only supported filter. */
+function readBlockHeader(input: ByteReader): number {
   const from = input.at;
   const end = from + 4 * input.byte();
   const flags = input.byte();
@@ -141,17 +125,10 @@ function readBlockHeader(input: ByteReader): void {
   const filter = input.number();
   if ((flags & 3) !== 0 || filter !== LZMA2)
     throw new PackingError('Unsupported filter chain or filter options');
+  const size = Math.min(input.big(2) & 0x3f, DICTIONARY_CODE_MAX);
   input.at = end;
   input.checked(from);
-}
-
-function readCheck(input: ByteReader, kind: number, data: Uint8Array): void {
-  const length = CHECK_LENGTHS[kind]!;
-  const own = input.data.subarray(input.at, input.at + length);
-  if (own.length < length) throw new PackingError('Unexpected end of input');
-  input.at += length;
-  if (kind === CRC32 && new ByteReader(own).little32() !== crc32(data)) throw corrupt();
-  if (kind === CRC64 && crc64(data).some((byte, i) => byte !== own[i])) throw corrupt();
+  return (2 + (size & 1)) << ((size >> 1) + 11);
 }
 
 /** Reads the block index at the end of a stream, and the footer after it. */
@@ -167,31 +144,92 @@ function readIndex(input: ByteReader, from: number, kind: number): void {
   for (const byte of END_MAGIC) if (input.byte() !== byte) throw corrupt();
 }
 
-/** Decompresses xz data. Throws a PackingError with xz's error message if it is invalid. */
-export function unxz(data: Uint8Array, bytesMax = Infinity): Uint8Array {
-  if (!isXz(data)) throw new PackingError('File format not recognized');
-  const out = new Growing(bytesMax);
-  const input = new ByteReader(data);
-  while (input.at < data.length) {
-    if (!isXz(data.subarray(input.at))) throw corrupt();
-    input.at += 6;
+interface Block {
+  dictionary: Dictionary;
+  model?: LzmaModel;
+  packedBytes: number;
+  crc32: number;
+  crc64: Uint8Array;
+}
+
+/** Decodes an LZMA2 chunk at a time. Its errors have xz's messages. */
+export class Unxz extends Unpacker {
+  /** The current stream's kind of check, or undefined between streams. */
+  private kind: number | undefined;
+  private block: Block | undefined;
+  private isFirst = true;
+
+  protected step(): Uint8Array | undefined {
+    const input = new ByteReader(this.input);
+    let piece: Uint8Array | undefined = NO_BYTES;
+    if (this.kind === undefined) piece = this.startStream(input);
+    else if (!this.block) this.startBlock(input, this.kind);
+    else if (this.input[0] === END) this.endBlock(input, this.block);
+    else piece = this.readChunk(input, this.block);
+    this.input = this.input.subarray(input.at);
+    return piece;
+  }
+
+  private startStream(input: ByteReader): Uint8Array | undefined {
+    if (!this.isFirst) while (input.data[input.at] === 0) input.at++;
+    const rest = input.data.subarray(input.at);
+    if (this.isEnded ? rest.length === 0 && !this.isFirst : rest.length < MAGIC.length)
+      return undefined;
+    if (!isXz(rest))
+      throw this.isFirst ? new PackingError('File format not recognized') : corrupt();
+    input.at += MAGIC.length;
     const kind = input.big(2);
     if (kind > 15) throw new PackingError('Unsupported options');
-    input.at -= 2;
-    const flags = input.at;
-    input.at += 2;
-    input.checked(flags);
-    while (data[input.at] !== 0) {
-      readBlockHeader(input);
-      const begin = input.at;
-      const from = out.length;
-      readLzma2(input, out);
-      input.at = begin + padded(input.at - begin);
-      readCheck(input, kind, out.data.subarray(from, out.length));
-    }
-    const index = input.at++;
-    readIndex(input, index, kind);
-    while (data[input.at] === 0) input.at++;
+    input.checked(input.at - 2);
+    this.kind = kind;
+    this.isFirst = false;
+    return NO_BYTES;
   }
-  return out.bytes();
+
+  private startBlock(input: ByteReader, kind: number): void {
+    if (input.data[0] === 0) {
+      readIndex(input, input.at++, kind);
+      this.kind = undefined;
+      return;
+    }
+    const dictionary = new Dictionary(readBlockHeader(input));
+    this.block = { dictionary, packedBytes: 0, crc32: 0, crc64: crc64(NO_BYTES) };
+  }
+
+  private readChunk(input: ByteReader, block: Block): Uint8Array {
+    const control = input.byte();
+    const isPacked = control >= PACKED;
+    if (!isPacked && control !== PLAIN && control !== PLAIN_AND_FORGET) throw corrupt();
+    const count = (isPacked ? control & 0x1f : 0) * 65536 + input.big(2) + 1;
+    const length = isPacked ? input.big(2) + 1 : count;
+    const reset = isPacked ? (control >> 5) & 3 : 0;
+    const fresh = reset >= 2 ? settingsFrom(input.byte()) : undefined;
+    const data = input.bytes(length);
+    if (reset === 3 || control === PLAIN_AND_FORGET)
+      block.dictionary = new Dictionary(block.dictionary.size);
+    if (fresh) block.model = fresh;
+    else if (reset === 1 && block.model) block.model = new LzmaModel(block.model.settings);
+    const { dictionary, model } = block;
+    const piece = dictionary.extend((out) => {
+      if (!isPacked) return out.add(data);
+      if (!model) throw corrupt();
+      readPacked(new RangeReader(data, 0, length), model, dictionary, out, count);
+    });
+    block.packedBytes += input.at;
+    if (this.kind === CRC32) block.crc32 = crc32(piece, block.crc32);
+    if (this.kind === CRC64) block.crc64 = crc64(piece, block.crc64);
+    return piece;
+  }
+
+  private endBlock(input: ByteReader, block: Block): void {
+    input.at = padded(block.packedBytes + 1) - block.packedBytes;
+    const own = input.bytes(CHECK_LENGTHS[this.kind!]!);
+    if (this.kind === CRC32 && new ByteReader(own).little32() !== block.crc32) throw corrupt();
+    if (this.kind === CRC64 && block.crc64.some((byte, i) => byte !== own[i])) throw corrupt();
+    this.block = undefined;
+  }
 }
+
+/** Decompresses xz data, or throws a PackingError. */
+export const unxz = (data: Uint8Array, bytesMax = Infinity): Uint8Array =>
+  unpackAll(new Unxz(), data, bytesMax);

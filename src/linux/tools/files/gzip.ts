@@ -1,14 +1,10 @@
-/** gzip, gunzip, zcat. Models GNU gzip 1.12 and BusyBox `gzip.c`; fflate does the compression. */
-import { Deflate, deflateSync, gunzipSync } from 'fflate';
-import { NO_BYTES, concatBytes, crc32, encodeUtf8 } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { packStream } from './pack-stream';
+/** gzip, gunzip, zcat. Models GNU gzip 1.12 and BusyBox `gzip.c`. */
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
+import { ByteInput, convert } from './byte-streams';
+import { DEFLATING, GzipPacking, GzipUnpacker, INFLATING, isGzip } from './gzip-format';
 import { statOrNone } from './paths';
-import type { Cost } from '../stream';
+import { openInput, SHORT_BYTES } from '../stream';
 import { ToolExit, type Context, type Tool } from '../tool';
-
-/** Data that hardly shrinks takes much longer. */
-const DEFLATING: Cost = { byte: 1 / 100, printed: 0.1 };
 
 interface Work {
   readonly tool: Context;
@@ -16,96 +12,51 @@ interface Work {
   readonly level: number;
 }
 
-/** `marked`: whether to record compression level 1 or 9 in the XFL byte, as GNU gzip does. */
-function headerOf(
-  level: number,
-  name: string | undefined,
-  mtimeSeconds: number,
-  marked: boolean,
-): Uint8Array {
-  const header = new Uint8Array(10);
-  header.set([0x1f, 0x8b, 8, name === undefined ? 0 : 8]);
-  new DataView(header.buffer).setUint32(4, mtimeSeconds, true);
-  header[8] = marked ? (level === 9 ? 2 : level === 1 ? 4 : 0) : 0;
-  header[9] = 3;
-  return name === undefined ? header : concatBytes([header, encodeUtf8(`${name}\0`)]);
-}
-
-/** The part of a gzip stream that isn't written yet: its header at first, and its trailer's counts. */
-interface Unwritten {
-  header: Uint8Array;
-  crc: number;
-  length: number;
-}
-
-/** Compresses the next block of a stream. Blocks don't refer to earlier ones, so no deflater has to be cloned. */
-function packBlock(
-  stream: Unwritten,
-  level: number,
-  block: Uint8Array,
-  isLast: boolean,
-): Uint8Array {
-  const parts = [stream.header];
-  const options = { level: level as 6 };
-  stream.header = NO_BYTES;
-  stream.crc = crc32(block, stream.crc);
-  stream.length += block.length;
-  if (isLast) {
-    const trailer = new DataView(new ArrayBuffer(8));
-    trailer.setUint32(0, stream.crc, true);
-    trailer.setUint32(4, stream.length, true);
-    parts.push(deflateSync(block, options), new Uint8Array(trailer.buffer));
-  } else {
-    const deflate = new Deflate(options, (bytes) => parts.push(bytes));
-    deflate.push(block);
-    deflate.flush(true);
-  }
-  return concatBytes(parts);
-}
-
-export function compress(data: Uint8Array, ...fields: Parameters<typeof headerOf>): Uint8Array {
-  return packBlock({ header: headerOf(...fields), crc: 0, length: 0 }, fields[0], data, true);
-}
-
-/** Decompresses gzip data. Returns undefined if the data is not in gzip format. */
-export function decompress(data: Uint8Array): Uint8Array | undefined {
-  if (data[0] !== 0x1f || data[1] !== 0x8b) return undefined;
-  try {
-    return gunzipSync(data);
-  } catch {
-    return undefined;
-  }
-}
+const DAMAGE = /: (not in gzip format|unexpected end of file|invalid compressed data--[a-z ]+)$/;
 
 function* complain(work: Work, text: string, status: number): Sys<void> {
   const { tool } = work;
   yield* tool.flush();
   // GNU's gunzip and zcat are wrapper scripts around gzip, so their error messages start with "gzip:" too.
-  const gap = !tool.busybox && text.endsWith('not in gzip format') ? '\n' : '';
+  const gap = !tool.busybox && DAMAGE.test(text) ? '\n' : '';
   yield* sys.write(2, `${gap}${tool.busybox ? tool.name : 'gzip'}: ${text}\n`);
   tool.status = status === 2 && tool.status !== 1 ? 2 : 1;
 }
 
-function* read(work: Work, path: string): Sys<Uint8Array | undefined> {
-  const result = yield* sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
-  if (!(result instanceof SysError)) return result;
-  yield* complain(work, `${path}: ${errnoText(result.errno)}`, 1);
-  return undefined;
+function* complainOfDamage(work: Work, path: string, reason: string): Sys<void> {
+  const text = work.tool.busybox
+    ? reason
+        .replace('not in gzip format', 'invalid magic')
+        .replace(/^invalid compressed data--/, '')
+        .replace('format violated', 'corrupted data')
+    : `${path === '-' ? 'stdin' : path}: ${reason}`;
+  yield* complain(work, text, 1);
+}
+
+/** Runs `use` on a file or stdin, and closes the file. */
+function* reading(work: Work, path: string, use: (input: ByteInput) => Sys<void>): Sys<void> {
+  const fd = yield* openInput(path);
+  if (fd instanceof SysError) return yield* complain(work, `${path}: ${errnoText(fd.errno)}`, 1);
+  yield* use(new ByteInput(work.tool, fd, DEFLATING));
+  if (path !== '-') yield* sys.close(fd);
 }
 
 function* list(work: Work, path: string): Sys<void> {
   const isThere = path === '-' || SUFFIX.test(path) || (yield* statOrNone(path));
-  const data = yield* read(work, isThere ? path : `${path}.gz`);
-  if (!data) return;
-  const plain = decompress(data);
-  if (!plain) return yield* complain(work, `${path}: not in gzip format`, 1);
-  let header = 18;
-  if (data[3]! & 8) header += data.indexOf(0, 10) - 9;
-  const ratio = plain.length === 0 ? 0 : 100 * (1 - (data.length - header) / plain.length);
-  yield* work.tool.print(
-    `         compressed        uncompressed  ratio uncompressed_name\n` +
-      `${String(data.length).padStart(19)} ${String(plain.length).padStart(19)} ${`${ratio.toFixed(1)}%`.padStart(6)} ${path.replace(/\.gz$/, '')}\n`,
-  );
+  yield* reading(work, isThere ? path : `${path}.gz`, function* (input) {
+    const head = yield* input.peek(SHORT_BYTES);
+    if (!isGzip(head)) return yield* complain(work, `${path}: not in gzip format`, 1);
+    const header = 18 + (head[3]! & 8 ? head.indexOf(0, 10) - 9 : 0);
+    input.unpackWith(new GzipUnpacker(), INFLATING);
+    const error = yield* convert(work.tool, input, undefined, undefined, undefined);
+    if (error) return yield* complainOfDamage(work, path, error.message);
+    const { offset: plain, readBytes: packed } = input.state;
+    const ratio = plain === 0 ? 0 : 100 * (1 - (packed - header) / plain);
+    yield* work.tool.print(
+      `         compressed        uncompressed  ratio uncompressed_name\n` +
+        `${String(packed).padStart(19)} ${String(plain).padStart(19)} ${`${ratio.toFixed(1)}%`.padStart(6)} ${path.replace(/\.gz$/, '')}\n`,
+    );
+  });
 }
 
 const SUFFIX = /\.(gz|tgz|taz|Z)$|-gz$/;
@@ -137,44 +88,49 @@ function* oneFile(work: Work, path: string, inverse: boolean): Sys<void> {
   }
   if (!inverse && SUFFIX.test(path) && stat && !toOutput && !flags.has('f'))
     return yield* complain(work, `${path} already has .gz suffix -- unchanged`, 2);
+  const own = from === path ? stat : yield* statOrNone(from);
+  const packing = inverse ? undefined : packingOf(work, path, stat);
+  yield* reading(work, from, (input) => convertFile(work, from, input, packing, own));
+}
+
+function packingOf({ tool, flags, level }: Work, path: string, stat?: FileStat): GzipPacking {
   const named = !tool.busybox && !flags.has('n') && path !== '-';
   const seconds = named && stat ? Math.floor(stat.mtimeUs / 1e6) : 0;
-  const fields = [
-    work.level,
-    named ? path.replace(/^.*\//, '') : undefined,
-    seconds,
-    !tool.busybox,
-  ] as const;
-  if (toOutput && !inverse) {
-    const stream = { header: headerOf(...fields), crc: 0, length: 0 };
-    const pack = (block: Uint8Array, isLast: boolean) =>
-      packBlock(stream, work.level, block, isLast);
-    const error = yield* packStream(tool, path, DEFLATING, pack, stream);
-    if (error) yield* complain(work, `${path}: ${errnoText(error.errno)}`, 1);
-    return;
+  const name = named ? path.replace(/^.*\//, '') : undefined;
+  return new GzipPacking(level, name, seconds, !tool.busybox);
+}
+
+/** Compresses a file with `packing`, or decompresses it. */
+function* convertFile(
+  work: Work,
+  from: string,
+  input: ByteInput,
+  packing: GzipPacking | undefined,
+  stat: FileStat | undefined,
+): Sys<void> {
+  const { tool, flags } = work;
+  const toOutput = from === '-' || flags.has('c') || flags.has('t');
+  if (!packing) {
+    const head = yield* input.peek(2);
+    if (isGzip(head)) input.unpackWith(new GzipUnpacker(), INFLATING);
+    else if (tool.busybox || !flags.has('c') || !flags.has('f')) {
+      const isShort = head.length < 2 && !tool.busybox;
+      const reason = isShort ? 'unexpected end of file' : 'not in gzip format';
+      return yield* complainOfDamage(work, from, reason);
+    }
   }
-  const data = yield* read(work, from);
-  if (!data) return;
-  const made = inverse ? decompress(data) : compress(data, ...fields);
-  if (!made) {
-    const name = path === '-' ? 'stdin' : from;
-    return yield* complain(work, tool.busybox ? 'invalid magic' : `${name}: not in gzip format`, 1);
-  }
-  if (flags.has('t')) return;
-  if (toOutput) return yield* tool.print(made);
-  const target = inverse
-    ? from.replace(/\.t[ga]z$/, '.tar').replace(/(\.gz|\.Z|-gz)$/, '')
-    : `${path}.gz`;
-  if (yield* isBlocked(work, from, target)) return;
-  yield* sys.writeFile(target, made);
-  if (stat) {
-    yield* sys.chmod(target, stat.mode);
-    yield* sys.utimes(target, stat.atimeUs, stat.mtimeUs);
-  }
+  const file = packing
+    ? `${from}.gz`
+    : from.replace(/\.t[ga]z$/, '.tar').replace(/(\.gz|\.Z|-gz)$/, '');
+  if (!toOutput && (yield* isBlocked(work, from, file))) return;
+  const target = flags.has('t') ? undefined : toOutput ? '-' : file;
+  const error = yield* convert(tool, input, target, packing, stat);
+  if (error) return yield* complainOfDamage(work, from, error.message);
+  if (toOutput) return;
   if (flags.has('v'))
     yield* sys.write(
       2,
-      `${from}:\t${inverse ? '' : ' '}-- ${flags.has('k') ? 'created' : 'replaced with'} ${target}\n`,
+      `${from}:\t${packing ? ' ' : ''}-- ${flags.has('k') ? 'created' : 'replaced with'} ${file}\n`,
     );
   if (!flags.has('k')) yield* sys.unlink(from);
 }

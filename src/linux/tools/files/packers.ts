@@ -2,17 +2,20 @@
  * xz, bzip2 and their decompression aliases. Models XZ Utils 5.4, bzip2 1.0.8 and BusyBox
  * `archival/bbunzip.c`.
  *
- * Known differences: `xz --list` and custom filter chains are not simulated. Long output to stdout is a series of
+ * Known differences: `xz --list` and custom filter chains are not simulated. Long output is a series of
  * streams, which decompress as one.
  */
-import { bunzip2, bzip2, PackingError, unxz, xz } from '../../../lib/base';
+import { Bunzip2, bzip2, isBzip2, isXz, Unxz, xz, type Unpacker } from '../../../lib/base';
 import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { packStream } from './pack-stream';
+import { ByteInput, convert } from './byte-streams';
 import { statOrNone } from './paths';
-import type { Cost } from '../stream';
+import { openInput, type Cost } from '../stream';
 import { ToolExit, type Context, type Tool } from '../tool';
 
-const PACKING: Cost = { byte: 1 / 20, printed: 0.5 };
+export const PACKING: Cost = { byte: 1 / 20, printed: 0.5 };
+export const UNPACKING: Cost = { byte: 1 / 10 };
+/** Enough bytes to recognize a compressed file. */
+export const MAGIC_BYTES = 6;
 
 interface Packer {
   readonly name: string;
@@ -22,7 +25,8 @@ interface Packer {
    */
   readonly endings: Readonly<Record<string, string>>;
   pack(data: Uint8Array, level: number): Uint8Array;
-  unpack(data: Uint8Array): Uint8Array;
+  is(head: Uint8Array): boolean;
+  unpacker(): Unpacker;
   /** The compression tool's error messages, some with their exit codes. */
   readonly words: {
     absent(path: string, reason: string): string;
@@ -44,7 +48,8 @@ const BZIP2: Packer = {
   ending: '.bz2',
   endings: { '.bz2': '', '.bz': '', '.tbz2': '.tar', '.tbz': '.tar' },
   pack: bzip2,
-  unpack: bunzip2,
+  is: isBzip2,
+  unpacker: () => new Bunzip2(),
   words: {
     absent: (path, reason) => `Can't open input file ${path}: ${reason}.`,
     folder: (path) => [`Input file ${path} is a directory.`, 1],
@@ -64,7 +69,8 @@ const XZ: Packer = {
   ending: '.xz',
   endings: { '.xz': '', '.txz': '.tar' },
   pack: (data) => xz(data),
-  unpack: unxz,
+  is: isXz,
+  unpacker: () => new Unxz(),
   words: {
     absent: (path, reason) => `${path}: ${reason}`,
     folder: (path) => [`${path}: Is a directory, skipping`, 2],
@@ -115,59 +121,46 @@ function* targetOf(work: Work, path: string): Sys<string | undefined | false> {
   return packer.guess === '' ? false : path + packer.guess;
 }
 
-function* converted(work: Work, path: string, data: Uint8Array): Sys<Uint8Array | undefined> {
-  const { packer, tool, flags } = work;
-  if (!work.unpacks) return packer.pack(data, work.level);
-  try {
-    return packer.unpack(data);
-  } catch (error) {
-    if (!(error instanceof PackingError)) throw error;
-    // With -c and -f, pass uncompressed input through like `cat`.
-    const isPlain = /magic|recognized/.test(error.message);
-    if (isPlain && flags.has('c') && flags.has('f')) return data;
-    const name = path === '-' ? '(stdin)' : path;
-    const text = tool.busybox
-      ? isPlain
-        ? 'invalid magic'
-        : 'corrupted data'
-      : packer.words.broken(name, error.message);
-    yield* complain(work, text, packer === BZIP2 && !tool.busybox ? 2 : 1);
-    return undefined;
-  }
+function* complainOfDamage(work: Work, path: string, reason: string): Sys<void> {
+  const { packer, tool } = work;
+  const busybox = /magic|recognized/.test(reason) ? 'invalid magic' : 'corrupted data';
+  const text = tool.busybox
+    ? busybox
+    : packer.words.broken(path === '-' ? '(stdin)' : path, reason);
+  yield* complain(work, text, packer === BZIP2 && !tool.busybox ? 2 : 1);
 }
 
 function* oneFile(work: Work, path: string): Sys<void> {
-  const { packer, flags, tool } = work;
+  const { packer, tool } = work;
   const stat = path === '-' ? undefined : yield* statOrNone(path);
   if (stat?.type === 'dir') return yield* complain(work, ...packer.words.folder(path));
-  const streams = !work.unpacks && (path === '-' || flags.has('c'));
-  const data = yield* streams
-    ? packStream(tool, path, PACKING, (block) => packer.pack(block, work.level))
-    : sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
-  if (data === undefined) return;
-  if (data instanceof SysError) {
-    const reason = errnoText(data.errno);
+  const fd = yield* openInput(path);
+  if (fd instanceof SysError) {
+    const reason = errnoText(fd.errno);
     const text = tool.busybox
       ? `can't open '${path}': ${reason}`
       : packer.words.absent(path, reason);
     return yield* complain(work, text, 1);
   }
-  const target = yield* targetOf(work, path);
-  if (target === false) return;
-  if (target !== undefined && !flags.has('f') && (yield* statOrNone(target)))
-    return yield* complain(work, packer.words.exists(target), 1);
-  const made = yield* converted(work, path, data);
-  if (made === undefined || flags.has('t')) return;
-  if (target === undefined) return yield* tool.print(made);
-  yield* replace(target, made, stat);
-  if (!flags.has('k')) yield* sys.unlink(path);
+  yield* convertFile(work, path, new ByteInput(tool, fd, PACKING), stat);
+  if (path !== '-') yield* sys.close(fd);
 }
 
-function* replace(target: string, data: Uint8Array, stat: FileStat | undefined): Sys<void> {
-  yield* sys.writeFile(target, data);
-  if (!stat) return;
-  yield* sys.chmod(target, stat.mode);
-  yield* sys.utimes(target, stat.atimeUs, stat.mtimeUs);
+function* convertFile(work: Work, path: string, input: ByteInput, stat?: FileStat): Sys<void> {
+  const { packer, flags, tool, level, unpacks } = work;
+  const file = yield* targetOf(work, path);
+  if (file === false) return;
+  if (file !== undefined && !flags.has('f') && (yield* statOrNone(file)))
+    return yield* complain(work, packer.words.exists(file), 1);
+  // With -c and -f, uncompressed input passes through.
+  const mayPass = flags.has('c') && flags.has('f');
+  if (unpacks && (!mayPass || packer.is(yield* input.peek(MAGIC_BYTES))))
+    input.unpackWith(packer.unpacker(), UNPACKING);
+  const packing = unpacks ? undefined : { pack: (block: Uint8Array) => packer.pack(block, level) };
+  const target = flags.has('t') ? undefined : (file ?? '-');
+  const error = yield* convert(tool, input, target, packing, stat);
+  if (error) yield* complainOfDamage(work, path, error.message);
+  else if (file !== undefined && !flags.has('k')) yield* sys.unlink(path);
 }
 
 const LONG = {

@@ -2,18 +2,31 @@
  * Compression in tar. GNU tar runs gzip, bzip2 or xz, which must be installed; BusyBox has them built in. GNU
  * tar detects a file's compression but needs an option for a pipe.
  */
-import { bunzip2, bzip2, isBzip2, isXz, PackingError, unxz, xz } from '../../../lib/base';
+import {
+  Bunzip2,
+  bzip2,
+  isBzip2,
+  isXz,
+  Unxz,
+  xz,
+  type PackingError,
+  type Unpacker,
+} from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
-import { compress, decompress } from './gzip';
+import type { ByteInput, Packing } from './byte-streams';
+import { DEFLATING, GzipPacking, GzipUnpacker, INFLATING, isGzip } from './gzip-format';
+import { MAGIC_BYTES, PACKING, UNPACKING } from './packers';
+import type { Cost } from '../stream';
 import { ToolExit, type Context, type Options } from '../tool';
 
 export interface TarPacker {
   readonly program: string;
   readonly letter: string;
   is(bytes: Uint8Array): boolean;
-  pack(bytes: Uint8Array): Uint8Array;
-  /** Decompresses data. If the data is invalid, returns undefined or throws PackingError. */
-  unpack(bytes: Uint8Array): Uint8Array | undefined;
+  packing(): Packing;
+  unpacker(): Unpacker;
+  readonly packingCost: Cost;
+  readonly unpackingCost: Cost;
   /** The compressor's error message and exit code for data in another format. */
   readonly complaint: string;
   readonly status: number;
@@ -23,9 +36,11 @@ const PACKERS: readonly TarPacker[] = [
   {
     program: 'gzip',
     letter: 'z',
-    is: (bytes) => bytes[0] === 0x1f && bytes[1] === 0x8b,
-    pack: (bytes) => compress(bytes, 6, undefined, 0, false),
-    unpack: decompress,
+    is: isGzip,
+    packing: () => new GzipPacking(6, undefined, 0, false),
+    unpacker: () => new GzipUnpacker(),
+    packingCost: DEFLATING,
+    unpackingCost: INFLATING,
     complaint: '\ngzip: stdin: not in gzip format',
     status: 1,
   },
@@ -33,8 +48,10 @@ const PACKERS: readonly TarPacker[] = [
     program: 'bzip2',
     letter: 'j',
     is: isBzip2,
-    pack: (bytes) => bzip2(bytes),
-    unpack: (bytes) => bunzip2(bytes),
+    packing: () => ({ pack: (block) => bzip2(block) }),
+    unpacker: () => new Bunzip2(),
+    packingCost: PACKING,
+    unpackingCost: UNPACKING,
     complaint: 'bzip2: (stdin) is not a bzip2 file.',
     status: 2,
   },
@@ -42,8 +59,10 @@ const PACKERS: readonly TarPacker[] = [
     program: 'xz',
     letter: 'J',
     is: isXz,
-    pack: xz,
-    unpack: (bytes) => unxz(bytes),
+    packing: () => ({ pack: xz }),
+    unpacker: () => new Unxz(),
+    packingCost: PACKING,
+    unpackingCost: UNPACKING,
     complaint: 'xz: (stdin): File format not recognized',
     status: 1,
   },
@@ -78,56 +97,45 @@ function* end(tool: Context, text: string): Sys<never> {
   throw new ToolExit(2);
 }
 
-export function* packedArchive(
-  tool: Context,
-  packer: TarPacker,
-  bytes: Uint8Array,
-): Sys<Uint8Array> {
-  if (!tool.busybox && !(yield* hasProgram(tool, packer.program))) {
-    yield* tool.say(`/bin/sh: 1: ${packer.program}: not found\n`);
-    return yield* end(tool, 'Child returned status 127');
-  }
-  return packer.pack(bytes);
+/** Exits unless the compressor is installed. */
+export function* requirePacker(tool: Context, packer: TarPacker): Sys<void> {
+  if (tool.busybox || (yield* hasProgram(tool, packer.program))) return;
+  yield* tool.say(`/bin/sh: 1: ${packer.program}: not found\n`);
+  yield* end(tool, 'Child returned status 127');
 }
 
-/** Reads and decompresses an archive from a file or, if `path` is `-`, from a pipe. */
-export function* unpackedArchive(
+/** Sets up the decompression of an archive, which is a pipe if `path` is `-`. Returns its compressor. */
+export function* startUnpacking(
   tool: Context,
   asked: TarPacker | undefined,
-  bytes: Uint8Array,
+  input: ByteInput,
   path: string,
-): Sys<Uint8Array> {
-  const found = PACKERS.find((packer) => packer.is(bytes));
-  if (tool.busybox) return (yield* unpacked(tool, found, bytes)) ?? bytes;
-  if (!asked && found && path === '-')
+): Sys<TarPacker | undefined> {
+  const head = yield* input.peek(MAGIC_BYTES);
+  const found = PACKERS.find((packer) => packer.is(head));
+  if (!tool.busybox && !asked && found && path === '-')
     return yield* end(tool, `Archive is compressed. Use -${found.letter} option`);
-  const packer = asked ?? found;
-  if (!packer) return bytes;
-  if (!(yield* hasProgram(tool, packer.program))) {
+  const packer = tool.busybox ? found : (asked ?? found);
+  if (!packer) return undefined;
+  if (!tool.busybox && !(yield* hasProgram(tool, packer.program))) {
     yield* tool.say(
       `tar (child): ${packer.program}: Cannot exec: No such file or directory\n` +
         'tar (child): Error is not recoverable: exiting now\n',
     );
     return yield* end(tool, 'Child returned status 2');
   }
-  const plain = yield* unpacked(tool, packer, bytes);
-  if (plain) return plain;
-  yield* tool.say(`${packer.complaint}\n`);
-  return yield* end(tool, `Child returned status ${packer.status}`);
-}
-
-function* unpacked(
-  tool: Context,
-  packer: TarPacker | undefined,
-  bytes: Uint8Array,
-): Sys<Uint8Array | undefined> {
-  if (!packer?.is(bytes)) return undefined;
-  try {
-    return packer.unpack(bytes);
-  } catch (error) {
-    if (!(error instanceof PackingError)) throw error;
-    if (tool.busybox) return yield* tool.fail('corrupted data');
-    yield* tool.say(`${packer.program}: (stdin): ${error.message}\n`);
+  if (packer !== found) {
+    yield* tool.say(`${packer.complaint}\n`);
     return yield* end(tool, `Child returned status ${packer.status}`);
   }
+  input.unpackWith(packer.unpacker(), packer.unpackingCost);
+  return packer;
+}
+
+export function* failUnpacking(tool: Context, packer: TarPacker, error: PackingError): Sys<never> {
+  if (tool.busybox) return yield* tool.fail('corrupted data');
+  const speaker = packer.program === 'gzip' ? '\ngzip: stdin' : `${packer.program}: (stdin)`;
+  yield* tool.flush();
+  yield* tool.say(`${speaker}: ${error.message}\n`);
+  return yield* end(tool, `Child returned status ${packer.status}`);
 }

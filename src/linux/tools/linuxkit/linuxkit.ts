@@ -8,7 +8,7 @@ import { baseOf, joinPath, writeTar, type TarEntry } from '../../../lib/go-compa
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import { cpioArchive } from '../files/cpio';
-import { compress } from '../files/gzip';
+import { compress } from '../files/gzip-format';
 import type { Context, Tool } from '../tool';
 import { readOrFail, SystemBuild } from './build';
 import {

@@ -1,7 +1,8 @@
 /** logger, with nothing listening on /dev/log. Models util-linux `misc-utils/logger.c` and BusyBox. */
 import { sys, type Sys } from '../../kernel';
 import { readNames } from '../files/owners';
-import { linesOf, type Context, type Tool } from '../tool';
+import { eachLine } from '../text/lines';
+import type { Context, Tool } from '../tool';
 
 const FACILITIES =
   /^(auth|authpriv|cron|daemon|ftp|kern|lpr|mail|news|security|syslog|user|uucp|local[0-7])$/;
@@ -30,9 +31,10 @@ function* runLogger(tool: Context): Sys<number> {
   }
   const { uid } = yield* sys.getuid();
   const tag = values.get('t') ?? (yield* readNames()).users.get(uid) ?? String(uid);
-  const lines =
-    operands.length > 0 ? [operands.join(' ')] : linesOf((yield* tool.inputText('-')) ?? '');
-  for (const line of flags.has('s') ? lines : []) yield* tool.say(`${tag}: ${line}\n`);
+  const log = function* (line: string): Sys<void> {
+    if (flags.has('s')) yield* tool.say(`${tag}: ${line}\n`);
+  };
+  yield* operands.length > 0 ? log(operands.join(' ')) : eachLine(tool, [], {}, log);
   return 0;
 }
 

@@ -4,8 +4,12 @@ import { statusOf } from '../../shell';
 import { cannotRun, findProgram } from './running';
 import type { Context } from '../tool';
 
-/** Starts a program for find or xargs and waits for it. */
-export function* runCommand(tool: Context, argv: readonly string[], stdin = 0): Sys<number> {
+/** Starts a program for find or xargs. Returns its exit status if it can't be started. */
+export function* startCommand(
+  tool: Context,
+  argv: readonly string[],
+  stdin = 0,
+): Sys<{ readonly pid: number } | number> {
   yield* tool.flush();
   const path = yield* findProgram(tool.env, argv[0]!);
   if (path === undefined) {
@@ -23,6 +27,10 @@ export function* runCommand(tool: Context, argv: readonly string[], stdin = 0): 
     [1, 1],
     [2, 2],
   ];
-  const pid = yield* sys.spawn({ path, argv, env: tool.env, fds });
-  return statusOf(yield* sys.waitpid(pid));
+  return { pid: yield* sys.spawn({ path, argv, env: tool.env, fds }) };
+}
+
+export function* runCommand(tool: Context, argv: readonly string[]): Sys<number> {
+  const started = yield* startCommand(tool, argv);
+  return typeof started === 'number' ? started : statusOf(yield* sys.waitpid(started.pid));
 }

@@ -1,8 +1,7 @@
 /** sum and crc32: short checksums; base32. Models coreutils and BusyBox. */
 import { crc32 } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
-import { toByteText } from './byte-text';
-import { wholeNumber } from '../numbers';
+import { errnoText, SysError, type Sys } from '../../kernel';
+import { BASE32, runEncoding } from './base-encodings';
 import { foldFile } from '../stream';
 import { type Context, type Tool } from '../tool';
 
@@ -65,47 +64,6 @@ function* runCrc32(tool: Context): Sys<number> {
   return tool.status;
 }
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
-
-function encode32(bytes: Uint8Array): string {
-  const bits = Array.from(bytes, (byte) => byte.toString(2).padStart(8, '0')).join('');
-  const text = (bits.match(/.{1,5}/g) ?? [])
-    .map((five) => ALPHABET[parseInt(five.padEnd(5, '0'), 2)])
-    .join('');
-  return text.padEnd(Math.ceil(text.length / 8) * 8, '=');
-}
-
-function* runBase32(tool: Context): Sys<number> {
-  const { flags, values, operands } = yield* tool.options({
-    short: tool.busybox ? 'dw:' : 'diw:',
-    long: { decode: 'd', wrap: '=w', 'ignore-garbage': 'i' },
-  });
-  const [path = '-'] = operands;
-  const bytes = yield* checked(
-    tool,
-    path,
-    sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path)),
-  );
-  if (!bytes) return 1;
-  if (!flags.has('d')) {
-    const wrap = yield* wholeNumber(tool, values.get('w') ?? '76', 'wrap size');
-    const text = encode32(bytes);
-    if (wrap === 0) yield* tool.print(text);
-    else
-      for (let i = 0; i < text.length; i += wrap) yield* tool.print(`${text.slice(i, i + wrap)}\n`);
-    return 0;
-  }
-  let text = toByteText(bytes).replace(/\n/g, '');
-  if (flags.has('i') || tool.busybox) text = text.replace(/[^A-Z2-7=]/g, '');
-  const good = /^[A-Z2-7]*/.exec(text)![0];
-  const bits = Array.from(good, (ch) => ALPHABET.indexOf(ch).toString(2).padStart(5, '0')).join('');
-  const isWhole = text.length % 8 === 0 && /^[A-Z2-7]*=*$/.test(text);
-  // Only complete groups of eight characters are decoded.
-  const whole = isWhole ? bits : bits.slice(0, Math.floor(good.length / 8) * 40);
-  yield* tool.print(Uint8Array.from(whole.match(/.{8}/g) ?? [], (eight) => parseInt(eight, 2)));
-  return isWhole ? 0 : yield* tool.fail(tool.busybox ? 'truncated input' : 'invalid input');
-}
-
 export const CHECKSUM_TOOLS: readonly Tool[] = [
   {
     name: 'sum',
@@ -125,6 +83,6 @@ export const CHECKSUM_TOOLS: readonly Tool[] = [
     authors: 'Simon Josefsson',
     usage: 'base32 [-d] [-w COL] [FILE]',
     gnuUsage: 'Usage: base32 [OPTION]... [FILE]',
-    run: runBase32,
+    run: runEncoding(BASE32),
   },
 ];

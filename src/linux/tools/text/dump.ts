@@ -1,9 +1,11 @@
 /** od, hexdump, xxd. Models coreutils `od.c`, util-linux `hexdump.c`, vim's `xxd.c` and BusyBox's. */
 import { sys, SysError, type Sys } from '../../kernel';
 import { NO_BYTES, concatBytes, toRadix } from '../../../lib/base';
+import { toByteText } from './byte-text';
 import { FormatFault, HexdumpFormat } from './hexdump-format';
+import { eachRun } from './lines';
 import { wholeNumber } from '../numbers';
-import { streamFile, type Cost } from '../stream';
+import { DECODING, streamFile, type Cost } from '../stream';
 import { type Context, type Options, type Tool } from '../tool';
 import { append, largest, checkedLength } from '../../shell';
 
@@ -344,16 +346,19 @@ function* runXxd(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({ short: 'pl:s:c:g:rui' });
   const [path = '-'] = operands;
   if (flags.has('r')) {
-    const data = yield* sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
-    if (data instanceof SysError) return (yield* dumpFailed(tool, path, data)) ? 2 : 0;
-    const text = Array.from(data, (b) => String.fromCharCode(b)).join('');
-    const digits = text
-      .split('\n')
-      .map((l) => (flags.has('p') ? l : l.replace(/^[0-9a-fA-F]+:/, '').split('  ')[0]!))
-      .join('')
-      .replace(/[^0-9a-fA-F]/g, '');
-    yield* tool.print(Uint8Array.from(digits.match(/../g) ?? [], (d) => parseInt(d, 16)));
-    return 0;
+    const state = { digit: '' };
+    const error = yield* eachRun(tool, path, { states: [state], cost: DECODING }, (run) => {
+      const digits = (
+        state.digit +
+        toByteText(run)
+          .split('\n')
+          .map((l) => (flags.has('p') ? l : l.replace(/^[0-9a-fA-F]+:/, '').split('  ')[0]!))
+          .join('')
+      ).replace(/[^0-9a-fA-F]/g, '');
+      state.digit = digits.slice(digits.length - (digits.length % 2));
+      return tool.print(Uint8Array.from(digits.match(/../g) ?? [], (d) => parseInt(d, 16)));
+    });
+    return error && (yield* dumpFailed(tool, path, error)) ? 2 : 0;
   }
   const range = { skip: count(values.get('s') ?? '0'), length: values.get('l'), squeezes: false };
   if (flags.has('i')) return yield* showInclude(tool, path, range);

@@ -1,8 +1,9 @@
 /** expr, factor. Models coreutils `expr.c`, `factor.c` and BusyBox's. */
-import { decodeUtf8, Nesting } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
+import { Nesting } from '../../../lib/base';
+import type { Sys } from '../../kernel';
 import { compileRegex, MemoryExhausted, RegexFault } from '../../shell';
-import { linesOf, ToolExit, type Context, type Tool } from '../tool';
+import { eachLine } from './lines';
+import type { Context, Tool } from '../tool';
 
 type Value = string | bigint;
 
@@ -195,27 +196,20 @@ function factors(value: bigint): bigint[] {
 }
 
 function* runFactor(tool: Context): Sys<number> {
-  const words =
-    tool.args.length > 0
-      ? tool.args
-      : linesOf(decodeUtf8(yield* sys.readAll(0))).flatMap((l) =>
-          l.split(/\s+/).filter((w) => w !== ''),
-        );
-  for (const word of words) {
+  const factor = function* (word: string): Sys<void> {
     if (!/^\s*\+?\d+$/.test(word)) {
       if (tool.busybox) yield* tool.usage();
-      yield* tool.warn(`'${word}' is not a valid positive integer`);
-      continue;
+      return yield* tool.warn(`'${word}' is not a valid positive integer`);
     }
     const value = BigInt(word.trim().replace('+', ''));
-    yield* tool.print(
-      `${value}:${factors(value)
-        .map((f) => ` ${f}`)
-        .join('')}\n`,
-    );
-  }
-  if (tool.status !== 0) throw new ToolExit(tool.status);
-  return 0;
+    yield* tool.print(`${[`${value}:`, ...factors(value)].join(' ')}\n`);
+  };
+  for (const word of tool.args) yield* factor(word);
+  if (tool.args.length === 0)
+    yield* eachLine(tool, [], {}, function* (line) {
+      for (const word of line.match(/\S+/g) ?? []) yield* factor(word);
+    });
+  return tool.status;
 }
 
 export const EXPR_TOOLS: readonly Tool[] = [

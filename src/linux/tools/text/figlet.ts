@@ -2,9 +2,11 @@
  * figlet: text as large ASCII art. Models figlet 2.2.5 with its `standard` font, whose glyphs are smushed
  * together.
  */
-import { decodeUtf8, english } from '../../../lib/base';
+import { english } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
+import { textOf } from '../../shell';
 import { STANDARD } from './figlet-font';
+import { eachLine } from './lines';
 import type { Context, Tool } from '../tool';
 
 const HARD_BLANK = '$';
@@ -124,9 +126,12 @@ function* runFiglet(tool: Context): Sys<number> {
     width: Number(values.get('w') ?? columns),
     side: flags.has('c') ? 'centre' : flags.has('r') ? 'right' : 'left',
   };
-  const text =
-    operands.length > 0 ? operands.join(' ') : decodeUtf8(yield* sys.readAll(0)).replace(/\n$/, '');
-  for (const line of text.split('\n')) yield* showWrapped(tool, line.replaceAll('\t', ' '), layout);
+  const show = function* (text: string): Sys<void> {
+    for (const line of text.replaceAll('\t', ' ').split('\n'))
+      yield* showWrapped(tool, line, layout);
+  };
+  if (operands.length > 0) yield* show(operands.join(' '));
+  else yield* eachLine(tool, [], {}, (line) => show(textOf(line)));
   return 0;
 }
 

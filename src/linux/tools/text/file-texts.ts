@@ -5,6 +5,7 @@
 import { NO_BYTES, toRadix, wordTable } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { fromByteText, toByteText } from './byte-text';
+import { eachRun } from './lines';
 import { streamFile } from '../stream';
 import { type Context, type Tool } from '../tool';
 
@@ -49,8 +50,8 @@ function* runLineEnds(tool: Context): Sys<number> {
     return fromByteText(toDos ? text.replace(/\n/g, '\r\n') : text);
   };
   if (operands.length === 0) {
-    yield* tool.print(turn(yield* sys.readAll(0)));
-    return 0;
+    yield* tool.inputFailed('-', yield* eachRun(tool, '-', {}, (run) => tool.print(turn(run))));
+    return tool.status;
   }
   for (const path of operands) {
     const bytes = yield* sys.attempt(sys.readFile(path));

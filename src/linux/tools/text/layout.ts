@@ -1,6 +1,7 @@
 /** fold, expand, unexpand, column, shuf: tools that rearrange lines. Models coreutils, util-linux. */
 import { NO_BYTES, concatBytes } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
+import { rewriteLines } from './lines';
 import { wholeNumber } from '../numbers';
 import { BY_LINES, streamFile } from '../stream';
 import { linesOf, type Context, type Tool } from '../tool';
@@ -93,8 +94,7 @@ function* runExpand(tool: Context): Sys<number> {
     long: { initial: 'i', tabs: '=t' },
   });
   const stop = yield* tabStop(tool, values.get('t'));
-  const text = yield* textOf(tool, operands);
-  yield* tool.print(
+  yield* rewriteLines(tool, operands, (text) =>
     text
       .split('\n')
       .map((l) => expandLine(l, stop, flags.has('i')))
@@ -124,8 +124,7 @@ function* runUnexpand(tool: Context): Sys<number> {
   });
   const stop = yield* tabStop(tool, values.get('t'));
   const all = (flags.has('a') || flags.has('t')) && !flags.has('f');
-  const text = yield* textOf(tool, operands);
-  yield* tool.print(
+  yield* rewriteLines(tool, operands, (text) =>
     text
       .split('\n')
       .map((l) => unexpandLine(l, stop, all))

@@ -1,8 +1,16 @@
 /** Streaming line input, so that a tool produces output even when the program feeding it never ends. */
 import { NO_BYTES, concatBytes } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
+import { sys, SysError, type Sys } from '../../kernel';
 import { readBytes } from '../../shell';
-import { BY_LINES, SHORT_BYTES, spendOnDecoding, streamFile } from '../stream';
+import {
+  BY_LINES,
+  openInput,
+  repeat,
+  SHORT_BYTES,
+  spendOnDecoding,
+  streamFile,
+  type Cost,
+} from '../stream';
 import type { Context } from '../tool';
 
 export interface Line {
@@ -20,20 +28,24 @@ interface Rest {
   length: number;
 }
 
-/** Returns the lines that a chunk completes. An empty chunk ends the input, and completes an unterminated line. */
-function* splitLines(tool: Context, rest: Rest, bytes: Uint8Array, end: string): Sys<string[]> {
+/** Returns the whole lines that a chunk completes. An empty chunk ends the input, and completes any line. */
+function* wholeLines(tool: Context, rest: Rest, bytes: Uint8Array, end: string): Sys<Uint8Array> {
   const cut = bytes.lastIndexOf(end.charCodeAt(0)) + 1;
-  let lines: string[] = [];
+  let whole = NO_BYTES;
   if (cut > 0 || bytes.length === 0) {
-    const whole = concatBytes([...rest.parts, bytes.subarray(0, cut)]);
+    whole = concatBytes([...rest.parts, bytes.subarray(0, cut)]);
     Object.assign(rest, { parts: [], length: 0 });
-    if (whole.length === 0) return [];
-    lines = tool.units(readBytes(cut > 0 ? whole.subarray(0, -1) : whole)).split(end);
   }
   rest.parts.push(bytes.slice(cut));
   rest.length += bytes.length - cut;
   if (rest.length > LINE_MAX) yield* tool.fail('memory exhausted');
-  return lines;
+  return whole;
+}
+
+function splitLines(tool: Context, whole: Uint8Array, end: string): string[] {
+  if (whole.length === 0) return [];
+  const isEnded = whole.at(-1) === end.charCodeAt(0);
+  return tool.units(readBytes(isEnded ? whole.subarray(0, -1) : whole)).split(end);
 }
 
 export class LineReader {
@@ -60,7 +72,12 @@ export class LineReader {
     return { text: state.lines[state.at++]!, ended: !state.isDone };
   }
 
-  /** True at the end of the input. This is the only method that reads ahead. */
+  /** The next line, which isn't consumed. */
+  *peek(): Sys<string | undefined> {
+    return (yield* this.isOver()) ? undefined : this.state.lines[this.state.at];
+  }
+
+  /** True at the end of the input. Unlike `next`, this reads ahead. */
   *isOver(): Sys<boolean> {
     const { state, tool } = this;
     while (state.at >= state.lines.length) {
@@ -69,11 +86,86 @@ export class LineReader {
       const bytes = yield* sys.read(this.fd);
       state.isDone = bytes.length === 0;
       state.totalBytes += bytes.length;
-      state.lines = Object.freeze(yield* splitLines(tool, state.rest, bytes, this.end));
+      const whole = yield* wholeLines(tool, state.rest, bytes, this.end);
+      state.lines = Object.freeze(splitLines(tool, whole, this.end));
       state.at = 0;
       if (bytes.length >= SHORT_BYTES) yield* spendOnDecoding(bytes);
     }
     return false;
+  }
+}
+
+/** Opens a reader for each path, all of `-` sharing one. Returns undefined after printing an error. */
+export function* openReaders(
+  tool: Context,
+  paths: readonly string[],
+): Sys<LineReader[] | undefined> {
+  const isSeen = yield* sys.isatty(1);
+  const stdin = new LineReader(tool, 0, isSeen);
+  const readers: LineReader[] = [];
+  for (const path of paths) {
+    const fd = yield* openInput(path);
+    if (fd instanceof SysError) return void (yield* tool.inputFailed(path, fd));
+    readers.push(path === '-' ? stdin : new LineReader(tool, fd, isSeen));
+  }
+  return readers;
+}
+
+/** Calls `step`, which reads from `readers` and changes only `state`, until it returns false. */
+export function repeatOver(
+  tool: Context,
+  readers: readonly LineReader[],
+  state: object,
+  step: () => Sys<boolean>,
+): Sys<void> {
+  const own = [...new Set(readers)].map((reader) => reader.state);
+  const progress = () => own.reduce((sum, { totalBytes }) => sum + totalBytes, 0);
+  return repeat(tool, { states: [state, ...own], cost: BY_LINES, progress }, step);
+}
+
+export interface LineHandling {
+  /** Objects with everything that `handle` changes. */
+  readonly states?: readonly object[];
+  readonly end?: string;
+  readonly cost?: Cost;
+  /** Set if the real tool's memory grows with a line, and gives what it holds besides. */
+  readonly heldBytes?: () => number;
+}
+
+/**
+ * Passes a file to `handle` in runs of whole lines with their terminators, until that returns false. Returns the
+ * error if the file can't be read.
+ */
+export function* eachRun(
+  tool: Context,
+  path: string,
+  { states = [], end = '\n', cost = BY_LINES, heldBytes }: LineHandling,
+  handle: (lines: Uint8Array) => Sys<boolean | void>,
+): Sys<SysError | undefined> {
+  const isSeen = yield* sys.isatty(1);
+  const rest: Rest = { parts: [], length: 0 };
+  let goesOn = true;
+  const take = function* (bytes: Uint8Array): Sys<boolean> {
+    const whole = yield* wholeLines(tool, rest, bytes, end);
+    if (whole.length > 0) goesOn = (yield* handle(whole)) !== false;
+    if (isSeen) yield* tool.flush();
+    return goesOn;
+  };
+  const held = heldBytes && { heldBytes: () => heldBytes() + rest.length };
+  const error = yield* streamFile(tool, path, { states: [rest, ...states], cost, take, ...held });
+  if (!error && goesOn) yield* take(NO_BYTES);
+  return error;
+}
+
+/** Prints what `change` makes of the lines of each file. It gets several at a time, with their terminators. */
+export function* rewriteLines(
+  tool: Context,
+  paths: readonly string[],
+  change: (lines: string) => string,
+): Sys<void> {
+  for (const path of paths.length > 0 ? paths : ['-']) {
+    const error = yield* eachRun(tool, path, {}, (run) => tool.print(change(readBytes(run))));
+    yield* tool.inputFailed(path, error);
   }
 }
 
@@ -88,17 +180,11 @@ export function* eachLine(
   /** The verb in the error message for an unreadable file. If empty, only the filename is shown. */
   verb = tool.busybox ? 'open' : '',
 ): Sys<void> {
-  const isSeen = yield* sys.isatty(1);
   for (const path of paths.length > 0 ? paths : ['-']) {
-    const rest: Rest = { parts: [], length: 0 };
-    const take = function* (bytes: Uint8Array): Sys<void> {
-      for (const line of yield* splitLines(tool, rest, bytes, end)) yield* handle(line);
-      if (isSeen) yield* tool.flush();
-    };
-    const failed = yield* streamFile(tool, path, { states: [rest, state], cost: BY_LINES, take });
-    if (failed) {
-      const named = verb.startsWith('cannot') ? `${verb} ${path}` : path;
-      yield* tool.warnFile(named, failed, verb);
-    } else yield* take(NO_BYTES);
+    const failed = yield* eachRun(tool, path, { states: [state], end }, function* (run) {
+      for (const line of splitLines(tool, run, end)) yield* handle(line);
+    });
+    const named = verb.startsWith('cannot') ? `${verb} ${path}` : path;
+    if (failed) yield* tool.warnFile(named, failed, verb);
   }
 }

@@ -1,8 +1,12 @@
 /** comm, join, split: tools that combine sorted files or split a file. Models coreutils. */
 import { power } from '../../../lib/base';
-import { sys, type Sys } from '../../kernel';
+import { sys, SysError, type Sys } from '../../kernel';
+import { checkedElementCount } from '../../shell';
+import { ByteInput, ByteOutput, openOutput } from '../files/byte-streams';
+import { openReaders, repeatOver, type LineReader } from './lines';
 import { wholeNumber } from '../numbers';
-import { linesOf, type Context, type Tool } from '../tool';
+import { openInput, repeat, SCANNING } from '../stream';
+import type { Context, Tool } from '../tool';
 
 function* runComm(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({
@@ -15,43 +19,34 @@ function* runComm(tool: Context): Sys<number> {
       operands.length === 0 ? 'missing operand' : `missing operand after '${operands[0]!}'`,
     );
   }
-  const left = yield* tool.inputText(operands[0]!);
-  const right = left === undefined ? undefined : yield* tool.inputText(operands[1]!);
-  if (left === undefined || right === undefined) return 1;
-  const a = linesOf(left);
-  const b = linesOf(right);
+  const readers = yield* openReaders(tool, operands.slice(0, 2));
+  if (!readers) return 1;
   const tabs = (column: number) =>
     ['1', '2']
       .slice(0, column - 1)
       .map((f) => (flags.has(f) ? '' : '\t'))
       .join('');
-  const sides = [unsorted(a), unsorted(b)];
-  const told = new Set<number>();
-  let i = 0;
-  let j = 0;
-  while (i < a.length || j < b.length) {
-    if (!tool.busybox && !flags.has('nocheck')) {
-      for (const [n, at] of [i, j].entries()) {
-        if (sides[n] !== at || told.has(n)) continue;
-        told.add(n);
+  const checksOrder = !tool.busybox && !flags.has('nocheck');
+  const state = { previous: ['', ''], told: new Set<number>() };
+  yield* repeatOver(tool, readers, state, function* () {
+    const lines = [yield* readers[0]!.peek(), yield* readers[1]!.peek()];
+    const [x, y] = lines;
+    if (x === undefined && y === undefined) return false;
+    const column = y === undefined || (x !== undefined && x < y) ? 1 : x === y ? 3 : 2;
+    for (const [n, line] of lines.entries()) {
+      if (line === undefined) continue;
+      if (checksOrder && line < state.previous[n]! && !state.told.has(n)) {
+        state.told.add(n);
         yield* tool.warn(`file ${n + 1} is not in sorted order`);
       }
+      state.previous[n] = line;
+      if (column === 3 || column === n + 1) yield* readers[n]!.next();
     }
-    const x = a[i];
-    const y = b[j];
-    const column = y === undefined || (x !== undefined && x < y) ? 1 : x === y ? 3 : 2;
-    if (column !== 2) i++;
-    if (column !== 1) j++;
     if (!flags.has(String(column))) yield* tool.print(`${tabs(column)}${column === 2 ? y! : x!}\n`);
-  }
+    return true;
+  });
   if (tool.status !== 0 && !tool.busybox) yield* tool.warn('input is not in sorted order');
   return tool.status;
-}
-
-/** Index of the first line that is out of order. */
-function unsorted(lines: readonly string[]): number | undefined {
-  const at = lines.findIndex((line, i) => i > 0 && line < lines[i - 1]!);
-  return at < 0 ? undefined : at;
 }
 
 interface Joined {
@@ -62,38 +57,45 @@ interface Joined {
 interface Pairing {
   readonly only: ReadonlySet<string>;
   readonly also: ReadonlySet<string>;
+  readonly parse: (line: string, side: number) => Joined;
   readonly line: (x: Joined | undefined, y: Joined | undefined) => string;
 }
 
 function* pairUp(
   tool: Context,
-  a: readonly Joined[],
-  b: readonly Joined[],
-  { only, also, line }: Pairing,
+  readers: readonly LineReader[],
+  { only, also, parse, line }: Pairing,
 ): Sys<void> {
-  let i = 0;
-  let j = 0;
-  while (i < a.length || j < b.length) {
-    const x = a[i];
-    const y = b[j];
-    if (y === undefined || (x !== undefined && x.key < y.key)) {
-      if (also.has('1')) yield* tool.print(`${line(x, undefined)}\n`);
-      i++;
-    } else if (x === undefined || y.key < x.key) {
-      if (also.has('2')) yield* tool.print(`${line(undefined, y)}\n`);
-      j++;
-    } else {
-      let endI = i;
-      let endJ = j;
-      while (a[endI]?.key === x.key) endI++;
-      while (b[endJ]?.key === x.key) endJ++;
-      if (only.size === 0)
-        for (const p of a.slice(i, endI))
-          for (const q of b.slice(j, endJ)) yield* tool.print(`${line(p, q)}\n`);
-      i = endI;
-      j = endJ;
+  const peek = function* (side: number): Sys<Joined | undefined> {
+    const text = yield* readers[side]!.peek();
+    return text === undefined ? undefined : parse(text, side);
+  };
+  /** Consumes the lines that have a key. */
+  const group = function* (side: number, key: string): Sys<Joined[]> {
+    const rows: Joined[] = [];
+    for (let row = yield* peek(side); row?.key === key; row = yield* peek(side)) {
+      checkedElementCount(rows.push(row));
+      yield* readers[side]!.next();
     }
-  }
+    return rows;
+  };
+  yield* repeatOver(tool, readers, {}, function* () {
+    const x = yield* peek(0);
+    const y = yield* peek(1);
+    if (x && (!y || x.key < y.key)) {
+      if (also.has('1')) yield* tool.print(`${line(x, undefined)}\n`);
+      yield* readers[0]!.next();
+    } else if (y && (!x || y.key < x.key)) {
+      if (also.has('2')) yield* tool.print(`${line(undefined, y)}\n`);
+      yield* readers[1]!.next();
+    } else if (x) {
+      const left = yield* group(0, x.key);
+      const right = yield* group(1, x.key);
+      if (only.size === 0)
+        for (const p of left) for (const q of right) yield* tool.print(`${line(p, q)}\n`);
+    }
+    return x !== undefined || y !== undefined;
+  });
 }
 
 function* runJoin(tool: Context): Sys<number> {
@@ -110,19 +112,14 @@ function* runJoin(tool: Context): Sys<number> {
     values.get('1') ?? values.get('j') ?? '1',
     values.get('2') ?? values.get('j') ?? '1',
   ].map(Number);
-  const sides: Joined[][] = [];
-  for (const [n, path] of operands.slice(0, 2).entries()) {
-    const text = yield* tool.inputText(path);
-    if (text === undefined) return 1;
-    sides.push(
-      linesOf(text).map((line) => {
-        const fields =
-          separator === undefined ? line.trim().split(/[ \t]+/) : line.split(separator);
-        const key = fields[keyOf[n]! - 1] ?? '';
-        return { key: flags.has('i') ? key.toLowerCase() : key, fields };
-      }),
-    );
-  }
+  const readers = yield* openReaders(tool, operands.slice(0, 2));
+  if (!readers) return 1;
+  const parse = (text: string, side: number) => {
+    const fields =
+      separator === undefined ? text.trim().split(/[ \t]+/) : text.split(tool.units(separator));
+    const key = fields[keyOf[side]! - 1] ?? '';
+    return { key: flags.has('i') ? key.toLowerCase() : key, fields };
+  };
   const gap = separator ?? ' ';
   const rest = (row: Joined, n: number) => row.fields.filter((_, i) => i !== keyOf[n]! - 1);
   const only = new Set(all.filter(([k]) => k === 'v').map(([, v]) => v!));
@@ -146,8 +143,7 @@ function* runJoin(tool: Context): Sys<number> {
       })
       .join(gap);
   };
-  const [a, b] = sides as [Joined[], Joined[]];
-  yield* pairUp(tool, a, b, { only, also, line });
+  yield* pairUp(tool, readers, { only, also, parse, line });
   return tool.status;
 }
 
@@ -171,6 +167,21 @@ function sizeOf(text: string): number | undefined {
   );
 }
 
+/** `split -n` learns the size of a pipe's data only if that fits in its buffer. */
+const BUFFER_BYTES = 2 ** 17;
+
+function copyLines(tool: Context, input: ByteInput, output: ByteOutput, count: number): Sys<void> {
+  const state = { left: count };
+  const states = [state, input.state, output.state];
+  return repeat(tool, { states, cost: SCANNING, progress: () => input.state.offset }, function* () {
+    const ready = yield* input.peek(1);
+    let end = 0;
+    while (end < ready.length && state.left > 0) if (ready[end++] === 10) state.left--;
+    yield* output.write(yield* input.take(end));
+    return end > 0 && state.left > 0;
+  });
+}
+
 function* runSplit(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({
     short: tool.busybox ? 'l:b:a:' : 'l:b:a:dn:',
@@ -182,8 +193,10 @@ function* runSplit(tool: Context): Sys<number> {
       number: '=n',
     },
   });
-  const bytes = yield* tool.input(operands[0] ?? '-');
-  if (!bytes) return 1;
+  const [path = '-'] = operands;
+  const fd = yield* openInput(path);
+  if (fd instanceof SysError) return (yield* tool.inputFailed(path, fd)) ? 1 : 0;
+  const input = new ByteInput(tool, fd);
   const prefix = operands[1] ?? 'x';
   const number = (name: string, what: string, least: number) =>
     wholeNumber(tool, values.get(name)!, what, least);
@@ -191,28 +204,35 @@ function* runSplit(tool: Context): Sys<number> {
   if (length > NAME_MAX) return yield* tool.fail(`${prefix}: File name too long`);
   const names = power(flags.has('d') ? 10 : 26, length);
   let limit = 0;
-  if (values.has('n'))
-    limit = Math.ceil(bytes.length / (yield* number('n', 'number of chunks', 1)));
+  if (values.has('n')) {
+    const chunks = yield* number('n', 'number of chunks', 1);
+    const { length: buffered } = yield* input.peek(BUFFER_BYTES);
+    const size = buffered < BUFFER_BYTES ? buffered : (yield* sys.fstat(fd)).size;
+    if (size < buffered) return yield* tool.fail(`${path}: cannot determine file size`);
+    limit = Math.ceil(size / chunks);
+  }
   if (values.has('b')) {
     const given = values.get('b')!;
     limit = sizeOf(given) ?? (yield* wholeNumber(tool, given, 'number of bytes', 1));
     if (limit === 0) yield* wholeNumber(tool, '0', 'number of bytes', 1);
   }
   const lines = values.has('l') ? yield* number('l', 'number of lines', 1) : 1000;
-  let index = 0;
-  for (let at = 0; at < bytes.length; index++) {
-    if (index >= names && values.has('a'))
-      return yield* tool.fail(
-        tool.busybox ? 'suffixes exhausted' : 'output file suffixes exhausted',
-      );
-    let end = at + limit;
-    if (limit === 0) {
-      let left = lines;
-      for (end = at; end < bytes.length && left > 0; end++) if (bytes[end] === 10) left--;
-    }
-    yield* sys.writeFile(`${prefix}${suffix(index, length, flags.has('d'))}`, bytes.slice(at, end));
-    at = end;
-  }
+  const state = { index: 0 };
+  const how = {
+    states: [state, input.state],
+    cost: { byte: 0 },
+    progress: () => input.state.offset,
+  };
+  yield* repeat(tool, how, function* () {
+    if ((yield* input.peek(1)).length === 0) return false;
+    if (state.index >= names && values.has('a'))
+      yield* tool.fail(tool.busybox ? 'suffixes exhausted' : 'output file suffixes exhausted');
+    const name = `${prefix}${suffix(state.index++, length, flags.has('d'))}`;
+    const output = new ByteOutput(tool, yield* openOutput(name));
+    yield* limit > 0 ? input.copy(limit, output) : copyLines(tool, input, output, lines);
+    yield* output.end();
+    return true;
+  });
   return tool.status;
 }
 

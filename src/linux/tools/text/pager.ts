@@ -1,7 +1,8 @@
 /** less and more. Models the screen output of less 590 and BusyBox `less.c` for their common keys. */
-import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { readKey } from '../../shell';
+import { eachChunk, openInput, SCANNING } from '../stream';
 import type { Context, Tool } from '../tool';
 
 const LESS_VERSION = `less 590 (GNU regular expressions)
@@ -163,6 +164,21 @@ function* ask(fd: number, first: string, rows: number): Sys<string> {
   }
 }
 
+/** Copies the files, as a pager does when its output is not a terminal. */
+function* passThrough(tool: Context, paths: readonly string[]): Sys<number> {
+  for (const path of paths) {
+    const fd = yield* openInput(path);
+    if (fd instanceof SysError) {
+      yield* tool.inputFailed(path, fd);
+      continue;
+    }
+    if (tool.name === 'more' && !tool.busybox && path !== '-')
+      yield* tool.print(`::::::::::::::\n${path}\n::::::::::::::\n`);
+    yield* eachChunk(tool, fd, { states: [], cost: SCANNING, take: (bytes) => tool.print(bytes) });
+  }
+  return tool.status;
+}
+
 function* run(tool: Context): Sys<number> {
   const long = tool.args.find((a) => a.startsWith('--'));
   if (long !== undefined && tool.busybox)
@@ -181,20 +197,11 @@ function* run(tool: Context): Sys<number> {
     );
     return 1;
   }
-  const onTerminal = yield* sys.isatty(1);
+  const files = paths.length > 0 ? paths : ['-'];
+  if (!(yield* sys.isatty(1))) return yield* passThrough(tool, files);
   let text = '';
-  for (const path of paths.length > 0 ? paths : ['-']) {
-    const bytes = path === '-' ? yield* sys.readAll(0) : yield* tool.input(path);
-    // util-linux more prints a header for each file when its output is not a terminal.
-    const isNamed = tool.name === 'more' && !tool.busybox && path !== '-' && !onTerminal;
-    const title = isNamed ? `::::::::::::::\n${path}\n::::::::::::::\n` : '';
-    if (bytes !== undefined) text += title + decodeUtf8(bytes);
-  }
+  for (const path of files) text += decodeUtf8((yield* tool.input(path)) ?? NO_BYTES);
   if (tool.status !== 0 && text === '') return 1;
-  if (!onTerminal) {
-    yield* tool.print(text);
-    return tool.status;
-  }
   const lines = text
     .replace(/\n$/, '')
     .split('\n')

@@ -5,7 +5,8 @@
  */
 import { LinearRegExp } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
-import { bytesOf } from '../../shell';
+import { bytesOf, readBytes } from '../../shell';
+import { eachRun } from './lines';
 import type { Context, Tool } from '../tool';
 import { replaceFile, sibling } from '../files/replace';
 
@@ -299,12 +300,24 @@ function* runPerl(tool: Context): Sys<number> {
     yield* tool.print(bytesOf(out));
     return 0;
   }
-  let number = 0;
+  const state = { number: 0 };
+  const passAll = (text: string) => {
+    for (const own of isWhole ? [text] : (text.match(/[^\n]*\n|[^\n]+$/g) ?? []))
+      pass({ text: chomps ? own.replace(/\n$/, '') : own, number: ++state.number });
+  };
   for (const file of files.length > 0 ? files : ['-']) {
+    if (suffix === undefined && !isWhole) {
+      const error = yield* eachRun(tool, file, { states: [state] }, function* (run) {
+        passAll(readBytes(run));
+        yield* tool.print(bytesOf(out));
+        out = '';
+      });
+      yield* tool.inputFailed(file, error);
+      continue;
+    }
     const text = yield* tool.inputText(file);
     if (text === undefined) continue;
-    for (const own of isWhole ? [text] : (text.match(/[^\n]*\n|[^\n]+$/g) ?? []))
-      pass({ text: chomps ? own.replace(/\n$/, '') : own, number: ++number });
+    passAll(text);
     if (suffix === undefined) continue;
     const backup = suffix === '' ? undefined : file + suffix;
     const failure = yield* replaceFile(file, bytesOf(out), sibling(file, 'XX'), backup);
@@ -312,7 +325,7 @@ function* runPerl(tool: Context): Sys<number> {
       const cause = `failed to rename work file '${failure.temporary}' to '${file}': ${failure.reason}`;
       yield* sys.write(
         2,
-        `Cannot complete in-place edit of ${file}: ${cause}, <> line ${number}.\n`,
+        `Cannot complete in-place edit of ${file}: ${cause}, <> line ${state.number}.\n`,
       );
       return 16;
     }

@@ -1,9 +1,15 @@
 /** fmt, pr, numfmt and envsubst: text formatting tools. Models coreutils 9.1 and gettext's envsubst. */
-import { decodeUtf8, power, wordTable } from '../../../lib/base';
+import { power, wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
+import { formatTime, readBytes } from '../../shell';
 import { statOrNone } from '../files/paths';
-import { linesOf, type Context, type Tool } from '../tool';
+import { eachLine, eachRun, rewriteLines } from './lines';
+import { BY_LINES } from '../stream';
+import { linesOf, ToolExit, type Context, type Tool } from '../tool';
+
+/** fmt fills a longer paragraph in parts. */
+const PARAGRAPH_WORDS = 1000;
+const FILLING = { ...BY_LINES, byte: 0.5 };
 
 /** Reflows paragraphs. Lines with the same indentation form one paragraph. */
 function* runFmt(tool: Context): Sys<number> {
@@ -16,26 +22,32 @@ function* runFmt(tool: Context): Sys<number> {
   // The goal width is a little below the maximum, so the right margin is less ragged.
   const goal = Number(values.get('g') ?? Math.floor((width * 187) / 200));
   for (const path of operands.length > 0 ? operands : ['-']) {
-    const text = yield* tool.inputText(path);
-    if (text === undefined) continue;
-    let words: string[] = [];
-    let indent = '';
+    const paragraph = { words: [] as string[], indent: '' };
     const flush = function* (): Sys<void> {
+      const { words, indent } = paragraph;
       for (const line of filled(words, width - indent.length, goal - indent.length))
         yield* tool.print(`${indent}${line}\n`);
-      words = [];
+      paragraph.words = [];
     };
-    for (const line of linesOf(text)) {
-      const own = /^\s*/.exec(line)![0];
-      if (line.trim() === '' || (words.length > 0 && own !== indent)) yield* flush();
-      if (line.trim() === '') {
-        yield* tool.print('\n');
-        continue;
-      }
-      if (words.length === 0) indent = own;
-      words.push(...line.trim().split(/\s+/));
-    }
-    yield* flush();
+    const error = yield* eachRun(
+      tool,
+      path,
+      { states: [paragraph], cost: FILLING },
+      function* (run) {
+        for (const line of linesOf(readBytes(run))) {
+          const indent = /^\s*/.exec(line)![0];
+          if (line.trim() === '' || indent !== paragraph.indent) yield* flush();
+          if (line.trim() === '') {
+            yield* tool.print('\n');
+            continue;
+          }
+          paragraph.indent = indent;
+          for (const word of line.trim().split(/\s+/))
+            if (paragraph.words.push(word) >= PARAGRAPH_WORDS) yield* flush();
+        }
+      },
+    );
+    if (!(yield* tool.inputFailed(path, error))) yield* flush();
   }
   return tool.status;
 }
@@ -102,36 +114,30 @@ function* runPr(tool: Context): Sys<number> {
   const columns = Number(values.get('columns') ?? 1);
   const length = Number(values.get('l') ?? PAGE);
   const isBare = flags.has('t') || flags.has('T') || length <= 10;
-  const room = (isBare ? (flags.has('t') ? Infinity : length) : length - 10) * columns;
+  const room = (isBare ? length : length - 10) * columns;
   const width = Math.floor(Number(values.get('w') ?? 72) / columns);
   for (const path of operands.length > 0 ? operands : ['-']) {
-    const text = yield* tool.inputText(path);
-    if (text === undefined) continue;
-    const lines = linesOf(text).map((line, i) =>
-      flags.has('n') ? `${String(i + 1).padStart(5)}\t${line}` : line,
-    );
     const stat = path === '-' ? undefined : yield* statOrNone(path);
     const date = formatTime('%Y-%m-%d %H:%M', stat?.mtimeUs ?? (yield* sys.clock()).unixUs);
     const title = values.get('h') ?? (path === '-' ? '' : path);
-    for (let page = 1, at = 0; at < lines.length || page === 1; page++) {
-      const own = lines.slice(at, at + room);
-      at += own.length;
-      const rows = columnsOf(own, columns, width);
-      if (isBare) {
-        yield* tool.print(rows.map((row) => `${row}\n`).join(''));
-        if (own.length === 0) break;
-        continue;
-      }
-      const number = `Page ${page}`;
+    const state = { lines: [] as string[], count: 0, page: 0 };
+    const printPage = function* (): Sys<void> {
+      const rows = columnsOf(state.lines.splice(0), columns, width).map((row) => `${row}\n`);
+      if (isBare) return yield* tool.print(rows.join(''));
+      const number = `Page ${++state.page}`;
       const gap = 72 - date.length - title.length - number.length;
       const left = ' '.repeat(Math.max(1, Math.floor(gap / 2)));
       const right = ' '.repeat(Math.max(1, gap - Math.floor(gap / 2)));
       yield* tool.print(`\n\n${date}${left}${title}${right}${number}\n\n\n`);
-      yield* tool.print(
-        rows.map((row) => `${row}\n`).join('') + '\n'.repeat(length - 5 - rows.length),
-      );
-      if (own.length === 0) break;
-    }
+      yield* tool.print(rows.join('') + '\n'.repeat(length - 5 - rows.length));
+    };
+    const error = yield* eachRun(tool, path, { states: [state] }, function* (run) {
+      for (const line of linesOf(readBytes(run))) {
+        state.lines.push(flags.has('n') ? `${String(++state.count).padStart(5)}\t${line}` : line);
+        if (state.lines.length >= room) yield* printPage();
+      }
+    });
+    if (!(yield* tool.inputFailed(path, error)) && state.lines.length > 0) yield* printPage();
   }
   return tool.status;
 }
@@ -228,19 +234,17 @@ function* runNumfmt(tool: Context): Sys<number> {
     return 0;
   }
   const field = Number(values.get('field') ?? 1) - 1;
-  for (const [i, line] of linesOf(decodeUtf8(yield* sys.readAll(0))).entries()) {
-    if (values.has('header') && i < Number(values.get('header') || 1)) {
-      yield* tool.print(`${line}\n`);
-      continue;
-    }
+  const state = { headers: values.has('header') ? Number(values.get('header') || 1) : 0 };
+  yield* eachLine(tool, [], state, function* (line) {
+    if (state.headers-- > 0) return yield* tool.print(`${line}\n`);
     const delimiter = values.get('d');
     const parts = delimiter === undefined ? line.split(/(?<=\S)(?=\s)/) : line.split(delimiter);
     const result = yield* convert(parts[field]?.trim() ?? '');
-    if (result === undefined) return 2;
+    if (result === undefined) throw new ToolExit(2);
     const own = delimiter === undefined ? /^\s*/.exec(parts[field]!)![0] : '';
     parts[field] = own + result;
     yield* tool.print(`${parts.join(delimiter ?? '')}\n`);
-  }
+  });
   return 0;
 }
 
@@ -255,8 +259,7 @@ function* runEnvsubst(tool: Context): Sys<number> {
     for (const name of only ?? []) yield* tool.print(`${name}\n`);
     return 0;
   }
-  const text = decodeUtf8(yield* sys.readAll(0));
-  yield* tool.print(
+  yield* rewriteLines(tool, [], (text) =>
     text.replace(pattern, (whole, braced: string | undefined, bare: string | undefined) => {
       const name = (braced ?? bare)!;
       return only && !only.has(name) ? whole : (tool.env[name] ?? '');

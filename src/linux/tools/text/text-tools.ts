@@ -1,10 +1,10 @@
 /** wc, tee, seq, rev, tac, nl, paste. Models coreutils and BusyBox. */
-import { countLines, decodeUtf8 } from '../../../lib/base';
+import { countLines } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { formatFloat, formatPrintf, inBytes, largest, checkedLength, textOf } from '../../shell';
 import { statOrNone } from '../files/paths';
 import { CUT_TOOLS } from './cut';
-import { eachLine } from './lines';
+import { eachLine, openReaders, repeatOver } from './lines';
 import { sort } from './sort';
 import { wholeNumber } from '../numbers';
 import { SCANNING, streamFile } from '../stream';
@@ -284,36 +284,32 @@ function* runPaste(tool: Context): Sys<number> {
   const mark = (i: number) => (marks === '' ? '' : marks[i % marks.length]!.replace('\0', ''));
   const join = (cells: readonly string[]) =>
     cells.map((c, i) => (i < cells.length - 1 ? c + mark(i) : c)).join('');
-  const tables: string[][] = [];
-  let input: string[] | undefined;
-  const paths = operands.length > 0 ? operands : ['-'];
-  for (const path of paths) {
-    if (path === '-') {
-      input ??= linesOf(decodeUtf8(yield* sys.readAll(0)));
-      tables.push(input);
-      continue;
-    }
-    const text = yield* tool.inputText(path);
-    if (text === undefined) return 1;
-    tables.push(linesOf(text));
-  }
+  const readers = yield* openReaders(tool, operands.length > 0 ? operands : ['-']);
+  if (!readers) return 1;
   if (flags.has('s')) {
-    for (const lines of tables) yield* tool.print(`${join(lines)}\n`);
+    for (const reader of readers) {
+      const state = { count: 0 };
+      yield* repeatOver(tool, [reader], state, function* () {
+        const line = yield* reader.next();
+        if (line) yield* tool.print((state.count++ > 0 ? mark(state.count - 2) : '') + line.text);
+        return line !== undefined;
+      });
+      yield* tool.print('\n');
+    }
     return 0;
   }
-  const shared = paths.filter((p) => p === '-').length;
-  const queue = input ? [...input] : [];
-  const rows = largest(
-    tables.map((t, i) => (paths[i] === '-' ? Math.ceil(t.length / shared) : t.length)),
-  );
-  for (let r = 0; r < rows; r++) {
-    // Once a file has no more lines, BusyBox paste omits its column, while GNU paste prints an empty one.
-    const cells = tables
-      .map((t, i) => (paths[i] === '-' ? queue.shift() : t[r]))
-      .filter((cell) => cell !== undefined || !tool.busybox)
-      .map((cell) => cell ?? '');
-    yield* tool.print(`${join(cells)}\n`);
-  }
+  yield* repeatOver(tool, readers, {}, function* () {
+    const cells: string[] = [];
+    let isOver = true;
+    for (const reader of readers) {
+      const line = yield* reader.next();
+      if (line) isOver = false;
+      // Once a file has no more lines, BusyBox paste omits its column, while GNU paste prints an empty one.
+      if (line || !tool.busybox) cells.push(line?.text ?? '');
+    }
+    if (!isOver) yield* tool.print(`${join(cells)}\n`);
+    return !isOver;
+  });
   return 0;
 }
 

@@ -6,17 +6,12 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import type { CHash } from '@noble/hashes/utils.js';
-import {
-  concatBytes,
-  decodeUtf8,
-  encodeUtf8,
-  fromBase64,
-  toBase64,
-  toHex,
-  wordTable,
-} from '../../../../lib/base';
+import { encodeUtf8, toBase64, toHex, wordTable } from '../../../../lib/base';
 import { sys, SysError, type Sys } from '../../../kernel';
+import { ByteOutput, openOutput } from '../../files/byte-streams';
 import { hashFile } from '../../hash-file';
+import { openInput } from '../../stream';
+import { BASE64, decode, encode } from '../../text/base-encodings';
 import type { Context } from '../../tool';
 import { fail, readArguments, type Arguments } from './arguments';
 
@@ -32,19 +27,22 @@ const DIGESTS: Readonly<Record<string, readonly [string, CHash]>> = wordTable({
 const NAMES = Object.keys(DIGESTS);
 const LINE = 64;
 
-function* put(tool: Context, { values }: Arguments, bytes: Uint8Array): Sys<void> {
-  const path = values.get('out');
-  if (path === undefined) return yield* tool.print(bytes);
-  const done = yield* sys.attempt(sys.writeFile(path, bytes, 0o644));
-  if (done instanceof SysError)
-    yield* fail(tool, `Can't open "${path}" for writing, No such file or directory`);
+function* outputOf(tool: Context, { values }: Arguments): Sys<ByteOutput> {
+  const path = values.get('out') ?? '-';
+  const fd = yield* sys.attempt(openOutput(path, 0o644));
+  if (fd instanceof SysError)
+    return yield* fail(tool, `Can't open "${path}" for writing, No such file or directory`);
+  return new ByteOutput(tool, fd);
 }
 
-function lines(bytes: Uint8Array, isOne = false): string {
-  const text = toBase64(bytes);
-  return isOne
-    ? text
-    : (text.match(new RegExp(`.{1,${LINE}}`, 'g')) ?? []).map((l) => `${l}\n`).join('');
+function* put(tool: Context, args: Arguments, bytes: Uint8Array): Sys<void> {
+  const output = yield* outputOf(tool, args);
+  yield* output.write(bytes);
+  yield* output.end();
+}
+
+function lines(bytes: Uint8Array): string {
+  return toBase64(bytes).replace(new RegExp(`.{1,${LINE}}`, 'g'), '$&\n');
 }
 
 export function* rand(tool: Context): Sys<number> {
@@ -89,11 +87,13 @@ export function* base64(tool: Context): Sys<number> {
   if (tool.args[0] === 'enc' && !flags.has('base64') && !flags.has('a'))
     return yield* tool.notSimulated('enc: ciphers');
   const path = values.get('in');
-  const data = yield* sys.attempt(path === undefined ? sys.readAll(0) : sys.readFile(path));
-  if (data instanceof SysError)
+  const from = yield* openInput(path ?? '-');
+  if (from instanceof SysError)
     return yield* fail(tool, `Can't open "${path}" for reading, No such file or directory`);
-  const isOne = flags.has('A');
-  if (!flags.has('d')) yield* put(tool, args, encodeUtf8(lines(data, isOne)));
-  else yield* put(tool, args, fromBase64(decodeUtf8(data).replace(/\s/g, '')) ?? concatBytes([]));
+  const output = yield* outputOf(tool, args);
+  const to = { states: [output.state], write: (bytes: Uint8Array) => output.write(bytes) };
+  if (flags.has('d')) yield* decode(tool, BASE64, from, true, to);
+  else yield* encode(tool, BASE64, from, flags.has('A') ? 0 : LINE, to);
+  yield* output.end();
   return 0;
 }

@@ -1,13 +1,12 @@
-/** jq: options, inputs and error messages. Models jq 1.6 as in Debian 12. */
-import { decodeUtf8, wordTable } from '../../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../../kernel';
-import { Effort } from '../../effort';
+/** jq: options and error messages. Models jq 1.6 as in Debian 12. */
+import { wordTable } from '../../../../lib/base';
+import { sys, type Sys } from '../../../kernel';
 import { ToolExit, type Context, type Tool } from '../../tool';
-import { values } from './evaluate';
-import type { Scope } from './scope';
-import { JqError, JsonReader, toText, type Json, type Style } from './json';
+import { readInputs, streamInputs, type Further } from './inputs';
+import { JqError, JsonReader, type Json } from './json';
 import { baseScope, knows } from './names';
-import { Outlet } from './stream';
+import { Runner } from './runner';
+import type { Scope } from './scope';
 import { JqSyntaxError, parseJq, type Filter } from './syntax';
 
 interface Settings {
@@ -31,6 +30,7 @@ const LONG: Readonly<Record<string, string>> = wordTable({
   'color-output': 'C',
   'monochrome-output': 'M',
   tab: 'tab',
+  unbuffered: 'unbuffered',
 });
 
 /** Parses a JSON value given on the command line. If it is invalid, prints `problem` and exits. */
@@ -162,6 +162,14 @@ function unknown(f: unknown, scope: Scope, bound: ReadonlySet<string>): string |
   return unknown(Object.values(node), scope, bound);
 }
 
+function callsInput(part: unknown): boolean {
+  if (typeof part !== 'object' || part === null) return false;
+  const node = part as Filter;
+  return (
+    (node.kind === 'call' && /^inputs?$/.test(node.name)) || Object.values(node).some(callsInput)
+  );
+}
+
 function* compile(text: string, scope: Scope): Sys<Filter> {
   try {
     const filter = parseJq(text);
@@ -181,105 +189,6 @@ function* compile(text: string, scope: Scope): Sys<Filter> {
   throw new ToolExit(3);
 }
 
-/** Supplies values to jq's `input` builtin. `next` is set once the input files are open. */
-interface Further {
-  next: () => Json | undefined;
-}
-
-interface Source {
-  readonly name: string;
-  readonly reader: JsonReader;
-}
-
-/** CPU time to apply a filter once. */
-const STEP_US = 5;
-/** Approximate memory used by one result that is collected into an array. */
-const RESULT_BYTES = 64;
-
-class Runner {
-  private last: Json | undefined;
-  private readonly style: Style;
-  status = 0;
-  private readonly effort = new Effort(() => this.scope.pace.gathered * RESULT_BYTES, STEP_US);
-
-  constructor(
-    private readonly tool: Context,
-    private readonly settings: Settings,
-    private readonly filter: Filter,
-    private readonly scope: Scope,
-  ) {
-    const { flags, indent } = settings;
-    const space = flags.has('tab') ? '\t' : ' '.repeat(indent);
-    this.style = {
-      indent: flags.has('c') || space === '' ? undefined : space,
-      sorted: flags.has('S'),
-    };
-  }
-
-  private *rest(): Sys<void> {
-    const { pace } = this.scope;
-    if (this.effort.step(pace.steps)) yield* this.effort.pay();
-    pace.steps = 0;
-  }
-
-  *on(input: Json, where: string): Sys<void> {
-    const { flags } = this.settings;
-    try {
-      const outlet = new Outlet(values(this.filter, this.scope, input));
-      for (let found = outlet.next(); found; found = outlet.next()) {
-        if (!('value' in found)) {
-          yield* this.rest();
-          continue;
-        }
-        const { value } = found;
-        const raw = flags.has('r') || flags.has('j');
-        let text = raw && typeof value === 'string' ? value : toText(value, this.style);
-        if (flags.has('a'))
-          text = text.replace(
-            /[\u0080-\uffff]/g,
-            (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`,
-          );
-        yield* this.tool.print(`${text}${flags.has('j') ? '' : '\n'}`);
-        this.last = value;
-      }
-    } catch (error) {
-      if (!(error instanceof JqError)) throw error;
-      yield* this.tool.flush();
-      yield* sys.write(2, `jq: error (at ${where}): ${error.message}\n`);
-      this.status = 5;
-    }
-  }
-
-  get exitStatus(): number {
-    if (this.status !== 0 || !this.settings.flags.has('e')) return this.status;
-    if (this.last === undefined) return 4;
-    return this.last === null || this.last === false ? 1 : 0;
-  }
-}
-
-/** Reads each value from all files in turn, stopping at a parse error. */
-function* eachInput(
-  tool: Context,
-  runner: Runner,
-  source: Source,
-  each: (v: Json, at: string) => Sys<void>,
-): Sys<void> {
-  for (;;) {
-    let value: Json | undefined;
-    try {
-      value = source.reader.next();
-    } catch (error) {
-      if (!(error instanceof JqError)) throw error;
-      yield* tool.flush();
-      yield* sys.write(2, `parse error: ${error.message}\n`);
-      runner.status = 4;
-      return;
-    }
-    if (value === undefined) return;
-    yield* each(value, `${source.name}:${source.reader.line}`);
-  }
-}
-
 function* runJq(tool: Context): Sys<number> {
   const settings = yield* settingsOf(tool);
   const { flags, operands } = settings;
@@ -294,66 +203,15 @@ function* runJq(tool: Context): Sys<number> {
   }
   const further: Further = { next: () => undefined };
   const scope = baseScope(settings.variables, () => further.next(), { steps: 0, gathered: 0 });
-  const runner = new Runner(tool, settings, yield* compile(program, scope), scope);
-  const texts: { name: string; text: string }[] = [];
-  let missing = 0;
-  for (const path of operands.length > 0 ? operands : flags.has('n') ? ['?'] : ['-']) {
-    const name = { '?': '<unknown>', '-': '<stdin>' }[path] ?? path;
-    const bytes =
-      path === '?'
-        ? new Uint8Array(0)
-        : yield* sys.attempt(path === '-' ? sys.readAll(0, true) : sys.readFile(path, true));
-    if (bytes instanceof SysError) {
-      yield* sys.write(2, `jq: error: Could not open file ${path}: ${errnoText(bytes.errno)}\n`);
-      missing = 2;
-    } else texts.push({ name, text: decodeUtf8(bytes) });
-  }
-  if (flags.has('R')) yield* rawInputs(runner, further, flags, texts);
-  else yield* jsonInputs(tool, runner, further, flags, texts);
+  const filter = yield* compile(program, scope);
+  const runner = new Runner(tool, settings, filter, scope);
+  const pulls = callsInput(filter);
+  const paths = operands.length > 0 || (flags.has('n') && !pulls) ? operands : ['-'];
+  const isRead = yield* pulls || flags.has('s') || flags.has('n')
+    ? readInputs(runner, further, flags, paths)
+    : streamInputs(tool, runner, flags, paths);
   yield* tool.flush();
-  return runner.exitStatus || missing;
-}
-
-function* rawInputs(
-  runner: Runner,
-  further: Further,
-  flags: ReadonlySet<string>,
-  texts: readonly { name: string; text: string }[],
-): Sys<void> {
-  const text = texts.map((t) => t.text).join('');
-  if (flags.has('s')) return yield* runner.on(text, '<stdin>:0');
-  const lines = text.split('\n');
-  if (lines.at(-1) === '') lines.pop();
-  let at = 0;
-  further.next = () => lines[at++];
-  if (flags.has('n')) return yield* runner.on(null, '<unknown>');
-  while (at < lines.length) yield* runner.on(lines[at++]!, `<stdin>:${at}`);
-}
-
-function* jsonInputs(
-  tool: Context,
-  runner: Runner,
-  further: Further,
-  flags: ReadonlySet<string>,
-  texts: readonly { name: string; text: string }[],
-): Sys<void> {
-  const sources: Source[] = texts.map(({ name, text }) => ({ name, reader: new JsonReader(text) }));
-  further.next = () => {
-    for (const s of sources) {
-      const value = s.reader.next();
-      if (value !== undefined) return value;
-    }
-    return undefined;
-  };
-  if (flags.has('n') && !flags.has('s')) return yield* runner.on(null, '<unknown>');
-  const gathered: Json[] = [];
-  for (const source of sources) {
-    yield* eachInput(tool, runner, source, function* (value, at) {
-      if (flags.has('s')) gathered.push(value);
-      else yield* runner.on(value, at);
-    });
-  }
-  if (flags.has('s')) yield* runner.on(gathered, `${texts.at(-1)?.name ?? '<stdin>'}:1`);
+  return runner.exitStatus || (isRead ? 0 : 2);
 }
 
 export const jq: Tool = {

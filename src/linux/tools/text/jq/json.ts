@@ -28,7 +28,14 @@ export class JsonReader {
   at = 0;
   private readonly nesting = new Nesting(DEPTH_MAX - 1, () => this.tooDeep());
 
-  constructor(private readonly text: string) {}
+  /** True after an error that more text may cure. */
+  isCutOff = false;
+
+  constructor(
+    private readonly text: string,
+    /** The number of lines before this part of the input. */
+    private readonly linesBefore = 0,
+  ) {}
 
   private tooDeep(): JqError {
     this.at++;
@@ -47,13 +54,16 @@ export class JsonReader {
 
   get line(): number {
     const end = this.text.indexOf('\n', this.at);
-    return this.text.slice(0, end < 0 ? undefined : end + 1).split('\n').length - 1;
+    return (
+      this.linesBefore + this.text.slice(0, end < 0 ? undefined : end + 1).split('\n').length - 1
+    );
   }
 
   private fault(text: string): JqError {
     const before = this.text.slice(0, this.at);
-    const line = before.split('\n').length;
+    const line = this.linesBefore + before.split('\n').length;
     const isEnd = this.at >= this.text.length;
+    this.isCutOff = isEnd || text === 'Unfinished string';
     const column = before.length - before.lastIndexOf('\n') - (isEnd ? 1 : 0);
     return new JqError(`${text}${isEnd ? ' at EOF' : ''} at line ${line}, column ${column}`);
   }
@@ -65,7 +75,7 @@ export class JsonReader {
   private badWord(): JqError {
     const isEnd = this.at >= this.text.length;
     const behind = this.text.slice(0, this.at + 1);
-    const line = behind.split('\n').length;
+    const line = this.linesBefore + behind.split('\n').length;
     const column = behind.length - behind.lastIndexOf('\n') - 1;
     const where = `${isEnd ? 'at EOF ' : ''}at line ${line}, column ${column}`;
     return new JqError(`Invalid numeric literal ${where}`);
