@@ -199,7 +199,7 @@ function* readWords(
   if (unmatched !== undefined) {
     const why = '; by default quotes are special to xargs unless you use the -0 option';
     yield* tool.warn(`unmatched ${unmatched} quote${tool.busybox ? '' : why}`);
-    if (!tool.busybox) yield* commands.end();
+    if (!tool.busybox) yield* commands.flush();
     throw new ToolExit(1);
   }
   yield* commands.endLine();
