@@ -69,7 +69,7 @@ module.exports = function dispatch(url, { method, headers, body, signal }, rejec
         breakBody = controller.error;
         response.on('data', (part) => {
           if (isCanceled) return;
-          controller.enqueue(new Uint8Array(part));
+          controller.enqueue(new Uint8Array(part.buffer, part.byteOffset, part.length));
           // A slow reader holds up the server. A body that nobody reads frees its connection.
           if (stream.locked && controller.desiredSize < 0) response.pause();
         });

@@ -151,7 +151,8 @@ const streamOf = (make, cancel) =>
   new (require('_readable_stream').ReadableStream)({
     async pull(controller) {
       const bytes = await make();
-      if (bytes.length > 0) controller.enqueue(new Uint8Array(bytes));
+      if (bytes.length > 0)
+        controller.enqueue(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length));
       controller.close();
     },
     cancel,
