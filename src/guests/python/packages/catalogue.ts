@@ -189,7 +189,7 @@ const ALL: readonly Package[] = [
     { tag: native },
   ),
 
-  named('urllib3', '2.1.0', 104_600, [], 'HTTP library', folderOf('urllib3')),
+  named('urllib3', '2.1.0', 104_600, [], 'HTTP library', marker('urllib3')),
   named('certifi', '2023.11.17', 162_500, [], 'Root certificates', {
     'certifi/__init__.py': "def where():\n    return __path__[0] + '/cacert.pem'\n",
     'certifi/cacert.pem': '',

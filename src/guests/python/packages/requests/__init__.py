@@ -1,5 +1,5 @@
 # The package requests, for the parts of its interface that courses use. TLS is not simulated.
-from . import adapters, exceptions, packages
+from . import adapters, exceptions
 from .exceptions import ConnectionError, ConnectTimeout, HTTPError, JSONDecodeError, ReadTimeout, RequestException, Timeout, TooManyRedirects, URLRequired
 from .models import PreparedRequest, Request, Response, codes as _codes
 from .sessions import Session, session

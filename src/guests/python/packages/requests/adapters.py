@@ -3,8 +3,7 @@ import http.client
 import select
 import socket
 from urllib.parse import urlparse
-from urllib3.exceptions import ConnectTimeoutError, MaxRetryError, NameResolutionError, NewConnectionError, ProtocolError, ReadTimeoutError, ResponseError
-from urllib3.util.retry import Retry
+from ._retry import ConnectTimeoutError, MaxRetryError, NameResolutionError, NewConnectionError, ProtocolError, ReadTimeoutError, ResponseError, Retry
 from .exceptions import ChunkedEncodingError, ConnectionError, ConnectTimeout, InvalidURL, ReadTimeout, RetryError
 from .models import Response
 

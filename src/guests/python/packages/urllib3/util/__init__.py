@@ -1,1 +1,0 @@
-from .retry import Retry
