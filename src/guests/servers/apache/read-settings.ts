@@ -70,7 +70,7 @@ export function* readSettings(reading: Reading): Sys<Read> {
 
 /** Accepted directives whose missing effect a client would see. */
 const IGNORED =
-  /^((Timeout (?!300)|KeepAliveTimeout \d+ms|TraceEnable (?!off)|Listen (127\.|localhost)|ProxyRequests On)|(LimitRequest(Line|Field\w+)|Protocols|ProxyTimeout|ErrorLogFormat|AllowEncodedSlashes|AddOutputFilter\w*|UseCanonicalName|SSL(Protocol|CipherSuite|Verify\w+|CACert\w+)|PassEnv) )/i;
+  /^((Timeout (?!300)|KeepAliveTimeout \d+ms|TraceEnable (?!off)|Listen (127\.|localhost)|ProxyRequests On)|(LimitRequest(Line|Field\w+)|Protocols|(Proxy|RequestRead)Timeout|ErrorLogFormat|AllowEncodedSlashes|AddOutputFilter\w*|UseCanonicalName|SSL(Protocol|CipherSuite|Verify\w+|CACert\w+)|PassEnv) )/i;
 /** Options of `ProxyPass` that decide how it waits and keeps connections. */
 const WORKER_OPTION = /^(\w*timeout|\w+reuse|s?max|ttl|acquire|ping)=/i;
 const ignoredIn = (list: readonly Directive[]): string[] =>

@@ -7,6 +7,7 @@ interface Target {
   readonly host: string;
   readonly port: number;
   readonly path: string;
+  readonly timeoutUs: number;
 }
 
 interface Tally {
@@ -21,9 +22,13 @@ function* nowMs(): Sys<number> {
   return (yield* sys.clock()).monotonicUs / 1000;
 }
 
-/** Sends a request and returns the response head. */
-function* ask(address: string, { host, port, path }: Target, method: string): Sys<string> {
-  const fd = yield* sys.connect(address, port);
+/** Sends a request and returns the response head, or undefined if that doesn't arrive in time. */
+function* ask(
+  address: string,
+  { host, port, path, timeoutUs }: Target,
+  method: string,
+): Sys<string | undefined> {
+  const fd = yield* sys.connect(address, port, timeoutUs);
   try {
     yield* sys.write(
       fd,
@@ -31,6 +36,7 @@ function* ask(address: string, { host, port, path }: Target, method: string): Sy
     );
     let text = '';
     while (!text.includes('\r\n\r\n')) {
+      if ((yield* sys.poll([{ fd, read: true }], timeoutUs)).length === 0) return undefined;
       const part = yield* sys.read(fd);
       if (part.length === 0) return text;
       text += decodeUtf8(part);
@@ -53,6 +59,7 @@ function* ping(target: Target, seq: number, flags: ReadonlySet<string>): Sys<[st
     'EINTR',
   );
   if (head instanceof SysError) return [`could not connect (${errnoText(head.errno)})\n`];
+  if (head === undefined) return ['timeout while receiving reply-headers from host'];
   const status = /^HTTP\/\S+ (.*)/.exec(head)?.[1];
   if (status === undefined) return ['short read during receiving reply-headers from host'];
   const ms = (yield* nowMs()) - beganMs;
@@ -84,7 +91,7 @@ function summary({ sent, good, leastMs, sumMs, mostMs }: Tally, url: string, ms:
 }
 
 function* runHttping(tool: Context): Sys<number> {
-  const { flags, values, operands } = yield* tool.options({ short: 'c:g:h:p:i:Gsl' });
+  const { flags, values, operands } = yield* tool.options({ short: 'c:g:h:p:i:t:Gsl' });
   const given = values.get('g') ?? values.get('h') ?? operands[0];
   if (given === undefined) {
     yield* tool.say('No URL/host to ping given\n\n');
@@ -92,7 +99,8 @@ function* runHttping(tool: Context): Sys<number> {
   }
   if (flags.has('l') || given.startsWith('https:')) return yield* tool.notSimulated('https');
   const [, host = '', port, path = '/'] = /^(?:http:\/\/)?([^/:]*)(?::(\d+))?(\/.*)?/.exec(given)!;
-  const target = { host, port: Number(values.get('p') ?? port ?? 80), path };
+  const timeoutUs = Math.round((Number(values.get('t')) || 30) * 1e6);
+  const target = { host, port: Number(values.get('p') ?? port ?? 80), path, timeoutUs };
   const count = Number(values.get('c') ?? Infinity);
   const pauseUs = Math.max(1000, Math.round(Number(values.get('i') ?? 1) * 1e6) || 0);
   yield* sys.sigaction('INT', 'catch');

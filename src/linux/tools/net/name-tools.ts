@@ -31,12 +31,22 @@ export function* nameOf(address: string): Sys<string | undefined> {
 function* askServer(tool: Context, name: string): ReturnType<typeof lookup> {
   const found = yield* sys.attempt(sys.resolve(name, 'A'));
   if (found instanceof SysError) {
-    const option = tool.args.find((word) => /^([-+](time\w*|tries|retry)=|-W)/.test(word));
-    if (option !== undefined && found.errno === 'EAI_AGAIN')
-      yield* sys.notice(tool.tool.name, english`${option} has no effect`);
+    if (found.errno === 'EAI_AGAIN')
+      yield* sys.notice(
+        tool.tool.name,
+        english`No DNS server answered. Drydock prints NXDOMAIN instead of an error, and ignores timeout options.`,
+      );
     return undefined;
   }
   return found.server === '' && !/^\d+\.\d+\.\d+\.\d+$/.test(name) ? undefined : found;
+}
+
+/** Raises a notice if the user named another server than the one that answers. */
+function* noteServer(tool: Context, given: string | undefined): Sys<void> {
+  if (given === undefined) return;
+  const server = yield* nameServer();
+  if (given !== server)
+    yield* sys.notice(`${tool.tool.name} ${given}`, english`The query goes to ${server} instead.`);
 }
 
 function* nameServer(): Sys<string> {
@@ -87,6 +97,7 @@ function* runBusyboxNslookup(tool: Context): Sys<number> {
     yield* tool.print(';; connection timed out; no servers could be reached\n\n');
     return 1;
   }
+  yield* noteServer(tool, given);
   const first = yield* sys.attempt(sys.resolve(name));
   if (first instanceof SysError && first.errno === 'EAI_AGAIN')
     return yield* tool.fail(`can't connect to remote host (${server}): Network is unreachable`);
@@ -106,8 +117,9 @@ function* runBusyboxNslookup(tool: Context): Sys<number> {
 
 function* runNslookup(tool: Context): Sys<number> {
   if (tool.busybox) return yield* runBusyboxNslookup(tool);
-  const name = tool.args.find((a) => !a.startsWith('-'));
+  const [name, given] = tool.args.filter((word) => !word.startsWith('-'));
   if (name === undefined) return yield* tool.usage();
+  yield* noteServer(tool, given);
   const found = yield* askServer(tool, name);
   const server = found?.server || (yield* nameServer());
   yield* tool.print(`Server:\t\t${server}\nAddress:\t${server}#53\n\n`);
@@ -154,6 +166,7 @@ function* digText(name: string, addresses: readonly string[] | undefined): Sys<s
 function* runDig(tool: Context): Sys<number> {
   const name = tool.args.find((a) => !/^[-+@]/.test(a) && !/^(A|AAAA|ANY)$/.test(a));
   if (name === undefined) return yield* tool.notSimulated('without a name');
+  yield* noteServer(tool, tool.args.find((word) => word.startsWith('@'))?.slice(1));
   const found = yield* askServer(tool, name);
   if (!tool.args.includes('+short')) {
     yield* tool.print(yield* digText(name, found?.addresses));
@@ -165,8 +178,9 @@ function* runDig(tool: Context): Sys<number> {
 
 function* runHost(tool: Context): Sys<number> {
   const { operands } = yield* tool.options({ short: '4t:W:' });
-  const [name] = operands;
+  const [name, given] = operands;
   if (name === undefined) return yield* tool.notSimulated('without a name');
+  yield* noteServer(tool, given);
   const arpa = `${name.split('.').reverse().join('.')}.in-addr.arpa`;
   const owner = isNumeric(name) ? yield* nameOf(name) : undefined;
   const addresses = isNumeric(name) ? [] : ((yield* askServer(tool, name))?.addresses ?? []);
