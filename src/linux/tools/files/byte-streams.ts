@@ -151,6 +151,17 @@ export function* openOutput(path: string, mode = 0o666): Sys<number> {
     : yield* sys.open(path, { write: true, create: true, truncate: true }, mode);
 }
 
+function* copyAll(input: ByteInput, output?: ByteOutput): Sys<PackingError | undefined> {
+  try {
+    yield* input.copy(Infinity, output);
+  } catch (error) {
+    if (error instanceof PackingError) return error;
+    throw error;
+  }
+  if (output) yield* output.end();
+  return undefined;
+}
+
 /**
  * Copies all of an input to a path, to stdout for `-`, or nowhere. A new file gets the mode and times of `stat`,
  * and is removed if the copy fails. Returns the error if the input is damaged.
@@ -162,23 +173,18 @@ export function* convert(
   packing: Packing | undefined,
   stat: FileStat | undefined,
 ): Sys<PackingError | undefined> {
-  const file = target === '-' ? undefined : target;
-  const fd = target === undefined ? undefined : yield* openOutput(target);
-  const output = fd === undefined ? undefined : new ByteOutput(tool, fd, packing);
-  try {
-    yield* input.copy(Infinity, output);
-    if (output) yield* output.end();
-  } catch (error) {
-    if (!(error instanceof PackingError || error instanceof SysError)) throw error;
-    if (file !== undefined) {
-      yield* sys.close(fd!);
-      yield* sys.unlink(file);
-    }
-    if (error instanceof SysError) throw error;
-    return error;
+  if (target === undefined) return yield* copyAll(input);
+  const fd = yield* openOutput(target);
+  const copying = copyAll(input, new ByteOutput(tool, fd, packing));
+  if (target === '-') return yield* copying;
+  const error = yield* sys.attempt(copying);
+  if (error) {
+    yield* sys.close(fd);
+    yield* sys.unlink(target);
+  } else if (stat) {
+    yield* sys.chmod(target, stat.mode);
+    yield* sys.utimes(target, stat.atimeUs, stat.mtimeUs);
   }
-  if (file === undefined || !stat) return undefined;
-  yield* sys.chmod(file, stat.mode);
-  yield* sys.utimes(file, stat.atimeUs, stat.mtimeUs);
-  return undefined;
+  if (error instanceof SysError) throw error;
+  return error;
 }
