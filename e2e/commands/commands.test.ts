@@ -60,6 +60,7 @@ const TOOLS: readonly Command[] = [
     'npm run labs -- src/labs/content/1-containers/01-first-container --engine 28',
     /^1 proved, 0 failed$/m,
   ],
+  ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   ['npm run translations -- es', /es: \d+ missing, \d+ stale, 0 wrong/],
   ['npm run gen:limits -- --check', UP_TO_DATE],
   ['npm run gen:support -- --check', UP_TO_DATE],
@@ -90,7 +91,6 @@ const TOOLS: readonly Command[] = [
 const COMMANDS: readonly Command[] = [
   [`${DRYDOCK} labs ${COURSE}`, /slides\.md\n[^]*^2 proved, 0 failed$/m],
   ['npm run test:clients -- dockerode', PASSED],
-  ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
   [`${DRYDOCK} --help`, /^ {2}labs /m],
   [`${DRYDOCK} --version`, new RegExp(`^${about.version.replaceAll('.', '\\.')}\n$`)],
   [`${DRYDOCK} try docs/stacks/no-restart.yml --nodes 1 --fail-on outage`, /never comes back/i, 1],

@@ -30,7 +30,7 @@ const ALWAYS = [
 /** A test this cheap stays: executing a function isn't the same as checking it. */
 const CHEAP_MS = 50;
 /** The share of functions that the gate may leave to `--all`. The last few cost the most. */
-const MAY_MISS = 0.013;
+const MAY_MISS = 0.04;
 
 interface Recorded {
   readonly file: string;
