@@ -37,10 +37,10 @@ const run = (command: string) => {
 
 beforeAll(() => {
   cluster.exec('node1', 'docker run -d --name app -w /app node:20-alpine sleep 1000000');
+  run('npm init -y && npm install debug@4 morgan');
 });
 
 test('hoists one version and nests another under its dependent', () => {
-  run('npm init -y && npm install debug@4 morgan');
   const find = 'find . -path "*node_modules/ms/package.json" | sort | xargs grep version';
   expect(run(find).stdout).toMatch(
     /^\.\/node_modules\/morgan\/node_modules\/ms\/\S+ .*"2\.0\.0"[^]*^\.\/node_modules\/ms\/\S+ .*"2\.1\.3"/m,
