@@ -52,9 +52,13 @@ function* spend(us: number, held = 0, effort = 1): Sys<void> {
   while ((left -= SLICE_US) > 0);
 }
 
-/** Charges for turning a chunk into text, for a tool that reads by itself and accounts for its other work. */
+/** Charges for a chunk, for a tool that reads by itself. */
+export const spendOn = (bytes: Uint8Array, cost: Cost, heldBytes = 0): Sys<void> =>
+  spend(inputUs(bytes, cost), heldBytes);
+
+/** Charges for turning a chunk into text, for a tool that accounts for its other work. */
 export const spendOnDecoding = (bytes: Uint8Array): Sys<void> =>
-  spend(inputUs(bytes, { ...BY_LINES, byte: 0, line: 0 }));
+  spendOn(bytes, { ...BY_LINES, byte: 0, line: 0 });
 
 /** Passes the chunks of a descriptor to `take`. Returns the error if a read fails. */
 export function* eachChunk(

@@ -23,13 +23,18 @@ export interface Line {
 const LINE_MAX = 1 << 26;
 
 /** The chunks read so far of an incomplete line. */
-interface Rest {
+export interface Rest {
   parts: Uint8Array[];
   length: number;
 }
 
 /** Returns the whole lines that a chunk completes. An empty chunk ends the input, and completes any line. */
-function* wholeLines(tool: Context, rest: Rest, bytes: Uint8Array, end: string): Sys<Uint8Array> {
+export function* wholeLines(
+  tool: Context,
+  rest: Rest,
+  bytes: Uint8Array,
+  end: string,
+): Sys<Uint8Array> {
   const cut = bytes.lastIndexOf(end.charCodeAt(0)) + 1;
   let whole = NO_BYTES;
   if (cut > 0 || bytes.length === 0) {

@@ -13,9 +13,28 @@ import {
   setPath,
   sliceValue,
 } from './operations';
-import { PATIENCE, Scope, type Closure, type Path, type Result, type Results } from './scope';
+import {
+  NO_VALUES,
+  PATIENCE,
+  Scope,
+  type Closure,
+  type Path,
+  type Result,
+  type Results,
+} from './scope';
 import { descend, entriesOf, extend, follow, gathered } from './walks';
-import { apart, each, firstOf, mapped, PAUSED, Wait, type Stream, type Waiting } from './stream';
+import {
+  apart,
+  chained,
+  each,
+  firstOf,
+  InputRequest,
+  mapped,
+  PAUSED,
+  Wait,
+  type Stream,
+  type Waiting,
+} from './stream';
 import type { Filter, Pattern } from './syntax';
 
 const isTrue = (v: Json) => v !== null && v !== false;
@@ -121,6 +140,7 @@ function isSingle(f: Filter, scope: Scope): boolean {
 }
 
 const plain = (value: Json): Result => ({ value, path: undefined });
+const NOTHING = Object.freeze(plain(null));
 const unpathed = (r: Result): Result => plain(r.value);
 
 export function values(f: Filter, scope: Scope, input: Json): Stream<Json> {
@@ -166,22 +186,22 @@ export function short(value: Json): string {
 }
 
 function* alternative(left: Filter, right: Filter, scope: Scope, input: Result): Results {
-  let any = false;
+  const seen = { any: false };
   try {
     for (const result of evaluate(left, scope, input)) {
       if (result instanceof Wait) {
-        yield result;
+        yield result.keeping(seen);
         continue;
       }
 
       if (!isTrue(result.value)) continue;
-      any = true;
+      seen.any = true;
       yield result;
     }
   } catch (error) {
     if (!(error instanceof JqError)) throw error;
   }
-  if (!any) yield* evaluate(right, scope, input);
+  if (!seen.any) yield* evaluate(right, scope, input);
 }
 
 function* attempt(body: Filter, handler: Filter | undefined, scope: Scope, input: Result): Results {
@@ -204,64 +224,36 @@ function* bind(pattern: Pattern, value: Json, scope: Scope): Stream<Map<string, 
   else
     for (const [key, part] of pattern.entries)
       parts.push([(yield* firstOf(values(key, scope, value))) ?? null, part]);
-  let all: Map<string, Json>[] = [new Map()];
-  for (const [key, part] of parts) {
+  yield* chained(parts, new Map<string, Json>(), ([key, part], made) => {
     const inner = value === null ? null : indexValue(value, key);
-    const next: Map<string, Json>[] = [];
-    for (const bound of bind(part, inner, scope)) {
-      if (bound instanceof Wait) {
-        yield bound;
-        continue;
-      }
-      for (const one of all) next.push(new Map([...one, ...bound]));
-    }
-    all = next;
-  }
-  yield* all;
+    return mapped(bind(part, inner, scope), (bound) => new Map([...made, ...bound]));
+  });
 }
 
-function* fold(
+function fold(
   f: Extract<Filter, { kind: 'reduce' | 'foreach' }>,
   scope: Scope,
   input: Result,
 ): Results {
-  for (const first of values(f.first, scope, input.value)) {
-    if (first instanceof Wait) {
-      yield first;
-      continue;
-    }
-
-    let state: Json = first;
-    for (const item of values(f.source, scope, input.value)) {
-      if (item instanceof Wait) {
-        yield item;
-        continue;
-      }
-
-      for (const bound of bind(f.pattern, item, scope)) {
-        if (bound instanceof Wait) {
-          yield bound;
-          continue;
-        }
-
-        const inner = scope.with(bound);
-        let last: Json = null;
-        for (const value of values(f.update, inner, state)) {
-          if (value instanceof Wait) {
-            yield value;
-            continue;
-          }
-
-          last = value;
-          if (f.kind === 'reduce') continue;
-          if (f.extract) yield* mapped(values(f.extract, inner, value), (shown) => plain(shown));
-          else yield plain(value);
-        }
-        state = last;
-      }
-    }
-    if (f.kind === 'reduce') yield plain(state);
-  }
+  return each(values(f.first, scope, input.value), function* (first) {
+    // The result is frozen, so that saving the state doesn't copy its value.
+    const state = { last: Object.freeze(plain(first)) };
+    const step = (bound: Map<string, Json>) => {
+      const inner = scope.with(bound);
+      const updates = values(f.update, inner, state.last.value);
+      state.last = NOTHING;
+      return each(updates, function* (value) {
+        state.last = Object.freeze(plain(value));
+        if (f.kind === 'reduce') return;
+        if (f.extract) yield* mapped(values(f.extract, inner, value), plain);
+        else yield plain(value);
+      });
+    };
+    const items = values(f.source, scope, input.value);
+    for (const result of each(items, (item) => each(bind(f.pattern, item, scope), step)))
+      yield result instanceof Wait ? result.keeping(state) : result;
+    if (f.kind === 'reduce') yield state.last;
+  });
 }
 
 function call(name: string, args: readonly Filter[], scope: Scope, input: Result): Results {
@@ -280,31 +272,26 @@ function argumentOf(filter: Filter, scope: Scope): Closure {
   return named ?? { filter, scope, parameters: [], isSingle: isSingle(filter, scope) };
 }
 
-function* apply(closure: Closure, args: readonly Filter[], scope: Scope, input: Result): Results {
-  let bound: Map<string, Json>[] = [new Map()];
+function apply(closure: Closure, args: readonly Filter[], scope: Scope, input: Result): Results {
   const functions = new Map<string, Closure>();
+  const valued: (readonly [string, Filter])[] = [];
   for (const [i, parameter] of closure.parameters.entries()) {
-    const argument = argumentOf(args[i]!, scope);
     const plainName = parameter.replace(/^\$/, '');
-    functions.set(`${plainName}/0`, argument);
-    if (plainName === parameter) continue;
-    const next: Map<string, Json>[] = [];
-    for (const value of values(args[i]!, scope, input.value)) {
-      if (value instanceof Wait) {
-        yield value;
-        continue;
-      }
-      for (const one of bound) next.push(new Map([...one, [plainName, value]]));
-    }
-    bound = next;
+    functions.set(`${plainName}/0`, argumentOf(args[i]!, scope));
+    if (plainName !== parameter) valued.push([plainName, args[i]!]);
   }
   const depth = scope.depth + 1;
   if (depth > CALLS_MAX) throw new JqError('cannot allocate memory');
-  for (const variables of bound) {
-    const inner = new Scope(closure.scope, variables, functions, depth, scope.more, scope.pace);
+  const run = (variables: ReadonlyMap<string, Json>) => {
+    const inner = new Scope(closure.scope, variables, functions, depth, scope.pace);
     const results = evaluate(closure.filter, inner, input);
-    yield* depth % CALLS_TOGETHER === 0 ? apart(results) : results;
-  }
+    return depth % CALLS_TOGETHER === 0 ? apart(results) : results;
+  };
+  if (valued.length === 0) return run(NO_VALUES);
+  const bindings = chained(valued, NO_VALUES, ([name, filter], made) =>
+    mapped(values(filter, scope, input.value), (value) => new Map([...made, [name, value]])),
+  );
+  return each(bindings, run);
 }
 
 function* pathFunction(key: string, of: Filter, scope: Scope, input: Result): Results {
@@ -334,16 +321,16 @@ function* partOf(key: string, args: readonly Filter[], scope: Scope, input: Resu
           continue;
         }
 
-        let left = Number(count);
-        if (left <= 0) continue;
+        const wanted = { left: Number(count) };
+        if (wanted.left <= 0) continue;
         for (const result of evaluate(args[1]!, scope, input)) {
           if (result instanceof Wait) {
-            yield result;
+            yield result.keeping(wanted);
             continue;
           }
 
           yield result;
-          if (--left === 0) break;
+          if (--wanted.left === 0) break;
         }
       }
       return;
@@ -412,7 +399,7 @@ function* builtIn(key: string, args: readonly Filter[], scope: Scope, input: Res
       return;
     case 'input/0':
     case 'inputs/0':
-      yield* readMore(key, scope);
+      yield* readMore(key);
       return;
   }
   if (!NATIVE.has(key)) throw new JqError(`${key} is not defined`);
@@ -438,16 +425,17 @@ function* range(args: readonly Filter[], scope: Scope, input: Json): Results {
   }
 }
 
-function* readMore(key: string, scope: Scope): Results {
-  for (;;) {
-    const value = scope.more();
-    if (value === undefined) {
-      if (key === 'input/0') throw new JqError('No more inputs');
-      return;
-    }
-    yield plain(value);
-    if (key === 'input/0') return;
-  }
+function* readMore(key: string): Results {
+  const loop = key === 'inputs/0' ? {} : undefined;
+  do {
+    const request = new InputRequest(loop);
+    yield request;
+    const { answer } = request;
+    if (answer instanceof JqError) throw answer;
+    if (answer === undefined && loop) return;
+    if (answer === undefined) throw new JqError('No more inputs');
+    yield plain(answer);
+  } while (loop);
 }
 
 /** Yields every combination of the values that the argument filters produce (their Cartesian product). */
@@ -521,33 +509,17 @@ function* interpolate(
   });
 }
 
-function* construct(
+function construct(
   entries: readonly (readonly [Filter, Filter])[],
   scope: Scope,
   input: Json,
 ): Stream<Json> {
-  let all: Map<string, Json>[] = [new Map()];
-  for (const [keyFilter, valueFilter] of entries) {
-    const next: Map<string, Json>[] = [];
-    for (const one of all)
-      for (const key of values(keyFilter, scope, input)) {
-        if (key instanceof Wait) {
-          yield key;
-          continue;
-        }
-
-        if (typeof key !== 'string') throw new JqError(`Object keys must be strings`);
-        for (const value of values(valueFilter, scope, input)) {
-          if (value instanceof Wait) {
-            yield value;
-            continue;
-          }
-          next.push(new Map([...one, [key, value]]));
-        }
-      }
-    all = next;
-  }
-  yield* all;
+  return chained(entries, NO_VALUES, ([keyFilter, valueFilter], made) =>
+    each(values(keyFilter, scope, input), (key) => {
+      if (typeof key !== 'string') throw new JqError(`Object keys must be strings`);
+      return mapped(values(valueFilter, scope, input), (value) => new Map([...made, [key, value]]));
+    }),
+  );
 }
 
 function* pathsOf(f: Filter, scope: Scope, input: Json): Waiting<Path[]> {

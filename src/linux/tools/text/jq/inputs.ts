@@ -1,179 +1,134 @@
-/**
- * jq's inputs, which are filtered as they arrive.
- *
- * Known difference: a filter that calls `input` or `inputs` starts only at the end of the input.
- */
-import { decodeUtf8 } from '../../../../lib/base';
+/** jq's inputs: JSON values or lines, read as the main loop or the filter asks for them. */
+import { countLines, decodeUtf8 } from '../../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../../kernel';
 import { checkedLength } from '../../../shell';
-import { BY_LINES, SHORT_BYTES } from '../../stream';
-import { linesOf, type Context } from '../../tool';
-import { eachRun } from '../lines';
+import { BY_LINES, openInput, SHORT_BYTES, spendOn } from '../../stream';
+import type { Context } from '../../tool';
+import { wholeLines, type Rest } from '../lines';
 import { JqError, JsonReader, type Json } from './json';
-import type { Runner } from './runner';
-
-/** Supplies values to jq's `input` builtin. `next` is set once the input files are open. */
-export interface Further {
-  next: () => Json | undefined;
-}
 
 const FILTERING = { ...BY_LINES, line: 5 };
 
-const nameOf = (path: string) => (path === '-' ? '<stdin>' : path);
-
-function* cannotOpen(path: string, error: SysError): Sys<void> {
-  yield* sys.write(2, `jq: error: Could not open file ${path}: ${errnoText(error.errno)}\n`);
-}
-
-/** Passes on a reader's values. Returns the error that ended them, with `reader.at` before the failed value. */
-function* eachValue(
-  reader: JsonReader,
-  each: (value: Json) => Sys<void>,
-): Sys<JqError | undefined> {
-  for (;;) {
-    const { at } = reader;
-    let value: Json | undefined;
-    try {
-      value = reader.next();
-    } catch (error) {
-      if (!(error instanceof JqError)) throw error;
-      reader.at = at;
-      return error;
-    }
-    if (value === undefined) return undefined;
-    yield* each(value);
-  }
-}
-
-function* streamJson(tool: Context, runner: Runner, path: string): Sys<SysError | undefined> {
-  /** The text from the line on which the next value starts, and that value's place in it. */
-  const rest = { text: '', at: 0, linesBefore: 0, retryLength: 0 };
-  const parse = function* (isLast: boolean): Sys<boolean> {
-    const reader = new JsonReader(rest.text, rest.linesBefore);
-    reader.at = rest.at;
-    const where = () => `${nameOf(path)}:${reader.line}`;
-    const error = yield* eachValue(reader, (value) => runner.on(value, where));
-    if (error && (isLast || !reader.isCutOff)) {
-      yield* runner.failParsing(error);
-      Object.assign(rest, { text: '', at: 0 });
-      return false;
-    }
-    const lines = rest.text.slice(0, reader.at).split('\n');
-    rest.at = lines.pop()!.length;
-    rest.text = rest.text.slice(reader.at - rest.at);
-    rest.linesBefore += lines.length;
-    // A long value is parsed again only when its text has doubled, which keeps the total work linear.
-    rest.retryLength = rest.text.length < 16 * SHORT_BYTES ? 0 : 2 * rest.text.length;
-    return true;
+export class Inputs {
+  readonly state = {
+    /** The number of paths that have been opened. */
+    opened: 0,
+    /** Undefined at the end of a file. */
+    fd: undefined as number | undefined,
+    rest: { parts: [], length: 0 } as Rest,
+    /** The file's text from the line on which the next value starts, and that value's place in it. */
+    text: '',
+    at: 0,
+    linesBefore: 0,
+    lines: 0,
+    totalBytes: 0,
+    isSlurped: false,
+    isFileMissing: false,
   };
-  const how = {
-    states: [rest, ...runner.states],
-    cost: FILTERING,
-    heldBytes: () => rest.text.length,
-  };
-  const error = yield* eachRun(tool, path, how, function* (run) {
-    checkedLength(rest.text.length + run.length);
-    rest.text += decodeUtf8(run);
-    return rest.text.length < rest.retryLength || (yield* parse(false));
-  });
-  yield* parse(true);
-  return error;
-}
 
-function streamLines(tool: Context, runner: Runner, path: string): Sys<SysError | undefined> {
-  const state = { line: 0 };
-  const where = () => `${nameOf(path)}:${state.line}`;
-  return eachRun(
-    tool,
-    path,
-    { states: [state, ...runner.states], cost: FILTERING },
-    function* (run) {
-      for (const line of linesOf(decodeUtf8(run))) {
-        state.line++;
-        yield* runner.on(line, where);
-      }
-    },
-  );
-}
+  constructor(
+    private readonly tool: Context,
+    private readonly flags: ReadonlySet<string>,
+    private readonly paths: readonly string[],
+    /** True if the output must be flushed before more input is read, as on a terminal. */
+    private readonly isSeen: boolean,
+    /** The memory that the filter holds. */
+    private readonly heldBytes: () => number,
+  ) {}
 
-/** Filters each input as it arrives. Returns false if a file couldn't be read. */
-export function* streamInputs(
-  tool: Context,
-  runner: Runner,
-  flags: ReadonlySet<string>,
-  paths: readonly string[],
-): Sys<boolean> {
-  let isRead = true;
-  for (const path of paths) {
-    const error = yield* (flags.has('R') ? streamLines : streamJson)(tool, runner, path);
-    if (error) yield* cannotOpen(path, error);
-    isRead &&= !error;
+  /** The position of the latest input, for an error message. */
+  get where(): string {
+    const { opened, text, at, linesBefore, lines } = this.state;
+    const path = this.paths[opened - 1];
+    if (path === undefined) return '<unknown>';
+    const reader = new JsonReader(text, linesBefore);
+    reader.at = this.flags.has('R') ? Math.max(0, at - 1) : at;
+    return `${path === '-' ? '<stdin>' : path}:${this.flags.has('s') ? lines : reader.line}`;
   }
-  return isRead;
-}
 
-interface Text {
-  readonly name: string;
-  readonly text: string;
-}
-
-/** Reads all files first, for `-s`, `-n` and `input`. Returns false if one couldn't be read. */
-export function* readInputs(
-  runner: Runner,
-  further: Further,
-  flags: ReadonlySet<string>,
-  paths: readonly string[],
-): Sys<boolean> {
-  const texts: Text[] = [];
-  const isHeld = flags.has('s');
-  for (const path of paths) {
-    const bytes = yield* sys.attempt(
-      path === '-' ? sys.readAll(0, isHeld) : sys.readFile(path, isHeld),
-    );
-    if (bytes instanceof SysError) yield* cannotOpen(path, bytes);
-    else texts.push({ name: nameOf(path), text: decodeUtf8(bytes) });
+  /** The next input, or undefined after the last. Throws a `JqError` if it isn't JSON. */
+  *next(): Sys<Json | undefined> {
+    if (!this.flags.has('s')) return yield* this.nextPart();
+    if (this.state.isSlurped) return undefined;
+    this.state.isSlurped = true;
+    const parts: Json[] = [];
+    for (let part; (part = yield* this.nextPart()) !== undefined;) parts.push(part);
+    return this.flags.has('R') ? (parts as string[]).join('') : parts;
   }
-  yield* (flags.has('R') ? rawInputs : jsonInputs)(runner, further, flags, texts);
-  return texts.length === paths.length;
-}
 
-function* rawInputs(
-  runner: Runner,
-  further: Further,
-  flags: ReadonlySet<string>,
-  texts: readonly Text[],
-): Sys<void> {
-  const text = texts.map((t) => t.text).join('');
-  if (flags.has('s')) return yield* runner.on(text, () => '<stdin>:0');
-  const lines = linesOf(text);
-  let at = 0;
-  further.next = () => lines[at++];
-  if (flags.has('n')) return yield* runner.on(null, () => '<unknown>');
-  while (at < lines.length) yield* runner.on(lines[at++]!, () => `<stdin>:${at}`);
-}
-
-function* jsonInputs(
-  runner: Runner,
-  further: Further,
-  flags: ReadonlySet<string>,
-  texts: readonly Text[],
-): Sys<void> {
-  const sources = texts.map(({ name, text }) => ({ name, reader: new JsonReader(text) }));
-  further.next = () => {
-    for (const { reader } of sources) {
-      const value = reader.next();
+  private *nextPart(): Sys<Json | undefined> {
+    do {
+      const value = this.flags.has('R') ? this.takeText() : this.takeValue();
       if (value !== undefined) return value;
-    }
+    } while (yield* this.fill());
     return undefined;
-  };
-  if (flags.has('n') && !flags.has('s')) return yield* runner.on(null, () => '<unknown>');
-  const gathered: Json[] = [];
-  for (const { name, reader } of sources) {
-    const error = yield* eachValue(reader, function* (value) {
-      if (flags.has('s')) gathered.push(value);
-      else yield* runner.on(value, () => `${name}:${reader.line}`);
-    });
-    if (error) yield* runner.failParsing(error);
   }
-  if (flags.has('s')) yield* runner.on(gathered, () => `${texts.at(-1)?.name ?? '<stdin>'}:1`);
+
+  private takeText(): string | undefined {
+    const { state } = this;
+    const { text, at } = state;
+    if (at >= text.length) return undefined;
+    const end = this.flags.has('s') ? -1 : text.indexOf('\n', at);
+    state.at = end < 0 ? text.length : end + 1;
+    return text.slice(at, end < 0 ? undefined : end);
+  }
+
+  private takeValue(): Json | undefined {
+    const { state } = this;
+    const reader = new JsonReader(state.text, state.linesBefore);
+    reader.at = state.at;
+    try {
+      const value = reader.next();
+      state.at = reader.at;
+      return value;
+    } catch (error) {
+      if (error instanceof JqError && reader.isCutOff && state.fd !== undefined) return undefined;
+      state.at = Math.max(reader.at, state.at + 1);
+      throw error;
+    }
+  }
+
+  /** Adds whole lines to the text. Returns false at the end of the last file. */
+  private *fill(): Sys<boolean> {
+    const { state, tool } = this;
+    if (state.fd === undefined && !(yield* this.openNext())) return false;
+    const done = state.text.slice(0, state.at).split('\n');
+    const column = done.pop()!.length;
+    state.text = state.text.slice(state.at - column);
+    state.at = column;
+    state.linesBefore += done.length;
+    // A long value is parsed again only when its text has doubled, which keeps the total work linear.
+    const { length } = state.text;
+    const wanted = length < 16 * SHORT_BYTES ? length + 1 : 2 * length;
+    while (state.fd !== undefined && state.text.length < wanted) {
+      if (this.isSeen) yield* tool.flush();
+      const bytes = yield* sys.read(state.fd);
+      const run = yield* wholeLines(tool, state.rest, bytes, '\n');
+      checkedLength(state.text.length + run.length);
+      state.text += decodeUtf8(run);
+      state.lines += countLines(run);
+      state.totalBytes += bytes.length;
+      const own = this.flags.has('s') ? state.totalBytes : state.text.length + state.rest.length;
+      if (state.totalBytes >= SHORT_BYTES) yield* spendOn(bytes, FILTERING, own + this.heldBytes());
+      if (bytes.length > 0) continue;
+      if (state.fd !== 0) yield* sys.close(state.fd);
+      state.fd = undefined;
+    }
+    return true;
+  }
+
+  private *openNext(): Sys<boolean> {
+    const { state, paths } = this;
+    while (state.opened < paths.length) {
+      const path = paths[state.opened++]!;
+      const fd = yield* openInput(path);
+      if (!(fd instanceof SysError)) {
+        Object.assign(state, { fd, text: '', at: 0, linesBefore: 0, lines: 0 });
+        return true;
+      }
+      state.isFileMissing = true;
+      yield* sys.write(2, `jq: error: Could not open file ${path}: ${errnoText(fd.errno)}\n`);
+    }
+    return false;
+  }
 }

@@ -2,7 +2,6 @@
 import { wordTable } from '../../../../lib/base';
 import { sys, type Sys } from '../../../kernel';
 import { ToolExit, type Context, type Tool } from '../../tool';
-import { readInputs, streamInputs, type Further } from './inputs';
 import { JqError, JsonReader, type Json } from './json';
 import { baseScope, knows } from './names';
 import { Runner } from './runner';
@@ -162,14 +161,6 @@ function unknown(f: unknown, scope: Scope, bound: ReadonlySet<string>): string |
   return unknown(Object.values(node), scope, bound);
 }
 
-function callsInput(part: unknown): boolean {
-  if (typeof part !== 'object' || part === null) return false;
-  const node = part as Filter;
-  return (
-    (node.kind === 'call' && /^inputs?$/.test(node.name)) || Object.values(node).some(callsInput)
-  );
-}
-
 function* compile(text: string, scope: Scope): Sys<Filter> {
   try {
     const filter = parseJq(text);
@@ -191,7 +182,7 @@ function* compile(text: string, scope: Scope): Sys<Filter> {
 
 function* runJq(tool: Context): Sys<number> {
   const settings = yield* settingsOf(tool);
-  const { flags, operands } = settings;
+  const { operands } = settings;
   // Without a filter, jq passes its input through, unless stdin is a terminal.
   const program = operands.shift() ?? ((yield* sys.isatty(0)) ? undefined : '.');
   if (program === undefined) {
@@ -201,17 +192,10 @@ function* runJq(tool: Context): Sys<number> {
     );
     return 2;
   }
-  const further: Further = { next: () => undefined };
-  const scope = baseScope(settings.variables, () => further.next(), { steps: 0, gathered: 0 });
+  const scope = baseScope(settings.variables, { steps: 0, gathered: 0 });
   const filter = yield* compile(program, scope);
-  const runner = new Runner(tool, settings, filter, scope);
-  const pulls = callsInput(filter);
-  const paths = operands.length > 0 || (flags.has('n') && !pulls) ? operands : ['-'];
-  const isRead = yield* pulls || flags.has('s') || flags.has('n')
-    ? readInputs(runner, further, flags, paths)
-    : streamInputs(tool, runner, flags, paths);
-  yield* tool.flush();
-  return runner.exitStatus || (isRead ? 0 : 2);
+  const paths = operands.length > 0 ? operands : ['-'];
+  return yield* new Runner(tool, settings, filter, scope, paths, yield* sys.isatty(1)).run();
 }
 
 export const jq: Tool = {

@@ -7,11 +7,7 @@ import { parseDefinitions } from './syntax';
 
 let prelude: Scope | undefined;
 
-export function baseScope(
-  variables: ReadonlyMap<string, Json>,
-  more: () => Json | undefined,
-  pace: Pace,
-): Scope {
+export function baseScope(variables: ReadonlyMap<string, Json>, pace: Pace): Scope {
   if (!prelude) {
     const functions = new Map<string, Closure>();
     prelude = new Scope(undefined, NO_VALUES, functions);
@@ -22,7 +18,7 @@ export function baseScope(
         parameters: made.parameters,
       });
   }
-  return new Scope(prelude, variables, NONE, 0, more, pace);
+  return new Scope(prelude, variables, NONE, 0, pace);
 }
 
 /** True if a function is defined. Used to report undefined functions before the run. */

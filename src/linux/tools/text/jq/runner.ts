@@ -1,11 +1,13 @@
 /** Application of a jq filter to one input at a time, and printing of its results. */
 import { sys, type Sys } from '../../../kernel';
 import { Effort } from '../../effort';
+import { SHORT_BYTES } from '../../stream';
 import type { Context } from '../../tool';
 import { values } from './evaluate';
+import { Inputs } from './inputs';
 import { JqError, toText, type Json, type Style } from './json';
 import type { Scope } from './scope';
-import { Outlet } from './stream';
+import { InputRequest, Outlet, Wait, type InputLoop } from './stream';
 import type { Filter } from './syntax';
 
 /** CPU time to apply a filter once. */
@@ -14,23 +16,66 @@ const STEP_US = 5;
 const RESULT_BYTES = 64;
 
 export class Runner {
-  /** The exit status of an error, and the one that `-e` gives for the last result. */
-  readonly state = { status: 0, lastStatus: 4 };
+  /** The exit status of an error, the one that `-e` gives for the last result, and the input at the last `turn`. */
+  private readonly state = { status: 0, lastStatus: 4, savedBytes: 0 };
   private readonly style: Style;
-  private readonly effort = new Effort(() => this.scope.pace.gathered * RESULT_BYTES, STEP_US);
+  private readonly inputs: Inputs;
+  private readonly effort: Effort;
 
   constructor(
     private readonly tool: Context,
     private readonly settings: { readonly flags: ReadonlySet<string>; readonly indent: number },
     private readonly filter: Filter,
     private readonly scope: Scope,
+    paths: readonly string[],
+    isTerminal: boolean,
   ) {
     const { flags, indent } = settings;
+    const heldBytes = () => scope.pace.gathered * RESULT_BYTES;
+    this.effort = new Effort(heldBytes, STEP_US);
+    this.inputs = new Inputs(tool, flags, paths, isTerminal, heldBytes);
     const space = flags.has('tab') ? '\t' : ' '.repeat(indent);
     this.style = {
       indent: flags.has('c') || space === '' ? undefined : space,
       sorted: flags.has('S'),
     };
+  }
+
+  /** Filters the inputs, and returns the exit status. */
+  *run(): Sys<number> {
+    const { flags } = this.settings;
+    const { state } = this;
+    if (flags.has('n')) yield* this.apply(null);
+    else yield* this.applyToAll();
+    if (state.status === 0 && this.inputs.state.isFileMissing) return 2;
+    return state.status === 0 && flags.has('e') ? state.lastStatus : state.status;
+  }
+
+  private *applyToAll(): Sys<void> {
+    const loop = {};
+    for (let input; (input = yield* this.nextInput(loop, [])) !== undefined;) {
+      if (input instanceof JqError) return yield* this.fail(`parse error: ${input.message}`, 4);
+      yield* this.apply(input);
+    }
+  }
+
+  /** `states` is what the loop changes besides the runner's own state. */
+  private *nextInput(
+    loop: InputLoop | undefined,
+    states: readonly object[],
+  ): Sys<Json | JqError | undefined> {
+    const { tool, state, inputs } = this;
+    if (loop && inputs.state.totalBytes >= state.savedBytes + SHORT_BYTES) {
+      state.savedBytes = inputs.state.totalBytes;
+      const own = [state, inputs.state, this.effort.progress, this.scope.pace];
+      yield* tool.turn((loop.key ??= tool.newLoop()), [...own, ...states]);
+    }
+    try {
+      return yield* inputs.next();
+    } catch (error) {
+      if (!(error instanceof JqError)) throw error;
+      return error;
+    }
   }
 
   private *rest(): Sys<void> {
@@ -39,13 +84,15 @@ export class Runner {
     pace.steps = 0;
   }
 
-  *on(input: Json, where: () => string): Sys<void> {
+  private *apply(input: Json): Sys<void> {
     const { flags } = this.settings;
     try {
       const outlet = new Outlet(values(this.filter, this.scope, input));
       for (let found = outlet.next(); found; found = outlet.next()) {
-        if (!('value' in found)) {
-          yield* this.rest();
+        if (found instanceof Wait) {
+          if (found instanceof InputRequest)
+            found.answer = yield* this.nextInput(found.loop, found.states);
+          else yield* this.rest();
           continue;
         }
         const { value } = found;
@@ -62,25 +109,13 @@ export class Runner {
       }
     } catch (error) {
       if (!(error instanceof JqError)) throw error;
-      yield* this.tool.flush();
-      yield* sys.write(2, `jq: error (at ${where()}): ${error.message}\n`);
-      this.state.status = 5;
+      yield* this.fail(`jq: error (at ${this.inputs.where}): ${error.message}`, 5);
     }
   }
 
-  *failParsing(error: JqError): Sys<void> {
+  private *fail(message: string, status: number): Sys<void> {
     yield* this.tool.flush();
-    yield* sys.write(2, `parse error: ${error.message}\n`);
-    this.state.status = 4;
-  }
-
-  /** Everything that `on` changes. */
-  get states(): readonly object[] {
-    return [this.state, this.effort.progress, this.scope.pace];
-  }
-
-  get exitStatus(): number {
-    const { status, lastStatus } = this.state;
-    return status === 0 && this.settings.flags.has('e') ? lastStatus : status;
+    yield* sys.write(2, `${message}\n`);
+    this.state.status = status;
   }
 }

@@ -37,8 +37,6 @@ export class Scope {
     readonly functions: ReadonlyMap<string, Closure>,
     /** Function call depth. */
     readonly depth: number = outer?.depth ?? 0,
-    /** Reads the next JSON value from jq's input. */
-    readonly more: () => Json | undefined = outer?.more ?? (() => undefined),
     readonly pace: Pace = outer?.pace ?? { steps: 0, gathered: 0 },
   ) {}
 

@@ -3,8 +3,34 @@
  * filter that reads the stream yields the `Wait` in turn, until it reaches the outermost reader, `Outlet`. This
  * lets an infinite filter be interrupted and keeps recursive functions from overflowing the JavaScript stack.
  */
+import type { JqError, Json } from './json';
 
-export class Wait {}
+export class Wait {
+  /** A reader calls this if its own state, which must be plain data, changes with each result. */
+  keeping(_state: object): this {
+    return this;
+  }
+}
+
+/** A loop over jq's inputs, which trims the journal that clones the program. */
+export interface InputLoop {
+  key?: string;
+}
+
+/** A request for jq's next input. On its way out, it collects the state of the filters that read the results. */
+export class InputRequest extends Wait {
+  readonly states: object[] = [];
+  answer: Json | JqError | undefined;
+
+  constructor(readonly loop: InputLoop | undefined) {
+    super();
+  }
+
+  override keeping(state: object): this {
+    this.states.push(state);
+    return this;
+  }
+}
 
 /** Yielded by a long-running jq filter to pause evaluation and return control to the caller. */
 export const PAUSED = new Wait();
@@ -52,6 +78,24 @@ export function* mapped<T, R>(stream: Stream<T>, change: (item: T) => R): Stream
   for (const item of stream) yield item instanceof Wait ? item : change(item);
 }
 
+/** Longer chains continue on an empty JavaScript stack. */
+const LINKS_TOGETHER = 8;
+
+/** Passes `start` through one step for each link, as nested loops would. Each step can have many results. */
+export function* chained<L, T>(
+  links: readonly L[],
+  start: T,
+  step: (link: L, made: T) => Stream<T>,
+  at = 0,
+): Stream<T> {
+  if (at === links.length) {
+    yield start;
+    return;
+  }
+  const rest = each(step(links[at]!, start), (made) => chained(links, made, step, at + 1));
+  yield* (at + 1) % LINKS_TOGETHER === 0 ? apart(rest) : rest;
+}
+
 export function* firstOf<T>(stream: Stream<T>): Waiting<T | undefined> {
   for (const item of stream) {
     if (!(item instanceof Wait)) return item;
@@ -66,8 +110,8 @@ export class Outlet<T> {
 
   constructor(private readonly stream: Stream<T>) {}
 
-  /** Returns the next result, `PAUSED` if evaluation paused, or undefined at the end. */
-  next(): { readonly value: T } | typeof PAUSED | undefined {
+  /** Returns the next result, a `Wait` if evaluation paused, or undefined at the end. */
+  next(): { readonly value: T } | Wait | undefined {
     for (;;) {
       const pull = this.pulls.at(-1);
       let found: IteratorResult<unknown, void>;
@@ -85,7 +129,8 @@ export class Outlet<T> {
       else if (pull) {
         pull.found = found;
         this.pulls.pop();
-      } else return found.done === true ? undefined : { value: value as T };
+      } else if (value instanceof Wait) return value;
+      else return found.done === true ? undefined : { value: value as T };
     }
   }
 }

@@ -4,7 +4,7 @@ import { MemoryExhausted } from '../../../shell';
 import { isArray, isObject, type Json } from './json';
 import { PATH_MAX } from './operations';
 import type { Path, Result, Results, Scope } from './scope';
-import { Wait, type Stream, type Waiting } from './stream';
+import { InputRequest, Wait, type Stream, type Waiting } from './stream';
 
 /**
  * Appends a key to a path. The length is limited, because the paths into a deep value take memory quadratic
@@ -51,27 +51,38 @@ export function* follow(start: Result, visit: (item: Result) => Waiting<Step>): 
   }
 }
 
+/** Results in reverse order of runs. A run is frozen, so that saving the state doesn't copy it. */
+interface Run<T> {
+  readonly items: readonly T[];
+  readonly before: Run<T> | undefined;
+}
+
 /** Collects all results of a jq filter's output stream into an array. */
 export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
-  const all: T[] = [];
-  let units = 0;
+  const held = { items: [] as T[], before: undefined as Run<T> | undefined, count: 0, units: 0 };
   try {
     for (const item of stream) {
-      if (item instanceof Wait) yield item;
+      if (item instanceof InputRequest && held.items.length > 0)
+        held.before = Object.freeze({ items: held.items.splice(0), before: held.before });
+      if (item instanceof Wait) yield item.keeping(held);
       else {
-        checkItems(all.push(item), 16);
+        held.items.push(item);
+        checkItems(++held.count, 16);
         // Charge for the value's size: one unit of memory per 64 bytes and, for values over about 4 KiB,
         // one step of CPU time per 64 bytes.
         const more = ownBytes(item) >> 6;
-        units += 1 + more;
+        held.units += 1 + more;
         pace.gathered += 1 + more;
         if (more > 64) pace.steps += more;
       }
     }
   } finally {
-    pace.gathered -= units;
+    pace.gathered -= held.units;
   }
-  return all;
+  if (!held.before) return held.items;
+  const runs: (readonly T[])[] = [];
+  for (let run: Run<T> | undefined = held; run; run = run.before) runs.push(run.items);
+  return runs.reverse().flat();
 }
 
 /** The shallow size of a value. */
