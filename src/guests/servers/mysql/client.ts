@@ -1,6 +1,7 @@
 /** The program `mysql` (`mariadb`). */
 import { decodeUtf8, shortHelp } from '../../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { advance, readMore, sourceOf, withInput, type Source } from '../script-source';
 import { say } from '../socket-server';
 import { splitStatements } from '../sql/lexer';
 import { open, run, type Target } from './connection';
@@ -20,6 +21,8 @@ interface Client {
   fd: number;
   database: string;
   delimiter: string;
+  /** The number of scripts begun, which gives each one's loop a name. */
+  scripts: number;
   readonly manner: Manner;
   readonly isForced: boolean;
   readonly name: string;
@@ -53,16 +56,17 @@ export function* mysql(start: ProcessStart): Sys<number> {
     fd,
     database,
     delimiter: ';',
+    scripts: 0,
     manner,
     isForced: options.plain.has('f'),
     name,
     version,
     env: start.env,
   };
-  if (statement !== undefined) return yield* script(client, statement);
+  if (statement !== undefined) return yield* script(client, sourceOf(statement), 0);
   if (yield* sys.isatty(0)) return yield* prompt({ ...client, manner: mannerOf(options, true) });
-  const input = yield* sys.attempt(sys.readAll(0), 'EISDIR');
-  if (input instanceof Uint8Array) return yield* script(client, decodeUtf8(input));
+  const code = yield* withInput('-', (input) => script(client, sourceOf('', input), 0));
+  if (!(code instanceof SysError)) return code;
   yield* sys.write(
     2,
     "ERROR: Can't initialize batch_readline - may be the input source is a directory or a block device.\n",
@@ -76,29 +80,27 @@ const mannerOf = ({ plain }: Options, isFramed: boolean): Manner => ({
   isRaw: plain.has('r'),
 });
 
-/** Where a text comes from. */
-interface Place {
-  readonly file?: string;
-  readonly depth: number;
-}
-
 /** Files may name each other in a circle. */
 const FILES_MAX = 50;
 
 /** Everything that a text has; the first mistake ends it. */
-function* script(client: Client, given: string, place: Place = { depth: 0 }): Sys<number> {
-  const text = given.replace(/^\ufeff/, '');
-  let line = 1;
-  let counted = 0;
-  for (let at = 0; at < text.length;) {
-    const piece = nextPiece(text, at, client.delimiter);
-    line += text.slice(counted, piece.at).split('\n').length - 1;
-    counted = Math.max(counted, piece.at);
-    at = piece.kind === 'open' ? text.length : piece.end;
-    const wrong = yield* act(client, piece, place);
+function* script(client: Client, source: Source, depth: number): Sys<number> {
+  const loop = `script ${client.scripts++}`;
+  while (source.at < source.text.length || source.fd !== undefined) {
+    const piece = nextPiece(source.text, source.at, client.delimiter);
+    advance(source, piece.at);
+    if (piece.kind === 'open' && source.fd !== undefined) {
+      const saved = yield* sys.turn(loop, { client, source });
+      Object.assign(client, saved.client);
+      yield* readMore(Object.assign(source, saved.source), decodeUtf8);
+      continue;
+    }
+    const { line, file } = source;
+    advance(source, piece.kind === 'open' ? source.text.length : piece.end);
+    const wrong = yield* act(client, piece, depth);
     if (wrong === 'quit') return 0;
     if (wrong === undefined) continue;
-    const where = `at line ${line}${place.file === undefined ? '' : ` in file: '${place.file}'`}`;
+    const where = `at line ${line}${file === undefined ? '' : ` in file: '${file}'`}`;
     yield* sys.write(2, `${wrong.replace('@', where)}\n`);
     if (!client.isForced) return 1;
   }
@@ -106,8 +108,8 @@ function* script(client: Client, given: string, place: Place = { depth: 0 }): Sy
 }
 
 /** What went wrong, with an @ in the place of the line; undefined if nothing did. */
-function* act(client: Client, piece: Piece, place: Place): Sys<string | undefined> {
-  if (piece.kind === 'command') return yield* command(client, piece, place);
+function* act(client: Client, piece: Piece, depth: number): Sys<string | undefined> {
+  if (piece.kind === 'command') return yield* command(client, piece, depth);
   const text = piece.text.trim();
   if (text === '') return undefined;
   const isVertical = piece.kind === 'statement' && piece.sign === 'ego';
@@ -131,7 +133,7 @@ type Command = Piece & { readonly kind: 'command' };
 function* command(
   client: Client,
   { name, argument }: Command,
-  place: Place,
+  depth: number,
 ): Sys<string | undefined> {
   if (name.startsWith('\\')) return `ERROR @: Unknown command '${name}'.`;
   if (!COMMANDS.includes(name)) return `ERROR @: not simulated: ${client.name}'s ${name}`;
@@ -147,10 +149,12 @@ function* command(
     case 'use':
       return yield* use(client, argument.replace(/^`(.*)`$/, '$1'));
     case 'source': {
-      const text = yield* sys.attempt(sys.readText(argument));
-      if (text instanceof SysError || place.depth >= FILES_MAX)
-        return `ERROR @: Failed to open file '${argument}', error: ${text instanceof SysError ? 2 : 24}`;
-      const code = yield* script(client, text, { file: argument, depth: place.depth + 1 });
+      const failed = `ERROR @: Failed to open file '${argument}', error:`;
+      if (depth >= FILES_MAX) return `${failed} 24`;
+      const code = yield* withInput(argument, (fd) =>
+        script(client, sourceOf('', fd, argument), depth + 1),
+      );
+      if (code instanceof SysError) return `${failed} 2`;
       // The mistake has been told already.
       return code === 0 ? undefined : 'quit';
     }
@@ -226,7 +230,7 @@ function* answerTo(
   piece: Exclude<Piece, { kind: 'open' }>,
 ): Sys<string | undefined> {
   if (piece.kind === 'command') {
-    const wrong = yield* command(client, piece, { depth: 0 });
+    const wrong = yield* command(client, piece, 0);
     if (wrong === 'quit') return wrong;
     if (wrong !== undefined) yield* sys.write(1, `${wrong.replace(' @', '')}\n`);
     else if (piece.name === 'use') yield* sys.write(1, 'Database changed\n');

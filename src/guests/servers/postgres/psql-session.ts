@@ -1,20 +1,12 @@
 /** What psql knows while it works, and how it asks the server. */
 import { decodeUtf8 } from '../../../lib/base';
 import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { advance, readMore, type Source } from '../script-source';
 import { answer, type Answer, type Target } from './connection';
+import { scriptText } from './encoding';
 import type { Format } from './psql-options';
 import { errorText, resultText } from './psql-print';
 import { interpolated } from './psql-script';
-
-/** Where lines come from. */
-export interface Source {
-  text: string;
-  at: number;
-  /** Of a file; undefined for standard input and the command line. */
-  readonly file?: string;
-  /** Of what was read last, from 1. */
-  line: number;
-}
 
 export interface Branch {
   readonly isActive: boolean;
@@ -31,6 +23,8 @@ export interface Psql {
   /** I: idle, T: in a transaction, E: in one that failed. */
   state: string;
   source: Source;
+  /** The number of scripts begun, which gives each one's loop a name. */
+  scripts: number;
   /** The file that the rows of a COPY go to. */
   copyTo?: string | undefined;
   /** The file that results go to, in place of standard output. */
@@ -131,21 +125,16 @@ function* show(psql: Psql, one: Answer, text: string): Sys<boolean> {
 
 /** The rows of `COPY ... FROM stdin` follow the statement, up to a line of backslash and point. */
 function* copyLines({ source, isTerminal }: Psql): Sys<string> {
-  if (isTerminal) return yield* typedLines();
-  const { text } = source;
+  if (isTerminal && source.file === undefined && source.fd === undefined)
+    return yield* typedLines();
   // The rest of the line that ended the statement is not data.
-  const from = text.indexOf('\n', source.at) + 1;
-  if (from === 0) {
-    source.at = text.length;
-    return '';
-  }
-  const end = /^\\\.\r?$/m;
-  const found = end.exec(text.slice(from));
-  const last = found ? from + found.index : text.length;
-  const next = found ? last + found[0].length : text.length;
-  source.line += text.slice(source.at, next).split('\n').length - 1;
-  source.at = next;
-  return text.slice(from, last);
+  advance(source, source.text.indexOf('\n', source.at) + 1 || source.text.length);
+  const findEnd = () => /^\\\.\r?$/m.exec(source.text.slice(source.at));
+  let end = findEnd();
+  while (!end && (yield* readMore(source, scriptText))) end = findEnd();
+  const rows = source.text.slice(source.at, end ? source.at + end.index : undefined);
+  advance(source, source.at + rows.length + (end?.[0].length ?? 0));
+  return rows;
 }
 
 function* typedLines(): Sys<string> {

@@ -1,12 +1,13 @@
 /** The program `psql`: statements of its command line, of files, or of a prompt. */
 import { wordTable } from '../../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { advance, readMore, sourceOf, withInput, type Source } from '../script-source';
 import { connectTo } from './connection';
 import { scriptText } from './encoding';
 import { command, shellOut, type Verdict } from './psql-commands';
 import { optionsOf, type Options } from './psql-options';
 import { nextPiece, readArguments, restOfLine, type Piece } from './psql-script';
-import { fileError, runText, say, type Psql, type Source } from './psql-session';
+import { fileError, runText, say, type Psql } from './psql-session';
 
 /** `given` is read in place of standard input. */
 export function* psql(start: ProcessStart, given?: string): Sys<number> {
@@ -33,6 +34,7 @@ export function* psql(start: ProcessStart, given?: string): Sys<number> {
     isTimed: false,
     state: 'I',
     source: sourceOf(''),
+    scripts: 0,
     isQuiet: options.isQuiet,
     isTerminal: false,
     echoes: options.echoes,
@@ -43,16 +45,9 @@ export function* psql(start: ProcessStart, given?: string): Sys<number> {
   if (options.actions.length > 0) return yield* actions(session, options);
   if (given === undefined && (yield* sys.isatty(0)))
     return yield* prompt({ ...session, isTerminal: true }, version);
-  session.source = sourceOf(given ?? scriptText(yield* sys.readAll(0)));
+  session.source = given === undefined ? sourceOf('', 0) : sourceOf(given);
   return codeOf(yield* script(session));
 }
-
-const sourceOf = (text: string, file?: string): Source => ({
-  text: text.replace(/^\ufeff/, ''),
-  at: 0,
-  line: 1,
-  ...(file !== undefined && { file }),
-});
 
 const codeOf = (verdict: Verdict) => (verdict === 'failed' ? 3 : 0);
 
@@ -86,8 +81,7 @@ function* actions(session: Psql, { actions: all, isSingle }: Options): Sys<numbe
 function* single(session: Psql, text: string): Sys<boolean> {
   if (!text.trimStart().startsWith('\\')) {
     // The rows of a COPY come from standard input.
-    const isCopy = /\bcopy\b[^;]*\bfrom\s+stdin/i.test(text);
-    session.source = sourceOf(isCopy ? `\n${scriptText(yield* sys.readAll(0))}` : '');
+    session.source = sourceOf('', 0);
     return yield* runText({ ...session, variables: {} }, text);
   }
   session.source = sourceOf(text.trim());
@@ -95,23 +89,30 @@ function* single(session: Psql, text: string): Sys<boolean> {
   return piece.kind === 'open' || (yield* act(session, piece)) !== 'failed';
 }
 
-function* include(session: Psql, file: string): Sys<Verdict | SysError> {
-  const bytes = yield* sys.attempt(file === '-' ? sys.readAll(0) : sys.readFile(file));
-  if (bytes instanceof SysError) return bytes;
-  const { source } = session;
-  session.source = sourceOf(scriptText(bytes), file === '-' ? '<stdin>' : file);
-  const verdict = yield* script(session);
-  session.source = source;
-  return verdict;
+function include(session: Psql, file: string): Sys<Verdict | SysError> {
+  return withInput(file, function* (fd) {
+    const { source } = session;
+    session.source = sourceOf('', fd, file === '-' ? '<stdin>' : file);
+    const verdict = yield* script(session);
+    session.source = source;
+    return verdict;
+  });
 }
 
 /** Everything that a source has. A failure ends it only if the user wants that. */
 function* script(session: Psql): Sys<Verdict> {
+  const loop = `script ${session.scripts++}`;
   for (;;) {
     const { source } = session;
     const piece = nextPiece(source.text, source.at);
+    if (piece.kind === 'open' && source.fd !== undefined) {
+      if (piece.text === '') advance(source, source.text.length);
+      Object.assign(session, yield* sys.turn(loop, session));
+      yield* readMore(session.source, scriptText);
+      continue;
+    }
     if (piece.kind === 'open') {
-      passed(source, source.text.trimEnd().length);
+      advance(source, source.text.trimEnd().length);
       source.at = source.text.length;
       const isFine = isBlank(piece.text) || (yield* runText(session, piece.text.trimEnd()));
       return isFine || !stops(session) ? 'fine' : 'failed';
@@ -124,24 +125,18 @@ function* script(session: Psql): Sys<Verdict> {
 
 const isBlank = (text: string) => text.replace(/--[^\n]*/g, '').trim() === '';
 
-/** Counts the lines up to there. */
-function passed(source: Source, to: number): void {
-  source.line += source.text.slice(source.at, to).split('\n').length - 1;
-  source.at = Math.max(source.at, to);
-}
-
 function* act(session: Psql, piece: Exclude<Piece, { kind: 'open' }>): Sys<Verdict> {
   const { source } = session;
   const isSkipped = session.branches.some(({ isActive }) => !isActive);
   if (piece.kind === 'statement') {
-    passed(source, piece.end);
+    advance(source, piece.end);
     if (isSkipped) return 'fine';
     if (session.echoes === 'all') yield* sys.write(1, `${piece.text}\n`);
     if (piece.text === ';') return 'fine';
     return (yield* runText(session, piece.text)) ? 'fine' : 'failed';
   }
   const { name, buffer } = piece;
-  passed(source, piece.at);
+  advance(source, piece.at);
   if (isSkipped && !/^\\(if|elif|else|endif)$/.test(name)) {
     source.at = restOfLine(source.text, source.at).end;
     return 'fine';
@@ -211,16 +206,25 @@ function* copy(session: Psql, line: string): Sys<Verdict> {
     session.copyTo = undefined;
     return isFine ? 'fine' : 'failed';
   }
-  const rows = yield* sys.attempt(sys.readFile(file));
-  if (rows instanceof SysError) {
-    yield* say(session, `error: ${file}: ${fileError(rows)}`);
+  const isFine = yield* withInput(file, (fd) =>
+    runWithRows(session, statement, {
+      ...sourceOf('', fd, session.source.file),
+      line: session.source.line,
+    }),
+  );
+  if (isFine instanceof SysError) {
+    yield* say(session, `error: ${file}: ${fileError(isFine)}`);
     return 'failed';
   }
+  return isFine ? 'fine' : 'failed';
+}
+
+function* runWithRows(session: Psql, statement: string, rows: Source): Sys<boolean> {
   const { source } = session;
-  session.source = { ...source, text: `\n${scriptText(rows)}`, at: 0 };
+  session.source = rows;
   const isFine = yield* runText(session, statement);
   session.source = source;
-  return isFine ? 'fine' : 'failed';
+  return isFine;
 }
 
 /** What stands before the sign of the prompt, by what is open. */
