@@ -6,11 +6,12 @@ import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { CurlFault } from './curl-connect';
 import { UsageFault } from './curl-options';
+import { filePart, type Part } from './upload';
 import type { Options } from '../tool';
 
 export interface Body {
   readonly kind: 'data' | 'json' | 'form' | 'upload';
-  readonly bytes: Uint8Array;
+  readonly parts: readonly Part[];
   readonly type: string;
   /** The filename appended to the URL when uploading to a directory. */
   readonly fileName: string;
@@ -64,15 +65,11 @@ function* warn(options: Options, text: string): Sys<void> {
   yield* sys.write(2, `Warning: ${rest}\n`);
 }
 
-function* fileOf(path: string): Sys<Uint8Array | SysError> {
-  return yield* sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
-}
-
 const NOTHING = new Uint8Array();
 
 /** Reads a file for `-d`. An unreadable file counts as empty. */
 function* dataFile(options: Options, path: string, named = path): Sys<Uint8Array> {
-  const bytes = yield* fileOf(path);
+  const bytes = yield* sys.attempt(sys.readInput(path, true));
   if (!(bytes instanceof SysError)) return bytes;
   yield* warn(options, `Couldn't read data from file "${named}", this makes an empty POST.`);
   return NOTHING;
@@ -93,7 +90,7 @@ function* dataOf(options: Options): Sys<Body> {
     }
   }
   const type = isJson ? 'application/json' : 'application/x-www-form-urlencoded';
-  return { kind: isJson ? 'json' : 'data', bytes: concatBytes(parts), type, fileName: '' };
+  return { kind: isJson ? 'json' : 'data', parts, type, fileName: '' };
 }
 
 /**
@@ -130,16 +127,16 @@ function escaped(bytes: Uint8Array): string {
 }
 
 function* uploadOf(path: string): Sys<Body> {
-  const bytes = yield* fileOf(path);
-  if (bytes instanceof SysError) {
+  const part = yield* filePart(path === '.' ? '-' : path);
+  if (part instanceof SysError) {
     yield* sys.write(
       2,
       `curl: Can't open '${path}'!\ncurl: try 'curl --help' or 'curl --manual' for more information\n`,
     );
     throw new CurlFault(26, 'Failed to open/read local data from file/application');
   }
-  const fileName = path === '-' ? '' : path.replace(/^.*\//, '');
-  return { kind: 'upload', bytes, type: '', fileName };
+  const fileName = /^[-.]$/.test(path) ? '' : path.replace(/^.*\//, '');
+  return { kind: 'upload', parts: [part], type: '', fileName };
 }
 
 const TYPES: readonly (readonly [RegExp, string])[] = [
@@ -162,7 +159,7 @@ function* formOf(options: Options): Sys<Body> {
   const noise = yield* sys.random(8);
   const hex = [...noise].map((b) => b.toString(16).padStart(2, '0')).join('');
   const boundary = `${'-'.repeat(24)}${hex}`;
-  const parts: Uint8Array[] = [];
+  const parts: Part[] = [];
   for (const [name, value = ''] of options.all) {
     if (name !== 'F' && name !== 'form-string') continue;
     const cut = value.indexOf('=');
@@ -180,11 +177,11 @@ function* formOf(options: Options): Sys<Body> {
   }
   parts.push(encodeUtf8(`--${boundary}--\r\n`));
   const type = `multipart/form-data; boundary=${boundary}`;
-  return { kind: 'form', bytes: concatBytes(parts), type, fileName: '' };
+  return { kind: 'form', parts, type, fileName: '' };
 }
 
 interface Field {
-  readonly bytes: Uint8Array;
+  readonly bytes: Part;
   readonly fileName?: string | undefined;
   readonly type?: string | undefined;
 }
@@ -205,7 +202,8 @@ function* fieldOf(content: string): Sys<Field> {
   if (sign !== '@' && sign !== '<')
     return { bytes: encodeUtf8(first), type: told.get('type'), fileName: told.get('filename') };
   const path = first.slice(1);
-  const bytes = yield* fileOf(path);
+  // curl holds a field from standard input, but streams one from a file.
+  const bytes = yield* path === '-' ? sys.readAll(0, true) : filePart(path);
   if (bytes instanceof SysError)
     throw new CurlFault(26, 'Failed to open/read local data from file/application');
   if (sign === '<') return { bytes, type: told.get('type') ?? typeOf(path) };
@@ -215,5 +213,5 @@ function* fieldOf(content: string): Sys<Field> {
 
 /** The body as a URL query string (`-G`). */
 export function asQuery(body: Body): string {
-  return decodeUtf8(body.bytes);
+  return decodeUtf8(concatBytes(body.parts.filter((part) => part instanceof Uint8Array)));
 }

@@ -58,7 +58,8 @@ export interface Transfer {
   connectUs: number;
   firstByteUs: number;
   head: HttpHead | undefined;
-  bytes: number;
+  /** What changes while the body arrives: its length so far, and the `-o` file once it is open. */
+  readonly download: { bytes: number; file?: number };
   url: Url;
   redirects: number;
   remote: string;
@@ -67,8 +68,6 @@ export interface Transfer {
   readonly cookies: CookieJar;
   /** `-C`: the number of bytes already downloaded. */
   resumesAt: number;
-  /** The `-o` file, once it is open. */
-  file?: number;
 }
 
 export const now = function* (): Sys<number> {

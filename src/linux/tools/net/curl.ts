@@ -2,7 +2,7 @@
  * curl 7.88.1 for HTTP and HTTPS. Models the messages and exit codes of `src/tool_operate.c`, `lib/http.c` and
  * `lib/connect.c`.
  */
-import { concatBytes, encodeUtf8, toBase64 } from '../../../lib/base';
+import { encodeUtf8, toBase64 } from '../../../lib/base';
 import { HttpReader, type HttpHead } from '../../../api';
 import { sys, SysError, type Sys } from '../../kernel';
 import { asQuery, readBody, type Body } from './curl-body';
@@ -27,7 +27,9 @@ import {
 import { parseOptions, reportIgnored, urlsOf, URLS_MAX, UsageFault } from './curl-options';
 import { secure } from './curl-tls';
 import { redirected, wholeAddress } from './redirects';
+import { lengthOf, sendRequest, type Part } from './upload';
 import { statOrNone } from '../files/paths';
+import { repeat, SCANNING } from '../stream';
 import { type Context, type Options, type Tool } from '../tool';
 
 const AGENT = 'curl/7.88.1';
@@ -61,7 +63,7 @@ interface Request {
   readonly method: string;
   readonly path: string;
   readonly headers: readonly (readonly [string, string])[];
-  readonly body: Uint8Array;
+  readonly body: readonly Part[];
 }
 
 function pathOf({ url, body, options }: Transfer): string {
@@ -100,15 +102,20 @@ function buildRequest(t: Transfer): Request {
     if (text !== '') headers.splice(at >= 0 ? at : headers.length, 0, [key, text]);
   }
   if (body) {
-    headers.push(['Content-Length', String(body.bytes.length)]);
+    const length = lengthOf(body.parts);
+    if (length === undefined && options.flags.has('0'))
+      throw new CurlFault(25, 'Chunky upload is not supported by HTTP 1.0');
+    headers.push(
+      length === undefined ? ['Transfer-Encoding', 'chunked'] : ['Content-Length', String(length)],
+    );
     if (body.type !== '' && !headers.some(([h]) => h.toLowerCase() === 'content-type'))
       headers.push(['Content-Type', body.type]);
     if (body.kind === 'upload') headers.push(['Expect', '100-continue']);
   }
-  return { method, path: pathOf(t), headers, body: body?.bytes ?? new Uint8Array() };
+  return { method, path: pathOf(t), headers, body: body?.parts ?? [] };
 }
 
-function timedOut({ head, bytes }: Transfer, ms: number): string {
+function timedOut({ head, download: { bytes } }: Transfer, ms: number): string {
   const sizes = head?.length === undefined ? bytes : `${bytes} out of ${head.length}`;
   return `Operation timed out after ${ms} milliseconds with ${sizes} bytes received`;
 }
@@ -141,10 +148,10 @@ function* prepareOutput(t: Transfer): Sys<void> {
 function* output(t: Transfer): Sys<number> {
   const path = outputPath(t);
   if (path === undefined) return 1;
-  if (t.file !== undefined) return t.file;
+  if (t.download.file !== undefined) return t.download.file;
   const how = t.resumesAt > 0 ? { append: true } : { truncate: true };
   const result = yield* sys.attempt(sys.open(path, { write: true, create: true, ...how }));
-  if (!(result instanceof SysError)) return (t.file = result);
+  if (!(result instanceof SysError)) return (t.download.file = result);
   throw new CurlFault(23, 'Failure writing output to destination');
 }
 
@@ -222,7 +229,7 @@ function faultOf(t: Transfer, { head, done }: HttpReader, failed: unknown): Curl
   const left =
     head.length === undefined
       ? 'outstanding read data remaining'
-      : `${head.length - t.bytes} bytes remaining to read`;
+      : `${head.length - t.download.bytes} bytes remaining to read`;
   return new CurlFault(18, `transfer closed with ${left}`);
 }
 
@@ -241,29 +248,37 @@ function* converse(t: Transfer, fd: number, request: Request, reader: HttpReader
   ];
   for (const line of lines) yield* note(t, `> ${line}\r\n`);
   yield* note(t, '> \r\n');
-  yield* sys.write(fd, concatBytes([encodeUtf8(`${lines.join('\r\n')}\r\n\r\n`), request.body]));
-  let shown = false;
-  for (;;) {
-    const bytes = yield* sys.read(fd);
-    if (bytes.length > 0 && t.firstByteUs === 0) t.firstByteUs = (yield* now()) - t.startUs;
-    const body = bytes.length === 0 ? reader.end() : reader.feed(bytes);
-    if (!reader.head && !isHttp(reader.rest))
-      throw new CurlFault(1, 'Received HTTP/0.9 when not allowed');
-    if (reader.head && !shown) {
-      shown = true;
-      t.head = reader.head;
-      yield* showHead(t, reader.head);
-    }
-    if (body.length > 0) yield* takeBody(t, body);
-    if (reader.done || bytes.length === 0) return;
-    // A stream that never pauses would never reach the deadline.
-    if (t.deadlineUs !== Infinity && (yield* now()) >= t.deadlineUs)
-      throw new SysError('ETIMEDOUT');
+  const head = encodeUtf8(`${lines.join('\r\n')}\r\n\r\n`);
+  yield* sendRequest(t.tool, head, request.body, (bytes) => sys.write(fd, bytes));
+  let isOpen = true;
+  while (isOpen && !reader.head) isOpen = yield* receive(t, fd, reader);
+  if (!isOpen) return;
+  const { download } = t;
+  const how = { states: [reader, download], cost: SCANNING, progress: () => download.bytes };
+  yield* repeat(t.tool, how, () => receive(t, fd, reader));
+}
+
+/** Handles the next bytes of the response. Returns false at its end. */
+function* receive(t: Transfer, fd: number, reader: HttpReader): Sys<boolean> {
+  const bytes = yield* sys.read(fd);
+  if (bytes.length > 0 && t.firstByteUs === 0) t.firstByteUs = (yield* now()) - t.startUs;
+  const isShown = reader.head !== undefined;
+  const body = bytes.length === 0 ? reader.end() : reader.feed(bytes);
+  if (!reader.head && !isHttp(reader.rest))
+    throw new CurlFault(1, 'Received HTTP/0.9 when not allowed');
+  if (reader.head && !isShown) {
+    t.head = reader.head;
+    yield* showHead(t, reader.head);
   }
+  if (body.length > 0) yield* takeBody(t, body);
+  if (reader.done || bytes.length === 0) return false;
+  // A stream that never pauses would never reach the deadline.
+  if (t.deadlineUs !== Infinity && (yield* now()) >= t.deadlineUs) throw new SysError('ETIMEDOUT');
+  return true;
 }
 
 function* takeBody(t: Transfer, body: Uint8Array): Sys<void> {
-  t.bytes += body.length;
+  t.download.bytes += body.length;
   const failing = t.options.flags.has('f') && (t.head?.status ?? 0) >= 400;
   const following = t.options.flags.has('L') && t.head?.location !== undefined;
   if (failing || following) return;
@@ -300,8 +315,8 @@ function writeOut(t: Transfer, format: string, us: number, code: number): string
     time_namelookup: seconds(Math.min(t.connectUs, 20)),
     time_pretransfer: seconds(t.connectUs),
     time_starttransfer: seconds(t.firstByteUs),
-    size_download: String(t.bytes),
-    speed_download: String(us > 0 ? Math.floor(t.bytes / (us / 1e6)) : 0),
+    size_download: String(t.download.bytes),
+    speed_download: String(us > 0 ? Math.floor(t.download.bytes / (us / 1e6)) : 0),
     content_type: t.head?.type ?? '',
     url_effective: t.url.text + (/^[a-z]+:\/\/[^/]*$/i.test(t.url.text) ? '/' : ''),
     url: t.url.text,
@@ -340,7 +355,7 @@ function* follow(t: Transfer): Sys<void> {
     t.redirects++;
     t.url = parseUrl(redirected(t.url, place));
     t.head = undefined;
-    t.bytes = 0;
+    t.download.bytes = 0;
     yield* exchange(t);
   }
 }
@@ -377,7 +392,7 @@ function* transfer(tool: Context, { options, body, pool }: Wanted, text: string)
     connectUs: 0,
     firstByteUs: 0,
     head: undefined,
-    bytes: 0,
+    download: { bytes: 0 },
     url: { host: '', port: 80, secure: false, path: '/', text },
     redirects: 0,
     remote: '',
@@ -401,13 +416,13 @@ function* transfer(tool: Context, { options, body, pool }: Wanted, text: string)
     if (out !== 1) yield* sys.close(out);
     yield* rename(t);
     if (fault && options.flags.has('fail-with-body')) throw fault;
-    if (meter) yield* sys.write(2, `${meterLine(t.bytes, (yield* now()) - startUs)}\n`);
+    if (meter) yield* sys.write(2, `${meterLine(t.download.bytes, (yield* now()) - startUs)}\n`);
   } catch (error) {
     if (!(error instanceof CurlFault)) throw error;
     if (error.code === 125) return yield* tool.notSimulated(error.message);
     ({ code } = error);
     if (meter && code !== 3 && code !== 1)
-      yield* sys.write(2, `${meterLine(t.bytes, (yield* now()) - startUs)}\n`);
+      yield* sys.write(2, `${meterLine(t.download.bytes, (yield* now()) - startUs)}\n`);
     if (!silent || options.flags.has('S'))
       yield* sys.write(2, `curl: (${code}) ${error.message}\n`);
   }

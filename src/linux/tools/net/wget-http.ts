@@ -1,25 +1,43 @@
 /** The requests of wget: connections, headers, retries and redirects, as GNU and BusyBox make them. */
 import { HttpReader } from '../../../api';
-import { concatBytes } from '../../../lib/base';
+import { NO_BYTES } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys, isUnresolved, within } from '../../kernel';
 import { bytesOf, formatTime } from '../../shell';
+import { repeat, SCANNING } from '../stream';
 import { ToolExit, type Context, type Options } from '../tool';
 import { busyboxAddress } from './loopback';
 import { wholeAddress } from './redirects';
+import { sendRequest, type Part } from './upload';
 
 export interface Got {
   readonly url: string;
   readonly status: number;
   /** The status line and the headers. */
   readonly lines: readonly string[];
-  readonly body: Uint8Array;
-  /** Response time. */
-  readonly us: number;
   readonly length: number | undefined;
   readonly type: string | undefined;
   readonly location: string | undefined;
+}
+
+/** How a response ended. */
+export interface Ending {
+  /** The length of the body that has arrived. */
+  readonly bytes: number;
+  /** Response time. */
+  readonly us: number;
   /** Why the response is incomplete: an error, or the end of the connection. */
   readonly cut: SysError | 'closed' | undefined;
+}
+
+/** The output of a download, which takes the body as it arrives. */
+export interface Saving {
+  /** The number of bytes in the output, as plain data. A new attempt asks for the rest. */
+  readonly state: { size: number };
+  /** Returns whether the body is wanted. */
+  begin(got: Got): Sys<boolean>;
+  /** `at` is the place of the bytes in the response's body. */
+  write(bytes: Uint8Array, at: number): Sys<void>;
+  end(got: Got, ending: Ending): Sys<void>;
 }
 
 interface Place {
@@ -31,9 +49,8 @@ interface Place {
 
 interface Request {
   readonly method: 'GET' | 'HEAD' | 'POST';
-  readonly body: Uint8Array | undefined;
-  /** The number of bytes that `-c` found in the file. */
-  readonly offset: number;
+  readonly body: Part | undefined;
+  readonly saving: Saving;
 }
 
 /** What the URLs of one command share. */
@@ -110,9 +127,10 @@ const nameOf = (header: string) => header.replace(/:.*/s, '').toLowerCase();
 function headersOf({ tool, options }: Session, { host, port }: Place, request: Request): string[] {
   const given = options.all.flatMap(([key, value]) => (key === 'header' && value ? [value] : []));
   const agent = options.values.get('U') ?? (tool.busybox ? 'Wget' : 'Wget/1.21.3');
+  const { size } = request.saving.state;
   const own = [
     `Host: ${port === 80 ? host : `${host}:${port}`}`,
-    ...(request.offset > 0 ? [`Range: bytes=${request.offset}-`] : []),
+    ...(size > 0 ? [`Range: bytes=${size}-`] : []),
     ...(agent === '' && !tool.busybox ? [] : [`User-Agent: ${agent}`]),
     ...(tool.busybox
       ? ['Connection: close']
@@ -127,40 +145,84 @@ function headersOf({ tool, options }: Session, { host, port }: Place, request: R
   return [...own.filter(stays), ...given, ...form.filter(stays)];
 }
 
-/** Throws if there is no connection. */
-function* fetchOnce(session: Session, place: Place, request: Request): Sys<Got> {
+/** A response whose body is still to be read. */
+interface Response {
+  readonly fd: number;
+  readonly reader: HttpReader;
+  readonly beginUs: number;
+  /** The part of the body that came with the headers. */
+  first: Uint8Array;
+  cut: Ending['cut'];
+}
+
+/** Reads the next bytes of a response, and returns those of its body. */
+function* receive({ timeoutUs }: Session, response: Response): Sys<Uint8Array> {
+  const { fd, reader } = response;
+  const bytes = yield* sys.attemptExcept(within(timeoutUs, sys.read(fd)), 'EINTR');
+  if (bytes instanceof SysError) response.cut = bytes;
+  else if (bytes.length > 0) return reader.feed(bytes);
+  else {
+    reader.end();
+    if (!reader.done) response.cut = 'closed';
+  }
+  return NO_BYTES;
+}
+
+/** Sends a request, and waits for the response's headers. Throws if there is no connection. */
+function* ask(session: Session, place: Place, request: Request): Sys<Response> {
+  const { method, body } = request;
   const fd = yield* connect(session, place);
-  const begin = (yield* sys.clock()).monotonicUs;
-  const reader = new HttpReader(request.method === 'HEAD' ? 'no body' : 'answer');
-  const head = [`${request.method} ${place.path} HTTP/1.1`, ...headersOf(session, place, request)];
-  const sent = [bytesOf(`${head.join('\r\n')}\r\n\r\n`), ...(request.body ? [request.body] : [])];
-  const parts: Uint8Array[] = [];
-  const error = yield* sys.attemptExcept(function* () {
-    yield* within(session.timeoutUs, sys.write(fd, concatBytes(sent)));
-    while (!reader.done) {
-      const bytes = yield* within(session.timeoutUs, sys.read(fd));
-      parts.push(bytes.length === 0 ? reader.end() : reader.feed(bytes));
-      if (bytes.length === 0) break;
-    }
-  }, 'EINTR');
-  if (reader.leavesOpen && !session.tool.busybox)
-    session.kept = { fd, name: `${place.host}:${place.port}` };
-  else yield* sys.close(fd);
+  const beginUs = (yield* sys.clock()).monotonicUs;
+  const reader = new HttpReader(method === 'HEAD' ? 'no body' : 'answer');
+  const lines = [`${method} ${place.path} HTTP/1.1`, ...headersOf(session, place, request)];
+  const head = bytesOf(`${lines.join('\r\n')}\r\n\r\n`);
+  const write = (bytes: Uint8Array) => within(session.timeoutUs, sys.write(fd, bytes));
+  const sending = sendRequest(session.tool, head, body ? [body] : [], write);
+  const cut = (yield* sys.attemptExcept(sending, 'EINTR')) ?? undefined;
+  const response: Response = { fd, reader, beginUs, first: NO_BYTES, cut };
+  while (!reader.head && !response.cut) response.first = yield* receive(session, response);
+  return response;
+}
+
+function gotOf({ reader }: Response, { url }: Place): Got {
   const { status = 0, text = '', length, type, location } = reader.head ?? {};
   const lines = text.split(/\r?\n/).filter((line) => line !== '');
-  const us = (yield* sys.clock()).monotonicUs - begin;
-  const cut = error instanceof SysError ? error : reader.done ? undefined : 'closed';
-  return {
-    url: place.url,
-    status,
-    lines,
-    body: concatBytes(parts),
-    us,
-    length,
-    type,
-    location,
-    cut,
+  return { url, status, lines, length, type, location };
+}
+
+/** Reads the body, and keeps or closes the connection. */
+function* finish(session: Session, place: Place, response: Response, saving: Saving): Sys<Ending> {
+  const { tool, options } = session;
+  const { fd, reader } = response;
+  const got = gotOf(response, place);
+  const isSaved =
+    got.status > 0 && got.status < 400 && !isFollowed(tool, got) && (yield* saving.begin(got));
+  const body = { bytes: 0 };
+  const take = function* (bytes: Uint8Array): Sys<boolean> {
+    if (isSaved && bytes.length > 0) yield* saving.write(bytes, body.bytes);
+    body.bytes += bytes.length;
+    return !reader.done && !response.cut;
   };
+  // An unwanted body is read only to keep the connection.
+  const isRead =
+    isSaved || (!tool.busybox && got.length !== undefined && !options.flags.has('spider'));
+  if ((yield* take(response.first)) && isRead) {
+    const how = {
+      states: [body, reader, saving.state],
+      cost: SCANNING,
+      progress: () => body.bytes,
+    };
+    yield* repeat(tool, how, function* () {
+      return yield* take(yield* receive(session, response));
+    });
+  }
+  if (reader.leavesOpen && !tool.busybox)
+    session.kept = { fd, name: `${place.host}:${place.port}` };
+  else yield* sys.close(fd);
+  const us = (yield* sys.clock()).monotonicUs - response.beginUs;
+  const ending = { bytes: body.bytes, us, cut: response.cut };
+  if (isSaved) yield* saving.end(got, ending);
+  return ending;
 }
 
 const AWAITING = 'HTTP request sent, awaiting response... ';
@@ -169,6 +231,10 @@ const AWAITING = 'HTTP request sent, awaiting response... ';
 export const statusText = ({ lines: [first = ''] }: Got): string => first.slice(9);
 
 const isRedirect = ({ status }: Got) => [300, 301, 302, 303, 307, 308].includes(status);
+
+/** BusyBox saves a redirect that has no location. */
+const isFollowed = ({ busybox }: Context, got: Got) =>
+  isRedirect(got) && !(busybox && got.location === undefined);
 
 /** Logs the status, or with `-S` all headers. BusyBox stops reading them at an error or a `Location`. */
 function* logHead({ tool, options, say, logFd }: Session, got: Got): Sys<void> {
@@ -182,7 +248,12 @@ function* logHead({ tool, options, say, logFd }: Session, got: Got): Sys<void> {
 }
 
 /** The message about an incomplete response. */
-function cutText({ busybox }: Context, { cut, lines, body, length }: Got, when: string): string {
+function cutText(
+  { busybox }: Context,
+  { status, lines, length }: Got,
+  { cut, bytes }: Ending,
+  size: number,
+): string {
   const why = cut instanceof SysError ? errnoText(cut.errno) : undefined;
   if (busybox) {
     if (cut instanceof SysError && cut.errno === 'ETIMEDOUT') return 'download timed out';
@@ -191,10 +262,9 @@ function cutText({ busybox }: Context, { cut, lines, body, length }: Got, when: 
   }
   if (lines.length === 0)
     return `${AWAITING}${why ? `Read error (${why}) in headers` : 'No data received'}.\n`;
-  const what = why
-    ? `Read error at byte ${body.length}${length === undefined ? '' : `/${length}`} (${why})`
-    : `Connection closed at byte ${body.length}`;
-  return `\n${when} (--.-KB/s) - ${what}. `;
+  return why
+    ? `Read error at byte ${size}${length === undefined ? '' : `/${status === 206 ? size - bytes + length : length}`} (${why}). `
+    : `Connection closed at byte ${size}. `;
 }
 
 export function* timeNow(): Sys<string> {
@@ -207,23 +277,26 @@ function* fetchWithRetries(session: Session, place: Place, request: Request): Sy
   for (let turn = 1; ; turn++) {
     const count = turn > 1 ? `(try:${String(turn).padStart(2)})  ` : '';
     if (!tool.busybox) yield* say(`--${yield* timeNow()}--  ${count}${place.url}\n`);
-    const got = yield* sys.attempt(fetchOnce(session, place, request));
-    if (got instanceof SysError) {
-      const code = yield* failed(session, got, place.host);
-      if (tool.busybox || got.errno !== 'ETIMEDOUT') return code;
+    const response = yield* sys.attempt(ask(session, place, request));
+    if (response instanceof SysError) {
+      const code = yield* failed(session, response, place.host);
+      if (tool.busybox || response.errno !== 'ETIMEDOUT') return code;
     } else {
+      const got = gotOf(response, place);
       if (got.lines.length > 0) yield* logHead(session, got);
+      const ending = yield* finish(session, place, response, request.saving);
       if (request.method === 'HEAD' && [500, 501].includes(got.status) && turn < tries) {
         request = { ...request, method: 'GET' };
         yield* sys.sleep(1e6);
         continue;
       }
-      if (!got.cut || got.status >= 300) return got;
+      if (!ending.cut || got.status >= 300) return got;
+      const text = cutText(tool, got, ending, request.saving.state.size);
       if (tool.busybox) {
-        yield* tool.say(`wget: ${cutText(tool, got, '')}\n`);
+        yield* tool.say(`wget: ${text}\n`);
         return 1;
       }
-      yield* say(cutText(tool, got, yield* timeNow()));
+      yield* say(text);
     }
     yield* say(turn < tries ? 'Retrying.\n\n' : 'Giving up.\n\n');
     if (turn >= tries) return 4;
@@ -231,12 +304,12 @@ function* fetchWithRetries(session: Session, place: Place, request: Request): Sy
   }
 }
 
-/** Returns the whole response behind any redirects, or an exit code. */
+/** Returns the response behind any redirects, or an exit code. */
 export function* fetchUrl(session: Session, place: Place, request: Request): Sys<Got | number> {
   const { tool, say, warn, redirectsMax } = session;
   for (let redirects = 0; ; redirects++) {
     const got = yield* fetchWithRetries(session, place, request);
-    if (typeof got === 'number' || !isRedirect(got)) return got;
+    if (typeof got === 'number' || !isFollowed(tool, got)) return got;
     const { location, status } = got;
     if (tool.busybox) {
       if (location === undefined) return got;

@@ -2,9 +2,10 @@
 import { english } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { bytesOf } from '../../shell';
-import { baseName, joinPath, statOrNone } from '../files/paths';
-import { ToolExit, type Context, type Options, type Tool } from '../tool';
+import { type Context, type Options, type Tool } from '../tool';
+import { filePart, type Part } from './upload';
 import { fetchUrl, placeOf, statusText, timeNow, type Got, type Session } from './wget-http';
+import { lengthLine, openOutput, Output } from './wget-output';
 
 const USAGE = 'Usage: wget [OPTION]... [URL]...';
 const HINT = `${USAGE}\n\nTry \`wget --help' for more options.\n`;
@@ -44,9 +45,9 @@ function* run(tool: Context): Sys<number> {
     yield* sys.notice('wget', english`${'http_proxy'} has no effect`);
   const post = values.get('post');
   const postFile = values.get('post-file');
-  let body = post === undefined ? undefined : bytesOf(post);
+  let body: Part | undefined = post === undefined ? undefined : bytesOf(post);
   if (postFile !== undefined) {
-    body = yield* tool.input(postFile);
+    body = yield* tool.busybox ? tool.input(postFile) : postedFile(session, postFile);
     if (!body) return tool.busybox ? 1 : 3;
   }
   let code = 0;
@@ -55,6 +56,15 @@ function* run(tool: Context): Sys<number> {
     if (code !== 0 && tool.busybox) break;
   }
   return code;
+}
+
+/** GNU wget has to know the length, so it can't post from a pipe. */
+function* postedFile({ warn }: Session, path: string): Sys<Part | undefined> {
+  const part = path === '-' ? new SysError('ENOENT') : yield* filePart(path);
+  if (!(part instanceof SysError) && part.length !== undefined) return part;
+  const reason = errnoText(part instanceof SysError ? part.errno : 'ESPIPE');
+  yield* warn(`BODY data file '${path}' missing: ${reason}\n`);
+  return undefined;
 }
 
 const SECONDS_IN = { '': 1, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800 };
@@ -94,63 +104,23 @@ function* openSession(tool: Context, options: Options): Sys<Session> {
   };
 }
 
-function* openOutput(tool: Context, name: string, append: boolean): Sys<number> {
-  if (name === '-') return 1;
-  const fd = yield* sys.attempt(
-    sys.open(name, { write: true, create: true, append, truncate: !append }, 0o666),
-  );
-  if (!(fd instanceof SysError)) return fd;
-  if (tool.busybox) yield* tool.warnFile(name, fd);
-  else yield* tool.say(`${name}: ${errnoText(fd.errno)}\n`);
-  throw new ToolExit(1);
-}
-
-function* download(session: Session, target: string, body: Uint8Array | undefined): Sys<number> {
+function* download(session: Session, target: string, body: Part | undefined): Sys<number> {
   const { tool, say } = session;
-  const { flags, values } = session.options;
+  const { flags } = session.options;
   const place = yield* placeOf(tool, target);
-  const folder = values.get('P');
-  const page = place.path.replace(/\?.*$/, '').replace(/^.*\//, '') || 'index.html';
-  const wanted = values.get('O') ?? (folder ? joinPath(folder, page) : page);
-  const offset = flags.has('c') && wanted !== '-' ? ((yield* statOrNone(wanted))?.size ?? 0) : 0;
+  const saving = yield* Output.of(session, place.path);
   const asksForHead = flags.has('spider') && !tool.busybox;
   if (asksForHead) yield* say('Spider mode enabled. Check if remote file exists.\n');
   const method = body ? 'POST' : asksForHead ? 'HEAD' : 'GET';
-  const got = yield* fetchUrl(session, place, { method, body, offset });
+  const got = yield* fetchUrl(session, place, { method, body, saving });
   if (typeof got === 'number') return got;
-  if (got.status === 416 && offset > 0 && !tool.busybox) {
+  if (got.status === 416 && saving.state.size > 0 && !tool.busybox) {
     yield* say('\n    The file is already fully retrieved; nothing to do.\n\n');
     return 0;
   }
   if (got.status >= 400) return yield* reportError(session, got);
-  if (flags.has('spider')) {
-    yield* reportFound(session, got);
-    return 0;
-  }
-  const isNamed = values.has('O') || flags.has('c');
-  const name = isNamed ? wanted : yield* freeName(tool, wanted);
-  if (folder && !values.has('O') && !tool.busybox) yield* sys.makeDirectories(folder);
-  // If the server ignores the range, GNU wget skips what it has, and BusyBox starts again.
-  const isWhole = offset > 0 && got.status !== 206;
-  const kept = isWhole && tool.busybox ? 0 : offset;
-  if (kept < offset) yield* tool.say('wget: restart failed\n');
-  const rest = got.body.subarray(isWhole ? kept : 0);
-  const fd = yield* openOutput(tool, name, kept > 0 || session.appends === true);
-  yield* reportSaving(session, name, got, kept + rest.length);
-  yield* sys.write(fd, rest);
-  if (name !== '-') yield* sys.close(fd);
-  session.appends = values.has('O');
-  yield* reportSaved(session, name, got, kept + rest.length);
+  if (flags.has('spider')) yield* reportFound(session, got);
   return 0;
-}
-
-/** If the file exists, GNU wget appends `.1`, `.2` and so on, but BusyBox fails. */
-function* freeName(tool: Context, name: string): Sys<string> {
-  if (!(yield* statOrNone(name))) return name;
-  if (tool.busybox) return yield* tool.fail(`can't open '${name}': File exists`);
-  let n = 1;
-  while (yield* statOrNone(`${name}.${n}`)) n++;
-  return `${name}.${n}`;
 }
 
 function* reportError({ tool, options, warn, isTerse }: Session, got: Got): Sys<number> {
@@ -165,9 +135,6 @@ function* reportError({ tool, options, warn, isTerse }: Session, got: Got): Sys<
   return 8;
 }
 
-const lengthLine = ({ length, type = 'text/html' }: Got, total = length) =>
-  `Length: ${total ?? 'unspecified'}${total === length ? '' : `, ${length} remaining`} [${type}]\n`;
-
 function* reportFound({ tool, warn, isTerse }: Session, got: Got): Sys<unknown> {
   if (tool.busybox) return yield* warn('remote file exists\n');
   if (isTerse) return yield* warn(`${yield* timeNow()} URL: ${got.url} ${statusText(got)}\n`);
@@ -175,60 +142,6 @@ function* reportFound({ tool, warn, isTerse }: Session, got: Got): Sys<unknown> 
     ? ' and could contain further links,\nbut recursion is disabled -- not retrieving'
     : '';
   return yield* warn(`${lengthLine(got)}Remote file exists${links}.\n\n`);
-}
-
-function reportSaving({ tool, say }: Session, name: string, got: Got, size: number): Sys<unknown> {
-  if (tool.busybox) return say(name === '-' ? 'writing to stdout\n' : `saving to '${name}'\n`);
-  const length = lengthLine(got, got.status === 206 ? size : got.length);
-  return say(`${length}Saving to: '${name === '-' ? 'STDOUT' : name}'\n`);
-}
-
-function* reportSaved(session: Session, name: string, got: Got, size: number): Sys<unknown> {
-  const { tool, warn, logFd, isTerse } = session;
-  const isStdout = name === '-';
-  const saved = isStdout ? 'written to stdout' : `'${name}' saved`;
-  if (tool.busybox) {
-    const bar = `${baseName(name).padEnd(20).slice(0, 20)} 100% |${'*'.repeat(32)}| ${String(size).padStart(5)}  0:00:00 ETA\n`;
-    return yield* warn(`${logFd === 2 ? bar : ''}${saved}\n`);
-  }
-  const when = yield* timeNow();
-  const counts = got.length === undefined ? `[${size}]` : `[${size}/${size}]`;
-  if (isTerse) return yield* warn(`${when} URL:${got.url} ${counts} -> "${name}" [1]\n`);
-  const speed = rate(got.body.length, got.us);
-  const seconds = got.us < 500 ? '0s' : `${Number((got.us / 1e6).toPrecision(1))}s`;
-  const bar = (yield* sys.isatty(logFd))
-    ? `\r${name.slice(0, 19).padEnd(19)} 100%[===================>] ${sized(size).padStart(7)}  --.-KB/s    in ${seconds.padEnd(8)}`
-    : dots(size, speed, seconds);
-  return yield* warn(
-    `\n${bar}\n\n${when} (${speed.replace(/.$/, ' $&')}B/s) - ${saved} ${counts}\n\n`,
-  );
-}
-
-const UNITS = ['', 'K', 'M', 'G'];
-
-/** Formats a transfer rate as three digits and a unit. */
-function rate(bytes: number, us: number): string {
-  let value = (bytes * 1e6) / Math.max(us, 1);
-  let unit = 0;
-  for (; value >= 1024 && unit < 3; unit++) value /= 1024;
-  return `${value.toFixed(value < 10 ? 2 : value < 100 ? 1 : 0)}${UNITS[Math.max(1, unit)]!}`;
-}
-
-const sized = (bytes: number): string => (bytes < 1024 ? String(bytes) : rate(bytes, 1e6));
-
-/** Progress for non-terminal output: one dot per KiB, fifty per line. */
-function dots(size: number, speed: string, seconds: string): string {
-  const rows: string[] = [];
-  for (let at = 0; at === 0 || at < size; at += 51_200) {
-    const count = Math.min(50, Math.floor((size - at) / 1024));
-    const groups = '.'.repeat(count).padEnd(50).match(/.{10}/g)!;
-    const done = Math.min(100, Math.floor(((at + 51_200) / Math.max(size, 1)) * 100));
-    const isLast = at + 51_200 >= size;
-    rows.push(
-      `${String(at / 1024).padStart(6)}K ${groups.join(' ')}${String(isLast ? 100 : done).padStart(3)}% ${speed}${isLast ? `=${seconds}` : ' 0s'}`,
-    );
-  }
-  return rows.join('\n');
 }
 
 export const wget: Tool = {

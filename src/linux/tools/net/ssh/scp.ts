@@ -5,6 +5,7 @@
 import { concatBytes, decodeUtf8, singleQuote } from '../../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../../kernel';
 import { joinPath, statOrNone } from '../../files/paths';
+import { eachChunk, SCANNING } from '../../stream';
 import { findProgram } from '../../system/running';
 import type { Context, Tool } from '../../tool';
 
@@ -71,11 +72,15 @@ function* sendAll(
     const mode = ((stat?.mode ?? 0) & 0o7777).toString(8).padStart(4, '0');
     if (!stat) yield* tool.warn(`${path}: No such file or directory`);
     else if (stat.type !== 'dir') {
-      const bytes = yield* sys.readFile(path);
-      yield* sys.write(line.output, `C${mode} ${bytes.length} ${name}\n`);
-      if (!(yield* isAccepted(tool, line))) continue;
-      yield* sys.write(line.output, concatBytes([bytes, new Uint8Array(1)]));
-      if (yield* isAccepted(tool, line)) yield* way.tell(name, bytes.length);
+      const fd = yield* sys.open(path, { read: true });
+      yield* sys.write(line.output, `C${mode} ${stat.size} ${name}\n`);
+      const isWanted = yield* isAccepted(tool, line);
+      // Zeros make up for a file that has shrunk, and one more ends it.
+      const missing = isWanted ? yield* copy(tool, fd, line.output, stat.size) : 0;
+      yield* sys.close(fd);
+      if (!isWanted) continue;
+      yield* sys.write(line.output, new Uint8Array(missing + 1));
+      if (yield* isAccepted(tool, line)) yield* way.tell(name, stat.size);
     } else if (!way.isDeep) yield* tool.warn(`${path}: not a regular file`);
     else {
       yield* sys.write(line.output, `D${mode} 0 ${name}\n`);
@@ -84,6 +89,16 @@ function* sendAll(
       open.push(undefined, ...entries.map((entry) => joinPath(path, entry.name)).reverse());
     }
   }
+}
+
+/** Copies `size` bytes, and returns how many were missing. */
+function* copy(tool: Context, from: number, to: number, size: number): Sys<number> {
+  const state = { left: size };
+  const take = function* (bytes: Uint8Array): Sys<void> {
+    state.left -= yield* sys.write(to, bytes);
+  };
+  yield* eachChunk(tool, from, { states: [state], cost: SCANNING, take, wanted: () => state.left });
+  return state.left;
 }
 
 /** Receives files into a target: a directory or a single filename. */
@@ -119,12 +134,7 @@ function* takeAll(tool: Context, line: Line, place: string, way: CopyOptions): S
       continue;
     }
     yield* accept(line);
-    for (let left = Number(size); left > 0;) {
-      const part = yield* sys.read(line.input, Math.min(left, 65536));
-      if (part.length === 0) return;
-      yield* sys.write(fd, part);
-      left -= part.length;
-    }
+    if ((yield* copy(tool, line.input, fd, Number(size))) > 0) return;
     yield* sys.close(fd);
     yield* sys.read(line.input, 1);
     yield* accept(line);
