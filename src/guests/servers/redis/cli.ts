@@ -127,22 +127,13 @@ export function* redisCli(start: ProcessStart): Sys<number> {
   if (options.script !== undefined) return yield* client.evaluate(options.script, args);
   if (args.length === 0) return yield* client.prompt(place, options.database);
   const words = args.map(packed);
-  if (options.takesInput) words.push(yield* allInput());
+  if (options.takesInput) words.push(textOfBytes(yield* sys.readAll(0, true)));
   for (let i = 0; i < options.times; i++) {
     if (i > 0) yield* sys.sleep(options.pauseUs);
     const code = yield* client.run(words);
     if (code !== 0) return code;
   }
   return 0;
-}
-
-function* allInput(): Sys<string> {
-  let text = '';
-  for (;;) {
-    const bytes = yield* sys.read(0);
-    if (bytes.length === 0) return text;
-    text += textOfBytes(bytes);
-  }
 }
 
 /** These answer with a text that is printed as it is, also on a terminal. */
@@ -181,22 +172,32 @@ class Client {
 
   /** The next answer; undefined when the server is gone. */
   private *next(): Sys<Reply | undefined> {
-    for (;;) {
-      try {
-        const found = readReply(this.held);
-        if (found) {
-          this.held = this.held.slice(found.end);
-          return found.reply;
-        }
-      } catch (error) {
-        if (!(error instanceof TooDeep)) throw error;
-        this.held = '';
-        return failure('Error: No support for nested multi bulk replies with depth > 9');
-      }
-      const bytes = yield* sys.attempt(sys.read(this.fd));
-      if (bytes instanceof SysError || bytes.length === 0) return undefined;
-      this.held += textOfBytes(bytes);
+    do {
+      const reply = this.take();
+      if (reply !== undefined) return reply;
+    } while (yield* this.receive());
+    return undefined;
+  }
+
+  /** The next answer, if it has arrived. */
+  private take(): Reply | undefined {
+    try {
+      const found = readReply(this.held);
+      if (found) this.held = this.held.slice(found.end);
+      return found?.reply;
+    } catch (error) {
+      if (!(error instanceof TooDeep)) throw error;
+      this.held = '';
+      return failure('Error: No support for nested multi bulk replies with depth > 9');
     }
+  }
+
+  /** Returns false when the server is gone. */
+  private *receive(): Sys<boolean> {
+    const bytes = yield* sys.attempt(sys.read(this.fd));
+    if (bytes instanceof SysError) return false;
+    this.held += textOfBytes(bytes);
+    return bytes.length > 0;
   }
 
   private *print(reply: Reply, isRaw = false): Sys<void> {
@@ -303,22 +304,30 @@ class Client {
 
   /** Sends what comes as it is, and counts the answers. */
   *pipe(): Sys<number> {
-    const text = yield* allInput();
+    let count = { errors: 0, replies: 0 };
     const mark = 'the-end-of-what-was-piped';
-    yield* sys.write(this.fd, bytesOfText(text + requestOf(['ECHO', mark])));
-    yield* sys.write(1, 'All data transferred. Waiting for the last reply...\n');
-    let errors = 0;
-    let replies = 0;
-    for (;;) {
-      const reply = yield* this.next();
-      if (reply === undefined) return 1;
-      if (reply === mark) break;
-      if (isFailure(reply)) {
-        errors++;
-        yield* sys.write(2, `${reply.error}\n`);
+    const tally = function* (reply: Reply): Sys<void> {
+      count.replies++;
+      if (!isFailure(reply)) return;
+      count.errors++;
+      yield* sys.write(2, `${reply.error}\n`);
+    };
+    for (let isSending = true; isSending;) {
+      ({ count, held: this.held } = yield* sys.turn('pipe', { count, held: this.held }));
+      const ready = yield* sys.poll([this.fd, 0].map((fd) => ({ fd, read: true })));
+      if (ready.some(({ fd }) => fd === this.fd)) {
+        if (!(yield* this.receive())) return 1;
+        for (let reply; (reply = this.take()) !== undefined;) yield* tally(reply);
+        continue;
       }
-      replies++;
+      const bytes = yield* sys.read(0);
+      isSending = bytes.length > 0;
+      yield* sys.write(this.fd, isSending ? bytes : bytesOfText(requestOf(['ECHO', mark])));
     }
+    yield* sys.write(1, 'All data transferred. Waiting for the last reply...\n');
+    for (let reply; (reply = yield* this.next()) !== mark; yield* tally(reply))
+      if (reply === undefined) return 1;
+    const { errors, replies } = count;
     yield* sys.write(
       1,
       `Last reply received from server.\nerrors: ${errors}, replies: ${replies}\n`,

@@ -1,9 +1,9 @@
 /** less and more. Models the screen output of less 590 and BusyBox `less.c` for their common keys. */
-import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { readKey } from '../../shell';
 import { eachChunk, openInput, SCANNING } from '../stream';
 import type { Context, Tool } from '../tool';
+import { PagedText } from './paged-text';
 
 const LESS_VERSION = `less 590 (GNU regular expressions)
 Copyright (C) 1984-2021  Mark Nudelman
@@ -14,47 +14,83 @@ see the file named README in the less distribution.
 Home page: https://greenwoodsoftware.com/less
 `;
 
+interface Screen {
+  readonly rows: number;
+  readonly cols: number;
+}
+
 class View {
   top = 0;
   search = '';
   message: string | undefined;
   /** True once the user has scrolled away from the first screen. */
   moved = false;
+  /** True once a part of the first screen has been shown. */
+  isBegun = false;
   constructor(
-    readonly lines: readonly string[],
+    readonly text: PagedText,
     readonly name: string,
     /** True for BusyBox less, which can scroll one row further past the end of the text than GNU less. */
     readonly busybox: boolean,
   ) {}
+
+  /** BusyBox counts what follows the last newline as a line. */
+  get length(): number {
+    const { lines, isEnded, isTerminated } = this.text;
+    return Math.max(1, lines.length + Number(this.busybox && isEnded && isTerminated));
+  }
+
+  /** The lines of a screen, from the top one. */
+  shown(count: number): string[] {
+    return Array.from({ length: Math.min(count, this.length - this.top) }, (_, i) =>
+      (this.text.lines[this.top + i] ?? '').replace(/\t/g, '        '),
+    );
+  }
 
   /**
    * True if GNU less should print the text at the current cursor position, because it is shorter than the
    * screen.
    */
   isShort(rows: number): boolean {
-    return !this.busybox && this.lines.length < rows - 1;
+    return !this.busybox && !this.isBegun && this.length < rows - 1;
   }
 
-  find(from: number, step: 1 | -1): boolean {
-    for (let i = from; i >= 0 && i < this.lines.length; i += step) {
-      if (!this.lines[i]!.includes(this.search)) continue;
+  /** Reads more lines, and shows what there is while the writer pauses. ^C ends the wait. */
+  *load(count: number, { rows, cols }: Screen): Sys<boolean> {
+    const show = () => {
+      this.isBegun = true;
+      const first = Math.max(0, Math.min(this.top, this.text.lines.length - rows + 1));
+      const lines = this.text.lines.slice(first, first + rows - 1);
+      return sys.write(
+        1,
+        `\x1b[H${lines.map((l) => `${l.slice(0, cols)}\x1b[K\r\n`).join('')}\x1b[J`,
+      );
+    };
+    return !((yield* sys.attempt(this.text.load(count, show), 'EINTR')) instanceof SysError);
+  }
+
+  *find(step: 1 | -1, screen: Screen): Sys<void> {
+    const { lines } = this.text;
+    for (let i = this.top + step; i >= 0; i += step) {
+      if (i >= lines.length && (!(yield* this.load(i + 1, screen)) || i >= lines.length)) break;
+      if (!lines[i]!.includes(this.search)) continue;
       this.top = i;
-      return true;
+      return;
     }
-    return false;
+    this.message = '\x1b[7mPattern not found  (press RETURN)\x1b[0m';
   }
 }
 
-function* draw(view: View, rows: number, cols: number): Sys<void> {
+function* draw(view: View, { rows, cols }: Screen): Sys<void> {
   const room = rows - 1;
-  const last = view.lines.length - (view.busybox ? room - 1 : room);
+  const last = view.length - (view.busybox ? room - 1 : room);
   view.top = Math.max(0, Math.min(view.top, Math.max(0, last)));
-  const shown = view.lines.slice(view.top, view.top + room).map((l) => l.slice(0, cols));
+  const shown = view.shown(room).map((l) => l.slice(0, cols));
   while (shown.length < room) shown.push('~');
-  const atEnd = view.top + room >= view.lines.length;
+  const atEnd = view.text.isEnded && view.top + room >= view.length;
   if (view.isShort(rows)) {
     const name = view.name === '' || view.moved ? '' : `${view.name} `;
-    const text = view.moved ? '\r' : `${view.lines.join('\r\n')}\r\n`;
+    const text = view.moved ? '\r' : `${view.shown(room).join('\r\n')}\r\n`;
     view.moved = true;
     yield* sys.write(1, `${text}${view.message ?? `\x1b[7m${name}(END)\x1b[0m`}\x1b[K`);
     return;
@@ -72,6 +108,11 @@ function* keyboard(): Sys<number> {
   return result instanceof SysError ? 2 : result;
 }
 
+/** Takes the caught signals. ^C ends only BusyBox's less. */
+function* isInterrupted({ busybox }: View): Sys<boolean> {
+  return (yield* sys.sigpending()).includes('INT') && busybox;
+}
+
 function* page(view: View, altScreen: boolean): Sys<number> {
   const fd = yield* keyboard();
   const before = yield* sys.tcgetattr(fd);
@@ -82,13 +123,14 @@ function* page(view: View, altScreen: boolean): Sys<number> {
   if (altScreen) yield* sys.write(1, '\x1b[?1049h');
   try {
     for (;;) {
-      const { rows, cols } = yield* sys.winsize(fd);
-      yield* draw(view, rows, cols);
+      const screen = yield* sys.winsize(fd);
+      const { rows } = screen;
+      if (!(yield* view.load(view.top + rows, screen)) && (yield* isInterrupted(view))) return 0;
+      yield* draw(view, screen);
       view.message = undefined;
       const key = yield* sys.attempt(readKey(fd), 'EINTR');
       if (key instanceof SysError) {
-        const caught = yield* sys.sigpending();
-        if (view.busybox && caught.includes('INT')) return 0;
+        if (yield* isInterrupted(view)) return 0;
         continue;
       }
       const ch = key.name === 'char' ? key.text : key.name;
@@ -100,15 +142,11 @@ function* page(view: View, altScreen: boolean): Sys<number> {
       else if (ch === 'd' || ch === 'ctrl-d') view.top += Math.floor(rows / 2);
       else if (ch === 'u' || ch === 'ctrl-u') view.top -= Math.floor(rows / 2);
       else if (ch === 'g' || ch === '<' || ch === 'home') view.top = 0;
-      else if (ch === 'G' || ch === '>' || ch === 'end') view.top = view.lines.length;
-      else if (ch === 'n' && !view.find(view.top + 1, 1))
-        view.message = '\x1b[7mPattern not found  (press RETURN)\x1b[0m';
-      else if (ch === 'N' && !view.find(view.top - 1, -1))
-        view.message = '\x1b[7mPattern not found  (press RETURN)\x1b[0m';
+      else if (ch === 'G' || ch === '>' || ch === 'end') view.top = Infinity;
+      else if (ch === 'n' || ch === 'N') yield* view.find(ch === 'n' ? 1 : -1, screen);
       else if (ch === '/' || ch === '?') {
         view.search = (yield* ask(fd, ch, rows)) || view.search;
-        if (!view.find(ch === '/' ? view.top + 1 : view.top - 1, ch === '/' ? 1 : -1))
-          view.message = '\x1b[7mPattern not found  (press RETURN)\x1b[0m';
+        yield* view.find(ch === '/' ? 1 : -1, screen);
       }
     }
   } finally {
@@ -121,24 +159,29 @@ function* page(view: View, altScreen: boolean): Sys<number> {
  * `more`: shows one screen at a time, with the percentage shown so far. Models util-linux and BusyBox
  * `more.c`.
  */
-function* more(tool: Context, text: string): Sys<number> {
-  const lines = text.replace(/\n$/, '').split('\n');
-  const size = encodeUtf8(text).length;
+function* more(tool: Context, text: PagedText): Sys<number> {
+  const { lines, size } = text;
   const fd = yield* keyboard();
   const before = yield* sys.tcgetattr(fd);
   let at = 0;
   let room = (yield* sys.winsize(1)).rows - 1;
   try {
     for (;;) {
-      const shown = lines.slice(at, at + room);
-      at += shown.length;
-      yield* sys.write(1, shown.map((l) => `${l}\n`).join(''));
+      const end = at + room;
+      const show = () => {
+        const shown = lines.slice(at, end);
+        at += shown.length;
+        return sys.write(1, shown.map((l) => `${l}\n`).join(''));
+      };
+      yield* text.load(end + 1, show);
+      yield* show();
       if (at >= lines.length) return 0;
       // BusyBox computes the percentage after reading ahead by one line and one character.
       const read = lines.slice(0, tool.busybox ? at + 1 : at).join('\n').length + 1;
-      const percent = Math.floor(((read + (tool.busybox ? 1 : 0)) * 100) / size);
-      const gnu = `\x1b[7m--More--(${percent}%)\x1b[0m`;
-      yield* sys.write(1, tool.busybox ? `--More-- (${percent}% of ${size} bytes)` : gnu);
+      const percent = size && Math.floor(((read + (tool.busybox ? 1 : 0)) * 100) / size);
+      const gnu = `\x1b[7m--More--${size ? `(${percent}%)` : ''}\x1b[0m`;
+      const busybox = `--More-- ${size ? `(${percent}% of ${size} bytes)` : ''}`;
+      yield* sys.write(1, tool.busybox ? busybox : gnu);
       yield* sys.tcsetattr(fd, { ...before, icanon: false, echo: false, icrnl: false });
       const key = yield* readKey(fd);
       yield* sys.tcsetattr(fd, before);
@@ -199,16 +242,10 @@ function* run(tool: Context): Sys<number> {
   }
   const files = paths.length > 0 ? paths : ['-'];
   if (!(yield* sys.isatty(1))) return yield* passThrough(tool, files);
-  let text = '';
-  for (const path of files) text += decodeUtf8((yield* tool.input(path)) ?? NO_BYTES);
-  if (tool.status !== 0 && text === '') return 1;
-  const lines = text
-    .replace(/\n$/, '')
-    .split('\n')
-    .map((l) => l.replace(/\t/g, '        '));
+  const text = yield* PagedText.open(tool, files);
+  if (text.isEnded) return tool.status;
   if (tool.name === 'more') return yield* more(tool, text);
-  if (tool.busybox && text.endsWith('\n')) lines.push('');
-  return yield* page(new View(lines, paths[0] ?? '', tool.busybox), !tool.busybox);
+  return yield* page(new View(text, paths[0] ?? '', tool.busybox), !tool.busybox);
 }
 
 export const PAGER_TOOLS: readonly Tool[] = [
