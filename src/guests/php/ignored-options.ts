@@ -16,6 +16,7 @@ const FLAGS: Readonly<Record<string, readonly [at: number, bits: number]>> = wor
   preg_match_all: [3, 1 | 2],
   preg_split: [3, 1 | 2],
   file: [1, 2 | 4],
+  flock: [1, 3 | 4],
   file_put_contents: [2, 2 | 8],
 });
 /** Unread arguments that ask for what happens anyway, as `function=value`. */

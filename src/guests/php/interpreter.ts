@@ -121,6 +121,7 @@ export class Interpreter extends Expressions {
     let result = native.run(this, values, refs);
     if (typeof result === 'object' && result !== null && Symbol.iterator in result) {
       this.calls.push({ name, file: this.file, line: this.line, args: values });
+      if (native.mayWait && this.sapi === 'cli') yield* this.drain();
       result = yield* result as Sys<Value>;
       this.calls.pop();
     }

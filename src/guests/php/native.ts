@@ -15,6 +15,8 @@ export interface NativeFunction {
   readonly least: number;
   /** How many arguments it reads. */
   readonly most: number;
+  /** Whether it may block, so that what the script has printed must go out first. */
+  readonly mayWait: boolean;
 }
 
 export interface Arguments {

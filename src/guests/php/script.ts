@@ -11,8 +11,9 @@ import { DATABASES } from './functions/databases';
 import { NUMBERS } from './functions/numbers';
 import { PATTERNS } from './functions/patterns';
 import { SHOWN } from './functions/shown';
-import { FILES as FILE_FUNCTIONS, resource } from './functions/files';
+import { FILES as FILE_FUNCTIONS } from './functions/files';
 import { queryOf, REQUESTS } from './functions/requests';
+import { resource, STREAMS } from './functions/streams';
 import { SYSTEM } from './functions/system';
 import { TEXTS } from './functions/text';
 import { Interpreter } from './interpreter';
@@ -29,6 +30,7 @@ const NATIVES = new Map([
   ...SHOWN,
   ...PATTERNS,
   ...FILE_FUNCTIONS,
+  ...STREAMS,
   ...REQUESTS,
   ...SYSTEM,
   ...DATABASES,
@@ -262,6 +264,7 @@ function* runIt(run: Run): Sys<{ readonly code: number; readonly page: Page }> {
   while (php.output.length > 1) php.echo(php.output.pop()!);
   yield* php.drain();
   yield* php.flush('');
+  if (isPage) for (const fd of php.descriptors) yield* sys.attempt(sys.close(fd));
   const failed = last === 255 && isPage && php.status === 200 && made.body.trim() === '';
   return {
     code: last,

@@ -20,6 +20,8 @@ export abstract class Session {
   version = '8.2.12';
   sapi = 'cli';
   extensions: readonly string[] = [];
+  /** The files and connections that the script has opened. They are closed when its request ends. */
+  readonly descriptors = new Set<number>();
   private seed = 1;
 
   log: (text: string) => Sys<void> = function* () {};

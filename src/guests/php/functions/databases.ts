@@ -147,44 +147,49 @@ function replyIn(text: string, at = 0): readonly [Value, number] | undefined {
   return [list, next];
 }
 
-export const DATABASES = define({
-  'drydock\\drivers': (php, [isPlain = false]) =>
-    arrayOf(
-      truthOf(isPlain)
-        ? php.extensions.includes('mysqli')
-          ? ['mysql']
-          : []
-        : ['mysql', 'pgsql'].filter((name) => php.extensions.includes(`pdo_${name}`)),
-    ),
-  'drydock\\connect': function* (php, [kind, host, port, user, password, database]) {
-    return yield* connect(
-      php,
-      textOf(kind!),
-      fromBytes(textOf(host!)),
-      wholeOf(port!),
-      fromBytes(textOf(user!)),
-      fromBytes(textOf(password!)),
-      fromBytes(textOf(database!)),
-    );
-  },
-  'drydock\\query': function* (_php, [kind, fd, sql]) {
-    return yield* query(textOf(kind!), wholeOf(fd!), textOf(sql!));
-  },
-  'drydock\\redis': function* (_php, [fd, words]) {
-    const list = (words as PhpArray).values().map(textOf);
-    yield* sys.write(
-      wholeOf(fd!),
-      bytesOfText(
-        `*${list.length}\r\n${list.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`,
+export const DATABASES = define(
+  {
+    'drydock\\drivers': (php, [isPlain = false]) =>
+      arrayOf(
+        truthOf(isPlain)
+          ? php.extensions.includes('mysqli')
+            ? ['mysql']
+            : []
+          : ['mysql', 'pgsql'].filter((name) => php.extensions.includes(`pdo_${name}`)),
       ),
-    );
-    for (let held = ''; ;) {
-      const data = yield* sys.attempt(sys.read(wholeOf(fd!)));
-      if (data instanceof SysError || data.length === 0)
-        return record({ error: 'Connection lost' });
-      held += textOfBytes(data);
-      const found = replyIn(held);
-      if (found) return found[0];
-    }
+    'drydock\\connect': function* (php, [kind, host, port, user, password, database]) {
+      const fd = yield* connect(
+        php,
+        textOf(kind!),
+        fromBytes(textOf(host!)),
+        wholeOf(port!),
+        fromBytes(textOf(user!)),
+        fromBytes(textOf(password!)),
+        fromBytes(textOf(database!)),
+      );
+      if (typeof fd === 'number') php.descriptors.add(fd);
+      return fd;
+    },
+    'drydock\\query': function* (_php, [kind, fd, sql]) {
+      return yield* query(textOf(kind!), wholeOf(fd!), textOf(sql!));
+    },
+    'drydock\\redis': function* (_php, [fd, words]) {
+      const list = (words as PhpArray).values().map(textOf);
+      yield* sys.write(
+        wholeOf(fd!),
+        bytesOfText(
+          `*${list.length}\r\n${list.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`,
+        ),
+      );
+      for (let held = ''; ;) {
+        const data = yield* sys.attempt(sys.read(wholeOf(fd!)));
+        if (data instanceof SysError || data.length === 0)
+          return record({ error: 'Connection lost' });
+        held += textOfBytes(data);
+        const found = replyIn(held);
+        if (found) return found[0];
+      }
+    },
   },
-});
+  { mayWait: true },
+);

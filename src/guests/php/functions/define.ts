@@ -9,7 +9,7 @@ import type { Native, NativeFunction } from '../native';
 export type Table = Readonly<Record<string, Native>>;
 export type Php = Interpreter;
 
-export function define(table: Table): [string, NativeFunction][] {
+export function define(table: Table, { mayWait = false } = {}): [string, NativeFunction][] {
   return Object.entries(table).flatMap(([names, run]) =>
     names.split(' ').map((word): [string, NativeFunction] => {
       const [, name = '', places = '', least = ''] =
@@ -18,7 +18,7 @@ export function define(table: Table): [string, NativeFunction][] {
         .split('&')
         .slice(1)
         .map((place) => (place === '' ? -1 : Number(place)));
-      return [name, { run, refs, least: Number(least), most: argumentsRead(run) }];
+      return [name, { run, refs, least: Number(least), most: argumentsRead(run), mayWait }];
     }),
   );
 }

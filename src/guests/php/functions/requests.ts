@@ -1,4 +1,6 @@
 /** What is sent besides a page, and what comes with a request. */
+import { english } from '../../../lib/base';
+import { sys } from '../../../linux/kernel';
 import { arrayOf, Float, PhpArray, record, textOf, truthOf, wholeOf, type Value } from '../values';
 import { define } from './define';
 import { decoded, encoded } from './text';
@@ -14,6 +16,11 @@ export const REQUESTS = define({
   },
   ob_get_level: (php) => php.output.length - 1,
   flush: function* (php) {
+    if (php.sapi !== 'cli')
+      yield* sys.notice(
+        'php',
+        english`A page is sent only when its script has ended, even after flush().`,
+      );
     yield* php.drain();
     return null;
   },
