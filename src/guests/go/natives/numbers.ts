@@ -8,9 +8,9 @@ import {
   writeFloat64,
 } from '../../../lib/base';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
-import { sha512 } from '@noble/hashes/sha2.js';
-import { sha256Hex } from '../../../docker/content';
+import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { angle, cos, exp, log, log10, log2, pow, sin, tan } from '../../interpreter/precise';
+import { addToDigest, finishDigest } from '../../interpreter/running-digest';
 import type { Native } from '../native';
 import { compareKeys } from './order';
 import { under, type Slice } from '../type';
@@ -106,13 +106,18 @@ export const NUMBERS: Readonly<Record<string, Native>> = {
       return view.getFloat32(0);
     },
   },
-  'crypto/sha256.sum': {
-    plain: (_vm: Vm, text: string) =>
-      sha256Hex(bytesOfText(text)).replace(/../g, (hex) => String.fromCharCode(parseInt(hex, 16))),
-  },
-  'crypto/md5.sum': { plain: (_vm: Vm, text: string) => textOfBytes(md5(bytesOfText(text))) },
-  'crypto/sha1.sum': { plain: (_vm: Vm, text: string) => textOfBytes(sha1(bytesOfText(text))) },
-  'crypto/sha512.sum': { plain: (_vm: Vm, text: string) => textOfBytes(sha512(bytesOfText(text))) },
+  ...Object.fromEntries(
+    Object.entries({ md5, sha1, sha256, sha512 }).flatMap(([name, hash]) => {
+      const add = (_vm: Vm, state: string, text: string) =>
+        textOfBytes(addToDigest(hash.create(), bytesOfText(state), bytesOfText(text)));
+      const sum = (_vm: Vm, state: string) =>
+        textOfBytes(finishDigest(hash.create(), bytesOfText(state)));
+      return [
+        [`crypto/${name}.add`, { plain: add }],
+        [`crypto/${name}.sum`, { plain: sum }],
+      ];
+    }),
+  ),
   'crypto/rand.next': {
     plain: (vm: Vm, count: number) => {
       let text = '';

@@ -5,9 +5,8 @@ const bytesOf = (data, encoding) => (typeof data === 'string' ? Buffer.from(data
 const out = (bytes, encoding) =>
   encoding && encoding !== 'buffer' ? bytes.toString(encoding) : bytes;
 class Hash {
-  constructor(name, first = []) {
-    Object.defineProperty(this, '_', { value: { name, parts: first } });
-    $.hash(name, Buffer.alloc(0));
+  constructor(name, first = Buffer.alloc(0), state = Buffer.alloc(0)) {
+    Object.defineProperty(this, '_', { value: { name, state: $.addToDigest(name, state, first) } });
   }
   update(data, encoding) {
     if (this._.over) throw $.coded(Error, 'ERR_CRYPTO_HASH_FINALIZED', 'Digest already called');
@@ -17,30 +16,33 @@ class Hash {
         'of type string or an instance of Buffer, TypedArray, or DataView',
         data,
       );
-    this._.parts.push(Buffer.from(bytesOf(data, encoding)));
+    this._.state = $.addToDigest(this._.name, this._.state, Buffer.from(bytesOf(data, encoding)));
     return this;
   }
   digest(encoding) {
     if (this._.over) throw $.coded(Error, 'ERR_CRYPTO_HASH_FINALIZED', 'Digest already called');
     this._.over = true;
-    return out($.hash(this._.name, Buffer.concat(this._.parts)), encoding);
+    return out($.finishDigest(this._.name, this._.state), encoding);
   }
   copy() {
-    return new Hash(this._.name, [...this._.parts]);
+    return new Hash(this._.name, undefined, this._.state);
   }
 }
 class Hmac extends Hash {
   constructor(name, key) {
     const size = BLOCK[name.toLowerCase().replace('-', '')] || 64;
     let secret = key instanceof KeyObject ? key._bytes : bytesOf(key);
-    if (secret.length > size) secret = $.hash(name, secret);
+    if (secret.length > size) secret = new Hash(name, secret).digest();
     const padded = Buffer.alloc(size);
     padded.set(secret);
-    super(name, [padded.map((byte) => byte ^ 0x36)]);
+    super(
+      name,
+      padded.map((byte) => byte ^ 0x36),
+    );
     this._.outer = padded.map((byte) => byte ^ 0x5c);
   }
   digest(encoding) {
-    return out($.hash(this._.name, Buffer.concat([this._.outer, super.digest()])), encoding);
+    return new Hash(this._.name, this._.outer).update(super.digest()).digest(encoding);
   }
 }
 const pbkdf2Sync = (password, salt, rounds, length, name) =>

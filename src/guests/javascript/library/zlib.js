@@ -57,6 +57,7 @@ for (const name of Object.keys(WORK)) {
   zlib[Name] = class extends Transform {
     _transform(chunk, encoding, done) {
       (this._parts ||= []).push(chunk);
+      if ((this._size = (this._size ?? 0) + chunk.length) >= 2 ** 20) $.held('zlib');
       done();
     }
     _flush(done) {

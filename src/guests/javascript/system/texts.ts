@@ -15,6 +15,7 @@ import {
   toHex,
   wordTable,
 } from '../../../lib/base';
+import { addToDigest, finishDigest } from '../../interpreter/running-digest';
 import { sys, type Sys } from '../../../linux/kernel';
 import { newBytes, toBytes } from '../builtins/bytes';
 import { Fault } from '../fault';
@@ -129,7 +130,10 @@ export const TEXTS = natives(
       }
       return -1;
     },
-    hash: (vm, _self, [name, bytes]) => newBytes(vm, hashNamed(name)(toBytes(bytes))),
+    addToDigest: (vm, _self, [name, state, bytes]) =>
+      newBytes(vm, addToDigest(hashNamed(name).create(), toBytes(state), toBytes(bytes))),
+    finishDigest: (vm, _self, [name, state]) =>
+      newBytes(vm, finishDigest(hashNamed(name).create(), toBytes(state))),
     pbkdf2: (vm, _self, [name, password, salt, c, dkLen]) => {
       const options = { c: Number(c), dkLen: checkBuffer(Number(dkLen)) };
       return newBytes(vm, pbkdf2(hashNamed(name), toBytes(password), toBytes(salt), options));

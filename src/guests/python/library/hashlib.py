@@ -10,20 +10,23 @@ class HASH:
         self.name = name
         self.digest_size, self.block_size = _SIZES[name]
         self.digest_size = size or self.digest_size
-        self._data, self._key = b'', key
+        self._state, self._key = b'', key
         self.update(data)
     def update(self, data):
         if isinstance(data, str):
             raise TypeError('Strings must be encoded before hashing')
         if not isinstance(data, (bytes, bytearray, memoryview)):
             raise TypeError('object supporting the buffer API required')
-        self._data += bytes(data)
+        if data:
+            self._state = _digest.update(self._state, bytes(data), self.name, self.digest_size or 1, self._key)
     def digest(self, length=None):
-        return _digest.digest(self.name, self._data, length or self.digest_size, self._key)
+        return _digest.digest(self._state, self.name, length or self.digest_size, self._key)
     def hexdigest(self, length=None):
         return self.digest(length).hex()
     def copy(self):
-        return HASH(self.name, self._data, self.digest_size, self._key)
+        made = HASH(self.name, b'', self.digest_size, self._key)
+        made._state = self._state
+        return made
     def __repr__(self):
         return '<%s _hashlib.HASH object @ 0x%x>' % (self.name, id(self))
 HASH.__module__ = '_hashlib'
@@ -50,5 +53,6 @@ def scrypt(password, *, salt, n, r, p, maxmem=0, dklen=64):
     return _digest.scrypt(bytes(password), bytes(salt), n, r, p, dklen)
 def file_digest(fileobj, digest, /):
     made = new(digest) if isinstance(digest, str) else digest()
-    made.update(fileobj.read())
+    while part := fileobj.read(1 << 18):
+        made.update(part)
     return made

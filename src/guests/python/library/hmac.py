@@ -12,7 +12,7 @@ class HMAC:
         self.digest_size, self.block_size, self.name = first.digest_size, first.block_size, 'hmac-' + first.name
         key = self._make(bytes(key)).digest() if len(key) > self.block_size else bytes(key)
         key += bytes(self.block_size - len(key))
-        self._outer, self._data = bytes([b ^ 92 for b in key]), bytes([b ^ 54 for b in key])
+        self._outer, self._inner = bytes([b ^ 92 for b in key]), self._make(bytes([b ^ 54 for b in key]))
         if msg is not None:
             self.update(msg)
     def _make(self, data=b''):
@@ -21,14 +21,14 @@ class HMAC:
     def update(self, msg):
         if isinstance(msg, str):
             raise TypeError('Strings must be encoded before hashing')
-        self._data += bytes(msg)
+        self._inner.update(bytes(msg))
     def digest(self):
-        return self._make(self._outer + self._make(self._data).digest()).digest()
+        return self._make(self._outer + self._inner.digest()).digest()
     def hexdigest(self):
         return self.digest().hex()
     def copy(self):
         made = HMAC.__new__(HMAC)
-        made.__dict__.update(self.__dict__)
+        made.__dict__.update(self.__dict__, _inner=self._inner.copy())
         return made
 def new(key, msg=None, digestmod=''):
     return HMAC(key, msg, digestmod)

@@ -7,6 +7,7 @@ import { scrypt } from '@noble/hashes/scrypt.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import { sha3_224, sha3_256, sha3_384, sha3_512, shake128, shake256 } from '@noble/hashes/sha3.js';
 import { fromBase64, toBase64 } from '../../../lib/base';
+import { addToDigest, finishDigest, type Hasher } from '../../interpreter/running-digest';
 import { natives } from '../builtins';
 import { codeNamed, nameOf } from '../character-names';
 import { NATIVE_MODULES } from '../importing';
@@ -45,18 +46,19 @@ const size = (v: Value | undefined): number => {
 };
 const LONGEST = 1 << 24;
 
-function digest(name: string, data: Uint8Array, dkLen: number, key: Uint8Array): Uint8Array {
-  const keyed = key.length === 0 ? { dkLen } : { dkLen, key };
-  if (name === 'blake2b') return blake2b(data, keyed);
-  if (name === 'blake2s') return blake2s(data, keyed);
-  if (name === 'shake_128') return shake128(data, { dkLen });
-  if (name === 'shake_256') return shake256(data, { dkLen });
-  return hash(name)(data);
+function hasherOf([name, length, key]: readonly Value[]): Hasher {
+  const dkLen = size(length);
+  const keyed = bytes(key).length === 0 ? { dkLen } : { dkLen, key: bytes(key) };
+  if (name === 'blake2b') return blake2b.create(keyed);
+  if (name === 'blake2s') return blake2s.create(keyed);
+  if (name === 'shake_128') return shake128.create({ dkLen });
+  if (name === 'shake_256') return shake256.create({ dkLen });
+  return hash(name).create();
 }
 
 const DIGESTS: Record<string, Native> = {
-  digest: (_vm, [name, data, length, key]) =>
-    digest(text(name), bytes(data), size(length), bytes(key)),
+  update: (_vm, [state, data, ...kind]) => addToDigest(hasherOf(kind), bytes(state), bytes(data)),
+  digest: (_vm, [state, ...kind]) => finishDigest(hasherOf(kind), bytes(state)),
   pbkdf2: (_vm, [name, password, salt, c, dkLen]) =>
     pbkdf2(hash(name), bytes(password), bytes(salt), { c: size(c), dkLen: size(dkLen) }),
   scrypt: (_vm, [password, salt, N, r, p, dkLen]) =>

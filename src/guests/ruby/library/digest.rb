@@ -3,9 +3,9 @@
 module Digest
   class Base
     def self.hexdigest(text) = new.update(text).hexdigest
-    def initialize = @text = "".b
-    def update(text) = (@text << text.b; self)
-    def hexdigest = @text.__digest(self.class.name.delete_prefix("Digest::"))
+    def initialize = (@name, @state = self.class.name.delete_prefix("Digest::"), "".b)
+    def update(text) = (@state = @state.__add_to_digest(@name, text.b); self)
+    def hexdigest = @state.__digest(@name)
     alias << update
     alias to_s hexdigest
   end

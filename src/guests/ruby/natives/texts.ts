@@ -10,6 +10,7 @@ import {
   toBase64,
   toHex,
 } from '../../../lib/base';
+import { addToDigest, finishDigest } from '../../interpreter/running-digest';
 import { appended, bytesOf, charactersOf, recode } from '../encodings';
 import type { Interpreter } from '../interpreter';
 import { Float, isTrue, Text, type Native, type Value } from '../values';
@@ -124,11 +125,15 @@ const STRING = natives<Text>('String', {
     new Float(Number(/^\s*[-+]?\d*\.?\d+(e[-+]?\d+)?/i.exec(text.replaceAll('_', ''))?.[0] ?? 0)),
   '__binary?': (self) => self.isBinary,
   __recode: (self, [isBinary]) => (recode(self, isTrue(isBinary)), self),
-  __digest(self, [given], ruby) {
-    const name = ruby.string(given);
-    return ruby.text(
-      toHex((name === 'MD5' ? md5 : name === 'SHA1' ? sha1 : sha256)(bytesOf(self))),
-    );
+  __add_to_digest: (self, [name, text], ruby) =>
+    ruby.text(
+      textOfBytes(
+        addToDigest(hasherOf(ruby.string(name)), bytesOf(self), bytesOf(text as typeof self)),
+      ),
+      true,
+    ),
+  __digest(self, [name], ruby) {
+    return ruby.text(toHex(finishDigest(hasherOf(ruby.string(name)), bytesOf(self))));
   },
   __to_base64: (self, _, ruby) => ruby.text(toBase64(bytesOf(self))),
   __from_base64(self, _, ruby) {
@@ -136,5 +141,8 @@ const STRING = natives<Text>('String', {
     return bytes && ruby.text(textOfBytes(bytes), true);
   },
 });
+
+const hasherOf = (name: string) =>
+  (name === 'MD5' ? md5 : name === 'SHA1' ? sha1 : sha256).create();
 
 export const TEXTS = [STRING];

@@ -5,10 +5,11 @@ import "hash"
 const Size = 20
 const BlockSize = 64
 
-func sum(s string) string
+func add(state, s string) string
+func sum(state string) string
 
 func Sum(data []byte) (out [20]byte) {
-	copy(out[:], sum(string(data)))
+	copy(out[:], sum(add("", string(data))))
 	return
 }
 
@@ -16,8 +17,8 @@ type digest struct{ s string }
 
 func New() hash.Hash { return &digest{} }
 
-func (d *digest) Write(p []byte) (int, error)       { d.s += string(p); return len(p), nil }
-func (d *digest) WriteString(s string) (int, error) { d.s += s; return len(s), nil }
+func (d *digest) Write(p []byte) (int, error)       { d.s = add(d.s, string(p)); return len(p), nil }
+func (d *digest) WriteString(s string) (int, error) { d.s = add(d.s, s); return len(s), nil }
 func (d *digest) Sum(b []byte) []byte               { return append(b, sum(d.s)...) }
 func (d *digest) Reset()                            { d.s = "" }
 func (d *digest) Size() int                         { return Size }
