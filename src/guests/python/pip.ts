@@ -70,7 +70,14 @@ export function* pip(start: ProcessStart, given = start.argv.slice(1)): Sys<numb
     .filter((arg, i, all) => !arg.startsWith('--trusted-host') && all[i - 1] !== '--trusted-host')
     .filter((arg) => !/^(--no-cache-dir|--disable-pip-version-check|-v)$/.test(arg));
   const silent = start.argv.includes('--disable-pip-version-check');
-  const [command, ...rest] = args;
+  // General options may come before the command.
+  const early = args.findIndex(
+    (arg) => !/^(-q+|--quiet|--no-input|--no-color|--isolated)$/.test(arg),
+  );
+  const [command, ...rest] = [
+    ...args.slice(Math.max(0, early)),
+    ...args.slice(0, Math.max(0, early)),
+  ];
   switch (command) {
     case '--version':
     case '-V': {

@@ -1,5 +1,10 @@
 # The HTTP request parser of the servers that are written in Python.
+import _unsimulated
+import time
 from urllib.parse import unquote
+
+# How long a body may take to arrive before a notice says that the application can't read it meanwhile.
+_PATIENCE = 2
 
 class Request:
     """`rest` holds the bytes after this request, and `keeps_alive` says whether the client would send another."""
@@ -43,10 +48,21 @@ def parse(data):
     request.body, request.rest = found
     return request
 
+def body_start(data):
+    """The time, if the incomplete request in `data` has reached its body."""
+    return time.monotonic() if b'\r\n\r\n' in data else None
+
+def note_wait(data, since):
+    if since is not None and (len(data) > 1 << 20 or time.monotonic() - since > _PATIENCE):
+        _unsimulated.held('request body')
+
 def read(conn, data=b''):
     """Returns the next request, or None if the client closes the connection first."""
+    since = None
     while not (request := data and parse(data)):
+        since = since or body_start(data)
         part = conn.recv(1 << 20)
+        note_wait(data, since)
         if not part:
             return None
         data += part

@@ -1,12 +1,17 @@
 # Files that are packed as a whole when they are closed: what gzip, bz2 and lzma have in common.
 #@ -
+import _whole
 import io
 class PackedFile(io.BytesIO):
     def __init__(self, file, mode):
         self.mode = mode
         self._own = not (hasattr(file, 'read') or hasattr(file, 'write'))
         self._file = io.open(file, mode.rstrip('bt') + 'b') if self._own else file
-        io.BytesIO.__init__(self, self._unpack(self._file.read()) if 'r' in mode else b'')
+        io.BytesIO.__init__(self, self._unpack(_whole.read(self.__module__, self._file)) if 'r' in mode else b'')
+        _whole.check(self.__module__, len(self._data))
+    def write(self, data):
+        _whole.check(self.__module__, self.tell() + len(data))
+        return io.BytesIO.write(self, data)
     def close(self):
         if self.closed:
             return
@@ -19,6 +24,9 @@ class _Text(io.StringIO):
     def __init__(self, file, encoding, text=''):
         self._file, self._encoding = file, encoding
         io.StringIO.__init__(self, text)
+    def write(self, text):
+        _whole.check(self._file.__module__, self.tell() + len(text))
+        return io.StringIO.write(self, text)
     def close(self):
         if not self.closed:
             if 'r' not in self._file.mode:
@@ -33,6 +41,7 @@ class Packing:
         self._held, self._pack = b'', pack
     def compress(self, data):
         self._held += data
+        _whole.check('compressor', len(self._held))
         return b''
     def flush(self):
         return self._pack(self._held)
@@ -44,6 +53,7 @@ class Unpacking:
         if self.eof:
             raise EOFError('End of stream already reached')
         self._held += data
+        _whole.check('decompressor', len(self._held))
         try:
             made = self._unpack(self._held)
         except EOFError:

@@ -78,7 +78,7 @@ class StreamReader(StreamWriter):
     def readlines(self, sizehint=None, keepends=True):
         return self.read().splitlines(True)
     def __iter__(self):
-        return iter(self.readlines())
+        return iter(self.readline, '')
 def getreader(encoding):
     return lambda stream, errors='strict': StreamReader(stream, errors, encoding)
 def getwriter(encoding):

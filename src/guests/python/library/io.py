@@ -153,19 +153,35 @@ StringIO.__module__ = BytesIO.__module__ = '_io'
 class TextIOWrapper(TextIOBase):
     def __init__(self, buffer, encoding=None, errors=None, newline=None, line_buffering=False, write_through=False):
         self.buffer, self.encoding, self.errors = buffer, encoding or 'UTF-8', errors or 'strict'
-        self.line_buffering, self.write_through, self._newline, self._rest = line_buffering, write_through, newline, None
-    def _text(self):
-        if not self._rest:
-            text = self.buffer.read().decode(self.encoding, self.errors)
-            self._rest = text if self._newline is not None else text.replace('\r\n', '\n').replace('\r', '\n')
-        return self._rest
+        self.line_buffering, self.write_through, self._newline = line_buffering, write_through, newline
+        self._rest, self._decoder, self._has_return = '', None, False
+    def _fill(self):
+        """Adds what has arrived to the text, and returns False at the end."""
+        if self._decoder is None:
+            import codecs
+            self._decoder = codecs.getincrementaldecoder(self.encoding.lower())(self.errors)
+        is_bytewise = self.encoding.lower().replace('_', '-') in ('utf-8', 'utf8', 'ascii', 'latin-1', 'latin1', 'iso-8859-1')
+        data = getattr(self.buffer, 'read1', self.buffer.read)(8192) if is_bytewise else self.buffer.read()
+        text = self._decoder.decode(data, not data)
+        if self._newline is None and text:
+            # The two characters of a line end may arrive apart.
+            is_split, self._has_return = self._has_return and text[0] == '\n', text[-1] == '\r'
+            text = text[is_split:].replace('\r\n', '\n').replace('\r', '\n')
+        self._rest += text
+        return bool(data)
     def read(self, size=-1, /):
-        text = self._text()
-        end = len(text) if size is None or size < 0 else size
-        self._rest = text[end:]
-        return text[:end]
+        is_all, parts = size is None or size < 0, []
+        while (is_all or len(self._rest) < size) and self._fill():
+            if is_all:
+                parts.append(self._rest)
+                self._rest = ''
+        end = len(self._rest) if is_all else size
+        text, self._rest = self._rest[:end], self._rest[end:]
+        return ''.join(parts) + text
     def readline(self, size=-1, /):
-        return self.read(self._text().find('\n') + 1 or -1)
+        while '\n' not in self._rest and self._fill():
+            pass
+        return self.read(self._rest.find('\n') + 1 or len(self._rest))
     def readlines(self, hint=-1, /):
         return list(self)
     def __iter__(self):
@@ -213,7 +229,7 @@ class TextIOWrapper(TextIOBase):
     def seekable(self):
         return self.buffer.seekable()
     def seek(self, place, whence=0, /):
-        self._rest = None
+        self._rest, self._decoder, self._has_return = '', None, False
         return self.buffer.seek(place, whence)
     def truncate(self, size=None):
         return self.buffer.truncate(size)

@@ -7,7 +7,7 @@ class SameFileError(Error):
 def copyfile(source, target):
     with open(source, 'rb') as a:
         with open(target, 'wb') as b:
-            b.write(a.read())
+            copyfileobj(a, b)
     return target
 def copy(source, target):
     if os.path.isdir(target):

@@ -1,5 +1,6 @@
 # Our own tarfile, with the interface of CPython's.
 #@ -
+import _whole
 import io
 import os
 import time
@@ -96,9 +97,9 @@ class TarFile:
             self.fileobj = _open(name, 'wb')
         else:
             self.fileobj = fileobj or _open(name, {'r': 'rb', 'a': 'r+b', 'w': 'wb', 'x': 'xb'}[mode[:1]])
-        self._out = []
+        self._out, self._size = [], 0
         if self.mode in 'ra':
-            data = self.fileobj.read()
+            data = _whole.read('tarfile', self.fileobj)
             found = next((kind for kind, (_, mark) in _PACKED.items() if data[:len(mark)] == mark), '')
             if packed == '*' and found or packed in _PACKED:
                 if found != (packed if packed in _PACKED else found):
@@ -247,6 +248,8 @@ class TarFile:
                 self.add(os.path.join(name, each), os.path.join(arcname or name, each), recursive, filter=filter)
     def addfile(self, tarinfo, fileobj=None):
         self._out.append(tarinfo.tobuf())
+        self._size += tarinfo.size
+        _whole.check('tarfile', self._size)
         if fileobj is not None:
             body = fileobj.read(tarinfo.size)
             self._out.append(body + bytes(-len(body) % 512))

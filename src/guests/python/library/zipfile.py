@@ -1,5 +1,6 @@
 # Our own zipfile, with the interface of CPython's.
 #@ -
+import _whole
 import io
 import os
 import struct
@@ -91,7 +92,7 @@ class ZipFile:
             self.fp, self.filename = file, getattr(file, 'name', None)
         if mode in 'ra':
             self.fp.seek(0)
-            self._data = self.fp.read()
+            self._data = _whole.read('zipfile', self.fp)
             if self._data or mode == 'r':
                 self._read()
         else:
@@ -191,7 +192,7 @@ class ZipFile:
             return self._add(one, b'')
         one.compress_type = self.compression if compress_type is None else compress_type
         with open(filename, 'rb') as file:
-            self._add(one, file.read())
+            self._add(one, _whole.read('zipfile', file))
     def writestr(self, zinfo_or_arcname, data, compress_type=None, compresslevel=None):
         data = data.encode('utf-8') if isinstance(data, str) else data
         one = zinfo_or_arcname

@@ -213,6 +213,15 @@ class HTTPResponse(io.BufferedIOBase):
     def getcode(self):
         return self.status
 
+def _is_whole(body):
+    return body is None or isinstance(body, (bytes, bytearray, memoryview))
+def _parts(body):
+    if _is_whole(body):
+        yield body
+        return
+    for part in iter(lambda: body.read(65536) or None, None) if hasattr(body, 'read') else body:
+        yield part.encode() if isinstance(part, str) else part
+
 class HTTPConnection:
     default_port, debuglevel, auto_open = HTTP_PORT, 0, 1
     def __init__(self, host, port=None, timeout=socket._GLOBAL_DEFAULT_TIMEOUT, source_address=None, blocksize=8192):
@@ -249,24 +258,33 @@ class HTTPConnection:
         values = [each.decode('latin-1') if isinstance(each, bytes) else str(each) for each in values]
         self._head.append('%s: %s' % (header, '\r\n\t'.join(values)))
     def endheaders(self, message_body=None, *, encode_chunked=False):
-        head, self._head = self._head, None
-        self.send('\r\n'.join(head).encode('latin-1') + b'\r\n\r\n' + (message_body or b''))
+        head, self._head = '\r\n'.join(self._head).encode('latin-1') + b'\r\n\r\n', None
+        if _is_whole(message_body) and not encode_chunked:
+            return self.send(head + (message_body or b''))
+        self.send(head)
+        for part in filter(None, _parts(message_body)):
+            self.send(b'%X\r\n%s\r\n' % (len(part), part) if encode_chunked else part)
+        if encode_chunked:
+            self.send(b'0\r\n\r\n')
     def send(self, data):
         if self.sock is None:
             self.connect()
-        self.sock.sendall(data.read() if hasattr(data, 'read') else data)
+        for part in _parts(data):
+            self.sock.sendall(part)
     def request(self, method, url, body=None, headers={}, *, encode_chunked=False):
         names = [each.lower() for each in headers]
         self.putrequest(method, url, 'host' in names, 'accept-encoding' in names)
-        if hasattr(body, 'read'):
-            body = body.read()
         if isinstance(body, str):
             body = body.encode('iso-8859-1')
-        if 'content-length' not in names and (body is not None or method.upper() in ('PATCH', 'POST', 'PUT')):
-            self.putheader('Content-Length', str(len(body or b'')))
+        if 'content-length' not in names and 'transfer-encoding' not in names:
+            encode_chunked = not _is_whole(body)
+            if encode_chunked:
+                self.putheader('Transfer-Encoding', 'chunked')
+            elif body is not None or method.upper() in ('PATCH', 'POST', 'PUT'):
+                self.putheader('Content-Length', str(len(body or b'')))
         for name, value in headers.items():
             self.putheader(name, value)
-        self.endheaders(body)
+        self.endheaders(body, encode_chunked=encode_chunked and 'content-length' not in names)
     def getresponse(self):
         if self.sock is None:
             raise ResponseNotReady('Idle')

@@ -1,4 +1,5 @@
 # Our own http.server, with the interface of CPython's.
+import _http_body
 import os
 import socketserver
 import sys
@@ -121,18 +122,17 @@ class SimpleHTTPRequestHandler(BaseHTTPRequestHandler):
             else:
                 return self._list(path, shown, with_body)
         try:
-            with open(path, 'rb') as f:
-                data = f.read()
+            body, size = _http_body.of_file(open(path, 'rb'))
         except OSError:
             self.send_error(404, 'File not found')
             return
         self.send_response(200)
         self.send_header('Content-type', _TYPES.get(os.path.splitext(path)[1], 'application/octet-stream'))
-        self.send_header('Content-Length', str(len(data)))
+        self.send_header('Content-Length', str(size))
         self.send_header('Last-Modified', time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime(os.path.getmtime(path))))
         self.end_headers()
         if with_body:
-            self.wfile.write(data)
+            _http_body.send(self.wfile.write, b'', body)
     def _list(self, path, shown, with_body):
         rows = ['<!DOCTYPE HTML PUBLIC "-//W3C//DTD HTML 4.01//EN" "http://www.w3.org/TR/html4/strict.dtd">', '<html>\n<head>', '<meta http-equiv="Content-Type" content="text/html; charset=utf-8">', '<title>Directory listing for %s</title>\n</head>' % shown, '<body>\n<h1>Directory listing for %s</h1>' % shown, '<hr>\n<ul>']
         for name in sorted(os.listdir(path), key=lambda n: n.lower()):

@@ -1,5 +1,6 @@
 # Our own wsgiref.simple_server, with the interface of CPython's.
 #@ -
+import _http_body
 import io
 import sys
 import traceback
@@ -27,22 +28,18 @@ class WSGIRequestHandler(BaseHTTPRequestHandler):
             'wsgi.version': (1, 0), 'wsgi.url_scheme': 'http', 'wsgi.input': io.BytesIO(self.rfile.read(int(size or 0))), 'wsgi.errors': sys.stderr,
             'wsgi.multithread': False, 'wsgi.multiprocess': False, 'wsgi.run_once': False}
     def _answer(self):
-        head = []
-        def start_response(status, headers, exc_info=None):
-            head[:] = status, list(headers)
         try:
-            body = b''.join(self.server.get_app()(self.get_environ(), start_response))
+            status, headers, body = _http_body.call(self.server.get_app(), self.get_environ())
         except Exception:
             traceback.print_exc()
-            start_response('500 Internal Server Error', [('Content-Type', 'text/plain')])
+            status, headers = '500 Internal Server Error', [('Content-Type', 'text/plain')]
             body = b'A server error occurred.  Please contact the administrator.'
-        status, headers = head
-        if 'content-length' not in [name.lower() for name, _ in headers]:
+        if isinstance(body, bytes) and not _http_body.has_length(headers):
             headers.append(('Content-Length', len(body)))
         import time
         first = [('Date', time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime())), ('Server', 'WSGIServer/0.2 CPython/' + sys.version.split()[0])]
-        self.wfile.write(('HTTP/1.0 %s\r\n%s\r\n' % (status, ''.join(['%s: %s\r\n' % pair for pair in first + headers]))).encode('latin-1') + body)
-        self.log_message('"%s" %s %s', self.requestline, status[:3], len(body))
+        size = _http_body.send(self.wfile.write, ('HTTP/1.0 %s\r\n%s\r\n' % (status, ''.join(['%s: %s\r\n' % pair for pair in first + headers]))).encode('latin-1'), body)
+        self.log_message('"%s" %s %s', self.requestline, status[:3], size)
 
 def make_server(host, port, app, server_class=WSGIServer, handler_class=WSGIRequestHandler):
     server = server_class((host, port), handler_class)

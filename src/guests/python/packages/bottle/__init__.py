@@ -34,14 +34,13 @@ def static_file(filename, root, mimetype=True, download=False, charset='UTF-8', 
         return HTTPError(403, 'Access denied.')
     if not os.path.isfile(path):
         return HTTPError(404, 'File does not exist.')
-    with open(path, 'rb') as file:
-        answer = HTTPResponse(file.read(), 200, headers)
+    answer = HTTPResponse(open(path, 'rb'), 200, headers)
     kind = mimetypes.guess_type(path)[0] if mimetype in (True, 'auto') else mimetype
     if kind:
         answer.content_type = kind + ('; charset=' + charset if kind.startswith('text/') and 'charset' not in kind else '')
     if download:
         answer['Content-Disposition'] = 'attachment; filename="%s"' % (os.path.basename(path) if download is True else download)
-    answer.headers.update({'Content-Length': len(answer.body), 'Last-Modified': http_date(os.path.getmtime(path))})
+    answer.headers.update({'Content-Length': os.path.getsize(path), 'Last-Modified': http_date(os.path.getmtime(path))})
     return answer
 
 def auth_basic(check, realm='private', text='Access denied'):

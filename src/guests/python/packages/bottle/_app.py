@@ -1,4 +1,6 @@
 # The application: its routes, hooks and pages for errors, and how it answers by WSGI.
+import _http_body
+import itertools
 import json
 import re
 import traceback
@@ -143,16 +145,20 @@ class Bottle:
             return self._bytes(result.body)
         if not result or isinstance(result, (str, bytes)):
             return result.encode(response.charset) if isinstance(result, str) else result or b''
-        parts = self._attempt(lambda: [result.read()] if hasattr(result, 'read') else list(result))
+        if hasattr(result, 'read'):
+            return _http_body.parts_of_file(result)
+        rest = iter(result)
+        parts = self._attempt(lambda: list(result) if isinstance(result, (list, tuple)) else [next(filter(None, rest), b'')])
         if isinstance(parts, HTTPResponse):
             return self._bytes(parts)
-        if parts and not isinstance(parts[0], (str, bytes)):
+        if not isinstance(parts[0], (str, bytes)):
             return self._bytes(self._attempt(lambda: HTTPError(500, 'Unsupported response type: %s' % type(parts[0]))))
-        return b''.join(map(self._bytes, parts))
+        return b''.join(map(self._bytes, parts)) if isinstance(result, (list, tuple)) else map(self._bytes, itertools.chain(parts, rest))
     def __call__(self, environ, start_response):
         running.request, running.response, environ['bottle.app'] = BaseRequest(environ), BaseResponse(), self
         result = self._attempt(self._dispatch)
         body = self._bytes(self._attempt(self._after) or result)
-        response.headers.setdefault('Content-Length', len(body))
+        if isinstance(body, bytes):
+            response.headers.setdefault('Content-Length', len(body))
         start_response(response.status, response.headerlist)
-        return [] if request.method == 'HEAD' or response.status_code in (204, 304) else [body]
+        return [] if request.method == 'HEAD' or response.status_code in (204, 304) else [body] if isinstance(body, bytes) else body

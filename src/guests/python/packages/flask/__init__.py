@@ -6,6 +6,7 @@ from .exceptions import HTTPException, http_error
 from .templating import render_template, render_template_string
 from markupsafe import escape, Markup
 from . import json
+import _http_body
 import os
 import time
 from .wrappers import http_date
@@ -58,9 +59,9 @@ def send_from_directory(directory, path, **kw):
 _TYPES = {'.html': 'text/html', '.css': 'text/css', '.js': 'application/javascript', '.json': 'application/json', '.txt': 'text/plain', '.png': 'image/png', '.svg': 'image/svg+xml', '.jpg': 'image/jpeg'}
 
 def send_file(path, mimetype=None, as_attachment=False, download_name=None, **kw):
-    with open(path, 'rb') as f:
-        data = f.read()
-    response = Response(data, mimetype=mimetype or _TYPES.get(os.path.splitext(path)[1], 'application/octet-stream'))
+    body, size = _http_body.of_file(open(path, 'rb'))
+    response = Response(body, mimetype=mimetype or _TYPES.get(os.path.splitext(path)[1], 'application/octet-stream'))
+    response.headers.update({} if size is None else {'Content-Length': str(size)})
     name = download_name or os.path.basename(path)
     about = {'Content-Disposition': ('attachment' if as_attachment else 'inline') + '; filename=' + name}
     about.update(response.headers)
@@ -89,6 +90,20 @@ def copy_current_request_context(f):
         with context.copy():
             return f(*args, **kwargs)
     return wrapper
+
+def stream_with_context(parts):
+    if callable(parts):
+        import functools
+        return functools.wraps(parts)(lambda *args, **kwargs: stream_with_context(parts(*args, **kwargs)))
+    context = _state.current
+    context.is_kept = True
+    def within():
+        context.is_kept = False
+        if context in _state.requests:
+            return (yield from parts)
+        with context:
+            yield from parts
+    return within()
 
 def has_app_context():
     return bool(_state.contexts)

@@ -249,7 +249,7 @@ class Flask(_Scaffold):
             rv = rv.get_response()
         elif not isinstance(rv, Response):
             if hasattr(rv, '__next__'):
-                rv = Response(''.join(list(rv)))
+                rv = Response(rv)
             else:
                 raise TypeError("The view function did not return a valid response. The return type must be a string, dict, tuple, Response instance, or WSGI callable, but it was a %s." % type(rv).__name__) #@ flask/app.py:1734 | raise TypeError(
         if status is not None:
@@ -373,7 +373,7 @@ UNSIMULATED = set('''SERVER_NAME APPLICATION_ROOT PREFERRED_URL_SCHEME PROPAGATE
 class RequestContext:
     def __init__(self, app, request, session=None):
         self.app, self.request, self.session = app, request, session
-        self._own = None
+        self._own, self.is_kept = None, False
     def copy(self):
         return RequestContext(self.app, self.request, self.session)
     def push(self):
@@ -393,7 +393,14 @@ class RequestContext:
             request.endpoint = request.url_rule.endpoint
         except HTTPException as error:
             request.routing_exception = error
+    def set_aside(self):
+        """Leaves the context without tearing it down."""
+        _state.requests.remove(self)
+        if self._own:
+            _state.contexts.remove(self._own)
     def pop(self, error=None):
+        if self.is_kept:
+            return self.set_aside()
         try:
             for f in reversed([f for each in self.app._scopes() for f in each.teardown_request_funcs]):
                 f(error)

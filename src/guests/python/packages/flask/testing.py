@@ -4,7 +4,6 @@ from contextlib import contextmanager
 from urllib.parse import unquote, urlencode, urljoin, urlsplit
 from . import json as _json
 from .app import RequestContext
-from .globals import _state
 from .wrappers import Request, Response
 
 class _Raw:
@@ -62,9 +61,7 @@ class FlaskClient:
     def _preserve(self, context):
         """Keeps `request`, `session` and `g` readable inside `with client:`. Teardown functions have already run."""
         if self._preserved:
-            _state.requests.remove(self._preserved)
-            if self._preserved._own:
-                _state.contexts.remove(self._preserved._own)
+            self._preserved.set_aside()
         self._preserved = context if self._is_preserving else None
         if self._preserved:
             context.push()
@@ -83,7 +80,9 @@ class FlaskClient:
         while True:
             self._preserve(None)
             context = RequestContext(self.application, Request(raw_request(path, method, headers=self._headers(headers), **kw)))
-            response = copy.copy(self.application.wsgi_app(context))
+            response = self.application.wsgi_app(context)
+            response.get_data()
+            response = copy.copy(response)
             self._preserve(context)
             response.__class__, response.request, response.history = WrapperTestResponse, context.request, tuple(history)
             self._keep_cookies(response)

@@ -1,4 +1,5 @@
 # Our own flask.wrappers, for the parts of its interface that courses use.
+import _http_body
 import json
 import time
 from urllib.parse import unquote_plus, parse_qsl
@@ -163,18 +164,27 @@ class Response:
     def __init__(self, response=b'', status=200, headers=None, mimetype=None, content_type=None):
         if response is None:
             response = b''
-        if not isinstance(response, (str, bytes)):
-            response = ''.join([part.decode() if isinstance(part, bytes) else part for part in response])
-        self.data = response.encode() if isinstance(response, str) else response
+        if isinstance(response, (str, bytes, list, tuple)):
+            self.data = b''.join(_http_body.encoded(response)) if isinstance(response, (list, tuple)) else response.encode() if isinstance(response, str) else response
+        else:
+            self._parts = _http_body.encoded(response)
         self.set_status(status)
         kind = content_type or mimetype or 'text/html'
         if kind.startswith('text/') and 'charset' not in kind:
             kind += '; charset=utf-8'
         self.headers = Headers()
         self.headers['Content-Type'] = kind
-        self.headers['Content-Length'] = str(len(self.data))
+        if not self.is_streamed:
+            self.headers['Content-Length'] = str(len(self.data))
         if headers:
             self.headers.update(headers)
+    is_streamed = property(lambda self: 'data' not in self.__dict__)
+    _body = property(lambda self: self._parts if self.is_streamed else self.data)
+    def __getattr__(self, name):
+        if name != 'data' or '_parts' not in self.__dict__:
+            raise AttributeError("'%s' object has no attribute '%s'" % (type(self).__name__, name))
+        self.data = b''.join(self._parts)
+        return self.data
     def set_status(self, status):
         code, _, reason = (status if isinstance(status, str) else str(int(status))).partition(' ')
         self._status = code + ' ' + (reason or REASONS.get(int(code), 'UNKNOWN'))
@@ -184,7 +194,7 @@ class Response:
     location = property(lambda self: self.headers.get('Location'))
     is_json = property(lambda self: self.mimetype == 'application/json')
     def __repr__(self):
-        return '<Response %d bytes [%s]>' % (len(self.data), self.status)
+        return '<Response %s [%s]>' % ('streamed' if self.is_streamed else '%d bytes' % len(self.data), self.status)
     def set_data(self, value):
         self.data = value.encode() if isinstance(value, str) else value
         self.headers['Content-Length'] = str(len(self.data))

@@ -1,4 +1,5 @@
 # gunicorn: a master process and its workers. Threads stand for the greenlets of gevent's and eventlet's workers.
+import _http_body
 import _posix
 import _unsimulated
 import importlib
@@ -39,8 +40,6 @@ def _load(name):
     return eval(wanted, {bare: getattr(loaded, bare)})
 
 def _by_gateway(app, request):
-    # PEP 3333.
-    answer = {}
     environ = {
         'REQUEST_METHOD': request.method, 'PATH_INFO': request.path, 'SCRIPT_NAME': '',
         'QUERY_STRING': request.target.partition('?')[2], 'SERVER_PROTOCOL': 'HTTP/1.1',
@@ -50,17 +49,13 @@ def _by_gateway(app, request):
     }
     for name, value in request.headers.items():
         environ['HTTP_' + name.upper().replace('-', '_')] = value
-    def start_response(status, headers, failure=None):
-        answer['status'] = status
-        answer['headers'] = headers
-    parts = app(environ, start_response)
-    return answer['status'], answer['headers'], b''.join(parts)
+    return _http_body.call(app, environ)
 
 def _answer(app, request):
     if not hasattr(app, 'wsgi_app') or not hasattr(app, 'make_response'):
         return _by_gateway(app, request)
     response = app(request)
-    return response.status, list(response.headers.items()), response.data
+    return response.status, list(response.headers.items()), _http_body.begun(response._body)
 
 def _serve(conn, app, request, peer, keeps_alive):
     """Answers a request, and returns whether the connection stays open."""
@@ -73,14 +68,24 @@ def _serve(conn, app, request, peer, keeps_alive):
         keeps_alive = False
         status, headers = '500 Internal Server Error', [('Content-Type', 'text/html')]
         body = b'<html>\n  <head>\n    <title>Internal Server Error</title>\n  </head>\n  <body>\n    <h1><p>Internal Server Error</p></h1>\n    \n  </body>\n</html>\n'
+    if isinstance(body, bytes):
+        headers = [each for each in headers if each[0] != 'Content-Length'] + [('Content-Length', len(body))]
+    is_open_ended = request.method != 'HEAD' and not _http_body.has_length(headers)
+    is_chunked = is_open_ended and request.version == 'HTTP/1.1'
+    keeps_alive = keeps_alive and is_chunked == is_open_ended
     lines = ['HTTP/1.1 ' + status, 'Server: gunicorn', 'Date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT'), 'Connection: ' + ('keep-alive' if keeps_alive else 'close')]
-    lines += ['%s: %s' % (name.strip(), value) for name, value in headers if name != 'Content-Length']
-    lines.append('Content-Length: %d' % len(body))
-    conn.sendall('\r\n'.join(lines).encode() + b'\r\n\r\n' + (b'' if request.method == 'HEAD' else body))
+    lines += ['Transfer-Encoding: chunked'] * is_chunked + ['%s: %s' % (name.strip(), value) for name, value in headers]
+    try:
+        size = _http_body.send(conn.sendall, '\r\n'.join(lines).encode() + b'\r\n\r\n', b'' if request.method == 'HEAD' else body, is_chunked)
+    except (BrokenPipeError, ConnectionResetError):
+        raise
+    except Exception:
+        _say('Error handling request\n' + traceback.format_exc().rstrip(), 'ERROR')
+        return False
     if log:
         stamp = time.strftime('%d/%b/%Y:%H:%M:%S +0000')
         agent = request.headers.get('User-Agent', '-')
-        _write(log, sys.stdout, '%s - - [%s] "%s" %s %d "-" "%s"\n' % (peer, stamp, request.line, status.split(' ')[0], len(body), agent))
+        _write(log, sys.stdout, '%s - - [%s] "%s" %s %d "-" "%s"\n' % (peer, stamp, request.line, status.split(' ')[0], size, agent))
     return keeps_alive
 
 def _time_out(number, frame):

@@ -1,5 +1,6 @@
 # Bodies: bytes, JSON, forms and files become a stream and the headers that describe it.
 #@ -
+import _whole as _whole_data
 import json
 import os
 from urllib.parse import urlencode
@@ -44,7 +45,7 @@ def _file_part(name, given):
     if hasattr(file, 'read'):
         if hasattr(file, 'seek'):
             file.seek(0)
-        file = file.read()
+        file = _whole_data.read('httpx', file)
         if isinstance(file, str):
             raise TypeError('Multipart file uploads must be opened in binary mode, not text mode.')
     kind = kind or filename and (mimetypes.guess_type(filename)[0] or 'application/octet-stream')
@@ -59,7 +60,7 @@ def _multipart(data, files, boundary):
 
 def _of_content(content):
     if hasattr(content, 'read'):
-        content = content.read()
+        content = _whole_data.read('httpx', content)
     if isinstance(content, (str, bytes)):
         return _whole(_bytes(content))
     if isinstance(content, dict) or not hasattr(content, '__iter__') and not hasattr(content, '__aiter__'):

@@ -173,7 +173,7 @@ class HTTPAdapter(BaseAdapter):
         try:
             connection.sock.settimeout(connect_timeout)
             try:
-                connection.request(request.method, path, request.body, dict(request.headers))
+                connection.request(request.method, path, request.body, dict(request.headers), encode_chunked='Transfer-Encoding' in request.headers)
             except BrokenPipeError:
                 pass  # The server may have answered before it closed.
             is_sent = True

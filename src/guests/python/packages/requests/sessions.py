@@ -21,6 +21,14 @@ def _parts(data):
             found.extend([(name, each) for each in (value if isinstance(value, (list, tuple)) else [value])])
     return found
 
+def _length(body):
+    """None for a generator or a pipe."""
+    if hasattr(body, '__len__'):
+        return len(body)
+    if getattr(body, 'seekable', bool)():
+        start = body.tell()
+        return body.seek(0, 2) - body.seek(start)
+
 def _form(data, files):
     mark = os.urandom(16).hex()
     body = b''
@@ -77,13 +85,14 @@ class Session:
             if isinstance(data, (dict, list, tuple)):
                 made.body, kind = urlencode(_parts(data)).encode(), 'application/x-www-form-urlencoded'
             else:
-                made.body = data.read() if hasattr(data, 'read') else data.encode() if isinstance(data, str) else data
+                made.body = data.encode() if isinstance(data, str) else data
         elif request.json is not None:
             made.body, kind = _json.dumps(request.json, allow_nan=False).encode(), 'application/json'
         if kind and 'Content-Type' not in made.headers:
             made.headers['Content-Type'] = kind
         if made.body is not None or made.method in ('POST', 'PUT', 'PATCH'):
-            made.headers['Content-Length'] = str(len(made.body or b''))
+            length = _length(made.body or b'')
+            made.headers.update({'Transfer-Encoding': 'chunked'} if length is None else {'Content-Length': str(length)})
         cookies = dict(self.cookies, **(request.cookies or {}))
         if cookies:
             made.headers['Cookie'] = '; '.join(['%s=%s' % pair for pair in cookies.items()])

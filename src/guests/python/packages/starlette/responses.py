@@ -1,6 +1,9 @@
+import _http_body
+import asyncio
 import json
 import mimetypes
 import os
+from ._calls import in_pool
 from .datastructures import Headers
 class Response:
     media_type, charset = None, 'utf-8'
@@ -22,13 +25,17 @@ class Response:
         self.headers.append('set-cookie', text)
     def delete_cookie(self, key, path='/', **options):
         self.set_cookie(key, max_age=0, path=path)
-    async def __call__(self, scope, receive, send):
-        if self.status_code >= 200 and self.status_code not in (204, 304):
-            self.headers.setdefault('content-length', str(len(self.body)))
+    async def _start(self, send):
         pairs = self.headers.raw
         first = [pair for pair in pairs if pair[0] == b'content-length']
         await send({'type': 'http.response.start', 'status': self.status_code, 'headers': first + [pair for pair in pairs if pair[0] != b'content-length']})
+    async def _send(self, receive, send):
+        if self.status_code >= 200 and self.status_code not in (204, 304):
+            self.headers.setdefault('content-length', str(len(self.body)))
+        await self._start(send)
         await send({'type': 'http.response.body', 'body': self.body})
+    async def __call__(self, scope, receive, send):
+        await self._send(receive, send)
         if self.background is not None:
             await self.background()
 class HTMLResponse(Response):
@@ -44,25 +51,39 @@ class RedirectResponse(Response):
     def __init__(self, url, status_code=307, headers=None, background=None):
         Response.__init__(self, b'', status_code, headers, None, background)
         self.headers['location'] = str(url)
-class FileResponse(Response):
+async def _in_threads(parts):
+    parts, end = iter(parts), object()
+    while (part := await in_pool(next, parts, end)) is not end:
+        yield part
+async def _disconnect(receive):
+    while (await receive())['type'] != 'http.disconnect':
+        pass
+class StreamingResponse(Response):
+    def __init__(self, content, status_code=200, headers=None, media_type=None, background=None):
+        self.body_iterator = content if hasattr(content, '__aiter__') else _in_threads(content)
+        Response.__init__(self, None, status_code, headers, media_type, background)
+    async def _stream(self, send):
+        await self._start(send)
+        async for part in self.body_iterator:
+            await send({'type': 'http.response.body', 'body': self.render(part), 'more_body': True})
+        await send({'type': 'http.response.body', 'body': b''})
+    async def _send(self, receive, send):
+        tasks = [asyncio.ensure_future(each) for each in (self._stream(send), _disconnect(receive))]
+        try:
+            await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        finally:
+            for task in tasks:
+                task.cancel()
+        if tasks[0].done():
+            tasks[0].result()
+class FileResponse(StreamingResponse):
     def __init__(self, path, status_code=200, headers=None, media_type=None, background=None, filename=None, **options):
         if not os.path.isfile(path):
             raise RuntimeError('File at path %s does not exist.' % path)
-        with open(path, 'rb') as file:
-            data = file.read()
-        Response.__init__(self, data, status_code, headers, media_type or mimetypes.guess_type(filename or path)[0] or 'text/plain', background)
+        StreamingResponse.__init__(self, self._parts(path), status_code, headers, media_type or mimetypes.guess_type(filename or path)[0] or 'text/plain', background)
+        self.headers.setdefault('content-length', str(os.path.getsize(path)))
         if filename:
             self.headers['content-disposition'] = 'attachment; filename="%s"' % filename
-class StreamingResponse(Response):
-    def __init__(self, content, status_code=200, headers=None, media_type=None, background=None):
-        self._parts = content
-        Response.__init__(self, None, status_code, headers, media_type, background)
-    async def __call__(self, scope, receive, send):
-        parts = []
-        if hasattr(self._parts, '__aiter__'):
-            async for part in self._parts:
-                parts.append(part)
-        else:
-            parts = list(self._parts)
-        self.body = b''.join([part if isinstance(part, bytes) else part.encode() for part in parts])
-        await Response.__call__(self, scope, receive, send)
+    async def _parts(self, path):
+        for part in _http_body.parts_of_file(open(path, 'rb')):
+            yield part

@@ -6,7 +6,7 @@ import sys
 import time
 import traceback
 from http import HTTPStatus
-from _http_request import parse
+from _http_request import body_start, note_wait, parse
 
 class _Life:
     """The lifespan protocol: an application's startup and shutdown."""
@@ -44,7 +44,7 @@ class _Connection:
     def __init__(self, server, conn):
         self.server, self.loop, self.conn, self.fd = server, server.loop, conn, conn.fileno()
         self.peer, self.local = conn.getpeername(), conn.getsockname()
-        self.data, self.timer, self.is_gone = b'', None, False
+        self.data, self.timer, self.is_gone, self.since = b'', None, False, None
         # Set when the current response is complete or the client has left. None between requests.
         self.finished = None
         server.connections.add(self)
@@ -61,6 +61,7 @@ class _Connection:
             part = self.conn.recv(1 << 20)
         except OSError:
             part = b''
+        note_wait(self.data, self.since)
         self.data += part
         if self.timer:
             self.timer.cancel()
@@ -78,6 +79,7 @@ class _Connection:
         except ValueError:
             self.server.say('Invalid HTTP request received.', 'WARNING')
             return self.close()
+        self.since = None if request else self.since or body_start(self.data)
         if request:
             self.data, self.finished = request.rest, asyncio.Event()
             task = self.loop.create_task(self._respond(request, self.finished))

@@ -10,6 +10,7 @@ import sys
 import threading
 import time
 import traceback
+import _http_body
 from _http_request import read
 
 SHORT = {'s': 'socket', 'w': 'module', 'p': 'processes', 'H': 'home', 'M': 'master', 'b': 'buffer-size', 'l': 'listen'}
@@ -120,14 +121,9 @@ def _http(conn, peer):
 def _answer(app, environ, body):
     if app is None:
         return '500 Internal Server Error', [('Content-Type', 'text/plain')], b'Internal Server Error'
-    answer = {}
     environ.setdefault('SCRIPT_NAME', '')
     environ.update({'wsgi.url_scheme': environ.get('REQUEST_SCHEME', 'http'), 'wsgi.input': io.BytesIO(body), 'wsgi.errors': sys.stderr})
-    def start_response(status, headers, failure=None):
-        answer['status'] = status
-        answer['headers'] = headers
-    parts = app(environ, start_response)
-    return answer['status'], answer['headers'], b''.join(parts)
+    return _http_body.call(app, environ)
 
 def _serve(conn, app, peer, is_http, count, settings):
     asked = _http(conn, peer) if is_http else _packet(conn)
@@ -143,11 +139,14 @@ def _serve(conn, app, peer, is_http, count, settings):
     protocol = environ.get('SERVER_PROTOCOL', 'HTTP/1.1')
     lines = ['%s %s' % (protocol, status)] + ['%s: %s' % (name, value) for name, value in headers]
     head = '\r\n'.join(lines).encode() + b'\r\n\r\n'
-    conn.sendall(head + (b'' if environ['REQUEST_METHOD'] == 'HEAD' else page))
+    try:
+        size = _http_body.send(conn.sendall, head, b'' if environ['REQUEST_METHOD'] == 'HEAD' else page)
+    except Exception:
+        return sys.stderr.write(traceback.format_exc())
     if 'disable-logging' not in settings:
         _say('[pid: %d|app: 0|req: %d/%d] %s () {%d vars in %d bytes} [%s] %s %s => generated %d bytes in %d msecs (%s %s) %d headers in %d bytes (1 switches on core 0)' % (
             os.getpid(), count, count, environ.get('REMOTE_ADDR', ''), len(environ), sum(len(str(name)) + len(str(value)) + 4 for name, value in environ.items()),
-            time.strftime('%a %b %d %H:%M:%S %Y'), environ['REQUEST_METHOD'], environ.get('REQUEST_URI', ''), len(page),
+            time.strftime('%a %b %d %H:%M:%S %Y'), environ['REQUEST_METHOD'], environ.get('REQUEST_URI', ''), size,
             int((time.time() - begun) * 1000), protocol, status.partition(' ')[0], len(headers), len(head)))
 
 def _count(settings, *names):

@@ -1,6 +1,7 @@
 # The development server. It closes the connection after each response, as Werkzeug does.
 # Lines of its log are those of Werkzeug 2.1.2.
 #@ -
+import _http_body
 import socket
 import socketserver
 import sys
@@ -8,6 +9,7 @@ import time
 import traceback
 from html import escape
 from _http_request import read
+from flask.exceptions import http_error
 from flask.wrappers import Response
 
 def _log(text):
@@ -53,11 +55,11 @@ def _answer(conn, app, peer, debugger, protocol):
     failure = None
     try:
         response = app(raw)
+        body = _http_body.begun(response._body)
     except Exception as error:
-        if not debugger:
-            raise
         failure = traceback.format_exc()
-        response = Response(_page(error, failure), status=500)
+        response = Response(_page(error, failure), status=500) if debugger else http_error(500).get_response()
+        failure, body = failure if debugger else 'Error on request:\n' + failure, response.data
     stamp = time.strftime('%d/%b/%Y %H:%M:%S')
     _log('%s - - [%s] "%s" %d -' % (peer, stamp, _style(raw.line, response.status_code), response.status_code))
     if failure:
@@ -67,13 +69,19 @@ def _answer(conn, app, peer, debugger, protocol):
              'Date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT')]
     bare = response.status_code in (204, 304)
     for name, value in response.headers.items():
-        if name == 'Content-Length':
-            value = len(response.data)
+        if name == 'Content-Length' and isinstance(body, bytes):
+            value = len(body)
         if name != 'Content-Length' or not bare:
             lines.append('%s: %s' % (name.strip(), value))
-    lines.append('Connection: close')
-    body = b'' if raw.method == 'HEAD' or bare else response.data
-    conn.sendall('\r\n'.join(lines).encode() + b'\r\n\r\n' + body)
+    body = b'' if raw.method == 'HEAD' or bare else body
+    is_chunked = not isinstance(body, bytes) and 'Content-Length' not in response.headers and protocol == 'HTTP/1.1'
+    lines += ['Transfer-Encoding: chunked'] * is_chunked + ['Connection: close']
+    try:
+        _http_body.send(conn.sendall, '\r\n'.join(lines).encode() + b'\r\n\r\n', body, is_chunked)
+    except ConnectionError:
+        pass
+    except Exception:
+        _log('Error on request:\n' + traceback.format_exc().rstrip('\n'))
 
 class _Serial(socketserver.TCPServer):
     request_queue_size = 128

@@ -72,8 +72,12 @@ class IO
   def readlines(chomp: false) = read.lines(chomp: chomp)
   def __unread? = !@unread.empty?
 
+  # The block makes the error for a read that takes longer.
+  def __limit_reads(seconds, &error) = (@limit, @late = seconds, error)
+
   def __fill
     raise IOError, "closed stream" if closed?
+    raise @late.call if @limit && !__readable(@fileno, (@limit * 1000).ceil)
     bytes = __read(@fileno)
     @unread << bytes
     !bytes.empty?
@@ -106,7 +110,7 @@ class File < IO
     def read(path) = open(path, &:read)
     def binread(path) = read(path).b
     def readlines(path, **options) = read(path).lines(**options)
-    def foreach(path, &block) = readlines(path).each(&block)
+    def foreach(path, &block) = block ? open(path) { |file| file.each_line(&block) } : readlines(path).each
     def write(path, text, mode: "w") = open(path, mode) { |file| file.write(text) }
     def exist?(path) = !__stat(path.to_s).nil?
     def file?(path) = __stat(path.to_s)&.first == :file

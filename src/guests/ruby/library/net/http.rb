@@ -8,11 +8,33 @@ module Net
   class ReadTimeout < RuntimeError; end
 
   class HTTPResponse
-    attr_reader :code, :message, :body
-    def initialize(code, message, headers, body) = (@code, @message, @headers, @body = code, message, headers, body)
+    attr_reader :code, :message
+    def initialize(code, message, headers, socket) = (@code, @message, @headers, @socket = code, message, headers, socket)
+    def body = read_body
     def [](name) = @headers[name.downcase]
     def content_type = self["content-type"]&.split(";")&.first
-    def inspect = "#<#{self.class} #{code} #{message} readbody=true>"
+    def inspect = "#<#{self.class} #{code} #{message} readbody=#{@socket.nil?}>"
+
+    def read_body(&block)
+      return @body unless (socket = @socket)
+      @socket = nil
+      @body = "".b unless block
+      block ||= ->(part) { @body << part }
+      if self["transfer-encoding"] == "chunked"
+        while (size = socket.gets.to_s.hex) > 0 do __pass(socket, size, &block); socket.gets end
+      else
+        __pass(socket, self["content-length"]&.to_i, &block)
+      end
+      @body&.force_encoding("UTF-8")
+    end
+
+    def __pass(socket, left)
+      until left == 0 || socket.eof?
+        part = socket.__take([left, 16_384].compact.min)
+        left &&= left - part.bytesize
+        yield part
+      end
+    end
   end
 
   class HTTPSuccess < HTTPResponse; end
@@ -52,14 +74,14 @@ module Net
     end
 
     def self.get(*place) = get_response(*place).body
-    def self.get_response(place, path = nil, port = 80) = path ? new(place, port).get(path) : __at(place).get(place.request_uri)
+    def self.get_response(place, path = nil, port = 80, &block) = (path ? new(place, port) : __at(place)).request(Get.new(path || place), &block)
     def self.post(place, body, headers = nil) = __at(place).post(place.request_uri, body, headers)
     def self.post_form(place, fields) = post(place, URI.encode_www_form(fields))
     def self.__at(place) = start(place.host, place.port, use_ssl: place.scheme == "https")
 
     def initialize(host, port = 80) = (@host, @port, @open_timeout, @read_timeout = host, port, 60, 60)
     def __started = @requests = 0
-    def get(path, headers = nil) = request(Get.new(path, headers))
+    def get(path, headers = nil, &block) = request(Get.new(path, headers)) { |response| response.read_body(&block) }
     def post(path, body, headers = nil) = request(Post.new(path, headers).tap { |own| own.body = body })
 
     def request(own)
@@ -69,8 +91,10 @@ module Net
       headers = { "Content-Type" => "application/x-www-form-urlencoded", "Content-Length" => own.body.bytesize }.merge(headers) if own.body
       lines = headers.map { |name, value| "#{name}: #{value}\r\n" }
       socket.write("#{own.class.name.split("::").last.upcase} #{own.path} HTTP/1.1\r\n", *lines, "\r\n", own.body)
-      raise ReadTimeout, "Net::ReadTimeout with #<TCPSocket:(closed)>" if @read_timeout && !__readable(socket.fileno, (@read_timeout * 1000).ceil)
-      __response(socket)
+      socket.__limit_reads(@read_timeout) { ReadTimeout.new("Net::ReadTimeout with #<TCPSocket:(closed)>") }
+      response = __response(socket)
+      yield response if block_given?
+      response.tap(&:read_body)
     ensure
       socket&.close
     end
@@ -90,13 +114,7 @@ module Net
         name, value = line.split(/: */, 2)
         headers[name.downcase] = value
       end
-      body = "".b
-      if headers["transfer-encoding"] == "chunked"
-        while (size = socket.gets.to_s.hex) > 0 do body << socket.read(size + 2).chomp end
-      else
-        body << socket.read(headers["content-length"]&.to_i).to_s
-      end
-      (KINDS[code] || KINDS[code[0]] || HTTPServerError).new(code, message, headers, body.force_encoding("UTF-8"))
+      (KINDS[code] || KINDS[code[0]] || HTTPServerError).new(code, message, headers, socket)
     end
   end
 end

@@ -62,7 +62,7 @@ func serveContent(w ResponseWriter, r *Request, name string, modified time.Time,
 			return
 		}
 	}
-	text, err := io.ReadAll(f)
+	first, err := io.ReadAll(io.LimitReader(f, 512))
 	if err != nil {
 		Error(w, err.Error(), StatusInternalServerError)
 		return
@@ -70,19 +70,22 @@ func serveContent(w ResponseWriter, r *Request, name string, modified time.Time,
 	if _, ok := h["Content-Type"]; !ok {
 		kind := mime.TypeByExtension(path.Ext(name))
 		if kind == "" {
-			kind = DetectContentType(text)
+			kind = DetectContentType(first)
 		}
 		h.Set("Content-Type", kind)
 	}
 	h.Set("Accept-Ranges", "bytes")
-	h.Set("Content-Length", itoa(len(text)))
+	h.Set("Content-Length", itoa(int(size)))
 	w.WriteHeader(StatusOK)
 	if r.Method != "HEAD" {
-		w.Write(text)
+		w.Write(first)
+		io.CopyN(w, f, size-int64(len(first)))
 	}
 }
 func ServeContent(w ResponseWriter, req *Request, name string, modtime time.Time, content io.ReadSeeker) {
-	serveContent(w, req, name, modtime, content, 0)
+	size, _ := content.Seek(0, io.SeekEnd)
+	content.Seek(0, io.SeekStart)
+	serveContent(w, req, name, modtime, content, size)
 }
 
 func itoa(n int) string {

@@ -307,6 +307,10 @@ func (t *Transport) write(r *Request, c net.Conn) error {
 				n, err := r.Body.Read(part)
 				if n > 0 {
 					w.WriteString(strconv.FormatInt(int64(n), 16) + "\r\n" + string(part[:n]) + "\r\n")
+					if failed := w.Flush(); failed != nil {
+						r.Body.Close()
+						return failed
+					}
 				}
 				if err != nil {
 					break

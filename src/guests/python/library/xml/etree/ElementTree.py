@@ -361,7 +361,9 @@ def iterparse(source, events=None, parser=None):
             if 'end' in events:
                 found.append(('end', made))
             return made
-    parse(source, XMLParser(target=Told()))
+    import _whole
+    file = source if hasattr(source, 'read') else open(source, 'rb')
+    XML(_whole.read('iterparse', file), XMLParser(target=Told()))
     return iter(found)
 
 class ElementTree:

@@ -1,3 +1,4 @@
+import _unsimulated
 import io
 def get_asgi_application():
     from .wsgi import get_wsgi_application
@@ -13,5 +14,7 @@ def get_asgi_application():
         found = []
         parts = own(environ, lambda status, headers: found.extend([status, headers]))
         await send({'type': 'http.response.start', 'status': int(found[0].split()[0]), 'headers': [(name.lower().encode(), value.encode('latin-1')) for name, value in found[1]]})
+        if not isinstance(parts, list):
+            _unsimulated.held('StreamingHttpResponse')
         await send({'type': 'http.response.body', 'body': b''.join(parts)})
     return application

@@ -103,7 +103,8 @@ class WSGIHandler:
             response.setdefault('X-Content-Type-Options', 'nosniff')
             response.setdefault('Referrer-Policy', 'same-origin')
             response.setdefault('Cross-Origin-Opener-Policy', 'same-origin')
-        response.setdefault('Content-Length', len(response.content))
+        if not response.streaming:
+            response.setdefault('Content-Length', len(response.content))
         return response
     def __call__(self, environ, start_response):
         request = HttpRequest(environ)
@@ -114,4 +115,6 @@ class WSGIHandler:
             close_old_connections()
         headers = list(response.headers.items()) + [('Set-Cookie', text) for text in response.cookies.values()]
         start_response('%d %s' % (response.status_code, response.reason_phrase), headers)
-        return [b'' if request.method == 'HEAD' else response.content]
+        if request.method == 'HEAD':
+            return [b'']
+        return response.streaming_content if response.streaming else [response.content]

@@ -1,3 +1,4 @@
+import _http_body
 import datetime
 import io
 import json
@@ -6,7 +7,7 @@ from urllib.parse import parse_qsl, urlencode
 class Http404(Exception):
     pass
 class HttpResponse:
-    status_code = 200
+    status_code, streaming = 200, False
     def __init__(self, content=b'', content_type=None, status=None, reason=None, charset='utf-8', headers=None):
         self._headers, self.cookies, self._reason = {}, {}, reason
         self['Content-Type'] = content_type or 'text/html; charset=utf-8'
@@ -60,12 +61,23 @@ class HttpResponse:
     def __repr__(self):
         return '<%s status_code=%d, "%s">' % (type(self).__name__, self.status_code, self.get('Content-Type', ''))
 class StreamingHttpResponse(HttpResponse):
-    pass
-class FileResponse(HttpResponse):
-    def __init__(self, file, as_attachment=False, filename='', **more):
+    streaming = True
+    def __init__(self, streaming_content=(), *args, **kwargs):
+        HttpResponse.__init__(self, b'', *args, **kwargs)
+        self.streaming_content = (each if isinstance(each, bytes) else str(each).encode() for each in streaming_content)
+    @property
+    def content(self):
+        raise AttributeError('This %s instance has no `content` attribute. Use `streaming_content` instead.' % type(self).__name__)
+    @content.setter
+    def content(self, value):
+        pass
+class FileResponse(StreamingHttpResponse):
+    def __init__(self, file, as_attachment=False, filename='', content_type=None, **more):
         import mimetypes, os
-        name = filename or getattr(file, 'name', '')
-        HttpResponse.__init__(self, file.read(), mimetypes.guess_type(name)[0] or 'application/octet-stream', **more)
+        name, (body, size) = filename or getattr(file, 'name', ''), _http_body.of_file(file)
+        StreamingHttpResponse.__init__(self, [body] if isinstance(body, bytes) else body, content_type or mimetypes.guess_type(name)[0] or 'application/octet-stream', **more)
+        if size is not None:
+            self['Content-Length'] = size
         if as_attachment:
             self['Content-Disposition'] = 'attachment; filename="%s"' % os.path.basename(name)
 class HttpResponseRedirect(HttpResponse):

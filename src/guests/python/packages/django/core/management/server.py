@@ -1,5 +1,6 @@
 # The development server.
 # Knowingly different: files are not watched.
+import _http_body
 import datetime
 import io
 import os
@@ -29,8 +30,8 @@ def _static(request):
     if path is None:
         return '404 Not Found', [('Content-Type', 'text/html; charset=utf-8')], b'<h1>Not Found</h1>'
     import mimetypes
-    with open(path, 'rb') as file:
-        return '200 OK', [('Content-Type', mimetypes.guess_type(path)[0] or 'application/octet-stream')], file.read()
+    body, size = _http_body.of_file(open(path, 'rb'))
+    return '200 OK', [('Content-Type', mimetypes.guess_type(path)[0] or 'application/octet-stream'), ('Content-Length', size)], body
 class _Serial(socketserver.TCPServer):
     request_queue_size, keeps_alive = 10, False
     def finish_request(self, conn, peer):
@@ -45,19 +46,19 @@ class _Threaded(socketserver.ThreadingMixIn, _Serial):
     daemon_threads = keeps_alive = True
 def _answer(conn, request, application, peer, port, keeps_alive):
     """Returns whether the connection stays open."""
-    made = _static(request)
-    if made is None:
-        found = []
-        body = b''.join(application(_environ(request, peer, port), lambda status, headers, *more: found.extend([status, headers])))
-        made = found[0], found[1], body
-    status, headers, body = made
+    status, headers, body = _static(request) or _http_body.call(application, _environ(request, peer, port))
     lines = ['HTTP/1.1 ' + status, 'Date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime()), 'Server: WSGIServer/0.2 CPython/' + sys.version.split()[0]]
     lines += ['%s: %s' % pair for pair in headers]
-    if not any([name == 'Content-Length' for name, _ in headers]):
-        lines.append('Content-Length: %d' % len(body))
+    if not _http_body.has_length(headers):
+        lines += ['Content-Length: %d' % len(body)] if isinstance(body, bytes) else []
         keeps_alive = False
-    conn.sendall('\r\n'.join(lines if keeps_alive else lines + ['Connection: close']).encode('latin-1') + b'\r\n\r\n' + (b'' if request.method == 'HEAD' else body))
-    sys.stderr.write('[%s] "%s" %s %d\n' % (time.strftime('%d/%b/%Y %H:%M:%S'), request.line, status.split()[0], len(body)))
+    head = '\r\n'.join(lines if keeps_alive else lines + ['Connection: close']).encode('latin-1') + b'\r\n\r\n'
+    try:
+        size = _http_body.send(conn.sendall, head, b'' if request.method == 'HEAD' else body)
+    except ConnectionError:
+        sys.stderr.write('[%s] - Broken pipe from %s\n' % (time.strftime('%d/%b/%Y %H:%M:%S'), peer))
+        return False
+    sys.stderr.write('[%s] "%s" %s %d\n' % (time.strftime('%d/%b/%Y %H:%M:%S'), request.line, status.split()[0], size))
     return keeps_alive and request.keeps_alive
 def _check_migrations():
     from ...db import connections
