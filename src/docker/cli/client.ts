@@ -273,8 +273,3 @@ export class JsonStream {
     return text === '' ? undefined : text;
   }
 }
-
-/** Reads a whole file, or all of stdin if the name is "-". */
-export function* readInput(name: string): Sys<Uint8Array> {
-  return name === '-' ? yield* sys.readAll(0) : yield* sys.readFile(name);
-}

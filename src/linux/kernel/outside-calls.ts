@@ -116,8 +116,8 @@ export function chaos(kernel: Kernel, process: Process, call: Call<'chaos'>): un
   return answerTo(kernel, process, (token) => kernel.outside.chaos(call.line, token));
 }
 
-export function notice(kernel: Kernel, _: Process, call: Call<'notice'>): boolean {
-  return kernel.runtime.notice(call.subject, call.text);
+export function notice(kernel: Kernel, process: Process, call: Call<'notice'>): boolean {
+  return kernel.runtime.notice(call.subject ?? process.comm, call.text);
 }
 
 export function offer(kernel: Kernel, _: Process, call: Call<'offer'>): boolean {

@@ -2,7 +2,7 @@
  * The C library of simulated programs: one generator function for each system call, with its result
  * type. Programs use them as `const text = yield* sys.readFile(path)`.
  */
-import { concatBytes, decodeUtf8, encodeUtf8, english } from '../../lib/base';
+import { concatBytes, decodeUtf8, encodeUtf8, english, SECOND_US } from '../../lib/base';
 import type {
   ApiRequest,
   CommandEvent,
@@ -176,16 +176,24 @@ export const fds = () => call<readonly number[]>({ call: 'fds' });
 /** A program that buffers input reports its memory use to the kernel in steps of this size. */
 const HELD_STEP_BYTES = 2 ** 20;
 
-/**
- * Reads until EOF. Most real programs stream instead, and the page cache never causes a kill, so the data counts
- * toward the caller's memory only if `isHeld`. It always counts toward the simulator's own limit.
- */
-export function* readAll(fd: number, isHeld = false): T.Sys<Uint8Array> {
+/** How long a program may wait for the end of an input that the real one streams, before a notice says so. */
+const PATIENCE_US = 2 * SECOND_US;
+
+function* readToEnd(fd: number, isHeld: boolean, isInput: boolean): T.Sys<Uint8Array> {
   const parts: Uint8Array[] = [];
   let held = 0;
   let told = 0;
+  let isWatched = isInput && !isHeld;
+  let noticeAtUs: number | undefined;
   for (;;) {
-    const part = yield* read(fd);
+    const part = yield* isWatched && held > 0 ? attempt(readNow(fd), 'EAGAIN') : read(fd);
+    if (part instanceof SysError) {
+      const { monotonicUs } = yield* clock();
+      const leftUs = (noticeAtUs ??= monotonicUs + PATIENCE_US) - monotonicUs;
+      isWatched = leftUs > 0 && (yield* poll([{ fd, read: true }], leftUs)).length > 0;
+      if (!isWatched) yield* notice(undefined, WAITS_FOR_END);
+      continue;
+    }
     if (part.length === 0) return parts.length === 0 ? part : concatBytes(parts);
     parts.push(part);
     held += part.length;
@@ -194,15 +202,25 @@ export function* readAll(fd: number, isHeld = false): T.Sys<Uint8Array> {
     yield* memory(isHeld ? held : 0, held);
   }
 }
-/** Reads a whole file. */
+const WAITS_FOR_END = english`Drydock waits for the end of the input, while the real program handles it as it arrives.`;
+
+/**
+ * Reads until EOF. Set `isHeld` if the real program does so too: the data then counts toward the caller's memory.
+ * Otherwise it counts only toward the simulator's own limit, and waiting for standard input raises a notice.
+ */
+export const readAll = (fd: number, isHeld = false) => readToEnd(fd, isHeld, fd === 0);
+/** Reads a whole file, as `readAll` reads standard input. */
 export function* readFile(path: string, isHeld = false): T.Sys<Uint8Array> {
   const fd = yield* open(path, { read: true });
   try {
-    return yield* readAll(fd, isHeld);
+    return yield* readToEnd(fd, isHeld, true);
   } finally {
     yield* close(fd);
   }
 }
+/** Reads a whole file, or standard input for `-`. */
+export const readInput = (path: string, isHeld = false) =>
+  path === '-' ? readAll(0, isHeld) : readFile(path, isHeld);
 export function* readText(path: string): T.Sys<string> {
   return decodeUtf8(yield* readFile(path));
 }
@@ -449,8 +467,11 @@ export const chaos = (line: string) =>
 export const record = (event: CommandEvent) => call<void>({ call: 'record', event });
 /** Records why the program fails or refuses something. Takes no virtual time. */
 export const evidence = (fact: EvidenceFact) => call<void>({ call: 'evidence', fact });
-/** Reports an effect that isn't simulated (`Runtime.notice`). Returns whether the notice is new on this node. */
-export const notice = (subject: string, text: string) =>
+/**
+ * Reports an effect that isn't simulated (`Runtime.notice`). Without a subject, it names the program. Returns
+ * whether the notice is new on this node.
+ */
+export const notice = (subject: string | undefined, text: string) =>
   call<boolean>({ call: 'notice', subject, text });
 /** Returns whether the user allows a placeholder for an unknown package, and offers one in a notice if not. */
 export const offerPackage = (subject: string) =>

@@ -448,7 +448,7 @@ export type Syscall =
   | { call: 'chaos'; line: string }
   | { call: 'record'; event: CommandEvent }
   | { call: 'evidence'; fact: EvidenceFact }
-  | { call: 'notice'; subject: string; text: string }
+  | { call: 'notice'; subject: string | undefined; text: string }
   | { call: 'offer'; subject: string; reason: string }
   | { call: 'placeholder'; app: ReplacedApp }
   | { call: 'compute'; job: unknown }

@@ -65,6 +65,10 @@ test.each([
     '3957459851 168894\nparse error: Invalid numeric literal at line 29001, column 0\n28999\n450015000\n',
   ],
   [
+    "jq -n 'reduce inputs as $x (0; . + $x)' f f; jq -n 'limit(25000; foreach inputs as $x (0; . + $x))' f | tail -n 1; jq -n '(inputs | select(. == 3)) // 5' f; jq -nc 'inputs | [., input]' f | cksum; jq -nc '[range(0, 1; 2, 3)]'",
+    '900030000\n312512500\n3\n1488623549 198894\n[0,1,0,1,2,1,1,2]\n',
+  ],
+  [
     "xargs -n 14000 <f | wc; echo a,b | xargs -d, -n1 echo -; printf 'a\\\\\\nb c\\n' | xargs -n1; echo 'a \"b' | xargs 2>&1 | cut -c-29",
     '      3   30000  168894\n- a\n- b\n\na\nb\nc\nxargs: unmatched double quote\na\n',
   ],
@@ -131,10 +135,14 @@ const ENDLESS = [
   'yes 61 | xxd -r -p',
   'yes | dos2unix',
   'yes | less',
+  "yes 1 | jq -n 'reduce inputs as $x (0; . + $x)'",
 ];
 
 test.each(sample(ENDLESS, 20))('%s keeps a CPU busy, in constant memory', (script) => {
-  const { kernel, listener } = startShell('ash', ['-c', `${script} >/dev/null`]);
+  const { kernel, listener } = startShell(script.includes('jq') ? 'bash' : 'ash', [
+    '-c',
+    `${script} >/dev/null`,
+  ]);
   const { runtime, rootCgroup } = kernel;
   const [early, late] = [6, 16].map((second) => {
     runUntil(runtime, second);

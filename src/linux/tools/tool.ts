@@ -356,9 +356,9 @@ export class Context {
     throw new ToolExit(125);
   }
 
-  /** Reads a whole file, or stdin for `-`. Returns undefined after printing an error. */
+  /** Reads a whole file, or stdin for `-`, where the real tool holds it too. Returns undefined after printing an error. */
   *input(path: string): Sys<Uint8Array | undefined> {
-    const bytes = yield* sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
+    const bytes = yield* sys.attempt(sys.readInput(path, true));
     if (!(bytes instanceof SysError)) return bytes;
     return (yield* this.inputFailed(path, bytes)) ? undefined : new Uint8Array(0);
   }

@@ -7,7 +7,7 @@ import { inRelease } from '../release';
 import { type Config, type Secret } from '../../../api';
 import { humanDuration } from '../../../lib/go-compat';
 import { sys, SysError, type Sys } from '../../../linux/kernel';
-import { encodeFilters, get, readInput, remove } from '../client';
+import { encodeFilters, get, remove } from '../client';
 import { atLeast, noArgs, type Command } from '../command';
 import { CliError } from '../errors';
 import { errnoText } from '../files';
@@ -38,7 +38,7 @@ export interface PayloadKind<P extends Payload> {
 /** Reads the content for `create` from a file, or from stdin for "-". */
 export function* readContent(noun: 'config' | 'secret', file: string): Sys<Uint8Array> {
   const unreadable = inRelease(UNREADABLE_CONTENT)[noun];
-  const data = yield* sys.attempt(readInput(file));
+  const data = yield* sys.attempt(sys.readInput(file, true));
   if (data instanceof SysError)
     throw new CliError(unreadable(file, `open ${file}: ${errnoText(data)}`));
   const problem = inRelease(EMPTY_CONTENT);

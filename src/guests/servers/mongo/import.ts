@@ -48,7 +48,7 @@ export function* mongoimport(start: ProcessStart): Sys<number> {
   const collection = value('collection') ?? file?.replace(/^.*\/|\.[^./]*$/g, '');
   if (collection === undefined)
     return yield* fail('error validating settings: invalid collection name');
-  const bytes = yield* sys.attempt(file === undefined ? sys.readAll(0) : sys.readFile(file));
+  const bytes = yield* sys.attempt(sys.readInput(file ?? '-'));
   if (bytes instanceof SysError)
     return yield* fail(`Failed: open ${file}: no such file or directory`);
   const text = decodeUtf8(bytes);

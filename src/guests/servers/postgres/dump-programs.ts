@@ -208,7 +208,7 @@ export function* pgRestore(start: ProcessStart): Sys<number> {
   const call = yield* called(start);
   if (typeof call === 'number') return call;
   const [file] = call.given.words;
-  const bytes = yield* sys.attempt(file === undefined ? sys.readAll(0) : sys.readFile(file));
+  const bytes = yield* sys.attempt(sys.readInput(file ?? '-'));
   const complain = function* (why: string): Sys<number> {
     yield* sys.write(2, `pg_restore: error: ${why}\n`);
     return 1;

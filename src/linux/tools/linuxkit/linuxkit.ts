@@ -84,7 +84,9 @@ function* readConfigs(tool: Context, paths: readonly string[]): Sys<Config> {
   for (const path of paths) {
     if (/^https?:\/\//.test(path)) yield* tool.notSimulated('build with a URL');
     const bytes =
-      path === '-' ? yield* sys.readAll(0) : yield* readOrFail(path, 'cannot open config file: ');
+      path === '-'
+        ? yield* sys.readAll(0, true)
+        : yield* readOrFail(path, 'cannot open config file: ');
     const {
       config,
       complaints: problems,

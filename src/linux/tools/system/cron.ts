@@ -214,7 +214,7 @@ function* runCrontab(tool: Context): Sys<number> {
   if (flags.has('e')) text = yield* edited(tool, 'crontab', there instanceof SysError ? '' : there);
   else {
     const [file = '-'] = operands;
-    const bytes = yield* sys.attempt(file === '-' ? sys.readAll(0) : sys.readFile(file));
+    const bytes = yield* sys.attempt(sys.readInput(file, true));
     if (bytes instanceof SysError) {
       yield* tool.say(
         tool.busybox

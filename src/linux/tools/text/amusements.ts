@@ -57,7 +57,7 @@ function* runCowsay(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({ short: 'bdgpstwynlf:e:T:W:' });
   if (flags.has('l') || (values.get('f') ?? 'default') !== 'default')
     return yield* tool.notSimulated('with other animals');
-  const text = operands.length > 0 ? operands.join(' ') : decodeUtf8(yield* sys.readAll(0));
+  const text = operands.length > 0 ? operands.join(' ') : decodeUtf8(yield* sys.readAll(0, true));
   const lines = flags.has('n')
     ? text.replace(/\n$/, '').split('\n')
     : wrapped(text, Number(values.get('W') ?? 40) - 1);

@@ -138,7 +138,7 @@ function* runRestore(tool: Context): Sys<number> {
     short: 'ntw',
     long: { noflush: 'n', test: 't', wait: 'w' },
   });
-  const text = decodeUtf8(yield* operands[0] ? sys.readFile(operands[0]) : sys.readAll(0));
+  const text = decodeUtf8(yield* sys.readInput(operands[0] ?? '-'));
   const chains = yield* readTable(tool, 'filter');
   let table = '';
   for (const [index, raw] of text.split('\n').entries()) {
