@@ -43,6 +43,7 @@ const MOCKING = [
   'src/ui/demos/gallery/gallery.dom.test.tsx',
   'src/ui/guide/adviser/Trouble.test.ts',
   'src/ui/guide/break-it/BreakIt.dom.test.tsx',
+  'src/ui/guide/lab-editor/recorder.test.ts',
   'src/ui/lab-state/stage-store.test.ts',
   'src/ui/lab-state/why-store.test.ts',
   'src/ui/state/cluster-waits.test.ts',

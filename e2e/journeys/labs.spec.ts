@@ -147,11 +147,8 @@ test('a lab can be written, recorded and verified in the page', async ({ page })
   await prompt(page);
   await enter(page, 'docker rm -f web');
   await shows(page, /\nweb\n/);
-  await expect(text).toContainText('run node1:2');
-  // The lab editor suggests checks based on what the page shows, so wait for the page to update.
-  await expect(page.locator('.machine')).toContainText('0 containers');
-  await expect(page.locator('[data-object="container:web"][data-state]')).toHaveCount(0);
   await workshop.getByRole('button', { name: 'Stop recording' }).press('Enter');
+  await expect(text).toContainText('run node1:2');
   await expect(text).toContainText('container web is gone from node1');
   // The guide shows the step that the editor's cursor is in.
   await expect(page.getByRole('heading', { name: 'Step 2' })).toBeVisible();

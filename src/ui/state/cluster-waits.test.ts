@@ -43,6 +43,15 @@ test('the page waits for the current state, however late it arrives', async () =
   expect(useCluster.getState().clock.now).toBe(7);
 });
 
+test('an update from before the wait doesn’t end it', async () => {
+  clock.now = 7;
+  delayUpdates(500);
+  const wait = syncState();
+  void sleep(100).then(() => useCluster.setState({ clock: { ...clock, now: 6 } }));
+  expect(await endsWithin(wait, 400)).toBe(false);
+  expect(await endsWithin(wait, 200)).toBe(true);
+});
+
 test('the wait for the current state survives a seek', async () => {
   Object.assign(clock, { now: 7, paused: true });
   const wait = syncState();

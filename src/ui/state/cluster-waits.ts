@@ -8,14 +8,18 @@ const RETRY_MS = 1000;
 
 export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
-/** Waits until the page shows the paused simulator's current state. Updates otherwise lag behind it. */
-export async function syncState(): Promise<void> {
-  if (!host().can.pacing) return;
+/**
+ * Waits until the page has the simulator's current state. Updates otherwise lag behind it, and behind the
+ * terminals. `onSynced` runs in that very update, because later ones may arrive together with it.
+ */
+export async function syncState(onSynced?: () => void): Promise<void> {
+  if (!host().can.pacing) return onSynced?.();
   let { now } = await simulated().clock();
   const synced = new Promise<true>((resolve) => {
     const unsubscribe = useCluster.subscribe(({ clock }, before) => {
-      if (clock === before.clock || (clock.paused && clock.now !== now)) return;
+      if (clock === before.clock || (clock.paused ? clock.now !== now : clock.now < now)) return;
       unsubscribe();
+      onSynced?.();
       resolve(true);
     });
   });

@@ -57,7 +57,7 @@ export function Workshop() {
     return () => {
       clearTimeout(timer);
       setDraft(made.text);
-      stopRecording(() => undefined);
+      stopRecording();
       stopVerification();
       made.destroy();
     };
@@ -125,14 +125,10 @@ function RecordButtons({ write }: { readonly write: (text: string) => void }) {
   }
   return (
     <>
-      <button type="button" className="workshop-on" onClick={() => stopRecording(write)}>
+      <button type="button" className="workshop-on" onClick={stopRecording}>
         <Square size={14} aria-hidden /> {t`Stop recording`}
       </button>
-      <button
-        type="button"
-        disabled={actions === 0}
-        onClick={() => endStep(write)}
-      >{t`Finish step`}</button>
+      <button type="button" disabled={actions === 0} onClick={endStep}>{t`Finish step`}</button>
     </>
   );
 }

@@ -29,16 +29,19 @@ const FENCE = '```';
 const ASIDE = ['edit', 'nano', 'vi', 'vim', 'clear', 'history', 'exit'];
 const TOKEN = /SWMTKN-1-[a-z0-9]+-[a-z0-9]+/;
 
-let stop: (() => void) | undefined;
-let before: Promise<ClusterSnapshot>;
-let lastId = 0;
+/** Ends the recording's current step. Undefined while nothing is recorded. */
+let end: ((isLast: boolean) => void) | undefined;
 /** Keeps blocks in order, although reading a token or a node's volumes is asynchronous. */
 let writing: Promise<unknown> = Promise.resolve();
 
 /** `write` appends text to the lab. `countSteps` returns the number of steps. */
 export function record(write: (text: string) => void, countSteps: () => number): void {
-  before = takeSnapshot();
-  lastId = newestInput();
+  let before: Promise<ClusterSnapshot>;
+  let lastId = Infinity;
+  takeSnapshot((snapshot) => {
+    before = snapshot;
+    lastId = newestInput();
+  });
   const add = (block: string) => {
     const { actions } = useRecorder.getState();
     write(actions === 0 ? `\n## Step ${countSteps() + 1}\n\n${block}` : `\n${block}`);
@@ -71,12 +74,19 @@ export function record(write: (text: string) => void, countSteps: () => number):
     const block = blockOf(`file ${node} ${path.replace(/^\/root\//, '')}`, text.replace(/\n$/, ''));
     writing = writing.then(() => add(block));
   });
-  stop = () => {
-    lines();
-    commands();
-    files();
+  const addChecks = async (after: Promise<ClusterSnapshot>) => {
+    if (useRecorder.getState().actions === 0) return;
+    useRecorder.setState({ actions: 0 });
+    const checks = proposeChecks(await before, await after);
+    before = after;
+    if (checks.length > 0) write(`\n${blockOf('check', checks.join('\n'))}`);
   };
-  useRecorder.setState({ isOn: true, actions: 0 });
+  end = (isLast) =>
+    takeSnapshot((after) => {
+      if (isLast) for (const unsubscribe of [lines, commands, files]) unsubscribe();
+      writing = writing.then(() => addChecks(after));
+    });
+  useRecorder.setState({ isOn: true });
 }
 
 function textOf({ did, text }: CommandRecord): string | undefined {
@@ -101,21 +111,10 @@ function blockOf(head: string, text: string): string {
 }
 
 /** Ends the step, and turns what changed during it into checks. */
-export function endStep(write: (text: string) => void): void {
-  if (useRecorder.getState().actions === 0) return;
-  const start = before;
-  const end = takeSnapshot();
-  writing = writing.then(async () => {
-    const checks = proposeChecks(await start, await end);
-    if (checks.length > 0) write(`\n${blockOf('check', checks.join('\n'))}`);
-  });
-  before = end;
-  useRecorder.setState({ actions: 0 });
-}
+export const endStep = (): void => end?.(false);
 
-export function stopRecording(write: (text: string) => void): void {
-  endStep(write);
-  stop?.();
-  stop = undefined;
-  useRecorder.setState({ isOn: false, actions: 0 });
+export function stopRecording(): void {
+  end?.(true);
+  end = undefined;
+  useRecorder.setState({ isOn: false });
 }

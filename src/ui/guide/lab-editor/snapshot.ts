@@ -1,13 +1,26 @@
 /** The running cluster as the lab editor sees it, for suggested checks and for completion. */
 import type { ClusterSnapshot } from '../../../labs/writing';
 import { currentModel } from '../../state/cluster-store';
+import { syncState } from '../../state/cluster-waits';
 import { readJson } from '../../state/look';
 import { checkView } from '../../state/check-view';
 
 /** Each node costs a request, so the volumes of a large cluster's other nodes are left out. */
 const NODES_READ = 10;
 
-export async function takeSnapshot(): Promise<ClusterSnapshot> {
+/**
+ * Reads the cluster as it is now, which the page may not know yet. `onSynced` runs once the page has every command
+ * up to now.
+ */
+export function takeSnapshot(onSynced: (snapshot: Promise<ClusterSnapshot>) => void): void {
+  const reading = readVolumes();
+  void syncState(() => {
+    const { screens } = checkView();
+    onSynced(reading.then((volumes) => ({ screens, printed: {}, volumes })));
+  });
+}
+
+async function readVolumes(): Promise<ClusterSnapshot['volumes']> {
   const { screens } = checkView();
   const volumes: Record<string, string[]> = {};
   const read = async (node: string) => {
@@ -15,12 +28,12 @@ export async function takeSnapshot(): Promise<ClusterSnapshot> {
     if (list) volumes[node] = (list.Volumes ?? []).map(({ Name }) => Name);
   };
   await Promise.allSettled(Object.keys(screens).slice(0, NODES_READ).map(read));
-  return { screens, printed: {}, volumes };
+  return volumes;
 }
 
 /** The cluster's objects as `KIND:NAME`, the way a `show` block names them. */
 export async function readObjects(): Promise<string[]> {
-  return [...new Set(objectsOf((await takeSnapshot()).volumes))];
+  return [...new Set(objectsOf(await readVolumes()))];
 }
 
 function* objectsOf(volumes: ClusterSnapshot['volumes']): Generator<string> {
