@@ -8,7 +8,7 @@ import type { CaptureRequest } from './net/capture';
 import type { FilterChain } from './net/filter-table';
 import type { NetFlows } from './net/flows';
 import type { OpenFile } from './open-file';
-import type { NetInfo } from './syscalls';
+import type { DnsQuery, NetInfo } from './syscalls';
 import type { WaitQueue } from './wait-queue';
 
 /** A handle to a network namespace. The network stack holds the rest of the namespace's state. */
@@ -65,6 +65,7 @@ export interface ResolveRequest {
   /** Contents of the caller's /etc/hosts and /etc/resolv.conf; '' if the file is missing. */
   readonly hostsFile: string;
   readonly resolvConf: string;
+  readonly query?: DnsQuery | undefined;
 }
 
 export interface PingRequest {

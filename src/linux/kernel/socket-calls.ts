@@ -184,12 +184,12 @@ export function shutdown(_kernel: Kernel, process: Process, call: Call<'shutdown
 
 export function resolve(kernel: Kernel, process: Process, call: Call<'resolve'>): unknown {
   const [stack, namespace] = stackOf(kernel, process);
-  const { name, type } = call;
+  const { name, type, query } = call;
   if (isForAddress(call)) process.group.session.unresolved = name;
   const begin = () => {
-    const hostsFile = textOf(process, '/etc/hosts');
+    const hostsFile = query ? '' : textOf(process, '/etc/hosts');
     const resolvConf = textOf(process, '/etc/resolv.conf');
-    return stack.resolve(namespace, { name, type, hostsFile, resolvConf }, ownerOf(process));
+    return stack.resolve(namespace, { name, type, hostsFile, resolvConf, query }, ownerOf(process));
   };
   if (call.noWait) return addSocket(process, new PendingFile(call, begin(), kernel.nextInode()));
   const state = awaitResult(process, begin);

@@ -275,6 +275,14 @@ export interface SocketAddress {
   readonly address: string;
   readonly port: number;
 }
+/**
+ * One query to one DNS server, instead of a lookup by the C library. Without a reply, it fails with ETIMEDOUT,
+ * ECONNREFUSED or ENETUNREACH. EAI_AGAIN then stands for the reply SERVFAIL.
+ */
+export interface DnsQuery {
+  readonly server: string;
+  readonly timeoutUs: number;
+}
 export interface Resolved {
   readonly addresses: readonly string[];
   readonly server: string;
@@ -416,7 +424,13 @@ export type Syscall =
     }
   | { call: 'accept'; fd: number; noWait?: boolean }
   | { call: 'shutdown'; fd: number }
-  | { call: 'resolve'; name: string; type: 'A' | 'AAAA' | 'PTR' | 'host'; noWait?: boolean }
+  | {
+      call: 'resolve';
+      name: string;
+      type: 'A' | 'AAAA' | 'PTR' | 'host';
+      query?: DnsQuery;
+      noWait?: boolean;
+    }
   /** Closes a `PendingFile` whose operation has ended, and returns or throws the outcome. */
   | { call: 'finish'; fd: number }
   | { call: 'reset'; fd: number }

@@ -90,8 +90,6 @@ export interface SocketWatcher {
 const OUTCOMES: Readonly<Partial<Record<Errno, RequestOutcome>>> = {
   ECONNREFUSED: 'refused',
   ETIMEDOUT: 'timeout',
-  ENOTFOUND: 'unknown-name',
-  EAI_AGAIN: 'no-dns',
 };
 
 const TLS_HANDSHAKE = 0x16;
@@ -147,7 +145,9 @@ export class ClientWatcher implements SocketWatcher {
   }
 
   failedWith(errno: Errno): void {
-    this.failed(OUTCOMES[errno] ?? 'unreachable');
+    // Only a lookup has no address.
+    if (this.dial.address === '') this.failed(errno === 'ENOTFOUND' ? 'unknown-name' : 'no-dns');
+    else this.failed(OUTCOMES[errno] ?? 'unreachable');
   }
 
   succeeded(): void {

@@ -4,6 +4,7 @@ export { INTERNET } from './internet';
 export type { LanPort } from './connections';
 export type { ListenSocket } from './listen-socket';
 export type { NameAnswer, NameServer, RecordType } from './names';
+export { nameServersOf } from './names';
 export { NetNamespace } from './namespace';
 export type { NetInterface } from './namespace';
 export { IpvsService } from './nat';

@@ -42,7 +42,7 @@ import { nameServersOf, searchHosts, searchListOf } from './names';
 import type { RecordType } from './names';
 import { formatAddress6, parseAddress6 } from './ipv6';
 import { isPublicName, type Internet } from './internet';
-import { dnsOutage } from './upstream-dns'; // deferred
+import { dnsOutage, failureOf } from './upstream-dns'; // deferred
 import { describeNamespace } from './netinfo';
 import { NetNamespace, type BridgePolicy, type NetInterface } from './namespace';
 import { PacketFilter } from './packet-filter'; // deferred
@@ -222,12 +222,12 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     witness: Witness = { program: 'dockerd' },
   ): PendingCall<{ readonly addresses: readonly string[]; readonly server: string }> {
     const ns = this.mine(namespace);
-    const { name, type, hostsFile, resolvConf } = request;
+    const { name, type, hostsFile, resolvConf, query } = request;
     const pending = new PendingAnswer<{ addresses: readonly string[]; server: string }>(
       this.runtime,
     );
     const types = recordsFor(ns, type);
-    const numeric = types.includes('A') ? numericAddress(name) : undefined;
+    const numeric = types.includes('A') && !query ? numericAddress(name) : undefined;
     const listed = types.map((one) => searchHosts(hostsFile, name, one));
     if (numeric !== undefined || listed.some((list) => list !== undefined)) {
       const addresses = numeric === undefined ? listed.flatMap((list) => list ?? []) : [numeric];
@@ -235,7 +235,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       pending.answer({ addresses, server: '' });
       return pending;
     }
-    const servers = nameServersOf(resolvConf);
+    const servers = query ? [query.server] : nameServersOf(resolvConf);
     const [server] = servers;
     const watcher = new ClientWatcher(this.runtime, ns.history, witness, '', { host: name });
     // Programs try reverse and IPv6 lookups without depending on them.
@@ -244,9 +244,9 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       pending.fail('ENOTFOUND');
       return pending;
     }
-    const embedded = isLoopback(server) && ns.nameServer !== undefined;
+    const embedded = server === '127.0.0.11' && ns.nameServer !== undefined;
     if (!isLoopback(server) && !ns.lookup(server)) {
-      pending.fail('EAI_AGAIN');
+      pending.fail(query ? 'ENETUNREACH' : 'EAI_AGAIN');
       return pending;
     }
     const asked = embedded ? ns.nameServer : undefined;
@@ -272,7 +272,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     // The daemon explains its own downloads.
     if (outside && witness.program !== 'dockerd' && isPublicName(name))
       this.runtime.notice(name, english`Nodes can't reach the internet.`);
-    pending.failLater(outage ? 'EAI_AGAIN' : 'ENOTFOUND', outage?.waitUs || UPSTREAM_LOOKUP_US);
+    const failure = outage && failureOf(outage, query, embedded);
+    pending.failLater(failure?.errno ?? 'ENOTFOUND', failure?.waitUs || UPSTREAM_LOOKUP_US);
     const nobody = { in: ns.label, server, name, addresses: undefined };
     this.hop(`dns ${name}`, { step: 'dns', ...nobody });
     return pending;

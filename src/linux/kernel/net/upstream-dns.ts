@@ -1,5 +1,6 @@
 /** The reachability of the DNS servers that resolve Internet names. */
 import { SECOND_US, english } from '../../../lib/base';
+import type { DnsQuery, Errno } from '../syscalls';
 import { isLoopback } from './addresses';
 import type { Dial } from '../../../api';
 import type { NetNamespace } from './namespace';
@@ -10,6 +11,8 @@ import type { NetworkStack } from './stack';
 
 /** The resolver's default timeout (`RES_TIMEOUT`). */
 const TIMEOUT_US = 5 * SECOND_US;
+/** How long Docker's embedded DNS server waits for an upstream server (`extIOTimeout`). */
+const FORWARD_US = 4 * SECOND_US;
 const PRIVATE = /^(10|192\.168|172\.(1[6-9]|2\d|3[01]))\./;
 const NO_SERVER = english`Only the LAN's DNS server and public DNS servers answer queries.`;
 
@@ -27,6 +30,19 @@ export function dnsOutage(
 ): Outage | undefined {
   const outages = servers.map((server) => outageOf(stack, ns, server, dial));
   return outages.includes(undefined) ? undefined : outages[0];
+}
+
+/** Returns how and when an outage ends a lookup. `isForwarded` means that the embedded DNS server was asked. */
+export function failureOf(
+  { waitUs }: Outage,
+  query: DnsQuery | undefined,
+  isForwarded: boolean,
+): { readonly errno: Errno; readonly waitUs: number } {
+  if (!query) return { errno: 'EAI_AGAIN', waitUs };
+  if (waitUs === 0) return { errno: isForwarded ? 'EAI_AGAIN' : 'ECONNREFUSED', waitUs };
+  return isForwarded && FORWARD_US < query.timeoutUs
+    ? { errno: 'EAI_AGAIN', waitUs: FORWARD_US }
+    : { errno: 'ETIMEDOUT', waitUs: query.timeoutUs };
 }
 
 function outageOf(

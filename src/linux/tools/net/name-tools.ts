@@ -1,14 +1,25 @@
 /**
- * nslookup, dig and drill, plus name lookup helpers for other tools. Models BusyBox `nslookup.c`, BIND's
+ * nslookup, dig, host and drill, plus name lookup helpers for other tools. Models BusyBox `nslookup.c`, BIND's
  * tools and ldns 1.8.
  */
-import { english } from '../../../lib/base';
+import { SECOND_US } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { formatTime, append } from '../../shell';
 import type { Context, Tool } from '../tool';
+import {
+  ask,
+  askWithRetries,
+  DEFAULT_SECONDS,
+  isNumeric,
+  readResolver,
+  toArpa,
+  type Question,
+  type Reply,
+} from './dns-query';
 
-/** How long to wait for a name server that does not reply. */
-const SILENCE_US = 5_000_000;
+/** BusyBox counts its timeout in milliseconds, in an `int`. */
+const BUSYBOX_MAX = 2147483;
+const DRILL_TRIES = 3;
 
 export function* lookup(
   name: string,
@@ -24,171 +35,202 @@ export function* nameOf(address: string): Sys<string | undefined> {
   return found instanceof SysError ? undefined : found.addresses[0];
 }
 
-/**
- * Looks up a name using only the name server, as nslookup and dig do. A result that came from /etc/hosts
- * instead of a server is ignored.
- */
-function* askServer(tool: Context, name: string): ReturnType<typeof lookup> {
-  const found = yield* sys.attempt(sys.resolve(name, 'A'));
-  if (found instanceof SysError) {
-    if (found.errno === 'EAI_AGAIN')
-      yield* sys.notice(
-        tool.tool.name,
-        english`No DNS server answered. Drydock prints NXDOMAIN instead of an error, and ignores timeout options.`,
-      );
-    return undefined;
-  }
-  return found.server === '' && !/^\d+\.\d+\.\d+\.\d+$/.test(name) ? undefined : found;
-}
-
-/** Raises a notice if the user named another server than the one that answers. */
-function* noteServer(tool: Context, given: string | undefined): Sys<void> {
-  if (given === undefined) return;
-  const server = yield* nameServer();
-  if (given !== server)
-    yield* sys.notice(`${tool.tool.name} ${given}`, english`The query goes to ${server} instead.`);
-}
-
-function* nameServer(): Sys<string> {
-  const text = yield* sys.attempt(sys.readText('/etc/resolv.conf'));
-  if (text instanceof SysError) return '127.0.0.1';
-  return /^nameserver\s+(\S+)/m.exec(text)?.[1] ?? '127.0.0.1';
-}
-
-const isNumeric = (name: string) => /^\d+\.\d+\.\d+\.\d+$/.test(name);
-
 /** Converts 2.0.18.172.in-addr.arpa to 172.18.0.2. */
 function fromArpa(name: string): string | undefined {
   const match = /^((?:\d+\.){4})in-addr\.arpa\.?$/.exec(name);
   return match?.[1]!.split('.').slice(0, 4).reverse().join('.');
 }
 
-/** Formats the answer to one DNS query as BusyBox nslookup does; undefined if the name does not exist. */
-function* answerTo(tool: Context, name: string, type: string): Sys<string | undefined> {
-  const reverse = fromArpa(name) ?? (isNumeric(name) ? name : undefined);
-  if (type === 'ptr' || reverse !== undefined) {
-    const arpa = `${(reverse ?? name).split('.').reverse().join('.')}.in-addr.arpa`;
-    const host = yield* nameOf(reverse ?? name);
-    return host === undefined ? undefined : `${arpa}\tname = ${host}\n`;
-  }
-  const found = yield* askServer(tool, name);
-  // Docker's DNS server forwards non-address queries to the upstream server, which does not know container or
-  // service names.
-  if (!found || type === 'any') return undefined;
-  const more = type === 'aaaa' ? yield* lookup(name, 'AAAA') : undefined;
-  const addresses = (type === 'a' ? found : more)?.addresses ?? [];
-  return addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('');
+function questionFor(name: string): Question {
+  const address = isNumeric(name) ? name : fromArpa(name);
+  return address === undefined ? { name, type: 'A' } : { name: address, type: 'PTR' };
 }
 
-/** True if nothing replies at the name server's address. */
-function* isSilent(server: string): Sys<boolean> {
-  const error = yield* sys.attemptExcept(sys.ping(server, 56, 64, SILENCE_US), 'EINTR');
-  return error instanceof SysError;
+/** The IPv6 addresses of a name, from the server that knew its IPv4 addresses. */
+function* ipv6Of(name: string, { server }: Reply): Sys<readonly string[]> {
+  const reply = yield* ask(server, { name, type: 'AAAA' }, DEFAULT_SECONDS);
+  return reply instanceof SysError ? [] : reply.addresses;
 }
 
-function* runBusyboxNslookup(tool: Context): Sys<number> {
-  const [name, given] = tool.args.filter((word) => !word.startsWith('-'));
-  if (name === undefined) return yield* tool.usage();
-  const asked = tool.args.map((word) => /^-(?:query)?type=(.*)$/i.exec(word)?.[1]);
-  const types = asked.filter((type) => type !== undefined).map((type) => type.toLowerCase());
-  if (types.length === 0) append(types, isNumeric(name) ? ['ptr'] : ['a', 'aaaa']);
-  const server = given ?? (yield* nameServer());
-  if (given !== undefined && given !== (yield* nameServer()) && (yield* isSilent(given))) {
-    yield* tool.print(';; connection timed out; no servers could be reached\n\n');
-    return 1;
+/** Formats an answer as both kinds of nslookup do. */
+function answerText({ name, type }: Question, values: readonly string[]): string {
+  const line = (value: string) =>
+    type === 'PTR' ? `${toArpa(name)}\tname = ${value}\n` : `Name:\t${name}\nAddress: ${value}\n`;
+  return `Non-authoritative answer:\n${values.map(line).join('')}\n`;
+}
+
+/** The name and value of each `NAME=VALUE` option that `names` matches. */
+function settingsOf(tool: Context, names: RegExp): [string, string][] {
+  return tool.args.flatMap((word) => {
+    const [name = '', value] = word.split('=');
+    return value !== undefined && names.test(name) ? [[name.slice(1), value]] : [];
+  });
+}
+
+/** Parses a number as BIND's tools do, which print their error message on stdout. */
+function* bindNumber(tool: Context, what: string, text: string): Sys<number | undefined> {
+  if (/^\d+$/.test(text)) return Number(text);
+  yield* tool.print(`invalid ${what} '${text}': not a valid number\n`);
+  return undefined;
+}
+
+/** Asks each server in turn. BusyBox's retries fall within the timeout, so they don't make the wait longer. */
+function* askAsBusybox(tool: Context, question: Question, given?: string): Sys<Reply | undefined> {
+  let seconds = DEFAULT_SECONDS;
+  for (const [option, text] of settingsOf(tool, /^-(timeout|retry)$/)) {
+    if (!/^\d+$/.test(text)) return yield* tool.fail(`invalid number '${text}'`);
+    if (option !== 'timeout') continue;
+    seconds = Number(text);
+    if (seconds < 1 || seconds > BUSYBOX_MAX)
+      return yield* tool.fail(`number ${text} is not in 1..${BUSYBOX_MAX} range`);
   }
-  yield* noteServer(tool, given);
-  const first = yield* sys.attempt(sys.resolve(name));
-  if (first instanceof SysError && first.errno === 'EAI_AGAIN')
-    return yield* tool.fail(`can't connect to remote host (${server}): Network is unreachable`);
-  yield* tool.print(`Server:\t\t${server}\nAddress:\t${server}:53\n\n`);
-  let status = 0;
+  for (const server of (yield* readResolver(tool, given)).servers) {
+    const reply = yield* ask(server, question, seconds);
+    if (!(reply instanceof SysError)) return reply;
+    if (reply.errno === 'ENETUNREACH')
+      return yield* tool.fail(`can't connect to remote host (${server}): Network is unreachable`);
+    if (reply.errno === 'ECONNREFUSED')
+      yield* tool.warn(`write to '${server}': Connection refused`);
+  }
+  yield* tool.print(';; connection timed out; no servers could be reached\n\n');
+  return undefined;
+}
+
+function* runBusyboxNslookup(tool: Context, name: string, given?: string): Sys<number> {
+  const question = questionFor(name);
+  const isReverse = question.type === 'PTR';
+  const types = settingsOf(tool, /^-(query)?type$/i).map(([, type]) => type.toLowerCase());
+  if (types.length === 0) append(types, isReverse ? ['ptr'] : ['a', 'aaaa']);
+  const reply = yield* askAsBusybox(tool, question, given);
+  if (!reply) return 1;
+  yield* tool.print(`Server:\t\t${reply.server}\nAddress:\t${reply.server}:53\n\n`);
+  let exitCode = 0;
   for (const type of types) {
-    const answer = yield* answerTo(tool, name, type);
-    if (answer === undefined) status = 1;
-    yield* tool.print(
-      answer === undefined
-        ? `** server can't find ${name}: NXDOMAIN\n\n`
-        : `Non-authoritative answer:\n${answer}\n`,
-    );
+    // Docker's DNS server forwards non-address queries to the upstream server, which does not know container or
+    // service names.
+    const isForwarded = !isReverse && (type === 'any' || type === 'ptr');
+    const status = isForwarded && reply.status === 'NOERROR' ? 'NXDOMAIN' : reply.status;
+    if (status !== 'NOERROR') {
+      exitCode = 1;
+      yield* tool.print(`** server can't find ${name}: ${status}\n\n`);
+    } else if (isReverse || type === 'a') yield* tool.print(answerText(question, reply.addresses));
+    else yield* tool.print(answerText(question, type === 'aaaa' ? yield* ipv6Of(name, reply) : []));
   }
-  return status;
+  return exitCode;
 }
 
 function* runNslookup(tool: Context): Sys<number> {
-  if (tool.busybox) return yield* runBusyboxNslookup(tool);
   const [name, given] = tool.args.filter((word) => !word.startsWith('-'));
   if (name === undefined) return yield* tool.usage();
-  yield* noteServer(tool, given);
-  const found = yield* askServer(tool, name);
-  const server = found?.server || (yield* nameServer());
-  yield* tool.print(`Server:\t\t${server}\nAddress:\t${server}#53\n\n`);
-  if (!found) {
-    yield* tool.print(`** server can't find ${name}: NXDOMAIN\n\n`);
+  if (tool.busybox) return yield* runBusyboxNslookup(tool, name, given);
+  const resolver = { ...(yield* readResolver(tool, given)) };
+  for (const [option, text] of settingsOf(tool, /^-(timeout|retry)$/)) {
+    const value = yield* bindNumber(tool, option === 'retry' ? 'tries' : option, text);
+    if (value === undefined) continue;
+    if (option === 'retry') resolver.tries = Math.max(1, value);
+    else resolver.seconds = value || DEFAULT_SECONDS;
+  }
+  const question = questionFor(name);
+  const reply = yield* askWithRetries(tool, resolver, question);
+  if (!reply) {
+    yield* tool.print('\n');
     return 1;
   }
-  if (isNumeric(name)) {
-    const arpa = `${name.split('.').reverse().join('.')}.in-addr.arpa`;
-    const names = yield* sys.resolve(name, 'PTR');
-    for (const host of names.addresses)
-      yield* tool.print(`Non-authoritative answer:\n${arpa}\tname = ${host}\n\n`);
-    return 0;
+  const { server, status, addresses } = reply;
+  if (status === 'SERVFAIL') yield* tool.print(`;; Got SERVFAIL reply from ${server}\n`);
+  yield* tool.print(`Server:\t\t${server}\nAddress:\t${server}#53\n\n`);
+  if (status !== 'NOERROR') {
+    yield* tool.print(`** server can't find ${name}: ${status}\n\n`);
+    return 1;
   }
-  const more = (yield* lookup(name, 'AAAA'))?.addresses ?? [];
-  yield* tool.print('Non-authoritative answer:\n');
-  for (const address of [...found.addresses, ...more])
-    yield* tool.print(`Name:\t${name}\nAddress: ${address}\n`);
-  yield* tool.print('\n');
+  const more = question.type === 'A' ? yield* ipv6Of(name, reply) : [];
+  yield* tool.print(answerText(question, [...addresses, ...more]));
   return 0;
 }
 
 /** Formats a DNS answer as dig 9.18 does. The query ID comes from the simulator's random number generator. */
-function* digText(name: string, addresses: readonly string[] | undefined): Sys<string> {
-  const servers = /^nameserver\s+(\S+)/m.exec(yield* sys.readText('/etc/resolv.conf'));
-  const server = servers?.[1] ?? '127.0.0.1';
+function* digText(name: string, { server, status, addresses }: Reply): Sys<string> {
   const id = (yield* sys.random(2)).reduce((n, b) => n * 256 + b, 0);
-  const status = addresses ? 'NOERROR' : 'NXDOMAIN';
   const full = name.endsWith('.') ? name : `${name}.`;
   const tabs = '\t'.repeat(Math.max(1, 3 - Math.floor(full.length / 8)));
-  const answers = (addresses ?? []).map((a) => `${full}${tabs}600\tIN\tA\t${a}\n`).join('');
+  const answers = addresses.map((a) => `${full}${tabs}600\tIN\tA\t${a}\n`).join('');
   const now = formatTime('%a %b %d %H:%M:%S UTC %Y', (yield* sys.clock()).unixUs);
   return (
-    `\n; <<>> DiG 9.18.33-1~deb12u2-Debian <<>> ${name}\n;; global options: +cmd\n` +
     `;; Got answer:\n;; ->>HEADER<<- opcode: QUERY, status: ${status}, id: ${id}\n` +
-    `;; flags: qr rd ra; QUERY: 1, ANSWER: ${addresses?.length ?? 0}, AUTHORITY: 0, ADDITIONAL: 0\n\n` +
+    `;; flags: qr rd ra; QUERY: 1, ANSWER: ${addresses.length}, AUTHORITY: 0, ADDITIONAL: 0\n\n` +
     `;; QUESTION SECTION:\n;${full}${tabs}\tIN\tA\n\n` +
     (answers === '' ? '' : `;; ANSWER SECTION:\n${answers}\n`) +
     `;; Query time: 0 msec\n;; SERVER: ${server}#53(${server}) (UDP)\n;; WHEN: ${now}\n` +
-    `;; MSG SIZE  rcvd: ${full.length + 17 + 16 * (addresses?.length ?? 0)}\n\n`
+    `;; MSG SIZE  rcvd: ${full.length + 17 + 16 * addresses.length}\n\n`
   );
 }
 
 function* runDig(tool: Context): Sys<number> {
   const name = tool.args.find((a) => !/^[-+@]/.test(a) && !/^(A|AAAA|ANY)$/.test(a));
   if (name === undefined) return yield* tool.notSimulated('without a name');
-  yield* noteServer(tool, tool.args.find((word) => word.startsWith('@'))?.slice(1));
-  const found = yield* askServer(tool, name);
-  if (!tool.args.includes('+short')) {
-    yield* tool.print(yield* digText(name, found?.addresses));
-    return 0;
+  const given = tool.args.find((word) => word.startsWith('@'))?.slice(1);
+  const resolver = { ...(yield* readResolver(tool, given)) };
+  for (const [option, text] of settingsOf(tool, /^\+(time|timeout|tries|retry)$/)) {
+    const what = option === 'retry' ? 'retries' : option === 'tries' ? option : 'timeout';
+    const value = yield* bindNumber(tool, what, text);
+    if (value === undefined) return yield* tool.fail(`Couldn't parse ${what}`, 10);
+    if (what === 'timeout') resolver.seconds = Math.max(1, value);
+    else resolver.tries = what === 'retries' ? value + 1 : Math.max(1, value);
   }
-  for (const address of found?.addresses ?? []) yield* tool.print(`${address}\n`);
+  const isShort = tool.args.includes('+short');
+  const banner =
+    isShort || tool.args.includes('+noall')
+      ? ''
+      : `\n; <<>> DiG 9.18.33-1~deb12u2-Debian <<>> ${tool.args.join(' ')}\n` +
+        `${given === undefined ? '' : '; (1 server found)\n'};; global options: +cmd\n`;
+  const reply = yield* askWithRetries(tool, resolver, { name, type: 'A' }, banner);
+  if (!reply) return 9;
+  if (isShort) for (const address of reply.addresses) yield* tool.print(`${address}\n`);
+  else yield* tool.print(banner + (yield* digText(name, reply)));
   return 0;
 }
 
 function* runHost(tool: Context): Sys<number> {
-  const { operands } = yield* tool.options({ short: '4t:W:' });
+  const { operands, values } = yield* tool.options({ short: '4R:t:W:' });
   const [name, given] = operands;
   if (name === undefined) return yield* tool.notSimulated('without a name');
-  yield* noteServer(tool, given);
-  const arpa = `${name.split('.').reverse().join('.')}.in-addr.arpa`;
-  const owner = isNumeric(name) ? yield* nameOf(name) : undefined;
-  const addresses = isNumeric(name) ? [] : ((yield* askServer(tool, name))?.addresses ?? []);
-  if (owner !== undefined) yield* tool.print(`${arpa} domain name pointer ${owner}.\n`);
-  for (const address of addresses) yield* tool.print(`${name} has address ${address}\n`);
-  if (owner !== undefined || addresses.length > 0) return 0;
-  yield* tool.print(`Host ${isNumeric(name) ? `${arpa}.` : name} not found: 3(NXDOMAIN)\n`);
+  const { servers, seconds } = yield* readResolver(tool, given);
+  const atLeastOne = (text = '') => Math.max(1, Number.parseInt(text) || 0);
+  const resolver = {
+    servers,
+    seconds: values.has('W') ? atLeastOne(values.get('W')) : seconds,
+    tries: atLeastOne(values.get('R')) + 1,
+  };
+  const isReverse = isNumeric(name);
+  const reply = yield* askWithRetries(tool, resolver, { name, type: isReverse ? 'PTR' : 'A' });
+  if (!reply) return 1;
+  for (const value of reply.addresses)
+    yield* tool.print(
+      isReverse
+        ? `${toArpa(name)} domain name pointer ${value}.\n`
+        : `${name} has address ${value}\n`,
+    );
+  if (reply.addresses.length > 0) return 0;
+  const code = reply.status === 'SERVFAIL' ? '2(SERVFAIL)' : '3(NXDOMAIN)';
+  yield* tool.print(`Host ${isReverse ? `${toArpa(name)}.` : name} not found: ${code}\n`);
   return 1;
+}
+
+/** Asks each server in turn. ldns doesn't see a refusal, and waits as if the server were silent. */
+function* askAsDrill(tool: Context, name: string): Sys<Reply | undefined> {
+  let reason = '';
+  for (const server of (yield* readResolver(tool)).servers)
+    for (let tries = 0; tries < DRILL_TRIES; tries++) {
+      const reply = yield* ask(server, { name, type: 'A' }, DEFAULT_SECONDS);
+      if (!(reply instanceof SysError)) return reply;
+      if (reply.errno === 'ECONNREFUSED') yield* sys.sleep(DEFAULT_SECONDS * SECOND_US);
+      reason =
+        reply.errno === 'ENETUNREACH'
+          ? 'Error creating socket'
+          : 'Could not send or receive, because of network error';
+    }
+  yield* tool.say(`Error: error sending query: ${reason}\n`);
+  return undefined;
 }
 
 function* runDrill(tool: Context): Sys<number> {
@@ -196,21 +238,22 @@ function* runDrill(tool: Context): Sys<number> {
   const [name = '-'] = words;
   if (words.length !== 1 || /^[-@]/.test(name))
     return yield* tool.notSimulated('queries other than address lookups');
-  const found = (yield* askServer(tool, name))?.addresses;
+  const reply = yield* askAsDrill(tool, name);
+  if (!reply) return 1;
   if (tool.args.includes('-Q')) {
-    for (const address of found ?? []) yield* tool.print(`${address}\n`);
+    for (const address of reply.addresses) yield* tool.print(`${address}\n`);
     return 0;
   }
   const id = (yield* sys.random(2)).reduce((n, b) => n * 256 + b, 0);
   const full = name.endsWith('.') ? name : `${name}.`;
-  const answers = (found ?? []).map((address) => `${full}\t600\tIN\tA\t${address}\n`);
+  const answers = reply.addresses.map((address) => `${full}\t600\tIN\tA\t${address}\n`);
   const now = formatTime('%a %b %e %H:%M:%S %Y', (yield* sys.clock()).unixUs);
   yield* tool.print(
-    `;; ->>HEADER<<- opcode: QUERY, rcode: ${found ? 'NOERROR' : 'NXDOMAIN'}, id: ${id}\n` +
+    `;; ->>HEADER<<- opcode: QUERY, rcode: ${reply.status}, id: ${id}\n` +
       `;; flags: qr rd ra ; QUERY: 1, ANSWER: ${answers.length}, AUTHORITY: 0, ADDITIONAL: 0 \n` +
       `;; QUESTION SECTION:\n;; ${full}\tIN\tA\n\n;; ANSWER SECTION:\n${answers.join('')}\n` +
       ';; AUTHORITY SECTION:\n\n;; ADDITIONAL SECTION:\n\n;; Query time: 0 msec\n' +
-      `;; SERVER: ${yield* nameServer()}\n;; WHEN: ${now}\n` +
+      `;; SERVER: ${reply.server}\n;; WHEN: ${now}\n` +
       `;; MSG SIZE  rcvd: ${(full.length + 15) * (answers.length + 1) + 2}\n`,
   );
   return 0;
