@@ -164,7 +164,7 @@ class mysqli {
     public function commit() { return $this->query('COMMIT'); }
     public function rollback() { return $this->query('ROLLBACK'); }
     public function ping() { return (bool) $this->query('SELECT 1'); }
-    public function options($option, $value) { \drydock\ignored('mysqli::options()'); return true; }
+    public function options(...$args) { \drydock\ignored('mysqli::options()'); return true; }
     public function close() { return true; }
 }
 class mysqli_result implements IteratorAggregate {
@@ -207,7 +207,10 @@ class mysqli_stmt {
 }
 class RedisException extends RuntimeException {}
 class Redis {
+    const OPT_READ_TIMEOUT = 3;
     private $link = null;
+    public function __construct($options = null) { if ($options) \drydock\ignored('the argument of new Redis()'); }
+    public function setOption(...$args) { \drydock\ignored('Redis::setOption()'); return true; }
     public function connect($host, $port = 6379, $timeout = 0, $persistentId = null, $retryInterval = 0, $readTimeout = 0) {
         if (!extension_loaded('redis')) throw new Error('Class "Redis" not found');
         if ($timeout || $readTimeout) \drydock\ignored('the timeout of Redis::connect()');
