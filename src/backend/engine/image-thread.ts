@@ -4,9 +4,9 @@
 import { createHash } from 'node:crypto';
 import { parentPort, workerData } from 'node:worker_threads';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { isGzip } from '../../lib/base';
 import {
   barePath,
-  isGzip,
   MAX_TEXT_BYTES,
   readImageArchive,
   readTar,

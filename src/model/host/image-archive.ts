@@ -48,7 +48,6 @@ export function readImageArchive(archive: Uint8Array) {
 }
 
 /** The containerd image store saves layers as it downloaded them. */
-export const isGzip = (data: Uint8Array): boolean => data[0] === 0x1f && data[1] === 0x8b;
 
 /** An entry's path without a leading `./` or `/`, and without a trailing `/`. */
 export function barePath(name: string): string {

@@ -242,7 +242,7 @@ export class Bunzip2 extends Unpacker {
     const { input } = this;
     if (input.length < 4 && !this.isEnded) return undefined;
     if (!isBzip2(input)) {
-      if (this.isFirst) throw new PackingError('bad magic number');
+      if (this.isFirst) throw new PackingError('bad magic number', 'format');
       this.input = input.slice(0, 4);
       return undefined;
     }

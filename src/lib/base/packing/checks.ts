@@ -8,7 +8,7 @@ const TABLE_32 = Int32Array.from({ length: 256 }, (_, byte) => {
 
 export function crc32(bytes: Uint8Array, previous = 0): number {
   let crc = ~previous;
-  for (const byte of bytes) crc = (crc >>> 8) ^ TABLE_32[(crc ^ byte) & 0xff]!;
+  for (let i = 0; i < bytes.length; i++) crc = (crc >>> 8) ^ TABLE_32[(crc ^ bytes[i]!) & 0xff]!;
   return ~crc >>> 0;
 }
 

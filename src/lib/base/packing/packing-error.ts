@@ -1,2 +1,13 @@
 /** Error for invalid compressed data, with a short message. */
-export class PackingError extends Error {}
+
+/** `format` means that the data doesn't start as this format does. */
+export type Damage = 'format' | 'truncated' | 'checksum' | 'corrupt';
+
+export class PackingError extends Error {
+  constructor(
+    message: string,
+    readonly kind: Damage = 'corrupt',
+  ) {
+    super(message);
+  }
+}

@@ -3,7 +3,9 @@ import { NO_BYTES, concatBytes } from '../bytes';
 import { Growing } from './growing';
 import { PackingError } from './packing-error';
 
-export class InputEnded extends PackingError {}
+export class InputEnded extends PackingError {
+  override readonly kind = 'truncated';
+}
 
 export abstract class Unpacker {
   /** The input that isn't decoded yet. */

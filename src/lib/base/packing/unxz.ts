@@ -176,7 +176,7 @@ export class Unxz extends Unpacker {
     if (this.isEnded ? rest.length === 0 && !this.isFirst : rest.length < MAGIC.length)
       return undefined;
     if (!isXz(rest))
-      throw this.isFirst ? new PackingError('File format not recognized') : corrupt();
+      throw this.isFirst ? new PackingError('File format not recognized', 'format') : corrupt();
     input.at += MAGIC.length;
     const kind = input.big(2);
     if (kind > 15) throw new PackingError('Unsupported options');

@@ -1,7 +1,8 @@
 /** gzip, gunzip, zcat. Models GNU gzip 1.12 and BusyBox `gzip.c`. */
+import { GzipUnpacker, isGzip, PackingError, type Damage } from '../../../lib/base';
 import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
 import { ByteInput, convert } from './byte-streams';
-import { DEFLATING, GzipPacking, GzipUnpacker, INFLATING, isGzip } from './gzip-format';
+import { DEFLATING, GzipPacking, INFLATING } from './gzip-format';
 import { statOrNone } from './paths';
 import { openInput, SHORT_BYTES } from '../stream';
 import { ToolExit, type Context, type Tool } from '../tool';
@@ -12,26 +13,31 @@ interface Work {
   readonly level: number;
 }
 
-const DAMAGE = /: (not in gzip format|unexpected end of file|invalid compressed data--[a-z ]+)$/;
-
-function* complain(work: Work, text: string, status: number): Sys<void> {
-  const { tool } = work;
+function* complain({ tool }: Work, text: string, status: number, gap = ''): Sys<void> {
   yield* tool.flush();
   // GNU's gunzip and zcat are wrapper scripts around gzip, so their error messages start with "gzip:" too.
-  const gap = !tool.busybox && DAMAGE.test(text) ? '\n' : '';
   yield* sys.write(2, `${gap}${tool.busybox ? tool.name : 'gzip'}: ${text}\n`);
   tool.status = status === 2 && tool.status !== 1 ? 2 : 1;
 }
 
-function* complainOfDamage(work: Work, path: string, reason: string): Sys<void> {
-  const text = work.tool.busybox
-    ? reason
-        .replace('not in gzip format', 'invalid magic')
-        .replace(/^invalid compressed data--/, '')
-        .replace('format violated', 'corrupted data')
-    : `${path === '-' ? 'stdin' : path}: ${reason}`;
-  yield* complain(work, text, 1);
+const BUSYBOX_DAMAGE: Readonly<Record<Damage, string>> = {
+  format: 'invalid magic',
+  truncated: 'unexpected end of file',
+  checksum: 'crc error',
+  corrupt: 'corrupted data',
+};
+
+function complainOfDamage(work: Work, path: string, { kind, message }: PackingError): Sys<void> {
+  return work.tool.busybox
+    ? complain(work, BUSYBOX_DAMAGE[kind], 1)
+    : complain(work, `${path === '-' ? 'stdin' : path}: ${message}`, 1, '\n');
 }
+
+/** The error for input that doesn't start with gzip's magic number. */
+const notGzip = ({ tool }: Work, head: Uint8Array) =>
+  head.length < 2 && !tool.busybox
+    ? new PackingError('unexpected end of file', 'truncated')
+    : new PackingError('not in gzip format', 'format');
 
 /** Runs `use` on a file or stdin, and closes the file. */
 function* reading(work: Work, path: string, use: (input: ByteInput) => Sys<void>): Sys<void> {
@@ -45,11 +51,11 @@ function* list(work: Work, path: string): Sys<void> {
   const isThere = path === '-' || SUFFIX.test(path) || (yield* statOrNone(path));
   yield* reading(work, isThere ? path : `${path}.gz`, function* (input) {
     const head = yield* input.peek(SHORT_BYTES);
-    if (!isGzip(head)) return yield* complain(work, `${path}: not in gzip format`, 1);
+    if (!isGzip(head)) return yield* complainOfDamage(work, path, notGzip(work, head));
     const header = 18 + (head[3]! & 8 ? head.indexOf(0, 10) - 9 : 0);
     input.unpackWith(new GzipUnpacker(), INFLATING);
     const error = yield* convert(work.tool, input, undefined, undefined, undefined);
-    if (error) return yield* complainOfDamage(work, path, error.message);
+    if (error) return yield* complainOfDamage(work, path, error);
     const { offset: plain, readBytes: packed } = input.state;
     const ratio = plain === 0 ? 0 : 100 * (1 - (packed - header) / plain);
     yield* work.tool.print(
@@ -113,11 +119,8 @@ function* convertFile(
   if (!packing) {
     const head = yield* input.peek(2);
     if (isGzip(head)) input.unpackWith(new GzipUnpacker(), INFLATING);
-    else if (tool.busybox || !flags.has('c') || !flags.has('f')) {
-      const isShort = head.length < 2 && !tool.busybox;
-      const reason = isShort ? 'unexpected end of file' : 'not in gzip format';
-      return yield* complainOfDamage(work, from, reason);
-    }
+    else if (tool.busybox || !flags.has('c') || !flags.has('f'))
+      return yield* complainOfDamage(work, from, notGzip(work, head));
   }
   const file = packing
     ? `${from}.gz`
@@ -125,7 +128,7 @@ function* convertFile(
   if (!toOutput && (yield* isBlocked(work, from, file))) return;
   const target = flags.has('t') ? undefined : toOutput ? '-' : file;
   const error = yield* convert(tool, input, target, packing, stat);
-  if (error) return yield* complainOfDamage(work, from, error.message);
+  if (error) return yield* complainOfDamage(work, from, error);
   if (toOutput) return;
   if (flags.has('v'))
     yield* sys.write(

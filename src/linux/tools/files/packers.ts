@@ -5,28 +5,20 @@
  * Known differences: `xz --list` and custom filter chains are not simulated. Long output is a series of
  * streams, which decompress as one.
  */
-import { Bunzip2, bzip2, isBzip2, isXz, Unxz, xz, type Unpacker } from '../../../lib/base';
+import type { PackingError } from '../../../lib/base';
 import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
 import { ByteInput, convert } from './byte-streams';
+import { BZIP2, MAGIC_BYTES, XZ, type Compressor } from './compressors';
 import { statOrNone } from './paths';
-import { openInput, type Cost } from '../stream';
+import { openInput } from '../stream';
 import { ToolExit, type Context, type Tool } from '../tool';
 
-export const PACKING: Cost = { byte: 1 / 20, printed: 0.5 };
-export const UNPACKING: Cost = { byte: 1 / 10 };
-/** Enough bytes to recognize a compressed file. */
-export const MAGIC_BYTES = 6;
-
-interface Packer {
-  readonly name: string;
+interface Packer extends Compressor {
   readonly ending: string;
   /**
    * The suffixes of compressed files, each with the text that replaces it on decompression ('' to remove it).
    */
   readonly endings: Readonly<Record<string, string>>;
-  pack(data: Uint8Array, level: number): Uint8Array;
-  is(head: Uint8Array): boolean;
-  unpacker(): Unpacker;
   /** The compression tool's error messages, some with their exit codes. */
   readonly words: {
     absent(path: string, reason: string): string;
@@ -34,7 +26,7 @@ interface Packer {
     packed(path: string): readonly [string, number];
     exists(target: string): string;
     unnamed(path: string): readonly [string, number];
-    broken(path: string, reason: string): string;
+    broken(path: string, error: PackingError): string;
   };
   /**
    * Suffix to append when the output name cannot be derived from the input name: `.out`, or '' to skip the
@@ -43,34 +35,28 @@ interface Packer {
   readonly guess: string;
 }
 
-const BZIP2: Packer = {
-  name: 'bzip2',
+const BZIP2_TOOL: Packer = {
+  ...BZIP2,
   ending: '.bz2',
   endings: { '.bz2': '', '.bz': '', '.tbz2': '.tar', '.tbz': '.tar' },
-  pack: bzip2,
-  is: isBzip2,
-  unpacker: () => new Bunzip2(),
   words: {
     absent: (path, reason) => `Can't open input file ${path}: ${reason}.`,
     folder: (path) => [`Input file ${path} is a directory.`, 1],
     packed: (path) => [`Input file ${path} already has ${/\.[^.]*$/.exec(path)![0]} suffix.`, 1],
     exists: (target) => `Output file ${target} already exists.`,
     unnamed: (path) => [`Can't guess original name for ${path} -- using ${path}.out`, 0],
-    broken: (path, reason) =>
-      reason === 'bad magic number'
+    broken: (path, { kind }) =>
+      kind === 'format'
         ? `${path} is not a bzip2 file.`
-        : `${reason === 'unexpected end' ? 'Compressed file ends unexpectedly' : 'Data integrity error when decompressing'};\n\tperhaps it is corrupted?  *Possible* reason follows.`,
+        : `${kind === 'truncated' ? 'Compressed file ends unexpectedly' : 'Data integrity error when decompressing'};\n\tperhaps it is corrupted?  *Possible* reason follows.`,
   },
   guess: '.out',
 };
 
-const XZ: Packer = {
-  name: 'xz',
+const XZ_TOOL: Packer = {
+  ...XZ,
   ending: '.xz',
   endings: { '.xz': '', '.txz': '.tar' },
-  pack: (data) => xz(data),
-  is: isXz,
-  unpacker: () => new Unxz(),
   words: {
     absent: (path, reason) => `${path}: ${reason}`,
     folder: (path) => [`${path}: Is a directory, skipping`, 2],
@@ -80,7 +66,7 @@ const XZ: Packer = {
     ],
     exists: (target) => `${target}: File exists`,
     unnamed: (path) => [`${path}: Filename has an unknown suffix, skipping`, 2],
-    broken: (path, reason) => `${path}: ${reason}`,
+    broken: (path, { message }) => `${path}: ${message}`,
   },
   guess: '',
 };
@@ -121,13 +107,15 @@ function* targetOf(work: Work, path: string): Sys<string | undefined | false> {
   return packer.guess === '' ? false : path + packer.guess;
 }
 
-function* complainOfDamage(work: Work, path: string, reason: string): Sys<void> {
+function complainOfDamage(work: Work, path: string, error: PackingError): Sys<void> {
   const { packer, tool } = work;
-  const busybox = /magic|recognized/.test(reason) ? 'invalid magic' : 'corrupted data';
-  const text = tool.busybox
-    ? busybox
-    : packer.words.broken(path === '-' ? '(stdin)' : path, reason);
-  yield* complain(work, text, packer === BZIP2 && !tool.busybox ? 2 : 1);
+  if (tool.busybox)
+    return complain(work, error.kind === 'format' ? 'invalid magic' : 'corrupted data', 1);
+  return complain(
+    work,
+    packer.words.broken(path === '-' ? '(stdin)' : path, error),
+    packer.damageStatus,
+  );
 }
 
 function* oneFile(work: Work, path: string): Sys<void> {
@@ -142,7 +130,7 @@ function* oneFile(work: Work, path: string): Sys<void> {
       : packer.words.absent(path, reason);
     return yield* complain(work, text, 1);
   }
-  yield* convertFile(work, path, new ByteInput(tool, fd, PACKING), stat);
+  yield* convertFile(work, path, new ByteInput(tool, fd, packer.packingCost), stat);
   if (path !== '-') yield* sys.close(fd);
 }
 
@@ -155,11 +143,11 @@ function* convertFile(work: Work, path: string, input: ByteInput, stat?: FileSta
   // With -c and -f, uncompressed input passes through.
   const mayPass = flags.has('c') && flags.has('f');
   if (unpacks && (!mayPass || packer.is(yield* input.peek(MAGIC_BYTES))))
-    input.unpackWith(packer.unpacker(), UNPACKING);
-  const packing = unpacks ? undefined : { pack: (block: Uint8Array) => packer.pack(block, level) };
+    input.unpackWith(packer.unpacker(), packer.unpackingCost);
+  const packing = unpacks ? undefined : packer.packing(level);
   const target = flags.has('t') ? undefined : (file ?? '-');
   const error = yield* convert(tool, input, target, packing, stat);
-  if (error) yield* complainOfDamage(work, path, error.message);
+  if (error) yield* complainOfDamage(work, path, error);
   else if (file !== undefined && !flags.has('k')) yield* sys.unlink(path);
 }
 
@@ -184,7 +172,7 @@ const LONG = {
 
 const runner = (packer: Packer) =>
   function* run(tool: Context): Sys<number> {
-    const letters = packer === XZ ? 'zdtlkfcqveT:0123456789' : 'zdtkfcqvs123456789';
+    const letters = packer === XZ_TOOL ? 'zdtlkfcqveT:0123456789' : 'zdtkfcqvs123456789';
     const { flags, all, operands } = yield* tool.options({
       short: letters,
       long: LONG,
@@ -207,11 +195,11 @@ const named = (packer: Packer, names: string): Tool[] =>
     name,
     longNames: true,
     usage: `${name} [-cfkt] [FILE]...`,
-    ...(packer === XZ ? { gnuUsage: `Usage: ${name} [OPTION]... [FILE]...` } : {}),
+    ...(packer === XZ_TOOL ? { gnuUsage: `Usage: ${name} [OPTION]... [FILE]...` } : {}),
     run: runner(packer),
   }));
 
 export const PACKERS: readonly Tool[] = [
-  ...named(BZIP2, 'bzip2 bunzip2 bzcat'),
-  ...named(XZ, 'xz unxz xzcat'),
+  ...named(BZIP2_TOOL, 'bzip2 bunzip2 bzcat'),
+  ...named(XZ_TOOL, 'xz unxz xzcat'),
 ];

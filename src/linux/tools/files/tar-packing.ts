@@ -2,70 +2,22 @@
  * Compression in tar. GNU tar runs gzip, bzip2 or xz, which must be installed; BusyBox has them built in. GNU
  * tar detects a file's compression but needs an option for a pipe.
  */
-import {
-  Bunzip2,
-  bzip2,
-  isBzip2,
-  isXz,
-  Unxz,
-  xz,
-  type PackingError,
-  type Unpacker,
-} from '../../../lib/base';
+import type { PackingError } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
-import type { ByteInput, Packing } from './byte-streams';
-import { DEFLATING, GzipPacking, GzipUnpacker, INFLATING, isGzip } from './gzip-format';
-import { MAGIC_BYTES, PACKING, UNPACKING } from './packers';
-import type { Cost } from '../stream';
+import type { ByteInput } from './byte-streams';
+import { BZIP2, GZIP, MAGIC_BYTES, XZ, type Compressor } from './compressors';
 import { ToolExit, type Context, type Options } from '../tool';
 
-export interface TarPacker {
-  readonly program: string;
+export interface TarPacker extends Compressor {
   readonly letter: string;
-  is(bytes: Uint8Array): boolean;
-  packing(): Packing;
-  unpacker(): Unpacker;
-  readonly packingCost: Cost;
-  readonly unpackingCost: Cost;
-  /** The compressor's error message and exit code for data in another format. */
+  /** The compressor's error message for data in another format. */
   readonly complaint: string;
-  readonly status: number;
 }
 
 const PACKERS: readonly TarPacker[] = [
-  {
-    program: 'gzip',
-    letter: 'z',
-    is: isGzip,
-    packing: () => new GzipPacking(6, undefined, 0, false),
-    unpacker: () => new GzipUnpacker(),
-    packingCost: DEFLATING,
-    unpackingCost: INFLATING,
-    complaint: '\ngzip: stdin: not in gzip format',
-    status: 1,
-  },
-  {
-    program: 'bzip2',
-    letter: 'j',
-    is: isBzip2,
-    packing: () => ({ pack: (block) => bzip2(block) }),
-    unpacker: () => new Bunzip2(),
-    packingCost: PACKING,
-    unpackingCost: UNPACKING,
-    complaint: 'bzip2: (stdin) is not a bzip2 file.',
-    status: 2,
-  },
-  {
-    program: 'xz',
-    letter: 'J',
-    is: isXz,
-    packing: () => ({ pack: xz }),
-    unpacker: () => new Unxz(),
-    packingCost: PACKING,
-    unpackingCost: UNPACKING,
-    complaint: 'xz: (stdin): File format not recognized',
-    status: 1,
-  },
+  { ...GZIP, letter: 'z', complaint: '\ngzip: stdin: not in gzip format' },
+  { ...BZIP2, letter: 'j', complaint: 'bzip2: (stdin) is not a bzip2 file.' },
+  { ...XZ, letter: 'J', complaint: 'xz: (stdin): File format not recognized' },
 ];
 
 const ENDINGS: readonly (readonly [RegExp, string])[] = [
@@ -126,7 +78,7 @@ export function* startUnpacking(
   }
   if (packer !== found) {
     yield* tool.say(`${packer.complaint}\n`);
-    return yield* end(tool, `Child returned status ${packer.status}`);
+    return yield* end(tool, `Child returned status ${packer.damageStatus}`);
   }
   input.unpackWith(packer.unpacker(), packer.unpackingCost);
   return packer;
@@ -137,5 +89,5 @@ export function* failUnpacking(tool: Context, packer: TarPacker, error: PackingE
   const speaker = packer.program === 'gzip' ? '\ngzip: stdin' : `${packer.program}: (stdin)`;
   yield* tool.flush();
   yield* tool.say(`${speaker}: ${error.message}\n`);
-  return yield* end(tool, `Child returned status ${packer.status}`);
+  return yield* end(tool, `Child returned status ${packer.damageStatus}`);
 }
