@@ -3,17 +3,21 @@ import { decodeUtf8 } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys, type WaitStatus } from '../../kernel';
 import { statusOf, textOf } from '../../shell';
 import { startCommand } from './run-command';
+import { readSettings, type Settings } from './xargs-options';
 import { repeat, SHORT_BYTES } from '../stream';
 import { LineReader } from '../text/lines';
-import { ToolExit, type Context, type Options, type Tool } from '../tool';
+import { ToolExit, type Context, type Tool } from '../tool';
 
-/** Splits input into words as xargs does: at whitespace, honoring quotes and backslashes. */
-function splitInput(text: string): { readonly words: string[]; readonly unmatched?: string } {
+/** Splits input into words at whitespace, honoring quotes and backslashes. For `-I`, the line is one word. */
+function splitInput(
+  text: string,
+  isOneWord: boolean,
+): { readonly words: string[]; readonly unmatched?: string } {
   const out: string[] = [];
   let word: string | undefined;
   for (let i = 0; i < text.length; i++) {
     const ch = text[i]!;
-    if (/\s/.test(ch)) {
+    if (/\s/.test(ch) && !(isOneWord && word !== undefined)) {
       if (word !== undefined) out.push(word);
       word = undefined;
     } else if (ch === '"' || ch === "'") {
@@ -57,84 +61,76 @@ function* inputOf(tool: Context, path: string | undefined): Sys<number> {
   );
 }
 
-/** Numeric options and their minimum values. */
-const NUMBERS = [
-  ['n', 1],
-  ['L', 1],
-  ['s', 1],
-  ['P', 0],
-] as const;
-
-function* checkNumber(
-  tool: Context,
-  name: string,
-  text: string | undefined,
-  least: number,
-): Sys<void> {
-  if (text === undefined || (/^\d+$/.test(text) && Number(text) >= least)) return;
-  if (tool.busybox)
-    yield* tool.fail(
-      text === '0' ? `number 0 is not in ${least}..2147483647 range` : `invalid number '${text}'`,
-    );
-  yield* tool.usage(
-    /^-?\d+$/.test(text)
-      ? `value ${text} for -${name} option should be >= ${least}`
-      : `invalid number "${text}" for -${name} option`,
-  );
-}
-
 const WORDS_MAX = 5000;
+
+/** For the `-s` limit, each word counts as its length plus a terminating NUL. */
+const sizeOf = (words: readonly string[]) => words.reduce((sum, word) => sum + word.length + 1, 0);
 
 /** The command line that is being filled, and the commands that run. */
 class Commands {
   readonly state = { words: [] as string[], bytes: 0, lines: 0, running: 0, started: 0, status: 0 };
-  private readonly command: readonly string[];
 
   constructor(
     private readonly tool: Context,
-    private readonly options: Options,
+    private readonly settings: Settings,
     private readonly stdin: number,
-  ) {
-    this.command = options.operands.length > 0 ? options.operands : ['echo'];
-  }
+  ) {}
 
   *add(word: string): Sys<void> {
-    const { state, command } = this;
-    const { values } = this.options;
-    const replaced = values.get('I');
-    if (replaced !== undefined)
-      return yield* this.start(command.map((own) => own.replaceAll(replaced || '{}', () => word)));
-    // For the -s size limit, each word counts as its length plus a terminating NUL.
-    const used = command.join(' ').length + state.bytes + word.length + 2;
-    if (used > Number(values.get('s') ?? Infinity)) yield* this.flush();
-    state.bytes += word.length + 1;
-    if (state.words.push(word) >= Number(values.get('n') ?? WORDS_MAX)) yield* this.flush();
+    const { state, tool } = this;
+    const { command, replaced, maxWords, maxBytes, isStrict } = this.settings;
+    if (replaced !== undefined) return yield* this.startWith(replaced, word);
+    const room = maxBytes - sizeOf(command);
+    if (sizeOf([word]) > room) {
+      if (!isStrict) yield* this.flush();
+      yield* tool.fail('argument line too long');
+    }
+    if (state.bytes + sizeOf([word]) > room) {
+      if (isStrict && (maxWords ?? this.settings.maxLines))
+        yield* tool.fail('argument list too long');
+      yield* this.flush();
+    }
+    state.bytes += sizeOf([word]);
+    if (state.words.push(word) >= (maxWords ?? WORDS_MAX)) yield* this.flush();
+  }
+
+  /** `-I`. Only BusyBox also replaces text in the program's name. */
+  private *startWith(replaced: string, word: string): Sys<void> {
+    const { tool, settings } = this;
+    const argv = settings.command.map((own, i) =>
+      i > 0 || tool.busybox ? own.replaceAll(replaced, () => word) : own,
+    );
+    if (sizeOf(argv) > settings.maxBytes) {
+      const isLine = tool.busybox || sizeOf([argv[0]!, word]) > settings.maxBytes;
+      yield* tool.fail(`argument ${isLine ? 'line' : 'list'} too long`);
+    }
+    yield* this.start(argv);
   }
 
   *endLine(): Sys<void> {
-    if (++this.state.lines >= Number(this.options.values.get('L') ?? Infinity)) yield* this.flush();
+    if (++this.state.lines >= (this.settings.maxLines ?? Infinity)) yield* this.flush();
   }
 
   /** Starts the command with the words so far, if there are any. */
   *flush(): Sys<void> {
     const { words } = this.state;
     Object.assign(this.state, { words: [], bytes: 0, lines: 0 });
-    if (words.length > 0) yield* this.start([...this.command, ...words]);
+    if (words.length > 0) yield* this.start([...this.settings.command, ...words]);
   }
 
   /** Starts the last command, and returns the exit status once all have ended. */
   *end(): Sys<number> {
-    const { flags } = this.options;
+    const { flags, replaced, command } = this.settings;
     yield* this.flush();
-    if (this.state.started === 0 && !['r', 'I', 'L'].some((flag) => flags.has(flag)))
-      yield* this.start(this.command);
+    if (this.state.started === 0 && !flags.has('r') && replaced === undefined)
+      yield* this.start(command);
     while (this.state.running > 0) yield* this.wait();
     return this.state.status;
   }
 
   private *start(argv: readonly string[]): Sys<void> {
     const { tool, state } = this;
-    const { flags, values } = this.options;
+    const { flags, maxProcesses } = this.settings;
     state.started++;
     if (flags.has('p')) {
       if (!(yield* agreed(tool, argv))) return;
@@ -142,8 +138,7 @@ class Commands {
     const started = yield* startCommand(tool, argv, this.stdin);
     if (typeof started === 'number') throw new ToolExit(started);
     state.running++;
-    const most = Number(values.get('P') ?? 1);
-    if (most > 0 && state.running >= most) yield* this.wait();
+    if (maxProcesses > 0 && state.running >= maxProcesses) yield* this.wait();
     while (state.running > 0) {
       const ended = yield* sys.waitpidNow(-1);
       if (!ended) break;
@@ -159,30 +154,23 @@ class Commands {
     const status = statusOf(ended);
     this.state.running--;
     if (status === 255)
-      yield* this.tool.fail(`${this.command[0]!}: exited with status 255; aborting`, 124);
+      yield* this.tool.fail(`${this.settings.command[0]!}: exited with status 255; aborting`, 124);
     if (status === 126 || status === 127) throw new ToolExit(status);
     if (status > 0) this.state.status = 123;
   }
 }
 
-/** The character after each item of `-0` and `-d`, which is taken as it is. */
-function delimiterOf({ flags, values }: Options): string | undefined {
-  if (flags.has('0')) return '\0';
-  const given = values.get('d');
-  return given?.replace('\\n', '\n').replace('\\t', '\t').replace('\\0', '\0');
-}
-
 /** Passes the next line's words to `commands`. Returns false at the end of the input. */
 function* readWords(
   tool: Context,
-  options: Options,
+  { delimiter, replaced, endWord }: Settings,
   reader: LineReader,
   commands: Commands,
 ): Sys<boolean> {
   const line = yield* reader.next();
   if (!line) return false;
   let text = textOf(line.text);
-  if (delimiterOf(options) !== undefined) {
+  if (delimiter !== undefined) {
     yield* commands.add(text);
     yield* commands.endLine();
     return true;
@@ -191,9 +179,12 @@ function* readWords(
   while (/(^|[^\\])(\\\\)*\\$/.test(text.slice(-64)) && !(yield* reader.isOver()))
     text += `\n${textOf((yield* reader.next())!.text)}`;
   if (text.trim() === '') return true;
-  const { words, unmatched } = options.flags.has('I') ? { words: [text.trim()] } : splitInput(text);
+  const { words, unmatched } =
+    tool.busybox && replaced !== undefined
+      ? { words: [text.trimStart()] }
+      : splitInput(text, replaced !== undefined);
   for (const word of words) {
-    if (word !== '' && word === options.values.get('E')) return false;
+    if (word !== '' && word === endWord) return false;
     yield* commands.add(word);
   }
   if (unmatched !== undefined) {
@@ -202,41 +193,25 @@ function* readWords(
     if (!tool.busybox) yield* commands.flush();
     throw new ToolExit(1);
   }
-  yield* commands.endLine();
+  // For -L, a line that ends with a space continues on the next one.
+  if (!/[ \t]$/.test(text)) yield* commands.endLine();
   return true;
 }
 
 function* runXargs(tool: Context): Sys<number> {
-  const options = yield* tool.options({
-    short: tool.busybox ? '0rtpe::n:s:I:E:P:xa:' : '0rtpe::E:n:L:l::s:I:i::P:xd:a:',
-    long: {
-      null: '0',
-      'no-run-if-empty': 'r',
-      verbose: 't',
-      'max-args': '=n',
-      'max-procs': '=P',
-      replace: '?I',
-      delimiter: '=d',
-      'arg-file': '=a',
-      'max-lines': '=L',
-    },
-    posix: true,
-  });
-  const { values } = options;
-  const fd = yield* inputOf(tool, values.get('a'));
-  for (const [name, least] of NUMBERS) yield* checkNumber(tool, name, values.get(name), least);
-  const end = delimiterOf(options) ?? '\n';
-  if (end.length !== 1)
+  const settings = yield* readSettings(tool);
+  const fd = yield* inputOf(tool, settings.path);
+  if (sizeOf(settings.command) > settings.maxBytes)
     yield* tool.fail(
-      `Invalid input delimiter specification ${end}: the delimiter must be either a single character or an escape sequence starting with \\.`,
+      `${tool.busybox ? "can't" : 'cannot'} fit single argument within argument list size limit`,
     );
-  const reader = new LineReader(tool, fd, false, end);
-  const commands = new Commands(tool, options, yield* sys.open('/dev/null', { read: true }));
+  const reader = new LineReader(tool, fd, false, settings.delimiter);
+  const commands = new Commands(tool, settings, yield* sys.open('/dev/null', { read: true }));
   const { state } = commands;
   // Each command adds as much to the journal as a chunk of input does.
   const progress = () => reader.state.totalBytes + state.started * SHORT_BYTES;
   const how = { states: [reader.state, state], cost: { byte: 0, line: 1 }, progress };
-  yield* repeat(tool, how, () => readWords(tool, options, reader, commands));
+  yield* repeat(tool, how, () => readWords(tool, settings, reader, commands));
   return yield* commands.end();
 }
 
