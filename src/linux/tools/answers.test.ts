@@ -61,6 +61,31 @@ const CASES: readonly Case[] = [
   ['bash', 'echo <(true) <(true)', '/dev/fd/63 /dev/fd/62\n'],
   ['ash', 'echo <(true) "[$FUNCNAME]"', '/dev/fd/64 []\n'],
   ['ash', "sh -c 'exit 6' & wait -n; echo $?; (exec -a sh true)", '129\n'],
+  [
+    'bash',
+    "printf ' a  b\\n\"c\"\\n' | xargs -i echo {}.; echo a | xargs -iX echo X{}; printf 'a b \\nc\\nd\\n' | xargs -l; seq 3 | xargs -l2; seq 3 | xargs -e2; seq 3 | xargs -E2 -e",
+    'a  b.\nc.\na{}\na b c\nd\n1 2\n3\n1\n1 2 3\n',
+  ],
+  [
+    'bash',
+    "for o in -n3 '-n3 -x' -L1; do echo aa bb cc | xargs -s 12 $o; done; echo a bbbbbbb | xargs -s 12 -x; echo a b | xargs -l -n1",
+    'aa bb\ncc\nxargs: argument list too long\nxargs: argument list too long\nxargs: argument line too long\nxargs: warning: options --max-lines and --max-args/-n are mutually exclusive, ignoring previous --max-lines value\na\nb\n',
+  ],
+  [
+    'ash',
+    'echo a b | xargs -i echo {}.; seq 3 | xargs -e2; echo a bbbbbbb | xargs -s 12 -x',
+    'a b.\n1\na\nxargs: argument line too long\n',
+  ],
+  [
+    'bash',
+    "printf 'a\\nb' | tac; printf a,b,c | tac -bs,; printf 'a\\0b\\0' | shuf -z | sort -z | tr '\\0' ,",
+    'ba\n,c,baa,b,',
+  ],
+  [
+    'bash',
+    "install -d -m 700 -o 5 -g 6 d; touch -d 2020-01-01 f; install -p f d; stat -c '%a %u %g' d; date -r d/f +%F",
+    '700 5 6\n2020-01-01\n',
+  ],
 ];
 
 test.each(CASES)('%s: %s', (shell, script, answer) => {

@@ -10,7 +10,7 @@ import { ABOUT_TOOLS } from './system/about';
 import { MACHINE_TOOLS } from './system/machine-tools';
 import { HOLDING_TOOLS } from './system/process-tree';
 import { SHAPE_TOOLS } from './text/text-shapes';
-import { unzip } from './files/zip';
+import { unzip } from './files/unzip';
 import { CHECKSUM_TOOLS } from './text/checksums';
 import { FILE_TEXT_TOOLS } from './text/file-texts';
 import { PLACE_TOOLS } from './files/system-info';

@@ -6,6 +6,12 @@ import { runShell, startShell } from '../shell/testdata/machine';
 
 const FILES = { '/tmp/f': Array.from({ length: 30_000 }, (_, i) => `${i + 1}\n`).join('') };
 
+/** A command that makes `./NAME` run a program that the test's node doesn't have. */
+const installing = (name: string) => `echo '#!drydock ${name}' >${name}; chmod +x ${name}`;
+
+/** The local header of a stored file of almost 4 GiB in a zip archive. */
+const ZIP_HEADER = `504b03040a0000000000${'00'.repeat(8)}feffffff000000000100000066`;
+
 function runUntil(runtime: Runtime, second: number): void {
   while (runtime.nextAt() < second * SECOND_US) {
     runtime.now = runtime.nextAt();
@@ -80,6 +86,22 @@ test.each([
     'gzip -k f; cat f.gz f.gz | gunzip | cksum; head -c 9000 f.gz >g.gz; gunzip g.gz; ls g*; (head -c -8 f.gz; printf 1234; tail -c 4 f.gz) | gzip -t; zcat -f f | cksum',
     '1676395072 337788\n\ngzip: g.gz: unexpected end of file\ng.gz\n\ngzip: stdin: invalid compressed data--crc error\n3957459851 168894\n',
   ],
+  [
+    'tac f | cksum; tac -b f | cksum; tac -s 99 f | cksum; shuf -n 20000 f | sort -u | wc -l; install -m 640 f g; cmp f g; stat -c %a g',
+    '4229264968 168894\n1978802486 168894\n3519731488 168894\n20000\n640\n',
+  ],
+  [
+    `${installing('perl')}; cp f g; sed -i.bak 's/1/x/;$d' f; ./perl -pi -e 's/1/x/' g; cksum f f.bak g; ls`,
+    '2211156568 168888 f\n3957459851 168894 f.bak\n1123399573 168894 g\nf\nf.bak\ng\nperl\n',
+  ],
+  [
+    `${installing('zip')}; cat f f f f f f f >g; ./zip -q a g f; ./zip -q0 a f; unzip -p a | cksum; unzip -q a -d d; cmp g d/g; cat g | ./zip -q | cat >b.zip; unzip -p b | cksum; ./zip -q b - <f; unzip -p b | cksum`,
+    '963443694 1351152\n543492534 1182258\n3957459851 168894\n',
+  ],
+  [
+    `${installing('zip')}; mkdir d; split -l 300 f d/; ./zip -qrm a d -x d/aa; ./zip -qd a 'd/b*'; unzip -q a; cat d/* | cksum; unzip -tq a`,
+    '3401186565 124293\nNo errors detected in compressed data of a.zip.\n',
+  ],
 ])('%s', (script, answer) => {
   expect(runShell('bash', ['-c', script], FILES).text).toBe(answer);
 });
@@ -136,6 +158,9 @@ const ENDLESS = [
   'yes | dos2unix',
   'yes | less',
   "yes 1 | jq -n 'reduce inputs as $x (0; . + $x)'",
+  `${installing('zip')}; ./zip -q </dev/urandom`,
+  `echo ${ZIP_HEADER} | xxd -r -p >h; cat h /dev/urandom | unzip -p -`,
+  `${installing('shuf')}; yes | ./shuf -n 1`,
 ];
 
 test.each(sample(ENDLESS, 20))('%s keeps a CPU busy, in constant memory', (script) => {

@@ -4,8 +4,10 @@ import { sys, SysError, type FileStat, type Sys } from '../../kernel';
 import { repeat, SCANNING, SHORT_BYTES, type Cost } from '../stream';
 import type { Context } from '../tool';
 
-const CHUNK_BYTES = 65_536;
+export const CHUNK_BYTES = 65_536;
 const PACKED_BLOCK_BYTES = 2 ** 20;
+/** The lists in an archiver's state can be long, so it is saved only after this many bytes of the archive. */
+export const SAVING_BYTES = 2 ** 18;
 
 export class ByteInput {
   readonly state = {
@@ -21,7 +23,7 @@ export class ByteInput {
 
   constructor(
     private readonly tool: Context,
-    private readonly fd: number,
+    readonly fd: number,
     /** The CPU time of copying from this input. */
     private cost: Cost = SCANNING,
   ) {}
@@ -68,6 +70,15 @@ export class ByteInput {
     this.state.ready = ready.subarray(count);
     this.state.offset += bytes.length;
     return bytes;
+  }
+
+  /** Moves to an offset in an uncompressed file. */
+  *seek(offset: number): Sys<void> {
+    const { state } = this;
+    const ahead = offset - state.offset;
+    if (ahead >= 0 && ahead <= state.ready.length) return void (yield* this.take(ahead));
+    yield* sys.lseek(this.fd, offset, 'set');
+    Object.assign(state, { ready: NO_BYTES, offset, isEnded: false });
   }
 
   /** Copies `count` bytes, or skips them without an output. Returns how many were missing. */
@@ -128,7 +139,7 @@ export class ByteOutput {
     return this.write(new Uint8Array((size - (this.state.offset % size)) % size));
   }
 
-  private *flush(isLast: boolean): Sys<void> {
+  *flush(isLast: boolean): Sys<void> {
     const { state, tool } = this;
     const block = concatBytes(state.parts);
     const bytes = state.packing ? state.packing.pack(block, isLast) : block;
@@ -187,4 +198,12 @@ export function* convert(
   }
   if (error instanceof SysError) throw error;
   return error;
+}
+
+/** Reads at most the first `count` bytes of a file. */
+export function* readHead(tool: Context, path: string, count: number): Sys<Uint8Array> {
+  const fd = yield* sys.open(path, { read: true });
+  const head = yield* new ByteInput(tool, fd).take(count);
+  yield* sys.close(fd);
+  return head;
 }

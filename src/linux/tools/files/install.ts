@@ -1,13 +1,28 @@
 /** install, link, unlink. Models coreutils and BusyBox. */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { ByteInput, ByteOutput } from './byte-streams';
 import { attempt, baseName, joinPath, statOrNone } from './paths';
 import { applyMode } from './mode';
+import { idOf } from './owners';
 import type { Context, Tool } from '../tool';
+
+function* ownerOf(
+  tool: Context,
+  name: string | undefined,
+  kind: 'user' | 'group',
+): Sys<number | undefined> {
+  if (name === undefined) return undefined;
+  const id = yield* idOf(name, kind);
+  return (
+    id ?? (yield* tool.fail(tool.busybox ? `unknown ${kind} ${name}` : `invalid ${kind} '${name}'`))
+  );
+}
 
 function* runInstall(tool: Context): Sys<number> {
   const options = yield* tool.options({
     short: 'bcCdDm:o:g:psS:t:Tv',
     long: { directory: 'd', mode: '=m', owner: '=o', group: '=g', verbose: 'v' },
+    refused: 'bCsS',
   });
   const { flags, values } = options;
   const operands = [...options.operands];
@@ -15,29 +30,47 @@ function* runInstall(tool: Context): Sys<number> {
   if (operands.length === 0) yield* tool.usage(busybox ? undefined : 'missing file operand');
   const mode = applyMode(values.get('m') ?? '755', { mode: 0, isDirectory: false, umask: 0 });
   if (mode === undefined) return yield* tool.fail(`invalid mode '${values.get('m')!}'`);
+  const uid = yield* ownerOf(tool, values.get('o'), 'user');
+  const gid = yield* ownerOf(tool, values.get('g'), 'group');
+  const setAttributes = function* (path: string): Sys<void> {
+    const old = yield* sys.stat(path);
+    if (uid !== undefined || gid !== undefined)
+      yield* sys.chown(path, uid ?? old.uid, gid ?? old.gid);
+    if (old.mode !== mode) yield* sys.chmod(path, mode);
+  };
   if (flags.has('d')) {
-    for (const path of operands) yield* sys.makeDirectories(path);
+    for (const path of operands) {
+      yield* sys.makeDirectories(path);
+      yield* setAttributes(path);
+    }
     return 0;
   }
   const last = values.get('t') ?? operands.pop()!;
   if (operands.length === 0)
     yield* tool.usage(busybox ? undefined : `missing destination file operand after '${last}'`);
-  const into = values.has('t') || (yield* statOrNone(last))?.type === 'dir';
+  const into = values.has('t') || (!flags.has('T') && (yield* statOrNone(last))?.type === 'dir');
   if (operands.length > 1 && !into) return yield* tool.fail(`target '${last}' is not a directory`);
   if (flags.has('D') && last.includes('/'))
     yield* sys.makeDirectories(values.has('t') ? last : last.replace(/\/[^/]*$/, ''));
   for (const source of operands) {
     const target = into ? joinPath(last, baseName(source)) : last;
-    if (!(yield* statOrNone(source))) {
+    const stat = yield* statOrNone(source);
+    if (!stat) {
       const reason = 'No such file or directory';
       yield* tool.warn(`${busybox ? "can't" : 'cannot'} stat '${source}': ${reason}`);
       continue;
     }
     const copy = function* (): Sys<void> {
-      const data = yield* sys.readFile(source);
+      const input = new ByteInput(tool, yield* sys.open(source, { read: true }));
+      // A source that can't be read leaves the target as it is.
+      yield* input.peek(1);
       if (yield* statOrNone(target)) yield* sys.unlink(target);
-      yield* sys.writeFile(target, data);
-      yield* sys.chmod(target, mode);
+      const output = new ByteOutput(tool, yield* sys.open(target, { write: true, create: true }));
+      yield* input.copy(Infinity, output);
+      yield* output.end();
+      yield* sys.close(input.fd);
+      yield* setAttributes(target);
+      if (flags.has('p')) yield* sys.utimes(target, stat.atimeUs, stat.mtimeUs);
     };
     const verb = busybox ? "can't create" : 'cannot create regular file';
     const made = yield* attempt(tool, copy(), (reason) => `${verb} '${target}': ${reason}`);

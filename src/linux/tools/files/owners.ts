@@ -27,3 +27,10 @@ export function* readNames(): Sys<Names> {
 
 export const userName = (names: Names, id: number) => names.users.get(id) ?? String(id);
 export const groupName = (names: Names, id: number) => names.groups.get(id) ?? String(id);
+
+/** The ID of a user or group that is given by name or number. */
+export function* idOf(name: string, kind: 'user' | 'group'): Sys<number | undefined> {
+  const rows = yield* readTable(kind === 'user' ? '/etc/passwd' : '/etc/group');
+  const id = rows.find(([own]) => own === name)?.[2] ?? name;
+  return /^\d+$/.test(id) ? Number(id) : undefined;
+}

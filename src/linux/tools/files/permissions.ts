@@ -1,7 +1,7 @@
 /** chmod, chown and chgrp. Models coreutils and BusyBox. */
 import { deeper, type FileStat, type Sys, sys } from '../../kernel';
 import { applyMode, permissionText } from './mode';
-import { readTable } from './owners';
+import { idOf } from './owners';
 import { attempt, joinPath, statOrNone } from './paths';
 import type { Context, Tool } from '../tool';
 
@@ -100,19 +100,18 @@ function* runChown(tool: Context): Sys<number> {
     yield* tool.usage(tool.busybox ? undefined : `missing operand after '${operands[0]!}'`);
   const spec = tool.name === 'chgrp' ? `:${operands[0]!}` : operands[0]!;
   const [user, group] = spec.split(/[:.]/) as [string, string | undefined];
-  const find = function* (file: string, name: string, kind: string): Sys<number | undefined> {
+  const find = function* (name: string, kind: 'user' | 'group'): Sys<number | undefined> {
     if (name === '') return undefined;
-    const entry = (yield* readTable(file)).find((e) => e[0] === name);
-    if (entry) return Number(entry[2]);
-    if (/^\d+$/.test(name)) return Number(name);
+    const id = yield* idOf(name, kind);
+    if (id !== undefined) return id;
     if (tool.busybox)
       return yield* tool.fail(
         user !== '' && kind === 'group' ? `unknown user/group ${spec}` : `unknown ${kind} ${name}`,
       );
     return yield* tool.fail(`invalid ${kind}: '${tool.name === 'chgrp' ? name : spec}'`);
   };
-  const uid = yield* find('/etc/passwd', user, 'user');
-  const gid = group === undefined ? undefined : yield* find('/etc/group', group, 'group');
+  const uid = yield* find(user, 'user');
+  const gid = group === undefined ? undefined : yield* find(group, 'group');
   const change: Change = {
     what: uid === undefined ? 'group' : 'ownership',
     isRecursive: flags.has('R'),

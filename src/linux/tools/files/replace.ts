@@ -1,8 +1,10 @@
-/** "In-place" editing as sed and perl do it: a new file is renamed over the old one, so the inode changes. */
+/** "In-place" editing as sed, perl and zip do it: a new file is renamed over the old one, so the inode changes. */
 import { SysError, errnoText, sys, type Sys } from '../../kernel';
+import { statOrNone } from './paths';
+import type { Context } from '../tool';
 
 export interface ReplaceFailure {
-  readonly step: 'create' | 'rename';
+  readonly step: 'create' | 'write' | 'rename';
   readonly temporary: string;
   readonly reason: string;
 }
@@ -13,26 +15,56 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
 export const sibling = (path: string, name: string): string =>
   (path.slice(0, path.lastIndexOf('/') + 1) || './') + name;
 
-/** Replaces a file and keeps its mode and owner. `prefix` starts the path of the temporary file. */
+/**
+ * Replaces or creates a file, and keeps its mode and owner. `write` fills the temporary file, whose path starts with
+ * `prefix`, and may return false to keep the old file.
+ */
 export function* replaceFile(
   path: string,
-  data: string | Uint8Array,
+  write: (fd: number) => Sys<unknown>,
   prefix: string,
   backup?: string,
 ): Sys<ReplaceFailure | undefined> {
-  const { mode, uid, gid } = yield* sys.stat(path);
+  const old = yield* statOrNone(path);
   const suffix = Array.from(yield* sys.random(6), (byte) => LETTERS[byte % LETTERS.length]);
   const temporary = prefix + suffix.join('');
   let step: ReplaceFailure['step'] = 'create';
-  const error = yield* sys.attempt(function* () {
-    yield* sys.writeFile(temporary, data, 0o600);
-    yield* sys.attempt(sys.chown(temporary, uid, gid));
-    yield* sys.attempt(sys.chmod(temporary, mode));
+  let isRenamed = false;
+  try {
+    const fd = yield* sys.open(
+      temporary,
+      { write: true, create: true, truncate: true },
+      old ? 0o600 : 0o666,
+    );
+    step = 'write';
+    const isWanted = (yield* write(fd)) !== false;
+    yield* sys.close(fd);
+    if (!isWanted) return undefined;
+    if (old) yield* sys.attempt(sys.chown(temporary, old.uid, old.gid));
+    if (old) yield* sys.attempt(sys.chmod(temporary, old.mode));
     step = 'rename';
     if (backup !== undefined) yield* sys.rename(path, backup);
     yield* sys.rename(temporary, path);
-  });
-  if (!(error instanceof SysError)) return undefined;
-  yield* sys.attempt(sys.unlink(temporary));
-  return { step, temporary, reason: errnoText(error.errno) };
+    isRenamed = true;
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof SysError)) throw error;
+    return { step, temporary, reason: errnoText(error.errno) };
+  } finally {
+    if (!isRenamed) yield* sys.attempt(sys.unlink(temporary));
+  }
+}
+
+/** Runs `work` with the tool's stdout redirected to `fd`. */
+export function* printingTo<T>(tool: Context, fd: number, work: Sys<T>): Sys<T> {
+  yield* tool.flush();
+  const stdout = yield* sys.dup(1, 3);
+  yield* sys.dup2(fd, 1);
+  try {
+    return yield* work;
+  } finally {
+    yield* tool.flush();
+    yield* sys.dup2(stdout, 1);
+    yield* sys.close(stdout);
+  }
 }

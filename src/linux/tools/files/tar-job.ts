@@ -15,9 +15,6 @@ export interface Job {
   readonly operands: readonly string[];
 }
 
-/** The lists in tar's state can be long, so it is saved only after this many bytes of the archive. */
-export const SAVING_BYTES = 2 ** 18;
-
 /** Prints an error and sets the exit status without exiting, because tar continues after such errors. */
 export function* complain(tool: Context, text: string): Sys<void> {
   yield* tool.warn(text);

@@ -1,10 +1,10 @@
 /** Creation of a tar archive and appending to one, a file at a time. */
 import { gnuHeaders, type TarEntry } from '../../../lib/go-compat';
 import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
-import { ByteInput, ByteOutput, openOutput } from './byte-streams';
+import { ByteInput, ByteOutput, openOutput, SAVING_BYTES } from './byte-streams';
 import { groupName, readNames, userName, type Names } from './owners';
 import { joinPath, statOrNone } from './paths';
-import { complain, enterDirectory, fatal, opened, SAVING_BYTES, type Job } from './tar-job';
+import { complain, enterDirectory, fatal, opened, type Job } from './tar-job';
 import { requirePacker, startUnpacking } from './tar-packing';
 import { BLOCK_BYTES, eachMember } from './tar-read';
 import { repeat } from '../stream';

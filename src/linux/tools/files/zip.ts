@@ -1,249 +1,450 @@
 /**
- * zip and unzip. Models Info-ZIP's zip 3.0 and unzip 6.0, and BusyBox `unzip.c`; fflate does the compression.
+ * zip. Models Info-ZIP's zip 3.0.
+ *
+ * Known differences: MS-DOS times are in UTC, a directory's files are added in sorted order, and an interrupted
+ * zip leaves its temporary file behind.
  */
-import { unzipSync, zipSync, type Zippable } from 'fflate';
-import { concatBytes, decodeUtf8 } from '../../../lib/base';
-import { sys, SysError, type Sys } from '../../kernel';
-import { compilePattern, timeFields } from '../../shell';
-import { joinPath, statOrNone } from './paths';
-import { ToolExit, type Context, type Tool } from '../tool';
+import { NO_BYTES, wordTable } from '../../../lib/base';
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
+import { bytesOf, compilePattern, readBytes } from '../../shell';
+import { ByteInput, SAVING_BYTES } from './byte-streams';
+import { baseName, joinPath, statOrNone } from './paths';
+import { replaceFile, sibling } from './replace';
+import {
+  dosStamp,
+  readDirectory,
+  seekData,
+  stampUs,
+  STORED,
+  type ZipDirectory,
+  type ZipEntry,
+} from './zip-format';
+import { ZipWriter } from './zip-write';
+import { openInput, repeat, SHORT_BYTES } from '../stream';
+import { linesOf, ToolExit, type Context, type Options, type Tool } from '../tool';
 
-interface Entry {
+interface Job {
+  readonly tool: Context;
+  readonly options: Options;
+  /** The archive's path, or `-`. */
+  readonly archive: string;
+}
+
+interface OldArchive extends ZipDirectory {
+  readonly input: ByteInput;
+  readonly stat: FileStat;
+}
+
+interface Source {
+  /** The name in the archive. */
   readonly name: string;
-  readonly size: number;
-  readonly packed: number;
-  readonly isStored: boolean;
-  /** The modification time as text, such as `2026-01-15 09:00`. */
-  readonly date: string;
-  readonly mode: number;
-  /** The modification time in MS-DOS format. */
-  readonly stamp: number;
-  /** The offset of this entry's record in the central directory. */
-  readonly at: number;
+  readonly path: string;
+  readonly stat: FileStat;
 }
 
-const two = (n: number) => String(n).padStart(2, '0');
+/** A file to add, an entry to keep, or an entry to replace with a file or to delete. */
+type Step =
+  | { readonly verb: '  adding' | 'updating' | 'freshening'; readonly source: Source }
+  | { readonly verb: 'keeping' | 'deleting'; readonly entry: ZipEntry };
 
-/** Parses the central directory at the end of an archive; undefined if there is none. */
-function entriesOf(bytes: Uint8Array): Entry[] | undefined {
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  let end = bytes.length - 22;
-  while (end >= 0 && view.getUint32(end, true) !== 0x06054b50) end--;
-  if (end < 0) return undefined;
-  const entries: Entry[] = [];
-  let at = view.getUint32(end + 16, true);
-  for (let left = view.getUint16(end + 10, true); left > 0; left--) {
-    if (at + 46 > bytes.length || view.getUint32(at, true) !== 0x02014b50) return undefined;
-    const time = view.getUint16(at + 12, true);
-    const day = view.getUint16(at + 14, true);
-    const length = view.getUint16(at + 28, true);
-    entries.push({
-      name: decodeUtf8(bytes.subarray(at + 46, at + 46 + length)),
-      size: view.getUint32(at + 24, true),
-      packed: view.getUint32(at + 20, true),
-      isStored: view.getUint16(at + 10, true) === 0,
-      date: `${1980 + (day >> 9)}-${two((day >> 5) & 15)}-${two(day & 31)} ${two(time >> 11)}:${two((time >> 5) & 63)}`,
-      mode: view.getUint16(at + 40, true) & 0o7777,
-      stamp: view.getUint32(at + 12, true),
-      at,
-    });
-    at += 46 + length + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
-  }
-  return entries;
-}
+const NOTHING_TO_DO = 12;
+const PACKED_SUFFIX = /\.(Z|zip|zoo|arc|lzh|arj)$/;
 
-function dosStamp(unixUs: number): number {
-  const { year, month, day, hour, minute, second } = timeFields(unixUs);
-  if (year < 1980) return 0x210000;
-  const date = ((year - 1980) << 9) | ((month + 1) << 5) | day;
-  return (date << 16) | (hour << 11) | (minute << 5) | (second >> 1);
-}
-
-/**
- * Builds a zip archive and then overwrites its timestamps, because fflate writes times in the user's time
- * zone or reads the real clock.
- */
-function zipWithTimes(files: Zippable, stamps: ReadonlyMap<string, number>): Uint8Array {
-  const bytes = zipSync(files, { mtime: Date.UTC(2000, 0) });
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  for (const { name, at } of entriesOf(bytes) ?? []) {
-    const stamp = stamps.get(name) ?? dosStamp(0);
-    view.setUint32(at + 12, stamp, true);
-    view.setUint32(view.getUint32(at + 42, true) + 10, stamp, true);
-  }
-  return bytes;
-}
-
-function* openArchive(
-  tool: Context,
-  name: string,
-): Sys<{ path: string; bytes: Uint8Array; entries: Entry[] }> {
-  const names = tool.busybox ? [name, `${name}.zip`] : [name, `${name}.zip`, `${name}.ZIP`];
-  for (const path of names) {
-    const bytes = yield* sys.attempt(sys.readFile(path));
-    if (bytes instanceof SysError) continue;
-    const entries = entriesOf(bytes);
-    if (entries) return { path, bytes, entries };
-    yield* tool.print(`Archive:  ${path}\n`);
-    yield* tool.flush();
-    yield* tool.say(
-      tool.busybox
-        ? 'unzip: short read\n'
-        : `  End-of-central-directory signature not found.  Either this file is not\n  a zipfile, or it constitutes one disk of a multi-part archive.  In the\n  latter case the central directory and zipfile comment will be found on\n  the last disk(s) of this archive.\nunzip:  cannot find zipfile directory in one of ${name} or\n        ${name}.zip, and cannot find ${name}.ZIP, period.\n`,
-    );
-    throw new ToolExit(tool.busybox ? 1 : 9);
-  }
-  yield* tool.say(
-    tool.busybox
-      ? `unzip: can't open ${name}[.zip]\n`
-      : `unzip:  cannot find or open ${name}, ${name}.zip or ${name}.ZIP.\n`,
-  );
-  throw new ToolExit(tool.busybox ? 1 : 9);
-}
-
-function* list(tool: Context, path: string, entries: readonly Entry[]): Sys<number> {
-  const rule = '---------  ---------- -----   ----\n';
-  yield* tool.print(`Archive:  ${path}\n  Length      Date    Time    Name\n${rule}`);
-  for (const { size, date, name } of entries)
-    yield* tool.print(`${String(size).padStart(9)}  ${date}   ${name}\n`);
-  const total = entries.reduce((sum, { size }) => sum + size, 0);
-  const count = `${entries.length} file${entries.length === 1 ? '' : 's'}`;
-  yield* tool.print(
-    `---------                     -------\n${String(total).padStart(9)}                     ${count}\n`,
-  );
-  return 0;
-}
-
-function* mayWrite(tool: Context, path: string, flags: ReadonlySet<string>): Sys<boolean> {
-  if (flags.has('o') || !(yield* statOrNone(path))) return true;
-  if (flags.has('n')) return false;
+/** Messages go to stdout, unless the archive does. */
+function* tell({ tool, archive }: Job, text: string): Sys<void> {
+  yield* archive === '-' ? tool.say(text) : tool.print(text);
   yield* tool.flush();
-  yield* tool.say(
-    tool.busybox
-      ? `replace ${path}? [y]es, [n]o, [A]ll, [N]one, [r]ename: `
-      : `replace ${path}? [y]es, [n]o, [A]ll, [N]one, [r]ename: `,
-  );
-  const answer = decodeUtf8(yield* sys.readTo(0, 10));
-  if (answer === '') {
-    yield* tool.say(' NULL\n(EOF or read error, treating as "[N]one" ...)\n');
-    throw new ToolExit(1);
-  }
-  return /^[yA]/.test(answer);
 }
 
-/**
- * An entry's path inside the target directory. As Info-ZIP does, drops leading slashes and `../`, and renames a
- * file called `.` or `..` to `_` or `__`.
- */
-function confinedPath(name: string): string {
-  const parts = name.split('/');
-  const file = parts.pop()!.replace(/^\.\.?$/, (dots) => '_'.repeat(dots.length));
-  return [...parts.filter((part) => part !== '' && part !== '..'), file].join('/');
+function* report(job: Job, line: string): Sys<void> {
+  if (!job.options.flags.has('q')) yield* tell(job, `${line}\n`);
 }
 
-function* runUnzip(tool: Context): Sys<number> {
-  const { flags, values, operands } = yield* tool.options({ short: 'lnojpqtvux:d:CDK' });
-  const [name, ...wanted] = operands;
-  if (name === undefined) return yield* tool.usage();
-  const { path, bytes, entries } = yield* openArchive(tool, name);
-  const patterns = wanted.map((text) => compilePattern(text, false));
-  const chosen = entries.filter(
-    (entry) => patterns.length === 0 || patterns.some((pattern) => pattern.test(entry.name)),
-  );
-  if (flags.has('l') || flags.has('v')) return yield* list(tool, path, chosen);
-  const data = unzipSync(bytes);
-  if (flags.has('p')) {
-    for (const entry of chosen) yield* tool.print(data[entry.name] ?? new Uint8Array(0));
-    return 0;
+const warn = (job: Job, text: string) => report(job, `\tzip warning: ${text}`);
+
+function* fail(job: Job, text: string, status: number): Sys<never> {
+  yield* tell(job, `\nzip error: ${text}\n`);
+  throw new ToolExit(status);
+}
+
+const misuse = (job: Job, text: string) => fail(job, `Invalid command arguments (${text})`, 16);
+const damaged = (job: Job) => fail(job, `Zip file structure invalid (${job.archive})`, 3);
+
+const innerName = (path: string) => path.replace(/^\/*(\.\/+)*/, '');
+const patternOf = (text: string) => compilePattern(innerName(text), false);
+
+/** The test of `-i` and `-x`. */
+function filterOf({ all }: Options): (name: string) => boolean {
+  const patterns = (letter: string) =>
+    all.filter(([own]) => own === letter).map(([, text]) => patternOf(text!));
+  const [included, excluded] = [patterns('i'), patterns('x')];
+  return (name) =>
+    (included.length === 0 || included.some((pattern) => pattern.test(name))) &&
+    !excluded.some((pattern) => pattern.test(name));
+}
+
+function* openOld(job: Job): Sys<OldArchive | undefined> {
+  const { tool, options, archive } = job;
+  const fd = archive === '-' ? undefined : yield* openInput(archive);
+  if (typeof fd !== 'number') {
+    if (['d', 'f', 'u'].some((letter) => options.flags.has(letter)))
+      yield* warn(job, `${archive} not found or empty`);
+    return undefined;
   }
-  const isQuiet = flags.has('q');
-  if (!isQuiet) yield* tool.print(`Archive:  ${path}\n`);
-  const folder = values.get('d');
-  if (folder !== undefined) yield* sys.makeParents(`${folder}/`, 0o755);
-  for (const entry of chosen) {
-    const inner = confinedPath(entry.name);
-    if (inner === '') continue;
-    const kept = flags.has('j') ? inner.replace(/^.*\//, '') : inner;
-    const target = folder === undefined ? kept : joinPath(folder, kept);
-    if (entry.name.endsWith('/')) {
-      if (flags.has('j') || (yield* statOrNone(target))) continue;
-      yield* sys.makeParents(target, 0o755);
-      if (!isQuiet) yield* tool.print(`   creating: ${target}\n`);
+  const input = new ByteInput(tool, fd);
+  const directory = yield* readDirectory(input);
+  if (directory) return { ...directory, input, stat: yield* sys.fstat(fd) };
+  yield* warn(job, 'missing end signature--probably not a zip file (did you');
+  yield* warn(job, 'remember to use binary mode when you transferred it?)');
+  yield* warn(job, '(if you are trying to read a damaged archive try -F)');
+  return yield* damaged(job);
+}
+
+/** The names of the entries that a pattern matches. Warns if there are none. */
+function* entriesMatching(job: Job, old: OldArchive | undefined, text: string): Sys<string[]> {
+  const pattern = patternOf(text);
+  const names = (old?.entries ?? []).map(({ name }) => name).filter((name) => pattern.test(name));
+  if (names.length === 0) yield* warn(job, `name not matched: ${text}`);
+  return names;
+}
+
+/** The files under the given paths. A path that doesn't exist is a pattern for the archive's entries. */
+function* filesOf(
+  job: Job,
+  old: OldArchive | undefined,
+  given: readonly string[],
+): Sys<Omit<Source, 'name'>[]> {
+  const { flags } = job.options;
+  const statOf = (path: string) => statOrNone(path, !flags.has('y'));
+  const files: Omit<Source, 'name'>[] = [];
+  const open = given.toReversed();
+  for (let path = open.pop(); path !== undefined; path = open.pop()) {
+    const stat = path === '-' ? yield* sys.fstat(0) : yield* statOf(path);
+    if (!stat) {
+      for (const name of yield* entriesMatching(job, old, path)) {
+        const own = yield* statOf(name);
+        if (own) files.push({ path: name, stat: own });
+      }
+    } else if (stat.type === 'dir') {
+      files.push({ path: joinPath(path, ''), stat });
+      const entries = flags.has('r') ? yield* sys.attempt(sys.readdir(path)) : [];
+      if (entries instanceof SysError) continue;
+      for (const name of entries
+        .map((entry) => entry.name)
+        .sort()
+        .reverse())
+        open.push(path === '.' && name !== '-' ? name : joinPath(path, name));
+    } else if (path === '-' || stat.type === 'file' || stat.type === 'symlink')
+      files.push({ path, stat });
+    else if (stat.type === 'fifo')
+      yield* warn(job, `ignoring FIFO (Named Pipe) - use -FI to read: ${path}`);
+    else yield* warn(job, `ignoring special file: ${path}`);
+  }
+  return files;
+}
+
+/** The files that the options select, by their names in the archive. */
+function* sourcesOf(
+  job: Job,
+  old: OldArchive | undefined,
+  given: readonly string[],
+): Sys<Map<string, Source>> {
+  const { flags } = job.options;
+  const isWanted = filterOf(job.options);
+  const sources = new Map<string, Source>();
+  for (const { path, stat } of yield* filesOf(job, old, given)) {
+    const full = innerName(path);
+    if (full === '' || !isWanted(full) || (stat.dev === old?.stat.dev && stat.ino === old.stat.ino))
       continue;
+    if (stat.type === 'dir' && (flags.has('j') || flags.has('D'))) continue;
+    const name = flags.has('j') ? baseName(full) : full;
+    const first = sources.get(name)?.path ?? path;
+    if (first !== path) {
+      const lines = [
+        `  first full name: ${first}`,
+        ` second full name: ${path}`,
+        `name in zip file repeated: ${name}`,
+      ];
+      if (flags.has('j')) lines.push('this may be a result of using -j');
+      yield* warn(job, lines.join(`\n${' '.repeat(21)}`));
+      yield* misuse(job, 'cannot repeat names in zip file');
     }
-    yield* sys.makeParents(target, 0o755);
-    if (!(yield* mayWrite(tool, target, flags))) continue;
-    const verb = entry.isStored && !tool.busybox ? ' extracting' : '  inflating';
-    if (!isQuiet) yield* tool.print(`${verb}: ${tool.busybox ? target : target.padEnd(23)}\n`);
-    yield* sys.writeFile(target, data[entry.name] ?? new Uint8Array(0), entry.mode || 0o644);
+    sources.set(name, { name, path, stat });
   }
-  return 0;
+  return sources;
+}
+
+function* deletions(job: Job, old: OldArchive | undefined, given: readonly string[]): Sys<Step[]> {
+  const isWanted = filterOf(job.options);
+  const names = new Set<string>();
+  for (const text of given)
+    for (const name of yield* entriesMatching(job, old, text)) names.add(name);
+  return (old?.entries ?? []).map((entry) => ({
+    verb: names.has(entry.name) && isWanted(entry.name) ? 'deleting' : 'keeping',
+    entry,
+  }));
+}
+
+/** Replaced entries keep their places, and new ones follow. */
+function additions(
+  { options: { flags } }: Job,
+  entries: readonly ZipEntry[],
+  sources: ReadonlyMap<string, Source>,
+): Step[] {
+  const steps = entries.map((entry): Step => {
+    const source = sources.get(entry.name);
+    if (
+      !source ||
+      ((flags.has('u') || flags.has('f')) && dosStamp(source.stat.mtimeUs) <= entry.stamp)
+    )
+      return { verb: 'keeping', entry };
+    return { verb: flags.has('f') ? 'freshening' : 'updating', source };
+  });
+  const known = new Set(entries.map(({ name }) => name));
+  for (const source of sources.values())
+    if (!flags.has('f') && !known.has(source.name)) steps.push({ verb: '  adding', source });
+  return steps;
+}
+
+function levelFor({ all }: Options, name: string): number {
+  const level = Number(all.findLast(([letter]) => /^\d$/.test(letter))?.[0] ?? 6);
+  return level < 9 && PACKED_SUFFIX.test(name) ? 0 : level;
+}
+
+/** Adds a file. Returns false if it can't be read. */
+function* addFile(
+  job: Job,
+  writer: ZipWriter,
+  verb: string,
+  { name, path, stat }: Source,
+): Sys<boolean> {
+  let data: number | Uint8Array | SysError = NO_BYTES;
+  if (stat.type === 'symlink') data = bytesOf(yield* sys.readlink(path));
+  else if (stat.type !== 'dir') data = yield* openInput(path);
+  if (data instanceof SysError) {
+    yield* report(job, `${verb}: ${name}`);
+    yield* job.tool.say(`zip warning: ${errnoText(data.errno)}\n`);
+    yield* warn(job, `could not open for reading: ${name}`);
+    return false;
+  }
+  const { method, size, packed } = yield* writer.add(name, stat, data, levelFor(job.options, name));
+  if (typeof data === 'number' && path !== '-') yield* sys.close(data);
+  const saved = Math.trunc((1 + Math.trunc((200 * (size - packed)) / size)) / 2);
+  yield* report(job, `${verb}: ${name} (${method === STORED ? 'stored 0' : `deflated ${saved}`}%)`);
+  return true;
+}
+
+interface Outcome {
+  /** The names of the files that couldn't be read. */
+  unread: string[];
+  entries: readonly ZipEntry[];
+}
+
+function* writeSteps(
+  job: Job,
+  old: OldArchive | undefined,
+  steps: readonly Step[],
+  fd: number,
+): Sys<Outcome> {
+  const { tool, options } = job;
+  const writer = new ZipWriter(
+    tool,
+    fd,
+    (yield* sys.fstat(fd)).type === 'file',
+    !options.flags.has('X'),
+  );
+  const state = { done: 0, unread: [] as string[] };
+  const keep = function* (entry: ZipEntry | undefined): Sys<void> {
+    if (!entry || !old) return;
+    if (!(yield* seekData(old.input, entry)) || !(yield* writer.copy(entry, old.input)))
+      yield* damaged(job);
+  };
+  const how = {
+    states: [state, writer.state, old?.input.state ?? {}],
+    cost: { byte: 0 },
+    // Each file adds as much to the journal as a chunk of data does.
+    progress: () => writer.state.offset + state.done * SHORT_BYTES,
+    everyBytes: SAVING_BYTES,
+  };
+  yield* repeat(tool, how, function* () {
+    const step = steps[state.done++];
+    if (!step) return false;
+    if (!('source' in step))
+      yield* step.verb === 'keeping'
+        ? keep(step.entry)
+        : report(job, `deleting: ${step.entry.name}`);
+    else if (!(yield* addFile(job, writer, step.verb, step.source))) {
+      state.unread.push(step.source.name);
+      yield* keep(old?.entries.find(({ name }) => name === step.source.name));
+    }
+    return true;
+  });
+  yield* writer.end(old?.comment ?? NO_BYTES);
+  return { unread: state.unread, entries: writer.state.entries };
+}
+
+function* writeArchive(
+  job: Job,
+  old: OldArchive | undefined,
+  steps: readonly Step[],
+): Sys<Outcome> {
+  const { archive } = job;
+  if (archive === '-') return yield* writeSteps(job, old, steps, yield* sys.dup(1, 3));
+  let outcome: Outcome = { unread: [], entries: [] };
+  const write = function* (fd: number): Sys<void> {
+    outcome = yield* writeSteps(job, old, steps, fd);
+  };
+  const failure = yield* replaceFile(archive, write, sibling(archive, 'zi'));
+  if (!failure) return outcome;
+  yield* tell(job, `zip I/O error: ${failure.reason}`);
+  return failure.step === 'write'
+    ? yield* fail(job, 'Output file write failure (write error on zip file)', 14)
+    : yield* fail(job, `Could not create output file (${archive})`, 15);
+}
+
+/** `-m`. A directory is removed only if it has become empty. */
+function* removeSources(job: Job, sources: readonly Source[]): Sys<void> {
+  for (const { path, stat } of sources.toReversed()) {
+    if (stat.type === 'dir') yield* sys.attempt(sys.rmdir(path));
+    else if (path !== '-' && (yield* sys.attempt(sys.unlink(path))))
+      yield* warn(job, `error deleting ${path}`);
+  }
+}
+
+/** `-o`: makes the archive as old as its newest file. */
+function* backdate({ archive }: Job, entries: readonly ZipEntry[]): Sys<void> {
+  const newest = entries.reduce(
+    (most, { name, stamp }) => (name.endsWith('/') ? most : Math.max(most, stamp)),
+    0,
+  );
+  if (newest > 0 && archive !== '-') yield* sys.utimes(archive, stampUs(newest), stampUs(newest));
+}
+
+const LIST_OPTIONS: Readonly<Record<string, string>> = wordTable({
+  '--exclude': 'x',
+  '--include': 'i',
+});
+
+/** `-x` and `-i` take every word up to the next option. Repeats the option for each of them. */
+function spreadLists(args: readonly string[]): string[] {
+  let letter: string | undefined;
+  let isFirst = false;
+  return args.flatMap((arg) => {
+    const isMember = letter !== undefined && !isFirst && !arg.startsWith('-');
+    if (isMember) return [`-${letter}`, arg];
+    if (!isFirst) letter = /^-[rjqyDXm\d]*([xi])$/.exec(arg)?.[1] ?? LIST_OPTIONS[arg];
+    isFirst = !isFirst && letter !== undefined;
+    return [arg];
+  });
+}
+
+function* readOptions(tool: Context): Sys<Options> {
+  // The other options of two letters contain a refused letter.
+  const pair = tool.args.find((arg) => /^-(dd|du|fd|mm)$/.test(arg));
+  if (pair !== undefined) yield* tool.notSimulated(pair);
+  const options = yield* tool.options(
+    {
+      short: 'rjqufdmyoDX@0123456789x:i:hAb:BcCeEFgIJklLMn:O:pP:Rs::St:TUvwzZ:',
+      long: {
+        'recurse-paths': 'r',
+        'junk-paths': 'j',
+        quiet: 'q',
+        update: 'u',
+        freshen: 'f',
+        delete: 'd',
+        move: 'm',
+        symlinks: 'y',
+        'latest-time': 'o',
+        'no-dir-entries': 'D',
+        'no-extra': 'X',
+        'names-stdin': '@',
+        exclude: '=x',
+        include: '=i',
+        encrypt: 'e',
+        password: '=P',
+        filesync: 'F',
+        grow: 'g',
+        test: 'T',
+        verbose: 'v',
+      },
+      refused: 'AbBcCeEFgJklLMnOpPRsStTUvwzZI',
+    },
+    spreadLists(tool.args),
+  );
+  if (options.all.some(([, value]) => value?.startsWith('@')))
+    yield* tool.notSimulated('with patterns from a file');
+  if (options.flags.has('h') || (tool.args.length === 0 && (yield* sys.isatty(1))))
+    yield* tool.help();
+  return options;
+}
+
+/** The operands after the archive, and the lines of stdin for `-@`. */
+function* namesOf({ options: { flags, operands } }: Job): Sys<string[]> {
+  const listed = flags.has('@') ? linesOf(readBytes(yield* sys.readAll(0, true))) : [];
+  if (operands.length === 0 && !flags.has('@')) return ['-'];
+  return [...listed.filter((line) => line !== ''), ...operands.slice(1)];
+}
+
+function* checkAction(job: Job): Sys<void> {
+  const actions = ['d', 'f', 'u'].filter((letter) => job.options.flags.has(letter));
+  if (actions.length > 1) yield* misuse(job, 'specify just one action');
+  if (job.archive !== '-') return;
+  if (actions.length > 0) yield* misuse(job, "can't use -d, -f, -u, -U, or -g on stdout\n");
+  if (yield* sys.isatty(1)) yield* misuse(job, 'cannot write zip file to terminal');
+}
+
+function* nothingToDo(job: Job): Sys<never> {
+  const { flags, operands } = job.options;
+  const { args } = job.tool;
+  const at = args.indexOf(operands[1] ?? '');
+  const hint = ['try: zip', ...args.slice(0, at), '. -i', ...args.slice(at)].join(' ');
+  return yield* fail(
+    job,
+    `Nothing to do! (${flags.has('r') && at > 0 ? hint : job.archive})`,
+    NOTHING_TO_DO,
+  );
 }
 
 function* runZip(tool: Context): Sys<number> {
-  const { flags, operands } = yield* tool.options({
-    short: 'rjqu0123456789ymoDX',
-    long: { 'recurse-paths': 'r', quiet: 'q' },
-  });
-  const [archive, ...names] = operands;
-  if (archive === undefined) return yield* tool.usage();
-  const path = /\.\w+$/.test(archive) ? archive : `${archive}.zip`;
-  const old = yield* sys.attempt(sys.readFile(path));
-  const before = old instanceof SysError ? {} : unzipSync(old);
-  const level = Number([...flags].find((flag) => /^\d$/.test(flag)) ?? 6) as 0 | 6;
-  const files: Zippable = { ...before };
-  const oldEntries = old instanceof SysError ? [] : (entriesOf(old) ?? []);
-  const stamps = new Map(oldEntries.map(({ name, stamp }) => [name, stamp]));
-  const open = [...names].reverse();
-  const told: [string, Uint8Array][] = [];
-  for (let name = open.pop(); name !== undefined; name = open.pop()) {
-    const stat = yield* statOrNone(name);
-    if (!stat) {
-      yield* tool.print(`\tzip warning: name not matched: ${name}\n`);
-      continue;
-    }
-    const isFolder = stat.type === 'dir';
-    const plain = name.replace(/^(\.\/)+|^\/+|\/+$/g, '');
-    const inner = flags.has('j') ? plain.replace(/^.*\//, '') : plain;
-    const bytes = isFolder ? new Uint8Array(0) : yield* sys.readFile(name);
-    const key = isFolder ? `${inner}/` : inner;
-    const attributes = {
-      os: 3,
-      attrs: ((stat.mode & 0o7777) | (isFolder ? 0o40000 : 0o100000)) << 16,
-    };
-    if (key !== '/' && key !== './' && !(isFolder && flags.has('j'))) {
-      files[key] = [bytes, { level: bytes.length < 8 ? 0 : level, ...attributes }];
-      stamps.set(key, dosStamp(stat.mtimeUs));
-      told.push([key, bytes]);
-    }
-    if (isFolder && flags.has('r'))
-      open.push(
-        ...(yield* sys.readdir(name))
-          .map((entry) => joinPath(name, entry.name))
-          .sort()
-          .reverse(),
-      );
-  }
-  if (told.length === 0) {
-    yield* tool.print(`\nzip error: Nothing to do! (${path})\n`);
-    return 12;
-  }
-  const bytes = zipWithTimes(files, stamps);
-  const sizes = new Map((entriesOf(bytes) ?? []).map((entry) => [entry.name, entry]));
-  for (const [key] of told) {
-    const entry = sizes.get(key)!;
-    const verb = key in before ? 'updating' : '  adding';
-    const saved = entry.size === 0 ? 0 : Math.round((1 - entry.packed / entry.size) * 100);
-    const how = entry.isStored ? 'stored 0%' : `deflated ${saved}%`;
-    if (!flags.has('q')) yield* tool.print(`${verb}: ${key} (${how})\n`);
-  }
-  yield* sys.writeFile(path, concatBytes([bytes]), 0o644);
-  return 0;
+  const options = yield* readOptions(tool);
+  const { flags } = options;
+  const [named = '-'] = options.operands;
+  const archive = named === '-' || baseName(named).includes('.') ? named : `${named}.zip`;
+  const job = { tool, options, archive };
+  yield* checkAction(job);
+  const old = yield* openOld(job);
+  const names = yield* namesOf(job);
+  const isUpdate = flags.has('u') || flags.has('f');
+  if (names.length === 0 && old && isUpdate)
+    for (const { name } of old.entries) if (yield* sys.exists(name)) names.push(name);
+  const sources = yield* sourcesOf(job, old, flags.has('d') ? [] : names);
+  const steps = flags.has('d')
+    ? yield* deletions(job, old, names)
+    : additions(job, old?.entries ?? [], sources);
+  const isIdle = steps.every(({ verb }) => verb === 'keeping');
+  if (isIdle && !isUpdate && !flags.has(old ? 'o' : 'i')) yield* nothingToDo(job);
+  const { entries, unread } =
+    isIdle && isUpdate
+      ? { entries: old?.entries ?? [], unread: [] }
+      : yield* writeArchive(job, old, steps);
+  if (entries.length === 0 && !isUpdate) yield* warn(job, 'zip file empty');
+  if (flags.has('o')) yield* backdate(job, entries);
+  const archived = new Set(entries.map(({ name }) => name));
+  for (const name of unread) archived.delete(name);
+  if (flags.has('m'))
+    yield* removeSources(
+      job,
+      [...sources.values()].filter(({ name }) => archived.has(name)),
+    );
+  if (unread.length === 0) return isIdle && isUpdate ? NOTHING_TO_DO : 0;
+  yield* report(job, '\nzip warning: Not all files were readable');
+  return 18;
 }
 
-export const unzip: Tool = {
-  name: 'unzip',
-  usage: 'unzip [-lnojpq] FILE[.zip] [FILE]... [-x FILE]... [-d DIR]',
-  run: runUnzip,
+export const zip: Tool = {
+  name: 'zip',
+  gnuUsage:
+    'Zip 3.0 (July 5th 2008). Usage:\nzip [-options] [-b path] [-t mmddyyyy] [-n suffixes] [zipfile list] [-xi list]',
+  usageStatus: 16,
+  run: runZip,
 };
-export const zip: Tool = { name: 'zip', run: runZip };

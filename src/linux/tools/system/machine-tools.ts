@@ -6,9 +6,11 @@ import { decodeUtf8, power, wordTable } from '../../../lib/base';
 import { LOADERS, elfKind, linkageOf, errnoText, sys, SysError, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import { uptimeLine } from './load';
+import { readHead } from '../files/byte-streams';
 import { statOrNone } from '../files/paths';
 import { becomeProgram } from './running';
 import { humanSize } from '../files/sizes';
+import { SHORT_BYTES } from '../stream';
 import type { Context, Tool } from '../tool';
 
 function* runLsblk(tool: Context): Sys<number> {
@@ -140,6 +142,9 @@ const MAGIC: readonly (readonly [string, string])[] = [
 const PROGRAM =
   'ELF 64-bit LSB pie executable, x86-64, version 1 (SYSV), dynamically linked, interpreter /lib64/ld-linux-x86-64.so.2, for GNU/Linux 3.2.0, stripped';
 
+/** The default of file's `bytes` parameter. */
+const EXAMINED_BYTES = 7 << 20;
+
 function contentKind(bytes: Uint8Array): string {
   if (bytes.length === 0) return 'empty';
   const start = String.fromCharCode(...bytes.subarray(0, 300));
@@ -159,7 +164,8 @@ function contentKind(bytes: Uint8Array): string {
   if (start.slice(257, 262) === 'ustar') return 'POSIX tar archive (GNU)';
   if (bytes.subarray(0, 8192).includes(0)) return 'data';
   const isAscii = bytes.every((byte) => byte < 128);
-  const text = decodeUtf8(bytes);
+  // The limit may cut the last character.
+  const text = decodeUtf8(bytes).slice(0, bytes.length === EXAMINED_BYTES ? -1 : undefined);
   if (!isAscii && text.includes('\ufffd')) return 'ISO-8859 text';
   const kind = isAscii ? 'ASCII text' : 'Unicode text, UTF-8 text';
   const ends = text.includes('\r\n')
@@ -194,7 +200,8 @@ const KINDS: Readonly<Record<string, string>> = wordTable({
 function* runLdd(tool: Context): Sys<number> {
   const { operands } = yield* tool.options({ short: '', long: { version: 'V' } });
   const [path] = operands;
-  const head = path === undefined ? undefined : yield* sys.attempt(sys.readFile(path));
+  const head =
+    path === undefined ? undefined : yield* sys.attempt(readHead(tool, path, SHORT_BYTES));
   if (head instanceof SysError) return yield* tool.fail(`${path}: ${errnoText(head.errno)}`);
   const linkage = head && operands.length === 1 ? linkageOf(head) : undefined;
   if (!linkage) return yield* tool.notSimulated('anything but the libraries of one Go program');
@@ -213,7 +220,7 @@ function* runFile(tool: Context): Sys<number> {
   const { flags, operands } = yield* tool.options({
     short: 'biLhzf:k',
     long: { brief: 'b', 'mime-type': 'i' },
-    refused: 'i',
+    refused: 'izfk',
   });
   const width = Math.max(0, ...operands.map((path) => path.length)) + 1;
   for (const path of operands) {
@@ -224,7 +231,7 @@ function* runFile(tool: Context): Sys<number> {
     else if (stat.type === 'symlink') kind = `symbolic link to ${yield* sys.readlink(path)}`;
     else if (stat.type === 'char')
       kind = `character special (${stat.rdev >> 8}/${stat.rdev & 255})`;
-    else kind = KINDS[stat.type] ?? contentKind(yield* sys.readFile(path));
+    else kind = KINDS[stat.type] ?? contentKind(yield* readHead(tool, path, EXAMINED_BYTES));
     yield* tool.print(flags.has('b') ? `${kind}\n` : `${`${path}:`.padEnd(width)} ${kind}\n`);
   }
   return 0;

@@ -1,7 +1,7 @@
 /** fold, expand, unexpand, column, shuf: tools that rearrange lines. Models coreutils, util-linux. */
-import { NO_BYTES, concatBytes } from '../../../lib/base';
+import { NO_BYTES, concatBytes, RandomStream } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
-import { rewriteLines } from './lines';
+import { eachRun, rewriteLines } from './lines';
 import { wholeNumber } from '../numbers';
 import { BY_LINES, streamFile } from '../stream';
 import { linesOf, type Context, type Tool } from '../tool';
@@ -198,12 +198,32 @@ function* runColumn(tool: Context): Sys<number> {
   return tool.status;
 }
 
+/** A number below `limit`, from four random bytes. */
+const below = (limit: number, noise: Uint8Array) => noise.reduce((n, b) => n * 256 + b, 0) % limit;
+
+/** Chooses `count` lines and holds no others (reservoir sampling). */
+function* sampled(tool: Context, path: string, count: number, end: string): Sys<string[]> {
+  const state = { lines: [] as string[], seen: 0 };
+  const error = yield* eachRun(tool, path, { states: [state], end }, function* (run) {
+    const lines = recordsOf(readBytes(run), end);
+    const random = new RandomStream(below(2 ** 32, yield* sys.random(4)), 'shuf');
+    for (const line of lines) {
+      const at = state.seen++ < count ? state.lines.length : random.below(state.seen);
+      if (at < count) state.lines[at] = line;
+    }
+  });
+  yield* tool.inputFailed(path, error);
+  return state.lines;
+}
+
+function recordsOf(text: string, end: string): string[] {
+  return text === '' ? [] : (text.endsWith(end) ? text.slice(0, -1) : text).split(end);
+}
+
 function* shuffled<T>(items: readonly T[]): Sys<T[]> {
   const out = [...items];
   for (let i = out.length - 1; i > 0; i--) {
-    const noise = yield* sys.random(4);
-    const value = noise.reduce((n, b) => n * 256 + b, 0);
-    const j = value % (i + 1);
+    const j = below(i + 1, yield* sys.random(4));
     [out[i], out[j]] = [out[j]!, out[i]!];
   }
   return out;
@@ -212,8 +232,17 @@ function* shuffled<T>(items: readonly T[]): Sys<T[]> {
 function* runShuf(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({
     short: 'ei:n:o:rz',
-    long: { echo: 'e', 'input-range': '=i', 'head-count': '=n', output: '=o', repeat: 'r' },
+    long: {
+      echo: 'e',
+      'input-range': '=i',
+      'head-count': '=n',
+      output: '=o',
+      repeat: 'r',
+      'zero-terminated': 'z',
+    },
   });
+  const count = values.has('n') ? Number(values.get('n')) : Infinity;
+  const end = flags.has('z') ? '\0' : '\n';
   let items: string[];
   const range = values.get('i');
   if (range !== undefined) {
@@ -227,19 +256,19 @@ function* runShuf(tool: Context): Sys<number> {
     items = Array.from({ length: checkedElementCount(Math.max(0, to - from + 1)) }, (_, i) =>
       String(from + i),
     );
-  } else items = flags.has('e') ? [...operands] : linesOf(yield* textOf(tool, operands));
-  const count = values.has('n') ? Number(values.get('n')) : Infinity;
+  } else if (flags.has('e')) items = [...operands];
+  else if (values.has('n') && !flags.has('r') && !tool.busybox && operands.length <= 1)
+    items = yield* sampled(tool, operands[0] ?? '-', count, end);
+  else items = recordsOf(yield* textOf(tool, operands), end);
   let chosen = yield* shuffled(items);
   if (flags.has('r') && items.length > 0) {
     chosen = [];
-    while (chosen.length < Math.min(count, 100_000)) {
-      const noise = yield* sys.random(4);
-      chosen.push(items[noise.reduce((n, b) => n * 256 + b, 0) % items.length]!);
-    }
+    while (chosen.length < Math.min(count, 100_000))
+      chosen.push(items[below(items.length, yield* sys.random(4))]!);
   }
   const text = chosen
     .slice(0, count)
-    .map((l) => `${l}\n`)
+    .map((l) => l + end)
     .join('');
   if (values.has('o')) yield* sys.writeFile(values.get('o')!, text);
   else yield* tool.print(text);

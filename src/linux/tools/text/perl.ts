@@ -8,7 +8,7 @@ import { sys, type Sys } from '../../kernel';
 import { bytesOf, readBytes } from '../../shell';
 import { eachRun } from './lines';
 import type { Context, Tool } from '../tool';
-import { replaceFile, sibling } from '../files/replace';
+import { printingTo, replaceFile, sibling } from '../files/replace';
 
 const VERSION = `
 This is perl 5, version 36, subversion 0 (v5.36.0) built for x86_64-linux-gnu-thread-multi
@@ -301,26 +301,30 @@ function* runPerl(tool: Context): Sys<number> {
     return 0;
   }
   const state = { number: 0 };
-  const passAll = (text: string) => {
+  const take = function* (text: string): Sys<void> {
     for (const own of isWhole ? [text] : (text.match(/[^\n]*\n|[^\n]+$/g) ?? []))
       pass({ text: chomps ? own.replace(/\n$/, '') : own, number: ++state.number });
+    yield* tool.print(bytesOf(out));
+    out = '';
   };
-  for (const file of files.length > 0 ? files : ['-']) {
-    if (suffix === undefined && !isWhole) {
-      const error = yield* eachRun(tool, file, { states: [state] }, function* (run) {
-        passAll(readBytes(run));
-        yield* tool.print(bytesOf(out));
-        out = '';
-      });
-      yield* tool.inputFailed(file, error);
-      continue;
+  /** Returns false if the file can't be read. */
+  const filter = function* (file: string): Sys<boolean> {
+    if (!isWhole) {
+      const error = yield* eachRun(tool, file, { states: [state] }, (run) => take(readBytes(run)));
+      return !(yield* tool.inputFailed(file, error));
     }
     const text = yield* tool.inputText(file);
-    if (text === undefined) continue;
-    passAll(text);
-    if (suffix === undefined) continue;
+    if (text !== undefined) yield* take(text);
+    return text !== undefined;
+  };
+  for (const file of files.length > 0 ? files : ['-']) {
+    if (suffix === undefined || !(yield* sys.exists(file))) {
+      yield* filter(file);
+      continue;
+    }
     const backup = suffix === '' ? undefined : file + suffix;
-    const failure = yield* replaceFile(file, bytesOf(out), sibling(file, 'XX'), backup);
+    const write = (fd: number) => printingTo(tool, fd, filter(file));
+    const failure = yield* replaceFile(file, write, sibling(file, 'XX'), backup);
     if (failure?.step === 'rename') {
       const cause = `failed to rename work file '${failure.temporary}' to '${file}': ${failure.reason}`;
       yield* sys.write(
@@ -329,10 +333,12 @@ function* runPerl(tool: Context): Sys<number> {
       );
       return 16;
     }
+    if (failure?.step === 'write') {
+      yield* sys.write(2, `-p destination: ${failure.reason}\n`);
+      return 28;
+    }
     if (failure) yield* sys.write(2, `Cannot make temp name: ${failure.reason}.\n`);
-    out = '';
   }
-  yield* tool.print(bytesOf(out));
   return tool.status;
 }
 

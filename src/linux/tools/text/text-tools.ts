@@ -1,4 +1,4 @@
-/** wc, tee, seq, rev, tac, nl, paste. Models coreutils and BusyBox. */
+/** wc, tee, seq, rev, nl, paste. Models coreutils and BusyBox. */
 import { countLines } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { formatFloat, formatPrintf, inBytes, largest, checkedLength, textOf } from '../../shell';
@@ -8,7 +8,8 @@ import { eachLine, openReaders, repeatOver } from './lines';
 import { sort } from './sort';
 import { wholeNumber } from '../numbers';
 import { SCANNING, streamFile } from '../stream';
-import { linesOf, type Context, type Tool } from '../tool';
+import { type Context, type Tool } from '../tool';
+import { tac } from './tac';
 import { tr } from './tr';
 
 const WC_ORDER = ['l', 'w', 'm', 'c', 'L'] as const;
@@ -221,22 +222,6 @@ function* runRev(tool: Context): Sys<number> {
   return tool.status;
 }
 
-function* runTac(tool: Context): Sys<number> {
-  const { operands } = yield* tool.options({ short: 'brs:' });
-  for (const path of operands.length > 0 ? operands : ['-']) {
-    if (path !== '-' && !(yield* statOrNone(path))) {
-      const reason = 'No such file or directory';
-      yield* tool.warn(
-        tool.busybox ? `${path}: ${reason}` : `failed to open '${path}' for reading: ${reason}`,
-      );
-      continue;
-    }
-    const text = yield* tool.inputText(path);
-    for (const line of linesOf(text ?? '').reverse()) yield* tool.print(`${line}\n`);
-  }
-  return tool.status;
-}
-
 const NL_NAMES = {
   'body-numbering': '=b',
   'line-increment': '=i',
@@ -348,13 +333,7 @@ export const TEXT_TOOLS: readonly Tool[] = [
     gnuUsage: 'Usage: rev [options] [file ...]',
     run: runRev,
   },
-  {
-    name: 'tac',
-    directoryText: '%: Is a directory',
-    usage: 'tac [FILE]...',
-    gnuUsage: 'Usage: tac [OPTION]... [FILE]...',
-    run: runTac,
-  },
+  tac,
   {
     name: 'nl',
     longNames: true,

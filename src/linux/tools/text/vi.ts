@@ -53,7 +53,8 @@ function* renewInode(path: string): Sys<void> {
     const full = path.startsWith('/') ? path : `${yield* sys.getcwd()}/${path}`;
     if (type !== 'file' || nlink > 1 || mode & 0o022 || full.startsWith('/tmp/')) return;
     yield* sys.access(path, { write: true });
-    yield* replaceFile(path, yield* sys.readFile(path), path);
+    const bytes = yield* sys.readFile(path);
+    yield* replaceFile(path, (fd) => sys.write(fd, bytes), path);
   });
 }
 

@@ -2,7 +2,9 @@
  * The BusyBox versions of adduser, addgroup, deluser, delgroup, passwd and chpasswd. Models its `loginutils`.
  */
 import { errnoText, sys, type Sys } from '../../../kernel';
-import { linesOf, ToolExit, type Context, type Tool } from '../../tool';
+import { textOf } from '../../../shell';
+import { eachLine } from '../../text/lines';
+import { ToolExit, type Context, type Tool } from '../../tool';
 import { cryptPassword } from './crypt';
 import { makeHome } from './home';
 import { readAccounts, saveAccounts, type Accounts, type User } from './tables';
@@ -251,7 +253,8 @@ function* runChpasswd(tool: Context): Sys<number> {
     long: { encrypted: 'e', md5: 'm', 'crypt-method': '=c', root: '=R' },
   });
   const accounts = yield* readAccounts();
-  for (const line of linesOf((yield* tool.inputText('-')) ?? '')) {
+  yield* eachLine(tool, [], accounts, function* (text) {
+    const line = textOf(text);
     const cut = line.indexOf(':');
     if (cut < 0) yield* tool.fail('missing new password');
     const name = line.slice(0, cut);
@@ -260,7 +263,7 @@ function* runChpasswd(tool: Context): Sys<number> {
     accounts.setPassword(name, flags.has('e') ? password : yield* cryptPassword(password));
     yield* saveAccounts(tool, accounts);
     yield* tool.say(`${tool.name}: password for '${name}' changed\n`);
-  }
+  });
   if (tool.status !== 0) throw new ToolExit(tool.status);
   return 0;
 }

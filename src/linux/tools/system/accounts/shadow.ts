@@ -1,14 +1,9 @@
 /** useradd, usermod, userdel, groupadd, groupmod, groupdel, chpasswd and passwd. Models shadow-utils 4.13. */
 import { rejection } from '../../../../api';
 import { sys, type Sys } from '../../../kernel';
-import {
-  linesOf,
-  ToolExit,
-  type Context,
-  type Options,
-  type OptionSpec,
-  type Tool,
-} from '../../tool';
+import { textOf } from '../../../shell';
+import { eachLine } from '../../text/lines';
+import { ToolExit, type Context, type Options, type OptionSpec, type Tool } from '../../tool';
 import { readSecret } from './busybox';
 import { cryptPassword } from './crypt';
 import { makeHome } from './home';
@@ -355,22 +350,24 @@ function* runChpasswd(tool: Context): Sys<number> {
     short: 'c:emR:s:',
     long: { 'crypt-method': '=c', encrypted: 'e', md5: 'm', root: '=R', 'sha-rounds': '=s' },
   });
-  const accounts = yield* begin(tool);
-  for (const [i, line] of linesOf((yield* tool.inputText('-')) ?? '').entries()) {
+  const state = { accounts: yield* begin(tool), lines: 0 };
+  yield* eachLine(tool, [], state, function* (text) {
+    const { accounts } = state;
+    const [line, number] = [textOf(text), ++state.lines];
     const cut = line.indexOf(':');
     const name = line.slice(0, cut);
-    if (cut < 0) yield* tool.warn(`line ${i + 1}: missing new password`);
+    if (cut < 0) yield* tool.warn(`line ${number}: missing new password`);
     else if (!accounts.user(name)) {
       yield* tool.warn(
         `(user ${name}) pam_chauthtok() failed, error:\nAuthentication token manipulation error`,
       );
-      yield* tool.warn(`(line ${i + 1}, user ${name}) password not changed`);
+      yield* tool.warn(`(line ${number}, user ${name}) password not changed`);
     } else {
       const password = line.slice(cut + 1);
       accounts.setPassword(name, flags.has('e') ? password : yield* cryptPassword(password));
     }
-  }
-  yield* saveAccounts(tool, accounts);
+  });
+  yield* saveAccounts(tool, state.accounts);
   return tool.status;
 }
 

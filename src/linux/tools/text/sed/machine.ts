@@ -42,15 +42,13 @@ export class SedMachine {
     private readonly commands: readonly Command[],
     private readonly tool: Context,
     private readonly settings: SedSettings,
-    /** Output destination: stdout, or the file being edited in place. */
-    private readonly print: (text: string) => Sys<void>,
   ) {}
 
   /**
    * Runs the script on each input line. Returns true if the script told sed to quit, or false at the end of
-   * the input. `streams` is true if the output goes to stdout, so that the input may be endless.
+   * the input.
    */
-  *run(input: SedInput, streams: boolean): Sys<boolean> {
+  *run(input: SedInput): Sys<boolean> {
     this.line = 0;
     const loop = this.tool.newLoop();
     let savedBytes = 0;
@@ -59,7 +57,7 @@ export class SedMachine {
       if (flow !== 'restart' && !(yield* this.readNext(input))) return false;
       flow = yield* this.cycle(input);
       if (flow === 'quit') return true;
-      const at = streams && flow === 'next' && input.position;
+      const at = flow === 'next' && input.position;
       if (!at || Math.abs(at.state.totalBytes - savedBytes) < SHORT_BYTES) continue;
       yield* this.turn(`${loop} ${at.file}`, at.state);
       savedBytes = at.state.totalBytes;
@@ -93,7 +91,7 @@ export class SedMachine {
   private *put(text: string): Sys<void> {
     const before = this.needsEnd ? this.settings.end : '';
     this.needsEnd = false;
-    if (text !== '') yield* this.print(before + text);
+    if (text !== '') yield* this.tool.print(before + text);
   }
 
   /** Prints the pattern space, without a terminator if the last line had none. */

@@ -5,7 +5,7 @@ import { SedInput } from './input';
 import { SedMachine } from './machine';
 import { ScriptReader, SedFault, type Command } from './script';
 import { VERSION_TEXT } from './version';
-import { replaceFile, sibling } from '../../files/replace';
+import { printingTo, replaceFile, sibling } from '../../files/replace';
 import { resolvePath } from '../../files/paths';
 
 const LONG = {
@@ -128,17 +128,7 @@ function* edit(
   };
   const inPlace = flags.has('i');
   const isSeen = flags.has('u') || (yield* sys.isatty(1));
-  let edited: string[] = [];
-  // eslint-disable-next-line require-yield -- replaces tool.print, so it must be a generator
-  const collect = function* (text: string): Sys<void> {
-    edited.push(text);
-  };
-  const machine = new SedMachine(
-    commands,
-    tool,
-    settings,
-    inPlace ? collect : (text) => tool.print(text),
-  );
+  const machine = new SedMachine(commands, tool, settings);
   yield* machine.openFiles();
   const paths = operands.length > 0 ? operands : ['-'];
   let status = 0;
@@ -148,15 +138,18 @@ function* edit(
       status = tool.busybox ? 1 : 4;
       continue;
     }
-    edited = [];
-    if (inPlace) machine.beginOutput();
-    const ends = yield* machine.run(input, !inPlace);
-    yield* input.close();
-    status = Math.max(status, input.status);
-    if (inPlace && input.status === 0) {
+    let ends = false;
+    const run = function* (): Sys<boolean> {
+      if (inPlace) machine.beginOutput();
+      ends = yield* machine.run(input);
+      yield* input.close();
+      return input.status === 0;
+    };
+    if (inPlace && (yield* sys.exists(group[0]!))) {
       const target = flags.has('follow-symlinks') ? yield* resolvePath(group[0]!, true) : undefined;
-      yield* save(tool, target ?? group[0]!, values.get('i') ?? '', edited);
-    }
+      yield* rewrite(tool, target ?? group[0]!, values.get('i') ?? '', run());
+    } else yield* run();
+    status = Math.max(status, input.status);
     if (ends) break;
   }
   yield* machine.finish();
@@ -171,15 +164,15 @@ function* canEdit(tool: Context, path: string): Sys<boolean> {
   return false;
 }
 
-/** Writes the edited file. The suffix names the backup; a `*` in it is replaced with the file name. */
-function* save(tool: Context, path: string, suffix: string, edited: readonly string[]): Sys<void> {
+/** Replaces a file with the output of `run`. The suffix names the backup, with the file's name for a `*`. */
+function* rewrite(tool: Context, path: string, suffix: string, run: Sys<boolean>): Sys<void> {
   const name = path.replace(/^.*\//, '');
   const copy = suffix.includes('*') ? suffix.replaceAll('*', name) : name + suffix;
   const backup = copy.includes('/') ? copy : sibling(path, copy);
   const prefix = tool.busybox ? path : sibling(path, 'sed');
   const failure = yield* replaceFile(
     path,
-    edited.join(''),
+    (fd) => printingTo(tool, fd, run),
     prefix,
     copy === name ? undefined : backup,
   );
@@ -188,9 +181,14 @@ function* save(tool: Context, path: string, suffix: string, edited: readonly str
   const texts = tool.busybox
     ? {
         create: `can't create temp file '${temporary}'`,
+        write: 'write error',
         rename: `can't move '${temporary}' to '${path}'`,
       }
-    : { create: `couldn't open temporary file ${temporary}`, rename: `cannot rename ${temporary}` };
+    : {
+        create: `couldn't open temporary file ${temporary}`,
+        write: `couldn't flush ${temporary}`,
+        rename: `cannot rename ${temporary}`,
+      };
   yield* tool.fail(`${texts[step]}: ${reason}`, tool.busybox ? 1 : 4);
 }
 
