@@ -323,7 +323,18 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
     'linuxkit: only "linuxkit build" is supported, and its output cannot be booted':
       '`linuxkit` commands other than `build`, and booting the result',
     'lsns: for a single namespace': '`lsns` for a single namespace',
-    'machine-tools: -i': '`file -i`',
+    'machine-tools: -izfk': '`file -i`, `-z`, `-f` and `-k`',
+    'install: -bCsS': '`install -b`, `-C`, `-s` and `-S`',
+    'tac: -r': '`tac -r`',
+    'unzip: -ZabBLMPTUVWXz': '`unzip -Z`, `-a`, `-P`, `-X` and other rare options',
+    'unzip-extract: with compression other than deflate':
+      '`unzip` with compression other than deflate',
+    'unzip-extract: with encrypted files': '`unzip` with encrypted files',
+    'zip: -AbBcCeEFgJklLMnOpPRsStTUvwzZI':
+      '`zip -e`, `-P`, `-s`, `-F`, `-T`, `-v` and other rare options',
+    'zip: with patterns from a file': '`zip -x @FILE` and `-i @FILE`',
+    'zip-write: with 4 GiB or more, or with more than 65,535 files':
+      '`zip` with 4 GiB or more, or with more than 65,535 files',
     "bridge: commands other than 'fdb show' and 'link show'":
       '`bridge` commands other than `fdb show` and `link show`',
     'firewall: rules in tables other than filter': '`iptables` rules in tables other than `filter`',

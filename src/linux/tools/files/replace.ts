@@ -16,8 +16,8 @@ export const sibling = (path: string, name: string): string =>
   (path.slice(0, path.lastIndexOf('/') + 1) || './') + name;
 
 /**
- * Replaces or creates a file, and keeps its mode and owner. `write` fills the temporary file, whose path starts with
- * `prefix`, and may return false to keep the old file.
+ * Replaces or creates a file, and keeps its mode and owner. `write` fills the temporary file, whose path
+ * starts with `prefix`, and may return false to keep the old file.
  */
 export function* replaceFile(
   path: string,
@@ -30,7 +30,7 @@ export function* replaceFile(
   const temporary = prefix + suffix.join('');
   let step: ReplaceFailure['step'] = 'create';
   let isRenamed = false;
-  try {
+  const replace = function* (): Sys<void> {
     const fd = yield* sys.open(
       temporary,
       { write: true, create: true, truncate: true },
@@ -39,17 +39,19 @@ export function* replaceFile(
     step = 'write';
     const isWanted = (yield* write(fd)) !== false;
     yield* sys.close(fd);
-    if (!isWanted) return undefined;
+    if (!isWanted) return;
     if (old) yield* sys.attempt(sys.chown(temporary, old.uid, old.gid));
     if (old) yield* sys.attempt(sys.chmod(temporary, old.mode));
     step = 'rename';
     if (backup !== undefined) yield* sys.rename(path, backup);
     yield* sys.rename(temporary, path);
     isRenamed = true;
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof SysError)) throw error;
-    return { step, temporary, reason: errnoText(error.errno) };
+  };
+  try {
+    const error = yield* sys.attempt(replace);
+    return error instanceof SysError
+      ? { step, temporary, reason: errnoText(error.errno) }
+      : undefined;
   } finally {
     if (!isRenamed) yield* sys.attempt(sys.unlink(temporary));
   }

@@ -83,7 +83,7 @@ export class Extractor {
         ? tool.fail('zip flag 1 (encryption) is not supported')
         : tool.notSimulated('with encrypted files');
     if (entry.method !== STORED && entry.method !== DEFLATED)
-      yield* tool.notSimulated(`with compression method ${entry.method}`);
+      yield* tool.notSimulated('with compression other than deflate');
     if (archive.directory && !(yield* seekData(archive.input, entry))) {
       if (tool.busybox) yield* tool.fail('invalid zip magic');
       const number = archive.directory.entries.indexOf(entry) + 1;
@@ -162,7 +162,8 @@ export class Extractor {
     if (path === undefined || (isFolder && (this.has('f') || (yield* sys.exists(path))))) return;
     const parentError = yield* sys.attempt(sys.makeParents(path));
     if (parentError) {
-      const [parent, reason] = [path.replace(/\/[^/]*$/, ''), errnoText(parentError.errno)];
+      const parent = path.replace(/\/[^/]*$/, '');
+      const reason = errnoText(parentError.errno);
       if (tool.busybox) yield* tool.fail(`can't create directory '${parent}': ${reason}`);
       const lines = [
         `checkdir error:  cannot create ${parent}`,

@@ -40,8 +40,8 @@ function* busyboxWords(tool: Context): Sys<Words> {
 /** After the archive's name, every word but `-x` and `-d` is a pattern. */
 function* infoZipWords(tool: Context): Sys<Words> {
   const options = yield* tool.options({
-    short: 'lvtpcufnoqjCDKxd:hZabBLMP:TUVWXz^12',
-    refused: 'ZabBLMPTUVWXz^12',
+    short: 'lvtpcufnoqjCDKxd:hZ::abBLMP:TUVWXz',
+    refused: 'ZabBLMPTUVWXz',
     posix: true,
   });
   const words = {

@@ -77,7 +77,8 @@ const patternOf = (text: string) => compilePattern(innerName(text), false);
 function filterOf({ all }: Options): (name: string) => boolean {
   const patterns = (letter: string) =>
     all.filter(([own]) => own === letter).map(([, text]) => patternOf(text!));
-  const [included, excluded] = [patterns('i'), patterns('x')];
+  const included = patterns('i');
+  const excluded = patterns('x');
   return (name) =>
     (included.length === 0 || included.some((pattern) => pattern.test(name))) &&
     !excluded.some((pattern) => pattern.test(name));

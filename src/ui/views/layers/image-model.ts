@@ -1,7 +1,7 @@
 /** An image's layers and files, with the instructions that made them. */
+import { isGzip } from '../../../lib/base';
 import { instructionOf } from '../../../model';
 import {
-  isGzip,
   readImageArchive,
   readTar,
   type ImageConfig,

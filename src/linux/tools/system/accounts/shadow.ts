@@ -353,7 +353,8 @@ function* runChpasswd(tool: Context): Sys<number> {
   const state = { accounts: yield* begin(tool), lines: 0 };
   yield* eachLine(tool, [], state, function* (text) {
     const { accounts } = state;
-    const [line, number] = [textOf(text), ++state.lines];
+    const line = textOf(text);
+    const number = ++state.lines;
     const cut = line.indexOf(':');
     const name = line.slice(0, cut);
     if (cut < 0) yield* tool.warn(`line ${number}: missing new password`);
