@@ -45,7 +45,7 @@ function inflate(packed: Uint8Array, maxBytes: number): Uint8Array {
   let size = 0;
   const stream = new Inflate((part) => {
     size += part.length;
-    if (size > maxBytes) throw new TooLarge('too large');
+    if (size > maxBytes) throw new TooLarge();
     parts.push(part);
   });
   for (let at = 0; at < packed.length; at += PIECE) {

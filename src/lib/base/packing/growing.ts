@@ -1,7 +1,11 @@
 /** A growable byte buffer with a size limit, since a small file can decompress to more than fits in memory. */
 import { PackingError } from './packing-error';
 
-export class TooLarge extends PackingError {}
+export class TooLarge extends PackingError {
+  constructor() {
+    super('too large');
+  }
+}
 
 export class Growing {
   data = new Uint8Array(1 << 16);
@@ -11,7 +15,7 @@ export class Growing {
   /** Ensures that the buffer has space for `count` more bytes. */
   reserve(count: number): void {
     const needed = this.length + count;
-    if (needed > this.bytesMax) throw new TooLarge('too large');
+    if (needed > this.bytesMax) throw new TooLarge();
     if (needed <= this.data.length) return;
     const larger = new Uint8Array(Math.max(needed, 2 * this.data.length));
     larger.set(this.data.subarray(0, this.length));

@@ -1,5 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { Bunzip2, bunzip2, bzip2, PackingError, TooLarge, Unxz, unxz, xz, type Unpacker } from '.';
+import { gzipSync } from 'fflate';
+import {
+  Bunzip2,
+  bunzip2,
+  bzip2,
+  gunzip,
+  PackingError,
+  TooLarge,
+  Unxz,
+  unxz,
+  xz,
+  type Unpacker,
+} from '.';
 import { concatBytes } from '../bytes';
 import { deepClone } from '../clone';
 import REAL from './testdata/real.json';
@@ -79,4 +91,16 @@ test('a long text spans several chunks and blocks', () => {
   });
   expect(unxz(xz(text))).toEqual(text);
   expect(bunzip2(bzip2(text, 1))).toEqual(text);
+});
+
+test('the error for damaged gzip data has a kind', () => {
+  const data = gzipSync(bytes(REAL[1]!.plain), { mtime: 0 });
+  const damaged = {
+    format: data.with(2, 0),
+    truncated: data.subarray(0, -9),
+    checksum: data.with(-8, data.at(-8)! ^ 1),
+    corrupt: data.with(10, 0xff),
+  };
+  for (const [kind, input] of Object.entries(damaged))
+    expect(() => gunzip(input)).toThrow(expect.objectContaining({ kind }));
 });
