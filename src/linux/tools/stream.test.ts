@@ -147,8 +147,6 @@ const ENDLESS = [
   'yes | uniq',
   'yes | tail',
   'yes | head -n 9999999999',
-  'gzip -1 </dev/urandom | gunzip',
-  'truncate -s 1000G f; tar c f | tar xO',
   'truncate -s 3G f; echo f | cpio -o | cpio -t',
   'yes | paste - -',
   'yes | expand',
@@ -163,13 +161,12 @@ const ENDLESS = [
   `${installing('shuf')}; yes | ./shuf -n 1`,
 ];
 
-test.each(sample(ENDLESS, 20))('%s keeps a CPU busy, in constant memory', (script) => {
-  const { kernel, listener } = startShell(script.includes('jq') ? 'bash' : 'ash', [
-    '-c',
-    `${script} >/dev/null`,
-  ]);
+/** Checks that a script runs on in constant memory, and returns what it has used at two times. */
+function runEndless(script: string, seconds: readonly number[]) {
+  const shell = script.includes('jq') ? 'bash' : 'ash';
+  const { kernel, listener } = startShell(shell, ['-c', `${script} >/dev/null`]);
   const { runtime, rootCgroup } = kernel;
-  const [early, late] = [6, 16].map((second) => {
+  const [early, late] = seconds.map((second) => {
     runUntil(runtime, second);
     const processes = [...kernel.namespaces.pid.processes.values()];
     const journal = Math.max(...processes.map(({ continuation }) => continuation.journalLength));
@@ -178,6 +175,18 @@ test.each(sample(ENDLESS, 20))('%s keeps a CPU busy, in constant memory', (scrip
   expect(listener).toMatchObject({ text: '', exit: undefined });
   expect(rootCgroup.memoryBytes).toBeLessThan(4 << 20);
   expect(late!.journal).toBeLessThan(500);
-  expect(late!.cpuUs - early!.cpuUs).toBeGreaterThan(9 * SECOND_US);
-  expect(late!.calls - early!.calls).toBeLessThan(3000);
+  return { cpuUs: late!.cpuUs - early!.cpuUs, calls: late!.calls - early!.calls };
+}
+
+test.each(sample(ENDLESS, 20))('%s keeps a CPU busy, in constant memory', (script) => {
+  const { cpuUs, calls } = runEndless(script, [6, 16]);
+  expect(cpuUs).toBeGreaterThan(9 * SECOND_US);
+  expect(calls).toBeLessThan(3000);
+});
+
+/** Each of these programs blocks or reads a file, so none is slowed down as a busy loop. */
+const PAUSING = ['truncate -s 1000G f; tar c f | tar xO', 'gzip -1 </dev/urandom | gunzip'];
+
+test.each(sample(PAUSING, 2))('%s keeps its speed, in constant memory', (script) => {
+  expect(runEndless(script, [3, 4]).calls).toBeGreaterThan(1000);
 });

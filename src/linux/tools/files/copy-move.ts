@@ -1,5 +1,6 @@
 /** cp and mv. Models coreutils `copy.c` and BusyBox. */
 import { deeper, type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
+import { eachChunk, SCANNING } from '../stream';
 import { refuseTarget } from './files';
 import { attempt, baseName, joinPath, statOrNone } from './paths';
 import { confirm, removeTree } from './remove';
@@ -15,15 +16,15 @@ function* copyAttributes(tool: Context, path: string, stat: FileStat): Sys<void>
   yield* sys.utimes(path, stat.atimeUs, stat.mtimeUs, false);
 }
 
-function* copyFile(from: string, to: string, mode: number): Sys<void> {
+function* copyFile(tool: Context, from: string, to: string, mode: number): Sys<void> {
   const input = yield* sys.open(from, { read: true });
   try {
     const output = yield* sys.open(to, { write: true, create: true, truncate: true }, mode & 0o777);
-    for (;;) {
-      const bytes = yield* sys.read(input);
-      if (bytes.length === 0) break;
+    const take = function* (bytes: Uint8Array): Sys<void> {
       yield* sys.write(output, bytes);
-    }
+    };
+    const error = yield* eachChunk(tool, input, { states: [], cost: SCANNING, take });
+    if (error) throw error;
     yield* sys.close(output);
   } finally {
     yield* sys.close(input);
@@ -73,7 +74,7 @@ function* copyOne(tool: Context, from: string, to: string, flags: ReadonlySet<st
     const work =
       stat.type === 'symlink'
         ? copyLink(from, to, there !== undefined)
-        : copyFile(from, to, stat.mode);
+        : copyFile(tool, from, to, stat.mode);
     const say = (r: string) =>
       tool.busybox
         ? `can't create '${to}': ${r}`

@@ -1,4 +1,5 @@
 /** install, link, unlink. Models coreutils and BusyBox. */
+import { english } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { ByteInput, ByteOutput } from './byte-streams';
 import { attempt, baseName, joinPath, statOrNone } from './paths';
@@ -22,9 +23,10 @@ function* runInstall(tool: Context): Sys<number> {
   const options = yield* tool.options({
     short: 'bcCdDm:o:g:psS:t:Tv',
     long: { directory: 'd', mode: '=m', owner: '=o', group: '=g', verbose: 'v' },
-    refused: 'bCsS',
   });
   const { flags, values } = options;
+  for (const letter of 'bCsS')
+    if (flags.has(letter)) yield* sys.notice('install', english`${`-${letter}`} has no effect`);
   const operands = [...options.operands];
   const { busybox } = tool;
   if (operands.length === 0) yield* tool.usage(busybox ? undefined : 'missing file operand');
