@@ -308,15 +308,18 @@ network); bridge commands other than fdb show and link show; BusyBox's nc -u, -f
 numeric IDs; chrt, ionice and taskset on a running process (-p); conntrack commands other than -L
 and -C; cowsay with animals other than the default cow; cpio -p; curl --help; curl: more than *
 URLs; dig and host without a name to look up; dockerd --help; drill queries other than address
-lookups; fallocate -n, -p, -d and -z; fallocate with an offset past the end of the file; file -i;
-httping with HTTPS; iptables rules in tables other than filter; journalctl with match arguments;
-ldd with several files, or with a file other than a compiled Go program; linuxkit build pulling an
-image when the node already has a locally built image of the same name; linuxkit build with a URL;
-linuxkit build with some configuration keys; linuxkit commands other than build, and booting the
-result; linuxkit without a running Docker engine; Listing units by running systemctl without a
-command; lsns for a single namespace; mknod for block devices; mountpoint -x; perl script files,
-and one-liners that do more than substitute, transliterate, select or print lines; sed scripts
-that use the e command; sl without a terminal; sysctl -p; tcpdump -T with a type other than vxlan;
-tcpdump -ttt; tcpdump -w, -r, -A, -x, -X and -e; tcpdump filters of more than 500 words; useradd
--D, -R and -P; xz --list; zsh syntax
+lookups; fallocate -n, -p, -d and -z; fallocate with an offset past the end of the file; file -i,
+-z, -f and -k; httping with HTTPS; iptables rules in tables other than filter; journalctl with
+match arguments; ldd with several files, or with a file other than a compiled Go program; linuxkit
+build pulling an image when the node already has a locally built image of the same name; linuxkit
+build with a URL; linuxkit build with some configuration keys; linuxkit commands other than build,
+and booting the result; linuxkit without a running Docker engine; Listing units by running
+systemctl without a command; lsns for a single namespace; mknod for block devices; mountpoint -x;
+perl script files, and one-liners that do more than substitute, transliterate, select or print
+lines; sed scripts that use the e command; sl without a terminal; sysctl -p; tac -r; tcpdump -T
+with a type other than vxlan; tcpdump -ttt; tcpdump -w, -r, -A, -x, -X and -e; tcpdump filters of
+more than 500 words; unzip -Z, -a, -P, -X and other rare options; unzip with compression other
+than deflate; unzip with encrypted files; useradd -D, -R and -P; xz --list; zip -e, -P, -s, -F,
+-T, -v and other rare options; zip -x @FILE and -i @FILE; zip with 4 GiB or more, or with more
+than 65,535 files; zsh syntax
 `;
