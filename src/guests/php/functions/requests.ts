@@ -5,6 +5,9 @@ import { arrayOf, Float, PhpArray, record, textOf, truthOf, wholeOf, type Value 
 import { define } from './define';
 import { decoded, encoded } from './text';
 
+export const reportWholePage = () =>
+  sys.notice('php', english`A page is sent only when its script has ended, even after flush().`);
+
 export const REQUESTS = define({
   ob_start: (php) => php.output.push('') > 0,
   'ob_get_clean ob_get_flush': (php) => (php.output.length > 1 ? php.output.pop()! : false),
@@ -16,11 +19,7 @@ export const REQUESTS = define({
   },
   ob_get_level: (php) => php.output.length - 1,
   flush: function* (php) {
-    if (php.sapi !== 'cli')
-      yield* sys.notice(
-        'php',
-        english`A page is sent only when its script has ended, even after flush().`,
-      );
+    if (php.sapi !== 'cli') yield* reportWholePage();
     yield* php.drain();
     return null;
   },

@@ -7,6 +7,7 @@ import { report } from '../ignored-options';
 import { fromBytes, toBytes } from '../texts';
 import { arrayOf, kept, PhpArray, PhpObject, record, textOf, wholeOf } from '../values';
 import { define, type Php } from './define';
+import { reportWholePage } from './requests';
 import { show } from './streams';
 
 /** With `isShown`, the command's output is printed as it arrives, and only its last line is returned. */
@@ -94,6 +95,8 @@ export const SYSTEM = define(
     },
     getmypid: () => sys.getpid(),
     'sleep/1': function* (php, [x]) {
+      // Unlike Apache and php-fpm, PHP's own server has no buffer.
+      if (php.sapi === 'cli-server' && php.output[0] !== '') yield* reportWholePage();
       yield* sys.sleep(wholeOf(x!) * 1e6);
       php.nowUs = (yield* sys.clock()).unixUs;
       return 0;

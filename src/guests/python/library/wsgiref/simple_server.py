@@ -1,7 +1,6 @@
 # Our own wsgiref.simple_server, with the interface of CPython's.
 #@ -
 import _http_body
-import io
 import sys
 import traceback
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -25,7 +24,7 @@ class WSGIRequestHandler(BaseHTTPRequestHandler):
             'REQUEST_METHOD': self.command, 'SCRIPT_NAME': '', 'PATH_INFO': unquote(path, 'latin-1'), 'QUERY_STRING': query,
             'SERVER_NAME': self.server.server_address[0], 'SERVER_PORT': str(self.server.server_address[1]), 'SERVER_PROTOCOL': self.request_version,
             'REMOTE_ADDR': self.client_address[0], 'CONTENT_LENGTH': size, 'CONTENT_TYPE': self.headers.get('Content-Type') or 'text/plain',
-            'wsgi.version': (1, 0), 'wsgi.url_scheme': 'http', 'wsgi.input': io.BytesIO(self.rfile.read(int(size or 0))), 'wsgi.errors': sys.stderr,
+            'wsgi.version': (1, 0), 'wsgi.url_scheme': 'http', 'wsgi.input': self.rfile, 'wsgi.errors': sys.stderr,
             'wsgi.multithread': False, 'wsgi.multiprocess': False, 'wsgi.run_once': False}
     def _answer(self):
         try:

@@ -1,4 +1,5 @@
 # Requests and responses, and the two that stand for those of the running thread.
+import _multipart
 import base64
 import datetime
 import hmac
@@ -8,6 +9,7 @@ import os
 import re
 import threading
 import time
+from _http_request import input_of
 from collections.abc import MutableMapping
 from http import HTTPStatus
 from http.cookies import SimpleCookie
@@ -83,7 +85,8 @@ class FileUpload:
         self.filename = re.sub(r'[-\s]+', '-', re.sub(r'[^-a-zA-Z0-9_.\s]', '', re.split(r'[/\\]', filename)[-1]).strip()).strip('.-') or 'empty'
     def save(self, destination, overwrite=False):
         if not isinstance(destination, str):
-            return destination.write(self.file.getvalue())
+            import shutil
+            return shutil.copyfileobj(self.file, destination)
         path = os.path.join(destination, self.filename) if os.path.isdir(destination) else destination
         if os.path.exists(path) and not overwrite:
             raise OSError('File exists.')
@@ -147,7 +150,7 @@ class BaseRequest:
         return tuple(base64.b64decode(rest).decode().split(':', 1)) if kind.lower() == 'basic' else None
     @_once
     def _bytes(self):
-        return self.environ['wsgi.input'].read(self.content_length) if self.content_length > 0 else b''
+        return input_of(self.environ).read()
     body = property(lambda self: io.BytesIO(self._bytes))
     @_once
     def json(self):
@@ -167,10 +170,8 @@ class BaseRequest:
             return FormsDict(parse_qsl(self._bytes.decode('latin-1'), True, encoding='latin-1'))
         fields = FormsDict()
         fields.recode_unicode = False
-        for part in self._bytes.split(b'--' + self['CONTENT_TYPE'].partition('boundary=')[2].strip('"').encode())[1:-1]:
-            head, _, data = part[2:-2].partition(b'\r\n\r\n')
-            about, kind = dict(re.findall(r'(\w+)="([^"]*)"', head.decode())), re.search(r'(?i)content-type: *(\S+)', head.decode())
-            fields[about['name']] = FileUpload(io.BytesIO(data), about['name'], about['filename'], kind[1] if kind else '') if about.get('filename') else data.decode()
+        for part in _multipart.parse(self.body if 'bottle.request._bytes' in self.environ else input_of(self.environ), self['CONTENT_TYPE']):
+            fields[part.name] = FileUpload(part.file, part.name, part.filename, part.content_type or '') if part.filename else part.text
         return fields
     def _posted(self, are_files):
         made = FormsDict(pair for pair in self.POST.allitems() if isinstance(pair[1], FileUpload) == are_files)

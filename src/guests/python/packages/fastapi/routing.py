@@ -31,12 +31,13 @@ class _Argument:
             return
         inner = [each for each in typing.get_args(bare) if each is not type(None)] or [bare]
         isbody = any([isinstance(each, type) and issubclass(each, (BaseModel, dict)) or typing.get_origin(each) is dict for each in inner + [bare]])
-        self.info = info or (Path() if '{%s}' % name in path or '{%s:' % name in path else Body() if isbody else Query())
+        isfile = any([getattr(each, '__name__', '') == 'UploadFile' for each in inner])
+        self.info = info or (Path() if '{%s}' % name in path or '{%s:' % name in path else File() if isfile else Body() if isbody else Query())
         if self.info.default is Undefined and not self.info.default_factory:
             self.info.default = self.default
         self.kind = self.info.place
         self.islist = typing.get_origin(bare) in (list, set, tuple) or bare in (list, set, tuple)
-        self.note = typing.Any if bare is inspect.Parameter.empty or getattr(bare, '__name__', '') == 'UploadFile' else note
+        self.note = typing.Any if bare is inspect.Parameter.empty or isfile else note
         self.key = self.info.alias or (name.replace('_', '-') if self.kind == 'header' else name)
 
 class Call:

@@ -384,7 +384,7 @@ class RequestContext:
         _state.requests.append(self)
         if self.session is not None:
             return
-        request._limit(app.config.get('MAX_CONTENT_LENGTH'))
+        request.max_content_length = app.config.get('MAX_CONTENT_LENGTH')
         _unsimulated.option('flask', *[name for name in app.config if name in UNSIMULATED])
         self.session = Session()
         self.session.load(app, request.cookies)

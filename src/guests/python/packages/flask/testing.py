@@ -1,5 +1,6 @@
 # Our own flask.testing, for the parts of its interface that courses use.
 #@ -
+import io
 from contextlib import contextmanager
 from urllib.parse import unquote, urlencode, urljoin, urlsplit
 from . import json as _json
@@ -30,7 +31,8 @@ def raw_request(path='/', method='GET', data=b'', json=None, headers=None, query
         data, content_type = _multipart(data) if has_files else (urlencode(data, doseq=True), 'application/x-www-form-urlencoded')
     if content_type:
         raw.headers['Content-Type'] = content_type
-    raw.body = data.encode() if isinstance(data, str) else data or b''
+    body = data.encode() if isinstance(data, str) else data or b''
+    raw.stream, raw.length = io.BytesIO(body), len(body)
     return raw
 
 class WrapperTestResponse(Response):

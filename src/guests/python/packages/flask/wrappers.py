@@ -58,20 +58,6 @@ class Headers(dict):
     def getlist(self, key):
         return [value for name, value in self.items() if name.strip().lower() == key.lower()]
 
-def _form_parts(body, kind):
-    import re
-    from werkzeug.datastructures import FileStorage
-    fields, files = [], []
-    for part in body.split(b'--' + kind.partition('boundary=')[2].strip('"').encode())[1:-1]:
-        head, _, data = part[2:-2].partition(b'\r\n\r\n')
-        about = dict(re.findall(r'(\w+)="([^"]*)"', head.decode()))
-        if 'filename' in about:
-            said = re.search(r'(?i)content-type: *(\S+)', head.decode())
-            files.append((about.get('name'), FileStorage(data, about['filename'], about.get('name'), said and said[1])))
-        else:
-            fields.append((about.get('name'), data.decode()))
-    return fields, files
-
 class Authorization(dict):
     def __getattr__(self, name):
         return self.get(name)
@@ -80,7 +66,7 @@ class Request:
     method = 'GET'
     path = '/'
     endpoint = None
-    url_rule = routing_exception = None
+    url_rule = routing_exception = max_content_length = None
     view_args = {}
     def __init__(self, raw):
         self.method = raw.method
@@ -90,7 +76,7 @@ class Request:
         self.query_string = query.encode()
         self.full_path = self.path + '?' + query
         self.headers = Headers(raw.headers)
-        self.data = raw.body
+        self._stream = raw.stream
         self.remote_addr = raw.peer
         self.host = self.headers.get('Host', '')
         self.scheme = 'http'
@@ -102,13 +88,8 @@ class Request:
         kind = self.headers.get('Content-Type', '')
         self.content_type = kind
         self.mimetype = kind.split(';')[0].strip().lower()
-        self.content_length = len(raw.body)
+        self.content_length = raw.length or (int(self.headers['Content-Length']) if 'Content-Length' in self.headers else None)
         self.is_json = self.mimetype == 'application/json'
-        fields, files = _form_parts(raw.body, kind) if self.mimetype == 'multipart/form-data' else ([], [])
-        if self.mimetype == 'application/x-www-form-urlencoded':
-            fields = parse_qsl(raw.body.decode(), keep_blank_values=True)
-        self.form, self.files = MultiDict.of(fields), MultiDict.of(files)
-        self.values = MultiDict.of(self.args.all + self.form.all)
         self.user_agent = self.headers.get('User-Agent', '')
         self.environ = {'REMOTE_ADDR': raw.peer, 'REQUEST_METHOD': raw.method, 'PATH_INFO': path}
         self.cookies = {}
@@ -118,14 +99,35 @@ class Request:
                 self.cookies[name] = value
         self.endpoint = None
         self.view_args = {}
-    def _limit(self, size):
-        if size is not None and self.content_length > size:
-            del self.data, self.form, self.files, self.values
     def __getattr__(self, name):
-        if name in ('data', 'form', 'files', 'values') and 'headers' in self.__dict__:
-            from .exceptions import http_error
+        if name not in ('stream', 'data', 'form', 'files', 'values') or '_stream' not in self.__dict__:
+            raise AttributeError("'Request' object has no attribute '%s'" % name)
+        from .exceptions import http_error
+        if self.max_content_length is not None and (self.content_length or 0) > self.max_content_length:
             raise http_error(413)
-        raise AttributeError("'Request' object has no attribute '%s'" % name)
+        self.stream = self._stream
+        try:
+            if name == 'data':
+                self.data = self._stream.read()
+            elif name != 'stream':
+                self._read_form()
+        except ConnectionAbortedError:
+            raise http_error(400) from None
+        return self.__dict__[name]
+    def _read_form(self):
+        fields, files = [], []
+        if self.mimetype == 'application/x-www-form-urlencoded':
+            fields = parse_qsl(self.data.decode(), keep_blank_values=True)
+        elif self.mimetype == 'multipart/form-data':
+            import _multipart, io
+            from werkzeug.datastructures import FileStorage
+            for part in _multipart.parse(io.BytesIO(self.data) if 'data' in self.__dict__ else self._stream, self.content_type):
+                if part.filename is None:
+                    fields.append((part.name, part.text))
+                else:
+                    files.append((part.name, FileStorage(part.file, part.filename, part.name, part.content_type)))
+        self.form, self.files = MultiDict.of(fields), MultiDict.of(files)
+        self.values = MultiDict.of(self.args.all + self.form.all)
     @property
     def blueprint(self):
         return (self.endpoint or '').rpartition('.')[0] or None

@@ -3,14 +3,13 @@ import _http_body
 import _posix
 import _unsimulated
 import importlib
-import io
 import os
 import signal
 import socket
 import sys
 import time
 import traceback
-from _http_request import read
+from _http_request import read, skip_body
 from _prefork import Supervisor
 from . import config
 
@@ -44,8 +43,8 @@ def _by_gateway(app, request):
         'REQUEST_METHOD': request.method, 'PATH_INFO': request.path, 'SCRIPT_NAME': '',
         'QUERY_STRING': request.target.partition('?')[2], 'SERVER_PROTOCOL': 'HTTP/1.1',
         'SERVER_NAME': 'localhost', 'SERVER_PORT': '80', 'REMOTE_ADDR': request.peer,
-        'CONTENT_LENGTH': str(len(request.body)), 'CONTENT_TYPE': request.headers.get('Content-Type', ''),
-        'wsgi.url_scheme': 'http', 'wsgi.input': io.BytesIO(request.body), 'wsgi.errors': sys.stderr,
+        'CONTENT_LENGTH': request.headers.get('Content-Length', ''), 'CONTENT_TYPE': request.headers.get('Content-Type', ''),
+        'wsgi.url_scheme': 'http', 'wsgi.input': request.stream, 'wsgi.errors': sys.stderr,
     }
     for name, value in request.headers.items():
         environ['HTTP_' + name.upper().replace('-', '_')] = value
@@ -86,7 +85,7 @@ def _serve(conn, app, request, peer, keeps_alive):
         stamp = time.strftime('%d/%b/%Y:%H:%M:%S +0000')
         agent = request.headers.get('User-Agent', '-')
         _write(log, sys.stdout, '%s - - [%s] "%s" %s %d "-" "%s"\n' % (peer, stamp, request.line, status.split(' ')[0], size, agent))
-    return keeps_alive
+    return skip_body(request, conn, keeps_alive)
 
 def _time_out(number, frame):
     _say('WORKER TIMEOUT (pid:%d)' % os.getpid(), 'CRITICAL', os.getppid())

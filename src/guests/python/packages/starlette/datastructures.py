@@ -1,4 +1,3 @@
-import io
 class Headers:
     """Names in any case, several of one name."""
     def __init__(self, headers=None, raw=None):
@@ -83,17 +82,3 @@ class UploadFile:
         self.file.seek(offset)
     async def close(self):
         self.file.close()
-def form_parts(body, about):
-    """Fields and files of a form, as it was sent."""
-    if not about.startswith('multipart/form-data'):
-        from urllib.parse import parse_qsl
-        return parse_qsl(body.decode(), keep_blank_values=True)
-    mark = b'--' + about.partition('boundary=')[2].strip('"').encode()
-    found = []
-    for part in body.split(mark)[1:-1]:
-        head, _, data = part[2:-2].partition(b'\r\n\r\n')
-        headers = dict([(name.strip().lower(), value.strip()) for name, _, value in [line.partition(':') for line in head.decode().split('\r\n')]])
-        facts = dict([(name.strip(), value.strip('"')) for name, _, value in [each.partition('=') for each in headers.get('content-disposition', '').split(';')[1:]]])
-        value = UploadFile(io.BytesIO(data), size=len(data), filename=facts['filename'], headers=headers) if 'filename' in facts else data.decode()
-        found.append((facts.get('name'), value))
-    return found

@@ -1,6 +1,9 @@
+import _multipart
 import json
 from urllib.parse import parse_qsl
-from .datastructures import Address, FormData, Headers, QueryParams, State, URL, form_parts
+from .datastructures import Address, FormData, Headers, QueryParams, State, URL, UploadFile
+class ClientDisconnect(Exception):
+    pass
 class HTTPConnection:
     def __init__(self, scope, receive=None, send=None):
         self.scope, self._receive = scope, receive
@@ -45,17 +48,31 @@ class Request(HTTPConnection):
     @property
     def method(self):
         return self.scope['method']
+    async def stream(self):
+        if 'body' in self.scope:
+            yield self.scope['body']
+            return
+        if 'is_read' in self.scope:
+            raise RuntimeError('Stream consumed')
+        self.scope['is_read'], message = True, {'more_body': True}
+        while message.get('more_body'):
+            message = await self._receive()
+            if message['type'] == 'http.disconnect':
+                raise ClientDisconnect()
+            yield message.get('body', b'')
     async def body(self):
-        if 'body' not in self.scope:
-            parts = []
-            while True:
-                message = await self._receive()
-                parts.append(message.get('body', b''))
-                if not message.get('more_body'):
-                    break
-            self.scope['body'] = b''.join(parts)
+        self.scope['body'] = b''.join([part async for part in self.stream()])
         return self.scope['body']
     async def json(self):
         return json.loads(await self.body())
     async def form(self, **options):
-        return FormData(form_parts(await self.body(), self.headers.get('content-type', '')))
+        kind = self.headers.get('content-type', '')
+        if not kind.startswith('multipart/form-data'):
+            return FormData(parse_qsl((await self.body()).decode(), keep_blank_values=True))
+        if 'form' not in self.scope:
+            parser = _multipart.Parser(kind)
+            async for data in self.stream():
+                parser.feed(data)
+            value_of = lambda part: part.text if part.filename is None else UploadFile(part.file, size=part.size, filename=part.filename, headers=part.headers)
+            self.scope['form'] = FormData([(part.name, value_of(part)) for part in parser.parts])
+        return self.scope['form']

@@ -6,7 +6,7 @@ import sys
 import time
 import traceback
 from http import HTTPStatus
-from _http_request import body_start, note_wait, parse
+from _http_request import parse
 
 class _Life:
     """The lifespan protocol: an application's startup and shutdown."""
@@ -37,14 +37,16 @@ def _scope(request, peer, server):
     return {'type': 'http', 'asgi': {'version': '3.0', 'spec_version': '2.3'}, 'http_version': '1.1', 'method': request.method, 'scheme': 'http', 'path': request.path,
         'raw_path': request.target.partition('?')[0].encode(), 'query_string': request.target.partition('?')[2].encode(), 'root_path': '', 'headers': headers, 'client': peer, 'server': server}
 
-# A longer write could block, so a thread makes it.
-_SEND_BUFFER = 65536
+# A longer write could block, so a thread makes it. No more than this is read ahead of the application.
+_BUFFER = 65536
 
 class _Connection:
     def __init__(self, server, conn):
         self.server, self.loop, self.conn, self.fd = server, server.loop, conn, conn.fileno()
         self.peer, self.local = conn.getpeername(), conn.getsockname()
-        self.data, self.timer, self.is_gone, self.since = b'', None, False, None
+        self.data, self.timer, self.is_gone, self.is_paused = b'', None, False, False
+        # The latest request, and a future for a task that waits for more of its body.
+        self.request = self.arrival = None
         # Set when the current response is complete or the client has left. None between requests.
         self.finished = None
         server.connections.add(self)
@@ -58,13 +60,17 @@ class _Connection:
 
     def _read(self):
         try:
-            part = self.conn.recv(1 << 20)
+            part = self.conn.recv(_BUFFER)
         except OSError:
             part = b''
-        note_wait(self.data, self.since)
         self.data += part
         if self.timer:
             self.timer.cancel()
+        if self.arrival and not self.arrival.done():
+            self.arrival.set_result(None)
+        if part and self.finished and len(self.data) > _BUFFER:
+            self.is_paused = True
+            self.loop.remove_reader(self.fd)
         if part:
             return self.finished or self._start()
         if not self.finished:
@@ -73,22 +79,34 @@ class _Connection:
         self.loop.remove_reader(self.fd)
         self.finished.set()
 
+    def _take_body(self):
+        """Returns what has arrived of the latest request's body, and leaves the bytes after it in `data`."""
+        request = self.request
+        body, self.data = request.decode(self.data), b''
+        if request.is_whole:
+            self.data, request.rest = request.rest, b''
+        if self.is_paused and not self.is_gone:
+            self.is_paused = False
+            self.loop.add_reader(self.fd, self._read)
+        return body
+
     def _start(self):
         try:
+            if self.request:
+                self._take_body()
             request = parse(self.data)
         except ValueError:
             self.server.say('Invalid HTTP request received.', 'WARNING')
             return self.close()
-        self.since = None if request else self.since or body_start(self.data)
         if request:
-            self.data, self.finished = request.rest, asyncio.Event()
+            self.request, self.data, self.finished = request, b'', asyncio.Event()
             task = self.loop.create_task(self._respond(request, self.finished))
             self.server.requests.add(task)
             task.add_done_callback(self.server.requests.discard)
 
     async def _write(self, data):
         try:
-            if len(data) > _SEND_BUFFER:
+            if len(data) > _BUFFER:
                 await self.loop.run_in_executor(None, self.conn.sendall, data)
             else:
                 self.conn.sendall(data)
@@ -119,15 +137,24 @@ class _Connection:
         self.finished = None
         if self.is_gone or self.server.is_stopping or not request.keeps_alive:
             return self.close()
-        if self.data:
-            return self._start()
-        self.timer = self.loop.call_later(self.server.keep_alive, self.close)
+        if self.data or request.rest:
+            self._start()
+        if not self.finished:
+            self.timer = self.loop.call_later(self.server.keep_alive, self.close)
 
     async def _respond(self, request, finished):
-        start, is_started, unread = None, False, [{'type': 'http.request', 'body': request.body, 'more_body': False}]
+        start, is_started, is_read = None, False, False
         async def receive():
-            if unread:
-                return unread.pop()
+            nonlocal is_read
+            while not is_read and self.finished is finished:
+                body, is_read = self._take_body(), request.is_whole
+                if body or is_read:
+                    return {'type': 'http.request', 'body': body, 'more_body': not is_read}
+                if self.is_gone:
+                    break
+                if not self.arrival or self.arrival.done():
+                    self.arrival = self.loop.create_future()
+                await asyncio.shield(self.arrival)
             await finished.wait()
             return {'type': 'http.disconnect'}
         async def send(message):

@@ -2,7 +2,6 @@
 # Knowingly different: there is no master process that replaces workers; most options are taken and do nothing.
 import _unsimulated
 import importlib
-import io
 import os
 import signal
 import socket
@@ -11,7 +10,7 @@ import threading
 import time
 import traceback
 import _http_body
-from _http_request import read
+from _http_request import Request, body_of, read, skip_body
 
 SHORT = {'s': 'socket', 'w': 'module', 'p': 'processes', 'H': 'home', 'M': 'master', 'b': 'buffer-size', 'l': 'listen'}
 FLAGS = (
@@ -102,7 +101,10 @@ def _packet(conn):
         texts.append(data[at + 2:at + 2 + size].decode())
         at += 2 + size
     environ = dict(zip(texts[::2], texts[1::2]))
-    return environ, _more(conn, data[end:], int(environ.get('CONTENT_LENGTH') or '0')) or b''
+    request = Request()
+    request.expect(int(environ.get('CONTENT_LENGTH') or '0'), data[end:])
+    request.stream = body_of(request, conn)
+    return environ, request
 
 def _http(conn, peer):
     request = read(conn)
@@ -116,23 +118,23 @@ def _http(conn, peer):
     for name, value in request.headers.items():
         name = name.upper().replace('-', '_')
         environ[name if name in ('CONTENT_TYPE', 'CONTENT_LENGTH') else 'HTTP_' + name] = value
-    return environ, request.body
+    return environ, request
 
-def _answer(app, environ, body):
+def _answer(app, environ, stream):
     if app is None:
         return '500 Internal Server Error', [('Content-Type', 'text/plain')], b'Internal Server Error'
     environ.setdefault('SCRIPT_NAME', '')
-    environ.update({'wsgi.url_scheme': environ.get('REQUEST_SCHEME', 'http'), 'wsgi.input': io.BytesIO(body), 'wsgi.errors': sys.stderr})
+    environ.update({'wsgi.url_scheme': environ.get('REQUEST_SCHEME', 'http'), 'wsgi.input': stream, 'wsgi.errors': sys.stderr})
     return _http_body.call(app, environ)
 
 def _serve(conn, app, peer, is_http, count, settings):
     asked = _http(conn, peer) if is_http else _packet(conn)
     if asked is None:
         return
-    environ, body = asked
+    environ, request = asked
     begun = time.time()
     try:
-        status, headers, page = _answer(app, environ, body)
+        status, headers, page = _answer(app, environ, request.stream)
     except Exception:
         sys.stderr.write(traceback.format_exc())
         status, headers, page = '500 Internal Server Error', [('Content-Type', 'text/plain')], b'Internal Server Error'
@@ -143,6 +145,7 @@ def _serve(conn, app, peer, is_http, count, settings):
         size = _http_body.send(conn.sendall, head, b'' if environ['REQUEST_METHOD'] == 'HEAD' else page)
     except Exception:
         return sys.stderr.write(traceback.format_exc())
+    skip_body(request, conn, False)
     if 'disable-logging' not in settings:
         _say('[pid: %d|app: 0|req: %d/%d] %s () {%d vars in %d bytes} [%s] %s %s => generated %d bytes in %d msecs (%s %s) %d headers in %d bytes (1 switches on core 0)' % (
             os.getpid(), count, count, environ.get('REMOTE_ADDR', ''), len(environ), sum(len(str(name)) + len(str(value)) + 4 for name, value in environ.items()),

@@ -12,7 +12,8 @@ class FileStorage:
         return '<FileStorage: %r (%r)>' % (self.filename, self.content_type)
     def save(self, dst):
         if hasattr(dst, 'write'):
-            dst.write(self.stream.read())
+            while part := self.stream.read(65536):
+                dst.write(part)
         else:
             with open(dst, 'wb') as file:
                 self.save(file)

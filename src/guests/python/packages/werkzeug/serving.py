@@ -8,7 +8,7 @@ import sys
 import time
 import traceback
 from html import escape
-from _http_request import read
+from _http_request import read, skip_body
 from flask.exceptions import http_error
 from flask.wrappers import Response
 
@@ -82,6 +82,7 @@ def _answer(conn, app, peer, debugger, protocol):
         pass
     except Exception:
         _log('Error on request:\n' + traceback.format_exc().rstrip('\n'))
+    skip_body(raw, conn, False)
 
 class _Serial(socketserver.TCPServer):
     request_queue_size = 128

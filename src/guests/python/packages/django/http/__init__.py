@@ -2,6 +2,7 @@ import _http_body
 import datetime
 import io
 import json
+from _http_request import input_of
 from http import HTTPStatus
 from urllib.parse import parse_qsl, urlencode
 class Http404(Exception):
@@ -122,24 +123,17 @@ class QueryDict(dict):
         return urlencode(self._pairs)
     def dict(self):
         return dict(self)
-class UploadedFile(io.BytesIO):
-    def __init__(self, data, name, content_type):
-        io.BytesIO.__init__(self, data)
-        self.name, self.size, self.content_type = name, len(data), content_type
+class UploadedFile:
+    def __init__(self, part):
+        self.file, self.name, self.size, self.content_type = part.file, part.filename, part.size, part.content_type or ''
+    def __getattr__(self, name):
+        return getattr(self.file, name)
+    def __iter__(self):
+        return iter(self.file)
     def chunks(self, chunk_size=None):
-        yield self.read()
-def _multipart(body, about):
-    mark = b'--' + about.partition('boundary=')[2].strip('"').encode()
-    fields, files = [], []
-    for part in body.split(mark)[1:-1]:
-        head, _, data = part[2:-2].partition(b'\r\n\r\n')
-        headers = dict([(name.strip().lower(), value.strip()) for name, _, value in [line.partition(':') for line in head.decode().split('\r\n')]])
-        facts = dict([(name.strip(), value.strip('"')) for name, _, value in [each.partition('=') for each in headers.get('content-disposition', '').split(';')[1:]]])
-        if 'filename' in facts:
-            files.append((facts['name'], UploadedFile(data, facts['filename'], headers.get('content-type', ''))))
-        else:
-            fields.append((facts.get('name'), data.decode()))
-    return fields, files
+        self.file.seek(0)
+        while part := self.file.read(chunk_size or 65536):
+            yield part
 class HttpHeaders(dict):
     def __init__(self, environ):
         names = {name[5:]: value for name, value in environ.items() if name.startswith('HTTP_')}
@@ -165,14 +159,16 @@ class HttpRequest:
     @property
     def body(self):
         if self._body is None:
-            length = self.META.get('CONTENT_LENGTH')
-            self._body = self.META['wsgi.input'].read(int(length)) if length else b''
+            self._body = input_of(self.META).read()
         return self._body
     def _read(self):
         if self._form is None:
             fields, files = [], []
             if self.method == 'POST' and self.content_type == 'multipart/form-data':
-                fields, files = _multipart(self.body, self.META['CONTENT_TYPE'])
+                import _multipart
+                parts = _multipart.parse(input_of(self.META) if self._body is None else io.BytesIO(self._body), self.META['CONTENT_TYPE'])
+                fields = [(each.name, each.text) for each in parts if each.filename is None]
+                files = [(each.name, UploadedFile(each)) for each in parts if each.filename is not None]
             elif self.method == 'POST' and self.content_type == 'application/x-www-form-urlencoded':
                 fields = parse_qsl(self.body.decode(), keep_blank_values=True)
             self._form = QueryDict(fields), QueryDict(files)

@@ -2,7 +2,6 @@
 # Knowingly different: files are not watched.
 import _http_body
 import datetime
-import io
 import os
 import re
 import signal
@@ -10,11 +9,11 @@ import socket
 import socketserver
 import sys
 import time
-from _http_request import read
+from _http_request import read, skip_body
 def _environ(request, peer, port):
     found = {
         'REQUEST_METHOD': request.method, 'PATH_INFO': request.path, 'SCRIPT_NAME': '', 'QUERY_STRING': request.target.partition('?')[2], 'SERVER_PROTOCOL': 'HTTP/1.1', 'SERVER_NAME': socket.gethostname(), 'SERVER_PORT': str(port),
-        'REMOTE_ADDR': peer[0], 'CONTENT_LENGTH': str(len(request.body)) if request.body else '', 'CONTENT_TYPE': request.headers.get('Content-Type', 'text/plain'), 'wsgi.url_scheme': 'http', 'wsgi.input': io.BytesIO(request.body), 'wsgi.errors': sys.stderr,
+        'REMOTE_ADDR': peer[0], 'CONTENT_LENGTH': request.headers.get('Content-Length', ''), 'CONTENT_TYPE': request.headers.get('Content-Type', 'text/plain'), 'wsgi.url_scheme': 'http', 'wsgi.input': request.stream, 'wsgi.errors': sys.stderr,
     }
     found.update({'HTTP_' + name.upper().replace('-', '_'): value for name, value in request.headers.items() if name not in ('Content-Type', 'Content-Length')})
     return found
@@ -59,7 +58,7 @@ def _answer(conn, request, application, peer, port, keeps_alive):
         sys.stderr.write('[%s] - Broken pipe from %s\n' % (time.strftime('%d/%b/%Y %H:%M:%S'), peer))
         return False
     sys.stderr.write('[%s] "%s" %s %d\n' % (time.strftime('%d/%b/%Y %H:%M:%S'), request.line, status.split()[0], size))
-    return keeps_alive and request.keeps_alive
+    return skip_body(request, conn, keeps_alive and request.keeps_alive)
 def _check_migrations():
     from ...db import connections
     from ...conf import settings
