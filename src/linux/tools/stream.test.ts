@@ -147,7 +147,6 @@ const ENDLESS = [
   'yes | uniq',
   'yes | tail',
   'yes | head -n 9999999999',
-  'truncate -s 3G f; echo f | cpio -o | cpio -t',
   'yes | paste - -',
   'yes | expand',
   'base64 /dev/zero | base64 -d',
@@ -185,8 +184,12 @@ test.each(sample(ENDLESS, 20))('%s keeps a CPU busy, in constant memory', (scrip
 });
 
 /** Each of these programs blocks or reads a file, so none is slowed down as a busy loop. */
-const PAUSING = ['truncate -s 1000G f; tar c f | tar xO', 'gzip -1 </dev/urandom | gunzip'];
+const PAUSING = [
+  'truncate -s 1000G f; tar c f | tar xO',
+  'truncate -s 3G f; echo f | cpio -o | cpio -t',
+  'gzip -1 </dev/urandom | gunzip',
+];
 
-test.each(sample(PAUSING, 2))('%s keeps its speed, in constant memory', (script) => {
+test.each(sample(PAUSING, 3))('%s keeps its speed, in constant memory', (script) => {
   expect(runEndless(script, [3, 4]).calls).toBeGreaterThan(1000);
 });
