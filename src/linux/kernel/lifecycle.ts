@@ -80,9 +80,10 @@ export class Lifecycle {
    * exec would fail with.
    */
   spawn(parent: Process, options: SpawnOptions): Process {
-    const descriptors = options.fds.map(
-      ([to, from]) => [to, parent.descriptors.get(from)] as const,
-    );
+    const descriptors = options.fds
+      // A descriptor that is only inherited may be closed, as after `2>&-`.
+      .filter(([to, from]) => to !== from || parent.descriptors.find(from))
+      .map(([to, from]) => [to, parent.descriptors.get(from)] as const);
     const cwd = options.cwd === undefined ? parent.cwd : this.directory(parent, options.cwd);
     const loaded = this.loadFor({ ...walkerOf(parent), cwd }, options);
     const made = newNamespaces(this.kernel, parent, options.unshare ?? []);

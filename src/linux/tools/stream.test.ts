@@ -116,6 +116,7 @@ test("BusyBox's xz, bzip2 and cpio read what they write", () => {
 
 test.each([
   ['(echo 1; sleep 60) | xargs -n1 echo', '1\n'],
+  ['(echo 1; sleep 60) | timeout 9 cat 2>&-', '1\n'],
   ['(echo [1]; sleep 60) | jq -c --unbuffered .', '[1]\n'],
   ["seq 3 | xargs -P3 -I{} sh -c 'sleep $((4 - {})); echo {}'; sleep 60", '3\n2\n1\n'],
 ])('%s answers within four seconds', (script, answer) => {
