@@ -1,5 +1,5 @@
 /** HTTP requests and responses, as the built-in web servers parse and write them. */
-import { parseHead } from '../../api';
+import { HttpReader, parseHead } from '../../api';
 import {
   NO_BYTES,
   concatBytes,
@@ -8,6 +8,7 @@ import {
   equalBytes,
   memoized,
   oncePer,
+  textOfBytes,
 } from '../../lib/base';
 import type { SocketAddress } from '../../linux/kernel';
 
@@ -78,14 +79,41 @@ function joined(head: string, body: Uint8Array): Uint8Array {
 }
 
 /** A whole request; while it is not complete, how many bytes it has at least. */
-export function parseRequest(
-  bytes: Uint8Array,
-  connection: Peer,
-): { readonly request: HttpRequest; readonly length: number } | number {
+type Parsed = { readonly request: HttpRequest; readonly length: number } | number;
+
+/** Stands for the length of a long chunked request, which is worth parsing again only after its last chunk. */
+export const LAST_CHUNK = Infinity;
+const LONG_REQUEST_BYTES = 2 ** 20;
+const ENDING = encodeUtf8('\r\n0\r\n\r\n');
+
+export function endsWithLastChunk(parts: readonly Uint8Array[]): boolean {
+  const tails = parts.slice(-ENDING.length).map((part) => part.subarray(-ENDING.length));
+  return equalBytes(concatBytes(tails).subarray(-ENDING.length), ENDING);
+}
+
+/** Parses a chunked request as one with a length, which is how proxies pass it on. */
+function parseChunked(bytes: Uint8Array, connection: Peer): Parsed {
+  const reader = new HttpReader('request');
+  const body = reader.feed(bytes);
+  // The reader stops after the line of the last chunk, which trailers and a blank line follow.
+  const trailers = reader.done && /^(?:[^\n]+\n)*?\r?\n/.exec(textOfBytes(reader.rest));
+  if (!trailers)
+    return bytes.length > LONG_REQUEST_BYTES && !reader.done ? LAST_CHUNK : bytes.length + 1;
+  const head = reader
+    .head!.text.replace(/^(content-length|transfer-encoding):.*\r?\n/gim, '')
+    .replace(/\r?\n$/, `Content-Length: ${body.length}\r\n\r\n`);
+  const parsed = parseRequest(concatBytes([encodeUtf8(head), body]), connection);
+  const length = bytes.length - reader.rest.length + trailers[0].length;
+  return typeof parsed === 'number' ? 0 : { request: parsed.request, length };
+}
+
+export function parseRequest(bytes: Uint8Array, connection: Peer): Parsed {
   const head = bytes.length > 0 && headOf(bytes);
   if (!head) return 0;
   const { start } = head;
   const { method, target, version, headers, lines } = head.fields;
+  if (headers['transfer-encoding']?.toLowerCase() === 'chunked')
+    return parseChunked(bytes, connection);
   const bodyLength = Number(headers['content-length'] ?? '0') || 0;
   const length = start + bodyLength;
   if (bytes.length < length) return length;

@@ -15,7 +15,13 @@ import {
 } from '../../linux/kernel';
 import { TlsServer, type ServerTls } from '../../lib/pki';
 import { Coroutine, type Memory, type Outcome, type Suspended } from './coroutine';
-import { HEAD_BYTES_MAX, parseRequest, responseBytes } from './http-message';
+import {
+  endsWithLastChunk,
+  HEAD_BYTES_MAX,
+  LAST_CHUNK,
+  parseRequest,
+  responseBytes,
+} from './http-message';
 import type { HttpRequest, HttpResponse, Peer } from './http-message';
 
 export { keepsAlive, parseRequest } from './http-message';
@@ -397,7 +403,12 @@ function* digest<Config>(
 ): Sys<Connection | undefined> {
   const { state, handler, parse = parseRequest, idleUs, requestsMax = Infinity } = server;
   const parts = [...connection.parts, read];
-  if (parts.reduce((sum, part) => sum + part.length, 0) < connection.needed)
+  const { needed } = connection;
+  if (
+    needed === LAST_CHUNK
+      ? !endsWithLastChunk(parts)
+      : parts.reduce((sum, part) => sum + part.length, 0) < needed
+  )
     return { ...connection, parts, untilUs: yield* deadlineIn(server, READ_US) };
   let rest = concatBytes(parts);
   for (let { busy, requests } = connection; ; busy = undefined) {

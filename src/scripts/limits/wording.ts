@@ -324,7 +324,6 @@ export const WORDING: Readonly<Record<string, Readonly<Record<string, string>>>>
       '`linuxkit` commands other than `build`, and booting the result',
     'lsns: for a single namespace': '`lsns` for a single namespace',
     'machine-tools: -izfk': '`file -i`, `-z`, `-f` and `-k`',
-    'install: -bCsS': '`install -b`, `-C`, `-s` and `-S`',
     'tac: -r': '`tac -r`',
     'unzip: -ZabBLMPTUVWXz': '`unzip -Z`, `-a`, `-P`, `-X` and other rare options',
     'unzip-extract: with compression other than deflate':

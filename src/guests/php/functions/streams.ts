@@ -20,6 +20,8 @@ interface Stream {
   fd: number;
   /** Set for `php://output`, which prints as `echo` does. */
   readonly isOutput?: true;
+  /** Set if the descriptor outlives the stream. */
+  readonly isShared?: true;
   /** What has been read ahead. */
   held: string;
   isOver: boolean;
@@ -42,6 +44,7 @@ function streamOf(php: Php, value: Value | undefined, name: string): Stream {
 
 const NO_FILE = -1;
 
+const isOwn = ({ fd, isShared }: Stream) => fd !== NO_FILE && !isShared;
 const streamOn = (fd: number): Stream => ({ fd, held: '', isOver: false });
 
 export function resource(php: Php, stream: Stream | number): PhpObject {
@@ -107,7 +110,7 @@ function* write(php: Php, name: string, stream: Stream, text: string): Sys<numbe
 
 function* close(php: Php, stream: Stream): Sys<true> {
   php.descriptors.delete(stream.fd);
-  if (stream.fd !== NO_FILE) yield* sys.attempt(sys.close(stream.fd));
+  if (isOwn(stream)) yield* sys.attempt(sys.close(stream.fd));
   stream.fd = NO_FILE;
   return true;
 }
@@ -180,7 +183,7 @@ const STANDARD: Readonly<Record<string, number>> = wordTable({
 function* openPath(php: Php, path: string, mode: string, context?: Value): Sys<Stream | string> {
   if (/^https?:/.test(path)) return yield* request(php, path, context);
   const standard = STANDARD[path];
-  if (standard !== undefined) return streamOn(yield* sys.dup(standard));
+  if (standard !== undefined) return { ...streamOn(standard), isShared: true };
   if (path === 'php://output') return { ...streamOn(NO_FILE), isOutput: true };
   if (path === 'php://input') return { fd: NO_FILE, held: php.input, isOver: true };
   const isTemporary = path.startsWith('php://');
@@ -211,7 +214,14 @@ function* open(
 ): Sys<Stream | false> {
   const stream = yield* openPath(php, textOf(path), mode, context);
   if (typeof stream !== 'string') {
-    if (stream.fd !== NO_FILE) php.descriptors.add(stream.fd);
+    if (
+      name !== 'fopen' &&
+      mode === 'r' &&
+      isOwn(stream) &&
+      (yield* sys.fstat(stream.fd)).type === 'dir'
+    )
+      php.complain('Notice', `${name}(): Read of 8192 bytes failed with errno=21 Is a directory`);
+    if (isOwn(stream)) php.descriptors.add(stream.fd);
     return stream;
   }
   php.complain('Warning', `${name}(${textOf(path)}): Failed to open stream: ${stream}`);

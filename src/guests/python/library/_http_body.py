@@ -1,11 +1,28 @@
 # The response bodies of the servers that are written in Python: bytes, or a generator whose parts are sent as they come.
 #@ -
+import itertools
+
 BLOCK = 65536
 
+class Parts:
+    """An iterator that closes its source, even if it was never started."""
+    def __init__(self, parts, source):
+        self._parts, self._source = parts, source
+    def __iter__(self):
+        return self
+    def __next__(self):
+        try:
+            part = next(self._parts)
+        except StopIteration:
+            self.close()
+            raise
+        return part.encode() if isinstance(part, str) else part
+    def close(self):
+        if hasattr(self._source, 'close'):
+            self._source.close()
+
 def parts_of_file(file):
-    with file:
-        while part := file.read(BLOCK):
-            yield part
+    return Parts(iter(lambda: not file.closed and file.read(BLOCK) or None, None), file)
 
 def of_file(file):
     """Returns the body and its length, which is None for a pipe. A short file is read at once."""
@@ -17,26 +34,20 @@ def of_file(file):
     return parts_of_file(file) if size > BLOCK else b''.join(parts_of_file(file)), size
 
 def encoded(parts):
-    try:
-        for part in parts:
-            yield part.encode() if isinstance(part, str) else part
-    finally:
-        if hasattr(parts, 'close'):
-            parts.close()
+    return Parts(iter(parts), parts)
 
-def _resumed(first, rest):
-    try:
-        yield first
-        yield from rest
-    finally:
-        rest.close()
+def dropped(body):
+    """The body to send instead, as for HEAD."""
+    if hasattr(body, 'close'):
+        body.close()
+    return b''
 
 def begun(body):
     """Runs a generator up to its first part, because the status and the headers can change until then."""
     if isinstance(body, (bytes, list, tuple)):
         return body if isinstance(body, bytes) else b''.join(body)
     rest = encoded(body)
-    return _resumed(next(rest, b''), rest)
+    return Parts(itertools.chain([next(rest, b'')], rest), rest)
 
 def call(app, environ):
     """Returns the status, the headers and the body of a WSGI application (PEP 3333)."""

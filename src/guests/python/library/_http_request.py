@@ -77,11 +77,11 @@ class Body(io.BufferedIOBase):
     def readline(self, size=-1):
         return self.read(size, True)
 
-def body_of(request, conn):
+def body_of(request, recv):
     def receive():
         part = request.decode(b'')
         while not part and not request.is_whole:
-            data = conn.recv(65536)
+            data = recv(65536)
             if not data:
                 raise ConnectionAbortedError('The client left before the end of its request.')
             part = request.decode(data)
@@ -98,6 +98,15 @@ def input_of(environ):
         return part
     return Body(receive)
 
+def of_environ(environ):
+    request, query = Request(), environ.get('QUERY_STRING')
+    request.method, request.path, request.peer = environ['REQUEST_METHOD'], environ.get('PATH_INFO') or '/', environ.get('REMOTE_ADDR')
+    request.target = environ.get('REQUEST_URI') or request.path + ('?' + query if query else '')
+    names = [name for name, value in environ.items() if value and name.startswith(('HTTP_', 'CONTENT_'))]
+    request.headers = {name.removeprefix('HTTP_').replace('_', '-').title(): environ[name] for name in names}
+    request.stream, request.length = input_of(environ), int(environ.get('CONTENT_LENGTH') or 0)
+    return request
+
 def read(conn, data=b''):
     """Returns the next request, whose body is `stream`, or None if the client closes the connection first."""
     while not (request := data and parse(data)):
@@ -105,7 +114,7 @@ def read(conn, data=b''):
         if not part:
             return None
         data += part
-    request.stream = body_of(request, conn)
+    request.stream = body_of(request, conn.recv)
     return request
 
 def skip_body(request, conn, is_kept):

@@ -26,6 +26,11 @@ module WEBrick
       end
       socket.write("HTTP/1.1 100 continue\r\n\r\n") if self["expect"]
       @body = socket.read(self["content-length"].to_i)&.force_encoding("UTF-8") if self["content-length"]
+      return unless self["transfer-encoding"] == "chunked"
+      parts = []
+      while (size = socket.gets.to_s.hex) > 0 do parts << socket.read(size); socket.gets end
+      nil until socket.gets.to_s.chomp.empty?
+      @body = parts.join.force_encoding("UTF-8")
     end
 
     def [](name) = @header[name.downcase]&.join(", ")

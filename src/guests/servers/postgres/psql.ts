@@ -84,7 +84,7 @@ function* single(session: Psql, text: string): Sys<boolean> {
     session.source = sourceOf('', 0);
     return yield* runText({ ...session, variables: {} }, text);
   }
-  session.source = sourceOf(text.trim());
+  session.source = sourceOf(text.trim(), 0);
   const piece = nextPiece(session.source.text, 0);
   return piece.kind === 'open' || (yield* act(session, piece)) !== 'failed';
 }

@@ -131,8 +131,7 @@ class SimpleHTTPRequestHandler(BaseHTTPRequestHandler):
         self.send_header('Content-Length', str(size))
         self.send_header('Last-Modified', time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime(os.path.getmtime(path))))
         self.end_headers()
-        if with_body:
-            _http_body.send(self.wfile.write, b'', body)
+        _http_body.send(self.wfile.write, b'', body if with_body else _http_body.dropped(body))
     def _list(self, path, shown, with_body):
         rows = ['<!DOCTYPE HTML PUBLIC "-//W3C//DTD HTML 4.01//EN" "http://www.w3.org/TR/html4/strict.dtd">', '<html>\n<head>', '<meta http-equiv="Content-Type" content="text/html; charset=utf-8">', '<title>Directory listing for %s</title>\n</head>' % shown, '<body>\n<h1>Directory listing for %s</h1>' % shown, '<hr>\n<ul>']
         for name in sorted(os.listdir(path), key=lambda n: n.lower()):

@@ -3,6 +3,7 @@
 import _http_body
 import sys
 import traceback
+from _http_request import Request, body_of, skip_body
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from urllib.parse import unquote
 
@@ -20,11 +21,14 @@ class WSGIRequestHandler(BaseHTTPRequestHandler):
     def get_environ(self):
         path, _, query = self.path.partition('?')
         size = self.headers.get('Content-Length') or ''
+        self._request = Request()
+        self._request.expect(None if self.headers.get('Transfer-Encoding') == 'chunked' else int(size or 0), b'')
+        self._request.stream = body_of(self._request, self.rfile.read1)
         return {**{'HTTP_' + name.upper().replace('-', '_'): value for name, value in self.headers.items()},
             'REQUEST_METHOD': self.command, 'SCRIPT_NAME': '', 'PATH_INFO': unquote(path, 'latin-1'), 'QUERY_STRING': query,
             'SERVER_NAME': self.server.server_address[0], 'SERVER_PORT': str(self.server.server_address[1]), 'SERVER_PROTOCOL': self.request_version,
             'REMOTE_ADDR': self.client_address[0], 'CONTENT_LENGTH': size, 'CONTENT_TYPE': self.headers.get('Content-Type') or 'text/plain',
-            'wsgi.version': (1, 0), 'wsgi.url_scheme': 'http', 'wsgi.input': self.rfile, 'wsgi.errors': sys.stderr,
+            'wsgi.version': (1, 0), 'wsgi.url_scheme': 'http', 'wsgi.input': self._request.stream, 'wsgi.errors': sys.stderr,
             'wsgi.multithread': False, 'wsgi.multiprocess': False, 'wsgi.run_once': False}
     def _answer(self):
         try:
@@ -39,6 +43,7 @@ class WSGIRequestHandler(BaseHTTPRequestHandler):
         first = [('Date', time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime())), ('Server', 'WSGIServer/0.2 CPython/' + sys.version.split()[0])]
         size = _http_body.send(self.wfile.write, ('HTTP/1.0 %s\r\n%s\r\n' % (status, ''.join(['%s: %s\r\n' % pair for pair in first + headers]))).encode('latin-1'), body)
         self.log_message('"%s" %s %s', self.requestline, status[:3], size)
+        skip_body(self._request, self.connection, False)
 
 def make_server(host, port, app, server_class=WSGIServer, handler_class=WSGIRequestHandler):
     server = server_class((host, port), handler_class)

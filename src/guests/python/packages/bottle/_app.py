@@ -153,7 +153,7 @@ class Bottle:
             return self._bytes(parts)
         if not isinstance(parts[0], (str, bytes)):
             return self._bytes(self._attempt(lambda: HTTPError(500, 'Unsupported response type: %s' % type(parts[0]))))
-        return b''.join(map(self._bytes, parts)) if isinstance(result, (list, tuple)) else map(self._bytes, itertools.chain(parts, rest))
+        return b''.join(map(self._bytes, parts)) if isinstance(result, (list, tuple)) else _http_body.Parts(map(self._bytes, itertools.chain(parts, rest)), result)
     def __call__(self, environ, start_response):
         running.request, running.response, environ['bottle.app'] = BaseRequest(environ), BaseResponse(), self
         result = self._attempt(self._dispatch)
@@ -161,4 +161,6 @@ class Bottle:
         if isinstance(body, bytes):
             response.headers.setdefault('Content-Length', len(body))
         start_response(response.status, response.headerlist)
-        return [] if request.method == 'HEAD' or response.status_code in (204, 304) else [body] if isinstance(body, bytes) else body
+        if request.method == 'HEAD' or response.status_code in (204, 304):
+            body = _http_body.dropped(body)
+        return [body] if isinstance(body, bytes) else body

@@ -3,7 +3,6 @@ import _multipart
 import base64
 import datetime
 import hmac
-import io
 import json
 import os
 import re
@@ -149,9 +148,16 @@ class BaseRequest:
         kind, _, rest = self.get_header('Authorization', '').partition(' ')
         return tuple(base64.b64decode(rest).decode().split(':', 1)) if kind.lower() == 'basic' else None
     @_once
-    def _bytes(self):
-        return input_of(self.environ).read()
-    body = property(lambda self: io.BytesIO(self._bytes))
+    def _file(self):
+        spool, stream = _multipart.Spool(), self['wsgi.input'] if self.get_header('Transfer-Encoding') == 'chunked' else input_of(self.environ)
+        while part := stream.read(65536):
+            spool.write(part)
+        return spool.file
+    @property
+    def body(self):
+        self._file.seek(0)
+        return self._file
+    _bytes = property(lambda self: self.body.read())
     @_once
     def json(self):
         if self.content_type.partition(';')[0] != 'application/json' or not self._bytes:
@@ -170,7 +176,7 @@ class BaseRequest:
             return FormsDict(parse_qsl(self._bytes.decode('latin-1'), True, encoding='latin-1'))
         fields = FormsDict()
         fields.recode_unicode = False
-        for part in _multipart.parse(self.body if 'bottle.request._bytes' in self.environ else input_of(self.environ), self['CONTENT_TYPE']):
+        for part in _multipart.parse(self.body, self['CONTENT_TYPE']):
             fields[part.name] = FileUpload(part.file, part.name, part.filename, part.content_type or '') if part.filename else part.text
         return fields
     def _posted(self, are_files):

@@ -354,8 +354,15 @@ class Flask(_Scaffold):
         finally:
             context.pop(error)
         return response
-    def __call__(self, req):
+    def __call__(self, req, start_response=None):
+        if start_response:
+            return self._as_wsgi(req, start_response)
         return self.wsgi_app(req) #@ flask/app.py:2095 | return self.wsgi_app(environ, start_response) ;; flask/app.py:2080 wsgi_app | response = self.handle_exception(e)
+    def _as_wsgi(self, environ, start_response):
+        from _http_request import of_environ
+        response = self(of_environ(environ))
+        start_response(response.status, [(name.strip(), str(value)) for name, value in response.headers.items()])
+        return response._parts if response.is_streamed else [response.data]
     def run(self, host=None, port=None, debug=None, load_dotenv=True, threaded=True, processes=1, **options):
         if os.environ.get('FLASK_RUN_FROM_CLI') == 'true':
             return

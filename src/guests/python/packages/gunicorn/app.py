@@ -75,7 +75,7 @@ def _serve(conn, app, request, peer, keeps_alive):
     lines = ['HTTP/1.1 ' + status, 'Server: gunicorn', 'Date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT'), 'Connection: ' + ('keep-alive' if keeps_alive else 'close')]
     lines += ['Transfer-Encoding: chunked'] * is_chunked + ['%s: %s' % (name.strip(), value) for name, value in headers]
     try:
-        size = _http_body.send(conn.sendall, '\r\n'.join(lines).encode() + b'\r\n\r\n', b'' if request.method == 'HEAD' else body, is_chunked)
+        size = _http_body.send(conn.sendall, '\r\n'.join(lines).encode() + b'\r\n\r\n', _http_body.dropped(body) if request.method == 'HEAD' else body, is_chunked)
     except (BrokenPipeError, ConnectionResetError):
         raise
     except Exception:

@@ -133,7 +133,10 @@ class HTTPAdapter(BaseAdapter):
         raise failure
     def _retry(self, request, pool, path, timeouts):
         retries = Retry.from_int(self.max_retries)
+        start = request.body.tell() if getattr(request.body, 'seekable', bool)() else None
         while True:
+            if start is not None:
+                request.body.seek(start)
             connection = pool.take()
             try:
                 answer = self._attempt(request, pool, connection, path, *timeouts)

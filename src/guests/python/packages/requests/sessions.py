@@ -103,6 +103,7 @@ class Session:
         return made
     def send(self, request, timeout=None, allow_redirects=True, stream=None, **kwargs):
         begun, history, stream = time.time(), [], self.stream if stream is None else stream
+        start = request.body.tell() if getattr(request.body, 'seekable', bool)() else None
         while True:
             response = self.get_adapter(request.url).send(request, timeout=timeout)
             response.elapsed = timedelta(seconds=time.time() - begun)
@@ -120,8 +121,10 @@ class Session:
             following.url, following.headers = urljoin(request.url, response.headers['location']), request.headers.copy()
             keeps = response.status_code in (307, 308) or request.method == 'HEAD' or response.status_code == 301 and request.method != 'POST'
             following.method, following.body = (request.method, request.body) if keeps else ('GET', None)
+            if keeps and start is not None and request.body:
+                request.body.seek(start)
             if not keeps:
-                for name in ('Content-Length', 'Content-Type'):
+                for name in ('Content-Length', 'Content-Type', 'Transfer-Encoding'):
                     following.headers.pop(name, None)
             if self.cookies:
                 following.headers['Cookie'] = '; '.join(['%s=%s' % pair for pair in self.cookies.items()])

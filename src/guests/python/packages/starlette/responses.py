@@ -1,4 +1,3 @@
-import _http_body
 import asyncio
 import json
 import mimetypes
@@ -80,10 +79,15 @@ class FileResponse(StreamingResponse):
     def __init__(self, path, status_code=200, headers=None, media_type=None, background=None, filename=None, **options):
         if not os.path.isfile(path):
             raise RuntimeError('File at path %s does not exist.' % path)
-        StreamingResponse.__init__(self, self._parts(path), status_code, headers, media_type or mimetypes.guess_type(filename or path)[0] or 'text/plain', background)
+        self.path = path
+        StreamingResponse.__init__(self, (), status_code, headers, media_type or mimetypes.guess_type(filename or path)[0] or 'text/plain', background)
         self.headers.setdefault('content-length', str(os.path.getsize(path)))
         if filename:
             self.headers['content-disposition'] = 'attachment; filename="%s"' % filename
-    async def _parts(self, path):
-        for part in _http_body.parts_of_file(open(path, 'rb')):
-            yield part
+    async def _send(self, receive, send):
+        async def parts():
+            while part := file.read(65536):
+                yield part
+        with open(self.path, 'rb') as file:
+            self.body_iterator = parts()
+            await StreamingResponse._send(self, receive, send)

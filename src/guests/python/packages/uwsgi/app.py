@@ -103,7 +103,7 @@ def _packet(conn):
     environ = dict(zip(texts[::2], texts[1::2]))
     request = Request()
     request.expect(int(environ.get('CONTENT_LENGTH') or '0'), data[end:])
-    request.stream = body_of(request, conn)
+    request.stream = body_of(request, conn.recv)
     return environ, request
 
 def _http(conn, peer):
@@ -142,7 +142,7 @@ def _serve(conn, app, peer, is_http, count, settings):
     lines = ['%s %s' % (protocol, status)] + ['%s: %s' % (name, value) for name, value in headers]
     head = '\r\n'.join(lines).encode() + b'\r\n\r\n'
     try:
-        size = _http_body.send(conn.sendall, head, b'' if environ['REQUEST_METHOD'] == 'HEAD' else page)
+        size = _http_body.send(conn.sendall, head, _http_body.dropped(page) if environ['REQUEST_METHOD'] == 'HEAD' else page)
     except Exception:
         return sys.stderr.write(traceback.format_exc())
     skip_body(request, conn, False)

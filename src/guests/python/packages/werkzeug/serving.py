@@ -73,7 +73,7 @@ def _answer(conn, app, peer, debugger, protocol):
             value = len(body)
         if name != 'Content-Length' or not bare:
             lines.append('%s: %s' % (name.strip(), value))
-    body = b'' if raw.method == 'HEAD' or bare else body
+    body = _http_body.dropped(body) if raw.method == 'HEAD' or bare else body
     is_chunked = not isinstance(body, bytes) and 'Content-Length' not in response.headers and protocol == 'HTTP/1.1'
     lines += ['Transfer-Encoding: chunked'] * is_chunked + ['Connection: close']
     try:

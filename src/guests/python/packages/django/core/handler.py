@@ -1,4 +1,5 @@
 # From a request to its response.
+import _http_body
 import importlib
 import re
 import sys
@@ -116,5 +117,5 @@ class WSGIHandler:
         headers = list(response.headers.items()) + [('Set-Cookie', text) for text in response.cookies.values()]
         start_response('%d %s' % (response.status_code, response.reason_phrase), headers)
         if request.method == 'HEAD':
-            return [b'']
+            return [_http_body.dropped(response.streaming and response.streaming_content)]
         return response.streaming_content if response.streaming else [response.content]

@@ -65,7 +65,7 @@ class StreamingHttpResponse(HttpResponse):
     streaming = True
     def __init__(self, streaming_content=(), *args, **kwargs):
         HttpResponse.__init__(self, b'', *args, **kwargs)
-        self.streaming_content = (each if isinstance(each, bytes) else str(each).encode() for each in streaming_content)
+        self.streaming_content = _http_body.Parts((each if isinstance(each, bytes) else str(each) for each in streaming_content), streaming_content)
     @property
     def content(self):
         raise AttributeError('This %s instance has no `content` attribute. Use `streaming_content` instead.' % type(self).__name__)

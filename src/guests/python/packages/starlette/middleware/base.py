@@ -9,12 +9,23 @@ class BaseHTTPMiddleware:
     async def __call__(self, scope, receive, send):
         if scope['type'] != 'http':
             return await self.app(scope, receive, send)
-        tasks = []
+        calls, answered = [], asyncio.Event()
+        async def receive_until_answered():
+            waits = [asyncio.ensure_future(each) for each in (receive(), answered.wait())]
+            try:
+                await asyncio.wait(waits, return_when=asyncio.FIRST_COMPLETED)
+                return waits[0].result() if waits[0].done() else {'type': 'http.disconnect'}
+            finally:
+                for each in waits:
+                    each.cancel()
         async def call_next(request):
             # The application runs in a task of its own, so that its body can pass through as it is made.
             messages = asyncio.Queue(1)
-            task = asyncio.ensure_future(self.app(request.scope, request._receive, messages.put))
-            tasks.append(task)
+            async def put(message):
+                if not answered.is_set():
+                    await messages.put(message)
+            task = asyncio.ensure_future(self.app(request.scope, receive_until_answered, put))
+            calls.append((task, messages))
             async def take():
                 getting = asyncio.ensure_future(messages.get())
                 try:
@@ -23,6 +34,7 @@ class BaseHTTPMiddleware:
                         return await getting
                 finally:
                     getting.cancel()
+                calls.remove((task, messages))
                 task.result()
                 raise RuntimeError('No response returned.')
             async def parts():
@@ -30,7 +42,6 @@ class BaseHTTPMiddleware:
                 while message.get('more_body'):
                     message = await take()
                     yield message.get('body', b'')
-                task.is_answered = True
             start = await take()
             found = StreamingResponse(parts(), start['status'])
             found.headers._pairs = [(name.decode('latin-1').lower(), value.decode('latin-1')) for name, value in start['headers']]
@@ -38,7 +49,9 @@ class BaseHTTPMiddleware:
         try:
             response = await self._dispatch(Request(scope, receive), call_next)
             await response(scope, receive, send)
-            await asyncio.gather(*[task for task in tasks if hasattr(task, 'is_answered')])
         finally:
-            for task in tasks:
-                task.cancel()
+            # The application goes on, as its background tasks must, but nobody takes its messages any more.
+            answered.set()
+            for _, messages in calls:
+                messages.empty() or messages.get_nowait()
+        await asyncio.gather(*[task for task, _ in calls])

@@ -53,7 +53,7 @@ def _answer(conn, request, application, peer, port, keeps_alive):
         keeps_alive = False
     head = '\r\n'.join(lines if keeps_alive else lines + ['Connection: close']).encode('latin-1') + b'\r\n\r\n'
     try:
-        size = _http_body.send(conn.sendall, head, b'' if request.method == 'HEAD' else body)
+        size = _http_body.send(conn.sendall, head, _http_body.dropped(body) if request.method == 'HEAD' else body)
     except ConnectionError:
         sys.stderr.write('[%s] - Broken pipe from %s\n' % (time.strftime('%d/%b/%Y %H:%M:%S'), peer))
         return False
