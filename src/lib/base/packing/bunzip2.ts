@@ -216,7 +216,8 @@ export class Bunzip2 extends Unpacker {
   private crc = 0;
   /** Blocks don't end on byte boundaries, so some bits of the input's first byte may be used up. */
   private usedBits = 0;
-  private isFirst = true;
+  /** The number of bits that were searched for the end of the current block. */
+  private searchedBits = 0;
 
   protected step(): Uint8Array | undefined {
     if (this.size === 0) return this.startStream();
@@ -228,25 +229,41 @@ export class Bunzip2 extends Unpacker {
       if (input.word() !== this.crc) throw broken();
       this.input = this.input.subarray(Math.ceil(input.bitsRead / 8));
       this.size = this.crc = this.usedBits = 0;
+      this.streams++;
       return NO_BYTES;
     }
     if (a !== BLOCK_MAGIC[0] || b !== BLOCK_MAGIC[1]) throw broken();
+    if (!this.isEnded && !this.mayHaveBlock()) return undefined;
     const out = new Growing();
     this.crc = crcOfBlocks(this.crc, readBlock(input, this.size, out));
     this.input = this.input.subarray(Math.floor(input.bitsRead / 8));
     this.usedBits = input.bitsRead % 8;
+    this.searchedBits = 0;
     return out.bytes();
+  }
+
+  /** A block has no length field, and trying to decode it is slow. So this looks for the magic number after it. */
+  private mayHaveBlock(): boolean {
+    const { input } = this;
+    for (let at = Math.max(8, this.searchedBits); at + 32 <= 8 * input.length; at++) {
+      const i = at >> 3;
+      const word = (input[i]! << 24) | (input[i + 1]! << 16) | (input[i + 2]! << 8) | input[i + 3]!;
+      const bits = (word << (at & 7)) >>> 8;
+      this.searchedBits = at + 1;
+      if (bits === BLOCK_MAGIC[0] || bits === END_MAGIC[0]) return true;
+    }
+    // No valid block is this long.
+    return input.length > 3 * this.size;
   }
 
   private startStream(): Uint8Array | undefined {
     const { input } = this;
     if (input.length < 4 && !this.isEnded) return undefined;
     if (!isBzip2(input)) {
-      if (this.isFirst) throw new PackingError('bad magic number', 'format');
+      if (this.streams === 0) throw new PackingError('bad magic number', 'format');
       this.input = input.slice(0, 4);
       return undefined;
     }
-    this.isFirst = false;
     this.size = 100_000 * (input[3]! - 0x30);
     this.input = input.subarray(4);
     return NO_BYTES;

@@ -2,6 +2,7 @@
  * The bzip2 compressor. Its output is byte-identical to that of bzip2 1.0, except for input that is periodic
  * from start to end.
  */
+import { NO_BYTES } from '../bytes';
 import { codeLengths, codesOf } from './bzip2-code-lengths';
 import { BLOCK_MAGIC, crcOfBlocks, crcWith, END_MAGIC, GROUP, RUN_A, RUN_B } from './bzip2-format';
 import { sortedRotations } from './rotations';
@@ -13,7 +14,8 @@ const RUN_MAX = 255;
 
 /** Writes bits, most significant first. */
 class BitWriter {
-  private bytes = new Uint8Array(4096);
+  /** Empty between two blocks, since clones would share it. */
+  private bytes = NO_BYTES;
   private length = 0;
   private held = 0;
   private count = 0;
@@ -36,16 +38,20 @@ class BitWriter {
 
   private byte(value: number): void {
     if (this.length === this.bytes.length) {
-      const larger = new Uint8Array(2 * this.length);
+      const larger = new Uint8Array(2 * this.length + 4096);
       larger.set(this.bytes);
       this.bytes = larger;
     }
     this.bytes[this.length++] = value;
   }
 
-  end(): Uint8Array {
-    if (this.count > 0) this.write(0, 8 - this.count);
-    return this.bytes.slice(0, this.length);
+  /** Removes and returns the whole bytes. With `isLast`, the last byte is padded. */
+  take(isLast: boolean): Uint8Array {
+    if (isLast && this.count > 0) this.write(0, 8 - this.count);
+    const bytes = this.bytes.slice(0, this.length);
+    this.bytes = NO_BYTES;
+    this.length = 0;
+    return bytes;
   }
 }
 
@@ -204,17 +210,29 @@ function writeBlock(out: BitWriter, { text, crc }: Block): void {
   }
 }
 
-/** `level` is 1 to 9: the size of a block in units of 100,000 bytes. */
-export function bzip2(data: Uint8Array, level = 9): Uint8Array {
-  const out = new BitWriter();
-  out.write(0x425a68, 24);
-  out.write(0x30 + level, 8);
-  let crc = 0;
-  for (const block of blocksOf(data, 100_000 * level - 19)) {
-    crc = crcOfBlocks(crc, block.crc);
-    writeBlock(out, block);
+export class Bzip2Packing {
+  private readonly out = new BitWriter();
+  private crc = 0;
+  private isStarted = false;
+
+  /** `level` is 1 to 9: the size of a block in units of 100,000 bytes. */
+  constructor(private readonly level: number) {}
+
+  pack(data: Uint8Array, isLast: boolean): Uint8Array {
+    const { out, level } = this;
+    if (!this.isStarted) out.word(0x425a6830 + level);
+    this.isStarted = true;
+    for (const block of blocksOf(data, 100_000 * level - 19)) {
+      this.crc = crcOfBlocks(this.crc, block.crc);
+      writeBlock(out, block);
+    }
+    if (isLast) {
+      for (const part of END_MAGIC) out.write(part, 24);
+      out.word(this.crc);
+    }
+    return out.take(isLast);
   }
-  for (const part of END_MAGIC) out.write(part, 24);
-  out.word(crc);
-  return out.end();
 }
+
+export const bzip2 = (data: Uint8Array, level = 9): Uint8Array =>
+  new Bzip2Packing(level).pack(data, true);

@@ -1,4 +1,14 @@
-/** CRC-32 and CRC-64 as gzip and xz compute them. */
+/** CRC-32, CRC-64 and Adler-32 as gzip, xz and zlib compute them. */
+
+export function adler32(bytes: Uint8Array, previous = 1): number {
+  let low = previous & 0xffff;
+  let high = previous >>> 16;
+  for (let i = 0; i < bytes.length; i++) {
+    low = (low + bytes[i]!) % 65521;
+    high = (high + low) % 65521;
+  }
+  return high * 65536 + low;
+}
 
 const TABLE_32 = Int32Array.from({ length: 256 }, (_, byte) => {
   let value = byte;

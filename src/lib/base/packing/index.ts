@@ -1,12 +1,14 @@
 export { Bunzip2, bunzip2, isBzip2 } from './bunzip2';
-export { bzip2 } from './bzip2';
+export { bzip2, Bzip2Packing } from './bzip2';
 export { readGitBundle, type GitBundle, type GitObject } from './git-bundle';
-export { crc32 } from './checks';
+export { adler32, crc32 } from './checks';
+export { deflateBlock, DeflatePacking, gzip, GzipPacking } from './deflate';
 export { TooLarge } from './growing';
 export { gunzip, GzipUnpacker } from './gunzip';
-export { GzipTrailer, isGzip } from './gzip-format';
+export { isGzip, type Wrapper } from './gzip-format';
+export { Inflater } from './inflate';
 export { PackingError, type Damage } from './packing-error';
 export { Unpacker } from './unpacker';
 export { Unxz, unxz } from './unxz';
-export { xz } from './xz';
+export { xz, XzPacking } from './xz';
 export { isXz } from './xz-format';

@@ -1,15 +1,19 @@
+import { inflateSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { gzipSync } from 'fflate';
 import {
   Bunzip2,
   bunzip2,
   bzip2,
+  Bzip2Packing,
+  DeflatePacking,
   gunzip,
   PackingError,
   TooLarge,
   Unxz,
   unxz,
   xz,
+  XzPacking,
   type Unpacker,
 } from '.';
 import { concatBytes } from '../bytes';
@@ -91,6 +95,37 @@ test('a long text spans several chunks and blocks', () => {
   });
   expect(unxz(xz(text))).toEqual(text);
   expect(bunzip2(bzip2(text, 1))).toEqual(text);
+});
+
+test('real zlib inflates blocks of any length and level', () => {
+  let state = 1;
+  const noise = Uint8Array.from({ length: 70_000 }, (_, i) => {
+    state = Math.imul(state, 1103515245) + 12345;
+    return (state >>> 16) & (i < 30_000 ? 0x0f : 0xff);
+  });
+  const blocks = [0, 1, 2, 5, 100, 101, 102, 103, 5000, 70_000].map((n) => noise.subarray(0, n));
+  for (const level of [0, 1, 6, 9]) {
+    const packing = new DeflatePacking('zlib', level);
+    const parts = blocks.map((block) => packing.pack(block, false));
+    const made = inflateSync(concatBytes([...parts, packing.pack(new Uint8Array(0), true)]));
+    expect(made.equals(concatBytes(blocks))).toBe(true);
+  }
+});
+
+test.each([
+  ['bzip2', new Bzip2Packing(9), new Bunzip2(true)],
+  ['xz', new XzPacking(), new Unxz(true)],
+])('blocks of %s form one stream, whose end is found in an open input', (_, packing, unpacker) => {
+  const text = bytes(REAL[1]!.plain);
+  const first = packing.pack(text, false);
+  const data = concatBytes([first, deepClone(packing).pack(text, true), Uint8Array.of(7)]);
+  const pieces: Uint8Array[] = [];
+  for (const byte of data) {
+    unpacker.add(Uint8Array.of(byte));
+    for (let piece = unpacker.next(); piece; piece = unpacker.next()) pieces.push(piece);
+  }
+  expect(pieces).toEqual([text, text]);
+  expect([unpacker.isDone, ...unpacker.input]).toEqual([true, 7]);
 });
 
 test('the error for damaged gzip data has a kind', () => {

@@ -9,10 +9,17 @@ export class InputEnded extends PackingError {
 
 export abstract class Unpacker {
   /** The input that isn't decoded yet. */
-  protected input = NO_BYTES;
+  input = NO_BYTES;
   isEnded = false;
-  /** An incomplete unit is tried again once the input has doubled, which keeps the total work linear. */
-  private retryLength = 0;
+  /** The number of streams that are decoded. */
+  protected streams = 0;
+
+  /** With `isSingle`, it stops after the first stream, and leaves the rest in `input`. */
+  constructor(private readonly isSingle = false) {}
+
+  get isDone(): boolean {
+    return this.isSingle && this.streams > 0;
+  }
 
   /** Adds a chunk. An empty one ends the input. */
   add(bytes: Uint8Array): void {
@@ -22,17 +29,15 @@ export abstract class Unpacker {
 
   /** Returns the next piece of output, or undefined if the input so far has no more. Throws PackingError. */
   next(): Uint8Array | undefined {
-    if (!this.isEnded && this.input.length < this.retryLength) return undefined;
-    this.retryLength = 0;
     try {
-      let piece = this.step();
-      while (piece?.length === 0) piece = this.step();
-      return piece;
+      while (!this.isDone) {
+        const piece = this.step();
+        if (piece?.length !== 0) return piece;
+      }
     } catch (error) {
       if (!(error instanceof InputEnded) || this.isEnded) throw error;
-      this.retryLength = 2 * this.input.length;
-      return undefined;
     }
+    return undefined;
   }
 
   /**

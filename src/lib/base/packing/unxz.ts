@@ -157,7 +157,6 @@ export class Unxz extends Unpacker {
   /** The current stream's kind of check, or undefined between streams. */
   private kind: number | undefined;
   private block: Block | undefined;
-  private isFirst = true;
 
   protected step(): Uint8Array | undefined {
     const input = new ByteReader(this.input);
@@ -171,18 +170,17 @@ export class Unxz extends Unpacker {
   }
 
   private startStream(input: ByteReader): Uint8Array | undefined {
-    if (!this.isFirst) while (input.data[input.at] === 0) input.at++;
+    const isFirst = this.streams === 0;
+    if (!isFirst) while (input.data[input.at] === 0) input.at++;
     const rest = input.data.subarray(input.at);
-    if (this.isEnded ? rest.length === 0 && !this.isFirst : rest.length < MAGIC.length)
-      return undefined;
+    if (this.isEnded ? rest.length === 0 && !isFirst : rest.length < MAGIC.length) return undefined;
     if (!isXz(rest))
-      throw this.isFirst ? new PackingError('File format not recognized', 'format') : corrupt();
+      throw isFirst ? new PackingError('File format not recognized', 'format') : corrupt();
     input.at += MAGIC.length;
     const kind = input.big(2);
     if (kind > 15) throw new PackingError('Unsupported options');
     input.checked(input.at - 2);
     this.kind = kind;
-    this.isFirst = false;
     return NO_BYTES;
   }
 
@@ -190,6 +188,7 @@ export class Unxz extends Unpacker {
     if (input.data[0] === 0) {
       readIndex(input, input.at++, kind);
       this.kind = undefined;
+      this.streams++;
       return;
     }
     const dictionary = new Dictionary(readBlockHeader(input));

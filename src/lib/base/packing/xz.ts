@@ -181,21 +181,32 @@ function number(value: number): number[] {
   return value < 128 ? [value] : [(value % 128) + 128, ...number(Math.floor(value / 128))];
 }
 
-export function xz(data: Uint8Array): Uint8Array {
-  const flags = [0, CRC64];
-  const flagsCheck = little32(crc32(Uint8Array.from(flags)));
-  const parts: Uint8Array[] = [Uint8Array.from([...MAGIC, ...flags, ...flagsCheck])];
-  const sizes: number[] = [];
-  if (data.length > 0) {
-    const header = checked([2, 0, LZMA2, 1, WINDOW_BYTE, 0, 0, 0]);
-    const packed = lzma2(data);
-    const gap = new Uint8Array(padded(packed.length) - packed.length);
-    parts.push(header, packed, gap, crc64(data));
-    sizes.push(header.length + packed.length + 8, data.length);
+const FLAGS = [0, CRC64];
+const checkOf = (bytes: readonly number[]) => little32(crc32(Uint8Array.from(bytes)));
+
+/** Writes one stream, with an independent block for each call. */
+export class XzPacking {
+  private start = [...MAGIC, ...FLAGS, ...checkOf(FLAGS)];
+  private readonly sizes: number[] = [];
+
+  pack(data: Uint8Array, isLast: boolean): Uint8Array {
+    const { sizes } = this;
+    const parts: Uint8Array[] = [Uint8Array.from(this.start)];
+    this.start = [];
+    if (data.length > 0) {
+      const header = checked([2, 0, LZMA2, 1, WINDOW_BYTE, 0, 0, 0]);
+      const packed = lzma2(data);
+      const gap = new Uint8Array(padded(packed.length) - packed.length);
+      parts.push(header, packed, gap, crc64(data));
+      sizes.push(header.length + packed.length + 8, data.length);
+    }
+    if (isLast) {
+      const index = checked([0, ...number(sizes.length / 2), ...sizes.flatMap(number)]);
+      const end = [...little32(index.length / 4 - 1), ...FLAGS];
+      parts.push(index, Uint8Array.from([...checkOf(end), ...end, ...END_MAGIC]));
+    }
+    return concatBytes(parts);
   }
-  const index = checked([0, ...number(sizes.length / 2), ...sizes.flatMap(number)]);
-  const end = [...little32(index.length / 4 - 1), ...flags];
-  const endCheck = little32(crc32(Uint8Array.from(end)));
-  parts.push(index, Uint8Array.from([...endCheck, ...end, ...END_MAGIC]));
-  return concatBytes(parts);
 }
+
+export const xz = (data: Uint8Array): Uint8Array => new XzPacking().pack(data, true);

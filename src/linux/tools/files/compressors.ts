@@ -2,6 +2,7 @@
 import {
   Bunzip2,
   bzip2,
+  GzipPacking,
   GzipUnpacker,
   isBzip2,
   isGzip,
@@ -11,7 +12,7 @@ import {
   type Unpacker,
 } from '../../../lib/base';
 import type { Packing } from './byte-streams';
-import { DEFLATING, GzipPacking, INFLATING } from './gzip-format';
+import { DEFLATING, INFLATING } from './gzip-format';
 import type { Cost } from '../stream';
 
 export interface Compressor {

@@ -1,8 +1,8 @@
 /** gzip, gunzip, zcat. Models GNU gzip 1.12 and BusyBox `gzip.c`. */
-import { GzipUnpacker, isGzip, PackingError, type Damage } from '../../../lib/base';
+import { GzipPacking, GzipUnpacker, isGzip, PackingError, type Damage } from '../../../lib/base';
 import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
 import { ByteInput, convert } from './byte-streams';
-import { DEFLATING, GzipPacking, INFLATING } from './gzip-format';
+import { DEFLATING, INFLATING } from './gzip-format';
 import { statOrNone } from './paths';
 import { openInput, SHORT_BYTES } from '../stream';
 import { ToolExit, type Context, type Tool } from '../tool';

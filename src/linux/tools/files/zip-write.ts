@@ -1,9 +1,9 @@
 /** The writer of a zip archive, which holds a block of one file at a time. */
-import { NO_BYTES, crc32 } from '../../../lib/base';
+import { NO_BYTES, crc32, deflateBlock } from '../../../lib/base';
 import { sys, type FileStat, type Sys } from '../../kernel';
 import { bytesOf } from '../../shell';
 import { ByteInput, ByteOutput, type Packing } from './byte-streams';
-import { deflateBlock, DEFLATING } from './gzip-format';
+import { DEFLATING } from './gzip-format';
 import {
   DEFLATED,
   descriptor,

@@ -3,12 +3,11 @@
  * disk (linuxkit 1.8: src/cmd/linuxkit/build.go). Nothing boots them here. Messages are taken from the
  * program's source; no real run was recorded.
  */
-import { decodeUtf8, encodeUtf8, NO_BYTES } from '../../../lib/base';
+import { decodeUtf8, encodeUtf8, gzip as compress, NO_BYTES } from '../../../lib/base';
 import { baseOf, joinPath, writeTar, type TarEntry } from '../../../lib/go-compat';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import { cpioArchive } from '../files/cpio';
-import { compress } from '../files/gzip-format';
 import type { Context, Tool } from '../tool';
 import { readOrFail, SystemBuild } from './build';
 import {
