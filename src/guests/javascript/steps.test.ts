@@ -72,6 +72,27 @@ test('a program can be copied in the middle of a sort', () => {
   }
 });
 
+test('a program can be copied in the middle of a compressed stream', () => {
+  const bench = start(`
+    const zlib = require('zlib'), gzip = zlib.createGzip();
+    let sent = '', got = '';
+    gzip.pipe(zlib.createGunzip()).on('data', (part) => (got += part)).on('end', () => console.log(got === sent));
+    (function send(i) {
+      if (i === 35) return gzip.end();
+      gzip.write(String(i ** 5));
+      sent += i ** 5;
+      // A checkpoint takes many system calls.
+      for (let j = 0; j < 100; j++) Date.now();
+      gzip.flush(() => setTimeout(send, 100, i + 1));
+    })(0);`);
+  bench.run(3_000_000);
+  expect(bench.recorder.text).toBe('');
+  for (const each of [bench, bench.clone()]) {
+    each.run();
+    expect(each.recorder.text).toBe('true\n');
+  }
+});
+
 test('a loop takes its time, however quick the machine is', () => {
   const bench = start('for (let i = 0, s = 0; i < 100000; i++) s = (s + i * 3) % 1000003;');
   bench.run();

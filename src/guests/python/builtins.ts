@@ -95,6 +95,10 @@ function* print(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
     const method = isWork(write) ? yield* write : write;
     const pieces = texts.flatMap((each, i) => (i === 0 ? [each] : [separator, each]));
     for (const piece of [...pieces, end]) yield* vm.call(method, [piece]);
+    if (named.get('flush') === true) {
+      const flush = getAttribute(vm, file, 'flush');
+      yield* vm.call(isWork(flush) ? yield* flush : flush, []);
+    }
   }
   if (named.get('flush') === true) yield* flushOutput(vm);
   return null;

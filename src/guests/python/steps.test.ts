@@ -71,6 +71,28 @@ test.each(Object.entries(PROGRAMS))('%s can be copied', (_name, code) => {
   }
 });
 
+test('a program can be copied in the middle of compressed streams', () => {
+  const bench = start(`
+import bz2, gzip, hashlib, io, lzma, time
+modules, files = (gzip, bz2, lzma), [io.BytesIO() for _ in range(3)]
+data = b''.join(hashlib.sha512(b'%d' % i).hexdigest().encode() for i in range(20))
+reader = gzip.open(io.BytesIO(gzip.compress(data)))
+writers = [module.open(file, 'wb') for module, file in zip(modules, files)]
+while part := reader.read(128):
+    for each in writers: each.write(part)
+    writers[0].flush()
+    # A checkpoint takes many system calls.
+    for _ in range(100): time.sleep(0.001)
+for each in writers: each.close()
+print([module.decompress(file.getvalue()) == data for module, file in zip(modules, files)])`);
+  bench.run(1_800_000);
+  expect(bench.recorder.text).toBe('');
+  for (const each of [bench, bench.clone()]) {
+    each.run();
+    expect(each.recorder.text).toBe('[True, True, True]\n');
+  }
+});
+
 test('a loop takes its time, however quick the machine is', () => {
   const empty = start('pass');
   empty.run();

@@ -41,7 +41,7 @@ const WORKING = {
   vm: { 'runInContext runInNewContext runInThisContext': 'filename' },
   zlib: {
     [sync('gzip gunzip deflate inflate deflateRaw inflateRaw unzip')]: '',
-    'createGzip createGunzip createDeflate createInflate createUnzip': '',
+    'createGzip createGunzip createDeflate createInflate createUnzip': 'finishFlush',
   },
 };
 /** Options that only tune performance or apply to other platforms. */

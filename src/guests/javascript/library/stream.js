@@ -427,8 +427,24 @@ class Transform extends Duplex {
   _write(chunk, encoding, done) {
     this._transform(chunk, encoding, (error, made) => {
       if (!error && made !== undefined && made !== null) this.push(made);
-      done(error);
+      if (error || this.writableEnded || !this.__waitsForReader(done)) done(error);
     });
+  }
+  /** Backpressure: if too much output is unread, returns true, and calls `resume` once it is read. */
+  __waitsForReader(resume) {
+    const chunks = this.__chunks;
+    if (this.__reading || chunks.length < 16) return false;
+    const isFull = this.__objects
+      ? chunks.length >= (this.__options.highWaterMark ?? 0)
+      : chunks.length * chunks.at(-1).length >= this.__mark &&
+        chunks.reduce((sum, { length }) => sum + length, 0) >= this.__mark;
+    if (isFull) hide(this, '__resume', resume);
+    return isFull;
+  }
+  _read() {
+    const resume = this.__resume;
+    hide(this, '__resume', undefined);
+    resume?.();
   }
   _final(done) {
     const end = (error, made) => {

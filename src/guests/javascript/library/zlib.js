@@ -10,19 +10,84 @@ const bytesOf = (data) => {
       'of type string or an instance of Buffer, TypedArray, DataView, or ArrayBuffer',
       data,
     );
-  return data;
+  return Buffer.from(data.buffer, data.byteOffset, data.byteLength);
 };
-// Who unpacks anything looks what it is.
-const any = (data) => $.unpack(data[0] === 0x1f && data[1] === 0x8b ? 'gzip' : 'deflate', data);
-const WORK = {
-  gzip: (data) => $.pack('gzip', data),
-  deflate: (data) => $.pack('deflate', data),
-  deflateRaw: (data) => $.pack('raw', data),
-  gunzip: (data) => $.unpack('gzip', data),
-  inflate: (data) => $.unpack('deflate', data),
-  inflateRaw: (data) => $.unpack('raw', data),
-  unzip: any,
+const NOTHING = Buffer.alloc(0);
+const NO_FLUSH = 0;
+const FULL_FLUSH = 3;
+const FINISH = 4;
+// A coder is a generator function that takes a chunk and a flush mode, and yields the output in pieces.
+function packing(format) {
+  const stream = $.packer(format);
+  return function* (chunk, flush) {
+    const piece = $.pack(stream, chunk, flush);
+    if (piece.length > 0) yield piece;
+  };
+}
+function unpacking(format) {
+  let stream = $.unpacker(format),
+    hasMembers,
+    isOver = false;
+  return function* (chunk, flush) {
+    if (isOver) return;
+    if (chunk.length > 0) {
+      hasMembers ??= format === 'gzip' || (format === 'any' && chunk[0] === 0x1f);
+      $.addPacked(stream, chunk);
+    }
+    for (;;) {
+      const piece = $.unpack(stream);
+      if (piece === null) {
+        const rest = $.unusedPacked(stream);
+        isOver = !hasMembers || rest[0] === 0;
+        if (isOver || rest.length === 0) return;
+        $.addPacked((stream = $.unpacker('gzip')), rest);
+      } else if (piece.length > 0) yield piece;
+      else if (flush === FINISH) $.addPacked(stream, NOTHING);
+      else return;
+    }
+  };
+}
+const CODERS = {
+  gzip: () => packing('gzip'),
+  deflate: () => packing('zlib'),
+  deflateRaw: () => packing('raw'),
+  gunzip: () => unpacking('gzip'),
+  inflate: () => unpacking('zlib'),
+  inflateRaw: () => unpacking('raw'),
+  unzip: () => unpacking('any'),
 };
+class Zlib extends Transform {
+  #code;
+  #options;
+  constructor(code, options) {
+    super();
+    this.#code = code;
+    this.#options = options;
+  }
+  _transform(chunk, encoding, done) {
+    this.#pushAll(this.#code(chunk, chunk.__flush ?? this.#options?.flush ?? NO_FLUSH), done);
+  }
+  _flush(done) {
+    this.#pushAll(this.#code(NOTHING, this.#options?.finishFlush ?? FINISH), done);
+  }
+  #pushAll(pieces, done) {
+    try {
+      for (let step; !(step = pieces.next()).done;) {
+        this.push(step.value);
+        if (this.__waitsForReader(() => this.#pushAll(pieces, done))) return;
+      }
+    } catch (error) {
+      return done(error);
+    }
+    done();
+  }
+  flush(kind = FULL_FLUSH, done) {
+    if (typeof kind === 'function') [kind, done] = [FULL_FLUSH, kind];
+    if (!this.writableEnded) this.write(Object.assign(Buffer.alloc(0), { __flush: kind }), done);
+    else if (done && this.writableFinished) process.nextTick(done);
+    else if (done) this.once('end', done);
+  }
+}
 const zlib = {
   constants: {
     Z_NO_FLUSH: 0,
@@ -36,8 +101,8 @@ const zlib = {
     Z_DEFAULT_COMPRESSION: -1,
   },
 };
-for (const name of Object.keys(WORK)) {
-  const work = WORK[name],
+for (const [name, coder] of Object.entries(CODERS)) {
+  const work = (bytes) => Buffer.concat([...coder()(bytes, FINISH)]),
     Name = name[0].toUpperCase() + name.slice(1);
   zlib[name + 'Sync'] = (data) => work(bytesOf(data));
   zlib[name] = (data, options, done = options) => {
@@ -53,19 +118,9 @@ for (const name of Object.keys(WORK)) {
       done(null, made);
     });
   };
-  // All of it is packed at its end.
-  zlib[Name] = class extends Transform {
-    _transform(chunk, encoding, done) {
-      (this._parts ||= []).push(chunk);
-      if ((this._size = (this._size ?? 0) + chunk.length) >= 2 ** 20) $.held('zlib');
-      done();
-    }
-    _flush(done) {
-      try {
-        done(null, work(Buffer.concat(this._parts || [])));
-      } catch (error) {
-        done(error);
-      }
+  zlib[Name] = class extends Zlib {
+    constructor(options) {
+      super(coder(), options);
     }
   };
   zlib['create' + Name] = (options) => new zlib[Name](options);

@@ -1,6 +1,6 @@
 /** The process, its children, its signals and its timers for Node's library. */
 import { SysError, sys, type FdMap, type Signal, type Sys } from '../../../linux/kernel';
-import { reportHeld, reportIgnored } from '../../interpreter/ignored';
+import { reportIgnored } from '../../interpreter/ignored';
 import { newBytes } from '../builtins/bytes';
 import { Exit, addTimer, keepContext, removeTimer, watchKey } from '../event-loop';
 import { fail } from '../fault';
@@ -86,10 +86,6 @@ export const PROCESSES = natives(
   {
     *notice(_vm, _self, args) {
       yield* reportIgnored(...(args as [string, string]));
-      return undefined;
-    },
-    *held(_vm, _self, [subject]) {
-      yield* reportHeld(subject as string);
       return undefined;
     },
     *timer(vm, _self, [owner, delay]) {

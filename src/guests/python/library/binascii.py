@@ -1,5 +1,6 @@
 # Bytes as text, with the interface of CPython's.
 #@ -
+import _deflate
 import _digest
 class Error(ValueError):
     pass
@@ -29,19 +30,8 @@ def a2b_base64(data, /, *, strict_mode=False):
     if letters % 4 and letters % 4 + padding < 4:
         raise Error('Incorrect padding')
     return made
-_TABLE = []
-def _table():
-    for n in range(256):
-        for _ in range(8):
-            n = n >> 1 ^ 0xEDB88320 if n & 1 else n >> 1
-        _TABLE.append(n)
 def crc32(data, value=0, /):
-    if not _TABLE:
-        _table()
-    value ^= 0xFFFFFFFF
-    for byte in bytes(data):
-        value = _TABLE[(value ^ byte) & 255] ^ value >> 8
-    return value ^ 0xFFFFFFFF
+    return _deflate.crc32(bytes(data), value)
 def crc_hqx(data, value, /):
     for byte in data:
         value ^= byte << 8

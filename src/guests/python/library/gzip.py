@@ -1,30 +1,35 @@
 # Compressed files, with the interface of CPython's.
 #@ -
+import os
 import time
-import _deflate
 import _packed_file
+import zlib
 class BadGzipFile(OSError):
     pass
+def _error(kind, message, rest, checksum):
+    if kind == 'format':
+        return BadGzipFile('Unknown compression method' if 'method' in message else 'Not a gzipped file (%r)' % rest[:2])
+    if kind == 'checksum':
+        return BadGzipFile('Incorrect length of data produced' if 'length' in message else 'CRC check failed %#x != %#x' % (int.from_bytes(rest[:4], 'little'), checksum))
+    return EOFError(_packed_file.TRUNCATED) if kind == 'truncated' else zlib._error(kind, message)
+def _time(mtime):
+    return int(time.time() if mtime is None else mtime)
 def compress(data, compresslevel=9, *, mtime=None):
-    return _deflate.gzip(data, compresslevel, int(time.time()) if mtime is None else int(mtime))
+    return _packed_file.Packing('gzip', compresslevel, _time(mtime))._pack(data, zlib.Z_FINISH)
 def decompress(data):
-    data = bytes(data)
-    if data[:2] != b'\x1f\x8b':
-        raise BadGzipFile('Not a gzipped file (%r)' % data[:2])
-    made = _deflate.ungzip(data)
-    if made is None:
-        raise EOFError('Compressed file ended before the end-of-stream marker was reached')
-    return made
+    return _packed_file.unpack('gzip', data, _error)
 class GzipFile(_packed_file.PackedFile):
-    def __init__(self, filename=None, mode='rb', compresslevel=9, fileobj=None, mtime=None):
-        self._level, self._mtime = compresslevel, mtime
-        self.name = filename or getattr(fileobj, 'name', '')
-        _packed_file.PackedFile.__init__(self, fileobj or filename, mode)
-    def _pack(self, data):
-        return compress(data, self._level, mtime=self._mtime)
-    def _unpack(self, data):
-        return decompress(data)
+    def __init__(self, filename=None, mode=None, compresslevel=9, fileobj=None, mtime=None):
+        name = getattr(fileobj, 'name', '') if filename is None else os.fspath(filename)
+        stored = isinstance(name, str) and os.path.basename(name).removesuffix('.gz')
+        super().__init__(filename if fileobj is None else fileobj, mode or getattr(fileobj, 'mode', 'rb').replace('+', ''), 'gzip', _error, compresslevel, _time(mtime), *[stored] * bool(stored))
+        self.name = name
+    def _refusal(self, is_write):
+        return OSError(9, 'write() on read-only GzipFile object' if is_write else 'read() on write-only GzipFile object')
+    def flush(self, zlib_mode=zlib.Z_SYNC_FLUSH):
+        if self.writable():
+            self._file.write(self._packing._pack(b'', zlib_mode))
+            self._file.flush()
 def open(filename, mode='rb', compresslevel=9, encoding=None, errors=None, newline=None):
-    isfile = hasattr(filename, 'read') or hasattr(filename, 'write')
-    file = GzipFile(None if isfile else filename, mode.replace('t', ''), compresslevel, filename if isfile else None)
-    return _packed_file.as_text(file, encoding) if 't' in mode else file
+    name, file = (None, filename) if hasattr(filename, 'read') or hasattr(filename, 'write') else (filename, None)
+    return _packed_file.opened(lambda mode: GzipFile(name, mode, compresslevel, file), mode, encoding, errors, newline)

@@ -151,6 +151,7 @@ class BytesIO(_Memory, BufferedIOBase):
         return len(data)
 StringIO.__module__ = BytesIO.__module__ = '_io'
 class TextIOWrapper(TextIOBase):
+    _mark, _has_pairs = 0, False
     def __init__(self, buffer, encoding=None, errors=None, newline=None, line_buffering=False, write_through=False):
         self.buffer, self.encoding, self.errors = buffer, encoding or 'UTF-8', errors or 'strict'
         self.line_buffering, self.write_through, self._newline = line_buffering, write_through, newline
@@ -166,6 +167,7 @@ class TextIOWrapper(TextIOBase):
         if self._newline is None and text:
             # The two characters of a line end may arrive apart.
             is_split, self._has_return = self._has_return and text[0] == '\n', text[-1] == '\r'
+            self._has_pairs = '\r\n' in text
             text = text[is_split:].replace('\r\n', '\n').replace('\r', '\n')
         self._rest += text
         return bool(data)
@@ -194,7 +196,10 @@ class TextIOWrapper(TextIOBase):
     def write(self, text, /):
         if not isinstance(text, str):
             raise TypeError('write() argument must be str, not ' + type(text).__name__)
-        self.buffer.write(text.encode(self.encoding, self.errors))
+        data = (text.replace('\n', self._newline) if self._newline else text).encode(self.encoding, self.errors)
+        # Only the first write has a byte order mark.
+        self.buffer.write(data[self._mark:])
+        self._mark = len(''.encode(self.encoding))
         if self.write_through or self.line_buffering:
             self.buffer.flush()
         return len(text)
@@ -234,6 +239,9 @@ class TextIOWrapper(TextIOBase):
     def truncate(self, size=None):
         return self.buffer.truncate(size)
     def tell(self):
-        return self.buffer.tell()
+        if self._decoder is None:
+            return self.buffer.tell()
+        unread = len(self._rest.encode(self.encoding, self.errors)) - len(''.encode(self.encoding)) + len(self._decoder._held)
+        return self.buffer.tell() - unread - self._rest.count('\n') * self._has_pairs
 TextIOWrapper.register(_Native)
 TextIOWrapper.__module__ = '_io'

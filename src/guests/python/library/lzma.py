@@ -1,6 +1,5 @@
 # Files packed by xz, with the interface of CPython's. Of the formats there is only xz itself.
 #@ -
-import _deflate
 import _packed_file
 FORMAT_AUTO, FORMAT_XZ, FORMAT_ALONE, FORMAT_RAW = 0, 1, 2, 3
 CHECK_NONE, CHECK_CRC32, CHECK_CRC64, CHECK_SHA256, CHECK_ID_MAX, CHECK_UNKNOWN = 0, 1, 4, 10, 15, 16
@@ -11,36 +10,27 @@ class LZMAError(Exception):
 def _known(format):
     if format not in (FORMAT_AUTO, FORMAT_XZ):
         raise NotImplementedError('not simulated: lzma formats other than xz')
+def _error(kind, message, rest, checksum):
+    if kind == 'truncated' or kind == 'format' and b'\xfd7zXZ'.startswith(rest):
+        return EOFError(_packed_file.TRUNCATED)
+    return LZMAError('Input format not supported by decoder' if kind == 'format' else 'Corrupt input data')
 def compress(data, format=FORMAT_XZ, check=-1, preset=None, filters=None):
-    _known(format)
-    return _deflate.xz(bytes(data))
+    return LZMACompressor(format)._pack(data, _packed_file.FINISH)
 def decompress(data, format=FORMAT_AUTO, memlimit=None, filters=None):
     _known(format)
-    made = _deflate.unxz(bytes(data))
-    if made is None:
-        raise LZMAError('Compressed data ended before the end-of-stream marker was reached' if bytes(data[:6]) == b'\xfd7zXZ\0' else 'Input format not supported by decoder')
-    return made
-def _whole(data):
     try:
-        return decompress(data)
-    except LZMAError:
-        if bytes(data[:6]) != b'\xfd7zXZ\0'[:len(data)]:
-            raise
-        raise EOFError
+        return _packed_file.unpack('xz', data, _error)
+    except EOFError:
+        raise LZMAError('Compressed data ended before the end-of-stream marker was reached') from None
 def LZMACompressor(format=FORMAT_XZ, check=-1, preset=None, filters=None):
     _known(format)
-    return _packed_file.Packing(compress)
+    return _packed_file.Packing('xz')
 def LZMADecompressor(format=FORMAT_AUTO, memlimit=None, filters=None):
     _known(format)
-    return _packed_file.Unpacking(_whole)
+    return _packed_file.Unpacking('xz', _error)
 class LZMAFile(_packed_file.PackedFile):
     def __init__(self, filename=None, mode='r', *, format=None, check=-1, preset=None, filters=None):
         _known(format or FORMAT_XZ)
-        _packed_file.PackedFile.__init__(self, filename, mode)
-    def _pack(self, data):
-        return compress(data)
-    def _unpack(self, data):
-        return decompress(data)
+        super().__init__(filename, mode, 'xz', _error)
 def open(filename, mode='rb', *, format=None, check=-1, preset=None, filters=None, encoding=None, errors=None, newline=None):
-    file = LZMAFile(filename, mode.replace('t', ''), format=format)
-    return _packed_file.as_text(file, encoding) if 't' in mode else file
+    return _packed_file.opened(lambda mode: LZMAFile(filename, mode, format=format), mode, encoding, errors, newline)

@@ -1,9 +1,9 @@
 # Our own tarfile, with the interface of CPython's.
 #@ -
-import _whole
-import io
 import os
 import time
+from _packed_file import Reader, parts_between, parts_of
+from itertools import chain
 _open = open
 
 REGTYPE, AREGTYPE, LNKTYPE, SYMTYPE, CHRTYPE, BLKTYPE, DIRTYPE, FIFOTYPE = b'0', b'\0', b'1', b'2', b'3', b'4', b'5', b'6'
@@ -86,27 +86,42 @@ def _number(raw):
     return int(raw, 8) if raw else 0
 
 _PACKED = {'gz': ('gzip', b'\x1f\x8b'), 'bz2': ('bz2', b'BZh'), 'xz': ('lzma', b'\xfd7zXZ\0')}
+_NOT_PACKED = {'gz': 'not a gzip file', 'bz2': 'not a bzip2 file', 'xz': 'not an lzma file'}
 class TarFile:
-    def __init__(self, name=None, mode='r', fileobj=None, packed='', **kw):
+    def __init__(self, name=None, mode='r', fileobj=None, packed='', is_stream=False, compresslevel=9, **kw):
         self.name = os.path.abspath(os.fspath(name)) if name else None
         self.mode, self._packed, self.members, self.closed = mode[:1], packed, [], False
         self.errorlevel = 1
-        self._own = fileobj is None
-        if mode[:1] == 'a' and fileobj is None and not os.path.exists(name):
+        if self.mode == 'a' and fileobj is None and not os.path.exists(name):
             self.mode = 'w'
-            self.fileobj = _open(name, 'wb')
-        else:
-            self.fileobj = fileobj or _open(name, {'r': 'rb', 'a': 'r+b', 'w': 'wb', 'x': 'xb'}[mode[:1]])
-        self._out, self._size = [], 0
+        file = _open(name, {'r': 'rb', 'a': 'r+b', 'w': 'wb', 'x': 'xb'}[self.mode]) if fileobj is None else fileobj
+        self._owned, self._is_stream = [file] * (fileobj is None), is_stream
+        self.offset, self._is_loaded, self._taken = 0, self.mode not in 'ra', 0
         if self.mode in 'ra':
-            data = _whole.read('tarfile', self.fileobj)
-            found = next((kind for kind, (_, mark) in _PACKED.items() if data[:len(mark)] == mark), '')
-            if packed == '*' and found or packed in _PACKED:
-                if found != (packed if packed in _PACKED else found):
-                    raise ReadError('not a %s file' % {'gz': 'gzip', 'bz2': 'bzip2', 'xz': 'lzma'}[packed])
-                data = __import__(_PACKED[found][0]).decompress(data)
-            self._data = data
-            self._read()
+            head = file.read(6)
+            found = next((kind for kind, (_, mark) in _PACKED.items() if head.startswith(mark)), '')
+            if packed in _PACKED and found != packed:
+                raise ReadError(_NOT_PACKED[packed])
+            packed = found if packed == '*' else packed
+            if is_stream or not getattr(file, 'seekable', lambda: True)():
+                parts = chain([head], parts_of(file))
+                file, self._is_stream = Reader(lambda: parts), True
+            else:
+                file.seek(-len(head), 1)
+                self.offset = 0 if packed in _PACKED else file.tell()
+        if packed in _PACKED:
+            file = __import__(_PACKED[packed][0]).open(file, self.mode, **({} if packed == 'xz' else {'compresslevel': compresslevel}))
+            self._owned.insert(0, file)
+        self.fileobj = file
+        try:
+            self._read_member()
+        except Exception as error:
+            if isinstance(error, TarError) or packed not in _PACKED:
+                raise
+            raise ReadError('file could not be opened successfully' if self._packed == '*' else _NOT_PACKED[packed]) from error
+        if self.mode == 'a':
+            self.getmembers()
+            file.seek(self.offset)
     @classmethod
     def open(cls, name=None, mode='r', fileobj=None, bufsize=10240, **kw):
         if not name and not fileobj:
@@ -116,20 +131,33 @@ class TarFile:
             raise CompressionError('unknown compression type %r' % packed)
         if action not in ('r', 'w', 'a', 'x', ''):
             raise ValueError('mode must be %s' % "'r', 'a', 'w' or 'x'")
-        return cls(name, action or 'r', fileobj, '*' if action in ('r', '') and not mark else packed)
-    def _read(self):
-        data, at, long, longlink, pax = self._data, 0, None, None, {}
-        if len(data) < 512:
-            raise ReadError('empty file' if not data else 'truncated header')
-        while at + 512 <= len(data):
-            head = data[at:at + 512]
-            if head == bytes(512):
-                break
+        if action == 'a' and packed in _PACKED:
+            raise ValueError("mode must be 'r', 'w' or 'x'")
+        return cls(name, action or 'r', fileobj, '*' if action in ('r', '') and not mark else packed, '|' in mode, **kw)
+    def _parts(self, at, size):
+        if self._is_stream and size and at < self.fileobj.tell():
+            raise StreamError('seeking backwards is not allowed')
+        error = ReadError('unexpected end of data')
+        try:
+            yield from parts_between(self.fileobj, at, at + size, error)
+        except EOFError if self._is_stream else ():
+            raise error from None
+    def _read_member(self):
+        """Adds the next member to `members`, unless the archive ends."""
+        long, longlink, pax = None, None, {}
+        while not self._is_loaded:
+            at = self.offset
+            # The last byte of the previous member shows that it is complete.
+            if self.fileobj.tell() != at:
+                list(self._parts(at - 1, 1))
+            head = self.fileobj.read(512)
             total = sum(head) - sum(head[148:156]) + 256
-            if _number(head[148:156]) != total:
-                if at == 0:
-                    raise ReadError('file could not be opened successfully:\n- method tar: ReadError(\'invalid header\')' if self._packed == '*' else 'invalid header')
-                break
+            if len(head) < 512 or head[148:156].strip(b' \0').lstrip(b'0') != b'%o' % total:
+                self._is_loaded = True
+                if self.members or head == bytes(512):
+                    return
+                problem = 'invalid header' if len(head) == 512 else 'truncated header' if head else 'empty file'
+                raise ReadError('file could not be opened successfully:\n- method tar: ReadError(%r)' % problem if self._packed == '*' and len(head) == 512 else problem)
             one = TarInfo(_text(head[:100]))
             one.mode, one.uid, one.gid, one.size, one.mtime = [_number(head[a:b]) for a, b in ((100, 108), (108, 116), (116, 124), (124, 136), (136, 148))]
             one.type, one.linkname = head[156:157], _text(head[157:257])
@@ -138,8 +166,8 @@ class TarFile:
                 one.name = prefix + '/' + one.name
             one.offset, one.offset_data = at, at + 512
             size = one.size if one.type not in (DIRTYPE, SYMTYPE, LNKTYPE) else 0
-            body = data[at + 512:at + 512 + size]
-            at += 512 + (size + 511) // 512 * 512
+            body = one.type in b'LKxg' and b''.join(self._parts(at + 512, size))
+            self.offset += 512 + (size + 511) // 512 * 512
             if one.type == b'L':
                 long = _text(body)
             elif one.type == b'K':
@@ -156,26 +184,33 @@ class TarFile:
                 if 'mtime' in pax:
                     one.mtime = float(pax['mtime'])
                 one.name, one.pax_headers = one.name.rstrip('/') if one.isdir() or one.name.endswith('/') else one.name, pax
-                long, longlink, pax = None, None, {}
-                self.members.append(one)
-        self._end = at
+                return self.members.append(one)
     def getmembers(self):
+        while not self._is_loaded:
+            self._read_member()
         return self.members
     def getnames(self):
-        return [each.name for each in self.members]
+        return [each.name for each in self.getmembers()]
     def getmember(self, name):
-        for each in reversed(self.members):
+        for each in reversed(self.getmembers()):
             if each.name == name.rstrip('/'):
                 return each
         raise KeyError('filename %r not found' % name)
+    def _member(self, index):
+        if index == len(self.members):
+            self._read_member()
+        return self.members[index] if index < len(self.members) else None
     def __iter__(self):
-        return iter(self.members)
+        index = 0
+        while one := self._member(index):
+            yield one
+            index += 1
     def next(self):
-        self._at = getattr(self, '_at', -1) + 1
-        return self.members[self._at] if self._at < len(self.members) else None
+        self._taken += 1
+        return self._member(self._taken - 1)
     def list(self, verbose=True, *, members=None):
         import stat
-        for each in members or self.members:
+        for each in self if members is None else members:
             if verbose:
                 kind = stat.S_IFDIR if each.isdir() else stat.S_IFLNK if each.issym() else stat.S_IFREG
                 print(stat.filemode(kind | each.mode), '%s/%s' % (each.uname or each.uid, each.gname or each.gid), '%10d' % each.size, '%d-%02d-%02d %02d:%02d:%02d' % time.localtime(each.mtime)[:6], end=' ')
@@ -187,7 +222,7 @@ class TarFile:
             return self.extractfile(one.linkname)
         if not one.isreg():
             return None
-        return io.BytesIO(self._data[one.offset_data:one.offset_data + one.size])
+        return Reader(lambda: self._parts(one.offset_data, one.size), one.name)
     def extract(self, member, path='', set_attrs=True, *, numeric_owner=False, filter=None):
         one = self.getmember(member) if isinstance(member, str) else member
         name = one.name.lstrip('/') if filter == 'data' else one.name
@@ -208,12 +243,13 @@ class TarFile:
             os.link(os.path.join(path, one.linkname), target)
         else:
             with _open(target, 'wb') as file:
-                file.write(self._data[one.offset_data:one.offset_data + one.size])
+                for part in self._parts(one.offset_data, one.size):
+                    file.write(part)
         if not one.issym():
             os.chmod(target, one.mode & 0o7777)
             os.utime(target, (one.mtime, one.mtime))
     def extractall(self, path='.', members=None, *, numeric_owner=False, filter=None):
-        for each in members or self.members:
+        for each in self if members is None else members:
             self.extract(each, path, filter=filter)
     def gettarinfo(self, name=None, arcname=None, fileobj=None):
         st = os.fstat(fileobj.fileno()) if fileobj is not None else os.lstat(name)
@@ -233,6 +269,8 @@ class TarFile:
         return one
     def add(self, name, arcname=None, recursive=True, *, filter=None):
         name = os.fspath(name)
+        if os.path.abspath(name) == self.name:
+            return
         one = self.gettarinfo(name, arcname)
         if filter is not None:
             one = filter(one)
@@ -246,28 +284,28 @@ class TarFile:
         if one.isdir() and recursive:
             for each in sorted(os.listdir(name)):
                 self.add(os.path.join(name, each), os.path.join(arcname or name, each), recursive, filter=filter)
+    def _write(self, data):
+        self.fileobj.write(data)
+        self.offset += len(data)
     def addfile(self, tarinfo, fileobj=None):
-        self._out.append(tarinfo.tobuf())
-        self._size += tarinfo.size
-        _whole.check('tarfile', self._size)
-        if fileobj is not None:
-            body = fileobj.read(tarinfo.size)
-            self._out.append(body + bytes(-len(body) % 512))
+        self._write(tarinfo.tobuf())
+        left = 0 if fileobj is None else tarinfo.size
+        while left:
+            part = fileobj.read(min(left, 65536))
+            if not part:
+                raise OSError('unexpected end of data')
+            self._write(part)
+            left -= len(part)
+        self._write(bytes(-self.offset % 512))
         self.members.append(tarinfo)
     def close(self):
         if self.closed:
             return
         self.closed = True
         if self.mode != 'r':
-            data = (self._data[:self._end] if self.mode == 'a' else b'') + b''.join(self._out) + bytes(1024)
-            data += bytes(-len(data) % 10240)
-            if self._packed in _PACKED:
-                data = __import__(_PACKED[self._packed][0]).compress(data)
-            if self.mode == 'a':
-                self.fileobj.seek(0)
-            self.fileobj.write(data)
-        if self._own:
-            self.fileobj.close()
+            self._write(bytes(1024 + -(self.offset + 1024) % 10240))
+        for each in self._owned:
+            each.close()
     def __enter__(self):
         return self
     def __exit__(self, *info):

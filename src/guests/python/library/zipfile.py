@@ -1,11 +1,11 @@
 # Our own zipfile, with the interface of CPython's.
 #@ -
-import _whole
 import io
 import os
 import struct
 import time
 import zlib
+from _packed_file import Reader, as_bytes, parts_between, parts_of, unpacked
 
 ZIP_STORED, ZIP_DEFLATED, ZIP_BZIP2, ZIP_LZMA = 0, 8, 12, 14
 _NAMES = {0: 'store', 8: 'deflate', 12: 'bzip2', 14: 'lzma'}
@@ -48,28 +48,64 @@ class ZipInfo:
             words.append('compress_size=%r' % self.compress_size)
         return ' '.join(words) + '>'
 
+def _end_record(file):
+    """The record is followed only by a comment of up to 64 KiB."""
+    file.seek(0, 2)
+    file.seek(max(0, file.tell() - 65557))
+    data = file.read()
+    at = data.rfind(b'PK\5\6')
+    return data[at:] if 0 <= at <= len(data) - 22 else b''
+
 def is_zipfile(filename):
     try:
         if hasattr(filename, 'read'):
-            filename.seek(0)
-            data = filename.read()
-        else:
-            with open(filename, 'rb') as file:
-                data = file.read()
+            return bool(_end_record(filename))
+        with open(filename, 'rb') as file:
+            return bool(_end_record(file))
     except OSError:
         return False
-    return data.rfind(b'PK\5\6') >= 0
 
-class _Written(io.BytesIO):
-    def __init__(self, zip, info):
-        super().__init__()
-        self._zip, self._info = zip, info
+class _Read(Reader):
+    def __init__(self, zip, one):
+        self._zip, self._file = zip, zip.fp
+        zip._users += 1
+        super().__init__(lambda: zip._parts(one, self._file), one.filename)
     def close(self):
         if not self.closed:
-            self._zip._add(self._info, self.getvalue())
-        super().close()
-    def __exit__(self, *rest):
-        self.close()
+            self.closed = True
+            self._zip._release(self._file)
+
+class _Written(io.BufferedIOBase):
+    def __init__(self, zip, one, level):
+        self._zip, self._one = zip, one
+        self._packer = one.compress_type == ZIP_DEFLATED and zlib.compressobj(-1 if level is None else level, zlib.DEFLATED, -15)
+        one.CRC, one.file_size, one.compress_size, one.header_offset = 0, 0, 0, zip._size
+        # If the header can't be completed later, a data descriptor follows the data.
+        one.flag_bits = (0 if one.filename.isascii() else 0x800) | (0 if zip._seekable else 8)
+        zip._write(self._header())
+    def _header(self):
+        one, name = self._one, self._one.filename.encode('utf-8')
+        return struct.pack('<4sHHHHHIIIHH', b'PK\3\4', 20, one.flag_bits, one.compress_type, *_when(one), one.CRC, one.compress_size, one.file_size, len(name), 0) + name
+    def writable(self):
+        return True
+    def write(self, data):
+        self._open()
+        one, data = self._one, as_bytes(data)
+        one.CRC, one.file_size = zlib.crc32(data, one.CRC), one.file_size + len(data)
+        one.compress_size += self._zip._write(self._packer.compress(data) if self._packer else data)
+        return len(data)
+    def close(self):
+        if self.closed:
+            return
+        zip, one, self.closed = self._zip, self._one, True
+        one.compress_size += zip._write(self._packer.flush() if self._packer else b'')
+        if zip._seekable:
+            zip.fp.seek(one.header_offset)
+            zip.fp.write(self._header())
+        else:
+            zip._write(struct.pack('<4sIII', b'PK\7\10', one.CRC, one.compress_size, one.file_size))
+        zip.filelist.append(one)
+        zip.NameToInfo[one.filename], zip._writing = one, False
 
 class ZipFile:
     def __init__(self, file, mode='r', compression=ZIP_STORED, allowZip64=True, compresslevel=None, *, strict_timestamps=True, metadata_encoding=None):
@@ -87,28 +123,25 @@ class ZipFile:
             self.filename = file
             if mode == 'a' and not os.path.exists(file):
                 mode = 'w'
-            self.fp = open(file, {'r': 'rb', 'w': 'wb', 'x': 'xb', 'a': 'r+b'}[mode])
+            self.fp = open(file, {'r': 'rb', 'w': 'w+b', 'x': 'x+b', 'a': 'r+b'}[mode])
         else:
             self.fp, self.filename = file, getattr(file, 'name', None)
-        if mode in 'ra':
-            self.fp.seek(0)
-            self._data = _whole.read('zipfile', self.fp)
-            if self._data or mode == 'r':
-                self._read()
-        else:
-            self._data = b''
-        self._parts = [self._data]
-        self._size = len(self._data)
+        self._seekable, self._writing, self._users = getattr(self.fp, 'seekable', lambda: hasattr(self.fp, 'seek'))(), False, 1
+        if mode == 'a':
+            self.fp.seek(0, 2)
+        self._size = self.fp.tell() if self._seekable else 0
+        if mode == 'r' or mode == 'a' and self._size:
+            self._read()
     def _read(self):
-        data = self._data
-        at = data.rfind(b'PK\5\6')
-        if at < 0:
+        end = _end_record(self.fp)
+        if not end:
             if self._own:
                 self.fp.close()
             raise BadZipFile('File is not a zip file')
-        count, size, offset, length = struct.unpack('<HIIH', data[at + 10:at + 22])
-        self.comment = data[at + 22:at + 22 + length]
-        i = offset
+        count, size, self._size, length = struct.unpack('<HIIH', end[10:22])
+        self.comment = end[22:22 + length]
+        self.fp.seek(self._size)
+        data, i = self.fp.read(size), 0
         for _ in range(count):
             if data[i:i + 4] != b'PK\1\2':
                 raise BadZipFile('Bad magic number for central directory')
@@ -123,8 +156,6 @@ class ZipFile:
             i += 46 + names + extra + comment
             self.filelist.append(one)
             self.NameToInfo[one.filename] = one
-        if self.mode == 'a':
-            self._data = data[:offset]
     def namelist(self):
         return [each.filename for each in self.filelist]
     def infolist(self):
@@ -140,35 +171,38 @@ class ZipFile:
     def _alive(self):
         if self.fp is None:
             raise ValueError('Attempt to use ZIP archive that was already closed')
+    def _parts(self, one, file):
+        file.seek(one.header_offset)
+        head = file.read(30)
+        if head[:4] != b'PK\3\4':
+            raise BadZipFile('Bad magic number for file header')
+        start, crc, size = one.header_offset + 30 + sum(struct.unpack('<HH', head[26:])), 0, 0
+        parts = parts_between(file, start, start + one.compress_size, EOFError())
+        for part in unpacked('raw', parts, zlib._error, True) if one.compress_type and one.compress_size else parts:
+            crc, size = zlib.crc32(part, crc), size + len(part)
+            if size >= one.file_size and crc != one.CRC:
+                break
+            yield part
+        if crc != one.CRC:
+            raise BadZipFile('Bad CRC-32 for file %r' % one.filename)
     def read(self, name, pwd=None):
+        with self.open(name) as file:
+            return file.read()
+    def open(self, name, mode='r', pwd=None, *, force_zip64=False):
         self._alive()
+        if mode == 'w':
+            return self._add(self._info(name))
         one = name if isinstance(name, ZipInfo) else self.getinfo(name)
-        data = b''.join(self._parts) if len(self._parts) > 1 else self._parts[0]
-        names, extra = struct.unpack('<HH', data[one.header_offset + 26:one.header_offset + 30])
-        start = one.header_offset + 30 + names + extra
-        body = data[start:start + one.compress_size]
         if one.flag_bits & 1:
             raise RuntimeError('File %r is encrypted, password required for extraction' % one.filename)
-        if one.compress_type == ZIP_DEFLATED:
-            body = zlib.decompress(body, -15)
-        elif one.compress_type != ZIP_STORED:
+        if one.compress_type not in (ZIP_STORED, ZIP_DEFLATED):
             raise NotImplementedError('That compression method is not supported')
-        if zlib.crc32(body) != one.CRC:
-            raise BadZipFile('Bad CRC-32 for file %r' % one.filename)
-        return body
-    def open(self, name, mode='r', pwd=None, *, force_zip64=False):
-        if mode == 'w':
-            one = name if isinstance(name, ZipInfo) else ZipInfo(name, time.localtime(time.time())[:6])
-            one.compress_type = self.compression
-            one.external_attr = one.external_attr or 0o600 << 16
-            return _Written(self, one)
-        made = io.BytesIO(self.read(name, pwd))
-        made.name = name if isinstance(name, str) else name.filename
-        return made
+        return _Read(self, one)
     def testzip(self):
         for each in self.filelist:
             try:
-                self.read(each)
+                with self.open(each) as file:
+                    file.seek(0, 2)
             except BadZipFile:
                 return each.filename
         return None
@@ -180,8 +214,9 @@ class ZipFile:
             os.makedirs(target, exist_ok=True)
             return target
         os.makedirs(os.path.dirname(target) or '.', exist_ok=True)
-        with open(target, 'wb') as file:
-            file.write(self.read(one, pwd))
+        with self.open(one) as source, open(target, 'wb') as file:
+            for part in parts_of(source):
+                file.write(part)
         return target
     def extractall(self, path=None, members=None, pwd=None):
         for each in self.namelist() if members is None else members:
@@ -189,45 +224,49 @@ class ZipFile:
     def write(self, filename, arcname=None, compress_type=None, compresslevel=None):
         one = ZipInfo.from_file(filename, arcname)
         if one.is_dir():
-            return self._add(one, b'')
-        one.compress_type = self.compression if compress_type is None else compress_type
-        with open(filename, 'rb') as file:
-            self._add(one, _whole.read('zipfile', file))
-    def writestr(self, zinfo_or_arcname, data, compress_type=None, compresslevel=None):
-        data = data.encode('utf-8') if isinstance(data, str) else data
-        one = zinfo_or_arcname
+            return self._add(one).close()
+        with open(filename, 'rb') as source, self._add(one, self.compression if compress_type is None else compress_type, compresslevel) as file:
+            for part in parts_of(source):
+                file.write(part)
+    def _info(self, one):
         if not isinstance(one, ZipInfo):
             one = ZipInfo(one, time.localtime(time.time())[:6])
             one.compress_type = self.compression
-            one.external_attr = 0o40775 << 16 | 0x10 if one.is_dir() else 0o600 << 16
-        if compress_type is not None:
-            one.compress_type = compress_type
-        self._add(one, data)
+        one.external_attr = one.external_attr or (0o40775 << 16 | 0x10 if one.is_dir() else 0o600 << 16)
+        return one
+    def writestr(self, zinfo_or_arcname, data, compress_type=None, compresslevel=None):
+        with self._add(self._info(zinfo_or_arcname), compress_type, compresslevel) as file:
+            file.write(data.encode('utf-8') if isinstance(data, str) else data)
     def mkdir(self, zinfo_or_directory_name, mode=511):
         one = ZipInfo(zinfo_or_directory_name.rstrip('/') + '/')
         one.external_attr = (0o40000 | mode) << 16 | 0x10
-        self._add(one, b'')
-    def _add(self, one, data):
+        self._add(one).close()
+    def _add(self, one, compress_type=None, level=None):
         if self.fp is None:
             raise ValueError('Attempt to write to ZIP archive that was already closed')
         if self.mode == 'r':
             raise ValueError("write() requires mode 'w', 'x', or 'a'")
+        if self._writing:
+            raise ValueError("Can't write to ZIP archive while an open writing handle exists.")
         if one.filename in self.NameToInfo:
             import warnings
             warnings.warn('Duplicate name: %r' % one.filename, stacklevel=3)
-        body = data
-        if one.compress_type == ZIP_DEFLATED:
-            packer = zlib.compressobj(-1 if self.compresslevel is None else self.compresslevel, zlib.DEFLATED, -15)
-            body = packer.compress(data) + packer.flush()
-        one.CRC, one.file_size, one.compress_size, one.header_offset = zlib.crc32(data), len(data), len(body), self._size
-        name = one.filename.encode('utf-8')
-        one.flag_bits = 0 if one.filename.isascii() else 0x800
-        part = struct.pack('<4sHHHHHIIIHH', b'PK\3\4', 20, one.flag_bits, one.compress_type, *_when(one), one.CRC, len(body), len(data), len(name), 0) + name + body
-        self._parts.append(part)
-        self._size += len(part)
-        self.filelist.append(one)
-        self.NameToInfo[one.filename] = one
-        self._changed = True
+        if compress_type is not None:
+            one.compress_type = compress_type
+        self._changed = self._writing = True
+        return _Written(self, one, self.compresslevel if level is None else level)
+    def _write(self, data):
+        if data:
+            if self._seekable:
+                self.fp.seek(self._size)
+            self.fp.write(data)
+            self._size += len(data)
+        return len(data)
+    def _release(self, file):
+        """The file stays open until the archive and all of its open members are closed."""
+        self._users -= 1
+        if self._own and not self._users:
+            file.close()
     def setpassword(self, pwd):
         self.pwd = pwd
     def close(self):
@@ -238,16 +277,12 @@ class ZipFile:
             for one in self.filelist:
                 name = one.filename.encode('utf-8')
                 rows.append(struct.pack('<4sBBHHHHHIIIHHHHHII', b'PK\1\2', 20, 3, 20, one.flag_bits, one.compress_type, *_when(one), one.CRC, one.compress_size, one.file_size, len(name), len(one.extra), len(one.comment), 0, one.internal_attr, one.external_attr, one.header_offset) + name + one.extra + one.comment)
-            if self.mode == 'a' and self._parts:
-                self._parts[0] = self._data
-            body, table = b''.join(self._parts), b''.join(rows)
-            end = struct.pack('<4sHHHHIIH', b'PK\5\6', 0, 0, len(rows), len(rows), len(table), len(body), len(self.comment)) + self.comment
+            table = b''.join(rows)
+            self._write(table + struct.pack('<4sHHHHIIH', b'PK\5\6', 0, 0, len(rows), len(rows), len(table), self._size, len(self.comment)) + self.comment)
             if self.mode == 'a':
-                self.fp.seek(0)
                 self.fp.truncate()
-            self.fp.write(body + table + end)
-        if self._own:
-            self.fp.close()
+            self.fp.flush()
+        self._release(self.fp)
         self.fp = None
     def __enter__(self):
         return self

@@ -1,6 +1,7 @@
 # Compression, with the interface of CPython's.
 #@ -
 import _deflate
+import _packed_file
 from binascii import crc32
 class error(Exception):
     pass
@@ -10,53 +11,37 @@ Z_NO_COMPRESSION, Z_BEST_SPEED, Z_BEST_COMPRESSION, Z_DEFAULT_COMPRESSION = 0, 1
 MAX_WBITS, DEFLATED, DEF_MEM_LEVEL, DEF_BUF_SIZE = 15, 8, 8, 16384
 Z_DEFAULT_STRATEGY, Z_FINISH, Z_SYNC_FLUSH, Z_FULL_FLUSH, Z_NO_FLUSH = 0, 4, 2, 3, 0
 def adler32(data, value=1, /):
-    a, b = value & 65535, value >> 16
-    for byte in bytes(data):
-        a = (a + byte) % 65521
-        b = (b + a) % 65521
-    return b << 16 | a
-def _packed(data, level, wbits):
-    if wbits < 0:
-        return _deflate.raw(data, level)
-    return _deflate.gzip(data, level, 0) if wbits > 15 else _deflate.zlib(data, level)
+    return _deflate.adler32(_packed_file.as_bytes(data), value)
+def _format(wbits, zdict=None):
+    if zdict:
+        raise NotImplementedError('not simulated: zlib with zdict')
+    return 'raw' if wbits < 0 else 'zlib' if wbits < 16 else 'gzip' if wbits < 32 else 'any'
+def _error(kind, message, *rest):
+    return error('Error %d while decompressing data: %s' % ((-5, 'incomplete or truncated stream') if kind == 'truncated' else (-3, message)))
 def compress(data, /, level=-1, wbits=15):
-    if isinstance(data, str):
-        raise TypeError("a bytes-like object is required, not 'str'")
-    return _packed(data, level, wbits)
+    if not -1 <= level <= 9:
+        raise error('Bad compression level')
+    return compressobj(level, wbits=wbits)._pack(data, Z_FINISH)
 def decompress(data, /, wbits=15, bufsize=16384):
-    data = bytes(data)
-    if not data:
-        raise error('Error -5 while decompressing data: incomplete or truncated stream')
-    made = _deflate.unraw(data) if wbits < 0 else _deflate.ungzip(data) if wbits > 15 and data[:2] == b'\x1f\x8b' else _deflate.unzlib(data) if data[0] & 15 == 8 and (data[0] << 8 | data[1]) % 31 == 0 else False
-    if made is False:
-        raise error('Error -3 while decompressing data: incorrect header check')
-    if made is None:
-        raise error('Error -5 while decompressing data: incomplete or truncated stream')
-    return made
-class _Compress:
-    def __init__(self, level, wbits):
-        self._held, self._level, self._wbits = b'', level, wbits
-    def compress(self, data):
-        self._held += data
-        return b''
-    def flush(self, mode=Z_FINISH):
-        return _packed(self._held, self._level, self._wbits)
+    if data == b'':
+        raise _error('truncated', '')
+    return _packed_file.unpack(_format(wbits), data, _error, True)
+class _Compress(_packed_file.Packing):
+    def _finished(self):
+        return error('Error -2 while compressing data: inconsistent stream state')
+    def flush(self, mode=Z_FINISH, /):
+        return self._pack(b'', mode)
 def compressobj(level=-1, method=8, wbits=15, memLevel=8, strategy=0, zdict=None):
-    return _Compress(level, wbits)
-class _Decompress:
-    unused_data = unconsumed_tail = b''
-    eof = False
-    def __init__(self, wbits):
-        self._held, self._wbits = b'', wbits
-    def decompress(self, data, max_length=0):
-        self._held += data
-        try:
-            made = decompress(self._held, self._wbits)
-        except error:
-            return b''
-        self.eof = True
+    return _Compress(_format(min(wbits, 31), zdict), level)
+class _Decompress(_packed_file.Unpacking):
+    unconsumed_tail = b''
+    def decompress(self, data, /, max_length=0):
+        # The stream keeps all of its input, so the tail that the caller passes back is skipped.
+        data = _packed_file.as_bytes(data)
+        made = self._unpack(data[len(self.unconsumed_tail):], max_length or -1)
+        self.unconsumed_tail = bytes(data[-max(1, len(_deflate.rest(self._stream))):]) if self._output else b''
         return made
-    def flush(self, length=0):
-        return b''
+    def flush(self, length=0, /):
+        return self.decompress(b'')
 def decompressobj(wbits=15, zdict=None):
-    return _Decompress(wbits)
+    return _Decompress(_format(wbits, zdict), _error)

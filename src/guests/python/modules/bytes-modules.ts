@@ -1,10 +1,18 @@
-/** Native halves of struct, zlib and gzip: floats as bytes, and compression. */
-import { deflateSync, gunzipSync, gzipSync, inflateSync, unzlibSync, zlibSync } from 'fflate';
-import { bunzip2, bzip2, unxz, writeFloat32, writeFloat64, xz } from '../../../lib/base';
+/** Native halves of struct, zlib, gzip, bz2 and lzma: floats as bytes, and compression. */
+import {
+  adler32,
+  crc32,
+  Inflater,
+  PackingError,
+  writeFloat32,
+  writeFloat64,
+} from '../../../lib/base';
+import { Compression, Decompression, type Format } from '../../interpreter/packing-streams';
 import { natives } from '../builtins';
-import { bytesOf, raised } from '../classes';
+import { builtInType, bytesOf, raised, typeError, typeOf } from '../classes';
 import { NATIVE_MODULES } from '../importing';
-import { float, type Native, type PyFloat, type Value } from '../values';
+import { float, PyObject, PyTuple, type PyFloat, type Value } from '../values';
+import type { Vm } from '../vm';
 
 /** A float of 16 bits: there is no view for them. */
 function halfFrom(bits: number): number {
@@ -57,35 +65,52 @@ NATIVE_MODULES.set(
     ),
 );
 
-/** None where the data is damaged. */
-const tried =
-  (make: (data: Uint8Array) => Uint8Array): Native =>
-  (_vm, [data]) => {
-    try {
-      return make(bytesOf(data!)!);
-    } catch {
-      return null;
-    }
-  };
-const LEVELS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
-const levelOf = (v: Value | undefined) => LEVELS[typeof v === 'number' && v >= 0 ? v : 6]!;
+const STREAM = builtInType('_PackingStream');
+
+class Handle<Stream> extends PyObject {
+  constructor(readonly stream: Stream) {
+    super(STREAM);
+  }
+}
+const compression = (v: Value | undefined) => (v as Handle<Compression>).stream;
+const decompression = (v: Value | undefined) => (v as Handle<Decompression>).stream;
+
+function dataOf(v: Value | undefined): Uint8Array {
+  const bytes = bytesOf(v!);
+  if (bytes) return bytes;
+  throw typeError(`a bytes-like object is required, not '${typeOf(v!).name}'`);
+}
+
+function counted(vm: Vm, bytes: Uint8Array | null): Value {
+  vm.pace.allocate(bytes?.length ?? 0);
+  return bytes;
+}
 
 NATIVE_MODULES.set(
   '_deflate',
   () =>
     new Map<string, Value>(
       natives({
-        zlib: (_vm, [data, level]) => zlibSync(bytesOf(data!)!, { level: levelOf(level) }),
-        raw: (_vm, [data, level]) => deflateSync(bytesOf(data!)!, { level: levelOf(level) }),
-        gzip: (_vm, [data, level, time]) =>
-          gzipSync(bytesOf(data!)!, { level: levelOf(level), mtime: (time as number) * 1000 }),
-        unzlib: tried((data) => unzlibSync(data)),
-        unraw: tried((data) => inflateSync(data)),
-        ungzip: tried((data) => gunzipSync(data)),
-        bzip2: (_vm, [data, level]) => bzip2(bytesOf(data!)!, level as number),
-        unbzip2: tried((data) => bunzip2(data)),
-        xz: (_vm, [data]) => xz(bytesOf(data!)!),
-        unxz: tried((data) => unxz(data)),
+        crc32: (_vm, [data, previous]) => crc32(dataOf(data), Number(previous)),
+        adler32: (_vm, [data, previous]) => adler32(dataOf(data), Number(previous)),
+        packer: (_vm, args) =>
+          new Handle(new Compression(...(args as ConstructorParameters<typeof Compression>))),
+        pack: (vm, [self, data, flush]) =>
+          counted(vm, compression(self).write(vm.pace, dataOf(data), flush as number)),
+        unpacker: (_vm, [format]) => new Handle(new Decompression(format as Format)),
+        add: (_vm, [self, data]) => (decompression(self).unpacker.add(dataOf(data)), null),
+        rest: (_vm, [self]) => decompression(self).unpacker.input,
+        /** For damaged data, returns the kind of damage, a message, the input there, and the checksum so far. */
+        next: (vm, [self]) => {
+          try {
+            return counted(vm, decompression(self).next(vm.pace));
+          } catch (error) {
+            if (!(error instanceof PackingError)) throw error;
+            const { unpacker } = decompression(self);
+            const checksum = unpacker instanceof Inflater ? unpacker.trailer?.checksum : 0;
+            return new PyTuple([error.kind, error.message, unpacker.input, checksum ?? 0]);
+          }
+        },
       }),
     ),
 );

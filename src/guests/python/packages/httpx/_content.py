@@ -1,6 +1,6 @@
 # Bodies: bytes, JSON, forms and files become a stream and the headers that describe it.
 #@ -
-import _whole as _whole_data
+import io
 import json
 import os
 from urllib.parse import urlencode
@@ -30,6 +30,36 @@ class ByteStream(_Parts):
     def __init__(self, stream):
         super().__init__([stream])
 
+class _Files:
+    """Bytes and files. The files are read in parts, and from their start each time if `rewinds`."""
+    def __init__(self, items, rewinds):
+        self._items, self._rewinds = items, rewinds
+    def __iter__(self):
+        for item in self._items:
+            if not hasattr(item, 'read'):
+                yield item
+                continue
+            if self._rewinds and _length(item) is not None:
+                item.seek(0)
+            while part := item.read(65536):
+                yield _bytes(part)
+
+def _length(item):
+    if not hasattr(item, 'read'):
+        return len(item)
+    try:
+        at = item.tell()
+        length = item.seek(0, 2)
+        item.seek(at)
+        return length
+    except (AttributeError, OSError):
+        return None
+
+def _of_files(items, kind=None):
+    lengths = [_length(each) for each in items]
+    framing = {'Transfer-Encoding': 'chunked'} if None in lengths else {'Content-Length': str(sum(lengths))}
+    return {**framing, **({'Content-Type': kind} if kind else {})}, _Parts(_Files(items, bool(kind)))
+
 def _bytes(value):
     return value.encode() if isinstance(value, str) else value
 
@@ -42,12 +72,8 @@ def _quoted(name):
 def _file_part(name, given):
     import mimetypes
     filename, file, kind, headers = (given + (None, None))[:4] if isinstance(given, tuple) else (os.path.basename(str(getattr(given, 'name', 'upload'))), given, None, None)
-    if hasattr(file, 'read'):
-        if hasattr(file, 'seek'):
-            file.seek(0)
-        file = _whole_data.read('httpx', file)
-        if isinstance(file, str):
-            raise TypeError('Multipart file uploads must be opened in binary mode, not text mode.')
+    if isinstance(file, io.TextIOBase):
+        raise TypeError('Multipart file uploads must be opened in binary mode, not text mode.')
     kind = kind or filename and (mimetypes.guess_type(filename)[0] or 'application/octet-stream')
     more = ''.join(['\r\n%s: %s' % pair for pair in {**(headers or {}), **({'Content-Type': kind} if kind else {})}.items()])
     return 'name="%s"%s%s' % (_quoted(name), '; filename="%s"' % _quoted(filename) if filename else '', more), _bytes(file)
@@ -55,12 +81,12 @@ def _file_part(name, given):
 def _multipart(data, files, boundary):
     parts = [('name="%s"' % _quoted(name), value if isinstance(value, bytes) else word_of(value).encode()) for name, value in pairs_of(data or {})]
     parts += [_file_part(name, given) for name, given in (files.items() if hasattr(files, 'items') else files)]
-    body = b''.join([('--%s\r\nContent-Disposition: form-data; %s\r\n\r\n' % (boundary, head)).encode() + content + b'\r\n' for head, content in parts])
-    return _whole(body + ('--%s--\r\n' % boundary).encode(), 'multipart/form-data; boundary=' + boundary)
+    items = [each for head, content in parts for each in (('--%s\r\nContent-Disposition: form-data; %s\r\n\r\n' % (boundary, head)).encode(), content, b'\r\n')]
+    return _of_files(items + [('--%s--\r\n' % boundary).encode()], 'multipart/form-data; boundary=' + boundary)
 
 def _of_content(content):
     if hasattr(content, 'read'):
-        content = _whole_data.read('httpx', content)
+        return _of_files([content])
     if isinstance(content, (str, bytes)):
         return _whole(_bytes(content))
     if isinstance(content, dict) or not hasattr(content, '__iter__') and not hasattr(content, '__aiter__'):

@@ -5,16 +5,16 @@ from ._exceptions import DecodingError
 def unpacking(encodings):
     if not {'gzip', 'deflate'} & set(encodings):
         return lambda part: [part] if part else []
-    parts = []
+    import zlib
+    stream = None
     def step(part):
-        if part is not None:
-            parts.append(part)
+        nonlocal stream
+        if not part:
             return []
-        import gzip, zlib
-        data = b''.join(parts)
+        stream = stream or zlib.decompressobj(31 if 'gzip' in encodings else 15 if part[0] & 15 == 8 else -15)
         try:
-            return data and [gzip.decompress(data) if 'gzip' in encodings else zlib.decompress(data, 15 if data[0] & 15 == 8 else -15)]
-        except (OSError, EOFError, zlib.error) as error:
+            return list(filter(None, [stream.decompress(part)]))
+        except zlib.error as error:
             raise DecodingError(str(error)) from None
     return step
 

@@ -134,10 +134,16 @@ class _Pool:
         write = lambda data: self._sendall(connection.socket, data, timeout)
         try:
             if 'transfer-encoding' not in request.headers:
-                return await write(head + b''.join(request.stream))
+                async for part in self._body(request):
+                    head += part
+                    if len(head) >= 65536:
+                        await write(head)
+                        head = b''
+                return head and await write(head)
             await write(head)
-            for part in filter(None, request.stream):
-                await write(b'%x\r\n%s\r\n' % (len(part), part))
+            async for part in self._body(request):
+                if part:
+                    await write(b'%x\r\n%s\r\n' % (len(part), part))
             await write(b'0\r\n\r\n')
         except socket.timeout as error:
             raise self._error(WriteTimeout, None, error) from None
@@ -202,6 +208,9 @@ class HTTPTransport(_Pool, BaseTransport):
     async def _sendall(self, opened, data, timeout):
         opened.settimeout(timeout)
         opened.sendall(data)
+    async def _body(self, request):
+        for part in request.stream:
+            yield part
     def handle_request(self, request):
         return _run(self._exchange(request))
     def close(self):
@@ -243,8 +252,9 @@ class AsyncHTTPTransport(_Pool, AsyncBaseTransport):
         return _within(timeout, _loop().sock_recv(opened, 65536))
     def _sendall(self, opened, data, timeout):
         return _within(timeout, _loop().sock_sendall(opened, data))
+    def _body(self, request):
+        return request.stream
     async def handle_async_request(self, request):
-        await request.aread()
         return await self._exchange(request)
     async def aclose(self):
         self._close()

@@ -28,6 +28,8 @@ class InvalidURL(RequestException, ValueError):
     pass
 class ChunkedEncodingError(RequestException):
     pass
+class ContentDecodingError(RequestException):
+    pass
 class RetryError(RequestException):
     pass
 class JSONDecodeError(RequestException, ValueError):

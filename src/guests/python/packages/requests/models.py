@@ -1,7 +1,7 @@
 import json as _json
 from datetime import timedelta
 from http import HTTPStatus
-from .exceptions import HTTPError, JSONDecodeError
+from .exceptions import ContentDecodingError, HTTPError, JSONDecodeError
 from .structures import CaseInsensitiveDict
 class Request:
     def __init__(self, method=None, url=None, headers=None, files=None, data=None, params=None, auth=None, cookies=None, hooks=None, json=None):
@@ -30,10 +30,7 @@ class Response:
     @property
     def content(self):
         if self._content is False:
-            body, packing = self.raw.read() if self.raw else b'', self.headers.get('Content-Encoding')
-            if body and packing in ('gzip', 'deflate'):
-                body = __import__('gzip' if packing == 'gzip' else 'zlib').decompress(body)
-            self._content = body
+            self._content = b''.join(self._decoded(iter([self.raw.read()]))) if self.raw else b''
         return self._content
     @property
     def apparent_encoding(self):
@@ -58,13 +55,25 @@ class Response:
             kind = 'Client' if self.status_code < 500 else 'Server'
             raise HTTPError('%s %s Error: %s for url: %s' % (self.status_code, kind, self.reason, self.url), response=self, request=self.request)
     def _parts(self, size):
-        if self._content is False and hasattr(self.raw, 'next_part') and 'Content-Encoding' not in self.headers:
-            while part := self.raw.next_part(size):
-                yield part
-            return
-        size = size or len(self.content) or 1
-        for at in range(0, len(self.content), size):
-            yield self.content[at:at + size]
+        if self._content is False and hasattr(self.raw, 'next_part'):
+            parts = self._decoded(iter(lambda: self.raw.next_part(size), b''))
+        else:
+            parts = [self.content]
+        for part in parts:
+            for at in range(0, len(part), size or len(part) or 1):
+                yield part[at:size and at + size]
+    def _decoded(self, parts):
+        packing = self.headers.get('Content-Encoding')
+        if packing in ('gzip', 'deflate'):
+            import _packed_file, zlib
+            # As in urllib3, a truncated stream is no error.
+            error = lambda kind, *rest: EOFError() if kind == 'truncated' else ContentDecodingError(('Received response with content-encoding: %s, but failed to decode it.' % packing, zlib._error(kind, *rest)))
+            try:
+                yield from _packed_file.unpacked('gzip' if packing == 'gzip' else 'zlib', parts, error)
+            except EOFError:
+                pass
+        else:
+            yield from parts
     def iter_content(self, chunk_size=1, decode_unicode=False):
         for part in self._parts(chunk_size):
             yield part.decode(self.encoding or 'utf-8') if decode_unicode else part

@@ -361,9 +361,14 @@ def iterparse(source, events=None, parser=None):
             if 'end' in events:
                 found.append(('end', made))
             return made
-    import _whole
     file = source if hasattr(source, 'read') else open(source, 'rb')
-    XML(_whole.read('iterparse', file), XMLParser(target=Told()))
+    # The real one parses in parts, which matters for a pipe or a large file.
+    is_pipe = not getattr(file, 'seekable', bool)()
+    data = file.read(0 if is_pipe else 1 << 20)
+    if is_pipe or len(data) == 1 << 20:
+        import _unsimulated
+        _unsimulated.held('iterparse')
+    XML(data + file.read(), XMLParser(target=Told()))
     return iter(found)
 
 class ElementTree:
