@@ -356,7 +356,7 @@ export class Context {
     throw new ToolExit(125);
   }
 
-  /** Reads a whole file, or stdin for `-`, where the real tool holds it too. Returns undefined after printing an error. */
+  /** Reads a whole file or stdin, which the real tool holds too. Returns undefined after printing an error. */
   *input(path: string): Sys<Uint8Array | undefined> {
     const bytes = yield* sys.attempt(sys.readInput(path, true));
     if (!(bytes instanceof SysError)) return bytes;

@@ -147,7 +147,7 @@ async function readAll(stream) {
   return Buffer.concat(parts);
 }
 /** A stream of one chunk, which `make` returns when it is first read. */
-const streamOf = (make, cancel) =>
+const streamOf = (make) =>
   new (require('_readable_stream').ReadableStream)({
     async pull(controller) {
       const bytes = await make();
@@ -155,7 +155,6 @@ const streamOf = (make, cancel) =>
         controller.enqueue(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length));
       controller.close();
     },
-    cancel,
   });
 class Body {
   #stream;
@@ -227,14 +226,28 @@ class Response extends Body {
     });
   }
 }
-/** A compressed body arrives in one piece. */
 function unpacked(stream, encoding) {
   if (!/^(gzip|deflate)$/.test(encoding)) return stream;
-  const unpack = require('zlib')[encoding === 'gzip' ? 'gunzipSync' : 'inflateSync'];
-  return streamOf(
-    () => readAll(stream).then((bytes) => (bytes.length === 0 ? bytes : unpack(bytes))),
-    () => stream.cancel(),
-  );
+  const zlib = require('zlib');
+  const finishFlush = zlib.constants.Z_SYNC_FLUSH;
+  const unpacker = new zlib[encoding === 'gzip' ? 'Gunzip' : 'Inflate']({ finishFlush });
+  const reader = stream.getReader();
+  const feed = async () => {
+    for (let step; !(step = await reader.read()).done;)
+      await new Promise((resolve) => unpacker.write(Buffer.from(step.value), resolve));
+    unpacker.end();
+  };
+  const parts = unpacker[Symbol.asyncIterator]();
+  let feeding;
+  return new (require('_readable_stream').ReadableStream)({
+    async pull(controller) {
+      feeding ??= feed().catch((error) => unpacker.destroy(error));
+      const { done, value } = await parts.next();
+      if (done) controller.close();
+      else controller.enqueue(new Uint8Array(value));
+    },
+    cancel: () => reader.cancel(),
+  });
 }
 function fetch(target, given = {}) {
   // Node has no cache, cookie jar or origin, so the options for those do nothing there either.

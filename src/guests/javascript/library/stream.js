@@ -503,7 +503,9 @@ function pipeline(...streams) {
   };
   for (const each of streams) each.on('error', tell);
   const last = streams[streams.length - 1];
-  finished(last, tell);
+  // The standard streams are never ended.
+  if (last === process.stdout || last === process.stderr) streams.at(-2).once('end', tell);
+  else finished(last, tell);
   return streams.reduce((from, to) => from.pipe(to));
 }
 require('_stream_operators')(Readable);

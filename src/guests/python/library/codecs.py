@@ -78,7 +78,8 @@ class StreamReader(StreamWriter):
     def readlines(self, sizehint=None, keepends=True):
         return self.read().splitlines(True)
     def __iter__(self):
-        return iter(self.readline, '')
+        # In UTF-16 and UTF-32, a line doesn't end with a single byte.
+        return iter(self.readline, '') if '\n'.encode(self._encoding) == b'\n' else iter(self.readlines())
 def getreader(encoding):
     return lambda stream, errors='strict': StreamReader(stream, errors, encoding)
 def getwriter(encoding):

@@ -183,6 +183,9 @@ class _Reader:
         return line + mark
     def __iter__(self):
         return iter(self.readline, b'')
+    def read1(self, count):
+        self._data = self._data or self._conn.recv(65536)
+        return self.read(min(count, len(self._data)))
     def read(self, count=-1):
         while count < 0 or len(self._data) < count:
             part = self._conn.recv(65536)

@@ -16,7 +16,7 @@ const STEP_US = 5;
 const RESULT_BYTES = 64;
 
 export class Runner {
-  /** The exit status of an error, the one that `-e` gives for the last result, and the input at the last `turn`. */
+  /** The exit status of an error, the one that `-e` gives, and the bytes read by the last `turn`. */
   private readonly state = { status: 0, lastStatus: 4, savedBytes: 0 };
   private readonly style: Style;
   private readonly inputs: Inputs;

@@ -95,7 +95,7 @@ def serve(addrport, noreload, nothreading):
     print('System check identified no issues (0 silenced).')
     _check_migrations()
     print(datetime.datetime.now().strftime('%B %d, %Y - %X'))
-    print("Django version %s, using settings %r\nStarting development server at http://%s:%d/\nQuit the server with CONTROL-C.\n" % (django.get_version(), settings.SETTINGS_MODULE, host, port))
+    print("Django version %s, using settings %r\nStarting development server at http://%s:%d/\nQuit the server with CONTROL-C.\n" % (django.get_version(), getattr(settings, 'SETTINGS_MODULE', None), host, port))
     sys.stdout.flush()
     try:
         server = (_Serial if nothreading else _Threaded)((socket.gethostbyname(host) if host != '0' else '0.0.0.0', port), None)
