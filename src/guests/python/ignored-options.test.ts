@@ -12,7 +12,7 @@ const DATA = `
   DBAPIError.connection_invalidated Example.indent FileStorage.name FrameSummary.locals
   FrameSummary.lookup_line FunctionTestCase.description JSONEncoder.check_circular LogRecord.func
   ModuleSpec.loader_state Node.end_mark Policy.name Route.include_in_schema
-  TypeAliasType.type_params UploadFile.size ValidationError.data WarningMessage.file
+  TypeAliasType.type_params ValidationError.data WarningMessage.file
   WarningMessage.source _Variable.bound _Variable.default`;
 
 function nodesOf(tree: unknown, found: (Expr | Stmt)[] = []): (Expr | Stmt)[] {
