@@ -92,6 +92,7 @@ module Rack
     server.mount_proc("/") do |request, response|
       response.status, headers, body = app.call(__env(request, port))
       headers.each { |name, value| response[name] = value }
+      __report_held(nil) if body.is_a?(Enumerator) || body.is_a?(IO)
       response.body = "".b.tap { |all| body.each { |part| all << part.b } }
     end
     %w[INT TERM].each { |name| trap(name) { server.shutdown; told&.call(:end) } } if told

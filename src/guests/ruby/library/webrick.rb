@@ -25,6 +25,7 @@ module WEBrick
         (@header[name.downcase] ||= []) << value
       end
       socket.write("HTTP/1.1 100 continue\r\n\r\n") if self["expect"]
+      __report_held(self["transfer-encoding"] ? nil : self["content-length"].to_i) if self["transfer-encoding"] || self["content-length"]
       @body = socket.read(self["content-length"].to_i)&.force_encoding("UTF-8") if self["content-length"]
       return unless self["transfer-encoding"] == "chunked"
       parts = []

@@ -9,6 +9,7 @@ import {
   within,
   type Sys,
 } from '../../../linux/kernel';
+import { reportHeld } from '../../interpreter/ignored';
 import { dial } from '../../servers/dial';
 import { bytesOf } from '../encodings';
 import type { Interpreter } from '../interpreter';
@@ -131,6 +132,11 @@ const SYSTEM_CALLS = natives<Value>('Kernel', {
         'ruby',
         english`A Ruby server answers one request at a time. The real one overlaps them.`,
       );
+    return null;
+  }),
+  /** Raises a notice if a server collects a large body, or one of unknown size. */
+  __report_held: call(function* ([size], ruby) {
+    if (size === null || ruby.integer(size) >= 2 ** 20) yield* reportHeld('ruby');
     return null;
   }),
   __listen: call(([address, port, backlog], ruby) =>

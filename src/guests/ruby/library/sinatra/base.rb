@@ -135,6 +135,7 @@ module Sinatra
       not_found unless File.file?(path)
       content_type TYPES[File.extname(path).delete_prefix(".")] || "application/octet-stream"
       headers "Last-Modified" => File.mtime(path).httpdate
+      __report_held(File.size(path))
       halt 200, File.binread(path)
     end
 
@@ -256,6 +257,7 @@ module Sinatra
 
     def __finished
       content_type :html unless content_type
+      __report_held(nil) if body.is_a?(Enumerator) || body.is_a?(IO)
       parts = [].tap { |all| body.each { |part| all << part } }
       is_empty = [204, 304].include?(status)
       is_empty ? headers.delete("Content-Type") : headers["Content-Length"] = parts.sum(&:bytesize).to_s
