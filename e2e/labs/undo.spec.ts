@@ -69,7 +69,7 @@ test('a second swarm isn’t green, and Undo keeps the work before it', async ({
   await button(page, 'Run on node3').click();
   await expect(button(page, 'Next step')).toBeVisible();
   await front(page, 'node2');
-  expect(await rows(page)).toContain('joined a swarm');
+  await expect.poll(() => rows(page)).toContain('joined a swarm');
 });
 
 test('a prediction and its step follow the node that the learner crashes', async ({ page }) => {
