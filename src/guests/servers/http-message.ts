@@ -81,7 +81,7 @@ function joined(head: string, body: Uint8Array): Uint8Array {
 /** A whole request; while it is not complete, how many bytes it has at least. */
 type Parsed = { readonly request: HttpRequest; readonly length: number } | number;
 
-/** Stands for the length of a long chunked request, which is worth parsing again only after its last chunk. */
+/** Replaces the length of a long chunked request, which is parsed again only after its last chunk. */
 export const LAST_CHUNK = Infinity;
 const LONG_REQUEST_BYTES = 2 ** 20;
 const ENDING = encodeUtf8('\r\n0\r\n\r\n');

@@ -277,7 +277,7 @@ export interface SocketAddress {
 }
 /**
  * One query to one DNS server, instead of a lookup by the C library. Without a reply, it fails with ETIMEDOUT,
- * ECONNREFUSED or ENETUNREACH. EAI_AGAIN then stands for the reply SERVFAIL.
+ * ECONNREFUSED or ENETUNREACH. EAI_AGAIN means that the server replied SERVFAIL.
  */
 export interface DnsQuery {
   readonly server: string;

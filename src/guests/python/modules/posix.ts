@@ -8,7 +8,6 @@ import {
   type Termios,
   type WaitStatus,
 } from '../../../linux/kernel';
-import { reportHeld } from '../../interpreter/ignored';
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
 import { bytesOf, typeError } from '../classes';
@@ -195,9 +194,5 @@ const option: Native = (vm, [subject, ...names]) => {
   for (const name of names) vm.ignored.add(text(subject), text(name));
   return null;
 };
-const held: Native = function* (_vm, [subject]) {
-  yield* reportHeld(text(subject));
-  return null;
-};
-NATIVE_MODULES.set('_unsimulated', () => new Map<string, Value>(natives({ option }, { held })));
+NATIVE_MODULES.set('_unsimulated', () => new Map<string, Value>(natives({ option }, {})));
 NATIVE_MODULES.set('_posix', () => new Map<string, Value>(natives({}, POSIX)));

@@ -61,6 +61,14 @@ module Rack
     end
   end
 
+  # A body that the server sends from its file.
+  class FileBody
+    attr_reader :to_path
+    def initialize(path) = @to_path = path.to_s
+    def bytesize = File.size(to_path)
+    def each = File.open(to_path) { |file| yield file.read(65_536) until file.eof? }
+  end
+
   class Builder
     def initialize = @layers = []
     def use(layer, *args) = @layers << [layer, args]
@@ -92,6 +100,7 @@ module Rack
     server.mount_proc("/") do |request, response|
       response.status, headers, body = app.call(__env(request, port))
       headers.each { |name, value| response[name] = value }
+      next response.body = FileBody.new(body.to_path) if body.respond_to?(:to_path)
       __report_held(nil) if body.is_a?(Enumerator) || body.is_a?(IO)
       response.body = "".b.tap { |all| body.each { |part| all << part.b } }
     end

@@ -52,13 +52,16 @@ module WEBrick
       self["content-type"] = type
     end
 
-    def __bytes(request)
+    def __send(client, request)
+      is_file = body.respond_to?(:to_path)
       self["server"] = "WEBrick/#{VERSION} (Ruby/#{RUBY_VERSION})"
       self["date"] = Time.now.httpdate
       self["content-length"] ||= body.bytesize unless [204, 304].include?(status)
       self["connection"] = request.keep_alive? ? "Keep-Alive" : "close"
       lines = @header.map { |name, value| "#{name.split("-").map(&:capitalize).join("-")}: #{value}\r\n" }
-      "HTTP/1.1 #{status} #{REASONS[status]}\r\n#{lines.join}\r\n".b + (request.request_method == "HEAD" ? "" : body.b)
+      is_head = request.request_method == "HEAD"
+      client.write("HTTP/1.1 #{status} #{REASONS[status]}\r\n#{lines.join}\r\n".b + (is_head || is_file ? "" : body.b))
+      body.each { |part| client.write(part) } if is_file && !is_head
     end
   end
 
@@ -109,7 +112,7 @@ module WEBrick
         __log "not simulated: #{what}", "ERROR"
         response = HTTPResponse.new.tap { |own| own.status, own.body = 501, "not simulated: #{what}\n" }
       end
-      client.write(response.__bytes(request))
+      response.__send(client, request)
       __access(request, response) unless @config[:AccessLog] == []
       request.keep_alive?
     rescue SystemCallError

@@ -135,8 +135,7 @@ module Sinatra
       not_found unless File.file?(path)
       content_type TYPES[File.extname(path).delete_prefix(".")] || "application/octet-stream"
       headers "Last-Modified" => File.mtime(path).httpdate
-      __report_held(File.size(path))
-      halt 200, File.binread(path)
+      halt 200, Rack::FileBody.new(path)
     end
 
     def erb(name, options = {}, locals = {}, &block)
@@ -258,9 +257,10 @@ module Sinatra
     def __finished
       content_type :html unless content_type
       __report_held(nil) if body.is_a?(Enumerator) || body.is_a?(IO)
-      parts = [].tap { |all| body.each { |part| all << part } }
+      is_file = body.respond_to?(:to_path)
+      parts = is_file ? body : [].tap { |all| body.each { |part| all << part } }
       is_empty = [204, 304].include?(status)
-      is_empty ? headers.delete("Content-Type") : headers["Content-Length"] = parts.sum(&:bytesize).to_s
+      is_empty ? headers.delete("Content-Type") : headers["Content-Length"] = (is_file ? File.size(body.to_path) : parts.sum(&:bytesize)).to_s
       is_page = content_type&.start_with?("text/html")
       headers["X-XSS-Protection"] ||= "1; mode=block" if is_page && __protects?(:xss_header)
       headers["X-Content-Type-Options"] ||= "nosniff" if __protects?(:xss_header)

@@ -240,16 +240,24 @@ _ENTITY = {'lt': '<', 'gt': '>', 'amp': '&', 'quot': '"', 'apos': "'"}
 class XMLParser:
     def __init__(self, *, target=None, encoding=None):
         self.target = target if target is not None else TreeBuilder()
-        self.entity, self._parts = {}, []
+        self.entity, self._parts, self._decoder, self._line, self._column = {}, [], None, 1, 0
     def feed(self, data):
-        if isinstance(data, (bytes, bytearray)):
-            data = bytes(data)
+        self._parts.append(self._decoded(data))
+    def _decoded(self, data):
+        if isinstance(data, str):
+            return data
+        if not self._decoder:
+            import codecs
+            data = bytes(data).removeprefix(codecs.BOM_UTF8)
             named = re.match(rb'\s*<\?xml[^>]*encoding=["\']([\w-]+)', data)
-            data = data.decode(named[1].decode() if named else 'utf-8-sig')
-        self._parts.append(data)
-    def _fail(self, code, at):
+            self._decoder = codecs.getincrementaldecoder(named[1].decode().lower() if named else 'utf-8')()
+        return self._decoder.decode(bytes(data))
+    def _position(self, at):
         before = self._data[:at]
-        line, column = before.count('\n') + 1, at - (before.rfind('\n') + 1)
+        start = before.rfind('\n') + 1
+        return self._line + before.count('\n'), at - start + (0 if start else self._column)
+    def _fail(self, code, at):
+        line, column = self._position(at)
         error = ParseError('%s: line %d, column %d' % (_WORDS[code], line, column))
         error.code, error.position = code, (line, column)
         raise error
@@ -270,6 +278,10 @@ class XMLParser:
             self._fail(4, at + bad.start() + 1)
         return re.sub(r'&(#\d+|#x[0-9a-fA-F]+|[\w.-]+);', one, text)
     def close(self):
+        list(self._steps(None))
+        return self.target.close() if hasattr(self.target, 'close') else None
+    def _steps(self, read):
+        """Parses what was fed, and then what `read` returns. Yields before each read."""
         target, self._data = self.target, ''.join(self._parts).replace('\r\n', '\n')
         data, i, open_, done = self._data, 0, [], False
         spaces = [{'xml': 'http://www.w3.org/XML/1998/namespace'}]
@@ -279,7 +291,14 @@ class XMLParser:
             if colon and uri is None:
                 self._fail(27, at)
             return '{%s}%s' % (uri, rest) if uri else name
-        while i < len(data):
+        while read or i < len(data):
+            if read and not (_TOKEN.match(data, i) if data[i:i + 1] == '<' else data.find('<', i) >= 0):
+                yield
+                part = read(16384)
+                self._line, self._column = self._position(i)
+                data = self._data = (data[i:] + self._decoded(part)).replace('\r\n', '\n')
+                i, read = 0, part and read
+                continue
             if data[i] != '<':
                 end = data.find('<', i)
                 end = len(data) if end < 0 else end
@@ -332,7 +351,7 @@ class XMLParser:
             i = match.end()
         if open_ or not done:
             self._fail(3, len(data))
-        return target.close() if hasattr(target, 'close') else None
+        yield
 
 def XML(text, parser=None):
     parser = parser or XMLParser()
@@ -362,14 +381,15 @@ def iterparse(source, events=None, parser=None):
                 found.append(('end', made))
             return made
     file = source if hasattr(source, 'read') else open(source, 'rb')
-    # The real one parses in parts, which matters for a pipe or a large file.
-    is_pipe = not getattr(file, 'seekable', bool)()
-    data = file.read(0 if is_pipe else 1 << 20)
-    if is_pipe or len(data) == 1 << 20:
-        import _unsimulated
-        _unsimulated.held('iterparse')
-    XML(data + file.read(), XMLParser(target=Told()))
-    return iter(found)
+    def parsed():
+        try:
+            for _ in XMLParser(target=Told())._steps(file.read):
+                yield from found
+                found.clear()
+        finally:
+            if file is not source:
+                file.close()
+    return parsed()
 
 class ElementTree:
     def __init__(self, element=None, file=None):
