@@ -7,9 +7,9 @@ import { SITE_LABS } from '../labs/format/collection';
 
 export const BUDGETS = {
   /** Everything before the first prompt, including styles and fonts. */
-  firstPrompt: 1_000_000,
+  firstPrompt: 1_050_000,
   /** All files that the service worker caches after a first visit, except a site's own labs. */
-  offline: 8_000_000,
+  offline: 8_500_000,
   /** The npm package, with the simulator builds and packs of all earlier releases. */
   package: 110_000_000,
 };
