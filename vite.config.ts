@@ -158,6 +158,7 @@ export default defineConfig({
       TEST_SETUP,
     ],
     server: { deps: { external: [BUILT_FILES] } },
+    tags: [{ name: 'slow', description: 'Left out of the gate, `npm test`.' }],
     expect: { requireAssertions: true },
     testTimeout: 180_000,
     hookTimeout: 180_000,
