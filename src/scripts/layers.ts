@@ -216,6 +216,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/host/create.ts',
   'src/host/journeys.ts',
   'src/host/node/snapshots.ts',
+  'src/host/node/write-file.ts',
   'src/host/objections.ts',
   'src/host/run/play-script.ts',
   'src/host/sources/github.ts',
