@@ -258,7 +258,7 @@ test('a lab is found in the catalog, and notices another setting', async ({ page
     await expectFewWords('Start here');
     await catalog
       .getByLabel('Import progress')
-      .setInputFiles('src/ui/guide/testdata/progress-v1.json');
+      .setInputFiles('src/ui/guide/progress/testdata/progress-v1.json');
     await expectFewWords('Continue');
     await catalog.getByRole('button', { name: 'Reset progress' }).click();
     await catalog.getByRole('button', { name: 'Reset', exact: true }).click();

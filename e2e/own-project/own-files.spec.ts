@@ -100,7 +100,7 @@ test('a run that is too large for a link is shared as a file, which opens', asyn
 });
 
 test('lab progress is imported, continued and exported', async ({ page }) => {
-  const file = 'src/ui/guide/testdata/progress-v1.json';
+  const file = 'src/ui/guide/progress/testdata/progress-v1.json';
   await openPage(page, '/?lab=01-first-container#labs');
   const catalog = page.getByRole('dialog', { name: 'Labs' });
   await catalog.getByLabel('Import progress').setInputFiles('package.json');

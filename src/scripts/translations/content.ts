@@ -19,7 +19,7 @@ import {
 } from '../../labs/translation/passages';
 import type { Figure } from '../../ui/embed/figure/figure';
 import { isCluster } from '../../ui/embed/talk/read-talk';
-import { GLOSSARY } from '../../ui/guide/glossary';
+import { GLOSSARY } from '../../ui/guide/text/glossary';
 
 interface ContentUnit {
   /** The PO file, from the project's root. */

@@ -9,7 +9,7 @@ import { TopBar } from './bar/TopBar';
 import { Boundary } from '../errors/Boundary';
 import { FaultLine } from '../errors/FaultLine';
 import { fetchParts, lazyPart } from '../errors/lazy-part';
-import { holdInputDuringSetup } from '../guide/hold-input';
+import { holdInputDuringSetup } from '../guide/solutions/hold-input';
 import { Why } from '../guide/why/Why';
 import { Palette, PaletteList } from './search/Palette';
 import { UpdateLine } from './offline/UpdateLine';

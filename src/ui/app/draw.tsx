@@ -6,7 +6,7 @@ import { wasHome } from './welcome/is-home';
 import { Boundary } from '../errors/Boundary';
 import { reloadWith } from '../errors/reload';
 import { watchPage } from '../errors/watch-page';
-import { whileRunLoads } from '../guide/lab-loading';
+import { whileRunLoads } from '../guide/setup/lab-loading';
 import { goOn, keepRun } from '../runs/go-on';
 import { viewLeft, type TabRun } from '../state/run/tab-run';
 import { showView } from '../runs/view';

@@ -3,7 +3,7 @@ import { ArrowRight } from 'lucide-react';
 import { inContext, t } from '../../i18n';
 import { labText } from '../../labs';
 import { LAB_INDEX } from '../../labs/built-in/catalog-index';
-import { formatStep, statusOf } from '../guide/next-lab';
+import { formatStep, statusOf } from '../guide/progress/next-lab';
 import { dueTasks } from '../guide/practice/choose';
 import { taskUrl } from '../guide/practice/links';
 import { taskTarget } from '../guide/practice/Offers';

@@ -9,7 +9,7 @@ import { currentMode } from '../state/cluster';
 import type { LabRecords } from '../lab-state/lab-records';
 import './lab-list.css';
 import { LabLink } from './LabLink';
-import { formatStep, statusOf } from '../guide/next-lab';
+import { formatStep, statusOf } from '../guide/progress/next-lab';
 import { Thumbnail } from './thumbnail/Thumbnail';
 import { topicIcon } from './thumbnail/topic-icons';
 

@@ -3,11 +3,11 @@ import { ClipboardList, Download, RotateCcw, Upload } from 'lucide-react';
 import { useState } from 'react';
 import { t } from '../../i18n';
 import { forgetLabs, type LabRecords } from '../lab-state/lab-records';
-import { offerStoredStep } from '../guide/lab-steps';
+import { offerStoredStep } from '../guide/steps/lab-steps';
 import { EvictionWarning } from '../kit/EvictionWarning';
 import { requestPersistence } from '../kit/persistence';
 import { setCatalog, setDesk } from '../state/page-store';
-import { downloadProgress, importProgress } from '../guide/progress-file';
+import { downloadProgress, importProgress } from '../guide/progress/progress-file';
 
 interface Props {
   readonly records: LabRecords;

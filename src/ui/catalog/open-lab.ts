@@ -1,5 +1,5 @@
 /** Opens a lab from the catalog, and resumes its saved run if there is one. */
-import { restartLab, savedLabId } from '../guide/lab-loading';
+import { restartLab, savedLabId } from '../guide/setup/lab-loading';
 import { useLab } from '../lab-state/lab-store';
 import { readRecords } from '../lab-state/lab-records';
 import { openRunStore } from '../runs/go-on';

@@ -4,7 +4,7 @@ import { translatorOf } from '../../i18n/catalog';
 import { withoutAccents } from '../../i18n/words';
 import { labText, loadContent } from '../../labs';
 import { LAB_INDEX } from '../../labs/built-in/catalog-index';
-import { explainWords } from '../guide/explain';
+import { explainWords } from '../guide/text/explain';
 import { searchLabs } from './search';
 
 const found = (query: string) =>

@@ -1,6 +1,6 @@
 /** The choice of the one lab that the catalog leads with. */
 import { LAB_INDEX, type LabCard } from '../../labs/built-in/catalog-index';
-import { leftLab, nextLab } from '../guide/next-lab';
+import { leftLab, nextLab } from '../guide/progress/next-lab';
 import type { LabRecords } from '../lab-state/lab-records';
 
 /** The lab in progress, unless the learner has finished another since. Otherwise the open lab, or the next one. */

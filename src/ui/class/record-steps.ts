@@ -2,7 +2,7 @@
 import { errorMessage, failingText, isComplete, recordWork, shortened } from '../../labs/class';
 import type { StepWork, WorkByStep } from '../../labs/class';
 import { failureOf } from '../../model';
-import { useShownHints } from '../guide/Hints';
+import { useShownHints } from '../guide/steps/Hints';
 import { answerQuestion, isCatchingUp, useLab, type LabState } from '../lab-state/lab-store';
 import { useWhy, whyHintsIn } from '../lab-state/why-store';
 import { useCluster } from '../state/cluster-store';

@@ -4,7 +4,7 @@ import { ArrowRight } from 'lucide-react';
 import { t } from '../../i18n';
 import { useModel } from '../state/cluster-store';
 import { setCatalog } from '../state/page-store';
-import { ProseHtml } from './Prose';
+import { ProseHtml } from './text/Prose';
 
 export function FreePlay() {
   const hasSwarm = useModel(({ swarms }) => swarms.length > 0);

@@ -6,24 +6,24 @@ import type { ClusterModel } from '../../model';
 import { lazyPart } from '../errors/lazy-part';
 import { currentMode } from '../state/cluster';
 import { currentModel } from '../state/cluster-store';
-import { Announcer } from './Announcer';
-import { useDirectedScreen } from './direct-screen';
-import { ForeignNote } from './ForeignNote';
-import { loadText } from './lab-loading';
+import { Announcer } from './steps/Announcer';
+import { useDirectedScreen } from './screen/direct-screen';
+import { ForeignNote } from './setup/ForeignNote';
+import { loadText } from './setup/lab-loading';
 import { DRAFT, useLab, type LabState } from '../lab-state/lab-store';
 import { recordAttempt } from './practice/record-attempt';
-import { useSpotlight } from './spotlight';
-import { StepActions } from './StepActions';
-import { Steps } from './Steps';
-import { StepHelp, StepText } from './StepText';
-import { useCardInView } from './use-card-in-view';
+import { useSpotlight } from './screen/spotlight';
+import { StepActions } from './steps/StepActions';
+import { Steps } from './steps/Steps';
+import { StepHelp, StepText } from './steps/StepText';
+import { useCardInView } from './steps/use-card-in-view';
 
-const Finished = lazyPart(() => import('./Finished').then((m) => m.Finished));
+const Finished = lazyPart(() => import('./progress/Finished').then((m) => m.Finished));
 const Elsewhere = lazyPart(() => import('./lab-editor/Elsewhere').then((m) => m.Elsewhere));
 const Lacks = lazyPart(() => import('./lab-editor/Lacks').then((m) => m.Lacks));
-const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Preparation));
-const CleanStart = lazyPart(() => import('./CleanStart').then((m) => m.CleanStart));
-const RealLimit = lazyPart(() => import('./RealLimit').then((m) => m.RealLimit));
+const Preparation = lazyPart(() => import('./setup/Preparation').then((m) => m.Preparation));
+const CleanStart = lazyPart(() => import('./real-mode/CleanStart').then((m) => m.CleanStart));
+const RealLimit = lazyPart(() => import('./real-mode/RealLimit').then((m) => m.RealLimit));
 
 const LessonDocument = lazyPart(() =>
   import('./document/LessonDocument').then((m) => m.LessonDocument),

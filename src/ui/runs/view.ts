@@ -1,6 +1,6 @@
 /** The page state that is saved and restored with a run: view, terminals, editor and lab step. */
 import { restoreEditor, useEditor } from '../terminal/editor/editor-store';
-import { labToSave, restoreLab } from '../guide/lab-loading';
+import { labToSave, restoreLab } from '../guide/setup/lab-loading';
 import { useLab } from '../lab-state/lab-store';
 import { VIEWS } from '../views/navigation/table';
 import { restoreLayout, selectGuideTab, usePage } from '../state/page-store';

@@ -4,7 +4,7 @@
  * (`runs/`), or an in-memory copy if storage is unavailable.
  */
 import { t, translated } from '../../i18n';
-import { labToSave } from '../guide/lab-loading';
+import { labToSave } from '../guide/setup/lab-loading';
 import { dropLastLine, currentRun } from './go-on';
 import { beforeLastLine } from './last-line';
 import { useRuns } from '../state/run/runs-state';

@@ -3,7 +3,7 @@ import { Clapperboard, Copy, Download, Image } from 'lucide-react';
 import { useEffect, useMemo, useState } from 'react';
 import { formatNumber, t, translated } from '../../i18n';
 import { Dialog } from '../kit/controls/Dialog';
-import { labToSave } from '../guide/lab-loading';
+import { labToSave } from '../guide/setup/lab-loading';
 import { labToShare } from '../lab-state/saved-lab';
 import { saveDemoVideo, saveImage, saveVideo } from '../demos/video/record-video';
 import { presentMoment } from '../demos/stage/present-moment';

@@ -1,7 +1,7 @@
 /** Opens a run from a link, or from a file that contains one. */
 import { parseRun } from '../../host';
 import { SECOND_US } from '../../lib/base';
-import { whileRunLoads } from '../guide/lab-loading';
+import { whileRunLoads } from '../guide/setup/lab-loading';
 import { askWhy } from '../lab-state/why-store';
 import { refusalOf } from '../views/large/capacity';
 import { changeRun } from '../state/run/change-run';

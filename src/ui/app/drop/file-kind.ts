@@ -2,7 +2,7 @@
 import { decodeUtf8, toHex } from '../../../lib/base';
 import { plainArchive } from '../../../docker/content';
 import { isTar, readTar } from '../../../lib/go-compat';
-import { looksLikeProgress } from '../../guide/progress-file';
+import { looksLikeProgress } from '../../guide/progress/progress-file';
 import { looksLikeRun } from '../../state/run/read-run';
 import { readTextFile } from '../../../labs/files';
 

@@ -3,8 +3,8 @@
  * archive, or a plain file.
  */
 import { t } from '../../../i18n';
-import { offerStoredStep } from '../../guide/lab-steps';
-import { importProgress } from '../../guide/progress-file';
+import { offerStoredStep } from '../../guide/steps/lab-steps';
+import { importProgress } from '../../guide/progress/progress-file';
 import { openRun } from '../../sharing/open-run';
 import { readRunFile } from '../../state/run/read-run';
 import { setDesk } from '../../state/page-store';

@@ -20,7 +20,7 @@ export const AssignmentBar = lazyPart(() =>
   import('../../class/student/AssignmentBar').then((m) => m.AssignmentBar),
 );
 const FreePlay = lazyPart(() => import('../../guide/FreePlay').then((m) => m.FreePlay));
-const Visit = lazyPart(() => import('../../guide/Visit').then((m) => m.Visit));
+const Visit = lazyPart(() => import('../../guide/real-mode/Visit').then((m) => m.Visit));
 // Preload it: it is needed as soon as the lab's text arrives.
 void LabGuide.fetch();
 

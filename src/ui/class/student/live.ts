@@ -10,7 +10,7 @@ import {
   StudentLink,
 } from '../../../labs/class';
 import type { Assignment, Entry, Part, Notice, ToStudent } from '../../../labs/class';
-import { labToSave } from '../../guide/lab-loading';
+import { labToSave } from '../../guide/setup/lab-loading';
 import { isBusy } from '../../lab-state/lab-store';
 import { sleep } from '../../state/cluster-waits';
 import { labToShare } from '../../lab-state/saved-lab';

@@ -11,7 +11,7 @@ import {
 } from '../../../labs/class';
 import type { Part, Submission, SubmittedPart, WorkByStep } from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
-import { labToSave } from '../../guide/lab-loading';
+import { labToSave } from '../../guide/setup/lab-loading';
 import { download } from '../../kit/download';
 import { isSettingUp, useLab } from '../../lab-state/lab-store';
 import { labToShare } from '../../lab-state/saved-lab';

@@ -7,7 +7,7 @@ import { SERIES } from '../../../labs/built-in/puzzle-labs';
 import { seriesWords } from '../../../model/puzzles';
 import { hasManual } from '../../kit/manual/links';
 import { puzzleUrl } from '../../guide/puzzles/links';
-import { restartLab } from '../../guide/lab-loading';
+import { restartLab } from '../../guide/setup/lab-loading';
 import { useLab } from '../../lab-state/lab-store';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';

@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { t } from '../../../i18n';
 import { markdownHtml } from '../../../labs/markdown';
-import { plainHtml } from '../../guide/plain-html';
+import { plainHtml } from '../../guide/text/plain-html';
 import { useLanguage } from '../../kit/language';
 import type { ShowMoment } from '../../lab-state/show';
 import { useStage } from '../../lab-state/stage-store';

@@ -1,10 +1,10 @@
 /** A lab on the stage. Next types the solution, and Back reloads the run as it was before. */
 import { SECOND_US } from '../../../lib/base';
-import { directScreen } from '../../guide/direct-screen';
-import { prepareStep, showStep } from '../../guide/lab-steps';
+import { directScreen } from '../../guide/screen/direct-screen';
+import { prepareStep, showStep } from '../../guide/steps/lab-steps';
 import { currentLab, rewindWork, useLab } from '../../lab-state/lab-store';
-import { perform, type Pace } from '../../guide/perform';
-import { openNamedView } from '../../guide/Prose';
+import { perform, type Pace } from '../../guide/solutions/perform';
+import { openNamedView } from '../../guide/text/Prose';
 import { host, simulated } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { restoreLayout, usePage } from '../../state/page-store';

@@ -8,10 +8,10 @@ import { CodeText } from '../../kit/CodeText';
 import { useHelp } from '../../lab-state/allowed-help';
 import { interrupt } from '../../lab-state/run-command';
 import { askWhy } from '../../lab-state/why-store';
-import { CommandBlock } from '../CommandBlock';
+import { CommandBlock } from '../text/CommandBlock';
 import { LossWarning } from '../why/LossWarning';
 import { OfferedFix } from '../why/OfferedFix';
-import { useCanUndo } from '../use-undo';
+import { useCanUndo } from '../undo/use-undo';
 import type { Spoken } from './advice-store';
 import { UndoButton } from './UndoButton';
 

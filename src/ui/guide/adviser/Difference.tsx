@@ -7,10 +7,10 @@ import { rich } from '../../kit/language';
 import { useLab } from '../../lab-state/lab-store';
 import { host } from '../../state/cluster';
 import { canCompareRuns, compareRuns } from '../../views/what-if/compare-runs';
-import { useGuide } from '../guide-store';
-import { observation } from '../observation';
-import { currentRepairs, repair } from '../run-repair';
-import { useCanUndo } from '../use-undo';
+import { useGuide } from '../checks/guide-store';
+import { observation } from '../checks/observation';
+import { currentRepairs, repair } from '../solutions/run-repair';
+import { useCanUndo } from '../undo/use-undo';
 import { planOf } from './Trouble';
 import { UndoButton } from './UndoButton';
 

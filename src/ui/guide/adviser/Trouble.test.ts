@@ -11,13 +11,13 @@ vi.mock('../../state/cluster', () => ({
 }));
 vi.mock('../../state/page-store', () => ({}));
 vi.mock('../../lab-state/lab-store', () => ({}));
-vi.mock('../use-undo', () => ({ useCanUndo: () => false }));
-vi.mock('../perform', () => ({}));
-vi.mock('../guide-store', () => ({
+vi.mock('../undo/use-undo', () => ({ useCanUndo: () => false }));
+vi.mock('../solutions/perform', () => ({}));
+vi.mock('../checks/guide-store', () => ({
   useGuide: () => ({ differences: [], broken: [{ sentence: 'node2 is a manager', script: {} }] }),
 }));
-vi.mock('../observation', () => ({ observation: () => ({}) }));
-vi.mock('../run-repair', () => ({ currentRepairs: () => [] }));
+vi.mock('../checks/observation', () => ({ observation: () => ({}) }));
+vi.mock('../solutions/run-repair', () => ({ currentRepairs: () => [] }));
 
 afterEach(() => void vi.unstubAllGlobals());
 

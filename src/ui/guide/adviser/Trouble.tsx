@@ -7,12 +7,12 @@ import { blameText, troubleText, type Repair } from '../../../labs/guide/telling
 import { CodeText } from '../../kit/CodeText';
 import { useLab } from '../../lab-state/lab-store';
 import { host } from '../../state/cluster';
-import { useGuide } from '../guide-store';
-import { observation } from '../observation';
-import { canResetNodes, offerReset } from '../kept-nodes';
-import { describeLine } from '../perform';
-import { currentRepairs, repair } from '../run-repair';
-import { useCanUndo } from '../use-undo';
+import { useGuide } from '../checks/guide-store';
+import { observation } from '../checks/observation';
+import { canResetNodes, offerReset } from '../real-mode/kept-nodes';
+import { describeLine } from '../solutions/perform';
+import { currentRepairs, repair } from '../solutions/run-repair';
+import { useCanUndo } from '../undo/use-undo';
 import { UndoButton } from './UndoButton';
 
 const PLANS: Record<Repair['kind'], string> = localized(() => ({

@@ -1,6 +1,6 @@
 /** The adviser's button that undoes the command which its message is about. */
 import { t } from '../../../i18n';
-import { useUndo } from '../use-undo';
+import { useUndo } from '../undo/use-undo';
 
 export function UndoButton({ id, isMain }: { readonly id: number; readonly isMain: boolean }) {
   const { undo, question } = useUndo();

@@ -12,10 +12,10 @@ import { useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
 import { allowHelp } from '../../terminal/editor/preview-store';
-import { useGuide } from '../guide-store';
-import { settled } from '../lab-checks';
-import { observation } from '../observation';
-import { useRehearsal } from '../rehearsal';
+import { useGuide } from '../checks/guide-store';
+import { settled } from '../checks/lab-checks';
+import { observation } from '../checks/observation';
+import { useRehearsal } from '../checks/rehearsal';
 import { pageSource } from '../why/page-source';
 
 export interface Spoken {

@@ -11,7 +11,7 @@ import { noteStarted, switchLab, useLab } from '../../lab-state/lab-store';
 import { whyHintsIn } from '../../lab-state/why-store';
 import { usePage } from '../../state/page-store';
 import { runFrom } from '../../state/run/run-link';
-import { StepGoals } from '../StepGoals';
+import { StepGoals } from '../checks/StepGoals';
 import { BrokenRun } from './BrokenRun';
 
 vi.mock('../../../labs/search', async (original) => ({
@@ -19,7 +19,7 @@ vi.mock('../../../labs/search', async (original) => ({
   breakStore: vi.fn(),
 }));
 vi.mock('../../kit/use-size', () => ({ useSize: () => [null, { width: 960, height: 360 }] }));
-vi.mock('../survival-checks', () => ({ noteBroken: () => undefined }));
+vi.mock('../checks/survival-checks', () => ({ noteBroken: () => undefined }));
 
 const SENTENCE = 'node3 said that “pear” was saved. Later, every replica returned “plum”.';
 let labs = 0;

@@ -17,7 +17,7 @@ import { checkView } from '../../state/check-view';
 import { currentMode, host, simulated } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { setBrokenRun, showCard, usePage } from '../../state/page-store';
-import { noteBroken } from '../survival-checks';
+import { noteBroken } from '../checks/survival-checks';
 
 export type SearchStatus =
   | SearchProgress

@@ -13,21 +13,21 @@ import {
 import { lazyPart } from '../../errors/lazy-part';
 import { isBusy, useLab } from '../../lab-state/lab-store';
 import { currentMode } from '../../state/cluster';
-import { Announcer } from '../Announcer';
-import { CommandBlock } from '../CommandBlock';
-import { useDirectedScreen } from '../direct-screen';
-import { FileBlock } from '../FileBlock';
-import { ForeignNote } from '../ForeignNote';
-import { showStep } from '../lab-steps';
-import { moveStep } from '../move-step';
-import { StepActions } from '../StepActions';
+import { Announcer } from '../steps/Announcer';
+import { CommandBlock } from '../text/CommandBlock';
+import { useDirectedScreen } from '../screen/direct-screen';
+import { FileBlock } from '../text/FileBlock';
+import { ForeignNote } from '../setup/ForeignNote';
+import { showStep } from '../steps/lab-steps';
+import { moveStep } from '../steps/move-step';
+import { StepActions } from '../steps/StepActions';
 import { useExplainedVerdict } from '../verdicts/verdict-store';
 import { Contents } from './Contents';
 import { FileText, LessonIntro, LessonParts } from './LessonParts';
 import './document.css';
 
-const Preparation = lazyPart(() => import('../Preparation').then((m) => m.Preparation));
-const CleanStart = lazyPart(() => import('../CleanStart').then((m) => m.CleanStart));
+const Preparation = lazyPart(() => import('../setup/Preparation').then((m) => m.Preparation));
+const CleanStart = lazyPart(() => import('../real-mode/CleanStart').then((m) => m.CleanStart));
 
 export function LessonDocument({ adviser }: { readonly adviser: ReactNode }) {
   const lab = useLab((s) => s.lab);

@@ -6,7 +6,7 @@
 import MarkdownIt, { type Token } from 'markdown-it';
 import { full as emoji } from 'markdown-it-emoji';
 import { BOX_KINDS, KEPT_TAGS, highlightsOf, type BoxKind } from '../../../labs';
-import { withLocalLinks } from '../local-links';
+import { withLocalLinks } from '../text/local-links';
 
 export interface Surroundings {
   /** The URL to load for a picture's address, if it may be loaded. */

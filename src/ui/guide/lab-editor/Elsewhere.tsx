@@ -1,6 +1,6 @@
 /** Shown instead of a step while an external lab loads, if it fails to load, or if the URL is a list of labs. */
 import { t, translated } from '../../../i18n';
-import { loadText } from '../lab-loading';
+import { loadText } from '../setup/lab-loading';
 import { useLab } from '../../lab-state/lab-store';
 import { Collection } from './Collection';
 import { useCollection } from './foreign';

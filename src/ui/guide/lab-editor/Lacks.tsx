@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { t, translated } from '../../../i18n';
 import type { Lab } from '../../../labs';
 import { NEEDS_US, needsScript } from '../../../labs/authoring/needs';
-import { tryScript } from '../hidden-shell';
+import { tryScript } from '../checks/hidden-shell';
 import { currentMode } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 

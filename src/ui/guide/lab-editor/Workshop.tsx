@@ -10,7 +10,7 @@ import {
   type CodeEditor,
   type EditorHandlers,
 } from '../../terminal/editor/code-mirror';
-import { chooseLab } from '../lab-loading';
+import { chooseLab } from '../setup/lab-loading';
 import { currentLab, FIRST, useLab } from '../../lab-state/lab-store';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import { copyText } from '../../kit/clipboard';

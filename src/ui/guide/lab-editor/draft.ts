@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { Lab } from '../../../labs';
 import { LAB_FILE, readLab, type LabProblem } from '../../../labs/texts';
 import { verifyLab, type StepResult } from '../../../labs/writing';
-import { showDraft } from '../lab-loading';
+import { showDraft } from '../setup/lab-loading';
 import { DRAFT, useLab } from '../../lab-state/lab-store';
 import { readRun } from '../../state/run/read-run';
 import { PageMachines } from './page-machines';

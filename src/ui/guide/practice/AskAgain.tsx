@@ -3,9 +3,9 @@ import { useState, type FormEvent } from 'react';
 import { t } from '../../../i18n';
 import { isRightGiven, labText, type GivenAnswer, type Lab } from '../../../labs';
 import { useLab } from '../../lab-state/lab-store';
-import { Choices } from '../Choices';
-import { Prose } from '../Prose';
-import { Feedback, TypedAnswer } from '../Question';
+import { Choices } from '../questions/Choices';
+import { Prose } from '../text/Prose';
+import { Feedback, TypedAnswer } from '../questions/Question';
 import { missedPredictions, type Missed } from './missed';
 import './practice.css';
 

@@ -3,13 +3,13 @@ import { useEffect, useRef, type ReactNode } from 'react';
 import { t } from '../../../i18n';
 import { errorText, goalText, puzzleWords, stepText } from '../../../model/puzzles';
 import { fewestMoves } from '../../../sim/experiments/puzzles';
-import { CheckLine } from '../CheckLine';
-import { scrollWithin } from '../scroll-within';
+import { CheckLine } from '../checks/CheckLine';
+import { scrollWithin } from '../steps/scroll-within';
 import { Outcome } from './Outcome';
 import { PuzzleBoard } from './PuzzleBoard';
 import type { Play } from './use-play';
 import '../guide.css';
-import '../step-actions.css';
+import '../steps/step-actions.css';
 import './puzzle.css';
 
 interface Props {

@@ -4,7 +4,7 @@ import { t } from '../../../i18n';
 import { verdictLabel, verdictText, type Verdict } from '../../../labs/verdicts';
 import { CodeText } from '../../kit/CodeText';
 import { foreignId, isAssigned, useLab } from '../../lab-state/lab-store';
-import { CommandBlock } from '../CommandBlock';
+import { CommandBlock } from '../text/CommandBlock';
 import { linkOf } from '../lab-editor/lab-files';
 import { useVerdicts } from './verdict-store';
 

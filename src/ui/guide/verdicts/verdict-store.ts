@@ -4,7 +4,7 @@ import type { Lab, LabCommand } from '../../../labs';
 import type { Played } from '../../../labs/verdicts';
 import { isEqual } from '../../../model';
 import { currentLab, useLab } from '../../lab-state/lab-store';
-import { currentAction } from '../current-action';
+import { currentAction } from '../steps/current-action';
 
 /** The learner's own cluster gets a head start, to show its prompt or finish its clone. */
 const DELAY_MS = 500;

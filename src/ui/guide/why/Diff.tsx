@@ -1,7 +1,7 @@
 /** The lines that an edit removes and adds. */
 import type { Edit } from '../../../model/why';
 import { rich } from '../../kit/language';
-import { shortPath } from '../step-files';
+import { shortPath } from '../steps/step-files';
 import './diff.css';
 
 export function Diff({ edit }: { readonly edit: Edit }) {

@@ -1,0 +1,66 @@
+/** The goals under a card's task. What a check observed appears after an attempt, and only while it is current. */
+import { t } from '../../../i18n';
+import { NOT_YET, type LabProgress, type LabStep } from '../../../labs';
+import { plainReason } from '../../../labs/guide';
+import { goalOf } from '../../../labs/translation/check-words';
+import { isEqual } from '../../../model';
+import { lazyPart } from '../../errors/lazy-part';
+import { useHelp } from '../../lab-state/allowed-help';
+import { useCommands } from '../../state/command-store';
+import { CheckLine } from './CheckLine';
+import { useScriptStamp, useShownGoals, workStamp } from './goal-store';
+
+const BreakIt = lazyPart(() => import('../break-it/BreakIt').then((m) => m.BreakIt));
+
+interface Props {
+  readonly step: LabStep;
+  readonly progress: LabProgress;
+  /** Whether the learner has run a command since the card opened. */
+  readonly isTried: boolean;
+}
+
+export function StepGoals({ step, progress, isTried }: Props) {
+  const { owners, shown } = useShownGoals();
+  const areScriptsCurrent = useCommands(workStamp) === useScriptStamp();
+  // Writing a file or changing the directory only prepares for a goal about the cluster.
+  const isPreparing = useCommands(({ commands }) => {
+    const facts = commands.at(-1)?.facts;
+    return facts && facts.docker.length + facts.requests.length + facts.faults.length === 0;
+  });
+  const results = step.checks.map((_, i) => progress.results[i] ?? NOT_YET);
+  const reasons = step.checks.map((check, i) => {
+    const reason = shown[i] ? plainReason(check, results[i]!) : undefined;
+    const isDue =
+      isTried &&
+      owners[i]! <= (progress.cards?.heldAt ?? Infinity) &&
+      (!isPreparing || reason?.kind === 'script-said');
+    const isTold = check.script ? isDue && areScriptsCurrent : isDue || results[i]!.begun;
+    return isTold ? reason : undefined;
+  });
+  const mayBreak = useHelp('observation');
+  const storesOf = (isDone: boolean) =>
+    step.checks.flatMap(({ store }, i) =>
+      store && shown[i] && results[i]?.done === isDone ? store : [],
+    );
+  const stores = [...storesOf(false), ...storesOf(true)];
+  return (
+    <>
+      {mayBreak && stores.length > 0 && <BreakIt goals={stores} />}
+      <ul
+        className="guide-checks"
+        aria-label={t`Goals of this step`}
+        hidden={!shown.includes(true)}
+      >
+        {step.checks.map((check, i) => (
+          <CheckLine
+            key={i}
+            goal={goalOf(check)}
+            result={results[i]!}
+            reason={isEqual(reasons[i], reasons[i - 1]) ? undefined : reasons[i]}
+            isHidden={!shown[i]}
+          />
+        ))}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,129 @@
+/** The end of a lab: what the learner built, the next lab, and the recap. */
+import { ArrowRight } from 'lucide-react';
+import { t } from '../../../i18n';
+import {
+  isExperimentOnly,
+  isIncident,
+  isPractice,
+  isThrough,
+  SEQUELS,
+  type Lab,
+} from '../../../labs';
+import { labCard } from '../../../labs/built-in/catalog-index';
+import type { ClusterModel } from '../../../model';
+import { currentModel } from '../../state/cluster-store';
+import { builtRows } from './built';
+import { Picture } from '../challenge/Picture';
+import { nextLab } from './next-lab';
+import { ExperimentCard } from '../text/ExperimentCard';
+import { GoOnCall } from '../incident/GoOnCall';
+import { ReplayCause } from '../incident/ReplayCause';
+import { setCatalog, setDesk, writeLab } from '../../state/page-store';
+import { readRecords } from '../../lab-state/lab-records';
+import { beginLab, goOnWithLab } from '../setup/lab-loading';
+import { isAssigned, urlOption, useLab } from '../../lab-state/lab-store';
+import { Onward } from './Onward';
+import { AskAgain } from '../practice/AskAgain';
+import { ClosingTask } from '../practice/Offers';
+import { TaskEnding } from '../practice/TaskEnding';
+import { Prose } from '../text/Prose';
+import { UpNext } from './UpNext';
+
+interface Props {
+  readonly lab: Lab;
+  /** The cluster before the lab cleaned it up. */
+  readonly built: ClusterModel | undefined;
+}
+
+export function Finished({ lab, built }: Props) {
+  const { id, ending, recap, path } = lab;
+  const isInAssignment = useLab(isAssigned);
+  const heading = isIncident({ path }) ? t`Debrief` : t`Recap`;
+  const isSkipped = useLab((s) => !s.isForeign && !isThrough(s.lab, s.done));
+  const isForeign = useLab((s) => s.isForeign);
+  if (isPractice(lab) && !isForeign) return <TaskEnding lab={lab} />;
+  return (
+    <>
+      <h1>{t`Lab finished`}</h1>
+      {!isIncident(lab) && <Built model={built ?? currentModel()} />}
+      <div className="guide-ending">
+        <Prose markdown={ending} />
+      </div>
+      {isInAssignment ? (
+        <Onward>
+          <button type="button" className="guide-on" onClick={() => setDesk('open')}>
+            <strong>{t`Back to the assignment`}</strong>
+            <ArrowRight size={16} aria-hidden />
+          </button>
+        </Onward>
+      ) : (
+        <NextLab id={id} isSkipped={isSkipped} />
+      )}
+      {isSkipped && !readRecords()[id]?.isDone && (
+        <p>{t`You skipped most of the steps, so the lab isn’t marked as done.`}</p>
+      )}
+      {!isForeign && <ClosingTask lab={id} />}
+      {recap !== undefined && (
+        <section className="guide-recap" aria-label={heading}>
+          <h2>{heading}</h2>
+          <Prose markdown={recap} />
+          {isIncident({ path }) && <ReplayCause />}
+        </section>
+      )}
+      {!isExperimentOnly(lab, lab.steps.at(-1)!) && <ExperimentCard lab={lab} />}
+      <AskAgain lab={lab} />
+      {!isInAssignment && <OtherWays id={id} />}
+    </>
+  );
+}
+
+function Built({ model }: { readonly model: ClusterModel }) {
+  const rows = builtRows(model);
+  return rows.length > 0 && <Picture rows={rows} caption={t`What you built`} />;
+}
+
+function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: boolean }) {
+  const isForeign = useLab((s) => s.isForeign);
+  const isCluster = useLab((s) => s.lab.nodes > 1);
+  const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
+  const next = sequel ?? nextLab(readRecords(), isSkipped ? id : undefined);
+  const isOnCall = urlOption('oncall') !== null && urlOption('lab') === id;
+  return (
+    <>
+      {isOnCall && (
+        <Onward>
+          <GoOnCall title={t`Take another incident`} />
+        </Onward>
+      )}
+      {next && !isOnCall && (
+        <UpNext
+          heading={
+            sequel
+              ? t`Up next, on this cluster`
+              : isCluster
+                ? t`Up next, on a new cluster`
+                : t`Up next, with a fresh start`
+          }
+          lab={next}
+          open={sequel ? goOnWithLab : beginLab}
+        />
+      )}
+    </>
+  );
+}
+
+function OtherWays({ id }: { readonly id: string }) {
+  return (
+    <ul className="guide-ways">
+      <li>
+        <button type="button" onClick={() => setCatalog(true)}>{t`All labs`}</button>
+      </li>
+      <li>
+        <button type="button" onClick={() => beginLab(id)}>{t`Start this lab again`}</button>
+      </li>
+      <li>
+        <button type="button" onClick={writeLab}>{t`Write your own lab`}</button>
+      </li>
+    </ul>
+  );
+}

@@ -1,0 +1,20 @@
+/** The link from a wrong answer to the step that teaches the point. */
+import { labText } from '../../../labs';
+import { rich } from '../../kit/language';
+import { t } from '../../../i18n';
+import type { LabQuestion } from '../../../labs';
+import { labCard } from '../../../labs/built-in/catalog-index';
+
+/** Opens a new tab, so that the quiz and its answers stay as they are. */
+export function ReviewLink({ lab, step }: NonNullable<LabQuestion['see']>) {
+  const title = labCard(lab)?.title;
+  if (title === undefined) return null;
+  const link = (
+    <a
+      href={`?${new URLSearchParams({ lab, step })}`}
+      target="_blank"
+      rel="noopener"
+    >{t`Review this in the lab “${labText(title)}”`}</a>
+  );
+  return <p className="question-note">{rich`${link} (opens a new tab).`}</p>;
+}

@@ -1,0 +1,60 @@
+/** Applies a step's view, split and highlights to the page. */
+import { useEffect } from 'react';
+import type { Lab, LabStep } from '../../../labs';
+import { setOpenNode, uncoverPicture } from '../../state/page-store';
+import {
+  drawTopics,
+  followStep,
+  highlightObjects,
+  offerOnly,
+  releaseScreen,
+  useScreen,
+} from '../../state/screen-store';
+import { lookAtNode } from '../../views/layers/layers-store';
+import { openView, VIEW_LINKS } from '../../views/links';
+import { chooseContainer, showTab } from '../../views/processes/chosen';
+import { useDrawnGoals } from './drawn-goals';
+import { useDrawnPage } from './drawn-page';
+import { stepScreen, stepTopics } from './lab-screen';
+import { nodeToOpen, stepOffer } from './step-offer';
+import { useStepRoom } from './step-room';
+import { DRAFT } from '../../lab-state/lab-store';
+
+/** Directs the screen once per step, so that the learner's own changes last until the next one. */
+export function directScreen(lab: Lab, step: LabStep): void {
+  const { view, split, inside, highlight } = stepScreen(lab, step);
+  const { directedBy } = useScreen.getState();
+  followStep(step, split, highlight);
+  drawTopics(stepTopics(lab, step));
+  if (directedBy === step) return;
+  setOpenNode(nodeToOpen(lab, step));
+  // The highlights choose what these views show, unless the user has picked something else.
+  lookAtNode(inside);
+  chooseContainer(inside);
+  showTab('diagram');
+  if (directedBy === 'restored' || view === undefined) return;
+  // The inspector and a web page would cover the picture.
+  uncoverPicture();
+  openView(view);
+}
+
+/** Lets the lab in the guide direct the screen. `step` is undefined at the end of the lab. */
+export function useDirectedScreen(lab: Lab, step: LabStep | undefined): void {
+  useDrawnGoals();
+  useStepRoom(lab, step);
+  useDrawnPage((step ?? lab.steps.at(-1))?.show);
+  useEffect(() => {
+    if (lab.steps.length === 0 || lab.id === DRAFT) return undefined;
+    const offer = stepOffer(lab, step);
+    offerOnly({ ...offer, views: offer.views.flatMap((name) => VIEW_LINKS.get(name)?.view ?? []) });
+    const { offersAll, directedBy } = useScreen.getState();
+    // In free play the guide shows the start of a lab that nobody asked for.
+    const isIgnored = offersAll && step === lab.steps[0] && typeof directedBy !== 'object';
+    if (step && !isIgnored) directScreen(lab, step);
+    else releaseScreen();
+    return () => {
+      highlightObjects([]);
+      drawTopics([]);
+    };
+  }, [lab, step]);
+}

@@ -1,0 +1,282 @@
+/** Opening a lab: by its ID, from a saved run, or as a draft. */
+import { english } from '../../../i18n';
+import {
+  EDITION,
+  goToStep,
+  inSequel,
+  outlineOf,
+  type Lab,
+  type LabEntry,
+  forgetLabTranslation,
+  loadTranslation,
+  openingStep,
+} from '../../../labs';
+import { openTabRun } from '../../state/run/tab-run';
+import { currentMode } from '../../state/cluster';
+import { afterFirstPrompt } from '../../state/first-prompt';
+import { offerAll } from '../../state/screen-store';
+import { judging } from '../checks/judging';
+import { LAST_LAB, noteLab, readRecords, store } from '../../lab-state/lab-records';
+import { keepNodes } from '../real-mode/kept-nodes';
+import { prepareStep, showStep } from '../steps/lab-steps';
+import {
+  DRAFT,
+  FIRST,
+  LINKED,
+  awaitRun,
+  currentLab,
+  endLoading,
+  entryOf,
+  externalEntry,
+  foreignId,
+  isSettingUp,
+  notePrepared,
+  noteRunLoaded,
+  receiveText,
+  rewindWork,
+  startLoading,
+  switchLab,
+  urlOption,
+  useLab,
+  withoutText,
+  type LabState,
+} from '../../lab-state/lab-store';
+import type { LabFileList, SavedLab } from '../../lab-state/saved-lab';
+import type { OpenedLab } from '../lab-editor/foreign';
+
+/** A saved run's lab state, until the lab's text has loaded and the state can be validated. */
+let restored: object | undefined;
+
+/** Loads the current lab's text. Call it again to retry. */
+export async function loadText(): Promise<void> {
+  const { isForeign, lab: asked } = useLab.getState();
+  const saved = restored;
+  startLoading();
+  try {
+    const reader = saved && (await import('../../lab-state/saved-lab'));
+    const savedFiles = asked.id === LINKED ? reader?.filesIn(saved) : undefined;
+    const { lab, files, demo, fetchTranslation }: OpenedLab = isForeign
+      ? await (await import('../lab-editor/foreign')).openForeignLab(asked.id, savedFiles)
+      : {
+          lab: await afterFirstPrompt(async () => {
+            const { openLab, realVariation } = await import('../../../labs/texts');
+            const first = currentMode() === 'real' ? realVariation(asked.id) : 1;
+            return openLab(asked.id, variationOf(asked.id, saved, first));
+          }),
+        };
+    // Otherwise the first step could be used while the code for `?step=` is still loading.
+    if (urlOption('step') !== null) await import('../solutions/catch-up');
+    const { stepToResume } = await import('../../../labs/texts');
+    await import('../checks/lab-checks');
+    if (currentLab() !== asked) return;
+    const source = { files, fetchTranslation };
+    await loadTranslation(lab ? { lab: { ...source, lab } } : { demo: source });
+    if (currentLab() !== asked) return;
+    if (demo) {
+      (await import('../../lab-state/stage-store')).presentDemo(demo);
+      showLab(entryOf(FIRST)!);
+    } else if (lab) {
+      const earlier = stepToResume(lab, readRecords()[lab.id]);
+      takeText(lab, files, earlier, reader?.readSavedLab(saved, lab, isForeign));
+    } else endLoading();
+  } catch (error) {
+    const trouble = error instanceof Error ? error.message : String(error);
+    if (currentLab() === asked) endLoading(trouble);
+  }
+}
+
+/** The variation of a built-in lab that a saved run used, or else the one in the URL. */
+function variationOf(id: string, saved: Partial<SavedLab> | undefined, first: number): number {
+  const linked = urlOption('lab') === id ? urlOption('variation') : null;
+  const asked = (saved ? saved.variation : linked) ?? first;
+  const number = Number(asked);
+  const count = entryOf(id)?.variations ?? 1;
+  if (Number.isInteger(number) && number >= 1 && number <= count) return number;
+  throw new Error(english`its variation must be a number from 1 to ${count}`);
+}
+
+function takeText(
+  lab: Lab,
+  files: LabFileList | undefined,
+  earlier: number,
+  work?: Partial<LabState>,
+): void {
+  const { isForeign, isStarted, prepared } = useLab.getState();
+  // A cluster that the lab has taken over from another lab or a run isn't new.
+  const isNew = !isForeign && !work && prepared.length === 0;
+  restored = undefined;
+  // Real mode suggests a lab, because a class's link names none.
+  if (!(work?.isStarted ?? isStarted) && !isForeign && currentMode() !== 'real')
+    return receiveText(withoutText(entryOf(FIRST)!), undefined, 0, { isStarted: false });
+  receiveText(lab, files, isNew ? earlier : 0, work);
+  startGuide();
+}
+
+/** Runs the first setup, and follows `?step=`, once both the lab's text and the run have loaded. */
+function startGuide(): void {
+  if (isSettingUp(useLab.getState())) return;
+  const { lab, reached } = useLab.getState();
+  if (reached === 0 && openingStep(lab) > 0) showStep(openingStep(lab));
+  judging()?.lookSoon();
+  prepareStep();
+  const step = urlOption('step');
+  if (step !== null) void import('../solutions/catch-up').then(({ openStep }) => openStep(step));
+}
+
+/** Keeps the lab from touching the cluster while `load` loads a run, or finds that there is none. */
+export async function whileRunLoads(load: () => Promise<void>): Promise<void> {
+  awaitRun();
+  try {
+    await load();
+  } finally {
+    noteRunLoaded();
+    startGuide();
+  }
+}
+
+/**
+ * Opens the lab that was saved with a run. `saved` is untrusted. It is null for a run from free play, and
+ * undefined for a run from a release that didn't save the lab.
+ */
+export function restoreLab(saved: unknown): void {
+  const { isForeign, lab, progress } = useLab.getState();
+  // The run may already contain the setup.
+  const ready = { prepared: [-1, saved === undefined ? progress.step : 0], due: [], starts: {} };
+  if (saved === undefined) return rewindWork(ready);
+  const id = savedLabId(saved);
+  const hasText = !!(saved as Partial<SavedLab> | null)?.files;
+  // A reload fetches a hosted lab again, so that its author sees the changes.
+  const isInUrl = isForeign && id === lab.id && id === foreignId();
+  const isExternal = isInUrl || hasText;
+  const entry = isExternal ? externalEntry(isInUrl ? id : LINKED) : entryOf(id);
+  restored = entry && (saved as object);
+  judging()?.forgetOutput();
+  switchLab(
+    withoutText(entry ?? entryOf(FIRST)!),
+    isExternal,
+    entry ? {} : { ...ready, isStarted: false },
+  );
+  void loadText();
+}
+
+/** The ID of the lab that a saved lab state opens in. */
+export function savedLabId(saved: unknown): string {
+  const { id, edition, progress } = (saved ?? {}) as Partial<SavedLab>;
+  if (typeof id !== 'string') return '';
+  return (!edition && inSequel(id, progress?.step ?? 0, progress?.finished ?? false)?.id) || id;
+}
+
+/** The lab state to save with a run. */
+export function labToSave(): object {
+  const { lab, files, preparation, ...state } = useLab.getState();
+  const { progress, visited, reached, done, assisted, due, starts, isStarted, isTouched } = state;
+  // A draft is previewed without its setup, and so is its saved run.
+  const prepared = lab.id === DRAFT ? [-1, progress.step, ...state.prepared] : state.prepared;
+  const isSetupIncomplete = preparation === 'runs' || preparation instanceof Error;
+  return (
+    restored ??
+    ({
+      edition: EDITION,
+      id: lab.id,
+      outline: outlineOf(lab),
+      files,
+      progress,
+      visited,
+      reached,
+      done,
+      assisted,
+      prepared,
+      due,
+      starts,
+      isStarted,
+      isTouched,
+      isSetupIncomplete,
+      variation: lab.variation?.number,
+      isHinted: state.isHinted,
+    } satisfies SavedLab)
+  );
+}
+
+/** Previews a draft in the guide, at the current step unless `at` is given. */
+export function showDraft(
+  lab: Lab,
+  files: LabFileList,
+  at = useLab.getState().progress.step,
+): void {
+  const { lab: shown, progress: before } = useLab.getState();
+  const step = shown.id === lab.id ? Math.min(at, lab.steps.length - 1) : 0;
+  const progress = { ...goToStep(lab, step), printed: before.printed };
+  restored = undefined;
+  forgetLabTranslation();
+  switchLab(lab, true, { files, progress, reached: step });
+  judging()?.lookSoon();
+}
+
+export function chooseLab(id: string): void {
+  const entry = entryOf(id);
+  if (!entry) return;
+  store(LAST_LAB, id);
+  showLab(entry);
+}
+
+function showLab(entry: LabEntry): void {
+  judging()?.forgetOutput();
+  restored = undefined;
+  keepNodes(false);
+  switchLab(withoutText(entry), false);
+  offerAll(false);
+  void loadText();
+}
+
+/** Continues with a sequel on the same cluster, so the lab's own setup is skipped. */
+export function goOnWithLab(id: string): void {
+  chooseLab(id);
+  notePrepared([-1]);
+  keepNodes(true);
+  followInUrl(id);
+}
+
+function followInUrl(id: string): void {
+  const address = new URL(location.href);
+  if (!address.searchParams.has('lab')) return;
+  if (id !== urlOption('lab'))
+    for (const name of ['oncall', 'variation']) address.searchParams.delete(name);
+  address.searchParams.set('lab', id);
+  history.replaceState(history.state, '', address);
+}
+
+/** Starts a lab from its first step. */
+export function beginLab(id: string): void {
+  // This lab has no URL to reload.
+  if (id === LINKED)
+    return void import('../solutions/catch-up').then(({ startOver }) => startOver());
+  noteLab(id, { step: 0 });
+  restartLab(id);
+}
+
+/** Gives the lab a new cluster. In real mode the cluster stays, until the guide has asked about it. */
+export function restartLab(id: string): void {
+  if (currentMode() !== 'real') return reloadWithLab(id);
+  chooseLab(id);
+  if (!foreignId()) followInUrl(id);
+}
+
+export function reloadWithLab(id: string): void {
+  const address = new URL(location.href);
+  address.searchParams.set('lab', id);
+  if (id !== urlOption('lab'))
+    for (const name of ['oncall', 'variation', 'placement']) address.searchParams.delete(name);
+  const { managers } = entryOf(id) ?? {};
+  const isResized = id !== urlOption('lab') && (managers || address.searchParams.has('managers'));
+  if (useLab.getState().isForeign || isResized)
+    for (const name of ['nodes', 'managers']) address.searchParams.delete(name);
+  if (useLab.getState().isForeign) address.searchParams.delete('container-start');
+  if (address.searchParams.get('engine') === currentLab().engine)
+    address.searchParams.delete('engine');
+  address.hash = '';
+  // Navigating to the same URL counts as a reload, which would resume the run.
+  if (address.href === location.href) openTabRun('fresh');
+  else location.assign(address);
+}
+
+void loadText();

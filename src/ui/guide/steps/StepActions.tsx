@@ -1,0 +1,193 @@
+/** The guide's footer: the buttons that move through a step and between steps. */
+import { Ellipsis } from 'lucide-react';
+import { useState, type ReactNode } from 'react';
+import { inContext, t } from '../../../i18n';
+import {
+  cardsOf,
+  isExperimentOnly,
+  isPractice,
+  lastShownCard,
+  stepDone,
+  unansweredIn,
+  type LabStep,
+} from '../../../labs';
+import { isOwnChange } from '../../../labs/guide';
+import { commandFacts } from '../../../model';
+import { lazyPart } from '../../errors/lazy-part';
+import { applicable } from '../../kit/controls/action';
+import { MenuButton } from '../../kit/controls/Menu';
+import { currentMode, host } from '../../state/cluster';
+import { useCommands } from '../../state/command-store';
+import { afterFirstPrompt } from '../../state/first-prompt';
+import { useIsPlain } from '../../state/screen-store';
+import { useSeek } from '../../state/seek';
+import { resetStep, solveStep, stopCatchingUp } from '../solutions/catch-up';
+import { CatchUpStatus } from '../solutions/CatchUpStatus';
+import { showHint, useShownHints } from './Hints';
+import { useHelp } from '../../lab-state/allowed-help';
+import { useAstray } from '../../lab-state/astray-store';
+import { DRAFT, isBusy, isCatchingUp, needsSolution, useLab } from '../../lab-state/lab-store';
+import { moveStep } from './move-step';
+import { readAhead } from './HeldNote';
+import { stepCommands } from './step-commands';
+import { useCanUndo, useUndo } from '../undo/use-undo';
+import './step-actions.css';
+
+const EarlierBuild = lazyPart(() => import('../setup/EarlierBuild').then((m) => m.EarlierBuild));
+const VerdictCount = lazyPart(() =>
+  afterFirstPrompt(() => import('../verdicts/VerdictCount').then((m) => m.VerdictCount)),
+);
+
+interface Props {
+  /** In a document, the steps at which the pages before and after this one start. */
+  readonly pages?: { readonly back: number; readonly next: number };
+}
+
+export function StepActions({ pages }: Props) {
+  const state = useLab();
+  const { lab, progress, reached, catchUp } = state;
+  const [confirming, setConfirming] = useState<number>();
+  const isOlder = useSeek((s) => s.isOlder);
+  const step = lab.steps[progress.step];
+  const { back, next } = pages ?? { back: progress.step - 1, next: progress.step + 1 };
+  const isWaiting = isBusy(state);
+  const isPlaying = isCatchingUp(state);
+  const isUnsolved = needsSolution(state);
+  const isPast = progress.step < reached;
+  const isOpen = step && !isUnsolved && !isPast && !stepDone(step, progress);
+  const hasCards = step && lastShownCard(step, progress) < cardsOf(step).length - 1;
+  const isReady = !isUnsolved && (!isOpen || state.assisted.includes(progress.step));
+  const { undo, question } = useUndo();
+  const mayDiagnose = useHelp('diagnosis');
+  // The verdicts are about today's simulator, and a draft changes with every keystroke.
+  const hasVerdicts =
+    lab.source && !lab.run && lab.id !== DRAFT && currentMode() === 'simulated' && !isOlder;
+  return (
+    <div className="step-actions">
+      {isOlder && !catchUp && <EarlierBuild />}
+      {catchUp && <CatchUpStatus status={catchUp} />}
+      {confirming === progress.step && <ConfirmReset close={() => setConfirming(undefined)} />}
+      {question && !isPast && <div className="step-status">{question}</div>}
+      {hasVerdicts && mayDiagnose && <VerdictCount lab={lab} />}
+      <nav aria-label={t`Steps`}>
+        <Action isOff={isWaiting || back < 0} run={() => moveStep(back)}>{t`Back`}</Action>
+        {step && step.hints.length > 0 && (
+          <button
+            type="button"
+            className="guide-hint"
+            onClick={() => showHint(step, step.hints.length)}
+          >{t`Hint`}</button>
+        )}
+        {step && (
+          <MoreHelp
+            step={step}
+            undo={undo}
+            reset={() => (isPast ? setConfirming(progress.step) : void resetStep())}
+          />
+        )}
+        {isPlaying && <button type="button" onClick={stopCatchingUp}>{t`Stop`}</button>}
+        {step && (
+          <Action
+            className={
+              isReady && !hasCards && !isExperimentOnly(lab, step)
+                ? 'guide-next primary'
+                : 'guide-next'
+            }
+            isSkip={!isReady}
+            isOff={isWaiting}
+            title={isUnsolved ? t`Run this step’s solution and go to the next step` : undefined}
+            run={() => moveStep(next)}
+          >
+            {isReady ? t`Next` : t`Skip`}
+            <span className="visually-hidden">
+              {' '}
+              {pages && inContext('after Next')`page`}
+              {!pages && (isReady ? inContext('after Next')`step` : t`this step`)}
+            </span>
+          </Action>
+        )}
+      </nav>
+    </div>
+  );
+}
+
+interface MoreProps {
+  readonly step: LabStep;
+  readonly reset: () => void;
+  readonly undo: (id: number) => Promise<void>;
+}
+
+function MoreHelp({ step, reset, undo }: MoreProps) {
+  const canUndo = useCanUndo();
+  const change = useCommands(
+    () => stepCommands()?.findLast((trace) => isOwnChange(commandFacts(trace), step))?.id,
+  );
+  const state = useLab();
+  const hasSolution = step.solution.length > 0;
+  const hasWork = hasSolution || step.checks.length > 0 || state.lab.isExam === true;
+  const cards = cardsOf(step);
+  const card = lastShownCard(step, state.progress);
+  const isHeld =
+    card < cards.length - 1 && unansweredIn(step, cards[card]!, state.progress) === undefined;
+  // A plain screen offers one kind of help at a time, but the way back is there as soon as it is needed.
+  const isHinted = useShownHints((s) => s.step === step);
+  const isAstray = useAstray((id) => id !== undefined);
+  const waitsForHint = useIsPlain() && step.hints.length > 0 && !isHinted && !isAstray;
+  const items = applicable([
+    { label: t`Read ahead`, applies: () => isHeld, run: readAhead },
+    {
+      label: t`Undo the last change`,
+      applies: () => canUndo && change !== undefined,
+      run: () => void undo(change!),
+    },
+    { label: t`Reset the step`, applies: () => hasWork && host().can.rewind, run: reset },
+    {
+      label: t`Do it for me`,
+      applies: () => hasSolution && needsSolution(state) && !isPractice(state.lab),
+      run: () => void solveStep(),
+    },
+  ]);
+  if (items.length === 0 || waitsForHint) return null;
+  const label = t`More help`;
+  return (
+    <MenuButton label={label} title={label} items={items} aria-disabled={isBusy(state)}>
+      <Ellipsis size={16} aria-hidden />
+    </MenuButton>
+  );
+}
+
+interface ActionProps {
+  readonly isOff: boolean;
+  readonly isSkip?: boolean;
+  readonly run: () => unknown;
+  readonly title?: string | undefined;
+  readonly className?: string;
+  readonly children: ReactNode;
+}
+
+/** Not `disabled`, which would drop the keyboard focus each time the guide is busy. */
+function Action({ isOff, isSkip, run, ...rest }: ActionProps) {
+  return (
+    <button
+      type="button"
+      aria-disabled={isOff}
+      data-skip={isSkip}
+      onClick={() => isOff || run()}
+      {...rest}
+    />
+  );
+}
+
+function ConfirmReset({ close }: { readonly close: () => void }) {
+  const reset = () => {
+    close();
+    void resetStep();
+  };
+  return (
+    <div className="step-status" role="alert">
+      <p>{t`Resetting this step also undoes the steps after it.`}</p>
+      <button type="button" onClick={reset}>{t`Reset to here`}</button>
+      <button type="button" onClick={close}>{t`Cancel`}</button>
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+/** A step's place in virtual time: where it started, and when its faults are due. */
+import { host, hostStarted, simulated } from '../../state/cluster';
+import { chaos } from '../../state/session';
+import { currentLab, noteStepStart, takeDueFaults, useLab } from '../../lab-state/lab-store';
+
+let marking: Promise<void> | undefined;
+
+/** The unfinished call of `markStart`, if there is one. */
+export const pendingStart = () => marking;
+
+/** Records the point in the run that "Reset this step" returns to. */
+export function markStart(): Promise<void> {
+  const own = recordStart().finally(() => {
+    if (marking === own) marking = undefined;
+  });
+  marking = own;
+  return own;
+}
+
+async function recordStart(): Promise<void> {
+  const { lab, progress, due } = useLab.getState();
+  if (!host().can.rewind) return;
+  await hostStarted();
+  const [{ now }, { run }] = await Promise.all([simulated().clock(), host().saveRest(0, 0)]);
+  const start = { at: now, input: run.inputs.findLast(({ at }) => at <= now)?.id ?? 0, due };
+  if (currentLab() === lab) noteStepStart(progress.step, start);
+}
+
+/** Injects the scheduled faults that are due at `now`. */
+export async function injectFaults(now: number): Promise<void> {
+  await Promise.all(takeDueFaults(now).map(({ line }) => chaos(line)));
+}

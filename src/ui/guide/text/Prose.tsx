@@ -1,0 +1,84 @@
+/**
+ * Renders a lab's Markdown. Raw HTML is shown as text. A view's name in bold becomes a button that opens the view.
+ */
+import { language } from '../../../i18n';
+import { useLanguage } from '../../kit/language';
+import { labText, langOf } from '../../../labs';
+import { useMemo, type KeyboardEvent, type MouseEvent } from 'react';
+import { markdownHtml, escapeHtml } from '../../../labs/markdown';
+import { VIEW_LINKS } from '../../views/links';
+import { showCard } from '../../state/page-store';
+import { useLab } from '../../lab-state/lab-store';
+import { openLocalLink } from '../../terminal/web/open-link';
+import { withLocalLinks } from './local-links';
+import { plainHtml } from './plain-html';
+
+const NAMES = new RegExp(`<strong>(${[...VIEW_LINKS.keys()].join('|')})</strong>`, 'g');
+
+/** Opens the first view that a text names, as a click on it would. */
+export function openNamedView(markdown: string): void {
+  const [[, name = ''] = []] = markdownHtml(markdown).matchAll(NAMES);
+  VIEW_LINKS.get(name)?.open();
+}
+
+const titleOf = (name: string) => (language() === 'en' ? name : VIEW_LINKS.get(name)!.title());
+
+export function htmlOf(markdown: string, isForeign: boolean, say = labText): string {
+  const made = markdownHtml(markdown, (text) => ({
+    text: say(text),
+    lang: say(text) === text ? langOf(text) : undefined,
+  }));
+  return withViewButtons(isForeign ? withLocalLinks(plainHtml(made)) : made);
+}
+
+export function withViewButtons(html: string): string {
+  return html.replace(
+    NAMES,
+    (_, name: string) =>
+      `<button type="button" value="${name}">${escapeHtml(titleOf(name))}</button>`,
+  );
+}
+
+interface Props {
+  readonly markdown: string;
+  /** Translates one paragraph. */
+  readonly say?: typeof labText;
+}
+
+export function Prose({ markdown, say }: Props) {
+  const isForeign = useLab((s) => s.isForeign);
+  const active = useLanguage();
+  const html = useMemo(
+    () => htmlOf(markdown, isForeign, say),
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- `say` depends on the language
+    [markdown, isForeign, say, active],
+  );
+  return <ProseHtml html={html} />;
+}
+
+export function ProseHtml({ html }: { readonly html: string }) {
+  return (
+    <div
+      className="prose"
+      onClick={open}
+      onKeyDown={leaveWord}
+      dangerouslySetInnerHTML={{ __html: html }}
+    />
+  );
+}
+
+/** Escape closes a glossary definition. */
+function leaveWord({ key, target }: KeyboardEvent): void {
+  if (key === 'Escape' && target instanceof HTMLElement) target.blur();
+}
+
+function open({ target }: MouseEvent): void {
+  const button = (target as Element).closest('button');
+  const address = button?.dataset['address'];
+  if (address) return openLocalLink(address);
+  // The button's text may have been translated.
+  const link = VIEW_LINKS.get(button?.value ?? '');
+  if (!link) return;
+  link.open();
+  showCard('canvas');
+}

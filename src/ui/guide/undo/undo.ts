@@ -1,0 +1,64 @@
+/** Undo that command: a rewind to just before one of the step's commands, which keeps the learner's answers. */
+import { english } from '../../../i18n';
+import { hasFinished, type LabProgress } from '../../../labs';
+import { commandText, isOwnChange, mayWriteFiles } from '../../../labs/guide';
+import { commandFacts } from '../../../model';
+import { startAttempt, useLab } from '../../lab-state/lab-store';
+import { syncState } from '../../state/cluster-waits';
+import { useCommands } from '../../state/command-store';
+import { pursue, report, withAnswers } from '../solutions/catch-up';
+import { beginAttempt, recordGuide } from '../checks/guide-store';
+import { forgetReadings, lookSoon } from '../checks/lab-checks';
+import { observation } from '../checks/observation';
+import { filesSavedAfter, rewindBefore } from './rewind';
+import { forgetWritten, shortPath } from '../steps/step-files';
+import { pointBefore } from './undo-points';
+
+/** The changes and saved files that came after a command, and would be discarded with it. */
+export async function laterWork(id: number): Promise<string[]> {
+  const { lab, reached } = useLab.getState();
+  const { view } = observation();
+  const all = (view.commands ?? []).map(commandFacts);
+  const commands = all
+    .filter((each) => each.id > id)
+    .filter((each) => isOwnChange(each, lab.steps[reached]!) || mayWriteFiles(each, all, view));
+  const paths = (await filesSavedAfter(id)).map((path) => shortPath({ path }));
+  return [...new Set([...commands.map(commandText), ...paths])];
+}
+
+/** The first line of a long command may have been noted as a run before its last was entered. */
+const withoutOpenRuns = ({ runs = {}, ...progress }: LabProgress): LabProgress => ({
+  ...progress,
+  runs: Object.fromEntries(Object.entries(runs).filter(([, run]) => hasFinished(run))),
+});
+
+export function undoCommand(id: number): Promise<void> {
+  const { lab, reached: step } = useLab.getState();
+  return pursue({ step }, async () => {
+    report(english`Undoing the command…`);
+    const point = pointBefore(id);
+    const start = useLab.getState().starts[step];
+    const traces = (useCommands.getState().traces ?? []).map(commandFacts);
+    const at = await rewindBefore(id, traces, start?.input ?? 0);
+    if (at === undefined) throw new Error(english`That command is no longer part of this run.`);
+    await syncState();
+    const now = useLab.getState();
+    if (now.lab.id !== lab.id) return;
+    const { answered, given = {}, first = {} } = now.progress;
+    // After a reload there is no such point, and the guide works out the progress from the remaining commands.
+    const progress = point
+      ? { ...withoutOpenRuns(point.progress), answered, given, first }
+      : withAnswers(lab, now.progress);
+    const parts = lab.steps[step]!.parts;
+    forgetWritten((file) => !parts.some((part) => 'file' in part && part.file === file));
+    forgetReadings();
+    startAttempt({
+      progress,
+      isTouched: point?.isTouched ?? true,
+      due: start?.due.filter((fault) => fault.at > at) ?? now.due,
+    });
+    if (point) recordGuide(point.guide);
+    else beginAttempt(step);
+    lookSoon();
+  });
+}
