@@ -1,4 +1,4 @@
-/** Swarm failures of the kinds in public issue threads: unhealthy nodes, empty slots, waits and rejections. */
+/** Unhealthy nodes, empty slots, waits, and tasks that an engine rejects. */
 import { whyCases, type WhyCase } from '../../../testing/why-cases';
 
 type Expected = Partial<WhyCase> & { readonly rule: string };

@@ -1,4 +1,4 @@
-/** Examples of the rules for rarer failures of commands, containers and builds. */
+/** Wrong names and pasted characters in commands, and the ways in which a container or a build ends. */
 import { whyCases } from '../../../testing/why-cases';
 
 const WEB = 'docker run -d --name web nginx:alpine; sleep 2';

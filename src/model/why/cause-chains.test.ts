@@ -1,4 +1,4 @@
-/** Failures from public threads whose explanation crosses several areas. */
+/** Chains of causes that cross containers, services and networks. */
 import { whyCases } from '../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';

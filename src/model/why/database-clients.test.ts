@@ -1,4 +1,4 @@
-/** Often-asked questions whose explanation crosses several areas, and one without a failure. */
+/** Database clients whose failure crosses several areas, and one that does not fail. */
 import { sample } from '../../testing/sample';
 import { whyCases, type WhyCase } from '../../testing/why-cases';
 import { compose } from '../../testing/why-rows';

@@ -1,4 +1,4 @@
-/** Often-asked questions whose answer once only repeated the error, and their neighbors. */
+/** Databases, their clients and PHP: default names, removed options and missing parts. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../../host/inline';
 import { IS_GATE, sample } from '../../../testing/sample';

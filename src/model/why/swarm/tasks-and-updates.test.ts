@@ -1,4 +1,4 @@
-/** Examples of the rules for a swarm's rarer failures. */
+/** Tasks that can't start or stay up, and updates that stop. */
 import { whyCases } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';

@@ -1,4 +1,4 @@
-/** Failures of containers and builds from public threads, and their neighbors. */
+/** Containers that fail at startup: health checks, mounts, shell syntax and secrets. */
 import { whyCases } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';

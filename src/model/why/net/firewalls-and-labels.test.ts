@@ -1,4 +1,4 @@
-/** Network failures from public threads, and their neighbors. */
+/** Requests that fail because of a firewall, Traefik's labels or a network's settings. */
 import { whyCases } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';

@@ -1,4 +1,4 @@
-/** Examples of the rules for rarer failures of requests, ports and networks. */
+/** Requests to the wrong address, and problems with subnets and routes. */
 import { whyCases } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
