@@ -3,7 +3,7 @@ import { ExpressionChecker } from './check-expressions';
 import { isBytes } from './check-types';
 import { isNumber, floatOf } from './constants';
 import { exprText } from './expr-text';
-import { NotSimulated } from './refusals';
+import { NotSimulated } from './not-simulated';
 import { coreType, everyType } from './type-sets';
 import type { Call, Expr } from './tree';
 import {

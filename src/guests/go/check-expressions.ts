@@ -2,7 +2,7 @@
 import { fieldsOf, pointedTo } from './check-types';
 import type { Entity } from './entities';
 import { exprText } from './expr-text';
-import { refuseOfModule } from './refusals';
+import { refuseOfModule } from './not-simulated';
 import { findMember } from './selection';
 import { coreType, everyType } from './type-sets';
 import {

@@ -2,7 +2,7 @@
 import { Operands } from './check-operands';
 import { isNumber, parseDecimal, parseInteger, wholeOf, type Constant } from './constants';
 import { exprText } from './expr-text';
-import { NotSimulated, refuseOfModule } from './refusals';
+import { NotSimulated, refuseOfModule } from './not-simulated';
 import { encodeRune, runeAt } from './runes';
 import { unquote } from './scanner';
 import { coreType } from './type-sets';

@@ -3,7 +3,7 @@ import { CheckBase } from './check-base';
 import { wholeOf } from './constants';
 import { Entity } from './entities';
 import { exprText } from './expr-text';
-import { refuseOfModule } from './refusals';
+import { refuseOfModule } from './not-simulated';
 import { Scope } from './scope';
 import {
   isComparable,

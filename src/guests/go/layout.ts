@@ -14,7 +14,7 @@ import {
   type Type,
 } from './type';
 import { Iface, NIL_SLICE, Ref, RuntimeError } from './values';
-import { NotSimulated } from './refusals';
+import { NotSimulated } from './not-simulated';
 import { typeText } from './type-text';
 
 export function zeroOf(type: Type): unknown {

@@ -1,7 +1,7 @@
 /** A file of Go: its package, its imports and declarations. */
 import { refuseDeepTree } from '../../lib/base';
 import { Statements } from './parse-statements';
-import { NotSimulated } from './refusals';
+import { NotSimulated } from './not-simulated';
 import { encodeRune } from './runes';
 import { unquote } from './scanner';
 import type { Complaint, SourceFile } from './sources';

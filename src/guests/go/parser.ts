@@ -1,6 +1,6 @@
 /** Reading tokens, and what all of Go's grammar shares (`cmd/compile/internal/syntax/parser.go`). */
 import { Nesting } from '../../lib/base';
-import { NotSimulated } from './refusals';
+import { NotSimulated } from './not-simulated';
 import { Scanner, type Token } from './scanner';
 import type { Complaint, SourceFile } from './sources';
 import type { Name } from './tree';

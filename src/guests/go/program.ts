@@ -11,7 +11,7 @@ import type { Native } from './native';
 import type { Package } from './package';
 import { parseFile } from './parse';
 import { needsPointer } from './type-sets';
-import { NotSimulated } from './refusals';
+import { NotSimulated } from './not-simulated';
 import { Scope } from './scope';
 import { Sources, toBytes, type Complaint, type SourceFile } from './sources';
 import type { Block, Decl, File, FuncDecl, VarDecl } from './tree';

@@ -8,7 +8,7 @@ import { StartWriter } from './generate';
 import type { Goroutine } from './goroutine';
 import { panicText } from './print';
 import type { Program } from './program';
-import { NotSimulated } from './refusals';
+import { NotSimulated } from './not-simulated';
 import { steps } from './steps';
 import { Closure, FatalError, GoPanic, type Iface } from './values';
 import { Uncaught, Vm } from './vm';

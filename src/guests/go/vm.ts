@@ -6,7 +6,7 @@
 import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../linux/kernel';
 import { Pace } from '../interpreter/pace';
 import { WIDTH, type Code, type Func } from './code';
-import { NotSimulated } from './refusals';
+import { NotSimulated } from './not-simulated';
 import { Frame, Goroutine, type Panicking } from './goroutine';
 import { heapSize } from './heap-size';
 import { isLibraryFile } from './library-texts';

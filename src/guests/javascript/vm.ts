@@ -23,7 +23,7 @@ import { proxyHas } from './proxies';
 import { ABSENT } from './absent';
 import { lookup, store } from './reading';
 import type { Realm } from './realm';
-import { refusalIn } from './refusals';
+import { refusalIn } from './not-simulated';
 import { ROOT_CODE } from './root-code';
 import { steps } from './steps';
 import { failedCall } from './system/failures';

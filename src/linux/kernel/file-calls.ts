@@ -14,7 +14,7 @@ import type { Kernel } from './kernel';
 import { walkerOf } from './lifecycle';
 import type { OpenFile } from './open-file';
 import type { Process } from './process';
-import { noteRefusal } from './refusals';
+import { noteRefusal } from './not-simulated';
 import { SysError, type OpenFlags, type Syscall } from './syscalls';
 import type { TerminalRegistry } from './terminal/terminal';
 import { BLOCKED, waitOn } from './waiting';

@@ -11,7 +11,7 @@ import { UNCONFINED } from './confinement';
 import { startCost } from './costs';
 import { Description } from './descriptors';
 import { witness } from './evidence';
-import { noteRefusal } from './refusals';
+import { noteRefusal } from './not-simulated';
 import { DeviceFile } from './files/devices';
 import { FileLocks } from './file-locks';
 import { Disk } from './files/disk';

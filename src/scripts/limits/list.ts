@@ -3,7 +3,7 @@
  * simulated" error messages in the source.
  */
 import { images, nginxDirectives, pythonModules, sqlNames } from './tables';
-import { refusalsOf, type Refusal } from './refusals';
+import { refusalsOf, type Refusal } from './not-simulated';
 
 export interface Subject {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** Renders the list of what is not simulated, as plain text for `chaos limits` and as `docs/not-simulated.md`. */
 import type { Subject } from './list';
-import { GAP } from './refusals';
+import { GAP } from './not-simulated';
 import { WORDING } from './wording';
 
 const TERMINAL_WIDTH = 98;

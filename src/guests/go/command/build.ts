@@ -6,7 +6,7 @@ import { binaryOf, isProcessor } from '../binary';
 import { checkPackage, makeProgram, type Build } from '../compile';
 import { ignoredOptions } from '../ignored-options';
 import type { PackageText } from '../program';
-import { NotSimulated } from '../refusals';
+import { NotSimulated } from '../not-simulated';
 import {
   absolute,
   isRequired,
