@@ -32,6 +32,6 @@ export {
   type Beat,
   type Demo,
 } from '../sim/loop/demos/demo';
-export { isSavedRun, tryParseRun, parseRun, serialiseRun } from '../sim/loop/saved-run';
+export { isSavedRun, tryParseRun, parseRun, serializeRun } from '../sim/loop/saved-run';
 export { startingWith } from '../sim/loop/scenario';
 export { stateAt } from './client/state-at';

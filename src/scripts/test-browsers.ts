@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { createHost } from '../host/create';
 import { machinesOf, onTodaysMachines } from '../host/older/machines';
 import { installWorkers } from '../host/node/worker-threads';
-import { serialiseRun } from '../sim/loop';
+import { serializeRun } from '../sim/loop';
 import { readRun } from '../ui/state/run/read-run';
 import { addressOf, type SharedRun } from '../ui/state/run/run-link';
 import { BROWSERS, launch } from '../testing/browsers/launch';
@@ -52,7 +52,7 @@ async function newRun(machines: string): Promise<SharedRun> {
   }));
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true });
   await host.start();
-  await host.loadRun(onTodaysMachines(serialiseRun({ ...run, inputs })));
+  await host.loadRun(onTodaysMachines(serializeRun({ ...run, inputs })));
   const saved = JSON.parse(await host.saveRun()) as object;
   await host.stop();
   return { run: JSON.stringify({ ...saved, machines }), lines: [] };

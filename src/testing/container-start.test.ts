@@ -4,7 +4,7 @@ import { readServeOptions } from '../bin/serve/options';
 import { scenarioOf } from '../labs/class';
 import { readDemo } from '../labs/demos/read-demo';
 import { readLab } from '../labs/format/read-lab';
-import { clusterFor, DEFAULT_SCENARIO, parseRun, serialiseRun } from '../sim/loop';
+import { clusterFor, DEFAULT_SCENARIO, parseRun, serializeRun } from '../sim/loop';
 
 const labWith = (settings: string) => readLab('x', `---\n${settings}\n---\n## Step\nText.\n`);
 
@@ -15,7 +15,7 @@ test.each([
 ])('%s is accepted, and survives a saved run', (text, us) => {
   expect(readServeOptions(['--container-start', text]).containerStartUs).toBe(us);
   const scenario = scenarioOf(labWith(`format: 2\ncontainer-start: ${text}`).lab!);
-  const run = parseRun(serialiseRun({ version: 1, scenario, inputs: [], until: 0 }));
+  const run = parseRun(serializeRun({ version: 1, scenario, inputs: [], until: 0 }));
   expect(run?.scenario.containerStartUs).toBe(us);
 });
 
@@ -27,7 +27,7 @@ test.each(['9ms', '61s', '2', '-1s', 'slow'])('%s is refused with the limits', (
 
 test('a saved run with an invalid time is refused', () => {
   const scenario = { ...DEFAULT_SCENARIO, containerStartUs: -1 };
-  expect(parseRun(serialiseRun({ version: 1, scenario, inputs: [], until: 0 }))).toBeUndefined();
+  expect(parseRun(serializeRun({ version: 1, scenario, inputs: [], until: 0 }))).toBeUndefined();
 });
 
 test('a format 1 lab keeps the default, with a warning', () => {

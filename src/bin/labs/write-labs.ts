@@ -1,7 +1,7 @@
 /** `drydock labs --write`: saves labs as editable files, with a catalog. */
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { CATALOGUE_FILE, writeCollection } from '../../labs/format/collection';
+import { CATALOG_FILE, writeCollection } from '../../labs/format/collection';
 import { fencesIn } from '../../labs/format/fences';
 import { readLab } from '../../labs/format/read-lab';
 import { fileOf, type FoundLab } from './find';
@@ -25,7 +25,7 @@ export function writeLabs(
     const { title = id, path } = readLab(id, text, beside).lab ?? {};
     return { title, address: encodeURI(name), path };
   });
-  writeFileSync(join(folder, CATALOGUE_FILE), writeCollection('Labs', entries));
+  writeFileSync(join(folder, CATALOG_FILE), writeCollection('Labs', entries));
 }
 
 /** A lesson's blocks cite their files from its own folder. A converted lab's cite them from `folder`. */

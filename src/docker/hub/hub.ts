@@ -7,7 +7,7 @@
  * resolves to that tag's image.
  */
 import { HUB_DOMAINS, publicRepository, type ImageReference } from '../../api';
-import { buildManifest, type CatalogueImage } from './catalogue';
+import { buildManifest, type CatalogImage } from './catalog';
 import type { Manifest } from '../content';
 import { offersByRule, offersIn } from './images'; // deferred
 import { currentOffersByRule, currentOffersIn, isDeleted } from './images/current'; // deferred
@@ -71,7 +71,7 @@ export const hubNamed = (name: HubName): Hub =>
   name === 'real' ? PUBLIC_HUB : name === 'current' ? CURRENT_HUB : RECORDED_HUB;
 
 /** Cache of frozen manifests by catalog entry, shared by all nodes. */
-const MANIFESTS = new WeakMap<CatalogueImage, Manifest>();
+const MANIFESTS = new WeakMap<CatalogImage, Manifest>();
 
 function manifestOf(offer: Offered): Manifest {
   const entry = offer.image();

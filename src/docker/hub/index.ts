@@ -1,5 +1,5 @@
 /** The only public entry point of hub/. */
-export { manifestText } from './catalogue';
+export { manifestText } from './catalog';
 export {
   type Hub,
   type HubName,

@@ -5,9 +5,9 @@
  */
 import { DEFAULT_DOMAIN } from '../../api';
 import type { Hub } from './hub';
-import { STAND_IN_CATALOGUE } from './stand-in-images';
+import { STAND_IN_CATALOG } from './stand-in-images';
 
-const OFFERS = STAND_IN_CATALOGUE.map((entry) => ({
+const OFFERS = STAND_IN_CATALOG.map((entry) => ({
   repository: entry.repository,
   tags: entry.tags,
   image: () => entry,

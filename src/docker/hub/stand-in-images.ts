@@ -12,7 +12,7 @@ import {
   standInTree,
 } from '../content';
 import { parseRfc3339 } from '../../lib/go-compat';
-import type { Catalogue, CatalogueImage, CatalogueStep } from './catalogue';
+import type { Catalog, CatalogImage, CatalogStep } from './catalog';
 
 const BUILT_US = 1_795_468_950_000_000;
 const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -28,24 +28,24 @@ function layered(
   size: number,
   fill: (layer: LayerBuilder) => LayerBuilder,
   builtUs = BUILT_US,
-): CatalogueStep {
+): CatalogStep {
   const tree = () => fill(new LayerBuilder(builtUs)).build();
   return { createdBy, layer: { size, blobSize: Math.max(120, Math.ceil(size * 0.55)), tree } };
 }
 
-function rootfsStep(sum: string, size: number, tree: () => LayerBuilder): CatalogueStep {
+function rootfsStep(sum: string, size: number, tree: () => LayerBuilder): CatalogStep {
   const createdBy = `${NOP}ADD file:${sum} in / `;
   const layer = { size, blobSize: 1_069_019, tree: () => tree().build() };
   return { createdBy, layer };
 }
 
-const ALPINE_STEPS: readonly CatalogueStep[] = [
+const ALPINE_STEPS: readonly CatalogStep[] = [
   rootfsStep('5aaf39a161dbe3bbd097fd4755109cabd7138a27b10c067f0b6e4b398281c274', 1984495, () =>
     standInTree('alpine', ALPINE_RELEASE, '3.18.0'),
   ),
   { createdBy: `${NOP} CMD ["/bin/sh"]` },
 ];
-const UBUNTU_STEPS: readonly CatalogueStep[] = [
+const UBUNTU_STEPS: readonly CatalogStep[] = [
   { createdBy: `${NOP} ARG RELEASE` },
   { createdBy: `${NOP} ARG LAUNCHPAD_BUILD_ARCH` },
   { createdBy: `${NOP} LABEL org.opencontainers.image.ref.name=ubuntu` },
@@ -79,7 +79,7 @@ function nginx(
   version: string,
   base: string,
   created: string,
-): CatalogueImage {
+): CatalogImage {
   const maintainer = 'NGINX Docker Maintainers <docker-maint@nginx.com>';
   // The nginx versions have the same files but different timestamps, so they share only their base layer.
   const builtUs = parseRfc3339(created);
@@ -171,7 +171,7 @@ storage:
 http: {addr: ":5000"}
 `;
 
-const alpine: CatalogueImage = {
+const alpine: CatalogImage = {
   repository: 'library/alpine',
   tags: ['3.18', 'latest'],
   created: '2026-11-23T21:22:30.317688229Z',
@@ -184,7 +184,7 @@ const alpine: CatalogueImage = {
   container: 'd9f82e04b7074c63cd0206b5365ee9ef671b4b9b16566f3297a1fc8acebb5cec',
 };
 
-const ubuntu: CatalogueImage = {
+const ubuntu: CatalogImage = {
   repository: 'library/ubuntu',
   tags: ['22.04', 'latest'],
   created: '2026-11-23T21:22:31.917688229Z',
@@ -197,7 +197,7 @@ const ubuntu: CatalogueImage = {
   dockerVersion: '20.10.24+dfsg1',
 };
 
-const busybox: CatalogueImage = {
+const busybox: CatalogImage = {
   repository: 'library/busybox',
   tags: ['1.35', 'latest'],
   created: '2026-11-23T21:22:32.417688229Z',
@@ -227,7 +227,7 @@ const nginx113 = nginx(
   '2026-11-23T21:22:34.717688229Z',
 );
 
-const python: CatalogueImage = {
+const python: CatalogImage = {
   repository: 'library/python',
   tags: ['3.10.5-alpine'],
   created: '2026-11-23T21:22:36.117688229Z',
@@ -263,7 +263,7 @@ const python: CatalogueImage = {
   dockerVersion: '20.10.24+dfsg1',
 };
 
-const redis: CatalogueImage = {
+const redis: CatalogImage = {
   repository: 'library/redis',
   tags: ['7-alpine', 'latest'],
   created: '2026-11-23T21:22:38.617688229Z',
@@ -310,7 +310,7 @@ const redis: CatalogueImage = {
   dockerVersion: '20.10.24+dfsg1',
 };
 
-const helloWorld: CatalogueImage = {
+const helloWorld: CatalogImage = {
   repository: 'library/hello-world',
   tags: ['latest'],
   created: '2026-11-23T21:22:39.117688229Z',
@@ -329,7 +329,7 @@ const helloWorld: CatalogueImage = {
   dockerVersion: '20.10.24+dfsg1',
 };
 
-const registry: CatalogueImage = {
+const registry: CatalogImage = {
   repository: 'library/registry',
   tags: ['2'],
   created: '2026-11-23T21:22:40.117688229Z',
@@ -364,12 +364,12 @@ const registry: CatalogueImage = {
  * Adds a build container ID to an image. All these images were built with the classic builder, which records
  * the container of the last step.
  */
-const made = (entry: CatalogueImage): CatalogueImage => ({
+const made = (entry: CatalogImage): CatalogImage => ({
   container: sha256Hex(`container of ${entry.repository}:${entry.tags[0]!}`),
   ...entry,
 });
 
-export const STAND_IN_CATALOGUE: Catalogue = [
+export const STAND_IN_CATALOG: Catalog = [
   alpine,
   ubuntu,
   busybox,

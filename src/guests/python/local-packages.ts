@@ -1,7 +1,7 @@
 /** Packages out of files and folders of the machine: `pip install ./lib.whl`, `pip install .`. */
 import { joinPath } from '../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../linux/kernel';
-import type { Package } from './packages/catalogue';
+import type { Package } from './packages/catalog';
 import { NotInstallable, fromSource, fromWheel, modulesOf, readSource } from './wheels';
 
 /** Folders of a project that are no part of its package. */

@@ -4,7 +4,7 @@ import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { PYTHON_SIZES } from '../sizes/python';
 import { noticeUnknownSizes, resolve, writeStub } from '../sizes/table';
 import { defaultsOf } from './index-settings';
-import { canonical, type Package } from './packages/catalogue';
+import { canonical, type Package } from './packages/catalog';
 import { isByName } from './packages/index-of';
 
 /** The size of installed files in a gzipped layer, relative to their size on disk. */

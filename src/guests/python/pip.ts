@@ -7,7 +7,7 @@ import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { writeStub } from '../sizes/table';
 import { configure, indexesOf } from './index-settings';
 import { isUnavailable } from './packages/availability';
-import { PACKAGES, canonical, type Package } from './packages/catalogue';
+import { PACKAGES, canonical, type Package } from './packages/catalog';
 import { isByName, isIn, newestOf, packageAt, versionFor } from './packages/index-of';
 import { parseWish, readOrder, type Wish } from './requirements';
 import { NotInstallable, wheelName } from './wheels';

@@ -4,7 +4,7 @@ import { joinPath } from '../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../linux/kernel';
 import { archivePackage, projectPackage } from './local-packages';
 import { markerHolds } from './markers';
-import type { Package } from './packages/catalogue';
+import type { Package } from './packages/catalog';
 import { wideText } from './wide-encodings';
 
 export interface Wish {

@@ -11,7 +11,7 @@ import { sys, type Sys } from '../../linux/kernel';
 import { DIGESTS, NO_LOGIN, bytesIn, fetchOutside, textIn } from '../interpreter/registries';
 import { checkHashes, requireHashes } from './hashes';
 import type { Indexes } from './index-settings';
-import { canonical, type Package } from './packages/catalogue';
+import { canonical, type Package } from './packages/catalog';
 import { compareVersions, isIn } from './packages/index-of';
 import type { Wish } from './requirements';
 import { NotInstallable, fromSource, fromWheel, readSource } from './wheels';

@@ -3,7 +3,7 @@
  * here. The program ends as not simulated then, instead of with an error that says something untrue.
  */
 import { nearestAttribute } from './suggestions';
-import { PACKAGES } from './packages/catalogue';
+import { PACKAGES } from './packages/catalog';
 import type { Vm } from './vm';
 import { NATIVE_MODULES, SOURCE_MODULES } from './importing';
 import { isAbsentMember } from './absent-members';

@@ -8,7 +8,7 @@ import { unzipSync } from 'fflate';
 import { decodeUtf8 } from '../../lib/base';
 import { ArchiveError, plainArchive, readTar } from '../../docker/content';
 import { sys, type Sys } from '../../linux/kernel';
-import type { Package } from './packages/catalogue';
+import type { Package } from './packages/catalog';
 import { native } from './packages/entry';
 import { markerHolds } from './markers';
 

@@ -5,7 +5,7 @@
  */
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { python } from '../python';
-import { PACKAGES, canonical } from '../python/packages/catalogue';
+import { PACKAGES, canonical } from '../python/packages/catalog';
 import { python2 } from './python2';
 
 export function* pythonWithFlask(start: ProcessStart): Sys<number> {

@@ -58,8 +58,8 @@ export function challenge({ method, target }: HttpRequest, { realm }: Users): Re
     Name,
     Action,
   });
-  const catalogue = target.startsWith('/v2/_catalog') ? [access('registry', 'catalog', '*')] : null;
-  const detail = name === undefined ? catalogue : actions.map((a) => access('repository', name, a));
+  const catalog = target.startsWith('/v2/_catalog') ? [access('registry', 'catalog', '*')] : null;
+  const detail = name === undefined ? catalog : actions.map((a) => access('repository', name, a));
   const errors = [{ code: 'UNAUTHORIZED', message: 'authentication required', detail }];
   return {
     status: 401,

@@ -1,5 +1,5 @@
 /**
- * The registry HTTP API v2 as distribution 2.8 answers it: base, catalogue, tags, manifests, blobs and
+ * The registry HTTP API v2 as distribution 2.8 answers it: base, catalog, tags, manifests, blobs and
  * uploads, with its error codes. Not modelled: redirects, ranges.
  */
 import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf, wordTable } from '../../lib/base';
@@ -78,7 +78,7 @@ export function* registryRoute(request: HttpRequest, config: RegistryConfig): Sy
   const paths = new RegistryPaths(config.root);
   if (path === '/v2') return answer(301, { Location: '/v2/', 'Content-Type': 'text/html' });
   if (path === '/v2/') return answer(200, { 'Content-Type': JSON_TYPE }, encodeUtf8('{}'));
-  if (path === '/v2/_catalog') return yield* catalogue(paths, query);
+  if (path === '/v2/_catalog') return yield* catalog(paths, query);
   const tags = TAGS.exec(path);
   if (tags) return yield* tagList(paths, tags[1]!, query);
   const manifest = MANIFESTS.exec(path);
@@ -125,7 +125,7 @@ function page(
   return { items, link: more ? { Link: next } : {} };
 }
 
-function* catalogue(paths: RegistryPaths, query: ReadonlyMap<string, string>): Sys<RegistryAnswer> {
+function* catalog(paths: RegistryPaths, query: ReadonlyMap<string, string>): Sys<RegistryAnswer> {
   const found = page(yield* repositories(paths), query, '/v2/_catalog');
   return 'status' in found ? found : json(200, { repositories: found.items }, found.link);
 }

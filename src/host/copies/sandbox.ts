@@ -1,6 +1,6 @@
 /** The simulator's side of a sandbox: the steps and snapshots of a copy that has the fleet to itself. */
 import { SECOND_US, english } from '../../lib/base';
-import { serialiseRun } from '../../sim/loop';
+import { serializeRun } from '../../sim/loop';
 import type { Copy, Kept } from './copy';
 import { TODAYS } from '../older/machines';
 import { missingPackIn } from '../packs/missing-pack';
@@ -44,7 +44,7 @@ export class FleetSandbox implements Sandbox {
       report,
       traffic: Object.fromEntries(traffic),
       missingPack: missingPackIn(loop.inputs(), lastId)?.pack,
-      run: step.saves ? serialiseRun({ ...loop.save(), machines: TODAYS }) : undefined,
+      run: step.saves ? serializeRun({ ...loop.save(), machines: TODAYS }) : undefined,
       answers: await Promise.all((step.looks ?? []).map(({ node, path }) => copy.look(node, path))),
     };
   }

@@ -6,7 +6,7 @@ import { TRIAL_LIMITS, misses } from '../../api';
 import type { FaultEvent, StoreProblem, StoreRequest, TrialOrder } from '../../api';
 import type { TrialRecording, TrialResult } from '../../api';
 import { SECOND_US } from '../../lib/base';
-import { serialiseRun } from '../../sim/loop';
+import { serializeRun } from '../../sim/loop';
 import { TODAYS } from '../older/machines';
 import type { Copy, Kept } from './copy';
 import { evidenceSince, hasFailedByItself, refusalIn } from './trial-evidence';
@@ -125,7 +125,7 @@ async function record(copy: Copy, order: TrialOrder, stage: Stage): Promise<Tria
     requests,
     messages: session.wiretap.messages(),
     faults: faults.recorded(session.now, requests),
-    run: order.saves ? serialiseRun({ ...copy.loop.save(), machines: TODAYS }) : undefined,
+    run: order.saves ? serializeRun({ ...copy.loop.save(), machines: TODAYS }) : undefined,
   };
 }
 

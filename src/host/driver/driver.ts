@@ -2,7 +2,7 @@
  * The driver, which carries out the page's calls and messages. It runs on the simulation loop's thread (a
  * worker, or the page's thread for the inline host). runner.ts advances time, and seeker.ts rewinds it.
  */
-import { parseRun, serialiseRun } from '../../sim/loop';
+import { parseRun, serializeRun } from '../../sim/loop';
 import { MAX_NODES, type ApiRequest, type LookAnswer, type Protocol } from '../../api';
 import { NO_BYTES, english } from '../../lib/base';
 import { attempt } from '../copies/attempt';
@@ -298,7 +298,7 @@ export class ClusterDriver implements ClusterControl {
   async save(): Promise<string> {
     // Serialize outside the simulation loop, so that a run too large for a string fails this call and not the
     // cluster.
-    return serialiseRun((await this.saveRest(0, 0)).run);
+    return serializeRun((await this.saveRest(0, 0)).run);
   }
 
   async saveRest(known: number, lastId: number): Promise<RunPart> {

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { PacksJob } from '../../api';
 import { SECOND_US } from '../../lib/base';
-import { parseRun, serialiseRun } from '../../sim/loop';
+import { parseRun, serializeRun } from '../../sim/loop';
 import { computeHere } from '../node/beside';
 import { InlineCluster } from './inline-cluster';
 
@@ -26,7 +26,7 @@ test('a replay reproduces a failed download even where it would now succeed', ()
   });
   const command = 'docker run --rm -w /app node:20-alpine npm install lodash';
   expect(alone.exec('node1', command).stderr).toContain('it did not come');
-  const saved = parseRun(serialiseRun(alone.save()))!;
+  const saved = parseRun(serializeRun(alone.save()))!;
   expect(InlineCluster.replay(saved, scenario).traceHash()).toBe(alone.traceHash());
 });
 

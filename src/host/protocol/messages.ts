@@ -164,7 +164,7 @@ export type FromCluster =
   | { readonly kind: 'strayed'; readonly at: number }
   /** A dry run or a fork is still running, and its copy of the cluster has advanced by this much. */
   | { readonly kind: 'copy-progress'; readonly elapsedUs: number; readonly fork?: ForkNews }
-  /** New input in the past branched the run. Carries the abandoned run, in `serialiseRun` format. */
+  /** New input in the past branched the run. Carries the abandoned run, in `serializeRun` format. */
   | { readonly kind: 'way-left'; readonly run: string; readonly at: number }
   | { readonly kind: 'failure'; readonly message: string };
 
@@ -270,7 +270,7 @@ export interface ClusterControl {
   look(node: string, request: ApiRequest): Promise<LookAnswer>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
-  /** Returns the run so far, in `serialiseRun` format. */
+  /** Returns the run so far, in `serializeRun` format. */
   save(): Promise<string>;
   /**
    * Incremental save for a caller that already has the run's first `known` inputs. If the last of those has

@@ -3,7 +3,7 @@
  * first new input starts a new branch, and the old branch is kept as a separate run.
  */
 import {
-  serialiseRun,
+  serializeRun,
   type SimulationLoop,
   type OutsideInput,
   type SavedRun,
@@ -36,7 +36,7 @@ export class KnownRun {
     const left = loop.log.takeAhead(this.lastId);
     if (left.length === 0) return undefined;
     for (const { node, input } of openingsOf(left)) loop.give(node, input);
-    return serialiseRun({ ...run, until });
+    return serializeRun({ ...run, until });
   }
 }
 

@@ -3,7 +3,7 @@
  * history.
  */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, parseRun, serialiseRun } from '../../sim/loop';
+import { DEFAULT_SCENARIO, parseRun, serializeRun } from '../../sim/loop';
 import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
 import { connectLocal } from '../connections/local-connection';
 import type { Connect } from '../protocol/connection';
@@ -82,7 +82,7 @@ describe.each([
     const nothing = () => undefined;
     const rewound = (_text: string, state: string) => shown.push(state);
     other.openTerminal('node1', 80, 24, { data: nothing, closed: nothing, rewound });
-    expect(await other.loadRun(serialiseRun({ ...rest.run, inputs }))).toBe(true);
+    expect(await other.loadRun(serializeRun({ ...rest.run, inputs }))).toBe(true);
     expect(await other.traceHash()).toBe(await host.traceHash());
     expect(shown).toEqual(['never']);
   });

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { verifyAll } from '../../bin/labs/inline-machines';
-import { parseRun, serialiseRun } from '../../host';
+import { parseRun, serializeRun } from '../../host';
 import { InlineCluster } from '../../host/inline';
 import { installWorkers } from '../../host/node/worker-threads';
 import { assignmentOf, doAssignment, handIn } from '../../testing/class/scripted-student';
@@ -357,7 +357,7 @@ describe('without packs', () => {
     // The student had the pack, even if this checkout doesn't.
     const run = parseRun(part.run)!;
     const inputs = run.inputs.filter(({ action }) => action.kind !== 'answer');
-    const a = handIn(assignment, 'Ann', [{ ...part, run: serialiseRun({ ...run, inputs }) }]);
+    const a = handIn(assignment, 'Ann', [{ ...part, run: serializeRun({ ...run, inputs }) }]);
     const offline = vi.spyOn(globalThis, 'fetch').mockRejectedValue(new Error('offline'));
     onTestFinished(() => offline.mockRestore());
     const { rows, states } = await gradeAll(assignment, { a });

@@ -1,7 +1,7 @@
 /** The clusters that what-ifs start from, and the number that summarizes each side. */
 import { english } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
-import { FRAME_US, parseRun, serialiseRun, setupCommand } from '../../host';
+import { FRAME_US, parseRun, serializeRun, setupCommand } from '../../host';
 import type { Demo, ForkAction, SimulatedHost } from '../../host';
 import { modelOf, type Fork, type Scene } from '../../model';
 import { hasContainers } from '../../model/scene/outage-cause';
@@ -15,7 +15,7 @@ const FORMATION_US = 15 * SECOND_US;
 async function restart(host: SimulatedHost, change: Partial<Scenario>) {
   const { marks: _marks, ...run } = parseRun(await host.saveRun())!;
   const scenario = { ...run.scenario, ...change };
-  await host.loadRun(serialiseRun({ ...run, scenario, inputs: [], until: SECOND_US }));
+  await host.loadRun(serializeRun({ ...run, scenario, inputs: [], until: SECOND_US }));
 }
 
 /** Replaces the cluster's run with the one that a lab's experiment starts from. */

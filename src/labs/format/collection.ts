@@ -19,7 +19,7 @@ export interface LabCollection {
   readonly groups: readonly { readonly title: string; readonly labs: readonly LabLink[] }[];
 }
 
-export const CATALOGUE_FILE = 'catalogue.md';
+export const CATALOG_FILE = 'catalogue.md';
 /** The folder of the labs that a site's owner has added, both in the repository and next to the page. */
 export const SITE_LABS = 'site-labs';
 export const SITE_TITLE = english`Labs from this site`;
@@ -37,7 +37,7 @@ const LINK =
  */
 export function readCollection(text: string): LabCollection | undefined {
   const groups: { title: string; labs: LabLink[] }[] = [{ title: '', labs: [] }];
-  const problems = new Problems(CATALOGUE_FILE);
+  const problems = new Problems(CATALOG_FILE);
   let title = '';
   for (const node of markdownNodes(plainText(text, problems).split('\n'), problems)) {
     if (node.kind === 'fence' && (groups.length > 1 || isBlock(node.word.toLowerCase(), 1)))

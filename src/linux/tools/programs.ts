@@ -12,7 +12,7 @@ import {
   TOOLS,
   toolProgram,
   type Tool,
-} from './catalogue';
+} from './catalog';
 
 const ash = shellProgram('ash');
 

@@ -9,7 +9,7 @@ import { inertFile } from '../../bin/inert-file';
 import { findLabs, isArticle, usedFiles, type FoundLab } from '../../bin/labs/find';
 import { isCourseTop, withoutBarePages, withPagesJoined } from '../../bin/labs/join-pages';
 import {
-  CATALOGUE_FILE,
+  CATALOG_FILE,
   DEMOS_TITLE,
   LIST_TRANSLATIONS,
   SITE_TITLE,
@@ -56,7 +56,7 @@ export function siteLabFiles(folder: string): Map<string, string | Uint8Array> {
   const catalog = errors.length === 0 ? catalogOf(folder, labs, errors) : '';
   if (errors.length > 0) throw new Error(`The site's labs have errors:\n${errors.join('\n')}`);
   const files = new Map([
-    [CATALOGUE_FILE, catalog],
+    [CATALOG_FILE, catalog],
     ...labs.map(({ file, content }) => [file, content] as const),
   ]);
   if (labs.length > 0) files.set(LIST_TRANSLATIONS, JSON.stringify(listTranslations(labs)));
@@ -146,7 +146,7 @@ function zipOf(found: FoundLab, fail: (why: string) => void) {
 /** The teacher's own catalog with its links pointed at the served files, or else a generated one. */
 function catalogOf(folder: string, labs: readonly SiteLab[], errors: string[]): string {
   const names = existsSync(folder) ? readdirSync(folder) : [];
-  const name = names.find((each) => each.toLowerCase() === CATALOGUE_FILE);
+  const name = names.find((each) => each.toLowerCase() === CATALOG_FILE);
   const isPageOfCourse = ({ source, isImported }: SiteLab) =>
     isImported && labs.some((course) => source.startsWith(`${course.source}/`));
   if (name === undefined)

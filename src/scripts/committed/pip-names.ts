@@ -1,5 +1,5 @@
 /** The names and programs of the bundled Python packages, which pip needs before the Python runtime loads. */
-import { PACKAGES } from '../../guests/python/packages/catalogue';
+import { PACKAGES } from '../../guests/python/packages/catalog';
 import { isByName } from '../../guests/python/packages/index-of';
 import type { Files } from './generator';
 

@@ -18,7 +18,7 @@ import { isWindowFunction } from '../../guests/servers/sql/windows';
 import type { Work } from '../../guests/servers/sql/work';
 import { offersByRule, offersIn, repositories } from '../../docker/hub/images';
 import { decodeUtf8 } from '../../lib/base';
-import type { CatalogueImage } from '../../docker/hub/catalogue';
+import type { CatalogImage } from '../../docker/hub/catalog';
 import type { LayerNode } from '../../docker/content';
 import { limitOfProgram } from '../../sim/node/limits/programs';
 
@@ -68,7 +68,7 @@ export function sqlNames(dialect: 'postgres' | 'mysql'): string[] {
 // --- images
 
 /** Maps the file names of an image's executables to their programs. */
-function programsIn({ steps }: CatalogueImage): Map<string, string> {
+function programsIn({ steps }: CatalogImage): Map<string, string> {
   const found = new Map<string, string>();
   const visit = ({ children, data }: LayerNode, path: string): void => {
     const program = data && /#!drydock (\S+)/.exec(decodeUtf8(data.subarray(0, 128)))?.[1];

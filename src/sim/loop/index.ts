@@ -17,7 +17,7 @@ export { DEFAULT_LINK, type LinkSettings } from './link';
 export { LocalCluster, type Computer, type MachineFactory } from './local-cluster';
 export { Network } from './network';
 export { NodeRunner } from './node-runner';
-export { parseRun, serialiseRun } from './saved-run';
+export { parseRun, serializeRun } from './saved-run';
 export * from './scenario';
 export type { Flight } from './traffic';
 export { CommandLog } from './command-log';

@@ -7,11 +7,11 @@ import { isContainerStart, MAX_NODES, type Input } from '../../api';
 import type { OutsideInput, SavedRun, Scenario } from './scenario';
 
 /** Serializes a run to JSON; bytes are stored as base64 under one reserved key. */
-export function serialiseRun(run: SavedRun): string {
+export function serializeRun(run: SavedRun): string {
   return toJson(run);
 }
 
-/** Parses the output of `serialiseRun`; undefined if the text is not a valid run. */
+/** Parses the output of `serializeRun`; undefined if the text is not a valid run. */
 export function parseRun(text: string): SavedRun | undefined {
   const run = tryParseRun(text);
   return typeof run === 'string' ? undefined : run;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, LocalCluster, parseRun, serialiseRun, type Scenario } from '.';
+import { DEFAULT_SCENARIO, LocalCluster, parseRun, serializeRun, type Scenario } from '.';
 import { createToyMachine, type ToyMachine } from './testdata/toy-machine';
 
 function cluster(change: Partial<Scenario> = {}): LocalCluster {
@@ -74,7 +74,7 @@ describe('a run', () => {
     view.loop.removeNode('node2');
     view.loop.giveChaos(`crash ${name}`);
     view.runUntil(SECOND);
-    const saved = parseRun(serialiseRun(view.loop.save()))!;
+    const saved = parseRun(serializeRun(view.loop.save()))!;
     const again = cluster(saved.scenario);
     again.loop.load(saved);
     again.runUntil(saved.until);

@@ -2,7 +2,7 @@
 import { createHost } from '../../host/create';
 import { installWorkers } from '../../host/node/worker-threads';
 import { TODAYS } from '../../host/older/machines';
-import { serialiseRun } from '../../host';
+import { serializeRun } from '../../host';
 import { breakStore, checkStore, type StorePromise, type TrialCopy } from '../../labs/search';
 import { SECOND_US } from '../../lib/base';
 import { PORT, deployStore, searchOn } from '../stores/deploy';
@@ -32,7 +32,7 @@ const measureSearch: Measurement = async () => {
   installWorkers();
   const host = createHost('pool', { ...cluster.save().scenario, workers: 1 });
   await host.start();
-  await host.loadRun(serialiseRun({ ...cluster.save(), machines: TODAYS }));
+  await host.loadRun(serializeRun({ ...cluster.save(), machines: TODAYS }));
   host.resume();
   const costs: number[] = [];
   const open = async (): Promise<TrialCopy> => {

@@ -133,7 +133,7 @@ export class FuzzSession {
     const dice = random.below(10);
     if (dice < 7) return { kind: 'line', node, text: randomLine(random) };
     if (dice < 9) return { kind: 'keys', node, text: randomKeys(random) };
-    return { kind: 'request', node, text: JSON.stringify(serialise(randomRequest(random))) };
+    return { kind: 'request', node, text: JSON.stringify(serialize(randomRequest(random))) };
   }
 
   private request({ node, text }: Given): void {
@@ -197,6 +197,6 @@ export class FuzzSession {
   }
 }
 
-function serialise(request: { body: Uint8Array }): object {
+function serialize(request: { body: Uint8Array }): object {
   return { ...request, body: [...request.body] };
 }

@@ -1,6 +1,6 @@
 /** Starts autosave for this page, and resumes the tab's previous run if it had one. */
 import { dateLocale, t } from '../../i18n';
-import { serialiseRun } from '../../host';
+import { serializeRun } from '../../host';
 import { host, hostStarted } from '../state/cluster';
 import { knowLines } from '../state/command-store';
 import { noteNotSaved, noteResumed } from '../state/run/runs-state';
@@ -68,7 +68,7 @@ async function repeat({ kept, piece }: WholeRun, left: unknown): Promise<void> {
   knowLines(lines);
   if (left === undefined) showView(kept.view);
   noteResumed(formatDate(kept.touched));
-  await repeating(host().loadRun(serialiseRun({ ...kept.head, inputs }), kept.at), kept.at);
+  await repeating(host().loadRun(serializeRun({ ...kept.head, inputs }), kept.at), kept.at);
   // Unreleased simulator builds are not kept, so replay the inputs on the current one.
   if (useSeek.getState().homeless) await takeTodaysMachines();
   showEditor(left ?? kept.view);

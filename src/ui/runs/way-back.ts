@@ -13,7 +13,7 @@ import { linesTyped, newestInput } from '../state/command-store';
 import { showError } from '../state/page-store';
 import { wholeRun } from '../state/seek';
 import { everyWhileActive } from '../state/while-active';
-import { parseRun, serialiseRun } from '../../host';
+import { parseRun, serializeRun } from '../../host';
 import type { SharedRun } from '../state/run/run-link';
 import { LINK_MAX_LENGTH } from '../../labs/files';
 
@@ -87,5 +87,5 @@ function withoutLastLine({ run, lines, typed }: Kept): SharedRun {
   if (!saved) return { run, lines };
   const { stay, at = saved.until } = beforeLastLine(saved.inputs, typed === linesTyped());
   const inputs = saved.inputs.slice(0, stay);
-  return { run: serialiseRun({ ...saved, inputs, until: at }), lines };
+  return { run: serializeRun({ ...saved, inputs, until: at }), lines };
 }

@@ -6,7 +6,7 @@
  * Known differences: a generated image has the size and tools of its template, and also the template's base
  * image if the tag names none. A release dated after the start of simulated time is backdated to `lastDay`.
  */
-import type { CatalogueImage } from '../catalogue';
+import type { CatalogImage } from '../catalog';
 import type { OfficialImage } from '../official';
 import { imageOf, type BaseFinder, type Family, type Offered } from './recipe';
 import { linesOf, releasesOf, valuesFor, type Build, type Release } from './releases';
@@ -46,7 +46,7 @@ const CODENAMES = new Set(
 
 /** An image from the release tables of official images (hub/official), generated when it is first requested. */
 class OfficialOffer implements Offered {
-  private made: CatalogueImage | undefined;
+  private made: CatalogImage | undefined;
 
   constructor(
     private readonly official: OfficialImage,
@@ -55,12 +55,12 @@ class OfficialOffer implements Offered {
     private readonly edition: Edition,
   ) {}
 
-  image(): CatalogueImage {
+  image(): CatalogImage {
     this.made ??= this.make();
     return this.made;
   }
 
-  private make(): CatalogueImage {
+  private make(): CatalogImage {
     const { version, date, endings } = this.official;
     const { family, release, build } = nearest(this.models(), this.official);
     const on = this.baseIn(endings, family.flavours[build.flavour]!.base) ?? build.on;

@@ -5,7 +5,7 @@
  * Known differences: only a few files exist, and sizes are declared rather than measured.
  */
 import { parseDate } from '../../../lib/base';
-import type { CatalogueImage, CatalogueStep } from '../catalogue';
+import type { CatalogImage, CatalogStep } from '../catalog';
 import { sha256Hex, type ContainerConfig, LayerBuilder } from '../../content';
 
 /** A layer's unpacked size, its compressed size, and a function that adds its files. */
@@ -25,7 +25,7 @@ export interface DockerfileImage {
   readonly repository: string;
   readonly tags: readonly string[];
   readonly created: string;
-  readonly base: CatalogueImage;
+  readonly base: CatalogImage;
   readonly steps: readonly DockerfileStep[];
   /** Version of the classic builder that built the image; undefined for BuildKit. */
   readonly classic: string | undefined;
@@ -40,12 +40,12 @@ export function makesLayer(instruction: string, classic: string | undefined): bo
   return isFolder || /^(RUN|COPY|ADD|=) /.test(instruction);
 }
 
-export function dockerfileImage(image: DockerfileImage): CatalogueImage {
+export function dockerfileImage(image: DockerfileImage): CatalogImage {
   const { repository, tags, created, base, classic } = image;
   const config: Partial<ContainerConfig> = { ...base.config };
   // The base image in our catalog may be newer than this image, so cap the dates of its build steps at this
   // image's date.
-  const baseCreated = (step: CatalogueStep) => {
+  const baseCreated = (step: CatalogStep) => {
     const own = step.created ?? base.created;
     return own < created ? own : created;
   };
@@ -63,7 +63,7 @@ export function dockerfileImage(image: DockerfileImage): CatalogueImage {
   };
 }
 
-function stepsOf({ steps, created, classic }: DockerfileImage): CatalogueStep[] {
+function stepsOf({ steps, created, classic }: DockerfileImage): CatalogStep[] {
   const mtimeUs = Math.floor(parseDate(created) / 1000) * 1_000_000;
   return steps.map(({ instruction, layer }) => {
     const line = lineOf(instruction, classic);
@@ -78,7 +78,7 @@ function stepsOf({ steps, created, classic }: DockerfileImage): CatalogueStep[] 
   });
 }
 
-function lineOf(instruction: string, classic: string | undefined): CatalogueStep {
+function lineOf(instruction: string, classic: string | undefined): CatalogStep {
   if (instruction.startsWith('= ')) return { createdBy: instruction.slice(2) };
   if (classic !== undefined) return { createdBy: classicLine(instruction) };
   return { createdBy: modern(instruction), comment: 'buildkit.dockerfile.v0' };

@@ -4,7 +4,7 @@
  * An image is built when its repository is first requested. current.ts moves the tags to a later date.
  */
 import { assert, wordTable } from '../../../lib/base';
-import type { CatalogueImage } from '../catalogue';
+import type { CatalogImage } from '../catalog';
 import { BASES } from './bases';
 import { familiarImage, originalOf } from '../../../api';
 import { copiedTags } from './copies';
@@ -52,7 +52,7 @@ const OFFERS = new Map<string, readonly Offered[]>();
 const OFFERS_BY_RULE = new Map<string, readonly Offered[]>();
 
 const PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-const SCRATCH: CatalogueImage = {
+const SCRATCH: CatalogImage = {
   repository: 'scratch',
   tags: [],
   created: '2013-01-01T00:00:00Z',
@@ -111,14 +111,14 @@ const FOLLOWED: Readonly<Record<string, string>> = wordTable({
 });
 
 class Follower implements Offered {
-  private made: CatalogueImage | undefined;
+  private made: CatalogImage | undefined;
 
   constructor(
     private readonly family: Family,
     readonly tags: readonly string[],
   ) {}
 
-  image(): CatalogueImage {
+  image(): CatalogImage {
     const release = releasesOf(linesOf(this.family.releases)[0]!)[0]!;
     const build = { ...release.builds[0]!, on: this.tags[0]! };
     this.made ??= imageOf(this.family, release, build, this.tags, baseNamed);
@@ -137,12 +137,12 @@ class Copy implements Offered {
     this.tags = [tag];
   }
 
-  image(): CatalogueImage {
+  image(): CatalogImage {
     return baseNamed(this.original);
   }
 }
 
-export function baseNamed(name: string): CatalogueImage {
+export function baseNamed(name: string): CatalogImage {
   if (name === 'scratch') return SCRATCH;
   if (name === 'scratch:sh') return SCRATCH_WITH_SHELL;
   const found = offerNamed(name);

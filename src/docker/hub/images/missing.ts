@@ -1,7 +1,7 @@
 /** Substitutes for public images that the simulated Hub lacks, for users who have allowed placeholders. */
 import { english } from '../../../lib/base';
 import { familiarImage, incomplete, NOTES_LABEL, PLACEHOLDER_PATH } from '../../../api';
-import type { CatalogueImage } from '../catalogue';
+import type { CatalogImage } from '../catalog';
 import { dockerfileImage } from './dockerfile-image';
 import { baseNamed, offersByRule, offersIn } from './index';
 
@@ -46,7 +46,7 @@ function similarity(tag: string, other: string): number {
 }
 
 /** The closest tag of a known repository, or else an image that contains only the placeholder server. */
-export function substituteImage(repository: string, tag: string): CatalogueImage {
+export function substituteImage(repository: string, tag: string): CatalogImage {
   const name = familiarImage(repository);
   const [closest] = [...offersIn(repository), ...offersByRule(repository)]
     .flatMap((offer) =>

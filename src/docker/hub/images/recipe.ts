@@ -17,7 +17,7 @@
  *
  * Known differences: the distribution of an image's size across its layers; long commands are shortened.
  */
-import type { CatalogueImage } from '../catalogue';
+import type { CatalogImage } from '../catalog';
 import { linesOf, releasesOf, splitByTag, type Build, type Release } from './releases';
 import { distributionOf, filesOf, type Fills, type Values } from './layer-files';
 import { dockerfileImage, makesLayer, type LayerFacts } from './dockerfile-image';
@@ -62,7 +62,7 @@ export const onAlpine = (recipe: Flavour['recipe']): Flavour => ({
 });
 
 /** Finds a Hub image by name: `debian:bookworm-slim`. */
-export type BaseFinder = (name: string) => CatalogueImage;
+export type BaseFinder = (name: string) => CatalogImage;
 
 interface Step {
   readonly instruction: string;
@@ -73,13 +73,13 @@ interface Step {
 /** A set of Hub tags and the image they point to. */
 export interface Offered {
   readonly tags: readonly string[];
-  image(): CatalogueImage;
+  image(): CatalogImage;
 }
 
 /** An image listed in a release table. It is built when first requested. */
 class Offer implements Offered {
   readonly tags: readonly string[];
-  private made: CatalogueImage | undefined;
+  private made: CatalogImage | undefined;
 
   constructor(
     private readonly family: Family,
@@ -96,7 +96,7 @@ class Offer implements Offered {
     );
   }
 
-  image(): CatalogueImage {
+  image(): CatalogImage {
     this.made ??= imageOf(this.family, this.release, this.build, this.tags, this.baseOf);
     return this.made;
   }
@@ -115,7 +115,7 @@ export function imageOf(
   build: Build,
   tags: readonly string[],
   baseOf: BaseFinder,
-): CatalogueImage {
+): CatalogImage {
   const flavour = family.flavours[build.flavour]!;
   const baseName = flavour.base.replace('%', build.on);
   const base = baseOf(baseName);
@@ -185,7 +185,7 @@ function sizesOf(layer: readonly string[]): readonly [number, number] {
 /** The image size that remains after subtracting the base image and the layers whose sizes are known. */
 function restOf(
   build: Build,
-  base: CatalogueImage,
+  base: CatalogImage,
   layered: readonly Step[],
 ): readonly [number, number] {
   let { size, blobSize } = build;

@@ -1,6 +1,6 @@
 /** Versions that pip can't install: those that don't exist, and those that need a newer Python. */
 import { wordTable } from '../../../lib/base';
-import { canonical } from './catalogue';
+import { canonical } from './catalog';
 import { compareVersions } from './index-of';
 import NEWEST from './newest.json';
 

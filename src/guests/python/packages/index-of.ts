@@ -9,7 +9,7 @@ import { wordTable } from '../../../lib/base';
 import { native } from './entry';
 import { PYTHON_SIZES } from '../../sizes/python';
 import { programsByName } from './ahead';
-import { canonical, PACKAGES, type Package } from './catalogue';
+import { canonical, PACKAGES, type Package } from './catalog';
 import NEWEST from './newest.json';
 
 /** The first words of a module that is there by name only. */

@@ -1,4 +1,4 @@
-/** What psql's backslash commands ask of the server. The real one is asked by queries of its catalogue. */
+/** What psql's backslash commands ask of the server. The real one is asked by queries of its catalog. */
 import { wordTable } from '../../../lib/base';
 import { compareText } from '../../../lib/go-compat';
 import { databaseNamed, type Cluster } from '../sql/cluster';
@@ -14,7 +14,7 @@ import { routineText, signature } from './routine-text';
 import type { Session } from './session';
 import { allSettings } from './settings';
 
-export interface Catalogued {
+export interface Cataloged {
   readonly cluster: Cluster;
   readonly session: Session;
   readonly version: string;
@@ -35,8 +35,8 @@ function fits(pattern: string, name: string): boolean {
 }
 
 /** Undefined for what is not there, or not modelled. `kind` may end in `+`. */
-export function catalogue(
-  { cluster, session, version }: Catalogued,
+export function catalog(
+  { cluster, session, version }: Cataloged,
   kind: string,
   pattern: string,
 ): readonly Shown[] | undefined {

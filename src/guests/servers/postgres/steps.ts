@@ -22,7 +22,7 @@ import { resolved } from '../sql/search-path';
 import type { Of, Statement } from '../sql/statements';
 import { currentIn, transact } from '../sql/transaction';
 import type { Notice, Surroundings } from '../sql/work';
-import { catalogue } from './catalog';
+import { catalog } from './catalog';
 import { waitFor } from './locks';
 import { copyData, copyResponse, message } from './protocol';
 import { done, noticesReply, oneValue, replyTo, rowsReply } from './replies';
@@ -318,7 +318,7 @@ function shown({ world, session }: Progress, what: string): string {
   const [first, kind = '', ...pattern] = what.split(' ');
   const { cluster, version } = world;
   if (first === 'psql') {
-    const found = catalogue({ cluster, session, version }, kind, pattern.join(' '));
+    const found = catalog({ cluster, session, version }, kind, pattern.join(' '));
     if (!found) throw new SqlError('no-table', pattern.join(' '));
     const parts = found.map(({ title, set, lines = [] }) => {
       const more = { columns: [{ name: title, type: 'text' }], rows: lines.map((line) => [line]) };

@@ -1,4 +1,4 @@
-/** information_schema of PostgreSQL, and what its catalogue shares with it. */
+/** information_schema of PostgreSQL, and what its catalog shares with it. */
 import { wordTable } from '../../../lib/base';
 import { entry, type Database, type ForeignKey, type Key, type Row, type Table } from './database';
 import { quoteName } from './functions-text';

@@ -27,7 +27,7 @@ export interface Surroundings {
   readonly parameters?: ReadonlyMap<string, { readonly value: SqlValue; readonly type: string }>;
   /** Refuses what that user may not do. */
   readonly check?: Check;
-  /** All databases and users, and the settings, for who asks the catalogue. */
+  /** All databases and users, and the settings, for who asks the catalog. */
   readonly cluster?: Cluster;
   readonly settings?: readonly (readonly [name: string, value: string])[];
   readonly setting?: (name: string) => string | undefined;

@@ -3,7 +3,7 @@
  * and jq programs, regular expressions, options with extreme numbers, and bytes that aren't valid UTF-8.
  */
 import { RandomSource } from '../../../lib/base';
-import { TOOLS } from '../catalogue';
+import { TOOLS } from '../catalog';
 
 const words = (text: string): readonly string[] => text.split(' ');
 

@@ -1,5 +1,5 @@
 /** Opening and closing the labs of an assignment. Neither loads a page, so both work without the server. */
-import { onTodaysMachines, serialiseRun } from '../../../host';
+import { onTodaysMachines, serializeRun } from '../../../host';
 import { EDITION, type Lab } from '../../../labs';
 import { scenarioOf, termsIn, type Part } from '../../../labs/class';
 import { isSettingUp, useLab } from '../../lab-state/lab-store';
@@ -31,7 +31,7 @@ export async function storedRun(id: string | undefined) {
 }
 
 const emptyRun = (lab: Lab) =>
-  onTodaysMachines(serialiseRun({ version: 1, scenario: scenarioOf(lab), inputs: [], until: 0 }));
+  onTodaysMachines(serializeRun({ version: 1, scenario: scenarioOf(lab), inputs: [], until: 0 }));
 
 /** Waits for a lab that the page is opening or resuming. */
 export async function labSettled(): Promise<void> {

@@ -12,7 +12,7 @@ import {
   onTodaysMachines,
   parseRun,
   playCommand,
-  serialiseRun,
+  serializeRun,
   type Demo,
 } from '../../../host';
 import { refusalOf } from '../../views/large/capacity';
@@ -83,7 +83,7 @@ async function startNewCluster(demo: Demo): Promise<void> {
   const scenario = { ...settings, ...clusterFor(demo, versionNamed(urlOption('engine'))) };
   const refusal = refusalOf(scenario.nodes);
   if (refusal) throw new Error(refusal);
-  const fresh = onTodaysMachines(serialiseRun({ ...run, scenario, inputs: [], until: SECOND_US }));
+  const fresh = onTodaysMachines(serializeRun({ ...run, scenario, inputs: [], until: SECOND_US }));
   await changeRun(async () => {
     knowLines([]);
     await repeating(host().loadRun(fresh));

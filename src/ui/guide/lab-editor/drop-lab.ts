@@ -5,13 +5,13 @@
 import { importLab, isMarkdown } from '../../../labs/import';
 import { refuseWrongTranslations } from '../../../labs/translation/review';
 import { t } from '../../../i18n';
-import { CATALOGUE_FILE, INDEX_FILE, LAB_FILE, type LabFiles } from '../../../labs/texts';
+import { CATALOG_FILE, INDEX_FILE, LAB_FILE, type LabFiles } from '../../../labs/texts';
 import { packedLabs } from './packed-labs';
 import { isPacked } from './unpack';
 import { linkOf } from './lab-files';
 import { readLabOrDemo } from './read-text';
 
-const NAMES = [LAB_FILE, CATALOGUE_FILE];
+const NAMES = [LAB_FILE, CATALOG_FILE];
 const LISTED_MAX = 5;
 
 /** Whether the dropped files are a lab rather than a project. */

@@ -1,7 +1,7 @@
 /** Fetches an external lab, or a list of labs, from a URL. */
 import { english, LANGUAGES } from '../../../i18n';
 import {
-  CATALOGUE_FILE,
+  CATALOG_FILE,
   INDEX_FILE,
   isScenarioIndex,
   LAB_FILE,
@@ -41,7 +41,7 @@ export async function fetchLab(
   }
   const first = isFolder ? await fetchText(new URL(LAB_FILE, address), true) : undefined;
   // A gist's own address gives its first file.
-  const fallback = address.hostname === RAW_GISTS ? '' : CATALOGUE_FILE;
+  const fallback = address.hostname === RAW_GISTS ? '' : CATALOG_FILE;
   const place = isFolder ? new URL(first === undefined ? fallback : LAB_FILE, address) : address;
   let text: string;
   try {

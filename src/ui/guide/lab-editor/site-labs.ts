@@ -5,7 +5,7 @@ import { translated } from '../../../i18n';
 import { folded } from '../../../i18n/words';
 import { useEffect, useState } from 'react';
 import {
-  CATALOGUE_FILE,
+  CATALOG_FILE,
   LIST_TRANSLATIONS,
   SITE_LABS,
   type LabLink,
@@ -20,7 +20,7 @@ async function fetchList(): Promise<FetchedCollection | undefined> {
   // The single-file page has its notices inside, and no files next to it.
   if (document.getElementById('notices')) return undefined;
   try {
-    const found = await fetchLab(`${SITE_LABS}/${CATALOGUE_FILE}`);
+    const found = await fetchLab(`${SITE_LABS}/${CATALOG_FILE}`);
     return 'collection' in found ? found : undefined;
   } catch {
     // The built-in labs work without the list. Try again when it's next shown.

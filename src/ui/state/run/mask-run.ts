@@ -1,5 +1,5 @@
 /** Masking of the user's stack in a run that was opened from a finding. */
-import { parseRun, serialiseRun } from '../../../host';
+import { parseRun, serializeRun } from '../../../host';
 import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { DEPLOYED_FILE } from '../../../model/stack/paths';
 
@@ -25,7 +25,7 @@ export async function maskRun(
   });
   // The checksums would differ wherever a command printed a value.
   return {
-    run: isMasked ? serialiseRun({ ...run, inputs, marks: [] }) : text,
+    run: isMasked ? serializeRun({ ...run, inputs, marks: [] }) : text,
     contents: [...files].join('\n'),
   };
 }

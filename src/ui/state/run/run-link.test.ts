@@ -1,6 +1,6 @@
 import { fc } from '../../../testing/properties';
 import { expect, test } from 'vitest';
-import { DEFAULT_SCENARIO, parseRun, serialiseRun, type OutsideInput } from '../../../sim/loop';
+import { DEFAULT_SCENARIO, parseRun, serializeRun, type OutsideInput } from '../../../sim/loop';
 import { addressOf, runFrom } from './run-link';
 
 const typing = (id: number, data: string): OutsideInput => ({
@@ -16,7 +16,7 @@ const typing = (id: number, data: string): OutsideInput => ({
 test('a run survives a round trip through a link, at a few bytes per key', () => {
   const line = 'docker service create --name web --replicas 3 nginx\r';
   const inputs = [...line.repeat(20)].map((key, i) => typing(i + 1, key));
-  const run = serialiseRun({ version: 1, scenario: DEFAULT_SCENARIO, inputs, until: 10 ** 9 });
+  const run = serializeRun({ version: 1, scenario: DEFAULT_SCENARIO, inputs, until: 10 ** 9 });
   const address = addressOf('http://127.0.0.1/?lab=1#old', { run, lines: [[52, line.trim()]] });
   expect(address.length / inputs.length).toBeLessThan(6);
   const back = runFrom(new URL(address).hash)!;
@@ -25,7 +25,7 @@ test('a run survives a round trip through a link, at a few bytes per key', () =>
 });
 
 test('rejects damaged links', () => {
-  const run = serialiseRun({
+  const run = serializeRun({
     version: 1,
     scenario: DEFAULT_SCENARIO,
     inputs: [typing(1, 'a')],

@@ -1,6 +1,6 @@
 /** Serialization of a run that leaves the page or the server. It refuses what `readRun` would not open. */
 import { english } from '../../../i18n';
-import { isSavedRun, serialiseRun, type RunPart } from '../../../host';
+import { isSavedRun, serializeRun, type RunPart } from '../../../host';
 import { JSON_MAX_BYTES, RUN_TOO_LARGE } from '../../../labs/files';
 
 /** Throws an error that tells the user why the run cannot be saved. */
@@ -11,7 +11,7 @@ export function writeRun(run: RunPart['run']): string {
     throw new Error(
       english`This run cannot be saved: it has a missing or invalid input, so it would not open again.`,
     );
-  const text = serialiseRun(run);
+  const text = serializeRun(run);
   if (text.length > JSON_MAX_BYTES) throw new Error(RUN_TOO_LARGE);
   return text;
 }

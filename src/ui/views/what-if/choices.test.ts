@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseRun, serialiseRun } from '../../../host';
+import { parseRun, serializeRun } from '../../../host';
 import { createHost } from '../../../host/create';
 import { InlineCluster } from '../../../host/inline';
 import { choicesFor, damageOf, playSide, readWhatIf, withValue } from '../../../labs/texts';
@@ -51,7 +51,7 @@ test.each(sample(PAIRS, 3))(
     const whatIf = readWhatIf(text.split('\n'))!;
     const host = createHost('inline', { seed: 1, nodes: 3, hub: 'real', paused: true });
     await host.start();
-    await host.loadRun(serialiseRun({ ...parseRun(await host.saveRun()), ...cluster.save() }));
+    await host.loadRun(serializeRun({ ...parseRun(await host.saveRun()), ...cluster.save() }));
     const damage = async (isChanged: boolean) =>
       damageOf(await playSide(host, whatIf, isChanged, whatIf.parameter?.value ?? 0)).value;
     const gain = (await damage(false)) - (await damage(true));

@@ -21,7 +21,7 @@ import {
   sealLayer,
 } from '../content';
 
-export interface CatalogueStep {
+export interface CatalogStep {
   readonly createdBy: string;
   readonly comment?: string;
   /** The build step's creation time in RFC 3339 format, if it differs from the image's creation time. */
@@ -35,23 +35,23 @@ export interface CatalogueStep {
   };
 }
 
-export interface CatalogueImage {
+export interface CatalogImage {
   /** The repository, such as `library/nginx`. */
   readonly repository: string;
   readonly tags: readonly string[];
   readonly created: string;
   readonly config: Partial<ContainerConfig>;
   /** The build steps, oldest first. */
-  readonly steps: readonly CatalogueStep[];
+  readonly steps: readonly CatalogStep[];
   readonly dockerVersion?: string;
   /** ID of the container that ran the last build step, for images from the legacy builder. */
   readonly container?: string;
 }
 
-export type Catalogue = readonly CatalogueImage[];
+export type Catalog = readonly CatalogImage[];
 
 /** Builds the image and its manifest, frozen. Hashing is expensive, so callers cache the result. */
-export function buildManifest(entry: CatalogueImage): Manifest {
+export function buildManifest(entry: CatalogImage): Manifest {
   const layers = buildLayers(entry);
   const history: HistoryEntry[] = entry.steps.map((step) => ({
     created: step.created ?? entry.created,
@@ -83,7 +83,7 @@ export function buildManifest(entry: CatalogueImage): Manifest {
   });
 }
 
-function buildLayers(entry: CatalogueImage): Layer[] {
+function buildLayers(entry: CatalogImage): Layer[] {
   return entry.steps.flatMap(({ layer, createdBy }) =>
     layer ? [builtLayer(layer, createdBy)] : [],
   );
@@ -92,7 +92,7 @@ function buildLayers(entry: CatalogueImage): Layer[] {
 /** Layer cache: images with the same base share its layers, which are hashed only once. */
 const BUILT = new WeakMap<object, Layer>();
 
-function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: string): Layer {
+function builtLayer(facts: NonNullable<CatalogStep['layer']>, createdBy: string): Layer {
   let layer = BUILT.get(facts);
   if (!layer) {
     const { size, blobSize } = facts;
@@ -114,7 +114,7 @@ function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: strin
  * step; a BuildKit image has none.
  */
 function containerConfigOf(
-  entry: CatalogueImage,
+  entry: CatalogImage,
   config: ContainerConfig,
   history: readonly HistoryEntry[],
 ): ContainerConfig {
