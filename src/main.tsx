@@ -14,6 +14,7 @@ import {
   drawPuzzles,
   drawTeach,
   drawTry,
+  followStudent,
   foreignIdIn,
   isEmbed,
   isHome,
@@ -51,6 +52,8 @@ const begin = () => {
   else void start(run);
 };
 const query = new URLSearchParams(location.search);
+// These two pages show no student's work.
+if (!isEmbed && !query.has('teach')) followStudent();
 if (query.has('puzzle') || (query.has('puzzles') && !isEmbed)) void drawPuzzles(place);
 else if (isEmbed) void drawEmbedded(place);
 else if (query.has('demos')) void drawGallery(place);

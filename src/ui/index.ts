@@ -10,6 +10,7 @@ export { isHome } from './app/welcome/is-home';
 export { runToGoOn } from './state/run/tab-run';
 export { putPromptFirst } from './state/first-prompt';
 export { foreignIdIn, optionsFromAddress, startSession } from './state/cluster';
+export { followStudent } from './kit/own-storage';
 export { surviveTranslation } from './kit/translation/survive';
 
 export const isEmbed = location.search.includes('embed=1');

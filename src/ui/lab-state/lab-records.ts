@@ -1,6 +1,7 @@
 /** Progress in each built-in lab, in localStorage. It is keyed by lab ID, which is stable across releases. */
 import { EDITION, LAB_CATALOG, renumberStep, SEQUELS } from '../../labs';
 import type { TabRun } from '../state/run/tab-run';
+import { ownKey } from '../kit/own-storage';
 
 /** The latest attempt at a practice task. */
 export interface PracticeRecord {
@@ -36,9 +37,9 @@ export interface LabRecord {
 }
 export type LabRecords = Readonly<Record<string, LabRecord>>;
 
-const KEY = 'drydock.labs';
+const KEY = ownKey('drydock.labs');
 /** The lab from the last visit. The page needs it before it starts the cluster. */
-export const LAST_LAB = 'drydock.lab';
+export const LAST_LAB = ownKey('drydock.lab');
 /** Earlier releases stored only a step number per lab. */
 const OLDER = `${LAST_LAB}.`;
 const NOTHING: LabRecord = { step: 0, title: '', steps: 0, isDone: false, touched: 0 };

@@ -9,8 +9,9 @@ import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from '
 import { Connection } from './connection';
 import { putBack, takeOut } from './contents';
 import type { KeptRun, RunPiece } from './kept-run';
+import { ownKey } from '../kit/own-storage';
 
-const NAME = 'drydock';
+export const RUNS_DATABASE = 'drydock';
 /** Increment with an `upgrade` that migrates older records; `run-store.test.ts` has one of each version. */
 const VERSION = 1;
 
@@ -38,7 +39,7 @@ export class RunStore {
   private constructor(private readonly connection: Connection<Shape>) {}
 
   /** Rejects if storage is unavailable. */
-  static async open(name = NAME): Promise<RunStore> {
+  static async open(name = ownKey(RUNS_DATABASE)): Promise<RunStore> {
     const connection: Connection<Shape> = new Connection(() =>
       openDB<Shape>(name, VERSION, {
         upgrade(made) {

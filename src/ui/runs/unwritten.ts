@@ -4,9 +4,10 @@
  */
 import { fromJson, toJson } from '../../lib/base';
 import type { RunStore, WholeRun } from './run-store';
+import { ownKey } from '../kit/own-storage';
 
 /** Earlier releases used this prefix as the only key. */
-const UNWRITTEN = 'drydock.unwritten';
+const UNWRITTEN = ownKey('drydock.unwritten');
 /** Each run has its own key, because several tabs can close at once. */
 const keyOf = (id: string) => `${UNWRITTEN}.${id}`;
 

@@ -12,6 +12,7 @@ import { contained } from './fault-store';
 import { applyFailure, applyNotice, applyUpdate, expectNodes } from './cluster-store';
 import { afterDrawing } from './pace';
 import { aboutCluster, backendKind, hasBackend, type Mode } from './mode';
+import { ownKey } from '../kit/own-storage';
 
 /** Captions, lab checks and terminal tabs need these in every view. A view asks for more with `useTopic`. */
 const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'load', 'events', 'outline'];
@@ -115,7 +116,7 @@ export function optionsFromAddress(search: string, hash = ''): SessionOptions {
 function labOf(asked: string | null): LabEntry | undefined {
   const entry = (id: string | null) => LAB_CATALOG.find((each) => each.id === id);
   try {
-    const lab = entry(asked ?? localStorage.getItem('drydock.lab'));
+    const lab = entry(asked ?? localStorage.getItem(ownKey('drydock.lab')));
     return asked === null && startsOnRequest(lab) ? undefined : lab;
   } catch {
     // Without storage there was no last visit.

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { Flight } from '../../host';
 import type { ViewName } from './view-names';
 import { firstShells, frontShell, showShell, type Shells } from './shells';
+import { ownKey } from '../kit/own-storage';
 
 export type View = ViewName;
 export type Theme = 'dark' | 'light';
@@ -122,7 +123,7 @@ export const usePage = create<PageState>(() => ({
   helpOpen: false,
   shareOpen: false,
   classOpen: false,
-  desk: deskInUrl() ?? (readItem(CLASS_SEAT) ? 'closed' : undefined),
+  desk: deskInUrl() ?? (readItem(ownKey(CLASS_SEAT)) ? 'closed' : undefined),
   runsOpen: false,
   sizesOpen: false,
   catalogOpen: location.hash === CATALOG_HASH,

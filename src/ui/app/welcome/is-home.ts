@@ -6,6 +6,7 @@ import { LAST_LAB, stored } from '../../lab-state/lab-records';
 import { hasBackend } from '../../state/mode';
 import { CLASS_SEAT } from '../../state/page-store';
 import { unfinishedRun } from '../../state/run/tab-run';
+import { ownKey } from '../../kit/own-storage';
 
 export const wasHome = () => (history.state as { isHome?: true } | null)?.isHome === true;
 
@@ -17,5 +18,5 @@ export function isHome(): boolean {
   if (wasHome() || new URLSearchParams(location.search).has('home')) return true;
   const query = location.search.replace(/^\?lang=[^&]*$/, '');
   if (hasBackend() || query + location.hash !== '' || history.state) return false;
-  return !unfinishedRun() && !stored(LAST_LAB) && !stored(CLASS_SEAT);
+  return !unfinishedRun() && !stored(LAST_LAB) && !stored(ownKey(CLASS_SEAT));
 }

@@ -4,6 +4,7 @@
  */
 import { openDB, type DBSchema } from 'idb';
 import { Connection } from '../../runs/connection';
+import { ownKey, OWN_PREFIX } from '../../kit/own-storage';
 
 interface Shape extends DBSchema {
   records: { key: string; value: { key: string; text: string } };
@@ -13,7 +14,7 @@ interface Shape extends DBSchema {
 const RELEASED = /^drydock\.((assignment|name|work)\.|class$)/;
 
 const connection: Connection<Shape> = new Connection(() =>
-  openDB<Shape>('drydock-student', 1, {
+  openDB<Shape>(ownKey('drydock-student'), 1, {
     upgrade: (made) => void made.createObjectStore('records', { keyPath: 'key' }),
     blocking: () => connection.close(),
   }),
@@ -37,22 +38,27 @@ export const loadRecords = (): Promise<void> => (loading ??= load());
 async function load(): Promise<void> {
   const all = await connection.use((base) => base.getAll('records')).catch(() => []);
   for (const { key, text } of all) copies.set(key, text);
-  const own = keys().filter((key) => copies.has(key) || RELEASED.test(key));
-  await Promise.all(own.map((key) => write(key, read(key)!)));
+  const known = keys().filter((key) => copies.has(key) || RELEASED.test(key));
+  await Promise.all(known.map((key) => write(key, read(key)!)));
 }
 
-export const keys = (): string[] => [...new Set([...copies.keys(), ...(local(Object.keys) ?? [])])];
+const localKeys = (): string[] =>
+  (local(Object.keys) ?? []).flatMap((key) =>
+    key.startsWith(OWN_PREFIX) ? key.slice(OWN_PREFIX.length) : [],
+  );
+
+export const keys = (): string[] => [...new Set([...copies.keys(), ...localKeys()])];
 
 export const read = (key: string): string | undefined =>
-  local((storage) => storage.getItem(key)) ?? copies.get(key);
+  local((storage) => storage.getItem(ownKey(key))) ?? copies.get(key);
 
 /** The text can be read at once. Never rejects. */
 export async function write(key: string, text: string): Promise<void> {
   const isKnown = copies.get(key) === text && read(key) === text && !unstored.has(key);
   copies.set(key, text);
-  local((storage) => storage.setItem(key, text));
+  local((storage) => storage.setItem(ownKey(key), text));
   // In a full localStorage, the old text would hide the new one.
-  if (read(key) !== text) local((storage) => storage.removeItem(key));
+  if (read(key) !== text) local((storage) => storage.removeItem(ownKey(key)));
   if (isKnown) return;
   await connection
     .use((base) => base.put('records', { key, text }))
@@ -65,7 +71,7 @@ export async function write(key: string, text: string): Promise<void> {
 export async function remove(key: string): Promise<void> {
   copies.delete(key);
   unstored.delete(key);
-  local((storage) => storage.removeItem(key));
+  local((storage) => storage.removeItem(ownKey(key)));
   await connection.use((base) => base.delete('records', key)).catch(() => undefined);
 }
 

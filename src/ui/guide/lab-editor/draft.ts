@@ -8,6 +8,7 @@ import { DRAFT, useLab } from '../../lab-state/lab-store';
 import { readRun } from '../../state/run/read-run';
 import { PageMachines } from './page-machines';
 import STARTER from './starter.md?raw';
+import { ownKey } from '../../kit/own-storage';
 
 interface Draft {
   readonly text: string;
@@ -22,7 +23,7 @@ interface Verification {
   readonly trouble: string;
 }
 
-const KEPT = 'drydock.draft';
+const KEPT = ownKey('drydock.draft');
 export const useDraft = create<Draft>(() => ({
   text: '',
   lab: undefined,

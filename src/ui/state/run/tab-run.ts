@@ -2,6 +2,7 @@
  * The saved run that this tab shows. It is stored in the tab's history entry, so a reload or a restored tab
  * resumes it, while opening a URL starts a new run.
  */
+import { ownKey } from '../../kit/own-storage';
 
 /** Enough to show the node names before the run is read. */
 export interface TabRun {
@@ -16,8 +17,8 @@ interface Left {
   readonly view: unknown;
 }
 
-const LEFT = 'drydock.left';
-const LAST = 'drydock.last-run';
+const LEFT = ownKey('drydock.left');
+const LAST = ownKey('drydock.last-run');
 /** URL parameters that ask for a specific cluster. */
 const ASKS = ['lab', 'nodes', 'managers', 'seed', 'engine', 'container-start'];
 const LOCK = 'drydock-run-';
