@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { readSnapshots } from '../host/node/snapshots';
+import { decodeTextFile } from '../host/platform/text-file';
 import { isHostName, parseRange } from './online/address-rule';
 
 /** Each flag's name, value placeholder, default and one line of help. */
@@ -250,10 +251,7 @@ const ONLY_FLAGS = ['install', 'delete-clusters', 'config'];
 
 function readSettings(file: string): Settings {
   try {
-    const bytes = readFileSync(file);
-    // PowerShell and Notepad may save UTF-16. The decoder drops the BOM.
-    const wide = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
-    const settings: unknown = JSON.parse(new TextDecoder(wide).decode(bytes));
+    const settings: unknown = JSON.parse(decodeTextFile(readFileSync(file)));
     if (typeof settings !== 'object' || settings === null || Array.isArray(settings))
       throw new Error('expected a JSON object such as { "sessions": 31 }');
     const flag = ONLY_FLAGS.find((name) => name in settings);

@@ -218,6 +218,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/host/node/snapshots.ts',
   'src/host/node/write-file.ts',
   'src/host/objections.ts',
+  'src/host/platform/text-file.ts',
   'src/host/run/play-script.ts',
   'src/host/sources/github.ts',
   'src/host/sources/outside.ts',

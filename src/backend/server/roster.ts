@@ -7,6 +7,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
 import type { StudentTerms } from '../../host';
+import { decodeTextFile } from '../../host/platform/text-file';
 import { logFault } from '../faults';
 import { writeWhole } from '../cluster/handover';
 
@@ -68,7 +69,7 @@ export class Roster {
   constructor(private readonly path?: string) {
     if (path === undefined || !existsSync(path)) return;
     try {
-      this.book = BOOK.parse(JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, '')));
+      this.book = BOOK.parse(JSON.parse(decodeTextFile(readFileSync(path))));
     } catch {
       throw new Error(
         `${path} is not a valid class list file. Fix it, or delete it to start over.`,

@@ -1,7 +1,7 @@
 /** CSV files as people save them: with any common separator and encoding, and with rows above the header. */
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import Papa from 'papaparse';
 import { english } from '../../i18n';
-import { encodingOf } from '../files';
 
 export const SHEET_MAX_BYTES = 10_000_000;
 const MAX_ROWS = 10_000;
@@ -21,7 +21,8 @@ function decode(bytes: Uint8Array) {
   const [first, second] = bytes;
   if ((first === 0x50 && second === 0x4b && bytes[2] === 3) || (first === 0xd0 && second === 0xcf))
     throw new Error(english`This file is a workbook. Save it as CSV, and add that file.`);
-  const encoding = second === 0 ? 'utf-16le' : first === 0 ? 'utf-16be' : encodingOf(bytes);
+  const encoding =
+    second === 0 ? 'utf-16le' : first === 0 ? 'utf-16be' : (getBOMEncoding(bytes) ?? 'utf-8');
   const unicode = strictly(encoding, bytes);
   if (unicode !== undefined) return { text: unicode, guess: undefined };
   const chinese = strictly('gb18030', bytes);

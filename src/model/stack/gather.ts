@@ -1,4 +1,5 @@
 /** Collection of the files that a stack file refers to, from a disk, a dropped folder or a web server. */
+import { decodeTextFile } from '../../host/platform/text-file';
 import { dirOf, joinPath } from '../../lib/go-compat';
 import { looksLikeFile } from './data';
 import { userPath } from './load';
@@ -19,16 +20,9 @@ const USUAL_NAMES = [
   'haproxy.cfg',
 ];
 
-/** Decodes UTF-8, or UTF-16 as PowerShell writes it. Of an oversized file, it keeps enough to be refused. */
-export function decodeStackFile(bytes: Uint8Array): string {
-  const encoding =
-    bytes[0] === 0xff && bytes[1] === 0xfe
-      ? 'utf-16le'
-      : bytes[0] === 0xfe && bytes[1] === 0xff
-        ? 'utf-16be'
-        : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes.subarray(0, 2 * STACK_LIMITS.bytes + 4));
-}
+/** Of an oversized file, even in UTF-16, this keeps enough to be refused. */
+export const decodeStackFile = (bytes: Uint8Array): string =>
+  decodeTextFile(bytes.subarray(0, 2 * STACK_LIMITS.bytes + 4));
 
 /** Paths relative to the stack file. Secrets, and files outside the stack's folder, are never read. */
 function referencedPaths(input: StackInput): { files: string[]; folders: string[] } {

@@ -6,7 +6,7 @@ import { LANGUAGES, PSEUDO } from '../../i18n/languages';
 import { PoError, readPo, type Entry } from '../../i18n/po';
 import { pseudo } from '../../i18n/pseudo';
 import type { HeldMessages } from '../../i18n/standalone';
-import { decodeTextFile } from '../../labs/files/text-file';
+import { decodeTextFile } from '../../host/platform/text-file';
 import { extract, type SourceMessage } from './extract';
 import { compile, keyOfPassage, messageProblem } from './icu';
 import { readSources } from './syntax';

@@ -4,6 +4,7 @@
  * (`scripts/build/classic-scripts.ts`).
  * Untranslated: its errors are for programmers.
  */
+import { readTextFile } from '../../host/platform/text-file';
 import { languageFor, tagFor } from '../../i18n/standalone';
 import type * as limits from '../../labs/files';
 import { followTheme, themeAround } from './host-theme';
@@ -383,16 +384,9 @@ async function hashOf(run: string): Promise<string> {
   const held = /#run=[\w-]+/.exec(run)?.[0];
   if (held !== undefined) return held;
   const answer = await fetch(run);
-  const text = await textOf(answer);
+  const text = await readTextFile(answer);
   if (!answer.ok) throw new Error(`${run}: status ${answer.status}`);
   return /#run=[\w-]+/.exec(text)?.[0] ?? `#saved=${encodeURIComponent(text)}`;
-}
-
-/** Like `labs/files/text-file.ts`: decodes UTF-16 if there is a byte order mark. */
-async function textOf(answer: Response): Promise<string> {
-  const bytes = new Uint8Array(await answer.arrayBuffer());
-  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
 }
 
 if (!customElements.get('drydock-cluster')) customElements.define('drydock-cluster', Cluster);

@@ -1,9 +1,9 @@
 /** Detection of labs among the files that a teacher drops. */
 import { originOf } from '../../../labs/class';
-import { decodeTextFile } from '../../../labs/files';
+import { decodeTextFile, isText } from '../../../labs/files';
 import { isMarkdown } from '../../../labs/markdown';
 import { LAB_FILE, type LabFiles } from '../../../labs/texts';
-import { isPacked, isText, labFolders, unpackTexts } from '../../guide/lab-editor/unpack';
+import { isPacked, labFolders, unpackTexts } from '../../guide/lab-editor/unpack';
 import { BYTES_MAX } from '../../kit/dropped-files';
 
 const SUBMISSION = /^[^]{0,200}"drydock":\s*"submission"/;

@@ -16,6 +16,7 @@ import { ManualLink } from '../../kit/manual/ManualLink';
 import { copyText } from '../../kit/clipboard';
 import { currentMode } from '../../state/cluster';
 import { setGuide, setWorkshop } from '../../state/page-store';
+import { readTextFile } from '../../../labs/files';
 import { LAB_FILE } from '../../../labs/texts';
 import { openDraft, verifyDraft, setDraft, showStepAt, stopVerification, useDraft } from './draft';
 import { openWithHash } from './drop-lab';
@@ -186,9 +187,10 @@ function FileButtons({
         hidden
         accept=".md,.markdown,.txt"
         aria-label={t`Lab file`}
-        onChange={({ target }) =>
-          void target.files?.[0]?.text().then((text) => editor.current?.setText(text))
-        }
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          if (file) void readTextFile(file).then((text) => editor.current?.setText(text));
+        }}
       />
     </>
   );

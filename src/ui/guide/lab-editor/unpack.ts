@@ -2,7 +2,7 @@
 import { unzipSync } from 'fflate';
 // Not labs/texts, which only Vite can load: `npm run labs` imports this file too.
 import { INDEX_FILE, isScenarioIndex, LAB_FILE, plainPath } from '../../../labs/markdown';
-import { decodeTextFile, encodingOf } from '../../../labs/files';
+import { decodeTextFile, isText } from '../../../labs/files';
 import { publishedPages } from '../../../labs/import';
 import { readBundle } from './git-bundle';
 
@@ -10,9 +10,6 @@ const FILE_MAX = 4 << 20;
 const FILES_MAX = 5000;
 
 export const isPacked = (name: string): boolean => /\.(zip|bundle)$/i.test(name);
-
-export const isText = (body: Uint8Array): boolean =>
-  encodingOf(body) !== 'utf-8' || !body.includes(0);
 
 /** Throws an error for the user if the archive is invalid. */
 export function unpackTexts(name: string, bytes: Uint8Array): Map<string, string> {
