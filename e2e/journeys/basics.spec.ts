@@ -231,7 +231,7 @@ test('the story and the layers show what happened on a host', async ({ page }) =
     await expect(page.locator('[data-object^="image:"]').first()).toHaveAttribute(
       'data-out-of-focus',
     );
-    await story.getByRole('button', { name: 'Back to the present' }).click();
+    await page.getByRole('button', { name: 'Back to now' }).click();
     await expect(story.getByRole('link', { name: 'docker run' })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Why, step by step' })).toBeVisible();
     // The command comes first, and then its beats.

@@ -16,8 +16,11 @@ test('seeks back, branches, returns and shares the run', async ({ page, context 
   await type(page, 'node1', 'docker service create -d --name web nginx', /\n\w{25}\n/);
   await expect(page.locator('.machine')).toContainText('web.1');
 
+  const track = page.getByRole('slider', { name: 'Rewind' });
+  const place = await track.boundingBox();
   await chooseOnTimeline(page, 'Rewind to before your last command');
-  await expect(page.getByRole('button', { name: 'Resume time' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
+  expect(await track.boundingBox()).toEqual(place);
   await expect(page.locator('.machine').first()).not.toContainText('web.1');
   await page.getByRole('button', { name: 'Show the whole run' }).click();
   await expect(page.getByRole('list', { name: 'Your commands' })).toContainText('service create');
@@ -30,7 +33,7 @@ test('seeks back, branches, returns and shares the run', async ({ page, context 
   await expect(page.locator('.machine').first()).toContainText('other.1');
 
   await page.getByRole('button', { name: 'Branches' }).click();
-  await page.getByRole('menuitem', { name: 'Branch 1' }).click();
+  await page.getByRole('menuitem', { name: 'docker service create -d --name web' }).click();
   await expect(page.locator('.machine').first()).toContainText('web.1');
   await expect(page.locator('.machine').first()).not.toContainText('other.1');
 

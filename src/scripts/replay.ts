@@ -48,8 +48,6 @@ async function replay(run: string, screens: boolean): Promise<void> {
     host.onFailure((message) => reject(new Error(message)));
   });
   host.onSeek({
-    rewound: () => undefined,
-    branched: () => undefined,
     strayed: (at) =>
       console.error(`The replay diverged from the saved run before ${at / 1_000_000} s.`),
   });

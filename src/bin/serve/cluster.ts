@@ -56,8 +56,6 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
 async function goOnFrom(host: SimulatedHost, run: string): Promise<void> {
   let isOlder = false;
   const stop = host.onSeek({
-    rewound: () => undefined,
-    branched: () => undefined,
     noMachines: () => (isOlder = true),
   });
   await host.loadRun(run);

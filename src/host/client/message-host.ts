@@ -468,7 +468,7 @@ export class MessageHost implements SimulatedHost {
           break;
         case 'way-left':
           this.loaded = undefined;
-          for (const { branched } of this.seekHandlers) branched(message.run, message.at);
+          for (const { branched } of this.seekHandlers) branched?.(message.run, message.at);
           break;
         case 'strayed':
           for (const { strayed } of this.seekHandlers) strayed?.(message.at);
@@ -491,7 +491,7 @@ export class MessageHost implements SimulatedHost {
     for (const call of this.calls.values()) call.end();
     this.calls.clear();
     this.subscribers.forgetInputs();
-    for (const { rewound } of this.seekHandlers) rewound(at);
+    for (const { rewound } of this.seekHandlers) rewound?.(at);
   }
 
   private async print(terminal: string, data: string): Promise<void> {

@@ -23,8 +23,6 @@ async function open(machines: string): Promise<MessageHost> {
   const plan = { scenario, speed: 0, paused: true, workers: 0, machines };
   const host = new MessageHost(plan, local, undefined, connectTo);
   host.onSeek({
-    rewound: () => undefined,
-    branched: () => undefined,
     strayed: (at) => strayed.push(at),
   });
   started.push(host);

@@ -202,12 +202,12 @@ export interface SeekHandlers {
    * The cluster was rewound to `at`, so listeners should treat everything after that time as not having
    * happened yet.
    */
-  readonly rewound: (at: number) => void;
+  readonly rewound?: (at: number) => void;
   /**
    * Called when new input at time `at` makes a rewound run diverge from its recorded future. `run` is the
    * abandoned version, which `loadRun` can restore.
    */
-  readonly branched: (run: string, at: number) => void;
+  readonly branched?: (run: string, at: number) => void;
   /** A replay diverged from the saved run at some point before `at`. */
   readonly strayed?: (at: number) => void;
   /** A replay diverged from the saved run, because a pack couldn't be downloaded. */

@@ -90,7 +90,7 @@ describe.each([
   it('branches at the first new input, and can return to the original run', async () => {
     const host = await open(connect);
     const left: string[] = [];
-    host.onSeek({ rewound: () => undefined, branched: (run) => left.push(run) });
+    host.onSeek({ branched: (run) => left.push(run) });
     await host.runTo(200_000);
     await host.chaos('freeze node3');
     await host.runTo(400_000);

@@ -36,7 +36,6 @@ export class Replayer {
     this.host.onFailure((message) => this.fail?.(new Error(message.split('\n')[0])));
     this.host.onSeek({
       rewound: () => ([this.last, this.output] = [undefined, []]),
-      branched: () => undefined,
       strayed: (at) => (this.strayedAt ??= at),
     });
     this.started = this.host.start();

@@ -19,7 +19,7 @@ export async function observe(run: string, kind: HostKind): Promise<Observation>
   });
   const ignore = () => undefined;
   let hasStrayed = false;
-  host.onSeek({ rewound: ignore, branched: ignore, strayed: () => (hasStrayed = true) });
+  host.onSeek({ strayed: () => (hasStrayed = true) });
   const replay = async () => {
     await host.start();
     await host.loadRun(run);

@@ -16,6 +16,7 @@ import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { hasClass } from '../state/mode';
 import { CATALOG_HASH, deskInUrl, setCatalog, setDesk } from '../state/page-store';
+import { followBranches } from '../state/branches';
 import { followSeeks } from '../state/seek';
 import { frontTerminal } from '../terminal/terminal-session';
 import { renderPage } from '../kit/render';
@@ -31,6 +32,7 @@ export async function startShell(): Promise<void> {
 
 export function draw(place: HTMLElement, run?: TabRun): void {
   followSeeks();
+  followBranches();
   // Restore the view before the first render, so that it can't override a click.
   const left = run && viewLeft(run.id);
   if (left !== undefined) showView(left);

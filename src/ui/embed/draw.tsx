@@ -6,6 +6,7 @@ import { reloadWith } from '../errors/reload';
 import { watchPage } from '../errors/watch-page';
 import { startSession } from '../state/cluster';
 import { setView, showTerminal } from '../state/page-store';
+import { followBranches } from '../state/branches';
 import { followSeeks } from '../state/seek';
 import { reopen } from '../runs/way-back';
 import { followLargeCluster } from '../views/large/follow-lazily';
@@ -33,6 +34,7 @@ export function draw(place: HTMLElement): void {
       throw new Error('This cluster is too large for this device.');
     void startSession(session, typeof run === 'object' ? session.nodes : undefined);
     followSeeks();
+    followBranches();
     reloadWith(reopen);
     followLargeCluster();
     listenToTerminals();

@@ -1,13 +1,14 @@
 /** The list of runs saved in this browser: open, rename, export, import and delete. */
-import { Download, Pencil, Plus, Trash2, Upload } from 'lucide-react';
+import { Download, GitBranch, Pencil, Plus, Trash2, Upload } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { form, formatNumber, plural, t, translated } from '../../i18n';
+import { groupBy } from '../../model';
 import { Dialog } from '../kit/controls/Dialog';
 import { setRuns } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
 import { EvictionWarning } from '../kit/EvictionWarning';
 import { currentRun, formatDate, nameOf } from './go-on';
-import type { KeptRun } from './kept-run';
+import { groupOf, type KeptRun } from './kept-run';
 import { deleteRun, explain, exportRun, importRun, listRuns, openRun, renameRun } from './my-runs';
 import { RunDrawing } from './RunDrawing';
 import './runs.css';
@@ -61,22 +62,33 @@ export function MyRuns() {
       </div>
       {problem !== '' && <p role="alert">{translated(problem)}</p>}
       <ul>
-        {runs?.map((run) => (
-          <Row key={run.id} run={run} isOpen={run.id === currentRun()} perform={perform} />
+        {grouped(runs ?? []).map((row) => (
+          <Row key={row.run.id} {...row} isOpen={row.run.id === currentRun()} perform={perform} />
         ))}
       </ul>
     </Dialog>
   );
 }
 
+/** Each group is listed at the place of its most recent run, and starts with the run that the others left. */
+function grouped(runs: readonly KeptRun[]) {
+  return [...groupBy(runs, groupOf).values()].flatMap((group) =>
+    group
+      .toSorted((a, b) => Number(a.group !== undefined) - Number(b.group !== undefined))
+      .map((run, i) => ({ run, isBranch: i > 0 })),
+  );
+}
+
 interface RowProps {
   readonly run: KeptRun;
+  /** It is listed below another branch of the same run. */
+  readonly isBranch: boolean;
   readonly isOpen: boolean;
   /** Waits for the work, then shows the new list or the error. */
   readonly perform: (work: Promise<void>) => void;
 }
 
-function Row({ run, isOpen, perform }: RowProps) {
+function Row({ run, isBranch, isOpen, perform }: RowProps) {
   const [doing, setDoing] = useState<'nothing' | 'rename' | 'delete'>('nothing');
   const text = useRef<HTMLInputElement>(null);
   const name = nameOf(run);
@@ -85,7 +97,7 @@ function Row({ run, isOpen, perform }: RowProps) {
     perform(work);
   };
   return (
-    <li aria-current={isOpen}>
+    <li aria-current={isOpen} data-branch={isBranch}>
       <RunDrawing picture={run.picture} />
       {doing === 'rename' ? (
         <form
@@ -122,6 +134,11 @@ function Row({ run, isOpen, perform }: RowProps) {
       )}
       <small>
         {isOpen && <b>{t`Open now`} · </b>}
+        {isBranch && (
+          <>
+            <GitBranch size={12} aria-hidden /> {t`Branch`} ·{' '}
+          </>
+        )}
         {summaryOf(run)}
       </small>
       <div className="runs-tools">

@@ -23,7 +23,11 @@ import {
 import { isQuotaError } from './connection';
 import { useIdle } from './idle';
 import { isWork } from '../state/run/is-work';
-import type { KeptRun, RunPiece, TypedLine } from './kept-run';
+import { knownEvents } from '../state/known-events';
+import { useSeek } from '../state/seek';
+import { newId, sizeOf, type KeptRun, type RunPiece, type TypedLine } from './kept-run';
+import { storyToKeep } from './kept-story';
+import { LeftBranches } from './left-branches';
 import { requestPersistence } from '../kit/persistence';
 import { pictureOf } from './picture';
 import { dismissResumed, noteNotSaved, noteSaved, useRuns } from '../state/run/runs-state';
@@ -62,12 +66,15 @@ export class Autosave {
   private stopped = false;
   /** Some inputs could not be written. A warning stays until they are, even if the time can be. */
   private isBehind = false;
+  private readonly branches: LeftBranches;
 
   /** `before`: inputs up to this ID came from a link, and are not saved unless the user adds to them. */
   constructor(
     private readonly runStore: RunStore,
     private before = 0,
-  ) {}
+  ) {
+    this.branches = new LeftBranches(runStore);
+  }
 
   /** Resumes saving a run that was read from the store. */
   async adopt(run: KeptRun, { inputs, lines }: RunPiece): Promise<void> {
@@ -99,6 +106,7 @@ export class Autosave {
       clearTimeout(looking);
       looking = setTimeout(() => this.noteTime(true), GATHER_MS);
     });
+    this.branches.follow(() => void this.flush());
     host().onSeek({
       // The nodes may have changed.
       rewound: () => {
@@ -157,7 +165,7 @@ export class Autosave {
   }
 
   private leaveRest(): void {
-    if (!this.run || !this.unwritten || this.stopped) return;
+    if (!this.run || !this.unwritten || this.stopped || this.branches.isBehind) return;
     const { kept, piece } = this.withRest(this.run, this.unwritten);
     const lines = [...piece.lines, ...untoldLines(piece.inputs)];
     leaveUnwritten({ kept, piece: { ...piece, lines } });
@@ -170,6 +178,8 @@ export class Autosave {
       ...standing,
       head: { ...head, until: Math.max(head.until, standing.head.until) },
       inputs: from + inputs.length,
+      lines: [...this.kept.slice(0, from), ...inputs].filter(({ id }) => typedLines().get(id))
+        .length,
       size: (from === 0 ? 0 : before.size) + sizeOf(piece),
     };
     return { kept, piece };
@@ -192,8 +202,9 @@ export class Autosave {
 
   private async write(): Promise<void> {
     const lines = linesTyped();
+    const duplicates = this.branches.duplicates();
     const rest = await this.askRest();
-    if (!rest || !this.run) return;
+    if (!rest || !(await this.saveBranches()) || !this.run) return;
     const { kept, piece } = this.withRest(this.run, rest);
     const { from, inputs } = piece;
     const { size } = this.run;
@@ -211,6 +222,22 @@ export class Autosave {
     this.linesKept = lines;
     if (this.unwritten === rest) this.unwritten = undefined;
     if (from > 0 && inputs.some(isWork)) dismissResumed();
+    await this.branches.delete(duplicates, OWNER);
+  }
+
+  /** Returns false if the write failed. */
+  private async saveBranches(): Promise<boolean> {
+    if (!this.run || !this.branches.isBehind) return true;
+    try {
+      const titles = await this.branches.save(this.run);
+      // The command that named the run is no longer part of it.
+      if (this.run && titles.includes(this.run.title)) this.run = { ...this.run, title: '' };
+      return true;
+    } catch (error) {
+      this.isBehind = true;
+      noteNotSaved(isQuotaError(error) ? 'full' : 'failed');
+      return false;
+    }
   }
 
   private begin(head: KeptRun['head']): KeptRun {
@@ -243,7 +270,7 @@ export class Autosave {
       paused: paused && !useIdle.getState().isIdle,
       head: { ...run.head, until: Math.max(now, cluster.knownUntil ?? 0) },
       title: titleOf(run.title, commands),
-      lines: [...typedLines().values()].filter((line) => line !== '').length,
+      story: storyToKeep(knownEvents(useSeek.getState().later)),
       picture: pictureOf(cluster.model),
       view: currentView(),
     };
@@ -252,6 +279,8 @@ export class Autosave {
   private noteTime(hasNewView = false): void {
     const { clock } = useCluster.getState();
     if (!this.run || this.stopped || (clock.now === this.seenAt && !hasNewView)) return;
+    // The new time would cut off the stored inputs of a branch that has no copy yet.
+    if (this.branches.isBehind) return;
     this.seenAt = clock.now;
     // Write now, because a closing page does not wait for queued writes.
     void this.put((this.run = this.standing(this.run)));
@@ -306,11 +335,14 @@ export class Autosave {
   async leave(): Promise<void> {
     await this.flush();
     this.forget();
+    this.branches.forget();
     this.before = Infinity;
   }
 
   /** Saves the page's run under a new ID, once there is an input after `before`. */
   saveAgain(before = 0): void {
+    // The page's run was replaced, and the old one is stored whole.
+    if (this.before === Infinity) this.branches.forget();
     this.forget();
     this.before = before;
     this.gather();
@@ -348,12 +380,6 @@ export function newKeptRun(id: string, head: KeptRun['head']): KeptRun {
   };
 }
 
-export function newId(): string {
-  return Array.from(crypto.getRandomValues(new Uint8Array(9)), (byte) =>
-    byte.toString(16).padStart(2, '0'),
-  ).join('');
-}
-
 /** The commands whose Return key the cluster has not reported yet. */
 function untoldLines(inputs: readonly Input[]): TypedLine[] {
   const taken = new Map<string, number>();
@@ -372,14 +398,4 @@ function titleOf(title: string, commands: readonly CommandRecord[]): string {
   if (title !== '' && !commands.some(({ text, changes }) => text === title && !changes))
     return title;
   return commands.find((command) => command.changes)?.text ?? (title || (commands[0]?.text ?? ''));
-}
-
-function sizeOf(piece: RunPiece): number {
-  let bytes = 0;
-  const text = JSON.stringify(piece, (_key, value: unknown) => {
-    if (!(value instanceof Uint8Array)) return value;
-    bytes += value.length;
-    return '';
-  });
-  return text.length + bytes;
 }

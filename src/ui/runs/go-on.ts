@@ -4,8 +4,9 @@ import { serializeRun } from '../../host';
 import { host, hostStarted } from '../state/cluster';
 import { knowLines } from '../state/command-store';
 import { noteNotSaved, noteResumed } from '../state/run/runs-state';
-import { repeating, takeTodaysMachines, useSeek } from '../state/seek';
+import { loadKnown, takeTodaysMachines, useSeek } from '../state/seek';
 import type { KeptRun } from './kept-run';
+import { keptStory } from './kept-story';
 import { Autosave } from './autosave';
 import { setSaver } from '../state/run/change-run';
 import { watchForPeople } from './idle';
@@ -68,7 +69,7 @@ async function repeat({ kept, piece }: WholeRun, left: unknown): Promise<void> {
   knowLines(lines);
   if (left === undefined) showView(kept.view);
   noteResumed(formatDate(kept.touched));
-  await repeating(host().loadRun(serializeRun({ ...kept.head, inputs }), kept.at), kept.at);
+  await loadKnown(serializeRun({ ...kept.head, inputs }), kept.at, keptStory(kept));
   // Unreleased simulator builds are not kept, so replay the inputs on the current one.
   if (useSeek.getState().homeless) await takeTodaysMachines();
   showEditor(left ?? kept.view);

@@ -3,6 +3,7 @@
  * (sim/loop/saved-run.ts), so every later release can open them.
  */
 import type { RunPart, Speed } from '../../host';
+import type { ClusterEvent } from '../../model';
 
 type SavedInput = RunPart['run']['inputs'][number];
 
@@ -11,6 +12,8 @@ export type RunHead = Omit<RunPart['run'], 'inputs'>;
 
 export interface KeptRun {
   readonly id: string;
+  /** For a branch that a run has left: the ID of that run, or of its own group. */
+  readonly group?: string;
   /** Empty until the user names the run. The list then shows `title`. */
   readonly name: string;
   /** Unix time in milliseconds, as is `touched`. */
@@ -37,6 +40,8 @@ export interface KeptRun {
   readonly title: string;
   readonly lines: number;
   readonly picture: RunPicture;
+  /** See `kept-story.ts`. */
+  readonly story?: { readonly release: string; readonly events: readonly ClusterEvent[] };
   /** The page state, as written by `view.ts`. */
   readonly view: unknown;
 }
@@ -60,4 +65,23 @@ export interface RunPiece {
   readonly from: number;
   readonly inputs: readonly SavedInput[];
   readonly lines: readonly TypedLine[];
+}
+
+/** A run and the branches that it has left share a group. */
+export const groupOf = ({ id, group }: KeptRun): string => group ?? id;
+
+export function newId(): string {
+  return Array.from(crypto.getRandomValues(new Uint8Array(9)), (byte) =>
+    byte.toString(16).padStart(2, '0'),
+  ).join('');
+}
+
+export function sizeOf(piece: RunPiece): number {
+  let bytes = 0;
+  const text = JSON.stringify(piece, (_key, value: unknown) => {
+    if (!(value instanceof Uint8Array)) return value;
+    bytes += value.length;
+    return '';
+  });
+  return text.length + bytes;
 }

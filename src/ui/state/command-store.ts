@@ -28,7 +28,7 @@ export interface CommandRecord {
 
 const COMMANDS_KEPT = 200;
 
-interface CommandState {
+export interface CommandState {
   readonly commands: readonly CommandRecord[];
   /** All traces, including those of a lab's setup and of lines typed inside containers. */
   readonly traces?: readonly CommandTrace[] | undefined;

@@ -1,37 +1,43 @@
-/** The page's side of seeking: known future events, and the branches abandoned by new input after a rewind. */
+/** The page's side of seeking: replays, and what the page knows of the time after the one that it shows. */
 import { create } from 'zustand';
-import { onTodaysMachines, type XrayEvent } from '../../host';
-import { type ClusterEvent } from '../../model';
+import { onTodaysMachines } from '../../host';
+import type { ClusterModel } from '../../model';
 import { writeRun } from './run/write-run';
 import { host, simulated } from './cluster';
-import { restoreStory, rewindCluster, useCluster } from './cluster-store';
+import { restoreStory, rewindCluster, useCluster, type ClusterState } from './cluster-store';
 import { sleep } from './cluster-waits';
-import { rewindCommands, typedLines, useCommands, type CommandRecord } from './command-store';
+import { rewindCommands, typedLines, useCommands, type CommandState } from './command-store';
+import { eventsAfter, eventsUntil, knownEvents, NO_EVENTS, type KnownEvents } from './known-events';
 
-/** Events already seen that come after the current time. */
-export interface Later {
-  readonly commands: readonly CommandRecord[];
-  readonly xray: readonly XrayEvent[];
-  readonly hops: readonly XrayEvent[];
-  readonly story: readonly ClusterEvent[];
-}
-
-/** An abandoned branch of the run. */
+/** A branch that the run has left (branches.ts). */
 export interface Branch {
   readonly run: string;
+  /** Its first command after the fork, or '' if the page has seen none. */
+  readonly name: string;
   /** The time of the fork. `until` is how far the branch had run. */
   readonly leftAt: number;
   readonly until: number;
-  readonly later: Later;
+  readonly known: KnownEvents;
+  readonly model: ClusterModel;
 }
 
-const NOTHING: Later = { commands: [], xray: [], hops: [], story: [] };
-const MAX_BRANCHES = 8;
+/** The page's state before the user rewound. The timeline keeps showing it, because the past doesn't know its end. */
+export interface Present extends CommandState {
+  readonly cluster: ClusterState;
+  readonly wasPaused: boolean;
+}
+
 const POLL_MS = 50;
 
 interface SeekState {
-  readonly later: Later;
+  /** Events already seen that come after the current time. */
+  readonly later: KnownEvents;
+  readonly present: Present | undefined;
+  /** The target of the user's last rewind. Its replay may start at a much earlier snapshot. */
+  readonly rewoundTo: number;
   readonly ways: readonly Branch[];
+  /** The branch that the user's input has just left. */
+  readonly announced: Branch | undefined;
   /** A replay is in progress. No updates arrive until it finishes. */
   readonly underway: boolean;
   /** The replay's target, if it isn't the end of the run. */
@@ -53,8 +59,11 @@ interface Homeless {
 }
 
 export const useSeek = create<SeekState>(() => ({
-  later: NOTHING,
+  later: NO_EVENTS,
+  present: undefined,
+  rewoundTo: 0,
   ways: [],
+  announced: undefined,
   underway: false,
   target: undefined,
   isOlder: false,
@@ -62,6 +71,17 @@ export const useSeek = create<SeekState>(() => ({
   strayedAt: undefined,
   missingPack: undefined,
 }));
+
+/** The end of a replay whose story the page knows. The simulator doesn't report a story again. */
+interface Arrival {
+  readonly at: number;
+  /** The events of the run that is being loaded. Undefined for the user's rewind within the current run. */
+  readonly known?: KnownEvents;
+}
+
+let arrival: Arrival | undefined;
+/** The page has resumed the cluster, and no update has shown that yet. */
+let isResuming = false;
 
 /** Sets `underway` for the duration of a replay. */
 export async function repeating<T>(repetition: Promise<T>, target?: number): Promise<T> {
@@ -73,57 +93,65 @@ export async function repeating<T>(repetition: Promise<T>, target?: number): Pro
   }
 }
 
+/** Loads a run up to `at`, with the events that the page knows of it. */
+export async function loadKnown(run: string, at: number, known: KnownEvents): Promise<void> {
+  arrival = { at, known };
+  await repeating(host().loadRun(run, at), at);
+}
+
 /** Subscribes to the cluster's seeks. Call it once the cluster exists. */
 export function followSeeks(): void {
   host().onSeek({
-    rewound: (at) => {
-      const { now, later } = split(at);
-      rewindCluster(at, now);
-      rewindCommands(at);
-      useSeek.setState({
-        later,
-        isOlder: host().isOlder,
-        homeless: undefined,
-        strayedAt: undefined,
-        missingPack: undefined,
-      });
-    },
+    rewound,
     strayed: (strayedAt) => useSeek.setState({ strayedAt }),
     noPack: ({ pack, at }) => useSeek.setState({ strayedAt: at, missingPack: pack }),
-    noMachines: (machines, run, at) => useSeek.setState({ homeless: { machines, run, at } }),
-    branched: (run, leftAt) => {
-      const { later } = useSeek.getState();
-      const until = useCluster.getState().knownUntil ?? leftAt;
-      useSeek.setState(({ ways }) => ({
-        later: NOTHING,
-        ways: [...ways, { run, leftAt, until, later }].slice(-MAX_BRANCHES),
-      }));
+    noMachines(machines, run, at) {
+      arrival = undefined;
+      useSeek.setState({ homeless: { machines, run, at } });
     },
+  });
+  useCluster.subscribe(({ clock, knownUntil }, before) => {
+    if (clock === before.clock) return;
+    isResuming &&= clock.paused;
+    const { present } = useSeek.getState();
+    const isOver = knownUntil === undefined;
+    if (present && (isOver || clock.now >= present.cluster.clock.now))
+      useSeek.setState({ present: undefined });
+    // New input may have ended the replay early, so its later events may never happen.
+    if (isOver && before.knownUntil !== undefined) useSeek.setState({ later: NO_EVENTS });
   });
 }
 
-/** Splits all known events of this run into those up to `at` and those after it. */
-function split(at: number): { readonly now: Later; readonly later: Later } {
-  const { later } = useSeek.getState();
-  const { xray, hops, story } = useCluster.getState();
-  const { commands } = useCommands.getState();
-  const join = <T extends { readonly at: number }>(seen: readonly T[], known: readonly T[]) => {
-    const end = seen.at(-1)?.at ?? -1;
-    return [...seen, ...known.filter((event) => event.at > end)];
-  };
-  const all: Later = {
-    commands: join(commands, later.commands),
-    xray: join(xray, later.xray),
-    hops: join(hops, later.hops),
-    story: join(story, later.story),
-  };
-  const pick = (wanted: (event: { readonly at: number }) => boolean): Later => ({
-    commands: all.commands.filter(wanted),
-    xray: all.xray.filter(wanted),
-    hops: all.hops.filter(wanted),
-    story: all.story.filter(wanted),
+/** The replay starts at `from`. */
+function rewound(from: number): void {
+  const { later, present } = useSeek.getState();
+  const known = arrival?.known ?? knownEvents(later);
+  const isLooking = arrival !== undefined && !arrival.known;
+  const cluster = useCluster.getState();
+  const wasPaused = cluster.clock.paused && !isResuming;
+  useSeek.setState({
+    later: eventsAfter(known, from),
+    present: isLooking ? (present ?? { ...useCommands.getState(), cluster, wasPaused }) : undefined,
+    rewoundTo: arrival?.at ?? 0,
+    announced: undefined,
+    isOlder: host().isOlder,
+    homeless: undefined,
+    strayedAt: undefined,
+    missingPack: undefined,
   });
-  return { now: pick((event) => event.at <= at), later: pick((event) => event.at > at) };
+  rewindCluster(from, eventsUntil(known, from));
+  rewindCommands(from);
+  if (arrival) restoreStory(arrival.at, eventsUntil(known, arrival.at).story);
+  arrival = undefined;
+  isResuming = false;
+}
+
+/** The time that the page shows while the user looks at the past, and otherwise undefined. */
+export function usePastTime(): number | undefined {
+  const rewoundTo = useSeek((s) => s.present && s.rewoundTo);
+  return useCluster((s) =>
+    rewoundTo === undefined ? undefined : Math.max(rewoundTo, s.clock.now),
+  );
 }
 
 let wanted: number | undefined;
@@ -139,13 +167,20 @@ export async function seekTo(at: number): Promise<void> {
     while (wanted !== undefined) {
       const next: number = wanted;
       wanted = undefined;
-      const { clock, knownUntil = 0 } = useCluster.getState();
-      if (next > clock.now && next <= knownUntil) restoreStory(next, split(next).now.story);
-      await repeating(host().seek(next), next);
+      await repeating(travelTo(next), next);
     }
   } finally {
     isSeeking = false;
   }
+}
+
+async function travelTo(at: number): Promise<void> {
+  // During a drag, the page's clock lags several seeks behind.
+  const { now } = await simulated().clock();
+  if (at < now) arrival = { at };
+  else if (at > now && useCluster.getState().knownUntil !== undefined)
+    restoreStory(at, eventsUntil(knownEvents(useSeek.getState().later), at).story);
+  await host().seek(at);
 }
 
 /** Seeks to just before the last command that changed something. */
@@ -155,39 +190,16 @@ export function seekBack(): void {
   void seekTo(Math.max(0, (last?.at ?? 1) - 1));
 }
 
-/** Seeks to the latest time that the run has reached, and resumes. */
+/** Seeks to the latest time that the run has reached. It resumes there, unless the user had paused it. */
 export async function seekToPresent(): Promise<void> {
-  const until = useCluster.getState().knownUntil;
+  await seeksFinished();
+  const { present } = useSeek.getState();
+  const until = useCluster.getState().knownUntil ?? present?.cluster.clock.now;
   if (until === undefined) return;
   await seekTo(until);
+  if (present?.wasPaused) return;
+  isResuming = true;
   host().resume();
-}
-
-/** Switches to the end of an abandoned branch. The current branch takes its place in the list. */
-export async function returnTo(branch: Branch): Promise<void> {
-  const { leftAt } = branch;
-  const { clock, knownUntil } = useCluster.getState();
-  const run = await host().saveRun();
-  const { now, later } = split(leftAt);
-  const present: Branch = { run, leftAt, until: Math.max(clock.now, knownUntil ?? 0), later };
-  rewindCluster(leftAt, now);
-  rewindCommands(leftAt);
-  useSeek.setState(({ ways }) => ({
-    later: branch.later,
-    ways: [...ways.filter((other) => other !== branch), present],
-  }));
-  await repeating(host().loadRun(branch.run, branch.until), branch.until);
-}
-
-/**
- * Replaces the run with one that ends at `leftAt`, and pauses there. The current run stays available as a branch.
- */
-export async function replaceBranch(shorter: string, leftAt: number): Promise<void> {
-  const { clock, knownUntil } = useCluster.getState();
-  const until = Math.max(clock.now, knownUntil ?? 0);
-  const left: Branch = { run: await host().saveRun(), leftAt, until, later: split(leftAt).later };
-  await repeating(host().loadRun(shorter), leftAt);
-  useSeek.setState(({ ways }) => ({ later: NOTHING, ways: [...ways, left].slice(-MAX_BRANCHES) }));
 }
 
 /** Replays the current run, or the one whose build is missing, on the current simulator build. */
@@ -231,5 +243,4 @@ export async function runSoFar(atLeast = 0) {
   };
 }
 
-export const restoreLater = (later: Later): void => useSeek.setState({ later });
-export const forgetBranches = (): void => useSeek.setState({ ways: [], later: NOTHING });
+export const restoreLater = (later: KnownEvents): void => useSeek.setState({ later });

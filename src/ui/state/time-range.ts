@@ -19,9 +19,12 @@ interface Moment {
   readonly hasRequests: boolean;
 }
 
+/** The time from which a story is shown. Earlier requests show what its action changed. */
+export const leadOf = (start: number, hasRequests: boolean): number =>
+  Math.max(0, start - (hasRequests ? 30 : 1) * SECOND_US);
+
 export function rangeOf({ start, now, end, hasRequests }: Moment): TimeRange {
-  // Earlier requests show what the action changed.
-  const lead = Math.max(0, start - (hasRequests ? 30 : 1) * SECOND_US);
+  const lead = leadOf(start, hasRequests);
   const from = now < lead ? 0 : lead;
   let span = MIN_SPAN_US;
   while (from + span < end) span *= GROWTH;

@@ -6,6 +6,7 @@ import { beatsOf, protocolBeats } from '../../model/story';
 import { useCluster } from './cluster-store';
 import { useCommands, type CommandRecord } from './command-store';
 import { usePage } from './page-store';
+import type { Present } from './seek';
 
 /** A lab's checks use `docker exec` to read. */
 function isChange(facts: CommandFacts): boolean {
@@ -17,16 +18,20 @@ function isChange(facts: CommandFacts): boolean {
   );
 }
 
-export function useBeats(command: CommandRecord): readonly Beat[] {
+/** With `present`, it is the story as it was before a rewind. */
+export function useBeats(command: CommandRecord, present?: Present): readonly Beat[] {
   const commands = useCommands(
-    useShallow(({ traces = [] }) => traces.map(commandFacts).filter(isChange)),
+    useShallow((live) => ((present ?? live).traces ?? []).map(commandFacts).filter(isChange)),
   );
   const until = commands.find(({ id }) => id > command.id)?.at;
   const [model, events, builds, copyUps] = useCluster(
-    useShallow((s) => [s.model, s.story, s.builds, s.copyUps] as const),
+    useShallow((live) => {
+      const s = present?.cluster ?? live;
+      return [s.model, s.story, s.builds, s.copyUps] as const;
+    }),
   );
   const protocol = usePage(({ view }) => (view === 'raft' || view === 'gossip' ? view : undefined));
-  const steps = useCluster((s) => protocol && s.steps);
+  const steps = useCluster((s) => protocol && (present?.cluster ?? s).steps);
   return useMemo(() => {
     const records = [...builds, ...copyUps, ...(steps ?? [])];
     const source = { command, commands, model, events, records, until };

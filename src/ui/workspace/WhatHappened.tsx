@@ -5,9 +5,8 @@ import { lazyPart } from '../errors/lazy-part';
 import { toldCommand, useCommands } from '../state/command-store';
 import { usePage } from '../state/page-store';
 import { useCountedFrom } from '../state/screen-store';
-import { useSeek } from '../state/seek';
-import type { TimeRange } from '../state/time-range';
-import { useVisit } from './story/visit-store';
+import { usePastTime, useSeek } from '../state/seek';
+import { leadOf, type TimeRange } from '../state/time-range';
 
 const StoryRow = lazyPart(() => import('./story/StoryRow').then((m) => m.StoryRow));
 
@@ -19,9 +18,10 @@ interface Props {
 
 export function WhatHappened({ first, range }: Props) {
   const from = useCountedFrom();
-  const told = useCommands((s) => toldCommand(s.commands));
-  const last = told && told.at >= from ? told : undefined;
-  const visited = useVisit((s) => s.visit?.command);
+  const live = useCommands((s) => toldCommand(s.commands));
+  const present = useKeptPresent();
+  const told = present ? toldCommand(present.commands) : live;
+  const command = told && told.at >= from ? told : undefined;
   const error = usePage((s) => s.errorMessage);
   const isSeeking = useSeek((s) => s.underway);
   if (error !== '')
@@ -30,8 +30,16 @@ export function WhatHappened({ first, range }: Props) {
         {translated(error)}
       </p>
     );
-  const command = visited ?? last;
   // During a replay, the run's commands aren't known yet.
   if (!command) return isSeeking ? null : first;
-  return <StoryRow key={command.id} command={command} range={range} />;
+  return <StoryRow key={command.id} command={command} range={range} present={present} />;
+}
+
+/** A rewind keeps the story, unless it goes back so far that earlier commands have their turn. */
+function useKeptPresent() {
+  const present = useSeek((s) => s.present);
+  const now = usePastTime();
+  const told = present && toldCommand(present.commands);
+  if (!told || now === undefined) return undefined;
+  return now >= leadOf(told.at, present.cluster.requests !== undefined) ? present : undefined;
 }

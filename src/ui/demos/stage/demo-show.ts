@@ -22,7 +22,7 @@ import { useCluster } from '../../state/cluster-store';
 import { knowLines } from '../../state/command-store';
 import { showError, select, setView } from '../../state/page-store';
 import { linesOf } from '../../state/play';
-import { forgetBranches, repeating, useSeek } from '../../state/seek';
+import { repeating, useSeek } from '../../state/seek';
 import { viewNamed } from '../../state/view-names';
 import { playPassage, shortly, pauseAt } from './passage';
 import { urlOption } from '../../lab-state/lab-store';
@@ -87,7 +87,6 @@ async function startNewCluster(demo: Demo): Promise<void> {
   await changeRun(async () => {
     knowLines([]);
     await repeating(host().loadRun(fresh));
-    forgetBranches();
   });
 }
 

@@ -11,7 +11,7 @@ import { isWork } from '../../state/run/is-work';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { knowLines } from '../../state/command-store';
-import { replaceBranch } from '../../state/seek';
+import { replaceBranch } from '../../state/branches';
 import type { StepStart } from '../../lab-state/saved-lab';
 
 type Run = RunPart['run'];

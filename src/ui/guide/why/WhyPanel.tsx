@@ -110,7 +110,7 @@ function Body({
           <button
             type="button"
             onClick={() => void seekToPresent().then(closeWhy)}
-          >{t`Return to the present`}</button>
+          >{t`Back to now`}</button>
         ) : (
           <button type="button" onClick={() => askWhy(question.subject)}>{t`Ask again`}</button>
         )}

@@ -1,6 +1,7 @@
 /**
  * Replacement of the page's run. Autosave registers itself here, because it imports the guide, which calls this.
  */
+import { forgetBranches } from '../branches';
 
 interface Saver {
   keep(): Promise<void>;
@@ -18,6 +19,7 @@ export function setSaver(made: Saver): void {
 export async function changeRun(load: () => Promise<void>): Promise<void> {
   await saver?.leave();
   await load();
+  forgetBranches();
   saver?.saveAgain();
 }
 

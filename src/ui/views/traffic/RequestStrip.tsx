@@ -25,12 +25,6 @@ import './traffic.css';
 
 const LEGEND_CHARS = 14;
 
-interface Selection {
-  readonly failure: RequestFailure;
-  /** The report before the rewind, so that later failures stay on the strip. */
-  readonly report: RequestReport;
-}
-
 const REASONS: Readonly<Record<string, string>> = localized(
   () =>
     ({
@@ -55,22 +49,24 @@ const canRewind = () => currentMode() === 'simulated';
 
 export function RequestStrip({ range }: Pick<Props, 'range'>) {
   const live = useModel(({ requests }) => requests?.report);
-  const [selection, setSelection] = useState<Selection>();
-  const target = selection && instantAfter(selection.failure);
+  const [selection, setSelection] = useState<RequestFailure>();
+  const target = selection && instantAfter(selection);
   const isSeeking = useSeek((s) => s.underway && s.target === target);
   const isThere = useCluster((s) => s.clock.now === target);
   const rewound = canRewind() && (isSeeking || isThere) ? selection : undefined;
-  const report = rewound?.report ?? live;
+  // The report before a rewind, so that later requests stay on the strip.
+  const kept = useSeek((s) => s.present?.cluster.model.requests?.report);
+  const report = kept ?? live;
   const hasTimes = useIsAboutLoad();
   const countedFrom = useCountedFrom();
   if (!report) return null;
 
-  const at = (canRewind() ? rewound : selection)?.failure.at;
+  const at = (canRewind() ? rewound : selection)?.at;
   const chosen = report.seconds.find(({ firstFailure }) => firstFailure?.at === at);
   const selected = chosen?.firstFailure;
   const select = (failure: RequestFailure) => {
     if (canRewind()) void seekTo(instantAfter(failure));
-    setSelection(canRewind() || failure !== selected ? { failure, report } : undefined);
+    setSelection(canRewind() || failure !== selected ? failure : undefined);
   };
   const shown = {
     ...report,
@@ -79,6 +75,7 @@ export function RequestStrip({ range }: Pick<Props, 'range'>) {
   return (
     <section
       className="traffic"
+      data-past={kept !== undefined}
       aria-label={report.targets ? t`Requests to all targets` : t`Requests to port ${report.port}`}
     >
       {hasTimes && <TimeToAnswer report={report} range={range} />}

@@ -11,15 +11,17 @@ import { useAstray } from '../../lab-state/astray-store';
 import { isLabFault } from '../../lab-state/lab-faults';
 import { isBusy, useLab } from '../../lab-state/lab-store';
 import { host } from '../../state/cluster';
+import { useCluster } from '../../state/cluster-store';
 import type { CommandRecord } from '../../state/command-store';
 import { select } from '../../state/page-store';
+import { seekTo, seekToPresent, usePastTime, useSeek, type Present } from '../../state/seek';
 import { percentOf, type TimeRange } from '../../state/time-range';
 import { useBeats } from '../../state/use-beats';
 import { shortLine } from '../../state/words';
 import { useFocus } from '../../views/focus/use-focus';
 import { WhyButton } from '../../views/why/WhyButton';
 import './story.css';
-import { returnToPresent, useVisit, visitMoment } from './visit-store';
+import { PastNote } from '../timeline/PastNote';
 
 const FOLDED_EM = 2;
 const GAP_EM = 1;
@@ -28,29 +30,29 @@ interface Props {
   readonly command: CommandRecord;
   /** The timeline's range, on which each beat gets a dot. */
   readonly range?: TimeRange | undefined;
+  /** The state before a rewind, whose story stays. */
+  readonly present: Present | undefined;
 }
 
-export function StoryRow({ command, range }: Props) {
-  const live = useBeats(command);
-  const visit = useVisit((s) => s.visit);
+export function StoryRow({ command, range, present }: Props) {
   // A command can succeed and still be a slip in the lab's step.
   const isAstray = useAstray((id) => id === command.id);
-  const beats = (visit?.beats ?? live).map((beat): Beat =>
+  const beats = useBeats(command, present).map((beat): Beat =>
     isAstray && beat.tone === 'good' ? { ...beat, tone: 'plain' } : beat,
   );
-  const [chosen, setChosen] = useState<number>();
-  useEffect(() => useVisit.subscribe((s) => s.visit ?? setChosen(undefined)), []);
+  const pastTime = usePastTime();
+  const now = present && pastTime;
+  const [chosen, setChosen] = useChoice();
   useFocus(beats[chosen ?? -1]?.objects);
   const leave = () => {
     setChosen(undefined);
-    returnToPresent();
+    if (useSeek.getState().underway || pastTime !== undefined) void seekToPresent();
   };
   const choose = (index: number) => {
     const { at, isOutcome } = beats[index]!;
-    if (index === chosen || (visit && isOutcome)) return leave();
+    if (index === chosen || (present && isOutcome)) return leave();
+    if (!isOutcome && at !== undefined && host().can.rewind && !isBusy()) void seekTo(at);
     setChosen(index);
-    if (!isOutcome && at !== undefined && host().can.rewind && !isBusy())
-      visitMoment(command, beats, at);
   };
   return (
     <section
@@ -58,9 +60,10 @@ export function StoryRow({ command, range }: Props) {
       aria-label={t`What happened`}
       onKeyDown={(event) => (event.key === 'Escape' ? leave() : moveFocus(event, 'a, .story-beat'))}
     >
-      {visit ? (
+      {/* Without a timeline, as on the stage, nothing else offers the way back. */}
+      {!range && present ? (
         <div className="story-source">
-          <button type="button" onClick={leave}>{t`Back to the present`}</button>
+          <PastNote />
         </div>
       ) : (
         <Source command={command} />
@@ -75,16 +78,32 @@ export function StoryRow({ command, range }: Props) {
           )}
         </div>
       )}
-      <Beats beats={beats} start={command.at} chosen={chosen} isPast={!!visit} choose={choose} />
+      <Beats beats={beats} start={command.at} chosen={chosen} now={now} choose={choose} />
     </section>
   );
+}
+
+/** The index of the beat that the user chose. It lasts until the time moves on from that moment. */
+function useChoice() {
+  const [chosen, setChosen] = useState<number>();
+  useEffect(() => {
+    const stops = [
+      useSeek.subscribe((s, before) => s.target === before.target || setChosen(undefined)),
+      useCluster.subscribe(({ clock }, before) => {
+        if (before.clock.paused && !clock.paused) setChosen(undefined);
+      }),
+    ];
+    return () => stops.forEach((stop) => stop());
+  }, []);
+  return [chosen, setChosen] as const;
 }
 
 interface BeatsProps {
   readonly beats: readonly Beat[];
   readonly start: number;
   readonly chosen: number | undefined;
-  readonly isPast: boolean;
+  /** After a rewind, the time that the page shows. */
+  readonly now: number | undefined;
   readonly choose: (index: number) => void;
 }
 
@@ -106,7 +125,7 @@ function widthOf(beat: Beat, start: number): number {
   return width + (beat.why ? 6 : 1);
 }
 
-function Beats({ beats, start, chosen, isPast, choose }: BeatsProps) {
+function Beats({ beats, start, chosen, now, choose }: BeatsProps) {
   const [list, room] = useRoom<HTMLOListElement>();
   const widths = beats.map((beat) => widthOf(beat, start));
   const open = chosen ?? beats.length - 1;
@@ -121,6 +140,7 @@ function Beats({ beats, start, chosen, isPast, choose }: BeatsProps) {
             key={i}
             data-tone={beat.tone}
             data-outcome={beat.isOutcome}
+            data-later={now !== undefined && (beat.at ?? Infinity) > now}
             data-folded={folded[i]}
             style={
               folded[i]
@@ -145,7 +165,7 @@ function Beats({ beats, start, chosen, isPast, choose }: BeatsProps) {
                 {text}
               </span>
             </button>
-            {beat.why && !isPast && !folded[i] && <WhyButton subject={beat.why} />}
+            {beat.why && now === undefined && !folded[i] && <WhyButton subject={beat.why} />}
           </li>
         );
       })}
@@ -153,7 +173,7 @@ function Beats({ beats, start, chosen, isPast, choose }: BeatsProps) {
   );
 }
 
-function Source({ command: { id, text, node, did, by } }: Props) {
+function Source({ command: { id, text, node, did, by } }: Pick<Props, 'command'>) {
   const isLabs = useLab(({ lab }) => isLabFault(lab, { did, text }));
   const [ref, room] = useRoom<HTMLDivElement>();
   const origin =

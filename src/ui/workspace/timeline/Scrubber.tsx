@@ -55,6 +55,7 @@ export function Scrubber({ range }: { readonly range: TimeRange }) {
       onKeyDown={(event) => seekByKey(event, now, end)}
       {...handlers}
     >
+      {shown < end && <i className="timeline-later" style={{ left: percentOf(range, shown) }} />}
       <b className="timeline-now" style={{ left: percentOf(range, shown) }}>
         {held !== undefined && <span>{formatTime(held)}</span>}
       </b>

@@ -19,6 +19,7 @@ import { useSeek } from '../../state/seek';
 import { percentOf, rangeOf, type TimeRange } from '../../state/time-range';
 import { WhatHappened } from '../WhatHappened';
 import { Branches } from './Branches';
+import { BranchNote, PastNote } from './PastNote';
 import { labelsOf } from './marks';
 import { Scrubber, useRunSoFar } from './Scrubber';
 import { IconButton, TimeControls } from './TimeControls';
@@ -63,6 +64,7 @@ export function Timeline({ first, isFixed }: Props) {
   const Zoom = isWhole ? ZoomIn : ZoomOut;
   const hasError = usePage((s) => s.errorMessage !== '');
   const hasWords = useHasStory() || isFixed || isWhole || hasError;
+  const isRewound = useSeek((s) => s.present !== undefined);
   if (!hasWords && !hasClock) return null;
   return (
     <div
@@ -72,6 +74,10 @@ export function Timeline({ first, isFixed }: Props) {
       aria-label={t`Timeline`}
       data-fixed={isFixed}
     >
+      <div className="timeline-note" role="status">
+        {(canRewind || isRewound) && <PastNote />}
+        {canRewind && <BranchNote />}
+      </div>
       {hasClock && <TimeControls canRewind={canRewind} />}
       {canRewind && <Scrubber range={range} />}
       {hasStrip && !isHidden && (
@@ -105,9 +111,13 @@ export function Timeline({ first, isFixed }: Props) {
 function useRange(isWhole: boolean, hasRequests: boolean): TimeRange {
   const done = useCommands((s) => lastChange(s.commands)?.at);
   const later = useSeek((s) => lastChange(s.later.commands)?.at);
+  const kept = useSeek((s) => s.present && lastChange(s.present.commands)?.at);
+  const rewoundTo = useSeek((s) => s.rewoundTo);
   return useCluster(
-    useShallow(({ clock: { now }, knownUntil }) => {
-      const start = isWhole ? 0 : ((knownUntil === undefined ? done : (later ?? done)) ?? 0);
+    useShallow(({ clock, knownUntil }) => {
+      const now = Math.max(clock.now, rewoundTo);
+      const latest = kept ?? (knownUntil === undefined ? done : (later ?? done));
+      const start = isWhole ? 0 : (latest ?? 0);
       return rangeOf({ start, now, end: Math.max(now, knownUntil ?? 0), hasRequests });
     }),
   );

@@ -1,0 +1,80 @@
+/** The branches of a run. Whatever discards later inputs leaves a branch, to which the user can return. */
+import { host } from './cluster';
+import { useCluster } from './cluster-store';
+import type { CommandRecord } from './command-store';
+import { eventsUntil, knownEvents, NO_EVENTS } from './known-events';
+import { loadKnown, useSeek, type Branch } from './seek';
+
+/** The timeline offers this many. My runs has all of them. */
+const MAX_BRANCHES = 8;
+
+interface BranchListener {
+  /** Called before the page's run changes, if the page changes it itself. */
+  readonly left: (branch: Branch) => void;
+  /** The page's run now has all inputs of this branch. */
+  readonly entered: (branch: Branch) => void;
+}
+
+const listeners = new Set<BranchListener>();
+
+export const onBranch = (listener: BranchListener): void => void listeners.add(listener);
+
+/** Subscribes to the branches that new input in the past makes. Call it once the cluster exists. */
+export function followBranches(): void {
+  host().onSeek({
+    branched(run, leftAt) {
+      const branch = leave(run, leftAt, ({ at }) => at >= leftAt);
+      useSeek.setState({ later: NO_EVENTS, present: undefined, announced: branch });
+      offer(branch);
+    },
+  });
+}
+
+/** Describes the page's run as a branch. `isOwn` selects the commands that the other branch lacks. */
+function leave(run: string, leftAt: number, isOwn: (command: CommandRecord) => boolean): Branch {
+  const { clock, knownUntil = 0, model } = useCluster.getState();
+  const { later, present } = useSeek.getState();
+  const known = knownEvents(later);
+  const own = known.commands.filter(isOwn);
+  const branch = {
+    run,
+    name: (own.find(({ changes }) => changes) ?? own[0])?.text ?? '',
+    leftAt: Math.min(leftAt, own[0]?.at ?? leftAt),
+    until: Math.max(clock.now, knownUntil),
+    known,
+    model: present?.cluster.model ?? model,
+  };
+  for (const { left } of listeners) left(branch);
+  return branch;
+}
+
+function offer(branch: Branch, taken?: Branch): void {
+  useSeek.setState(({ ways }) => ({
+    ways: [...ways.filter((other) => other !== taken), branch].slice(-MAX_BRANCHES),
+  }));
+}
+
+/** Switches to the end of a branch. The current branch takes its place in the list. */
+export async function returnTo(branch: Branch): Promise<void> {
+  const shared = new Set(branch.known.commands.map(({ id }) => id));
+  // The page keeps only the latest commands.
+  const from = branch.known.commands[0]?.at ?? 0;
+  const isOwn = ({ id, at }: CommandRecord) => at >= from && !shared.has(id);
+  offer(leave(await host().saveRun(), branch.leftAt, isOwn), branch);
+  await loadKnown(branch.run, branch.until, branch.known);
+  for (const { entered } of listeners) entered(branch);
+}
+
+/**
+ * Replaces the run with one that ends at `leftAt`, and pauses there. The current run stays available as a branch.
+ */
+export async function replaceBranch(shorter: string, leftAt: number): Promise<void> {
+  const branch = leave(await host().saveRun(), leftAt, ({ at }) => at > leftAt);
+  await loadKnown(shorter, leftAt, eventsUntil(branch.known, leftAt));
+  offer(branch);
+}
+
+export const dismissBranch = (): void => useSeek.setState({ announced: undefined });
+
+export const forgetBranches = (): void =>
+  useSeek.setState({ ways: [], later: NO_EVENTS, announced: undefined });
