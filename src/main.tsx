@@ -15,13 +15,14 @@ import {
   drawTeach,
   drawTry,
   followStudent,
+  firstRun,
   foreignIdIn,
   isEmbed,
   isHome,
+  keepSiteAfter,
   optionsFromAddress,
   putPromptFirst,
   resolveOnCall,
-  runToGoOn,
   startSession,
   surviveTranslation,
 } from './ui';
@@ -31,7 +32,7 @@ const place = document.getElementById('root')!;
 const begin = () => {
   resolveOnCall();
   let options = optionsFromAddress(location.search, location.hash);
-  const start = async (run?: Awaited<ReturnType<typeof runToGoOn>>) => {
+  const start = async (run?: Awaited<ReturnType<typeof firstRun>>) => {
     const foreign = foreignIdIn(location.search, location.hash);
     if (foreign && !run && options.kind !== 'real' && !query.has('nodes')) {
       await adoptLabSettings(foreign);
@@ -45,20 +46,21 @@ const begin = () => {
     void startSession(options, run?.nodes);
     void drawPage(place, run);
   };
-  // If there is an autosaved run to resume, wait to find out whether another tab is still using it. Otherwise,
+  // If there is an autosaved run to resume, wait to find out whether it still exists and is free. Otherwise,
   // start immediately.
-  const run = options.kind === 'real' ? undefined : runToGoOn();
+  const run = options.kind === 'real' ? undefined : firstRun();
   if (run instanceof Promise) void run.then(start);
   else void start(run);
 };
 const query = new URLSearchParams(location.search);
 // These two pages show no student's work.
 if (!isEmbed && !query.has('teach')) followStudent();
-if (query.has('puzzle') || (query.has('puzzles') && !isEmbed)) void drawPuzzles(place);
-else if (isEmbed) void drawEmbedded(place);
-else if (query.has('demos')) void drawGallery(place);
-else if (query.has('teach')) void drawTeach(place);
-else if (query.has('course')) void drawCourse(place);
-else if (query.has('stack')) void drawTry(place);
-else if (isHome()) void drawOpening(place);
+const isPuzzle = query.has('puzzle') || (query.has('puzzles') && !isEmbed);
+if (isEmbed) void (isPuzzle ? drawPuzzles : drawEmbedded)(place);
+else if (isPuzzle) keepSiteAfter(drawPuzzles(place));
+else if (query.has('demos')) keepSiteAfter(drawGallery(place));
+else if (query.has('teach')) keepSiteAfter(drawTeach(place));
+else if (query.has('course')) keepSiteAfter(drawCourse(place));
+else if (query.has('stack')) keepSiteAfter(drawTry(place));
+else if (isHome()) keepSiteAfter(drawOpening(place));
 else begin();

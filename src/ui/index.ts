@@ -7,7 +7,7 @@ import { workerStarted } from './state/cluster';
 import { loadWithLanguage, startLanguage } from './kit/translation/choice';
 export { resolveOnCall } from './guide/incident/resolve-on-call';
 export { isHome } from './app/welcome/is-home';
-export { runToGoOn } from './state/run/tab-run';
+export { firstRun } from './runs/first-run';
 export { putPromptFirst } from './state/first-prompt';
 export { foreignIdIn, optionsFromAddress, startSession } from './state/cluster';
 export { followStudent } from './kit/own-storage';
@@ -19,6 +19,16 @@ const languageLoaded = startLanguage(isEmbed);
 
 /** Waits for a page's code and for its language, so that English never flashes. */
 const inLanguage = async <T>(code: Promise<T>) => (await Promise.all([code, languageLoaded]))[0];
+
+/** The offline copy downloads the whole site, so it waits until a page has settled. */
+const KEEP_AFTER_MS = 2500;
+
+/** Caches the site for offline use, once a page without a workspace is drawn. The workspace does that itself. */
+export function keepSiteAfter(drawn: Promise<void>): void {
+  const keep = () => import('./app/offline/updates').then(({ keepPage }) => keepPage());
+  // If the network is gone by then, the next visit tries again.
+  void drawn.then(() => setTimeout(() => void keep().catch(() => undefined), KEEP_AFTER_MS));
+}
 
 /** Puts an external lab's cluster settings into the URL. */
 export async function adoptLabSettings(id: string): Promise<void> {
@@ -44,10 +54,10 @@ export async function drawEmbedded(place: HTMLElement): Promise<void> {
   else (await inLanguage(import('./embed/draw'))).draw(place);
 }
 
-/** Renders the first page. A click turns it into the main page. */
+/** Renders the first page. A click turns it into the main page. Resolves when its swarm runs. */
 export async function drawOpening(place: HTMLElement): Promise<void> {
   const { draw } = await inLanguage(import('./app/welcome/draw'));
-  draw(place);
+  await draw(place);
 }
 
 /** Renders the gallery of failure demos, which needs no cluster. */

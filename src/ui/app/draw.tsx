@@ -2,26 +2,22 @@
 import { flushSync } from 'react-dom';
 import { t } from '../../i18n';
 import { App } from './App';
+import { loadFirstRun } from './load-first-run';
 import { wasHome } from './welcome/is-home';
 import { Boundary } from '../errors/Boundary';
 import { reloadWith } from '../errors/reload';
 import { watchPage } from '../errors/watch-page';
-import { whileRunLoads } from '../guide/setup/lab-loading';
-import { goOn, keepRun } from '../runs/go-on';
 import { viewLeft, type TabRun } from '../state/run/tab-run';
 import { showView } from '../runs/view';
 import { reopen as reloadWithRun } from '../runs/way-back';
 import { followLargeCluster } from '../views/large/follow-lazily';
 import { currentMode, host } from '../state/cluster';
-import { useCluster } from '../state/cluster-store';
 import { hasClass } from '../state/mode';
 import { CATALOG_HASH, deskInUrl, setCatalog, setDesk } from '../state/page-store';
 import { followBranches } from '../state/branches';
 import { followSeeks } from '../state/seek';
 import { frontTerminal } from '../terminal/terminal-session';
 import { renderPage } from '../kit/render';
-
-const LINK = '#run=';
 
 /** Opens a new cluster's first shell, so that it starts while the page renders. */
 export async function startShell(): Promise<void> {
@@ -50,21 +46,9 @@ export function draw(place: HTMLElement, run?: TabRun): void {
   addEventListener('hashchange', reopen);
   // A resumed run shares its document with the first page, so Back alone loads nothing.
   addEventListener('popstate', () => wasHome() && location.reload());
-  void open(run, left);
+  void loadFirstRun(run, left);
   if (currentMode() === 'real' && host().can.own && !hasClass())
     void import('../class/real-mode/report-progress').then((m) => m.reportProgress());
-}
-
-async function open(run: TabRun | undefined, left: unknown): Promise<void> {
-  const isShared = !run && host().can.rewind && location.hash.startsWith(LINK);
-  await whileRunLoads(async () => {
-    if (run) await goOn(run, left);
-    else if (isShared) await openShared(location.hash);
-  });
-  if (!run && host().can.rewind) await keepRun(isShared);
-  const isExample = new URLSearchParams(location.search).get('example') === 'layers';
-  if (isExample && !run && !isShared && currentMode() === 'simulated')
-    await (await import('./welcome/layers-example')).openLayersExample();
 }
 
 /** Reloads when a link is pasted into the URL of an open page. The current run stays saved. */
@@ -72,18 +56,4 @@ function reopen(): void {
   if (/^#(run|lab)=/.test(location.hash)) location.reload();
   else if (location.hash === CATALOG_HASH) setCatalog(true);
   else if (deskInUrl()) setDesk(deskInUrl());
-}
-
-async function openShared(hash: string): Promise<void> {
-  const { openLink } = await import('../sharing/open-run');
-  if (!useCluster.getState().ready) {
-    await new Promise<void>((resolve) => {
-      const stop = useCluster.subscribe(({ ready }) => {
-        if (!ready) return;
-        stop();
-        resolve();
-      });
-    });
-  }
-  await openLink(hash);
 }

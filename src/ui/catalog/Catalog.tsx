@@ -16,7 +16,7 @@ import { addressOf } from '../guide/lab-editor/Collection';
 import './catalog.css';
 import { Continue } from './Continue';
 import { LabList } from './LabList';
-import { chosenLab, openLab } from './open-lab';
+import { chosenLab, openLab } from '../guide/setup/open-lab';
 import { Paths } from './Paths';
 import { ProgressFooter } from './ProgressFooter';
 import { searchLabs, similarQueries } from './search';

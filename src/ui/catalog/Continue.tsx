@@ -11,7 +11,7 @@ import type { LabRecords } from '../lab-state/lab-records';
 import './continue.css';
 import { LabLink } from './LabLink';
 import { RealMark } from './LabList';
-import { chosenLab } from './open-lab';
+import { chosenLab } from '../guide/setup/open-lab';
 import { suggestedLab } from './suggested-lab';
 import { Thumbnail } from './thumbnail/Thumbnail';
 

@@ -15,7 +15,7 @@ export interface PracticeRecord {
 }
 
 export interface LabRecord {
-  /** The last step visited, starting at 0. */
+  /** The furthest step reached, starting at 0. */
   readonly step: number;
   /** That step's ID, which finds it again after the lab is edited. Earlier releases stored none. */
   readonly stepId?: string | undefined;
@@ -30,7 +30,7 @@ export interface LabRecord {
   readonly practice?: PracticeRecord | undefined;
   /** Unix time in milliseconds. */
   readonly touched: number;
-  /** The lab's saved run, if any. */
+  /** The run with the learner's latest work in the lab, if any (lab-runs.ts). */
   readonly run?: TabRun | undefined;
   /** The edition of the labs that `step` refers to. Records of the first edition have none. */
   readonly edition?: number;
@@ -40,6 +40,7 @@ export type LabRecords = Readonly<Record<string, LabRecord>>;
 const KEY = ownKey('drydock.labs');
 /** The lab from the last visit. The page needs it before it starts the cluster. */
 export const LAST_LAB = ownKey('drydock.lab');
+export const EXTERNAL_RUNS = ownKey('drydock.external-runs');
 /** Earlier releases stored only a step number per lab. */
 const OLDER = `${LAST_LAB}.`;
 const NOTHING: LabRecord = { step: 0, title: '', steps: 0, isDone: false, touched: 0 };
@@ -123,7 +124,8 @@ export function writeRecords(records: LabRecords): boolean {
 export function forgetLabs(): void {
   try {
     for (const key of Object.keys(localStorage))
-      if (key === KEY || key.startsWith(OLDER)) localStorage.removeItem(key);
+      if (key === KEY || key === EXTERNAL_RUNS || key.startsWith(OLDER))
+        localStorage.removeItem(key);
   } catch {
     // Nothing was stored.
   }

@@ -56,6 +56,8 @@ export interface LabState extends LabWork {
   readonly catchUp: CatchUp | undefined;
   /** The step reached on an earlier visit, or 0. */
   readonly earlier: number;
+  /** Whether opening the lab again leads to this run (guide/progress/lab-tie.ts). */
+  readonly isTied: boolean;
 }
 
 export const useLab = create<LabState>(() => {
@@ -89,6 +91,8 @@ function beginning(lab: Lab, isForeign: boolean) {
     isTouched: false,
     earlier: 0,
     isHinted: false,
+    isTied: false,
+    isDetached: false,
   };
 }
 
@@ -214,6 +218,8 @@ export const awaitRun = (): void => useLab.setState({ awaitsRun: true, catchUp: 
 export const noteRunLoaded = (): void => useLab.setState({ awaitsRun: false });
 /** In free play, the adviser's commands start no lab. */
 export const noteStarted = (): void => useLab.setState((s) => ({ isStarted: !hasNoLab(s) }));
+export const noteTied = (): void => useLab.setState({ isTied: true });
+export const detachLab = (): void => useLab.setState({ isTied: false, isDetached: true });
 export const noteHinted = (): void => useLab.setState({ isHinted: true });
 export const recordProgress = (progress: LabWork['progress']): void =>
   useLab.setState({ progress });

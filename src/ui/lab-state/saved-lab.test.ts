@@ -37,6 +37,7 @@ const WORK = {
   isStarted: true,
   isTouched: true,
   isHinted: true,
+  isDetached: false,
   progress: progressAt(1),
   reached: 2,
   done: [0],

@@ -46,6 +46,8 @@ export interface LabWork {
   readonly isTouched: boolean;
   /** Whether the learner has asked for a hint anywhere in the lab. */
   readonly isHinted: boolean;
+  /** Whether a failure demo has replaced the lab's cluster, so that the run isn't the lab's. */
+  readonly isDetached: boolean;
   /** The steps that the learner completed. */
   readonly done: readonly number[];
   /** The steps whose solution the guide played. */
@@ -65,6 +67,8 @@ export interface SavedLab extends LabWork {
   /** Each step's ID and the positions of its questions, which match the saved numbers to an edited lab. */
   readonly outline: LabOutline;
   readonly variation: number | undefined;
+  /** The title of an external lab, for the list of runs. */
+  readonly title: string | undefined;
   /** The files of an external lab. */
   readonly files: LabFileList | undefined;
   /** Whether the last setup didn't finish. */
@@ -116,6 +120,7 @@ const SAVED = z.object({
   reached: z.catch(count, 0),
   isTouched: z.catch(z.boolean(), true),
   isHinted: flag,
+  isDetached: flag,
   done: optional(z.array(count)),
   assisted: listOf(count),
   prepared: optional(z.array(z.int())),
@@ -151,11 +156,12 @@ export function readSavedLab(
   const progress = fitted(saved.progress, lab);
   const reached = Math.max(progress.step, Math.min(saved.reached, length));
   const visited = Object.values(saved.visited).filter(({ step }) => step <= reached);
-  const { isStarted, isTouched, isHinted, due, starts } = saved;
+  const { isStarted, isTouched, isHinted, isDetached, due, starts } = saved;
   return {
     isStarted,
     isTouched,
     isHinted,
+    isDetached,
     due,
     starts,
     progress,

@@ -9,10 +9,19 @@ import { formatClock } from '../state/virtual-time';
 import { EvictionWarning } from '../kit/EvictionWarning';
 import { currentRun, formatDate, nameOf } from './go-on';
 import { groupOf, type KeptRun } from './kept-run';
-import { deleteRun, explain, exportRun, importRun, listRuns, openRun, renameRun } from './my-runs';
+import {
+  deleteRun,
+  explain,
+  exportRun,
+  importRun,
+  labOf,
+  listRuns,
+  openRun,
+  renameRun,
+} from './my-runs';
 import { RunDrawing } from './RunDrawing';
 import './runs.css';
-import { openTabRun } from '../state/run/tab-run';
+import { openRuns, openTabRun } from '../state/run/tab-run';
 
 export function MyRuns() {
   const [runs, setList] = useState<readonly KeptRun[]>();
@@ -91,6 +100,8 @@ interface RowProps {
 function Row({ run, isBranch, isOpen, perform }: RowProps) {
   const [doing, setDoing] = useState<'nothing' | 'rename' | 'delete'>('nothing');
   const text = useRef<HTMLInputElement>(null);
+  const [isHeld, setHeld] = useState(false);
+  useEffect(() => void openRuns().then((ids) => setHeld(ids.includes(run.id))), [run]);
   const name = nameOf(run);
   const done = (work: Promise<void>) => {
     setDoing('nothing');
@@ -125,7 +136,9 @@ function Row({ run, isBranch, isOpen, perform }: RowProps) {
         <button
           type="button"
           className="runs-name"
-          title={isOpen ? t`This run is open` : t`Open this run`}
+          title={
+            isOpen ? t`This run is open` : isHeld ? t`Open a copy of this run` : t`Open this run`
+          }
           disabled={isOpen}
           onClick={() => openRun(run)}
         >
@@ -133,6 +146,7 @@ function Row({ run, isBranch, isOpen, perform }: RowProps) {
         </button>
       )}
       <small>
+        {isHeld && !isOpen && <b>{t`Open in another tab`} · </b>}
         {isOpen && <b>{t`Open now`} · </b>}
         {isBranch && (
           <>
@@ -144,7 +158,9 @@ function Row({ run, isBranch, isOpen, perform }: RowProps) {
       <div className="runs-tools">
         <Tool label={t`Rename ${name}`} icon={Pencil} run={() => setDoing('rename')} />
         <Tool label={t`Export ${name}`} icon={Download} run={() => perform(exportRun(run.id))} />
-        {!isOpen && <Tool label={t`Delete ${name}`} icon={Trash2} run={() => setDoing('delete')} />}
+        {!isOpen && !isHeld && (
+          <Tool label={t`Delete ${name}`} icon={Trash2} run={() => setDoing('delete')} />
+        )}
       </div>
       {doing === 'delete' && (
         <p role="alert">
@@ -175,10 +191,11 @@ function Tool({ label, icon: Icon, run }: ToolProps) {
   );
 }
 
-function summaryOf({ touched, head, lines }: KeptRun): string {
+function summaryOf(run: KeptRun): string {
+  const { touched, head, lines } = run;
   const duration = formatClock(head.until).slice(0, 8);
   const commands = plural(lines, form`${lines} command`, form`${lines} commands`);
-  return [formatDate(touched), t`${duration} long`, commands].join(' · ');
+  return [labOf(run) ?? [], formatDate(touched), t`${duration} long`, commands].flat().join(' · ');
 }
 
 function formatBytes(bytes: number): string {

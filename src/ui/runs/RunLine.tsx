@@ -2,7 +2,8 @@
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { localized, t } from '../../i18n';
-import { isAssigned, useLab } from '../lab-state/lab-store';
+import { startOver } from '../guide/setup/open-lab';
+import { DRAFT, isAssigned, useLab } from '../lab-state/lab-store';
 import { usePage } from '../state/page-store';
 import { useSeek } from '../state/seek';
 import { keepRunning, useIdle } from './idle';
@@ -22,10 +23,11 @@ const REFUSALS = localized(
 export function RunLine() {
   // A new run would open the same lab outside the assignment, where it doesn't count.
   const isInAssignment = useLab(isAssigned);
+  const isInLab = useLab((s) => s.isStarted && !s.isDetached && s.lab.id !== DRAFT);
   const isOnStage = usePage((s) => s.stageOpen);
   const isIdle = useIdle((s) => s.isIdle);
   const underway = useSeek((s) => s.underway);
-  const { refusal, refusalRead, wentOn } = useRuns();
+  const { refusal, refusalRead, wentOn, isCopy } = useRuns();
   if (isIdle) {
     return (
       <Line>
@@ -45,9 +47,13 @@ export function RunLine() {
   return (
     <Line close={() => dismissResumed()}>
       <p>
-        {underway ? t`Restoring your run from ${wentOn}…` : t`Restored your run from ${wentOn}.`}
+        {underway ? t`Restoring your run from ${wentOn}…` : t`Restored your run from ${wentOn}.`}{' '}
+        {isCopy && t`It is open in another tab, so your changes here go to a copy.`}
       </p>
-      {!isInAssignment && (
+      {isInLab && !isInAssignment && (
+        <button type="button" onClick={startOver}>{t`Start over`}</button>
+      )}
+      {!isInLab && (
         <button type="button" onClick={() => openTabRun('fresh')}>{t`Start a new run`}</button>
       )}
     </Line>

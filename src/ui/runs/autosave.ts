@@ -5,6 +5,7 @@
 import { isPractice } from '../../labs';
 import { t } from '../../i18n';
 import type { RunPart } from '../../host';
+import { followSavedRun, noteBranch, noteClusterInputs } from '../guide/progress/lab-tie';
 import { LAST_LAB, store } from '../lab-state/lab-records';
 import { isAssigned, useLab } from '../lab-state/lab-store';
 import { noteViewFault } from '../state/fault-store';
@@ -30,7 +31,13 @@ import { storyToKeep } from './kept-story';
 import { LeftBranches } from './left-branches';
 import { requestPersistence } from '../kit/persistence';
 import { pictureOf } from './picture';
-import { dismissResumed, noteNotSaved, noteSaved, useRuns } from '../state/run/runs-state';
+import {
+  dismissResumed,
+  noteCopy,
+  noteNotSaved,
+  noteSaved,
+  useRuns,
+} from '../state/run/runs-state';
 import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './run-store';
 import { holdRun, leaveView, setTabRun } from '../state/run/tab-run';
 import { dropUnwritten, leaveUnwritten } from './unwritten';
@@ -64,6 +71,10 @@ export class Autosave {
   private linesKept = 0;
   private told = '';
   private stopped = false;
+  /** The run is saved even without inputs of the user's, who has worked in the guide. */
+  private isWanted = false;
+  /** The name for this tab's copy of a run that another tab has open. */
+  private copyName = '';
   /** Some inputs could not be written. A warning stays until they are, even if the time can be. */
   private isBehind = false;
   private readonly branches: LeftBranches;
@@ -88,6 +99,9 @@ export class Autosave {
       // Another tab has it open, so this tab continues with a copy.
       this.run = undefined;
       this.before = inputs.at(-1)?.id ?? 0;
+      const name = run.name || run.title;
+      this.copyName = name && t`${name} (copy)`;
+      noteCopy();
     }
   }
 
@@ -114,6 +128,7 @@ export class Autosave {
         this.gather();
       },
       branched: (_run, at) => {
+        noteBranch();
         this.kept = this.kept.filter((input) => input.at <= at);
         this.reached = 0;
         this.unwritten = undefined;
@@ -122,7 +137,7 @@ export class Autosave {
     addEventListener('visibilitychange', () => this.noteTime());
     addEventListener('pagehide', () => {
       this.noteTime();
-      if (this.run) leaveView(this.run.id, currentView());
+      if (this.run) leaveView(this.run.id, { ...currentView(), owner: OWNER });
       this.leaveRest();
     });
     addEventListener('pageshow', (event) => {
@@ -159,7 +174,8 @@ export class Autosave {
     this.reached = head.until;
     const isWorth =
       rest.from === 0 && inputs.some((input) => input.id > this.before && isWork(input));
-    if (!this.run && !isWorth) return undefined;
+    noteClusterInputs(inputs);
+    if (!this.run && !isWorth && !this.isWanted) return undefined;
     this.tellTab((this.run ??= this.standing(this.begin(head))));
     return (this.unwritten = rest);
   }
@@ -210,7 +226,8 @@ export class Autosave {
     const { size } = this.run;
     this.run = kept;
     // The page also reports inputs that were already saved.
-    const isEmpty = from === this.kept.length && inputs.length + piece.lines.length === 0;
+    const isEmpty =
+      from > 0 && from === this.kept.length && inputs.length + piece.lines.length === 0;
     if (!(await this.put(this.run, isEmpty ? undefined : piece))) {
       // The next attempt counts these inputs again.
       if (this.run?.id === kept.id) this.run = { ...this.run, size };
@@ -244,7 +261,9 @@ export class Autosave {
     const id = newId();
     // No other tab can hold a new run.
     void holdRun(id);
-    return newKeptRun(id, head);
+    const name = this.copyName;
+    this.copyName = '';
+    return { ...newKeptRun(id, head), name };
   }
 
   private newLines(): TypedLine[] {
@@ -312,6 +331,7 @@ export class Autosave {
   }
 
   private tellTab({ id, picture }: KeptRun): void {
+    followSavedRun({ id, nodes: picture.length });
     const lab = useLab.getState();
     // A practice task is never resumed by itself: the first page offers it again when it is due.
     const isOver = lab.progress.finished || (isPractice(lab.lab) && !lab.isForeign);
@@ -326,7 +346,10 @@ export class Autosave {
   }
 
   /** Stores the run now, even if it came from a link and the user has added nothing to it. */
-  async keep(): Promise<void> {
+  async keep(evenIfUnused = false): Promise<void> {
+    // The page's run is being replaced.
+    if (this.before === Infinity) return;
+    this.isWanted ||= evenIfUnused;
     this.before = 0;
     await this.flush();
   }
@@ -350,6 +373,7 @@ export class Autosave {
 
   private forget(): void {
     this.run = undefined;
+    this.isWanted = false;
     this.kept = [];
     this.unwritten = undefined;
     this.lastLine = 0;

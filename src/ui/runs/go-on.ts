@@ -11,28 +11,14 @@ import { Autosave } from './autosave';
 import { setSaver } from '../state/run/change-run';
 import { watchForPeople } from './idle';
 import { beforeLastLine } from './last-line';
-import { RunStore, type WholeRun } from './run-store';
+import { openRunStore } from './open-store';
+import type { WholeRun } from './run-store';
 import type { TabRun } from '../state/run/tab-run';
-import { shelveUnwritten } from './unwritten';
 import { showEditor, showView } from './view';
 
-let autosave: Autosave | undefined;
-let runStore: Promise<RunStore> | undefined;
+export { openRunStore };
 
-/** One connection for the whole page. */
-export function openRunStore(): Promise<RunStore> {
-  return (runStore ??= RunStore.open().then(
-    async (opened) => {
-      await shelveUnwritten(opened);
-      return opened;
-    },
-    (error: unknown) => {
-      // The next caller tries again.
-      runStore = undefined;
-      throw error;
-    },
-  ));
-}
+let autosave: Autosave | undefined;
 
 /** The ID of the run that this page is saving, if any. */
 export const currentRun = () => autosave?.id;
@@ -58,7 +44,9 @@ export async function goOn(run: TabRun, left: unknown): Promise<void> {
   await hostStarted();
   // Before the replay, so that the user can still undo a command that hangs the cluster.
   await makeAutosave(0, whole);
-  if (whole) await repeat(whole, left);
+  // Another tab may have continued the run since this one left it.
+  const { owner = whole?.kept.owner } = (left ?? {}) as { owner?: string };
+  if (whole) await repeat(whole, owner === whole.kept.owner ? left : undefined);
   // The run is deleted or unreadable. The nodes were waiting for it, so start them empty.
   else await host().loadRun('');
   autosave?.follow();

@@ -1,7 +1,10 @@
 /** Operations on saved runs, for the My runs list. */
 import { t } from '../../i18n';
 import { parseRun } from '../../host';
-import { labToShare } from '../lab-state/saved-lab';
+import { labText } from '../../labs';
+import { labCard } from '../../labs/built-in/catalog-index';
+import { savedLabId, untieRun } from '../lab-state/lab-runs';
+import { labToShare, type SavedLab } from '../lab-state/saved-lab';
 import { download } from '../kit/download';
 import { readRunFile } from '../state/run/read-run';
 import { addressOf } from '../state/run/run-link';
@@ -10,7 +13,7 @@ import { isQuotaError } from './connection';
 import { nameOf, openRunStore } from './go-on';
 import { newId, type KeptRun } from './kept-run';
 import { requestPersistence } from '../kit/persistence';
-import { openTabRun } from '../state/run/tab-run';
+import { openRuns, openTabRun } from '../state/run/tab-run';
 import { labIn } from './view';
 
 export async function listRuns(): Promise<KeptRun[]> {
@@ -26,7 +29,20 @@ export async function renameRun(id: string, name: string): Promise<void> {
 }
 
 export async function deleteRun(id: string): Promise<void> {
+  if ((await openRuns()).includes(id))
+    throw new Error(t`This run is open in another tab. Close that tab, then try again.`);
   await (await openRunStore()).delete(id);
+  untieRun(id);
+}
+
+/** The title of the run's lab, or undefined for free play. */
+export function labOf({ view }: KeptRun): string | undefined {
+  const saved = labIn(view);
+  const { isStarted, isDetached, files, title } = (saved ?? {}) as Partial<SavedLab>;
+  if (isStarted === false || isDetached) return undefined;
+  if (files) return typeof title === 'string' && title !== '' ? labText(title) : t`External lab`;
+  const card = labCard(savedLabId(saved));
+  return card && labText(card.title);
 }
 
 /** Downloads the file that Share would save. Rejects with the reason if Import could not open it. */

@@ -1,6 +1,7 @@
 /** The notice that a new version is available. */
 import { X } from 'lucide-react';
 import { t } from '../../../i18n';
+import { reopen } from '../../runs/way-back';
 import { putOff, takeUpdate, useUpdate } from './updates';
 import './offline.css';
 
@@ -14,7 +15,7 @@ export function UpdateLine() {
           <button
             type="button"
             title={t`Reloads the page and restores this run`}
-            onClick={() => void takeUpdate()}
+            onClick={() => void takeUpdate().then(reopen)}
           >{t`Update now`}</button>
           <button type="button" aria-label={t`Later`} title={t`Later`} onClick={putOff}>
             <X size={14} aria-hidden />

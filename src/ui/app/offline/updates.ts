@@ -5,7 +5,6 @@
  */
 import { create } from 'zustand';
 import { hasBackend } from '../../state/mode';
-import { reopen } from '../../runs/way-back';
 import { language, onLanguageChange } from '../../../i18n';
 
 /** The new version's worker, fully downloaded. */
@@ -16,8 +15,11 @@ export const useUpdate = create<{ readonly next: ServiceWorker | undefined }>(()
 /** No offline copy in real mode, which needs the network and serves a page per user. */
 const canKeep = () => import.meta.env.PROD && 'serviceWorker' in navigator && !hasBackend();
 
+let isKept = false;
+
 export async function keepPage(): Promise<void> {
-  if (!canKeep()) return;
+  if (isKept || !canKeep()) return;
+  isKept = true;
   const { serviceWorker } = navigator;
   const options = { updateViaCache: 'none' } as const;
   // Without a service worker the page still works online.
@@ -50,12 +52,11 @@ export async function keepPage(): Promise<void> {
   });
 }
 
-/** Reloads into the new version and keeps the current run. */
+/** Makes the next reload open the new version. */
 export async function takeUpdate(): Promise<void> {
   const next = useUpdate.getState().next!;
   // A worker that is already active needs no message.
   if (next.state === 'installed') await ask(next, 'open next');
-  await reopen();
 }
 
 function ask(worker: ServiceWorker, question: string): Promise<string> {

@@ -34,7 +34,7 @@ import { currentLab, useLab } from '../../lab-state/lab-store';
 import { moveStep } from '../../guide/steps/move-step';
 import { runCommand } from '../../lab-state/run-command';
 import { DEMOS } from '../../../host';
-import { openLab } from '../../catalog/open-lab';
+import { openLab } from '../../guide/setup/open-lab';
 import { searchLabs } from '../../catalog/search';
 import { mainPages, type SitePage } from '../../catalog/site-pages';
 import { openTabRun } from '../../state/run/tab-run';

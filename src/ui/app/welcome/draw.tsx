@@ -24,7 +24,7 @@ function resume(run: TabRun): void {
   openTabRun(run);
 }
 
-export function draw(place: HTMLElement): void {
+export async function draw(place: HTMLElement): Promise<void> {
   markHome();
   const formed = startSwarm();
   let isOver = false;
@@ -53,11 +53,11 @@ export function draw(place: HTMLElement): void {
   document.addEventListener('dragenter', ({ dataTransfer }) => {
     if (dataTransfer?.types.includes('Files')) void play();
   });
-  // If the setup fails, the full page shows the error.
-  formed.catch(play);
   const root = renderPage(place, () => (
     <Boundary name={t`The first page`}>
       <Opening formed={formed} play={() => void play()} resume={resume} />
     </Boundary>
   ));
+  // If the setup fails, the full page shows the error.
+  await formed.catch(play);
 }

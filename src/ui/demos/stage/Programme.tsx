@@ -7,7 +7,7 @@ import { SERIES } from '../../../labs/built-in/puzzle-labs';
 import { seriesWords } from '../../../model/puzzles';
 import { hasManual } from '../../kit/manual/links';
 import { puzzleUrl } from '../../guide/puzzles/links';
-import { restartLab } from '../../guide/setup/lab-loading';
+import { startOver } from '../../guide/setup/open-lab';
 import { useLab } from '../../lab-state/lab-store';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
@@ -88,7 +88,7 @@ function LabChoice() {
     <button
       type="button"
       className="stage-lab"
-      onClick={() => (isRestart ? restartLab(lab.id) : void showLab())}
+      onClick={() => (isRestart ? startOver() : void showLab())}
     >
       {labText(lab.title)}
       <small>

@@ -25,7 +25,7 @@ import { linesOf } from '../../state/play';
 import { repeating, useSeek } from '../../state/seek';
 import { viewNamed } from '../../state/view-names';
 import { playPassage, shortly, pauseAt } from './passage';
-import { urlOption } from '../../lab-state/lab-store';
+import { detachLab, urlOption } from '../../lab-state/lab-store';
 import type { Show, ShowMoment, Span } from '../../lab-state/show';
 import { lowerCurtain, putOn, raiseCurtain, useStage } from '../../lab-state/stage-store';
 
@@ -85,6 +85,7 @@ async function startNewCluster(demo: Demo): Promise<void> {
   if (refusal) throw new Error(refusal);
   const fresh = onTodaysMachines(serializeRun({ ...run, scenario, inputs: [], until: SECOND_US }));
   await changeRun(async () => {
+    detachLab();
     knowLines([]);
     await repeating(host().loadRun(fresh));
   });

@@ -18,6 +18,7 @@ import { CommandBlock } from '../text/CommandBlock';
 import { useDirectedScreen } from '../screen/direct-screen';
 import { FileBlock } from '../text/FileBlock';
 import { ForeignNote } from '../setup/ForeignNote';
+import { SavedRun, useHasOtherRun } from '../solutions/Earlier';
 import { showStep } from '../steps/lab-steps';
 import { moveStep } from '../steps/move-step';
 import { StepActions } from '../steps/StepActions';
@@ -33,6 +34,7 @@ export function LessonDocument({ adviser }: { readonly adviser: ReactNode }) {
   const lab = useLab((s) => s.lab);
   const current = useLab((s) => s.progress.step);
   const setup = useLab((s) => s.preparation !== undefined) && <Preparation />;
+  const hasOtherRun = useHasOtherRun();
   const pages = useMemo(() => pagesOfLesson(lab), [lab]);
   const index = pages.findLastIndex(({ start }) => start <= current);
   const page = pages[index]!;
@@ -56,6 +58,7 @@ export function LessonDocument({ adviser }: { readonly adviser: ReactNode }) {
         aria-label={t`Lesson`}
       >
         {currentMode() === 'real' ? <CleanStart>{setup}</CleanStart> : setup}
+        {hasOtherRun && <SavedRun />}
         <Page key={index} lab={lab} page={page} use={use} explained={explained} adviser={adviser} />
       </div>
       {!explained && adviser}

@@ -11,6 +11,7 @@ import {
   type EditorHandlers,
 } from '../../terminal/editor/code-mirror';
 import { chooseLab } from '../setup/lab-loading';
+import { hasSavedRun, openLab } from '../setup/open-lab';
 import { currentLab, FIRST, useLab } from '../../lab-state/lab-store';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import { copyText } from '../../kit/clipboard';
@@ -65,7 +66,8 @@ export function Workshop() {
   }, []);
   const close = () => {
     setWorkshop(false);
-    chooseLab(left);
+    if (hasSavedRun(left)) void openLab(left);
+    else chooseLab(left);
   };
   const copyLink = async (hash: string) => {
     const address = new URL(location.pathname, location.href);

@@ -51,10 +51,10 @@ export function openDropped(given: LabFiles): void {
   openWithHash(linkOf(named));
 }
 
-/** Reloads the page with a new cluster. */
+/** Reloads the page with that lab's saved run, or a new cluster. */
 export function openWithHash(hash: string): void {
   const address = new URL(location.pathname, location.href);
   address.hash = hash;
-  history.pushState({ drydock: 'fresh' }, '', address);
+  history.pushState(null, '', address);
   location.reload();
 }

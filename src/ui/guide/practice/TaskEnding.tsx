@@ -7,7 +7,7 @@ import { EvictionWarning } from '../../kit/EvictionWarning';
 import { readRecords, type LabRecords } from '../../lab-state/lab-records';
 import { urlOption } from '../../lab-state/lab-store';
 import { setCatalog } from '../../state/page-store';
-import { beginLab } from '../setup/lab-loading';
+import { openLab } from '../setup/open-lab';
 import { nextLab } from '../progress/next-lab';
 import { downloadProgress } from '../progress/progress-file';
 import { Prose } from '../text/Prose';
@@ -68,11 +68,11 @@ function NextInPractice({ lab, records, isUnaided }: Props) {
         </div>
       )}
       <DueTasks heading={t`Still due today`} records={records} />
-      {next && <UpNext heading={t`Up next, on a new cluster`} lab={next} open={beginLab} />}
+      {next && <UpNext heading={t`Up next, on a new cluster`} lab={next} />}
       <Ways>
         {!isUnaided && (
           <li>
-            <button type="button" onClick={() => beginLab(teacher.id)}>
+            <button type="button" onClick={() => void openLab(teacher.id)}>
               {t`Review this in the lab “${labText(teacher.title)}”`}
             </button>
           </li>
@@ -100,7 +100,7 @@ function NextInPlacement({ lab, records, isUnaided }: Props) {
           text={labText(next.title)}
         />
       ) : (
-        <UpNext heading={t`A good place for you to start`} lab={start} open={beginLab} />
+        <UpNext heading={t`A good place for you to start`} lab={start} />
       )}
       <Ways />
     </>

@@ -20,7 +20,7 @@ import { GoOnCall } from '../incident/GoOnCall';
 import { ReplayCause } from '../incident/ReplayCause';
 import { setCatalog, setDesk, writeLab } from '../../state/page-store';
 import { readRecords } from '../../lab-state/lab-records';
-import { beginLab, goOnWithLab } from '../setup/lab-loading';
+import { startOver } from '../setup/open-lab';
 import { isAssigned, urlOption, useLab } from '../../lab-state/lab-store';
 import { Onward } from './Onward';
 import { AskAgain } from '../practice/AskAgain';
@@ -72,7 +72,7 @@ export function Finished({ lab, built }: Props) {
       )}
       {!isExperimentOnly(lab, lab.steps.at(-1)!) && <ExperimentCard lab={lab} />}
       <AskAgain lab={lab} />
-      {!isInAssignment && <OtherWays id={id} />}
+      {!isInAssignment && <OtherWays />}
     </>
   );
 }
@@ -87,6 +87,8 @@ function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: b
   const isCluster = useLab((s) => s.lab.nodes > 1);
   const sequel = isForeign ? undefined : labCard(SEQUELS.get(id)?.id ?? '');
   const next = sequel ?? nextLab(readRecords(), isSkipped ? id : undefined);
+  const elsewhere = isCluster ? t`Up next, on a new cluster` : t`Up next, with a fresh start`;
+  const heading = sequel ? t`Up next, on this cluster` : elsewhere;
   const isOnCall = urlOption('oncall') !== null && urlOption('lab') === id;
   return (
     <>
@@ -95,31 +97,19 @@ function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: b
           <GoOnCall title={t`Take another incident`} />
         </Onward>
       )}
-      {next && !isOnCall && (
-        <UpNext
-          heading={
-            sequel
-              ? t`Up next, on this cluster`
-              : isCluster
-                ? t`Up next, on a new cluster`
-                : t`Up next, with a fresh start`
-          }
-          lab={next}
-          open={sequel ? goOnWithLab : beginLab}
-        />
-      )}
+      {next && !isOnCall && <UpNext heading={heading} lab={next} isSequel={sequel !== undefined} />}
     </>
   );
 }
 
-function OtherWays({ id }: { readonly id: string }) {
+function OtherWays() {
   return (
     <ul className="guide-ways">
       <li>
         <button type="button" onClick={() => setCatalog(true)}>{t`All labs`}</button>
       </li>
       <li>
-        <button type="button" onClick={() => beginLab(id)}>{t`Start this lab again`}</button>
+        <button type="button" onClick={startOver}>{t`Start this lab again`}</button>
       </li>
       <li>
         <button type="button" onClick={writeLab}>{t`Write your own lab`}</button>

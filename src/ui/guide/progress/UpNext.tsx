@@ -1,21 +1,23 @@
 /** The button that opens the next lab. */
 import { ArrowRight } from 'lucide-react';
+import { t } from '../../../i18n';
 import { labText } from '../../../labs';
 import type { LabCard } from '../../../labs/built-in/catalog-index';
+import { hasSavedRun, openLab } from '../setup/open-lab';
 import { formatMinutes } from './next-lab';
 import { Onward } from './Onward';
 
 interface Props {
   readonly heading: string;
   readonly lab: LabCard;
-  readonly open: (id: string) => void;
+  readonly isSequel?: boolean;
 }
 
-export function UpNext({ heading, lab, open }: Props) {
+export function UpNext({ heading, lab, isSequel = false }: Props) {
   return (
     <Onward>
-      <h2>{heading}</h2>
-      <button type="button" className="guide-on" onClick={() => open(lab.id)}>
+      <h2>{hasSavedRun(lab.id) ? t`Continue where you left off` : heading}</h2>
+      <button type="button" className="guide-on" onClick={() => void openLab(lab.id, { isSequel })}>
         <strong>{labText(lab.title)}</strong> <span>{formatMinutes(lab.minutes)}</span>
         <ArrowRight size={16} aria-hidden />
       </button>

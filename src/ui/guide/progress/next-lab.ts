@@ -8,7 +8,7 @@ export type LabStatus = 'open' | 'begun' | 'done';
 export function statusOf(id: string, records: LabRecords): LabStatus {
   const record = records[id];
   if (record?.isDone) return 'done';
-  return record && record.step > 0 ? 'begun' : 'open';
+  return record && (record.step > 0 || record.run) ? 'begun' : 'open';
 }
 
 /** The most recent lab that is still in progress. */

@@ -99,13 +99,11 @@ test('importing keeps the better of both sides', async () => {
   await importText(GOLDEN);
   const merged = readRecords();
   expect(merged).toMatchObject({
-    '01-first-container': { step: 1, title: 'List containers', isDone: true },
+    '01-first-container': { step: 1, title: 'List containers', isDone: true, run },
     '03-quorum': { step: 2, title: 'Lose two', isDone: true, touched: 1798290000000, run },
     '24-dead-leader': { fewest: 3 },
     '06-only-here': { step: 1, run },
   });
-  // That run would reopen the lab at the earlier step.
-  expect(merged['01-first-container']!.run).toBeUndefined();
   await importText(GOLDEN);
   expect(readRecords()).toEqual(merged);
 });

@@ -108,7 +108,7 @@ function portable(record: LabRecord): LabRecord {
   return { step, stepId, title, steps, isDone, ...results, touched };
 }
 
-/** The best of both: the later step, done if either is, the better score, and the later practice. */
+/** The best of both: the later step, done if either is, the better score, and the later practice. The run stays. */
 function merge(id: string, ours: LabRecord, theirs: LabRecord): LabRecord {
   const ids = labCard(id)?.stepIds;
   const stepOf = (record: LabRecord) => (ids ? storedStep(id, ids, record) : record.step);
@@ -118,6 +118,7 @@ function merge(id: string, ours: LabRecord, theirs: LabRecord): LabRecord {
     .sort((a, b) => b.at - a.at);
   return {
     ...(stepOf(theirs) > stepOf(ours) ? theirs : ours),
+    ...(ours.run && { run: ours.run }),
     isDone: ours.isDone || theirs.isDone,
     ...(fewest < Infinity && { fewest }),
     ...(practice && { practice }),

@@ -7,7 +7,7 @@ import { noteLab } from '../../lab-state/lab-records';
 import { DRAFT, useLab } from '../../lab-state/lab-store';
 import { useCluster, currentModel } from '../../state/cluster-store';
 import { canResetNodes, keepNodes, useNodeChoice } from './kept-nodes';
-import { reloadWithLab } from '../setup/lab-loading';
+import { reloadFresh } from '../setup/open-lab';
 
 /** Real mode plays a lab for a large swarm on this many nodes. */
 const FEW_NODES = 3;
@@ -55,7 +55,7 @@ function Offer({ lab }: { readonly lab: Lab }) {
     // The terminals, the timeline and the lab's progress all belong to the old nodes.
     if (isForeign) return location.reload();
     noteLab(lab.id, { step: 0 });
-    reloadWithLab(lab.id);
+    reloadFresh();
   };
   // translators: The verb of "Clearing deletes everything on yours…".
   const deletes = <strong>{t`deletes`}</strong>;

@@ -1,7 +1,7 @@
 /** The note that a lab isn't one of Drydock's own. */
 import { t } from '../../../i18n';
 import { DRAFT, FIRST, isAssigned, useLab } from '../../lab-state/lab-store';
-import { beginLab } from './lab-loading';
+import { openLab } from './open-lab';
 
 export function ForeignNote() {
   const { id, source } = useLab((s) => s.lab);
@@ -13,7 +13,7 @@ export function ForeignNote() {
       {source === undefined
         ? t`External lab, shown without images or links to other sites.`
         : t`External lesson.`}{' '}
-      <button type="button" onClick={() => beginLab(FIRST)}>{t`Leave this lab`}</button>
+      <button type="button" onClick={() => void openLab(FIRST)}>{t`Leave this lab`}</button>
     </p>
   );
 }

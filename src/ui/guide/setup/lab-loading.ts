@@ -1,9 +1,8 @@
-/** Opening a lab: by its ID, from a saved run, or as a draft. */
+/** Loading a lab into the guide: by its ID, from a saved run, or as a draft. */
 import { english } from '../../../i18n';
 import {
   EDITION,
   goToStep,
-  inSequel,
   outlineOf,
   type Lab,
   type LabEntry,
@@ -11,12 +10,15 @@ import {
   loadTranslation,
   openingStep,
 } from '../../../labs';
-import { openTabRun } from '../../state/run/tab-run';
+import { keepAndChangeRun } from '../../state/run/change-run';
 import { currentMode } from '../../state/cluster';
 import { afterFirstPrompt } from '../../state/first-prompt';
 import { offerAll } from '../../state/screen-store';
 import { judging } from '../checks/judging';
-import { LAST_LAB, noteLab, readRecords, store } from '../../lab-state/lab-records';
+import { LAST_LAB, readRecords, store } from '../../lab-state/lab-records';
+import { savedLabId } from '../../lab-state/lab-runs';
+import { isStartingOver, resumeTie, skipInputs } from '../progress/lab-tie';
+import { followInUrl } from './lab-address';
 import { keepNodes } from '../real-mode/kept-nodes';
 import { prepareStep, showStep } from '../steps/lab-steps';
 import {
@@ -25,12 +27,12 @@ import {
   LINKED,
   awaitRun,
   currentLab,
+  detachLab,
   endLoading,
   entryOf,
   externalEntry,
   foreignId,
   isSettingUp,
-  notePrepared,
   noteRunLoaded,
   receiveText,
   rewindWork,
@@ -102,13 +104,14 @@ function takeText(
   work?: Partial<LabState>,
 ): void {
   const { isForeign, isStarted, prepared } = useLab.getState();
-  // A cluster that the lab has taken over from another lab or a run isn't new.
-  const isNew = !isForeign && !work && prepared.length === 0;
+  // A sequel on the first lab's cluster isn't a return to an earlier visit.
+  const isReturn = !isForeign && (!!work || prepared.length === 0) && !isStartingOver(lab.id);
+  const isBehind = isReturn && earlier > (work?.reached ?? 0);
   restored = undefined;
   // Real mode suggests a lab, because a class's link names none.
   if (!(work?.isStarted ?? isStarted) && !isForeign && currentMode() !== 'real')
     return receiveText(withoutText(entryOf(FIRST)!), undefined, 0, { isStarted: false });
-  receiveText(lab, files, isNew ? earlier : 0, work);
+  receiveText(lab, files, isBehind ? earlier : 0, work);
   startGuide();
 }
 
@@ -116,6 +119,7 @@ function takeText(
 function startGuide(): void {
   if (isSettingUp(useLab.getState())) return;
   const { lab, reached } = useLab.getState();
+  resumeTie();
   if (reached === 0 && openingStep(lab) > 0) showStep(openingStep(lab));
   judging()?.lookSoon();
   prepareStep();
@@ -123,12 +127,13 @@ function startGuide(): void {
   if (step !== null) void import('../solutions/catch-up').then(({ openStep }) => openStep(step));
 }
 
-/** Keeps the lab from touching the cluster while `load` loads a run, or finds that there is none. */
-export async function whileRunLoads(load: () => Promise<void>): Promise<void> {
+/** Keeps the lab from touching the cluster while `load` loads a run. Without `load`, the page has no run to wait for. */
+export async function whileRunLoads(load?: () => Promise<void>): Promise<void> {
   awaitRun();
   try {
-    await load();
+    await load?.();
   } finally {
+    if (load) void skipInputs();
     noteRunLoaded();
     startGuide();
   }
@@ -150,6 +155,8 @@ export function restoreLab(saved: unknown): void {
   const isExternal = isInUrl || hasText;
   const entry = isExternal ? externalEntry(isInUrl ? id : LINKED) : entryOf(id);
   restored = entry && (saved as object);
+  const isFreePlay = !entry || (saved as Partial<SavedLab>).isStarted === false;
+  if (!isInUrl) followInUrl(isExternal || isFreePlay ? undefined : id);
   judging()?.forgetOutput();
   switchLab(
     withoutText(entry ?? entryOf(FIRST)!),
@@ -157,13 +164,6 @@ export function restoreLab(saved: unknown): void {
     entry ? {} : { ...ready, isStarted: false },
   );
   void loadText();
-}
-
-/** The ID of the lab that a saved lab state opens in. */
-export function savedLabId(saved: unknown): string {
-  const { id, edition, progress } = (saved ?? {}) as Partial<SavedLab>;
-  if (typeof id !== 'string') return '';
-  return (!edition && inSequel(id, progress?.step ?? 0, progress?.finished ?? false)?.id) || id;
 }
 
 /** The lab state to save with a run. */
@@ -179,6 +179,7 @@ export function labToSave(): object {
       edition: EDITION,
       id: lab.id,
       outline: outlineOf(lab),
+      title: files && lab.title,
       files,
       progress,
       visited,
@@ -193,6 +194,7 @@ export function labToSave(): object {
       isSetupIncomplete,
       variation: lab.variation?.number,
       isHinted: state.isHinted,
+      isDetached: state.isDetached,
     } satisfies SavedLab)
   );
 }
@@ -203,7 +205,13 @@ export function showDraft(
   files: LabFileList,
   at = useLab.getState().progress.step,
 ): void {
-  const { lab: shown, progress: before } = useLab.getState();
+  const { lab: shown, progress: before, isTied } = useLab.getState();
+  // The open lab keeps its run, and the draft gets a copy.
+  if (isTied && shown.id !== DRAFT)
+    return void keepAndChangeRun(() => {
+      detachLab();
+      return Promise.resolve(showDraft(lab, files, at));
+    });
   const step = shown.id === lab.id ? Math.min(at, lab.steps.length - 1) : 0;
   const progress = { ...goToStep(lab, step), printed: before.printed };
   restored = undefined;
@@ -226,57 +234,6 @@ function showLab(entry: LabEntry): void {
   switchLab(withoutText(entry), false);
   offerAll(false);
   void loadText();
-}
-
-/** Continues with a sequel on the same cluster, so the lab's own setup is skipped. */
-export function goOnWithLab(id: string): void {
-  chooseLab(id);
-  notePrepared([-1]);
-  keepNodes(true);
-  followInUrl(id);
-}
-
-function followInUrl(id: string): void {
-  const address = new URL(location.href);
-  if (!address.searchParams.has('lab')) return;
-  if (id !== urlOption('lab'))
-    for (const name of ['oncall', 'variation']) address.searchParams.delete(name);
-  address.searchParams.set('lab', id);
-  history.replaceState(history.state, '', address);
-}
-
-/** Starts a lab from its first step. */
-export function beginLab(id: string): void {
-  // This lab has no URL to reload.
-  if (id === LINKED)
-    return void import('../solutions/catch-up').then(({ startOver }) => startOver());
-  noteLab(id, { step: 0 });
-  restartLab(id);
-}
-
-/** Gives the lab a new cluster. In real mode the cluster stays, until the guide has asked about it. */
-export function restartLab(id: string): void {
-  if (currentMode() !== 'real') return reloadWithLab(id);
-  chooseLab(id);
-  if (!foreignId()) followInUrl(id);
-}
-
-export function reloadWithLab(id: string): void {
-  const address = new URL(location.href);
-  address.searchParams.set('lab', id);
-  if (id !== urlOption('lab'))
-    for (const name of ['oncall', 'variation', 'placement']) address.searchParams.delete(name);
-  const { managers } = entryOf(id) ?? {};
-  const isResized = id !== urlOption('lab') && (managers || address.searchParams.has('managers'));
-  if (useLab.getState().isForeign || isResized)
-    for (const name of ['nodes', 'managers']) address.searchParams.delete(name);
-  if (useLab.getState().isForeign) address.searchParams.delete('container-start');
-  if (address.searchParams.get('engine') === currentLab().engine)
-    address.searchParams.delete('engine');
-  address.hash = '';
-  // Navigating to the same URL counts as a reload, which would resume the run.
-  if (address.href === location.href) openTabRun('fresh');
-  else location.assign(address);
 }
 
 void loadText();

@@ -1,24 +1,54 @@
-/** An offer to catch up when the lab's step is remembered but the cluster may be new. */
-import { labText } from '../../../labs';
+/** Offers to return to an earlier visit: to the lab's saved run, or else to the step that was reached. */
+import { useMemo } from 'react';
+import { isPractice, labText } from '../../../labs';
 import { t } from '../../../i18n';
 import { currentMode } from '../../state/cluster';
+import { otherRun } from '../progress/lab-tie';
+import { openSavedRun } from '../setup/open-lab';
 import { catchUpTo } from './catch-up';
 import { forgetEarlier, showStep } from '../steps/lab-steps';
 import { creditStepsBefore, isBusy, useLab } from '../../lab-state/lab-store';
 
 export function Earlier() {
+  return useHasOtherRun() ? <SavedRun /> : <FurthestStep />;
+}
+
+/** A finished practice task isn't offered, because it would give the next attempt away. */
+export function useHasOtherRun(): boolean {
+  const lab = useLab((s) => s.lab);
+  const isOffered = useLab((s) => !s.isTied && !s.awaitsRun);
+  return useMemo(() => {
+    const run = isOffered ? otherRun() : undefined;
+    return run !== undefined && !(run.isFinished && isPractice(lab));
+  }, [lab, isOffered]);
+}
+
+export function SavedRun() {
+  return (
+    <div className="guide-earlier" role="note">
+      <p>{t`Your earlier work in this lab is saved. If you go on here, it stays in My runs.`}</p>
+      <button type="button" onClick={openSavedRun}>{t`Continue where you left off`}</button>
+    </div>
+  );
+}
+
+function FurthestStep() {
+  const reached = useLab((s) => s.reached);
+  const isUsed = useLab((s) => s.isTied && currentMode() !== 'real');
   const earlier = useLab((s) => s.earlier);
   const step = useLab((s) => s.lab.steps[earlier]);
   const isWaiting = useLab(isBusy);
   if (earlier === 0 || !step) return null;
   const number = earlier + 1;
+  const first = reached + 1;
   return (
     <div className="guide-earlier">
       <p>
-        {t`Last time you reached step ${number}, “${labText(step.title)}”.`} {resultsNote(earlier)}
+        {t`Last time you reached step ${number}, “${labText(step.title)}”.`}{' '}
+        {reached > 0 || isUsed ? t`This run isn’t that far yet.` : resultsNote(earlier)}
       </p>
       <button type="button" onClick={() => void resume(earlier)}>
-        {earlier === 1 ? t`Replay step 1` : t`Replay steps 1 to ${earlier}`}
+        {first === earlier ? t`Replay step ${first}` : t`Replay steps ${first} to ${earlier}`}
       </button>{' '}
       <button type="button" disabled={isWaiting} onClick={() => showStep(earlier)}>
         {currentMode() === 'real' ? t`Jump ahead` : t`Jump ahead anyway`}

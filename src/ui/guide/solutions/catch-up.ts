@@ -20,6 +20,7 @@ import { sleep, syncState } from '../../state/cluster-waits';
 import { mayRun } from '../real-mode/allowed-scripts';
 import { useGuide } from '../checks/guide-store';
 import { evaluateChecks } from '../checks/lab-checks';
+import { noteGuideInput, otherRun } from '../progress/lab-tie';
 import { enterStep, showStep } from '../steps/lab-steps';
 import {
   currentLab,
@@ -70,7 +71,7 @@ export function resetStep(): Promise<void> {
 }
 
 /** Restarts an external lab that has no URL of its own. Real nodes stay as they are. */
-export function startOver(): Promise<void> {
+export function restartInPlace(): Promise<void> {
   return pursue({ step: 0 }, async () => {
     forgetSteps();
     if (host().can.rewind) await restart(false);
@@ -99,6 +100,8 @@ export async function openStep(name: string): Promise<void> {
 /** Runs `first`, and then plays solutions until the goal is reached. */
 export async function pursue(goal: Goal, first?: () => Promise<void>): Promise<void> {
   if (isCatchingUp(state())) return;
+  // A link to a step must not displace the lab's saved run.
+  if (!goal.isLinked || !otherRun()) noteGuideInput();
   startCatchUp(english`Waiting for the setup…`);
   let catchUp: CatchUp | undefined;
   try {

@@ -1,6 +1,6 @@
 /** The guide's footer: the buttons that move through a step and between steps. */
 import { Ellipsis } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { useState, type MouseEvent, type ReactNode } from 'react';
 import { inContext, t } from '../../../i18n';
 import {
   cardsOf,
@@ -96,7 +96,8 @@ export function StepActions({ pages }: Props) {
             isSkip={!isReady}
             isOff={isWaiting}
             title={isUnsolved ? t`Run this step’s solution and go to the next step` : undefined}
-            run={() => moveStep(next)}
+            // The second click of a double click would skip the step that has just appeared.
+            run={({ detail }) => detail > 1 || moveStep(next)}
           >
             {isReady ? t`Next` : t`Skip`}
             <span className="visually-hidden">
@@ -159,7 +160,7 @@ function MoreHelp({ step, reset, undo }: MoreProps) {
 interface ActionProps {
   readonly isOff: boolean;
   readonly isSkip?: boolean;
-  readonly run: () => unknown;
+  readonly run: (click: MouseEvent) => unknown;
   readonly title?: string | undefined;
   readonly className?: string;
   readonly children: ReactNode;
@@ -172,7 +173,7 @@ function Action({ isOff, isSkip, run, ...rest }: ActionProps) {
       type="button"
       aria-disabled={isOff}
       data-skip={isSkip}
-      onClick={() => isOff || run()}
+      onClick={(click) => isOff || run(click)}
       {...rest}
     />
   );

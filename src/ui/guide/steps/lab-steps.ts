@@ -1,9 +1,8 @@
-/** Entering a step: its setup, and the progress that is stored for the next visit. */
-import { goToStep, isThrough, stepDone, type LabProgress } from '../../../labs';
-import { tabRun } from '../../state/run/tab-run';
+/** Entering a step: its setup, and the offer of a step from an earlier visit. */
+import { goToStep, stepDone } from '../../../labs';
 import { currentMode } from '../../state/cluster';
 import { judging } from '../checks/judging';
-import { noteLab, readRecords } from '../../lab-state/lab-records';
+import { readRecords } from '../../lab-state/lab-records';
 import {
   askForSetup,
   endSetup,
@@ -39,9 +38,9 @@ export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
 /** After an import: offers the stored step of the open lab, if it is further on. */
 export async function offerStoredStep(): Promise<void> {
   const { stepToResume } = await import('../../../labs/texts');
-  const { lab, isForeign, progress } = useLab.getState();
+  const { lab, isForeign, reached } = useLab.getState();
   const earlier = isForeign ? 0 : stepToResume(lab, readRecords()[lab.id]);
-  if (earlier > progress.step) offerEarlier(earlier);
+  if (earlier > reached) offerEarlier(earlier);
 }
 
 export function forgetEarlier(): void {
@@ -70,20 +69,7 @@ export function showStep(step: number): void {
 export function enterStep(change: Partial<LabWork> & Pick<LabWork, 'progress'>): void {
   judging()?.forgetOutput();
   if (change.isTouched === false) judging()?.beginAttempt(change.progress.step);
-  const { isForeign } = useLab.getState();
   startAttempt(change);
-  if (!isForeign) noteProgress(change.progress);
   judging()?.lookSoon();
   prepareStep();
-}
-
-function noteProgress({ step, finished }: LabProgress): void {
-  const { lab, done } = useLab.getState();
-  const { id, steps } = lab;
-  const isDone = finished && isThrough(lab, done) ? { isDone: true } : {};
-  // A user who skipped to the end has no step to return to.
-  if (finished && !isDone.isDone)
-    return noteLab(id, { step: 0, title: '', steps: steps.length, run: undefined });
-  const { id: stepId, title = '' } = steps[step] ?? {};
-  noteLab(id, { step, stepId, title, steps: steps.length, run: tabRun(), ...isDone });
 }

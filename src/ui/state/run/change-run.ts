@@ -4,7 +4,7 @@
 import { forgetBranches } from '../branches';
 
 interface Saver {
-  keep(): Promise<void>;
+  keep(evenIfUnused?: boolean): Promise<void>;
   leave(): Promise<void>;
   saveAgain(): void;
 }
@@ -25,6 +25,9 @@ export async function changeRun(load: () => Promise<void>): Promise<void> {
 
 /** Resolves when the run's latest inputs have been stored. */
 export const saveRunNow = async (): Promise<void> => saver?.keep();
+
+/** Stores the run even if nothing has been done to its cluster. */
+export const saveUnusedRun = async (): Promise<void> => saver?.keep(true);
 
 /** Like `changeRun`, but first stores the page's run if it so far exists only as a link. */
 export async function keepAndChangeRun(load: () => Promise<void>): Promise<void> {

@@ -1,6 +1,6 @@
 /**
  * The saved run that this tab shows. It is stored in the tab's history entry, so a reload or a restored tab
- * resumes it, while opening a URL starts a new run.
+ * resumes it, while opening a URL starts a new run, or resumes that of its lab (runs/first-run.ts).
  */
 import { ownKey } from '../../kit/own-storage';
 
@@ -21,6 +21,8 @@ const LEFT = ownKey('drydock.left');
 const LAST = ownKey('drydock.last-run');
 /** URL parameters that ask for a specific cluster. */
 const ASKS = ['lab', 'nodes', 'managers', 'seed', 'engine', 'container-start'];
+/** With one of these, a lab's address opens what it asks for instead of the lab's saved run. */
+export const LAB_OPTIONS = [...ASKS.slice(1), 'step', 'variation', 'oncall', 'placement', 'stage'];
 const LOCK = 'drydock-run-';
 
 interface Entry {
@@ -39,6 +41,15 @@ export function runToGoOn(): TabRun | undefined | Promise<TabRun | undefined> {
   return beginFresh();
 }
 
+/** Whether the history entry or the address leaves no choice of the run. */
+export function asksForRun(): boolean {
+  const query = new URLSearchParams(location.search);
+  const isAsked = location.hash.startsWith('#run=') || LAB_OPTIONS.some((name) => query.has(name));
+  return isAsked || (history.state as Entry | null)?.drydock !== undefined;
+}
+
+export const isFreshTab = (): boolean => (history.state as Entry | null)?.drydock === 'fresh';
+
 /** The run that this tab shows, once it has been saved. */
 export function tabRun(): TabRun | undefined {
   const { drydock } = (history.state ?? {}) as Entry;
@@ -50,9 +61,13 @@ export function beginFresh(): undefined {
   history.replaceState({ ...(history.state as Entry | null), drydock: 'fresh' }, '');
 }
 
+/** Makes a reload resume this run. */
+export const showInTab = (run: TabRun): void =>
+  history.replaceState({ ...(history.state as Entry | null), drydock: run }, '');
+
 /** Assigns a run to this tab. Once the tab is closed, a new tab without URL parameters resumes the run. */
 export function setTabRun(run: TabRun): void {
-  history.replaceState({ ...(history.state as Entry | null), drydock: run }, '');
+  showInTab(run);
   try {
     localStorage.setItem(LAST, JSON.stringify(run));
   } catch {
@@ -63,8 +78,8 @@ export function setTabRun(run: TabRun): void {
 /** Reloads the page with that run, or with a new cluster. */
 export function openTabRun(run: TabRun | 'fresh'): void {
   const address = new URL(location.href);
-  // Keep a lab that is embedded in the URL.
-  if (!address.hash.startsWith('#lab=')) address.hash = '';
+  // A new cluster keeps a lab that is embedded in the URL. A run has its own.
+  if (run !== 'fresh' || !address.hash.startsWith('#lab=')) address.hash = '';
   history.replaceState({ drydock: run }, '', address);
   if (run === 'fresh') forgetLast();
   location.reload();
@@ -116,20 +131,26 @@ export function lastRun(): TabRun | undefined {
 /** Web Locks need a secure context. Without them an open run counts as free, and is copied. */
 const locks = () => navigator.locks as LockManager | undefined;
 
-/** Whether no other tab shows that run. */
-async function isFree(id: string): Promise<boolean> {
+/** The IDs of the runs that are open in any tab. */
+export async function openRuns(): Promise<string[]> {
   const { held = [] } = (await locks()?.query()) ?? {};
-  return !held.some(({ name }) => name === LOCK + id);
+  return held.flatMap(({ name = '' }) => (name.startsWith(LOCK) ? name.slice(LOCK.length) : []));
 }
 
-/** Locks the run until this tab closes. False if another tab holds it. */
+const isFree = async (id: string) => !(await openRuns()).includes(id);
+
+let release: (() => void) | undefined;
+
+/** Locks the run until this tab closes or moves on to another. False if another tab holds it. */
 export function holdRun(id: string): Promise<boolean> {
   const manager = locks();
   if (!manager) return Promise.resolve(true);
+  release?.();
+  const held = new Promise<void>((resolve) => (release = resolve));
   return new Promise((resolve) => {
     void manager.request(LOCK + id, { ifAvailable: true }, (lock) => {
       resolve(lock !== null);
-      return lock ? new Promise(() => undefined) : undefined;
+      return lock ? held : undefined;
     });
   });
 }

@@ -1,0 +1,33 @@
+/** Loading of the run that the page starts with, and the start of autosave. */
+import { whileRunLoads } from '../guide/setup/lab-loading';
+import { goOn, keepRun } from '../runs/go-on';
+import { currentMode, host } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import type { TabRun } from '../state/run/tab-run';
+
+const LINK = '#run=';
+
+/** `left`: the view that this tab saved with the run, which the page is already showing. */
+export async function loadFirstRun(run: TabRun | undefined, left: unknown): Promise<void> {
+  const isShared = !run && host().can.rewind && location.hash.startsWith(LINK);
+  if (run) await whileRunLoads(() => goOn(run, left));
+  else await whileRunLoads(isShared ? () => openShared(location.hash) : undefined);
+  if (!run && host().can.rewind) await keepRun(isShared);
+  const isExample = new URLSearchParams(location.search).get('example') === 'layers';
+  if (isExample && !run && !isShared && currentMode() === 'simulated')
+    await (await import('./welcome/layers-example')).openLayersExample();
+}
+
+async function openShared(hash: string): Promise<void> {
+  const { openLink } = await import('../sharing/open-run');
+  if (!useCluster.getState().ready) {
+    await new Promise<void>((resolve) => {
+      const stop = useCluster.subscribe(({ ready }) => {
+        if (!ready) return;
+        stop();
+        resolve();
+      });
+    });
+  }
+  await openLink(hash);
+}
