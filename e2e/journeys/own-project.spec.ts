@@ -113,7 +113,7 @@ test('a stack gets a finding, its run, and a fix', async ({ page, context }) => 
     await expect(tab.getByRole('dialog', { name: /^Share this/ })).toContainText(
       'API_TOKEN: masked',
     );
-    await tab.getByLabel('Mask the values of variables').uncheck();
+    await tab.getByLabel('Mask secrets and the values of variables').uncheck();
     await expect(tab.getByRole('dialog', { name: /^Share this/ })).toContainText('hunter2');
     await tab.keyboard.press('Escape');
   }

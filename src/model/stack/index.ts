@@ -3,7 +3,7 @@ export { composeIntro, composeText } from './compose-words';
 export { changedLines, editStack, type ChangedLine } from './edit';
 export { decodeStackFile, gatherFiles, withFile } from './gather';
 export type * from './plan';
-export { maskDeployedFile, maskInput } from './mask';
+export { maskDeployment, maskInput, quoteMasker, type Masking } from './mask';
 export { conversionAfterRefusal, conversionOf, planRunning, readStack } from './read';
 export { STACK_LIMITS } from './refusal';
 export { WARNING_KINDS } from './warnings/warning';

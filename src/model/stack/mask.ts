@@ -1,106 +1,137 @@
-/** Masking of the values of a stack's variables, for sharing. Settings that servers need to start are kept. */
+/** Masking of a stack's secrets and variables, for sharing. Settings that servers need to start are kept. */
 import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader';
 import { isSecretName } from '../cluster/names';
 import { toYaml } from './edit';
 import { databasePathIn } from './embedded';
 import { nodePath, parseStack } from './load';
+import { DEPLOYED_FILE } from './paths';
 import type { StackInput, StackPlan } from './plan';
 import { loadServices, readStack } from './read';
+import { Refusal } from './refusal';
+import { MASK, Secrets } from './secrets';
 import { dict, readDotenv, variableUses } from './variables';
 
-const MASK = 'masked';
+/** `values` also masks the variables that don't have a secret's name. */
+export type Masking = 'secrets' | 'values';
+
 /** Settings that a simulated server needs in order to start. */
 const STRUCTURAL =
   /^(\w*PORT=\d{1,5}|(\w+_FILE|PGDATA)=\/.*|\w+_AUTH_METHOD=.*|\w+USER(NAME)?=(root|postgres)|[^=]+=(true|false|yes|no|0|1|))$/;
 /** These are also the names of programs and default users, which commands need. */
-const COMMON_WORD = /^(root|postgres|mysql|mariadb|redis|mongo)$/;
-const PASSWORD_FLAG =
-  /(--(?:requirepass|masterauth|password|token)[= ]["']?|:\/\/[^\s/:]*:(?=[^\s/]*@))([^\s"'@$]+)/g;
+const COMMON_WORDS = ['root', 'postgres', 'mysql', 'mariadb', 'redis', 'mongo'];
+const LOGIN = /(USER(NAME)?|_DB|DATABASE)$/;
+/** The settings whose contents Docker passes on. All others are names, numbers or keywords. */
+const FREE_TEXT =
+  /^(command|entrypoint|test|environment|labels|options|driver_opts|sysctls|path|x-(?!drydock$).*)$/;
 
-function mapStrings(value: unknown, change: (text: string) => string): unknown {
-  if (typeof value === 'string') return change(value);
-  if (Array.isArray(value)) return value.map((item) => mapStrings(item, change));
-  return isDict(value)
-    ? Object.fromEntries(
-        Object.entries(value).map(([key, item]) => [key, mapStrings(item, change)]),
-      )
-    : value;
-}
+const mapValues = <T, U>(entries: Record<string, T>, change: (value: T, key: string) => U) =>
+  Object.fromEntries(Object.entries(entries).map(([key, value]) => [key, change(value, key)]));
 
-function maskServices(services: Dict): Dict {
-  const all = Object.values(services).map(dict);
-  const isKept = (name: string, value: string) =>
-    STRUCTURAL.test(`${name}=${value}`) ||
-    (!isSecretName(name) && /^[\w+:./-]+$/.test(value) && databasePathIn(value) !== undefined) ||
-    (!isSecretName(name) && Object.hasOwn(services, value.replace(/^http:\/\/|:\d+\/?$/g, '')));
-  const logins = all
-    .flatMap(({ environment }) => Object.entries(labelsOf(environment)))
-    .filter(
-      ([name, value]) =>
-        (isSecretName(name) || /(USER(NAME)?|_DB|DATABASE)$/.test(name)) && !isKept(name, value),
-    )
-    .map(([, value]) => value);
-  const flags = all.flatMap(({ command }) =>
-    [...[command].flat().join(' ').matchAll(PASSWORD_FLAG)].map((match) => match[2]!),
+function maskSettings(value: unknown, secrets: Secrets): unknown {
+  if (Array.isArray(value)) return value.map((item) => maskSettings(item, secrets));
+  if (!isDict(value)) return value;
+  return mapValues(value, (item, key) =>
+    FREE_TEXT.test(key) ? secrets.maskSetting(item, key) : maskSettings(item, secrets),
   );
-  const patterns = [...logins, ...flags]
-    .filter((value) => !COMMON_WORD.test(value))
-    .map(
-      (value) =>
-        new RegExp(`(?<=^|[\\s=:'"]|-[puaU])${value.replace(/\W/g, '\\$&')}(?![\\w.-])`, 'g'),
-    );
-  const hide = (text: string) =>
-    patterns
-      .reduce((rest, pattern) => rest.replace(pattern, MASK), text)
-      .replace(/\$\{(\w+):?-[^}]*\}/g, (whole, name: string) =>
-        isSecretName(name) ? MASK : whole,
-      );
-  const entries = Object.entries(services).map(([key, service]) => {
-    const { environment, command, entrypoint, healthcheck, labels } = dict(service);
-    const variables = Object.entries(labelsOf(environment)).map(
-      ([name, value]) => [name, isKept(name, value) ? value : MASK] as const,
-    );
-    const others = dict(mapStrings({ command, entrypoint, healthcheck, labels }, hide));
-    return [
-      key,
-      {
-        ...dict(service),
-        ...others,
-        environment: variables.length > 0 ? Object.fromEntries(variables) : undefined,
-      },
-    ] as const;
+}
+
+function isKept(name: string, value: string, services: Dict): boolean {
+  if (STRUCTURAL.test(`${name}=${value}`)) return true;
+  const isDatabase = /^[\w+:./-]+$/.test(value) && databasePathIn(value) !== undefined;
+  const isService = Object.hasOwn(services, value.replace(/^http:\/\/|:\d+\/?$/g, ''));
+  return !isSecretName(name) && (isDatabase || isService);
+}
+
+function withoutValues(services: Dict): Dict {
+  return mapValues(services, (service) => {
+    const given = labelsOf(dict(service)['environment']);
+    const values = mapValues(given, (value, name) => (isKept(name, value, services) ? value : MASK));
+    return { ...dict(service), environment: Object.keys(given).length > 0 ? values : undefined };
   });
-  return Object.fromEntries(entries);
 }
 
-/** Masks the copy of a stack file that a run contains. */
-export function maskDeployedFile(text: string): string {
-  const config = parseStack(text);
-  return toYaml({ ...config, services: maskServices(dict(config['services'])) });
+interface Stack {
+  readonly config: Dict;
+  /** Configuration files, by path. */
+  readonly files: Record<string, string>;
+  readonly variables: Record<string, string>;
 }
 
-/** Also leaves out comments, env files and build arguments. What the values showed is kept as facts. */
-function masked({ input, name, services: planned, files: deployed }: StackPlan): StackInput {
+/** A secret that one part names is also masked where another part repeats it. */
+function maskStack({ config, files, variables }: Stack, masking: Masking) {
+  const services = dict(config['services']);
+  const logins = Object.values(services)
+    .flatMap((service) => Object.entries(labelsOf(dict(service)['environment'])))
+    .flatMap(([name, value]) => (LOGIN.test(name) && !isKept(name, value, services) ? value : []));
+  const readable = masking === 'values' ? [] : logins;
+  const secrets = new Secrets([...COMMON_WORDS, ...Object.keys(services), ...readable]);
+  const maskAll = () => ({
+    config: mapValues(config, (section) =>
+      // A section's keys are the user's names, and may look like settings.
+      isDict(section) ? mapValues(section, (entry) => maskSettings(entry, secrets)) : section,
+    ),
+    files: mapValues(files, (text) => secrets.maskFile(text)),
+    variables: mapValues(variables, (value, name) => secrets.maskNamed(value, name)),
+  });
+  maskAll();
+  secrets.maskRepeats(logins, variables);
+  const stack = maskAll();
+  if (masking === 'values') stack.config['services'] = withoutValues(dict(stack.config['services']));
+  return { ...stack, secrets };
+}
+
+/** Masks the files that deploy a stack in a run, by their paths on the nodes. */
+export function maskDeployment(
+  { [DEPLOYED_FILE]: text = '', ...files }: Record<string, string>,
+  masking: Masking,
+): Record<string, string> {
+  try {
+    const stack = maskStack({ config: parseStack(text), files, variables: {} }, masking);
+    return { ...stack.files, [DEPLOYED_FILE]: toYaml(stack.config) };
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    // The user has edited the file in the run, and it is no longer YAML.
+    return mapValues({ ...files, [DEPLOYED_FILE]: text }, (each) => new Secrets().maskFile(each));
+  }
+}
+
+/** The stack as one file, without its comments, env files, build arguments and extension fields. */
+function flattened({ input, files: deployed }: StackPlan): Stack {
   const { stack, services } = loadServices(input);
-  const merged = services.map((service) => {
-    const environment = mapStrings(service.env, (value) => value.split('$').join('$$'));
-    const settings = dict(dict(stack.config['services'])[service.name]);
-    return [
-      service.name,
-      { ...settings, environment, env_file: undefined, build: undefined },
-    ] as const;
+  const ownFields = (settings: unknown) =>
+    Object.fromEntries(
+      Object.entries(dict(settings)).filter(([key]) => !/^x-(?!drydock$)/.test(key)),
+    );
+  const merged = services.map(({ name, env }) => {
+    const environment = mapValues(env, (value) => value.split('$').join('$$'));
+    const settings = ownFields(dict(stack.config['services'])[name]);
+    return [name, { ...settings, environment, env_file: undefined, build: undefined }] as const;
   });
-  const sections = Object.entries(stack.config).filter(([key]) => !/^x-(?!drydock$)/.test(key));
-  const config = {
-    ...Object.fromEntries(sections),
-    services: maskServices(Object.fromEntries(merged)),
+  const configs = Object.entries(input.files).filter(([, text]) =>
+    deployed.some((file) => file.text === text),
+  );
+  return {
+    config: { ...ownFields(stack.config), services: Object.fromEntries(merged) },
+    files: Object.fromEntries(configs),
+    variables: {
+      ...Object.fromEntries(readDotenv(stack.files.get(nodePath('.env')) ?? '')),
+      ...input.variables,
+    },
   };
+}
 
+/** Returns a function that masks the stack's secrets in a text that quotes from it. */
+export function quoteMasker(plan: StackPlan): (text: string) => string {
+  const { secrets } = maskStack(flattened(plan), 'secrets');
+  return (text) => secrets.maskText(text);
+}
+
+/** What the values showed is kept as facts. */
+function masked(plan: StackPlan): StackInput {
+  const { input, name, services: planned } = plan;
+  const { config, files, variables: all } = maskStack(flattened(plan), 'values');
   const used = new Set([...variableUses(config)].map((use) => use.name));
-  const variables = [
-    ...readDotenv(stack.files.get(nodePath('.env')) ?? ''),
-    ...Object.entries(input.variables ?? {}),
-  ].filter(([key]) => used.has(key));
+  const variables = Object.entries(all).filter(([key]) => used.has(key));
   const secrets = [...used].filter(isSecretName).map((key) => [key, MASK] as const);
   const facts = planned
     .filter(({ isPlaceholder }) => isPlaceholder)
@@ -116,13 +147,10 @@ function masked({ input, name, services: planned, files: deployed }: StackPlan):
           },
         ] as const,
     );
-  const configs = Object.entries(input.files).filter(([, text]) =>
-    deployed.some((file) => file.text === text),
-  );
   return {
     ...input,
     name,
-    files: { ...Object.fromEntries(configs), [input.main]: toYaml(config) },
+    files: { ...files, [input.main]: toYaml(config) },
     variables: Object.fromEntries([...variables, ...secrets]),
     facts: { ...input.facts, ...Object.fromEntries(facts) },
   };

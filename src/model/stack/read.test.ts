@@ -5,7 +5,7 @@ import {
   editStack,
   errorText,
   gatherFiles,
-  maskDeployedFile,
+  maskDeployment,
   maskInput,
   planRunning,
   readStack,
@@ -264,7 +264,8 @@ test('masking hides passwords and keeps the behavior', () => {
     inputOf(text, { '.env': 'API_KEY=hunter4\nOTHER=hunter5\nTAG=4', 'a.env': 'NOTE=hunter6' }),
   );
   expect(JSON.stringify(maskInput(plan))).not.toContain('hunter');
-  expect(maskDeployedFile(plan.files.at(-1)!.text)).not.toContain('hunter');
+  const deployed = Object.fromEntries(plan.files.map(({ path, text }) => [path, text]));
+  expect(JSON.stringify(maskDeployment(deployed, 'values'))).not.toContain('hunter');
   expect(behaviorOf(planOf(maskInput(plan)))).toEqual(behaviorOf(plan));
 });
 

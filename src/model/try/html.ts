@@ -1,6 +1,7 @@
 /** A stack's report as one HTML page, without scripts or external files. */
 import { language, t } from '../../i18n';
-import { changedLines, warningGroups, type ChangedLine, type StackPlan } from '../stack';
+import { oncePer } from '../../lib/base';
+import { changedLines, quoteMasker, warningGroups, type ChangedLine, type StackPlan } from '../stack';
 import { assumptionsOf, groupLines, groupsOf, toneOf, type Group } from './groups';
 import type { Advice, Change, Finding, Patch, Report } from './report';
 import { todoOf } from './todo';
@@ -37,6 +38,8 @@ rect.ok { opacity: 0.45; }
 `;
 const SIGNS = { context: ' ', added: '+', removed: '-' };
 
+const maskerOf = oncePer(quoteMasker);
+
 const escape = (text: string) => text.replace(/[&<>"]/g, (char) => `&#${char.charCodeAt(0)};`);
 const each = (tag: string, texts: readonly string[]) =>
   texts
@@ -58,9 +61,11 @@ function diffLine({ kind, line, text }: ChangedLine): string {
   return `<span class="${kind}">${number} ${SIGNS[kind]} ${escape(shown)}</span>`;
 }
 
-function changesHtml({ input }: StackPlan, edited: StackPlan, changes: readonly Change[]): string {
-  const diff = changedLines(input.files[input.main]!, edited.input.files[input.main]!).map(
-    diffLine,
+function changesHtml(plan: StackPlan, edited: StackPlan, changes: readonly Change[]): string {
+  const { input } = plan;
+  const mask = maskerOf(plan);
+  const diff = changedLines(input.files[input.main]!, edited.input.files[input.main]!).map((line) =>
+    diffLine({ ...line, text: mask(line.text) }),
   );
   // untranslated: markup
   return `${changes.map((change) => each('h3', [changeTitle(change)]) + each('p', [changeText(change)])).join('\n')}
@@ -83,7 +88,7 @@ ${outcome(fix.after)}${each('p', [rangeText(fix.after)])}${lines}
 
 function warningsHtml(report: Report): string {
   const articles = warningGroups(warningsIn(report)).map(({ facts, effect, remedy }) => {
-    const lines = facts.map(({ line, text }) => t`Line ${line}: ${text}`);
+    const lines = facts.map(({ line, text }) => t`Line ${line}: ${text}`).map(maskerOf(report.plan));
     // untranslated: markup
     return `<section class="warning"><article>${each('h2', [t`Warning: ${remedy}`])}${each('p', [...lines, effect])}</article></section>`;
   });
@@ -125,7 +130,7 @@ export function reportHtml(report: Report, advice: readonly Advice[] = [], patch
 ${each('title', [title])}
 <style>${STYLE}</style>
 <main>
-${each('p', [title])}${each('h1', [headline(report)])}${each('pre', [error])}
+${each('p', [title])}${each('h1', [headline(report)])}${each('pre', [maskerOf(plan)(error)])}
 ${todo.length > 0 ? `${each('h2', [t`What to do first`])}<ol>${each('li', todo)}</ol>` : ''}
 ${warningsHtml(report)}
 ${each('p', [t`Drydock played each failure on a simulated swarm. The bars show the worst run over time.`])}

@@ -32,7 +32,8 @@ async function linkToRun(): Promise<string> {
     const run = await Promise.race([wholeRun(), late]);
     if (!run) return 'the cluster did not respond';
     const { addressOf } = await import('../state/run/run-link');
-    const link = addressOf(location.href, run);
+    const { masked } = await import('../state/run/mask-run');
+    const link = addressOf(location.href, await masked(run));
     return link.length > LINK_MAX ? 'too long for a report; use Share to save it as a file' : link;
   } catch (error) {
     return (error as Error).message;

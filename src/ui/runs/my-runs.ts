@@ -6,6 +6,7 @@ import { labCard } from '../../labs/built-in/catalog-index';
 import { savedLabId, untieRun } from '../lab-state/lab-runs';
 import { labToShare, type SavedLab } from '../lab-state/saved-lab';
 import { download } from '../kit/download';
+import { maskRun } from '../state/run/mask-run';
 import { readRunFile } from '../state/run/read-run';
 import { addressOf } from '../state/run/run-link';
 import { writeRun } from '../state/run/write-run';
@@ -50,7 +51,7 @@ export async function exportRun(id: string): Promise<void> {
   const whole = await (await openRunStore()).read(id);
   if (!whole) throw new Error(t`This run was deleted in another tab.`);
   const { kept, piece } = whole;
-  const run = writeRun({ ...kept.head, inputs: piece.inputs });
+  const { run } = await maskRun(writeRun({ ...kept.head, inputs: piece.inputs }));
   const shared = { run, lines: piece.lines, lab: labToShare(labIn(kept.view)) };
   const page = new URL(location.href);
   // Whoever opens the link keeps their own language.

@@ -19,11 +19,11 @@ export function MaskChoice({ isMasked, onChange, contents }: Props) {
           checked={isMasked}
           onChange={({ target }) => onChange(target.checked)}
         />
-        {t`Mask the values of variables`}
+        {t`Mask secrets and the values of variables`}
       </label>
       <p>
         {isMasked
-          ? t`Ports, booleans, names, labels, commands and proxy configurations stay readable. Check them for secrets.`
+          ? t`Commands, labels, options and configuration files lose every value that has a secret’s name, such as --api-key.`
           : t`Anyone who has the link can read every value.`}
       </p>
       <details>

@@ -59,7 +59,7 @@ function useRun(
   useEffect(() => {
     if (!snapshot) return;
     const { run, lines } = snapshot.shared;
-    maskRun(run, isMasked).then(
+    maskRun(run, isMasked ? 'values' : 'nothing').then(
       (masked) => setMade({ ...masked, lines, lab, isMasked }),
       (error: Error) => onError(error.message),
     );

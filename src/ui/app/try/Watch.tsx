@@ -4,12 +4,14 @@ import { language, t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { failureText, type Finding, type Fix, type Replay } from '../../../model/try';
 import { Dialog } from '../../kit/controls/Dialog';
+import { maskRun } from '../../state/run/mask-run';
 import { addressOf } from '../../state/run/run-link';
 import { replayOf } from './try-store';
 
-const linkTo = ({ run }: Replay, options: Record<string, string>) =>
+/** The link ends up in the address bar, from where anyone may copy it. */
+const linkTo = async ({ run }: Replay, options: Record<string, string>) =>
   addressOf(`?${new URLSearchParams({ ...options, lang: language() })}`, {
-    run,
+    run: (await maskRun(run, 'secrets')).run,
     lines: [],
     lab: null,
   });
@@ -24,7 +26,7 @@ export function OpenRun({ finding }: { readonly finding: Finding }) {
     if (!replay) return;
     const { at, subject } = replay;
     const host = new URLSearchParams(location.search).get('host') === 'inline' ? 'inline' : 'pool';
-    const address = linkTo(replay, {
+    const address = await linkTo(replay, {
       host,
       from: startOf(replay),
       at: String(at),
@@ -57,7 +59,7 @@ export function SideBySide({ finding, fix }: { readonly finding: Finding; readon
         theme,
         at: startOf(replay),
       });
-    if (before && after) setSides([embed(before), embed(after)]);
+    if (before && after) setSides(await Promise.all([embed(before), embed(after)]));
   };
   const titles = [t`Your file`, t`With the change`];
   return (

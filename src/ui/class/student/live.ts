@@ -19,6 +19,7 @@ import { addressOf } from '../../state/run/run-link';
 import { host } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
 import { CLASS_SEAT, setDesk, usePage } from '../../state/page-store';
+import { masked } from '../../state/run/mask-run';
 import { seekToPresent, wholeRun } from '../../state/seek';
 import { isClassRunning, openSocket } from '../open-socket';
 import { ClassCopy, forgetCopies } from './class-copy';
@@ -236,7 +237,7 @@ export async function answerRequest(agrees: boolean): Promise<void> {
   useLive.setState({ isAsked: false });
   if (!agrees) return link?.decline();
   try {
-    const body = addressOf('', { ...(await wholeRun()), lab: labToShare(labToSave()) });
+    const body = addressOf('', { ...(await masked(await wholeRun())), lab: labToShare(labToSave()) });
     if (body.length > LIMITS.runBytes) throw new Error(t`your run is too large`);
     // untranslated: HTTP
     const headers = { authorization: `Bearer ${seat.token}`, 'content-type': 'text/plain' };

@@ -31,7 +31,7 @@ export function openRunAt({ run = '' }: TrialRecording, at: number): string {
 }
 
 export async function shareRunAt({ run = '' }: TrialRecording, at: number): Promise<string> {
-  const link = linkAt((await maskRun(run, true)).run, at);
+  const link = linkAt((await maskRun(run)).run, at);
   const isCopied = link.length <= LINK_MAX_LENGTH && (await copyText(link));
   return isCopied
     ? t`Copied a link. It contains everything you typed in this run.`

@@ -8,6 +8,7 @@ import { snapshotsOnly } from '../../state/registry/site-snapshots';
 import { linkTo } from '../../state/run/run-link';
 import { simulated } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
+import { masked } from '../../state/run/mask-run';
 import { wholeRun } from '../../state/seek';
 
 export interface Source {
@@ -39,7 +40,7 @@ export function pageSource(): Source {
     hasSeeds: false,
     async link(whatif) {
       const at = String((await host.clock()).now);
-      return linkTo(addressWith({ whatif, at }), { ...(await wholeRun()), lab: null });
+      return linkTo(addressWith({ whatif, at }), { ...(await masked(await wholeRun())), lab: null });
     },
     close: () => void (wasPaused || host.resume()),
   };
