@@ -108,8 +108,11 @@ async function writeFolder(
   // A course or an article with an error must leave the published site as it is.
   const { courseFiles } = await import('./course/read-course');
   const { articleFiles } = await import('./article/publish');
-  const added = [...(await courseFiles(courses, coursesOf(PAGE))), ...articleFiles(articles)];
+  const { writeTeacherCopies } = await import('./course/teacher-copies');
+  const published = await courseFiles(courses, coursesOf(PAGE));
+  const added = [...published.files, ...articleFiles(articles)];
   checkTarget(folder);
+  writeTeacherCopies(published.teacherCopies, folder);
   const before = contentsOf(folder);
   clear(folder);
   const isPublic = (source: string) => !source.includes('.vite', PAGE.length);

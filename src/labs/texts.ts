@@ -10,6 +10,7 @@ export * from './format/what-if';
 export * from './demos/what-if-choices';
 export * from './format/problems';
 export * from './format/read-lab';
+export { sortOutFiles } from './format/used-files';
 export * from './format/wanted';
 export * from './built-in/library';
 export * from './import/scenario-file';

@@ -78,7 +78,9 @@ export const runGrade = (args: readonly string[]) =>
       throw new UsageError('--term needs --book');
     const book =
       values.book === undefined ? new gradebook.Gradebook() : bookAt(values.book, 'write');
-    const assignment = book.addAssignment(given);
+    const intake = new grading.Intake();
+    for (const path of paths) await addPath(intake, path);
+    const assignment = gradebook.assignmentForWork(book, given, intake.accepted);
     const of = assignment.id;
     if (values.points !== undefined)
       book.changeSettings(of, {
@@ -86,8 +88,6 @@ export const runGrade = (args: readonly string[]) =>
       });
     if (values.term !== undefined) book.changeSettings(of, { term: values.term.trim() });
     for (const id of values['accept-id']) gradebook.acceptCopy(book, of, id);
-    const intake = new grading.Intake();
-    for (const path of paths) await addPath(intake, path);
     const { accepted, refused, misfiled } = gradebook.fileUploads(book, intake, [assignment]);
     const pending = new Set([...book.pending(of, true), ...book.withoutAnswers(of)]);
     const due = accepted.filter(({ submission }) => pending.delete(submission.checksum));

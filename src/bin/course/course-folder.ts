@@ -12,6 +12,7 @@ import { readDemo } from '../../labs/demos/read-demo';
 import { decodeTextFile } from '../../labs/files';
 import { replaceOutsideCode } from '../../labs/format/fences';
 import { readLab } from '../../labs/format/read-lab';
+import { usedFiles } from '../../labs/format/used-files';
 import { LAB_FILE, plainPath, plainText, Problems, type LabProblem } from '../../labs/markdown';
 import { decodeComponent } from '../../api/http';
 import { puzzleNamed } from '../../sim/experiments/puzzles/catalog';
@@ -19,7 +20,7 @@ import { demoNamed } from '../../sim/loop/demos/catalog';
 import { readTalk } from '../../ui/embed/talk/read-talk';
 import { inertFile } from '../inert-file';
 import { readBuiltIn } from '../labs/built-in';
-import { findLabs, usedFiles, type FoundLab } from '../labs/find';
+import { findLabs, type FoundLab } from '../labs/find';
 import { withLabDiagrams } from './lab-diagrams';
 
 export const SLIDES_FILE = 'slides.md';
@@ -118,7 +119,7 @@ export class CourseFolder {
     const isAssigned = use !== 'practice';
     const own = this.ownLab(id);
     if (own?.fault !== undefined) return fail(own.fault);
-    const files = own ? usedFiles(own) : await readBuiltIn(id);
+    const files = own ? usedFiles(own.text, own.beside) : await readBuiltIn(id);
     const text = files.get(LAB_FILE);
     if (text === undefined || readDemo(id, text))
       return fail(`"${id}" is neither a built-in lab nor a lab in this folder`);
@@ -137,7 +138,7 @@ export class CourseFolder {
 
   private async labNamed(id: string) {
     const own = this.ownLab(id);
-    const files = own ? usedFiles(own) : await readBuiltIn(id);
+    const files = own ? usedFiles(own.text, own.beside) : await readBuiltIn(id);
     return readLab(id, files.get(LAB_FILE) ?? '', files).lab;
   }
 

@@ -86,7 +86,7 @@ it('publishes only the files that the course names', async () => {
     (text) => `${text}\n![A map](map.svg) \`[code](exam.md)\``,
   );
   for (const name of ['map.svg', 'exam.md']) writeFileSync(join(root, '1-start', name), name);
-  const files = await courseFiles([root]);
+  const { files } = await courseFiles([root]);
   const names = [...files.keys()].map((path) => path.split('/').at(-1));
   expect(names).toEqual(['map.svg', 'slides.md', 'course.json', 'index.json']);
   expect(files.get('courses/my-course/1-start/slides.md')).toContain(
@@ -98,7 +98,7 @@ it('publishes only the files that the course names', async () => {
 
 it('publishes slides with the diagram of the lab that they name', async () => {
   const block = '> ~~~picture lab=21-sick-service caption="Your goal"\n> ~~~\n\n';
-  const files = await courseFiles([
+  const { files } = await courseFiles([
     changed('1-start/slides.md', (text) => FORMAT_2 + block + text),
   ]);
   const { slides, problems } = readTalk(String(files.get('courses/my-course/1-start/slides.md')));

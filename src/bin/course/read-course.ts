@@ -10,6 +10,7 @@ import type { Course, CourseEntry, Week } from '../../labs/format/course';
 import { listOf } from '../../labs/format/show';
 import { COURSE_FILE, WEEK_FILE } from '../labs/find';
 import { CourseFolder, Findings } from './course-folder';
+import { withoutAnswers } from './exam-copies';
 import { readDocument, readPlan, wholeNumber } from './document';
 
 const PLAN_FILE = 'plan.md';
@@ -39,7 +40,6 @@ export async function readCourse(root: string) {
   const weeks: Week[] = [];
   for (const name of names.slice(0, MAX_WEEKS)) weeks.push(await readWeek(found, name, minutes));
   const course: Course = { id, title, markdown, term, plan: await planIn(folder), weeks };
-  found.files.set(courseFile(id), JSON.stringify(course));
   const { files, own, talks } = found;
   return { root, course, files, own, talks, problems: found.problems.flat() };
 }
@@ -93,8 +93,15 @@ async function readWeek(found: Findings, id: string, minutes: number | undefined
   };
 }
 
-/** The files that publish these courses on a site that already has `listed`. Throws all errors at once. */
-export async function courseFiles(roots: readonly string[], listed: readonly CourseEntry[] = []) {
+/**
+ * The files that publish these courses on a site that already has `listed`, and the teacher's copies of their exams,
+ * which must stay off it. The courses among `samples` keep their solutions. Throws all errors at once.
+ */
+export async function courseFiles(
+  roots: readonly string[],
+  listed: readonly CourseEntry[] = [],
+  samples: readonly string[] = [],
+) {
   const readings = await Promise.all(roots.map(readCourse));
   const entries = readings.map(({ course: { id, title, markdown } }) => ({ id, title, markdown }));
   const index = [...entries, ...listed];
@@ -106,8 +113,13 @@ export async function courseFiles(roots: readonly string[], listed: readonly Cou
     );
   });
   if (errors.length > 0) throw new Error(errors.join('\n'));
-  return new Map(readings.flatMap(({ files }) => [...files])).set(
-    COURSE_INDEX,
-    JSON.stringify(index),
-  );
+  const files = new Map(readings.flatMap((reading) => [...reading.files]));
+  const teacherCopies: [path: string, text: string][] = [];
+  for (const reading of readings) {
+    const isSample = samples.includes(reading.course.id);
+    const served = isSample ? { ...reading, teacherCopies: [] } : await withoutAnswers(reading);
+    files.set(courseFile(reading.course.id), JSON.stringify(served.course));
+    teacherCopies.push(...served.teacherCopies);
+  }
+  return { files: files.set(COURSE_INDEX, JSON.stringify(index)), teacherCopies };
 }

@@ -2,9 +2,7 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { LAB_FILE } from '../../labs/format/problems';
-import { fileNamed, plainPath } from '../../labs/format/paths';
-import { readLab, type LabFiles } from '../../labs/format/read-lab';
-import { Wanted } from '../../labs/format/wanted';
+import type { LabFiles } from '../../labs/format/read-lab';
 import {
   importLab,
   INDEX_FILE,
@@ -16,7 +14,6 @@ import {
   type LessonHome,
 } from '../../labs/import';
 import { decodeTextFile } from '../../labs/files';
-import { languageOfFile } from '../../labs/format/po-files';
 import { readTalk } from '../../ui/embed/talk/read-talk';
 import { isPacked, labFolders, unpackTexts } from '../../ui/guide/lab-editor/unpack';
 import { FILE_MAX, hiddenOnDisk, withFilesWanted } from './lesson-files';
@@ -139,19 +136,6 @@ export function findCourses(path: string, depth = 0): string[] {
     (name) => !name.startsWith('.') && name !== 'node_modules',
   );
   return names.sort().flatMap((name) => findCourses(join(path, name), depth + 1));
-}
-
-/** A lab with only the files that it uses, so that a teacher's notes next to it stay off the site. */
-export function usedFiles({ id, text, beside }: FoundLab): LabFiles {
-  const files = new Wanted([[LAB_FILE, text]]);
-  const variations = readLab(id, text, files).lab?.variation?.count ?? 1;
-  for (let variation = 2; variation <= variations; variation++) readLab(id, text, files, variation);
-  for (const name of files.wanted) {
-    const used = fileNamed(beside, name);
-    if (used !== undefined) files.set(plainPath(name).replace(/^\//, ''), used);
-  }
-  for (const [name, po] of beside) if (languageOfFile(name)) files.set(name, po);
-  return files;
 }
 
 /** The path of a file that a lesson names. The lesson's `path` is its folder, or a file in that. */

@@ -11,7 +11,8 @@ export function assignedColumns(assignment: Assignment): Column[] {
     // Only the students' copy of an exam has a translation for each variation.
     let copy: Assignment | undefined;
     return memoized(VARIANTS_KEPT, (variant: string) => {
-      copy ??= studentCopy({ ...assignment, labs: [lab] });
+      const own = { ...assignment, labs: [lab] };
+      copy ??= assignment.exam ? studentCopy(own) : own;
       return partsOf(copy, variant)[0]!;
     });
   });

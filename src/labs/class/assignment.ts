@@ -36,6 +36,8 @@ export const ASSIGNMENT = z.object({
   course: z.optional(
     z.object({ id: TITLE, title: TITLE, week: z.optional(z.int().check(z.positive())) }),
   ),
+  /** In the teacher's copy that `drydock site` writes: the ID of the week, whose exam it grades in any term. */
+  everyTermOf: z.optional(TITLE),
   /** The school term, such as "Fall 2027". */
   term: z.optional(TITLE),
   /** The percentage of the counted steps that a student needs to pass. */

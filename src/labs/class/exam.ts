@@ -1,8 +1,13 @@
-/** Exams: the teacher's and the students' copies, and the steps that can count (docs/courses.md). */
+/** The students' copy of an assignment, and the steps that can count in an exam (docs/courses.md). */
 import { english } from '../../i18n';
+import { oncePer } from '../../lib/base';
 import { isSameCommand } from '../progress/command-attempts';
 import { LAB_FILE } from '../format/problems';
 import { parseLab } from '../format/read-lab';
+import { usedFiles } from '../format/used-files';
+import { filesDigest } from '../released/digest';
+import { RELEASED_LABS } from '../released/releases';
+import { withoutSolutions } from './without-solutions';
 import type { LabStep } from '../lab/lab';
 import type { Assignment } from './assignment';
 import { faultStepsOf } from './exam-faults';
@@ -19,9 +24,35 @@ export const EXAM_SETTINGS = {
   allowsWhy: false,
 } as const;
 
-/** The assignment as students get it. Only the teacher's copy of an exam changes. */
-export function studentCopy(assignment: Assignment): Assignment {
-  if (assignment.exam !== 'teacher') return assignment;
+const isBuiltIn = (files: FileList) => {
+  const digest = filesDigest(files);
+  return RELEASED_LABS.some((lab) => lab.digest === digest);
+};
+
+/** A lab's files for students. An assignment of an earlier release may have others besides. */
+export function studentFiles(files: FileList, allowsSolutions = false): [string, string][] {
+  const given = new Map(files);
+  // Short links name a built-in lab by its hash, and its solutions are public anyway.
+  if (isBuiltIn(files)) return [...given];
+  const used = usedFiles(given.get(LAB_FILE) ?? '', given);
+  return [...(allowsSolutions ? used : withoutSolutions(used))];
+}
+
+/** The assignment as students get it. Except in an exam, it grades like the teacher's copy. */
+export const studentCopy = oncePer((assignment: Assignment): Assignment => {
+  if (assignment.exam) return assignment.exam === 'teacher' ? sealed(assignment) : assignment;
+  const own = (files: FileList) => studentFiles(files, assignment.allowsSolutions);
+  const labs = assignment.labs.map((lab) => ({
+    ...lab,
+    files: own(lab.files),
+    ...(lab.earlier && { earlier: lab.earlier.map(own) }),
+  }));
+  const digests = (all: Assignment['labs']) =>
+    String(all.map(({ files, earlier = [] }) => [files, ...earlier].map(filesDigest)));
+  return digests(labs) === digests(assignment.labs) ? assignment : { ...assignment, labs };
+});
+
+function sealed({ everyTermOf: _, ...assignment }: Assignment): Assignment {
   const labs = assignment.labs.map(({ files, counted, varies, beginning }) => {
     const faultSteps = variationsIn(files).map(faultStepsOf);
     return {

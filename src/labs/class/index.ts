@@ -1,7 +1,9 @@
 /** Entry point for classes: assignments, submissions, grading and the live protocol. See docs/file-formats.md. */
 export * from './assigned-columns';
+export * from './assigned-lab';
 export * from './assignment';
 export * from './errors';
+export * from './every-term';
 export * from './exam';
 export { addedFaults, unaskedFaults, withFaults } from './exam-faults';
 export { CLASS_ANSWER, writtenQuestions } from './given-answers';

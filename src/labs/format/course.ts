@@ -36,8 +36,9 @@ export interface Week {
   readonly demos: readonly { readonly title: string; readonly url: string }[];
   readonly labs: readonly CourseLab[];
   readonly assignment: readonly CourseLab[];
-  /** The assignment is an exam. The site publishes its solutions, so it can only be a sample. */
   readonly isExam?: true;
+  /** The students' copy of an author's exam, as JSON. An exam without one is made of public labs. */
+  readonly examCopy?: string;
   readonly revision: number;
   readonly slidesUrl: string | undefined;
   readonly plan: readonly PlanSection[];

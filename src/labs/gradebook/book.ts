@@ -1,6 +1,6 @@
 /** A gradebook in memory. Its owner saves the changes: the page in IndexedDB, and the command in a file. */
 import { isSameTerm, NEEDS_TEACHER_COPY, rulesDigest, scoreOf } from '../class';
-import { succeeding, writeAssignment } from '../class';
+import { studentCopy, succeeding, writeAssignment } from '../class';
 import type { Assignment, Graded } from '../class';
 import type { BookRecord, RecordOf } from './records';
 
@@ -114,8 +114,8 @@ export class Gradebook {
     const { id } = given;
     const old = this.assignment(id);
     if (given.exam === 'student') throw new Error(NEEDS_TEACHER_COPY);
-    if (old && (revisionOf(given) < revisionOf(old) || isSame(given, old))) return old;
-    const assignment = old ? succeeding(old, given) : given;
+    if (old && (revisionOf(given) < revisionOf(old) || isCopyOf(given, old))) return old;
+    const assignment = old && !isCopyOf(old, given) ? succeeding(old, given) : given;
     if (old && isSame(assignment, old)) return old;
     const term = given.term ?? this.termOf(this.latest?.id);
     // These are only defaults, so any saved settings are newer.
@@ -177,3 +177,6 @@ export class Gradebook {
 
 const revisionOf = ({ revision = 0 }: Assignment) => revision;
 const isSame = (a: Assignment, b: Assignment) => writeAssignment(a) === writeAssignment(b);
+/** The students' copy lacks the solutions, so it must not replace the teacher's. */
+const isCopyOf = (copy: Assignment, whole: Assignment) =>
+  isSame(copy, whole) || (!whole.exam && isSame(copy, studentCopy(whole)));

@@ -1,6 +1,6 @@
 /** The way from handed-in files to a gradebook's records: each is filed under an assignment, and then replayed. */
 import { groupBy } from '../../model';
-import { foreignCause, grade, originOf, scoreOf, UNGRADED } from '../class';
+import { copyForWork, foreignCause, grade, originOf, scoreOf, UNGRADED } from '../class';
 import type { Accepted, Assignment, GradeOptions, Intake, Refusal, Submission } from '../class';
 import type { Gradebook } from './book';
 import { rowIdOf } from './rows';
@@ -91,6 +91,22 @@ export function fileUploads(book: Gradebook, intake: Uploads, assignments: reado
     };
   });
   return { accepted, refused, misfiled, filedUnder: [...filedUnder] };
+}
+
+/**
+ * Adds the assignment that grades these files. A copy for every term becomes that of their term, and leaves no
+ * empty column in the term that it had until then.
+ */
+export function assignmentForWork(book: Gradebook, given: Assignment, files: readonly Accepted[]) {
+  const own = files.filter(({ submission }) => book.accepts(given.id, submission.assignment));
+  const assignment = book.addAssignment(
+    2 * own.length > files.length ? given : copyForWork(given, files),
+  );
+  if (assignment.id === given.id || book.all('upload', given.id).length > 0) return assignment;
+  const { points } = book.settingsOf(given.id);
+  if (points.length > 0) book.changeSettings(assignment.id, { points });
+  book.removeAssignment(given.id);
+  return assignment;
 }
 
 /** Makes the work on another copy of an assignment count for this one, from now on. */

@@ -20,7 +20,7 @@ export function readTranslation(po: string): Entry[] {
   return readPo(po).filter(({ translation }) => translation !== '');
 }
 
-function currentEntries(po: string): Entry[] {
+export function currentEntries(po: string): Entry[] {
   try {
     return readTranslation(po).filter(({ isStale }) => !isStale);
   } catch (error) {

@@ -41,7 +41,8 @@ const SECRET_WORD =
 /** Settings about a secret, such as where it is or how long it lasts. */
 const ABOUT_A_SECRET = /FILE$|_(NAME|PORT|PATH|DIR|VERSION|STDIN|TTL|TIMEOUT|LENGTH)$/;
 /** A proxy's logins, as in Traefik's `basicauth.users` and Caddy's `basic_auth.bob`. */
-const LOGINS = /(^|\.)((basic|digest)_?auth|auth\.(basic|digest))(\.(?!realm|header|usersfile)[^.]+)?$/i;
+const LOGINS =
+  /(^|\.)((basic|digest)_?auth|auth\.(basic|digest))(\.(?!realm|header|usersfile)[^.]+)?$/i;
 
 /** Takes the name of a variable, flag, label, header or option: `DB_PASSWORD`, `--api-key` or `db.authToken`. */
 export function isSecretName(name: string): boolean {

@@ -45,7 +45,9 @@ function isKept(name: string, value: string, services: Dict): boolean {
 function withoutValues(services: Dict): Dict {
   return mapValues(services, (service) => {
     const given = labelsOf(dict(service)['environment']);
-    const values = mapValues(given, (value, name) => (isKept(name, value, services) ? value : MASK));
+    const values = mapValues(given, (value, name) =>
+      isKept(name, value, services) ? value : MASK,
+    );
     return { ...dict(service), environment: Object.keys(given).length > 0 ? values : undefined };
   });
 }
@@ -76,7 +78,8 @@ function maskStack({ config, files, variables }: Stack, masking: Masking) {
   maskAll();
   secrets.maskRepeats(logins, variables);
   const stack = maskAll();
-  if (masking === 'values') stack.config['services'] = withoutValues(dict(stack.config['services']));
+  if (masking === 'values')
+    stack.config['services'] = withoutValues(dict(stack.config['services']));
   return { ...stack, secrets };
 }
 

@@ -38,9 +38,9 @@ const HARMLESS = [
 
 test.each(['hunter2', 'p@ss/w0rd,x', '$$apr1$$abcdefgh$$ijklmnop'])('masks %s', (secret) => {
   const check = (texts: string[], isFile: boolean) =>
-    expect(texts.map((text) => new Secrets().maskText(text.split('§').join(secret), isFile))).toEqual(
-      texts.map((text) => text.replaceAll('§', 'masked')),
-    );
+    expect(
+      texts.map((text) => new Secrets().maskText(text.split('§').join(secret), isFile)),
+    ).toEqual(texts.map((text) => text.replaceAll('§', 'masked')));
   check([...COMMANDS, ...HARMLESS], false);
   check(FILES, true);
 });
@@ -56,7 +56,16 @@ test('masks whole values in lists and mappings, and then their repeats', () => {
   secrets.maskSetting(settings, '');
   secrets.maskRepeats([], {});
   expect(secrets.maskSetting(settings, '')).toEqual({
-    command: ['serve', '--password', 'masked', '--pin-token', 'masked', '--key=masked', 'db', 'masked'],
+    command: [
+      'serve',
+      '--password',
+      'masked',
+      '--pin-token',
+      'masked',
+      '--key=masked',
+      'db',
+      'masked',
+    ],
     test: ['CMD', 'redis-cli', '-a', 'masked', 'ping'],
     labels: ['a.basicauth.users=masked', settings.labels[1]],
     options: { 'splunk-token': 'masked', dbPassword: 'masked', tag: 'web' },
@@ -64,7 +73,9 @@ test('masks whole values in lists and mappings, and then their repeats', () => {
 });
 
 test('tells the names of secrets from those of settings about them', () => {
-  const secret = 'DB_PASS MYSQL_PWD SECRET_KEY_BASE APP_KEYS --api-key authToken a.secret.value NEO4J_AUTH';
-  const other = 'PWD DB_PASSWORD_FILE --password-stdin TOKEN_TTL passHostHeader a.basicauth.realm AUTHOR';
+  const secret =
+    'DB_PASS MYSQL_PWD SECRET_KEY_BASE APP_KEYS --api-key authToken a.secret.value NEO4J_AUTH';
+  const other =
+    'PWD DB_PASSWORD_FILE --password-stdin TOKEN_TTL passHostHeader a.basicauth.realm AUTHOR';
   expect(`${secret} ${other}`.split(' ').filter(isSecretName)).toEqual(secret.split(' '));
 });

@@ -21,7 +21,10 @@ const after = (separator: string, value = VALUE) =>
   new RegExp(String.raw`(${separator}(?:\\?["'])?${SCHEME})(${value})`, 'iy');
 /** `token-service:8080` and `secrets:/data` aren't assignments. */
 const ASSIGNED = after(String.raw`["']?(?:=|[ \t]=[ \t]+|:(?![/]|\d{1,5}\b)[ \t]*)`);
-const ASSIGNED_LINE = after(String.raw`[ \t]*(?:=[ \t]*|:[ \t]+)(?![ \t"'])`, String.raw`[^\n;]*[^\s;]`);
+const ASSIGNED_LINE = after(
+  String.raw`[ \t]*(?:=[ \t]*|:[ \t]+)(?![ \t"'])`,
+  String.raw`[^\n;]*[^\s;]`,
+);
 const ARGUMENT = after(String.raw`(?:[ \t]|\\\n)+(?![ \t]|--|[&|;<>])`);
 /** In a proxy's configuration, these words are followed by the name of a server or a route. */
 const BEFORE_A_NAME =
@@ -35,7 +38,10 @@ const BY_FORMAT = [
   new RegExp(String.raw`(\bredis-cli\b[^\n|;&]{0,200}? -a +["']?)(${VALUE})`, 'g'),
   new RegExp(String.raw`(\b(?:mysql|mariadb)[\w-]*\b[^\n|;&]{0,200}? -p["']?)(${VALUE})`, 'g'),
   new RegExp(String.raw`(\bmongo\w*\b[^\n|;&]{0,200}? -p *["']?)(${VALUE})`, 'g'),
-  new RegExp(String.raw`(\bcurl\b[^\n|;&]{0,200}? (?:-u|--user)[ =]?["']?[^\s:]{0,99}:)(${WORD})`, 'g'),
+  new RegExp(
+    String.raw`(\bcurl\b[^\n|;&]{0,200}? (?:-u|--user)[ =]?["']?[^\s:]{0,99}:)(${WORD})`,
+    'g',
+  ),
   /(\bBearer )([\w.~+/=-]{8,})/g,
   /((?<!\$))(\$+(?:2[aby]|apr1|[56]|argon2\w*)\$[\w$./+=,-]{8,})/g,
   /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)([^-]+)/g,
@@ -59,7 +65,10 @@ export class Secrets {
       .sort((a, b) => b.length - a.length)
       .map((value) => value.replace(/\W/g, (mark) => (mark < '\x80' ? `\\${mark}` : mark)));
     if (patterns.length > 0)
-      this.repeats = new RegExp(`(?<=^|[\\s=:'"]|-[puaU])(?:${patterns.join('|')})(?![\\w.-])`, 'g');
+      this.repeats = new RegExp(
+        `(?<=^|[\\s=:'"]|-[puaU])(?:${patterns.join('|')})(?![\\w.-])`,
+        'g',
+      );
   }
 
   /** Masks a setting of a stack file: a text, a list of arguments or of `name=value`, or a mapping. */
@@ -123,7 +132,11 @@ export class Secrets {
       if (before.endsWith('//')) continue;
       const isKey = isFile && /(^|\n)[ \t]*$/.test(before);
       const isDirective = isFile && !BEFORE_A_NAME.test(before) && !DIRECTIVE.test(name);
-      const patterns = [isKey && ASSIGNED_LINE, ASSIGNED, (isDirective || FLAG.test(name)) && ARGUMENT];
+      const patterns = [
+        isKey && ASSIGNED_LINE,
+        ASSIGNED,
+        (isDirective || FLAG.test(name)) && ARGUMENT,
+      ];
       const end = index + name.length;
       const [match] = patterns.flatMap((pattern) => {
         const found = pattern && Object.assign(pattern, { lastIndex: end }).exec(text);

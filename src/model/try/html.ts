@@ -1,7 +1,13 @@
 /** A stack's report as one HTML page, without scripts or external files. */
 import { language, t } from '../../i18n';
 import { oncePer } from '../../lib/base';
-import { changedLines, quoteMasker, warningGroups, type ChangedLine, type StackPlan } from '../stack';
+import {
+  changedLines,
+  quoteMasker,
+  warningGroups,
+  type ChangedLine,
+  type StackPlan,
+} from '../stack';
 import { assumptionsOf, groupLines, groupsOf, toneOf, type Group } from './groups';
 import type { Advice, Change, Finding, Patch, Report } from './report';
 import { todoOf } from './todo';
@@ -88,7 +94,9 @@ ${outcome(fix.after)}${each('p', [rangeText(fix.after)])}${lines}
 
 function warningsHtml(report: Report): string {
   const articles = warningGroups(warningsIn(report)).map(({ facts, effect, remedy }) => {
-    const lines = facts.map(({ line, text }) => t`Line ${line}: ${text}`).map(maskerOf(report.plan));
+    const lines = facts
+      .map(({ line, text }) => t`Line ${line}: ${text}`)
+      .map(maskerOf(report.plan));
     // untranslated: markup
     return `<section class="warning"><article>${each('h2', [t`Warning: ${remedy}`])}${each('p', [...lines, effect])}</article></section>`;
   });

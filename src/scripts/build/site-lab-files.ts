@@ -6,7 +6,7 @@ import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { inertFile } from '../../bin/inert-file';
-import { findLabs, isArticle, usedFiles, type FoundLab } from '../../bin/labs/find';
+import { findLabs, isArticle, type FoundLab } from '../../bin/labs/find';
 import { isCourseTop, withoutBarePages, withPagesJoined } from '../../bin/labs/join-pages';
 import {
   CATALOG_FILE,
@@ -23,6 +23,7 @@ import { decodeTextFile } from '../../labs/files';
 import { plainPath } from '../../labs/format/paths';
 import { LAB_FILE } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
+import { usedFiles } from '../../labs/format/used-files';
 import { overlayOf } from '../../labs/translation/overlay';
 import { languageOfFile } from '../../labs/format/po-files';
 import { reviewTranslations } from '../../labs/translation/review';
@@ -133,7 +134,7 @@ function readSiteLab(folder: string, found: FoundLab, errors: string[]): SiteLab
 }
 
 function zipOf(found: FoundLab, fail: (why: string) => void) {
-  const files = usedFiles(found);
+  const files = usedFiles(found.text, found.beside);
   const entries = [...files].map(([name, content]) => [name, strToU8(content)] as const);
   // A fixed date keeps the offline cache's version the same until a lab changes.
   const zip = zipSync(Object.fromEntries(entries), { mtime: new Date(2000, 0, 1) });

@@ -90,11 +90,11 @@ function teach(assignment: Assignment): void {
 }
 
 function WeekActions(work: CourseWork) {
-  const { slidesUrl, assignment, isExam } = work.week;
+  const { slidesUrl, assignment, isExam, examCopy } = work.week;
   return (
     <>
       {slidesUrl && <a href={slidesUrl} target="_blank">{t`Present the slides`}</a>}
-      {isExam && <small>{t`Public: anyone can read the solutions`}</small>}
+      {isExam && !examCopy && <small>{t`Public: anyone can read the solutions`}</small>}
       {assignment.length > 0 && (
         <WorkButton work={work} open={teach}>{t`Assign or grade`}</WorkButton>
       )}

@@ -59,8 +59,9 @@ function openAssignment(assignment: Assignment): void {
 }
 
 function Materials({ work, progress }: { readonly work: CourseWork; readonly progress: Progress }) {
-  const { title, slidesUrl, demos, labs, assignment, isExam } = work.week;
+  const { title, slidesUrl, demos, labs, assignment, isExam, examCopy } = work.week;
   const minutes = assignment.reduce((sum, lab) => sum + lab.minutes, 0);
+  const exam = examCopy ? t`Exam, ${minutes} min` : t`Public sample exam, ${minutes} min`;
   return (
     <ul className="course-materials">
       {slidesUrl && (
@@ -92,9 +93,7 @@ function Materials({ work, progress }: { readonly work: CourseWork; readonly pro
       ))}
       {assignment.length > 0 && (
         <li>
-          <small>
-            {isExam ? t`Public sample exam, ${minutes} min` : t`Assignment, ${minutes} min`}
-          </small>
+          <small>{isExam ? exam : t`Assignment, ${minutes} min`}</small>
           <WorkButton work={work} open={openAssignment}>
             {assignment.map((lab) => (
               <span key={lab.id}>{labText(lab.title)}</span>

@@ -2,10 +2,14 @@
  * The assignments of a course. The student's page and the teacher's derive the same ones, so
  * no file has to travel.
  */
-import type { Assignment } from '../../../labs/class';
-import type { Course, CourseLab, Week } from '../../../labs/format/course';
+import { courseAssignmentId, readAssignment, type Assignment } from '../../../labs/class';
+import {
+  courseAssignmentId,
+  type Course,
+  type CourseLab,
+  type Week,
+} from '../../../labs/format/course';
 import { builtInVersion, digestIn } from '../../../labs/released';
-import { Fingerprint } from '../../../lib/base';
 
 /** A week's assignment or, with `practice`, one of the course's own labs. */
 export interface CourseWork {
@@ -14,20 +18,11 @@ export interface CourseWork {
   readonly practice?: CourseLab;
 }
 
-/**
- * The ID doesn't depend on the labs' text, so a correction keeps the students' work. A new term
- * or release changes it.
- */
 export const assignmentId = ({ course, week, practice }: CourseWork): string =>
-  new Fingerprint()
-    .text(
-      JSON.stringify([course.id, course.term.toLowerCase(), week.id, practice?.id]) +
-        (course.release ?? ''),
-    )
-    .digest();
+  courseAssignmentId(course, week.id, practice?.id);
 
-export async function assignmentOf(work: CourseWork): Promise<Assignment> {
-  const { course, week, practice } = work;
+async function labsOf({ course, week, practice }: CourseWork): Promise<Assignment> {
+  if (week.examCopy && !practice) return readAssignment(week.examCopy);
   const { makeAssignment, picked } = await import('../teacher/make-assignment');
   const picks = (practice ? [practice] : week.assignment).map(async ({ id, files }) =>
     picked(id, files ? new Map(files) : await builtInVersion(id, digestIn(course.release, id))),
@@ -39,8 +34,13 @@ export async function assignmentOf(work: CourseWork): Promise<Assignment> {
     varies: false,
     isExam: !practice && week.isExam === true,
   };
+  return makeAssignment(await Promise.all(picks), choices, () => undefined);
+}
+
+export async function assignmentOf(work: CourseWork): Promise<Assignment> {
+  const { course, week } = work;
   return {
-    ...(await makeAssignment(await Promise.all(picks), choices, () => undefined)),
+    ...(await labsOf(work)),
     id: assignmentId(work),
     revision: week.revision,
     course: { id: course.id, title: course.title, week: course.weeks.indexOf(week) + 1 },

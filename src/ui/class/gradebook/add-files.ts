@@ -34,8 +34,8 @@ export function openGradebook(): void {
     const { assignment = book.latest } = useTeach.getState();
     if (!assignment) return;
     try {
-      const full = assignment.exam === 'student' ? book.assignment(assignment.id) : undefined;
-      const kept = full ?? book.addAssignment(assignment);
+      const kept =
+        assignment.exam === 'student' ? teacherCopyOf(assignment) : book.addAssignment(assignment);
       if (kept !== useTeach.getState().assignment) setAssignment(kept);
     } catch (error) {
       refuse({ file: assignment.title, cause: (error as Error).message });
@@ -50,6 +50,13 @@ export function openGradebook(): void {
     useTeach.subscribe(remember);
     useTeach.subscribe(refresh);
   });
+}
+
+/** A course's site has only the students' copy of an exam, and may have a later correction than the gradebook. */
+function teacherCopyOf(copy: grading.Assignment): grading.Assignment {
+  const full = book.assignment(copy.id);
+  if (full && (full.revision ?? 0) >= (copy.revision ?? 0)) return full;
+  throw new Error(grading.NEEDS_TEACHER_COPY);
 }
 
 /** Takes assignments, submissions, gradebooks and grade sheets, in any order. */
@@ -102,7 +109,10 @@ async function takeGradebook(file: File): Promise<void> {
 /** A student could send an assignment too, so it never changes the grading without a question. */
 async function takeAssignment(file: File): Promise<void> {
   const text = await readTextFile(file.slice(0, 4 * grading.ASSIGNMENT_MAX_BYTES));
-  const offered = await grading.openAssignment(text, builtInVersion, (id) => book.assignment(id));
+  const given = await grading.openAssignment(text, builtInVersion, (id) => book.assignment(id));
+  const shown = useTeach.getState().assignment;
+  const isForShown = shown?.exam === 'student' || (given.revision ?? 0) > (shown?.revision ?? 0);
+  const offered = (shown && isForShown && grading.copyForTerm(given, shown)) || given;
   const own = book.assignment(offered.id);
   const trial = new gradebook.Gradebook(book.all('assignment')).addAssignment(offered);
   const rules = (each: grading.Assignment) =>
@@ -113,14 +123,15 @@ async function takeAssignment(file: File): Promise<void> {
 }
 
 async function takeUploads(files: readonly File[]): Promise<void> {
-  const selected = book.assignment(useTeach.getState().assignment?.id ?? '');
-  if (!selected)
-    return refuse(
-      ...files.map(({ name }) => ({ file: name, cause: english`add the assignment first` })),
-    );
+  const { id = '', exam } = useTeach.getState().assignment ?? {};
+  const shown = book.assignment(id);
+  const cause = exam === 'student' ? grading.NEEDS_TEACHER_COPY : english`add the assignment first`;
+  if (!shown) return refuse(...files.map(({ name }) => ({ file: name, cause })));
   const intake = new grading.Intake();
   for (const file of files)
     await intake.add({ name: file.name, size: file.size, read: () => bytesOf(file) });
+  const selected = gradebook.assignmentForWork(book, shown, intake.accepted);
+  if (selected.id !== id) setAssignment(selected);
   const term = book.assignments(book.termOf(selected.id));
   await takeIntake(intake, [selected, ...term]);
 }

@@ -237,7 +237,10 @@ export async function answerRequest(agrees: boolean): Promise<void> {
   useLive.setState({ isAsked: false });
   if (!agrees) return link?.decline();
   try {
-    const body = addressOf('', { ...(await masked(await wholeRun())), lab: labToShare(labToSave()) });
+    const body = addressOf('', {
+      ...(await masked(await wholeRun())),
+      lab: labToShare(labToSave()),
+    });
     if (body.length > LIMITS.runBytes) throw new Error(t`your run is too large`);
     // untranslated: HTTP
     const headers = { authorization: `Bearer ${seat.token}`, 'content-type': 'text/plain' };

@@ -10,6 +10,7 @@ import { puzzleLab, SERIES, SERIES_PATH, seriesLab } from '../../../labs/built-i
 import { LAB_FILE } from '../../../labs/texts';
 import { puzzleWords, seriesWords } from '../../../model/puzzles';
 import { searchLabs } from '../../catalog/search';
+import { leftOutText } from '../../guide/lab-editor/left-out';
 import { linksOf, useSiteLabs } from '../../guide/lab-editor/site-labs';
 import { FileButton } from '../FileButton';
 import { gradeDrop } from '../gradebook/add-files';
@@ -321,7 +322,7 @@ const FLAWS: Readonly<Record<ExamFlaw, string>> = localized(() => ({
 }));
 
 function Steps({ pick, isExam, onChange }: StepsProps) {
-  const { lab, files, counted } = pick;
+  const { lab, files, counted, leftOut = [] } = pick;
   const flaws = useMemo(() => (isExam ? examFlaws(files) : []), [isExam, files]);
   const toggle = (step: number) => {
     const isCounted = (i: number) => counted.includes(i) !== (i === step);
@@ -345,6 +346,7 @@ function Steps({ pick, isExam, onChange }: StepsProps) {
           {isGradable(step) ? flaws[i] && ` ${FLAWS[flaws[i]]}` : ' ' + t`(nothing to grade)`}
         </label>
       ))}
+      {leftOut.length > 0 && <p>{leftOutText(leftOut)}</p>}
     </fieldset>
   );
 }

@@ -39,7 +39,12 @@ export function HandOut({ assignment, onNew }: Props) {
         {allowsHints ? t`Hints are allowed.` : t`Hints are off.`}{' '}
         {allowsSolutions ? t`“Do it for me” is allowed.` : t`“Do it for me” is off.`}
       </p>
-      {assignment.exam === 'teacher' && <TeachersCopy assignment={assignment} />}
+      {!allowsSolutions && studentCopy(assignment) !== assignment && (
+        <TeachersCopy assignment={assignment} />
+      )}
+      {assignment.exam === 'student' && (
+        <p>{t`This is the students’ copy of the exam. To grade, drop the teacher’s copy here: “drydock site” wrote it beside the exam’s source.`}</p>
+      )}
       <StudentsLink assignment={assignment} />
       <div className="class-row">
         {live && (
@@ -54,7 +59,7 @@ export function HandOut({ assignment, onNew }: Props) {
       </div>
       <ScormExport key={assignment.id} assignment={assignment} />
       {!assignment.exam && <p>{t`Keep the file, because you need it for grading.`}</p>}
-      <Revise assignment={assignment} />
+      {assignment.exam !== 'student' && <Revise assignment={assignment} />}
       <button
         type="button"
         className="class-link"
@@ -70,7 +75,11 @@ function TeachersCopy({ assignment }: Pick<Props, 'assignment'>) {
   const save = () => download(name, writeAssignment(assignment), 'application/json');
   return (
     <div className="class-row">
-      <p>{t`Only the teacher’s copy of this exam has the answers, and you need it for grading. The link, file and package below are for students.`}</p>
+      <p>
+        {assignment.exam
+          ? t`Only the teacher’s copy of this exam has the answers, and you need it for grading. The link, file and package below are for students.`
+          : t`Only the teacher’s copy has the solutions of your own labs. The link, file and package below are for students. You can grade with either file.`}
+      </p>
       <button
         type="button"
         className="class-button"

@@ -6,10 +6,9 @@ import { formatList, t } from '../../../i18n';
 import { parseRun } from '../../../host';
 import type { Lab } from '../../../labs';
 import {
+  assignedLab,
   beginningOf,
-  chooseVariation,
   EXAM_SETTINGS,
-  examFlaws,
   filesDigest,
   isGradable,
   readAssignment,
@@ -25,6 +24,7 @@ import {
   languageOfFile,
   parseLab,
   readDemo,
+  sortOutFiles,
   type LabFiles,
 } from '../../../labs/texts';
 import { verifyLab } from '../../../labs/writing';
@@ -40,6 +40,8 @@ export interface PickedLab {
   readonly files: FileList;
   readonly lab: Lab;
   readonly counted: readonly number[];
+  /** The files in the lab's folder that it doesn't use. */
+  readonly leftOut?: readonly string[];
 }
 
 export interface Choices extends Pick<
@@ -86,9 +88,10 @@ export async function pickedExternal(key: string, files: LabFiles): Promise<Pick
   const names = [...files.keys()];
   const main = names.find((name) => name.toLowerCase() === LAB_FILE) ?? names[0]!;
   const imported = importLab(files);
-  const beside = imported ? [] : [...files].filter(([name]) => name !== main);
-  const text = imported?.text ?? files.get(main)!;
-  const pick = picked(key, new Map([[LAB_FILE, text], ...beside]));
+  const own = imported
+    ? { files: new Map([[LAB_FILE, imported.text]]), leftOut: [] }
+    : sortOutFiles(files, main);
+  const pick = { ...picked(key, own.files), leftOut: own.leftOut };
   refuseWrongTranslations(new Map(pick.files));
   return pick;
 }
@@ -102,24 +105,18 @@ export async function makeAssignment(
   const bytes = crypto.getRandomValues(new Uint8Array(12));
   const id = Array.from(bytes, (byte) => (byte % 36).toString(36)).join('');
   const labs: Assignment['labs'] = [];
-  for (const { key, files, lab, counted } of picks) {
+  for (const pick of picks) {
+    const { key, lab } = pick;
     onProgress(lab.title);
-    const flaws = isExam ? examFlaws(files) : [];
-    if (isExam && counted.every((step) => flaws[step]))
-      throw new Error(t`“${lab.title}” has no selected step that can count in an exam`);
-    // An exam deals out a lab's own variations, if it has any.
-    const variation = (isExam ? !lab.variation : varies)
-      ? { varies: await chooseVariation(files, isSolvable) }
-      : {};
+    const assigned = await assignedLab(pick, { varies, isExam }, isSolvable);
     const start = lab.run === undefined ? undefined : readRun(lab.run);
     if (typeof start === 'string') throw new Error(start);
     const beginning = start && beginningOf(parseRun(start.run)!);
     const translations = isExam && labCard(key) ? await translationsOf(lab) : [];
     labs.push({
       beginning,
-      files: [...new Map([...files, ...translations])],
-      counted: counted.filter((step) => !flaws[step]),
-      ...variation,
+      ...assigned,
+      files: [...new Map([...assigned.files, ...translations])],
     });
   }
   const practice: Assignment = {

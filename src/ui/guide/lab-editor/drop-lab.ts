@@ -5,10 +5,17 @@
 import { importLab, isMarkdown } from '../../../labs/import';
 import { refuseWrongTranslations } from '../../../labs/translation/review';
 import { t } from '../../../i18n';
-import { CATALOG_FILE, INDEX_FILE, LAB_FILE, type LabFiles } from '../../../labs/texts';
+import {
+  CATALOG_FILE,
+  INDEX_FILE,
+  LAB_FILE,
+  sortOutFiles,
+  type LabFiles,
+} from '../../../labs/texts';
 import { packedLabs } from './packed-labs';
 import { isPacked } from './unpack';
 import { linkOf } from './lab-files';
+import { noteLeftOut } from './left-out';
 import { readLabOrDemo } from './read-text';
 
 const NAMES = [LAB_FILE, CATALOG_FILE];
@@ -46,9 +53,11 @@ export function openDropped(given: LabFiles): void {
     throw new Error(t`it contains several labs: drop one of them, or serve the folder`);
   const { lab, demo } = readLabOrDemo(main, files.get(main) ?? '', files);
   if (!lab && !demo) throw new Error(t`it is empty`);
-  const named = new Map([...files].map(([name, text]) => [name === main ? LAB_FILE : name, text]));
-  refuseWrongTranslations(named);
-  openWithHash(linkOf(named));
+  const used = sortOutFiles(files, main);
+  refuseWrongTranslations(used.files);
+  const link = linkOf(used.files);
+  noteLeftOut(used.leftOut);
+  openWithHash(link);
 }
 
 /** Reloads the page with that lab's saved run, or a new cluster. */

@@ -13,6 +13,7 @@ import { currentMode, REAL_START_TIME } from '../../state/cluster';
 import { applyNotice } from '../../state/cluster-store';
 import { setDesk, usePage } from '../../state/page-store';
 import { fetchLab } from './fetch-lab';
+import { leftOutText, takeLeftOut } from './left-out';
 import { addressFor, readForeignLab } from './read-foreign';
 
 /** Set when the URL turns out to be a list of labs. */
@@ -35,14 +36,16 @@ export interface OpenedLab {
 /** `saved`: the lab's text from a saved run, which also brings the nodes. Errors are meant for the user. */
 export async function openForeignLab(id: string, saved?: LabFiles): Promise<OpenedLab> {
   const isLink = location.hash.startsWith('#lab=');
-  const { list, lab, demo, files } = await readForeignLab(id, saved);
+  const { list, lab, demo, files, leftOut } = await readForeignLab(id, saved);
   if (list) {
     useCollection.setState(list);
     return {};
   }
   const fetchTranslation = saved || isLink ? undefined : translationFetcher(id);
-  if (demo) return { demo, files: [...files], fetchTranslation };
-  if (!lab || !(saved || hasItsMachines(lab))) return {};
+  if (!demo && !(lab && (saved || hasItsMachines(lab)))) return {};
+  const notice = leftOut.length > 0 ? leftOutText(leftOut) : takeLeftOut();
+  if (notice) applyNotice(notice, false);
+  if (demo || !lab) return { demo, files: [...files], fetchTranslation };
   // Terms count only in the student's own runs, not in a link that someone sent.
   if (!saved)
     return { lab, fetchTranslation, files: [...files].filter(([path]) => path !== TERMS_FILE) };

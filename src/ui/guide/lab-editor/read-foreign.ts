@@ -2,7 +2,7 @@
 import { language } from '../../../i18n';
 import type { Lab } from '../../../labs';
 import { importLab, isLesson } from '../../../labs/import';
-import { LAB_FILE, type LabFiles } from '../../../labs/texts';
+import { LAB_FILE, sortOutFiles, type LabFiles } from '../../../labs/texts';
 import { fetchLab } from './fetch-lab';
 import { FetchedLesson } from './fetch-lesson';
 import { filesOfLink } from './lab-files';
@@ -20,9 +20,11 @@ async function read(id: string, saved?: LabFiles) {
   const { home, served } = given instanceof FetchedLesson ? given : {};
   // A run keeps the steps that it was saved with.
   const imported = saved && isLesson(saved) ? undefined : importLab(given, home, served);
-  const files: LabFiles = imported ? new Map([[LAB_FILE, imported.text]]) : given;
+  const all: LabFiles = imported ? new Map([[LAB_FILE, imported.text]]) : given;
+  // A zip file, or a link from an earlier release, has the lab's whole folder, which Share would pass on.
+  const { files, leftOut } = saved ? { files: all, leftOut: [] } : sortOutFiles(all, mainFile(all));
   const { lab, demo } = readLabOrDemo(id, files.get(mainFile(files)) ?? '', files);
-  return { lab, demo, files };
+  return { lab, demo, files, leftOut };
 }
 
 const mainFile = (files: LabFiles): string =>

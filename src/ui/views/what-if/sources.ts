@@ -40,7 +40,10 @@ export function pageSource(): Source {
     hasSeeds: false,
     async link(whatif) {
       const at = String((await host.clock()).now);
-      return linkTo(addressWith({ whatif, at }), { ...(await masked(await wholeRun())), lab: null });
+      return linkTo(addressWith({ whatif, at }), {
+        ...(await masked(await wholeRun())),
+        lab: null,
+      });
     },
     close: () => void (wasPaused || host.resume()),
   };
