@@ -47,7 +47,7 @@ export const SNAPSHOT_COMMIT = {
 };
 
 const FORMAT = 1;
-const FILES_MAX = 5000;
+export const SOURCE_FILES_MAX = 5000;
 const MEGABYTES_MAX = 50;
 const PATH_MAX = 1024;
 const NAME_MAX = 255;
@@ -75,7 +75,7 @@ export const isBranchName = (name: string): boolean =>
 
 /** Why these files can't be cloned, or undefined if they can. */
 export function listingProblem(files: readonly ListedFile[]): string | undefined {
-  if (files.length > FILES_MAX) return `it has more than ${FILES_MAX} files`;
+  if (files.length > SOURCE_FILES_MAX) return `it has more than ${SOURCE_FILES_MAX} files`;
   const paths = new Set<string>();
   const refuse = (path: string) => `it has an invalid entry: ${JSON.stringify(path.slice(0, 80))}`;
   for (const { path, mode, size } of files) {

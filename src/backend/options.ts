@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { readSnapshots } from '../host/node/snapshots';
 import { decodeTextFile } from '../host/platform/text-file';
+import { readSnapshots } from './snapshots/read';
 import { isHostName, parseRange } from './online/address-rule';
 
 /** Each flag's name, value placeholder, default and one line of help. */

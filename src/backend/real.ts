@@ -2,8 +2,7 @@
  * Real mode, which serves the web page with clusters of real Docker engines. Checks the host, cleans up what
  * an earlier run left behind, builds the nodes' disk if necessary, and starts the server.
  */
-import { readSnapshots } from '../host/node/snapshots';
-import { publishedSnapshot } from '../labs/import';
+import { readSnapshots } from './snapshots/read';
 import { english } from '../lib/base';
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
@@ -126,11 +125,7 @@ async function offerClusters(
     state,
     diskBytes,
     archives,
-    snapshots: readSnapshots(asked).map((made) =>
-      publishedSnapshot(made, (file, why) =>
-        console.log(`Left ${file} out of ${made.name}: ${why}.`),
-      ),
-    ),
+    snapshots: readSnapshots(asked, undefined, console.log),
     resumeSeconds: resume / 1000,
     onlyDeletes: asked['delete-clusters'],
   };

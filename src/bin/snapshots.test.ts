@@ -1,12 +1,33 @@
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { sourceTreeOf, type SourceTree } from '../api';
+import type { SnapshotOptions } from '../host/node/snapshots';
+import { printError } from './labs/print';
 import { checkedSnapshots } from './snapshots';
+
+vi.mock('./labs/print');
 
 const FOLDER = join(import.meta.dirname, '../../e2e/repositories/images/site');
 const mapped = (name: string) => checkedSnapshots({ image: [`${name}=${FOLDER}`] });
+
+function folderWith(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-snapshot-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
+  return folder;
+}
+
+function published(options: SnapshotOptions): Record<string, string> {
+  vi.mocked(printError).mockClear();
+  const { files } = sourceTreeOf(checkedSnapshots(options)[0]!) as SourceTree;
+  return Object.fromEntries(files.map(({ path, data }) => [path, Buffer.from(data).toString()]));
+}
 
 test('--image takes new names and placeholders, and refuses names that no pull would build', () => {
   for (const name of ['school/app:1', 'ghcr.io/school/app', 'drupal'])
@@ -16,8 +37,6 @@ test('--image takes new names and placeholders, and refuses names that no pull w
 });
 
 test("a snapshot lacks what its site hides, and keeps the project's code", () => {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-snapshot-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
   const kept = {
     Dockerfile: 'COPY app.py .',
     'README.md': 'Read me.',
@@ -34,11 +53,66 @@ test("a snapshot lacks what its site hides, and keeps the project's code", () =>
     'docs/comment.png': 'secret',
     'answer/Dockerfile': 'secret',
   };
-  for (const [name, text] of Object.entries({ ...kept, ...hidden })) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
-  const { files } = sourceTreeOf(checkedSnapshots({ repo: [`a/b=${folder}`] })[0]!) as SourceTree;
-  expect(files.map(({ path }) => path).sort()).toEqual(Object.keys(kept).sort());
-  expect(Buffer.concat(files.map(({ data }) => data)).toString()).not.toContain('secret');
+  const files = published({ repo: [`a/b=${folderWith({ ...kept, ...hidden })}`] });
+  expect(Object.keys(files).sort()).toEqual(Object.keys(kept).sort());
+  expect(Object.values(files).join()).not.toContain('secret');
+});
+
+test("a snapshot lacks Hugo's drafts in every format", () => {
+  const draft = '---\ndraft: true\n---\n';
+  const kept = {
+    'hugo.toml': '',
+    'content/page.html': '---\ntitle: A\n---\n',
+    'content/lab/index.md': 'A lab.',
+    'content/lab/example.html': '<p>',
+    'layouts/_default/single.html': '{{ .Content }}',
+  };
+  const hidden = {
+    'content/a.html': draft,
+    'content/b.adoc': '+++\ndraft = true\n+++\nimage::b.png[]',
+    'content/b.png': '',
+    'content/c.org': '#+DRAFT: true',
+    'content/d/index.rst': draft,
+    'content/d/answer.py': '',
+    'content/e/_index.html': '---\ncascade: {draft: true}\n---\n',
+    'content/e/a.md': '',
+    'content/e/b.pdc': '',
+  };
+  expect(published({ repo: [`a/b=${folderWith({ ...kept, ...hidden })}`] })).toEqual(kept);
+});
+
+test('a checkout supplies its commit to --repo, any other folder what git would track, and neither has secrets', () => {
+  const top = folderWith({
+    '.gitignore': 'dist\nnotes.txt',
+    'web/Dockerfile': 'COPY dist /www\nCOPY . .',
+    'web/.env': 'PASSWORD=hunter2',
+    'web/dist/index.html': 'built',
+    'web/id_rsa': 'key',
+    'web/notes.txt': 'private',
+  });
+  for (const line of ['init', 'add .', '-c user.name=A -c user.email=a@localhost commit -m A'])
+    execFileSync('git', line.split(' '), {
+      cwd: top,
+      env: { PATH: process.env['PATH'] },
+      stdio: 'pipe',
+    });
+  const web = {
+    Dockerfile: 'COPY dist /www\nCOPY . .',
+    '.env': 'PASSWORD=drydock-stand-in-password',
+  };
+  expect(published({ repo: [`a/b=${top}`] })).toEqual({
+    '.gitignore': 'dist\nnotes.txt',
+    'web/Dockerfile': web.Dockerfile,
+    'web/.env': web['.env'],
+  });
+  for (const flag of ['repo', 'image'])
+    expect(published({ [flag]: [`a/b=${top}/web`] })).toEqual({
+      ...web,
+      'dist/index.html': 'built',
+    });
+  expect(vi.mocked(printError).mock.calls.flat()).toEqual([
+    'Left notes.txt out of a/b: git ignores it.',
+    'Left id_rsa out of a/b: it is a private key.',
+    'Replaced the secrets in .env of a/b with stand-ins.',
+  ]);
 });

@@ -1,13 +1,13 @@
 /** The `--repo` and `--image` options, checked against the simulated Hub. */
 import { isReferenceError, parseReference, publicRepository } from '../api';
+import { readSnapshots } from '../backend/snapshots/read';
 import { hubNamed, isSimulatedRepository } from '../docker/hub';
-import { readSnapshots, type SnapshotOptions } from '../host/node/snapshots';
-import { publishedSnapshot } from '../labs/import';
+import type { SnapshotOptions } from '../host/node/snapshots';
 import { printError } from './labs/print';
 
 /** Throws for an image that a pull would never build. Tells the author what students won't get. */
 export function checkedSnapshots(options: SnapshotOptions) {
-  const snapshots = readSnapshots(options);
+  const snapshots = readSnapshots(options, undefined, printError);
   for (const { source, name } of snapshots) {
     const reference = parseReference(name);
     if (source !== 'image' || isReferenceError(reference)) continue;
@@ -16,7 +16,5 @@ export function checkedSnapshots(options: SnapshotOptions) {
     if (isSimulatedRepository(publicRepository(reference)))
       throw new Error(`--image ${name}: Drydock already has this image, and can't replace it`);
   }
-  return snapshots.map((made) =>
-    publishedSnapshot(made, (file, why) => printError(`Left ${file} out of ${made.name}: ${why}.`)),
-  );
+  return snapshots;
 }

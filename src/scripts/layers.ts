@@ -47,6 +47,7 @@ export const FOLDER_ORDER: Readonly<Record<string, readonly string[]>> = {
   ],
   labs: [
     'files',
+    'folders',
     'safety',
     'search',
     'commands',
@@ -244,6 +245,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/demos/play-figure.ts',
   'src/labs/effects/stored.ts',
   'src/labs/files/index.ts',
+  'src/labs/folders/index.ts',
   'src/labs/format/check.ts',
   'src/labs/format/course.ts',
   'src/labs/format/fences.ts',

@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { sourceTreeOf, writeSnapshot } from '../api';
 import { installRepositories } from '../backend/cluster/repositories';
+import { readSnapshots } from '../backend/snapshots/read';
 import { startClass } from '../bin/class/server';
 import { ClassStore } from '../bin/class/store';
 import { createHost } from '../host/create';
 import { InlineCluster } from '../host/inline';
-import { readSnapshots, snapshotFiles, type SourceSnapshot } from '../host/node/snapshots';
+import { snapshotFiles, type SourceSnapshot } from '../host/node/snapshots';
 import { answerFrom, findSnapshot } from '../host/sources/snapshots';
 import { Replayer } from '../labs/class/replayer';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readSnapshots } from '../node/snapshots';
+import { readSnapshots } from '../../backend/snapshots/read';
 import { InlineCluster } from './inline-cluster';
 
 const FOLDER = join(import.meta.dirname, '../../../e2e/repositories/images/site');

@@ -20,7 +20,7 @@ import { importSlides, isChapter } from './slides';
 export { INDEX_FILE, isScenarioIndex } from './scenario-file';
 export { INDEX_PAGES, isIndex, urlOf } from './lesson/addresses';
 export { hiddenPages, isMissed, LessonFiles, publishedPages } from './lesson/hidden';
-export { publishedSnapshot } from './lesson/hidden-files';
+export { publishedFiles } from './lesson/hidden-files';
 export { publishedText } from './lesson/pages';
 export { readListed } from './lesson/listed';
 export { CATEGORY_FILES, NAV_FILES } from './lesson/order';

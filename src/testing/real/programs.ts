@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { run } from '../../backend/cluster/command';
 import type { Driver } from '../../backend/cluster/driver';
-import { readSnapshots } from '../../host/node/snapshots';
+import { readSnapshots } from '../../backend/snapshots/read';
 import { exitOnHelp } from '../usage';
 import { Checks } from './checks';
 import { WITH_DRIVER } from './drivers';

@@ -6,7 +6,7 @@ import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { SECOND_US } from '../../lib/base';
 import { InlineCluster, type TypedTerminal } from '../../host/inline';
-import { readSnapshots } from '../../host/node/snapshots';
+import { readSnapshots } from '../../backend/snapshots/read';
 import { ASKING_SECONDS, waitFor } from '../../bin/serve/conditions';
 import { playAction, type ScriptDriver } from '../../host/run/play-script';
 import { CONDITIONS, leaderOf, parseCondition } from '../../sim/conditions';

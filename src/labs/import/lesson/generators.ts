@@ -22,6 +22,8 @@ export interface Site {
   readonly source: string;
   /** Whether it publishes nothing from other folders. */
   readonly isWhole?: boolean;
+  /** Whether it also builds pages from formats other than Markdown, without front matter too. */
+  readonly takesAnyFormat?: boolean;
   /** The reason why a page isn't published, if there is one. */
   readonly hides: (page: SitePage) => string | undefined;
 }
@@ -93,6 +95,7 @@ function hugo(config: Settings): Site {
   return {
     source: folderIn(config.get('contentdir'), 'content'),
     isWhole: !settingsIn(config.get('module')).has('mounts') && !config.has('languages'),
+    takesAnyFormat: true,
     hides: ({ path, heads, text }) => whyHugoHides(path, heads, config, text),
   };
 }

@@ -2,12 +2,12 @@
  * A course's repository without what its site hides: pages, template comments, and the files that only those use.
  * Untranslated: its messages are for lab authors.
  */
-import { sourceTreeOf, writeSnapshot, type SourceTree } from '../../../api';
 import { encodeUtf8 } from '../../../lib/base';
 import { decodeTextFile } from '../../files';
 import { isMarkdown } from '../../format/paths';
 import { folderOf, nameOf } from './addresses';
 import { hiddenPages, NOT_IN_SITE, STANDARD_FILE } from './hidden';
+import { isHugoPage } from './hugo';
 import { publishedText } from './pages';
 import { isPicture } from './pictures';
 import { includedBy, referredToBy } from './references';
@@ -22,23 +22,30 @@ function hiddenFiles(paths: readonly string[], read: Read): Map<string, string> 
   // The code beside a site has documents of its own.
   const isOfSite = ([file, why]: [string, string]) =>
     why !== NOT_IN_SITE && !(STANDARD_FILE.test(file) && folderOf(file) === '');
-  const hidden = new Map([...hiddenPages(paths, read)].filter(isOfSite));
+  const hidden = new Map([...hiddenPages(paths, read, '', isHugoPage)].filter(isOfSite));
   const shown = new Set(paths.filter((path) => isMarkdown(path) && !hidden.has(path)));
   const textOf = (file: string) => publishedText(read(file) ?? '');
   // The loop also visits the pages that it adds.
   for (const file of shown)
     for (const part of includedBy(file, textOf(file))) if (hidden.delete(part)) shown.add(part);
   const needed = new Set([...shown].flatMap((file) => referredToBy(file, textOf(file))));
+  const drafts = [...hidden.keys()].filter((file) => !isMarkdown(file));
   const referred = new Set(
-    paths.filter(isMarkdown).flatMap((file) => referredToBy(file, read(file) ?? '')),
+    [...paths.filter(isMarkdown), ...drafts].flatMap((file) =>
+      referredToBy(file, read(file) ?? ''),
+    ),
   );
-  const bundles = [...hidden.keys()].filter((file) => file.endsWith('/index.md')).map(folderOf);
+  // Each of the other formats has its own syntax for a picture.
+  const draftText = drafts.map(read).join('\n');
+  for (const path of paths)
+    if (isPicture(path) && draftText.includes(nameOf(path))) referred.add(path);
+  const bundles = [...hidden.keys()].filter((file) => /\/index\.\w+$/.test(file)).map(folderOf);
   const closed = bundles.filter((folder) => ![...shown].some((file) => file.startsWith(folder)));
   const isHiddensOwn = (path: string) =>
     referred.has(path) ||
     /(^|\/)_drafts\//.test(path) ||
     closed.some((folder) => path.startsWith(folder));
-  const others = paths.filter((path) => !isMarkdown(path));
+  const others = paths.filter((path) => !isMarkdown(path) && !hidden.has(path));
   const unused = new Set(others.filter((path) => !needed.has(path) && isHiddensOwn(path)));
   const prose = [...shown].map(textOf).join('\n');
   const code = new Set(others.filter((path) => !unused.has(path) && !isPicture(path)));
@@ -54,12 +61,11 @@ function hiddenFiles(paths: readonly string[], read: Read): Map<string, string> 
 }
 
 /** `tell` gets each file that is left out, with the reason. */
-export function publishedSnapshot<T extends { readonly snapshot: Uint8Array }>(
-  made: T,
+export function publishedFiles<T extends { readonly path: string; readonly data: Uint8Array }>(
+  all: readonly T[],
   tell: (file: string, why: string) => void,
-): T {
-  const tree = sourceTreeOf(made) as SourceTree;
-  const data = new Map(tree.files.map(({ path, data: bytes }) => [path, bytes]));
+): T[] {
+  const data = new Map(all.map(({ path, data: bytes }) => [path, bytes]));
   const texts = new Map<string, string>();
   const read: Read = (path) => {
     if (data.has(path) && !texts.has(path)) texts.set(path, decodeTextFile(data.get(path)!));
@@ -67,7 +73,7 @@ export function publishedSnapshot<T extends { readonly snapshot: Uint8Array }>(
   };
   const hidden = hiddenFiles([...data.keys()], read);
   for (const [file, why] of hidden) tell(file, why);
-  const files = tree.files.flatMap((file) => {
+  return all.flatMap((file) => {
     if (hidden.has(file.path)) return [];
     const text = isMarkdown(file.path) ? read(file.path)! : '';
     const kept = publishedText(text);
@@ -75,6 +81,4 @@ export function publishedSnapshot<T extends { readonly snapshot: Uint8Array }>(
     tell(`a part of ${file.path}`, 'it is a template comment');
     return { ...file, data: encodeUtf8(kept) };
   });
-  const isSame = tree.files.every((file, i) => file === files[i]);
-  return isSame ? made : { ...made, snapshot: writeSnapshot({ ...tree, files }) };
 }

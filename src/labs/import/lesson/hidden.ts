@@ -12,7 +12,7 @@ import { whyHugoHides, whyNotBuilt } from './hugo';
 import { isSummary, summaryEntries } from './order';
 import { hasLabSyntax } from './pages';
 import { includedBy } from './references';
-import { flagOf, frontMatterIn, type Settings } from './settings';
+import { flagOf, frontMatterIn, orgSettingsIn, type Settings } from './settings';
 
 /** The reason for a file that isn't part of its site, such as the README beside `docs`. */
 export const NOT_IN_SITE = "it is outside the site's folder of pages";
@@ -35,8 +35,13 @@ type Read = (path: string) => string | undefined;
  * The reason why each hidden page is hidden. `top` is the folder that the user named, with its slash. Paths
  * start above it if `read` can reach the configuration there.
  */
-export function hiddenPages(files: readonly string[], read: Read, top = ''): Map<string, string> {
-  const pages = files.filter((file) => isMarkdown(file) && !isSummary(file));
+export function hiddenPages(
+  files: readonly string[],
+  read: Read,
+  top = '',
+  isPage = isMarkdown,
+): Map<string, string> {
+  const pages = files.filter((file) => isPage(file) && !isSummary(file));
   const sites = new Sites(pages, read, top);
   const hidden = new Map<string, string>();
   for (const file of pages) {
@@ -83,12 +88,16 @@ function cached<T>(make: (key: string) => T): (key: string) => T {
 
 class Sites {
   private readonly isLikeDocusaurus: boolean;
+  /** The index pages in other formats, by the name that they would have in Markdown. */
+  private readonly indexes: ReadonlyMap<string, string>;
 
   constructor(
     private readonly pages: readonly string[],
     private readonly read: Read,
     private readonly top: string,
   ) {
+    const indexes = pages.filter((file) => /(^|\/)_?index\.\w+$/.test(file) && !isMarkdown(file));
+    this.indexes = new Map(indexes.map((file) => [file.replace(/\w+$/, 'md'), file]));
     this.isLikeDocusaurus = pages.some(
       (file) =>
         file.endsWith('.mdx') ||
@@ -102,6 +111,7 @@ class Sites {
     // A lab that was written for Drydock isn't a page of the site around it.
     if (hasLabSyntax(text) && !isPost(text)) return whyMarked(this.pageIn(this.top, file));
     const folders = ['', ...withFolders(file).slice(0, -1)].toReversed();
+    if (!isMarkdown(file)) return this.whyOtherFormatHidden(file, folders);
     for (const siteIn of [this.configured, this.summarized])
       for (const folder of folders) {
         const site = siteIn(folder);
@@ -111,6 +121,17 @@ class Sites {
         if (site.isWhole && folder.startsWith(this.top)) return NOT_IN_SITE;
       }
     return this.guess(file, folders);
+  }
+
+  /** Outside Hugo's folder of pages, such a file is code unless it has front matter. */
+  private whyOtherFormatHidden(file: string, folders: readonly string[]): string | undefined {
+    for (const folder of folders) {
+      const site = this.configured(folder);
+      if (site?.takesAnyFormat && file.startsWith(folder + site.source))
+        return site.hides(this.pageIn(folder + site.source, file));
+    }
+    const isPage = this.headOf(file)?.size && !/(^|\/)(_includes|archetypes)\//.test(file);
+    return isPage ? this.guess(file, folders) : undefined;
   }
 
   /** Without a configuration, every generator's marks count, and the files show whose other rules do. */
@@ -131,10 +152,16 @@ class Sites {
     return { path, text: this.read(file) ?? '', head: heads(path) ?? new Map(), heads };
   }
 
-  private readonly headOf = cached((file): Settings | undefined => {
-    const text = this.read(file);
-    return text === undefined ? undefined : frontMatterIn(text);
-  });
+  private readonly headOf: (file: string) => Settings | undefined = cached(
+    (file): Settings | undefined => {
+      const text = this.read(file);
+      if (text !== undefined)
+        return /\.org$/i.test(file) ? orgSettingsIn(text) : frontMatterIn(text);
+      // Without front matter, an `index.html` is more likely a lesson's example than a bundle.
+      const head = this.indexes.has(file) ? this.headOf(this.indexes.get(file)!) : undefined;
+      return head?.size ? head : undefined;
+    },
+  );
 
   private readonly hasCategory = cached(
     (folder) => this.read(`${folder}_category_.json`) !== undefined,

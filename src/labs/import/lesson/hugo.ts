@@ -2,12 +2,17 @@
  * Hugo's rules for the pages that it doesn't publish.
  * Untranslated: its messages are for lab authors.
  */
+import { isMarkdown } from '../../format/paths';
 import { nameOf } from './addresses';
 import { matchesGlob, withFolders } from './globs';
 import { flagOf, listOf, settingsIn, textsOf, timeOf, type Settings } from './settings';
 
 /** The front matter of a page, by its path in the site's folder of pages. */
 export type Heads = (path: string) => Settings | undefined;
+
+/** Hugo's content formats: Markdown, HTML, AsciiDoc, Org, Pandoc and reStructuredText. */
+export const isHugoPage = (path: string): boolean =>
+  /\.(mdx?|markdown|mdown|html?|ad|adoc|asciidoc|org|pandoc|pdc|rst)$/i.test(path);
 
 const isSection = (path: string) => nameOf(path).startsWith('_index.');
 
@@ -67,11 +72,14 @@ export function whyHugoHides(
   const isLabel = isSection(path) && /(^|\n)(---|\+\+\+|\})$/.test(text.trimEnd());
   if ((render === 'never' || render === 'link' || flagOf(render) === false) && !isLabel)
     return "its build options don't render it";
-  // In a leaf bundle, the other Markdown files are resources.
+  // In a leaf bundle, the other pages are resources.
   const bundle = withFolders(path)
     .slice(0, -1)
     .find((folder) => !path.startsWith(`${folder}index.`) && heads(`${folder}index.md`));
   if (bundle === undefined) return undefined;
-  const isHidden = config ?? whyNotBuilt(cascaded(`${bundle}index.md`, heads, site), site, true);
+  // An HTML file without front matter is more likely a lesson's example.
+  const isPage = isMarkdown(path) || heads(path)?.size;
+  const isHidden =
+    (config && isPage) || whyNotBuilt(cascaded(`${bundle}index.md`, heads, site), site, true);
   return isHidden ? `it is a resource of ${bundle}index.md` : undefined;
 }

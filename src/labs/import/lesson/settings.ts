@@ -60,3 +60,10 @@ export function frontMatterIn(page: string): Settings {
     mark === '+++',
   );
 }
+
+/** A page in Org format may also have its settings as keywords, such as `#+DRAFT: true`. */
+export function orgSettingsIn(page: string): Settings {
+  const keywords = [...page.matchAll(/^#\+(\w+):[ \t<[]*([^>\]\r\n]*)/gm)];
+  const own = keywords.map(([, name, value]) => [name!.toLowerCase(), value!.trim()] as const);
+  return new Map([...own, ...frontMatterIn(page)]);
+}

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { encodeUtf8 } from '../../lib/base';
+import { chooseFiles, folderOfFiles, readSync, type ChoiceOptions } from '.';
+
+function choose(files: Record<string, string>, options: Partial<ChoiceOptions> = {}) {
+  const read = (path: string) => (path in files ? encodeUtf8(files[path]!) : undefined);
+  const folder = folderOfFiles(Object.keys(files), read);
+  return readSync(chooseFiles({ filesMax: 30, ...options }), folder);
+}
+
+const empty = (paths: string) => Object.fromEntries(paths.split(' ').map((path) => [path, '']));
+const many = (folder: string) =>
+  Object.fromEntries(Array.from({ length: 40 }, (_, i) => [`${folder}/${i % 4}/${i}`, '']));
+
+test('nested ignore files and negations work as in git', () => {
+  const { ignored } = choose({
+    '.gitignore': '\ufeff*.log\r\n!keep.log\r\n# a\r\n/top\r\nout/\r\n',
+    '[w]eb/.gitignore': '!out/\n!b.log\n/own\nsub/deep\n',
+    '.git/info/exclude': 'mine',
+    ...empty('a.log keep.log top out/a own mine x/top x/out [w]eb/out/a [w]eb/a.log [w]eb/b.log'),
+    ...empty('[w]eb/own [w]eb/x/own [w]eb/sub/deep'),
+  });
+  expect(ignored.join(' ')).toBe('[w]eb/a.log [w]eb/own [w]eb/sub/deep a.log top out/ mine');
+});
+
+test("a parent's rules count, except those that hide the folder itself", () => {
+  const above = { path: 'build/web', rules: [['', 'build/\n/build/web/a\n*.log'] as const] };
+  expect(choose(empty('a b c.log'), { above }).files).toEqual(['b']);
+});
+
+const IGNORED = {
+  '.gitignore': 'dist/\ntarget\npublic/*\nlocal.yml\n.env*\nvars\npw.txt',
+  ...empty('dist/a dist/b/c target/a.jar target/b.class public/a conf/a conf/local.yml'),
+  ...empty('.env.prod vars pw.txt'),
+  '.env': 'STAGE=prod',
+};
+const service = (settings: string) => ({ 'stack.yml': `services:\n  a: {${settings}}` });
+
+test.each([
+  [{ Dockerfile: 'COPY . .\nCOPY ./ * conf/ /a/\nCOPY --from=b dist /a' }, ''],
+  [{ Dockerfile: 'copy --chown=1 ["./dist/", "/a"]' }, 'dist/a dist/b/c'],
+  [{ Dockerfile: 'ADD dist/* \\\r\n  public /a/' }, 'dist/a dist/b/c public/a'],
+  [{ Dockerfile: 'ARG JAR=target/*.jar\nCOPY ${JAR} a' }, 'target/a.jar'],
+  [{ 'docker/a.Dockerfile': 'RUN --mount=type=bind,source=dist/b,target=/b true' }, 'dist/b/c'],
+  [service('build: ., volumes: [".:/a", "dist:/b", "../dist:/c"]'), '.env'],
+  [service('env_file: [vars, {path: ".env.${STAGE}"}]'), '.env .env.prod vars'],
+  [service('volumes: ["${PWD}/conf/local.yml:/a:ro"]'), '.env conf/local.yml'],
+  [{ ...service('build: {dockerfile: conf/b}'), 'conf/b': 'COPY dist/a /' }, '.env dist/a'],
+  [{ 'a.yml': 'secrets:\n  a: {file: ./pw.txt}' }, 'pw.txt'],
+])('%j names "%s" of the ignored files', (files, named) => {
+  const taken = choose({ ...IGNORED, ...files }).files;
+  const isNamed = (path: string) => path in IGNORED && !['.gitignore', 'conf/a'].includes(path);
+  expect(taken.filter(isNamed).sort().join(' ')).toBe(named);
+});
+
+test('virtual environments and ignored folders are left out, whatever their size', () => {
+  const files = { ...many('venv'), ...many('api/env'), ...many('logs'), 'api/env/pyvenv.cfg': '' };
+  expect(choose({ ...files, '.gitignore': 'logs' })).toEqual({
+    files: ['.gitignore'],
+    generated: ['venv', 'api/env'],
+    ignored: ['logs/'],
+  });
+});
+
+test('a refusal names the folder with most of the files', () => {
+  expect(() => choose({ a: '', ...many('web/vendor') })).toThrow(/^web\/vendor$/);
+});
