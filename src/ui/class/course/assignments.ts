@@ -3,12 +3,7 @@
  * no file has to travel.
  */
 import { courseAssignmentId, readAssignment, type Assignment } from '../../../labs/class';
-import {
-  courseAssignmentId,
-  type Course,
-  type CourseLab,
-  type Week,
-} from '../../../labs/format/course';
+import type { Course, CourseLab, Week } from '../../../labs/format/course';
 import { builtInVersion, digestIn } from '../../../labs/released';
 
 /** A week's assignment or, with `practice`, one of the course's own labs. */
