@@ -1,11 +1,12 @@
 /** Facts that two parts of the page show, and that must agree. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../host/inline';
+import { sample } from '../testing/sample';
 import { modelOf } from '.';
 import { inject, must } from './cluster/testdata/swarm';
 import { managerChanges } from './story/swarm-changes';
 
-test.each([1, 2, 3])(
+test.each(sample([1, 2, 3], 2))(
   'votes precede the win, and a crashed leader gets nothing, seed %i',
   (seed) => {
     const cluster = new InlineCluster({ nodes: 3, managers: 3, seed });

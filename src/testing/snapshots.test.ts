@@ -14,6 +14,7 @@ import { InlineCluster } from '../host/inline';
 import { snapshotFiles, type SourceSnapshot } from '../host/node/snapshots';
 import { answerFrom, findSnapshot } from '../host/sources/snapshots';
 import { Replayer } from '../labs/class/replayer';
+import { sample } from './sample';
 
 const URL = 'https://git.invalid/Ann/app.git';
 const GOLDEN = readFileSync('e2e/golden/snapshot-1/c487f29b70c8cd04.pack');
@@ -90,7 +91,7 @@ test('a run replays without the snapshot, and only the cluster itself may use Gi
   });
 });
 
-test('rewind and the grader need no snapshot', async () => {
+test('rewind and the grader need no snapshot', { tags: ['slow'] }, async () => {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });
   const grader = new Replayer('inline');
   onTestFinished(() => grader.stop());
@@ -150,17 +151,22 @@ test('an image without a tag serves its other tags', () => {
   expect(found).toEqual([...all, undefined]);
 });
 
-test.each([
-  [{ repo: ['a/b=nowhere'] }, '--repo a/b=nowhere: "nowhere" is not a folder'],
-  [{ repo: ['app/node_modules'] }, 'name the repository'],
-  [{ repo: ['app', 'app'] }, 'is given twice'],
-  [{ image: ['app'] }, 'name the image'],
-  [{ image: ['a/b=app'] }, 'has no Dockerfile'],
-])('%j is refused', (options, message) => {
+test.each(
+  sample(
+    [
+      [{ repo: ['a/b=nowhere'] }, '--repo a/b=nowhere: "nowhere" is not a folder'],
+      [{ repo: ['app/node_modules'] }, 'name the repository'],
+      [{ repo: ['app', 'app'] }, 'is given twice'],
+      [{ image: ['app'] }, 'name the image'],
+      [{ image: ['a/b=app'] }, 'has no Dockerfile'],
+    ],
+    2,
+  ),
+)('%j is refused', (options, message) => {
   expect(() => readSnapshots(options, folder)).toThrow(message);
 });
 
-test('a class serves its snapshots', async () => {
+test('a class serves its snapshots', { tags: ['slow'] }, async () => {
   const store = new ClassStore(join(folder, 'class'));
   const server = await startClass(store, { host: '127.0.0.1', port: 0, snapshots });
   onTestFinished(() => server.close());

@@ -14,6 +14,7 @@ import {
 import { tryFixes } from '../model/why/try-fix';
 import type { Fact } from '../model/why/words';
 import { versionNamed } from '../api/versions';
+import { sample } from './sample';
 
 export interface WhyCase {
   readonly name: string;
@@ -55,9 +56,14 @@ export function sourceOf(cluster: InlineCluster): Source {
   };
 }
 
-export function whyCases(cases: readonly WhyCase[]): void {
-  for (const each of cases) test(each.name, () => check(each), 60_000);
+/** Plays a table of which the gate has one case in `oneIn`. The others are tagged as slow. */
+export function sampledWhyCases(oneIn: number, cases: readonly WhyCase[]): void {
+  const inGate = new Set(sample(cases, oneIn));
+  for (const each of cases)
+    test(each.name, { tags: inGate.has(each) ? [] : ['slow'], timeout: 60_000 }, () => check(each));
 }
+
+export const whyCases = (cases: readonly WhyCase[]): void => sampledWhyCases(1, cases);
 
 async function check({ name, nodes = 1, options, files = {}, run, ask, ...wanted }: WhyCase) {
   // `WHY_ENGINE=29` tries the cases on another release.

@@ -6,6 +6,7 @@ import { explain, linkText, tryFixes, warningOf, type Source } from '../model/wh
 import { Inquiry } from '../model/why/inquiry';
 import { refusalIn } from '../model/why/refusals/recognize';
 import type { Fact } from '../model/why/words';
+import { sample } from './sample';
 import { sourceOf } from './why-cases';
 
 export const INIT = 'docker swarm init --advertise-addr eth0';
@@ -69,7 +70,7 @@ export function refusalCases(explanations: object, cases: readonly Case[]): void
   test('every refusal has a case', () => {
     expect(new Set(cases.map(([rule]) => rule))).toEqual(new Set(Object.keys(explanations)));
   });
-  test.each(cases)('%s: %#', { timeout: 60_000 }, (...row) => check(row));
+  test.each(sample(cases, 2))('%s: %#', { timeout: 60_000 }, (...row) => check(row));
 }
 
 /** Only the Engine API, and the client's error message. */

@@ -178,7 +178,7 @@ it("keeps serving others while a program doesn't read a paste", async () => {
   await Promise.all([page.close(), other.close()]);
 });
 
-it('holds back output until the page has rendered what it got', async () => {
+it('holds back output until the page has rendered what it got', { tags: ['slow'] }, async () => {
   const page = await Page.open();
   const shell = { node: 'node3', terminal: 't1' };
   page.post({ kind: 'terminal-open', ...shell, cols: 80, rows: 24 });
@@ -201,7 +201,7 @@ it('holds back output until the page has rendered what it got', async () => {
   await page.close();
 });
 
-it('sends an update only when the page has drawn the last', async () => {
+it('sends an update only when the page has drawn the last', { tags: ['slow'] }, async () => {
   const slow = await Page.open({ awaitsDrawing: true });
   const other = await Page.open();
   await slow.hear(isKind('draw'));
@@ -355,7 +355,7 @@ function spoil(value: unknown, random: RandomStream): unknown {
   return Object.assign(copy, { [key]: spoil((value as Record<string, unknown>)[key], random) });
 }
 
-it('survives messages with an invalid value in any position', async () => {
+it('survives messages with an invalid value in any position', { tags: ['slow'] }, async () => {
   takeFaults();
   const random = new RandomStream(7, 'messages');
   let page = await Page.open();

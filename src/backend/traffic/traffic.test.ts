@@ -4,6 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { afterAll, expect, it, vi } from 'vitest';
 import { sumOfCounts, type NodeScreen } from '../../api';
 import { Chaos, Deliveries, Network } from '../../sim/loop';
+import { sample } from '../../testing/sample';
 import { atRate } from './at-rate';
 import { Servers, routesIn, type FinishedRequest } from './servers';
 import { RealTraffic, relativeTo } from './traffic';
@@ -60,7 +61,7 @@ async function send(path: string, to = port) {
   return { report: traffic.report()!, status: run('status') };
 }
 
-it.concurrent.each(['/ä', '/nc'])('counts responses to %s by image', async (path) => {
+it.concurrent.each(sample(['/ä', '/nc'], 2))('counts responses to %s by image', async (path) => {
   const { report, status } = await send(path);
   expect(report.failed).toEqual({});
   expect(status).toContain(`nginx:1.25: ${sumOfCounts(report.answered)}`);
@@ -79,23 +80,29 @@ it.concurrent.each([
   expect(report.seconds[0]!.firstFailure).toMatchObject({ reason, why, where: 'web' });
 });
 
-it.concurrent('measures the time to answer', async () => {
+it.concurrent('measures the time to answer', { tags: ['slow'] }, async () => {
   const { report, status } = await send('/nc');
   expect(report.time!.medianUs).toBeGreaterThan(0);
   expect(status).toContain('time to answer: median ');
 });
 
-it.concurrent('retries after its timeout, and counts each request once', async () => {
-  const { traffic, run } = clusterAt(port);
-  run(`${port} 2 /timeout timeout=100ms retries=2 backoff=10ms`);
-  expect(run('rate 5')).toMatch(/^sending 5 .* \(timeout=100ms retries=2 backoff=10ms\)/);
-  await vi.waitUntil(() => traffic.report()!.latest!.length > 0, 20_000).finally(() => run('stop'));
-  const { latest = [], failed } = traffic.report()!;
-  expect(latest[0]).toEqual({ attempts: 3 });
-  expect(failed).toEqual({ timeout: latest.length });
-});
+it.concurrent(
+  'retries after its timeout, and counts each request once',
+  { tags: ['slow'] },
+  async () => {
+    const { traffic, run } = clusterAt(port);
+    run(`${port} 2 /timeout timeout=100ms retries=2 backoff=10ms`);
+    expect(run('rate 5')).toMatch(/^sending 5 .* \(timeout=100ms retries=2 backoff=10ms\)/);
+    await vi
+      .waitUntil(() => traffic.report()!.latest!.length > 0, 20_000)
+      .finally(() => run('stop'));
+    const { latest = [], failed } = traffic.report()!;
+    expect(latest[0]).toEqual({ attempts: 3 });
+    expect(failed).toEqual({ timeout: latest.length });
+  },
+);
 
-it('explains a refused connection', async () => {
+it('explains a refused connection', { tags: ['slow'] }, async () => {
   const closed = await listen();
   await once(closed.server.close(), 'close');
   const { status } = await send('/', closed.port);

@@ -36,24 +36,28 @@ function against(run: SavedRun, plant = '') {
 
 const last = (pattern: RegExp) => (shown: string) => shown.match(pattern)!.at(-1)!;
 
-test('typed IDs, generated names and tokens are translated, and interactive commands play', async () => {
-  const run = typed(2, [
-    'docker run -d nginx',
-    (shown) => `docker stop ${last(/\b[\da-f]{64}\b/g)(shown).slice(0, 5)}`,
-    'docker ps -a --format {{.Names}}',
-    (shown) => `docker rm ${last(/[a-z]+_[a-z]+/g)(shown)}`,
-    'docker swarm init --advertise-addr eth0',
-    (shown) => `ssh node2 ${last(/docker swarm join --token \S+ \S+/g)(shown)}`,
-    'docker run -it alpine sh',
-    'echo $((6 * 7)); exit 3',
-  ]);
-  const { rows, unplayed } = await against(run);
-  expect(rows.map(({ real }) => real.status)).toEqual([0, 0, 0, 0, 0, 0, 3]);
-  expect(rows[5]!.real.output).toBe('This node joined a swarm as a worker.');
-  expect(rows[6]!.real.output).toMatch(/^42$/m);
-  expect(rows.map(({ label }) => label).join(' ')).toBe('same same chance same same same same');
-  expect(unplayed).toEqual([]);
-});
+test(
+  'typed IDs, generated names and tokens are translated, and interactive commands play',
+  { tags: ['slow'] },
+  async () => {
+    const run = typed(2, [
+      'docker run -d nginx',
+      (shown) => `docker stop ${last(/\b[\da-f]{64}\b/g)(shown).slice(0, 5)}`,
+      'docker ps -a --format {{.Names}}',
+      (shown) => `docker rm ${last(/[a-z]+_[a-z]+/g)(shown)}`,
+      'docker swarm init --advertise-addr eth0',
+      (shown) => `ssh node2 ${last(/docker swarm join --token \S+ \S+/g)(shown)}`,
+      'docker run -it alpine sh',
+      'echo $((6 * 7)); exit 3',
+    ]);
+    const { rows, unplayed } = await against(run);
+    expect(rows.map(({ real }) => real.status)).toEqual([0, 0, 0, 0, 0, 0, 3]);
+    expect(rows[5]!.real.output).toBe('This node joined a swarm as a worker.');
+    expect(rows[6]!.real.output).toMatch(/^42$/m);
+    expect(rows.map(({ label }) => label).join(' ')).toBe('same same chance same same same same');
+    expect(unplayed).toEqual([]);
+  },
+);
 
 test('a planted difference is unexplained, and stays text in both reports', async () => {
   const run = typed(1, ['docker volume ls -q', 'docker network create back', "echo '<b>'"]);
@@ -67,7 +71,7 @@ test('a planted difference is unexplained, and stays text in both reports', asyn
   expect(htmlReport('Planted', comparison)).toContain('&lt;b&gt;');
 });
 
-test('what follows a missing program is listed as not played', async () => {
+test('what follows a missing program is listed as not played', { tags: ['slow'] }, async () => {
   const run = typed(1, ['true', 'tree -d /srv', 'docker ps']);
   const { rows, unplayed } = await against(run, 'rm $(command -v tree)');
   expect(rows).toHaveLength(1);
@@ -77,16 +81,20 @@ test('what follows a missing program is listed as not played', async () => {
   ]);
 });
 
-test('with other elections, the quorum lab crashes nodes by their role', async () => {
-  const run = await (await sourceAt('quorum')).run(NEWEST_VERSION);
-  const comparison = await against(run);
-  const statuses = comparison.rows.map(({ simulated, real }) => simulated.status === real.status);
-  const labels = comparison.rows.map(({ label }) => label);
-  const report = textReport('Quorum', comparison, 160);
-  expect(statuses, report).not.toContain(false);
-  expect(labels, report).not.toContain('unexplained');
-  expect(labels.length).toBeGreaterThan(10);
-});
+test(
+  'with other elections, the quorum lab crashes nodes by their role',
+  { tags: ['slow'] },
+  async () => {
+    const run = await (await sourceAt('quorum')).run(NEWEST_VERSION);
+    const comparison = await against(run);
+    const statuses = comparison.rows.map(({ simulated, real }) => simulated.status === real.status);
+    const labels = comparison.rows.map(({ label }) => label);
+    const report = textReport('Quorum', comparison, 160);
+    expect(statuses, report).not.toContain(false);
+    expect(labels, report).not.toContain('unexplained');
+    expect(labels.length).toBeGreaterThan(10);
+  },
+);
 
 test.each([
   ['web 3/3', 'web 2/3', ['web 3/3'], false, 'unexplained'],

@@ -7,7 +7,7 @@ import { examFlaws } from '../../labs/class/exam';
 import { scenarioOf } from '../../labs/class/run-checks';
 import type { PlanSection } from '../../labs/format/course';
 import { parseLab } from '../../labs/format/read-lab';
-import { IS_GATE, sample } from '../../testing/sample';
+import { sample } from '../../testing/sample';
 import { isCluster, readTalk } from '../../ui/embed/talk/read-talk';
 import { readBuiltIn } from '../labs/built-in';
 import { findCourses, findLabs } from '../labs/find';
@@ -167,12 +167,12 @@ it.each(orchestration.weeks.filter(({ isExam }) => !isExam))(
   },
 );
 
-it.each(sample([...decks.keys()], 16))('%s plays', async (file) => {
+it.each(sample([...decks.keys()], 16))('%s plays', { tags: ['slow'] }, async (file) => {
   expect(await playSlides(file, decks.get(file)!)).toEqual([]);
 });
 
 // Its goals play many failures, which takes too long for every commit.
-it.skipIf(IS_GATE)('the final project can be solved', async () => {
+it('the final project can be solved', { tags: ['slow'] }, async () => {
   const lab = parseLab(
     'project',
     readFileSync('src/labs/courses/orchestration/12-project/project.md', 'utf8'),
@@ -189,7 +189,7 @@ it('the sample exam says that it is public, and all of its steps count', () => {
   expect(examFlaws(examFiles)).toEqual(Array.from({ length: 11 }));
 });
 
-it.skipIf(IS_GATE)('the sample exam can be solved', async () => {
+it('the sample exam can be solved', { tags: ['slow'] }, async () => {
   const lab = parseLab('exam', new Map(examFiles).get('lab.md')!);
   const steps = await verifyAll(lab, new InlineCluster(scenarioOf(lab)));
   expect(steps.flatMap(({ failures }) => failures)).toEqual([]);

@@ -79,9 +79,12 @@ test('a collapsed solution becomes a hint and verifies its step', async () => {
   expect(await verifyAll(lab, cluster)).toEqual([{ title: 'Step 1', proved: 1, failures: [] }]);
 });
 
-test('a container.training chapter gets the swarm, registry and folder from the chapters before it', async () => {
-  const { ends, printed } = await typed({
-    'chapter.md': `## Go on
+test(
+  'a container.training chapter gets the swarm, registry and folder from the chapters before it',
+  { tags: ['slow'] },
+  async () => {
+    const { ends, printed } = await typed({
+      'chapter.md': `## Go on
 
 .lab[
   ${F}bash
@@ -97,8 +100,9 @@ ${F}
 ID  HOSTNAME
 ${F}
 `,
-  });
-  expect(ends).toEqual(['node1 well', 'node1 well', 'node1 well']);
-  expect(printed).toContain('Leader Reachable Reachable');
-  expect(printed).toContain('{"repositories":[]}\n5\n');
-});
+    });
+    expect(ends).toEqual(['node1 well', 'node1 well', 'node1 well']);
+    expect(printed).toContain('Leader Reachable Reachable');
+    expect(printed).toContain('{"repositories":[]}\n5\n');
+  },
+);

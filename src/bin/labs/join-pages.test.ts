@@ -41,14 +41,18 @@ const CHAPTERS = {
 test.each([
   ['docs', ORDER, 4],
   ['', CHAPTERS, 2],
-])("the course in '%s' runs in its site's order, on one cluster", async (folder, files, count) => {
-  const { labs, note } = joined(files, folder);
-  expect([labs.length, note]).toEqual([1, undefined]);
-  const start = (engineVersion: string) =>
-    new InlineCluster({ nodes: 1, hub: 'real', engineVersion });
-  const results = await playInline(parseLab('x', labs[0]!.text), '29', start);
-  expect(results.map(({ verdict }) => verdict.kind)).toEqual(Array(count).fill('works'));
-});
+])(
+  "the course in '%s' runs in its site's order, on one cluster",
+  { tags: ['slow'] },
+  async (folder, files, count) => {
+    const { labs, note } = joined(files, folder);
+    expect([labs.length, note]).toEqual([1, undefined]);
+    const start = (engineVersion: string) =>
+      new InlineCluster({ nodes: 1, hub: 'real', engineVersion });
+    const results = await playInline(parseLab('x', labs[0]!.text), '29', start);
+    expect(results.map(({ verdict }) => verdict.kind)).toEqual(Array(count).fill('works'));
+  },
+);
 
 test.each([
   [{}, ['ls a', 'ls b']],
@@ -64,13 +68,17 @@ test('folders that are no course get a cluster each, with a note', () => {
   expect(note).toContain('2 lessons, and each gets a new cluster');
 });
 
-test('a long course stays on one cluster, up to a limit that refuses it', () => {
-  const long = `${sh('ls')}${`${'word '.repeat(200)}\n`.repeat(190)}`;
-  expect(joined({ '1.md': long, '2.md': long }).labs.map(commandsOf)).toEqual([['ls', 'ls']]);
-  expect(joined({ '3.md': long, '4.md': long, '5.md': long, '6.md': long }).labs).toMatchObject([
-    { fault: expect.stringMatching(/6\.md:1: .* more than 1,000,000 characters/) },
-  ]);
-});
+test(
+  'a long course stays on one cluster, up to a limit that refuses it',
+  { tags: ['slow'] },
+  () => {
+    const long = `${sh('ls')}${`${'word '.repeat(200)}\n`.repeat(190)}`;
+    expect(joined({ '1.md': long, '2.md': long }).labs.map(commandsOf)).toEqual([['ls', 'ls']]);
+    expect(joined({ '3.md': long, '4.md': long, '5.md': long, '6.md': long }).labs).toMatchObject([
+      { fault: expect.stringMatching(/6\.md:1: .* more than 1,000,000 characters/) },
+    ]);
+  },
+);
 
 test("UTF-16 is read like UTF-8, and another encoding is refused with the page's line", () => {
   const utf16 = (text: string) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');

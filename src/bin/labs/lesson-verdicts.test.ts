@@ -6,7 +6,6 @@ import { parseLab } from '../../labs/format/read-lab';
 import { importLab } from '../../labs/import';
 import { shellName } from '../../labs/lab/lab';
 import { commentFor, verdictText } from '../../labs/verdicts';
-import { IS_GATE, sample } from '../../testing/sample';
 import { playInline } from './print-verdicts';
 
 const lessonNamed = (name: string) =>
@@ -46,7 +45,7 @@ test.each(
       ['sql-lines', works(8), /CREATE USER[^]*GRANT SELECT/],
       ['file-folder', works(2), /curl -f/],
     ],
-    4,
+    8,
   ),
 )('%s', async (name, kinds, told) => {
   const lines = await play(lessonNamed(name));
@@ -54,38 +53,49 @@ test.each(
   expect(lines.join('\n')).toMatch(told);
 });
 
-test("a command isn't typed on the node when its container didn't open", async () => {
-  const page = [
-    fenced('docker run -it --no-such-flag alpine', 'rm -rf /opt', 'exit'),
-    fenced('docker run -it teacher/tools', 'rm -rf /opt', 'docker ps'),
-    'In the container:\n',
-    fenced('rm -rf /opt'),
-    '<!-- drydock: on host -->',
-    fenced('ls -d /opt'),
-  ];
-  const lines = await play(page.join('\n'));
-  expect(kindsOf(lines).join(' ')).toBe('fails earlier earlier beyond earlier works earlier works');
-  expect(lines[1]).toContain('belongs at the prompt of `docker run -it --no-such-flag alpine`');
-});
+test(
+  "a command isn't typed on the node when its container didn't open",
+  { tags: ['slow'] },
+  async () => {
+    const page = [
+      fenced('docker run -it --no-such-flag alpine', 'rm -rf /opt', 'exit'),
+      fenced('docker run -it teacher/tools', 'rm -rf /opt', 'docker ps'),
+      'In the container:\n',
+      fenced('rm -rf /opt'),
+      '<!-- drydock: on host -->',
+      fenced('ls -d /opt'),
+    ];
+    const lines = await play(page.join('\n'));
+    expect(kindsOf(lines).join(' ')).toBe(
+      'fails earlier earlier beyond earlier works earlier works',
+    );
+    expect(lines[1]).toContain('belongs at the prompt of `docker run -it --no-such-flag alpine`');
+  },
+);
 
-test('a package is installed in the shell that is still open, and the guess is stated', async () => {
-  const page = [
-    fenced('docker run -it --name box alpine'),
-    'In a second terminal:\n',
-    fenced('docker ps'),
-    'Now install curl:\n',
-    fenced('apk add curl'),
-    fenced('docker exec box curl --version'),
-  ];
-  expect((await play(page.join('\n'))).slice(1)).toEqual([
-    expect.stringMatching(/^works node1:2\$ docker ps/),
-    expect.stringMatching(/^unknown node1\$ apk add curl .*tested at the prompt of `docker run/),
-    expect.stringMatching(/^works node1:2\$ docker exec box curl/),
-  ]);
-});
+test(
+  'a package is installed in the shell that is still open, and the guess is stated',
+  { tags: ['slow'] },
+  async () => {
+    const page = [
+      fenced('docker run -it --name box alpine'),
+      'In a second terminal:\n',
+      fenced('docker ps'),
+      'Now install curl:\n',
+      fenced('apk add curl'),
+      fenced('docker exec box curl --version'),
+    ];
+    expect((await play(page.join('\n'))).slice(1)).toEqual([
+      expect.stringMatching(/^works node1:2\$ docker ps/),
+      expect.stringMatching(/^unknown node1\$ apk add curl .*tested at the prompt of `docker run/),
+      expect.stringMatching(/^works node1:2\$ docker exec box curl/),
+    ]);
+  },
+);
 
-test.skipIf(IS_GATE)(
+test(
   "a guessed place, a skipped command and a missing node aren't Works",
+  { tags: ['slow'] },
   async () => {
     const page = [
       fenced('docker run -it alpine'),
@@ -106,14 +116,14 @@ test.skipIf(IS_GATE)(
   },
 );
 
-test.skipIf(IS_GATE)("a leftover or a second `up` doesn't hide an outdated proxy", async () => {
+test("a leftover or a second `up` doesn't hide an outdated proxy", { tags: ['slow'] }, async () => {
   const lesson = lessonNamed('old-proxy');
   const port = /"?(\d+):\d+/.exec(lesson.slice(lesson.indexOf('ports')))![1]!;
   const page = [fenced(`docker run -dp ${port}:80 nginx`), lesson, fenced('docker compose up -d')];
   expect(kindsOf(await play(page.join('\n')))).toEqual(['works', 'fails', 'fails']);
 });
 
-test.skipIf(IS_GATE)('`:latest` is explained only for a name without a tag', async () => {
+test('`:latest` is explained only for a name without a tag', { tags: ['slow'] }, async () => {
   const lines = await play(fenced('docker history shop:1', 'docker history shop'));
   expect(lines.map((line) => line.includes(':latest'))).toEqual([false, true]);
 });

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { IS_GATE } from '../../testing/sample';
+import { sample } from '../../testing/sample';
 import { verifyLabs } from './main';
 
 async function run(files: Record<string, string | Uint8Array>, ...flags: string[]) {
@@ -57,12 +57,17 @@ test("each error names its file, and a broken scenario doesn't stop the others",
   expect(code).toBe(1);
 });
 
-test.each([
-  ['2', 0, 'with 2 of 3 nodes'],
-  ['9', 1, 'still fails'],
-  ['1', 1, 'needs 2 managers'],
-  ['many', 2, ''],
-])('--nodes %s limits a lab of three nodes', async (nodes, exitCode, text) => {
+test.each(
+  sample(
+    [
+      ['2', 0, 'with 2 of 3 nodes'],
+      ['9', 1, 'still fails'],
+      ['1', 1, 'needs 2 managers'],
+      ['many', 2, ''],
+    ],
+    2,
+  ),
+)('--nodes %s limits a lab of three nodes', async (nodes, exitCode, text) => {
   const lab = [
     '---\nformat: 2\nnodes: 3\nmanagers: 2\nengine: 29\n---\n## Count',
     '~~~run node1\nsleep 20; docker run -d --name n$(docker node ls -q | wc -l) nginx\n~~~',
@@ -96,24 +101,29 @@ test('--type fails if it finds no command', async () => {
   expect(code).toBe(1);
 });
 
-test("--json has each verdict with its file and line, and a folder's pages build on one another", async () => {
-  const { output, code } = await run(
-    {
-      '0.md': '# Welcome\n',
-      '1.md': '# A\n\n~~~console\n$ docker volume create data\n~~~\n',
-      '2.md': '# B\n\n~~~console\n$ docker volume rm data\ndata\n$ docker pull teacher/app\n~~~\n',
-    },
-    '--type',
-    '--json',
-  );
-  const commands = [
-    { file: expect.stringMatching(/1\.md$/), line: 4, verdict: 'works', engine: '29' },
-    { file: expect.stringMatching(/2\.md$/), line: 4, verdict: 'works', result: 'succeeded' },
-    { line: 6, ok: false, verdict: 'beyond', result: 'failed', realMode: 'with-image' },
-  ];
-  expect(JSON.parse(output)).toMatchObject({ ok: false, lessons: [{ ok: false, commands }] });
-  expect(code).toBe(1);
-});
+test(
+  "--json has each verdict with its file and line, and a folder's pages build on one another",
+  { tags: ['slow'] },
+  async () => {
+    const { output, code } = await run(
+      {
+        '0.md': '# Welcome\n',
+        '1.md': '# A\n\n~~~console\n$ docker volume create data\n~~~\n',
+        '2.md':
+          '# B\n\n~~~console\n$ docker volume rm data\ndata\n$ docker pull teacher/app\n~~~\n',
+      },
+      '--type',
+      '--json',
+    );
+    const commands = [
+      { file: expect.stringMatching(/1\.md$/), line: 4, verdict: 'works', engine: '29' },
+      { file: expect.stringMatching(/2\.md$/), line: 4, verdict: 'works', result: 'succeeded' },
+      { line: 6, ok: false, verdict: 'beyond', result: 'failed', realMode: 'with-image' },
+    ];
+    expect(JSON.parse(output)).toMatchObject({ ok: false, lessons: [{ ok: false, commands }] });
+    expect(code).toBe(1);
+  },
+);
 
 test('a command that is marked `fails`, and fails, is ok', async () => {
   const lesson = { 'a.md': '<!-- drydock: fails -->\n~~~sh\ndocker rm web\n~~~\n' };
@@ -145,7 +155,7 @@ test.skipIf(spawnSync('jq', ['--version']).status !== 0).each([
   );
 });
 
-test.skipIf(IS_GATE)('a lesson that assumes its repository gets the clone', async () => {
+test('a lesson that assumes its repository gets the clone', { tags: ['slow'] }, async () => {
   const lesson = 'Navigate to the `lessons/page/` directory.\n\n    grep hello hello.txt\n';
   const files = { 'lessons/serve.md': lesson, 'lessons/page/hello.txt': 'hello\n' };
   const { output, code } = await run(files, '--type', '--repo=ann/shop=FOLDER');

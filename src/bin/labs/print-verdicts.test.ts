@@ -81,29 +81,37 @@ test('a failure that a step in prose could prevent is undecided, and printed wor
   );
 });
 
-test('a template is tested with the object that was just made, and never with an older one', async () => {
-  const [, , hinted, latest] = await expectVerdicts(
-    ['works', 'docker run -d --name cache redis:alpine'],
-    ['works', 'docker run -d --name site nginx:alpine'],
-    ['works', 'docker logs <redis-container-id>'],
-    ['works', 'docker commit <id> <your-username>/site'],
-    ['works', 'docker history sailor/site'],
-    ['unknown', 'docker logs --no-such-flag <id>'],
-    ['beyond', 'docker run -d teacher/app'],
-    ['unknown', 'docker logs <id>'],
-  );
-  expect(hinted!.text).toContain('`docker logs cache`');
-  expect(latest!.text).toContain('`docker commit site sailor/site`');
-});
+test(
+  'a template is tested with the object that was just made, and never with an older one',
+  { tags: ['slow'] },
+  async () => {
+    const [, , hinted, latest] = await expectVerdicts(
+      ['works', 'docker run -d --name cache redis:alpine'],
+      ['works', 'docker run -d --name site nginx:alpine'],
+      ['works', 'docker logs <redis-container-id>'],
+      ['works', 'docker commit <id> <your-username>/site'],
+      ['works', 'docker history sailor/site'],
+      ['unknown', 'docker logs --no-such-flag <id>'],
+      ['beyond', 'docker run -d teacher/app'],
+      ['unknown', 'docker logs <id>'],
+    );
+    expect(hinted!.text).toContain('`docker logs cache`');
+    expect(latest!.text).toContain('`docker commit site sailor/site`');
+  },
+);
 
-test("a command that needed a leftover removed doesn't count as working, but the next one is tested", async () => {
-  const [, second] = await expectVerdicts(
-    ['works', 'docker run -d --name old -p 80:80 nginx:alpine'],
-    ['unknown', 'docker run -d --name new -p 80:80 nginx:alpine'],
-    ['works', 'docker exec new ls'],
-  );
-  expect(second!.text).toContain('`old` was removed');
-});
+test(
+  "a command that needed a leftover removed doesn't count as working, but the next one is tested",
+  { tags: ['slow'] },
+  async () => {
+    const [, second] = await expectVerdicts(
+      ['works', 'docker run -d --name old -p 80:80 nginx:alpine'],
+      ['unknown', 'docker run -d --name new -p 80:80 nginx:alpine'],
+      ['works', 'docker exec new ls'],
+    );
+    expect(second!.text).toContain('`old` was removed');
+  },
+);
 
 test('an error is intended only if the lesson prints the same one', async () => {
   const page =
@@ -115,32 +123,44 @@ test('an error is intended only if the lesson prints the same one', async () => 
   ]);
 });
 
-test("zsh's warning is no failure, and a placeholder's missing prompt isn't the node's", async () => {
-  await expectVerdicts(
-    ['works', 'docker run -it nicolaka/netshoot'],
-    ['works', 'ls /.dockerenv'],
-    ['beyond', 'docker run -it --rm prakhar1989/foodtrucks-web bash'],
-    ['earlier', 'ls'],
-  );
-});
+test(
+  "zsh's warning is no failure, and a placeholder's missing prompt isn't the node's",
+  { tags: ['slow'] },
+  async () => {
+    await expectVerdicts(
+      ['works', 'docker run -it nicolaka/netshoot'],
+      ['works', 'ls /.dockerenv'],
+      ['beyond', 'docker run -it --rm prakhar1989/foodtrucks-web bash'],
+      ['earlier', 'ls'],
+    );
+  },
+);
 
-test('only the command that starts a broken container is blamed for it', async () => {
-  await expectVerdicts(
-    ['fails', 'docker run -d --name db postgres'],
-    ['earlier', 'docker exec db ls'],
-  );
-});
+test(
+  'only the command that starts a broken container is blamed for it',
+  { tags: ['slow'] },
+  async () => {
+    await expectVerdicts(
+      ['fails', 'docker run -d --name db postgres'],
+      ['earlier', 'docker exec db ls'],
+    );
+  },
+);
 
-test("a verdict quotes an error without Compose's progress display", async () => {
-  const [, build] = await expectVerdicts(
-    [
-      'works',
-      "echo FROM alpine >Dockerfile; echo 'services: {a: {build: ., image: a%b}}' >compose.yml",
-    ],
-    ['unknown', 'docker compose build'],
-  );
-  expect(build!.text).toBe('The command printed: `invalid tag "a%b": invalid reference format`');
-});
+test(
+  "a verdict quotes an error without Compose's progress display",
+  { tags: ['slow'] },
+  async () => {
+    const [, build] = await expectVerdicts(
+      [
+        'works',
+        "echo FROM alpine >Dockerfile; echo 'services: {a: {build: ., image: a%b}}' >compose.yml",
+      ],
+      ['unknown', 'docker compose build'],
+    );
+    expect(build!.text).toBe('The command printed: `invalid tag "a%b": invalid reference format`');
+  },
+);
 
 test("the detach keys at a node's prompt don't repeat a command", async () => {
   const solution = '~~~solution\nnode1$ mkdir a\nnode1^ ^P ^Q\nnode1$ pwd\n~~~';

@@ -86,7 +86,7 @@ describe('a container in a served cluster', () => {
     expect(await ask(port, 'Host: localhost', 'Origin: https://evil.example')).toContain('403');
   });
 
-  it('rejects a folder that is too large', async () => {
+  it('rejects a folder that is too large', { tags: ['slow'] }, async () => {
     await mkdir(join(folder, 'many'));
     const names = Array.from({ length: 5_001 }, (_, i) => join(folder, 'many', String(i)));
     await Promise.all(names.map((name) => writeFile(name, '')));

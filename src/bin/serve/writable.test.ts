@@ -84,7 +84,7 @@ it('syncs a path whose type changes, and a link that gets another target', async
   fs.rmSync(join(shared, 'kinds'), { recursive: true });
 });
 
-it('writes nothing to other folders', async () => {
+it('writes nothing to other folders', { tags: ['slow'] }, async () => {
   fs.mkdirSync(join(top, 'other'));
   write('other/f', 'mine\n');
   expect(await run('other', 'cat /app/f; echo x | tee /app/f /app/new')).toBe('mine\nx\n');
@@ -125,26 +125,30 @@ it('keeps the local version of a file that both sides changed', async () => {
   expect(read('shared/both')).toBe('person\n');
 });
 
-it('replays deterministically without the folder', { timeout: 60_000 }, async () => {
-  write('shared/kept', 'bytes of the run\n');
-  await run('shared', 'cp /app/kept /app/copy');
-  host.pause();
-  const saved = await host.saveRun();
-  const hash = await host.traceHash();
-  host.resume();
-  fs.rmSync(shared, { recursive: true });
-  const other: SimulatedHost = cluster();
-  try {
-    await other.start();
-    expect(await other.loadRun(saved)).toBe(true);
-    expect(await other.traceHash()).toBe(hash);
-    const { stdout } = await other.exec({ node: 'node1', command: `cat ${shared}/copy` });
-    expect(stdout).toBe('bytes of the run\n');
-  } finally {
-    await other.stop();
-    fs.mkdirSync(shared);
-  }
-});
+it(
+  'replays deterministically without the folder',
+  { tags: ['slow'], timeout: 60_000 },
+  async () => {
+    write('shared/kept', 'bytes of the run\n');
+    await run('shared', 'cp /app/kept /app/copy');
+    host.pause();
+    const saved = await host.saveRun();
+    const hash = await host.traceHash();
+    host.resume();
+    fs.rmSync(shared, { recursive: true });
+    const other: SimulatedHost = cluster();
+    try {
+      await other.start();
+      expect(await other.loadRun(saved)).toBe(true);
+      expect(await other.traceHash()).toBe(hash);
+      const { stdout } = await other.exec({ node: 'node1', command: `cat ${shared}/copy` });
+      expect(stdout).toBe('bytes of the run\n');
+    } finally {
+      await other.stop();
+      fs.mkdirSync(shared);
+    }
+  },
+);
 
 it('rejects a folder that is too large', async () => {
   fs.mkdirSync(join(shared, 'large'));

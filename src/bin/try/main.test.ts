@@ -23,27 +23,31 @@ async function run(text: string, ...args: string[]) {
   return { exitCode, stdout: stdout!, stderr };
 }
 
-it('prints JSON, writes HTML, and fails on a verdict worse than the limit', async () => {
-  const html = join(folder, 'report.html');
-  const { exitCode, stdout } = await run(
-    WEB,
-    '--json',
-    '--nodes=1',
-    '--fail-on=outage',
-    '--html',
-    html,
-  );
-  expect(exitCode).toBe(1);
-  expect(JSON.parse(stdout).findings[0]).toMatchObject({
-    verdict: 'down-until-someone-acts',
-    failure: 'You update web to an image that answers 500',
-    service: 'web',
-    cause: expect.stringContaining('No health check'),
-  });
-  expect(readFileSync(html, 'utf8')).toContain('A container of web is killed');
-}, 60_000);
+it(
+  'prints JSON, writes HTML, and fails on a verdict worse than the limit',
+  { tags: ['slow'] },
+  async () => {
+    const html = join(folder, 'report.html');
+    const { exitCode, stdout } = await run(
+      WEB,
+      '--json',
+      '--nodes=1',
+      '--fail-on=outage',
+      '--html',
+      html,
+    );
+    expect(exitCode).toBe(1);
+    expect(JSON.parse(stdout).findings[0]).toMatchObject({
+      verdict: 'down-until-someone-acts',
+      failure: 'You update web to an image that answers 500',
+      service: 'web',
+      cause: expect.stringContaining('No health check'),
+    });
+    expect(readFileSync(html, 'utf8')).toContain('A container of web is killed');
+  },
+);
 
-it('never passes a stack of which nothing could be tested', async () => {
+it('never passes a stack of which nothing could be tested', { tags: ['slow'] }, async () => {
   const { exitCode, stdout } = await run(
     `${WEB}    command: "false"\n`,
     '--nodes=1',
@@ -51,7 +55,7 @@ it('never passes a stack of which nothing could be tested', async () => {
   );
   expect(stdout).toContain("web doesn't work after the deploy");
   expect(exitCode).toBe(2);
-}, 60_000);
+});
 
 it('prints an incomplete report on Ctrl-C, and exits with 130', async () => {
   const { exitCode, stdout } = await runBriefly(WEB, '--json', '--nodes=1');

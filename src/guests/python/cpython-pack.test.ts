@@ -8,7 +8,7 @@ import { pythonBench } from '../../testing/python-bench';
 const run = (code: string, compute = computeHere) =>
   pythonBench(compute).output('python', '-c', code);
 
-test('every listed module imports, and has no second implementation', () => {
+test('every listed module imports, and has no second implementation', { tags: ['slow'] }, () => {
   expect(run(`import ${[...CPYTHON_MODULES].join()}; print('ok')`)).toBe('ok\n');
   expect([...CPYTHON_MODULES].filter((name) => SOURCE_MODULES.has(name))).toEqual([]);
 });

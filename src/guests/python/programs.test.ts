@@ -49,6 +49,6 @@ test.each(read('sqlite'))('$code', (each) => {
   check(each, '/p', '3.11.7');
 });
 /** What programs take, and their help, as CPython 3.11.7 has it. */
-test('command lines', () => {
+test('command lines', { tags: ['slow'] }, () => {
   for (const each of read('command-lines')) check(each, '/p', '3.11.7');
 });

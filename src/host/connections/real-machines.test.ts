@@ -47,25 +47,33 @@ it('has the same hash inline, on two and three workers', async () => {
   expect(await hashOn('worker')).toBe(inline);
 }, 300_000);
 
-it('reaches exactly the same state after seeking back and forward', async () => {
-  const { host, hash } = await runOn('inline');
-  for (const history of [UNTIL_US - 1, UNTIL_US / 2, 0]) {
-    await host.seek(history);
-    await host.seek(UNTIL_US);
-    expect(await host.traceHash()).toBe(hash);
-  }
-});
+it(
+  'reaches exactly the same state after seeking back and forward',
+  { tags: ['slow'] },
+  async () => {
+    const { host, hash } = await runOn('inline');
+    for (const history of [UNTIL_US - 1, UNTIL_US / 2, 0]) {
+      await host.seek(history);
+      await host.seek(UNTIL_US);
+      expect(await host.traceHash()).toBe(hash);
+    }
+  },
+);
 
-it('has the same hash with steady traffic, inline and in workers', async () => {
-  const withTraffic = async (kind: HostKind) => {
-    const host = createHost(kind, { seed: 2, nodes: 2, hub: 'real', paused: true, workers: 2 });
-    hosts.push(host);
-    await host.start();
-    await host.exec({ node: 'node2', command: 'docker run -d -p 80:80 nginx; sleep 1' });
-    await host.chaos('traffic 80 20 on node1 node2');
-    const { stdout } = await host.exec({ node: 'node1', command: 'sleep 1; chaos traffic' });
-    expect(stdout).toContain('nginx: 10');
-    return host.traceHash();
-  };
-  expect(await withTraffic('pool')).toBe(await withTraffic('inline'));
-}, 300_000);
+it(
+  'has the same hash with steady traffic, inline and in workers',
+  { tags: ['slow'], timeout: 300_000 },
+  async () => {
+    const withTraffic = async (kind: HostKind) => {
+      const host = createHost(kind, { seed: 2, nodes: 2, hub: 'real', paused: true, workers: 2 });
+      hosts.push(host);
+      await host.start();
+      await host.exec({ node: 'node2', command: 'docker run -d -p 80:80 nginx; sleep 1' });
+      await host.chaos('traffic 80 20 on node1 node2');
+      const { stdout } = await host.exec({ node: 'node1', command: 'sleep 1; chaos traffic' });
+      expect(stdout).toContain('nginx: 10');
+      return host.traceHash();
+    };
+    expect(await withTraffic('pool')).toBe(await withTraffic('inline'));
+  },
+);

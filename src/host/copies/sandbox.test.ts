@@ -13,25 +13,29 @@ const STEPS: readonly SandboxStep[] = [
   { restore: 1 },
 ];
 
-test('the reports that a host puts together from changes are those of the sandbox', async () => {
-  const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });
-  await host.start();
-  const sandbox = await host.sandbox();
-  const seen = [];
-  for (const step of STEPS) {
-    const { containers, cluster } = (await sandbox.step(step)).report.screens['node1']!;
-    seen.push([cluster?.services.length, containers.map(({ Status }) => /minute/.test(Status))]);
-  }
-  await sandbox.close();
-  await host.stop();
-  expect(seen).toEqual([
-    [0, []],
-    [1, [false, false]],
-    [1, [true, true]],
-    [undefined, []],
-    [0, []],
-  ]);
-});
+test(
+  'the reports that a host puts together from changes are those of the sandbox',
+  { tags: ['slow'] },
+  async () => {
+    const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });
+    await host.start();
+    const sandbox = await host.sandbox();
+    const seen = [];
+    for (const step of STEPS) {
+      const { containers, cluster } = (await sandbox.step(step)).report.screens['node1']!;
+      seen.push([cluster?.services.length, containers.map(({ Status }) => /minute/.test(Status))]);
+    }
+    await sandbox.close();
+    await host.stop();
+    expect(seen).toEqual([
+      [0, []],
+      [1, [false, false]],
+      [1, [true, true]],
+      [undefined, []],
+      [0, []],
+    ]);
+  },
+);
 
 test('a quick step still sees a container exit', async () => {
   const sandbox = new InlineCluster({ nodes: 1 }).sandbox();

@@ -1,5 +1,6 @@
 /** Programs that allocate too much memory either fail as real ones do or report the simulator's limit. */
 import { beforeAll, describe, expect, test } from 'vitest';
+import { sample } from '../../testing/sample';
 import { InlineCluster } from './index';
 
 const KILLED = /^(?:signal: killed\n)?$/;
@@ -114,7 +115,7 @@ beforeAll(() => {
 });
 
 describe.each(Object.entries(LANGUAGES))('%s', (extension, { image, run, cases }) => {
-  test.each(cases)('%s %j', (flags, code, exitCode, output) => {
+  test.each(sample(cases, 2))('%s %j', (flags, code, exitCode, output) => {
     const file = `/app/main.${extension}`;
     cluster.writeFile('node1', file, code);
     const result = cluster.exec(

@@ -3,6 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { ALLOW_APPS, imageVersion, sumOfCounts } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { explain } from '../../model/why';
+import { sample } from '../../testing/sample';
 import { sourceOf } from '../../testing/why-cases';
 import { InlineCluster } from './inline-cluster';
 
@@ -69,6 +70,7 @@ test('private images run, and every kind of target is answered', () => {
 
 test.each(['docker service rm db', 'crash node3', 'partition node3', 'hang'])(
   '%s shows two calls away',
+  { tags: ['slow'] },
   (step) => {
     const cluster = fork(step === 'hang' ? hang('db', 'node3') : step, 6);
     expect(result(cluster).last).toMatchObject({ status: 503, dependency: { host: 'db' } });
@@ -78,6 +80,7 @@ test.each(['docker service rm db', 'crash node3', 'partition node3', 'hang'])(
 
 test.each(['crash', 'stop', 'partition', 'restart'])(
   '%s of a node that only forwards fails nothing',
+  { tags: ['slow'] },
   (verb) => {
     const cluster = fork(
       'app web calls=',
@@ -90,27 +93,31 @@ test.each(['crash', 'stop', 'partition', 'restart'])(
   },
 );
 
-test('start-first hides a slow start only with a health check', () => {
+test('start-first hides a slow start only with a health check', { tags: ['slow'] }, () => {
   const update = `docker service update -d --update-order start-first --image ${imageVersion(API, 'good')}`;
   const after = (flags: string) => result(fork('app api start=8s', `${update} ${flags} api`, 16));
   expect(after('').failed).toBeGreaterThan(8);
   expect(after(CHECK).failed).toBe(0);
 });
 
-test.each(['exits', '500'] as const)('a health check keeps out the version "%s"', (version) => {
-  const update = `docker service update -d --update-order start-first --image ${imageVersion(API, version)}`;
-  expect(result(fork(`${update} api`, 10)).last).toMatchObject({ dependency: { host: 'api' } });
-  expect(result(fork(`${update} ${CHECK} api`, 10)).failed).toBe(0);
-});
+test.each(['exits', '500'] as const)(
+  'a health check keeps out the version "%s"',
+  { tags: ['slow'] },
+  (version) => {
+    const update = `docker service update -d --update-order start-first --image ${imageVersion(API, version)}`;
+    expect(result(fork(`${update} api`, 10)).last).toMatchObject({ dependency: { host: 'api' } });
+    expect(result(fork(`${update} ${CHECK} api`, 10)).failed).toBe(0);
+  },
+);
 
-test('a health check replaces a hung container', () => {
+test('a health check replaces a hung container', { tags: ['slow'] }, () => {
   const cluster = fork(`docker service update ${CHECK} api`);
   expect(result(play(cluster, hang('api', 'node2', cluster), 3)).last).toBeDefined();
   expect(result(play(cluster, 25)).last).toBeUndefined();
   expect(cluster.chaos('list').text).toBe('nothing is broken\n');
 });
 
-test('chaos lists a hung container, and mends it', () => {
+test('chaos lists a hung container, and mends it', { tags: ['slow'] }, () => {
   const cluster = fork(hang('api', 'node2'), 'hang mistyped on node1', 3);
   expect(cluster.chaos('list').text).toMatch(/^node2: container api\.1\.\w+ is hung\n$/);
   expect(result(play(cluster, 'mend', 6)).last).toBeUndefined();
@@ -123,7 +130,7 @@ test.each([
   ['graceful', 0, false],
   ['exit', 143, true],
   ['ignore', 137, false],
-])('sigterm=%s applies to a running app', (sigterm, code, fails) => {
+])('sigterm=%s applies to a running app', { tags: ['slow'] }, (sigterm, code, fails) => {
   const cluster = fork(`app web sigterm=${sigterm}`, 'traffic add web port=80 slow=5s', 3);
   // The copy must finish the requests that are in progress.
   const copy = play(
@@ -135,14 +142,18 @@ test.each([
   expect(copy.exec('node1', 'docker ps -a').stdout).toContain(`Exited (${code})`);
 });
 
-test('start-time lengthens the outage after a kill, and Why? names the kill', async () => {
-  const kill = hang('db', 'node3').replace('hang', 'kill');
-  const fast = fork(kill, 9);
-  const slow = fork('start-time 6s', kill, 9);
-  expect(result(fast).last).toBeUndefined();
-  expect(result(slow).last).toBeDefined();
-  expect(await causeIn(fast)).toBe('chaos-killed');
-});
+test(
+  'start-time lengthens the outage after a kill, and Why? names the kill',
+  { tags: ['slow'] },
+  async () => {
+    const kill = hang('db', 'node3').replace('hang', 'kill');
+    const fast = fork(kill, 9);
+    const slow = fork('start-time 6s', kill, 9);
+    expect(result(fast).last).toBeUndefined();
+    expect(result(slow).last).toBeDefined();
+    expect(await causeIn(fast)).toBe('chaos-killed');
+  },
+);
 
 test("a hung broker's own health check gets no answer", () => {
   const cluster = fork('traffic stop', 'docker run -d --name mq rabbitmq:3', 20);
@@ -155,7 +166,7 @@ test("a hung broker's own health check gets no answer", () => {
   expect(check()).toBe(0);
 });
 
-test('jobs finish, and a registry outage includes private registries', () => {
+test('jobs finish, and a registry outage includes private registries', { tags: ['slow'] }, () => {
   const cluster = fork(
     'app once job replace',
     create('once', 1, '--restart-condition none nginx:alpine'),
@@ -168,27 +179,32 @@ test('jobs finish, and a registry outage includes private registries', () => {
   );
 });
 
-test('nginx serves other requests while one upstream hangs, and its 404 is a failure', () => {
-  const cluster = fork(
-    `echo 'server { location /db { proxy_pass http://db:7000; } location /ok { return 200; } }' | docker config create site -`,
-    create(
-      'proxy',
-      1,
-      '-p 81:80 --config src=site,target=/etc/nginx/conf.d/default.conf nginx:alpine',
-    ),
-    'traffic stop',
-    10,
-    hang('db', 'node3'),
-    ...['db', 'ok', 'none'].map((name) => `traffic add ${name} port=81 path=/${name}`),
-    6,
-  );
-  expect(result(cluster).last).toMatchObject({ reason: 'timeout' });
-  expect(result(cluster, 1).failed).toBe(0);
-  expect(result(cluster, 2).last).toMatchObject({ status: 404 });
-});
+test(
+  'nginx serves other requests while one upstream hangs, and its 404 is a failure',
+  { tags: ['slow'] },
+  () => {
+    const cluster = fork(
+      `echo 'server { location /db { proxy_pass http://db:7000; } location /ok { return 200; } }' | docker config create site -`,
+      create(
+        'proxy',
+        1,
+        '-p 81:80 --config src=site,target=/etc/nginx/conf.d/default.conf nginx:alpine',
+      ),
+      'traffic stop',
+      10,
+      hang('db', 'node3'),
+      ...['db', 'ok', 'none'].map((name) => `traffic add ${name} port=81 path=/${name}`),
+      6,
+    );
+    expect(result(cluster).last).toMatchObject({ reason: 'timeout' });
+    expect(result(cluster, 1).failed).toBe(0);
+    expect(result(cluster, 2).last).toMatchObject({ status: 404 });
+  },
+);
 
 test.each([false, true])(
   'Traefik polls, so start-first drops requests unless lbswarm is set: %s',
+  { tags: ['slow'] },
   async (lbswarm) => {
     const labels = [
       'http.routers.api.rule=Host(`api.example`)',
@@ -221,14 +237,19 @@ test.each([false, true])(
   },
 );
 
-test.each([
-  ['docker service scale -d db=0', 'scaled-to-zero'],
-  ['crash node3', 'node-off'],
-  ['partition node3', 'link-cut'],
-  ['hang', 'target-hung'],
-  ['docker service update -d --force db', 'routed-too-early'],
-  [`docker service update -d --image ${imageVersion(API, '500')} api`, 'broken-version'],
-])('Why? leads from a 503 to "%s"', async (step, kind) => {
+test.each(
+  sample(
+    [
+      ['docker service scale -d db=0', 'scaled-to-zero'],
+      ['crash node3', 'node-off'],
+      ['partition node3', 'link-cut'],
+      ['hang', 'target-hung'],
+      ['docker service update -d --force db', 'routed-too-early'],
+      [`docker service update -d --image ${imageVersion(API, '500')} api`, 'broken-version'],
+    ],
+    6,
+  ),
+)('Why? leads from a 503 to "%s"', async (step, kind) => {
   const cluster = fork(
     'traffic stop',
     'traffic add web port=80',

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { sumOfCounts } from '../../api';
 import { SECOND_US } from '../../lib/base';
-import { IS_GATE } from '../../testing/sample';
+import { sample } from '../../testing/sample';
 import { InlineCluster } from './inline-cluster';
 
 function serve(command: string): InlineCluster {
@@ -21,20 +21,23 @@ const sockets = (cluster: InlineCluster, flags: string) =>
 const queueOf = (cluster: InlineCluster) =>
   /LISTEN +(\d+) +(\d+)/.exec(sockets(cluster, '-ltn'))!.slice(1).map(Number);
 
-test.each(['node1', 'node2'])('a client on %s repeats a SYN that a full backlog drops', (node) => {
-  const cluster = serve('--sysctl net.core.somaxconn=2 nginx');
-  const curl = (flags: string) => `curl -so /dev/null -w '%{http_code} ' ${flags} node1`;
-  cluster.exec('node1', 'docker pause web');
-  const four = cluster.exec(node, `for i in 1 2 3 4; do ${curl('-m 1')}; echo $?; done`);
-  expect(four.stdout).toBe('000 28\n'.repeat(4));
-  expect(queueOf(cluster)).toEqual([3, 2]);
-  cluster.startExec('node1', 'sleep 4; docker unpause web');
-  const start = cluster.now;
-  expect(cluster.exec(node, curl('')).stdout).toBe('200 ');
-  expect((cluster.now - start) / SECOND_US).toBeCloseTo(7, 0);
-});
+test.each(sample(['node1', 'node2'], 2))(
+  'a client on %s repeats a SYN that a full backlog drops',
+  (node) => {
+    const cluster = serve('--sysctl net.core.somaxconn=2 nginx');
+    const curl = (flags: string) => `curl -so /dev/null -w '%{http_code} ' ${flags} node1`;
+    cluster.exec('node1', 'docker pause web');
+    const four = cluster.exec(node, `for i in 1 2 3 4; do ${curl('-m 1')}; echo $?; done`);
+    expect(four.stdout).toBe('000 28\n'.repeat(4));
+    expect(queueOf(cluster)).toEqual([3, 2]);
+    cluster.startExec('node1', 'sleep 4; docker unpause web');
+    const start = cluster.now;
+    expect(cluster.exec(node, curl('')).stdout).toBe('200 ');
+    expect((cluster.now - start) / SECOND_US).toBeCloseTo(7, 0);
+  },
+);
 
-test('clients that give up leave no more than the backlog behind', () => {
+test('clients that give up leave no more than the backlog behind', { tags: ['slow'] }, () => {
   const cluster = serve('--sysctl net.core.somaxconn=20 nginx');
   cluster.exec('node1', 'docker pause web; chaos traffic 80 20 timeout=100ms retries=1 on node1');
   const sizeAfter = (seconds: number) => {
@@ -50,7 +53,7 @@ test('clients that give up leave no more than the backlog behind', () => {
   expect(cluster.chaos('traffic').text).toContain('backlog of 20 waiting connections is full');
 });
 
-test('a Node server survives answering clients that have left', () => {
+test('a Node server survives answering clients that have left', { tags: ['slow'] }, () => {
   const server = 'http.createServer((_, s) => setTimeout(() => s.end("late"), 300)).listen(80)';
   const cluster = serve(`node:alpine node -e '${server}'`);
   cluster.exec('node1', 'chaos traffic 80 5 timeout=100ms on node1; sleep 2');
@@ -68,7 +71,7 @@ function countObjects(root: object): number {
   return seen.size;
 }
 
-test.skipIf(IS_GATE)("httpd's own load generator gets through a small backlog", () => {
+test("httpd's own load generator gets through a small backlog", { tags: ['slow'] }, () => {
   const cluster = serve('python:alpine python -m http.server 80');
   const ab = cluster.exec('node1', 'docker run --link web httpd:alpine ab -n 40 -c 20 http://web/');
   expect(ab.stdout).toMatch(/Complete requests: +40\nFailed requests: +0/);
@@ -77,7 +80,7 @@ test.skipIf(IS_GATE)("httpd's own load generator gets through a small backlog", 
 const PYTHON = 'import socket, time; s = socket.socket(); s.bind(("", 80));';
 const NGINX = 'echo "server { listen 80 backlog=7; }" > /etc/nginx/conf.d/default.conf';
 
-test.skipIf(IS_GATE).each([
+test.each([
   ['nginx', 511],
   [`nginx sh -c '${NGINX}; exec nginx -g "daemon off;"'`, 7],
   ['httpd', 511],
@@ -90,6 +93,6 @@ test.skipIf(IS_GATE).each([
   [`node:alpine node -e 'http.createServer().listen(80, "::", 7)'`, 7],
   [`node:alpine node -e 'net.createServer().listen({ port: 80, backlog: 7 })'`, 7],
   [`ruby ruby -e 'require "socket"; TCPServer.new(80).listen(7); sleep 99'`, 7],
-])('%s has a backlog of %d', (command, limit) => {
+])('%s has a backlog of %d', { tags: ['slow'] }, (command, limit) => {
   expect(queueOf(serve(command))).toEqual([0, limit]);
 });

@@ -20,7 +20,7 @@ function machine(): InlineCluster {
 
 const BUILD = 'cd /root/e && DOCKER_BUILDKIT=1 docker build --progress=plain -t t:1 .';
 
-test('a build runs its stages, then finds them in the cache', () => {
+test('a build runs its stages, then finds them in the cache', { tags: ['slow'] }, () => {
   const cluster = machine();
   const first = cluster.exec('node1', BUILD);
   expect(first.stderr).toContain('transferring dockerfile: ');
@@ -40,16 +40,20 @@ test('a build runs its stages, then finds them in the cache', () => {
   expect(missed).toEqual(['files', 'parent']);
 });
 
-test('a node cloned in the middle of a RUN finishes its build like the original', () => {
-  const cluster = machine();
-  const exec = (on: InlineCluster) =>
-    on.exec('node1', 'sleep 6; docker images -q --no-trunc t:1').stdout;
-  cluster.exec('node1', `(${BUILD} > /dev/null 2>&1 &); sleep 1`);
-  const copy = cluster.clone();
-  const id = exec(cluster);
-  expect(id).toMatch(/^sha256:/);
-  expect(exec(copy)).toBe(id);
-});
+test(
+  'a node cloned in the middle of a RUN finishes its build like the original',
+  { tags: ['slow'] },
+  () => {
+    const cluster = machine();
+    const exec = (on: InlineCluster) =>
+      on.exec('node1', 'sleep 6; docker images -q --no-trunc t:1').stdout;
+    cluster.exec('node1', `(${BUILD} > /dev/null 2>&1 &); sleep 1`);
+    const copy = cluster.clone();
+    const id = exec(cluster);
+    expect(id).toMatch(/^sha256:/);
+    expect(exec(copy)).toBe(id);
+  },
+);
 
 test('the 1.4 frontend supports files inlined in the Dockerfile', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });

@@ -16,16 +16,20 @@ function whileBuilding(): InlineCluster {
   return cluster;
 }
 
-test("a pull's build can be cloned, and replays without the teacher's folder", () => {
-  const cluster = whileBuilding();
-  const copy = cluster.clone();
-  for (const each of [cluster, copy]) {
-    expect(each.exec('node1', RUN).stdout).toBe('built\n');
-    each.runFor(1_000_000);
-  }
-  expect(copy.traceHash()).toBe(cluster.traceHash());
-  expect(InlineCluster.replay(cluster.save(), {}).traceHash()).toBe(cluster.traceHash());
-});
+test(
+  "a pull's build can be cloned, and replays without the teacher's folder",
+  { tags: ['slow'] },
+  () => {
+    const cluster = whileBuilding();
+    const copy = cluster.clone();
+    for (const each of [cluster, copy]) {
+      expect(each.exec('node1', RUN).stdout).toBe('built\n');
+      each.runFor(1_000_000);
+    }
+    expect(copy.traceHash()).toBe(cluster.traceHash());
+    expect(InlineCluster.replay(cluster.save(), {}).traceHash()).toBe(cluster.traceHash());
+  },
+);
 
 test("a pull's build starts again after the daemon restarts", () => {
   const { stdout } = whileBuilding().exec('node1', `systemctl restart docker; ${RUN}`);

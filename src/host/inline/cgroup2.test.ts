@@ -50,7 +50,7 @@ test.each([
   ),
 );
 
-test('limits that are written by hand take effect', () => {
+test('limits that are written by hand take effect', { tags: ['slow'] }, () => {
   const enter = 'cd /sys/fs/cgroup; mkdir -p own; echo $$ > own/cgroup.procs';
   expect(run(`${enter}; echo 20M > own/memory.max; tail /dev/zero; echo $?`)).toMatch(/137\n$/);
   run('echo 1 > $(echo /sys/fs/cgroup/system.slice/docker-*.scope)/cgroup.kill');

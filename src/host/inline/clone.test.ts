@@ -39,7 +39,7 @@ it('has a registry that also responds in the clone', () => {
 });
 
 describe('a swarm cloned mid-command', () => {
-  it('creates a service in the foreground in both copies', () => {
+  it('creates a service in the foreground in both copies', { tags: ['slow'] }, () => {
     const cluster = form();
     const run = cluster.startExec('node1', 'docker service create --name two nginx:1.13');
     const copy = fork(cluster, 300_000, 15 * SECOND);
@@ -48,7 +48,7 @@ describe('a swarm cloned mid-command', () => {
     expect(copy.execRun(run.exec)).toEqual(run);
   });
 
-  it('responds to curl in both copies', () => {
+  it('responds to curl in both copies', { tags: ['slow'] }, () => {
     const cluster = form();
     const run = cluster.startExec('node3', 'for i in 1 2 3 4; do curl -s localhost:80; done');
     const copy = fork(cluster, 4_000, SECOND);
@@ -57,30 +57,34 @@ describe('a swarm cloned mid-command', () => {
     expect(copy.execRun(run.exec)).toEqual(run);
   });
 
-  it('runs watch in a terminal identically in both copies, then diverges', () => {
-    const cluster = form();
-    const terminal = cluster.openTerminal('node1');
-    cluster.runFor(100_000);
-    cluster.type(terminal, 'watch -n 1 docker service ps web\r');
-    const copy = fork(cluster, 1_500_000, 3 * SECOND);
-    const twin = copy.terminal(terminal.terminal)!;
-    expect(terminal.text).toContain('web.1');
-    expect(twin.text).toBe(terminal.text);
+  it(
+    'runs watch in a terminal identically in both copies, then diverges',
+    { tags: ['slow'] },
+    () => {
+      const cluster = form();
+      const terminal = cluster.openTerminal('node1');
+      cluster.runFor(100_000);
+      cluster.type(terminal, 'watch -n 1 docker service ps web\r');
+      const copy = fork(cluster, 1_500_000, 3 * SECOND);
+      const twin = copy.terminal(terminal.terminal)!;
+      expect(terminal.text).toContain('web.1');
+      expect(twin.text).toBe(terminal.text);
 
-    copy.exec('node1', 'docker service scale -d web=3');
-    for (const one of [cluster, copy]) one.runFor(5 * SECOND);
-    expect(twin.text).toContain('web.3');
-    expect(terminal.text).not.toContain('web.3');
-    for (const [one, its] of [
-      [cluster, terminal],
-      [copy, twin],
-    ] as const) {
-      one.type(its, '\u0003');
-      one.runFor(SECOND);
-      expect(its.text).toMatch(PROMPT);
-    }
-    expect(copy.traceHash()).not.toBe(cluster.traceHash());
-  });
+      copy.exec('node1', 'docker service scale -d web=3');
+      for (const one of [cluster, copy]) one.runFor(5 * SECOND);
+      expect(twin.text).toContain('web.3');
+      expect(terminal.text).not.toContain('web.3');
+      for (const [one, its] of [
+        [cluster, terminal],
+        [copy, twin],
+      ] as const) {
+        one.type(its, '\u0003');
+        one.runFor(SECOND);
+        expect(its.text).toMatch(PROMPT);
+      }
+      expect(copy.traceHash()).not.toBe(cluster.traceHash());
+    },
+  );
 });
 
 describe('a terminal cloned while in use', () => {

@@ -36,7 +36,7 @@ const SLEEPER = `package main
 import ("fmt"; "time")
 func main() { for { fmt.Println("afloat"); time.Sleep(10 * time.Second) } }`;
 
-test('a Go program keeps running in clones made hours after it started', () => {
+test('a Go program keeps running in clones made hours after it started', { tags: ['slow'] }, () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.writeFile('node1', '/root/main.go', SLEEPER);
   cluster.exec('node1', 'docker run -d --name boat -v /root:/src golang:1.21 go run /src/main.go');
@@ -69,21 +69,25 @@ func main() {
   select {}
 }`;
 
-test('a Go program with pending requests and timeouts keeps its trace hash in a clone', () => {
-  const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });
-  cluster.writeFile('node1', '/root/main.go', IMPATIENT);
-  cluster.chaos('partition node1 / node2');
-  cluster.exec('node1', 'docker run -d --name app -v /root:/src golang:1.21 go run /src/main.go');
-  for (const seconds of [11.3, 0.9, 60]) {
-    cluster.exec('node1', `sleep ${seconds}`);
-    const [copy, original] = [cluster.clone(), cluster].map((each) => [
-      each.exec('node1', 'sleep 5; docker logs -n 9 app | sort -u').stdout,
-      each.traceHash(),
-    ]);
-    expect(original![0]).toBe('127.0.0.1/1h false\n127.0.0.1/700ms true\n192.168.0.12 false\n');
-    expect(copy).toEqual(original);
-  }
-});
+test(
+  'a Go program with pending requests and timeouts keeps its trace hash in a clone',
+  { tags: ['slow'] },
+  () => {
+    const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });
+    cluster.writeFile('node1', '/root/main.go', IMPATIENT);
+    cluster.chaos('partition node1 / node2');
+    cluster.exec('node1', 'docker run -d --name app -v /root:/src golang:1.21 go run /src/main.go');
+    for (const seconds of [11.3, 0.9, 60]) {
+      cluster.exec('node1', `sleep ${seconds}`);
+      const [copy, original] = [cluster.clone(), cluster].map((each) => [
+        each.exec('node1', 'sleep 5; docker logs -n 9 app | sort -u').stdout,
+        each.traceHash(),
+      ]);
+      expect(original![0]).toBe('127.0.0.1/1h false\n127.0.0.1/700ms true\n192.168.0.12 false\n');
+      expect(copy).toEqual(original);
+    }
+  },
+);
 
 test('servers started through another program respond in a clone', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
@@ -117,13 +121,16 @@ server {
   location /php { fastcgi_pass fpm:9000; include fastcgi_params; fastcgi_param SCRIPT_FILENAME /slow.php; }
 }`;
 
-test('servers trim their journals under overlapping requests, and a clone has the same trace', () => {
-  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
-  cluster.writeFile('node1', '/root/site.conf', PROXY);
-  cluster.writeFile('node1', '/root/slow.php', '<?php usleep(1500000);');
-  cluster.exec(
-    'node1',
-    `docker network create back; run() { docker run -d --network back "$@"; }
+test(
+  'servers trim their journals under overlapping requests, and a clone has the same trace',
+  { tags: ['slow'] },
+  () => {
+    const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
+    cluster.writeFile('node1', '/root/site.conf', PROXY);
+    cluster.writeFile('node1', '/root/slow.php', '<?php usleep(1500000);');
+    cluster.exec(
+      'node1',
+      `docker network create back; run() { docker run -d --network back "$@"; }
     run --name app traefik/whoami; run --name fpm -v /root/slow.php:/slow.php php:8.2-fpm
     run -p 80:80 -v /root/site.conf:/etc/nginx/conf.d/default.conf nginx:alpine; sleep 2
     for path in wait=700ms wait=1100ms wait=1300ms wait=5s; do
@@ -131,17 +138,18 @@ test('servers trim their journals under overlapping requests, and a clone has th
     done
     nohup curl -s '127.0.0.1/php[1-99]' &>/dev/null &
     sleep 30`,
-  );
-  const kernel = systemOf(cluster, 'node1')!.kernel as Kernel;
-  const servers = [...kernel.namespaces.pid.processes.values()].filter(({ argv }) =>
-    /whoami|nginx: worker|php-fpm/.test(argv[0]!),
-  );
-  expect(servers).toHaveLength(3);
-  for (const { continuation } of servers) expect(continuation.journalLength).toBeLessThan(300);
-  const copy = cluster.clone();
-  for (const each of [copy, cluster])
-    expect(each.exec('node1', 'sleep 5; grep -xE "[0-9]{3}" out | sort -u').stdout).toBe(
-      '200\n504\n',
     );
-  expect(copy.traceHash()).toBe(cluster.traceHash());
-});
+    const kernel = systemOf(cluster, 'node1')!.kernel as Kernel;
+    const servers = [...kernel.namespaces.pid.processes.values()].filter(({ argv }) =>
+      /whoami|nginx: worker|php-fpm/.test(argv[0]!),
+    );
+    expect(servers).toHaveLength(3);
+    for (const { continuation } of servers) expect(continuation.journalLength).toBeLessThan(300);
+    const copy = cluster.clone();
+    for (const each of [copy, cluster])
+      expect(each.exec('node1', 'sleep 5; grep -xE "[0-9]{3}" out | sort -u').stdout).toBe(
+        '200\n504\n',
+      );
+    expect(copy.traceHash()).toBe(cluster.traceHash());
+  },
+);

@@ -1,5 +1,6 @@
 /** Tests that a cluster cloned while Compose is starting services or following logs matches the original. */
 import { expect, it } from 'vitest';
+import { sample } from '../../testing/sample';
 import { InlineCluster } from '.';
 
 const SECOND = 1_000_000;
@@ -26,7 +27,7 @@ function prepared(): InlineCluster {
   return cluster;
 }
 
-it.each([200_000, 1_200_000, 2_500_000])(
+it.each(sample([200_000, 1_200_000, 2_500_000], 3))(
   'up continues identically when cloned after %i us',
   (afterUs) => {
     const cluster = prepared();
@@ -43,6 +44,7 @@ it.each([200_000, 1_200_000, 2_500_000])(
 
 it.each([700_000, 4_000_000, 60_000_000])(
   'logs continues identically when cloned after %i us',
+  { tags: ['slow'] },
   (afterUs) => {
     const cluster = prepared();
     const terminal = cluster.openTerminal('node1');

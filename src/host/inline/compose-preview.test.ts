@@ -94,7 +94,7 @@ function told({ key, before = '', after = '', place, variables = [] }: SettingCh
 }
 
 describe('a Compose project compared with what is running', () => {
-  it('reports what up would do without changing anything', () => {
+  it('reports what up would do without changing anything', { tags: ['slow'] }, () => {
     const shop = new Shop();
     const other = new Shop();
     expect(shop.steps()).toEqual(['shop_default: create', 'job: create', 'web: create']);
@@ -127,7 +127,7 @@ describe('a Compose project compared with what is running', () => {
     expect(after.made!.changes.map(told)).toEqual(changes);
   });
 
-  it('knows that up ignores changed source code and build does not', () => {
+  it('knows that up ignores changed source code and build does not', { tags: ['slow'] }, () => {
     const shop = new Shop();
     shop.write('Dockerfile', 'FROM alpine:3.18\nCOPY greeting /\nCMD ["sleep", "1000"]\n');
     shop.write('greeting', 'hello\n');

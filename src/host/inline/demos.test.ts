@@ -86,26 +86,30 @@ describe('a built-in demo', () => {
   );
 });
 
-it('repairs what an earlier demo left broken, and adapts to the nodes that have the roles', () => {
-  const cluster = freshCluster();
-  for (const name of [
-    'replace-dead-manager',
-    'force-new-cluster',
-    'leader-crash',
-    'worker-crash',
-  ]) {
-    expect(cluster.chaos(`demo ${name}`).exitCode).toBe(0);
-    let text = '';
-    for (let i = 0; i < 60 && !/Demo (finished|failed)/.test(text); i++) {
-      cluster.runFor(5_000_000);
-      ({ text } = cluster.chaos('demo more'));
+it(
+  'repairs what an earlier demo left broken, and adapts to the nodes that have the roles',
+  { tags: ['slow'] },
+  () => {
+    const cluster = freshCluster();
+    for (const name of [
+      'replace-dead-manager',
+      'force-new-cluster',
+      'leader-crash',
+      'worker-crash',
+    ]) {
+      expect(cluster.chaos(`demo ${name}`).exitCode).toBe(0);
+      let text = '';
+      for (let i = 0; i < 60 && !/Demo (finished|failed)/.test(text); i++) {
+        cluster.runFor(5_000_000);
+        ({ text } = cluster.chaos('demo more'));
+      }
+      expect(text).toContain(`# ${demoNamed(name)!.beats.at(-1)!.caption}`);
+      expect(text).toContain('Demo finished.');
     }
-    expect(text).toContain(`# ${demoNamed(name)!.beats.at(-1)!.caption}`);
-    expect(text).toContain('Demo finished.');
-  }
-});
+  },
+);
 
-it('copy-up gives the disk space back, even if it is stopped', () => {
+it('copy-up gives the disk space back, even if it is stopped', { tags: ['slow'] }, () => {
   const cluster = freshCluster();
   const isFull = () => cluster.exec('node1', 'df /var').stdout.includes('100%');
   for (const ending of ['stop', 'more']) {
@@ -165,19 +169,23 @@ describe('chaos demo', () => {
     expect(stdout + stderr).toContain('?nodes=100&managers=3');
   });
 
-  it('shows progress in the terminal that started it, and can be stopped', () => {
-    const cluster = freshCluster();
-    const run = cluster.startExec('node3', 'chaos demo leader-crash');
-    cluster.runFor(5_000_000);
-    expect(run.stdout).toContain('node2$ docker swarm join --token');
-    expect(run.stdout).toContain('chaos crash node1\n');
-    expect(cluster.chaos('demo split-vote').text).toContain('"leader-crash" is already running');
-    expect(cluster.chaos('demo stop').text).toBe('stopped leader-crash\n');
-    cluster.runFor(1_000_000);
-    expect(run.exitCode).toBe(130);
-  });
+  it(
+    'shows progress in the terminal that started it, and can be stopped',
+    { tags: ['slow'] },
+    () => {
+      const cluster = freshCluster();
+      const run = cluster.startExec('node3', 'chaos demo leader-crash');
+      cluster.runFor(5_000_000);
+      expect(run.stdout).toContain('node2$ docker swarm join --token');
+      expect(run.stdout).toContain('chaos crash node1\n');
+      expect(cluster.chaos('demo split-vote').text).toContain('"leader-crash" is already running');
+      expect(cluster.chaos('demo stop').text).toBe('stopped leader-crash\n');
+      cluster.runFor(1_000_000);
+      expect(run.exitCode).toBe(130);
+    },
+  );
 
-  it('replays deterministically from a saved run', () => {
+  it('replays deterministically from a saved run', { tags: ['slow'] }, () => {
     const cluster = new InlineCluster({ seed: 1, nodes: 3 });
     cluster.chaos('demo leader-crash');
     cluster.runFor(25_000_000);

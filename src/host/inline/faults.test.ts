@@ -82,7 +82,7 @@ test("a terminal's shell returns to its prompt, and restarts if the fault was in
   expect(faults()).toHaveLength(2);
 });
 
-test('its container exits, and a service restarts its task', () => {
+test('its container exits, and a service restarts its task', { tags: ['slow'] }, () => {
   const cluster = clusterWithFault();
   const run = 'docker run --name box -v /root/planted:/planted alpine /planted; echo "left $?"';
   const first = cluster.exec('node1', run);

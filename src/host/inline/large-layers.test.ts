@@ -1,6 +1,7 @@
 /** Layer digests computed by the host must match those of the archives that `docker save` writes. */
 import { expect, test } from 'vitest';
 import { RELEASES, versionNamed } from '../../api/versions';
+import { sample } from '../../testing/sample';
 import { InlineCluster } from './inline-cluster';
 
 const DOCKERFILE = [
@@ -29,24 +30,27 @@ function layersOf(cluster: InlineCluster, image: string): { promised: string[]; 
   return { promised, saved };
 }
 
-test.each(RELEASES)('large layers have the digests of their archives, with %s', (engine) => {
-  const engineVersion = versionNamed(engine)!;
-  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'stand-in', engineVersion });
-  cluster.runFor(1_000_000);
-  const big = Uint8Array.from({ length: 1_200_000 }, (_, i) => (i * i) % 251);
-  cluster.writeFile('node1', '/root/e/big', big, 0o644);
-  cluster.writeFile('node1', '/root/e/.wh.odd', 'x', 0o644);
-  cluster.writeFile('node1', '/root/e/Dockerfile', `${DOCKERFILE}\n`, 0o644);
-  const build = (tag: string) =>
-    cluster.exec('node1', `DOCKER_BUILDKIT=0 docker build -t ${tag} e`);
-  expect(build('classic').exitCode).toBe(0);
-  cluster.exec('node1', 'docker run --name made classic sh -c "cat /one > /five"');
-  cluster.exec('node1', 'docker commit made committed');
-  expect(cluster.exec('node1', 'DOCKER_BUILDKIT=1 docker build -t kit e').exitCode).toBe(0);
-  const counts = { classic: 5, committed: 6, kit: 5 };
-  for (const [image, count] of Object.entries(counts)) {
-    const { promised, saved } = layersOf(cluster, image);
-    expect(promised).toHaveLength(count);
-    expect(saved).toEqual(promised);
-  }
-});
+test.each(sample(RELEASES, 3))(
+  'large layers have the digests of their archives, with %s',
+  (engine) => {
+    const engineVersion = versionNamed(engine)!;
+    const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'stand-in', engineVersion });
+    cluster.runFor(1_000_000);
+    const big = Uint8Array.from({ length: 1_200_000 }, (_, i) => (i * i) % 251);
+    cluster.writeFile('node1', '/root/e/big', big, 0o644);
+    cluster.writeFile('node1', '/root/e/.wh.odd', 'x', 0o644);
+    cluster.writeFile('node1', '/root/e/Dockerfile', `${DOCKERFILE}\n`, 0o644);
+    const build = (tag: string) =>
+      cluster.exec('node1', `DOCKER_BUILDKIT=0 docker build -t ${tag} e`);
+    expect(build('classic').exitCode).toBe(0);
+    cluster.exec('node1', 'docker run --name made classic sh -c "cat /one > /five"');
+    cluster.exec('node1', 'docker commit made committed');
+    expect(cluster.exec('node1', 'DOCKER_BUILDKIT=1 docker build -t kit e').exitCode).toBe(0);
+    const counts = { classic: 5, committed: 6, kit: 5 };
+    for (const [image, count] of Object.entries(counts)) {
+      const { promised, saved } = layersOf(cluster, image);
+      expect(promised).toHaveLength(count);
+      expect(saved).toEqual(promised);
+    }
+  },
+);

@@ -44,53 +44,69 @@ beforeAll(() => {
   );
 }, 60_000);
 
-test('a change to a shared file affects neither other nodes nor snapshots', () => {
-  const cluster = formed.clone();
-  const look = "stat -c '%a %s %i %Y' /usr/bin/tac /usr/sbin/brctl; cat /etc/timezone";
-  const before = run(formed.clone(), 'node30', look);
-  expect(before).toMatch(/^755 .*\n755 .*\nEtc\/UTC$/);
-  run(cluster, 'node30', 'chmod 600 /bin/tac; rm /sbin/brctl; echo more >> /etc/timezone');
-  expect(run(cluster, 'node30', look)).toMatch(/^600 .*\nEtc\/UTC\nmore\n.*No such file/);
-  expect(run(cluster, 'node31', look)).toBe(before);
-  expect(run(formed.clone(), 'node30', look)).toBe(before);
-  expect(run(cluster, 'node32', 'stat -c %i /usr/*bin/* /etc/* | sort | uniq -d')).toBe('');
-});
+test(
+  'a change to a shared file affects neither other nodes nor snapshots',
+  { tags: ['slow'] },
+  () => {
+    const cluster = formed.clone();
+    const look = "stat -c '%a %s %i %Y' /usr/bin/tac /usr/sbin/brctl; cat /etc/timezone";
+    const before = run(formed.clone(), 'node30', look);
+    expect(before).toMatch(/^755 .*\n755 .*\nEtc\/UTC$/);
+    run(cluster, 'node30', 'chmod 600 /bin/tac; rm /sbin/brctl; echo more >> /etc/timezone');
+    expect(run(cluster, 'node30', look)).toMatch(/^600 .*\nEtc\/UTC\nmore\n.*No such file/);
+    expect(run(cluster, 'node31', look)).toBe(before);
+    expect(run(formed.clone(), 'node30', look)).toBe(before);
+    expect(run(cluster, 'node32', 'stat -c %i /usr/*bin/* /etc/* | sort | uniq -d')).toBe('');
+  },
+);
 
-test('starts with labeled nodes, a subnet that fits and a working routing mesh', () => {
-  const cluster = formed.clone();
-  const ask = (command: string) => run(cluster, 'node2', command);
-  expect(ask('docker node ls | grep -c Ready')).toBe(`${NODES}`);
-  expect(ask('docker node ls -q -f role=manager | wc -l')).toBe('3');
-  expect(ask("docker node inspect node26 -f '{{.Spec.Labels}}'")).toBe('map[rack:2 zone:b]');
-  expect(ask('docker network inspect ingress')).toContain('"Subnet": "10.0.0.0/16"');
-  expectServing(cluster, ['node1', 'node40']);
-});
+test(
+  'starts with labeled nodes, a subnet that fits and a working routing mesh',
+  { tags: ['slow'] },
+  () => {
+    const cluster = formed.clone();
+    const ask = (command: string) => run(cluster, 'node2', command);
+    expect(ask('docker node ls | grep -c Ready')).toBe(`${NODES}`);
+    expect(ask('docker node ls -q -f role=manager | wc -l')).toBe('3');
+    expect(ask("docker node inspect node26 -f '{{.Spec.Labels}}'")).toBe('map[rack:2 zone:b]');
+    expect(ask('docker network inspect ingress')).toContain('"Subnet": "10.0.0.0/16"');
+    expectServing(cluster, ['node1', 'node40']);
+  },
+);
 
-test('an idle minute stays within its budget of messages and node activations', () => {
-  const cluster = formed.clone();
-  const activations = vi.spyOn(NodeRunner.prototype, 'run');
-  const before = cluster.messagesSent();
-  cluster.runFor(60 * SECOND_US);
-  const { length } = activations.mock.calls;
-  activations.mockRestore();
-  expect((cluster.messagesSent() - before) / NODES).toBeLessThan(190);
-  expect(length / NODES).toBeLessThan(300);
-});
+test(
+  'an idle minute stays within its budget of messages and node activations',
+  { tags: ['slow'] },
+  () => {
+    const cluster = formed.clone();
+    const activations = vi.spyOn(NodeRunner.prototype, 'run');
+    const before = cluster.messagesSent();
+    cluster.runFor(60 * SECOND_US);
+    const { length } = activations.mock.calls;
+    activations.mockRestore();
+    expect((cluster.messagesSent() - before) / NODES).toBeLessThan(190);
+    expect(length / NODES).toBeLessThan(300);
+  },
+);
 
-test.each([2, 40])('nodes that are off for %i s rejoin and serve requests', (seconds) => {
-  const cluster = formed.clone();
-  const lost = cluster.nodes.slice(-4);
-  // Send requests before the reboot, so that peers still track the old connections afterward.
-  expectServing(cluster, lost);
-  for (const node of lost) cluster.power(node, 'off');
-  cluster.runFor(seconds * SECOND_US);
-  if (seconds > 30) expectServing(cluster, ['node5'], NODES - lost.length);
-  for (const node of lost) cluster.power(node, 'on');
-  cluster.runFor(40 * SECOND_US);
-  expectServing(cluster, ['node5', ...lost]);
-});
+test.each([2, 40])(
+  'nodes that are off for %i s rejoin and serve requests',
+  { tags: ['slow'] },
+  (seconds) => {
+    const cluster = formed.clone();
+    const lost = cluster.nodes.slice(-4);
+    // Send requests before the reboot, so that peers still track the old connections afterward.
+    expectServing(cluster, lost);
+    for (const node of lost) cluster.power(node, 'off');
+    cluster.runFor(seconds * SECOND_US);
+    if (seconds > 30) expectServing(cluster, ['node5'], NODES - lost.length);
+    for (const node of lost) cluster.power(node, 'on');
+    cluster.runFor(40 * SECOND_US);
+    expectServing(cluster, ['node5', ...lost]);
+  },
+);
 
-test('an isolated node gets the shared tables back', () => {
+test('an isolated node gets the shared tables back', { tags: ['slow'] }, () => {
   const cluster = formed.clone();
   expect(
     cluster.chaos(`partition node9 / ${cluster.nodes.filter((node) => node !== 'node9').join()}`)
@@ -103,20 +119,24 @@ test('an isolated node gets the shared tables back', () => {
   expectServing(cluster, ['node5', 'node9']);
 });
 
-test('a node can join or leave, and a separate swarm learns nothing of this one', () => {
-  const cluster = formed.clone();
-  const token = run(cluster, 'node1', 'docker swarm join-token -q worker');
-  const added = cluster.addNode();
-  run(cluster, added, `docker swarm join --token ${token} node1:2377`);
-  run(cluster, 'node9', 'docker swarm leave');
-  cluster.runFor(10 * SECOND_US);
-  expectServing(cluster, ['node5', added]);
-  run(cluster, 'node9', 'docker swarm init');
-  cluster.runFor(10 * SECOND_US);
-  expect(memberCounts(cluster)).toEqual([NODES, 1]);
-});
+test(
+  'a node can join or leave, and a separate swarm learns nothing of this one',
+  { tags: ['slow'] },
+  () => {
+    const cluster = formed.clone();
+    const token = run(cluster, 'node1', 'docker swarm join-token -q worker');
+    const added = cluster.addNode();
+    run(cluster, added, `docker swarm join --token ${token} node1:2377`);
+    run(cluster, 'node9', 'docker swarm leave');
+    cluster.runFor(10 * SECOND_US);
+    expectServing(cluster, ['node5', added]);
+    run(cluster, 'node9', 'docker swarm init');
+    cluster.runFor(10 * SECOND_US);
+    expect(memberCounts(cluster)).toEqual([NODES, 1]);
+  },
+);
 
-test('tasks find each other on an overlay network of their own', () => {
+test('tasks find each other on an overlay network of their own', { tags: ['slow'] }, () => {
   const cluster = formed.clone();
   run(cluster, 'node1', 'docker network create -d overlay back');
   run(
@@ -137,27 +157,35 @@ test('writing to a preinstalled file changes it on one node only', () => {
   expect(run(cluster, 'node5', 'grep -c extra /etc/hosts')).toBe('0');
 });
 
-test('a clone and a replay reach the same trace hash', () => {
+test('a clone and a replay reach the same trace hash', { tags: ['slow'] }, () => {
   const cluster = formed.clone();
   cluster.chaos('crash node7');
   cluster.runFor(15 * SECOND_US);
   expect(InlineCluster.replay(cluster.save(), {}).traceHash()).toBe(cluster.traceHash());
 });
 
-test("node90 accepts connections, although it has the DNS server's address", () => {
-  const cluster = new InlineCluster({ nodes: 90 });
-  expect(run(cluster, 'node1', 'ssh node90 hostname')).toMatch(/node90$/);
-});
+test(
+  "node90 accepts connections, although it has the DNS server's address",
+  { tags: ['slow'] },
+  () => {
+    const cluster = new InlineCluster({ nodes: 90 });
+    expect(run(cluster, 'node1', 'ssh node90 hostname')).toMatch(/node90$/);
+  },
+);
 
-test.each([51, 251])('a demo for a few nodes also plays in a cluster of %i', (nodes) => {
-  const cluster = new InlineCluster({ nodes });
-  cluster.chaos('demo leader-crash');
-  cluster.runFor(240 * SECOND_US);
-  const { text, exitCode } = cluster.chaos('demo more');
-  expect(text).toContain('chaos crash node1');
-  expect(text).not.toContain('not as scripted');
-  expect(exitCode).toBe(0);
-});
+test.each([51, 251])(
+  'a demo for a few nodes also plays in a cluster of %i',
+  { tags: ['slow'] },
+  (nodes) => {
+    const cluster = new InlineCluster({ nodes });
+    cluster.chaos('demo leader-crash');
+    cluster.runFor(240 * SECOND_US);
+    const { text, exitCode } = cluster.chaos('demo more');
+    expect(text).toContain('chaos crash node1');
+    expect(text).not.toContain('not as scripted');
+    expect(exitCode).toBe(0);
+  },
+);
 
 test('a saved run with a formed swarm opens', () => {
   const file = new URL('../../../e2e/golden/formed-swarm.json', import.meta.url);

@@ -40,7 +40,7 @@ beforeAll(() => {
   run('npm init -y && npm install debug@4 morgan');
 });
 
-test('hoists one version and nests another under its dependent', () => {
+test('hoists one version and nests another under its dependent', { tags: ['slow'] }, () => {
   const find = 'find . -path "*node_modules/ms/package.json" | sort | xargs grep version';
   expect(run(find).stdout).toMatch(
     /^\.\/node_modules\/morgan\/node_modules\/ms\/\S+ .*"2\.0\.0"[^]*^\.\/node_modules\/ms\/\S+ .*"2\.1\.3"/m,
@@ -73,17 +73,21 @@ test('installs from files and directories, and runs install scripts', () => {
   );
 });
 
-test('runs several programs at once with concurrently', () => {
+test('runs several programs at once with concurrently', { tags: ['slow'] }, () => {
   run('npm install concurrently');
   expect(run('npx concurrently -n a,b "echo one" "echo two"').stdout).toMatch(/^\[a\] one$/m);
 });
 
-test('a failed package download fails the command and succeeds on retry', () => {
-  isOnline = false;
-  const { exitCode, stderr } = run('npm install lodash');
-  expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/network request to .*lodash/)]);
-  isOnline = true;
-  expect(run('npm install lodash && node -p "require(\'lodash\').last([1, 2])"').stdout).toMatch(
-    /^2$/m,
-  );
-});
+test(
+  'a failed package download fails the command and succeeds on retry',
+  { tags: ['slow'] },
+  () => {
+    isOnline = false;
+    const { exitCode, stderr } = run('npm install lodash');
+    expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/network request to .*lodash/)]);
+    isOnline = true;
+    expect(run('npm install lodash && node -p "require(\'lodash\').last([1, 2])"').stdout).toMatch(
+      /^2$/m,
+    );
+  },
+);

@@ -128,7 +128,7 @@ function serving(command: string): InlineCluster {
 const logOf = (cluster: InlineCluster) =>
   cluster.exec('node1', 'docker logs --tail 30 web 2>&1').stdout;
 
-test.each(sample(SERVERS, 10))('%s', (command, seconds, idleSeconds) => {
+test.each(sample(SERVERS, 20))('%s', (command, seconds, idleSeconds) => {
   const cluster = serving(command);
   const { stdout, startedAt, endedAt } = cluster.exec(
     'node1',
@@ -140,13 +140,17 @@ test.each(sample(SERVERS, 10))('%s', (command, seconds, idleSeconds) => {
   expect(cluster.notices()).toEqual(prepared.notices());
 });
 
-test.skipIf(IS_GATE)('gunicorn times out a uvicorn worker only while its loop is blocked', () => {
-  const cluster = serving('gunicorn -t 2 -k uvicorn.workers.UvicornWorker fastapi_app:app');
-  cluster.runFor(9 * SECOND_US);
-  expect(logOf(cluster)).not.toContain('WORKER TIMEOUT');
-  cluster.exec('node1', 'curl -s localhost:8000/block; sleep 2');
-  expect(logOf(cluster)).toContain('WORKER TIMEOUT');
-});
+test(
+  'gunicorn times out a uvicorn worker only while its loop is blocked',
+  { tags: ['slow'] },
+  () => {
+    const cluster = serving('gunicorn -t 2 -k uvicorn.workers.UvicornWorker fastapi_app:app');
+    cluster.runFor(9 * SECOND_US);
+    expect(logOf(cluster)).not.toContain('WORKER TIMEOUT');
+    cluster.exec('node1', 'curl -s localhost:8000/block; sleep 2');
+    expect(logOf(cluster)).toContain('WORKER TIMEOUT');
+  },
+);
 
 /** Three staggered clients, so that some request is always in progress. */
 function load(cluster: InlineCluster, path: string): void {
@@ -178,6 +182,7 @@ const BUSY: readonly (readonly [command: string, path: string])[] = [
 
 test.each(sample(BUSY, BUSY.length))(
   '%s trims its journal while %s overlaps',
+  { tags: ['slow'] },
   (command, path) => {
     const cluster = serving(command);
     load(cluster, path);
@@ -191,5 +196,4 @@ test.each(sample(BUSY, BUSY.length))(
     expect(ends[0]![0], logOf(cluster)).toMatch(/^(a|timeout){40,}$/);
     expect(ends[0]).toEqual(ends[1]);
   },
-  120_000,
 );

@@ -1,5 +1,6 @@
 /** Swarms of 3, 4, 5 and 7 managers: how many can fail, and what still works without quorum. */
 import { describe, expect, it } from 'vitest';
+import { sample } from '../../testing/sample';
 import { InlineCluster } from '.';
 
 const SECOND = 1_000_000;
@@ -33,12 +34,14 @@ function create(name: string): string {
   return `docker service create -d --name ${name} nginx:1.12`;
 }
 
-describe.each([
+const TOLERANCES = [
   [3, 1],
   [4, 1],
   [5, 2],
   [7, 3],
-])('%i managers', (managers, tolerated) => {
+] as const;
+
+describe.each(sample(TOLERANCES, 4))('%i managers', (managers, tolerated) => {
   it(`tolerate losing ${tolerated}, stop after losing one more, and resume`, () => {
     const cluster = form(managers);
     const doomed = cluster.nodes.slice(0, tolerated);

@@ -40,19 +40,23 @@ beforeAll(() => {
   run(swarm, 'docker service create --name web --replicas 3 -p 80:80 nginx:1.24');
 }, 60_000);
 
-test('a request stays within its budget of steps, outputs and messages between nodes', () => {
-  const cluster = withTraffic('80 100', 1);
-  const spies = cluster.nodes.map((node) => vi.spyOn(cluster.machine(node), 'step'));
-  const answered = sumOfCounts(cluster.requests()!.answered);
-  const messages = cluster.messagesSent();
-  cluster.runFor(3 * SECOND_US);
-  const requests = sumOfCounts(cluster.requests()!.answered) - answered;
-  const steps = spies.flatMap(({ mock }) => mock.results);
-  expect(requests).toBe(300);
-  expect(steps.length / requests).toBeLessThan(24);
-  expect(steps.flatMap(({ value }) => value as unknown[]).length / requests).toBeLessThan(10);
-  expect((cluster.messagesSent() - messages) / requests).toBeLessThan(3);
-});
+test(
+  'a request stays within its budget of steps, outputs and messages between nodes',
+  { tags: ['slow'] },
+  () => {
+    const cluster = withTraffic('80 100', 1);
+    const spies = cluster.nodes.map((node) => vi.spyOn(cluster.machine(node), 'step'));
+    const answered = sumOfCounts(cluster.requests()!.answered);
+    const messages = cluster.messagesSent();
+    cluster.runFor(3 * SECOND_US);
+    const requests = sumOfCounts(cluster.requests()!.answered) - answered;
+    const steps = spies.flatMap(({ mock }) => mock.results);
+    expect(requests).toBe(300);
+    expect(steps.length / requests).toBeLessThan(24);
+    expect(steps.flatMap(({ value }) => value as unknown[]).length / requests).toBeLessThan(10);
+    expect((cluster.messagesSent() - messages) / requests).toBeLessThan(3);
+  },
+);
 
 test('requests reach the tasks through the routing mesh, and close their connections', () => {
   const cluster = withTraffic('80 10', 3);
@@ -85,7 +89,7 @@ describe('a rolling update to a version that starts slowly', () => {
     return cluster;
   };
 
-  test('fails requests at each new task without a health check', () => {
+  test('fails requests at each new task without a health check', { tags: ['slow'] }, () => {
     const cluster = update('');
     const refused = failures(cluster).filter(({ reason }) => reason === 'refused');
     expect(new Set(refused.map(({ where }) => where))).toEqual(
@@ -94,24 +98,28 @@ describe('a rolling update to a version that starts slowly', () => {
     expect(refused[0]!.why).toMatch(/^web\.\d on node\d got .* not listening on port 80\.$/);
   });
 
-  test('fails none with a health check', () => {
+  test('fails none with a health check', { tags: ['slow'] }, () => {
     expect(whys(update(HEALTH_CHECK))).toEqual([]);
   });
 });
 
 describe('a crashed node', () => {
-  test('fails requests until the load balancer and the routing mesh have dropped it', () => {
-    const cluster = withTraffic('80 10', 2);
-    cluster.chaos('crash node3');
-    cluster.runFor(30 * SECOND_US);
-    expect(Object.keys(cluster.requests()!.failed)).toEqual(['timeout']);
-    expect(whys(cluster)).toContain('The request went to node3, which is down.');
-    expect(whys(cluster).join()).toMatch(/sent the request to a task on node3, but no response/);
-    cluster.chaos('traffic reset');
-    cluster.runFor(3 * SECOND_US);
-    expect(cluster.requests()).toMatchObject({ answered: { 'nginx:1.24': 30 } });
-    expect(cluster.requests()!.failed).toEqual({});
-  });
+  test(
+    'fails requests until the load balancer and the routing mesh have dropped it',
+    { tags: ['slow'] },
+    () => {
+      const cluster = withTraffic('80 10', 2);
+      cluster.chaos('crash node3');
+      cluster.runFor(30 * SECOND_US);
+      expect(Object.keys(cluster.requests()!.failed)).toEqual(['timeout']);
+      expect(whys(cluster)).toContain('The request went to node3, which is down.');
+      expect(whys(cluster).join()).toMatch(/sent the request to a task on node3, but no response/);
+      cluster.chaos('traffic reset');
+      cluster.runFor(3 * SECOND_US);
+      expect(cluster.requests()).toMatchObject({ answered: { 'nginx:1.24': 30 } });
+      expect(cluster.requests()!.failed).toEqual({});
+    },
+  );
 
   test('fails every request of clients that know only its address', () => {
     const cluster = swarm.clone();
@@ -152,22 +160,26 @@ test('the load balancer finds the node of a container, and 5xx responses fail', 
   );
 });
 
-test('a clone, a replay and single steps give the same run, also on slow and lossy links', () => {
-  const cluster = swarm.clone();
-  cluster.chaos('delay all 20ms');
-  cluster.chaos('loss all 10%');
-  withTraffic('80 20', 1, cluster);
-  const clone = cluster.clone();
-  const stepped = cluster.clone();
-  const end = cluster.now + 3 * SECOND_US;
-  for (let step = 0; step < 500; step++) stepped.stepEvent();
-  for (const each of [cluster, clone, stepped]) each.runTo(end);
-  expect(sumOfCounts(cluster.requests()!.answered)).toBeGreaterThan(50);
-  for (const other of [clone, stepped, InlineCluster.replay(cluster.save(), {})]) {
-    expect(other.traceHash()).toBe(cluster.traceHash());
-    expect(other.requests()).toEqual(cluster.requests());
-  }
-});
+test(
+  'a clone, a replay and single steps give the same run, also on slow and lossy links',
+  { tags: ['slow'] },
+  () => {
+    const cluster = swarm.clone();
+    cluster.chaos('delay all 20ms');
+    cluster.chaos('loss all 10%');
+    withTraffic('80 20', 1, cluster);
+    const clone = cluster.clone();
+    const stepped = cluster.clone();
+    const end = cluster.now + 3 * SECOND_US;
+    for (let step = 0; step < 500; step++) stepped.stepEvent();
+    for (const each of [cluster, clone, stepped]) each.runTo(end);
+    expect(sumOfCounts(cluster.requests()!.answered)).toBeGreaterThan(50);
+    for (const other of [clone, stepped, InlineCluster.replay(cluster.save(), {})]) {
+      expect(other.traceHash()).toBe(cluster.traceHash());
+      expect(other.requests()).toEqual(cluster.requests());
+    }
+  },
+);
 
 describe.each([
   ['PORT RATE', (port: number, settings: string) => `${port} 10 ${settings}`],

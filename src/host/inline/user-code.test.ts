@@ -122,7 +122,7 @@ describe('a Flask server', () => {
     expect(stderr).toContain('ZeroDivisionError: division by zero\n');
   });
 
-  test('continues identically when the node is cloned mid-request', () => {
+  test('continues identically when the node is cloned mid-request', { tags: ['slow'] }, () => {
     const terminal = cluster.openTerminal('node1');
     cluster.type(terminal, 'curl -s localhost:8000/slow > out\r');
     cluster.runFor(SECOND_US / 2);
@@ -145,7 +145,7 @@ class Handler(BaseHTTPRequestHandler):
     def log_message(self, *args): pass
 ThreadingHTTPServer(('', 8000), Handler).serve_forever()`;
 
-test('one thread responds while another waits, in a clone too', () => {
+test('one thread responds while another waits, in a clone too', { tags: ['slow'] }, () => {
   const cluster = machine();
   run(cluster, `docker run -d -p 80:8000 ${IMAGE} python -c ${shellWord(THREADED)}`);
   cluster.runFor(SECOND_US);
@@ -162,7 +162,7 @@ test('one thread responds while another waits, in a clone too', () => {
 describe('runaway code', () => {
   const cluster = machine();
 
-  test('can be killed', () => {
+  test('can be killed', { tags: ['slow'] }, () => {
     run(cluster, `docker run -d --name loop ${IMAGE} python -c 'while True: pass'`);
     cluster.runFor(SECOND_US);
     run(cluster, 'docker kill loop');
@@ -183,7 +183,7 @@ describe('runaway code', () => {
     }
   });
 
-  test('can be interrupted with ^C', () => {
+  test('can be interrupted with ^C', { tags: ['slow'] }, () => {
     const terminal = cluster.openTerminal('node1');
     cluster.type(terminal, `docker run -it --rm ${IMAGE} python -c 'while True: pass'\r`);
     cluster.runFor(2 * SECOND_US);
@@ -274,9 +274,12 @@ describe('node', () => {
   });
 });
 
-test('a copy goes on alike during overlapping Node requests and pending timeouts', () => {
-  const cluster = machine();
-  const program = `
+test(
+  'a copy goes on alike during overlapping Node requests and pending timeouts',
+  { tags: ['slow'] },
+  () => {
+    const cluster = machine();
+    const program = `
     require('http').createServer((q, r) => setTimeout(() => r.end('ok'), 700)).listen(80);
     let sent = 0;
     setInterval(() => {
@@ -285,11 +288,12 @@ test('a copy goes on alike during overlapping Node requests and pending timeouts
         .then((response) => response.text())
         .then(console.log, (error) => console.log(error.name));
     }, 200);`;
-  run(cluster, `docker run -d --name app node:20-alpine node -e ${shellWord(program)}`);
-  cluster.runFor(10.1 * SECOND_US);
-  const copy = cluster.clone();
-  const logs = [cluster, copy].map((each) => run(each, 'sleep 3; docker logs app').stdout);
-  expect(logs[1]).toBe(logs[0]);
-  expect(new Set(logs[0]!.trim().split('\n'))).toEqual(new Set(['ok', 'TimeoutError']));
-  expect(copy.traceHash()).toBe(cluster.traceHash());
-});
+    run(cluster, `docker run -d --name app node:20-alpine node -e ${shellWord(program)}`);
+    cluster.runFor(10.1 * SECOND_US);
+    const copy = cluster.clone();
+    const logs = [cluster, copy].map((each) => run(each, 'sleep 3; docker logs app').stdout);
+    expect(logs[1]).toBe(logs[0]);
+    expect(new Set(logs[0]!.trim().split('\n'))).toEqual(new Set(['ok', 'TimeoutError']));
+    expect(copy.traceHash()).toBe(cluster.traceHash());
+  },
+);

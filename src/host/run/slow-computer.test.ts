@@ -42,26 +42,34 @@ test('a dry run gives the same answer on a slow computer', async () => {
   expect(await host.attempt(request)).toEqual(usual);
 });
 
-test('a dry run that never ends is stopped after a fixed amount of work', async () => {
-  const host = await start();
-  const request = { node: 'node1', command: 'while :; do /bin/true; done', timeoutUs: 1e12 };
-  const usual = await host.attempt(request);
-  expect(usual.exitCode).toBeUndefined();
-  expect(await host.attempt(request)).toEqual(usual);
-});
+test(
+  'a dry run that never ends is stopped after a fixed amount of work',
+  { tags: ['slow'] },
+  async () => {
+    const host = await start();
+    const request = { node: 'node1', command: 'while :; do /bin/true; done', timeoutUs: 1e12 };
+    const usual = await host.attempt(request);
+    expect(usual.exitCode).toBeUndefined();
+    expect(await host.attempt(request)).toEqual(usual);
+  },
+);
 
-test('a what-if finishes on a slow computer, and reports its progress', async () => {
-  const host = await start();
-  const usual = await host.fork(WHAT_IF);
-  expect(usual).toMatchObject({ commands: [{ end: { isOk: true } }] });
-  slowDown();
-  const parts: number[] = [];
-  const slow = await host.fork(WHAT_IF, { onProgress: (part) => parts.push(part) });
-  expect(slow).toEqual({ ...(usual as object), forkMs: expect.any(Number) });
-  expect([parts[0], parts.at(-1)]).toEqual([0, 1]);
-});
+test(
+  'a what-if finishes on a slow computer, and reports its progress',
+  { tags: ['slow'] },
+  async () => {
+    const host = await start();
+    const usual = await host.fork(WHAT_IF);
+    expect(usual).toMatchObject({ commands: [{ end: { isOk: true } }] });
+    slowDown();
+    const parts: number[] = [];
+    const slow = await host.fork(WHAT_IF, { onProgress: (part) => parts.push(part) });
+    expect(slow).toEqual({ ...(usual as object), forkMs: expect.any(Number) });
+    expect([parts[0], parts.at(-1)]).toEqual([0, 1]);
+  },
+);
 
-test('a canceled what-if leaves the cluster as it was', async () => {
+test('a canceled what-if leaves the cluster as it was', { tags: ['slow'] }, async () => {
   const host = await start();
   const before = await host.traceHash();
   slowDown();
@@ -72,7 +80,7 @@ test('a canceled what-if leaves the cluster as it was', async () => {
   expect(await host.fork(WHAT_IF)).toHaveProperty('reports');
 });
 
-test('a canceled pair of forks frees the fleet for the next', async () => {
+test('a canceled pair of forks frees the fleet for the next', { tags: ['slow'] }, async () => {
   const host = await start();
   const usual = await host.fork(WHAT_IF);
   slowDown();
@@ -107,26 +115,36 @@ test.each([
   expect(await answer).toMatchObject({ fetched: [expected] });
 });
 
-test('a replay that reports at stops sends one update, and reaches the same state without hashing', async () => {
-  const original = await start();
-  const { endedAt } = await original.exec({ node: 'node1', command: WHAT_IF.actions[0]!.text });
-  const run = await original.saveRun();
-  const replay = async (savings: object) => {
-    const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true, ...savings });
-    hosts.push(host);
-    const updates: ClusterUpdate[] = [];
-    host.subscribe((update) => update.clock.now > 0 && updates.push(update));
-    await host.start();
-    await host.loadRun(run, 0);
-    await host.runTo(endedAt);
-    await vi.waitUntil(() => updates.at(-1)?.clock.now === endedAt, 30_000);
-    const screen = updates.findLast(({ screens }) => screens['node1'])!.screens['node1'];
-    return { host, screen, times: updates.map(({ clock }) => clock.now) };
-  };
-  const usual = await replay({});
-  slowDown();
-  const lean = await replay({ skipsSnapshots: true, skipsTraceHash: true, reportsAtStops: true });
-  expect(lean.times).toEqual([endedAt]);
-  expect(lean.screen).toEqual(usual.screen);
-  await expect(lean.host.traceHash()).rejects.toThrow('no trace hash');
-});
+test(
+  'a replay that reports at stops sends one update, and reaches the same state without hashing',
+  { tags: ['slow'] },
+  async () => {
+    const original = await start();
+    const { endedAt } = await original.exec({ node: 'node1', command: WHAT_IF.actions[0]!.text });
+    const run = await original.saveRun();
+    const replay = async (savings: object) => {
+      const host = createHost('inline', {
+        seed: 1,
+        nodes: 1,
+        hub: 'real',
+        paused: true,
+        ...savings,
+      });
+      hosts.push(host);
+      const updates: ClusterUpdate[] = [];
+      host.subscribe((update) => update.clock.now > 0 && updates.push(update));
+      await host.start();
+      await host.loadRun(run, 0);
+      await host.runTo(endedAt);
+      await vi.waitUntil(() => updates.at(-1)?.clock.now === endedAt, 30_000);
+      const screen = updates.findLast(({ screens }) => screens['node1'])!.screens['node1'];
+      return { host, screen, times: updates.map(({ clock }) => clock.now) };
+    };
+    const usual = await replay({});
+    slowDown();
+    const lean = await replay({ skipsSnapshots: true, skipsTraceHash: true, reportsAtStops: true });
+    expect(lean.times).toEqual([endedAt]);
+    expect(lean.screen).toEqual(usual.screen);
+    await expect(lean.host.traceHash()).rejects.toThrow('no trace hash');
+  },
+);

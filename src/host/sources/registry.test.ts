@@ -183,7 +183,7 @@ test('npm installs no placeholder for a package that the registry lacks', async 
   expect(await npm(`${project('\\"not-there\\":\\"^2\\"')}; ${install}`)).toContain('E404');
 });
 
-test('npm ci checks a download against the lock file', async () => {
+test('npm ci checks a download against the lock file', { tags: ['slow'] }, async () => {
   const install = 'npm config set registry $R/ok; npm install -s left-behind';
   expect(await npm(`${install}; npm ci`)).toMatch(INSTALLED);
   const tamper = 'sed -i s/sha512-/sha512-eA/ package-lock.json';
@@ -245,7 +245,7 @@ test.each([
   expect(await pipWith('-i $R/ok', '--require-hashes', line)).toContain(expected);
 });
 
-test('the run replays without the registry', async () => {
+test('the run replays without the registry', { tags: ['slow'] }, async () => {
   await npmAt('file-302');
   await pipAt('page-303');
   const saved = parseRun(await host.saveRun())!;

@@ -4,6 +4,7 @@ import type { NodeScreen } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { clusterOf } from '../../sim/conditions';
 import { modelOf, dotsOf } from '../../model';
+import { sample } from '../../testing/sample';
 import { theoryOf } from '../../ui/views/spread/theory';
 import type { ClusterUpdate } from '../protocol/cluster-host';
 import { createHost } from '../create';
@@ -54,13 +55,17 @@ afterAll(async () => {
   vi.restoreAllMocks();
 });
 
-it('stays within its budgets for the first state, idle time and new tasks', async () => {
-  expect((await bytesIn(1)) / NODES).toBeLessThan(2200);
-  expect((await bytesIn(5)) / 5).toBeLessThan(7500);
-  await host.exec({ node: 'node1', command: 'docker service create -d --replicas 20 nginx' });
-  expect((await bytesIn(10)) / 20).toBeLessThan(8000);
-  expect([count('running'), count('idle')]).toEqual([20, NODES - 20]);
-});
+it(
+  'stays within its budgets for the first state, idle time and new tasks',
+  { tags: ['slow'] },
+  async () => {
+    expect((await bytesIn(1)) / NODES).toBeLessThan(2200);
+    expect((await bytesIn(5)) / 5).toBeLessThan(7500);
+    await host.exec({ node: 'node1', command: 'docker service create -d --replicas 20 nginx' });
+    expect((await bytesIn(10)) / 20).toBeLessThan(8000);
+    expect([count('running'), count('idle')]).toEqual([20, NODES - 20]);
+  },
+);
 
 it('has details only for the managers and the nodes that are asked for', async () => {
   host.subscribe(() => undefined, ['node:node42']);
@@ -70,10 +75,15 @@ it('has details only for the managers and the nodes that are asked for', async (
   expect(Object.values(screens).filter(({ cluster }) => cluster)).toHaveLength(1);
 });
 
-it.each([
-  [1, 'node60'],
-  [6, 'node61'],
-])('shows a rumor that spreads as theory predicts for fan-out %i', async (fanout, node) => {
+it.each(
+  sample(
+    [
+      [1, 'node60'],
+      [6, 'node61'],
+    ],
+    2,
+  ),
+)('shows a rumor that spreads as theory predicts for fan-out %i', async (fanout, node) => {
   const stop = host.subscribe(() => undefined, [`rumor:${node}`]);
   for (const line of [`fanout ${fanout}`, `crash ${node}`]) await host.chaos(line);
   await bytesIn(6);
@@ -90,7 +100,7 @@ it.each([
   expect(shareAt((seconds + rise / 1.6) / 2)).toBeLessThan(0.9);
 });
 
-it('marks a rack that is cut off, until that is undone', async () => {
+it('marks a rack that is cut off, until that is undone', { tags: ['slow'] }, async () => {
   await host.chaos('partition rack2');
   await bytesIn(1);
   expect(last.nodes.filter(({ isCutOff }) => isCutOff)).toHaveLength(25);

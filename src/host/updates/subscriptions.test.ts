@@ -44,7 +44,7 @@ it('reads no node while nobody subscribes', async () => {
   expect(observe).not.toHaveBeenCalled();
 });
 
-it('sends gossip only while a subscriber asks for it', async () => {
+it('sends gossip only while a subscriber asks for it', { tags: ['slow'] }, async () => {
   await startSwarm();
   await run('node1', 'sleep 5');
   const page = subscribe(['engine', 'swarm']);
@@ -59,43 +59,47 @@ it('sends gossip only while a subscriber asks for it', async () => {
   expect(observe.mock.calls).toEqual(Array.from({ length: 3 }, () => [['engine', 'swarm']]));
 });
 
-it('misses no change by skipping the parts whose revision is the same', async () => {
-  await startSwarm();
-  const stale: string[] = [];
-  const seen = new Map<string, { revision: readonly unknown[] | undefined; text: string }>();
-  const { step } = Object.getOwnPropertyDescriptors(NodeMachine.prototype);
-  // After every simulation step, check that each part of the node's state changes only if its revision does.
-  // Skip the engine, whose revision misses some changes (see `Machine.revision`).
-  vi.spyOn(NodeMachine.prototype, 'step').mockImplementation(function (
-    this: NodeMachine,
-    ...input
-  ) {
-    const outputs = step.value!.apply(this, input);
-    for (const part of SCREEN_PARTS.filter((each) => each !== 'engine')) {
-      const key = `${part} of ${this.config.name}`;
-      const now = { revision: this.revision(part), text: JSON.stringify(this.observe([part])) };
-      const before = seen.get(key);
-      const isSame =
-        now.revision?.length === before?.revision?.length &&
-        now.revision?.every((value, at) => value === before!.revision![at]);
-      if (isSame && now.text !== before!.text) stale.push(key);
-      seen.set(key, now);
-    }
-    return outputs;
-  });
-  await run(
-    'node1',
-    'docker node promote node2 node3; docker service create -q --name web --replicas 2 nginx',
-  );
-  await host.chaos('crash node1');
-  await host.runTo((await host.clock()).now + 40 * SECOND_US);
-  await run('node2', 'docker node demote node1; docker service rm web');
-  await run('node3', 'docker swarm leave --force');
-  expect(seen.size).toBe(12);
-  expect(stale).toEqual([]);
-});
+it(
+  'misses no change by skipping the parts whose revision is the same',
+  { tags: ['slow'] },
+  async () => {
+    await startSwarm();
+    const stale: string[] = [];
+    const seen = new Map<string, { revision: readonly unknown[] | undefined; text: string }>();
+    const { step } = Object.getOwnPropertyDescriptors(NodeMachine.prototype);
+    // After every simulation step, check that each part of the node's state changes only if its revision does.
+    // Skip the engine, whose revision misses some changes (see `Machine.revision`).
+    vi.spyOn(NodeMachine.prototype, 'step').mockImplementation(function (
+      this: NodeMachine,
+      ...input
+    ) {
+      const outputs = step.value!.apply(this, input);
+      for (const part of SCREEN_PARTS.filter((each) => each !== 'engine')) {
+        const key = `${part} of ${this.config.name}`;
+        const now = { revision: this.revision(part), text: JSON.stringify(this.observe([part])) };
+        const before = seen.get(key);
+        const isSame =
+          now.revision?.length === before?.revision?.length &&
+          now.revision?.every((value, at) => value === before!.revision![at]);
+        if (isSame && now.text !== before!.text) stale.push(key);
+        seen.set(key, now);
+      }
+      return outputs;
+    });
+    await run(
+      'node1',
+      'docker node promote node2 node3; docker service create -q --name web --replicas 2 nginx',
+    );
+    await host.chaos('crash node1');
+    await host.runTo((await host.clock()).now + 40 * SECOND_US);
+    await run('node2', 'docker node demote node1; docker service rm web');
+    await run('node3', 'docker swarm leave --force');
+    expect(seen.size).toBe(12);
+    expect(stale).toEqual([]);
+  },
+);
 
-it('shows a new container while the cluster runs', async () => {
+it('shows a new container while the cluster runs', { tags: ['slow'] }, async () => {
   await startSwarm();
   const { screens } = subscribe(['engine']);
   await run('node2', 'docker pull -q nginx');
@@ -107,7 +111,7 @@ it('shows a new container while the cluster runs', async () => {
   );
 });
 
-it('reports the time after a seek in which no node ran', async () => {
+it('reports the time after a seek in which no node ran', { tags: ['slow'] }, async () => {
   host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });
   let shown = -1;
   host.subscribe(({ clock }) => (shown = clock.now));

@@ -46,7 +46,7 @@ test('typing mistakes', async () => {
   );
 });
 
-test('correct commands get no advice', async () => {
+test('correct commands get no advice', { tags: ['slow'] }, async () => {
   const { type } = terminals(1);
   for (const line of [
     WEB,
@@ -84,7 +84,7 @@ test('terminals that accept no commands', async () => {
     expect(await type(line, { isUnread: true })).toBe('endless | ^C');
 });
 
-test('mistakes with containers', async () => {
+test('mistakes with containers', { tags: ['slow'] }, async () => {
   const said = await transcript(terminals(2), [
     'docker run -d --name web ngnix:alpine',
     'docker run -d --name web -p 80:80 nginx:alpine',
@@ -133,7 +133,7 @@ test('mistakes with containers', async () => {
   `);
 });
 
-test('mistakes with swarms and services', async () => {
+test('mistakes with swarms and services', { tags: ['slow'] }, async () => {
   const join = 'docker swarm join --token $(ssh node1 docker swarm join-token -q worker) node1';
   const said = await transcript(terminals(2), [
     'docker service ls',

@@ -1,6 +1,7 @@
 /** Tests of the advice in a lab, whose action must get the step further. */
 import { expect, test } from 'vitest';
 import { ownLab } from '../../testing/own-labs';
+import { sample } from '../../testing/sample';
 import { parseLab } from '../format/read-lab';
 import { settingText } from '../guide/words';
 import type { Lab } from '../lab/lab';
@@ -42,16 +43,37 @@ async function cause(lab: Lab, step: number, ...lines: string[]) {
 
 const PAGE = "sh -c 'echo Hi > /usr/share/nginx/html/index.html'";
 
-test.each([
-  [1, 'docker run -d nginx', 'You gave it no name, but this step needs the name `web`.'],
-  [1, 'docker run -d --name wbe nginx', 'You named it `wbe`, but this step needs the name `web`.'],
-  [2, 'docker run -d --name site -p 8080 nginx', /^`-p 8080` names only .* port 32768, not 8080/],
-  [2, 'docker run -dp 8000:80 --name site nginx:alpine', /^`-p 8000:80` publishes port 8000, but/],
-  [2, 'docker run -d --name site --publish=81:80 nginx', /^`--publish 81:80` publishes port 81/],
-  [3, `docker exec web ${PAGE}`, /^That ran in `web`, but this step is about `site`/],
-  [4, 'docker stop web', 'That changed `web`, but this step is about `site`.'],
-  [10, 'docker run -d --name shop -p 9091:80 nginx', /publishes port 9091, but .* port 9090/],
-])('in step %i, the effect of %s is named', async (step, slip, text) => {
+test.each(
+  sample(
+    [
+      [1, 'docker run -d nginx', 'You gave it no name, but this step needs the name `web`.'],
+      [
+        1,
+        'docker run -d --name wbe nginx',
+        'You named it `wbe`, but this step needs the name `web`.',
+      ],
+      [
+        2,
+        'docker run -d --name site -p 8080 nginx',
+        /^`-p 8080` names only .* port 32768, not 8080/,
+      ],
+      [
+        2,
+        'docker run -dp 8000:80 --name site nginx:alpine',
+        /^`-p 8000:80` publishes port 8000, but/,
+      ],
+      [
+        2,
+        'docker run -d --name site --publish=81:80 nginx',
+        /^`--publish 81:80` publishes port 81/,
+      ],
+      [3, `docker exec web ${PAGE}`, /^That ran in `web`, but this step is about `site`/],
+      [4, 'docker stop web', 'That changed `web`, but this step is about `site`.'],
+      [10, 'docker run -d --name shop -p 9091:80 nginx', /publishes port 9091, but .* port 9090/],
+    ],
+    2,
+  ),
+)('in step %i, the effect of %s is named', async (step, slip, text) => {
   expect(await cause(FIRST, step, slip)).toMatch(text);
 });
 
@@ -59,43 +81,56 @@ test('a look at another container gets no advice', async () => {
   expect(await cause(FIRST, 3, 'docker exec web ls')).toBeUndefined();
 });
 
-test.each([
-  [SITE, 'curl localhost:8080'],
-  [`docker rm -f site && ${SITE}`, 'docker run -d --name site nginx'],
-  [`docker rm -f Site && ${SITE}`, 'docker run -d --name Site -p 8080:80 nginx'],
-  [`docker rm -f site && ${SITE}`, 'docker run -d --name site nginx -p 8080:80'],
-  [
-    `docker rm -f site && ${SITE}`,
-    'docker run -d --name site -p 80:8080 nginx',
-    'curl localhost:80',
-  ],
-  [`docker rm -f site && ${SITE}`, 'docker create --name site redis', SITE],
-  [
-    `docker rm -f mine && docker rm -f site && ${SITE}`,
-    'docker run -dp 8080:6379 --name mine redis',
-    SITE,
-  ],
-])('the fix is %s after %s', async (fix, ...lines) => {
+test.each(
+  sample(
+    [
+      [SITE, 'curl localhost:8080'],
+      [`docker rm -f site && ${SITE}`, 'docker run -d --name site nginx'],
+      [`docker rm -f Site && ${SITE}`, 'docker run -d --name Site -p 8080:80 nginx'],
+      [`docker rm -f site && ${SITE}`, 'docker run -d --name site nginx -p 8080:80'],
+      [
+        `docker rm -f site && ${SITE}`,
+        'docker run -d --name site -p 80:8080 nginx',
+        'curl localhost:80',
+      ],
+      [`docker rm -f site && ${SITE}`, 'docker create --name site redis', SITE],
+      [
+        `docker rm -f mine && docker rm -f site && ${SITE}`,
+        'docker run -dp 8080:6379 --name mine redis',
+        SITE,
+      ],
+    ],
+    7,
+  ),
+)('the fix is %s after %s', async (fix, ...lines) => {
   expect(offer(await after(FIRST, 2, ...lines))).toBe(fix);
 });
 
-test('trying something else, or the same thing twice, gets no advice', async () => {
-  expect(await after(FIRST, 2, 'docker run -d --name mine nginx')).toBe('');
-  expect(await after(FIRST, 2, SITE, SITE)).toBe('');
-});
+test(
+  'trying something else, or the same thing twice, gets no advice',
+  { tags: ['slow'] },
+  async () => {
+    expect(await after(FIRST, 2, 'docker run -d --name mine nginx')).toBe('');
+    expect(await after(FIRST, 2, SITE, SITE)).toBe('');
+  },
+);
 
 test('advice doesn’t give away the solution of an exercise', async () => {
   for (const slip of ['docker run -D --name shop -p 9090:80 nginx', 'curl localhost:9091'])
     expect(offer(await after(FIRST, 10, slip)), slip).toBeUndefined();
 });
 
-test('in an exercise, a taken port leads to the learner’s own command', async () => {
-  const own = 'docker run -dp 9090:80 --name shop nginx';
-  const before = ['docker run -dp 9090:81 --name old nginx'];
-  expect(offer(await after(FIRST, 10, ...before, own))).toBe(
-    `docker rm -f old && docker rm -f shop && ${own}`,
-  );
-});
+test(
+  'in an exercise, a taken port leads to the learner’s own command',
+  { tags: ['slow'] },
+  async () => {
+    const own = 'docker run -dp 9090:80 --name shop nginx';
+    const before = ['docker run -dp 9090:81 --name old nginx'];
+    expect(offer(await after(FIRST, 10, ...before, own))).toBe(
+      `docker rm -f old && docker rm -f shop && ${own}`,
+    );
+  },
+);
 
 test('a cause takes one sentence', async () => {
   const learner = await learnerAt(FIRST, 2);
@@ -113,23 +148,35 @@ test('a correction with a second mistake isn’t offered', async () => {
   });
 });
 
-test('a port or a mount that leads elsewhere is named, without solving the exercise', async () => {
-  expect(await after(FIRST, 10, 'docker run -d --name shop -p 9090:9090 nginx')).toBe(
-    'other-target',
-  );
-  const run = 'docker run -dp 8080:80 --name preview -v site:/usr/share/nginx/html nginx:1.29';
-  expect(await after(ownLab('04-volumes'), 8, run)).toBe('volume-for-bind');
-});
+test(
+  'a port or a mount that leads elsewhere is named, without solving the exercise',
+  { tags: ['slow'] },
+  async () => {
+    expect(await after(FIRST, 10, 'docker run -d --name shop -p 9090:9090 nginx')).toBe(
+      'other-target',
+    );
+    const run = 'docker run -dp 8080:80 --name preview -v site:/usr/share/nginx/html nginx:1.29';
+    expect(await after(ownLab('04-volumes'), 8, run)).toBe('volume-for-bind');
+  },
+);
 
-test('a wrong container port is named, even if the image exposes none', async () => {
-  const run = 'docker run -d -p 5001:80 python-hello-world';
-  expect(await after(ownLab('02-images'), 4, run)).toBe('other-target');
-});
+test(
+  'a wrong container port is named, even if the image exposes none',
+  { tags: ['slow'] },
+  async () => {
+    const run = 'docker run -d -p 5001:80 python-hello-world';
+    expect(await after(ownLab('02-images'), 4, run)).toBe('other-target');
+  },
+);
 
-test('a flag after the image is named, even if the server rejects it first', async () => {
-  const run = 'docker run --rm redis --net shop redis-cli -h store ping';
-  expect(await after(FIRST, 1, run)).toContain('flag-after-image');
-});
+test(
+  'a flag after the image is named, even if the server rejects it first',
+  { tags: ['slow'] },
+  async () => {
+    const run = 'docker run --rm redis --net shop redis-cli -h store ping';
+    expect(await after(FIRST, 1, run)).toContain('flag-after-image');
+  },
+);
 
 test('a missing RUN is named before harmless changes, and so is the crash that follows', async () => {
   const learner = await learnerAt(ownLab('02-images'), 2);
@@ -157,13 +204,13 @@ test('the wrong terminal and the wrong kind of object are named', async () => {
   );
 });
 
-test('a volume in place of a network is named', async () => {
+test('a volume in place of a network is named', { tags: ['slow'] }, async () => {
   expect(await cause(ownLab('04-networks'), 3, 'docker volume create shop')).toBe(
     'That created a volume, but this step needs a network.',
   );
 });
 
-test('a flag that was left out is spelled as the step prints it', async () => {
+test('a flag that was left out is spelled as the step prints it', { tags: ['slow'] }, async () => {
   const learner = await learnerAt(FIRST, 2);
   await learner.follow(moves(['docker run -d --name site nginx', 'wait 3']));
   expect(learner.differences.map((each) => settingText(each, 'own'))).toEqual([
@@ -171,57 +218,81 @@ test('a flag that was left out is spelled as the step prints it', async () => {
   ]);
 });
 
-test('a node that came back too late for the new replicas is named', async () => {
-  const lines = ['docker service scale shop=5', 'click start node3', 'wait 15'];
-  expect(await cause(ownLab('capacity'), 5, ...lines)).toMatch(/^node3 has no replica of `shop`/);
-});
+test(
+  'a node that came back too late for the new replicas is named',
+  { tags: ['slow'] },
+  async () => {
+    const lines = ['docker service scale shop=5', 'click start node3', 'wait 15'];
+    expect(await cause(ownLab('capacity'), 5, ...lines)).toMatch(/^node3 has no replica of `shop`/);
+  },
+);
 
-test('a service that is still starting gets no advice about its settings', async () => {
-  const learner = await learnerAt(ownLab('01-swarm'), 5);
-  const ports = '--publish published=80,target=80';
-  await learner.follow(moves([`docker service create -d --name nginx1 ${ports} nginx:alpine`]));
-  expect(await learner.advice()).toBeUndefined();
-});
+test(
+  'a service that is still starting gets no advice about its settings',
+  { tags: ['slow'] },
+  async () => {
+    const learner = await learnerAt(ownLab('01-swarm'), 5);
+    const ports = '--publish published=80,target=80';
+    await learner.follow(moves([`docker service create -d --name nginx1 ${ports} nginx:alpine`]));
+    expect(await learner.advice()).toBeUndefined();
+  },
+);
 
-test.each(['web 2', 'web = 2'])('`service scale %s` gets its equals sign', async (pair) => {
-  expect(await after(SERVICE_LAB, 1, `docker service scale ${pair}`)).toBe(
-    'scale-pair | docker service scale web=2',
-  );
-});
+test.each(['web 2', 'web = 2'])(
+  '`service scale %s` gets its equals sign',
+  { tags: ['slow'] },
+  async (pair) => {
+    expect(await after(SERVICE_LAB, 1, `docker service scale ${pair}`)).toBe(
+      'scale-pair | docker service scale web=2',
+    );
+  },
+);
 
-test('a redirection outside the quotes is named', async () => {
+test('a redirection outside the quotes is named', { tags: ['slow'] }, async () => {
   const write = 'docker exec site echo Hi > /usr/share/nginx/html/index.html';
   expect(await after(FIRST, 3, write)).toMatch(/^host-redirect . docker exec site sh -c/);
 });
 
-test('a replacement that is refused isn’t taken for a harmless repeat', async () => {
-  const run = 'docker run -d --name web -p 80:80 nginx:1.29';
-  expect(offer(await after(ownLab('04-volumes'), 2, run))).toBe(`docker rm -f web && ${run}`);
-});
+test(
+  'a replacement that is refused isn’t taken for a harmless repeat',
+  { tags: ['slow'] },
+  async () => {
+    const run = 'docker run -d --name web -p 80:80 nginx:1.29';
+    expect(offer(await after(ownLab('04-volumes'), 2, run))).toBe(`docker rm -f web && ${run}`);
+  },
+);
 
 const SWARM = ownLab('01-swarm-at-work');
 
-test('a mistyped tag leads to the step’s image, and not to a rollback', async () => {
-  expect(offer(await after(SWARM, 5, 'docker service update --image nginx:1.299 nginx1'))).toBe(
-    'docker service update --image nginx:1.29 nginx1',
-  );
-});
-
-test('a command on another node or in another directory is offered where it belongs', async () => {
-  const labOf = (command: string) =>
-    parseLab(
-      'a',
-      `---\nformat: 2\nnodes: 2\n---\n~~~setup node1\necho a > f\n~~~\n## A\n~~~run node1\n${command}\n~~~\nSo.`,
+test(
+  'a mistyped tag leads to the step’s image, and not to a rollback',
+  { tags: ['slow'] },
+  async () => {
+    expect(offer(await after(SWARM, 5, 'docker service update --image nginx:1.299 nginx1'))).toBe(
+      'docker service update --image nginx:1.29 nginx1',
     );
-  expect(await after(labOf('cat f'), 1, 'cd /srv', 'cat f')).toBe(
-    'other-directory | cd /root && cat f',
-  );
-  expect(await after(labOf(WEB), 1, `node2$ ${WEB}`)).toBe(`other-node | ${WEB}`);
-});
+  },
+);
+
+test(
+  'a command on another node or in another directory is offered where it belongs',
+  { tags: ['slow'] },
+  async () => {
+    const labOf = (command: string) =>
+      parseLab(
+        'a',
+        `---\nformat: 2\nnodes: 2\n---\n~~~setup node1\necho a > f\n~~~\n## A\n~~~run node1\n${command}\n~~~\nSo.`,
+      );
+    expect(await after(labOf('cat f'), 1, 'cd /srv', 'cat f')).toBe(
+      'other-directory | cd /root && cat f',
+    );
+    expect(await after(labOf(WEB), 1, `node2$ ${WEB}`)).toBe(`other-node | ${WEB}`);
+  },
+);
 
 const VOLUMES = ownLab('04-volumes');
 
-test.each(["'s/Monday/Sunday/'", '-e s/Mon/Sun/g'])(
+test.each(sample(["'s/Monday/Sunday/'", '-e s/Mon/Sun/g'], 2))(
   'sed -i %s in another directory names the directory',
   async (script) => {
     const edit = `sed -i ${script} site/index.html`;
@@ -229,17 +300,21 @@ test.each(["'s/Monday/Sunday/'", '-e s/Mon/Sun/g'])(
   },
 );
 
-test('a slash before a volume’s name is explained, also after the next command', async () => {
-  const run = 'docker run -d --name web -p 80:80 -v pages:/usr/share/nginx/html nginx:1.28';
-  const lines = ['docker rm -f web', run.replace('pages', '/pages')];
-  const write = "docker exec web sh -c 'echo Open at nine > /usr/share/nginx/html/index.html'";
-  const said = `bind-for-volume | docker rm -f web && ${run}`;
-  expect(await after(VOLUMES, 3, ...lines)).toBe(said);
-  expect(await after(VOLUMES, 3, ...lines, write)).toBe(said);
-  expect(await after(VOLUMES, 3, ...lines, 'docker rm -f web', run)).toBe('');
-});
+test(
+  'a slash before a volume’s name is explained, also after the next command',
+  { tags: ['slow'] },
+  async () => {
+    const run = 'docker run -d --name web -p 80:80 -v pages:/usr/share/nginx/html nginx:1.28';
+    const lines = ['docker rm -f web', run.replace('pages', '/pages')];
+    const write = "docker exec web sh -c 'echo Open at nine > /usr/share/nginx/html/index.html'";
+    const said = `bind-for-volume | docker rm -f web && ${run}`;
+    expect(await after(VOLUMES, 3, ...lines)).toBe(said);
+    expect(await after(VOLUMES, 3, ...lines, write)).toBe(said);
+    expect(await after(VOLUMES, 3, ...lines, 'docker rm -f web', run)).toBe('');
+  },
+);
 
-test('a restart doesn’t apply an edit of the Compose file', async () => {
+test('a restart doesn’t apply an edit of the Compose file', { tags: ['slow'] }, async () => {
   const lab = ownLab('05-compose');
   const restart = 'docker compose restart';
   expect(await after(lab, 5, 'sed -i s/8080/9090/ compose.yaml', restart)).toMatch(
@@ -251,7 +326,7 @@ test('a restart doesn’t apply an edit of the Compose file', async () => {
   expect(await after(lab, 5, restart)).toBe('');
 });
 
-test('an intended failure gets no advice, even with another flag', async () => {
+test('an intended failure gets no advice, even with another flag', { tags: ['slow'] }, async () => {
   const run = 'node2$ docker run -d --name page -p 80:80 -l mine page:1';
   expect(await after(ownLab('03-push-again'), 2, run)).toBe('');
 });

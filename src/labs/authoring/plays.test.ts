@@ -37,29 +37,33 @@ test.each([
   expect(() => plays(`---\nformat: 2\n---\n${text}\n## Step`)).toThrow(message);
 });
 
-test('verification reports missing evidence, and checks that are too strict or too lax', async () => {
-  const text = [
-    block('vary', 'cause: true | false'),
-    '## Step\n',
-    block('check node1 Fixed', 'test -e fixed'),
-    block('evidence node1 Broken', '{cause}'),
-    block('solution', 'node1$ touch fixed'),
-    '{if true}\n',
-    block('accept Strict', 'node1$ touch other'),
-    block('reject Lax', 'node1$ mkdir fixed'),
-    block('reject Right', 'node1$ touch other'),
-    '{end}',
-  ].join('');
-  const found: Record<string, string> = {};
-  for (const { name, lab } of plays(`---\npath: incidents\n---\n${text}`)) {
-    const [step] = await verifyAll(lab, new InlineCluster({ seed: 1, nodes: 1 }));
-    found[name] = step!.failures.map((failure) => failure.text).join();
-  }
-  expect(found).toEqual({
-    'variation 1': '',
-    'variation 1, accepts: Strict': '"Fixed" still fails after the solution has run',
-    'variation 1, rejects: Lax': 'the checks pass, but should reject this',
-    'variation 1, rejects: Right': '',
-    'variation 2': 'the evidence is missing: Broken',
-  });
-});
+test(
+  'verification reports missing evidence, and checks that are too strict or too lax',
+  { tags: ['slow'] },
+  async () => {
+    const text = [
+      block('vary', 'cause: true | false'),
+      '## Step\n',
+      block('check node1 Fixed', 'test -e fixed'),
+      block('evidence node1 Broken', '{cause}'),
+      block('solution', 'node1$ touch fixed'),
+      '{if true}\n',
+      block('accept Strict', 'node1$ touch other'),
+      block('reject Lax', 'node1$ mkdir fixed'),
+      block('reject Right', 'node1$ touch other'),
+      '{end}',
+    ].join('');
+    const found: Record<string, string> = {};
+    for (const { name, lab } of plays(`---\npath: incidents\n---\n${text}`)) {
+      const [step] = await verifyAll(lab, new InlineCluster({ seed: 1, nodes: 1 }));
+      found[name] = step!.failures.map((failure) => failure.text).join();
+    }
+    expect(found).toEqual({
+      'variation 1': '',
+      'variation 1, accepts: Strict': '"Fixed" still fails after the solution has run',
+      'variation 1, rejects: Lax': 'the checks pass, but should reject this',
+      'variation 1, rejects: Right': '',
+      'variation 2': 'the evidence is missing: Broken',
+    });
+  },
+);

@@ -25,14 +25,18 @@ test('scripts have no side effects, and setup runs before its step', async () =>
   ).toEqual([['One'], ['Two']]);
 });
 
-test('reports a check that proves nothing, and one that never passes', async () => {
-  expect(await prove(`## One\n${FILE}`, '```setup\ntouch a\n```\n')).toEqual([
-    ['One', '5: "The file is there" already passes at the start of this step'],
-  ]);
-  expect(await prove(`## One\n${FILE}`, '```run\nls\n```\n', '## Two')).toEqual([
-    ['One', '5: "The file is there" still fails after the solution has run'],
-  ]);
-});
+test(
+  'reports a check that proves nothing, and one that never passes',
+  { tags: ['slow'] },
+  async () => {
+    expect(await prove(`## One\n${FILE}`, '```setup\ntouch a\n```\n')).toEqual([
+      ['One', '5: "The file is there" already passes at the start of this step'],
+    ]);
+    expect(await prove(`## One\n${FILE}`, '```run\nls\n```\n', '## Two')).toEqual([
+      ['One', '5: "The file is there" still fails after the solution has run'],
+    ]);
+  },
+);
 
 test("doesn't type a container's command in the node's shell", async () => {
   const blocks = '```run\nls\n```\n```run node1 inside\nrm -r /bin\n```\n';
@@ -43,7 +47,7 @@ test("doesn't type a container's command in the node's shell", async () => {
   ]);
 });
 
-test('faults occur on schedule, and questions have answers', async () => {
+test('faults occur on schedule, and questions have answers', { tags: ['slow'] }, async () => {
   expect(
     await prove(
       '## One\n```chaos\nat 20s registry down\n```\n```check node1 No image comes\n',
@@ -53,23 +57,27 @@ test('faults occur on schedule, and questions have answers', async () => {
   ).toEqual([['One', '4: the answer command failed or printed nothing: node1$ ls /nowhere']]);
 });
 
-test('reports a highlighted object that never exists, and an expectation that never comes true', async () => {
-  expect(
-    await prove(
-      '## One\n```show\nhighlight: container:web, image:alpine, container:db\n```',
-      '```predict\nWell?\n- [x] yes\nexpect: node1 printed "refused"\n```',
-      '```run\ndocker create --name web alpine\n```',
-    ),
-  ).toEqual([
-    [
-      'One',
-      "5: container:db is highlighted, but doesn't exist during this step",
-      '11: the prediction expects "node1 printed "refused"", which never happens',
-    ],
-  ]);
-});
+test(
+  'reports a highlighted object that never exists, and an expectation that never comes true',
+  { tags: ['slow'] },
+  async () => {
+    expect(
+      await prove(
+        '## One\n```show\nhighlight: container:web, image:alpine, container:db\n```',
+        '```predict\nWell?\n- [x] yes\nexpect: node1 printed "refused"\n```',
+        '```run\ndocker create --name web alpine\n```',
+      ),
+    ).toEqual([
+      [
+        'One',
+        "5: container:db is highlighted, but doesn't exist during this step",
+        '11: the prediction expects "node1 printed "refused"", which never happens',
+      ],
+    ]);
+  },
+);
 
-test('checks for volumes, mounts and networks', async () => {
+test('checks for volumes, mounts and networks', { tags: ['slow'] }, async () => {
   const step = (command: string, ...checks: string[]) =>
     `## Step\n\`\`\`run\n${command}\n\`\`\`\n\`\`\`check\n${checks.join('\n')}\n\`\`\``;
   const results = await prove(

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { versionNamed } from '../../api/versions';
 import { playExperiment } from '../../bin/labs/verify-experiment';
+import { sample } from '../../testing/sample';
 import { allLabs } from './every-lab';
 import { experimentStep } from '../lab/lab';
 import { parseLab, readLab } from '../format/read-lab';
@@ -39,7 +40,7 @@ test.each(labs)('the experiment of $id has a caption, a label and a reason', ({ 
   expect(Object.keys(words)).toEqual(['caption', 'slider', 'why']);
 });
 
-test.each(labs)('the experiment of $id teaches its lesson', async (lab) => {
+test.each(sample(labs, 5))('the experiment of $id teaches its lesson', async (lab) => {
   const results = await playExperiment(lab, versionNamed(lab.engine)!);
   const holds = LESSONS[lab.id]!(
     results.map(({ left }) => left),

@@ -8,7 +8,7 @@ import { explain, linkText } from '../../model/why';
 import { tokenCommand, type Token } from '../../sim/script';
 import { labCluster } from '../../testing/lab-cluster';
 import { ownPlays } from '../../testing/own-labs';
-import { IS_GATE } from '../../testing/sample';
+import { IS_GATE, sample } from '../../testing/sample';
 import { enginesOf } from '../authoring/engines';
 import { Learner } from '../authoring/verify';
 import { scriptCommand } from '../checks/script';
@@ -74,7 +74,8 @@ describe.each(SETUPS)('%s with Docker %s', (id, engine, lab) => {
   afterAll(() => (start = undefined));
 
   const fixes = PLAYS.filter((play) => play.lab.id === id && play.lab.variation!.number === number);
-  test.each(fixes.map((play) => [play.name, play.lab] as const))('%s', async (_name, fixed) => {
+  const played = sample(fixes, fixes.length);
+  test.each(played.map((play) => [play.name, play.lab] as const))('%s', async (_name, fixed) => {
     const { cluster, learner, limits } = await (start ??= setUp(lab, engine));
     const copy = cluster.fork();
     const fixer = new Learner(fixed, copy).takeOver(learner, copy.adopt);

@@ -1,7 +1,7 @@
 /** Tests that each lab can be solved on every Docker version. */
 import { it } from 'vitest';
 import { ownPlays } from '../../testing/own-labs';
-import { IS_GATE } from '../../testing/sample';
+import { IS_GATE, sample } from '../../testing/sample';
 import { enginesOf } from '../authoring/engines';
 import type { Lab } from '../lab/lab';
 import { SEQUELS } from '../progress/sequels';
@@ -26,12 +26,12 @@ it.skipIf(IS_GATE).each(PLAYS)('%s can be played with Docker %s', (_id, engine, 
   expectSolvable(withSequel(lab), engine),
 );
 
-// A solution can't show that a check is too lenient, so the gate also plays the `reject` blocks.
+// A solution can't show that a check is too lenient, so the gate also plays some `reject` blocks.
 const ALTERNATIVES = LABS.filter(({ steps }) => steps.some((step) => step.alternatives))
   .flatMap(({ id }) => ownPlays(id))
   .filter(({ name, lab }) => (IS_GATE ? lab.steps.at(-1)!.mustFail : name !== ''));
 
-it.each(ALTERNATIVES.map(({ name, lab }) => [lab.id, name, lab] as const))(
+it.each(sample(ALTERNATIVES, 4).map(({ name, lab }) => [lab.id, name, lab] as const))(
   '%s %s',
   (_id, _name, lab) => expectSolvable(lab),
 );

@@ -99,7 +99,7 @@ const CASES: Record<string, Case[]> = {
 describe.each(sample(Object.entries(CASES), 4))('%s', (id, cases) => {
   const lab = ownLab(id);
 
-  test.each(cases)('step %i after %j is graded: %s', async (step, lines, isGraded) => {
+  test.each(sample(cases, 3))('step %i after %j is graded: %s', async (step, lines, isGraded) => {
     const learner = await after(lab, step, ...lines);
     expect(/right|wrong/.test(verdicts(learner).join())).toBe(isGraded);
   });
@@ -108,14 +108,14 @@ describe.each(sample(Object.entries(CASES), 4))('%s', (id, cases) => {
 describe('a fault that looks up its node', () => {
   const lab = ownLab('08-two-copies');
 
-  test('may hit the other replica, and the next step still works', async () => {
+  test('may hit the other replica, and the next step still works', { tags: ['slow'] }, async () => {
     const learner = await after(lab, 5, 'chaos crash node2', 'wait 30');
     expect([verdicts(learner), learner.unmet, learner.hold]).toEqual([['wrong'], [], undefined]);
     await inNextStep(learner, 'curl localhost');
     expect([learner.trouble, learner.unmet]).toEqual([undefined, []]);
   });
 
-  test('doesn’t count on a node that lost its replica earlier', async () => {
+  test('doesn’t count on a node that lost its replica earlier', { tags: ['slow'] }, async () => {
     expect((await after(lab, 5, 'chaos crash node4', 'wait 30')).unmet).toHaveLength(1);
   });
 

@@ -3,6 +3,7 @@ import { ShellMarks } from '../../backend/server/shell-marks';
 import { InlineCluster } from '../../host/inline';
 import { SECOND_US } from '../../lib/base';
 import { CommandLog } from '../../sim/loop';
+import { sample } from '../../testing/sample';
 import { parseCheck } from '../format/check';
 import { parseLab } from '../format/read-lab';
 
@@ -133,14 +134,19 @@ describe('a goal about failed requests counts the latest update', () => {
   );
   const bad = 'docker service update --force web';
   const good = `${bad} --update-order start-first`;
-  test.each([
-    ['sleep 5', false],
-    [bad, false],
-    [`${bad}; ${good}`, true],
-    [`${good}; docker service update web`, true],
-    [`${bad}; docker service update web`, false],
-    [`${bad}; chaos traffic reset`, false],
-  ])('%s: %s', (line, done) => {
+  test.each(
+    sample(
+      [
+        ['sleep 5', false],
+        [bad, false],
+        [`${bad}; ${good}`, true],
+        [`${good}; docker service update web`, true],
+        [`${bad}; docker service update web`, false],
+        [`${bad}; chaos traffic reset`, false],
+      ],
+      6,
+    ),
+  )('%s: %s', (line, done) => {
     expect(resultOf(swarm, goal, `${line}; sleep 8`).done).toBe(done);
   });
 });

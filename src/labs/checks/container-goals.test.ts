@@ -66,26 +66,34 @@ const CASES: Record<string, Case[]> = {
 };
 
 describe.each(Object.keys(CASES).map(ownLab))('$id', (lab) => {
-  test.each(CASES[lab.id]!)('step %i, after %j, leaves %j', async (step, lines, unmet) => {
-    const learner = await learnerAt(lab, step);
-    await learner.follow(moves(lines));
+  test.each(CASES[lab.id]!)(
+    'step %i, after %j, leaves %j',
+    { tags: ['slow'] },
+    async (step, lines, unmet) => {
+      const learner = await learnerAt(lab, step);
+      await learner.follow(moves(lines));
+      await learner.finish();
+      expect(learner.unmet.map(goalOf)).toEqual(unmet);
+    },
+  );
+});
+
+test(
+  'the port conflict’s solution works if the failed start has dropped the network, as in Docker 29',
+  { tags: ['slow'] },
+  async () => {
+    const learner = await learnerAt(ownLab('11-port-taken'), 1);
+    const lost = moves(['docker network disconnect bridge new']);
+    await learner.follow([...lost, ...moves(['docker rm -f old', 'docker start new'])]);
     await learner.finish();
-    expect(learner.unmet.map(goalOf)).toEqual(unmet);
-  });
-});
+    expect(learner.unmet.map(goalOf)).toContain('new answers on port 8080');
 
-test('the port conflict’s solution works if the failed start has dropped the network, as in Docker 29', async () => {
-  const learner = await learnerAt(ownLab('11-port-taken'), 1);
-  const lost = moves(['docker network disconnect bridge new']);
-  await learner.follow([...lost, ...moves(['docker rm -f old', 'docker start new'])]);
-  await learner.finish();
-  expect(learner.unmet.map(goalOf)).toContain('new answers on port 8080');
-
-  const solver = await learnerAt(ownLab('11-port-taken'), 1);
-  await solver.follow([...lost, ...solver.step.solution]);
-  await solver.finish();
-  expect(solver.unmet).toEqual([]);
-});
+    const solver = await learnerAt(ownLab('11-port-taken'), 1);
+    await solver.follow([...lost, ...solver.step.solution]);
+    await solver.finish();
+    expect(solver.unmet).toEqual([]);
+  },
+);
 
 test('every check script of the containers path can say what it saw', () => {
   const labs = pathLabIds()

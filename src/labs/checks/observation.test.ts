@@ -166,22 +166,26 @@ describe('a task', () => {
   }
   const WRONG_PORT = 'docker run -d --name shop -p 8080:8080 nginx';
 
-  test('says nothing before an attempt, and then follows each one', async () => {
-    const lines = ['docker ps', WRONG_PORT, 'docker rm -f shop'];
-    expect(await observed(ownLab('publish-a-port'), 'node1', ...lines)).toEqual([
-      '',
-      '',
-      'the request to port 8080 was reset',
-      'the request to port 8080 was refused',
-    ]);
-  });
+  test(
+    'says nothing before an attempt, and then follows each one',
+    { tags: ['slow'] },
+    async () => {
+      const lines = ['docker ps', WRONG_PORT, 'docker rm -f shop'];
+      expect(await observed(ownLab('publish-a-port'), 'node1', ...lines)).toEqual([
+        '',
+        '',
+        'the request to port 8080 was reset',
+        'the request to port 8080 was refused',
+      ]);
+    },
+  );
 
-  test('says nothing in an exam', async () => {
+  test('says nothing in an exam', { tags: ['slow'] }, async () => {
     const exam = { ...ownLab('publish-a-port'), isExam: true };
     expect(await observed(exam, 'node1', WRONG_PORT)).toEqual(['', '']);
   });
 
-  test('tells a new service from the one that had to be kept', async () => {
+  test('tells a new service from the one that had to be kept', { tags: ['slow'] }, async () => {
     const line =
       'docker swarm leave --force; docker swarm init; docker service create -d --name blog --replicas 2 nginx';
     expect(await observed(ownVariation('recover-quorum', 2), 'node2', line)).toEqual([

@@ -35,7 +35,7 @@ node1$ docker stack deploy -c shop.yml shop
 ~~~
 `.replaceAll('~~~', '```');
 
-it('is played again by the grader, which rejects a false claim', async () => {
+it('is played again by the grader, which rejects a false claim', { tags: ['slow'] }, async () => {
   const assignment = assignmentOf([[['lab.md', LAB]]]);
   const [ann] = await doAssignment(assignment, 'Ann', {});
   const [ben] = await doAssignment(assignment, 'Ben', {
@@ -53,4 +53,4 @@ it('is played again by the grader, which rejects a false claim', async () => {
     onResult: (result) => states.push('cause' in result ? result.cause : result.cells[0]!.state),
   });
   expect(states).toEqual(['passed', 'unconfirmed']);
-}, 120_000);
+});

@@ -1,6 +1,7 @@
 /** Tests that the goals of the Swarm labs accept other correct commands, and refuse similar wrong ones. */
 import { describe, expect, test } from 'vitest';
 import { ownLab, pathLabIds } from '../../testing/own-labs';
+import { sample } from '../../testing/sample';
 import { isExperimentOnly } from '../lab/lab';
 import { goalOf } from '../translation/check-words';
 import { learnerAt, moves } from '../testdata/learner';
@@ -62,27 +63,34 @@ const CASES: Record<string, Case[]> = {
 };
 
 describe.each(Object.keys(CASES).map(ownLab))('$id', (lab) => {
-  test.each(CASES[lab.id]!)('step %i, after %j, leaves %j', async (step, lines, unmet) => {
-    const learner = await learnerAt(lab, step);
-    await learner.follow(moves(lines));
-    expect(learner.unmet.map(goalOf)).toEqual(unmet);
-  });
+  test.each(sample(CASES[lab.id]!, 16))(
+    'step %i, after %j, leaves %j',
+    async (step, lines, unmet) => {
+      const learner = await learnerAt(lab, step);
+      await learner.follow(moves(lines));
+      expect(learner.unmet.map(goalOf)).toEqual(unmet);
+    },
+  );
 });
 
-test('every step of the Swarm and internals paths is graded, and none by its text', () => {
-  const labs = pathLabIds()
-    .map(ownLab)
-    .filter(({ path }) => path === 'swarm' || path === 'inside');
-  // An experiment runs on a cluster of its own, and has nothing to grade.
-  const steps = labs.flatMap((lab) => lab.steps.filter((step) => !isExperimentOnly(lab, step)));
-  for (const { title, checks, parts } of steps) {
-    expect(checks.length > 0 || parts.some((part) => 'question' in part), title).toBe(true);
-    for (const { sentence, script } of checks)
-      if (!script) expect(sentence, title).not.toMatch(/\b(ran|tried|printed) /);
-  }
-});
+test(
+  'every step of the Swarm and internals paths is graded, and none by its text',
+  { tags: ['slow'] },
+  () => {
+    const labs = pathLabIds()
+      .map(ownLab)
+      .filter(({ path }) => path === 'swarm' || path === 'inside');
+    // An experiment runs on a cluster of its own, and has nothing to grade.
+    const steps = labs.flatMap((lab) => lab.steps.filter((step) => !isExperimentOnly(lab, step)));
+    for (const { title, checks, parts } of steps) {
+      expect(checks.length > 0 || parts.some((part) => 'question' in part), title).toBe(true);
+      for (const { sentence, script } of checks)
+        if (!script) expect(sentence, title).not.toMatch(/\b(ran|tried|printed) /);
+    }
+  },
+);
 
-test('a goal that needs an exact count doesn’t just say "is running"', () => {
+test('a goal that needs an exact count doesn’t just say "is running"', { tags: ['slow'] }, () => {
   const vague = pathLabIds()
     .flatMap((id) => ownLab(id).steps.flatMap(({ checks }) => checks))
     .filter(({ sentence }) => /(has|runs) \d+ (running|container)/.test(sentence))

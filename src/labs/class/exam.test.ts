@@ -6,6 +6,7 @@ import type { Reason } from '../../sim/conditions';
 import { doAssignment, handIn } from '../../testing/class/scripted-student';
 import { examOf, SMALL_EXAM } from '../../testing/class/small-exam';
 import { SMALL_LAB } from '../../testing/class/small-lab';
+import { sample } from '../../testing/sample';
 import { LAB_CATALOG } from '../built-in/catalog';
 import { parseLab } from '../format/read-lab';
 import { goalObjects } from '../progress/unmet-goals';
@@ -130,7 +131,7 @@ describe('passing without work', () => {
     ]);
   });
 
-  it('earns nothing with echo, even if the file claims the goal', async () => {
+  it('earns nothing with echo, even if the file claims the goal', { tags: ['slow'] }, async () => {
     const mistype = (line: string) => line.replace(/curl.*/, 'echo Welcome to nginx!');
     const parts = await doAssignment(EXAM, 'Ann', { mistype });
     expect(await cellsOf(EXAM, parts)).toMatchObject([{ state: 'failed' }, {}]);
@@ -138,7 +139,7 @@ describe('passing without work', () => {
     expect(await cellsOf(EXAM, parts)).toMatchObject([{ state: 'unconfirmed' }, {}]);
   });
 
-  it('counts the first answer, and needs the teacher’s copy', async () => {
+  it('counts the first answer, and needs the teacher’s copy', { tags: ['slow'] }, async () => {
     const parts = await doAssignment(EXAM, 'Ann');
     expect(await cellsOf(EXAM, parts)).toMatchObject([{ state: 'passed' }, { state: 'passed' }]);
     const answer = parts[0]!.steps[1]!.answers[1]!;
@@ -170,12 +171,17 @@ describe('passing without work', () => {
 ~~~chaos\ncrash node2\n~~~\n~~~check\ncontainer web is exited on node1\n~~~\n~~~solution\nwait 2\n${solution}\n~~~`,
       [0],
     );
-  it.each([
-    ['node1$ docker stop web', 'node1$ docker stop web', 'passed'],
-    ['node1$ docker stop web', 'chaos kill web on node1', 'failed'],
-    ['node1$ docker stop web', 'node1$ chaos kill web on node1', 'failed'],
-    ['node1$ chaos kill web on node1', 'chaos kill web on node1', 'passed'],
-  ])('if the task is “%s”, then “%s” has %s', async (intended, done, state) => {
+  it.each(
+    sample(
+      [
+        ['node1$ docker stop web', 'node1$ docker stop web', 'passed'],
+        ['node1$ docker stop web', 'chaos kill web on node1', 'failed'],
+        ['node1$ docker stop web', 'node1$ chaos kill web on node1', 'failed'],
+        ['node1$ chaos kill web on node1', 'chaos kill web on node1', 'passed'],
+      ],
+      4,
+    ),
+  )('if the task is “%s”, then “%s” has %s', async (intended, done, state) => {
     const parts = await doAssignment(stopping(done), 'Ann');
     const reason = state === 'failed' && { failing: expect.stringContaining('after a fault') };
     expect(await cellsOf(stopping(intended), parts)).toMatchObject([{ state, ...reason }]);
@@ -244,6 +250,7 @@ const STACKS = [
 
 it.each(STACKS)(
   'tests the claim that $replicas replicas survive a failure',
+  { tags: ['slow'] },
   async ({ replicas, state }) => {
     // The student's page accepts any stack, so the verdict is the grader's alone.
     const parts = await doAssignment(

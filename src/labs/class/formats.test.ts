@@ -27,7 +27,7 @@ it.each([
   expect(() => grading.readAssignment(text)).toThrow(cause);
 });
 
-it('answers any damage to a file with a message', () => {
+it('answers any damage to a file with a message', { tags: ['slow'] }, () => {
   const readers = [
     [TEXT, grading.readAssignment],
     [LINK, grading.readAssignment],

@@ -57,7 +57,7 @@ beforeAll(async () => {
   [ann] = (await doAssignment(PLAIN, 'Ann', { minutes: 1, keyUs: 100_000 })) as [SubmittedPart];
 });
 
-it('passes what the replay confirms, and finds the first error', async () => {
+it('passes what the replay confirms, and finds the first error', { tags: ['slow'] }, async () => {
   const ben = await doAssignment(PLAIN, 'Ben', { mistype: (line) => line.replace(':8080', ':80') });
   const quiet = await doAssignment(PLAIN, 'Cy', {
     keyUs: 1000,
@@ -84,7 +84,7 @@ it('passes what the replay confirms, and finds the first error', async () => {
   });
 });
 
-it('says what the script of an unmet goal observed', async () => {
+it('says what the script of an unmet goal observed', { tags: ['slow'] }, async () => {
   const task = assignmentOf([[...(await builtInFiles('publish-a-port'))]]);
   const ben = await doAssignment(task, 'Ben', {
     mistype: (line) => line.replace(':80 ', ':8080 '),
@@ -95,7 +95,7 @@ it('says what the script of an unmet goal observed', async () => {
   ]);
 });
 
-it('an error has the time at which its command ended', async () => {
+it('an error has the time at which its command ended', { tags: ['slow'] }, async () => {
   const ben = await doAssignment(PLAIN, 'Ben', { mistype: (line) => line.replace(':8080', ':80') });
   const { rows } = await gradeAll(PLAIN, { b: handIn(PLAIN, 'Ben', ben) });
   const { at } = rows[0]!.cells[1]!.error!;
@@ -104,16 +104,20 @@ it('an error has the time at which its command ended', async () => {
   expect(at - enter.at).toBeLessThan(100_000);
 });
 
-it('accepts work from before and after a correction of a check and an answer', async () => {
-  const text = SMALL_LAB.replaceAll('/note', '/memo').replace('[x]', '[ ]').replace('[ ]', '[x]');
-  const fixed = grading.corrected(PLAIN, 0, text);
-  const files = {
-    a: handIn(PLAIN, 'Ann', [ann]),
-    b: handIn(fixed, 'Ben', await doAssignment(fixed, 'Ben')),
-  };
-  expect((await gradeAll(fixed, files)).states).toEqual({ Ann: ALL_PASSED, Ben: ALL_PASSED });
-  expect((await gradeAll(PLAIN, files)).states['Ben']).toBe('passed passed unconfirmed');
-});
+it(
+  'accepts work from before and after a correction of a check and an answer',
+  { tags: ['slow'] },
+  async () => {
+    const text = SMALL_LAB.replaceAll('/note', '/memo').replace('[x]', '[ ]').replace('[ ]', '[x]');
+    const fixed = grading.corrected(PLAIN, 0, text);
+    const files = {
+      a: handIn(PLAIN, 'Ann', [ann]),
+      b: handIn(fixed, 'Ben', await doAssignment(fixed, 'Ben')),
+    };
+    expect((await gradeAll(fixed, files)).states).toEqual({ Ann: ALL_PASSED, Ben: ALL_PASSED });
+    expect((await gradeAll(PLAIN, files)).states['Ben']).toBe('passed passed unconfirmed');
+  },
+);
 
 it('gives nothing for last term’s run in a new file, and no grade for a damaged run', async () => {
   const fall = grading.forNewTerm(PLAIN, 'Fall');
@@ -143,7 +147,7 @@ it('trusts nothing that a submission only claims', async () => {
   expect(rows[1]!.cells[2]!.failing).toBe('The answer to a question is wrong');
 });
 
-it('doesn’t pass a check that was true all along', async () => {
+it('doesn’t pass a check that was true all along', { tags: ['slow'] }, async () => {
   const removal =
     '## Remove it\n~~~run\ndocker rm -f web\n~~~\n~~~check\ncontainer web is gone from node1\n~~~\n';
   const assignment = assignmentOf([[['lab.md', SMALL_LAB + removal]]]);
@@ -157,7 +161,7 @@ it('doesn’t pass a check that was true all along', async () => {
   expect(states).toEqual({ Ann: `${ALL_PASSED} passed`, Ben: 'none none none unconfirmed' });
 });
 
-it('requires the saved run that a lab starts from', async () => {
+it('requires the saved run that a lab starts from', { tags: ['slow'] }, async () => {
   const starting = (run: string) => ({
     ...PLAIN,
     labs: [{ ...PLAIN.labs[0]!, beginning: grading.beginningOf(parseRun(run)!, 1) }],
@@ -170,7 +174,7 @@ it('requires the saved run that a lab starts from', async () => {
   );
 });
 
-it('fails a copied run of a varied lab, even with a forged mark', async () => {
+it('fails a copied run of a varied lab, even with a forged mark', { tags: ['slow'] }, async () => {
   const own = await doAssignment(VARIED, 'Ann');
   const [from, to] = ['Ann', 'Eve'].map((name) =>
     btoa(`homework1 0 ${grading.variantOf(VARIED, name)}\n`),
@@ -193,7 +197,7 @@ it('fails a copied run of a varied lab, even with a forged mark', async () => {
   ]);
 });
 
-it('names the cause for each bad file, and grades the others', async () => {
+it('names the cause for each bad file, and grades the others', { tags: ['slow'] }, async () => {
   const text = handIn(PLAIN, 'Ann', [ann]);
   const utf16 = Buffer.from(
     `\ufeff${handIn(PLAIN, 'Zoë', [ann]).replaceAll('\n', '\r\n')}\r\n`,
@@ -231,7 +235,7 @@ it('names the cause for each bad file, and grades the others', async () => {
   ]);
 });
 
-it('stops a run that never ends, and goes on with the next', async () => {
+it('stops a run that never ends, and goes on with the next', { tags: ['slow'] }, async () => {
   const { inputs } = JSON.parse(ann.run) as { inputs: { at: number }[] };
   const traffic = {
     id: 9000,
@@ -285,21 +289,25 @@ it('stops a replay without a time limit when grading is canceled', async () => {
   expect(grading.scoreOf(rows[0]!.cells)).toBeUndefined();
 });
 
-it('names a missing simulator build, and uses today’s only when asked', async () => {
-  const files = { a: handIn(PLAIN, 'Ann', withRun({ machines: 'abc123' })) };
-  const refused = await gradeAll(PLAIN, files);
-  expect(refused.rows[0]).toMatchObject({
-    result: { missingBuilds: ['abc123'] },
-    points: undefined,
-    notes: ['A web server: not replayed, because simulator build abc123 is missing.'],
-  });
-  expect(refused.states['Ann']).toBe('ungraded ungraded ungraded');
-  const today = await gradeAll(PLAIN, files, { usesToday: true });
-  expect(today.states).toEqual({ Ann: ALL_PASSED });
-  expect(today.rows[0]!.notes[0]).toMatch(/replayed on today’s simulator, because build abc123/);
-});
+it(
+  'names a missing simulator build, and uses today’s only when asked',
+  { tags: ['slow'] },
+  async () => {
+    const files = { a: handIn(PLAIN, 'Ann', withRun({ machines: 'abc123' })) };
+    const refused = await gradeAll(PLAIN, files);
+    expect(refused.rows[0]).toMatchObject({
+      result: { missingBuilds: ['abc123'] },
+      points: undefined,
+      notes: ['A web server: not replayed, because simulator build abc123 is missing.'],
+    });
+    expect(refused.states['Ann']).toBe('ungraded ungraded ungraded');
+    const today = await gradeAll(PLAIN, files, { usesToday: true });
+    expect(today.states).toEqual({ Ann: ALL_PASSED });
+    expect(today.rows[0]!.notes[0]).toMatch(/replayed on today’s simulator, because build abc123/);
+  },
+);
 
-it('replays a run on the earlier build that it names', async () => {
+it('replays a run on the earlier build that it names', { tags: ['slow'] }, async () => {
   installWorkers();
   const { states, rows } = await gradeAll(PLAIN, {
     a: handIn(PLAIN, 'Ann', withRun({ machines: '9da35908783a' })),
@@ -328,19 +336,23 @@ describe('a student’s variant of a built-in lab', () => {
   // A lab that starts as a swarm can't be assigned.
   const ids = LAB_CATALOG.filter(({ managers }) => !managers).map(({ id }) => id);
   // The gate has the lab whose steps reset the request counts that the goal before them needs.
-  it.each(sample([...new Set(['07-no-gap', ...ids])], ids.length))('%s', async (id) => {
-    const files = [...(await builtInFiles(id))];
-    const variation = await grading.chooseVariation(files, async (lab) => {
-      const results = await verifyAll(lab, new InlineCluster(grading.scenarioOf(lab)));
-      return results.every(({ failures }) => failures.length === 0);
-    });
-    const plain = assignmentOf([files]);
-    const assignment = { ...plain, labs: [{ ...plain.labs[0]!, varies: variation }] };
-    const work = await doAssignment(assignment, 'Ann');
-    const { rows } = await gradeAll(assignment, { a: handIn(assignment, 'Ann', work) });
-    expect(rows[0]!.cells.filter(({ state }) => state !== 'passed')).toEqual([]);
-    expect(rows[0]!.notes).toEqual([]);
-  });
+  it.each(sample([...new Set(['07-no-gap', ...ids])], ids.length))(
+    '%s',
+    { tags: ['slow'] },
+    async (id) => {
+      const files = [...(await builtInFiles(id))];
+      const variation = await grading.chooseVariation(files, async (lab) => {
+        const results = await verifyAll(lab, new InlineCluster(grading.scenarioOf(lab)));
+        return results.every(({ failures }) => failures.length === 0);
+      });
+      const plain = assignmentOf([files]);
+      const assignment = { ...plain, labs: [{ ...plain.labs[0]!, varies: variation }] };
+      const work = await doAssignment(assignment, 'Ann');
+      const { rows } = await gradeAll(assignment, { a: handIn(assignment, 'Ann', work) });
+      expect(rows[0]!.cells.filter(({ state }) => state !== 'passed')).toEqual([]);
+      expect(rows[0]!.notes).toEqual([]);
+    },
+  );
 });
 
 describe('without packs', () => {
@@ -349,7 +361,7 @@ describe('without packs', () => {
   it.each([
     ['the run', 'docker exec web touch'],
     ['a check', 'docker exec web test'],
-  ])('gives no grade if %s needs one', async (_what, command) => {
+  ])('gives no grade if %s needs one', { tags: ['slow'] }, async (_what, command) => {
     const assignment = assignmentOf([
       [['lab.md', SMALL_LAB.replace(command, `${IMPORT} || true; $&`)]],
     ]);
@@ -366,10 +378,15 @@ describe('without packs', () => {
   });
 });
 
-it.each([
-  ['homework', {}, 'unconfirmed'],
-  ['an exam', grading.EXAM_SETTINGS, 'failed'],
-])('replays the moves of puzzles in %s', async (_, settings, refused) => {
+it.each(
+  sample(
+    [
+      ['homework', {}, 'unconfirmed'],
+      ['an exam', grading.EXAM_SETTINGS, 'failed'],
+    ],
+    2,
+  ),
+)('replays the moves of puzzles in %s', async (_, settings, refused) => {
   const assignment = {
     ...assignmentOf(SERIES.map((series) => [['lab.md', seriesLab(series)]])),
     ...settings,
@@ -386,7 +403,7 @@ it.each([
   );
 });
 
-it('grades a timer that was fired by hand', async () => {
+it('grades a timer that was fired by hand', { tags: ['slow'] }, async () => {
   const lab = [
     '---\nformat: 2\nnodes: 2\n---\n# Elections',
     '~~~setup node1\ndocker swarm init --advertise-addr eth0\n~~~',

@@ -12,16 +12,20 @@ const SITE = 'https://example.edu/drydock/';
 const SMALL = assignmentOf([[['lab.md', SMALL_LAB]]]);
 const siteWith = (text: string) => () => Promise.resolve(new Map([['lab.md', text]]));
 
-test('the most built-in labs that an assignment can have fit in a short link', async () => {
-  const ids = LAB_INDEX.slice(0, MAX_LABS).map(({ id }) => id);
-  const assignment = assignmentOf(
-    await Promise.all(ids.map(async (id) => [...(await builtInFiles(id))])),
-  );
-  const link = SITE + shortHash(assignment, ids)!;
-  expect(linkWarnings(link)).toEqual([]);
-  expect(await openAssignment(link, builtInFiles)).toEqual(assignment);
-  expect(linkWarnings(SITE + assignmentHash(assignment)!).join()).toMatch('too long');
-});
+test(
+  'the most built-in labs that an assignment can have fit in a short link',
+  { tags: ['slow'] },
+  async () => {
+    const ids = LAB_INDEX.slice(0, MAX_LABS).map(({ id }) => id);
+    const assignment = assignmentOf(
+      await Promise.all(ids.map(async (id) => [...(await builtInFiles(id))])),
+    );
+    const link = SITE + shortHash(assignment, ids)!;
+    expect(linkWarnings(link)).toEqual([]);
+    expect(await openAssignment(link, builtInFiles)).toEqual(assignment);
+    expect(linkWarnings(SITE + assignmentHash(assignment)!).join()).toMatch('too long');
+  },
+);
 
 test('a short link never opens with another text than the teacher’s', async () => {
   const link = shortHash(SMALL, ['small'])!;

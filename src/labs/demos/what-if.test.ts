@@ -92,25 +92,29 @@ test('the lines for readers need format 2, and an edit drops them', () => {
 // The what-ifs about load are long, and their demos show the gate the same effects.
 const played = Object.keys(LESSONS).filter((name) => !IS_GATE || demoNamed(name)!.group !== 'Load');
 
-test.each(played)('%s', async (name) => {
+test.each(played)('%s', { tags: ['slow'] }, async (name) => {
   const [left, right] = await play(name);
   expect(LESSONS[name]!(left, right), `${damage(left)} and ${damage(right)}`).toBe(true);
 });
 
-test('without a change both sides are identical, and the cluster itself is untouched', async () => {
-  const text = 'A | B\nchaos loss all 20%\nchaos crash node1\nwait 30s';
-  const [left, right] = await play('split-vote', text);
-  expect(right.frames).toEqual(left.frames);
-  expect(left.frames.at(-1)).not.toEqual(left.frames[0]);
-  const hash = await host.traceHash();
-  await playSide(host, readWhatIf(text.split('\n'))!, true, 0);
-  expect(await host.traceHash()).toBe(hash);
-  const wrong = (lines: string) =>
-    playSide(host, readWhatIf(`A | B\n${lines}\nwait 1s`.split('\n'))!, true, 0);
-  await expect(wrong('node9$ true')).rejects.toThrow('There is no node9');
-  await expect(wrong('chaos election-timeout 1s')).rejects.toThrow('from 2 to 60');
-  await expect(wrong('change node1$ false')).rejects.toThrow('"false" failed');
-});
+test(
+  'without a change both sides are identical, and the cluster itself is untouched',
+  { tags: ['slow'] },
+  async () => {
+    const text = 'A | B\nchaos loss all 20%\nchaos crash node1\nwait 30s';
+    const [left, right] = await play('split-vote', text);
+    expect(right.frames).toEqual(left.frames);
+    expect(left.frames.at(-1)).not.toEqual(left.frames[0]);
+    const hash = await host.traceHash();
+    await playSide(host, readWhatIf(text.split('\n'))!, true, 0);
+    expect(await host.traceHash()).toBe(hash);
+    const wrong = (lines: string) =>
+      playSide(host, readWhatIf(`A | B\n${lines}\nwait 1s`.split('\n'))!, true, 0);
+    await expect(wrong('node9$ true')).rejects.toThrow('There is no node9');
+    await expect(wrong('chaos election-timeout 1s')).rejects.toThrow('from 2 to 60');
+    await expect(wrong('change node1$ false')).rejects.toThrow('"false" failed');
+  },
+);
 
 /** Plays a what-if on a clock that moves with each reading, and keeps what the page would get on the way. */
 async function stream(lines: string) {
@@ -129,24 +133,28 @@ async function stream(lines: string) {
   return { whatIf, seen, result };
 }
 
-test('both sides arrive in step, and are the same as when each runs alone', async () => {
-  const { whatIf, seen, result } = await stream(
-    'change chaos loss all 20%\nwait 2s\nwatch\nchaos crash node1\nnode2$ sleep 5\nwait 10s',
-  );
-  const whole = await result;
-  vi.restoreAllMocks();
-  const lengths = seen.map((forks) => forks.map(({ frames }) => frames.length));
-  expect(Math.max(...lengths[0]!)).toBeLessThan(10);
-  expect(Math.max(...lengths.map(([left, right]) => Math.abs(left! - right!)))).toBeLessThan(10);
-  for (const [side, { frames, commands }] of whole.entries()) {
-    expect(await playSide(host, whatIf, side === 1, 0)).toMatchObject({ frames, commands });
-    const early = seen[0]![side]!;
-    expect(early.frames).toEqual(frames.slice(0, early.frames.length));
-    expect([early.commands[0]!.end, commands[0]!.end?.isOk]).toEqual([undefined, true]);
-  }
-});
+test(
+  'both sides arrive in step, and are the same as when each runs alone',
+  { tags: ['slow'] },
+  async () => {
+    const { whatIf, seen, result } = await stream(
+      'change chaos loss all 20%\nwait 2s\nwatch\nchaos crash node1\nnode2$ sleep 5\nwait 10s',
+    );
+    const whole = await result;
+    vi.restoreAllMocks();
+    const lengths = seen.map((forks) => forks.map(({ frames }) => frames.length));
+    expect(Math.max(...lengths[0]!)).toBeLessThan(10);
+    expect(Math.max(...lengths.map(([left, right]) => Math.abs(left! - right!)))).toBeLessThan(10);
+    for (const [side, { frames, commands }] of whole.entries()) {
+      expect(await playSide(host, whatIf, side === 1, 0)).toMatchObject({ frames, commands });
+      const early = seen[0]![side]!;
+      expect(early.frames).toEqual(frames.slice(0, early.frames.length));
+      expect([early.commands[0]!.end, commands[0]!.end?.isOk]).toEqual([undefined, true]);
+    }
+  },
+);
 
-test('no frame is shown after a change that failed', async () => {
+test('no frame is shown after a change that failed', { tags: ['slow'] }, async () => {
   const { seen, result } = await stream('change node1$ false\nwait 1s\nwatch\nwait 5s');
   await expect(result).rejects.toThrow('"false" failed');
   expect(seen).toEqual([]);

@@ -183,32 +183,39 @@ describe('a sheet', () => {
     expect(() => gradebook.readLmsSheet(Buffer.from(content))).toThrow(message);
   });
 
-  it('or a gradebook file with any damage is read, or refused with a message', async () => {
-    const book = await moodle();
-    const fill = (text: string) => filled(book, text);
-    const open = (text: string) => tableOf(new Gradebook(gradebook.readGradebook(text)));
-    const readers = fc.constantFrom<[string, (text: string) => unknown]>(
-      [worksheet, fill],
-      [canvasSheet(ROSTER, ['Week 1']).toString(), fill],
-      [gradebook.writeGradebook(book.records), open],
-    );
-    const junk = fc.string({ unit: fc.constantFrom(...'",;\n\r\t\0=1é '.split('')), maxLength: 4 });
-    const holds = fc.property(
-      readers,
-      fc.noBias(fc.nat()),
-      fc.nat(20),
-      junk,
-      ([text, read], place, length, more) => {
-        const at = place % text.length;
-        try {
-          read(text.slice(0, at) + more + text.slice(at + length));
-        } catch (error) {
-          expect((error as Error).constructor).toBe(Error);
-        }
-      },
-    );
-    fc.assert(holds, { seed: 1, numRuns: 300 });
-  });
+  it(
+    'or a gradebook file with any damage is read, or refused with a message',
+    { tags: ['slow'] },
+    async () => {
+      const book = await moodle();
+      const fill = (text: string) => filled(book, text);
+      const open = (text: string) => tableOf(new Gradebook(gradebook.readGradebook(text)));
+      const readers = fc.constantFrom<[string, (text: string) => unknown]>(
+        [worksheet, fill],
+        [canvasSheet(ROSTER, ['Week 1']).toString(), fill],
+        [gradebook.writeGradebook(book.records), open],
+      );
+      const junk = fc.string({
+        unit: fc.constantFrom(...'",;\n\r\t\0=1é '.split('')),
+        maxLength: 4,
+      });
+      const holds = fc.property(
+        readers,
+        fc.noBias(fc.nat()),
+        fc.nat(20),
+        junk,
+        ([text, read], place, length, more) => {
+          const at = place % text.length;
+          try {
+            read(text.slice(0, at) + more + text.slice(at + length));
+          } catch (error) {
+            expect((error as Error).constructor).toBe(Error);
+          }
+        },
+      );
+      fc.assert(holds, { seed: 1, numRuns: 300 });
+    },
+  );
 });
 
 describe('a gradebook file', () => {

@@ -81,31 +81,37 @@ const ANSWERS: Answers = {
   D: ['One', '8080'],
 };
 
-it('tallies shuffled choices and varied ports as one class, and a ruling reaches everyone', async () => {
-  const exam = examOf(QUIZ, [0, 1]);
-  exam.labs[0]!.varies = { names: [], ports: [8080], nodes: [] };
-  const { book, page, points, tally, rule } = await graded(exam, ANSWERS);
-  expect(tally(0)).toEqual(['Three BC false', 'Two A true', 'One D false']);
-  expect(tally(1)).toEqual(['8080/tcp BC false', '8080 A true', '8080 D false']);
-  expect(points()).toEqual([2, 0, 0, 0]);
-  rule(1, '8080/tcp', true);
-  expect(points()).toEqual([2, 1, 1, 0]);
-  const { cells, notes } = page().rows[1]!;
-  expect(notes).toEqual([
-    expect.stringMatching(/^The teacher accepted “\d{5}\/tcp” in graded step 2/),
-  ]);
-  expect(cells[1]).toMatchObject({ state: 'passed', failing: undefined, misses: 0 });
-  const [own] = gradebook.answersIn(exam, 1, cells[1]!);
-  expect(own).toMatchObject({ ask: 'Which port does the shop use?', text: `${own!.key}/tcp` });
-  expect(gradebook.assignmentCsv(page())).toContain(`"1: Three (wrong) | 2: ${own!.text} (right)"`);
-  const [, feedback] = gradebook
-    .feedbackPages([page()], gradebook.studentsOf(book, [page()]))
-    .values();
-  expect(feedback).toContain('can fail? Your answer: Three (wrong)');
-  expect(feedback).not.toContain('Two');
-  rule(1, '8080/tcp', false);
-  expect([points(), book.settingsOf(exam.id).rulings]).toEqual([[2, 0, 0, 0], []]);
-});
+it(
+  'tallies shuffled choices and varied ports as one class, and a ruling reaches everyone',
+  { tags: ['slow'] },
+  async () => {
+    const exam = examOf(QUIZ, [0, 1]);
+    exam.labs[0]!.varies = { names: [], ports: [8080], nodes: [] };
+    const { book, page, points, tally, rule } = await graded(exam, ANSWERS);
+    expect(tally(0)).toEqual(['Three BC false', 'Two A true', 'One D false']);
+    expect(tally(1)).toEqual(['8080/tcp BC false', '8080 A true', '8080 D false']);
+    expect(points()).toEqual([2, 0, 0, 0]);
+    rule(1, '8080/tcp', true);
+    expect(points()).toEqual([2, 1, 1, 0]);
+    const { cells, notes } = page().rows[1]!;
+    expect(notes).toEqual([
+      expect.stringMatching(/^The teacher accepted “\d{5}\/tcp” in graded step 2/),
+    ]);
+    expect(cells[1]).toMatchObject({ state: 'passed', failing: undefined, misses: 0 });
+    const [own] = gradebook.answersIn(exam, 1, cells[1]!);
+    expect(own).toMatchObject({ ask: 'Which port does the shop use?', text: `${own!.key}/tcp` });
+    expect(gradebook.assignmentCsv(page())).toContain(
+      `"1: Three (wrong) | 2: ${own!.text} (right)"`,
+    );
+    const [, feedback] = gradebook
+      .feedbackPages([page()], gradebook.studentsOf(book, [page()]))
+      .values();
+    expect(feedback).toContain('can fail? Your answer: Three (wrong)');
+    expect(feedback).not.toContain('Two');
+    rule(1, '8080/tcp', false);
+    expect([points(), book.settingsOf(exam.id).rulings]).toEqual([[2, 0, 0, 0], []]);
+  },
+);
 
 it('withdraws a key that a correction has replaced', async () => {
   const exam = examOf(QUIZ, [0]);
@@ -117,30 +123,39 @@ it('withdraws a key that a correction has replaced', async () => {
   expect(page().rows[0]!.cells[0]!.failing).toBe('The answer to a question is wrong');
 });
 
-it('accepts a spelling in homework, but gives nothing for an unmet goal', async () => {
-  const goal = '~~~check\ncontainer web is running on node1\n~~~\n~~~solution\nnode1$ true\n~~~\n';
-  for (const [text, expected] of [
-    [QUIZ, 2],
-    [QUIZ + goal, 1],
-  ] as const) {
-    const homework = assignmentOf([[['lab.md', text]]]);
-    const { page, parts, points, rule } = await graded(homework, { B: ['Two', 'PORT/tcp'] });
-    const [, reported] = reportedCells(partsOf(homework, '')[0]!, parts[0]!.steps);
-    expect(page().rows[0]!.cells[1]!.failing).toContain(reported!.failing);
-    rule(1, '8080/tcp', true);
-    expect(points()).toEqual([expected]);
-  }
-});
+it(
+  'accepts a spelling in homework, but gives nothing for an unmet goal',
+  { tags: ['slow'] },
+  async () => {
+    const goal =
+      '~~~check\ncontainer web is running on node1\n~~~\n~~~solution\nnode1$ true\n~~~\n';
+    for (const [text, expected] of [
+      [QUIZ, 2],
+      [QUIZ + goal, 1],
+    ] as const) {
+      const homework = assignmentOf([[['lab.md', text]]]);
+      const { page, parts, points, rule } = await graded(homework, { B: ['Two', 'PORT/tcp'] });
+      const [, reported] = reportedCells(partsOf(homework, '')[0]!, parts[0]!.steps);
+      expect(page().rows[0]!.cells[1]!.failing).toContain(reported!.failing);
+      rule(1, '8080/tcp', true);
+      expect(points()).toEqual([expected]);
+    }
+  },
+);
 
-it('keeps the variations of a question apart, and the others together', async () => {
-  const text = `${QUIZ.replace('= 8080', '= {port}')}~~~vary\nport: 81 | 82\n~~~`;
-  const names = Object.fromEntries(
-    'ABCDEF'.split('').map((name) => [name, ['Two', '81'] as const]),
-  );
-  const { tally } = await graded(examOf(text, [0, 1]), names);
-  expect(tally(0)).toEqual(['Two ABCDEF true']);
-  expect(tally(1)).toEqual([expect.stringMatching(/true$/), expect.stringMatching(/false$/)]);
-});
+it(
+  'keeps the variations of a question apart, and the others together',
+  { tags: ['slow'] },
+  async () => {
+    const text = `${QUIZ.replace('= 8080', '= {port}')}~~~vary\nport: 81 | 82\n~~~`;
+    const names = Object.fromEntries(
+      'ABCDEF'.split('').map((name) => [name, ['Two', '81'] as const]),
+    );
+    const { tally } = await graded(examOf(text, [0, 1]), names);
+    expect(tally(0)).toEqual(['Two ABCDEF true']);
+    expect(tally(1)).toEqual([expect.stringMatching(/true$/), expect.stringMatching(/false$/)]);
+  },
+);
 
 it('replays an earlier release’s grade for its answers, and keeps it if the replay fails', async () => {
   const assignment = assignmentOf([[['lab.md', QUIZ]]]);

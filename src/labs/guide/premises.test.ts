@@ -1,6 +1,7 @@
 /** Tests of what a step needs from earlier ones, and of the choice of repairs. */
 import { expect, test } from 'vitest';
 import { ownLab } from '../../testing/own-labs';
+import { sample } from '../../testing/sample';
 import { parseLab, readLab } from '../format/read-lab';
 import { textOf } from '../lab/lab';
 import { inNextStep, learnerAt, moves, rehearsalOf, told, verdicts } from '../testdata/learner';
@@ -34,16 +35,16 @@ test.each([
   [['docker ps -q | xargs docker stop', 'docker logs web'], 'exited'],
   [['echo docker rm -f web > a; sh a', 'docker logs web'], null],
   [['cat > a <<EOF\ndocker stop web\nEOF', 'docker logs web'], 'running'],
-])('the last of %j needs web to be %j', async (commands, state) => {
+])('the last of %j needs web to be %j', { tags: ['slow'] }, async (commands, state) => {
   expect(await needed(...commands.map((text) => block('run', text)))).toBe(state);
 });
 
-test('a step needs a container that only its prose names', async () => {
+test('a step needs a container that only its prose names', { tags: ['slow'] }, async () => {
   expect(await needed('Port 80 in `web` is its own.')).toBe('running');
   expect(await needed('A web server has a port.')).toBeUndefined();
 });
 
-test('any Compose command needs the project’s file', async () => {
+test('any Compose command needs the project’s file', { tags: ['slow'] }, async () => {
   const file = block('file compose.yaml', 'services:\n  db:\n    image: redis');
   const steps = [file + block('run', 'docker compose up -d'), block('run', 'docker compose logs')];
   const lab = labOf(...steps);
@@ -61,7 +62,7 @@ async function troubleAfter(text: string, ...lines: string[]) {
   return learner.trouble;
 }
 
-test('an exercise whose solution is withheld may change anything', async () => {
+test('an exercise whose solution is withheld may change anything', { tags: ['slow'] }, async () => {
   const exercise = block('task', 'Get rid of `web`.') + block('check', 'containers 5');
   expect(await troubleAfter(exercise, 'docker rm -f web')).toBeUndefined();
 });
@@ -71,21 +72,25 @@ test('a step can’t assume output', () => {
   expect(problems).toMatchObject([{ line: 13, isError: true }]);
 });
 
-test('a container that was changed is made again by commands only if there is no other way', async () => {
-  const touch = 'docker exec web touch a';
-  const lab = labOf(block('run', touch), block('run', 'docker diff web'));
-  const [version] = expectedOf(lab, await rehearsalOf(lab), 2).objects.get(WEB)!;
-  const differences = [
-    { id: WEB, aspect: 'exists', own: '', lab: 'yes', version: version! },
-  ] as const;
-  const state = { ...NEW_GUIDE, differences, inherited: [`${WEB} exists `] };
-  const repairs = (canReplay: boolean) =>
-    repairsFor(state, { screens: {}, printed: {} }, canReplay).map((repair) =>
-      repair.kind === 'commands' ? repair.lines.map(textOf) : repair.kind,
-    );
-  expect(repairs(true)).toEqual(['replay']);
-  expect(repairs(false)).toEqual([[RUN, touch]]);
-});
+test(
+  'a container that was changed is made again by commands only if there is no other way',
+  { tags: ['slow'] },
+  async () => {
+    const touch = 'docker exec web touch a';
+    const lab = labOf(block('run', touch), block('run', 'docker diff web'));
+    const [version] = expectedOf(lab, await rehearsalOf(lab), 2).objects.get(WEB)!;
+    const differences = [
+      { id: WEB, aspect: 'exists', own: '', lab: 'yes', version: version! },
+    ] as const;
+    const state = { ...NEW_GUIDE, differences, inherited: [`${WEB} exists `] };
+    const repairs = (canReplay: boolean) =>
+      repairsFor(state, { screens: {}, printed: {} }, canReplay).map((repair) =>
+        repair.kind === 'commands' ? repair.lines.map(textOf) : repair.kind,
+      );
+    expect(repairs(true)).toEqual(['replay']);
+    expect(repairs(false)).toEqual([[RUN, touch]]);
+  },
+);
 
 test('a service isn’t simply created again once a drain has moved its tasks', async () => {
   const lab = ownLab('03-placement');
@@ -93,44 +98,63 @@ test('a service isn’t simply created again once a drain has moved its tasks', 
   expect(version).toMatchObject({ isPristine: false });
 });
 
-test('a later command’s goal doesn’t settle a prediction whose own command was skipped', async () => {
-  const learner = await learnerAt(ownLab('06-disk-space'), 2);
-  await learner.follow(moves(['docker image prune -a -f', 'wait 3']));
-  expect(learner.unmet).toEqual([]);
-  expect(learner.verdicts.size).toBe(0);
-});
+test(
+  'a later command’s goal doesn’t settle a prediction whose own command was skipped',
+  { tags: ['slow'] },
+  async () => {
+    const learner = await learnerAt(ownLab('06-disk-space'), 2);
+    await learner.follow(moves(['docker image prune -a -f', 'wait 3']));
+    expect(learner.unmet).toEqual([]);
+    expect(learner.verdicts.size).toBe(0);
+  },
+);
 
-test('an open question, or a prediction that hasn’t been tested, keeps its premise watched', async () => {
-  const stop =
-    block('predict', 'Well?\n= yes') +
-    block('run', 'docker top web') +
-    `So.\n${block('run', 'docker stop web')}`;
-  expect(await troubleAfter(stop, 'docker stop web')).toMatchObject({ id: WEB, own: 'exited' });
-  expect(await troubleAfter(stop, 'docker top web', 'docker stop web')).toBeUndefined();
-  const asking = block('question', 'Is `web` up?\n= yes') + block('run', 'docker ps') + 'So.';
-  expect(await troubleAfter(asking, 'docker stop web')).toMatchObject({ id: WEB });
-});
+test(
+  'an open question, or a prediction that hasn’t been tested, keeps its premise watched',
+  { tags: ['slow'] },
+  async () => {
+    const stop =
+      block('predict', 'Well?\n= yes') +
+      block('run', 'docker top web') +
+      `So.\n${block('run', 'docker stop web')}`;
+    expect(await troubleAfter(stop, 'docker stop web')).toMatchObject({ id: WEB, own: 'exited' });
+    expect(await troubleAfter(stop, 'docker top web', 'docker stop web')).toBeUndefined();
+    const asking = block('question', 'Is `web` up?\n= yes') + block('run', 'docker ps') + 'So.';
+    expect(await troubleAfter(asking, 'docker stop web')).toMatchObject({ id: WEB });
+  },
+);
 
-test('after a repair, a prediction must be tested again, by any command', async () => {
-  const learner = await learnerAt(
-    labOf(block('predict', 'Does `web` answer?\n= no') + block('run', 'curl localhost')),
-    2,
-  );
-  await learner.follow(moves(['docker stop web', 'wget localhost', 'docker start web']));
-  expect(learner.prediction(0)).toBe('run');
-  await learner.follow(moves(['wget localhost']));
-  expect(learner.prediction(0)).toBe('wrong');
-});
+test(
+  'after a repair, a prediction must be tested again, by any command',
+  { tags: ['slow'] },
+  async () => {
+    const learner = await learnerAt(
+      labOf(block('predict', 'Does `web` answer?\n= no') + block('run', 'curl localhost')),
+      2,
+    );
+    await learner.follow(moves(['docker stop web', 'wget localhost', 'docker start web']));
+    expect(learner.prediction(0)).toBe('run');
+    await learner.follow(moves(['wget localhost']));
+    expect(learner.prediction(0)).toBe('wrong');
+  },
+);
 
-test('an earlier container that holds a needed port is in the way', async () => {
-  const learner = await learnerAt(labOf(block('run', 'docker run -dp 81:80 --name site nginx')), 1);
-  await learner.follow(moves([RUN, 'docker run -dp 81:80 --name mine nginx']));
-  expect(learner.differences).toEqual([]);
-  learner.next();
-  await learner.open();
-  expect(learner.trouble).toMatchObject({ holder: 'container|node1|mine' });
-  expect([await learner.repair(), learner.trouble]).toEqual([false, undefined]);
-});
+test(
+  'an earlier container that holds a needed port is in the way',
+  { tags: ['slow'] },
+  async () => {
+    const learner = await learnerAt(
+      labOf(block('run', 'docker run -dp 81:80 --name site nginx')),
+      1,
+    );
+    await learner.follow(moves([RUN, 'docker run -dp 81:80 --name mine nginx']));
+    expect(learner.differences).toEqual([]);
+    learner.next();
+    await learner.open();
+    expect(learner.trouble).toMatchObject({ holder: 'container|node1|mine' });
+    expect([await learner.repair(), learner.trouble]).toEqual([false, undefined]);
+  },
+);
 
 test('the .dockerignore lab watches the files that its goals need', async () => {
   const lab = ownLab('03-dockerignore');
@@ -147,17 +171,22 @@ async function slipIn(id: string, step: number, ...lines: string[]) {
   return learner;
 }
 
-test.each([
-  [
-    '01-first-container',
-    8,
-    'docker rm -f web',
-    'forced Docker to remove the running container `web`',
-  ],
-  ['01-first-container', 8, 'docker stop $(docker ps -q)', 'stopped `web`, but'],
-  ['01-swarm', 2, 'node3$ docker swarm init', 'created a second swarm on `node3`'],
-  ['01-swarm', 3, 'node2$ docker swarm leave', 'took `node2` out of the swarm'],
-])('%s, step %i: %s is told, and is the command to undo', async (id, step, slip, text) => {
+test.each(
+  sample(
+    [
+      [
+        '01-first-container',
+        8,
+        'docker rm -f web',
+        'forced Docker to remove the running container `web`',
+      ],
+      ['01-first-container', 8, 'docker stop $(docker ps -q)', 'stopped `web`, but'],
+      ['01-swarm', 2, 'node3$ docker swarm init', 'created a second swarm on `node3`'],
+      ['01-swarm', 3, 'node2$ docker swarm leave', 'took `node2` out of the swarm'],
+    ],
+    4,
+  ),
+)('%s, step %i: %s is told, and is the command to undo', async (id, step, slip, text) => {
   const learner = await slipIn(id, step, 'docker ps', slip, 'docker volume create later');
   expect(learner.troubleText).toContain(`\`${slip.replace(/^node\d\$ /, '')}\` ${text}`);
   expect(learner.movesBeforeBlame.map((move) => 'command' in move && move.command.text)).toEqual([
@@ -166,12 +195,16 @@ test.each([
   expect(learner.hasLostText).toBe(false);
 });
 
-test('the step’s own command is the one to undo if it came too early', async () => {
-  const learner = await slipIn('04-debugging', 3, 'docker start web');
-  expect(learner.blame).toMatchObject({ text: 'docker start web' });
-});
+test(
+  'the step’s own command is the one to undo if it came too early',
+  { tags: ['slow'] },
+  async () => {
+    const learner = await slipIn('04-debugging', 3, 'docker start web');
+    expect(learner.blame).toMatchObject({ text: 'docker start web' });
+  },
+);
 
-test('no command is blamed if the step was impossible on arrival', async () => {
+test('no command is blamed if the step was impossible on arrival', { tags: ['slow'] }, async () => {
   const learner = await learnerAt(labOf(block('run', 'docker logs web')), 1);
   await learner.follow(moves([RUN, 'docker rm -f web']));
   await inNextStep(learner, 'docker volume create data');
@@ -186,31 +219,39 @@ test('a prediction follows another worker, for that step only', async () => {
   expect(JSON.stringify(learner.step.parts)).toContain('`curl` on `node2`');
 });
 
-test('the later steps follow the node that the learner has crashed', async () => {
-  const learner = await slipIn('capacity', 4, 'chaos crash node2');
-  expect([await learner.finish(), learner.trouble]).toEqual([true, undefined]);
-  expect(verdicts(learner)).toEqual(['wrong']);
-  await inNextStep(learner);
-  expect(JSON.stringify(learner.step.parts)).toContain('Power node2 on again');
-  await learner.follow(learner.step.solution);
-  expect([await learner.finish(), learner.alarm]).toEqual([true, undefined]);
-});
+test(
+  'the later steps follow the node that the learner has crashed',
+  { tags: ['slow'] },
+  async () => {
+    const learner = await slipIn('capacity', 4, 'chaos crash node2');
+    expect([await learner.finish(), learner.trouble]).toEqual([true, undefined]);
+    expect(verdicts(learner)).toEqual(['wrong']);
+    await inNextStep(learner);
+    expect(JSON.stringify(learner.step.parts)).toContain('Power node2 on again');
+    await learner.follow(learner.step.solution);
+    expect([await learner.finish(), learner.alarm]).toEqual([true, undefined]);
+  },
+);
 
-test('the step follows the worker that leaves, and the next step doesn’t miss it', async () => {
-  const learner = await slipIn('01-swarm-at-work', 9, 'node2$ docker swarm leave', 'wait 20');
-  expect(JSON.stringify(learner.step.parts)).toContain('take `node2` out of the swarm');
-  expect([await learner.finish(), learner.alarm]).toEqual([true, undefined]);
-  await inNextStep(learner);
-  expect(JSON.stringify(learner.step.parts)).toContain('`node2` has left the swarm');
-  expect(learner.differences).toEqual([]);
-});
+test(
+  'the step follows the worker that leaves, and the next step doesn’t miss it',
+  { tags: ['slow'] },
+  async () => {
+    const learner = await slipIn('01-swarm-at-work', 9, 'node2$ docker swarm leave', 'wait 20');
+    expect(JSON.stringify(learner.step.parts)).toContain('take `node2` out of the swarm');
+    expect([await learner.finish(), learner.alarm]).toEqual([true, undefined]);
+    await inNextStep(learner);
+    expect(JSON.stringify(learner.step.parts)).toContain('`node2` has left the swarm');
+    expect(learner.differences).toEqual([]);
+  },
+);
 
-test('a worker that leaves differs only in its membership', async () => {
+test('a worker that leaves differs only in its membership', { tags: ['slow'] }, async () => {
   const learner = await slipIn('01-swarm', 3, 'node2$ docker swarm leave');
   expect(told(learner)).toEqual(['member: no / yes']);
 });
 
-test('a choice counts although another command follows at once', async () => {
+test('a choice counts although another command follows at once', { tags: ['slow'] }, async () => {
   const learner = await learnerAt(ownLab('capacity'), 4);
   // Unlike `follow`, `move` doesn't let the guide look.
   for (const move of moves(['chaos crash node2', 'hostname'])) await learner.move(move);
@@ -218,12 +259,12 @@ test('a choice counts although another command follows at once', async () => {
   expect([learner.progress.choice?.chosen, learner.trouble]).toEqual(['node2', undefined]);
 });
 
-test('the leader has another role than a worker', async () => {
+test('the leader has another role than a worker', { tags: ['slow'] }, async () => {
   const learner = await slipIn('capacity', 4, 'click crash node1');
   expect(learner.troubleText).toMatch(/^`chaos crash node1` powered off `node1`/);
 });
 
-test('a task on another node has the same role', async () => {
+test('a task on another node has the same role', { tags: ['slow'] }, async () => {
   const lab = parseLab(
     'a',
     `---\nformat: 2\nnodes: 2\nmanagers: 1\n---

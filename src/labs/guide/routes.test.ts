@@ -1,6 +1,7 @@
 /** Tests that the guide follows other correct commands, and no wrong ones. */
 import { describe, expect, test } from 'vitest';
 import { ownLab } from '../../testing/own-labs';
+import { sample } from '../../testing/sample';
 import { parseLab } from '../format/read-lab';
 import { learnerAt, moves } from '../testdata/learner';
 import { findingsOf } from '../ways/search';
@@ -80,20 +81,20 @@ const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
 };
 
 describe.each(Object.keys(OWN_WAYS).map(ownLab))('$id', (lab) => {
-  test.each(OWN_WAYS[lab.id]!)('step %i follows %s', async (step, ...lines) => {
+  test.each(sample(OWN_WAYS[lab.id]!, 14))('step %i follows %s', async (step, ...lines) => {
     const learner = await learnerAt(lab, step);
     const files = learner.step.solution.filter(({ kind }) => kind === 'write');
     expect(await findingsOf(learner, [...files, ...moves(lines)])).toEqual([]);
   });
 });
 
-test('writing in the wrong container is named at once', async () => {
+test('writing in the wrong container is named at once', { tags: ['slow'] }, async () => {
   const learner = await learnerAt(ownLab('03-copy-on-write'), 6);
   await learner.follow(moves(['docker exec two sh -c "echo >> /large"']));
   expect(learner.trouble).toMatchObject({ sentence: "two hasn't changed /large" });
 });
 
-test('removing a wrong container to try again is no trouble', async () => {
+test('removing a wrong container to try again is no trouble', { tags: ['slow'] }, async () => {
   const learner = await learnerAt(ownLab('04-volumes'), 3);
   const wrong = `docker run -d --name web -p 80:80 -v page:${PAGE} nginx:1.28`;
   await learner.follow(
@@ -115,11 +116,15 @@ test.each([
     'export COLOR=red; docker run --rm alpine env',
     'docker run --rm -e COLOR=green alpine env',
   ],
-])('a one-off container with another %s is named as different', async (aspect, id, ...lines) => {
-  const learner = await learnerAt(ownLab(id), 1);
-  await learner.follow(moves([...lines, 'wait 3']));
-  expect(learner.differences).toMatchObject([{ aspect }]);
-});
+])(
+  'a one-off container with another %s is named as different',
+  { tags: ['slow'] },
+  async (aspect, id, ...lines) => {
+    const learner = await learnerAt(ownLab(id), 1);
+    await learner.follow(moves([...lines, 'wait 3']));
+    expect(learner.differences).toMatchObject([{ aspect }]);
+  },
+);
 
 const SETUP =
   'docker run -d --name web -p 80:80 nginx:alpine; docker run -d --name box alpine sleep 1d; echo x > f';
@@ -181,16 +186,20 @@ test.each([
     ['docker network create n; docker network remove n'],
     ['ls', 'docker network create -d bridge n'],
   ],
-])('%j is recognized by its effect, not its text', async (command, right, wrong) => {
-  const lab = parseLab(
-    'x',
-    `---\nnodes: 1\n---\n~~~setup\n${SETUP}\n~~~\n## Step\n~~~run\n${command}\n~~~\nSo.`,
-  );
-  const accepted = [];
-  for (const line of [...right, ...wrong]) {
-    const learner = await learnerAt(lab, 1);
-    await learner.follow(moves([line, 'wait 3']));
-    if (!learner.hold && learner.differences.length === 0) accepted.push(line);
-  }
-  expect(accepted).toEqual(right);
-});
+])(
+  '%j is recognized by its effect, not its text',
+  { tags: ['slow'] },
+  async (command, right, wrong) => {
+    const lab = parseLab(
+      'x',
+      `---\nnodes: 1\n---\n~~~setup\n${SETUP}\n~~~\n## Step\n~~~run\n${command}\n~~~\nSo.`,
+    );
+    const accepted = [];
+    for (const line of [...right, ...wrong]) {
+      const learner = await learnerAt(lab, 1);
+      await learner.follow(moves([line, 'wait 3']));
+      if (!learner.hold && learner.differences.length === 0) accepted.push(line);
+    }
+    expect(accepted).toEqual(right);
+  },
+);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sample } from '../../testing/sample';
 import { after, block, labOf } from '../testdata/learner';
 import { RULES } from './rules';
 
@@ -8,10 +9,15 @@ test.each(RULES)('the rule $name decides its example', async ({ name, example })
   expect(learner.results[0]?.rule).toBe(name);
 });
 
-test.each([
-  ['y', 'same actions'],
-  ['n', undefined],
-])('a prune whose question gets the answer "%s" is decided by %s', async (answer, rule) => {
+test.each(
+  sample(
+    [
+      ['y', 'same actions'],
+      ['n', undefined],
+    ],
+    2,
+  ),
+)('a prune whose question gets the answer "%s" is decided by %s', async (answer, rule) => {
   const lab = labOf('docker create --name old alpine', block('run', 'docker system prune -f'));
   const learner = await after(lab, 1, `echo ${answer} | docker system prune`);
   expect(learner.results[0]?.rule).toBe(rule);

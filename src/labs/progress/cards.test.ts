@@ -60,6 +60,7 @@ test.each([
   [block('predict', 'Well?\n= yes'), 1],
 ])(
   'met goals show the rest of the step, up to an untested prediction: %j',
+  { tags: ['slow'] },
   async (asked, hidden) => {
     const lab = labOf(WEB + asked + run('docker ps'));
     const learner = await learnerAt(lab, 1);

@@ -40,32 +40,32 @@ it.each([
   [['0s write exit to node1', '1.5s crash node2 for 1s'], 'lost'],
   [['0s write sick to node1', '8s read from node1'], 'lost'],
   [['0s write udp to node1'], 'python: not simulated: UDP in Python'],
-])(
-  'plays %j, with the outcome: %s',
-  async (lines, expected) => {
-    expect(await outcomeOf(lines)).toContain(expected);
+])('plays %j, with the outcome: %s', { tags: ['slow'] }, async (lines, expected) => {
+  expect(await outcomeOf(lines)).toContain(expected);
+});
+
+it(
+  'records a replica that Swarm replaced, and heals only once it answers',
+  { tags: ['slow'] },
+  async () => {
+    const { events } = trialOf(WRITE, '1s isolate node2 for 20s', '35s read from node1');
+    const trial = { port: 8000, replicas: ['node1', 'node2', 'node3'], events, settleUs: 1 };
+    const sandbox = forgetful.sandbox();
+    const { trial: result } = await sandbox.step({ trial });
+    await sandbox.close();
+    if (result?.kind !== 'played') return expect.unreachable(result?.kind);
+    const { faults, healedAt } = result.recording;
+    expect(faults).toMatchObject([{ kind: 'isolate' }, { kind: 'replace', node: 'node2' }]);
+    expect(healedAt).toBeGreaterThan(faults[1]?.until ?? Infinity);
   },
-  120_000,
 );
 
-it('records a replica that Swarm replaced, and heals only once it answers', async () => {
-  const { events } = trialOf(WRITE, '1s isolate node2 for 20s', '35s read from node1');
-  const trial = { port: 8000, replicas: ['node1', 'node2', 'node3'], events, settleUs: 1 };
-  const sandbox = forgetful.sandbox();
-  const { trial: result } = await sandbox.step({ trial });
-  await sandbox.close();
-  if (result?.kind !== 'played') return expect.unreachable(result?.kind);
-  const { faults, healedAt } = result.recording;
-  expect(faults).toMatchObject([{ kind: 'isolate' }, { kind: 'replace', node: 'node2' }]);
-  expect(healedAt).toBeGreaterThan(faults[1]?.until ?? Infinity);
-}, 120_000);
-
-it('gives no verdict on a replica that nothing restarts', async () => {
+it('gives no verdict on a replica that nothing restarts', { tags: ['slow'] }, async () => {
   const cluster = deployStore('last-writer.js', 1, undefined, '--restart-condition none');
   expect(await outcomeOf([WRITE, '1s crash node2 for 1s'], cluster)).toContain(
     'nothing restarted the replica on node2',
   );
-}, 120_000);
+});
 
 it('keeps the events without which a failing trial has no verdict', async () => {
   const needed = trialOf(WRITE, '1s crash node1 for 1s', '3s read from node1').events;
@@ -81,7 +81,7 @@ it('keeps the events without which a failing trial has no verdict', async () => 
   expect(result).toMatchObject({ kind: 'failed', events: needed });
 }, 120_000);
 
-it('derives each flawed store from a correct one', () => {
+it('derives each flawed store from a correct one', { tags: ['slow'] }, () => {
   for (const [file, { store }] of Object.entries(FLAWS))
     expect(storeSource(file)).not.toBe(storeSource(store));
 });

@@ -8,7 +8,7 @@ import { breakStore, checkStore, problemText, trialText, violationText } from '.
 
 const SPLIT = ['0s isolate node1 for 6s', '0s write plum to node1', '2s write pear to node2'];
 
-it('shrinks a stored trial, and saves a run that replays', async () => {
+it('shrinks a stored trial, and saves a run that replays', { tags: ['slow'] }, async () => {
   const cluster = deployStore('two-primaries.py');
   const goal = durable(trialOf(...SPLIT, '1s read from node2'));
   const result = await breakStore(goal, searchOn(cluster));
@@ -28,7 +28,7 @@ it('shrinks a stored trial, and saves a run that replays', async () => {
   const stop = new AbortController();
   const stopped = { ...searchOn(cluster), signal: stop.signal, onProgress: () => stop.abort() };
   await expect(breakStore(goal, stopped)).rejects.toThrow('aborted');
-}, 120_000);
+});
 
 it('passes a goal whose trials the store survives, but not the opposite goal', async () => {
   const cluster = deployStore('majority.py');
@@ -84,12 +84,8 @@ it.each([
     `import socket\ntry: socket.socket(type=socket.SOCK_DGRAM)\nexcept Exception: pass\n${READ}`,
     'not simulated: UDP in Python',
   ],
-])(
-  'says what is wrong with a store that %s',
-  async (_, old, changed, text) => {
-    const source = storeSource('majority.py').replace(old, changed);
-    const result = await checkStore(durable(), searchOn(deployStore('majority.py', 1, source)));
-    expect(result.kind === 'not-ready' && problemText(result.problem)).toContain(text);
-  },
-  120_000,
-);
+])('says what is wrong with a store that %s', { tags: ['slow'] }, async (_, old, changed, text) => {
+  const source = storeSource('majority.py').replace(old, changed);
+  const result = await checkStore(durable(), searchOn(deployStore('majority.py', 1, source)));
+  expect(result.kind === 'not-ready' && problemText(result.problem)).toContain(text);
+});

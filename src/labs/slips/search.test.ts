@@ -35,7 +35,7 @@ const START = [
   '## Use',
 ];
 
-test('weak goals are reported with their lines', async () => {
+test('weak goals are reported with their lines', { tags: ['slow'] }, async () => {
   const found = await planted(
     block('setup', 'docker swarm init; docker run -d --name nap alpine sleep 30'),
     '## Weak',
@@ -56,7 +56,7 @@ test('weak goals are reported with their lines', async () => {
   ]);
 });
 
-test('a setting that was left out is no dead end', async () => {
+test('a setting that was left out is no dead end', { tags: ['slow'] }, async () => {
   const use = [
     block('run', 'docker exec web printenv MODE > mode'),
     block('check node1 Saved', 'grep -q shop mode'),
@@ -64,40 +64,48 @@ test('a setting that was left out is no dead end', async () => {
   expect(await planted(...START, ...use)).toEqual([]);
 });
 
-test('a dead end is reported with its line, until the step states its assumption', async () => {
-  // No spec shows what a server has in memory.
-  const start = [
-    block('setup', 'docker run -d --name db redis; sleep 2'),
-    '## Start',
-    block('run', 'docker exec db redis-cli set mode shop'),
-    '## Use',
-  ];
-  const has = (key: string) => `docker exec db redis-cli get ${key} | grep -q shop`;
-  const use = [
-    block('run', 'docker exec db redis-cli rename mode kept'),
-    block('check node1 Saved', has('kept')),
-  ];
-  expect(await planted(...start, ...use)).toEqual(['dead-end: ~~~check node1 Saved']);
-  const assumption = block('assume node1 The mode is set', has('mode'));
-  expect(await planted(...start, assumption, ...use)).toEqual([]);
-});
+test(
+  'a dead end is reported with its line, until the step states its assumption',
+  { tags: ['slow'] },
+  async () => {
+    // No spec shows what a server has in memory.
+    const start = [
+      block('setup', 'docker run -d --name db redis; sleep 2'),
+      '## Start',
+      block('run', 'docker exec db redis-cli set mode shop'),
+      '## Use',
+    ];
+    const has = (key: string) => `docker exec db redis-cli get ${key} | grep -q shop`;
+    const use = [
+      block('run', 'docker exec db redis-cli rename mode kept'),
+      block('check node1 Saved', has('kept')),
+    ];
+    expect(await planted(...start, ...use)).toEqual(['dead-end: ~~~check node1 Saved']);
+    const assumption = block('assume node1 The mode is set', has('mode'));
+    expect(await planted(...start, assumption, ...use)).toEqual([]);
+  },
+);
 
-test('a prediction about a stopped container is graded only without the derived assumptions', async () => {
-  const use = [
-    block(
-      'predict',
-      'Does `web` answer?',
-      '- [ ] Yes',
-      '- [x] No',
-      'expect: node1 printed "port 80"',
-    ),
-    block('run', 'curl localhost'),
-  ];
-  expect(await planted(...START, ...use)).toEqual([]);
-  expect(await planted(...START, block('assume', 'nothing else'), ...use)).toEqual([
-    'unfounded: expect: node1 printed "port 80"',
-  ]);
-});
+test(
+  'a prediction about a stopped container is graded only without the derived assumptions',
+  { tags: ['slow'] },
+  async () => {
+    const use = [
+      block(
+        'predict',
+        'Does `web` answer?',
+        '- [ ] Yes',
+        '- [x] No',
+        'expect: node1 printed "port 80"',
+      ),
+      block('run', 'curl localhost'),
+    ];
+    expect(await planted(...START, ...use)).toEqual([]);
+    expect(await planted(...START, block('assume', 'nothing else'), ...use)).toEqual([
+      'unfounded: expect: node1 printed "port 80"',
+    ]);
+  },
+);
 
 const LOGS = [
   block('run', 'docker logs web'),
@@ -114,7 +122,7 @@ test.each([
       return this.trouble ? 0 : 1;
     },
   ],
-] as const)('a faulty guide is reported: %s', async (kind, getter, faulty) => {
+] as const)('a faulty guide is reported: %s', { tags: ['slow'] }, async (kind, getter, faulty) => {
   expect(await planted(...START, ...LOGS)).toEqual([]);
   const spy = vi.spyOn(CarelessLearner.prototype, getter, 'get').mockImplementation(faulty);
   onTestFinished(() => spy.mockRestore());
@@ -137,7 +145,7 @@ test('an assumption that is false without a slip is reported', async () => {
   expect(await planted(...START, assumption)).toEqual(['false-alarm: ## Use']);
 });
 
-test('so is one that is false only while a command runs', async () => {
+test('so is one that is false only while a command runs', { tags: ['slow'] }, async () => {
   const found = await planted(
     '## Start',
     block('run', 'docker run -d --name web nginx'),
@@ -171,6 +179,6 @@ const SWARM = allLabs().filter(({ id }) => id === '04-stack');
 
 test.each([...SWARM, ...sample(LABS, LABS.length)])(
   '$id survives the slips in its steps',
+  { tags: ['slow'], timeout: 900_000 },
   async (lab) => expect((await search(lab)).map(findingText)).toEqual([]),
-  900_000,
 );

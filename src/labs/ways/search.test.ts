@@ -55,8 +55,6 @@ test.each([
     LABS.filter((lab) => !SWARM.includes(lab)),
     53,
   ),
-])(
-  'the guide follows every way through $id',
-  async (lab) => expect(await search(lab)).toEqual([]),
-  600_000,
+])('the guide follows every way through $id', { tags: ['slow'], timeout: 600_000 }, async (lab) =>
+  expect(await search(lab)).toEqual([]),
 );

@@ -61,26 +61,30 @@ test('no help and no usage error contains prose', () => {
   expect(found).toEqual([]);
 });
 
-test('every tool with usage lines answers --help, and accepts each option that it lists', () => {
-  const wrong = PROGRAMS.flatMap((program) => {
-    const { name, gnuUsage, plainHelp } = program.tool;
-    const isApplet = program.program.startsWith('busybox');
-    // mawk has no long options.
-    const help = output(program, name.endsWith('awk') && !isApplet ? 'run' : 'run --help');
-    const hasHelp = isApplet ? !plainHelp : gnuUsage !== undefined;
-    if (hasHelp && !help.includes(NOTICE)) return [`${name}: no help`];
-    const options = entriesIn(help).flatMap((entry) => {
-      const [names = '', value] = entry.replace(/\[.*/, '').split(/[ =]/);
-      return names
-        .split('|')
-        .map((option) => (value ? `${option}${option.startsWith('--') ? '=' : ' '}1` : option));
+test(
+  'every tool with usage lines answers --help, and accepts each option that it lists',
+  { tags: ['slow'] },
+  () => {
+    const wrong = PROGRAMS.flatMap((program) => {
+      const { name, gnuUsage, plainHelp } = program.tool;
+      const isApplet = program.program.startsWith('busybox');
+      // mawk has no long options.
+      const help = output(program, name.endsWith('awk') && !isApplet ? 'run' : 'run --help');
+      const hasHelp = isApplet ? !plainHelp : gnuUsage !== undefined;
+      if (hasHelp && !help.includes(NOTICE)) return [`${name}: no help`];
+      const options = entriesIn(help).flatMap((entry) => {
+        const [names = '', value] = entry.replace(/\[.*/, '').split(/[ =]/);
+        return names
+          .split('|')
+          .map((option) => (value ? `${option}${option.startsWith('--') ? '=' : ' '}1` : option));
+      });
+      const calls = options.map((option) => `run ${option}`);
+      const refusals = /^.*((invalid|unrecognized) option|not simulated: \S+ -).*/gm;
+      return output(program, calls.join('; ')).match(refusals) ?? [];
     });
-    const calls = options.map((option) => `run ${option}`);
-    const refusals = /^.*((invalid|unrecognized) option|not simulated: \S+ -).*/gm;
-    return output(program, calls.join('; ')).match(refusals) ?? [];
-  });
-  expect(wrong).toEqual([]);
-});
+    expect(wrong).toEqual([]);
+  },
+);
 
 test('help lists all spellings of an option, and leaves out refused options', () => {
   expect(runShell('bash', ['-c', 'mountpoint --help; mountpoint --devno /; echo $?']).text).toBe(

@@ -3,6 +3,7 @@ import { createHost } from '../../host/create';
 import { fetchFiles } from '../../host/node/file-fetch';
 import { encodeUtf8, RandomStream } from '../../lib/base';
 import { EXPRESS, FLASK, writeProject, type ProjectFiles } from '../../testing/preview-projects';
+import { sample } from '../../testing/sample';
 import { improve, marksOf, previewBuild, summaryOf } from '.';
 import { startingWith } from '../../host';
 import { versionNamed } from '../../api/versions';
@@ -46,55 +47,61 @@ async function offerFor(files: ProjectFiles, setup = 'true') {
   return improve(copy, preview, () => host.background());
 }
 
-test.each([1, 2, 3])('verdicts equal those that the next build prints, seed %i', async (seed) => {
-  const random = new RandomStream(seed, 'edits');
-  const { host, run, preview } = await start({ Dockerfile: 'FROM alpine', a: '', b: '' });
-  const build = 'docker build --progress plain --build-arg V=given -t app .';
-  await run(build);
-  let count = 0;
-  const kinds = [
-    'RUN echo $V >/f',
-    'COPY a /a',
-    'COPY b /b',
-    'COPY . /all',
-    'ENV E=',
-    'ARG V=',
-    'WORKDIR /w',
-    '# ',
-  ];
-  const line = () => `${random.pick(kinds)}${count++}`;
-  const stages = [
-    ['RUN echo >/out', line(), line()],
-    ['COPY --from=0 /out /', line(), line()],
-  ];
-  const seen = new Set<string>();
-  for (let round = 0; round < 15; round++) {
-    const lines = random.pick(stages);
-    const at = () => 1 + random.below(lines.length);
-    await random.pick<() => unknown>([
-      () => lines.splice(at(), random.below(2), line()),
-      () => lines.splice(at(), 1),
-      () => lines.push(...lines.splice(at(), 1)),
-      () => lines.push(line()),
-      () =>
-        run(random.pick(['echo x >>a', 'touch a', 'chmod +x b', 'echo Dockerfile >.dockerignore'])),
-    ])();
-    const source = stages.flatMap((each) => ['FROM alpine', ...each]);
-    const text = source.join('\n');
-    const predicted = marksOf(await preview(text), true)
-      .filter(({ kind }) => kind === 'cached' || kind === 'rebuilt')
-      .map((mark) => [source[mark.line - 1]!.split('/').at(-1), mark.kind] as const);
-    await host.writeFile(node, path, encodeUtf8(text), 0o644);
-    const printed = await run(build);
-    const actual = Array.from(
-      printed.matchAll(/^(#\d+) \[.*?\] (?:RUN|COPY|WORKDIR) .*\/(.*)$/gm),
-      ([, id, name]) => [name, printed.includes(`${id} CACHED`) ? 'cached' : 'rebuilt'] as const,
-    );
-    expect(new Map(predicted), text).toEqual(new Map(actual));
-    for (const [, kind] of actual) seen.add(kind);
-  }
-  expect(seen.size).toBe(2);
-});
+test.each([1, 2, 3])(
+  'verdicts equal those that the next build prints, seed %i',
+  { tags: ['slow'] },
+  async (seed) => {
+    const random = new RandomStream(seed, 'edits');
+    const { host, run, preview } = await start({ Dockerfile: 'FROM alpine', a: '', b: '' });
+    const build = 'docker build --progress plain --build-arg V=given -t app .';
+    await run(build);
+    let count = 0;
+    const kinds = [
+      'RUN echo $V >/f',
+      'COPY a /a',
+      'COPY b /b',
+      'COPY . /all',
+      'ENV E=',
+      'ARG V=',
+      'WORKDIR /w',
+      '# ',
+    ];
+    const line = () => `${random.pick(kinds)}${count++}`;
+    const stages = [
+      ['RUN echo >/out', line(), line()],
+      ['COPY --from=0 /out /', line(), line()],
+    ];
+    const seen = new Set<string>();
+    for (let round = 0; round < 15; round++) {
+      const lines = random.pick(stages);
+      const at = () => 1 + random.below(lines.length);
+      await random.pick<() => unknown>([
+        () => lines.splice(at(), random.below(2), line()),
+        () => lines.splice(at(), 1),
+        () => lines.push(...lines.splice(at(), 1)),
+        () => lines.push(line()),
+        () =>
+          run(
+            random.pick(['echo x >>a', 'touch a', 'chmod +x b', 'echo Dockerfile >.dockerignore']),
+          ),
+      ])();
+      const source = stages.flatMap((each) => ['FROM alpine', ...each]);
+      const text = source.join('\n');
+      const predicted = marksOf(await preview(text), true)
+        .filter(({ kind }) => kind === 'cached' || kind === 'rebuilt')
+        .map((mark) => [source[mark.line - 1]!.split('/').at(-1), mark.kind] as const);
+      await host.writeFile(node, path, encodeUtf8(text), 0o644);
+      const printed = await run(build);
+      const actual = Array.from(
+        printed.matchAll(/^(#\d+) \[.*?\] (?:RUN|COPY|WORKDIR) .*\/(.*)$/gm),
+        ([, id, name]) => [name, printed.includes(`${id} CACHED`) ? 'cached' : 'rebuilt'] as const,
+      );
+      expect(new Map(predicted), text).toEqual(new Map(actual));
+      for (const [, kind] of actual) seen.add(kind);
+    }
+    expect(seen.size).toBe(2);
+  },
+);
 
 const LEAK = {
   Dockerfile: 'FROM alpine\nWORKDIR /app\nCOPY . .\nRUN rm .env\nCMD cat page\n',
@@ -102,7 +109,7 @@ const LEAK = {
   page: 'hello',
 };
 
-test('marks give reasons, sizes, warnings and hidden secrets', async () => {
+test('marks give reasons, sizes, warnings and hidden secrets', { tags: ['slow'] }, async () => {
   const { run, marks, preview } = await start(LEAK);
   await run('docker build --no-cache -t app . && echo more >>page');
   expect(await marks()).toEqual(
@@ -143,26 +150,32 @@ test("a preview uses Compose's build arguments", async () => {
   expect(String(await marks())).toContain('3 Cached');
 });
 
-test('half-typed and endless files give a message, and leave the run as it is', async () => {
-  const { host, run, preview } = await start(LEAK);
-  const control = await start(LEAK);
-  const says = async (text: string) => summaryOf(await preview(text));
-  expect(await says('')).toMatch(/^No preview yet: .*empty/);
-  for (let twice = 0; twice < 2; twice++)
-    expect(await says('FROM alpine\nRU')).toMatch(/^Line 2 doesn't build yet: unknown instruction/);
-  expect(await says('FROM alpine\nRUN sleep 9999')).toContain("didn't finish");
-  expect(await says('RUN true\n'.repeat(501))).toContain('over 500 lines');
-  for (let end = 1; end < LEAK.Dockerfile.length; end += 3)
-    expect(await says(LEAK.Dockerfile.slice(0, end))).toMatch(/^(Next build|.* yet): \S/);
-  const stop = new AbortController();
-  const endless = preview('FROM alpine\nRUN while :; do :; done', stop.signal);
-  await new Promise((resume) => setTimeout(resume, 300));
-  // The cluster works while the copy is still busy.
-  expect(await run('docker build -q .')).toBe(await control.run('docker build -q .'));
-  stop.abort();
-  await expect(endless).rejects.toThrow('aborted');
-  expect(await host.traceHash()).toBe(await control.host.traceHash());
-});
+test(
+  'half-typed and endless files give a message, and leave the run as it is',
+  { tags: ['slow'] },
+  async () => {
+    const { host, run, preview } = await start(LEAK);
+    const control = await start(LEAK);
+    const says = async (text: string) => summaryOf(await preview(text));
+    expect(await says('')).toMatch(/^No preview yet: .*empty/);
+    for (let twice = 0; twice < 2; twice++)
+      expect(await says('FROM alpine\nRU')).toMatch(
+        /^Line 2 doesn't build yet: unknown instruction/,
+      );
+    expect(await says('FROM alpine\nRUN sleep 9999')).toContain("didn't finish");
+    expect(await says('RUN true\n'.repeat(501))).toContain('over 500 lines');
+    for (let end = 1; end < LEAK.Dockerfile.length; end += 3)
+      expect(await says(LEAK.Dockerfile.slice(0, end))).toMatch(/^(Next build|.* yet): \S/);
+    const stop = new AbortController();
+    const endless = preview('FROM alpine\nRUN while :; do :; done', stop.signal);
+    await new Promise((resume) => setTimeout(resume, 300));
+    // The cluster works while the copy is still busy.
+    expect(await run('docker build -q .')).toBe(await control.run('docker build -q .'));
+    stop.abort();
+    await expect(endless).rejects.toThrow('aborted');
+    expect(await host.traceHash()).toBe(await control.host.traceHash());
+  },
+);
 
 describe('tried improvements', () => {
   const FILL = 'head -c 2000000 /dev/zero >';
@@ -172,7 +185,7 @@ describe('tried improvements', () => {
     'main.go': `package main\nimport ("fmt"; "os")\nfunc main() { ${body} }`,
   });
 
-  test.each([FLASK, EXPRESS])('reorder %#', async (files) => {
+  test.each([FLASK, EXPRESS])('reorder %#', { tags: ['slow'] }, async (files) => {
     const offer = await offerFor(files, 'docker build -t app .');
     expect(offer).toMatchObject({ kind: 'reorder', works: true });
     expect(offer!.gain.after).toBeLessThan(offer!.gain.before);
@@ -188,7 +201,7 @@ describe('tried improvements', () => {
     },
   );
 
-  test('ignore', async () => {
+  test('ignore', { tags: ['slow'] }, async () => {
     expect(await offerFor({ ...LEAK, '.dockerignore': 'old' })).toMatchObject({
       gain: { of: 'secrets', before: 1, after: 0 },
       files: [{ text: LEAK.Dockerfile.replace('RUN rm .env\n', '') }, { text: 'old\n.env\n' }],
@@ -198,26 +211,34 @@ describe('tried improvements', () => {
     ).toMatchObject({ names: ['.git'] });
   });
 
-  test('add a stage', async () => {
+  test('add a stage', { tags: ['slow'] }, async () => {
     const offer = await offerFor(go('fmt.Println(len(os.Args))'));
     expect(offer).toMatchObject({ kind: 'stage', works: true });
     expect(offer!.gain.after).toBeLessThan(offer!.gain.before / 5);
   });
 
-  test.each<[string, ProjectFiles]>([
-    [
-      'a join that moves a file',
-      { Dockerfile: `FROM alpine\nRUN cd /tmp; ${FILL}/big\nRUN rm /big; touch here` },
-    ],
-    [
-      'ignoring a file that the build reads',
-      { ...LEAK, Dockerfile: LEAK.Dockerfile.replace('RUN', 'RUN cat .env | wc -c >size\nRUN') },
-    ],
-    [
-      'a stage without a file that the program reads',
-      go('_, err := os.ReadFile("main.go"); fmt.Println(err)'),
-    ],
-  ])('%s is not offered', async (_, files) => {
+  test.each<[string, ProjectFiles]>(
+    sample(
+      [
+        [
+          'a join that moves a file',
+          { Dockerfile: `FROM alpine\nRUN cd /tmp; ${FILL}/big\nRUN rm /big; touch here` },
+        ],
+        [
+          'ignoring a file that the build reads',
+          {
+            ...LEAK,
+            Dockerfile: LEAK.Dockerfile.replace('RUN', 'RUN cat .env | wc -c >size\nRUN'),
+          },
+        ],
+        [
+          'a stage without a file that the program reads',
+          go('_, err := os.ReadFile("main.go"); fmt.Println(err)'),
+        ],
+      ],
+      3,
+    ),
+  )('%s is not offered', async (_, files) => {
     expect(await offerFor(files)).toBeUndefined();
   });
 });

@@ -28,29 +28,33 @@ function follow(cluster: InlineCluster) {
   };
 }
 
-test('a queue grows at the CPU limit, fills with abandoned requests, and empties again', () => {
-  const after = follow(idle.clone());
-  const calm = after(4, 'traffic 80 2');
-  expect(calm).toMatchObject({ strained: [], behind: [] });
-  expect(calm.shop).toMatchObject({ quotaCpus: 0.25, requests: { arriving: 2, answered: 2 } });
-  expect(calm.shop.busy).toBeCloseTo(0.4, 1);
-  expect(calm.shop.limit).toBeUndefined();
+test(
+  'a queue grows at the CPU limit, fills with abandoned requests, and empties again',
+  { tags: ['slow'] },
+  () => {
+    const after = follow(idle.clone());
+    const calm = after(4, 'traffic 80 2');
+    expect(calm).toMatchObject({ strained: [], behind: [] });
+    expect(calm.shop).toMatchObject({ quotaCpus: 0.25, requests: { arriving: 2, answered: 2 } });
+    expect(calm.shop.busy).toBeCloseTo(0.4, 1);
+    expect(calm.shop.limit).toBeUndefined();
 
-  const slow = after(4, 'traffic 80 7');
-  expect(slow.shop).toMatchObject({ busy: 1, limit: 'quota', requests: { isBehind: true } });
-  expect(slow.behind).toEqual([{ name: 'shop', arriving: 7, answered: expect.closeTo(5, -0.1) }]);
+    const slow = after(4, 'traffic 80 7');
+    expect(slow.shop).toMatchObject({ busy: 1, limit: 'quota', requests: { isBehind: true } });
+    expect(slow.behind).toEqual([{ name: 'shop', arriving: 7, answered: expect.closeTo(5, -0.1) }]);
 
-  const { model, shop } = after(10);
-  const total = totalLoad(model, Object.keys(model.load.containers));
-  expect(total).toEqual(shop.requests);
-  expect(total).toMatchObject({ arriving: 7, answered: 0, wasted: expect.closeTo(5, -0.1) });
-  expect(total.abandoned).toBeGreaterThan(0);
-  expect(total.abandoned).toBeLessThan(total.waiting);
+    const { model, shop } = after(10);
+    const total = totalLoad(model, Object.keys(model.load.containers));
+    expect(total).toEqual(shop.requests);
+    expect(total).toMatchObject({ arriving: 7, answered: 0, wasted: expect.closeTo(5, -0.1) });
+    expect(total.abandoned).toBeGreaterThan(0);
+    expect(total.abandoned).toBeLessThan(total.waiting);
 
-  const quiet = after(12, 'traffic stop');
-  expect(quiet).toMatchObject({ shop: undefined, behind: [], strained: ['shop'] });
-  expect(after(30).strained).toEqual([]);
-});
+    const quiet = after(12, 'traffic stop');
+    expect(quiet).toMatchObject({ shop: undefined, behind: [], strained: ['shop'] });
+    expect(after(30).strained).toEqual([]);
+  },
+);
 
 test('the story tells when a container falls behind, and when it catches up', () => {
   const { start } = listen(idle.clone());
@@ -74,14 +78,18 @@ test.each([
   expect(after(4).hog).toMatchObject({ limit, busy: 1, isShortOfCpu: true });
 });
 
-test('a container that keeps up has no limit, although it sometimes waits for a CPU', () => {
-  const cluster = idle.clone();
-  must(cluster, 'node1', 'docker update --cpus 2 shop; docker run -d progrium/stress --cpu 2');
-  must(cluster, 'node1', 'docker run -d progrium/stress --cpu 2');
-  const { shop } = follow(cluster)(4, 'traffic 80 8');
-  expect(shop.busy).toBeGreaterThan(shop.cpus + 0.15);
-  expect(shop.limit).toBeUndefined();
-});
+test(
+  'a container that keeps up has no limit, although it sometimes waits for a CPU',
+  { tags: ['slow'] },
+  () => {
+    const cluster = idle.clone();
+    must(cluster, 'node1', 'docker update --cpus 2 shop; docker run -d progrium/stress --cpu 2');
+    must(cluster, 'node1', 'docker run -d progrium/stress --cpu 2');
+    const { shop } = follow(cluster)(4, 'traffic 80 8');
+    expect(shop.busy).toBeGreaterThan(shop.cpus + 0.15);
+    expect(shop.limit).toBeUndefined();
+  },
+);
 
 test('a hung container has a queue, but no limit', () => {
   const { shop, behind } = follow(idle.clone())(4, 'hang shop on node1', 'traffic 80 3');

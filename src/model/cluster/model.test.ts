@@ -28,7 +28,7 @@ const canWrite = (cluster: InlineCluster, node: string) =>
     .exitCode === 0;
 
 describe('quorum', () => {
-  test('a ring of one-way cuts leaves no quorum in any view', () => {
+  test('a ring of one-way cuts leaves no quorum in any view', { tags: ['slow'] }, () => {
     const model = after(
       three.clone(),
       90,
@@ -41,26 +41,30 @@ describe('quorum', () => {
     expect(raftSummary(model)).toContain('No quorum');
   });
 
-  test('a manager that reaches two of five has no quorum, unless one of the two leads', () => {
-    const five = swarmWith(5, 0);
-    const cuts = (node: string) => [3, 4, 5].map((other) => `cut ${node} node${other}`);
-    const led = five.clone();
-    expect(after(led, 30, ...cuts('node2')).managers[1]).toMatchObject({
-      reachable: 2,
-      standing: 'commits',
-    });
-    expect(canWrite(led, 'node2')).toBe(true);
+  test(
+    'a manager that reaches two of five has no quorum, unless one of the two leads',
+    { tags: ['slow'] },
+    () => {
+      const five = swarmWith(5, 0);
+      const cuts = (node: string) => [3, 4, 5].map((other) => `cut ${node} node${other}`);
+      const led = five.clone();
+      expect(after(led, 30, ...cuts('node2')).managers[1]).toMatchObject({
+        reachable: 2,
+        standing: 'commits',
+      });
+      expect(canWrite(led, 'node2')).toBe(true);
 
-    // The freeze keeps node2 from becoming the leader.
-    after(five, 40, 'freeze node2', ...cuts('node1'));
-    inject(five, 'cut node1 node2', 'thaw node2');
-    after(five, 40);
-    const model = after(five, 30, 'heal node1 node2');
-    expect(model.managers[0]).toMatchObject({ reachable: 2, standing: 'no-quorum' });
-    expect(canWrite(five, 'node1')).toBe(false);
-    expect(sceneOf(model).partitions[0]![0]!.note).toEqual({ kind: 'no-quorum' });
-    expect(raftSummary(model)).toContain('Changes fail on node1.');
-  });
+      // The freeze keeps node2 from becoming the leader.
+      after(five, 40, 'freeze node2', ...cuts('node1'));
+      inject(five, 'cut node1 node2', 'thaw node2');
+      after(five, 40);
+      const model = after(five, 30, 'heal node1 node2');
+      expect(model.managers[0]).toMatchObject({ reachable: 2, standing: 'no-quorum' });
+      expect(canWrite(five, 'node1')).toBe(false);
+      expect(sceneOf(model).partitions[0]![0]!.note).toEqual({ kind: 'no-quorum' });
+      expect(raftSummary(model)).toContain('Changes fail on node1.');
+    },
+  );
 
   test('a leader that hears nobody accepts no writes, and steps down on time', () => {
     const cluster = three.clone();
@@ -74,7 +78,7 @@ describe('quorum', () => {
     expect(after(cluster, 1).leader).toBeUndefined();
   });
 
-  test('a firewall costs a manager its quorum, although no link is cut', () => {
+  test('a firewall costs a manager its quorum, although no link is cut', { tags: ['slow'] }, () => {
     const cluster = three.clone();
     for (const peer of [12, 13])
       must(cluster, 'node1', `iptables -I INPUT -s 192.168.0.${peer} -j DROP`);
@@ -96,7 +100,7 @@ describe('quorum', () => {
     ['loss all 100%'],
     ['block node1 2377/tcp'],
     ['block node2 2377/tcp'],
-  ])('the verdict holds after %s', (...faults) => {
+  ])('the verdict holds after %s', { tags: ['slow'] }, (...faults) => {
     const cluster = three.clone();
     for (const { name, standing } of after(cluster, 60, ...faults).managers)
       expect([name, standing === 'commits']).toEqual([name, canWrite(cluster.clone(), name)]);
@@ -121,7 +125,7 @@ describe('quorum', () => {
 });
 
 describe('tasks and containers', () => {
-  test('a task runs on while its node is cut off from the leader', () => {
+  test('a task runs on while its node is cut off from the leader', { tags: ['slow'] }, () => {
     const cluster = three.clone();
     const model = after(cluster, 60, 'cut node1 node3');
     expect(nodeNamed(model, 'node3')!.tasks).toMatchObject([
@@ -176,7 +180,7 @@ describe('tasks and containers', () => {
 });
 
 describe('updates', () => {
-  test('a rollback names the tasks that failed', () => {
+  test('a rollback names the tasks that failed', { tags: ['slow'] }, () => {
     const cluster = three.clone();
     must(
       cluster,
@@ -190,24 +194,28 @@ describe('updates', () => {
     });
   });
 
-  test('versions are the same after a rewind, which reorders the keys of patched records', () => {
-    const cluster = three.clone();
-    must(cluster, 'node1', 'docker service update -d --update-delay 1m --image nginx:1.29 web');
-    cluster.runFor(30 * SECOND_US);
-    const past = JSON.parse(JSON.stringify(cluster.report())) as ClusterReport;
-    for (const { Spec } of past.screens['node1']!.cluster!.tasks)
-      Object.assign(Spec, {
-        ContainerSpec: Object.fromEntries(Object.entries(Spec.ContainerSpec!).reverse()),
-      });
-    must(cluster, 'node1', 'docker service update -d --image nginx:1.25 web');
-    const { tasks } = modelOf(past, after(cluster, 10)).services[0]!;
-    expect(tasks.map(({ version, isOld }) => `${version} ${isOld}`).sort()).toEqual([
-      '1.28 true',
-      '1.28 true',
-      '1.28 true',
-      '1.29 false',
-    ]);
-  });
+  test(
+    'versions are the same after a rewind, which reorders the keys of patched records',
+    { tags: ['slow'] },
+    () => {
+      const cluster = three.clone();
+      must(cluster, 'node1', 'docker service update -d --update-delay 1m --image nginx:1.29 web');
+      cluster.runFor(30 * SECOND_US);
+      const past = JSON.parse(JSON.stringify(cluster.report())) as ClusterReport;
+      for (const { Spec } of past.screens['node1']!.cluster!.tasks)
+        Object.assign(Spec, {
+          ContainerSpec: Object.fromEntries(Object.entries(Spec.ContainerSpec!).reverse()),
+        });
+      must(cluster, 'node1', 'docker service update -d --image nginx:1.25 web');
+      const { tasks } = modelOf(past, after(cluster, 10)).services[0]!;
+      expect(tasks.map(({ version, isOld }) => `${version} ${isOld}`).sort()).toEqual([
+        '1.28 true',
+        '1.28 true',
+        '1.28 true',
+        '1.29 false',
+      ]);
+    },
+  );
 });
 
 test('a partition of 30 nodes is reported', () => {

@@ -10,7 +10,9 @@ import { closeCalls, disagreements, play, type Observation } from './testdata/ra
 
 let runs: Observation[][];
 
-beforeAll(() => void (runs = [...closeCalls(), ...[1, 2, 3].map(play)]));
+const SEEDS = IS_GATE ? [] : [1, 2, 3];
+
+beforeAll(() => void (runs = [...closeCalls(), ...SEEDS.map(play)]));
 afterEach(() => void vi.restoreAllMocks());
 
 const { reaches } = network;
@@ -46,7 +48,10 @@ const MISTAKES: Readonly<Record<string, () => unknown>> = {
       ),
 };
 
-test.skipIf(IS_GATE).each(Object.keys(MISTAKES))('a planted mistake is caught: %s', (mistake) => {
+/** The close calls are enough for the first two mistakes. */
+const PLANTED = Object.keys(MISTAKES).slice(0, IS_GATE ? 2 : undefined);
+
+test.each(PLANTED)('a planted mistake is caught: %s', (mistake) => {
   MISTAKES[mistake]!();
   expect(runs.flatMap(disagreements)).not.toEqual([]);
 });

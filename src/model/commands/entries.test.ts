@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { SECOND_US } from '../../lib/base';
+import { sample } from '../../testing/sample';
 import { entryChange, isClientWrite } from './entries';
 import { entryNames } from './entry-words';
 
@@ -36,12 +37,17 @@ test.each([
   expect(writes.map((entry) => entryNames(entryChange(entry))[0])).toEqual(names);
 });
 
-test.each([
-  'partition node1',
-  'cut node1 to node2\ncut node1 to node3',
-  'freeze node2 node3',
-  'crash node2 node3',
-])('the recovery from "%s" is not attributed to an earlier command', (faults) => {
+test.each(
+  sample(
+    [
+      'partition node1',
+      'cut node1 to node2\ncut node1 to node3',
+      'freeze node2 node3',
+      'crash node2 node3',
+    ],
+    4,
+  ),
+)('the recovery from "%s" is not attributed to an earlier command', (faults) => {
   const cluster = base.clone();
   const known = logOf(cluster).at(-1)!.index;
   const earlier = cluster.commands().map(({ id }) => id);

@@ -84,9 +84,12 @@ test('lines that are typed ahead, or into a remote shell, keep their own input',
   ]);
 });
 
-test('health probes and background containers send no requests for a command', () => {
-  const { cluster, type } = terminal();
-  const file = `services:
+test(
+  'health probes and background containers send no requests for a command',
+  { tags: ['slow'] },
+  () => {
+    const { cluster, type } = terminal();
+    const file = `services:
   site:
     image: nginx:alpine
     healthcheck: {test: wget -qO- 127.0.0.1, interval: 1s}
@@ -94,24 +97,25 @@ test('health probes and background containers send no requests for a command', (
     image: nginx:alpine
     command: sh -c 'while sleep 1; do nc -z site 80; done'
 `;
-  cluster.writeFile('node1', '/root/compose.yaml', file);
-  expect(type('docker compose up -d --wait')[0]).toMatchObject({ status: 0, requests: [] });
-  const probes = cluster
-    .takeXray()
-    .filter(({ record }) => 'program' in record && record.program === 'wget');
-  expect(new Set(probes.map(({ cause }) => cause))).toEqual(new Set([0]));
-  expect(type('curl node2; docker exec web wget 127.0.0.1:81')[0]!.requests).toMatchObject([
-    { outcome: 'accept', reached: 'node2' },
-    { outcome: 'refused', port: 81 },
-  ]);
-  const run = 'nginx:alpine wget 127.0.0.1';
-  expect(type(`docker run -d ${run}`, `docker run ${run}`)).toMatchObject([
-    { requests: [] },
-    { requests: [{ port: 80 }] },
-  ]);
-});
+    cluster.writeFile('node1', '/root/compose.yaml', file);
+    expect(type('docker compose up -d --wait')[0]).toMatchObject({ status: 0, requests: [] });
+    const probes = cluster
+      .takeXray()
+      .filter(({ record }) => 'program' in record && record.program === 'wget');
+    expect(new Set(probes.map(({ cause }) => cause))).toEqual(new Set([0]));
+    expect(type('curl node2; docker exec web wget 127.0.0.1:81')[0]!.requests).toMatchObject([
+      { outcome: 'accept', reached: 'node2' },
+      { outcome: 'refused', port: 81 },
+    ]);
+    const run = 'nginx:alpine wget 127.0.0.1';
+    expect(type(`docker run -d ${run}`, `docker run ${run}`)).toMatchObject([
+      { requests: [] },
+      { requests: [{ port: 80 }] },
+    ]);
+  },
+);
 
-test('a long loop leaves a bounded trace, with its end and its count', () => {
+test('a long loop leaves a bounded trace, with its end and its count', { tags: ['slow'] }, () => {
   const { cluster, type } = terminal();
   const [loop] = type('for i in $(seq 60); do docker volume create v$i; done');
   expect(loop).toMatchObject({ status: 0, changeCount: 60 });

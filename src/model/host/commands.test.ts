@@ -30,25 +30,29 @@ function start() {
   };
 }
 
-test('failed starts, failed probes and kills on stop are problems', async () => {
-  const run = start();
-  const { named } = await run(
-    'docker run --name bad alpine /etc/passwd; docker create --name idle alpine; ' +
-      'docker run -d --name sick --health-cmd curl --health-interval 2s alpine sleep 1d',
-  );
-  expect(named('bad')).toMatchObject({ tone: 'broken', state: { kind: 'start-failed' } });
-  expect(named('bad').reason).toContain('permission denied');
-  expect(named('sick').reason).toContain('curl: not found');
-  expect(['bad', 'sick', 'idle'].map((name) => hasProblem(named(name)))).toEqual([
-    true,
-    true,
-    false,
-  ]);
-  expect((await run('docker volume create data')).subjects).toEqual(['volume:data']);
-  expect((await run('echo sick ls | xargs docker exec')).named('sick').effect?.value).toBe('ls');
-  const stopped = (await run('docker stop sick')).named('sick');
-  expect([stopped.effect?.kind, hasProblem(stopped)]).toEqual(['killed-on-stop', true]);
-});
+test(
+  'failed starts, failed probes and kills on stop are problems',
+  { tags: ['slow'] },
+  async () => {
+    const run = start();
+    const { named } = await run(
+      'docker run --name bad alpine /etc/passwd; docker create --name idle alpine; ' +
+        'docker run -d --name sick --health-cmd curl --health-interval 2s alpine sleep 1d',
+    );
+    expect(named('bad')).toMatchObject({ tone: 'broken', state: { kind: 'start-failed' } });
+    expect(named('bad').reason).toContain('permission denied');
+    expect(named('sick').reason).toContain('curl: not found');
+    expect(['bad', 'sick', 'idle'].map((name) => hasProblem(named(name)))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+    expect((await run('docker volume create data')).subjects).toEqual(['volume:data']);
+    expect((await run('echo sick ls | xargs docker exec')).named('sick').effect?.value).toBe('ls');
+    const stopped = (await run('docker stop sick')).named('sick');
+    expect([stopped.effect?.kind, hasProblem(stopped)]).toEqual(['killed-on-stop', true]);
+  },
+);
 
 test('a push is found among other commands, and when it is repeated', async () => {
   const run = start();

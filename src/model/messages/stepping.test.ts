@@ -33,7 +33,7 @@ async function swarm(managers = 3, seed = 1) {
 const labels = (flights: readonly Flight[]) =>
   flights.map((flight) => messageWords(flight.content!, flight).label);
 
-test('a write is stepped through append, replicate and commit', async () => {
+test('a write is stepped through append, replicate and commit', { tags: ['slow'] }, async () => {
   const { host, now, step, after } = await swarm();
   const terminal = host.openTerminal('node1', 80, 24, { data() {}, closed() {} });
   terminal.write('docker node update --label-add x=1 node1\r');
@@ -49,44 +49,48 @@ test('a write is stepped through append, replicate and commit', async () => {
   );
 });
 
-test('a step gives up if no message comes', async () => {
+test('a step gives up if no message comes', { tags: ['slow'] }, async () => {
   const { host, now } = await swarm(1);
   const start = await now();
   expect(await host.stepToMessage('raft')).toBe(false);
   expect(await now()).toBe(start + 30_000_000);
 });
 
-test('a drop and a delay take no time, and survive a rewind and a replay', async () => {
-  const { host, now, after, chaos } = await swarm();
-  const start = await now();
-  expect(await chaos('heartbeat node2')).toEqual([]);
-  const [first, second] = (await chaos('heartbeat node1')) as [Flight, Flight];
-  const dropped = { ...first, arrivesAt: undefined, touched: 'dropped' };
-  const delayed = { ...second, arrivesAt: second.arrivesAt! + 5_000_000, touched: 'delayed' };
-  expect(await chaos(`drop message ${first.id}`)).toEqual([dropped]);
-  expect(await chaos('undo')).toEqual([first]);
-  await chaos(`drop message ${first.id}`);
-  expect(await chaos(`delay message ${second.id} 5s`)).toEqual([delayed]);
-  expect(await host.clock()).toMatchObject({ now: start, paused: true });
+test(
+  'a drop and a delay take no time, and survive a rewind and a replay',
+  { tags: ['slow'] },
+  async () => {
+    const { host, now, after, chaos } = await swarm();
+    const start = await now();
+    expect(await chaos('heartbeat node2')).toEqual([]);
+    const [first, second] = (await chaos('heartbeat node1')) as [Flight, Flight];
+    const dropped = { ...first, arrivesAt: undefined, touched: 'dropped' };
+    const delayed = { ...second, arrivesAt: second.arrivesAt! + 5_000_000, touched: 'delayed' };
+    expect(await chaos(`drop message ${first.id}`)).toEqual([dropped]);
+    expect(await chaos('undo')).toEqual([first]);
+    await chaos(`drop message ${first.id}`);
+    expect(await chaos(`delay message ${second.id} 5s`)).toEqual([delayed]);
+    expect(await host.clock()).toMatchObject({ now: start, paused: true });
 
-  const end = start + 6_000_000;
-  const answers = (await after(() => host.runTo(end))).map(({ sentAt }) => sentAt);
-  expect([first, second, delayed].map(({ arrivesAt }) => answers.includes(arrivesAt!))).toEqual([
-    false,
-    false,
-    true,
-  ]);
-  expect((await host.chaos(`delay message ${second.id} 1s`)).text).toContain('it has arrived');
-  for (const line of ['probe node1 node4', 'campaign node2']) await host.chaos(line);
-  const hash = await host.traceHash();
-  const run = await host.saveRun();
-  expect(await after(() => host.seek(start + 4_000_000))).toContainEqual(delayed);
-  await host.seek(end);
-  expect(await host.traceHash()).toBe(hash);
-  const other = (await swarm()).host;
-  await other.loadRun(run);
-  expect(await other.traceHash()).toBe(hash);
-});
+    const end = start + 6_000_000;
+    const answers = (await after(() => host.runTo(end))).map(({ sentAt }) => sentAt);
+    expect([first, second, delayed].map(({ arrivesAt }) => answers.includes(arrivesAt!))).toEqual([
+      false,
+      false,
+      true,
+    ]);
+    expect((await host.chaos(`delay message ${second.id} 1s`)).text).toContain('it has arrived');
+    for (const line of ['probe node1 node4', 'campaign node2']) await host.chaos(line);
+    const hash = await host.traceHash();
+    const run = await host.saveRun();
+    expect(await after(() => host.seek(start + 4_000_000))).toContainEqual(delayed);
+    await host.seek(end);
+    expect(await host.traceHash()).toBe(hash);
+    const other = (await swarm()).host;
+    await other.loadRun(run);
+    expect(await other.traceHash()).toBe(hash);
+  },
+);
 
 test('timers take a node from a ping to dead, which it refutes', async () => {
   // Helpers are drawn at random, a limited number of times. This seed finds both.

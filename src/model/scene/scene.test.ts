@@ -17,7 +17,7 @@ test('a scene shows the named service, or else the newest', () => {
   expect(shown('removed')).toMatchObject({ name: 'new', desired: 1 });
 });
 
-test('the tasks of a frozen node aren’t drawn as running', () => {
+test('the tasks of a frozen node aren’t drawn as running', { tags: ['slow'] }, () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 2, managers: 1 });
   cluster.runFor(10_000_000);
   cluster.exec('node1', 'docker service create -q --name web --replicas 2 nginx');

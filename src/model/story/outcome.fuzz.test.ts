@@ -115,7 +115,7 @@ function play(seed: number) {
 
 const SEEDS = Array.from({ length: 40 }, (_, i) => i + 1);
 
-test.each(sample(SEEDS, 14))('outcomes tell the whole truth, with seed %i', (seed) => {
+test.each(sample(SEEDS, 42))('outcomes tell the whole truth, with seed %i', (seed) => {
   const { faults, problems, last, log } = play(seed);
   expect([...faults].map((fault) => fault.join('\n'))).toEqual([]);
   expect(problems.size).toBeGreaterThan(1);

@@ -24,7 +24,7 @@ function outcomesOver(seconds: number, line: string, { start, wait } = swarm()):
 const PAUSED = 'broken: A new task failed, so Swarm paused the update of web';
 
 describe('a paused update', () => {
-  test('ends the story of a node whose crash paused it', () => {
+  test('ends the story of a node whose crash paused it', { tags: ['slow'] }, () => {
     const { start, model } = swarm();
     start('docker service update -d --image nginx:1.29 web', 5);
     start('chaos crash node4', 30);
@@ -35,25 +35,29 @@ describe('a paused update', () => {
     expect(outcomeOf(boot('raft'))).toEqual([PAUSED]);
   });
 
-  test('ends the story of every command that involves its service, and no other', () => {
-    const { start } = swarm();
-    start('docker service update -d --update-order start-first --image nginx:nope web', 12);
-    for (const line of [
-      'curl -s localhost',
-      'chaos heal',
-      'docker node update --label-add a node4',
-    ])
-      expect(outcomeOf(start(line, 2)()).at(-1), line).toBe(PAUSED);
-    const notFound = start('curl -s localhost/nope', 2)();
-    expect(notFound.flatMap(({ why }) => why?.type ?? [])).toContain('request');
-    expect(outcomeOf(start('docker run -d --name own nginx:1.28', 2)())).toEqual([
-      'good: own is running',
-    ]);
-  });
+  test(
+    'ends the story of every command that involves its service, and no other',
+    { tags: ['slow'] },
+    () => {
+      const { start } = swarm();
+      start('docker service update -d --update-order start-first --image nginx:nope web', 12);
+      for (const line of [
+        'curl -s localhost',
+        'chaos heal',
+        'docker node update --label-add a node4',
+      ])
+        expect(outcomeOf(start(line, 2)()).at(-1), line).toBe(PAUSED);
+      const notFound = start('curl -s localhost/nope', 2)();
+      expect(notFound.flatMap(({ why }) => why?.type ?? [])).toContain('request');
+      expect(outcomeOf(start('docker run -d --name own nginx:1.28', 2)())).toEqual([
+        'good: own is running',
+      ]);
+    },
+  );
 });
 
 describe('a rollback', () => {
-  test('is reported as one until its end', () => {
+  test('is reported as one until its end', { tags: ['slow'] }, () => {
     const cluster = swarm();
     cluster.start('docker service update -d --image nginx:1.29 web', 60);
     const outcomes = outcomesOver(45, 'docker service rollback -d web', cluster);
@@ -65,7 +69,7 @@ describe('a rollback', () => {
     ]);
   });
 
-  test('that was asked for is not blamed on the failures before it', () => {
+  test('that was asked for is not blamed on the failures before it', { tags: ['slow'] }, () => {
     const { start } = swarm();
     start('docker service update -d --image nginx:nope web', 12);
     expect(outcomeOf(start('docker service rollback -d web', 30)())).toEqual([
@@ -73,7 +77,7 @@ describe('a rollback', () => {
     ]);
   });
 
-  test('can be paused too', () => {
+  test('can be paused too', { tags: ['slow'] }, () => {
     const { start } = swarm();
     start('docker service update -d --image nginx:nope web', 12);
     start('docker service update -d --image nginx:1.28 web', 20);
@@ -82,7 +86,7 @@ describe('a rollback', () => {
     );
   });
 
-  test('is news only to the commands that it overlaps', () => {
+  test('is news only to the commands that it overlaps', { tags: ['slow'] }, () => {
     const { start } = swarm();
     start('docker service update -d --update-failure-action rollback --image nginx:nope web', 1);
     const during = start('docker node update --availability drain node5', 40);
@@ -99,7 +103,7 @@ describe('a write that a cut-off leader accepted', () => {
   test.each([
     ['a heal', 'true', 'chaos heal'],
     ['a reboot', 'chaos crash node1; chaos heal', 'chaos start node1'],
-  ])('is reported as discarded after %s', (_, meanwhile, repair) => {
+  ])('is reported as discarded after %s', { tags: ['slow'] }, (_, meanwhile, repair) => {
     const { start, wait } = swarm();
     const write = start(`true; ${WRITE}`, 2);
     expect(outcomeOf(write()).at(-1)).toMatch(/reached 1 of 3 managers/);
@@ -111,7 +115,7 @@ describe('a write that a cut-off leader accepted', () => {
     expect(outcomeOf(write())).toContain(`broken: ${DISCARDED}`);
   });
 
-  test('is not told as discarded if it commits after all', () => {
+  test('is not told as discarded if it commits after all', { tags: ['slow'] }, () => {
     const { start } = swarm();
     start(`true; ${WRITE}`, 2);
     expect(textOf(start('chaos heal', 20)())).toMatch(/^(?!.*discard).*4\/4 replicas running$/);
@@ -119,47 +123,62 @@ describe('a write that a cut-off leader accepted', () => {
 });
 
 describe('a task that exits with code 0', () => {
-  test.each(['--mode global', '--replicas 2'])('is restarted on purpose, with %s', (mode) => {
-    const outcomes = outcomesOver(40, `docker service create -d --name job ${mode} alpine echo hi`);
-    expect(outcomes.join()).not.toContain('fail');
-    expect(outcomes.at(-1)).toBe(
-      'pending: Swarm restarts finished tasks of job on purpose: the restart condition is “any”',
-    );
-  });
+  test.each(['--mode global', '--replicas 2'])(
+    'is restarted on purpose, with %s',
+    { tags: ['slow'] },
+    (mode) => {
+      const outcomes = outcomesOver(
+        40,
+        `docker service create -d --name job ${mode} alpine echo hi`,
+      );
+      expect(outcomes.join()).not.toContain('fail');
+      expect(outcomes.at(-1)).toBe(
+        'pending: Swarm restarts finished tasks of job on purpose: the restart condition is “any”',
+      );
+    },
+  );
 
   test.each([
     ['--restart-condition on-failure', /^plain: Swarm doesn’t restart finished tasks of job/],
     ['--restart-condition none --mode global', /^plain: Swarm doesn’t restart finished tasks/],
     ['--mode replicated-job', /^good: job has completed 1\/1 tasks$/],
-  ])('stays finished with %s', (flags, outcome) => {
+  ])('stays finished with %s', { tags: ['slow'] }, (flags, outcome) => {
     const outcomes = outcomesOver(15, `docker service create -d --name job ${flags} alpine true`);
     expect(outcomes.join()).not.toMatch(/fail|on purpose/);
     expect(outcomes.at(-1)).toMatch(outcome);
   });
 });
 
-test('the tasks of a frozen node are told as frozen, before and after they are replaced', () => {
-  const { start, wait } = swarm();
-  const freeze = start('chaos freeze node4', 2);
-  expect(outcomeOf(freeze())).toEqual([
-    'pending: The leader gets no heartbeats from node4, and may mark it Down',
-    'broken: The leader counts 6/6 replicas of web, but 1 is frozen on node4',
-  ]);
-  wait(40);
-  expect(textOf(freeze())).toMatch(/^(?!.*keeps running).*an old one is frozen on node4$/);
-  expect(outcomeOf(start('chaos thaw node4', 20)())).toEqual([
-    'good: web has 6/6 replicas running',
-  ]);
-});
+test(
+  'the tasks of a frozen node are told as frozen, before and after they are replaced',
+  { tags: ['slow'] },
+  () => {
+    const { start, wait } = swarm();
+    const freeze = start('chaos freeze node4', 2);
+    expect(outcomeOf(freeze())).toEqual([
+      'pending: The leader gets no heartbeats from node4, and may mark it Down',
+      'broken: The leader counts 6/6 replicas of web, but 1 is frozen on node4',
+    ]);
+    wait(40);
+    expect(textOf(freeze())).toMatch(/^(?!.*keeps running).*an old one is frozen on node4$/);
+    expect(outcomeOf(start('chaos thaw node4', 20)())).toEqual([
+      'good: web has 6/6 replicas running',
+    ]);
+  },
+);
 
-test('a committed update is not told as uncommitted when its leader is cut off later', () => {
-  const { start } = swarm();
-  const update = start('docker service update -d --image nginx:1.29 web', 1);
-  start('chaos partition node1', 8);
-  expect(textOf(update())).not.toContain('too few to commit');
-});
+test(
+  'a committed update is not told as uncommitted when its leader is cut off later',
+  { tags: ['slow'] },
+  () => {
+    const { start } = swarm();
+    const update = start('docker service update -d --image nginx:1.29 web', 1);
+    start('chaos partition node1', 8);
+    expect(textOf(update())).not.toContain('too few to commit');
+  },
+);
 
-test('a repair that leaves its node Down says so', () => {
+test('a repair that leaves its node Down says so', { tags: ['slow'] }, () => {
   const { start } = swarm();
   start('chaos partition node4', 0);
   start('chaos crash node4', 40);
@@ -177,7 +196,7 @@ test('an outcome counts the problems that it has no room for', () => {
   expect(outcomeOf(story).at(-1)).toBe(PAUSED);
 });
 
-test('a failure that Swarm has repaired plays no part in later scaling', () => {
+test('a failure that Swarm has repaired plays no part in later scaling', { tags: ['slow'] }, () => {
   const { start, model } = swarm();
   start('docker kill $(docker ps -q)', 10);
   const down = start('docker service scale -d web=0', 10);

@@ -146,25 +146,28 @@ const CASES: Record<string, () => Promise<void>> = {
   },
 };
 
-it.each(sample(Object.entries(CASES), 3))('%s', (_name, check) => check(), 120_000);
+it.each(sample(Object.entries(CASES), 3))('%s', { tags: ['slow'] }, (_name, check) => check());
 
-it.each(['\n', '\r\n'])('prints a patch that git applies, with the line ending %j', (newline) => {
-  const text = exampleStack('shop').trimEnd().replaceAll('\n', newline);
-  const edited = editStack(text, [
-    { path: ['services', 'web', 'deploy', 'replicas'], value: 3 },
-    { path: ['services', 'web', 'deploy', 'update_config', 'order'], value: undefined },
-    { path: ['volumes', 'more'], value: {} },
-  ]);
-  const cwd = mkdtempSync(join(tmpdir(), 'drydock-patch-'));
-  try {
-    writeFileSync(join(cwd, 'stack.yml'), text);
-    const input = unifiedDiff(planOf(text), planOf(edited));
-    execFileSync('git', ['apply', '-p0', '--whitespace=nowarn'], { cwd, input });
-    expect(readFileSync(join(cwd, 'stack.yml'), 'utf8')).toBe(edited);
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
-});
+it.each(sample(['\n', '\r\n'], 2))(
+  'prints a patch that git applies, with the line ending %j',
+  (newline) => {
+    const text = exampleStack('shop').trimEnd().replaceAll('\n', newline);
+    const edited = editStack(text, [
+      { path: ['services', 'web', 'deploy', 'replicas'], value: 3 },
+      { path: ['services', 'web', 'deploy', 'update_config', 'order'], value: undefined },
+      { path: ['volumes', 'more'], value: {} },
+    ]);
+    const cwd = mkdtempSync(join(tmpdir(), 'drydock-patch-'));
+    try {
+      writeFileSync(join(cwd, 'stack.yml'), text);
+      const input = unifiedDiff(planOf(text), planOf(edited));
+      execFileSync('git', ['apply', '-p0', '--whitespace=nowarn'], { cwd, input });
+      expect(readFileSync(join(cwd, 'stack.yml'), 'utf8')).toBe(edited);
+    } finally {
+      rmSync(cwd, { recursive: true });
+    }
+  },
+);
 
 it('starts as many workers as there are cores and memory for, and at least one', () => {
   const plan = planOf(exampleStack('shop'));

@@ -170,9 +170,9 @@ const CASES: Record<string, () => Promise<void>> = {
   },
 };
 
-it.each(sample(Object.entries(CASES), 4))('%s', (_name, check) => check(), 120_000);
+it.each(sample(Object.entries(CASES), 16))('%s', (_name, check) => check(), 120_000);
 
-it('names a tag that the registry lacks before anything else', async () => {
+it('names a tag that the registry lacks before anything else', { tags: ['slow'] }, async () => {
   const images = ['mysql:5.2.77', 'redis:7-alpine', 'node:22-alpnie', 'kong:3', 'drupal:10.3'];
   const services = Object.fromEntries(
     images.map((image, i) => [`s${i}`, { image, deploy: { replicas: 1 }, command: 'sleep 1d' }]),
@@ -181,4 +181,4 @@ it('names a tag that the registry lacks before anything else', async () => {
   const report = await trial.play({}, () => false);
   expect(report.missingTags).toMatchObject([{ image: images[0] }, { image: images[2] }]);
   expect(todoOf(report)[0]).toBe('Check the image tag of s0 and s2');
-}, 60_000);
+});

@@ -1,5 +1,5 @@
 /** Chains of causes that cross containers, services and networks. */
-import { whyCases } from '../../testing/why-cases';
+import { sampledWhyCases } from '../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const JOIN =
@@ -24,7 +24,7 @@ while True:
 });
 const APP = '--mount type=bind,src=/app.py,dst=/app.py python:3.13-alpine python /app.py';
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a service whose shell exits',
     run: [INIT, web('debian')],

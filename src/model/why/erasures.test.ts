@@ -48,11 +48,15 @@ test.each([
   expect(safestFirst(model, [fix(command)])).toEqual([fix(command)]),
 );
 
-test('a trial finds a loss that the commands hide, and prefers an interruption to it', async () => {
-  const erases = fix("sh -c 'docker swarm leave -f'");
-  const stops = fix('docker stop web');
-  const tried = await tryFixes(cluster, [erases]);
-  expect(warningOf(tried!)).toMatch(/services.*`api`.*secrets.*`pw`/);
-  expect(harmTexts(tried!.costs)[0]).toContain('`api`');
-  expect(await tryFixes(cluster, [erases, stops])).toMatchObject(stops);
-});
+test(
+  'a trial finds a loss that the commands hide, and prefers an interruption to it',
+  { tags: ['slow'] },
+  async () => {
+    const erases = fix("sh -c 'docker swarm leave -f'");
+    const stops = fix('docker stop web');
+    const tried = await tryFixes(cluster, [erases]);
+    expect(warningOf(tried!)).toMatch(/services.*`api`.*secrets.*`pw`/);
+    expect(harmTexts(tried!.costs)[0]).toContain('`api`');
+    expect(await tryFixes(cluster, [erases, stops])).toMatchObject(stops);
+  },
+);

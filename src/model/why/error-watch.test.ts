@@ -13,18 +13,22 @@ function after(...lines: string[]): InlineCluster {
   return cluster;
 }
 
-test("a client that prints another error and exits with 0 isn't cured", async () => {
-  const cluster = after(
-    "printf 'bind 127.0.0.1\\nprotected-mode yes\\n' > r.conf",
-    'docker run -d --name cache -v /root/r.conf:/r.conf redis:7 redis-server /r.conf',
-    'docker run -d --name app redis:7 sleep 999; sleep 2',
-    'docker exec app redis-cli -h 172.17.0.2 ping',
-  );
-  const whole = (await explain(sourceOf(cluster))).fixes[0]!;
-  const half = { ...whole, edits: whole.edits.slice(0, 1) };
-  expect(half.edits).toMatchObject([{ after: ['bind 0.0.0.0'] }]);
-  expect(await tryFixes(cluster, [half, whole])).toMatchObject(whole);
-});
+test(
+  "a client that prints another error and exits with 0 isn't cured",
+  { tags: ['slow'] },
+  async () => {
+    const cluster = after(
+      "printf 'bind 127.0.0.1\\nprotected-mode yes\\n' > r.conf",
+      'docker run -d --name cache -v /root/r.conf:/r.conf redis:7 redis-server /r.conf',
+      'docker run -d --name app redis:7 sleep 999; sleep 2',
+      'docker exec app redis-cli -h 172.17.0.2 ping',
+    );
+    const whole = (await explain(sourceOf(cluster))).fixes[0]!;
+    const half = { ...whole, edits: whole.edits.slice(0, 1) };
+    expect(half.edits).toMatchObject([{ after: ['bind 0.0.0.0'] }]);
+    expect(await tryFixes(cluster, [half, whole])).toMatchObject(whole);
+  },
+);
 
 const FAILS = 'docker run -d --name app alpine sh -c';
 
@@ -40,7 +44,7 @@ const CONTAINERS = [
   ],
 ] as const;
 
-test.each(sample(CONTAINERS, 2))('a container that %s', async (_, command, isCure) => {
+test.each(sample(CONTAINERS, 4))('a container that %s', async (_, command, isCure) => {
   const cluster = after(`${FAILS} 'wget metrics; sleep 999'; sleep 6`);
   const fix: Fix = {
     edits: [],

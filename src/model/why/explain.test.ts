@@ -29,21 +29,25 @@ test('a copy has the evidence, and asking changes nothing that happens later', a
   expect(copy.traceHash()).toBe(original.traceHash());
 });
 
-test('routine misses leave no evidence, and a flood pushes out only its own', async () => {
-  const cluster = after('which none; test -f /none; ls; docker ps');
-  const evidence = () => new Inquiry(sourceOf(cluster), []).evidence('node1');
-  expect(await evidence()).toEqual([]);
-  cluster.exec('node1', 'docker run --rm --name app alpine sh -c none');
-  cluster.exec('node1', `docker run alpine sh -c 'for i in $(seq 200); do none$i; done'`);
-  const failures = (await evidence()).filter(({ fact }) => fact.kind === 'exec-failed');
-  expect(failures).toHaveLength(32);
-  expect(failures[0]!.fact).toMatchObject({ argv: ['none'] });
-  expect(await kindsOf(sourceOf(cluster), 'container:app')).toEqual([
-    'exited',
-    'not-installed',
-    'cause',
-  ]);
-});
+test(
+  'routine misses leave no evidence, and a flood pushes out only its own',
+  { tags: ['slow'] },
+  async () => {
+    const cluster = after('which none; test -f /none; ls; docker ps');
+    const evidence = () => new Inquiry(sourceOf(cluster), []).evidence('node1');
+    expect(await evidence()).toEqual([]);
+    cluster.exec('node1', 'docker run --rm --name app alpine sh -c none');
+    cluster.exec('node1', `docker run alpine sh -c 'for i in $(seq 200); do none$i; done'`);
+    const failures = (await evidence()).filter(({ fact }) => fact.kind === 'exec-failed');
+    expect(failures).toHaveLength(32);
+    expect(failures[0]!.fact).toMatchObject({ argv: ['none'] });
+    expect(await kindsOf(sourceOf(cluster), 'container:app')).toEqual([
+      'exited',
+      'not-installed',
+      'cause',
+    ]);
+  },
+);
 
 test('with only the Engine API, the cause is unknown', async () => {
   const whole = sourceOf(after(FAILS));
@@ -69,7 +73,7 @@ test('a line typed in a shell inside a container is explained', async () => {
   ]);
 });
 
-test('a large cluster is searched only where something happened', async () => {
+test('a large cluster is searched only where something happened', { tags: ['slow'] }, async () => {
   const cluster = new InlineCluster({ nodes: 60 });
   cluster.exec('node55', 'docker run -d alpine cat /none; sleep 1');
   const whole = sourceOf(cluster);

@@ -54,28 +54,32 @@ test.each([
   ['docker volume rm data', /`data` are lost, such as `orders`/],
   ['docker rm -f db; docker run -d --name db -v /data alpine sleep 999', /`db` no longer has/],
   ['docker service update -d --health-cmd "curl -f localhost" api', /`api` loses replicas/],
-])('the harm of %s', async (command, expected) => {
+])('the harm of %s', { tags: ['slow'] }, async (command, expected) => {
   const sandbox = shop().sandbox();
   const before = await readVitals(sandbox);
   await sandbox.step({ commands: [{ node, command }], forUs: 20_000_000 });
   expect(harmTexts(harmBetween(before, await readVitals(sandbox))).join(' ')).toMatch(expected);
 });
 
-test('a fix that breaks something is rejected, and one that loses data comes last', async () => {
-  const fix = (effect: string): Fix => ({
-    edits: [],
-    commands: [{ node, command: `touch cured; ${effect}` }],
-    probe: { node, command: 'test -f cured' },
-  });
-  const breaks = fix('docker stop web');
-  const loses = fix('docker volume rm data');
-  const safe = fix('true');
-  const cluster = shop();
-  const hash = cluster.traceHash();
-  expect(await tryFixes(cluster, [breaks, loses])).toMatchObject({
-    ...loses,
-    costs: [{ kind: 'deletes' }],
-  });
-  expect(await tryFixes(cluster, [loses, safe])).toEqual({ ...safe, costs: [] });
-  expect(cluster.traceHash()).toBe(hash);
-});
+test(
+  'a fix that breaks something is rejected, and one that loses data comes last',
+  { tags: ['slow'] },
+  async () => {
+    const fix = (effect: string): Fix => ({
+      edits: [],
+      commands: [{ node, command: `touch cured; ${effect}` }],
+      probe: { node, command: 'test -f cured' },
+    });
+    const breaks = fix('docker stop web');
+    const loses = fix('docker volume rm data');
+    const safe = fix('true');
+    const cluster = shop();
+    const hash = cluster.traceHash();
+    expect(await tryFixes(cluster, [breaks, loses])).toMatchObject({
+      ...loses,
+      costs: [{ kind: 'deletes' }],
+    });
+    expect(await tryFixes(cluster, [loses, safe])).toEqual({ ...safe, costs: [] });
+    expect(cluster.traceHash()).toBe(hash);
+  },
+);

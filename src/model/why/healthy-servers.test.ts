@@ -83,7 +83,7 @@ const SERVERS: readonly (readonly [run: string, ...first: string[]])[] = [
   ],
 ];
 
-test.each(sample(SERVERS, 12))(
+test.each(sample(SERVERS, 24))(
   'no failure: docker run %s',
   async (run, ...first) => {
     const cluster = new InlineCluster({ nodes: 1, engineVersion: '29.7.2' });

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { IS_GATE } from '../../testing/sample';
 import { RELEASES, packsOfRelease, repack } from './archive';
 
 const WITH_PACKS = RELEASES.map(([name]) => name).filter((name) => packsOfRelease(name).length > 0);
@@ -11,9 +10,9 @@ test('the release of 332bc3f9 lists its packs', () => {
   );
 });
 
-test.skipIf(IS_GATE).each(WITH_PACKS)(
+test.each(WITH_PACKS)(
   'release %s regenerates its npm packs byte for byte',
-  { timeout: 900_000 },
+  { tags: ['slow'], timeout: 900_000 },
   (name) => {
     const made = [...repack(name)].map(([pack, bytes]) => {
       const digest = createHash('sha256').update(bytes).digest('hex').slice(0, 16);

@@ -13,7 +13,6 @@ import * as grading from '../../labs/class';
 import { canvasSheet, moodleWorksheet } from '../class/lms-files';
 import { outputOf, scratchFolder } from './commands';
 import { goldenPath, readGolden } from './golden';
-import { slowTest } from './slow-test';
 
 const pathOf = (...path: string[]) => goldenPath('7d17cb3f', 'class', ...path);
 const read = (file: string) => readGolden('7d17cb3f', 'class', file);
@@ -25,15 +24,19 @@ test('the lab is verified on each Docker version', async () => {
   expect(output).toMatch(/\n1 proved, 0 failed$/);
 });
 
-slowTest('the demo is verified, and a drained node loses fewer requests', async () => {
-  const args = [pathOf('drain-demo.md'), '--engine=28'];
-  const output = await outputOf(() => verifyLabs(args, 'drydock labs'));
-  expect(output.match(/^ +ok .* s\)$/gm)).toHaveLength(5);
-  // The numbers may change with the simulator.
-  const [, crashed, drained] = /Failed requests: (\d+) and (\d+)/.exec(output) ?? [];
-  expect(Number(drained)).toBeLessThan(Number(crashed));
-  expect(output).toMatch(/\n1 proved, 0 failed$/);
-});
+test(
+  'the demo is verified, and a drained node loses fewer requests',
+  { tags: ['slow'] },
+  async () => {
+    const args = [pathOf('drain-demo.md'), '--engine=28'];
+    const output = await outputOf(() => verifyLabs(args, 'drydock labs'));
+    expect(output.match(/^ +ok .* s\)$/gm)).toHaveLength(5);
+    // The numbers may change with the simulator.
+    const [, crashed, drained] = /Failed requests: (\d+) and (\d+)/.exec(output) ?? [];
+    expect(Number(drained)).toBeLessThan(Number(crashed));
+    expect(output).toMatch(/\n1 proved, 0 failed$/);
+  },
+);
 
 test.each([
   ['Ana Núñez', 'shop-1nk', 18_980],
@@ -54,7 +57,7 @@ test.each([
   );
 });
 
-slowTest('the submissions get the same grades', async () => {
+test('the submissions get the same grades', { tags: ['slow'] }, async () => {
   const csv = join(scratchFolder(), 'out.csv');
   const files = readdirSync(pathOf('submissions')).map((name) => pathOf('submissions', name));
   const output = await outputOf(() =>
@@ -67,8 +70,9 @@ slowTest('the submissions get the same grades', async () => {
   expect(lines.map((line, i) => line.slice(0, expected[i]?.length))).toEqual(expected);
 });
 
-slowTest(
+test(
   'an interrupted run replays only what its gradebook lacks, and fills in a sheet',
+  { tags: ['slow'] },
   async () => {
     const folder = scratchFolder();
     const book = join(folder, 'book');
@@ -108,7 +112,7 @@ slowTest(
   },
 );
 
-slowTest("the assignment's link can be graded too", async () => {
+test("the assignment's link can be graded too", { tags: ['slow'] }, async () => {
   const args = [read('assignment.link.txt').trim(), pathOf('submissions', 'offline.json')];
   expect(await outputOf(() => runGrade(args))).toMatch(/^Ana Núñez +5\/5 /m);
 });

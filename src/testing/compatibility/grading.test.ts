@@ -11,7 +11,6 @@ import { forNewTerm, partsOf, variantOf, writeAssignment } from '../../labs/clas
 import { IS_GATE } from '../sample';
 import { outputOf, scratchFolder } from './commands';
 import { goldenPath, readGolden } from './golden';
-import { slowTest } from './slow-test';
 
 const pathOf = (...path: string[]) => goldenPath('7b020bd7', 'class', ...path);
 const read = (file: string) => readGolden('7b020bd7', 'class', file);
@@ -57,16 +56,16 @@ test.each([
   expect(new Map(part!.files).get('lab.md')).toMatch(variant);
 });
 
-slowTest.each([
+test.each([
   ['assignment.json', '.'],
   ['assignment-corrected.json', '.'],
   ['exam/teacher.json', 'exam'],
-])('%s gives the same grades', async (assignment, folder) => {
+])('%s gives the same grades', { tags: ['slow'] }, async (assignment, folder) => {
   const { csv } = await grade([assignment, ...filesIn(`${folder}/submissions`)]);
   expect(gradesIn(csv)).toMatchObject(gradesIn(read(`${folder}/expected-grades.csv`)));
 });
 
-slowTest('a Moodle archive has a copied and a truncated file', async () => {
+test('a Moodle archive has a copied and a truncated file', { tags: ['slow'] }, async () => {
   const { output, csv } = await grade(['assignment.link.txt', 'moodle-homework.zip'], 1);
   expect(output).toContain('3 graded, 1 refused');
   expect(csv).toMatch(/Same file as Student Three.*Same file as Student One/s);
@@ -79,14 +78,18 @@ test("the students' copy of an exam can't grade", async () => {
   );
 });
 
-slowTest.each([
+test.each([
   ['week1/short.link.txt', 'week1/wrong-prediction.json'],
   ['week1/assignment.json', 'week1/no-prediction.json'],
-])('%s gives the solved challenge in %s its point', async (assignment, submission) => {
-  expect((await grade([assignment, submission])).output).toContain(' 1/6 ');
-});
+])(
+  '%s gives the solved challenge in %s its point',
+  { tags: ['slow'] },
+  async (assignment, submission) => {
+    expect((await grade([assignment, submission])).output).toContain(' 1/6 ');
+  },
+);
 
-slowTest('a student who went back gets the true causes', async () => {
+test('a student who went back gets the true causes', { tags: ['slow'] }, async () => {
   const { output } = await grade(['exam/teacher.json', 'exam/three-went-back.json']);
   expect(output).toContain(' 2/4 ');
   expect(output).toMatch(/1 in step 1: .* already exists/);
@@ -107,8 +110,9 @@ test('the teacher sees the answers, and rules on them for the class', async () =
   await expect(run('--accept-answer', '4=2378')).rejects.toThrow('Nobody answered "2378"');
 });
 
-slowTest(
+test(
   "another term's work is refused with a way to accept it, and no term is left out silently",
+  { tags: ['slow'] },
   async () => {
     const folder = scratchFolder();
     const book = join(folder, 'book.jsonl');
@@ -167,24 +171,30 @@ describe('490d5d50', () => {
     );
   });
 
-  slowTest('the submissions get the same grades, before and after three rulings', async () => {
-    const files = ['assignment.link.txt', 'submissions/one.json', 'submissions/two.json'].map(path);
-    // With a gradebook, the runs are replayed only once.
-    const book = join(scratchFolder(), 'book.jsonl');
-    for (const [expected, flags] of [
-      ['expected-grades.csv', []],
-      ['expected-grades-ruled.csv', rulings],
-    ] as const) {
-      const { csv, output } = await gradeWith([...files, '--book', book, ...flags]);
-      expect(gradesIn(csv)).toMatchObject(gradesIn(text(expected)));
-      expect(output).toContain('stopped here: Goal not met: shop-17d answers on port 12580');
-      // Two passes step 3 until its key is withdrawn.
-      expect(/Two.*record every attempt at graded step 3/.test(output)).toBe(flags.length > 0);
-    }
-    await expect(gradeWith([...files, '--book', book, '--accept-answer=2=http'])).rejects.toThrow(
-      "didn't record every attempt",
-    );
-  });
+  test(
+    'the submissions get the same grades, before and after three rulings',
+    { tags: ['slow'] },
+    async () => {
+      const files = ['assignment.link.txt', 'submissions/one.json', 'submissions/two.json'].map(
+        path,
+      );
+      // With a gradebook, the runs are replayed only once.
+      const book = join(scratchFolder(), 'book.jsonl');
+      for (const [expected, flags] of [
+        ['expected-grades.csv', []],
+        ['expected-grades-ruled.csv', rulings],
+      ] as const) {
+        const { csv, output } = await gradeWith([...files, '--book', book, ...flags]);
+        expect(gradesIn(csv)).toMatchObject(gradesIn(text(expected)));
+        expect(output).toContain('stopped here: Goal not met: shop-17d answers on port 12580');
+        // Two passes step 3 until its key is withdrawn.
+        expect(/Two.*record every attempt at graded step 3/.test(output)).toBe(flags.length > 0);
+      }
+      await expect(gradeWith([...files, '--book', book, '--accept-answer=2=http'])).rejects.toThrow(
+        "didn't record every attempt",
+      );
+    },
+  );
 
   test.each(['gradebook-attempts.jsonl', ...(IS_GATE ? [] : [undefined])])(
     'an accepted answer counts in any attempt, with the gradebook %s',

@@ -13,7 +13,6 @@ import { plainPages } from '../../labs/import/limits';
 import { fromSite } from '../../ui/state/registry/site-snapshots';
 import { outputOf, scratchFolder } from './commands';
 import { goldenPath, readGolden } from './golden';
-import { slowTest } from './slow-test';
 
 const pathOf = (file: string) => goldenPath('5835c5859', file);
 const REPO = `--repo=https://git.example.org/course/kiosk=${pathOf('sources/kiosk')}`;
@@ -50,7 +49,7 @@ test('the lesson gets the same verdicts, and is saved as a lab', async () => {
   );
 });
 
-slowTest('the converted lesson gets the same verdicts', () =>
+test('the converted lesson gets the same verdicts', { tags: ['slow'] }, () =>
   expectSameVerdicts(pathOf('lesson/converted.md')),
 );
 

@@ -8,7 +8,6 @@ import { play, puzzleNamed } from '../../sim/experiments/puzzles';
 import { inlinePool } from '../stack-trials';
 import { outputOf } from './commands';
 import { goldenPath, PUZZLE_LINKS, readGolden } from './golden';
-import { slowTest } from './slow-test';
 
 test.each([
   ['own-lab', /es.po: 15 of 15 passages translated.*\n1 proved, 0 failed$/s],
@@ -17,15 +16,19 @@ test.each([
   expect(await outputOf(() => verifyLabs([goldenPath('7b020bd7', path)], 'labs'))).toMatch(result);
 });
 
-slowTest.each(['bakery.md', 'requests.md'])('%s of 5835c5859 is verified', async (name) => {
-  const args = [goldenPath('5835c5859', 'own-lab', name)];
-  expect(await outputOf(() => verifyLabs(args, 'labs'))).toMatch(/\n1 proved, 0 failed$/);
-});
+test.each(['bakery.md', 'requests.md'])(
+  '%s of 5835c5859 is verified',
+  { tags: ['slow'] },
+  async (name) => {
+    const args = [goldenPath('5835c5859', 'own-lab', name)];
+    expect(await outputOf(() => verifyLabs(args, 'labs'))).toMatch(/\n1 proved, 0 failed$/);
+  },
+);
 
-slowTest.each([
+test.each([
   ['own-lab', 2],
   ['article/queues.md', 1],
-])('%s of ad7eff32e is verified', async (path, count) => {
+])('%s of ad7eff32e is verified', { tags: ['slow'] }, async (path, count) => {
   const output = await outputOf(() => verifyLabs([goldenPath('ad7eff32e', path)], 'labs'));
   expect(output).toMatch(new RegExp(`\\n${count} proved, 0 failed$`));
 });
@@ -70,28 +73,32 @@ const tryCafe = async (flag: string, exitCode: number) =>
   };
 const withKeys = (keys: string): unknown => expect.arrayContaining(keys.split(' '));
 
-slowTest('the stack of 490d5d50 gets the same warnings, and fails on them', async () => {
-  const { accepted, warnings, ...expected } = JSON.parse(
-    readGolden('490d5d50', 'stack/expected.json'),
-  ) as { accepted: string[]; warnings: object[] };
-  const words = { message: expect.any(String), remedy: expect.any(String) };
-  const report = await tryCafe('--fail-on-warnings', 1);
-  expect(report).toMatchObject({
-    ...expected,
-    headline: expect.any(String),
-    todo: expect.any(Array),
-  });
-  for (const warning of warnings)
-    expect(report.warnings).toContainEqual(expect.objectContaining({ ...warning, ...words }));
-  expect(report.warnings.filter(({ kind }) => accepted.includes(kind))).toEqual([]);
-  expect(Object.keys(report.findings[0]!)).toEqual(
-    withKeys(
-      'id alsoAffected atBest dependsOn failureKind causeKind outageSeconds errorSeconds recoverySeconds',
-    ),
-  );
-});
+test(
+  'the stack of 490d5d50 gets the same warnings, and fails on them',
+  { tags: ['slow'] },
+  async () => {
+    const { accepted, warnings, ...expected } = JSON.parse(
+      readGolden('490d5d50', 'stack/expected.json'),
+    ) as { accepted: string[]; warnings: object[] };
+    const words = { message: expect.any(String), remedy: expect.any(String) };
+    const report = await tryCafe('--fail-on-warnings', 1);
+    expect(report).toMatchObject({
+      ...expected,
+      headline: expect.any(String),
+      todo: expect.any(Array),
+    });
+    for (const warning of warnings)
+      expect(report.warnings).toContainEqual(expect.objectContaining({ ...warning, ...words }));
+    expect(report.warnings.filter(({ kind }) => accepted.includes(kind))).toEqual([]);
+    expect(Object.keys(report.findings[0]!)).toEqual(
+      withKeys(
+        'id alsoAffected atBest dependsOn failureKind causeKind outageSeconds errorSeconds recoverySeconds',
+      ),
+    );
+  },
+);
 
-slowTest('otherwise it passes, and gets advice and a patch', async () => {
+test('otherwise it passes, and gets advice and a patch', { tags: ['slow'] }, async () => {
   const { findings, patch } = await tryCafe('--advise', 0);
   expect(findings).toContainEqual(expect.objectContaining({ advice: expect.any(Object) }));
   expect(Object.keys(patch!)).toEqual(

@@ -10,9 +10,8 @@ import kept from '../../host/older/kept.json' with { type: 'json' };
 import type { SimulatedHost } from '../../host/protocol/sim-host';
 import { readRun } from '../../ui/state/run/read-run';
 import type { SharedRun } from '../../ui/state/run/run-link';
-import { IS_GATE, sample } from '../sample';
+import { IS_GATE } from '../sample';
 import { expectedOf, goldenPath, readGolden, runsOf } from './golden';
-import { slowTest } from './slow-test';
 
 type Lists = Readonly<Record<string, readonly string[]>>;
 interface Expected {
@@ -169,8 +168,9 @@ test.each(runsToReplay('752ef0b'))('752ef0b: %s', async (name) => {
     expect(await stateOf(host, node), node).toEqual(lists);
 });
 
-test.each(sample(Object.entries(EXPECTED_DETAILS), 2))(
+test.each(Object.entries(EXPECTED_DETAILS))(
   '752ef0b: the details of %s',
+  { tags: ['slow'] },
   async (name, details) => {
     const host = await open(readGolden('752ef0b', name, 'link.txt'));
     const { now: end } = await host.clock();
@@ -204,10 +204,14 @@ for (const release of Object.keys(CHEAPEST).slice(1)) {
   });
 }
 
-slowTest("a fix for an earlier release's run is untried, and has its costs", async () => {
-  const host = await open(readGolden('5835c5859', '02-lesson-clone/link.txt'));
-  await asked(host, 'node1', 'docker run -d --name db postgres; sleep 3');
-  expect(await explainOn(host, { type: 'container', name: 'db' })).toMatchObject({
-    untriedFix: { commands: expect.any(Array), costs: expect.any(Array) },
-  });
-});
+test(
+  "a fix for an earlier release's run is untried, and has its costs",
+  { tags: ['slow'] },
+  async () => {
+    const host = await open(readGolden('5835c5859', '02-lesson-clone/link.txt'));
+    await asked(host, 'node1', 'docker run -d --name db postgres; sleep 3');
+    expect(await explainOn(host, { type: 'container', name: 'db' })).toMatchObject({
+      untriedFix: { commands: expect.any(Array), costs: expect.any(Array) },
+    });
+  },
+);

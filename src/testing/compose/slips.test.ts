@@ -87,4 +87,4 @@ function check(texts: readonly string[]): void {
 }
 
 test("a slip in a lab's file is named and corrected", () => check(labFiles), 120_000);
-test.skipIf(IS_GATE)("so is one in the manual's stacks", () => check(manualFiles), 120_000);
+test("so is one in the manual's stacks", { tags: ['slow'] }, () => check(manualFiles));

@@ -1,6 +1,6 @@
 /** Conformance tests against the recordings of Docker 29, the default version. */
 import { playRecordings } from './testdata/play-recordings';
 
-playRecordings('transcript-29');
-playRecordings('api-29');
-playRecordings('api-29-v1.55');
+playRecordings('transcript-29', { files: 11 });
+playRecordings('api-29', { files: 5 });
+playRecordings('api-29-v1.55', { files: 3 });

@@ -1,5 +1,5 @@
 /** Conformance tests against recordings of real shells and tools, and of etcd's Raft. */
 import { playRecordings } from './testdata/play-recordings';
 
-playRecordings('shell', { files: 3 });
+playRecordings('shell', { files: 8 });
 playRecordings('raft');

@@ -1,5 +1,6 @@
 /** The parts of the differential fuzzer that need no real engine. */
 import { describe, expect, test } from 'vitest';
+import { sample } from '../sample';
 import { playTranscript } from '../transcripts/play';
 import { readTranscript } from '../transcripts/transcript';
 import { compare, firstDifference, type Players } from './compare';
@@ -94,14 +95,14 @@ describe('the player', () => {
     ],
   });
 
-  test.for([false, true])('waits for late failures (stack: %s)', async (stack) => {
+  test.for(sample([false, true], 2))('waits for late failures (stack: %s)', async (stack) => {
     const [created, updated] = await simulate(failsLate(stack), 1, VERSION);
     expect(created).toMatchObject({ command: '', update: 'no update', replicas: '1/1' });
     expect(updated).toMatchObject({ update: 'completed: update completed', replicas: '0/1' });
     expect(updated!.tasks).toContain('2 Shutdown Failed "task: non-zero exit (4)"');
   });
 
-  test('rejects a scenario that never settles', async () => {
+  test('rejects a scenario that never settles', { tags: ['slow'] }, async () => {
     const scenario = { nodes: 1, stack: false, steps: [{ settings: { entrypoint: '/missing' } }] };
     await expect(simulate(scenario, 1, VERSION)).rejects.toThrow('step 1 did not settle');
   });

@@ -11,7 +11,7 @@ const isForNode = ({ settings }: Example) => !settings.has('pip');
 const ALL = allExamples().flatMap(([file, examples]) =>
   examples.map((example) => ({ file, name: example.name, example })),
 );
-const PLAYED = sample(ALL, 12);
+const PLAYED = sample(ALL, 36);
 
 /** Examples from the same file run on the same simulated node, as they do in `npm run test:packages`. */
 let current: { readonly file: string; readonly player: Player; hasNpm: boolean } | undefined;

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { sample } from '../sample';
 import { ALL_PROJECTS, mistakes, newMachine } from './play';
 
-test.each(ALL_PROJECTS)('projects build and respond: %s', (_file, projects) => {
+test.each(sample(ALL_PROJECTS, 8))('projects build and respond: %s', (_file, projects) => {
   const cluster = newMachine();
   expect(projects.flatMap((project) => mistakes(cluster, project))).toEqual([]);
 });

@@ -1,12 +1,13 @@
 /** Runs the option tests in e2e/support. */
 import { describe, expect, test } from 'vitest';
 import type { InlineCluster } from '../../host/inline';
+import { sample } from '../sample';
 import { readSuites } from './cases';
 import { prepare, runCase } from './run';
 
 describe.each(readSuites())('$file', (suite) => {
   let base: InlineCluster | undefined;
-  for (const each of suite.cases)
+  for (const each of sample(suite.cases, 3))
     test(`line ${each.line}: ${each.scope} ${each.options.map(({ name }) => name).join(' ')}`, () => {
       expect(runCase((base ??= prepare(suite)), suite, each)).toBeUndefined();
     }, 120_000);

@@ -38,7 +38,7 @@ function demoWith(blocks: string) {
   return demo!;
 }
 
-test('a solution', async () => {
+test('a solution', { tags: ['slow'] }, async () => {
   const { lab, problems } = readLab(
     'x',
     `---\nformat: 2\ntitle: X\nnodes: 2\n---\n~~~setup node1\ndocker swarm init\n~~~\n## One\n~~~solution\n${SCRIPT}\n~~~\n~~~check\nnode2 is switched off\n~~~`,

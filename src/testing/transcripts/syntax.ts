@@ -1,6 +1,7 @@
 /** The syntax of transcript tests, as `npm run test:transcript -- --help` prints it. */
 export const SYNTAX = String.raw`Settings:
   A file can set the last seven options between two "---" lines at its top, as in "nodes: 2".
+  The line "slow: true" there leaves the file out of the gate.
   The stand-in images are the small ones that the recordings of real engines were made with.
 
 A transcript is a script (docs/lab-syntax.md#scripts), with lines such as "node1$ COMMAND",

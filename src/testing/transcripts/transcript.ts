@@ -45,6 +45,8 @@ export type Part = Step | string;
 
 export interface TranscriptTest {
   readonly settings: Partial<Settings>;
+  /** Whether the gate leaves it out. */
+  readonly isSlow: boolean;
   readonly parts: readonly Part[];
 }
 
@@ -56,6 +58,7 @@ export class TranscriptError extends Error {
 }
 
 const INDENT = '  ';
+const SLOW = 'slow: true';
 
 function directive(line: string): Directive | undefined {
   if (line === 'expect fault') return { kind: 'expect-fault' };
@@ -102,6 +105,7 @@ function frontMatter(lines: readonly string[]): { settings: Partial<Settings>; e
   if (end < 0) throw new TranscriptError(1, 'the front matter has no closing ---');
   let settings: Partial<Settings> = {};
   lines.slice(1, end).forEach((line, i) => {
+    if (line.trimEnd() === SLOW) return;
     const [, name, value] = /^([\w-]+): *(.*?) *$/.exec(line) ?? [];
     const setting = name === undefined ? undefined : settingOf(name, value!);
     if (!setting) throw new TranscriptError(i + 2, `invalid setting: ${line}`);
@@ -140,7 +144,7 @@ export function readTranscript(text: string): TranscriptTest {
     }
     parts.push({ line, source: own.join('\n'), action, below });
   }
-  return { settings, parts };
+  return { settings, isSlow: lines.slice(0, end).some((line) => line.trimEnd() === SLOW), parts };
 }
 
 /** Formats a step as text; blank lines are not indented. */

@@ -34,14 +34,18 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-test('the page waits for the current state, however late it arrives', async () => {
-  Object.assign(clock, { now: 7, paused: true });
-  delayUpdates(600_000);
-  const wait = syncState();
-  expect(await endsWithin(wait, 599_000)).toBe(false);
-  expect(await endsWithin(wait, 2000)).toBe(true);
-  expect(useCluster.getState().clock.now).toBe(7);
-});
+test(
+  'the page waits for the current state, however late it arrives',
+  { tags: ['slow'] },
+  async () => {
+    Object.assign(clock, { now: 7, paused: true });
+    delayUpdates(600_000);
+    const wait = syncState();
+    expect(await endsWithin(wait, 599_000)).toBe(false);
+    expect(await endsWithin(wait, 2000)).toBe(true);
+    expect(useCluster.getState().clock.now).toBe(7);
+  },
+);
 
 test('an update from before the wait doesn’t end it', async () => {
   clock.now = 7;
@@ -60,13 +64,17 @@ test('the wait for the current state survives a seek', async () => {
   expect(useCluster.getState().clock.now).toBe(3);
 });
 
-test('a wait ends by the cluster’s clock, and not by the wall clock', async () => {
-  const wait = waitInCluster(() => false, 3000);
-  clock.now = 2_999_999;
-  expect(await endsWithin(wait, 600_000)).toBe(false);
-  clock.now++;
-  expect(await endsWithin(wait, 100)).toBe(true);
-});
+test(
+  'a wait ends by the cluster’s clock, and not by the wall clock',
+  { tags: ['slow'] },
+  async () => {
+    const wait = waitInCluster(() => false, 3000);
+    clock.now = 2_999_999;
+    expect(await endsWithin(wait, 600_000)).toBe(false);
+    clock.now++;
+    expect(await endsWithin(wait, 100)).toBe(true);
+  },
+);
 
 test('a wait ends when its condition holds, or if the cluster is paused', async () => {
   let holds = false;

@@ -84,24 +84,32 @@ async function play(
   return { result, whileFrozen, batches };
 }
 
-test('a page that stops drawing gets no backlog, and catches up with the same facts and story', async () => {
-  const run = await record();
-  fakeClock();
-  const usual = await play(run, 0, 0);
-  expect(usual.result.story).toEqual(
-    expect.arrayContaining(['container-paused web', 'container-removed web', 'powered-off node2']),
-  );
-  expect(usual.result.notices).toHaveLength(1);
+test(
+  'a page that stops drawing gets no backlog, and catches up with the same facts and story',
+  { tags: ['slow'] },
+  async () => {
+    const run = await record();
+    fakeClock();
+    const usual = await play(run, 0, 0);
+    expect(usual.result.story).toEqual(
+      expect.arrayContaining([
+        'container-paused web',
+        'container-removed web',
+        'powered-off node2',
+      ]),
+    );
+    expect(usual.result.notices).toHaveLength(1);
 
-  const frozen = await play(run, 7000, 0);
-  expect(frozen.whileFrozen).toEqual({ batches: 0, updates: 0 });
-  expect(Math.max(...frozen.batches)).toBeLessThanOrEqual(MAX_HELD_UPDATES);
-  expect(frozen.result).toEqual(usual.result);
+    const frozen = await play(run, 7000, 0);
+    expect(frozen.whileFrozen).toEqual({ batches: 0, updates: 0 });
+    expect(Math.max(...frozen.batches)).toBeLessThanOrEqual(MAX_HELD_UPDATES);
+    expect(frozen.result).toEqual(usual.result);
 
-  const slow = await play(run, 0, 2500);
-  expect(slow.batches.length).toBeLessThan(usual.batches.length / 2);
-  expect(slow.result).toEqual(usual.result);
-});
+    const slow = await play(run, 0, 2500);
+    expect(slow.batches.length).toBeLessThan(usual.batches.length / 2);
+    expect(slow.result).toEqual(usual.result);
+  },
+);
 
 test('a page without frames still takes its updates', async () => {
   fakeClock();

@@ -95,24 +95,32 @@ test('a clone made inside nested loops continues like the original', () => {
   expect(straight.text).toBe(original.text);
 });
 
-test.each(['bash', 'dash'])('an infinite loop of %s keeps a short journal', (shell) => {
-  const world = new World(shell, 'n=0; until false; do sleep 0.1; n=$((n + 1)); done');
-  const lengths: number[] = [];
-  for (let at = 1; at <= 10; at++) {
-    world.run(at * 60_000_000);
-    lengths.push(world.kernel.process(world.pid)!.continuation.journalLength);
-  }
-  expect(Math.max(...lengths)).toBeLessThan(2 * Math.min(...lengths.slice(1)) + 600);
-});
+test.each(['bash', 'dash'])(
+  'an infinite loop of %s keeps a short journal',
+  { tags: ['slow'] },
+  (shell) => {
+    const world = new World(shell, 'n=0; until false; do sleep 0.1; n=$((n + 1)); done');
+    const lengths: number[] = [];
+    for (let at = 1; at <= 10; at++) {
+      world.run(at * 60_000_000);
+      lengths.push(world.kernel.process(world.pid)!.continuation.journalLength);
+    }
+    expect(Math.max(...lengths)).toBeLessThan(2 * Math.min(...lengths.slice(1)) + 600);
+  },
+);
 
-test('a loop over a pipe makes about one call per line and receives trapped signals', () => {
-  const world = new World('bash', 'seq 2000 | while read line; do last=$line; done; echo over');
-  world.run(SECOND_US);
-  expect(world.text).toBe('over\n');
-  expect(world.kernel.scheduler.callsDone).toBeLessThan(2500);
+test(
+  'a loop over a pipe makes about one call per line and receives trapped signals',
+  { tags: ['slow'] },
+  () => {
+    const world = new World('bash', 'seq 2000 | while read line; do last=$line; done; echo over');
+    world.run(SECOND_US);
+    expect(world.text).toBe('over\n');
+    expect(world.kernel.scheduler.callsDone).toBeLessThan(2500);
 
-  const trapping = 'for i in 1 2; do trap "echo caught $i" USR1; kill -USR1 $$; done; echo over';
-  const other = new World('bash', trapping);
-  other.run(SECOND_US);
-  expect(other.text).toBe('caught 1\ncaught 2\nover\n');
-});
+    const trapping = 'for i in 1 2; do trap "echo caught $i" USR1; kill -USR1 $$; done; echo over';
+    const other = new World('bash', trapping);
+    other.run(SECOND_US);
+    expect(other.text).toBe('caught 1\ncaught 2\nover\n');
+  },
+);

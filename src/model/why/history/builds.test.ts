@@ -1,6 +1,6 @@
 /** Builds whose result an earlier step or command decided. */
 import { versionNamed } from '../../../api/versions';
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const NEW = { engineVersion: versionNamed('29')! };
 const OLD = { engineVersion: '20.10.24' } as const;
@@ -9,7 +9,7 @@ const RUN = `${BUILD} && docker run -d --name app app; sleep 2`;
 const COPIED = { Dockerfile: 'FROM alpine\nCOPY --chmod=755 a /\nRUN true\n', a: '1' };
 const PLAIN = { Dockerfile: 'FROM alpine\nCOPY a /\nRUN true\n', a: '1' };
 
-whyCases([
+sampledWhyCases(3, [
   {
     name: 'modules in a cache mount',
     options: NEW,

@@ -1,5 +1,5 @@
 /** Failures whose cause is something that happened earlier, or that a server skipped. */
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
 
 const UP = 'docker compose up -d; sleep 5';
 const RESTART = 'docker compose restart -t 1; sleep 5';
@@ -22,7 +22,7 @@ const SCRIPT = {
 };
 const BUILT = 'docker build -t app .; docker run -d --name app app; sleep 2';
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a corrected Compose file, and a restart',
     files: WRONG_HOST,
@@ -110,7 +110,7 @@ const nginx = (mount: string, change = 'true', path = 'api'): Pick<WhyCase, 'fil
 const AS_DEFAULT = 'sites/shop.conf:/etc/nginx/conf.d/default.conf';
 const EDIT = 'sed -i s/api/cart/ sites/shop.conf';
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a site in sites-enabled',
     ...nginx('sites/shop.conf:/etc/nginx/sites-enabled/shop'),
@@ -183,7 +183,7 @@ const stranded = (name: string, ...run: string[]): WhyCase => ({
   cures: true,
 });
 
-whyCases([
+sampledWhyCases(5, [
   stranded('a restarted network owner', UP, 'docker restart -t 0 root-tunnel-1', 'curl localhost'),
   stranded('a recreated network owner', PAIR, `docker rm -f tunnel; ${TUNNEL}`, 'curl localhost'),
   stranded(
@@ -213,7 +213,7 @@ const SAVED =
 const EXPORTED =
   'docker run --name old -v data:/data alpine touch /data/a; docker export old | docker import - copy';
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a committed database',
     run: [

@@ -1,4 +1,4 @@
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const UP = 'docker compose up -d';
 const DEPLOY = 'docker stack deploy -c compose.yaml shop';
@@ -17,7 +17,7 @@ volumes:
 const sql = (text: string) => `docker exec db psql -U postgres -c '${text}'`;
 const MOVE = 'mv shop store && cd store';
 
-whyCases([
+sampledWhyCases(7, [
   {
     name: 'a renamed service of a stack keeps its port',
     files: { 'compose.yaml': WEB },

@@ -1,10 +1,11 @@
 /** Beginners' mistakes with containers, each explained from the command that made it. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 import { slips } from '../../../testing/why-rows';
 
 const WEB = 'docker run -d --name web -p 80:80 nginx:alpine';
 
-whyCases(
+sampledWhyCases(
+  5,
   slips([
     [[WEB, 'docker logs -f wbe'], 'name-typo', 'name with a typo', 'docker logs -f web'],
     [[WEB, 'docker stop wbe'], 'name-typo', 'name with a typo', 'docker stop web'],

@@ -1,4 +1,4 @@
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
 
 const BUILD_AND_RUN = 'docker build -qt app . && docker run -d --name app app; sleep 2';
 const UP = 'docker compose up -d; sleep 5';
@@ -339,4 +339,4 @@ const CASES: WhyCase[] = [
   },
 ];
 
-whyCases(CASES);
+sampledWhyCases(2, CASES);

@@ -1,7 +1,7 @@
 /** Databases, their clients and PHP: default names, removed options and missing parts. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../../host/inline';
-import { IS_GATE, sample } from '../../../testing/sample';
+import { sample } from '../../../testing/sample';
 import { whyCases, type WhyCase } from '../../../testing/why-cases';
 import { compose } from '../../../testing/why-rows';
 
@@ -358,18 +358,22 @@ const NEIGHBORS: WhyCase[] = [
 const options = { engineVersion: '29.7.2' };
 whyCases([...sample(QUESTIONS, 2), ...sample(NEIGHBORS, 16)].map((each) => ({ ...each, options })));
 
-test.skipIf(IS_GATE).each([
+test.each([
   ['mongodb://root:pw@localhost/shop', true],
   ['-u root -p pw shop', true],
   ['mongodb://root:pw@localhost/shop?authSource=admin', false],
   ['-u root -p pw shop --authenticationDatabase admin', false],
   ['-u root -p pw', false],
-])('a login that only Drydock allows has a notice: mongosh %s', (login, hasNotice) => {
-  const cluster = new InlineCluster({ nodes: 1, ...options });
-  cluster.exec(
-    'node1',
-    db('-e MONGO_INITDB_ROOT_USERNAME=root -e MONGO_INITDB_ROOT_PASSWORD=pw mongo:7'),
-  );
-  expect(cluster.exec('node1', `docker exec db mongosh ${login} --eval 1`).exitCode).toBe(0);
-  expect(JSON.stringify(cluster.notices()).includes('authSource')).toBe(hasNotice);
-});
+])(
+  'a login that only Drydock allows has a notice: mongosh %s',
+  { tags: ['slow'] },
+  (login, hasNotice) => {
+    const cluster = new InlineCluster({ nodes: 1, ...options });
+    cluster.exec(
+      'node1',
+      db('-e MONGO_INITDB_ROOT_USERNAME=root -e MONGO_INITDB_ROOT_PASSWORD=pw mongo:7'),
+    );
+    expect(cluster.exec('node1', `docker exec db mongosh ${login} --eval 1`).exitCode).toBe(0);
+    expect(JSON.stringify(cluster.notices()).includes('authSource')).toBe(hasNotice);
+  },
+);

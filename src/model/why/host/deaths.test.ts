@@ -1,5 +1,5 @@
 /** Workers that die or are busy, while their container keeps running. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const files = {
   'api/app.py': `import os, time
@@ -34,7 +34,7 @@ const service = (flags: string) => [
 const CHECK = '--health-cmd "wget -qO- 127.0.0.1:8000" --health-interval 4s --health-timeout 2s';
 const get = (path: string) => `curl -sS 127.0.0.1${path}`;
 
-whyCases([
+sampledWhyCases(8, [
   {
     name: 'a worker that the kernel killed',
     files,

@@ -1,5 +1,5 @@
 /** Limits on memory, CPUs and processes: those that the daemon refuses, and those that a container reaches. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const compose = (...lines: string[]) => ({
   'compose.yaml': `services:\n  idle:\n    image: nginx\n    cpus: 1\n  web:\n    image: nginx\n${lines.map((line) => `    ${line}\n`).join('')}`,
@@ -10,7 +10,7 @@ const python = (script: string) => ({
   run: ['docker run -d --name app -m 64m -v /root:/r python:alpine python /r/app.py; sleep 16'],
 });
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a memory limit without a unit',
     run: ['docker run -d -m 512 nginx'],

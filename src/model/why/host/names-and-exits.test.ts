@@ -1,5 +1,5 @@
 /** Wrong names and pasted characters in commands, and the ways in which a container or a build ends. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases, whyCases } from '../../../testing/why-cases';
 
 const WEB = 'docker run -d --name web nginx:alpine; sleep 2';
 const app = (rest: string) => `docker run -d --name app ${rest}; sleep 2`;
@@ -111,7 +111,7 @@ whyCases([
   },
 ]);
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a shell script in a Node.js image',
     files: { 'run.sh': 'echo a b\n' },
@@ -198,7 +198,7 @@ whyCases([
   },
 ]);
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a directory as a program',
     run: [app('alpine /etc')],
@@ -275,7 +275,7 @@ whyCases([
   },
 ]);
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'source in a RUN',
     ...building('FROM debian\nRUN source /etc/profile\n'),

@@ -1,4 +1,4 @@
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const SERVER = 'server {\n  listen 80;\n}\n';
 const MAIN = `events {}\nhttp {\n${SERVER}}\n`;
@@ -8,7 +8,7 @@ const mounted = (path: string, text: string) => ({
   run: [`docker run -d --name web -v /root/my.conf:/etc/nginx/${path} nginx; sleep 2`],
 });
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a directive after the http block',
     ...mounted('nginx.conf', `${MAIN}${LIMIT}\n`),

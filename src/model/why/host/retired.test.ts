@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../../host/inline';
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
 
 const options = { engineVersion: '29.7.2' };
 const install = (names: string) => `RUN apt-get update && apt-get install -y ${names}`;
@@ -20,7 +20,7 @@ const build = (
   ...(cures && { cures }),
 });
 
-whyCases([
+sampledWhyCases(3, [
   build('python:3.8-slim-buster', install('curl'), 'release-archived', 'python:3.8-slim-bookworm'),
   build('node:12-slim', install('curl'), 'release-archived', '//archive'),
   build('centos:7', 'RUN yum install -y git', 'release-archived', 'almalinux:9'),

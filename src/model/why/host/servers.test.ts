@@ -1,4 +1,4 @@
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
 
 const UP = 'docker compose up -d; sleep 5';
 
@@ -111,4 +111,4 @@ const CASES: WhyCase[] = [
   },
 ];
 
-whyCases(CASES);
+sampledWhyCases(2, CASES);

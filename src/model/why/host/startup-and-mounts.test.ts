@@ -1,5 +1,5 @@
 /** Containers that fail at startup: health checks, mounts, shell syntax and secrets. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const BUILD_AND_RUN = 'docker build -t app . && docker run -d --name app -p 80:80 app; sleep 3';
@@ -30,7 +30,7 @@ const wordpress = (variable: string) =>
   );
 const MARIADB = service('db', '-e MARIADB_ROOT_PASSWORD=x -e MARIADB_DATABASE=wordpress mariadb');
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a slow starter that comes up while it is being stopped',
     run: [INIT, slowStarter(11)],

@@ -102,7 +102,7 @@ whyCases(
       }),
       refused('a tab', WEB.replace('    image', '\timage'), 'tabs'),
     ],
-    16,
+    32,
   ),
 );
 
@@ -171,6 +171,7 @@ test.each(
   ),
 )(
   'the trial withholds a repair that meets %s',
+  { tags: ['slow'] },
   async (_, text, command, clear) => {
     const cluster = new InlineCluster({ nodes: 1, ...options });
     cluster.writeFile('node1', '/root/compose.yaml', text);
@@ -182,7 +183,6 @@ test.each(
     cluster.exec('node1', clear);
     expect(await tryFixes(cluster, fixes)).toBeDefined();
   },
-  60_000,
 );
 
 test('a draft is checked as it is likely to be used', async () => {

@@ -1,5 +1,5 @@
 /** Requests that fail because of a firewall, Traefik's labels or a network's settings. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const JOIN =
@@ -29,7 +29,7 @@ while True:
 });
 const APP = '--mount type=bind,src=/app.py,dst=/app.py python:3.13-alpine python /app.py';
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: "a server that binds to its service's name",
     run: [

@@ -1,5 +1,5 @@
 /** Explanations of mistakes with ports, names and networks on one host. */
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
 
 const web = (flags = '') => `docker run -d --name web ${flags} nginx:alpine; sleep 2`;
 const python = (flags: string, args: string) =>
@@ -44,7 +44,7 @@ networks: { front: {}, back: {} }
 `,
 });
 
-whyCases([
+sampledWhyCases(1, [
   {
     name: "a proxy's 502 leads to the line of compose.yaml",
     files: shop('db', 5433),
@@ -436,4 +436,4 @@ const CASES: WhyCase[] = [
   },
 ];
 
-whyCases(CASES);
+sampledWhyCases(2, CASES);

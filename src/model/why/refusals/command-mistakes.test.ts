@@ -1,5 +1,5 @@
 /** Beginners' mistakes that Swarm refuses, each explained from the command that made it. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 import { slips } from '../../../testing/why-rows';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
@@ -8,7 +8,8 @@ const SERVICE = `${INIT}; ${CREATE} -p 80:80 nginx:alpine; sleep 8`;
 const join = (node: number, role = 'worker') =>
   `node${node}: docker swarm join --token $(ssh node1 docker swarm join-token -q ${role}) 192.168.0.11:2377`;
 
-whyCases(
+sampledWhyCases(
+  3,
   slips([
     [['docker node ls'], 'not-in-swarm', 'node outside any swarm', 'swarm init'],
     [

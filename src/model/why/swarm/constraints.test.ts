@@ -1,5 +1,5 @@
 /** Placement constraints that no node meets. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const constrained = (constraint: string) => [
   'docker swarm init --advertise-addr eth0',
@@ -7,7 +7,7 @@ const constrained = (constraint: string) => [
   `docker service create -d --name web --constraint ${constraint} nginx:alpine; sleep 5`,
 ];
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a constraint without node.labels',
     run: constrained('rack==large'),

@@ -1,5 +1,5 @@
 /** Services and nodes whose state follows from an earlier event. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const join = (node: string, role = 'worker') =>
@@ -18,7 +18,7 @@ const REJOIN = ['node2: docker swarm leave', 'sleep 20', join('node2'), 'sleep 1
 const STOP = 'systemctl stop docker docker.socket';
 const SLOW = `--health-cmd 'test -e /up' --health-interval 2s --health-start-period 60s --update-order start-first`;
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'partitions use up the restart attempts',
     nodes: 2,

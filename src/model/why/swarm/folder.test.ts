@@ -1,5 +1,5 @@
 /** Explanations of nodes with a missing, damaged or old file in their swarm folder. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const FOLDER = '/var/lib/docker/swarm';
 const INIT = 'docker swarm init --advertise-addr eth0';
@@ -19,7 +19,7 @@ const RESTORED = [
 const ERASING = /swarm init(?!.*force-new)|swarm leave|rm -r/;
 const kinds = ['swarm-start', 'swarm-file'] as const;
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: "a lone manager's damaged log needs a backup",
     run: [INIT, damage('node1', GARBLE), 'docker service ls'],

@@ -1,5 +1,5 @@
 /** Unhealthy nodes, empty slots, waits, and tasks that an engine rejects. */
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
 
 type Expected = Partial<WhyCase> & { readonly rule: string };
 
@@ -43,7 +43,7 @@ const readyWith = (fault: string, kind: WhyCase['kinds'][0], more: Expected) => 
   ...more,
 });
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a reboot with the Docker service disabled',
     nodes: 2,

@@ -1,5 +1,5 @@
 /** Beginners' mistakes with services and nodes, each explained from the command that made it. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 import { slips } from '../../../testing/why-rows';
 
 const WEB = 'docker run -d --name web -p 80:80 nginx:alpine';
@@ -11,7 +11,8 @@ const join = (node: number, role = 'worker') =>
   `node${node}: docker swarm join --token $(ssh node1 docker swarm join-token -q ${role}) 192.168.0.11:2377`;
 const THREE = [INIT, join(2, 'manager'), join(3, 'manager')];
 
-whyCases(
+sampledWhyCases(
+  5,
   slips([
     [[SERVICE, WEB], 'service-port-taken', 'port held by a service', '8080:80'],
     [[SERVICE, 'docker service scale wbe=2'], 'name-typo', 'name with a typo', 'web=2'],

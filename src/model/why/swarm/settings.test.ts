@@ -1,6 +1,6 @@
 /** Services that fail because of a setting in their spec or their stack file. */
 import { versionNamed } from '../../../api/versions';
-import { whyCases, type WhyCase } from '../../../testing/why-cases';
+import { sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const PAIR = [
@@ -475,4 +475,7 @@ const CASES: WhyCase[] = [
   },
 ];
 
-whyCases(CASES.map((each) => ({ ...each, options: { engineVersion: versionNamed('29')! } })));
+sampledWhyCases(
+  2,
+  CASES.map((each) => ({ ...each, options: { engineVersion: versionNamed('29')! } })),
+);

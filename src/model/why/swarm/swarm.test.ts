@@ -1,7 +1,7 @@
 /** Explanations of failures in a swarm. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../../host/inline';
-import { sourceOf, whyCases, type WhyCase } from '../../../testing/why-cases';
+import { sourceOf, sampledWhyCases, type WhyCase } from '../../../testing/why-cases';
 import { explain, linkText, type Source } from '..';
 import { Inquiry } from '../inquiry';
 
@@ -336,7 +336,8 @@ const CASES: WhyCase[] = [
   },
 ];
 
-whyCases(
+sampledWhyCases(
+  2,
   CASES.map((each) => ({
     ...each,
     nodes: 2,

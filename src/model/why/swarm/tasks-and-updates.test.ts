@@ -1,5 +1,5 @@
 /** Tasks that can't start or stay up, and updates that stop. */
-import { whyCases } from '../../../testing/why-cases';
+import { sampledWhyCases } from '../../../testing/why-cases';
 
 const INIT = 'docker swarm init --advertise-addr eth0';
 const PAIR = [
@@ -11,7 +11,7 @@ const web = (flags: string, image = 'nginx:alpine') =>
 const ON_2 = '--constraint node.hostname==node2';
 const ask = 'service:web';
 
-whyCases([
+sampledWhyCases(2, [
   {
     name: 'a promoted node that the leader cannot reach',
     nodes: 2,

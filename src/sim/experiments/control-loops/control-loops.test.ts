@@ -54,21 +54,25 @@ test('with any settings, one replica remains in the end and only known component
   }
 });
 
-test("the full swarm simulation matches the model's timing within half a heartbeat", () => {
-  const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });
-  const run = (node: string, line: string) => cluster.exec(node, line).stdout;
-  run(
-    'node1',
-    'docker pull -q alpine; docker swarm init; docker node update --availability pause node1',
-  );
-  const token = run('node1', 'docker swarm join-token -q worker').trim();
-  run('node2', `docker swarm join --token ${token} 192.168.0.11:2377`);
-  run('node1', 'docker service create -q --name one alpine sleep 1000');
-  run('node1', 'docker node update --availability active node1');
-  const from = cluster.now;
-  cluster.chaos('crash node2');
-  const runs = () => cluster.screen('node1').containers.some(({ State }) => State === 'running');
-  expect(cluster.runUntil(runs, 60 * SECOND_US)).toBe(true);
-  const seconds = (cluster.now - from) / SECOND_US;
-  expect(Math.abs(seconds - stages(swarm, POWER).replaced!)).toBeLessThan(4);
-});
+test(
+  "the full swarm simulation matches the model's timing within half a heartbeat",
+  { tags: ['slow'] },
+  () => {
+    const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });
+    const run = (node: string, line: string) => cluster.exec(node, line).stdout;
+    run(
+      'node1',
+      'docker pull -q alpine; docker swarm init; docker node update --availability pause node1',
+    );
+    const token = run('node1', 'docker swarm join-token -q worker').trim();
+    run('node2', `docker swarm join --token ${token} 192.168.0.11:2377`);
+    run('node1', 'docker service create -q --name one alpine sleep 1000');
+    run('node1', 'docker node update --availability active node1');
+    const from = cluster.now;
+    cluster.chaos('crash node2');
+    const runs = () => cluster.screen('node1').containers.some(({ State }) => State === 'running');
+    expect(cluster.runUntil(runs, 60 * SECOND_US)).toBe(true);
+    const seconds = (cluster.now - from) / SECOND_US;
+    expect(Math.abs(seconds - stages(swarm, POWER).replaced!)).toBeLessThan(4);
+  },
+);

@@ -1,5 +1,6 @@
 /** Exhaustive searches of the puzzles, and seeded random games. */
 import { describe, expect, it } from 'vitest';
+import { sample } from '../../../testing/sample';
 import { debrief, fewestMoves, formatMoves, hint, play, PUZZLES, splitMoves, type Puzzle } from '.';
 import { assert, RandomStream } from '../../../lib/base';
 import { isWin, startOf } from './game';
@@ -33,41 +34,48 @@ function randomGame(puzzle: Puzzle, start: State, random: RandomStream, length: 
 }
 
 describe('a search of every legal move', { timeout: 60_000 }, () => {
-  it.each(WITH_GOAL)('finds no shorter win of $name than the stored one', (puzzle) => {
+  it.each(sample(WITH_GOAL, 2))('finds no shorter win of $name than the stored one', (puzzle) => {
     const depth = fewestMoves(puzzle);
     expect(search(puzzle, startOf(puzzle), { ...EVERY_MOVE, depth })?.remaining).toBe(depth);
   });
 
-  it.each(PUZZLES.filter(({ off }) => off))(
-    'finds no such win of $name with the rule on',
-    (puzzle) => {
-      expect(
-        search(puzzle, startOf(puzzle, true), { ...EVERY_MOVE, depth: fewestMoves(puzzle) }),
-      ).toBeUndefined();
-    },
-  );
+  it.each(
+    sample(
+      PUZZLES.filter(({ off }) => off),
+      2,
+    ),
+  )('finds no such win of $name with the rule on', (puzzle) => {
+    expect(
+      search(puzzle, startOf(puzzle, true), { ...EVERY_MOVE, depth: fewestMoves(puzzle) }),
+    ).toBeUndefined();
+  });
 });
 
 describe('random games', { timeout: 60_000 }, () => {
-  it.each(PUZZLES)('of $name raise no internal error, and each win has a debrief', (puzzle) => {
-    const start = startOf(puzzle);
-    const random = new RandomStream(1, puzzle.name);
-    let wins = 0;
-    for (let game = 0; game < 1000; game++) {
-      const { ids, state } = randomGame(puzzle, start, random, 25);
-      const text = formatMoves(ids);
-      if (!puzzle.off) expect([undefined, puzzle.goals.at(-1)], text).toContain(state.ending?.kind);
-      if (!isWin(puzzle, state)) continue;
-      wins++;
-      if (!puzzle.off) continue;
-      const { steps, without } = debrief(puzzle, text)!;
-      expect(steps.at(-1)!.isSkipped, text).toBeUndefined();
-      expect(steps.at(-1)!.events, text).not.toEqual(without.events);
-    }
-    expect(wins > 0).toBe(WITH_GOAL.includes(puzzle));
-  });
+  it.each(PUZZLES)(
+    'of $name raise no internal error, and each win has a debrief',
+    { tags: ['slow'] },
+    (puzzle) => {
+      const start = startOf(puzzle);
+      const random = new RandomStream(1, puzzle.name);
+      let wins = 0;
+      for (let game = 0; game < 1000; game++) {
+        const { ids, state } = randomGame(puzzle, start, random, 25);
+        const text = formatMoves(ids);
+        if (!puzzle.off)
+          expect([undefined, puzzle.goals.at(-1)], text).toContain(state.ending?.kind);
+        if (!isWin(puzzle, state)) continue;
+        wins++;
+        if (!puzzle.off) continue;
+        const { steps, without } = debrief(puzzle, text)!;
+        expect(steps.at(-1)!.isSkipped, text).toBeUndefined();
+        expect(steps.at(-1)!.events, text).not.toEqual(without.events);
+      }
+      expect(wins > 0).toBe(WITH_GOAL.includes(puzzle));
+    },
+  );
 
-  it.each(WITH_GOAL)('of $name are won by following the hints', (puzzle) => {
+  it.each(sample(WITH_GOAL, 8))('of $name are won by following the hints', (puzzle) => {
     const random = new RandomStream(2, puzzle.name);
     for (const length of [1, 3, 6, 12, 25]) {
       const { ids } = randomGame(puzzle, startOf(puzzle), random, length);
@@ -84,7 +92,7 @@ describe('random games', { timeout: 60_000 }, () => {
     }
   });
 
-  it('with damaged text are either played in full or refused', () => {
+  it('with damaged text are either played in full or refused', { tags: ['slow'] }, () => {
     const random = new RandomStream(3, 'damage');
     const pieces = [
       '',

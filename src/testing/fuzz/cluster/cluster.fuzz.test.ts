@@ -25,12 +25,12 @@ function swarmFor(seed: number): FormedSwarm {
   return swarm;
 }
 
-test.each(sample(SEEDS, 6))('seed %i', (seed) => {
+test.each(sample(SEEDS, 6))('seed %i', { tags: ['slow'] }, (seed) => {
   const { violation, story } = new ClusterRun(swarmFor(seed), seed).run();
   expect(violation?.message, story.join('\n')).toBeUndefined();
 });
 
-test.each(MUTANTS)('is caught: $name', (mutant) => {
+test.each(sample(MUTANTS, 4))('is caught: $name', (mutant) => {
   const { caughtBy, seed } = mutant;
   const seeds = [seed, ...Array.from({ length: MORE_SEEDS }, (_, i) => i + 1)];
   const seen = seeds.some((each) => {

@@ -27,7 +27,7 @@ it('any input ends only the program that read it', PATIENCE, () => {
 
 it(
   "input nested deeper than browser stacks allow fails with the program's own error",
-  PATIENCE,
+  { ...PATIENCE, tags: ['slow'] },
   async () => {
     const random = new RandomSource(SEED);
     const batches = PLAYED.map(([number, kind]) => {

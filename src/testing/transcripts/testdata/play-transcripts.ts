@@ -13,13 +13,13 @@ const PATIENCE = { timeout: 900_000 };
 /** Runs one shard (`part`, from 1 to `parts`). Each shard has its own test file, so the shards run in parallel. */
 export function playTranscripts(part: number, parts: number): void {
   const names = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
-  // A new file must not move the others, because the gate's selection lists tests by their shard.
-  const own = names.filter((name) => name.length % parts === part - 1);
-  test.each(own.sort())('%s', PATIENCE, async (name) => {
-    const conversation = readTranscript(readFileSync(join(FOLDER, name), 'utf8'));
-    const options = { settings: {}, folder: FOLDER, show: () => undefined };
-    const { passed, failures } = await playTranscript(conversation, options);
-    expect(failures.join('\n')).toBe('');
-    expect(passed).toBeGreaterThan(0);
-  });
+  for (const name of names.sort().filter((_, i) => i % parts === part - 1)) {
+    const transcript = readTranscript(readFileSync(join(FOLDER, name), 'utf8'));
+    test(name, { ...PATIENCE, tags: transcript.isSlow ? ['slow'] : [] }, async () => {
+      const options = { settings: {}, folder: FOLDER, show: () => undefined };
+      const { passed, failures } = await playTranscript(transcript, options);
+      expect(failures.join('\n')).toBe('');
+      expect(passed).toBeGreaterThan(0);
+    });
+  }
 }

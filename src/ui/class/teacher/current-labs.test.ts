@@ -24,12 +24,16 @@ function assign(pick: PickedLab) {
   return makeAssignment([pick], choices, () => undefined);
 }
 
-test('an earlier built-in lab is replaced, and its new steps count', async () => {
-  const old = await assign(await first());
-  const current = await assign(await pickBuiltIn(ID));
-  expect(current.labs[0]!.counted.length).toBeGreaterThan(old.labs[0]!.counted.length);
-  expect(await withCurrentLabs(old)).toEqual({ ...old, labs: current.labs });
-});
+test(
+  'an earlier built-in lab is replaced, and its new steps count',
+  { tags: ['slow'] },
+  async () => {
+    const old = await assign(await first());
+    const current = await assign(await pickBuiltIn(ID));
+    expect(current.labs[0]!.counted.length).toBeGreaterThan(old.labs[0]!.counted.length);
+    expect(await withCurrentLabs(old)).toEqual({ ...old, labs: current.labs });
+  },
+);
 
 test('a selection of steps is kept', async () => {
   const old = await first();

@@ -12,20 +12,24 @@ function builtApp() {
   return { cluster, run, id: run('docker build -q -t alice/app app') };
 }
 
-test("a container's layers can be read after a rebuild has deleted its image", async () => {
-  const { cluster, run, id } = builtApp();
-  run(
-    'docker create alice/app; sed -i s/first/second/ app/Dockerfile; docker build -t alice/app app',
-  );
-  const { body } = cluster.machine('node1').look!(
-    jsonRequest('GET', `/images/${id}/get`),
-    cluster.now,
-  );
-  const { root, layers } = modelOf(id, [], await contentsOfArchive(body));
-  expect(layers).toHaveLength(2);
-  expect(findNode(root, '/first')).toBeDefined();
-  expect(run(`docker image inspect ${id}`)).toBe('[]');
-});
+test(
+  "a container's layers can be read after a rebuild has deleted its image",
+  { tags: ['slow'] },
+  async () => {
+    const { cluster, run, id } = builtApp();
+    run(
+      'docker create alice/app; sed -i s/first/second/ app/Dockerfile; docker build -t alice/app app',
+    );
+    const { body } = cluster.machine('node1').look!(
+      jsonRequest('GET', `/images/${id}/get`),
+      cluster.now,
+    );
+    const { root, layers } = modelOf(id, [], await contentsOfArchive(body));
+    expect(layers).toHaveLength(2);
+    expect(findNode(root, '/first')).toBeDefined();
+    expect(run(`docker image inspect ${id}`)).toBe('[]');
+  },
+);
 
 test('an image counts as pushed only after a push', () => {
   const { cluster, run, id } = builtApp();

@@ -5,6 +5,7 @@ import { objectsOf } from '../../../labs/lab/goal-objects';
 import { parseCheck } from '../../../labs/texts';
 import { SECOND_US } from '../../../lib/base';
 import { modelOf } from '../../../model';
+import { sample } from '../../../testing/sample';
 import { withNodeGoals } from './goals';
 import { selectScene } from '../swarm/model';
 import { swarmGoals } from './swarm-goals';
@@ -30,17 +31,22 @@ function drawn(sentence: string, line: string): string[] {
   ];
 }
 
-test.each([
-  ['service web is gone', 'remove service web', 'docker service rm web'],
-  ['service web is scaled to 0', '0 tasks of web', 'docker service scale web=0'],
-  ['traffic is flowing to port 80', 'traffic to port 80', 'chaos traffic 80 10'],
-  ['node2 is switched off', 'powered off', 'chaos crash node2'],
-  [
-    'every running task of web uses nginx:1.29',
-    'web runs nginx:1.29',
-    'docker service update --image nginx:1.29 web',
-  ],
-])('"%s" is drawn as "%s" until it holds', (sentence, label, line) => {
+test.each(
+  sample(
+    [
+      ['service web is gone', 'remove service web', 'docker service rm web'],
+      ['service web is scaled to 0', '0 tasks of web', 'docker service scale web=0'],
+      ['traffic is flowing to port 80', 'traffic to port 80', 'chaos traffic 80 10'],
+      ['node2 is switched off', 'powered off', 'chaos crash node2'],
+      [
+        'every running task of web uses nginx:1.29',
+        'web runs nginx:1.29',
+        'docker service update --image nginx:1.29 web',
+      ],
+    ],
+    3,
+  ),
+)('"%s" is drawn as "%s" until it holds', (sentence, label, line) => {
   expect([drawn(sentence, 'true'), drawn(sentence, line)]).toEqual([[label], []]);
 });
 

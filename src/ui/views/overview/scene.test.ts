@@ -39,14 +39,18 @@ function draw(cluster: InlineCluster, report = cluster.report()) {
   return { ...scene, model, conditions, tiles: scene.nodes.flatMap(({ tiles }) => tiles) };
 }
 
-test('a frozen node’s tasks and containers are frozen, also once they are replaced', () => {
-  const cluster = after('ssh node4 docker run -d nginx:1.28 && chaos freeze node4', 1);
-  const looks = () =>
-    draw(cluster).nodes[3]!.tiles.map(({ disc, state, mark }) => [disc, state, mark].join());
-  expect(looks()).toEqual(['pending,frozen,', 'pending,frozen,']);
-  cluster.runFor(40 * SECOND_US);
-  expect(looks()).toEqual(['pending,frozen,stale', 'pending,frozen,']);
-});
+test(
+  'a frozen node’s tasks and containers are frozen, also once they are replaced',
+  { tags: ['slow'] },
+  () => {
+    const cluster = after('ssh node4 docker run -d nginx:1.28 && chaos freeze node4', 1);
+    const looks = () =>
+      draw(cluster).nodes[3]!.tiles.map(({ disc, state, mark }) => [disc, state, mark].join());
+    expect(looks()).toEqual(['pending,frozen,', 'pending,frozen,']);
+    cluster.runFor(40 * SECOND_US);
+    expect(looks()).toEqual(['pending,frozen,stale', 'pending,frozen,']);
+  },
+);
 
 test('a partition is two islands, and the tasks on the cut-off one run on', () => {
   const scene = draw(after('chaos partition node1,node4', 90));
@@ -117,22 +121,26 @@ test('nodes without power have lost their tasks, and the last manager its quorum
   expect(nodes[1]!.tiles).toMatchObject([{ state: 'lost', disc: 'failed' }]);
 });
 
-test('at each moment of an update, only the tasks of the earlier version are old', () => {
-  const flags = '--image nginx:1.29 --health-cmd true --health-interval 1s --env-add A=1';
-  const cluster = after(`docker service update -d ${flags} web`, 0);
-  const versions = new Set<string>();
-  const states = new Set<string>();
-  for (let i = 0; i < 60; i++) {
-    cluster.runFor(SECOND_US / 4);
-    // A rewind restores a clone.
-    for (const { image, isOld, state } of draw(i === 59 ? cluster.clone() : cluster).tiles) {
-      versions.add(`${image} ${isOld}`);
-      states.add(state);
+test(
+  'at each moment of an update, only the tasks of the earlier version are old',
+  { tags: ['slow'] },
+  () => {
+    const flags = '--image nginx:1.29 --health-cmd true --health-interval 1s --env-add A=1';
+    const cluster = after(`docker service update -d ${flags} web`, 0);
+    const versions = new Set<string>();
+    const states = new Set<string>();
+    for (let i = 0; i < 60; i++) {
+      cluster.runFor(SECOND_US / 4);
+      // A rewind restores a clone.
+      for (const { image, isOld, state } of draw(i === 59 ? cluster.clone() : cluster).tiles) {
+        versions.add(`${image} ${isOld}`);
+        states.add(state);
+      }
     }
-  }
-  expect([...versions].sort()).toEqual(['nginx:1.28 true', 'nginx:1.29 false']);
-  expect([...states]).toEqual(expect.arrayContaining(['stopping', 'starting', 'running']));
-});
+    expect([...versions].sort()).toEqual(['nginx:1.28 true', 'nginx:1.29 false']);
+    expect([...states]).toEqual(expect.arrayContaining(['stopping', 'starting', 'running']));
+  },
+);
 
 test('a rollback leaves its failed task in the picture, and a mark on the strip', () => {
   const cluster = after(
@@ -150,14 +158,18 @@ test('a rollback leaves its failed task in the picture, and a mark on the strip'
   expect(mark.second).toBeGreaterThan(base.now / SECOND_US);
 });
 
-test('a task that keeps failing, and one that is pending, offer an explanation', () => {
-  const create = 'docker service create -d --restart-delay 1m --name';
-  const { services, tiles } = draw(
-    after(`${create} a nginx:1.28 false && ${create} b --constraint node.id==x nginx:1.28`, 9),
-  );
-  expect(tiles.filter(({ why }) => why)).toMatchObject([{ name: 'a.1', state: 'replacing' }]);
-  expect(services[2]!.pending).toMatchObject([{ why: { type: 'task' } }]);
-});
+test(
+  'a task that keeps failing, and one that is pending, offer an explanation',
+  { tags: ['slow'] },
+  () => {
+    const create = 'docker service create -d --restart-delay 1m --name';
+    const { services, tiles } = draw(
+      after(`${create} a nginx:1.28 false && ${create} b --constraint node.id==x nginx:1.28`, 9),
+    );
+    expect(tiles.filter(({ why }) => why)).toMatchObject([{ name: 'a.1', state: 'replacing' }]);
+    expect(services[2]!.pending).toMatchObject([{ why: { type: 'task' } }]);
+  },
+);
 
 test('the port of an exited container is not drawn, although a real engine still lists it', () => {
   const cluster = after('docker run -d -p 8080:80 nginx:1.28', 1);

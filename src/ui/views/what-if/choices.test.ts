@@ -41,6 +41,7 @@ const PAIRS = [
 
 test.each(sample(PAIRS, 3))(
   '$change makes a difference to $fault',
+  { tags: ['slow'] },
   async ({ change, fault, setup }) => {
     const { cluster, choices } = clusterAfter(setup);
     const text = whatIfText(

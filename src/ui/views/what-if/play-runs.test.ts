@@ -5,6 +5,7 @@ import { createHost } from '../../../host/create';
 import { damageOf } from '../../../labs/texts';
 import { SECOND_US } from '../../../lib/base';
 import type { Fork } from '../../../model';
+import { sample } from '../../../testing/sample';
 import { playRuns, secondsToSettle } from './play-runs';
 
 let host: SimulatedHost;
@@ -31,31 +32,35 @@ async function compare(at: number, ...sides: [own: string[], lab: string[]]) {
   return (await playRuns(host, { at, own, lab, ownLabel: '', labLabel: '' })) as [Fork, Fork];
 }
 
-test('replacing all tasks at once loses requests, and the live run is untouched', async () => {
-  await start({ nodes: 3, managers: 1 });
-  await run('docker service create -q --name web --replicas 5 -p 80:80 nginx:1.28');
-  await host.chaos('traffic 80 10');
-  await wait(3);
-  const at = await now();
-  const update = 'docker service update --image nginx:1.29 web';
-  await run(`${update} --update-parallelism 5`);
-  await run('docker service rm web');
-  const live = async () => [await host.traceHash(), await host.saveRun()];
-  const before = await live();
-  const onSeek = vi.fn();
-  host.onSeek({ rewound: onSeek, branched: onSeek });
+test(
+  'replacing all tasks at once loses requests, and the live run is untouched',
+  { tags: ['slow'] },
+  async () => {
+    await start({ nodes: 3, managers: 1 });
+    await run('docker service create -q --name web --replicas 5 -p 80:80 nginx:1.28');
+    await host.chaos('traffic 80 10');
+    await wait(3);
+    const at = await now();
+    const update = 'docker service update --image nginx:1.29 web';
+    await run(`${update} --update-parallelism 5`);
+    await run('docker service rm web');
+    const live = async () => [await host.traceHash(), await host.saveRun()];
+    const before = await live();
+    const onSeek = vi.fn();
+    host.onSeek({ rewound: onSeek, branched: onSeek });
 
-  const [own, lab] = await compare(at, [`${update} --update-parallelism 5`], [update]);
-  expect(damageOf(own).value).toBeGreaterThan(10);
-  expect(damageOf(lab)).toEqual({ unit: 'Failed requests', value: 0 });
-  expect(secondsToSettle(own)).toBeLessThan(secondsToSettle(lab)!);
-  expect(own.frames).toHaveLength(lab.frames.length);
-  expect(lab.frames.at(-1)!.service).toMatchObject({ running: 5, note: { state: 'completed' } });
-  expect(await live()).toEqual(before);
-  expect(onSeek).not.toHaveBeenCalled();
-});
+    const [own, lab] = await compare(at, [`${update} --update-parallelism 5`], [update]);
+    expect(damageOf(own).value).toBeGreaterThan(10);
+    expect(damageOf(lab)).toEqual({ unit: 'Failed requests', value: 0 });
+    expect(secondsToSettle(own)).toBeLessThan(secondsToSettle(lab)!);
+    expect(own.frames).toHaveLength(lab.frames.length);
+    expect(lab.frames.at(-1)!.service).toMatchObject({ running: 5, note: { state: 'completed' } });
+    expect(await live()).toEqual(before);
+    expect(onSeek).not.toHaveBeenCalled();
+  },
+);
 
-test.each([false, true])(
+test.each(sample([false, true], 2))(
   "one node: lines run in order in the learner's shell (no snapshots: %s)",
   async (skipsSnapshots) => {
     await start({ nodes: 1, skipsSnapshots });
@@ -87,9 +92,13 @@ test.each([false, true])(
   },
 );
 
-test('a command that never ends holds back the next, until the limit', async () => {
-  await start({ nodes: 1 });
-  const [own, lab] = await compare(await now(), ['docker run -it alpine sh', 'true'], ['true']);
-  expect(own.commands.map(({ end }) => end)).toEqual([undefined]);
-  expect([secondsToSettle(own), secondsToSettle(lab)! < 1]).toEqual([undefined, true]);
-});
+test(
+  'a command that never ends holds back the next, until the limit',
+  { tags: ['slow'] },
+  async () => {
+    await start({ nodes: 1 });
+    const [own, lab] = await compare(await now(), ['docker run -it alpine sh', 'true'], ['true']);
+    expect(own.commands.map(({ end }) => end)).toEqual([undefined]);
+    expect([secondsToSettle(own), secondsToSettle(lab)! < 1]).toEqual([undefined, true]);
+  },
+);
