@@ -22,7 +22,6 @@ import { scormPlan } from './src/scripts/build/scorm-plan.ts';
 import { siteLabs } from './src/scripts/build/site-labs.ts';
 import { untranslatedCode } from './src/scripts/build/untranslated-code.ts';
 import { workerPlugins } from './src/scripts/build/worker-plugins.ts';
-import { markFunctions } from './src/scripts/gate/mark-functions.ts';
 import { generateSources } from './src/scripts/generate/sources.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 import { skippedTests } from './src/scripts/suite/platforms.ts';
@@ -54,9 +53,6 @@ const MOCKING = [
 const SKIPPED = skippedTests().flatMap(({ files }) => files);
 const TEST_WORKERS = 2;
 const TEST_SETUP = 'src/testing/no-faults.ts';
-/** The folder in which `npm run gen:gate` records what each test executes. */
-const RECORDING = process.env['DRYDOCK_RECORDING'];
-const marking = RECORDING ? [markFunctions(RECORDING)] : [];
 
 /** V8 stores a script in one byte per character, and loads it faster, if it is all ASCII. */
 const output = { charset: 'ascii' } as const;
@@ -100,7 +96,7 @@ const { write: writeScormPlan, collect: collectWorkerChunks } = scormPlan();
 
 const define = sourceConstants();
 const building = process.env['DRYDOCK_BUILT']
-  ? [builtTests({ setup: TEST_SETUP, unbuilt: MOCKING, define, plugins: marking })]
+  ? [builtTests({ setup: TEST_SETUP, unbuilt: MOCKING, define })]
   : [];
 
 export default defineConfig({
@@ -152,11 +148,7 @@ export default defineConfig({
     },
   },
   test: {
-    setupFiles: [
-      ...(RECORDING ? ['src/scripts/gate/record-tests.ts'] : []),
-      ...(process.env['DRYDOCK_LEFT_OUT'] ? ['src/scripts/gate/skip-left-out.ts'] : []),
-      TEST_SETUP,
-    ],
+    setupFiles: [TEST_SETUP],
     server: { deps: { external: [BUILT_FILES] } },
     tags: [{ name: 'slow', description: 'Left out of the gate, `npm test`.' }],
     expect: { requireAssertions: true },
@@ -185,7 +177,6 @@ export default defineConfig({
       },
       {
         extends: true,
-        plugins: marking,
         test: { name: 'mocking', include: MOCKING, exclude: SKIPPED },
       },
     ],

@@ -1,7 +1,13 @@
-# Runs `npm test -- --all` in shards, for release.yml and weekly.yml.
+# Runs `npm test -- --all` in shards, for test.yml, release.yml and weekly.yml.
 name: All tests
 
-on: workflow_call
+on:
+  workflow_call:
+    inputs:
+      node:
+        description: The Node versions, as a JSON list
+        type: string
+        default: '[20, 22, 26]'
 
 permissions: {}
 
@@ -33,7 +39,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 22, 26]
+        node: ${{ fromJSON(inputs.node) }}
         shard: ${{ fromJSON(needs.shards.outputs.names) }}
     runs-on: ubuntu-latest
     timeout-minutes: 60

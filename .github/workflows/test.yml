@@ -14,28 +14,12 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  gate:
+  all:
     # pages.yml runs the gate for a push.
     if: github.event_name == 'pull_request'
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 26]
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: ${{ matrix.node }}
-          cache: npm
-      - if: matrix.node == 26
-        run: npm install --global npm@12
-      - name: Leave out the site's own labs
-        run: git rm -rq --ignore-unmatch site-labs
-      - run: .ci/run
+    uses: ./.github/workflows/all-tests.yml
+    with:
+      node: '[20]'
 
   other-systems:
     strategy:

@@ -67,7 +67,6 @@ const TOOLS: readonly Command[] = [
   ['npm run gen:engine-api -- --check', UP_TO_DATE],
   ['npm run gen:pip-names -- --check', UP_TO_DATE],
   ['npm run gen:figures -- --no-measure', UP_TO_DATE],
-  ['npm run gen:gate -- README.md', /^README.md isn't a test file of the gate/m, 2],
   ['npm run test:projects -- no-such-project', /^Nothing was tested/m, 1],
   ['npm run test:clients -- no-such-client', /^no such client/m, 2],
   // This needs the real Compose, which is rarely installed.

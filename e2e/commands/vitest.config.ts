@@ -5,5 +5,11 @@
 import { defineConfig } from 'vitest/config';
 
 export default defineConfig({
-  test: { dir: import.meta.dirname, testTimeout: 900_000, maxWorkers: 1, maxConcurrency: 2 },
+  test: {
+    dir: import.meta.dirname,
+    tags: [{ name: 'slow' }],
+    testTimeout: 900_000,
+    maxWorkers: 1,
+    maxConcurrency: 2,
+  },
 });

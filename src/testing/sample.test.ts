@@ -11,15 +11,13 @@ test.each([
   [3, {}, [0, 3, 6]],
   [1, {}, CASES],
   [99, {}, [0]],
-  [3, { DRYDOCK_SHARE: 'all' }, [0, 3, 6]],
   [3, { DRYDOCK_TURN: '7' }, [1, 4]],
-  [3, { DRYDOCK_TURN: '7', DRYDOCK_SHARE: '2' }, [2, 5]],
   [99, { DRYDOCK_TURN: '9' }, [2]],
 ])('the gate has one in %i with %j', (oneIn, env, gate) => {
   expect(sample(CASES, oneIn, { ...env, DRYDOCK_CASES: 'gate' })).toEqual(gate);
 });
 
 test('a mistyped setting is refused', () => {
-  const env = { DRYDOCK_CASES: 'gate', DRYDOCK_SHARE: 'ALL' };
+  const env = { DRYDOCK_CASES: 'gate', DRYDOCK_TURN: 'all' };
   expect(() => sample(CASES, 3, env)).toThrow('whole number');
 });

@@ -4,17 +4,13 @@
  */
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Whether this run leaves out what only `--all` plays. */
+/** Whether stress tests and fuzzers run their short form. */
 export const IS_GATE = process.env['DRYDOCK_CASES'] === 'gate';
 
-/** How far `DRYDOCK_TURN` and `DRYDOCK_SHARE` move the gate's cases along each list. */
+/** How far `DRYDOCK_TURN` moves the gate's cases along each list. */
 export function sampleOffset(env: Environment = process.env): number {
-  const { DRYDOCK_TURN: turn = '0', DRYDOCK_SHARE: share = '1' } = env;
-  const offset = Number(turn) + (share === 'all' ? 0 : Number(share) - 1);
-  if (!Number.isInteger(offset))
-    throw new Error(
-      'DRYDOCK_TURN takes a whole number, and DRYDOCK_SHARE a whole number or "all".',
-    );
+  const offset = Number(env['DRYDOCK_TURN'] ?? 0);
+  if (!Number.isInteger(offset)) throw new Error('DRYDOCK_TURN takes a whole number.');
   return offset;
 }
 

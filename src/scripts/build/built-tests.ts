@@ -39,7 +39,6 @@ interface Options {
   /** Tests that are not prebuilt. */
   readonly unbuilt: readonly string[];
   readonly define: Readonly<Record<string, string>>;
-  readonly plugins: readonly Plugin[];
 }
 
 export function builtTests(options: Options): Plugin {
@@ -76,14 +75,14 @@ async function buildOnce(input: string[], options: Options): Promise<void> {
   if (run) writeFileSync(join(FOLDER, run), '');
 }
 
-function buildAll(input: string[], { define, plugins }: Options): Promise<unknown> {
+function buildAll(input: string[], { define }: Options): Promise<unknown> {
   return build({
     root: ROOT,
     configFile: false,
     mode: 'test',
     logLevel: 'error',
     publicDir: false,
-    plugins: [...plugins, keepSources],
+    plugins: [keepSources],
     define,
     // Node can't find the named exports of these CommonJS packages.
     ssr: { noExternal: [/^@xterm\/(?!headless)/] },

@@ -35,6 +35,7 @@ const vitestConfig = ({ tests }: Part) => ({
     include: [tests],
     exclude: ['**/*.fuzz.test.ts'],
     isolate: false,
+    strictTags: false,
     // Only Stryker may decide that a test takes too long.
     testTimeout: 0,
   },

@@ -1,7 +1,6 @@
 /** `npm run check`: the static checks, and the tests of the given files. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readLeftOut } from '../gate/selection';
 import { root } from '../install.mjs';
 import { affectedBy } from './affected';
 import { withBuild, withPacks } from './prerequisites';
@@ -15,13 +14,15 @@ const MANY_FILES = 20;
 
 function runUnitTests(files: readonly string[], changed: readonly string[]): Promise<Outcome> {
   console.log(`Running ${files.length} unit test files ...`);
-  // Tests next to a changed file run even if the gate leaves them out.
   const folders = new Set(changed.map((file) => dirname(file)));
-  const leftOut = Object.fromEntries(
-    Object.entries(readLeftOut()).filter(([file]) => !folders.has(dirname(file))),
-  );
+  const near = files.filter((file) => folders.has(dirname(file)));
+  const far = files.filter((file) => !near.includes(file));
   const isPrebuilt = files.length >= MANY_FILES;
-  const run = () => gateTests('affected-unit', files, { leftOut, isPrebuilt });
+  const run = async () =>
+    sum([
+      await gateTests('nearby-unit', near, { isPrebuilt, withSlow: true }),
+      await gateTests('affected-unit', far, { isPrebuilt }),
+    ]);
   const quick = new Set(quickTests());
   return files.every((file) => quick.has(file)) ? run() : withPacks(run);
 }

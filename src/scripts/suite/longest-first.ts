@@ -1,29 +1,22 @@
 /**
- * Starts the slowest test files first, so that the run doesn't end with one worker busy and the rest idle.
+ * The order of the unit test files. The slowest start first, so that the run doesn't end with one worker busy and
+ * the other idle. Vitest's own order knows the durations only from an earlier run, which a fresh clone lacks.
  */
-import { relative } from 'node:path';
-import { normalizePath } from 'vite';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import recorded from '../gate/costs.json' with { type: 'json' };
 
-const COSTS: Readonly<Record<string, number>> = recorded;
-/** A file outside the gate has no recorded cost, and is probably slow. */
-const UNKNOWN = 1000;
+/** Folders whose tests play whole labs, demos and transcripts. */
+const LONGEST = /\/src\/(labs\/built-in|testing\/transcripts|host\/inline)\//;
 
-const costOf = ({ project, moduleId }: TestSpecification) =>
-  COSTS[normalizePath(relative(project.config.root, moduleId))] ?? UNKNOWN;
+function rank({ project, moduleId }: TestSpecification): number {
+  // Isolated files come last: each of them would end a worker, whose loaded modules the others share.
+  if (project.config.isolate) return 2;
+  return LONGEST.test(moduleId) ? 0 : 1;
+}
 
 export class LongestFirst extends BaseSequencer {
   override sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    // Isolated files come last: each of them would end a worker, whose loaded modules the others share.
-    const isolated = ({ project }: TestSpecification) => Number(project.config.isolate);
     return Promise.resolve(
-      files.toSorted(
-        (a, b) =>
-          isolated(a) - isolated(b) ||
-          costOf(b) - costOf(a) ||
-          a.moduleId.localeCompare(b.moduleId),
-      ),
+      files.toSorted((a, b) => rank(a) - rank(b) || a.moduleId.localeCompare(b.moduleId)),
     );
   }
 }

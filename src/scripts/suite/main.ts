@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { sampleOffset } from '../../testing/sample';
 import { parseCommandLine, reportCounts } from '../../testing/usage';
-import { timeReferenceJob } from '../gate/reference-job';
 import { root } from '../install.mjs';
 import { hasCore, mutate } from '../mutation/mutate';
 import { changedFiles, checkoutDigest, pathInCheckout } from './changes';
@@ -11,7 +10,7 @@ import { checkFiles } from './check-files';
 import { skippedTests } from './platforms';
 import { startPacks } from './prerequisites';
 import { quickTests } from './quick';
-import type { Outcome } from './reports';
+import { slowestFiles, type Outcome } from './reports';
 import { runShards, type Shard } from './resume';
 import { gateTests, RECORD } from './runners';
 import { ALL, GATE } from './shards';
@@ -53,8 +52,6 @@ const { values, positionals } = parseCommandLine(USAGE, {
   allowPositionals: true,
 });
 
-const isAll = values.all || (!values.fast && process.env['DRYDOCK_SHARE'] === 'all');
-
 function refuse(message: string): never {
   console.error(`${message}\n\n${USAGE}`);
   process.exit(2);
@@ -71,12 +68,12 @@ function chosenShards(): readonly Shard[] | undefined {
   if (values.workers !== undefined) refuse('--workers needs --mutate');
   if (fast && (full || all)) refuse("--fast can't be combined with --full or --all");
   if (!fast && positionals.length > 0) refuse('FILE needs --fast or --mutate');
-  if (!isAll && !full) {
+  if (!all && !full) {
     if (list || resume || names || values['keep-going'])
       refuse('--list, --shard, --resume and --keep-going need --full or --all');
     return undefined;
   }
-  const shards = isAll ? ALL : GATE;
+  const shards = all ? ALL : GATE;
   const named = (name: string) =>
     shards.find((shard) => shard.name === name) ?? refuse(`no such shard: ${name}`);
   return names ? [...new Set(names)].map(named) : shards;
@@ -84,19 +81,16 @@ function chosenShards(): readonly Shard[] | undefined {
 
 async function run(shards: readonly Shard[] | undefined): Promise<Outcome> {
   if (sampleOffset() !== 0)
-    console.log('DRYDOCK_TURN or DRYDOCK_SHARE is set, so sampled unit tests play other cases.');
+    console.log('DRYDOCK_TURN is set, so sampled unit tests play other cases.');
   if (values.fast)
     return checkFiles(positionals.length > 0 ? positionals.map(namedFile) : changedFiles());
-  const jobMs = timeReferenceJob();
-  console.log(`The reference job takes ${(jobMs / 1000).toFixed(2)} s on this computer.`);
   if (shards && shards.length > 1 && !values.resume) startPacks();
   if (shards)
     return runShards(shards, {
       record: RECORD,
       checkout: checkoutDigest(),
-      jobMs,
       resumes: values.resume === true,
-      maxFailures: isAll || values['keep-going'] ? Infinity : MAX_FAILURES,
+      maxFailures: values.all || values['keep-going'] ? Infinity : MAX_FAILURES,
       print: console.log,
     });
   console.log('Running the quick tests ...');
@@ -124,7 +118,9 @@ function printList(heading: string, lines: readonly string[]): void {
 const chosen = values.mutate ? undefined : chosenShards();
 if (chosen && values.list) console.log(chosen.map(({ name }) => name).join('\n'));
 else {
-  const { passed, failed, flaky } = values.mutate ? runMutants() : await run(chosen);
+  const outcome = values.mutate ? runMutants() : await run(chosen);
+  const { passed, failed, flaky } = outcome;
+  if (chosen) printList('The slowest files:', slowestFiles(outcome));
   printList(
     'Skipped on this system:',
     skippedTests().map(({ reason }) => reason),

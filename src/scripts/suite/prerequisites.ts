@@ -12,15 +12,11 @@ function prerequisite(make: () => Promise<Outcome>): Prerequisite {
   let making: Promise<Outcome> | undefined;
   return async (tests) => {
     const made = await (making ??= make());
-    return made.failed.length > 0 ? made : sum([{ ...NOTHING, times: made.times }, await tests()]);
+    return made.failed.length > 0 ? made : tests();
   };
 }
 
-/** The packs' time isn't reported, because they are made beside the static checks, whose times show it. */
-export const withPacks = prerequisite(async () => ({
-  ...(await check('packs', script('src/scripts/generate/all.ts'))),
-  times: {},
-}));
+export const withPacks = prerequisite(() => check('packs', script('src/scripts/generate/all.ts')));
 
 /** Making the packs takes minutes on one core, so it pays to start beside the static checks. */
 export const startPacks = (): void => void withPacks(() => Promise.resolve(NOTHING));

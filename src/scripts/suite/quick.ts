@@ -23,7 +23,7 @@ export function quickTests(): string[] {
   ];
 }
 
-export function slowTests(): string[] {
+export function otherTests(): string[] {
   const quick = new Set(quickTests());
   return unitTests().filter((file) => !quick.has(file));
 }

@@ -9,7 +9,7 @@ export interface Outcome {
   readonly failed: readonly string[];
   /** Tests that failed first and passed on retry. They count as passed. */
   readonly flaky: readonly string[];
-  /** The milliseconds that each test file, or other step, adds to a run on two cores. */
+  /** The milliseconds that each test file took. */
   readonly times: Readonly<Record<string, number>>;
 }
 
@@ -23,11 +23,13 @@ export const sum = (outcomes: readonly Outcome[]): Outcome => ({
   times: Object.fromEntries(outcomes.flatMap(({ times }) => Object.entries(times))),
 });
 
-/** For steps that ran side by side, so many at a time. */
-export const inLanes = (outcome: Outcome, lanes: number): Outcome => ({
-  ...outcome,
-  times: Object.fromEntries(Object.entries(outcome.times).map(([item, ms]) => [item, ms / lanes])),
-});
+const SLOWEST_SHOWN = 10;
+
+export const slowestFiles = ({ times }: Outcome): string[] =>
+  Object.entries(times)
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, SLOWEST_SHOWN)
+    .map(([file, ms]) => `${(ms / 1000).toFixed(0).padStart(4)} s  ${file}`);
 
 export function vitestOutcome(json: string): Outcome {
   const { numPassedTests, testResults } = JSON.parse(json) as JsonTestResults;
@@ -36,7 +38,11 @@ export function vitestOutcome(json: string): Outcome {
     const own = assertionResults.filter((test) => test.status === 'failed');
     // A test file can fail without any of its tests failing, for example while it is loading.
     if (own.length === 0 && status === 'failed') return [file];
-    return own.map(({ fullName }) => `${file}: ${fullName}`);
+    const names = own.map(({ fullName }) => `${file}: ${fullName}`);
+    const slow = assertionResults.filter(({ tags }) => tags.includes('slow'));
+    if (slow.length > 0 && slow.length === assertionResults.length)
+      names.push(`${file}: every test is slow, but the gate needs one`);
+    return names;
   });
   return { ...NOTHING, passed: numPassedTests, failed };
 }
@@ -45,7 +51,7 @@ const specsIn = (suites: readonly JSONReportSuite[]): JSONReportSpec[] =>
   suites.flatMap(({ specs, suites: inner = [] }) => [...specs, ...specsIn(inner)]);
 
 export function playwrightOutcome(json: string): Outcome {
-  const { config, stats, suites } = JSON.parse(json) as JSONReport;
+  const { stats, suites } = JSON.parse(json) as JSONReport;
   const specs = specsIn(suites);
   const namesWith = (status: string) =>
     specs
@@ -54,7 +60,7 @@ export function playwrightOutcome(json: string): Outcome {
   const times: Record<string, number> = {};
   for (const { file, tests } of specs)
     for (const { duration } of tests.flatMap(({ results }) => results.slice(-1)))
-      times[`e2e/${file}`] = (times[`e2e/${file}`] ?? 0) + duration / config.workers;
+      times[`e2e/${file}`] = (times[`e2e/${file}`] ?? 0) + duration;
   return {
     passed: stats.expected + stats.flaky,
     failed: namesWith('unexpected'),

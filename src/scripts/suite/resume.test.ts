@@ -33,7 +33,7 @@ async function play({
   }));
   const record = join(folder, 'passed.json');
   const print = (line: string) => void lines.push(line);
-  const options = { record, checkout, jobMs: 1, resumes, maxFailures, print };
+  const options = { record, checkout, resumes, maxFailures, print };
   return { ...(await runShards(shards, options)), ran, limits, lines };
 }
 

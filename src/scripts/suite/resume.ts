@@ -14,25 +14,22 @@ interface Options {
   readonly record: string;
   /** A digest of the files under test. */
   readonly checkout: string;
-  /** The time of the reference job (gate/reference-job.ts). */
-  readonly jobMs: number;
   /** Whether to skip the shards that have passed. */
   readonly resumes: boolean;
   readonly maxFailures: number;
   readonly print: (line: string) => void;
 }
 
-interface ShardRun extends Pick<Options, 'checkout' | 'jobMs'> {
+interface ShardRun extends Pick<Options, 'checkout'> {
   readonly outcome: Outcome;
-  readonly isCutShort: boolean;
 }
 
-export const readRecord = (file: string): Record<string, ShardRun> =>
+const readRecord = (file: string): Record<string, ShardRun> =>
   existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Record<string, ShardRun>) : {};
 
 export async function runShards(
   shards: readonly Shard[],
-  { record, checkout, jobMs, resumes, maxFailures, print }: Options,
+  { record, checkout, resumes, maxFailures, print }: Options,
 ): Promise<Outcome> {
   const runs = readRecord(record);
   const save = () => writeAtomically(record, JSON.stringify(runs));
@@ -44,10 +41,9 @@ export async function runShards(
     print(`== ${name} (${i + 1} of ${shards.length})${runs[name] ? ': passed earlier' : ''}`);
     const outcome = runs[name]?.outcome ?? (await run(maxFailures - total.failed.length));
     total = sum([total, outcome]);
-    const isCutShort = total.failed.length >= maxFailures;
-    runs[name] ??= { outcome, checkout, jobMs, isCutShort };
+    runs[name] ??= { outcome, checkout };
     save();
-    if (isCutShort) {
+    if (total.failed.length >= maxFailures) {
       print(`\nStopped after ${total.failed.length} failures. To see them all, add --keep-going.`);
       break;
     }

@@ -2,16 +2,13 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { runStep, tool } from '../../testing/tools';
-import { totalOf } from '../gate/budget';
-import { COMMAND_TESTS, readLeftOut } from '../gate/selection';
-import { writeAtomically } from '../generate/write';
 import { root } from '../install.mjs';
 import { NOTHING, playwrightOutcome, vitestOutcome, type Outcome } from './reports';
 
 type Environment = Readonly<Record<string, string>>;
 
 /** The test runners' latest reports, with the duration of every test. */
-export const REPORTS = join(root, '.cache/suite');
+const REPORTS = join(root, '.cache/suite');
 /** The record of how each shard went. */
 export const RECORD = join(REPORTS, 'shards.json');
 
@@ -27,10 +24,8 @@ export const script = (file: string, ...args: readonly string[]): string[] => [
 
 /** Runs a program that counts as one test. */
 export async function check(name: string, args: readonly string[]): Promise<Outcome> {
-  const started = performance.now();
   const isOk = await runStep(name, args, { isQuiet: true });
-  const times = { [name]: performance.now() - started };
-  return { ...NOTHING, passed: Number(isOk), failed: isOk ? [] : [name], times };
+  return { ...NOTHING, passed: Number(isOk), failed: isOk ? [] : [name] };
 }
 
 async function reported(
@@ -41,13 +36,10 @@ async function reported(
   const report = join(REPORTS, `${name}.json`);
   mkdirSync(REPORTS, { recursive: true });
   rmSync(report, { force: true });
-  const started = performance.now();
   const isOk = await run(report);
   const outcome = existsSync(report) ? read(readFileSync(report, 'utf8')) : NOTHING;
   const failedOutside = outcome.failed.length === 0 && (!isOk || outcome.passed === 0);
-  const overhead = performance.now() - started - totalOf(outcome.times);
-  const times = { ...outcome.times, [`${name}, outside the tests`]: overhead };
-  return { ...outcome, times, ...(failedOutside && { failed: [name] }) };
+  return { ...outcome, ...(failedOutside && { failed: [name] }) };
 }
 
 const limit = (flag: string, value: number) => (value === Infinity ? [] : [`--${flag}=${value}`]);
@@ -70,28 +62,26 @@ export function vitest(
   }));
 }
 
-/** Runs the gate's part of these unit test files. */
+const WITHOUT_SLOW = '--tagsFilter=!slow';
+
+/** Runs the gate's part of these unit test files. `withSlow` adds the tests that are tagged as slow. */
 export function gateTests(
   name: string,
   files: readonly string[],
-  { maxFailures = Infinity, leftOut = readLeftOut(), isPrebuilt = true } = {},
+  { maxFailures = Infinity, withSlow = false, isPrebuilt = true } = {},
 ): Promise<Outcome> {
-  const kept = files.filter((file) => leftOut[file] !== 'all');
   // Given no files, Vitest would run all of them.
-  if (kept.length === 0) return Promise.resolve(NOTHING);
-  const list = join(REPORTS, `${name}.left-out.json`);
-  writeAtomically(list, JSON.stringify(leftOut));
-  const env = {
-    DRYDOCK_CASES: 'gate',
-    DRYDOCK_LEFT_OUT: list,
-    ...(isPrebuilt && { DRYDOCK_BUILT: '1' }),
-  };
-  return vitest(name, kept, { env, maxFailures });
+  if (files.length === 0) return Promise.resolve(NOTHING);
+  const env = { DRYDOCK_CASES: 'gate', ...(isPrebuilt && { DRYDOCK_BUILT: '1' }) };
+  return vitest(name, withSlow ? files : [WITHOUT_SLOW, ...files], { env, maxFailures });
 }
 
 export function commandTests(name: string, cases: 'gate' | 'all', maxFailures = Infinity) {
-  const env = { DRYDOCK_CASES: cases };
-  return vitest(name, ['--config', `${COMMAND_TESTS}vitest.config.ts`], { env, maxFailures });
+  const args = [
+    '--config=e2e/commands/vitest.config.ts',
+    ...(cases === 'gate' ? [WITHOUT_SLOW] : []),
+  ];
+  return vitest(name, args, { env: { DRYDOCK_CASES: cases }, maxFailures });
 }
 
 export function playwright(

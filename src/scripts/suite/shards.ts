@@ -1,12 +1,11 @@
 /** The shards of the gate (`npm test -- --full`), cheapest first, and those that `--all` adds. */
-import { JOURNEYS, readLeftOut } from '../gate/selection';
 import { withBuild, withPacks } from './prerequisites';
-import { quickTests, slowTests } from './quick';
+import { quickTests, otherTests } from './quick';
 import { sum, type Outcome } from './reports';
 import type { Shard } from './resume';
 import { check, commandTests, gateTests, playwright, script, vitest } from './runners';
 import { staticChecks } from './static-checks';
-import { testsReaching } from './unit-tests';
+import { unitTests } from './unit-tests';
 
 const LAB_SHARDS = 6;
 const OTHER_BROWSER_SHARDS = 5;
@@ -28,19 +27,16 @@ export const GATE: readonly Shard[] = [
       await commandTests(name, 'gate', maxFailures),
     ]),
   ),
-  built('browser', (name, maxFailures) => playwright(name, [JOURNEYS], maxFailures)),
+  built('browser', (name, maxFailures) => playwright(name, ['e2e/journeys/'], maxFailures)),
   {
     name: 'unit',
-    run: (maxFailures) => withPacks(() => gateTests('unit', slowTests(), { maxFailures })),
+    run: (maxFailures) => withPacks(() => gateTests('unit', otherTests(), { maxFailures })),
   },
 ];
 
-/** The files of which the gate has only a part. They run whole, because a test may build on an earlier one. */
+/** Every test of these files, and not only what the gate leaves out, because a test may build on an earlier one. */
 function moreUnit(name: string, folders: RegExp): Shard {
-  const files = () =>
-    testsReaching(['src/testing/sample.ts', ...Object.keys(readLeftOut())]).filter((file) =>
-      folders.test(file),
-    );
+  const files = () => unitTests().filter((file) => folders.test(file));
   const env = { DRYDOCK_BUILT: '1', DRYDOCK_CASES: 'all' };
   return { name, run: () => withPacks(() => vitest(name, files(), { env })) };
 }

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { tool } from '../../testing/tools';
 import { root } from '../install.mjs';
-import { inLanes, sum, type Outcome } from './reports';
+import { sum, type Outcome } from './reports';
 import { check, script } from './runners';
 
 const STYLED = ['src', 'workers', 'e2e', 'vite.config.ts', 'playwright.config.ts'];
@@ -45,7 +45,6 @@ export async function staticChecks(changed?: readonly string[]): Promise<Outcome
     'dead code': tool('knip', '--no-progress'),
     'import rule': script('src/scripts/check-imports.ts'),
     'untranslated text': script('src/scripts/check-messages.ts'),
-    budget: script('src/scripts/gate/check-budget.ts'),
     format: tool('oxfmt', '--check', ...STYLED),
   });
   const outcomes: Outcome[] = [];
@@ -54,5 +53,5 @@ export async function staticChecks(changed?: readonly string[]): Promise<Outcome
       outcomes.push(await check(...next));
   };
   await Promise.all(Array.from({ length: LANES }, lane));
-  return inLanes(sum(outcomes), LANES);
+  return sum(outcomes);
 }

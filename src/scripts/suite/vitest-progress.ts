@@ -26,8 +26,7 @@ export default class VitestProgress implements Reporter {
   onTestRunEnd(files: readonly TestModule[]): void {
     const times = files.map((file) => {
       const { environmentSetupDuration, collectDuration, duration } = file.diagnostic();
-      const ms = environmentSetupDuration + collectDuration + duration;
-      return [file.relativeModuleId, ms / file.project.vitest.config.maxWorkers];
+      return [file.relativeModuleId, environmentSetupDuration + collectDuration + duration];
     });
     writeFileSync(process.env['DRYDOCK_TIMES']!, JSON.stringify(Object.fromEntries(times)));
   }
