@@ -6,6 +6,7 @@ import { parseLab } from '../../labs/format/read-lab';
 import { importLab } from '../../labs/import';
 import { shellName } from '../../labs/lab/lab';
 import { commentFor, verdictText } from '../../labs/verdicts';
+import { sample } from '../../testing/sample';
 import { playInline } from './print-verdicts';
 
 const lessonNamed = (name: string) =>
