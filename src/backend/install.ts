@@ -1,6 +1,7 @@
 /** `--install`: prepares a Debian or Ubuntu host for a class and installs the backend as a service. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { replaceFileSync } from '../host/node/write-file';
 import { checkHost, missingPackages } from './host-check';
 import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits';
 
@@ -67,7 +68,7 @@ function raiseLimits(clusters: number): void {
 
 function write(path: string, text: string): void {
   console.log(`+ write ${path}`);
-  writeFileSync(path, text);
+  replaceFileSync(path, text);
 }
 
 function must([program, ...words]: readonly string[]): void {

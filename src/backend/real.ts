@@ -3,6 +3,7 @@
  * an earlier run left behind, builds the nodes' disk if necessary, and starts the server.
  */
 import { readSnapshots } from './snapshots/read';
+import { PRIVATE, replaceFileSync } from '../host/node/write-file';
 import { english } from '../lib/base';
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
@@ -22,7 +23,7 @@ import { PROXY_VARIABLES } from './online/proxy';
 import { readOptions, usageOf, type Options } from './options';
 import { run } from './cluster/command';
 import { inGigabytes, diskSpaceAt, shareDisk, type DiskShare } from './cluster/disk-share';
-import { writeWhole, type SessionRecord } from './cluster/handover';
+import type { SessionRecord } from './cluster/handover';
 import { HostDriver } from './cluster/host-driver';
 import { prepareGround } from './cluster/prepare';
 import { reachableName } from './reachable-name';
@@ -40,7 +41,7 @@ const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
 
 function secretIn(folder: string): Uint8Array {
   const path = join(folder, 'secret');
-  if (!existsSync(path)) writeWhole(path, randomBytes(32));
+  if (!existsSync(path)) replaceFileSync(path, randomBytes(32), PRIVATE);
   return readFileSync(path);
 }
 
@@ -52,7 +53,7 @@ function secretIn(folder: string): Uint8Array {
 function ownerOf(state: string): string {
   const path = join(state, 'owner');
   const hash = createHash('sha256').update(secretIn(state)).update('owner');
-  if (!existsSync(path)) writeWhole(path, hash.digest('hex').slice(0, 12));
+  if (!existsSync(path)) replaceFileSync(path, hash.digest('hex').slice(0, 12), PRIVATE);
   return readFileSync(path, 'utf8');
 }
 

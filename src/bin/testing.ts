@@ -3,7 +3,6 @@
  * exits when the process that started it does.
  */
 import { fork, type ChildProcess } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 const COMMAND = fileURLToPath(new URL('command.js', import.meta.url));
@@ -211,7 +210,9 @@ export class Swarm {
 
   /** Saves the run so far to a file. To open it in the page, choose "My runs", then "Import". */
   async saveRun(file: string): Promise<void> {
-    writeFileSync(file, await this.fetch('run'));
+    // Loaded late, so that importing this module doesn't touch the process's signals.
+    const { replaceFileSync } = await import('../host/node/write-file');
+    replaceFileSync(file, await this.fetch('run'));
   }
 
   async stop(): Promise<void> {

@@ -4,16 +4,9 @@
  * failure. The cluster's processes may still be running by then, and are told apart from unrelated processes
  * that have reused their PIDs.
  */
-import {
-  closeSync,
-  fsyncSync,
-  openSync,
-  readFileSync,
-  readdirSync,
-  renameSync,
-  writeFileSync,
-} from 'node:fs';
+import { accessSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
 import type { SiteRecord } from './driver';
 import type { ClusterRecord } from './cluster';
 
@@ -73,20 +66,10 @@ export function isRunningLocally(site: SiteRecord): boolean {
   return site.driver === undefined && isAlive(site.lan) && isAlive(site.users);
 }
 
-/** Replaces a file atomically: a full disk, a crash or a power failure leaves the previous version intact. */
-export function writeWhole(path: string, data: string | Uint8Array): void {
-  const file = openSync(`${path}.new`, 'w', 0o600);
-  try {
-    writeFileSync(file, data);
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
-  renameSync(`${path}.new`, path);
-}
-
 export function writeRecord(folder: string, record: string): void {
-  writeWhole(join(folder, FILE), record);
+  // A late record must not bring a deleted cluster's folder back.
+  accessSync(folder);
+  replaceFileSync(join(folder, FILE), record, PRIVATE);
 }
 
 /** Reads the records of all clusters that can be resumed. */

@@ -6,11 +6,12 @@
  * their cgroup.
  */
 import { spawn } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { replaceFileSync } from '../../host/node/write-file';
 import { DETACHED } from './command';
 import { ControlGroups } from './control-groups';
 import { isAlive, markOf, type ProcessMark } from './handover';
@@ -79,13 +80,13 @@ export function watchOver({ groups, state, seconds }: Watch): Watcher {
 export function startWatcher(state: string, commandOf: (claim: string) => string[]): Watcher {
   const claim = join(state, CLAIM);
   const command = commandOf(claim);
-  writeFileSync(claim, '');
+  replaceFileSync(claim, '');
   const watcher = spawn(command[0]!, command.slice(1), {
     stdio: ['pipe', 'ignore', 'ignore'],
     ...DETACHED,
   });
   watcher.unref();
-  writeFileSync(join(state, MARK), JSON.stringify(markOf(watcher.pid!)));
+  replaceFileSync(join(state, MARK), JSON.stringify(markOf(watcher.pid!)));
   watcher.stdin.on('error', () => undefined);
   return {
     release: () => void watcher.stdin.end('done\n'),

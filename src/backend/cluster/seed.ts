@@ -3,20 +3,12 @@
  * Hub with the labs' images, built once by a real engine. The template is cached until its inputs change.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { SHOP_PROGRAM, familiarImage } from '../../api';
 import type { SourceSnapshot } from '../../host/node/snapshots';
+import { replaceFileSync } from '../../host/node/write-file';
 import { nodeAddress } from '../../sim/loop';
 import { HUB_NAMES } from '../hub/answers';
 import { Hub, LOADED } from '../hub/hub';
@@ -170,10 +162,10 @@ async function buildImages(
     for (const archive of archives)
       loaded += (await must(['docker', 'load', '-q'], readFileSync(archive))).toString();
     const names = loaded.match(/(?<=^Loaded image: )\S+/gm) ?? [];
-    writeFileSync(join(folder, 'hub', LOADED), names.map(familiarImage).join('\n'));
+    replaceFileSync(join(folder, 'hub', LOADED), names.map(familiarImage).join('\n'));
     await must(['sh', '/tmp/images/publish.sh', librarian.name, librarian.password]);
     await installRepositories(snapshots, '/var/lib/git', must);
-    writeFileSync(join(folder, 'images.txt'), report);
+    replaceFileSync(join(folder, 'images.txt'), report);
     // Remove the engine's ID from the template disk, so that each node generates its own.
     await must(['rm', '-rf', '/tmp/images', ...IDENTITY, '/root/.docker']);
     await machine.shutdown();

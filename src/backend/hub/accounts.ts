@@ -3,7 +3,8 @@
  * creates the account), and the tokens that its token server issues for them.
  */
 import { createHmac, randomBytes, scryptSync, timingSafeEqual } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
 
 export interface Credentials {
   readonly name: string;
@@ -45,7 +46,7 @@ export class Accounts {
     if (secret !== undefined) return secret === given;
     if (this.known.size >= ACCOUNTS_MAX) return false;
     this.known.set(name, `${salt}.${given}`);
-    writeFileSync(this.path, JSON.stringify([...this.known]), { mode: 0o600 });
+    replaceFileSync(this.path, JSON.stringify([...this.known]), PRIVATE);
     return true;
   }
 

@@ -20,6 +20,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
+import { replaceFileSync } from '../../host/node/write-file';
 
 /** Repository name syntax as in docker/distribution (reference/regexp.go). */
 const PART = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
@@ -91,7 +92,7 @@ export class Store {
   }
 
   tagsOf(repository: string): string[] {
-    return this.list(join('repositories', repository, '_tags'));
+    return this.list(join('repositories', repository, '_tags')).filter((name) => TAG.test(name));
   }
 
   /** Every repository that has been pushed to. */
@@ -188,8 +189,7 @@ export class Store {
   }
 
   private write(path: string, text: string): void {
-    mkdirSync(dirname(join(this.folder, path)), { recursive: true });
-    writeFileSync(join(this.folder, path), text);
+    replaceFileSync(join(this.folder, path), text);
   }
 
   private get folders(): string[] {

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { writeWhole } from '../cluster/handover';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
 import { logFault } from '../faults';
 import { Refusal, isAbsence, unknownManifest } from '../hub/refusal';
 import type { Manifest, RemoteBlob } from '../hub/remote';
@@ -97,7 +97,7 @@ export class PullThrough {
   private saveTags(): void {
     for (const [name, digest] of this.tags) if (!this.cache.has(digest)) this.tags.delete(name);
     try {
-      writeWhole(this.tagsPath, JSON.stringify([...this.tags]));
+      replaceFileSync(this.tagsPath, JSON.stringify([...this.tags]), PRIVATE);
     } catch (error) {
       logFault('image cache', error);
     }

@@ -2,6 +2,7 @@
  * The roster: the students that a teacher has named, grouped in lists, with each one's quota. Stored in a
  * file in the state folder.
  */
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
 import { english } from '../../lib/base';
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -9,7 +10,6 @@ import { z } from 'zod';
 import type { StudentTerms } from '../../host';
 import { decodeTextFile } from '../../host/platform/text-file';
 import { logFault } from '../faults';
-import { writeWhole } from '../cluster/handover';
 
 export const TERMS = z.strictObject({
   until: z.number().int().positive().max(8.64e15),
@@ -163,6 +163,6 @@ export class Roster {
 
   private write(book: Book): void {
     this.savedAt = Date.now();
-    if (this.path !== undefined) writeWhole(this.path, JSON.stringify(book));
+    if (this.path !== undefined) replaceFileSync(this.path, JSON.stringify(book), PRIVATE);
   }
 }

@@ -1,39 +1,43 @@
 /** The gradebook file of `drydock grade` and `drydock grades`. */
-import {
-  appendFileSync,
-  existsSync,
-  readFileSync,
-  renameSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, statSync } from 'node:fs';
+import { PRIVATE, replaceFileSync, writeError } from '../../host/node/write-file';
 import { decodeTextFile } from '../../labs/files';
 import * as gradebook from '../../labs/gradebook';
+import { printError } from '../labs/print';
 import { causeOf } from './command';
+import { lockFile } from './lock';
 
-/** Opens a gradebook. For writing, it creates a missing file, and appends every change at once. */
-export function bookAt(path: string, mode: 'read' | 'write'): gradebook.Gradebook {
+/** Needs no lock, because a writer only replaces the file whole, or appends to it. */
+export function readBook(path: string): gradebook.Gradebook {
   try {
-    const book = new gradebook.Gradebook(
-      mode === 'write' && !existsSync(path) ? [] : recordsAt(path),
-    );
-    if (mode === 'read') return book;
-    // Rewriting drops replaced records, and half a line that an interruption may have left.
-    writeFileSync(`${path}.tmp`, gradebook.writeGradebook(book.records), {
-      mode: 0o600,
-      flush: true,
-    });
-    renameSync(`${path}.tmp`, path);
-    book.onChange = (record) => appendFileSync(path, gradebook.recordLine(record));
-    return book;
+    if (statSync(path).size > gradebook.BOOK_MAX_BYTES) throw new Error(gradebook.BOOK_TOO_LARGE);
+    return new gradebook.Gradebook(gradebook.readGradebook(decodeTextFile(readFileSync(path))));
   } catch (error) {
     throw new Error(`${path}: ${causeOf(error)}`);
   }
 }
 
-function recordsAt(path: string): gradebook.BookRecord[] {
-  if (statSync(path).size > gradebook.BOOK_MAX_BYTES) throw new Error(gradebook.BOOK_TOO_LARGE);
-  return gradebook.readGradebook(decodeTextFile(readFileSync(path)));
+/** Waits to be the only writer. It creates a missing file, and appends every change at once. */
+export async function openBook(path: string): Promise<gradebook.Gradebook> {
+  const lock = await lockFile(path, (holder) =>
+    printError(`Waiting for another command (${holder}) to finish with ${path} ...`),
+  );
+  const book = existsSync(path) ? readBook(path) : new gradebook.Gradebook();
+  lock.check();
+  // Rewriting drops replaced records, and half a line that an interruption may have left.
+  replaceFileSync(path, gradebook.writeGradebook(book.records), PRIVATE);
+  let failure: Error | undefined;
+  book.onChange = (record) => {
+    // A record after half a line would damage the file.
+    if (failure) throw failure;
+    lock.check();
+    try {
+      appendFileSync(path, gradebook.recordLine(record));
+    } catch (error) {
+      throw (failure = writeError(path, error));
+    }
+  };
+  return book;
 }
 
 /** Replaces line breaks with spaces, so that a student's name or a file name can't fake a line of output. */

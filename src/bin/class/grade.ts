@@ -1,14 +1,15 @@
 /** `drydock grade`: replays submissions, and prints the grid of students by steps. */
-import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { installWorkers } from '../../host/node/worker-threads';
+import { replaceFileSync } from '../../host/node/write-file';
 import * as grading from '../../labs/class';
 import * as gradebook from '../../labs/gradebook';
 import { print, printError } from '../labs/print';
-import { bookAt, oneLine } from './book-on-disk';
+import { oneLine, openBook } from './book-on-disk';
 import { assignmentAt, causeOf, runCommand, UsageError } from './command';
 import { applyRuling, tallyLines } from './rulings';
 
@@ -35,6 +36,8 @@ Options:
       --limit SECONDS   Stop a lab's replay after this time, and leave its
                         remaining steps ungraded (default ${grading.REPLAY_LIMIT_SECONDS})`;
 
+/** Hidden files, and the unfinished copies that a killed class server of release 1.4 or earlier left. */
+const NOT_HANDED_IN = /(^|[\\/])(\.|__MACOSX)|\.json\.new$/;
 const MAX_WORKERS = 8;
 const ERRORS_SHOWN = 5;
 const MARKS: Readonly<Record<grading.Cell['state'], string>> = {
@@ -77,7 +80,7 @@ export const runGrade = (args: readonly string[]) =>
     if (values.term !== undefined && values.book === undefined)
       throw new UsageError('--term needs --book');
     const book =
-      values.book === undefined ? new gradebook.Gradebook() : bookAt(values.book, 'write');
+      values.book === undefined ? new gradebook.Gradebook() : await openBook(values.book);
     const intake = new grading.Intake();
     for (const path of paths) await addPath(intake, path);
     const assignment = gradebook.assignmentForWork(book, given, intake.accepted);
@@ -108,7 +111,7 @@ export const runGrade = (args: readonly string[]) =>
     for (const flag of values['withdraw-answer']) applyRuling(book, derive(), flag, false);
     const page = derive();
     print(report(page, refused, misfiled));
-    if (values.csv !== undefined) writeFileSync(values.csv, gradebook.assignmentCsv(page));
+    if (values.csv !== undefined) replaceFileSync(values.csv, gradebook.assignmentCsv(page));
     if (refused.length > 0 || page.rows.some((row) => isUnfinished(row) || isDuplicate(row)))
       process.exitCode = 1;
   });
@@ -130,7 +133,7 @@ async function addPath(intake: grading.Intake, path: string, isNamed = true): Pr
       await intake.add({ name: path, size: stats.size, read: () => readFile(path) });
     } else if (stats.isDirectory() && isNamed) {
       const inside = readdirSync(path, { recursive: true, encoding: 'utf8' }).sort();
-      for (const name of inside.filter((each) => !/(^|[\\/])(\.|__MACOSX)/.test(each)))
+      for (const name of inside.filter((each) => !NOT_HANDED_IN.test(each)))
         await addPath(intake, join(path, name), false);
     } else if (!stats.isDirectory()) throw new Error('not a regular file');
   } catch (error) {

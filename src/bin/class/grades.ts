@@ -1,12 +1,13 @@
 /** `drydock grades`: prints a gradebook, and writes grade sheets and feedback pages from it. */
-import { createReadStream, mkdirSync, writeFileSync } from 'node:fs';
+import { createReadStream, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
+import { replaceFileSync } from '../../host/node/write-file';
 import * as gradebook from '../../labs/gradebook';
 import { writeCsv } from '../../lib/base';
 import { print } from '../labs/print';
-import { bookAt, oneLine } from './book-on-disk';
+import { oneLine, readBook } from './book-on-disk';
 import { causeOf, runCommand, UsageError } from './command';
 
 const USAGE = `Usage:  drydock grades [OPTIONS] GRADEBOOK
@@ -52,7 +53,7 @@ export const runGrades = (args: readonly string[]) =>
     if (positionals.length !== 1) throw new UsageError('expected one GRADEBOOK');
     if ((sheet ?? out ?? column) !== undefined && !(sheet && out))
       throw new UsageError('filling in a sheet needs both --sheet and --out');
-    const book = bookAt(positionals[0]!, 'read');
+    const book = readBook(positionals[0]!);
     const term = values.term ?? book.termOf(book.latest?.id);
     const pages = gradebook.pagesOf(book, term);
     if (!book.latest) throw new Error('The gradebook is empty.');
@@ -71,11 +72,11 @@ export const runGrades = (args: readonly string[]) =>
         ...omitted,
         "Show another term with --term, or move an assignment with 'drydock grade --term'.",
       ]);
-    if (csv !== undefined) writeFileSync(csv, writeCsv(table));
+    if (csv !== undefined) replaceFileSync(csv, writeCsv(table));
     if (feedback === undefined) return;
     mkdirSync(feedback, { recursive: true });
     for (const [name, html] of gradebook.feedbackPages(pages, students))
-      writeFileSync(join(feedback, name), html);
+      replaceFileSync(join(feedback, name), html);
   });
 
 function aligned(table: readonly (readonly (string | number)[])[]): string[] {
@@ -104,7 +105,7 @@ async function fill(
       'No assignment clearly belongs to this sheet. Name one with --column TITLE=HEADING.',
     );
   const { text, count, findings } = gradebook.fillSheet(sheet, pages, placement);
-  writeFileSync(out, text);
+  replaceFileSync(out, text);
   const places = pages.map(({ assignment: { id, title } }) => {
     const place = placement.get(id);
     if (place === undefined) return `${title} isn't filled in.`;

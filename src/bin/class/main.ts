@@ -54,7 +54,7 @@ export const runClass = (args: readonly string[]) =>
       positionals[0] === undefined ? undefined : await assignmentAt(positionals[0]);
     const tls = cert && key ? { cert: readFileSync(cert), key: readFileSync(key) } : undefined;
     const snapshots = checkedSnapshots(values);
-    const store = new ClassStore(values.state);
+    const store = await ClassStore.open(values.state);
     const options = { host, port: Number(port), name, tls, snapshots };
     const server = await startClass(store, options).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE') throw error;

@@ -6,8 +6,9 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod/mini';
+import { PRIVATE, replaceFile } from '../../host/node/write-file';
 import { ASSIGNMENT, STATUS } from '../../labs/class';
-import { replaceFile } from './replace-file';
+import { lockFile, type Lock } from './lock';
 import { WorkStore } from './work-store';
 
 const STATE = z.object({
@@ -40,6 +41,7 @@ const STATE = z.object({
 export type ClassState = z.infer<typeof STATE>;
 export type Student = ClassState['students'][number];
 
+const FILE = 'class.json';
 /** The alphabet of the code for joining a class. It omits look-alike characters, such as O and 0. */
 const CODE_CHARACTERS = 'ABCDEFGHJKMNPQRSTVWXYZ23456789';
 /** The pause between two saves, which bounds the disk traffic of a large class. */
@@ -66,11 +68,24 @@ export class ClassStore {
   private next: Promise<void> | undefined;
   private last: Promise<unknown> = Promise.resolve();
 
-  /** Loads the class from `class.json` in `folder`. Throws if that file exists but can't be read or parsed. */
-  constructor(folder: string) {
+  /** Loads the class as its only writer. Throws if another server has it. */
+  static async open(folder: string): Promise<ClassStore> {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    this.file = join(folder, 'class.json');
-    this.work = new WorkStore(join(folder, 'work'));
+    const lock = await lockFile(join(folder, FILE), (holder) => {
+      throw new Error(
+        `Another class server (${holder}) is using ${folder}. Stop it, or choose another folder with --state.`,
+      );
+    });
+    return new ClassStore(folder, lock);
+  }
+
+  /** Loads the class from `class.json` in `folder`. Throws if that file exists but can't be read or parsed. */
+  constructor(
+    folder: string,
+    private readonly lock?: Lock,
+  ) {
+    this.file = join(folder, FILE);
+    this.work = new WorkStore(join(folder, 'work'), lock);
     try {
       this.state = STATE.parse(JSON.parse(readFileSync(this.file, 'utf8')));
     } catch (error) {
@@ -87,7 +102,8 @@ export class ClassStore {
     if (this.next) return this.next;
     const saved = this.last.then(() => {
       this.next = undefined;
-      return replaceFile(this.file, JSON.stringify(this.state));
+      this.lock?.check();
+      return replaceFile(this.file, JSON.stringify(this.state), PRIVATE);
     });
     this.next = saved;
     const pause = () => new Promise((resolve) => setTimeout(resolve, PAUSE_MS));

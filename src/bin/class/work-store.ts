@@ -1,13 +1,15 @@
 /** Copies of students' work, which follow a student to another computer or address. Each is a submission file. */
 import { mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { replaceFile } from './replace-file';
+import { PRIVATE, replaceFile } from '../../host/node/write-file';
+import type { Lock } from './lock';
 
 export class WorkStore {
   /** Each student's latest operation, because two tabs can send their work at once. */
   private readonly turns = new Map<string, Promise<unknown>>();
 
-  constructor(private readonly folder: string) {}
+  constructor(
+ private readonly folder: string, private readonly lock?: Lock) {}
 
   read(student: string, assignment: string): Promise<string | undefined> {
     return this.inTurn(student, async (folder) => {
@@ -22,8 +24,9 @@ export class WorkStore {
 
   write(student: string, assignment: string, text: string): Promise<void> {
     return this.inTurn(student, async (folder) => {
+      this.lock?.check();
       await mkdir(folder, { recursive: true, mode: 0o700 });
-      await replaceFile(join(folder, `${assignment}.json`), text);
+      await replaceFile(join(folder, `${assignment}.json`), text, PRIVATE);
     });
   }
 

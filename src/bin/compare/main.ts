@@ -1,11 +1,12 @@
 /** `drydock compare LAB-OR-RUN`: plays commands on the simulator and on real engines (docs/real-mode.md). */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { releaseOf, versionNamed } from '../../api/versions';
 import { attempt } from '../../backend/cluster/command';
 import { checkHost } from '../../backend/host-check';
 import { tellMissing } from '../../backend/launch';
+import { replaceFileSync } from '../../host/node/write-file';
 import { print, printError } from '../labs/print';
 import { compare, nodesOf } from './comparison';
 import { play } from './play';
@@ -72,7 +73,7 @@ async function main(args: readonly string[]): Promise<number> {
   );
   const title = `${source.title}: simulated Docker ${simulated} and real Docker ${real}`;
   print(textReport(title, comparison, process.stdout.columns || 160));
-  if (values.html !== undefined) writeFileSync(values.html, htmlReport(title, comparison));
+  if (values.html !== undefined) replaceFileSync(values.html, htmlReport(title, comparison));
   if (comparison.rows.length === 0) return 2;
   return comparison.rows.some(({ label }) => label === 'unexplained') ? 1 : 0;
 }

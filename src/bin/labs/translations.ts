@@ -1,6 +1,7 @@
 /** The part of `drydock labs` that updates and verifies a lab's translations. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
+import { replaceFileSync } from '../../host/node/write-file';
 import { formatList, LANGUAGES } from '../../i18n';
 import { mergePo, PoError, readPo } from '../../i18n/po';
 import { LAB_FILE } from '../../labs/format/problems';
@@ -41,7 +42,9 @@ function update(
     );
     const po = mergePo(old, passages, language);
     // A link or a huge file isn't among the lab's files, and must not be overwritten.
-    writeFileSync(path, po, { flag: files.has(name) ? 'w' : 'wx' });
+    if (!files.has(name) && lstatSync(path, { throwIfNoEntry: false }))
+      throw new Error(`${path} already exists, but is a link or too large`);
+    replaceFileSync(path, po);
     files.set(name, po);
     const missing = readPo(po).filter(({ translation }) => translation === '');
     for (const { line, source } of missing.slice(0, MISSING_SHOWN))

@@ -4,6 +4,7 @@
  */
 import * as fs from 'node:fs';
 import native, { dirname, join, sep, win32 } from 'node:path';
+import { replaceFileSync } from '../../host/node/write-file';
 
 export const LIMIT = 'it contains more than 64 MiB or 5000 files';
 const MAX_BYTES = 64 * 1024 * 1024;
@@ -147,21 +148,10 @@ export function writeLocal(
 }
 
 function writeContent(place: string, mode: number, mtime: number, data: Uint8Array) {
-  const { O_WRONLY, O_CREAT, O_TRUNC, O_NOFOLLOW } = fs.constants;
-  const file = fs.openSync(place, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW, mode);
-  try {
-    fs.writeFileSync(file, data);
-    try {
-      fs.fchmodSync(file, mode);
-      fs.futimesSync(file, mtime, mtime);
-    } catch {
-      // The mode and times can't be set if the file belongs to another user and we only have write
-      // permission.
-    }
-    return localFile(fs.fstatSync(file));
-  } finally {
-    fs.closeSync(file);
-  }
+  replaceFileSync(place, data, { mode, fsync: false });
+  fs.chmodSync(place, mode);
+  fs.utimesSync(place, mtime, mtime);
+  return localFileAt(place);
 }
 
 /** Removes a local file or folder. A folder is removed only if it is empty, because it may hold new files. */

@@ -1,7 +1,8 @@
 /** The files of `drydock try`: finding and reading the stack, and writing a Compose file's converted copy. */
-import { createReadStream, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { createReadStream, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
+import { replaceFileSync } from '../../host/node/write-file';
 import {
   composeIntro,
   composeText,
@@ -95,7 +96,7 @@ async function writeCopy(file: string, copy: string): Promise<void> {
   }
   const { text } = conversion;
   if (text === undefined) throw new Error(explanationOf(conversion));
-  if (!statOf(copy)) writeFileSync(copy, text, { flag: 'wx' });
+  if (!statOf(copy)) replaceFileSync(copy, text);
   else if (readFileSync(copy, 'utf8') !== text) throw new Error(`${copy} already exists`);
   printError(`${explanationOf(conversion)}\nThe converted copy is in ${copy}.\n`);
 }

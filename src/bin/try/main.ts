@@ -1,8 +1,9 @@
 /** `drydock try`: plays failures on a stack file, and prints the verdicts. */
-import { accessSync, constants, writeFileSync } from 'node:fs';
+import { accessSync, constants } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
 import { dirname } from 'node:path';
 import { installWorkers } from '../../host/node/worker-threads';
+import { replaceFileSync } from '../../host/node/write-file';
 import { conversionAfterRefusal, type StackPlan } from '../../model/stack';
 import { headline, isWorse, StackTrial, warningsIn, workerPool, workersFor } from '../../model/try';
 import type { Advice, Finding, Pool, Report } from '../../model/try';
@@ -69,7 +70,7 @@ async function tryStack(options: Options, pool: Pool | undefined): Promise<numbe
       throw refusal(report.error, conversionAfterRefusal(plan), options.path);
     if (options.json) printJson(reportJson(report, advice, patch));
     else printWithLineEndings(reportText(report, advice, patch));
-    if (html !== undefined) writeFileSync(html, reportHtml(report, advice, patch));
+    if (html !== undefined) replaceFileSync(html, reportHtml(report, advice, patch));
     if (signal.aborted) return EXIT.interrupted;
     const fails = failOn && report.findings.some(({ verdict }) => !isWorse(failOn, verdict));
     if (fails || (failOnWarnings && warningsIn(report).length > 0)) return EXIT.failed;

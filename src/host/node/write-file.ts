@@ -4,8 +4,10 @@
  */
 import { randomUUID } from 'node:crypto';
 import * as fs from 'node:fs';
-import { constants } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+// These two imports must stay in this order.
+import { removeLaterSignalListeners } from './signal-listeners.ts';
+import * as atomically from 'atomically';
 
 type Data = string | Uint8Array;
 
@@ -21,15 +23,8 @@ export const PRIVATE: Options = { mode: 0o600 };
 /** The name of a file that is still being written, with the ID of the process that writes it. */
 export const TEMPORARY_FILE = /^\.drydock-(\d+)-[0-9a-f]{8}\.tmp$/;
 
-const signals = Object.keys(constants.signals) as NodeJS.Signals[];
-// Node ignores this signal, so that a write past `ulimit -f` fails. Removing its last listener would undo that.
-if (process.listenerCount('SIGXFSZ') === 0) process.on('SIGXFSZ', () => undefined);
-const ownListeners = new Set(signals.flatMap((signal) => process.listeners(signal)));
-const atomically = await import('atomically');
 // The library's signal handlers would delay Ctrl-C until a simulation ends, and send servers each signal twice.
-for (const signal of signals)
-  for (const listener of process.listeners(signal))
-    if (!ownListeners.has(listener)) process.off(signal, listener);
+removeLaterSignalListeners();
 
 /** A pipe or a device, such as `/dev/stdout`, is written to instead of replaced. */
 export function replaceFileSync(path: string, data: Data, options?: Options): void {
@@ -76,13 +71,17 @@ class Draft {
     };
   }
 
-  /** Returns the error, which now names the user's file instead of the temporary one. */
   discard(error: unknown): Error {
     if (this.file !== undefined && fs.existsSync(this.file)) fs.rmSync(this.file, { force: true });
-    const { code, message } = error as NodeJS.ErrnoException;
-    const cause = /^E[A-Z]+: ([^,]+)/.exec(message)?.[1] ?? message;
-    return Object.assign(new Error(`Can't write ${this.path}: ${cause}`), { code });
+    return writeError(this.path, error);
   }
+}
+
+/** Node's own message would name a temporary file, or none. */
+export function writeError(path: string, error: unknown): Error {
+  const { code, message } = error as NodeJS.ErrnoException;
+  const cause = /^E[A-Z]+: [^,]+/.exec(message)?.[0] ?? message;
+  return Object.assign(new Error(`Can't write ${path}: ${cause}`), { code });
 }
 
 function isStdout({ dev, ino }: fs.BigIntStats): boolean {

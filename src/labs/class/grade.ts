@@ -51,13 +51,18 @@ export async function grade(
     const grader = new Grader(assignment, options);
     const stop = () => grader.stop();
     options.signal?.addEventListener('abort', stop);
-    for (let next = queue.shift(); next && !options.signal?.aborted; next = queue.shift()) {
-      const { file, submission } = next;
-      const refuse = ({ message }: Error) => ({ id: submission.checksum, file, cause: message });
-      options.onResult(await grader.grade(next).catch(refuse));
+    try {
+      for (let next = queue.shift(); next && !options.signal?.aborted; next = queue.shift()) {
+        const { file, submission } = next;
+        const refuse = ({ message }: Error) => ({ id: submission.checksum, file, cause: message });
+        options.onResult(await grader.grade(next).catch(refuse));
+      }
+    } finally {
+      // If a result can't be saved, the other workers stop too.
+      queue.length = 0;
+      options.signal?.removeEventListener('abort', stop);
+      stop();
     }
-    options.signal?.removeEventListener('abort', stop);
-    stop();
   };
   await Promise.all(Array.from({ length: Math.min(options.workers, queue.length) }, work));
 }

@@ -1,7 +1,7 @@
 /** Generated files that are committed. An `npm run gen:NAME` script writes them, and a unit test checks them. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeAtomically } from '../generate/write';
+import { replaceFileSync } from '../../host/node/write-file';
 
 /** The text of each file, by its path from the repository's root. */
 export type Files = Readonly<Record<string, string>>;
@@ -27,6 +27,6 @@ export const staleMessages = (script: string, files: Files): string[] =>
 /** Writes the files that are out of date, and prints their names. */
 export function writeStale(files: Files): void {
   const stale = staleFiles(files);
-  for (const file of stale) writeAtomically(pathOf(file), files[file]!);
+  for (const file of stale) replaceFileSync(pathOf(file), files[file]!);
   console.log(stale.length > 0 ? `Updated ${stale.join(', ')}` : 'Up to date.');
 }

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { require as requireSource } from 'tsx/cjs/api';
+import { replaceFileSync } from '../../host/node/write-file.ts';
 import type * as DemoReader from '../../labs/demos/read-demo.ts';
-import { writeAtomically } from './write.ts';
 
 const SOURCE = join(import.meta.dirname, '../..');
 const CONTENT = join(SOURCE, 'sim/loop/demos/content');
@@ -28,5 +28,5 @@ export function writeDemos(): void {
     const { line = 1, text = 'add "type: demo"' } = reading?.problems.find((p) => p.isError) ?? {};
     throw new Error(`${join(CONTENT, file)}:${line}: ${text}`);
   });
-  writeAtomically(COMPILED, `${JSON.stringify(demos, null, 2)}\n`);
+  replaceFileSync(COMPILED, `${JSON.stringify(demos, null, 2)}\n`);
 }

@@ -5,7 +5,7 @@
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeAtomically } from './write.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
 
 const GUESTS = join(import.meta.dirname, '../../guests');
 export const LANGUAGES = {
@@ -66,5 +66,5 @@ function bundlesOf(language: Language): readonly (readonly [path: string, text: 
 export function writeGuestTexts(): void {
   for (const language of Object.keys(LANGUAGES) as Language[])
     for (const [path, text] of bundlesOf(language))
-      if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeAtomically(path, text);
+      if (!existsSync(path) || readFileSync(path, 'utf8') !== text) replaceFileSync(path, text);
 }

@@ -16,6 +16,8 @@ const TYPES = [
   '--declaration',
   '--emitDeclarationOnly',
   '--stripInternal',
+  '--noResolve',
+  '--noCheck',
   '--target',
   'es2022',
   '--module',

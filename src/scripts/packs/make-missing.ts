@@ -1,6 +1,6 @@
 /** Makes as many of the packs in its arguments as the npm registry allows. generate/packs.ts runs this script. */
 import { readFileSync } from 'node:fs';
-import { writeAtomically } from '../generate/write';
+import { replaceFileSync } from '../../host/node/write-file';
 import { RELEASES, lockOfRelease, packsOfRelease, repack } from '../simulator-builds/archive';
 import { recipesOf } from './lock';
 import { LOCK, currentPacks, fileOf, heldPacks, isMissing, withoutDigest } from './paths';
@@ -29,7 +29,7 @@ for (const [name] of RELEASES) {
   if (make(packsOfRelease(name), () => lockOfRelease(name)).length === 0) continue;
   // Packing has changed since this release. Its own script gives the right bytes, but needs all of its packages.
   try {
-    for (const [pack, bytes] of repack(name)) writeAtomically(fileOf(pack), bytes);
+    for (const [pack, bytes] of repack(name)) replaceFileSync(fileOf(pack), bytes);
   } catch {
     console.error(`The packing script of release ${name} failed.`);
   }

@@ -4,7 +4,7 @@
  * modules of CPython's standard library.
  */
 import { readFileSync } from 'node:fs';
-import { writeAtomically } from '../generate/write';
+import { replaceFileSync } from '../../host/node/write-file';
 import { CPYTHON_VERSION } from './cpython';
 import { recipesOf, type Locked } from './lock';
 import { LIST, LOCK, PYTHON_LIST } from './paths';
@@ -44,9 +44,9 @@ function writeIndexes(): void {
   const lines = all.map(
     ([name, versions]) => `${JSON.stringify(name)}: ${JSON.stringify(versions)}`,
   );
-  writeAtomically(LIST, `{\n${lines.join(',\n')}\n}\n`);
+  replaceFileSync(LIST, `{\n${lines.join(',\n')}\n}\n`);
   const cpython = { [CPYTHON_VERSION]: { pack: written.get('cpython') } };
-  writeAtomically(PYTHON_LIST, `${JSON.stringify({ cpython })}\n`);
+  replaceFileSync(PYTHON_LIST, `${JSON.stringify({ cpython })}\n`);
 }
 
 const recipes = recipesOf(readFileSync(LOCK, 'utf8'));

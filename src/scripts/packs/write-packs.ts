@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'fflate';
+import { replaceFileSync } from '../../host/node/write-file';
 import { writeTar, type TarEntry } from '../../lib/go-compat';
-import { writeAtomically } from '../generate/write';
 import { cpythonFiles } from './cpython';
 import { download } from './download';
 import { specOf, type Locked, type Pinned } from './lock';
@@ -74,7 +74,7 @@ export function writePacks(
       if (folders.length < packages.length) continue;
       const bytes = gzipSync(writeTar(entriesOf(title, packages, folders)), { level: 6, mtime: 0 });
       const name = `${title}-${createHash('sha256').update(bytes).digest('hex').slice(0, 16)}`;
-      writeAtomically(join(target, `${name}.pack`), bytes);
+      replaceFileSync(join(target, `${name}.pack`), bytes);
       written.set(title, name);
     }
     return written;

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { replaceFileSync } from '../../host/node/write-file';
 import { filesDigest } from '../../labs/class';
 import {
   archiveFile,
@@ -9,7 +10,6 @@ import {
   unpackArchive,
   type LabRelease,
 } from '../../labs/released/releases';
-import { writeAtomically } from '../generate/write';
 import { draftLabs, releaseLabs } from './archive-labs';
 
 const read = (folder: string, name: string) =>
@@ -24,7 +24,7 @@ test('changed labs are archived with their translations, and replaced until thei
   const root = mkdtempSync(join(tmpdir(), 'drydock-release-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const write = (file: string, text: string) =>
-    writeAtomically(join(root, 'src/labs/content/1-containers/01-volumes', file), text);
+    replaceFileSync(join(root, 'src/labs/content/1-containers/01-volumes', file), text);
   const { files } = read('src/labs/released', LAB_RELEASES.at(-1)!.name).labs['04-volumes']!;
   for (const [file, text] of files) write(file, text);
   write('es.po', 'Spanish');

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync, strToU8 } from 'fflate';
 import { builtInFolders, labFilesIn } from '../../bin/labs/content';
+import { replaceFileSync } from '../../host/node/write-file';
 import { LANGUAGES } from '../../i18n';
 import { filesDigest } from '../../labs/class';
 import { LAB_FILE } from '../../labs/format/problems';
@@ -14,7 +15,6 @@ import {
   type LabRelease,
 } from '../../labs/released/releases';
 import { poFile } from '../../labs/format/po-files';
-import { writeAtomically } from '../generate/write';
 
 const translationsAt = (pathOf: (language: string) => string) =>
   Object.keys(LANGUAGES)
@@ -80,6 +80,6 @@ function write(
   };
   const bytes = gzipSync(strToU8(JSON.stringify(archive)), { level: 9, mtime: 0 });
   const releases = [...earlier, { ...release, labs: labs.map(({ entry }) => entry) }];
-  writeAtomically(join(target, archiveFile(release.name)), bytes);
-  writeAtomically(join(target, 'releases.json'), `${JSON.stringify(releases, undefined, 2)}\n`);
+  replaceFileSync(join(target, archiveFile(release.name)), bytes);
+  replaceFileSync(join(target, 'releases.json'), `${JSON.stringify(releases, undefined, 2)}\n`);
 }

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { strFromU8, unzipSync, zipSync } from 'fflate';
 import kept from '../../host/older/kept.json' with { type: 'json' };
-import { writeAtomically } from '../generate/write.ts';
+import { replaceFileSync } from '../../host/node/write-file.ts';
 import { packsIn } from '../packs/paths.ts';
 
 export const RELEASES = Object.entries(kept);
@@ -31,7 +31,7 @@ function read(name: string, isWanted: (path: string) => boolean): [string, Uint8
 /** Writes a reproducible archive: the same files always give the same bytes. */
 export function writeArchive(name: string, files: ReadonlyMap<string, Uint8Array>): void {
   const sorted = Object.fromEntries([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
-  writeAtomically(archiveOf(name), zipSync(sorted, { level: 9, mtime: new Date(2000, 0, 1) }));
+  replaceFileSync(archiveOf(name), zipSync(sorted, { level: 9, mtime: new Date(2000, 0, 1) }));
 }
 
 /** Writes the files below `prefix` into a folder, and returns their paths. */
@@ -41,7 +41,7 @@ export function extract(name: string, prefix: string, folder: string): string[] 
   return read(name, (path) => path.startsWith(prefix))
     .sort(([a], [b]) => isEntry(a) - isEntry(b))
     .map(([path, bytes]) => {
-      writeAtomically(join(folder, path), bytes);
+      replaceFileSync(join(folder, path), bytes);
       return join(folder, path);
     });
 }

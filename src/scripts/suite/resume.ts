@@ -1,6 +1,6 @@
 /** Running shards in order, with a record of how each went, so that an interrupted run can go on. */
 import { existsSync, readFileSync } from 'node:fs';
-import { writeAtomically } from '../generate/write';
+import { replaceFileSync } from '../../host/node/write-file';
 import { sum, type Outcome } from './reports';
 
 export interface Shard {
@@ -32,7 +32,7 @@ export async function runShards(
   { record, checkout, resumes, maxFailures, print }: Options,
 ): Promise<Outcome> {
   const runs = readRecord(record);
-  const save = () => writeAtomically(record, JSON.stringify(runs));
+  const save = () => replaceFileSync(record, JSON.stringify(runs));
   for (const { name } of shards)
     if (!resumes || runs[name]?.outcome.failed.length) delete runs[name];
   save();

@@ -6,8 +6,8 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { writeWhole } from '../../backend/cluster/handover';
 import { run } from '../../backend/cluster/command';
+import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
 import { Checks } from './checks';
 import { insistOnEmulatedHost } from './emulated-host';
 import { comeTo, enter, typeAt } from './member';
@@ -41,7 +41,7 @@ async function work(): Promise<void> {
   await typeAt(second, 'node1', 'echo of a pupil >work');
   console.log(await typeAt(first, 'node1', `${WORK}; setsid -f sh -c '${BUSY}' >/dev/null 2>&1`));
   await setTimeout(WRITTEN_MS);
-  writeWhole(COOKIES, JSON.stringify(cookies));
+  replaceFileSync(COOKIES, JSON.stringify(cookies), PRIVATE);
   await run(['sync', '/root']);
   console.log('Cut the power now.');
 }

@@ -1,0 +1,111 @@
+/**
+ * One writer at a time, for a class's folder and for a gradebook. The lock is a hidden file that names its holder.
+ *
+ * The library takes a lock for stale when its holder stops refreshing it, as a busy, suspended or sleeping process
+ * does. So that rule decides only about holders on other computers. A holder on this one is alive while its process
+ * exists and its UDP port is bound. The port tells it from a later process with the same ID, and carries no traffic.
+ */
+import { createSocket, type Socket } from 'node:dgram';
+import { once } from 'node:events';
+import * as fs from 'node:fs';
+import { hostname } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import lockfile from 'proper-lockfile';
+import { isRunning, targetOf, writeError } from '../../host/node/write-file';
+
+export interface Lock {
+  /** Throws if the lock was lost, to a person or to another computer. Call it before each write. */
+  check(): void;
+}
+
+const STALE_MS = 10_000;
+const POLL_MS = 200;
+const HOLDER = /^process (\d+) on (.*), port (\d+)$/;
+
+/** Holds the lock until this process ends. `onBusy` is called once if another has it, and may throw to give up. */
+export async function lockFile(path: string, onBusy: (holder: string) => void): Promise<Lock> {
+  const target = targetOf(path);
+  const file = join(dirname(target), `.${basename(target)}.lock`);
+  const own = `process ${process.pid} on ${hostname()}, port ${(await bind(0))?.address().port ?? 0}`;
+  // A holder elsewhere counts as alive once it has outlasted a stale lock.
+  const doubtUntil = performance.now() + STALE_MS + 2000;
+  for (let isTold = false; ; await sleep(POLL_MS)) {
+    const holder = holderOf(file);
+    const isAlive = await isAliveHere(holder);
+    try {
+      if (!isAlive && take(file, own, holder, isAlive === false)) break;
+    } catch (error) {
+      throw writeError(path, error);
+    }
+    if (isTold || !(isAlive || performance.now() > doubtUntil)) continue;
+    isTold = true;
+    onBusy(holder.replace(/, port \d+$/, ''));
+  }
+  return {
+    check() {
+      if (holderOf(file) !== own)
+        throw new Error(`Another process may have changed ${path}. Run this command again.`);
+    },
+  };
+}
+
+/** Returns false if the lock is held. It replaces no lock but the one that names `holder`. */
+function take(file: string, own: string, holder: string, isDead: boolean): boolean {
+  const files = {
+    ...fs,
+    mkdirSync() {
+      const descriptor = fs.openSync(file, 'wx');
+      try {
+        fs.writeFileSync(descriptor, own);
+      } catch (error) {
+        fs.rmSync(file);
+        throw error;
+      } finally {
+        fs.closeSync(descriptor);
+      }
+    },
+    rmdirSync: () => [own, holder].includes(holderOf(file)) && fs.rmSync(file, { force: true }),
+    statSync: () =>
+      isDead && holderOf(file) === holder ? { mtime: new Date(0) } : fs.statSync(file),
+  };
+  const options = { lockfilePath: file, realpath: false, stale: STALE_MS, fs: files };
+  try {
+    // Losing the lock must not end the process. `check` stops its writes.
+    lockfile.lockSync(file, { ...options, onCompromised: () => undefined });
+    return true;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ELOCKED') throw error;
+    return false;
+  }
+}
+
+function holderOf(file: string): string {
+  try {
+    return fs.readFileSync(file, 'utf8');
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    return '';
+  }
+}
+
+/** Undefined if this computer can't tell. */
+async function isAliveHere(holder: string): Promise<boolean | undefined> {
+  const [, pid, host, port] = HOLDER.exec(holder) ?? [];
+  if (host !== hostname() || port === '0') return undefined;
+  if (!isRunning(Number(pid))) return false;
+  const socket = await bind(Number(port));
+  socket?.close();
+  return socket === undefined;
+}
+
+/** Undefined if the port isn't available. */
+async function bind(port: number): Promise<Socket | undefined> {
+  const socket = createSocket('udp4').unref();
+  try {
+    await once(socket.bind(port, '127.0.0.1'), 'listening');
+    return socket;
+  } catch {
+    return void socket.close();
+  }
+}
