@@ -78,6 +78,8 @@ export type CommandEvent =
   /** A daemon has received a write, which may yet fail or hang. */
   | { readonly kind: 'attempt' }
   | ({ readonly kind: 'api-write' } & ApiTarget)
+  /** Tells a demo which services are its own. A trace doesn't list it. */
+  | { readonly kind: 'service-created'; readonly id: string }
   | ({
       readonly kind: 'api-error';
       readonly status: number;

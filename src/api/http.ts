@@ -65,8 +65,8 @@ export interface ApiReceiver {
 export interface CallGuard {
   /** Called with each error response. */
   failed?(error: ApiError): void;
-  /** Called with the status of each ordinary response. */
-  answered?(status: number): void;
+  /** Called with the status of each ordinary response, and its value if that is JSON. */
+  answered?(status: number, value: unknown): void;
   run(work: () => void): void;
 }
 
@@ -177,7 +177,7 @@ export class ApiCall<Failure extends ApiError = ApiError> {
 
   /** Sends a complete JSON response, ending in a newline as Go's encoder does. */
   json(status: number, value: unknown): void {
-    this.begin(status, { 'Content-Type': 'application/json' });
+    this.begin(status, { 'Content-Type': 'application/json' }, value);
     this.write(jsonBody(value));
     this.end();
   }
@@ -206,10 +206,10 @@ export class ApiCall<Failure extends ApiError = ApiError> {
   }
 
   /** Starts a response with a streamed body. */
-  begin(status: number, headers: Readonly<Record<string, string>>): void {
+  begin(status: number, headers: Readonly<Record<string, string>>, value?: unknown): void {
     if (this.state !== 'open') return;
     this.state = 'begun';
-    this.guard?.answered?.(status);
+    this.guard?.answered?.(status, value);
     const closes = this.headers['connection']?.toLowerCase() === 'close';
     const whole = { ...this.engineHeaders, ...headers, ...(closes ? { Connection: 'close' } : {}) };
     this.sink.head({ status, headers: whole, hijacked: false });

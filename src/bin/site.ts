@@ -2,29 +2,23 @@
  * `drydock site`: writes Drydock's web app as static files for an existing web server, or as a single file
  * that works without a server.
  */
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
+import { join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, snapshotFiles } from '../host/node/snapshots';
+import { replaceFileSync } from '../host/node/write-file';
 import { checkedSnapshots } from './snapshots';
-import { SNAPSHOT_FILE, SNAPSHOT_INDEX, SNAPSHOTS } from '../host/sources/snapshots';
+import { SNAPSHOT_INDEX } from '../host/sources/snapshots';
 import type { SnapshotName, SourceSnapshot } from '../host/sources/snapshots';
 import { SITE_LABS } from '../labs/format/collection';
-import { COURSE_ID, COURSE_INDEX, COURSES, type CourseEntry } from '../labs/format/course';
+import { COURSE_INDEX, type CourseEntry } from '../labs/format/course';
 import { NEWEST_LABS } from '../labs/released/releases';
 import { ARTICLES, articlesOf } from './article/published';
 import { printError } from './labs/print';
 import { PAGE } from './page';
+import { isDrydockPage, readIndex } from './site-folder/earlier-release';
+import { planUpdate } from './site-folder/update';
 
 const SINGLE = fileURLToPath(new URL('../../programs/single/index.html', import.meta.url));
 const USAGE = `Usage:  drydock site FOLDER [--course PATH]... [--article FILE]...
@@ -32,7 +26,7 @@ const USAGE = `Usage:  drydock site FOLDER [--course PATH]... [--article FILE]..
 
 Export the page as a static site that any web server can serve under any path.
 Writing a site again removes the courses, articles and snapshots that you don't
-repeat
+repeat. Files that you added or edited are never replaced or removed
 
 Options:
   --article FILE  Also publish the article in this file. Can be repeated
@@ -62,9 +56,10 @@ export async function writeSite(args: readonly string[]): Promise<void> {
     else if (values.single !== undefined && folder === undefined) writeFile(values.single);
     else if (folder !== undefined && positionals.length === 1 && values.single === undefined)
       await writeFolder(folder, values, checkedSnapshots(values));
-    else throw new Error('expected either one FOLDER or --single FILE');
+    else throw new Error(`expected either one FOLDER or --single FILE\n\n${USAGE}`);
   } catch (error) {
-    printError(`${error instanceof Error ? error.message : String(error)}\n\n${USAGE}`);
+    const { code = '', message } = error as NodeJS.ErrnoException;
+    printError(code.startsWith('ERR_PARSE_ARGS') ? `${message}\n\n${USAGE}` : message);
     process.exitCode = 2;
   }
 }
@@ -72,12 +67,11 @@ export async function writeSite(args: readonly string[]): Promise<void> {
 function writeFile(path: string): void {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
   const file = resolve(isFolder ? join(path, 'drydock.html') : path);
-  cpSync(SINGLE, file);
-  console.log(`Wrote ${file} (${megabytes(statSync(file).size)}). Open it in any browser.`);
-}
-
-function readIndex<Entry>(file: string): Entry[] {
-  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Entry[]) : [];
+  if (isFolder && existsSync(file) && !isDrydockPage(file))
+    throw new Error(`${file} isn't Drydock's page. Move it, or name another file.`);
+  const page = readFileSync(SINGLE);
+  replaceFileSync(file, page);
+  console.log(`Wrote ${file} (${megabytes(page.length)}). Open it in any browser.`);
 }
 
 const coursesOf = (site: string) => readIndex<CourseEntry>(join(site, COURSE_INDEX));
@@ -111,24 +105,14 @@ async function writeFolder(
   const { writeTeacherCopies } = await import('./course/teacher-copies');
   const published = await courseFiles(courses, coursesOf(PAGE));
   const added = [...published.files, ...articleFiles(articles)];
-  checkTarget(folder);
-  writeTeacherCopies(published.teacherCopies, folder);
   const before = contentsOf(folder);
-  clear(folder);
-  const isPublic = (source: string) => !source.includes('.vite', PAGE.length);
-  cpSync(PAGE, folder, { recursive: true, filter: isPublic });
-  for (const [file, content] of [...added, ...snapshotFiles(snapshots)]) {
-    mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), content);
-  }
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) =>
-    entry.isFile(),
-  );
-  const sizes = files.map((file) => statSync(join(file.parentPath, file.name)).size);
+  const files = new Map([...pageFiles(), ...added, ...snapshotFiles(snapshots)]);
+  const update = planUpdate(folder, files);
+  writeTeacherCopies(published.teacherCopies, folder);
+  const edited = update();
+  const sizes = [...files.values()].map((content) => Buffer.byteLength(content));
   const size = megabytes(sizes.reduce((sum, each) => sum + each, 0));
-  console.log(
-    `Wrote ${files.length} files (${size}) to ${folder}. Serve them with any web server.`,
-  );
+  console.log(`Wrote ${files.size} files (${size}) to ${folder}. Serve them with any web server.`);
   for (const { source, name, snapshot } of snapshots)
     console.log(`Added the ${source} ${name} (${megabytes(snapshot.length)}).`);
   for (const { id } of coursesOf(folder).slice(0, courses.length)) {
@@ -137,40 +121,28 @@ async function writeFolder(
   }
   for (const name of articlesOf(folder)) console.log(`Readers open ${ARTICLES}/${name}/.`);
   // A teacher may have copied these here, so they aren't removed. But one may have become a draft.
-  for (const { parentPath, name } of files) {
-    const file = relative(folder, join(parentPath, name));
-    if (file.startsWith(SITE_LABS + sep) && !existsSync(join(PAGE, file)))
-      printError(
-        `${file} isn't among this site's labs, but is still served. To hide it, delete it.`,
-      );
-  }
+  const labs = filesIn(join(folder, SITE_LABS)).map((path) => `${SITE_LABS}/${path}`);
+  for (const file of labs.filter((path) => !files.has(path) && !edited.includes(path)))
+    printError(`${file} isn't among this site's labs, but is still served. To hide it, delete it.`);
+  for (const file of edited)
+    printError(`${file} was edited, so it is still served. To hide it, delete it.`);
   const after = contentsOf(folder);
   for (const [name, option] of before)
     if (!after.has(name))
       printError(`Removed the ${name} from the site. To restore it, run again with its ${option}.`);
 }
 
-/** Throws if a nonempty folder isn't a Drydock site. */
-function checkTarget(folder: string): void {
-  if (!existsSync(folder) || readdirSync(folder).length === 0) return;
-  const page = join(folder, 'index.html');
-  const isOurs = existsSync(page) && readFileSync(page, 'utf8').includes('<title>Drydock</title>');
-  if (!isOurs)
-    throw new Error(`${folder} isn't empty and isn't a Drydock site. Choose another folder.`);
+/** The built page's files, by their paths in the site. */
+function pageFiles(): [string, Uint8Array][] {
+  return filesIn(PAGE)
+    .filter((path) => !path.startsWith('.vite/'))
+    .map((path) => [path, readFileSync(join(PAGE, path))]);
 }
 
-/** Removes the assets of a previously written site. */
-function clear(folder: string): void {
-  const courses = coursesOf(folder).flatMap(({ id }) =>
-    COURSE_ID.test(id) ? join(COURSES, id) : [],
-  );
-  const articles = articlesOf(folder).map((name) => join(ARTICLES, name));
-  for (const part of ['assets', 'machines', 'manual', 'packs', ...courses, ...articles])
-    rmSync(join(folder, part), { recursive: true, force: true });
-  // Earlier releases didn't own this folder, so it may hold a teacher's files.
-  const snapshots = join(folder, SNAPSHOTS);
-  for (const file of existsSync(snapshots) ? readdirSync(snapshots) : [])
-    if (SNAPSHOT_FILE.test(file)) rmSync(join(snapshots, file));
+function filesIn(folder: string): string[] {
+  return (existsSync(folder) ? readdirSync(folder, { recursive: true, withFileTypes: true }) : [])
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => relative(folder, join(parentPath, name)).replaceAll(sep, '/'));
 }
 
 const megabytes = (bytes: number) => `${(bytes / 1_000_000).toFixed(1)} MB`;

@@ -22,11 +22,14 @@ import {
   type ToTeacher,
 } from '../../labs/class';
 import { addAssignment, noteStatus, removeAssignment } from './assignments';
+import { sharedFields } from './outbox';
 import { Rate } from './rate';
 import { newSecret, type ClassState, type ClassStore, type Student } from './store';
 
 export interface Peer<Out> {
   send(message: Out): void;
+  /** `shared` holds the message's other fields. */
+  send(message: Partial<Out>, shared: Buffer): void;
   close(code: number, reason: string): void;
 }
 
@@ -51,6 +54,8 @@ export class Classroom {
   private readonly asked = new Set<Student>();
   /** The seats that the teacher has given back, each with the time until which it can be taken. */
   private readonly openSeats = new WeakMap<Student, number>();
+  /** The assignments as every student gets them. */
+  private assigned: Buffer | undefined;
 
   constructor(private readonly store: ClassStore) {
     this.state = store.state;
@@ -87,6 +92,7 @@ export class Classroom {
   }
 
   private async publishAssignments(): Promise<void> {
+    this.assigned = undefined;
     // Disconnect the students. Their pages reconnect and then get the assignments.
     for (const peer of this.students.keys()) peer.close(TRY_LATER, 'New assignment');
     this.sendClassToAll();
@@ -205,14 +211,11 @@ export class Classroom {
     const { assignment, earlier = [], notices } = this.state;
     this.state.address ??= this.where.address;
     this.students.set(peer, student);
-    peer.send({
-      type: 'welcome',
-      token: student.token,
-      name: student.name,
-      seen,
+    this.assigned ??= sharedFields({
       assignment: assignment && studentCopy(assignment),
       earlier: earlier.map(studentCopy),
     });
+    peer.send({ type: 'welcome', token: student.token, name: student.name, seen }, this.assigned);
     for (const notice of notices) {
       const isStale = notice.isFault && Date.now() - notice.sentMs > FAULT_LASTS_MS;
       if (notice.id > seen && !isStale) this.deliver(notice, peer, student);

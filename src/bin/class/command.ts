@@ -1,5 +1,6 @@
 /** The parts that `drydock class` and `drydock grade` share: help, errors, and reading the assignment. */
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
 import {
   ASSIGNMENT_HASH,
   ASSIGNMENT_MAX_BYTES,
@@ -43,6 +44,17 @@ export async function assignmentAt(where: string): Promise<Assignment> {
   } catch (error) {
     throw new Error(`${isLink ? 'The link' : where} can't be used: ${causeOf(error)}`);
   }
+}
+
+/** Throws if an output would replace one of the command's other files, as in `--book a --csv a`. */
+export function checkOutput(
+  output: string | undefined,
+  others: readonly (string | undefined)[],
+): void {
+  const placeOf = (path: string) => (existsSync(path) ? realpathSync.native(path) : resolve(path));
+  if (output === undefined || (existsSync(output) && !statSync(output).isFile())) return;
+  const same = others.find((path) => path !== undefined && placeOf(path) === placeOf(output));
+  if (same !== undefined) throw new Error(`This would overwrite ${same}. Choose another file.`);
 }
 
 export function causeOf(error: unknown): string {

@@ -10,7 +10,7 @@ import * as grading from '../../labs/class';
 import * as gradebook from '../../labs/gradebook';
 import { print, printError } from '../labs/print';
 import { oneLine, openBook } from './book-on-disk';
-import { assignmentAt, causeOf, runCommand, UsageError } from './command';
+import { assignmentAt, causeOf, checkOutput, runCommand, UsageError } from './command';
 import { applyRuling, tallyLines } from './rulings';
 
 const USAGE = `Usage:  drydock grade [OPTIONS] ASSIGNMENT FILES...
@@ -79,6 +79,7 @@ export const runGrade = (args: readonly string[]) =>
     const given = await assignmentAt(where!);
     if (values.term !== undefined && values.book === undefined)
       throw new UsageError('--term needs --book');
+    checkOutput(values.csv, [values.book, ...positionals]);
     const book =
       values.book === undefined ? new gradebook.Gradebook() : await openBook(values.book);
     const intake = new grading.Intake();

@@ -1,5 +1,5 @@
 /** `drydock grades`: prints a gradebook, and writes grade sheets and feedback pages from it. */
-import { createReadStream, mkdirSync } from 'node:fs';
+import { createReadStream, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
@@ -8,7 +8,7 @@ import * as gradebook from '../../labs/gradebook';
 import { writeCsv } from '../../lib/base';
 import { print } from '../labs/print';
 import { oneLine, readBook } from './book-on-disk';
-import { causeOf, runCommand, UsageError } from './command';
+import { causeOf, checkOutput, runCommand, UsageError } from './command';
 
 const USAGE = `Usage:  drydock grades [OPTIONS] GRADEBOOK
 
@@ -25,6 +25,7 @@ Options:
                                (repeatable; default: all, matched by title)
       --term NAME              The term (default: that of the latest assignment)`;
 
+const FEEDBACK_START = '<!doctype html><html lang=';
 const TEXT = { type: 'string' } as const;
 const UNPLACED = new Set<gradebook.Finding['kind']>([
   'not-in-sheet',
@@ -53,6 +54,8 @@ export const runGrades = (args: readonly string[]) =>
     if (positionals.length !== 1) throw new UsageError('expected one GRADEBOOK');
     if ((sheet ?? out ?? column) !== undefined && !(sheet && out))
       throw new UsageError('filling in a sheet needs both --sheet and --out');
+    checkOutput(csv, [...positionals, sheet, out]);
+    checkOutput(out, positionals);
     const book = readBook(positionals[0]!);
     const term = values.term ?? book.termOf(book.latest?.id);
     const pages = gradebook.pagesOf(book, term);
@@ -73,11 +76,19 @@ export const runGrades = (args: readonly string[]) =>
         "Show another term with --term, or move an assignment with 'drydock grade --term'.",
       ]);
     if (csv !== undefined) replaceFileSync(csv, writeCsv(table));
-    if (feedback === undefined) return;
-    mkdirSync(feedback, { recursive: true });
-    for (const [name, html] of gradebook.feedbackPages(pages, students))
-      replaceFileSync(join(feedback, name), html);
+    if (feedback !== undefined) writeFeedback(feedback, gradebook.feedbackPages(pages, students));
   });
+
+/** Drydock chooses these names, so it replaces only its own pages. */
+function writeFeedback(folder: string, pages: ReadonlyMap<string, string>): void {
+  for (const file of [...pages.keys()].map((name) => join(folder, name)))
+    if (existsSync(file) && !readFileSync(file, 'utf8').startsWith(FEEDBACK_START))
+      throw new Error(
+        `${file} isn't a page that Drydock wrote. Move it, or choose another folder.`,
+      );
+  mkdirSync(folder, { recursive: true });
+  for (const [name, html] of pages) replaceFileSync(join(folder, name), html);
+}
 
 function aligned(table: readonly (readonly (string | number)[])[]): string[] {
   const texts = table.map((line) => line.map((cell) => String(cell) || '-'));

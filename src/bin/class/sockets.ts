@@ -9,10 +9,9 @@ import {
   STUDENT_PATH,
   TEACHER_PATH,
   TRY_LATER,
-  type ToStudent,
-  type ToTeacher,
 } from '../../labs/class';
-import type { Classroom, Peer } from './classroom';
+import type { Classroom } from './classroom';
+import { Outbox } from './outbox';
 import { Rate } from './rate';
 
 /**
@@ -20,11 +19,6 @@ import { Rate } from './rate';
  * it is closed.
  */
 const PATIENCE_MS = 10_000;
-/**
- * The maximum unsent data per connection. A client that falls further behind is disconnected, and catches up
- * when it reconnects.
- */
-const UNSENT_MAX_BYTES = 4 * ASSIGNMENT_MAX_BYTES;
 /**
  * The connection limit per IP address: low enough that one client can't take all connections, and high enough
  * for a whole class behind one NAT address.
@@ -60,11 +54,11 @@ export function serveSockets(server: Server, classroom: Classroom): () => void {
 }
 
 function serveStudent(socket: WebSocket, classroom: Classroom, from: string): void {
-  const peer = peerOf<ToStudent>(socket);
+  const peer = peerOf(socket);
   const rate = new Rate(LIMITS.messagesPer10Seconds, 10_000);
   const timer = setTimeout(() => classroom.hasJoined(peer) || socket.terminate(), PATIENCE_MS);
   socket.on('message', (data: Buffer) => {
-    if (socket.readyState !== socket.OPEN) return;
+    if (peer.isClosed || socket.readyState !== socket.OPEN) return;
     if (rate.isReached) return peer.close(REFUSED, english`This page sent too many messages.`);
     rate.add();
     classroom.fromStudent(peer, parsed(data), from).catch((error: Error) => {
@@ -79,7 +73,7 @@ function serveStudent(socket: WebSocket, classroom: Classroom, from: string): vo
 }
 
 function serveTeacher(socket: WebSocket, classroom: Classroom): void {
-  const peer = peerOf<ToTeacher>(socket);
+  const peer = peerOf(socket);
   socket.on('message', (data: Buffer) => {
     const report = ({ message }: Error) => peer.send({ type: 'error', text: message });
     classroom.fromTeacher(parsed(data)).catch(report);
@@ -88,7 +82,7 @@ function serveTeacher(socket: WebSocket, classroom: Classroom): void {
   classroom.teacherCame(peer);
 }
 
-function peerOf<Out>(socket: WebSocket): Peer<Out> {
+function peerOf(socket: WebSocket): Outbox {
   let isAlive = true;
   const timer = setInterval(() => {
     if (!isAlive) return socket.terminate();
@@ -99,13 +93,7 @@ function peerOf<Out>(socket: WebSocket): Peer<Out> {
   socket.on('close', () => clearInterval(timer));
   // After an error, such as an oversized message, ws closes the socket itself.
   socket.on('error', () => undefined);
-  return {
-    send(message) {
-      if (socket.bufferedAmount > UNSENT_MAX_BYTES) socket.terminate();
-      else socket.send(JSON.stringify(message));
-    },
-    close: (code, reason) => socket.close(code, reason),
-  };
+  return new Outbox(socket);
 }
 
 function parsed(data: Buffer): unknown {

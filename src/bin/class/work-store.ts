@@ -9,7 +9,9 @@ export class WorkStore {
   private readonly turns = new Map<string, Promise<unknown>>();
 
   constructor(
- private readonly folder: string, private readonly lock?: Lock) {}
+    private readonly folder: string,
+    private readonly lock?: Lock,
+  ) {}
 
   read(student: string, assignment: string): Promise<string | undefined> {
     return this.inTurn(student, async (folder) => {

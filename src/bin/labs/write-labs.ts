@@ -1,12 +1,14 @@
 /** `drydock labs --write`: saves labs as editable files, with a catalog. */
-import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
+import { replaceFileSync } from '../../host/node/write-file';
+import { decodeTextFile } from '../../labs/files';
 import { CATALOG_FILE, writeCollection } from '../../labs/format/collection';
 import { fencesIn } from '../../labs/format/fences';
 import { readLab } from '../../labs/format/read-lab';
 import { fileOf, type FoundLab } from './find';
 
-/** Throws before writing anything if that would change one of the `sources` that the labs came from. */
+/** Throws before writing anything if that would change a file, such as one of the labs' `sources`. */
 export function writeLabs(
   folder: string,
   labs: readonly FoundLab[],
@@ -18,14 +20,30 @@ export function writeLabs(
     if (source && (source.left || source.text !== text))
       throw new Error(`--write would overwrite ${source.path}. Choose another folder.`);
   }
-  mkdirSync(folder, { recursive: true });
+  const texts = new Map<string, string>();
   const entries = [...files].map(([name, found]) => {
     const { id, text, beside } = found;
-    writeFileSync(join(folder, name), found.left ? withSourcesFrom(folder, found) : text);
+    texts.set(join(folder, name), found.left ? withSourcesFrom(folder, found) : text);
     const { title = id, path } = readLab(id, text, beside).lab ?? {};
     return { title, address: encodeURI(name), path };
   });
-  writeFileSync(join(folder, CATALOG_FILE), writeCollection('Labs', entries));
+  texts.set(join(folder, CATALOG_FILE), writeCollection('Labs', entries));
+  const edited = [...texts].filter(([path, text]) => existsSync(path) && !hasText(path, text));
+  if (edited.length > 0)
+    throw new Error(
+      [
+        '--write would overwrite these files, which differ:',
+        ...edited.map(([path]) => `  ${path}`),
+        'Nothing was written. Move or delete them, or choose another folder.',
+      ].join('\n'),
+    );
+  for (const [path, text] of texts) if (!existsSync(path)) replaceFileSync(path, text);
+}
+
+/** An editor or Git may have changed the file's encoding or line endings. */
+function hasText(path: string, text: string): boolean {
+  const plain = (each: string) => each.replaceAll('\r\n', '\n');
+  return statSync(path).isFile() && plain(decodeTextFile(readFileSync(path))) === plain(text);
 }
 
 /** A lesson's blocks cite their files from its own folder. A converted lab's cite them from `folder`. */

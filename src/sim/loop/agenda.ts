@@ -92,7 +92,7 @@ export class Deliveries {
  * The start of the ID range for actions that a failure demo generates. It is greater than the ID of any
  * external input.
  */
-const FIRST_DERIVED = 1_000_000_000;
+export const FIRST_DERIVED = 1_000_000_000;
 
 export class InputLog {
   private readonly taken: OutsideInput[] = [];

@@ -299,8 +299,9 @@ export class NodeRunner {
 
   private hashOutput(output: Output): void {
     const record = output.kind === 'xray' ? output.record : undefined;
-    // The layers of a push or pull only repeat its progress lines.
-    if (record?.kind === 'command' && ['pushed', 'pulled'].includes(record.event.kind)) return;
+    // The layers of a push or pull only repeat its progress lines, and a new service's ID repeats the response.
+    const repeats = ['pushed', 'pulled', 'service-created'];
+    if (record?.kind === 'command' && repeats.includes(record.event.kind)) return;
     // A protocol's steps follow from its messages.
     if (record?.kind === 'protocol') return;
     // Leave a computation's input (`job`) out of the trace hash. It can be a hundred megabytes, and it follows

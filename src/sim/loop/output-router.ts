@@ -95,6 +95,8 @@ export class OutputRouter {
     if (record.kind === 'notice') return this.chaos.notices.add(node, record);
     if (record.kind === 'command' && record.event.kind === 'docker')
       this.chaos.notices.addForLogin(node, record.event.line);
+    if (record.kind === 'command' && record.event.kind === 'service-created')
+      return this.chaos.player.serviceCreated(record.event.id, cause);
     if (record.kind === 'command')
       return this.commands.add(cause, { at, node, pid: record.pid, event: record.event });
     if (record.kind === 'hop') this.commands.addHop(cause, at, node, record);

@@ -25,9 +25,11 @@ export class RequestGuard implements Guard {
     if (this.cause !== 0) this.runtime.report(record, this.cause);
   }
 
-  answered(status: number): void {
-    if (status < 300 && isApiWrite(this.target))
-      this.report({ kind: 'api-write', ...this.target! });
+  answered(status: number, value: unknown): void {
+    if (status >= 300 || !isApiWrite(this.target)) return;
+    this.report({ kind: 'api-write', ...this.target! });
+    if (this.target!.object === 'service' && this.target!.action === 'create')
+      this.report({ kind: 'service-created', id: (value as { ID: string }).ID });
   }
 
   get isOpen(): boolean {

@@ -19,7 +19,16 @@ import {
   TIMING,
 } from '../../script';
 import type { Answer, Effect, Shell } from '../../script';
-import { castRoles, formSteps, mismatchOf, restoreSteps, type ClusterNow } from './prepare';
+import { FIRST_DERIVED } from '../agenda';
+import { DemoServices } from './demo-services';
+import {
+  castRoles,
+  formSteps,
+  mismatchOf,
+  removalSteps,
+  restoreSteps,
+  type ClusterNow,
+} from './prepare';
 import { castAction, castText, parseDemoScript, type Cast, type Step } from './script';
 
 /** What the simulation loop must do for the demo's current step. */
@@ -87,6 +96,7 @@ export class DemoPlayer {
   private printed: Record<string, string> = {};
   private lastExec = 0;
   private news: DemoLine[] = [];
+  private readonly services = new DemoServices();
 
   get isRunning(): boolean {
     return this.exitCode === undefined;
@@ -98,7 +108,8 @@ export class DemoPlayer {
     const interactive = interactiveShells(
       steps.flatMap((step) => (step.kind === 'action' ? step.action : [])),
     );
-    Object.assign(this, new DemoPlayer(), { name, steps, by, lastExec: this.lastExec });
+    const { lastExec, services } = this;
+    Object.assign(this, new DemoPlayer(), { name, steps, by, lastExec, services });
     Object.assign(this, { exitCode: undefined, dueAt: 0, interactive });
   }
 
@@ -113,6 +124,11 @@ export class DemoPlayer {
     this.news = [];
     const ending = exitCode === 0 ? 'done' : exitCode === STOPPED ? 'stopped' : 'failed';
     return { kind: 'demo', name, lines, state: this.isRunning ? 'running' : ending };
+  }
+
+  /** A demo's own commands have derived IDs. What it types into a terminal has the ID of the demo. */
+  serviceCreated(id: string, cause: number): void {
+    if (cause > FIRST_DERIVED || (cause === this.by && this.isRunning)) this.services.add(id);
   }
 
   observed(view: Omit<LabView, 'printed'>): void {
@@ -175,8 +191,18 @@ export class DemoPlayer {
       }
       case 'form':
         return void this.steps.unshift(...formSteps(cluster, needsOf(step), this.cast));
+      case 'guard': {
+        const loss = this.services.lossByRebuilding(view);
+        return loss === undefined ? undefined : void this.fail(loss);
+      }
       case 'cast':
-        return void this.steps.unshift(...castRoles(this.cast, step));
+      case 'clear': {
+        const { old, conflict } = this.services.sort(this.cast.get('services') ?? '', this.steps);
+        if (conflict !== undefined) return void this.fail(conflict);
+        return void this.steps.unshift(
+          ...(step.kind === 'cast' ? castRoles(this.cast, step, old) : removalSteps('leader', old)),
+        );
+      }
     }
   }
 
@@ -407,6 +433,7 @@ const NEEDS_VIEW: readonly (Step | Effect)['kind'][] = [
   'beat',
   'caption',
   'check',
+  'guard',
   'until',
   'leader',
 ];

@@ -31,6 +31,7 @@ const look = (node: string, text: string, save?: string): ActionStep => ({
   quiet: true,
 });
 
+const LIST_SERVICES = "docker service ls --format '{{.ID}} {{.Name}}'";
 const STATE =
   "docker info --format '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}}' 2>/dev/null";
 
@@ -68,7 +69,8 @@ export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
     return [
       until('leader'),
       until(`the swarm has ${cluster.machines.length} ready nodes`),
-      look('leader', 'docker service ls -q --filter name=demo | xargs -r docker service rm'),
+      look('leader', LIST_SERVICES, 'services'),
+      { kind: 'clear' },
     ];
   return [
     ...cluster.machines.map(({ name }) => look(name, SETTLED, `state_${name}`)),
@@ -102,6 +104,7 @@ export function formSteps(cluster: ClusterNow, needs: Needs, cast: Cast): Step[]
   const lost = names.filter((name) => !/^(in)?active/.test(state(name)));
   const steps: Step[] = lost.map((name) => type(name, 'docker swarm leave --force'));
   if (cast.get('whole') !== 'yes') {
+    if (steps.length + members.length > 0) steps.unshift({ kind: 'guard' });
     steps.push(...members.map((name) => type(name, 'docker swarm leave --force')));
     steps.push(type(names[0]!, 'docker swarm init --advertise-addr eth0'));
     managers = [names[0]!];
@@ -133,7 +136,7 @@ export function formSteps(cluster: ClusterNow, needs: Needs, cast: Cast): Step[]
     look(first, `until ${done}; do sleep 1; done`),
     ...TOKENS.map((token) => look(first, tokenCommand(token), token)),
     look(first, `docker node ls --format '${NODE_LINE}'`, 'nodes'),
-    look(first, 'docker service ls -q --filter name=demo', 'old'),
+    look(first, LIST_SERVICES, 'services'),
     { ...needs, kind: 'cast' },
   );
   return steps;
@@ -145,8 +148,13 @@ const NODE_LINE =
 
 /**
  * Chooses which nodes the script's names node1, node2 and so on refer to, and cleans up after any earlier demo.
+ * `old` are the IDs of the services that those made.
  */
-export function castRoles(cast: Cast, { managers, workers }: Needs): Step[] {
+export function castRoles(
+  cast: Cast,
+  { managers, workers }: Needs,
+  old: readonly string[],
+): Step[] {
   const nodes = (cast.get('nodes') ?? '').split('\n').map((line) => {
     const [name = '', availability, status = ''] = line.split(' ');
     return { name, availability, status };
@@ -167,7 +175,8 @@ export function castRoles(cast: Cast, { managers, workers }: Needs): Step[] {
   steps.push(
     look(leader, `for n in $(${labeled}); do docker node update --label-rm demo $n; done`),
   );
-  const old = (cast.get('old') ?? '').split('\n').join(' ');
-  if (old !== '') steps.push(type(leader, `docker service rm ${old}`));
-  return steps;
+  return [...steps, ...removalSteps(leader, old)];
 }
+
+export const removalSteps = (node: string, ids: readonly string[]): Step[] =>
+  ids.length > 0 ? [type(node, `docker service rm ${ids.join(' ')}`)] : [];

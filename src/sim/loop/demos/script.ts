@@ -37,6 +37,7 @@ type Directive =
   /** `engine` is the new node's Docker version. */
   | { readonly kind: 'add'; readonly engine?: string }
   /** The phases of a demo's setup (prepare.ts), each of which expands into further steps. */
+  | { readonly kind: 'guard' | 'clear' }
   | ({ readonly kind: 'restore' | 'form' | 'cast' } & Needs);
 
 export type Step = (ActionStep | Directive) & {
