@@ -49,15 +49,15 @@ function filesOf(place: string): ReadonlyMap<string, string> {
 }
 
 test('the folder works under any path of a web server', async ({ page }) => {
-  // An upgrade removes the pages that the manual no longer has.
+  // An update keeps the teacher's own files.
   write(folder);
-  writeFileSync(join(folder, 'manual/removed.html'), '');
+  writeFileSync(join(folder, 'manual/handout.pdf'), '');
   expect(write(folder)).toMatch(/\d+ files \([\d.]+ MB\)/);
   // The folder has the same files as the built page. Another test (offline.spec.ts) opens all of the page's
   // lazy-loaded parts from a subfolder.
   const built = filesOf('dist');
   const written = filesOf(folder);
-  expect(written.has('manual/removed.html')).toBe(false);
+  expect(written.has('manual/handout.pdf')).toBe(true);
   const other = [...built].filter(([path, text]) => written.get(path) !== text);
   expect(other.filter(([path]) => !path.startsWith('.vite'))).toEqual([]);
   const site = new Site(folder);

@@ -9,6 +9,10 @@ import { serveStaticFiles } from '../backend/static-files';
 
 /** Folder of the built page. */
 export const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
+/** The page as one self-contained file. */
+export const SINGLE_PAGE = fileURLToPath(
+  new URL('../../programs/single/index.html', import.meta.url),
+);
 const PORT = 4173;
 const PORTS_TRIED = 20;
 

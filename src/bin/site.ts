@@ -4,7 +4,6 @@
  */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, snapshotFiles } from '../host/node/snapshots';
 import { replaceFileSync } from '../host/node/write-file';
@@ -16,11 +15,10 @@ import { COURSE_INDEX, type CourseEntry } from '../labs/format/course';
 import { NEWEST_LABS } from '../labs/released/releases';
 import { ARTICLES, articlesOf } from './article/published';
 import { printError } from './labs/print';
-import { PAGE } from './page';
+import { PAGE, SINGLE_PAGE } from './page';
 import { isDrydockPage, readIndex } from './site-folder/earlier-release';
 import { planUpdate } from './site-folder/update';
 
-const SINGLE = fileURLToPath(new URL('../../programs/single/index.html', import.meta.url));
 const USAGE = `Usage:  drydock site FOLDER [--course PATH]... [--article FILE]...
         drydock site --single FILE
 
@@ -69,7 +67,7 @@ function writeFile(path: string): void {
   const file = resolve(isFolder ? join(path, 'drydock.html') : path);
   if (isFolder && existsSync(file) && !isDrydockPage(file))
     throw new Error(`${file} isn't Drydock's page. Move it, or name another file.`);
-  const page = readFileSync(SINGLE);
+  const page = readFileSync(SINGLE_PAGE);
   replaceFileSync(file, page);
   console.log(`Wrote ${file} (${megabytes(page.length)}). Open it in any browser.`);
 }

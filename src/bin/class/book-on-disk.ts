@@ -5,7 +5,7 @@ import { decodeTextFile } from '../../labs/files';
 import * as gradebook from '../../labs/gradebook';
 import { printError } from '../labs/print';
 import { causeOf } from './command';
-import { lockFile } from './lock';
+import { lockFile, type Lock } from './lock';
 
 /** Needs no lock, because a writer only replaces the file whole, or appends to it. */
 export function readBook(path: string): gradebook.Gradebook {
@@ -17,11 +17,20 @@ export function readBook(path: string): gradebook.Gradebook {
   }
 }
 
-/** Waits to be the only writer. It creates a missing file, and appends every change at once. */
-export async function openBook(path: string): Promise<gradebook.Gradebook> {
+/** Waits to be the only writer, until `release`. It creates a missing file, and appends every change at once. */
+export async function openBook(path: string) {
   const lock = await lockFile(path, (holder) =>
     printError(`Waiting for another command (${holder}) to finish with ${path} ...`),
   );
+  try {
+    return { book: writableBook(path, lock), release: lock.release };
+  } catch (error) {
+    lock.release();
+    throw error;
+  }
+}
+
+function writableBook(path: string, lock: Lock): gradebook.Gradebook {
   const book = existsSync(path) ? readBook(path) : new gradebook.Gradebook();
   lock.check();
   // Rewriting drops replaced records, and half a line that an interruption may have left.

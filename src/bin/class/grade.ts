@@ -36,8 +36,6 @@ Options:
       --limit SECONDS   Stop a lab's replay after this time, and leave its
                         remaining steps ungraded (default ${grading.REPLAY_LIMIT_SECONDS})`;
 
-/** Hidden files, and the unfinished copies that a killed class server of release 1.4 or earlier left. */
-const NOT_HANDED_IN = /(^|[\\/])(\.|__MACOSX)|\.json\.new$/;
 const MAX_WORKERS = 8;
 const ERRORS_SHOWN = 5;
 const MARKS: Readonly<Record<grading.Cell['state'], string>> = {
@@ -55,8 +53,9 @@ const isUnfinished = ({ upload, points }: gradebook.BookRow) =>
 const isDuplicate = ({ flags }: gradebook.BookRow) =>
   flags.some(({ kind }) => kind === 'same-file' || kind === 'repeated');
 
-export const runGrade = (args: readonly string[]) =>
-  runCommand(args, USAGE, async () => {
+export async function runGrade(args: readonly string[]): Promise<void> {
+  let release: (() => void) | undefined;
+  await runCommand(args, USAGE, async () => {
     const { values, positionals } = parseArgs({
       args: [...args],
       allowPositionals: true,
@@ -80,8 +79,9 @@ export const runGrade = (args: readonly string[]) =>
     if (values.term !== undefined && values.book === undefined)
       throw new UsageError('--term needs --book');
     checkOutput(values.csv, [values.book, ...positionals]);
-    const book =
-      values.book === undefined ? new gradebook.Gradebook() : await openBook(values.book);
+    const file = values.book === undefined ? undefined : await openBook(values.book);
+    release = file?.release;
+    const book = file?.book ?? new gradebook.Gradebook();
     const intake = new grading.Intake();
     for (const path of paths) await addPath(intake, path);
     const assignment = gradebook.assignmentForWork(book, given, intake.accepted);
@@ -116,6 +116,8 @@ export const runGrade = (args: readonly string[]) =>
     if (refused.length > 0 || page.rows.some((row) => isUnfinished(row) || isDuplicate(row)))
       process.exitCode = 1;
   });
+  release?.();
+}
 
 /** With semicolons between the numbers, a comma is a decimal point. */
 function pointsIn(list: string, steps: number): number[] {
@@ -134,7 +136,7 @@ async function addPath(intake: grading.Intake, path: string, isNamed = true): Pr
       await intake.add({ name: path, size: stats.size, read: () => readFile(path) });
     } else if (stats.isDirectory() && isNamed) {
       const inside = readdirSync(path, { recursive: true, encoding: 'utf8' }).sort();
-      for (const name of inside.filter((each) => !NOT_HANDED_IN.test(each)))
+      for (const name of inside.filter((each) => !/(^|[\\/])(\.|__MACOSX)/.test(each)))
         await addPath(intake, join(path, name), false);
     } else if (!stats.isDirectory()) throw new Error('not a regular file');
   } catch (error) {

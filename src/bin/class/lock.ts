@@ -17,41 +17,51 @@ import { isRunning, targetOf, writeError } from '../../host/node/write-file';
 export interface Lock {
   /** Throws if the lock was lost, to a person or to another computer. Call it before each write. */
   check(): void;
+  /** The end of the process releases the lock too. */
+  readonly release: () => void;
 }
 
 const STALE_MS = 10_000;
 const POLL_MS = 200;
 const HOLDER = /^process (\d+) on (.*), port (\d+)$/;
 
-/** Holds the lock until this process ends. `onBusy` is called once if another has it, and may throw to give up. */
+/** `onBusy` is called once if another process has the lock, and may throw to give up. Otherwise, this waits. */
 export async function lockFile(path: string, onBusy: (holder: string) => void): Promise<Lock> {
   const target = targetOf(path);
   const file = join(dirname(target), `.${basename(target)}.lock`);
-  const own = `process ${process.pid} on ${hostname()}, port ${(await bind(0))?.address().port ?? 0}`;
+  const socket = await bind(0);
+  const own = `process ${process.pid} on ${hostname()}, port ${socket?.address().port ?? 0}`;
+  const isOwn = () => holderOf(file) === own;
   // A holder elsewhere counts as alive once it has outlasted a stale lock.
   const doubtUntil = performance.now() + STALE_MS + 2000;
   for (let isTold = false; ; await sleep(POLL_MS)) {
     const holder = holderOf(file);
     const isAlive = await isAliveHere(holder);
-    try {
-      if (!isAlive && take(file, own, holder, isAlive === false)) break;
-    } catch (error) {
-      throw writeError(path, error);
-    }
+    const unlock = !isAlive && take(path, file, own, { holder, isDead: isAlive === false });
+    if (unlock)
+      return {
+        check() {
+          if (!isOwn()) throw new Error(`The lock on ${path} was lost. Run the command again.`);
+        },
+        release() {
+          unlock();
+          socket?.close();
+        },
+      };
     if (isTold || !(isAlive || performance.now() > doubtUntil)) continue;
     isTold = true;
     onBusy(holder.replace(/, port \d+$/, ''));
   }
-  return {
-    check() {
-      if (holderOf(file) !== own)
-        throw new Error(`Another process may have changed ${path}. Run this command again.`);
-    },
-  };
 }
 
-/** Returns false if the lock is held. It replaces no lock but the one that names `holder`. */
-function take(file: string, own: string, holder: string, isDead: boolean): boolean {
+/** Returns a function that unlocks, or undefined if the lock is held. It replaces only the lock of `holder`. */
+function take(
+  path: string,
+  file: string,
+  own: string,
+  { holder, isDead }: { holder: string; isDead: boolean },
+) {
+  // The library's lock is an empty folder, which couldn't name its holder.
   const files = {
     ...fs,
     mkdirSync() {
@@ -71,12 +81,13 @@ function take(file: string, own: string, holder: string, isDead: boolean): boole
   };
   const options = { lockfilePath: file, realpath: false, stale: STALE_MS, fs: files };
   try {
+    let isLost = false;
     // Losing the lock must not end the process. `check` stops its writes.
-    lockfile.lockSync(file, { ...options, onCompromised: () => undefined });
-    return true;
+    const unlock = lockfile.lockSync(file, { ...options, onCompromised: () => (isLost = true) });
+    return () => isLost || unlock();
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ELOCKED') throw error;
-    return false;
+    if ((error as NodeJS.ErrnoException).code !== 'ELOCKED') throw writeError(path, error);
+    return undefined;
   }
 }
 

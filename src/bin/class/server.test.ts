@@ -21,6 +21,7 @@ import {
 import type { Status, ToStudent, ToTeacher } from '../../labs/class';
 import { assignmentOf } from '../../testing/class/scripted-student';
 import { SMALL_LAB } from '../../testing/class/small-lab';
+import { fillDisk } from '../../testing/full-disk';
 import { builtInFiles } from '../../labs/texts';
 import { assignmentAt } from './command';
 import { startClass } from './server';
@@ -180,7 +181,6 @@ it('refuses wrong codes, floods and oversized messages at their limits', async (
 
 const refusalOf = async (name: string) =>
   (await enter({ type: 'join', code: store.state.code, name })).closed;
-const failure = (code: string) => Object.assign(new Error(code), { code });
 const WORK = writeSubmission(ASSIGNMENT, 'Ann', [null], new Date(0));
 
 /** Stores `body`, or else reads. Returns the status and the text. */
@@ -192,23 +192,17 @@ async function work(token: string, body?: string, id = ASSIGNMENT.id) {
   return [response.status, await response.text()];
 }
 
-it.each(['EPERM', 'EACCES', 'EBUSY'])('saves again after %s', async (code) => {
-  const rename = vi.spyOn(files, 'rename').mockRejectedValueOnce(failure(code));
-  await joinAs('Ann');
-  expect(rename).toHaveBeenCalledTimes(2);
-  expect(new ClassStore(folder).state.students).toMatchObject([{ name: 'Ann' }]);
-});
-
 it('frees the name of a student whom it couldn’t save, and tells the teacher', async () => {
   const teacher = await teach();
   vi.spyOn(console, 'error').mockReturnValue();
-  const rename = vi.spyOn(files, 'rename').mockRejectedValue(failure('ENOSPC'));
+  let disk = fillDisk(folder);
   expect(await refusalOf('Ann')).toMatch('couldn’t save the class');
   expect((await teacher.next('error')).text).toMatch('ENOSPC');
-  rename.mockRestore();
+  disk.restore();
   const ann = await joinAs('Ann');
-  vi.spyOn(files, 'rename').mockRejectedValueOnce(failure('ENOSPC'));
+  disk = fillDisk(folder);
   expect(await work(ann.token, WORK)).toEqual([503, '']);
+  disk.restore();
   expect(await work(ann.token, WORK)).toEqual([204, '']);
 });
 
@@ -286,6 +280,22 @@ it('keeps several assignments, with late work and corrections', async () => {
     earlier: [],
     students: [{ status: STATUS, earlier: [] }],
   });
+});
+
+it('sends large assignments whole to a student, before the messages that waited', async () => {
+  const { token } = await joinAs('Ann');
+  const labs = assignmentOf([
+    [
+      ['lab.md', SMALL_LAB],
+      ['data.txt', 'é李'.repeat(180_000)],
+    ],
+  ]).labs;
+  for (const id of ['week1', 'week2', 'week3', 'week4', 'week5', 'week6'])
+    await server.classroom.assign({ ...ASSIGNMENT, id, labs });
+  await server.classroom.fromTeacher({ type: 'message', text: 'Hello' });
+  const ann = await enter({ type: 'resume', token, seen: 0 });
+  await ann.next('notice');
+  expect(ann.inbox).toMatchObject([{ type: 'welcome', token, assignment: { labs } }]);
 });
 
 it('sends students neither an exam’s answers nor a fault', async () => {

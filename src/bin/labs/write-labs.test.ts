@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -34,6 +34,16 @@ test('lessons with the same name each get a file', () => {
   expect(read('out/catalogue.md')).toContain('- [one](index.md)\n- [two](index-2.md)');
   expect(read('out/index.md')).toContain('title: one');
   expect(read('out/index-2.md')).toContain('title: two');
+});
+
+test('writing again changes nothing, and refuses to undo an edit', () => {
+  write('one', 'out');
+  writeFileSync(join(root, 'out/index.md'), read('out/index.md').replaceAll('\n', '\r\n'));
+  write('one', 'out');
+  writeFileSync(join(root, 'out/index.md'), 'edited');
+  expect(() => write('one', 'out')).toThrow(/differ:\n.*index\.md\nNothing/);
+  expect(readdirSync(join(root, 'out')).sort()).toEqual(['catalogue.md', 'index.md']);
+  expect(read('out/index.md')).toBe('edited');
 });
 
 test('labs that need no conversion can be written in place', () => {

@@ -109,6 +109,50 @@ it(
   },
 );
 
+describe('the services that a demo removes', () => {
+  const create = (name: string) => `docker service create -d --replicas 0 --name ${name} nginx`;
+  const names = (cluster: InlineCluster) =>
+    cluster.exec('node1', 'docker service ls --format {{.Name}}').stdout.trim().split('\n');
+
+  function play(cluster: InlineCluster, ...lines: string[]): string {
+    cluster.chaos(
+      `demo play ${encodeURIComponent(['swarm 1 managers 1 workers', ...lines].join('\n'))}`,
+    );
+    for (let i = 0; i < 100 && !/Demo (finished|failed)/.test(cluster.chaos('demo more').text); i++)
+      cluster.runFor(1_000_000);
+    return cluster.chaos('demo more').text;
+  }
+
+  function ownCluster(): InlineCluster {
+    const cluster = new InlineCluster({ seed: 1, nodes: 2 });
+    cluster.runFor(1_000_000);
+    cluster.exec('node1', `docker swarm init; ${create('demo_db')}; ${create('democracy')}`);
+    return cluster;
+  }
+
+  it('are those that a demo made, whatever their names', () => {
+    const cluster = ownCluster();
+    const stack = `echo 'services: {app: {image: nginx}}' | docker stack deploy -d -c - shop`;
+    play(cluster, ...[create('web'), create('demo-web'), stack].map((line) => `node1$ ${line}`));
+    expect(names(cluster)).toEqual(['demo-web', 'demo_db', 'democracy', 'shop_app', 'web']);
+    cluster.exec('node1', `docker service rm demo-web; ${create('demo-web')}`);
+    expect(play(cluster)).toContain('Demo finished.');
+    expect(names(cluster)).toEqual(['demo-web', 'demo_db', 'democracy']);
+    const changes = [create('democracy'), 'docker service rm democracy'];
+    expect(
+      play(cluster, ...changes.flatMap((line) => ['beat', `node1$ ${line}`, '# Next.'])),
+    ).toContain('Demo failed: it needs the name of your service democracy');
+    expect(names(cluster)).toContain('democracy');
+  });
+
+  it("don't include those of a swarm that it would have to replace", () => {
+    const cluster = ownCluster();
+    cluster.exec('node2', 'docker swarm init');
+    expect(play(cluster)).toMatch(/Demo failed: .* would lose your service demo/);
+    expect(names(cluster)).toEqual(['demo_db', 'democracy']);
+  });
+});
+
 it('copy-up gives the disk space back, even if it is stopped', { tags: ['slow'] }, () => {
   const cluster = freshCluster();
   const isFull = () => cluster.exec('node1', 'df /var').stdout.includes('100%');

@@ -15,6 +15,8 @@ export const TOTAL_MAX_BYTES = 500_000_000;
 const ZIP_ENTRIES = [3 * MAX_FILES, 50];
 /** Folders, and the metadata that macOS and Windows add to a zip file. */
 const CLUTTER = /\/$|(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/i;
+/** The unfinished copies of students' work that a killed class server leaves, in this release or an earlier one. */
+const UNFINISHED = /(^|\/)student-[\w-]+\/([\w-]+\.json\.new|\.drydock-[\w-]+\.tmp)$/;
 
 export interface GivenFile {
   readonly name: string;
@@ -45,7 +47,7 @@ export class Intake {
   async add(file: GivenFile, depth = 0): Promise<void> {
     const { name, size } = file;
     if (originOf(name)?.isReceipt) return void this.receipts.push({ file: name });
-    if (CLUTTER.test(name.replaceAll('\\', '/'))) return;
+    if ([CLUTTER, UNFINISHED].some((each) => each.test(name.replaceAll('\\', '/')))) return;
     const isZip = /\.zip$/i.test(name) && depth < ZIP_ENTRIES.length;
     try {
       if ((!isZip || depth > 0) && size > SUBMISSION_MAX_BYTES) throw new Error(TOO_LARGE);
