@@ -18,15 +18,18 @@ const VERSIONS: Readonly<Record<Release, string>> = {
 };
 
 /**
- * The engine of programs, embeds, labs and demos that don't ask for one. Users rely on it, so it never changes.
+ * The engine of a lab, demo, talk, stack link or transcript that names none. These are stored data, so it never
+ * changes. A cluster that is created without an engine has it too, and unit tests rely on that.
  */
-export const DEFAULT_VERSION = VERSIONS['28'];
+export const IMPLIED: Release = '28';
+export const IMPLIED_VERSION = VERSIONS[IMPLIED];
 
 /** The releases that a lab or demo must pass with if it names none. This list never changes either. */
-export const DEFAULT_RELEASES: readonly Release[] = ['20.10', '28'];
+export const IMPLIED_RELEASES: readonly Release[] = ['20.10', '28'];
 
-/** The engine of the page's own clusters. */
-export const NEWEST_VERSION = VERSIONS['29'];
+/** The default of the page, embeds, `serve` and `try`. Each of them asks for it by name. */
+export const NEWEST: Release = '29';
+export const NEWEST_VERSION = VERSIONS[NEWEST];
 
 /**
  * Parses `?engine=28` or `--engine-version 28`: a release name or any version. Returns undefined for anything

@@ -1,9 +1,9 @@
 /** The Docker versions that a lab or demo is verified on. */
-import { DEFAULT_RELEASES } from '../../api/versions';
+import { IMPLIED_RELEASES } from '../../api/versions';
 import type { LabSettings } from '../lab/lab';
 
 export const enginesOf = ({
   engine,
   otherEngines = [],
 }: Pick<LabSettings, 'engine' | 'otherEngines'>): readonly string[] =>
-  engine === undefined ? DEFAULT_RELEASES : [engine, ...otherEngines];
+  engine === undefined ? IMPLIED_RELEASES : [engine, ...otherEngines];

@@ -1,6 +1,6 @@
 /** Loading of a stack file with Docker's own loader, so that its settings and errors are those of a deployment. */
 import type { ServiceSpec } from '../../api';
-import { DEFAULT_VERSION, releaseOf, SERVICE_NEEDS_IMAGE, valueIn } from '../../api/versions';
+import { IMPLIED_VERSION, releaseOf, SERVICE_NEEDS_IMAGE, valueIn } from '../../api/versions';
 import {
   absolute,
   CliError,
@@ -26,7 +26,7 @@ import { Refusal, STACK_LIMITS, type KeyPath } from './refusal';
 import { dict, guessVariables, readDotenv, variableUses } from './variables';
 import { problemText, type StackAssumption } from './words';
 
-const RELEASE = releaseOf(DEFAULT_VERSION);
+const RELEASE = releaseOf(IMPLIED_VERSION);
 
 export interface LoadedStack {
   /** The file before interpolation. */

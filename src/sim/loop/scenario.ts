@@ -3,7 +3,7 @@
  * to replay the run deterministically, so runs are saved in this form (saved-run.ts).
  */
 import {
-  DEFAULT_VERSION,
+  IMPLIED_VERSION,
   IS_CURRENT,
   releaseOf,
   START_US,
@@ -30,7 +30,7 @@ export interface Scenario {
 }
 
 /** The settings of a cluster that starts with this engine. */
-export const startingWith = (engineVersion = DEFAULT_VERSION) => ({
+export const startingWith = (engineVersion = IMPLIED_VERSION) => ({
   epochUs: valueIn(releaseOf(engineVersion), START_US),
   engineVersion,
 });

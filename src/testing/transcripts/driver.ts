@@ -1,7 +1,7 @@
 /**
  * The script driver for transcript tests. It has its own cluster, and returns the screen contents for each step.
  */
-import { DEFAULT_VERSION } from '../../api/versions';
+import { IMPLIED_VERSION } from '../../api/versions';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { SECOND_US } from '../../lib/base';
@@ -28,7 +28,7 @@ export const DEFAULTS: Settings = {
   columns: 120,
   rows: 40,
   hub: 'real',
-  engineVersion: DEFAULT_VERSION,
+  engineVersion: IMPLIED_VERSION,
   limit: 180,
 };
 

@@ -6,7 +6,7 @@ import { verifyAll } from '../../bin/labs/inline-machines';
 import { playDemo, playWhatIf } from '../../bin/labs/verify-demo';
 import { InlineCluster } from '../../host/inline';
 import { readDemo, readLab } from '../../labs/texts';
-import { DEFAULT_VERSION } from '../../api/versions';
+import { IMPLIED_VERSION } from '../../api/versions';
 import { playTranscript } from './play';
 import { readTranscript } from './transcript';
 
@@ -58,7 +58,7 @@ test('a demo', () => {
 
 test('a what-if, whose slider can be a delay', async () => {
   const whatIf = `A | B\nparameter seconds 4 from 1 to 9\n${SCRIPT}\nwatch\nwait {seconds}s`;
-  expect(await playWhatIf(demoWith(`~~~whatif\n${whatIf}\n~~~\n## One.`), DEFAULT_VERSION)).toMatch(
+  expect(await playWhatIf(demoWith(`~~~whatif\n${whatIf}\n~~~\n## One.`), IMPLIED_VERSION)).toMatch(
     /: 4 and 4$/,
   );
 });

@@ -5,7 +5,7 @@
 import { english, t } from '../../i18n';
 import { LAB_CATALOG, startsOnRequest, type LabEntry } from '../../labs';
 import { CONTAINER_START_RANGE, parseContainerStart } from '../../api';
-import { DEFAULT_VERSION, NEWEST_VERSION, versionNamed } from '../../api/versions';
+import { IMPLIED_VERSION, NEWEST_VERSION, versionNamed } from '../../api/versions';
 import type { ClusterHost, SimulatedHost, Topic } from '../../host';
 import { createHost, createRealHost, firstNodes, type HostKind } from '../../host/create';
 import { contained } from './fault-store';
@@ -94,7 +94,7 @@ export function optionsFromAddress(search: string, hash = ''): SessionOptions {
   const engineVersion =
     versionNamed(query.get('engine')) ??
     versionNamed(lab?.engine) ??
-    (isExternal ? DEFAULT_VERSION : NEWEST_VERSION);
+    (isExternal ? IMPLIED_VERSION : NEWEST_VERSION);
   const askedStartUs = parseContainerStart(start);
   const containerStartUs = askedStartUs ?? lab?.containerStartUs;
   return {

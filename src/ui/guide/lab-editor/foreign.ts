@@ -4,7 +4,7 @@
  */
 import { language } from '../../../i18n';
 import { create } from 'zustand';
-import { DEFAULT_RELEASES, OLDEST, releaseOf } from '../../../api/versions';
+import { IMPLIED_RELEASES, OLDEST, releaseOf } from '../../../api/versions';
 import type { Demo } from '../../../host';
 import type { Lab } from '../../../labs';
 import { TERMS_FILE, termsIn, withTerms } from '../../../labs/variants/terms';
@@ -68,7 +68,7 @@ function hasItsMachines(lab: Lab): boolean {
   const query = new URLSearchParams(location.search);
   if (containerStartUs && currentMode() === 'real') applyNotice(REAL_START_TIME, false);
   // A URL with `nodes` describes its own cluster, but links from before a lab moved to Docker 29 must follow it.
-  const hasMoved = !query.has('engine') && !DEFAULT_RELEASES.includes(releaseOf(engine ?? OLDEST));
+  const hasMoved = !query.has('engine') && !IMPLIED_RELEASES.includes(releaseOf(engine ?? OLDEST));
   if ((query.has('nodes') && !hasMoved) || currentMode() === 'real') return true;
   const address = addressFor(lab);
   if (
