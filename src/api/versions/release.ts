@@ -41,6 +41,12 @@ export function versionNamed(text: string | undefined | null): string | undefine
   return /^\d{1,3}(\.\d{1,3}){0,2}$/.test(text ?? '') ? text! : undefined;
 }
 
+/** The release that simulates a version that `versionNamed` accepts. */
+export function releaseNamed(text: string | undefined | null): Release | undefined {
+  const version = versionNamed(text);
+  return version === undefined ? undefined : releaseOf(version);
+}
+
 /** One difference between Docker releases, as a map from release to value. */
 export type ByRelease<T> = { readonly [OLDEST]: T } & { readonly [R in Release]?: T };
 

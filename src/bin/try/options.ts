@@ -1,9 +1,11 @@
 /** The options of `drydock try`. */
 import { parseArgs } from 'node:util';
+import { NEWEST, releaseNamed, RELEASES } from '../../api/versions';
 import { STACK_LIMITS } from '../../model/stack';
 import { VERDICTS } from '../../model/try';
 
 const THRESHOLDS = VERDICTS.filter((verdict) => verdict !== 'unaffected');
+const ENGINES = RELEASES.toReversed().join(', ');
 
 export const USAGE = `Usage:  drydock try [OPTIONS] FILE
 
@@ -15,6 +17,7 @@ ${STACK_LIMITS.services} services. Press Ctrl-C to stop early with the verdicts 
 Options:
       --advise            Try changes against each cause, and print one patch
       --convert COPY      Write a Compose file's copy for Swarm to COPY, and test it
+      --engine VERSION    Docker version: ${ENGINES} (default ${NEWEST})
   -e, --env NAME=VALUE    Set a variable of the file
       --fail-on VERDICT   Exit with code 1 on this verdict or a worse one
       --fail-on-warnings  Exit with code 1 if the file has a warning
@@ -33,6 +36,12 @@ function countOf(flag: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   if (/^[1-9]\d*$/.test(text) && Number(text) <= STACK_LIMITS.nodes) return Number(text);
   throw new Error(`invalid ${flag} "${text}": expected a number from 1 to ${STACK_LIMITS.nodes}`);
+}
+
+function engineOf(text: string | undefined) {
+  const engine = releaseNamed(text);
+  if (engine || text === undefined) return engine;
+  throw new Error(`invalid --engine "${text}": expected one of ${ENGINES}`);
 }
 
 function thresholdOf(text: string | undefined) {
@@ -54,6 +63,7 @@ export function parseOptions(args: readonly string[]) {
     options: {
       advise: { type: 'boolean' },
       convert: { type: 'string' },
+      engine: { type: 'string' },
       env: { type: 'string', short: 'e', multiple: true, default: [] },
       'fail-on': { type: 'string' },
       'fail-on-warnings': { type: 'boolean' },
@@ -68,6 +78,7 @@ export function parseOptions(args: readonly string[]) {
   const { advise, convert, html, json, name, 'fail-on-warnings': failOnWarnings } = values;
   const settings = {
     name,
+    engine: engineOf(values.engine),
     nodes: countOf('--nodes', values.nodes),
     managers: countOf('--managers', values.managers),
     variables: Object.fromEntries(values.env.map(variableOf)),

@@ -157,6 +157,7 @@ export function reportJson(report: Report, advice: readonly Advice[], patch?: Pa
   const { plan } = report;
   return {
     stack: plan.name,
+    engine: plan.engine,
     nodes: plan.cluster.nodes,
     managers: plan.cluster.managers,
     complete: report.isComplete,

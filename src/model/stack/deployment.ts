@@ -2,6 +2,7 @@
  * The files and commands that deploy a stack on the simulated swarm. They use a copy of the stack file that has
  * its variables filled in and needs nothing from the user's hosts. The contents of secrets are never copied.
  */
+import { STACK_DEPLOY_HINT, valueIn } from '../../api/versions';
 import { isUserDefined, strings, type Dict } from '../../docker/cli/stack/loader';
 import { singleQuote } from '../../lib/base';
 import { nodeName } from '../../sim/loop/scenario';
@@ -154,6 +155,8 @@ export function deploymentOf(
       ({ node, label }) => `docker node update --label-add ${quote(label)} ${node}`,
     ),
   ];
+  // A client that has this flag prints a hint unless it is given.
+  const detach = valueIn(stack.engine, STACK_DEPLOY_HINT) && ' --detach';
   return {
     files: [
       ...nodes.flatMap((node) => [...hostFiles].map(([path, text]) => ({ node, path, text }))),
@@ -166,6 +169,6 @@ export function deploymentOf(
       ),
       ...onManager.map((command) => ({ node: MANAGER, command })),
     ],
-    deploy: `docker stack deploy --detach -c ${DEPLOYED_FILE} ${namespace.name}`,
+    deploy: `docker stack deploy${detach} -c ${DEPLOYED_FILE} ${namespace.name}`,
   };
 }

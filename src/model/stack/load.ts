@@ -1,6 +1,6 @@
 /** Loading of a stack file with Docker's own loader, so that its settings and errors are those of a deployment. */
 import type { ServiceSpec } from '../../api';
-import { IMPLIED_VERSION, releaseOf, SERVICE_NEEDS_IMAGE, valueIn } from '../../api/versions';
+import { NEWEST, SERVICE_NEEDS_IMAGE, valueIn, type Release } from '../../api/versions';
 import {
   absolute,
   CliError,
@@ -26,9 +26,8 @@ import { Refusal, STACK_LIMITS, type KeyPath } from './refusal';
 import { dict, guessVariables, readDotenv, variableUses } from './variables';
 import { problemText, type StackAssumption } from './words';
 
-const RELEASE = releaseOf(IMPLIED_VERSION);
-
 export interface LoadedStack {
+  readonly engine: Release;
   /** The file before interpolation. */
   readonly config: Dict;
   readonly compose: Compose;
@@ -48,9 +47,9 @@ export const userPath = (path: string): string =>
   `${path}/`.startsWith(`${STACK_FOLDER}/`) ? `.${path.slice(STACK_FOLDER.length)}` : path;
 
 /** Calls the client's code, and returns its error message if it fails. */
-function asClient<T extends object>(work: () => T): T | string {
+function asClient<T extends object>(engine: Release, work: () => T): T | string {
   try {
-    return withRelease(RELEASE, work);
+    return withRelease(engine, work);
   } catch (error) {
     if (error instanceof CliError || error instanceof ValueError) return error.message;
     throw error;
@@ -71,8 +70,8 @@ function pasteHints(text: string): string[] {
   });
 }
 
-export function parseStack(text: string): Dict {
-  const config = asClient(() => parseCompose(yamlText(encodeUtf8(text))));
+export function parseStack(text: string, engine = NEWEST): Dict {
+  const config = asClient(engine, () => parseCompose(yamlText(encodeUtf8(text))));
   if (typeof config !== 'string') return config;
   // go-yaml often names the line on which the enclosing block starts, or none.
   const line = syntaxErrorLine(text) ?? Number(/\bline (\d+):/.exec(config)?.[1] ?? 1);
@@ -83,7 +82,7 @@ function convert(
   config: Dict,
   env: Record<string, string>,
   namespace: Namespace,
-  files: LoadedStack['files'],
+  { files, engine }: Pick<LoadedStack, 'files' | 'engine'>,
 ) {
   const compose = loadCompose([{ folder: STACK_FOLDER, config }], env);
   const services = Object.entries(compose.services);
@@ -91,7 +90,7 @@ function convert(
   for (const path of services.flatMap(([, service]) =>
     strings(service['env_file']).map(nodePath),
   )) {
-    const lines = asClient(() => envLines(encodeUtf8(files.get(path) ?? ''), env));
+    const lines = asClient(engine, () => envLines(encodeUtf8(files.get(path) ?? ''), env));
     if (typeof lines === 'string') throw new Refusal(lines, undefined, userPath(path));
     envFiles.set(path, lines);
   }
@@ -108,7 +107,7 @@ function convert(
   };
   const specs = new Map<string, ServiceSpec>();
   for (const [name, service] of services) {
-    const spec = asClient(() => serviceSpec(name, service, context));
+    const spec = asClient(engine, () => serviceSpec(name, service, context));
     // untranslated: Docker's error
     if (typeof spec === 'string') throw new CliError(`service ${name}: ${spec}`);
     specs.set(name, spec);
@@ -159,6 +158,7 @@ function suppliedFiles({ files, main }: StackInput): Map<string, string> {
 export function loadStack(input: StackInput, config: Dict, name: string): LoadedStack {
   if (Object.keys(dict(config['services'])).length > STACK_LIMITS.services)
     throw new Refusal({ kind: 'services', limit: STACK_LIMITS.services }, ['services']);
+  const { engine = NEWEST } = input;
   const files = suppliedFiles(input);
   const dotenv = readDotenv(files.get(nodePath('.env')) ?? '');
   const given = { HOME: '/root', ...input.variables };
@@ -168,7 +168,8 @@ export function loadStack(input: StackInput, config: Dict, name: string): Loaded
   );
   const env = { ...Object.fromEntries([...guessedVariables, ...dotenv]), ...given };
   const namespace = new Namespace(name);
-  const attempt = (part: unknown) => asClient(() => convert(part as Dict, env, namespace, files));
+  const attempt = (part: unknown) =>
+    asClient(engine, () => convert(part as Dict, env, namespace, { files, engine }));
 
   const loaded = attempt(config);
   if (typeof loaded === 'string') {
@@ -180,9 +181,10 @@ export function loadStack(input: StackInput, config: Dict, name: string): Loaded
     );
   }
   if (loaded.specs.size === 0) throw new Refusal({ kind: 'no-services' });
+  // Docker 20.10 refuses such a service too, but only once it deploys.
+  const needsImage = valueIn(NEWEST, SERVICE_NEEDS_IMAGE)!;
   for (const [service, { image }] of Object.entries(loaded.compose.services))
-    if (!image)
-      throw new Refusal(valueIn(RELEASE, SERVICE_NEEDS_IMAGE)!(service), ['services', service]);
+    if (!image) throw new Refusal(needsImage(service), ['services', service]);
 
   const assumptions = [...guessedVariables].map(([variable, value]): StackAssumption => ({
     kind: 'variable',
@@ -191,5 +193,5 @@ export function loadStack(input: StackInput, config: Dict, name: string): Loaded
   }));
   const names = [...dotenv.keys()].filter((key) => unset.some((use) => use.name === key));
   if (names.length > 0) assumptions.push({ kind: 'dotenv', names });
-  return { ...loaded, config, namespace, files, guessedVariables, assumptions };
+  return { ...loaded, engine, config, namespace, files, guessedVariables, assumptions };
 }

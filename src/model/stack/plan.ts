@@ -1,5 +1,6 @@
 /** Types for a user's stack, and for the plan that deploys it on a simulated swarm. All are plain data. */
 import type { AppBehavior, ServiceSpec } from '../../api';
+import type { Release } from '../../api/versions';
 import type { ComposeChange } from './compose-words';
 import type { StackWarning, WarningKind } from './warnings/warning';
 import type { StackAssumption, StackQuestion } from './words';
@@ -34,6 +35,8 @@ export interface StackInput {
   /** The path of the stack file, or of the output of `docker service inspect`. */
   readonly main: string;
   readonly name?: string | undefined;
+  /** The Docker release of the swarm and its client. The default is the newest. */
+  readonly engine?: Release | undefined;
   readonly nodes?: number | undefined;
   readonly managers?: number | undefined;
   readonly variables?: Readonly<Record<string, string>> | undefined;
@@ -106,6 +109,7 @@ export interface StackPlan {
   readonly name: string;
   /** The input, with `docker service inspect` output converted to a stack file. Edits apply to this. */
   readonly input: StackInput;
+  readonly engine: Release;
   /** The managers are the first nodes. */
   readonly cluster: {
     readonly nodes: number;

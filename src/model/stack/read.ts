@@ -47,7 +47,7 @@ function impliedName(services: readonly Service[]): string | undefined {
 }
 
 export function loadServices(input: StackInput) {
-  const config = parseStack(input.files[input.main]!);
+  const config = parseStack(input.files[input.main]!, input.engine);
   const facts = stackFacts(config);
   const load = (name: string) => {
     if (!STACK_NAME.test(name)) throw new Refusal({ kind: 'bad-name' });
@@ -135,6 +135,7 @@ function planStack(input: StackInput, isConverted: boolean): StackReading {
     plan: {
       name: stack.namespace.name,
       input,
+      engine: stack.engine,
       cluster: swarm.cluster,
       ...deployment,
       services: planned,

@@ -133,5 +133,6 @@ export function assumptionsOf({ plan, notes }: Report): string[] {
   const standing = plan.assumptions.filter(
     (each) => each.kind !== 'image-check' || !hasOwnCheck(each.service),
   );
-  return [...assumptionLines(standing), ...notes.map(noteText)];
+  const { engine } = plan;
+  return [t`The nodes run Docker ${engine}.`, ...assumptionLines(standing), ...notes.map(noteText)];
 }

@@ -1,4 +1,5 @@
 /** The clusters of a pool, lent to one job at a time. Each deploys a plan once, and keeps it as a snapshot. */
+import { versionNamed } from '../../api/versions';
 import type { Sandbox } from '../../host';
 import type { StackPlan } from '../stack/plan';
 import { deploy, takeBaseline, type Baseline } from './baseline';
@@ -45,7 +46,11 @@ export class Stages {
     const cluster = this.idle.pop() ?? (await new Promise<Cluster>((r) => this.waiting.push(r)));
     try {
       this.closing.signal.throwIfAborted();
-      const opened = await (cluster.sandbox ??= this.pool.open(this.original.cluster));
+      const scenario = {
+        ...this.original.cluster,
+        engineVersion: versionNamed(this.original.engine)!,
+      };
+      const opened = await (cluster.sandbox ??= this.pool.open(scenario));
       const sandbox: Sandbox = {
         step(step) {
           signal?.throwIfAborted();

@@ -118,7 +118,7 @@ const ADVICE: Record<WarningKind, (services: string) => readonly [effect: string
       t`Switch ${services} to Traefik's Swarm provider, and put the labels in deploy.labels`,
     ],
     'old-docker-api': (services) => [
-      t`On Docker 29, such a program can't see any service or container, so Traefik answers 404. The verdicts are for Docker 28, where it still works.`,
+      t`On Docker 29, such a program can't see any service or container, so Traefik answers 404. It still works on Docker 28, which you can test instead. The verdicts don't show this for a placeholder.`,
       t`Upgrade the image of ${services}`,
     ],
     'traefik-labels': (services) => [

@@ -1,5 +1,6 @@
 /** The assumptions behind a report, and the fields that correct them. */
 import { useState } from 'react';
+import { releaseNamed, RELEASES } from '../../../api/versions';
 import { localized, t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import {
@@ -168,6 +169,17 @@ function StackFields({ plan, draft, change }: FieldsProps & { readonly plan: Sta
           />
         </label>
       ))}
+      <label>
+        {t`Docker version`}
+        <select
+          value={draft.engine ?? plan.engine}
+          onChange={({ target }) => change({ ...draft, engine: releaseNamed(target.value) })}
+        >
+          {RELEASES.toReversed().map((release) => (
+            <option key={release}>{release}</option>
+          ))}
+        </select>
+      </label>
       {[...Object.entries(plan.input.variables ?? {}), ...guessed].map(([name, value]) => (
         <label key={name} translate="no">
           {name}

@@ -46,7 +46,8 @@ export function Start() {
     if (!input) return openText(text);
     // Corrections may name services that the new text lacks.
     const edited = { ...input, files: { ...input.files, [input.main]: text } };
-    tryStack(reading?.kind === 'error' ? { files: edited.files, main: input.main } : edited);
+    const { files, main, engine } = edited;
+    tryStack(reading?.kind === 'error' ? { files, main, engine } : edited);
   };
   return (
     <main className="try-start">

@@ -1,6 +1,7 @@
 /** A stack in a link's fragment, which no server sees, and in the tab's storage, which survives a reload. */
 import * as z from 'zod/mini';
 import { SIGTERM_BEHAVIORS } from '../../../api';
+import { IMPLIED, NEWEST, RELEASES } from '../../../api/versions';
 import { packText, unpackText } from '../../../labs/files';
 import { WARNING_KINDS, type StackInput } from '../../../model/stack';
 
@@ -24,13 +25,16 @@ const INPUT = z.object({
   files: TEXTS,
   main: z.string(),
   name: z.optional(z.string()),
+  engine: z._default(z.enum(RELEASES), IMPLIED),
   nodes: z.optional(z.int()),
   managers: z.optional(z.int()),
   variables: z.optional(TEXTS),
   facts: z.optional(z.record(z.string(), FACTS)),
 });
 
-export const packStack = (input: StackInput): string => packText(JSON.stringify(input));
+/** Always records the engine, so that the link keeps its verdicts when the default changes. */
+export const packStack = (input: StackInput): string =>
+  packText(JSON.stringify({ ...input, engine: input.engine ?? NEWEST }));
 
 /** Undefined if the text is damaged. */
 export function unpackStack(packed: string): StackInput | undefined {

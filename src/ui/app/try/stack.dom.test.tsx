@@ -16,7 +16,7 @@ import {
 } from '../../../testing/dom';
 import { Assumptions } from './Assumptions';
 import { ShareStack } from './ShareStack';
-import { LINK, unpackStack } from './stack-link';
+import { LINK, storedStack, unpackStack } from './stack-link';
 import { Start } from './Start';
 import { openText, useTry } from './try-store';
 
@@ -72,6 +72,22 @@ test('corrected assumptions are checked, and then played', async () => {
     cluster: { nodes: 5 },
     services: [{ startUs: 2_500_000, sigterm: 'ignore' }],
   });
+});
+
+test('the URL chooses the engine, which links record and the user can correct', async () => {
+  history.replaceState(null, '', '?stack&engine=28');
+  openText(STACK);
+  expect(location.search).not.toContain('engine');
+  const { unmount } = render(<ShareStack report={report()} onClose={() => undefined} />);
+  await click('Copy the link');
+  const packed = (await navigator.clipboard.readText()).split(LINK)[1]!;
+  expect(unpackStack(packed)).toMatchObject({ engine: '28' });
+  unmount();
+
+  render(<Assumptions report={report()} />);
+  await user.selectOptions(await field(/^Docker version/), '29');
+  await click('Play again with these corrections');
+  expect(storedStack()).toMatchObject({ engine: '29' });
 });
 
 test('a shared stack has its passwords only on request', async () => {

@@ -1,5 +1,6 @@
 /** The state of the stack page, and the trial that runs in its workers. */
 import { create } from 'zustand';
+import { releaseNamed } from '../../../api/versions';
 import { t } from '../../../i18n';
 import {
   readStack,
@@ -113,7 +114,12 @@ export function tryStack(input: StackInput): void {
 
 export function openStack(input: StackInput, folder?: TryState['folder']): void {
   useTry.setState({ history: [], folder });
-  tryStack(input);
+  // The URL's engine applies once. After that, it's a setting of the stack, which the user can correct.
+  const address = new URL(location.href);
+  const engine = releaseNamed(address.searchParams.get('engine')) ?? input.engine;
+  address.searchParams.delete('engine');
+  history.replaceState(null, '', address);
+  tryStack({ ...input, engine });
 }
 
 export const openText = (text: string): void =>
@@ -130,7 +136,9 @@ export async function openFiles(files: readonly Found[], chosen?: string): Promi
   const main = chosen ?? stacks[0] ?? single?.path;
   if (main === undefined)
     return showTrouble(t`None of these files is a stack file with a "services" section.`);
-  openStack(await inputFrom(files, main), { files, stacks });
+  // Another file of the same folder is for the same swarm.
+  const engine = chosen === undefined ? undefined : useTry.getState().input?.engine;
+  openStack({ ...(await inputFrom(files, main)), engine }, { files, stacks });
 }
 
 function missingFiles(): string[] {
