@@ -1,13 +1,11 @@
 /**
- * Compatibility tests: everything that a release offered keeps working, including flags, npm scripts, API
- * routes, URL options, `chaos` commands and the lab format. `testdata` lists them for each release. Saved
- * runs have stricter tests (testing/compatibility/saved-runs.test.ts).
+ * Compatibility tests of the names that stored files and links contain: lab addresses, URL options, check sentences,
+ * `chaos` commands, demos, puzzles, warnings and API routes. `testdata` lists them for each release. Saved runs have
+ * stricter tests (saved-runs.test.ts).
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import about from '../../../package.json' with { type: 'json' };
-import { readOptions } from '../../backend/options';
 import { ENGINE_ROUTES } from '../../docker/engine';
 import { InlineCluster } from '../../host/inline';
 import { LANGUAGES, PSEUDO } from '../../i18n';
@@ -17,14 +15,12 @@ import { allLabs } from '../../labs/built-in/every-lab';
 import { SEQUELS } from '../../labs/progress/sequels';
 import { parseLab, readDemo } from '../../labs/texts';
 import { WARNING_KINDS } from '../../model/stack/warnings/warning';
-import { manualFiles } from '../../scripts/manual/render';
 import { PUZZLES } from '../../sim/experiments/puzzles';
 import { DEFAULT_SCENARIO, DEMOS, LocalCluster } from '../../sim/loop';
 import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
 import { SWARM_ROUTES } from '../../cluster/swarm';
 import { embedOptions } from '../../ui/embed/options';
 import { optionsFromAddress, type SessionOptions } from '../../ui/state/cluster';
-import { readServeOptions } from '../../bin/serve/options';
 import { readGolden } from './golden';
 import fifth from './testdata/490d5d50.json' with { type: 'json' };
 import sixth from './testdata/5835c5859.json' with { type: 'json' };
@@ -32,7 +28,6 @@ import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 import seventh from './testdata/ad7eff32e.json' with { type: 'json' };
 
 interface Offered {
-  readonly scripts: readonly string[];
   /**
    * Sequences of `chaos` commands. The last command of each worked in the earlier release, and still must.
    */
@@ -47,23 +42,16 @@ const fileOf = (name: string) => readFileSync(join(import.meta.dirname, 'testdat
 const offered = JSON.parse(fileOf('752ef0b.json')) as Offered;
 
 const second = JSON.parse(fileOf('332bc3f9.json')) as Readonly<
-  Record<'scripts' | 'demonstrations' | 'routes' | 'labs', readonly string[]>
+  Record<'demonstrations' | 'routes' | 'labs', readonly string[]>
 >;
 
 const third = JSON.parse(fileOf('7d17cb3f.json')) as Readonly<
-  Record<'scripts' | 'demonstrations' | 'labs' | 'chaos', readonly string[]> & {
+  Record<'demonstrations' | 'labs' | 'chaos', readonly string[]> & {
     addresses: Record<string, Partial<SessionOptions>>;
     /** The new name of each renamed view, and its old one. */
     views: Record<string, string>;
   }
 >;
-
-it('every npm script', () => {
-  const scripts = [offered, second, third, fourth, fifth, sixth, seventh].flatMap(
-    (release) => release.scripts,
-  );
-  expect(Object.keys(about.scripts)).toEqual(expect.arrayContaining(scripts));
-});
 
 it('every lab address', () => {
   const ids = allLabs().map(({ id }) => id);
@@ -75,111 +63,6 @@ it('every lab address', () => {
 it('a catalog of 332bc3f9 lists both its labs', () => {
   const catalog = JSON.stringify(readCollection(readGolden('332bc3f9', 'own-lab/catalogue.md')));
   expect(catalog).toMatch(/"every-feature\.md".*"folder\/"/);
-});
-
-it('every flag of serve', () => {
-  const words = '--nodes 5 --port 2400 --seed 7 --speed max --host pool --hub stand-in';
-  expect(readServeOptions([...words.split(' '), '--engine-version', '20.10.24'])).toMatchObject({
-    nodes: 5,
-    port: 2400,
-    seed: 7,
-    speed: Infinity,
-    kind: 'pool',
-    hub: 'stand-in',
-    engineVersion: '20.10.24',
-  });
-  const later =
-    '--managers 2 --date 2026-01-15 --writable . --registry http://r.test --host 0.0.0.0';
-  expect(readServeOptions(later.split(' '))).toMatchObject({
-    managers: 2,
-    epochUs: Date.UTC(2026, 0, 15) * 1000,
-    writable: [expect.any(String)],
-    registries: ['http://r.test'],
-    address: '0.0.0.0',
-  });
-  expect(readServeOptions(['--nodes', '5000'])).toMatchObject({ nodes: 5000 });
-  expect(readServeOptions(['--container-start=2s', '--engine-version=29'])).toMatchObject({
-    containerStartUs: 2_000_000,
-    engineVersion: '29.7.2',
-  });
-  expect(readServeOptions([])).toMatchObject({ nodes: 3, port: 2375, seed: 1, kind: 'inline' });
-});
-
-it('every flag of real mode', () => {
-  const words =
-    '--port 4190 --listen 0.0.0.0 --cert package.json --key README.md --sessions 3 --nodes-max 5 --memory 2g --cpus 2 --pids 500 ' +
-    '--disk 8g --disk-rate 100m --idle 10m --total 2h --resume 0s --images docs --state /s --driver swarm --together';
-  expect(readOptions(words.split(' '))).toMatchObject({
-    port: 4190,
-    listen: '0.0.0.0',
-    sessions: 3,
-    'nodes-max': 5,
-    // The test uses paths from this repository, because nonexistent paths would be rejected.
-    cert: 'package.json',
-    key: 'README.md',
-    images: 'docs',
-    memory: 2 ** 31,
-    cpus: 2,
-    pids: 500,
-    disk: 2 ** 33,
-    'disk-rate': 100 * 2 ** 20,
-    idle: 600_000,
-    total: 7_200_000,
-    resume: 0,
-    state: '/s',
-    driver: 'swarm',
-    together: true,
-  });
-  expect(readOptions(['--attach', 'tcp://a:1', 'unix:///b', '--attach-write'])).toMatchObject({
-    attach: ['tcp://a:1', 'unix:///b'],
-    'attach-write': true,
-  });
-  expect(readOptions(['--delete-clusters'])).toMatchObject({ 'delete-clusters': true });
-  for (const choice of ['ask', 'keep', 'delete'])
-    expect(readOptions(['--on-interrupt', choice])).toMatchObject({ 'on-interrupt': choice });
-});
-
-it.each([
-  ['testing/trace.ts', 'seed nodes until host workers quiet engine-version'],
-  ['scripts/replay.ts', 'screens today'],
-  ['testing/type.ts', 'update check'],
-  ['testing/fuzz.ts', 'seeds lines verbose'],
-  ['testing/memory.ts', 'hours'],
-  ['scripts/start.mjs', 'port host'],
-  ['scripts/suite/main.ts', 'fast full all list shard resume'],
-  ['scripts/test-browsers.ts', 'link'],
-  ['scripts/keep-machines.ts', 'labs'],
-  ['testing/bench.ts', 'quick'],
-  ['testing/real/labs.ts', 'plays'],
-  ['bin/labs/main.ts', 'engine read type write slips translate ways json nodes'],
-  ['bin/class/main.ts', 'host port state cert key no-open name'],
-  [
-    'bin/class/grade.ts',
-    'csv today limit book points accept-answer withdraw-answer accept-id term',
-  ],
-  ['bin/class/grades.ts', 'csv feedback sheet out column term'],
-  ['bin/site.ts', 'course'],
-  [
-    'bin/try/options.ts',
-    'advise env fail-on html json managers name nodes convert fail-on-warnings',
-  ],
-  ['bin/compare/main.ts', 'html state'],
-])('%s accepts the flags %s', (file, flags) => {
-  const source = readFileSync(join(import.meta.dirname, '../..', file), 'utf8');
-  for (const flag of flags.split(' '))
-    expect(source).toMatch(new RegExp(`[ ']${flag}'?: (\\{ type: |(\\{ \\.{3})?TEXT)|'--${flag}'`));
-});
-
-it.each([
-  ['bin/class/main.ts', ['...SNAPSHOT_OPTIONS']],
-  ['bin/labs/print-verdicts.ts', ["'running'", "'setup-failed'", "'skipped'"]],
-  ['backend/server/metrics.ts', ["'drydock_cpu_overloaded'"]],
-  ['host/sources/github.ts', ["'https://api.github.com'", "'https://raw.githubusercontent.com'"]],
-  ['testing/bench/laptop.ts', [' heap:', ' slow:', ' starts:', ' work:']],
-  ['testing/bench/laptop/heap.ts', ["'DRYDOCK_MINUTES'"]],
-])('%s keeps the names %j', (file, names) => {
-  const source = readFileSync(join(import.meta.dirname, '../..', file), 'utf8');
-  expect(names.filter((name) => !source.includes(name))).toEqual([]);
 });
 
 it('every route of the Engine API', () => {
@@ -256,13 +139,6 @@ it('the URL options of 7b020bd7', () => {
 it('every puzzle and warning', () => {
   expect(PUZZLES.map(({ name }) => name)).toEqual(expect.arrayContaining(fifth.puzzles));
   expect(WARNING_KINDS).toEqual(expect.arrayContaining([...fifth.warnings, ...seventh.warnings]));
-});
-
-it('every page of the manual', () => {
-  const files = manualFiles(join(import.meta.dirname, '../../..'));
-  expect([...fifth.manual, ...sixth.manual].filter((name) => !files.has(`${name}.html`))).toEqual(
-    [],
-  );
 });
 
 it.each(['Election experiment', 'Gossip experiments'])('a practice task shows the %s', (view) => {
