@@ -3,7 +3,6 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api';
-import type { HostKind } from '../../host/create';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, type SourceSnapshot } from '../../host/node/snapshots';
 import { checkedSnapshots } from '../snapshots';
 import { versionNamed } from '../../api/versions';
@@ -17,10 +16,8 @@ export interface ServeOptions {
   readonly port: number;
   /** The address to listen on. */
   readonly address: string;
-  readonly kind: HostKind;
   readonly seed: number;
   readonly speed: number;
-  readonly hub: 'real' | 'stand-in';
   readonly engineVersion: string | undefined;
   readonly containerStartUs: number | undefined;
   readonly writable: readonly string[];
@@ -37,9 +34,6 @@ export interface ServeOptions {
   readonly run: string | undefined;
 }
 
-const KINDS: readonly string[] = ['inline', 'worker', 'pool'] satisfies HostKind[];
-const isKind = (text: string): text is HostKind => KINDS.includes(text);
-
 export const usageOf = (calledAs: string) => `Usage:  ${calledAs} [OPTIONS]
 
 Run a headless simulated cluster for Docker clients and tests
@@ -51,7 +45,6 @@ Options:
                        follow; 0 picks free ports (default 2375)
   --host ADDRESS       Address to listen on. 0.0.0.0 allows anyone who can reach
                        this computer to connect (default 127.0.0.1)
-  --host worker|pool   Run the simulation in worker threads
   --seed SEED          Random seed. The same seed gives the same cluster
                        (default 1)
   --speed FACTOR       Speed of virtual time. 0 pauses, and "max" runs as fast
@@ -77,8 +70,7 @@ export function readServeOptions(args: readonly string[]): ServeOptions {
       port: { type: 'string', default: '2375' },
       seed: { type: 'string', default: '1' },
       speed: { type: 'string', default: '1' },
-      host: { type: 'string', multiple: true, default: [] },
-      hub: { type: 'string', default: 'real' },
+      host: { type: 'string', default: '127.0.0.1' },
       'engine-version': { type: 'string' },
       'container-start': { type: 'string' },
       writable: { type: 'string', multiple: true, default: [] },
@@ -89,8 +81,6 @@ export function readServeOptions(args: readonly string[]): ServeOptions {
       ...SNAPSHOT_OPTIONS,
     },
   });
-  const { hub } = values;
-  if (hub !== 'real' && hub !== 'stand-in') throw new Error('--hub must be "real" or "stand-in"');
   const nodes = whole('nodes', values.nodes, 1);
   const managers = whole('managers', values.managers, 0);
   if (nodes > MAX_NODES) throw new Error(`--nodes can't be greater than ${MAX_NODES}`);
@@ -111,9 +101,7 @@ export function readServeOptions(args: readonly string[]): ServeOptions {
     port: whole('port', values.port, 0),
     seed: whole('seed', values.seed),
     speed: speedOf(values.speed),
-    address: values.host.findLast((word) => !isKind(word)) ?? '127.0.0.1',
-    kind: values.host.findLast(isKind) ?? 'inline',
-    hub,
+    address: values.host,
     engineVersion: versionNamed(values['engine-version']),
     containerStartUs,
     writable: values.writable.map(folderOf),
