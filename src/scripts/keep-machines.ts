@@ -95,9 +95,10 @@ async function bundle(checkout: string, script: string): Promise<Uint8Array> {
  */
 async function packingFiles(commit: string, checkout: string): Promise<File[]> {
   const { scripts } = JSON.parse(git('show', `${commit}:package.json`)) as {
-    readonly scripts: { readonly packs?: string };
+    readonly scripts: Readonly<Record<string, string | undefined>>;
   };
-  const script = scripts.packs?.split(' ').at(-1);
+  // In early commits, the script's name is `packs`.
+  const script = (scripts['gen:packs'] ?? scripts['packs'])?.split(' ').at(-1);
   if (script === undefined) return [];
   const folder = posix.dirname(script);
   const inputs = git('ls-tree', '-r', '--name-only', commit, 'src')
