@@ -32,9 +32,3 @@ test('the manual is accessible in both themes, on a phone, and under a strict po
   await accessible(page, 'all');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 });
-
-test('the old address of a moved section leads to the new one', async ({ page }) => {
-  await page.goto(`${site.address}manual/tour.html#load`);
-  await expect(page).toHaveURL(`${site.address}manual/traffic.html#load`);
-  await expect(page.getByRole('heading', { name: 'Load', exact: true })).toBeInViewport();
-});

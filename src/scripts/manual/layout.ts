@@ -1,7 +1,6 @@
 /** The parts of the manual around a page's text: header, navigation and footer. */
 import { SEARCH_ID } from '../../ui/kit/reader/search-id.ts';
 import { articleOf, escapeHtml, type Context } from './article.ts';
-import type { Move } from './moved.ts';
 import { CONTENTS, LEGAL, README, navigationOf, type Group, type Page } from './sources.ts';
 
 /** Has a period, so that it can't be a heading's anchor. */
@@ -17,11 +16,9 @@ export interface Parts {
   readonly app?: string;
   /** The pages in this document. Only the first is visible at the start. */
   readonly shown: readonly Page[];
-  /** The sections that have left this document. The site's script forwards their addresses. */
-  readonly moves?: readonly Move[];
 }
 
-export function documentOf({ head, app, shown, moves = [] }: Parts, context: Context): string {
+export function documentOf({ head, app, shown }: Parts, context: Context): string {
   const page = shown[0]!;
   const groups: Group[] = [
     {
@@ -61,7 +58,6 @@ ${head}
 </header>
 <main>
 ${shown.map((each) => pageOf(each, each !== page, context)).join('\n')}
-${moves.map(({ anchor, address }) => `<a id="${anchor}" href="${address}" data-moved hidden></a>`).join('')}
 </main>
 <nav id="${CONTENTS_ID}" class="contents" aria-label="Contents">${groups.map(group).join('\n')}</nav>
 <footer>${list(legal)}</footer>

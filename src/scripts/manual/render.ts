@@ -6,18 +6,11 @@ import type { SearchEntry } from '../../ui/kit/reader/search.ts';
 import { addressesIn } from '../build/addresses.ts';
 import type { Addresses, Context } from './article.ts';
 import { documentOf } from './layout.ts';
-import { MOVES } from './moved.ts';
 import { plainText, readPages } from './sources.ts';
 
 const SITE_HEAD = `<link rel="icon" href="../icon.svg" type="image/svg+xml">
 <link rel="stylesheet" href="reader.css">
 <script src="reader.js"></script>`;
-
-/** The link takes the anchor of the old page's title, and serves browsers that don't follow redirects. */
-const redirectTo = (page: string, address: string) => `<!doctype html>
-<title>Drydock manual</title>
-<meta http-equiv="refresh" content="0; url=${address}">
-<a id="${page}" href="${address}">This page has moved.</a>`;
 
 /** The files of the site's `manual` folder, apart from the script and the styles. */
 export function manualFiles(root: string): Map<string, string | Uint8Array> {
@@ -34,13 +27,10 @@ export function manualFiles(root: string): Map<string, string | Uint8Array> {
       return file;
     }),
   });
-  for (const { page, anchor, address } of MOVES)
-    if (anchor === '') files.set(`${page}.html`, redirectTo(page, address));
   for (const page of context.pages) {
     const file = `${page.name}.html`;
     if (files.has(file)) throw new Error(`${page.path} and another page would both be ${file}`);
-    const moves = MOVES.filter((move) => move.page === page.name);
-    files.set(file, documentOf({ head: SITE_HEAD, app: '../', shown: [page], moves }, context));
+    files.set(file, documentOf({ head: SITE_HEAD, app: '../', shown: [page] }, context));
   }
   return files.set('search.json', JSON.stringify(searchEntries(context)));
 }

@@ -3,8 +3,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { SECTIONS } from '../../ui/kit/manual/links';
-import released from '../../testing/compatibility/testdata/manual-anchors.json' with { type: 'json' };
-import { MOVES } from './moved';
 import { manualFiles } from './render';
 import { CONTENTS, README, addressOf, navigationOf, readPages, targetOf } from './sources';
 
@@ -24,9 +22,6 @@ function exists({ path, anchor }: { path: string; anchor: string }): boolean {
   if (!page) return existsSync(join(ROOT, path)) && !/^docs\/.*\.md$/.test(path);
   return anchor === '' || page.sections.some((section) => section.anchor === anchor);
 }
-
-const hasHeading = (file: string, anchor: string) =>
-  new RegExp(`<h\\d id="${anchor}"`).test(String(files.get(file)));
 
 test('every relative link, anchor and picture resolves', () => {
   const links = inline.filter(({ token }) => token.type === 'link_open' || token.type === 'image');
@@ -56,27 +51,6 @@ test.each(Object.values(SECTIONS))('the page links to %s, which exists', (sectio
   const ids = [...String(files.get(`${name}.html`)).matchAll(/ id="(.*?)"/g)].map(([, id]) => id);
   expect([...files.keys()]).toContain(`${name}.html`);
   if (anchor) expect(ids).toContain(anchor);
-});
-
-test('every moved address leads to a heading that exists', () => {
-  const broken = MOVES.filter(({ page, anchor, address }) => {
-    const [file = '', heading = ''] = address.split('#');
-    const old = String(files.get(`${page}.html`));
-    const forward = anchor ? `<a id="${anchor}" href="${address}" data-moved` : `url=${address}"`;
-    return (
-      !old.includes(forward) || hasHeading(`${page}.html`, anchor) || !hasHeading(file, heading)
-    );
-  });
-  expect(broken).toEqual([]);
-});
-
-test('every section of a released manual still has its address', () => {
-  const lost = Object.entries(released).flatMap(([page, anchors]) =>
-    anchors
-      .filter((anchor) => !String(files.get(`${page}.html`)).includes(` id="${anchor}"`))
-      .map((anchor) => `${page}#${anchor}`),
-  );
-  expect(lost).toEqual([]);
 });
 
 test(`every page except a reference has at most ${WORDS_MAX} words`, () => {

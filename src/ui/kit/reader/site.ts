@@ -3,15 +3,12 @@ import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../theme/tokens.css';
 import './reader.css';
-import { followMove } from './moved';
 import type { SearchEntry } from './search';
 import { connectSearch } from './search-form';
 import { followTheme } from './theme';
 
 followTheme();
-addEventListener('hashchange', followMove);
 addEventListener('DOMContentLoaded', () => {
-  followMove();
   connectSearch(async () => (await (await fetch('search.json')).json()) as SearchEntry[]);
   // In a low window, the sidebar scrolls.
   const contents = document.querySelector<HTMLElement>('.contents')!;
