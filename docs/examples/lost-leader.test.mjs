@@ -34,7 +34,7 @@ async function ask(address, body) {
 
 let swarm;
 before(async () => {
-  swarm = await startSwarm({ engineVersion: '29', managers: 3, speed: 10 });
+  swarm = await startSwarm({ managers: 3, speed: 10 });
 });
 after(() => swarm.stop());
 

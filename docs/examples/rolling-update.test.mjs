@@ -7,7 +7,7 @@ const UPDATE = '--update-order start-first --update-parallelism 1 --update-delay
 
 let swarm;
 before(async () => {
-  swarm = await startSwarm({ engineVersion: '29', managers: 1, speed: 0, date: '2026-08-22' });
+  swarm = await startSwarm({ managers: 1, speed: 0, date: '2026-08-22' });
 });
 after(() => swarm.stop());
 

@@ -19,7 +19,7 @@ const RESTORE = `
   docker swarm init --force-new-cluster --advertise-addr eth0`;
 
 /** Time advances only during calls and starts at a fixed date, so the test is deterministic. */
-const OPTIONS = { engineVersion: '29', speed: 0, date: '2026-08-22' };
+const OPTIONS = { speed: 0, date: '2026-08-22' };
 
 let lost;
 let fresh;

@@ -7,9 +7,10 @@ test('invalid options and commands are rejected with a message', async () => {
     "--managers (9) can't be greater than --nodes (3)",
   );
   await expect(startSwarm({ run: '/nosuch' })).rejects.toThrow('no such file: /nosuch');
+  await expect(startSwarm({ engineVersion: 'v28' })).rejects.toThrow('such as 29 or 28, not "v28"');
   const swarm = await startSwarm({ nodes: 1, speed: 0 });
   try {
-    expect((await swarm.exec('docker info -f {{.ServerVersion}}')).stdout).toBe('28.5.2\n');
+    expect((await swarm.exec('docker info -f {{.ServerVersion}}')).stdout).toBe('29.7.2\n');
     await expect(swarm.chaos('crash node7')).rejects.toThrow('no such node: node7');
     await expect(swarm.wait('nonsense')).rejects.toThrow('unknown wait: nonsense');
     await expect(swarm.exec('true', { node: 'node7' })).rejects.toThrow('no such node: node7');

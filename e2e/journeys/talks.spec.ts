@@ -157,6 +157,7 @@ test('a talk steps through its moments and back', async ({ page }) => {
     return (await cluster.evaluate(run, command)).stdout.trim().split('\n');
   };
   await expect.poll(names).toEqual(['web']);
+  await expect(cluster).toHaveAttribute('engine', '28');
   // The presenter's remote also works while the terminal has focus.
   await cluster.locator('iframe').contentFrame().locator('.terminal-screen').click();
   await page.keyboard.press('PageDown');

@@ -80,7 +80,6 @@ test('a solved puzzle', async ({ page }) => {
 test('an embedded cluster', async ({ page }) => {
   await page.setViewportSize({ width: 900, height: 760 });
   await embed(page, {
-    engine: '29',
     view: 'raft terminal',
     height: '600',
     caption: 'Two managers',

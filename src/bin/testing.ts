@@ -26,7 +26,7 @@ export interface SwarmOptions {
   readonly date?: string;
   /** A saved run file for the cluster to start from. */
   readonly run?: string;
-  /** The Docker Engine version that the nodes simulate: '29', '28' or '20.10'. Default: '28'. */
+  /** The Docker Engine version that the nodes simulate: '29', '28' or '20.10'. Default: '29'. */
   readonly engineVersion?: string;
   /** The time that a node takes to start a container, from '10ms' to '60s'. Default: '400ms'. */
   readonly containerStart?: string;

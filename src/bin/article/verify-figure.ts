@@ -1,6 +1,6 @@
 /** Verification of a figure: its claims must hold, and its controls must work in any order. */
 import { parseContainerStart } from '../../api';
-import { versionNamed } from '../../api/versions';
+import { IMPLIED, versionNamed } from '../../api/versions';
 import { InlineCluster } from '../../host/inline';
 import { scriptCommand } from '../../labs/checks/script';
 import { actionsOf, playControl, playSetup } from '../../labs/demos/play-figure';
@@ -28,7 +28,7 @@ const MAX_PAUSE_S = 6;
 
 /** The cluster that a `cluster` block with these attributes starts. */
 export function clusterWith(attributes: Figure['attributes']): InlineCluster {
-  const { nodes = 3, seed = 1, engine = '28', managers } = attributes;
+  const { nodes = 3, seed = 1, engine = IMPLIED, managers } = attributes;
   const containerStartUs = parseContainerStart(attributes['container-start']);
   return new InlineCluster({
     nodes: Number(nodes),

@@ -17,10 +17,9 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
   const { seed, nodes, speed, engineVersion, managers, run, registries } = options;
   const startedUs = Date.now() * 1000;
   const { epochUs = startedUs, containerStartUs } = options;
-  const version = engineVersion === undefined ? {} : { engineVersion };
   // Joining nodes one at a time is too slow for a large swarm, so the simulator forms it in bulk.
   const isLarge = managers > 0 && nodes > RACK_SIZE;
-  const scenario = { seed, nodes, epochUs, ...version, ...(isLarge && { managers }) };
+  const scenario = { seed, nodes, epochUs, engineVersion, ...(isLarge && { managers }) };
   const awaitsRun = run !== undefined;
   const host = createHost(prepareHeap(nodes) ? 'worker' : 'inline', {
     ...scenario,

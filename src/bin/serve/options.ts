@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../api';
 import { SNAPSHOT_OPTIONS, SNAPSHOT_USAGE, type SourceSnapshot } from '../../host/node/snapshots';
 import { checkedSnapshots } from '../snapshots';
-import { versionNamed } from '../../api/versions';
+import { NEWEST, versionNamed } from '../../api/versions';
 import { readRun } from '../../ui/state/run/read-run';
 import { decodeTextFile } from '../../labs/files';
 import { checkMemory } from './memory';
@@ -18,7 +18,7 @@ export interface ServeOptions {
   readonly address: string;
   readonly seed: number;
   readonly speed: number;
-  readonly engineVersion: string | undefined;
+  readonly engineVersion: string;
   readonly containerStartUs: number | undefined;
   readonly writable: readonly string[];
   /** Origins of the package registries that nodes may contact. */
@@ -49,7 +49,7 @@ Options:
                        (default 1)
   --speed FACTOR       Speed of virtual time. 0 pauses, and "max" runs as fast
                        as possible (default 1)
-  --engine-version V   Docker version to simulate
+  --engine-version V   Docker version: 29, 28 or 20.10 (default ${NEWEST})
   --container-start T  Time to start a container, from 10ms to 60s
                        (default 400ms)
   --run FILE           Start from the end of a saved run
@@ -71,7 +71,7 @@ export function readServeOptions(args: readonly string[]): ServeOptions {
       seed: { type: 'string', default: '1' },
       speed: { type: 'string', default: '1' },
       host: { type: 'string', default: '127.0.0.1' },
-      'engine-version': { type: 'string' },
+      'engine-version': { type: 'string', default: NEWEST },
       'container-start': { type: 'string' },
       writable: { type: 'string', multiple: true, default: [] },
       registry: { type: 'string', multiple: true, default: [] },
@@ -102,7 +102,7 @@ export function readServeOptions(args: readonly string[]): ServeOptions {
     seed: whole('seed', values.seed),
     speed: speedOf(values.speed),
     address: values.host,
-    engineVersion: versionNamed(values['engine-version']),
+    engineVersion: engineOf(values['engine-version']),
     containerStartUs,
     writable: values.writable.map(folderOf),
     registries: values.registry.map(originOf),
@@ -124,6 +124,12 @@ function speedOf(text: string): number {
   const value = text === 'max' ? Infinity : Number(text);
   if (value >= 0) return value;
   throw new Error(`--speed must be a number or "max", not "${text}"`);
+}
+
+function engineOf(text: string): string {
+  const version = versionNamed(text);
+  if (version !== undefined) return version;
+  throw new Error(`--engine-version must be a Docker version such as 29 or 28, not "${text}"`);
 }
 
 function originOf(text: string): string {

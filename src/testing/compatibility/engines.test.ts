@@ -1,31 +1,54 @@
-/** Users' programs, embeds, labs and demos get Docker 29, with its date and packages, only if they ask for it. */
+/** Docker 29, with its date and packages, is the default. Stored files that name no engine keep Docker 28. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { versionNamed } from '../../api/versions';
+import { readServeOptions } from '../../bin/serve/options';
 import { InlineCluster } from '../../host/inline';
 import { scenarioOf } from '../../labs/class';
 import { enginesOf } from '../../labs/authoring/engines';
 import { parseLab, readDemo } from '../../labs/texts';
 import { clusterFor } from '../../sim/loop';
 import { embedOptions } from '../../ui/embed/options';
+import { isCluster, readTalk } from '../../ui/embed/talk/read-talk';
 import { optionsFromAddress } from '../../ui/state/cluster';
 
 beforeAll(() => vi.stubGlobal('document', { documentElement: { dataset: {} } }));
 afterAll(() => vi.unstubAllGlobals());
 
 test.each([
-  ['', '29', '28'],
-  ['?engine=whale', '29', '28'],
-  ['?engine=29', '29', '29'],
-  ['?lab=05-compose', '29', '28'],
-  ['?lab=05-compose&engine=28', '28', '28'],
-  ['?lab=06-upgrade', '20.10', '20.10'],
-  ['?lab=labs/mine.md&nodes=3', '28', '28'],
-  ['#lab=abc', '28', '28'],
-  ['?engine=29#lab=abc', '29', '29'],
-])('%j starts the page with Docker %s, and an embed with %s', (address, page, embed) => {
+  ['', '29'],
+  ['?engine=whale', '29'],
+  ['?engine=28', '28'],
+  ['?lab=05-compose', '29'],
+  ['?lab=05-compose&engine=28', '28'],
+  ['?lab=06-upgrade', '20.10'],
+  ['?lab=labs/mine.md&nodes=3', '28'],
+  ['#lab=abc', '28'],
+  ['?engine=29#lab=abc', '29'],
+])('%j starts the page and an embed with Docker %s', (address, engine) => {
   const url = new URL(address, 'https://school.example');
-  expect(optionsFromAddress(url.search, url.hash).engineVersion).toBe(versionNamed(page));
-  expect(embedOptions(url).session.engineVersion).toBe(versionNamed(embed));
+  expect(optionsFromAddress(url.search, url.hash).engineVersion).toBe(versionNamed(engine));
+  expect(embedOptions(url).session.engineVersion).toBe(versionNamed(engine));
+});
+
+test('serve starts with Docker 29, unless it is given another version', () => {
+  expect(readServeOptions([]).engineVersion).toBe('29.7.2');
+  expect(readServeOptions(['--engine-version', '28']).engineVersion).toBe('28.5.2');
+});
+
+test.each([
+  ['a talk', '', '', '28'],
+  ['a talk that names one', '', 'engine=29', '29'],
+  ['an article', 'type: article', '', '29'],
+])('the clusters and figures of %s have their engine', (_name, line, words, engine) => {
+  const blocks = ['docker ps', 'button: Look\ndocker ps'].map(
+    (body) => `~~~cluster ${words}\n${body}\n~~~`,
+  );
+  const talk = readTalk(`---\nformat: 2\n${line}\n---\n# One\n${blocks.join('\n')}`);
+  const attributes = { engine };
+  expect(talk.slides.flat().filter(isCluster)).toMatchObject([
+    { attributes },
+    { block: { figure: { attributes } } },
+  ]);
 });
 
 test.each([
@@ -48,6 +71,10 @@ function shellOn(engineVersion?: string) {
 
 const ENGINE = "docker info -f '{{.ServerVersion}} {{.Driver}}'";
 const ALPINE = 'docker pull -q alpine > /dev/null; docker run --rm alpine cat /etc/alpine-release';
+
+test('a test’s or transcript’s cluster that names no engine has Docker 28', () => {
+  expect(shellOn()(ENGINE)).toBe('28.5.2 overlay2');
+});
 
 test.each([undefined, '20.10.24'])('an upgrade from %s reaches 29 only by name', (version) => {
   const run = shellOn(version);

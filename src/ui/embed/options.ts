@@ -1,5 +1,4 @@
 /** An embed's URL options: `?embed=1&view=raft terminal&nodes=3&commands=...`. */
-import { IMPLIED_VERSION, NEWEST_VERSION, versionNamed } from '../../api/versions';
 import { parseRun } from '../../host';
 import { viewNamed, type ViewName } from '../state/view-names';
 import { readRun } from '../state/run/read-run';
@@ -36,11 +35,8 @@ export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>
   const speed = Number(query.get('speed') ?? 1);
   const at = Number(query.get('at') ?? NaN);
   const begun = query.get('begun');
-  const session = optionsFromAddress(`?${query}`);
-  // Other people's pages get the newest engine only if they ask for it.
-  const isUnasked = session.engineVersion === NEWEST_VERSION && !versionNamed(query.get('engine'));
   return {
-    session: { ...session, ...(isUnasked && { engineVersion: IMPLIED_VERSION }), kind: 'shared' },
+    session: { ...optionsFromAddress(`?${query}`, hash), kind: 'shared' },
     view,
     hasTerminal: view === undefined || words.includes('terminal'),
     node: query.get('node') ?? 'node1',

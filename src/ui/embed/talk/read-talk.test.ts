@@ -33,7 +33,12 @@ test('slides, clusters and their moments', () => {
   const [prose, cluster, rest] = slides[1]!;
   expect(prose).toContain('## They vote');
   expect(cluster).toEqual({
-    attributes: { view: 'raft terminal', nodes: '5', commands: 'docker swarm init\n' },
+    attributes: {
+      view: 'raft terminal',
+      nodes: '5',
+      engine: '28',
+      commands: 'docker swarm init\n',
+    },
     moments: [
       { caption: 'The leader loses its power', commands: 'node2$ chaos crash node1\n' },
       { caption: 'Somebody else leads', commands: '' },
@@ -100,11 +105,12 @@ test('attributes may have quotes', () => {
     view: 'raft terminal',
     caption: 'Run `ls`',
     run: 'a.txt?b=c',
+    engine: '28',
   });
 });
 
 test('no attribute runs code', () => {
-  expect(attributesOf('onclick=alert(1) src=javascript:alert(1) a<b=1')).toEqual({});
+  expect(attributesOf('onclick=alert(1) src=javascript:alert(1) a<b=1')).toEqual({ engine: '28' });
 });
 
 test.each([

@@ -4,6 +4,7 @@
  * A `picture` block is a diagram. A cluster with controls is a figure, and an article is a talk with only figures.
  * Untranslated: syntax errors are for authors.
  */
+import { IMPLIED } from '../../../api/versions';
 import {
   checkFences,
   firstContent,
@@ -220,14 +221,16 @@ function blockOf(fence: Fence, dialect: Dialect, problems: Problems) {
 
 function clusterOf(fence: Fence, { format, isArticle }: Dialect, problems: Problems): StageCluster {
   const { rest, start, lines } = fence;
-  const attributes = readAttributes(rest, format, (text) => problems.error(start + 1, text));
+  // Every cluster names its engine, so that it doesn't follow the default of embeds.
+  const attributes: Record<string, string> = {
+    engine: isArticle ? ARTICLE_ENGINE : IMPLIED,
+    ...readAttributes(rest, format, (text) => problems.error(start + 1, text)),
+  };
   const word = lines.map(figureWordOf).find(Boolean);
   const newer = word && newerName('figureLine', word, format);
   if (newer) problems.advise(start + 1, newer);
-  else if (word || isArticle) {
-    const own = isArticle ? { engine: ARTICLE_ENGINE, ...attributes } : attributes;
-    return { attributes: own, moments: [], block: readFigure(fence, own, problems) };
-  }
+  else if (word || isArticle)
+    return { attributes, moments: [], block: readFigure(fence, attributes, problems) };
   if ('show' in attributes) problems.error(start + 1, 'show needs a cluster with controls');
   // A saved run brings its own nodes.
   const nodes = 'run' in attributes ? Infinity : Number(attributes['nodes'] ?? 3);
