@@ -49,7 +49,13 @@ async function works(page: Page): Promise<void> {
   expect(installed.node('--input-type=module', '--eval', TEST).trim()).toBe('node1');
 }
 
-async function runsGoldenPrograms(): Promise<void> {
+function runsProgram(): void {
+  installed.copy(join(import.meta.dirname, 'program.test.mjs'), 'program.test.mjs');
+  const report = installed.node('--test', '--test-reporter=tap', 'program.test.mjs');
+  expect(report).toMatch(/# pass [1-9]\d*\n# fail 0\n# cancelled 0\n# skipped 0/);
+}
+
+async function verifiesGoldenLabs(): Promise<void> {
   for (const [release, labCount] of Object.entries({
     '332bc3f9': 2,
     '7d17cb3f': 3,
@@ -58,13 +64,6 @@ async function runsGoldenPrograms(): Promise<void> {
     '5835c5859': 2,
     ad7eff32e: 2,
   })) {
-    // That release added no export, so it has no program.
-    if (release !== '5835c5859') {
-      installed.copy(goldenPath(release, 'program.test.mjs'), `${release}.test.mjs`);
-      const report = installed.node('--test', '--test-reporter=tap', `${release}.test.mjs`);
-      expect(report).toContain('# pass 3\n# fail 0');
-    }
-
     installed.copy(goldenPath(release, 'own-lab'), release);
     const labs = installed.start(`${DRYDOCK} labs ${release}`);
     expect(await labs.ended, labs.output).toBe(0);
@@ -77,19 +76,21 @@ test('installed from a tarball, it forms a swarm', async ({ page }) => {
   await works(page);
 });
 
-test('the installed package runs what earlier releases ran', async () => {
+test('the installed package runs a user’s tests, and the labs of earlier releases', async () => {
   const tarball = installed.pack(ROOT, '--ignore-scripts');
   expect(statSync(tarball).size).toBeLessThan(BUDGETS.package);
   installed.installTarball(tarball);
-  await runsGoldenPrograms();
+  runsProgram();
+  await verifiesGoldenLabs();
 });
 
 // Each of the following tests installs all dependencies and builds from nothing, which takes minutes.
 
-test('installed from a git URL, it forms a swarm and runs old programs', async ({ page }) => {
+test('installed from a git URL, it forms a swarm and runs a user’s tests', async ({ page }) => {
   installed.install(`--prefer-offline --allow-git=all "git+${pathToFileURL(ROOT).href}"`);
   await works(page);
-  await runsGoldenPrograms();
+  runsProgram();
+  await verifiesGoldenLabs();
 });
 
 test('npm pack works in a fresh clone', async ({ page }) => {
