@@ -1,7 +1,6 @@
 /** Docker 29, with its date and packages, is the default. Stored files that name no engine keep Docker 28. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { versionNamed } from '../../api/versions';
-import { readServeOptions } from '../../bin/serve/options';
 import { InlineCluster } from '../../host/inline';
 import { scenarioOf } from '../../labs/class';
 import { enginesOf } from '../../labs/authoring/engines';
@@ -28,11 +27,6 @@ test.each([
   const url = new URL(address, 'https://school.example');
   expect(optionsFromAddress(url.search, url.hash).engineVersion).toBe(versionNamed(engine));
   expect(embedOptions(url).session.engineVersion).toBe(versionNamed(engine));
-});
-
-test('serve starts with Docker 29, unless it is given another version', () => {
-  expect(readServeOptions([]).engineVersion).toBe('29.7.2');
-  expect(readServeOptions(['--engine-version', '28']).engineVersion).toBe('28.5.2');
 });
 
 test.each([

@@ -26,6 +26,7 @@ import fifth from './testdata/490d5d50.json' with { type: 'json' };
 import sixth from './testdata/5835c5859.json' with { type: 'json' };
 import fourth from './testdata/7b020bd7.json' with { type: 'json' };
 import seventh from './testdata/ad7eff32e.json' with { type: 'json' };
+import eighth from './testdata/4c6615744.json' with { type: 'json' };
 
 interface Offered {
   /**
@@ -56,7 +57,13 @@ const third = JSON.parse(fileOf('7d17cb3f.json')) as Readonly<
 it('every lab address', () => {
   const ids = allLabs().map(({ id }) => id);
   expect(ids).toEqual(
-    expect.arrayContaining([...second.labs, ...third.labs, ...fifth.labs, ...seventh.labs]),
+    expect.arrayContaining([
+      ...second.labs,
+      ...third.labs,
+      ...fifth.labs,
+      ...seventh.labs,
+      ...eighth.labs,
+    ]),
   );
 });
 
@@ -95,7 +102,7 @@ it('every chaos command of 7d17cb3f, and the later traffic options', () => {
   cluster.runFor(1_000_000);
   const target =
     'traffic add a port=80 service=web protocol=http host=a.test path=/ rate=5 expect=200 timeout=2s slow=1s keep-alive';
-  for (const line of [...third.chaos, target, ...seventh.chaos]) {
+  for (const line of [...third.chaos, target, ...seventh.chaos, ...eighth.chaos]) {
     const { exitCode, text } = cluster.chaos(line);
     expect.soft(exitCode, `${line}: ${text}`).toBe(0);
   }
@@ -109,6 +116,12 @@ it.each([...fourth.checks, ...sixth.checks, ...seventh.checks])(
   },
 );
 
+it('the store sentences of 4c6615744', () => {
+  const { steps } = parseLab('x', readGolden('4c6615744', 'own-lab/notes.md'));
+  const sentences = steps.flatMap(({ checks }) => checks.map(({ sentence }) => sentence));
+  expect(sentences).toEqual(expect.arrayContaining(eighth.checks));
+});
+
 it.each([...sixth.settings, ...seventh.settings])('a step shows the setting %s', (name) => {
   const text = `---\nformat: 2\n---\n## One\n~~~show\nsettings: ${name}\n~~~\n`;
   expect(parseLab('x', text).steps[0]!.show).toMatchObject({ settings: [name] });
@@ -121,6 +134,7 @@ it.each([
   'ad7eff32e/own-lab/plain.md',
   'ad7eff32e/own-lab/rush.md',
   'ad7eff32e/lesson/converted.md',
+  '4c6615744/own-lab/notes.md',
 ])('%s has no syntax error', (file) => {
   const { problems } = readLab('x', readGolden(file));
   expect(problems.filter(({ isError }) => isError)).toEqual([]);
