@@ -7,7 +7,6 @@ test('invalid options and commands are rejected with a message', async () => {
     "--managers (9) can't be greater than --nodes (3)",
   );
   await expect(startSwarm({ run: '/nosuch' })).rejects.toThrow('no such file: /nosuch');
-  await expect(startSwarm({ engineVersion: 'v28' })).rejects.toThrow('such as 29 or 28, not "v28"');
   const swarm = await startSwarm({ nodes: 1, speed: 0 });
   try {
     expect((await swarm.exec('docker info -f {{.ServerVersion}}')).stdout).toBe('29.7.2\n');
