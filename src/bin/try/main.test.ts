@@ -63,6 +63,16 @@ it('prints an incomplete report on Ctrl-C, and exits with 130', async () => {
   expect(exitCode).toBe(130);
 }, 60_000);
 
+it('tests on the engine that it is given, and refuses an unknown one', async () => {
+  const engineOf = async (...args: string[]) =>
+    JSON.parse((await runBriefly(WEB, '--json', '--nodes=1', ...args)).stdout).engine;
+  expect([await engineOf(), await engineOf('--engine=28.5.2')]).toEqual(['29', '28']);
+  expect(await run(WEB, '--engine=new')).toMatchObject({
+    exitCode: 2,
+    stderr: 'invalid --engine "new": expected one of 29, 28, 20.10',
+  });
+}, 60_000);
+
 /** Stops a run as Ctrl-C would, before its first failure. */
 async function runBriefly(text: string, ...args: string[]) {
   const on = vi

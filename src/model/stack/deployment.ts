@@ -2,7 +2,7 @@
  * The files and commands that deploy a stack on the simulated swarm. They use a copy of the stack file that has
  * its variables filled in and needs nothing from the user's hosts. The contents of secrets are never copied.
  */
-import { STACK_DEPLOY_HINT, valueIn } from '../../api/versions';
+import { COMPOSE_VERSIONS, STACK_DEPLOY_HINT, valueIn } from '../../api/versions';
 import { isUserDefined, strings, type Dict } from '../../docker/cli/stack/loader';
 import { singleQuote } from '../../lib/base';
 import { nodeName } from '../../sim/loop/scenario';
@@ -83,6 +83,8 @@ function deployedText(stack: LoadedStack, services: readonly KnownService[], swa
     file: supplied.has(sourceOf(key, entry)) ? sourceOf(key, entry) : DUMMY_FILE,
   });
   const file = {
+    // Docker 20.10 refuses a file without a version.
+    version: `3.${valueIn(stack.engine, COMPOSE_VERSIONS).newest}`,
     services: Object.fromEntries(
       services.map((service) => [service.name, adaptService(service, stack, swarm)]),
     ),

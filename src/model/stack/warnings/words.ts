@@ -106,7 +106,7 @@ const ADVICE: Record<WarningKind, (services: string) => readonly [effect: string
       t`Use service names in the settings of ${services}`,
     ],
     'removed-image': (services) => [
-      t`A node without a copy of the image rejects the task. The verdicts assume that every node can pull it.`,
+      t`A node without a copy of the image rejects the task. The verdicts show this only on Docker 29, and only for an image that was deleted by August 2026.`,
       t`Replace the deleted image of ${services}`,
     ],
     'missing-tag': (services) => [
@@ -118,7 +118,7 @@ const ADVICE: Record<WarningKind, (services: string) => readonly [effect: string
       t`Switch ${services} to Traefik's Swarm provider, and put the labels in deploy.labels`,
     ],
     'old-docker-api': (services) => [
-      t`On Docker 29, such a program can't see any service or container, so Traefik answers 404. It still works on Docker 28, which you can test instead. The verdicts don't show this for a placeholder.`,
+      t`On Docker 29, such a program can't see any service or container, so Traefik answers 404. The verdicts show this only for a simulated Traefik on Docker 29.`,
       t`Upgrade the image of ${services}`,
     ],
     'traefik-labels': (services) => [
