@@ -146,6 +146,7 @@ const CHEAPEST: Readonly<Record<string, string>> = {
   '490d5d50': '01-raft-message-moves',
   '5835c5859': '02-lesson-clone',
   ad7eff32e: '02-article-take-over',
+  '4c6615744': '01-break-it-lost-write',
 };
 const runsToReplay = (release: string) => (IS_GATE ? [CHEAPEST[release]!] : runsOf(release));
 
