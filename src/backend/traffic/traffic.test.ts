@@ -75,7 +75,7 @@ it.concurrent.each([
   ['reset', 'web on node1 closed the connection without a complete response.'],
   ['invalid', 'web on node1 sent a response that is not HTTP.'],
   ['timeout', 'web on node1 accepted the connection, but no response arrived.'],
-])('explains a failure: %s', async (reason, why) => {
+])('explains a failure: %s', { tags: ['slow'] }, async (reason, why) => {
   const { report } = await send(`/${reason}`);
   expect(report.seconds[0]!.firstFailure).toMatchObject({ reason, why, where: 'web' });
 });

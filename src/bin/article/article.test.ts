@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { LAB_CATALOG } from '../../labs';
 import { Problems } from '../../labs/markdown';
-import { IS_GATE } from '../../testing/sample';
+import { IS_GATE, sample } from '../../testing/sample';
 import { figuresOf, readTalk } from '../../ui/embed/talk/read-talk';
 import { ARTICLE_FILE, builtInArticleFiles } from './built-in';
 import { articleFiles, readArticle } from './publish';
@@ -21,15 +21,14 @@ async function problemsIn(text: string, seeds: number[] = []) {
 describe('the built-in article', () => {
   const talk = readArticle(ARTICLE_FILE);
 
-  test.each(figuresOf(talk).map((block) => [block.figure.attributes['id'], block] as const))(
-    'the figure %s does what the text says',
-    async (_id, block) => {
-      const problems = new Problems('');
-      await verifyFigure(block, problems, IS_GATE ? [] : [1, 2, 3]);
-      expect(problems.all).toEqual([]);
-      expect(block.trials).not.toEqual([]);
-    },
-  );
+  test.each(
+    sample(figuresOf(talk), 3).map((block) => [block.figure.attributes['id'], block] as const),
+  )('the figure %s does what the text says', async (_id, block) => {
+    const problems = new Problems('');
+    await verifyFigure(block, problems, IS_GATE ? [] : [1, 2, 3]);
+    expect(problems.all).toEqual([]);
+    expect(block.trials).not.toEqual([]);
+  });
 
   test('has no warnings, and all its stills and labs exist', () => {
     const files = builtInArticleFiles('.');

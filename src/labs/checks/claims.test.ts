@@ -99,10 +99,14 @@ const CASES: Record<string, Case[]> = {
 describe.each(sample(Object.entries(CASES), 4))('%s', (id, cases) => {
   const lab = ownLab(id);
 
-  test.each(sample(cases, 3))('step %i after %j is graded: %s', async (step, lines, isGraded) => {
-    const learner = await after(lab, step, ...lines);
-    expect(/right|wrong/.test(verdicts(learner).join())).toBe(isGraded);
-  });
+  test.each(cases)(
+    'step %i after %j is graded: %s',
+    { tags: ['slow'] },
+    async (step, lines, isGraded) => {
+      const learner = await after(lab, step, ...lines);
+      expect(/right|wrong/.test(verdicts(learner).join())).toBe(isGraded);
+    },
+  );
 });
 
 describe('a fault that looks up its node', () => {

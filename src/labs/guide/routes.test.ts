@@ -1,7 +1,6 @@
 /** Tests that the guide follows other correct commands, and no wrong ones. */
 import { describe, expect, test } from 'vitest';
 import { ownLab } from '../../testing/own-labs';
-import { sample } from '../../testing/sample';
 import { parseLab } from '../format/read-lab';
 import { learnerAt, moves } from '../testdata/learner';
 import { findingsOf } from '../ways/search';
@@ -81,7 +80,7 @@ const OWN_WAYS: Record<string, [step: number, ...lines: string[]][]> = {
 };
 
 describe.each(Object.keys(OWN_WAYS).map(ownLab))('$id', (lab) => {
-  test.each(sample(OWN_WAYS[lab.id]!, 14))('step %i follows %s', async (step, ...lines) => {
+  test.each(OWN_WAYS[lab.id]!)('step %i follows %s', { tags: ['slow'] }, async (step, ...lines) => {
     const learner = await learnerAt(lab, step);
     const files = learner.step.solution.filter(({ kind }) => kind === 'write');
     expect(await findingsOf(learner, [...files, ...moves(lines)])).toEqual([]);
@@ -94,7 +93,7 @@ test('writing in the wrong container is named at once', { tags: ['slow'] }, asyn
   expect(learner.trouble).toMatchObject({ sentence: "two hasn't changed /large" });
 });
 
-test('removing a wrong container to try again is no trouble', { tags: ['slow'] }, async () => {
+test('removing a wrong container to try again is no trouble', async () => {
   const learner = await learnerAt(ownLab('04-volumes'), 3);
   const wrong = `docker run -d --name web -p 80:80 -v page:${PAGE} nginx:1.28`;
   await learner.follow(

@@ -194,7 +194,7 @@ test("any site's markup becomes a lab, whatever its line endings, and is never t
   }
 });
 
-test('handles a maximum-size lesson full of unclosed delimiters', () => {
+test('handles a maximum-size lesson full of unclosed delimiters', { tags: ['slow'] }, () => {
   const openings = [`${F}bash`, `${F}key`, `${F}.term1`, '`cat <<E`{{exec}}', '{% raw %}', ' '];
   for (const line of openings.map((opening) => `${opening}\n`)) {
     const all = line.repeat(190_000 / line.length);

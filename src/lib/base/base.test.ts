@@ -19,7 +19,7 @@ import {
 } from '.';
 
 describe('bytes', () => {
-  test("UTF-8 matches the platform's implementation", () => {
+  test("UTF-8 matches the platform's implementation", { tags: ['slow'] }, () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 100, size: 'max' }), (text) => {
         const bytes = new TextEncoder().encode(text);

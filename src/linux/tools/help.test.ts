@@ -46,7 +46,7 @@ test('the check for prose finds descriptions, and passes usage lines', () => {
   expect(proseIn([...usage, ...prose].join('\n'))).toEqual(prose);
 });
 
-test('no help and no usage error contains prose', () => {
+test('no help and no usage error contains prose', { tags: ['slow'] }, () => {
   const found = PROGRAMS.flatMap((program) =>
     output(program, 'for a in --help -h -% --no-such ""; do run $a; echo ====; done')
       .split('====\n')

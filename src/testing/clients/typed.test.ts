@@ -4,4 +4,4 @@
  */
 import { playRecordings } from '../conformance/testdata/play-recordings';
 
-playRecordings('typed', { files: 5, cases: { '1.json.br': 12, 'compose.json.br': 8 } });
+playRecordings('typed', { files: 5, cases: { '1.json.br': 120, 'compose.json.br': 80 } });

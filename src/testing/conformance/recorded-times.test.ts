@@ -2,5 +2,5 @@
 import { playRecordings } from './testdata/play-recordings';
 
 // Timing and gossip results are compared as distributions, measured over many seeds.
-playRecordings('timing', { cases: { 'timing.json': 16 } });
-playRecordings('gossip', { cases: { 'figures.json': 8 } });
+playRecordings('timing', { cases: { 'timing.json': 16 }, tags: ['slow'] });
+playRecordings('gossip', { cases: { 'figures.json': 24 } });

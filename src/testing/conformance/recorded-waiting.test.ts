@@ -62,7 +62,7 @@ for (const { name, rows, columns, play } of TABLES) {
     columns.map((column) => [`${name}/${row}/${column}`, row, column] as const),
   );
 
-  test.each(sample(cells, 68))('%s', async (cell, row, column) => {
+  test.each(sample(cells, 17))('%s', async (cell, row, column) => {
     const cluster = prepared.clone();
     const simulated = await play(placeOn(cluster), row, column);
     const real = recorded[row]![column]!;

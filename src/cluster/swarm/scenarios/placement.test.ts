@@ -171,7 +171,7 @@ describe('placement', () => {
     expect(first.size).toBe(3);
   });
 
-  it('schedules a thousand tasks quickly', () => {
+  it('schedules a thousand tasks quickly', { tags: ['slow'] }, () => {
     const cluster = new FakeCluster(7);
     const web = cluster.createService('web', replicas(1_000));
     cluster.runUntil(() => cluster.running(web).length === 1_000, 600);

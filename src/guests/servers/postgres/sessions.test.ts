@@ -5,6 +5,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { sample } from '../../../testing/sample';
 import { DatabaseMachine } from '../testdata/database-machine';
 
 const folder = fileURLToPath(new URL('./testdata/sessions/', import.meta.url));
@@ -12,7 +13,9 @@ const folder = fileURLToPath(new URL('./testdata/sessions/', import.meta.url));
 const typedIn = (text: string) =>
   text.split('\n').flatMap((line) => (line.startsWith('> ') ? [line.slice(2)] : []));
 
-test.each(readdirSync(folder).filter((name) => !name.startsWith('.')))('%s', (name) => {
+const SESSIONS = readdirSync(folder).filter((name) => !name.startsWith('.'));
+
+test.each(sample(SESSIONS, 3))('%s', (name) => {
   const text = readFileSync(folder + name, 'utf8');
   const env = { PG_VERSION: '15.18-0+deb12u1' };
   const databases = ['postgres', 'template0', 'template1', 'lab'];

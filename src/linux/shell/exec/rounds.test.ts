@@ -73,7 +73,7 @@ until [ $total -lt 10 ]; do total=$((total - 7)); done
 echo $total \${#seen[@]} $list | cksum
 `;
 
-test('a clone made inside nested loops continues like the original', () => {
+test('a clone made inside nested loops continues like the original', { tags: ['slow'] }, () => {
   const straight = new World('bash', SCRIPT);
   straight.run(20_000_000);
   const original = new World('bash', SCRIPT);
@@ -109,18 +109,14 @@ test.each(['bash', 'dash'])(
   },
 );
 
-test(
-  'a loop over a pipe makes about one call per line and receives trapped signals',
-  { tags: ['slow'] },
-  () => {
-    const world = new World('bash', 'seq 2000 | while read line; do last=$line; done; echo over');
-    world.run(SECOND_US);
-    expect(world.text).toBe('over\n');
-    expect(world.kernel.scheduler.callsDone).toBeLessThan(2500);
+test('a loop over a pipe makes about one call per line and receives trapped signals', () => {
+  const world = new World('bash', 'seq 2000 | while read line; do last=$line; done; echo over');
+  world.run(SECOND_US);
+  expect(world.text).toBe('over\n');
+  expect(world.kernel.scheduler.callsDone).toBeLessThan(2500);
 
-    const trapping = 'for i in 1 2; do trap "echo caught $i" USR1; kill -USR1 $$; done; echo over';
-    const other = new World('bash', trapping);
-    other.run(SECOND_US);
-    expect(other.text).toBe('caught 1\ncaught 2\nover\n');
-  },
-);
+  const trapping = 'for i in 1 2; do trap "echo caught $i" USR1; kill -USR1 $$; done; echo over';
+  const other = new World('bash', trapping);
+  other.run(SECOND_US);
+  expect(other.text).toBe('caught 1\ncaught 2\nover\n');
+});

@@ -13,15 +13,19 @@ interface Share {
   readonly files?: number;
   /** Long files, of which the gate has one in so many cases instead. */
   readonly cases?: Readonly<Record<string, number>>;
+  readonly tags?: string[];
 }
 
-export function playRecordings(kind: string, { files = 1, cases = {} }: Share = {}): void {
+export function playRecordings(
+  kind: string,
+  { files = 1, cases = {}, tags = [] }: Share = {},
+): void {
   const long = recordingsOf(kind).filter((file) => basename(file) in cases);
   const others = recordingsOf(kind).filter((file) => !long.includes(file));
   const played = [...long, ...sample(others, files)];
   test.each(played.map((file) => [basename(file), file]))(
     `${kind} %s`,
-    PATIENCE,
+    { ...PATIENCE, tags },
     async (name, file) => {
       const said: string[] = [];
       const result = await play(kind, file, {
