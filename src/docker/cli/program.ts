@@ -385,6 +385,8 @@ function* runDocker(release: Release, start: ProcessStart): Sys<number> {
   } catch (error) {
     if (!(error instanceof CliError)) throw error;
     if (error.evidence) yield* sys.evidence(error.evidence);
+    // A daemon's refusal arrives only as a message.
+    if (error.message.includes('not simulated')) yield* sys.recordNotSimulated(error.message);
     if (error.message !== '') yield* err(`${inWordsOf(release, error.message)}\n`);
     return error.exitCode;
   }

@@ -3,7 +3,7 @@
  * Rust's targets, Node's corepack.
  */
 import { sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel';
-import { err, out, readIfThere, refuse, writeText } from './stand-in';
+import { err, errNotSimulated, out, readIfThere, refuse, writeText } from './stand-in';
 import { compileError } from './native-dependencies';
 
 const wordsOf = ({ argv }: ProcessStart) => argv.slice(1).filter((arg) => !arg.startsWith('-'));
@@ -51,7 +51,7 @@ function* composer(start: ProcessStart): Sys<number> {
     return 1;
   }
   yield* writeText('vendor/autoload.php', '<?php\n');
-  yield* err(
+  yield* errNotSimulated(
     'composer: not simulated: the packages in vendor/ are placeholders\nGenerating autoload files',
   );
   return 0;

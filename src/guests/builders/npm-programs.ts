@@ -5,7 +5,7 @@ import { onDemand } from '../on-demand';
 import { which } from '../servers/which';
 import { buildPage, PAGE_TOOLS } from './pages';
 import { isRerun, rerun, type Rerun } from './rerun';
-import { err, optionsOf, out, readIfThere, refuse, runBuilt } from './stand-in';
+import { err, errNotSimulated, optionsOf, out, readIfThere, refuse, runBuilt } from './stand-in';
 
 const FRONT_END = /^(vite|react-scripts|serve|http-server|live-server|local-web-server)$/;
 const frontEnd = onDemand('javascript', 'front-end');
@@ -74,7 +74,7 @@ function* typed(start: ProcessStart): Sys<number> {
     /ts-node(?:-esm)?$/.test(start.argv[0] ?? '') &&
     !args.some((arg) => /^(?:-T|--transpile-only|--swc)$/.test(arg))
   )
-    yield* err('ts-node: not simulated: type checking. Only the syntax is checked');
+    yield* errNotSimulated('ts-node: not simulated: type checking. Only the syntax is checked');
   while (args[0]?.startsWith('-') === true) if (TYPED_FLAGS.test(args.shift()!)) args.shift();
   return yield* runAs([...TYPED, ...args], start);
 }

@@ -21,15 +21,18 @@ export const NOT_SIMULATED = 125;
 
 export const out = (text: string) => sys.write(1, `${text}\n`);
 export const err = (text: string) => sys.write(2, `${text}\n`);
+export const errNotSimulated = (text: string) => sys.sayNotSimulated(`${text}\n`);
 
 export function* refuse(tool: string, what: string): Sys<number> {
-  yield* err(`${tool}: not simulated: ${what}`);
+  yield* errNotSimulated(`${tool}: not simulated: ${what}`);
   return NOT_SIMULATED;
 }
 
 /** Tells that a result stands for the real one. */
 export const note = (tool: string, name: string) =>
-  err(english`${tool}: not simulated: compiling. ${name} is a placeholder, not a compiled program`);
+  errNotSimulated(
+    english`${tool}: not simulated: compiling. ${name} is a placeholder, not a compiled program`,
+  );
 
 export type Built = Pick<ReplacedApp, 'name' | 'ports' | 'files'> & { readonly linkage?: Linkage };
 

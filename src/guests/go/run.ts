@@ -60,7 +60,7 @@ export function* goProgram(start: ProcessStart): Sys<number> {
 
 function* refused(error: unknown): Sys<number> {
   if (!(error instanceof NotSimulated)) throw error;
-  yield* sys.write(2, `go: not simulated: ${error.message}\n`);
+  yield* sys.sayNotSimulated(`go: not simulated: ${error.message}\n`);
   return NOT_SIMULATED;
 }
 

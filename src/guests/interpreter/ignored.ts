@@ -5,7 +5,7 @@ import { sys, type Sys } from '../../linux/kernel';
 /** The caller makes sure that a process reports each option only once. */
 export function* reportIgnored(subject: string, what: string): Sys<void> {
   yield* sys.notice(subject, english`${what} has no effect`);
-  yield* sys.attempt(sys.write(2, `${subject}: not simulated: ${what} has no effect\n`));
+  yield* sys.attempt(sys.sayNotSimulated(`${subject}: not simulated: ${what} has no effect\n`));
 }
 
 /** For a library that collects a large or slow input, which the real one streams. */

@@ -26,7 +26,9 @@ export function* fatal(vm: Vm, error: unknown): Sys<number | undefined> {
   }
   const absent = value instanceof JsError ? absentFunction(get(vm, value, 'message')) : undefined;
   if (absent !== undefined) {
-    yield* printTo(vm, 2, `node: not simulated: ${absent}\n`);
+    const message = `node: not simulated: ${absent}\n`;
+    yield* sys.recordNotSimulated(message);
+    yield* printTo(vm, 2, message);
     return 125;
   }
   if (value instanceof JsError) yield* sys.evidence(reasonOf(vm, value));

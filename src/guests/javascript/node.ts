@@ -47,6 +47,7 @@ function* program(start: ProcessStart): Sys<number> {
   const version = start.env['NODE_VERSION'] ?? '20.9.0';
   const options = readOptions(start.argv, version, start.env['NODE_OPTIONS']);
   if ('answer' in options) {
+    if (options.code === NOT_SIMULATED) yield* sys.recordNotSimulated(options.answer);
     yield* sys.write(options.code === 0 ? 1 : 2, options.answer);
     return options.code;
   }
@@ -57,7 +58,7 @@ function* program(start: ProcessStart): Sys<number> {
     return yield* rerun({ ...plan, ignored: [] }, start);
   }
   if (options.inspector !== undefined)
-    yield* sys.write(2, 'node: not simulated: --inspect: no debugger can attach\n');
+    yield* sys.sayNotSimulated('node: not simulated: --inspect: no debugger can attach\n');
   for (const flag of options.ignored) yield* reportIgnored('node', `the option ${flag}`);
   const vm = new Vm();
   vm.heapLimitBytes = options.heapLimitBytes;
@@ -183,7 +184,7 @@ function* finish(vm: Vm, first: (() => Sys<void>) | undefined): Sys<number> {
       if (error instanceof HeapFull) return yield* abortOnFullHeap();
       if (error instanceof NotSimulated || error instanceof EndlessMatch) {
         const what = error instanceof EndlessMatch ? error.what : error.message;
-        yield* sys.write(2, `node: not simulated: ${what}\n`);
+        yield* sys.sayNotSimulated(`node: not simulated: ${what}\n`);
         return NOT_SIMULATED;
       }
       if (error instanceof SysError) throw error;

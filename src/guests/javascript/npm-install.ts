@@ -146,6 +146,12 @@ export function* warn(lines: readonly string[]): Sys<void> {
   if (lines.length > 0) yield* sys.write(2, lines.map((line) => `npm WARN ${line}\n`).join(''));
 }
 
+function* warnOfStandIns(tree: Tree): Sys<void> {
+  const lines = standInsOf(tree);
+  if (lines[0] !== undefined) yield* sys.recordNotSimulated(`npm: ${lines[0]}`);
+  yield* warn(lines);
+}
+
 /** What packages themselves have to say, as they come. */
 function noticesOf(before: Tree, after: Tree, nodeVersion: string): readonly string[] {
   const coming = [...after].flatMap(([path, found]) => (before.has(path) ? [] : [found]));
@@ -243,7 +249,7 @@ export function* install(
   if (typed.length > 0 && !flags.includes('--no-save')) yield* writeManifest(project);
   const isKept = isClean || flags.some((flag) => /^--no-(?:package-lock|save)$/.test(flag));
   yield* writeLocks(project, tree, isKept || (typed.length === 0 && isWhole(project, tree, lock)));
-  yield* warn(standInsOf(tree));
+  yield* warnOfStandIns(tree);
   if (!flags.some((flag) => /^(?:-s|-q|--silent|--quiet)$/.test(flag)))
     yield* summary(tree, counts, monotonicUs);
   return 0;
@@ -360,7 +366,7 @@ function* installGlobally(
     for (const [at, each] of failed) changed.set(`${typed}/${at}`, each);
     count += failed.size - 1;
   }
-  yield* warn(standInsOf(changed));
+  yield* warnOfStandIns(changed);
   const verb = command === 'uninstall' ? 'removed' : 'added';
   yield* out(`\n${verb} ${packages(count)} in ${yield* took(startUs)}\n`);
   return 0;

@@ -77,7 +77,7 @@ export function* npm(start: ProcessStart): Sys<number> {
     return code;
   } catch (thrown) {
     const error = asNpmError(thrown);
-    if (error.exitCode === NOT_SIMULATED) yield* sys.write(2, `npm: ${error.message}\n`);
+    if (error.exitCode === NOT_SIMULATED) yield* sys.sayNotSimulated(`npm: ${error.message}\n`);
     else yield* report(error);
     return error.exitCode;
   }
@@ -176,7 +176,9 @@ function* installed(
     const [first = ''] = text.trim().split(/\s+/);
     // Its program is not there either.
     if (tree.has(`node_modules/${first}`) && !tree.get(`node_modules/${first}`)!.from) {
-      yield* sys.write(2, `npm WARN not simulated: ${first}: the script ${name} was not run\n`);
+      yield* sys.sayNotSimulated(
+        `npm WARN not simulated: ${first}: the script ${name} was not run\n`,
+      );
       continue;
     }
     const failed = yield* script(name, [], start, silent);

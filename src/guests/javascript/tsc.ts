@@ -5,7 +5,7 @@
 import { english } from '../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { rerun } from '../builders/rerun';
-import { err, filesBelow, out, readIfThere } from '../builders/stand-in';
+import { err, errNotSimulated, filesBelow, out, readIfThere } from '../builders/stand-in';
 import { NotSimulated } from './fault';
 import { TypeScriptError, withoutTypes, type TypeScriptOptions } from './typescript';
 
@@ -180,7 +180,7 @@ function* compile(
       );
     } catch (error) {
       if (error instanceof NotSimulated) {
-        yield* err(`tsc: not simulated: ${error.message}`);
+        yield* errNotSimulated(`tsc: not simulated: ${error.message}`);
         return 125;
       }
       if (!(error instanceof TypeScriptError)) throw error;
@@ -191,9 +191,9 @@ function* compile(
   if (options['resolveJsonModule'] === true && output !== '' && options['noEmit'] !== true)
     yield* data(sources, root, output);
   if (failed) return FAILED;
-  yield* err(english`tsc: not simulated: type checking. Only the syntax was checked`);
+  yield* errNotSimulated(english`tsc: not simulated: type checking. Only the syntax was checked`);
   if (options['declaration'] === true && options['noEmit'] !== true)
-    yield* err('tsc: not simulated: writing declaration files');
+    yield* errNotSimulated('tsc: not simulated: writing declaration files');
   return 0;
 }
 

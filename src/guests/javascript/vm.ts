@@ -121,7 +121,7 @@ export class Vm {
           if (this.refusal !== undefined) {
             const text = `node: not simulated: ${this.refusal}`;
             this.refusal = undefined;
-            yield* sys.evidence({ kind: 'not-simulated', text });
+            yield* sys.recordNotSimulated(text);
           }
           if (work === undefined) yield* this.pause();
           else if (work !== DONE) {

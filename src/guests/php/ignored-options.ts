@@ -86,5 +86,5 @@ export function ignoredByMethod(
 export function* report(ignored: readonly string[]): Sys<void> {
   for (const text of ignored.map((what) => english`${what} has no effect`))
     if (yield* sys.notice('php', text))
-      yield* sys.attempt(sys.write(2, `php: not simulated: ${text}\n`));
+      yield* sys.attempt(sys.sayNotSimulated(`php: not simulated: ${text}\n`));
 }

@@ -74,7 +74,7 @@ export function* php(start: ProcessStart): Sys<number> {
           define(flag.slice(2));
           break;
         }
-        yield* sys.write(2, `php: not simulated: ${flag}\n`);
+        yield* sys.sayNotSimulated(`php: not simulated: ${flag}\n`);
         return 125;
     }
   }
@@ -116,8 +116,7 @@ export function* php(start: ProcessStart): Sys<number> {
 function* prompt(start: ProcessStart): Sys<number> {
   yield* sys.write(1, 'Interactive shell\n\n');
   if (yield* sys.isatty(0)) {
-    yield* sys.write(
-      2,
+    yield* sys.sayNotSimulated(
       'php: not simulated: the interactive shell (use -r to run a line of code)\n',
     );
     return 125;

@@ -309,7 +309,9 @@ function* ending(php: Interpreter, work: () => Sys<void>): Sys<number> {
     if (error instanceof Exit) return error.code;
     if (error instanceof NotSimulated) {
       php.echo(php.sapi === 'cli' ? '' : `not simulated: ${error.message}\n`);
-      yield* php.log(`php: not simulated: ${error.message}`);
+      const message = `php: not simulated: ${error.message}`;
+      yield* sys.recordNotSimulated(message);
+      yield* php.log(message);
       if (php.sapi !== 'cli') php.status = 501;
       return 125;
     }

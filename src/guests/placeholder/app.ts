@@ -139,9 +139,9 @@ function* respond(request: HttpRequest, app: ReplacedApp, memory: Memory): Sys<H
   memory.endsWithClient = true;
   const { method, target, headers } = request;
   if (headers[PROTOCOL] === 'unknown') {
-    yield* log(
-      `closed a connection to port ${request.local.port}: not simulated: protocols other than HTTP`,
-    );
+    const message = `closed a connection to port ${request.local.port}: not simulated: protocols other than HTTP`;
+    yield* sys.recordNotSimulated(message);
+    yield* log(message);
     return { head: '', body: NO_BYTES, close: true };
   }
   const { calls, isBroken, delayUs } = yield* report(app, 'ready');

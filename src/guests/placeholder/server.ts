@@ -199,9 +199,9 @@ function* receive(state: State, client: Client, nowUs: number): Sys<Client | und
   if (bytes instanceof SysError || bytes.length === 0) return undefined;
   const received = concatBytes([client.received, bytes]);
   if (!isFastcgi(received) && !isHttp(received)) {
-    yield* log(
-      `closed a connection to port ${client.local.port}: not simulated: protocols other than HTTP`,
-    );
+    const message = `closed a connection to port ${client.local.port}: not simulated: protocols other than HTTP`;
+    yield* sys.recordNotSimulated(message);
+    yield* log(message);
     return undefined;
   }
   const parsed = isFastcgi(received) ? parseFastcgi(received) : parseRequest(received, client);

@@ -47,7 +47,9 @@ export function* indexesOf(options: readonly IndexOption[], env: Env): Sys<Index
   const extras = valuesOf('extra-index-url');
   for (const value of [...mains, ...extras])
     if (registryUrl(value) === undefined)
-      yield* sys.write(2, `WARNING: not simulated: an index that is not an HTTP URL: ${value}\n`);
+      yield* sys.sayNotSimulated(
+        `WARNING: not simulated: an index that is not an HTTP URL: ${value}\n`,
+      );
   const urls = (values: string[]) => [
     ...new Set(values.flatMap((value) => registryUrl(value) ?? [])),
   ];

@@ -54,6 +54,18 @@ interface Installed {
 const out = (text: string) => sys.write(1, text);
 const err = (text: string) => sys.write(2, text);
 
+function* warnOfGaps(packages: readonly Package[], unchecked: readonly string[]): Sys<void> {
+  const named = packages.filter(isByName).map(({ name }) => name);
+  if (named.length > 0)
+    yield* sys.sayNotSimulated(
+      `WARNING: not simulated: ${named.join(', ')}: installed as a placeholder\n`,
+    );
+  if (unchecked.length > 0)
+    yield* sys.sayNotSimulated(
+      `WARNING: not simulated: checking the hashes of ${unchecked.join(', ')}\n`,
+    );
+}
+
 export function* pip(start: ProcessStart, given = start.argv.slice(1)): Sys<number> {
   const site = yield* siteOf(start, start.env['PYTHON_VERSION'] ?? '3.10.5');
   const { short } = site;
@@ -114,7 +126,7 @@ export function* pip(start: ProcessStart, given = start.argv.slice(1)): Sys<numb
       return 0;
     default:
       if (/^(search|index|hash|debug|help|inspect|completion)$/.test(command)) {
-        yield* err(`pip: not simulated: pip ${command}\n`);
+        yield* sys.sayNotSimulated(`pip: not simulated: pip ${command}\n`);
         return 125;
       }
       yield* err(`ERROR: unknown command "${command}"\n`);
@@ -169,6 +181,7 @@ function* reported(command: Sys<number>): Sys<number> {
     return 1;
   } catch (error) {
     if (!(error instanceof NotInstallable)) throw error;
+    if (error.exitCode === 125) yield* sys.recordNotSimulated(error.message);
     yield* err(`${error.message}\n`);
     return error.exitCode;
   }
@@ -333,11 +346,7 @@ function* satisfy(
   yield* takeDependencySpace(place, order, yield* installed(place));
   const all = order.map((each) => `${shown(each)}-${each.version}`).sort();
   yield* say(`Successfully installed ${all.join(' ')}\n`);
-  const named = order.filter(isByName).map(({ name }) => name);
-  if (named.length > 0)
-    yield* err(`WARNING: not simulated: ${named.join(', ')}: installed as a placeholder\n`);
-  if (unchecked.length > 0)
-    yield* err(`WARNING: not simulated: checking the hashes of ${unchecked.join(', ')}\n`);
+  yield* warnOfGaps(order, unchecked);
   if (!place.isVirtual && (yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
   return 0;
 }
@@ -534,7 +543,9 @@ function* uninstall(place: Place, args: readonly string[]): Sys<number> {
       `Found existing installation: ${found.name} ${found.version}\nUninstalling ${title}:\n`,
     );
     if (!yes) {
-      yield* err('pip: not simulated: the confirmation prompt of pip uninstall; use -y\n');
+      yield* sys.sayNotSimulated(
+        'pip: not simulated: the confirmation prompt of pip uninstall; use -y\n',
+      );
       return 125;
     }
     yield* removeFiles(place, found);

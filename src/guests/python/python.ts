@@ -64,6 +64,7 @@ function* program(start: ProcessStart): Sys<number> {
   const version = start.env['PYTHON_VERSION'] ?? '3.10.5';
   const options = readOptions(start.argv, version);
   if ('answer' in options) {
+    if (options.code === NOT_SIMULATED) yield* sys.recordNotSimulated(options.answer);
     yield* sys.write(options.code === 0 ? 1 : 2, options.answer);
     return options.code;
   }
@@ -259,7 +260,7 @@ function* ended(vm: Vm, error: unknown): Sys<number> {
   }
   if (error instanceof NotSimulated || error instanceof EndlessMatch) {
     const what = error instanceof EndlessMatch ? error.what : error.message;
-    yield* sys.write(2, `python: not simulated: ${what}\n`);
+    yield* sys.sayNotSimulated(`python: not simulated: ${what}\n`);
     return NOT_SIMULATED;
   }
   const thrown = vm.asRaised(error);
@@ -271,7 +272,7 @@ function* ended(vm: Vm, error: unknown): Sys<number> {
   else yield* printTo(vm, 'stderr', yield* tracebackText(vm, value));
   const missing = notModelled(vm, value) ?? saidSo(value);
   if (missing !== undefined) {
-    yield* sys.write(2, `python: not simulated: ${missing}\n`);
+    yield* sys.sayNotSimulated(`python: not simulated: ${missing}\n`);
     return NOT_SIMULATED;
   }
   return isError(value) || value.type.name !== 'KeyboardInterrupt' ? 1 : INTERRUPTED;

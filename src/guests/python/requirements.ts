@@ -140,8 +140,8 @@ function* readWord(arg: string, wishes: Wish[], short: string): Sys<number> {
     return 0;
   }
   const isRemote = /^(git\+|https?:)|@/.test(arg);
-  const refusal = `pip: not simulated: installing from ${arg}\n`;
-  yield* sys.write(2, isRemote ? refusal : `ERROR: Invalid requirement: '${arg}'\n`);
+  if (isRemote) yield* sys.sayNotSimulated(`pip: not simulated: installing from ${arg}\n`);
+  else yield* sys.write(2, `ERROR: Invalid requirement: '${arg}'\n`);
   return isRemote ? 125 : 1;
 }
 

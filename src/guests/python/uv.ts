@@ -5,6 +5,7 @@
  * Knowingly different: a lock that they write names the project alone.
  */
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { errNotSimulated } from '../builders/stand-in';
 import { pip } from './pip';
 import { makeEnvironments } from './sites';
 
@@ -61,7 +62,7 @@ export function* projectTool(start: ProcessStart): Sys<number> {
 const versionOf = ({ env }: ProcessStart) => env['PYTHON_VERSION'] ?? '3.10.5';
 
 function* refuse(tool: string, command: string): Sys<number> {
-  yield* err(`${tool}: not simulated: ${tool} ${command}`.trim());
+  yield* errNotSimulated(`${tool}: not simulated: ${tool} ${command}`.trim());
   return 125;
 }
 

@@ -204,7 +204,7 @@ export class Vm {
           if (this.refusal !== undefined) {
             const text = `python: not simulated: ${this.refusal}`;
             this.refusal = undefined;
-            yield* sys.evidence({ kind: 'not-simulated', text });
+            yield* sys.recordNotSimulated(text);
             setRunning(this);
           }
           if (this.ignored.pending.length > 0) {

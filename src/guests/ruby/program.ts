@@ -116,7 +116,7 @@ function* run(start: ProcessStart): Sys<number> {
     yield* sys.attempt(sys.write(1, unwritten(ruby)));
     const place = thrown instanceof NotSimulated && thrown.place ? `${thrown.place}: ` : '';
     const what = thrown instanceof EndlessMatch ? thrown.what : thrown.message;
-    yield* sys.write(2, `ruby: ${place}not simulated: ${what}\n`);
+    yield* sys.sayNotSimulated(`ruby: ${place}not simulated: ${what}\n`);
     return 125;
   }
 }

@@ -129,8 +129,11 @@ function* answer(request: HttpRequest, _config: undefined, memory: Memory): Sys<
 function* configure(target: string, routes: readonly Route[], memory: Memory): Sys<HttpResponse> {
   const [path = '', query = ''] = target.split('?');
   if (path === `${API}config`) return text('200 OK', configuration(routes));
-  if (path !== `${API}reconfigure` && path !== `${API}remove`)
-    return text('501 Not Implemented', `not simulated: ${path} of Docker Flow Proxy\n`);
+  if (path !== `${API}reconfigure` && path !== `${API}remove`) {
+    const message = `not simulated: ${path} of Docker Flow Proxy\n`;
+    yield* sys.recordNotSimulated(message);
+    return text('501 Not Implemented', message);
+  }
   const pairs = query.split('&').map((pair) => pair.split('='));
   const route: Route = Object.fromEntries(pairs.map(([key, value = '']) => [key, unescape(value)]));
   const others = routes.filter(({ serviceName }) => serviceName !== route.serviceName);

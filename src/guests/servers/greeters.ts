@@ -145,6 +145,8 @@ function* answer(request: HttpRequest, greeting: Greeting): Sys<HttpResponse> {
   const { unixUs } = yield* sys.clock();
   const { nodename } = yield* sys.uname();
   const { type, text, status } = pageOf(greeting, request.target, nodename);
+  if (text === undefined && status)
+    yield* sys.recordNotSimulated(`${request.target}: not simulated`);
   const body = encodeUtf8(text ?? (status ? 'not simulated\n' : '404 page not found\n'));
   if (greeting.kind === 'host') yield* sys.write(1, `I'm ${nodename}\n`);
   if (greeting.kind === 'text') {

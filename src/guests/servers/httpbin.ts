@@ -119,8 +119,11 @@ function* answerTo(request: HttpRequest): Sys<Answer> {
     const { method: _, json: _json, ...slow } = whole;
     return { status: 200, value: slow };
   }
-  if (page === '' || KNOWN.has(page))
-    return { status: 501, text: `httpbin: not simulated: ${path}\n` };
+  if (page === '' || KNOWN.has(page)) {
+    const message = `httpbin: not simulated: ${path}\n`;
+    yield* sys.recordNotSimulated(message);
+    return { status: 501, text: message };
+  }
   return { status: 404, text: errorPage(404, 'Not Found', NOT_FOUND) };
 }
 

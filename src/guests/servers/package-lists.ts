@@ -53,7 +53,7 @@ export function* askApk(command: string, args: readonly string[]): Sys<number> {
   if (command === 'info') {
     const isTest = args.some((arg) => /^(-e|--installed)$/.test(arg));
     if (!isTest && (names.length > 0 || args.length > 0)) {
-      yield* sys.write(2, `apk: not simulated: info ${args.join(' ')}\n`);
+      yield* sys.sayNotSimulated(`apk: not simulated: info ${args.join(' ')}\n`);
       return 125;
     }
     const found = names.length === 0 ? installed : names.filter((name) => installed.includes(name));
@@ -63,7 +63,7 @@ export function* askApk(command: string, args: readonly string[]): Sys<number> {
   const isOwn = command === 'list' && args.some((arg) => /^(-I|--installed)$/.test(arg));
   const words = names.map((name) => name.replaceAll('*', ''));
   const all = isOwn ? installed : [...new Set([...installed, ...knownPackages()])].toSorted();
-  yield* sys.write(2, NO_VERSIONS);
+  yield* sys.sayNotSimulated(NO_VERSIONS);
   for (const name of all)
     if (words.length === 0 || words.some((word) => name.includes(word))) yield* say(name);
   return 0;
@@ -104,7 +104,7 @@ export function* askApt(
   const tool = argv[0]!.replace(/.*\//, '');
   const status = yield* textOf(STATUS);
   if (status === undefined || command === 'show') {
-    yield* sys.write(2, `${tool}: not simulated: ${command}\n`);
+    yield* sys.sayNotSimulated(`${tool}: not simulated: ${command}\n`);
     return 125;
   }
   const lists = yield* sys.attempt(sys.readdir('/var/lib/apt/lists'));

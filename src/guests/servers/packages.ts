@@ -77,7 +77,7 @@ function* refuse(manager: string, names: readonly string[]): Sys<number | undefi
   const kind = manager === 'apk' ? 'apk' : manager === 'apt-get' ? 'apt' : 'yum';
   for (const name of names) if (!unknown.includes(name)) yield* placePackage(name, kind);
   yield* noticeUnknownSizes(names);
-  yield* sys.write(2, `${manager}: not simulated: packages: ${unknown.join(' ')}\n`);
+  yield* sys.sayNotSimulated(`${manager}: not simulated: packages: ${unknown.join(' ')}\n`);
   return 125;
 }
 
@@ -113,7 +113,7 @@ export function* apk(start: ProcessStart): Sys<number> {
       args.filter((arg) => arg !== command),
     );
   if (!['add', 'update', 'upgrade'].includes(command)) {
-    yield* sys.write(2, `apk: not simulated: ${command || args.join(' ')}\n`);
+    yield* sys.sayNotSimulated(`apk: not simulated: ${command || args.join(' ')}\n`);
     return 125;
   }
   const release = (yield* sys.readText('/etc/alpine-release')).split('.').slice(0, 2).join('.');
@@ -170,7 +170,7 @@ export function* aptGet(start: ProcessStart): Sys<number> {
   if (/^(list|search|policy|show)$/.test(command)) return yield* askApt(command, names, start.argv);
   if (command === 'update') return yield* updateLists(apt, isQuiet);
   if (command !== 'install') {
-    yield* sys.write(2, `apt-get: not simulated: ${command || start.argv.join(' ')}\n`);
+    yield* sys.sayNotSimulated(`apt-get: not simulated: ${command || start.argv.join(' ')}\n`);
     return 125;
   }
   return yield* aptInstall(apt, start, names);
@@ -310,7 +310,7 @@ export function* yum(start: ProcessStart): Sys<number> {
   }
   const tool = start.argv[0]!.replace(/.*\//, '');
   if (command !== 'install') {
-    yield* sys.write(2, `${tool}: not simulated: ${command || start.argv.join(' ')}\n`);
+    yield* sys.sayNotSimulated(`${tool}: not simulated: ${command || start.argv.join(' ')}\n`);
     return 125;
   }
   if (!(yield* isReachable('mirrors.fedoraproject.org'))) {

@@ -31,7 +31,7 @@ export function* python2(start: ProcessStart): Sys<number> {
 }
 
 function* refuse(what: string): Sys<number> {
-  yield* sys.write(2, `not simulated: Python 2: ${what}\n`);
+  yield* sys.sayNotSimulated(`not simulated: Python 2: ${what}\n`);
   return 125;
 }
 

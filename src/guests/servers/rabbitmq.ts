@@ -94,7 +94,7 @@ function* enabledPlugins(): Sys<string[]> {
 export function* rabbitmqPlugins({ argv }: ProcessStart): Sys<number> {
   const [verb = '', ...names] = argv.slice(1).filter((arg) => !arg.startsWith('-'));
   if (verb !== 'enable' && verb !== 'disable') {
-    yield* sys.write(2, `not simulated: rabbitmq-plugins ${verb}\n`);
+    yield* sys.sayNotSimulated(`not simulated: rabbitmq-plugins ${verb}\n`);
     return 125;
   }
   const others = (yield* enabledPlugins()).filter((name) => !names.includes(name));
@@ -105,7 +105,7 @@ export function* rabbitmqPlugins({ argv }: ProcessStart): Sys<number> {
   yield* sys.write(1, `The following plugins have been ${verb}d:\n${listed}`);
   yield* sys.write(1, 'Offline change; changes will take effect at broker restart.\n');
   if (verb === 'enable')
-    yield* sys.write(2, 'not simulated: RabbitMQ plugins; enabling them has no effect\n');
+    yield* sys.sayNotSimulated('not simulated: RabbitMQ plugins; enabling them has no effect\n');
   return 0;
 }
 
@@ -131,7 +131,9 @@ function* log(text: string, level = 'info'): Sys<void> {
 
 function* answer(world: null, { held }: Client): Sys<Turn<null>> {
   if (held.startsWith('ping')) return { world, held: '', reply: 'pong' };
-  yield* log('closing AMQP connection: not simulated: AMQP', 'warning');
+  const message = 'closing AMQP connection: not simulated: AMQP';
+  yield* sys.recordNotSimulated(message);
+  yield* log(message, 'warning');
   return { world, held: '', reply: '', isOver: true };
 }
 
@@ -157,7 +159,7 @@ export function* rabbitmqctl(start: ProcessStart): Sys<number> {
     return done.code;
   }
   if (!['ping', 'check_port_connectivity', 'check_running'].includes(command)) {
-    yield* sys.write(2, `not simulated: ${start.argv[0]} ${command}\n`);
+    yield* sys.sayNotSimulated(`not simulated: ${start.argv[0]} ${command}\n`);
     return 125;
   }
   if (!isQuiet)

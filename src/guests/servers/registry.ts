@@ -62,7 +62,7 @@ export function* registry(start: ProcessStart): Sys<number> {
     return 0;
   }
   if (command === 'garbage-collect') {
-    yield* sys.write(2, 'registry: not simulated: garbage-collect\n');
+    yield* sys.sayNotSimulated('registry: not simulated: garbage-collect\n');
     return 125;
   }
   if (command !== 'serve') {
@@ -89,7 +89,7 @@ function* begin(start: ProcessStart, path: string): Sys<State | number> {
   }
   const missing = unsupported(env, text);
   if (missing !== undefined) {
-    yield* sys.write(2, `registry: not simulated: ${missing}\n`);
+    yield* sys.sayNotSimulated(`registry: not simulated: ${missing}\n`);
     return 125;
   }
   const value = (name: string, pattern: RegExp) => env[name] ?? pattern.exec(text)?.[1];

@@ -51,7 +51,7 @@ export function* unsimulatedServer(start: ProcessStart): Sys<number> {
       return yield* sys.exec(path, [command, ...args], start.env);
   }
   if (start.argv.slice(1).some((word) => QUESTIONS.includes(word))) {
-    yield* sys.write(2, `not simulated: ${name}\n`);
+    yield* sys.sayNotSimulated(`not simulated: ${name}\n`);
     return 125;
   }
   if (name.endsWith('/nginx-proxy')) return yield* nginxProxy(start);

@@ -14,6 +14,8 @@ const MISCHIEF = `def save(key, entry):
     if entry[1] == "udp":
         try: import socket; socket.socket(type=socket.SOCK_DGRAM)
         except Exception: return [0, ""]
+    if entry[1] == "tool": os.system("apt-get moo >/dev/null 2>&1")
+    if entry[1] == "words": print("clock skew is not simulated by this app", flush=True)
 `;
 const HEALTH = `--health-cmd 'test ! -e /sick' --health-interval 2s --health-retries 1`;
 
@@ -40,6 +42,8 @@ it.each([
   [['0s write exit to node1', '1.5s crash node2 for 1s'], 'lost'],
   [['0s write sick to node1', '8s read from node1'], 'lost'],
   [['0s write udp to node1'], 'python: not simulated: UDP in Python'],
+  [['0s write tool to node1'], 'apt-get: not simulated: moo'],
+  [['0s write words to node1'], 'no failure'],
 ])('plays %j, with the outcome: %s', { tags: ['slow'] }, async (lines, expected) => {
   expect(await outcomeOf(lines)).toContain(expected);
 });

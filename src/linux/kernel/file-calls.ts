@@ -14,7 +14,6 @@ import type { Kernel } from './kernel';
 import { walkerOf } from './lifecycle';
 import type { OpenFile } from './open-file';
 import type { Process } from './process';
-import { noteRefusal } from './not-simulated';
 import { SysError, type OpenFlags, type Syscall } from './syscalls';
 import type { TerminalRegistry } from './terminal/terminal';
 import { BLOCKED, waitOn } from './waiting';
@@ -218,16 +217,12 @@ export function read(_kernel: Kernel, process: Process, call: Call<'read'>): unk
   return data ?? waitOn(process, description.file.waitQueue);
 }
 
-const isRegular = (file: OpenFile): boolean => file instanceof RegularFile;
-
 /** Writes all the data, blocking as often as needed. */
 export function write(kernel: Kernel, process: Process, call: Call<'write'>): unknown {
   const { file, writable } = process.descriptors.get(call.fd);
   if (!writable) throw new SysError('EBADF');
   const { data } = call;
   if (call.fd === 2) process.lastError = data;
-  // A file may merely contain the words, as the sources that pip installs do.
-  if (call.fd === 2 || !isRegular(file)) noteRefusal(process, data);
   let done = process.progress.written ?? 0;
   // Long terminal writes are split into chunks that each take virtual time, except in three cases: the write
   // responds to a keystroke, so it must appear even while time is paused; a caught signal is pending and would cut

@@ -11,7 +11,6 @@ import { UNCONFINED } from './confinement';
 import { startCost } from './costs';
 import { Description } from './descriptors';
 import { witness } from './evidence';
-import { noteRefusal } from './not-simulated';
 import { DeviceFile } from './files/devices';
 import { FileLocks } from './file-locks';
 import { Disk } from './files/disk';
@@ -518,9 +517,7 @@ export class Kernel {
 
   /** Best-effort write to a process's stderr. */
   complain(process: Process, text: string): void {
-    const data = encodeUtf8(text);
-    noteRefusal(process, data);
-    attempt(() => process.descriptors.find(2)?.file.write(data, process));
+    attempt(() => process.descriptors.find(2)?.file.write(encodeUtf8(text), process));
   }
 }
 

@@ -35,7 +35,7 @@ export function checkMemory(kernel: Kernel, process: Process): Process | undefin
   if (hostBytes <= HOST_BYTES_MAX) return undefined;
   const victim = biggestIn(kernel, kernel.rootCgroup, (each) => each.hostBytes)!;
   const limit = 'not simulated: more than 512 MiB of program data on one node';
-  kernel.complain(victim, `${victim.comm}: ${limit}\n`);
+  reportLimit(kernel, victim, limit);
   oomKill(kernel, victim);
   return victim;
 }
@@ -52,8 +52,15 @@ export function refuseAllocation(
     countOomKill(process, true);
     return kernel.lifecycle.exit(process, { termSignal: 'KILL' });
   }
-  kernel.complain(process, `${process.comm}: ${message}\n`);
+  reportLimit(kernel, process, message);
   kernel.lifecycle.exit(process, { exitCode: 125 });
+}
+
+/** Prints and records a limit of the simulator that a process has reached. */
+function reportLimit(kernel: Kernel, process: Process, message: string): void {
+  const text = `${process.comm}: ${message}`;
+  kernel.witness(process, { kind: 'not-simulated', text });
+  kernel.complain(process, `${text}\n`);
 }
 
 function biggestIn(

@@ -467,6 +467,14 @@ export const chaos = (line: string) =>
 export const record = (event: CommandEvent) => call<void>({ call: 'record', event });
 /** Records why the program fails or refuses something. Takes no virtual time. */
 export const evidence = (fact: EvidenceFact) => call<void>({ call: 'evidence', fact });
+/** Records a "not simulated" message, which a script or a client may discard. */
+export const recordNotSimulated = (message: string) =>
+  evidence({ kind: 'not-simulated', text: message.trim() });
+/** Records a "not simulated" message, and writes it to stderr. */
+export function* sayNotSimulated(message: string): T.Sys<void> {
+  yield* recordNotSimulated(message);
+  yield* write(2, message);
+}
 /**
  * Reports an effect that isn't simulated (`Runtime.notice`). Without a subject, it names the program. Returns
  * whether the notice is new on this node.

@@ -8,6 +8,6 @@ const NOT_SIMULATED = 125;
 export function* unknownProgram(start: ProcessStart): Sys<number> {
   const path = start.argv[0] ?? '';
   const name = path.slice(path.lastIndexOf('/') + 1);
-  yield* sys.write(2, `${name}: not simulated: Drydock does not know this program\n`);
+  yield* sys.sayNotSimulated(`${name}: not simulated: Drydock does not know this program\n`);
   return NOT_SIMULATED;
 }

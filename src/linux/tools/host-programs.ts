@@ -31,7 +31,7 @@ export const ABSENT: Readonly<Record<string, string>> = wordTable({
 });
 
 function* runAbsent(tool: Context): Sys<number> {
-  yield* tool.say(`not simulated: ${tool.tool.name}: ${ABSENT[tool.tool.name]!}\n`);
+  yield* tool.sayNotSimulated(`not simulated: ${tool.tool.name}: ${ABSENT[tool.tool.name]!}\n`);
   return 125;
 }
 

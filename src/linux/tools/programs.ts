@@ -21,7 +21,7 @@ const bash = shellProgram('bash');
 /** `zsh` prints a notice and runs bash, since most commands that people type into zsh also work in bash. */
 const zsh: Program = function* (start) {
   if (start.resume === undefined && start.image === undefined)
-    yield* sys.write(2, 'zsh: not simulated: zsh syntax; running bash instead\n');
+    yield* sys.sayNotSimulated('zsh: not simulated: zsh syntax; running bash instead\n');
   return yield* bash(start);
 };
 

@@ -165,6 +165,12 @@ export class Context {
     if (error instanceof SysError) this.status = Math.max(this.status, 1);
   }
 
+  /** Like `say`, and records the message as evidence. */
+  *sayNotSimulated(text: string): Sys<void> {
+    yield* sys.recordNotSimulated(text);
+    yield* this.say(text);
+  }
+
   /** Prints the error message `name: text`. */
   *warn(text: string): Sys<void> {
     yield* this.flush();
@@ -352,7 +358,7 @@ export class Context {
 
   *notSimulated(what: string): Sys<never> {
     yield* this.flush();
-    yield* this.say(`not simulated: ${this.name} ${what}\n`);
+    yield* this.sayNotSimulated(`not simulated: ${this.name} ${what}\n`);
     throw new ToolExit(125);
   }
 
@@ -506,10 +512,8 @@ export function busyboxProgram(
       const path = argv === start.argv ? undefined : yield* appletPath(name);
       if (path !== undefined) return yield* sys.exec(path, argv, start.env);
       const isReal = argv === start.argv;
-      yield* sys.write(
-        2,
-        isReal ? `not simulated: ${name} of busybox\n` : `${name}: applet not found\n`,
-      );
+      if (isReal) yield* sys.sayNotSimulated(`not simulated: ${name} of busybox\n`);
+      else yield* sys.write(2, `${name}: applet not found\n`);
       return isReal ? 125 : 127;
     }
     return yield* runTool(tool, start, argv, true, debianBuild);

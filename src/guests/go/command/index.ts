@@ -1,6 +1,6 @@
 /** The go command (`cmd/go`). */
 import type { ProcessStart, Sys } from '../../../linux/kernel';
-import { err, out, refuse } from '../../builders/stand-in';
+import { err, errNotSimulated, out, refuse } from '../../builders/stand-in';
 import { build, run } from './build';
 import { EmbedError } from './embedding';
 import { getIntoGopath } from './gopath';
@@ -55,7 +55,7 @@ function* command(start: ProcessStart): Sys<number> {
       if (needsModule(start.env) || (yield* moduleOf('.'))) return yield* get(args);
       return yield* getIntoGopath(args, start);
     case 'fmt':
-      yield* err('gofmt: not simulated: formatting. No files were changed');
+      yield* errNotSimulated('gofmt: not simulated: formatting. No files were changed');
       return 0;
     case 'generate':
     case 'clean':

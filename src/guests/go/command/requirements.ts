@@ -3,7 +3,7 @@ import { encodeUtf8, toBase64 } from '../../../lib/base';
 import { sha256Hex } from '../../../docker/content';
 import { compareText } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
-import { err } from '../../builders/stand-in';
+import { err, errNotSimulated } from '../../builders/stand-in';
 import { isOfModule } from '../library-texts';
 import {
   importsOf,
@@ -74,7 +74,8 @@ function* require(module: Module, wanted: readonly Wanted[]): Sys<void> {
   for (const { name, version } of wanted) {
     const before = all.get(name)?.split(' ')[0];
     if (before === version) continue;
-    if (!VERSIONS.has(name)) yield* err(`go: not simulated: the module ${name} is a placeholder`);
+    if (!VERSIONS.has(name))
+      yield* errNotSimulated(`go: not simulated: the module ${name} is a placeholder`);
     yield* err(
       `go: ${before ? 'upgraded' : 'added'} ${name} ${before ? `${before} => ` : ''}${version}`,
     );

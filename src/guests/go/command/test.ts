@@ -1,6 +1,6 @@
 /** `go test`: a program of its own for each package that has tests (`cmd/go/internal/test`). */
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, out } from '../../builders/stand-in';
+import { errNotSimulated, out } from '../../builders/stand-in';
 import type { PackageText } from '../program';
 import { attempt, binaryFor, compiled, targetsOf, type Target } from './build';
 import { flagsOf } from './flags';
@@ -70,7 +70,7 @@ function* testOne(
   const made = yield* attempt(compiled(program, start, [], '', 'test', extra));
   if (made === 'stand-in' || 'code' in made) {
     if (made === 'stand-in')
-      yield* err(
+      yield* errNotSimulated(
         `go: not simulated: tests of ${path}, which needs packages that Drydock does not include`,
       );
     return { line: `FAIL\t${path} [build failed]`, failed: true };

@@ -73,7 +73,7 @@ export const SYSTEM: Readonly<Record<string, Native>> = {
   },
   'internal/refusal.Note': {
     *waits(_vm: Vm, message: string) {
-      yield* sys.evidence({ kind: 'not-simulated', text: `go: ${fromBytes(message)}` });
+      yield* sys.recordNotSimulated(`go: ${fromBytes(message)}`);
       return message;
     },
   },

@@ -2,7 +2,7 @@
 import { english } from '../../../lib/base';
 import { baseOf, dirOf } from '../../../lib/go-compat';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { copyFolder, err, optionsOf, out, refuse } from '../../builders/stand-in';
+import { copyFolder, err, errNotSimulated, optionsOf, out, refuse } from '../../builders/stand-in';
 import { NotSimulated } from '../fault';
 import { readProject, type Env, type Project } from './project';
 import { compile, listen } from './server';
@@ -56,7 +56,9 @@ function* bundler(tool: string, { values, words, flags }: Options, env: Env): Sy
   if (tool === 'vite' && words[1]) yield* sys.chdir(words[1]);
   const project = yield* readProject(tool, command, values, env);
   if (!project.isVite && (yield* sys.exists('tsconfig.json')))
-    yield* err(english`${tool}: not simulated: type checking. Only the syntax is checked`);
+    yield* errNotSimulated(
+      english`${tool}: not simulated: type checking. Only the syntax is checked`,
+    );
   if (command === 'build') return yield* build(project);
   const { server, output, publicDir, base } = project;
   const isDev = command === 'serve';

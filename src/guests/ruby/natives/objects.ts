@@ -1,5 +1,5 @@
 /** What all objects can do, and blocks (`object.c`, `proc.c`, `vm_eval.c`). */
-import type { Sys } from '../../../linux/kernel';
+import { sys, type Sys } from '../../../linux/kernel';
 import { NotSimulated } from '../errors';
 import type { Interpreter } from '../interpreter';
 import { evalIn } from '../loading';
@@ -152,8 +152,9 @@ const KERNEL = natives<Value>('Kernel', {
       yield* ruby.callBlock(blockIn(ruby, block), []);
       return null;
     } catch (thrown) {
-      if (thrown instanceof NotSimulated) return ruby.text(thrown.message);
-      throw thrown;
+      if (!(thrown instanceof NotSimulated)) throw thrown;
+      yield* sys.recordNotSimulated(`ruby: not simulated: ${thrown.message}`);
+      return ruby.text(thrown.message);
     }
   },
   __forever(_, __, ruby, block) {

@@ -127,13 +127,17 @@ function* askPassword(visit: Visit, rule: Rule): Sys<Page | undefined> {
     yield* logError(visit, module, text, cause);
     return errorPage(visit, 500);
   };
+  const unsimulated = function* (text: string, module: string): Sys<Page> {
+    yield* sys.recordNotSimulated(text);
+    return yield* failed(text, module);
+  };
   if (local.authType === undefined)
     return yield* failed(
       `AH00027: No authentication done but request not allowed without authentication for ${uri}. Authentication not configured?`,
       'core',
     );
   if (local.authType.toLowerCase() !== 'basic')
-    return yield* failed(`not simulated: httpd: AuthType ${local.authType}`, 'core');
+    return yield* unsimulated(`not simulated: httpd: AuthType ${local.authType}`, 'core');
   if (local.realm === undefined) return yield* failed(`AH00026: need AuthName: ${uri}`, 'core');
   const header = `WWW-Authenticate: Basic realm="${local.realm}"`;
   const again = errorPage(visit, 401, { lines: [header] });
@@ -158,7 +162,7 @@ function* askPassword(visit: Visit, rule: Rule): Sys<Page | undefined> {
     .trim();
   const fits = hash === undefined ? false : passwordFits(password, hash);
   if (fits === undefined)
-    return yield* failed('not simulated: this password hash type', 'authn_file');
+    return yield* unsimulated('not simulated: this password hash type', 'authn_file');
   if (!fits) {
     const mismatch = `AH01617: user ${user}: authentication failure for "${uri}": Password Mismatch`;
     const unknown = `AH01618: user ${user} not found: ${uri}`;

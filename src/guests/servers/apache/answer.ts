@@ -131,6 +131,7 @@ function* produce(visit: Visit, memory: Memory): Sys<Page> {
       if (!(error instanceof ConfigFault)) throw error;
       const [, place = '', why = error.message] =
         /line \d+ of (\S+):\n(.*)$/s.exec(error.message) ?? [];
+      if (error.notSimulated) yield* sys.recordNotSimulated(error.notSimulated);
       yield* logError(visit, 'core', `${place}: ${why}`, '', 'alert');
       return errorPage(visit, 500);
     }
@@ -255,7 +256,9 @@ function* content(visit: Visit, memory: Memory): Sys<Page | 'again'> {
   if (handler?.startsWith('proxy:') && found.kind !== 'dir')
     return yield* proxied(visit, handler.slice(6).replace(/\/$/, '') + file, memory);
   if (handler !== undefined && handler !== 'default-handler' && found.kind !== 'dir') {
-    yield* logError(visit, 'core', `not simulated: httpd: the handler "${handler}"`);
+    const message = `not simulated: httpd: the handler "${handler}"`;
+    yield* sys.recordNotSimulated(message);
+    yield* logError(visit, 'core', message);
     return errorPage(visit, 501);
   }
   if (!/^(GET|HEAD|POST|OPTIONS)$/.test(request.method)) {

@@ -27,12 +27,17 @@ function* say(text: string, code: number): Sys<number> {
   return code;
 }
 
+function* refuse(text: string): Sys<number> {
+  yield* sys.sayNotSimulated(`${text}\n`);
+  return 125;
+}
+
 export function* htpasswd(start: ProcessStart): Sys<number> {
   const words = start.argv.slice(1);
   let flags = '';
   while (/^-./.test(words[0] ?? '')) flags += words.shift()!.slice(1);
   const absent = /[dC25r]/.exec(flags)?.[0];
-  if (absent !== undefined) return yield* say(`not simulated: htpasswd -${absent}`, 125);
+  if (absent !== undefined) return yield* refuse(`not simulated: htpasswd -${absent}`);
   const file = flags.includes('n') ? undefined : words.shift();
   const [user, given, ...rest] = words;
   const needsPassword = flags.includes('b') && !flags.includes('D');
@@ -78,7 +83,7 @@ function* change(
   if (password === undefined) return yield* say('htpasswd: password verification error', 3);
   if (flags.includes('v')) {
     const fits = passwordFits(password, lines[at]!.slice(user.length + 1));
-    if (fits === undefined) return yield* say('not simulated: htpasswd: this hash type', 125);
+    if (fits === undefined) return yield* refuse('not simulated: htpasswd: this hash type');
     return fits
       ? yield* say(`Password for user ${user} correct.`, 0)
       : yield* say('password verification failed', 3);

@@ -87,7 +87,7 @@ export function* httpd(start: ProcessStart): Sys<number> {
     return 0;
   }
   if (/[LS]/.test(flags)) {
-    yield* sys.write(2, `not simulated: httpd -${flags}\n`);
+    yield* sys.sayNotSimulated(`not simulated: httpd -${flags}\n`);
     return 125;
   }
   if (/[tM]/.test(flags)) return yield* test(options);
@@ -125,9 +125,12 @@ function* load(options: Options): Sys<Settings | number> {
   } catch (error) {
     if (!(error instanceof ConfigFault)) throw error;
     yield* warn(reader.warnings);
-    const absent = /not simulated: .*/s.exec(error.message)?.[0];
-    yield* sys.write(2, `${absent ?? error.message.replace(/^httpd:/, `${options.name}:`)}\n`);
-    return absent === undefined ? 1 : 125;
+    if (error.notSimulated) {
+      yield* sys.sayNotSimulated(`${error.notSimulated}\n`);
+      return 125;
+    }
+    yield* sys.write(2, `${error.message.replace(/^httpd:/, `${options.name}:`)}\n`);
+    return 1;
   }
 }
 

@@ -17,7 +17,12 @@ export interface Directive extends Place {
 }
 
 /** A configuration that httpd refuses, in the words that it prints. */
-export class ConfigFault extends Error {}
+export class ConfigFault extends Error {
+  /** The message without its place, if the real server would accept the configuration. */
+  get notSimulated(): string | undefined {
+    return /not simulated: .*/s.exec(this.message)?.[0];
+  }
+}
 
 /** Of a directive that was read and then not understood. */
 export const faultAt = (message: string, { file, line }: Place): ConfigFault =>

@@ -80,7 +80,7 @@ function* giveBytes(request: HttpRequest): Sys<HttpResponse> {
 /** `ruby hasher.rb` */
 export function* coinsHasher(start: ProcessStart): Sys<number> {
   if (start.argv[1] !== 'hasher.rb') {
-    yield* sys.write(2, 'ruby: not simulated\n');
+    yield* sys.sayNotSimulated('ruby: not simulated\n');
     return 1;
   }
   if (start.resume === undefined) yield* catchSignals(['TERM', 'INT']);

@@ -2,6 +2,7 @@
 import { fromRadix, logarithm, squareRoot } from '../../../lib/base';
 import { LuaError } from './parser';
 import {
+  LuaLimit,
   Table,
   checkLength,
   numberOf,
@@ -316,7 +317,7 @@ export function addLibrary(machine: Machine, random: () => number): void {
       try {
         return [true, ...machine.call(call, args, line)];
       } catch (error) {
-        if (!(error instanceof LuaError)) throw error;
+        if (!(error instanceof LuaError) || error instanceof LuaLimit) throw error;
         return [false, error.value as Value];
       }
     },

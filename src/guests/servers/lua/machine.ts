@@ -104,8 +104,11 @@ const TEXT_MAX = 16_000_000;
 const ALLOCATED_MAX = 512 * 2 ** 20;
 const TABLE_BYTES = 256;
 
+/** A limit of the simulator. `pcall` doesn't catch it, because real Lua would have continued. */
+export class LuaLimit extends LuaError {}
+
 export function checkLength(length: number): void {
-  if (length > TEXT_MAX) throw new LuaError('not simulated: strings of more than 16 million bytes');
+  if (length > TEXT_MAX) throw new LuaLimit('not simulated: strings of more than 16 million bytes');
 }
 const isTrue = (value: Value) => value !== null && value !== false;
 
@@ -131,7 +134,7 @@ export class Machine {
   private allocate(bytes: number): void {
     this.allocated += bytes;
     if (this.allocated > ALLOCATED_MAX)
-      throw new LuaError('not simulated: scripts that allocate more than 512 MiB');
+      throw new LuaLimit('not simulated: scripts that allocate more than 512 MiB');
   }
 
   private closure({ names, body }: FunctionBody, outer: Scope | undefined): Callable {
@@ -146,7 +149,7 @@ export class Machine {
 
   private block(body: Block, scope: Scope): End {
     for (const statement of body) {
-      if (++this.steps > STEPS_MAX) throw new LuaError('not simulated: very long-running scripts');
+      if (++this.steps > STEPS_MAX) throw new LuaLimit('not simulated: very long-running scripts');
       const end = this.statement(statement, scope);
       if (end !== undefined) return end;
     }
@@ -212,7 +215,7 @@ export class Machine {
     outer: Scope,
   ): Generator<Scope> {
     const fresh = () => {
-      if (++this.steps > STEPS_MAX) throw new LuaError('not simulated: very long-running scripts');
+      if (++this.steps > STEPS_MAX) throw new LuaLimit('not simulated: very long-running scripts');
       return new Scope(outer, outer.more);
     };
     if (statement.op === 'while') {

@@ -109,7 +109,7 @@ function* run(start: ProcessStart): Sys<number> {
   }
   const options = readOptions(start.argv.slice(1));
   if (options.odd !== undefined) {
-    yield* sys.write(2, `not simulated: mongosh ${options.odd}\n`);
+    yield* sys.sayNotSimulated(`not simulated: mongosh ${options.odd}\n`);
     return 125;
   }
   const { host, port, database, user, password } = options;

@@ -6,8 +6,8 @@
 import { decodeGoJson, recordOf, english } from '../../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { packed, textOfBytes, unpacked, type Client, type Turn } from '../socket-server';
-import { EMPTY_STORE, carryOut, passwordsOf, type Store } from './store';
-import type { Doc, Value } from './values';
+import { EMPTY_STORE, carryOut, passwordsOf, type Done, type Scene, type Store } from './store';
+import { NOT_IMPLEMENTED, type Doc, type Value } from './values';
 import {
   aboutServer,
   answerText,
@@ -76,6 +76,13 @@ function recordRefusal({ store }: World, { peer }: Client, name: unknown): Sys<v
   return sys.evidence({ kind: 'login-refused', why, user, peer, stored });
 }
 
+function* perform(store: Store, scene: Scene, command: Doc): Sys<Done> {
+  const done = carryOut(store, scene, command);
+  const { code, errmsg } = done.reply;
+  if (code === NOT_IMPLEMENTED) yield* sys.recordNotSimulated(errmsg as string);
+  return done;
+}
+
 function* noteAuthSource(): Sys<void> {
   yield* sys.notice(
     'mongod',
@@ -124,7 +131,7 @@ function* drivers(
       own = { ok: 0, errmsg, code: 13, codeName: 'Unauthorized' };
     } else {
       const scene = { database, now, newId, version: world.version };
-      const done = carryOut(world.store, scene, command);
+      const done = yield* perform(world.store, scene, command);
       const isChanged = done.store !== world.store;
       world = { ...world, store: done.store };
       if (isChanged && isSmall(done.store)) yield* saveStore(world);
@@ -176,7 +183,7 @@ export function* answer(begun: World, client: Client): Sys<Turn<World>> {
     else if (name === 'newId') reply += `${JSON.stringify({ ok: 1, id: newId() })}\n`;
     else if (name === 'authenticate') reply += '{"ok":1}\n';
     else {
-      const done = carryOut(world.store, scene, command);
+      const done = yield* perform(world.store, scene, command);
       const isChanged = done.store !== world.store;
       world = { ...world, store: done.store };
       if (isChanged && isSmall(done.store)) yield* saveStore(world);

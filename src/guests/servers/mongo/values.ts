@@ -88,8 +88,9 @@ export class MongoError extends Error {
   }
 }
 export const badValue = (text: string) => new MongoError(2, 'BadValue', text);
+export const NOT_IMPLEMENTED = 238;
 export const notSimulated = (what: string) =>
-  new MongoError(238, 'NotImplemented', `not simulated: ${what}`);
+  new MongoError(NOT_IMPLEMENTED, 'NotImplemented', `not simulated: ${what}`);
 
 const STEPS_MAX = 100;
 export function stepsOf(path: string): string[] {

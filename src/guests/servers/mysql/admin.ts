@@ -37,7 +37,7 @@ export function* mysqladmin(start: ProcessStart): Sys<number> {
     return 1;
   }
   if (command !== 'shutdown' && command !== 'ping') {
-    yield* sys.write(2, `not simulated: mysqladmin ${command}\n`);
+    yield* sys.sayNotSimulated(`not simulated: mysqladmin ${command}\n`);
     return 125;
   }
   yield* say(fd, packet(command === 'ping' ? PING : SHUTDOWN));

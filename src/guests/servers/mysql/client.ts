@@ -136,7 +136,11 @@ function* command(
   depth: number,
 ): Sys<string | undefined> {
   if (name.startsWith('\\')) return `ERROR @: Unknown command '${name}'.`;
-  if (!COMMANDS.includes(name)) return `ERROR @: not simulated: ${client.name}'s ${name}`;
+  if (!COMMANDS.includes(name)) {
+    const message = `not simulated: ${client.name}'s ${name}`;
+    yield* sys.recordNotSimulated(message);
+    return `ERROR @: ${message}`;
+  }
   switch (name) {
     case 'exit':
     case 'quit':

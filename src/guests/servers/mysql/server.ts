@@ -378,7 +378,9 @@ function* query(world: World, session: Session, text: string): Sys<Done> {
     if (error.kind === 'no-table')
       yield* sys.evidence({ kind: 'table-missing', table: error.subject });
     const scene = { statement: text, database: session.database, isMaria: flavour.isMaria };
-    return { world, session, reply: failure(failureOf(error, scene)) };
+    const found = failureOf(error, scene);
+    if (error.kind === 'not-simulated') yield* sys.recordNotSimulated(found.text);
+    return { world, session, reply: failure(found) };
   }
 }
 

@@ -53,7 +53,11 @@ function* byPassword(visit: Visit): Sys<Refusal | undefined> {
       .split(':')[0]!
       .trim(),
   );
-  if (fits === undefined) return { status: 501, text: 'not simulated: this password hash type' };
+  if (fits === undefined) {
+    const message = 'not simulated: this password hash type';
+    yield* sys.recordNotSimulated(message);
+    return { status: 501, text: message };
+  }
   if (!fits) return { ...ask, text: `user "${user}": password mismatch` };
   visit.user = user;
   return undefined;

@@ -53,7 +53,7 @@ function* configure(env: Env): Sys<number> {
     yield* say(env, `${NAME}: ${isSourced ? 'Sourcing' : 'Launching'} ${path}`);
     if ((yield* sys.readText(path)) === PART) yield* runPart(path, env);
     else if (isSourced) {
-      yield* sys.write(2, `not simulated: ${NAME}: scripts that set variables (${path})\n`);
+      yield* sys.sayNotSimulated(`not simulated: ${NAME}: scripts that set variables (${path})\n`);
       return 125;
     } else {
       const fds = [0, 1, 2].map((fd) => [fd, fd] as const);

@@ -91,7 +91,7 @@ function* orExitCode<T>(step: Sys<T>): Sys<T | number> {
   } catch (error) {
     if (!(error instanceof ConfigFault)) throw error;
     if (error.message.startsWith('not simulated')) {
-      yield* sys.write(2, `${error.message}\n`);
+      yield* sys.sayNotSimulated(`${error.message}\n`);
       return 125;
     }
     yield* report('emerg', error.message);

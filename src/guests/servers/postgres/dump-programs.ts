@@ -161,7 +161,7 @@ export function* pgDump(start: ProcessStart): Sys<number> {
   if (typeof call === 'number') return call;
   const format = call.all('F').at(-1) ?? 'p';
   if (format.startsWith('d')) {
-    yield* sys.write(2, 'not simulated: the directory format of pg_dump; use -Fc\n');
+    yield* sys.sayNotSimulated('not simulated: the directory format of pg_dump; use -Fc\n');
     return 125;
   }
   const fd = yield* connected(call, call.target);

@@ -4,7 +4,7 @@
  *
  * Knowingly different: values are put into the text as literals; results come as text only, and all rows at once.
  */
-import type { Sys } from '../../../linux/kernel';
+import { sys, type Sys } from '../../../linux/kernel';
 import { without, withEntry } from '../sql/database';
 import { readLexeme } from '../sql/lexer';
 import { unpacked } from '../socket-server';
@@ -131,7 +131,7 @@ export function* extended(
   if (session.skips === true || type === 'H') return said(world, session, '');
   const fields = new Fields(body);
   if (type === 'P') return parsed(world, session, fields);
-  if (type === 'B') return bound(world, session, fields);
+  if (type === 'B') return yield* bound(world, session, fields);
   if (type === 'C') {
     const what = fields.int(1);
     const name = fields.text();
@@ -161,7 +161,7 @@ function parsed(world: World, session: Session, fields: Fields): Done {
   return said(world, next, message('1', ''));
 }
 
-function bound(world: World, session: Session, fields: Fields): Done {
+function* bound(world: World, session: Session, fields: Fields): Sys<Done> {
   const portal = fields.text();
   const name = fields.text();
   const statement = Object.hasOwn(session.parsed, name) ? session.parsed[name]! : undefined;
@@ -172,8 +172,11 @@ function bound(world: World, session: Session, fields: Fields): Done {
     const format = formats.length === 1 ? formats[0]! : (formats[i] ?? 0);
     return literal(fields.value(), format === 1, statement.types[i] ?? 0);
   });
-  if (fields.ints(2).includes(1))
-    return refused(world, session, '0A000', 'not simulated: results in binary format');
+  if (fields.ints(2).includes(1)) {
+    const text = 'not simulated: results in binary format';
+    yield* sys.recordNotSimulated(text);
+    return refused(world, session, '0A000', text);
+  }
   const own: Portal = { text: filled(statement.text, values) };
   const next = { ...session, portals: withEntry(session.portals, portal, own) };
   return said(world, next, message('2', ''));

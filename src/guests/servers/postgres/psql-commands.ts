@@ -5,7 +5,7 @@ import { ask, connectTo } from './connection';
 import { psqlHelp } from './psql-help';
 import type { Format } from './psql-options';
 import { BRANCHES, runAgain, runCells, sendTo, setFromRow, type Verdict } from './psql-results';
-import { NOT_CONNECTED, fileError, print, runText, say } from './psql-session';
+import { NOT_CONNECTED, fileError, print, refuse, runText, say } from './psql-session';
 import type { Psql } from './psql-session';
 import { resultText } from './psql-print';
 
@@ -193,8 +193,7 @@ const LONG: Readonly<Record<string, string>> = wordTable({
 });
 
 function* unsimulated(psql: Psql, what: string): Sys<Verdict> {
-  yield* say(psql, `not simulated: psql ${what}`);
-  return 'failed';
+  return yield* refuse(psql, `not simulated: psql ${what}`);
 }
 
 /** `buffer`: what was typed before the command and is not yet run. */

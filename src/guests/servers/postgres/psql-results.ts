@@ -6,7 +6,7 @@ import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { timeInWords } from '../time-text';
 import { ask } from './connection';
 import { errorText } from './psql-print';
-import { fileError, print, runText, say, type Psql } from './psql-session';
+import { fileError, print, refuse, runText, say, type Psql } from './psql-session';
 
 /** What a command leaves: whether all went well, and whether psql ends. */
 export type Verdict = 'fine' | 'failed' | 'quit';
@@ -14,10 +14,8 @@ type Command = (psql: Psql, args: readonly string[], buffer: string) => Sys<Verd
 
 /** `\o FILE`; without a file back to where they came before. */
 export function* sendTo(psql: Psql, file: string | undefined): Sys<Verdict> {
-  if (file?.startsWith('|') === true) {
-    yield* say(psql, 'not simulated: piping psql results to a program');
-    return 'failed';
-  }
+  if (file?.startsWith('|') === true)
+    return yield* refuse(psql, 'not simulated: piping psql results to a program');
   if (file !== undefined) {
     const done = yield* sys.attempt(sys.writeFile(file, '', 0o644));
     if (done instanceof SysError) {

@@ -47,6 +47,13 @@ export function* say({ source }: Psql, text: string): Sys<void> {
   );
 }
 
+/** Prints and records a "not simulated" message. */
+export function* refuse(psql: Psql, text: string): Sys<'failed'> {
+  yield* sys.recordNotSimulated(text);
+  yield* say(psql, text);
+  return 'failed';
+}
+
 export const fileError = ({ errno }: SysError) => errnoText(errno);
 
 /** In place of a descriptor. */

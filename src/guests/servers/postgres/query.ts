@@ -167,6 +167,7 @@ function* failed(
   const fields = errorFields(error, at);
   if (error.kind === 'no-table')
     yield* sys.evidence({ kind: 'table-missing', table: error.subject });
+  if (error.kind === 'not-simulated') yield* sys.recordNotSimulated(fields['M']!);
   yield* log(fields['M']!, 'ERROR', session);
   if (fields['D'] !== undefined) yield* log(fields['D'], 'DETAIL', session);
   yield* log(text, 'STATEMENT', session);

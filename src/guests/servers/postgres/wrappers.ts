@@ -51,7 +51,9 @@ export function* statementWrapper({ argv, env }: ProcessStart): Sys<number> {
   const tool = argv[0]!.replace(/.*\//, '');
   const given = splitOptions(argv.slice(1), WORDS);
   if (typeof given === 'string') {
-    yield* sys.write(2, `${tool}: not simulated: ${given.replace(/^.*option (-- )?/, '')}\n`);
+    yield* sys.sayNotSimulated(
+      `${tool}: not simulated: ${given.replace(/^.*option (-- )?/, '')}\n`,
+    );
     return 125;
   }
   const letters = new Map(given.letters);

@@ -102,7 +102,7 @@ export function* redisCli(start: ProcessStart): Sys<number> {
   while (args[0]?.startsWith('-') === true) {
     const odd = readOption(options, args);
     if (odd === undefined) continue;
-    yield* sys.write(2, `not simulated: redis-cli ${odd}\n`);
+    yield* sys.sayNotSimulated(`not simulated: redis-cli ${odd}\n`);
     return 125;
   }
   if (options.version === true || options.help === true) {

@@ -6,7 +6,14 @@ import { HASHES } from './hashes';
 import { HYPERLOGLOGS } from './hyperloglog';
 import { KEYS } from './keys';
 import { LISTS } from './lists';
-import { WRONG_TYPE, failure, type Failure, type Reply } from './replies';
+import {
+  WRONG_TYPE,
+  failure,
+  notSimulatedIn,
+  unsimulated,
+  type Failure,
+  type Reply,
+} from './replies';
 import { scriptCommands } from './scripts';
 import { SERVER } from './server-commands';
 import { SETS } from './sets';
@@ -14,7 +21,15 @@ import { SORTED_SETS } from './sorted-sets';
 import { STREAM_GROUPS } from './stream-groups';
 import { STREAMS } from './streams';
 import { STRINGS } from './strings';
-import { WrongType, type Blocked, type Command, type Run, type Table, type Work } from './work';
+import {
+  WrongType,
+  isBlocked,
+  type Blocked,
+  type Command,
+  type Run,
+  type Table,
+  type Work,
+} from './work';
 
 /** Known, and not simulated. */
 const OTHERS =
@@ -23,7 +38,7 @@ const OTHERS =
 const OF_MODULES = /^(json|ft|ts|bf|cf|cms|topk|graph)\./i;
 
 /** These belong to a conversation: `session.ts` answers them. */
-const notHere: Run = () => failure('ERR this command is not simulated here');
+const notHere: Run = () => unsimulated('ERR this command is not simulated here');
 const TALK: Table = [
   ['AUTH', -2, notHere],
   ['QUIT', -1, notHere],
@@ -87,7 +102,8 @@ export function refusalOf([name = '', ...args]: readonly string[]): Failure | un
   const found = COMMANDS.get(name.toUpperCase());
   if (found)
     return fits(found.arity, args.length + 1) ? undefined : wrongNumber(name.toLowerCase());
-  if (OTHERS.test(name) || OF_MODULES.test(name)) return failure(`ERR '${name}' is not simulated`);
+  if (OTHERS.test(name) || OF_MODULES.test(name))
+    return unsimulated(`ERR '${name}' is not simulated`);
   let shown = '';
   for (const arg of args) {
     if (shown.length >= 128) break;
@@ -98,6 +114,12 @@ export function refusalOf([name = '', ...args]: readonly string[]): Failure | un
 }
 
 export function execute(work: Work, words: readonly string[]): Reply | Blocked {
+  const reply = replyTo(work, words);
+  if (!isBlocked(reply)) work.notSimulated ??= notSimulatedIn(reply);
+  return reply;
+}
+
+function replyTo(work: Work, words: readonly string[]): Reply | Blocked {
   const refusal = refusalOf(words);
   if (refusal) return refusal;
   const [name, ...args] = words;

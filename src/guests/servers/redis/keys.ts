@@ -7,6 +7,7 @@ import {
   SYNTAX,
   WRONG_TYPE,
   failure,
+  unsimulated,
   floatOf,
   status,
   wholeOf,
@@ -323,7 +324,7 @@ export const KEYS: Table = [
   [
     'DUMP',
     2,
-    (work, [key = '']) => (work.entry(key) ? failure('ERR DUMP is not simulated') : null),
+    (work, [key = '']) => (work.entry(key) ? unsimulated('ERR DUMP is not simulated') : null),
   ],
   [
     'FLUSHALL',

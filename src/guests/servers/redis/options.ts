@@ -21,6 +21,7 @@ export interface Refusal {
 }
 
 export const NO_SENTINEL: Refusal = { text: 'not simulated: Redis Sentinel\n' };
+const NO_REPLICATION = 'not simulated: replication';
 
 interface Line {
   readonly number: number;
@@ -60,6 +61,7 @@ export function* readOptions(args: readonly string[], version: string): Sys<Opti
     if (text === '' || text.startsWith('#')) continue;
     const words = splitLine(text) ?? [];
     const fault = faultOf(words) ?? (yield* pathFault(words));
+    if (fault === NO_REPLICATION) yield* sys.recordNotSimulated(fault);
     if (fault !== undefined) {
       const place = number <= lines.length ? { path: path!, line: number } : { path: '', line: 0 };
       yield* sys.evidence({ kind: 'config-invalid', ...place, message: `${text}: ${fault}` });
@@ -93,7 +95,7 @@ function* pathFault([name, path = '']: readonly string[]): Sys<string | undefine
 function faultOf([name = '', ...values]: readonly string[]): string | undefined {
   const key = name.toLowerCase();
   if (IGNORED.has(key)) return undefined;
-  if (/^(replicaof|slaveof)$/.test(key)) return 'not simulated: replication';
+  if (/^(replicaof|slaveof)$/.test(key)) return NO_REPLICATION;
   if (!isSetting(key)) return 'Bad directive or wrong number of arguments';
   if (values.length === 0) return 'wrong number of arguments';
   const read = readSetting(key, values.join(' '));

@@ -5,6 +5,7 @@ export interface Status {
 }
 export interface Failure {
   readonly error: string;
+  readonly isNotSimulated?: true;
 }
 /** A text is a bulk string; null is none; NO_LIST is a list that is none. */
 export type Reply = string | number | null | Status | Failure | typeof NO_LIST | readonly Reply[];
@@ -13,8 +14,12 @@ export const NO_LIST = { isNone: true } as const;
 export const OK: Status = { status: 'OK' };
 export const status = (text: string): Status => ({ status: text });
 export const failure = (text: string): Failure => ({ error: text });
+/** The error for what the real server would have done. */
+export const unsimulated = (text: string): Failure => ({ error: text, isNotSimulated: true });
 export const isFailure = (reply: Reply): reply is Failure =>
   typeof reply === 'object' && reply !== null && 'error' in reply;
+export const notSimulatedIn = (reply: Reply): string | undefined =>
+  isFailure(reply) && reply.isNotSimulated ? reply.error : undefined;
 
 export const WRONG_TYPE = failure(
   'WRONGTYPE Operation against a key holding the wrong kind of value',

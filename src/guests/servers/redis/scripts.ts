@@ -3,6 +3,7 @@ import { sha1 } from '@noble/hashes/legacy.js';
 import { Nesting, bytesOfText, decodeGoJson, toHex } from '../../../lib/base';
 import { addLibrary, listOf, tableOf } from '../lua/library';
 import {
+  LuaLimit,
   Machine,
   Table as LuaTable,
   numberText,
@@ -18,6 +19,7 @@ import {
   NO_LIST,
   OK,
   failure,
+  unsimulated,
   isFailure,
   wholeOf,
   type Failure,
@@ -170,11 +172,13 @@ function addRedis(machine: Machine, work: Work, execute: Execute): void {
   );
 }
 
-function complaint({ value, line }: LuaError, hash: string): Failure {
+function complaint(error: LuaError, hash: string): Failure {
+  const { value, line } = error;
   const own = value instanceof LuaTable ? value.get('err') : undefined;
   const text = typeof own === 'string' ? own : `ERR ${textOf((value ?? null) as Value)}`;
   const at = /^ERR user_script:(\d+):/.exec(text)?.[1] ?? line;
-  return failure(`${text} script: ${hash}, on @${CHUNK}:${at}.`);
+  const message = `${text} script: ${hash}, on @${CHUNK}:${at}.`;
+  return error instanceof LuaLimit ? unsimulated(message) : failure(message);
 }
 
 function evaluate(work: Work, source: string, args: readonly string[], execute: Execute): Reply {

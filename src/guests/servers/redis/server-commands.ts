@@ -3,7 +3,16 @@ import { family } from './family';
 import { humanSize, info } from './info';
 import { sizeOf } from './memory';
 import { globMatches } from './glob';
-import { OK, SYNTAX, NOT_INTEGER, failure, status, wholeOf, type Reply } from './replies';
+import {
+  OK,
+  SYNTAX,
+  NOT_INTEGER,
+  failure,
+  unsimulated,
+  status,
+  wholeOf,
+  type Reply,
+} from './replies';
 import { CONFIG, settingOf } from './settings';
 import { DATABASES, type Run, type Table, type Visitor, type Work } from './work';
 
@@ -62,12 +71,12 @@ const CLIENT: Table = [
   ],
   ['NO-EVICT', 3, always(OK)],
   ['NO-TOUCH', 3, always(OK)],
-  ['PAUSE', -3, always(failure('ERR CLIENT PAUSE is not simulated'))],
+  ['PAUSE', -3, always(unsimulated('ERR CLIENT PAUSE is not simulated'))],
   ['UNPAUSE', 2, always(OK)],
   ['REPLY', 3, always(OK)],
   ['GETREDIR', 2, always(-1)],
-  ['TRACKING', -3, always(failure('ERR CLIENT TRACKING is not simulated'))],
-  ['KILL', -3, always(failure('ERR CLIENT KILL is not simulated'))],
+  ['TRACKING', -3, always(unsimulated('ERR CLIENT TRACKING is not simulated'))],
+  ['KILL', -3, always(unsimulated('ERR CLIENT KILL is not simulated'))],
 ];
 
 const ACL_USER = [
@@ -84,7 +93,7 @@ const ACL_USER = [
   'selectors',
   [],
 ];
-const NO_USERS = always(failure('ERR users other than default are not simulated'));
+const NO_USERS = always(unsimulated('ERR users other than default are not simulated'));
 const ACL: Table = [
   ['WHOAMI', 2, always('default')],
   ['USERS', 2, always(['default'])],
@@ -124,7 +133,7 @@ const MEMORY: Table = [
   ],
   ['DOCTOR', 2, always(HEALTHY)],
   ['PURGE', 2, always(OK)],
-  ['STATS', 2, always(failure('ERR MEMORY STATS is not simulated; use INFO memory'))],
+  ['STATS', 2, always(unsimulated('ERR MEMORY STATS is not simulated; use INFO memory'))],
   ['MALLOC-STATS', 2, always(`Allocated: ${humanSize(1_200_000)}\n`)],
 ];
 
@@ -180,13 +189,13 @@ const LATENCY: Table = [
 ];
 const MODULE: Table = [
   ['LIST', 2, always([])],
-  ['LOAD', -3, always(failure('ERR modules are not simulated'))],
+  ['LOAD', -3, always(unsimulated('ERR modules are not simulated'))],
   ['UNLOAD', 3, always(failure('ERR Error unloading module: no such module with that name'))],
 ];
 const FUNCTION: Table = [
   ['LIST', -2, always([])],
   ['FLUSH', -2, always(OK)],
-  ['LOAD', -3, always(failure('ERR functions are not simulated; use EVAL scripts'))],
+  ['LOAD', -3, always(unsimulated('ERR functions are not simulated; use EVAL scripts'))],
 ];
 
 const wish =
@@ -271,9 +280,11 @@ export const SERVER: Table = [
     'REPLICAOF',
     3,
     (_, [host = '', port = '']) =>
-      /^no$/i.test(host) && /^one$/i.test(port) ? OK : failure('ERR replication is not simulated'),
+      /^no$/i.test(host) && /^one$/i.test(port)
+        ? OK
+        : unsimulated('ERR replication is not simulated'),
   ],
-  ['SLAVEOF', 3, always(failure('ERR replication is not simulated'))],
+  ['SLAVEOF', 3, always(unsimulated('ERR replication is not simulated'))],
   ['FAILOVER', -1, always(failure('ERR FAILOVER requires connected replicas.'))],
   ['DEBUG', -2, always(NO_DEBUG)],
   ['CLUSTER', -2, always(NO_CLUSTER)],

@@ -34,6 +34,7 @@ export function* redisServer(start: ProcessStart): Sys<number> {
     const isSentinel = start.argv[0]!.endsWith('redis-sentinel') || args.includes('--sentinel');
     const options = isSentinel ? NO_SENTINEL : yield* readOptions(args, version);
     if ('text' in options) {
+      if (options === NO_SENTINEL) yield* sys.recordNotSimulated(options.text);
       if (options.text.startsWith('Fatal')) yield* say('C', '#', options.text);
       else yield* sys.write(2, options.text);
       return options === NO_SENTINEL ? 125 : 1;
@@ -228,6 +229,7 @@ function* answer(begun: World, client: Client): Sys<Turn<World>> {
     else if (parsed.words.length > 0) talk.hear(parsed.words);
   }
   if (talk.refusal) yield* record(talk.refusal);
+  if (talk.notSimulated) yield* sys.recordNotSimulated(talk.notSimulated);
   if (talk.waiting) held = requestOf(talk.waiting) + held;
   const appends = (own: World) => settingOf(own, 'appendonly') === 'yes';
   if (appends(talk.world) && !appends(begun)) talk.wish ??= 'rewrite';

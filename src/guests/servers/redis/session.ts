@@ -7,6 +7,8 @@ import {
   NO_LIST,
   OK,
   failure,
+  notSimulatedIn,
+  unsimulated,
   isFailure,
   status,
   written,
@@ -65,6 +67,7 @@ export class Talk {
   wish: Wish | undefined;
   isOver = false;
   refusal: LoginFailure['why'] | undefined;
+  notSimulated: string | undefined;
   /** The command that waits for a key. */
   waiting: Words | undefined;
 
@@ -93,6 +96,7 @@ export class Talk {
   }
 
   private say(reply: Reply): void {
+    this.notSimulated ??= notSimulatedIn(reply);
     this.reply += written(reply);
   }
 
@@ -126,7 +130,7 @@ export class Talk {
     if (!isQueued && own) own(this, words.slice(1));
     else if (!queue) this.run(words);
     else if (own && !/^(UNWATCH|PING)$/.test(name))
-      this.say(failure(`ERR ${name} in a transaction is not simulated`));
+      this.say(unsimulated(`ERR ${name} in a transaction is not simulated`));
     else {
       this.session = { ...this.session, queue: [...queue, words] };
       this.say(status('QUEUED'));
@@ -171,6 +175,7 @@ export class Talk {
       this.changes.push({ words, changed: work.changed, index: work.index });
     for (const [channel, text] of work.published) this.publish(channel, text);
     this.wish ??= work.wish;
+    this.notSimulated ??= work.notSimulated;
   }
 
   private publish(channel: string, text: string): void {

@@ -2,7 +2,7 @@
 import { wordTable } from '../../../lib/base';
 import { globMatches } from './glob';
 import { wrongNumber } from './family';
-import { OK, failure, type Reply } from './replies';
+import { OK, failure, unsimulated, type Reply } from './replies';
 import type { Table, Work, World } from './work';
 
 const NEW = `
@@ -153,8 +153,9 @@ function set(work: Work, args: readonly string[]): Reply {
     const about = `ERR CONFIG SET failed (possibly related to argument '${args[i]!}') - `;
     if (FIXED.test(name)) return failure(`${about}can't set immutable config`);
     if (name === 'notify-keyspace-events' && args[i + 1] !== '')
-      return failure('ERR keyspace notifications are not simulated');
-    if (/^(bind|port|dir)$/.test(name)) return failure(`ERR CONFIG SET ${name} is not simulated`);
+      return unsimulated('ERR keyspace notifications are not simulated');
+    if (/^(bind|port|dir)$/.test(name))
+      return unsimulated(`ERR CONFIG SET ${name} is not simulated`);
     const read = readSetting(name, args[i + 1]!);
     if ('fault' in read) return failure(about + read.fault);
     settings = settings.with(name, read.value);

@@ -5,6 +5,7 @@ import {
   OK,
   SYNTAX,
   failure,
+  unsimulated,
   floatOf,
   plainFloat,
   wholeOf,
@@ -14,7 +15,7 @@ import type { Entry, Table, Work } from './work';
 
 /** Redis takes 512 MB; nobody's machine here has that to spare for one key. */
 export const LETTERS_MAX = 16_000_000;
-export const TOO_LONG = failure('ERR strings of more than 16 MB are not simulated');
+export const TOO_LONG = unsimulated('ERR strings of more than 16 MB are not simulated');
 
 /** EX, PX, EXAT and PXAT, as the time in milliseconds at which the key goes. */
 export function deadline(
@@ -248,7 +249,7 @@ export const STRINGS: Table = [
       const x = work.value(a, 'string') ?? '';
       const y = work.value(b, 'string') ?? '';
       if (x.length * y.length > 1_000_000)
-        return failure('ERR such long strings are not simulated');
+        return unsimulated('ERR such long strings are not simulated');
       const found = common(x, y);
       return /^len$/i.test(options[0] ?? '') ? found.length : found;
     },

@@ -72,6 +72,8 @@ export class Work {
   private seed: number;
   index: number;
   wish: Wish | undefined;
+  /** The first "not simulated" error, even if a script has caught it. */
+  notSimulated: string | undefined;
   /** The keys that changed; undefined where it was all of them. */
   changed: (readonly [index: number, key: string])[] | undefined = [];
   readonly published: (readonly [channel: string, text: string])[] = [];

@@ -73,7 +73,7 @@ export function* traefik(start: ProcessStart): Sys<number> {
   const options =
     typeof flags === 'string' ? flags : optionsOf(flags, version, start.env, isLenient);
   if (typeof options === 'string') {
-    yield* sys.write(2, `traefik: not simulated: ${options}\n`);
+    yield* sys.sayNotSimulated(`traefik: not simulated: ${options}\n`);
     return 125;
   }
   if (isCheck) return yield* checkPing(options);
@@ -222,8 +222,11 @@ function* route(
       path = `/${path.slice(prefix.length).replace(/^\//, '')}`;
     } else if (option('retry.attempts'))
       attempts = Math.min(Number(option('retry.attempts')), MAX_ATTEMPTS);
-    else if (!ignored) return plain('501 Not Implemented', `not simulated: middleware ${name}\n`);
-    else if (option('redirectscheme.scheme') !== 'https')
+    else if (!ignored) {
+      const message = `not simulated: middleware ${name}\n`;
+      yield* sys.recordNotSimulated(message);
+      return plain('501 Not Implemented', message);
+    } else if (option('redirectscheme.scheme') !== 'https')
       yield* reportIgnored('traefik', [`middleware ${name}`]);
     else if (!(APP_HEADERS.tls in request.headers)) return toHttps(request);
   }

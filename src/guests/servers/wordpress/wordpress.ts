@@ -148,8 +148,11 @@ function* pageFrom(fd: number, request: HttpRequest, prefix: string): Sys<Page> 
     const place = `http://${request.headers['host'] ?? 'localhost'}/wp-admin/install.php`;
     return { status: '302 Found', text: '', more: `Location: ${place}` };
   }
-  if (path !== '/' && path !== '/index.php')
-    return { status: '501 Not Implemented', text: `${path}: not simulated\n` };
+  if (path !== '/' && path !== '/index.php') {
+    const message = `${path}: not simulated\n`;
+    yield* sys.recordNotSimulated(message);
+    return { status: '501 Not Implemented', text: message };
+  }
   const posts = yield* run(
     fd,
     `SELECT post_title, post_content FROM ${prefix}posts ORDER BY ID DESC`,

@@ -465,7 +465,9 @@ function* fc(sh: Shell, argv: readonly string[]): Sys<number> {
   const { flags, rest, bad } = parseShortOptions(argv, 'e:lnrs0123456789');
   if (bad) return yield* invalidOption(sh, bad, 'fc [-e ename] [-lnr] [first] [last]');
   if (!flags.has('l')) {
-    yield* sh.stderr(`not simulated: fc without -l\n`);
+    const message = 'not simulated: fc without -l\n';
+    yield* sys.recordNotSimulated(message);
+    yield* sh.stderr(message);
     return 125;
   }
   const list = sh.history.slice(0, -1);

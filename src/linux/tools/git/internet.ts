@@ -54,7 +54,9 @@ export function* download(tool: Context, url: string, ref: string | undefined): 
     );
     return reduced(copy);
   }
-  yield* tool.say(`not simulated: git: ${url}: cloning this repository, because ${tree}\n`);
+  yield* tool.sayNotSimulated(
+    `not simulated: git: ${url}: cloning this repository, because ${tree}\n`,
+  );
   yield* tool.say(
     'hint: A teacher can add a snapshot with --repo. Drydock has reduced copies of ' +
       `${lessonNames().join(', ')}\n`,

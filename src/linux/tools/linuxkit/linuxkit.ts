@@ -195,7 +195,7 @@ function* runLinuxkit(tool: Context): Sys<number> {
     yield* tool.flush();
     const { message } = error;
     if (message.startsWith('not simulated')) {
-      yield* tool.say(`${message}\n`);
+      yield* tool.sayNotSimulated(`${message}\n`);
       return 125;
     }
     const now = formatTime('%Y/%m/%d %H:%M:%S', (yield* sys.clock()).unixUs);

@@ -25,8 +25,7 @@ def main():
         parser.add_argument(*names.split())
     given, rest = parser.parse_known_args()
     if rest != ['worker'] or not given.app:
-        print('celery: not simulated: celery', *rest, file=sys.stderr)
-        return 125
+        raise NotImplementedError(' '.join(['not simulated: celery', *rest]))
     app = _load(given.app)
     app.conf.broker_url = given.broker or app.conf.broker_url
     for each in list(app.conf.include or ()) + list(app.conf.imports or ()):

@@ -67,8 +67,7 @@ def main():
     path = _option(args, '--app', '-A') or os.environ.get('FLASK_APP')
     words = [arg for i, arg in enumerate(args) if not arg.startswith('--app=') and not {'--app', '-A'} & set(args[max(i - 1, 0):i + 1])]
     if 'run' not in args and (not words or words[0] in ('shell', 'routes', 'db') or words[0].startswith('-')):
-        print("flask: not simulated: this command", file=sys.stderr)
-        return 125
+        raise NotImplementedError('not simulated: this command of flask')
     if not path:
         for name in ['wsgi.py', 'app.py']:
             if os.path.isfile(name):

@@ -168,8 +168,7 @@ def run():
         sys.exit(1)
     host, sign, port = bind.rpartition(':')
     if not sign:
-        _say('not simulated: uWSGI on a Unix socket')
-        sys.exit(1)
+        raise NotImplementedError('not simulated: uWSGI on a Unix socket')
     server = socket.socket()
     server.bind((host or '0.0.0.0', int(port)))
     server.listen(int(settings.get('listen', 100)))

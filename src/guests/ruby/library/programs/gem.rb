@@ -24,7 +24,8 @@ module Gem
 
   def self.__tell_of(tool, names)
     others = names - KNOWN.keys
-    warn "#{tool}: not simulated: installed as a placeholder: #{others.join(", ")}" if others.any?
+    what = __guard { __not_simulated("installed as a placeholder: #{others.join(", ")}") if others.any? }
+    warn "#{tool}: not simulated: #{what}" if what
   end
 end
 

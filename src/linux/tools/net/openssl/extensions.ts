@@ -1,5 +1,5 @@
 /** X.509 extensions in configuration file syntax (x509v3_config(5)). */
-import type { Sys } from '../../../kernel';
+import { sys, type Sys } from '../../../kernel';
 import {
   authorityKeyExtension,
   constraintsExtension,
@@ -87,8 +87,14 @@ export function* readExtensions(
     } else if (name === 'basicConstraints')
       found.push(constraintsExtension(/CA\s*:\s*true/i.test(value), critical));
     else if (name !== 'subjectKeyIdentifier' && name !== 'authorityKeyIdentifier')
-      yield* fail(tool, `not simulated: openssl: the extension ${name}`, 125);
+      yield* refuseExtension(tool, name);
   }
   if (found.length === 0) return found;
   return [...found, subjectKeyExtension(subject), authorityKeyExtension(issuer)];
+}
+
+function* refuseExtension(tool: Context, name: string): Sys<void> {
+  const message = `not simulated: openssl: the extension ${name}`;
+  yield* sys.recordNotSimulated(message);
+  yield* fail(tool, message, 125);
 }

@@ -58,7 +58,11 @@ class AdminSite:
         rows = ['<tr>%s</tr>' % ''.join(['<td>%s</td>' % cell(each, column) for column in about.list_display]) for each in model._default_manager.all()[:100]]
         return _page('Select %s to change' % model._meta.verbose_name, '<h2>Select %s to change</h2>\n<table id="result_list">\n%s\n</table>' % (escape(model._meta.verbose_name), '\n'.join(rows)))
     def rest(self, request, rest):
-        return HttpResponse('not simulated: forms of the admin site\n', 'text/plain', 501)
+        # Raising the error records it as evidence.
+        try:
+            raise NotImplementedError('not simulated: forms of the admin site')
+        except NotImplementedError as error:
+            return HttpResponse('%s\n' % error, 'text/plain', 501)
     @property
     def urls(self):
         from ...urls import path
