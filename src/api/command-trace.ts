@@ -3,7 +3,7 @@
  */
 import { decodeComponent, parseQuery } from './http';
 import type { HopRecord } from './hops';
-import type { Refusal } from './refusals';
+import type { SwarmRefusal } from './refusals';
 
 /** The reason why the `docker` client didn't run a subcommand. */
 export type DockerUsage =
@@ -84,7 +84,7 @@ export type CommandEvent =
       readonly kind: 'api-error';
       readonly status: number;
       readonly message: string;
-      readonly refusal?: Refusal;
+      readonly refusal?: SwarmRefusal;
     } & ApiTarget)
   | ({ readonly kind: 'pushed' } & PushedLayers)
   /** A pull starts or ends the download of a layer. The starts come lowest first. */

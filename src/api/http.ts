@@ -9,7 +9,7 @@ import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../lib/base';
 import { API, releaseOf, withWording, valueIn, type ByRelease } from './versions';
 import { compareVersions } from './api-version';
 import { jsonBody } from './json-body';
-import type { Refusal } from './refusals';
+import type { SwarmRefusal } from './refusals';
 
 /** Errors are plain text up to and including this version (`firstAPIVersionWithJSONErrors`). */
 const TEXT_ERRORS_UNTIL = '1.23';
@@ -94,7 +94,7 @@ export interface ApiError {
   /** The reason as data, which the node records as evidence. Clients don't see it. */
   readonly evidence?: FatalReason | undefined;
   /** Swarm mode's rule, for the command's trace. Clients don't see it either. */
-  readonly refusal?: Refusal | undefined;
+  readonly refusal?: SwarmRefusal | undefined;
 }
 
 export function isApiError(value: unknown): value is ApiError {

@@ -1,6 +1,6 @@
 /** Evidence about requests, networks and swarms. */
 import type { DropCause } from './drop-cause';
-import type { Refusal } from './refusals';
+import type { SwarmRefusal } from './refusals';
 import type { TraefikProblem } from './traefik';
 
 /** A client and the address that it asked for. It travels with the first packet, so every node can cite it. */
@@ -149,7 +149,7 @@ export type NetEvidence =
       readonly overlaps: string | undefined;
     }
   /** The client applied one of swarm mode's rules itself, and sent no request. */
-  | { readonly kind: 'client-refused'; readonly refusal: Refusal }
+  | { readonly kind: 'client-refused'; readonly refusal: SwarmRefusal }
   | { readonly kind: 'subnet-full'; readonly networkId: string }
   | { readonly kind: 'join-failed'; readonly why: JoinRefusal; readonly remote: string }
   /** The node lacks a task's image, and couldn't pull it. */

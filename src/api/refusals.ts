@@ -134,7 +134,7 @@ interface Unnamed {
   readonly 'mode-change': { readonly name?: string };
 }
 
-export type Refusal<Rule extends RefusalRule = RefusalRule> = {
+export type SwarmRefusal<Rule extends RefusalRule = RefusalRule> = {
   [R in Rule]: { readonly rule: R } & Readonly<Record<NamesIn<(typeof REFUSALS)[R]>, string>> &
     (R extends keyof Unnamed ? Unnamed[R] : unknown);
 }[Rule];
@@ -143,18 +143,18 @@ export type Refusal<Rule extends RefusalRule = RefusalRule> = {
 export interface ApiRefusal {
   readonly status: number;
   readonly message: string;
-  readonly refusal: Refusal;
+  readonly refusal: SwarmRefusal;
 }
 
 export const isApiRefusal = (value: unknown): value is ApiRefusal =>
   typeof value === 'object' && value !== null && 'refusal' in value && 'status' in value;
 
-export function refusalText(refusal: Refusal): string {
+export function refusalText(refusal: SwarmRefusal): string {
   const objects = refusal as Readonly<Record<string, string>>;
   return REFUSALS[refusal.rule].replace(/\{(\w+)\}/g, (_, name: string) => objects[name]!);
 }
 
-export const apiRefusal = (status: number, refusal: Refusal): ApiRefusal =>
+export const apiRefusal = (status: number, refusal: SwarmRefusal): ApiRefusal =>
   Object.freeze({ status, message: refusalText(refusal), refusal: Object.freeze(refusal) });
 
 export const invalidValue = (status: number, problem: string): ApiRefusal =>

@@ -92,10 +92,14 @@ export function usesVirtualIp(labels: TraefikWorkload['labels'], version: string
   );
 }
 
-type Refusal = Pick<TraefikProblem, 'kind' | 'subject' | 'error'>;
+type WorkloadRefusal = Pick<TraefikProblem, 'kind' | 'subject' | 'error'>;
 type Entries = readonly (readonly [label: string, value: string])[];
 
-function badLabel(labels: Entries, { version }: TraefikSetup, prefix = ''): Refusal | undefined {
+function badLabel(
+  labels: Entries,
+  { version }: TraefikSetup,
+  prefix = '',
+): WorkloadRefusal | undefined {
   for (const [subject, value] of labels) {
     const error = labelError(subject, value, traefikMajor(version));
     if (error) return { kind: 'bad-label', subject, error: prefix + error };

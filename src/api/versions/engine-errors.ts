@@ -174,7 +174,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
 };
 
 /** The error for an unknown `registryAuthFrom` in a service update. */
-export const BAD_AUTH_SOURCE: ByRelease<(value: string) => Refusal> = {
+export const BAD_AUTH_SOURCE: ByRelease<(value: string) => EngineRefusal> = {
   '20.10': () => ({ status: 500, message: 'unsupported registryAuthFrom value' }),
   '29': (value) => ({ status: 400, message: `invalid registryAuthFrom '${value}'` }),
 };
@@ -201,7 +201,7 @@ export const IMAGE_NOT_INSPECTED: ByRelease<(name: string, why: string) => strin
   '28': (_name, why) => why,
 };
 
-interface Refusal {
+interface EngineRefusal {
   readonly status: number;
   readonly message: string;
 }
@@ -210,10 +210,10 @@ const oneOf = (kind: string, value: string, known: readonly string[]) =>
 
 /** Errors from `docker ps --filter`. `bound` is the container that a before or since filter compares with. */
 export const LIST_FILTER_ERRORS: ByRelease<{
-  readonly exited: (value: string) => Refusal;
+  readonly exited: (value: string) => EngineRefusal;
   readonly status: (value: string, known: readonly string[]) => string;
   readonly health: (value: string, known: readonly string[]) => string;
-  readonly bound: (value: string) => Refusal;
+  readonly bound: (value: string) => EngineRefusal;
 }> = {
   '20.10': {
     exited: (value) => ({
@@ -246,7 +246,7 @@ export const NETWORK_NOT_SHARED: ByRelease<(id: string, name: string, state: str
  * The error for disconnecting a container from the host network. Undefined if the release uses the same error
  * as for connecting a container to the host network.
  */
-export const STAYS_ON_HOST: ByRelease<Refusal | undefined> = {
+export const STAYS_ON_HOST: ByRelease<EngineRefusal | undefined> = {
   '20.10': undefined,
   '28': {
     status: 400,

@@ -11,7 +11,7 @@ import { messageOf } from '../faults';
 
 export type Dial = () => Duplex;
 /** Returns the reason a request is blocked, or undefined if it is allowed. */
-export type Refusal = (method: string, target: string) => string | undefined;
+export type RequestFilter = (method: string, target: string) => string | undefined;
 
 /** Opens a proxy that forwards everything unchanged. */
 export function openProxy(path: string, dial: Dial): Promise<Server> {
@@ -46,7 +46,11 @@ function dialled(dial: Dial): Duplex | undefined {
  * Opens a proxy that parses requests, so that rejected ones never reach the engine. Connections are never
  * upgraded to a raw stream.
  */
-export function openGuardedProxy(path: string, dial: Dial, refusal: Refusal): Promise<Server> {
+export function openGuardedProxy(
+  path: string,
+  dial: Dial,
+  refusal: RequestFilter,
+): Promise<Server> {
   const agent = new Agent({ keepAlive: true });
   agent.createConnection = dial as typeof agent.createConnection;
   const server = createHttpServer((asked, answer) => {

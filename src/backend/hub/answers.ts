@@ -8,7 +8,7 @@ import type { Accounts } from './accounts';
 import {
   CHALLENGE,
   OwnRefusal,
-  Refusal,
+  RegistryRefusal,
   isAbsence,
   noAccess,
   rateLimited,
@@ -29,9 +29,9 @@ const OWN_NAMESPACE = 'lab/';
 const FOR_PUSH = '.push';
 
 const unknownUpload = () =>
-  new Refusal(404, 'BLOB_UPLOAD_UNKNOWN', 'blob upload unknown to registry');
+  new RegistryRefusal(404, 'BLOB_UPLOAD_UNKNOWN', 'blob upload unknown to registry');
 const wrongDigest = () =>
-  new Refusal(400, 'DIGEST_INVALID', 'provided digest did not match uploaded content');
+  new RegistryRefusal(400, 'DIGEST_INVALID', 'provided digest did not match uploaded content');
 
 /** A registry API request that concerns one repository. */
 interface Ask {
@@ -78,7 +78,8 @@ export class Answers {
     query: URLSearchParams,
   ): void {
     // containerd tries OAuth first, with POST. After a 404, it sends the credentials with GET instead.
-    if (method === 'POST') throw new Refusal(404, 'UNSUPPORTED', 'The operation is unsupported.');
+    if (method === 'POST')
+      throw new RegistryRefusal(404, 'UNSUPPORTED', 'The operation is unsupported.');
     const given = /^Basic (.+)$/.exec(headers.authorization ?? '')?.[1];
     const text = Buffer.from(given ?? '', 'base64').toString();
     const [, name = '', password = ''] = /^([^:]*):([^]*)$/.exec(text) ?? [];
@@ -117,7 +118,8 @@ export class Answers {
     if (path === '/v2/') return json(response, 200, {});
     const match = /^\/v2\/(.+?)\/(blobs\/uploads|blobs|manifests|tags)\/([^/]*)$/.exec(path);
     const [, repository = '', kind, what = ''] = match ?? [];
-    if (!NAME.test(repository)) throw new Refusal(404, 'NAME_INVALID', 'invalid repository name');
+    if (!NAME.test(repository))
+      throw new RegistryRefusal(404, 'NAME_INVALID', 'invalid repository name');
     // A push first asks what the registry has. Upstream's answer would make it skip layers that the store lacks.
     const isLocal =
       request.headers.authorization?.endsWith(FOR_PUSH) || repository.startsWith(OWN_NAMESPACE);
@@ -126,14 +128,14 @@ export class Answers {
     const isReading = method === 'GET' || method === 'HEAD';
     if (!isReading && !this.accounts.mayPush(user, repository)) {
       const message = 'requested access to the resource is denied';
-      throw new Refusal(403, 'DENIED', message, { Name: repository });
+      throw new RegistryRefusal(403, 'DENIED', message, { Name: repository });
     }
     if (kind === 'tags') return this.listTags(ask);
     if (kind === 'blobs' && isReading) return this.readBlob(ask);
     if (kind === 'blobs/uploads') return this.upload(ask, method);
     if (kind === 'manifests' && method === 'PUT') return this.putManifest(ask);
     if (kind === 'manifests' && isReading) return this.readManifest(ask, user);
-    throw new Refusal(405, 'UNSUPPORTED', 'The operation is unsupported.');
+    throw new RegistryRefusal(405, 'UNSUPPORTED', 'The operation is unsupported.');
   }
 
   /**
@@ -145,7 +147,7 @@ export class Answers {
     const user = this.accounts.holder(token);
     if (user !== undefined) return user;
     const challenge = { 'WWW-Authenticate': CHALLENGE };
-    throw new Refusal(401, 'UNAUTHORIZED', 'authentication required', {}, challenge);
+    throw new RegistryRefusal(401, 'UNAUTHORIZED', 'authentication required', {}, challenge);
   }
 
   private async listTags({ response, repository: name, remote }: Ask): Promise<void> {
@@ -156,7 +158,7 @@ export class Answers {
     });
     const tags = [...new Set([...own, ...(others ?? [])])].sort();
     if (tags.length > 0) return json(response, 200, { name, tags });
-    throw new Refusal(404, 'NAME_UNKNOWN', 'repository name not known to registry');
+    throw new RegistryRefusal(404, 'NAME_UNKNOWN', 'repository name not known to registry');
   }
 
   private async readBlob(ask: Ask): Promise<void> {
@@ -218,18 +220,19 @@ export class Answers {
   private async putManifest({ request, response, repository, what }: Ask): Promise<void> {
     const isTag = TAG.test(what);
     if (!isTag && !DIGEST.test(what))
-      throw new Refusal(400, 'TAG_INVALID', 'manifest tag did not match URI');
+      throw new RegistryRefusal(400, 'TAG_INVALID', 'manifest tag did not match URI');
     const parts: Buffer[] = [];
     let size = 0;
     for await (const part of request as AsyncIterable<Buffer>) {
       size += part.length;
-      if (size > MANIFEST_MAX_BYTES) throw new Refusal(413, 'MANIFEST_INVALID', 'manifest invalid');
+      if (size > MANIFEST_MAX_BYTES)
+        throw new RegistryRefusal(413, 'MANIFEST_INVALID', 'manifest invalid');
       parts.push(part);
     }
     const bytes = Buffer.concat(parts);
     for (const digest of digestsIn(bytes)) {
       if (this.store.sizeOf(repository, digest) === undefined) {
-        throw new Refusal(400, 'MANIFEST_BLOB_UNKNOWN', 'blob unknown to registry');
+        throw new RegistryRefusal(400, 'MANIFEST_BLOB_UNKNOWN', 'blob unknown to registry');
       }
     }
     const digest = this.store.putManifest(repository, isTag ? what : undefined, bytes);
@@ -299,7 +302,7 @@ function digestsIn(bytes: Buffer): string[] {
   } catch {
     // A manifest that can't be parsed is reported as invalid below.
   }
-  throw new Refusal(400, 'MANIFEST_INVALID', 'manifest invalid');
+  throw new RegistryRefusal(400, 'MANIFEST_INVALID', 'manifest invalid');
 }
 
 function accepted({ response, repository }: Ask, id: string, came: number): void {
@@ -323,9 +326,10 @@ function stored({ response, repository }: Ask, digest: string): void {
 }
 
 function refuse(response: ServerResponse, error: unknown): void {
-  const full = new Refusal(507, 'DENIED', "this cluster's registry storage is full");
-  const failed = new Refusal(500, 'UNKNOWN', 'unknown error');
-  const known = error instanceof StoreFull ? full : error instanceof Refusal ? error : failed;
+  const full = new RegistryRefusal(507, 'DENIED', "this cluster's registry storage is full");
+  const failed = new RegistryRefusal(500, 'UNKNOWN', 'unknown error');
+  const known =
+    error instanceof StoreFull ? full : error instanceof RegistryRefusal ? error : failed;
   for (const [name, value] of Object.entries(known.headers)) response.setHeader(name, value);
   if (known instanceof OwnRefusal) response.statusMessage = known.statusText;
   const { status, code, message, detail } = known;

@@ -5,7 +5,7 @@ const LIMIT =
   'You have reached your pull rate limit. You may increase the limit by authenticating and ' +
   'upgrading: https://www.docker.com/increase-rate-limit';
 
-export class Refusal extends Error {
+export class RegistryRefusal extends Error {
   constructor(
     readonly status: number,
     readonly code: string,
@@ -22,22 +22,23 @@ export class Refusal extends Error {
  * A refusal that Docker Hub would never send. Its message goes into the status line too, because that is all
  * that an engine prints of a server error, or of the answer to a HEAD request.
  */
-export class OwnRefusal extends Refusal {
+export class OwnRefusal extends RegistryRefusal {
   get statusText(): string {
     return this.message.replace(/[^ -~]/g, ' ').slice(0, 300);
   }
 }
 
-export const unknownBlob = () => new Refusal(404, 'BLOB_UNKNOWN', 'blob unknown to registry');
+export const unknownBlob = () =>
+  new RegistryRefusal(404, 'BLOB_UNKNOWN', 'blob unknown to registry');
 export const unknownManifest = (what: string) =>
-  new Refusal(404, 'MANIFEST_UNKNOWN', 'manifest unknown', { Tag: what });
-export const rateLimited = () => new Refusal(429, 'TOOMANYREQUESTS', LIMIT);
+  new RegistryRefusal(404, 'MANIFEST_UNKNOWN', 'manifest unknown', { Tag: what });
+export const rateLimited = () => new RegistryRefusal(429, 'TOOMANYREQUESTS', LIMIT);
 /** Docker Hub's answer for a repository that is private or doesn't exist. */
 export const noAccess = () => {
   const headers = { 'WWW-Authenticate': `${CHALLENGE},error="insufficient_scope"` };
-  return new Refusal(401, 'UNAUTHORIZED', 'authentication required', {}, headers);
+  return new RegistryRefusal(401, 'UNAUTHORIZED', 'authentication required', {}, headers);
 };
 
 /** Whether a registry said that it has no such thing, as opposed to failing. */
 export const isAbsence = (error: unknown): boolean =>
-  error instanceof Refusal && (error.status === 401 || error.status === 404);
+  error instanceof RegistryRefusal && (error.status === 401 || error.status === 404);

@@ -1,4 +1,4 @@
-/** The interface through which a cluster's Hub gets public images (`--online`). Failures are `Refusal`s. */
+/** The interface through which a cluster's Hub gets public images (`--online`). It throws `RegistryRefusal`. */
 import type { Writable } from 'node:stream';
 
 export interface Manifest {

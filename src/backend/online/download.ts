@@ -9,7 +9,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Writable } from 'node:stream';
 import { promisify } from 'node:util';
 import { messageOf } from '../faults';
-import { Refusal } from '../hub/refusal';
+import { RegistryRefusal } from '../hub/refusal';
 import type { RemoteBlob } from '../hub/remote';
 import type { Budget } from './budget';
 import { cacheIsFull, type Cache } from './cache';
@@ -76,7 +76,7 @@ export class Download implements RemoteBlob {
   private written = 0;
   /** The bytes that the cache has reserved and the budget has paid for. */
   private claimed = 0;
-  private outcome: 'verified' | Refusal | undefined;
+  private outcome: 'verified' | RegistryRefusal | undefined;
 
   /** Throws if the cache or the budget has no room for the announced size. */
   constructor(
@@ -92,12 +92,12 @@ export class Download implements RemoteBlob {
   }
 
   async send(to: Writable, start: number): Promise<void> {
-    if (this.outcome instanceof Refusal) throw this.outcome;
+    if (this.outcome instanceof RegistryRefusal) throw this.outcome;
     const path = this.cache.pathOf(this.digest, this.outcome ? 'blobs' : 'partial');
     return sendFile(path, to, start, async (position) => {
       // Hold back the last byte until the digest is verified, so that nobody ever gets a whole wrong blob.
       while (!this.outcome && this.written - 1 <= position) await once(this.news, 'news');
-      if (this.outcome instanceof Refusal) throw this.outcome;
+      if (this.outcome instanceof RegistryRefusal) throw this.outcome;
       return this.outcome ? this.written : this.written - 1;
     });
   }
@@ -147,8 +147,8 @@ export class Download implements RemoteBlob {
   }
 }
 
-export function refusalFor(error: unknown): Refusal {
-  if (error instanceof Refusal) return error;
+export function refusalFor(error: unknown): RegistryRefusal {
+  if (error instanceof RegistryRefusal) return error;
   if ((error as NodeJS.ErrnoException).code === 'ENOSPC') return cacheIsFull();
   return badGateway(`the download from Docker Hub broke off: ${messageOf(error)}`);
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { PRIVATE, replaceFileSync } from '../../host/node/write-file';
 import { logFault } from '../faults';
-import { Refusal, isAbsence, unknownManifest } from '../hub/refusal';
+import { RegistryRefusal, isAbsence, unknownManifest } from '../hub/refusal';
 import type { Manifest, RemoteBlob } from '../hub/remote';
 import { DIGEST } from '../hub/store';
 import { OverBudget, type Budget } from './budget';
@@ -33,7 +33,7 @@ export class PullThrough {
   /** The digest of each `repository:tag` when it was last checked. */
   private readonly tags: Map<string, string>;
   private readonly fresh = new Recent<true>(FRESH_MS);
-  private readonly failures = new Recent<Refusal>(FAILURE_MS);
+  private readonly failures = new Recent<RegistryRefusal>(FAILURE_MS);
   private readonly checks = new Map<string, Promise<void>>();
   private readonly downloads = new Map<string, Promise<Download>>();
 

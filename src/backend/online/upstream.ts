@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { STATUS_CODES, request, type IncomingMessage } from 'node:http';
 import { z } from 'zod';
 import { messageOf } from '../faults';
-import { OwnRefusal, Refusal, noAccess, rateLimited } from '../hub/refusal';
+import { OwnRefusal, RegistryRefusal, noAccess, rateLimited } from '../hub/refusal';
 import type { Dialer } from './dialer';
 import { endpointOf, secured } from './proxy';
 
@@ -32,7 +32,7 @@ const TOKEN = z.union([
 ]);
 const ERRORS = z.object({ errors: z.array(z.object({ code: z.string(), message: z.string() })) });
 
-export const badGateway = (why: string, cause?: unknown): Refusal =>
+export const badGateway = (why: string, cause?: unknown): RegistryRefusal =>
   Object.assign(new OwnRefusal(502, 'UNKNOWN', why), { cause });
 
 export async function bodyOf(response: IncomingMessage): Promise<Buffer> {
@@ -66,7 +66,7 @@ export class Upstream {
     private readonly patienceMs = PATIENCE_MS,
   ) {}
 
-  /** Resolves to an answer with status 200, or rejects with the `Refusal` to pass on. */
+  /** Resolves to an answer with status 200, or rejects with the `RegistryRefusal` to pass on. */
   async ask(method: 'GET' | 'HEAD', repository: string, path: string): Promise<IncomingMessage> {
     const url = new URL(`/v2/${repository}/${path}`, this.mirror || DOCKER_HUB);
     const late = new AbortController();
@@ -82,7 +82,7 @@ export class Upstream {
       }
       return await accepted(response);
     } catch (error) {
-      if (error instanceof Refusal) throw error;
+      if (error instanceof RegistryRefusal) throw error;
       const why = late.signal.aborted ? 'no answer in time' : messageOf(error);
       throw badGateway(`the server can't reach Docker Hub: ${why}`, error);
     } finally {
@@ -150,8 +150,8 @@ async function accepted(response: IncomingMessage): Promise<IncomingMessage> {
   const said = parseJson(ERRORS, await bodyOf(response))?.errors[0];
   if (statusCode === 401) throw noAccess();
   if (statusCode < 400 || statusCode > 599) throw new Error(`unexpected status ${statusCode}`);
-  if (said) throw new Refusal(statusCode, said.code, said.message);
+  if (said) throw new RegistryRefusal(statusCode, said.code, said.message);
   if (statusCode === 429) throw rateLimited();
-  if (statusCode === 404) throw new Refusal(404, 'MANIFEST_UNKNOWN', 'manifest unknown');
-  throw new Refusal(statusCode, 'UNKNOWN', STATUS_CODES[statusCode] ?? 'unknown error');
+  if (statusCode === 404) throw new RegistryRefusal(404, 'MANIFEST_UNKNOWN', 'manifest unknown');
+  throw new RegistryRefusal(statusCode, 'UNKNOWN', STATUS_CODES[statusCode] ?? 'unknown error');
 }

@@ -146,7 +146,7 @@ async function addPath(intake: grading.Intake, path: string, isNamed = true): Pr
 
 function report(
   page: gradebook.BookPage,
-  refused: readonly grading.Refusal[],
+  refused: readonly grading.RefusedFile[],
   misfiled: readonly gradebook.Misfiled[],
 ): string {
   const { assignment, rows } = page;

@@ -2,7 +2,7 @@
  * The only error that a command throws (docker/cli: both cli.StatusError and plain errors). program.ts
  * catches it, prints its message and a newline to stderr, and exits with its code.
  */
-import { refusalText, type FatalReason, type Refusal } from '../../api';
+import { refusalText, type FatalReason, type SwarmRefusal } from '../../api';
 import { sys, type Sys } from '../../linux/kernel';
 
 export class CliError extends Error {
@@ -31,7 +31,7 @@ export class ConnectionError extends CliError {}
 /** One of swarm mode's rules, which the client applies itself. */
 export class RefusalError extends CliError {
   constructor(
-    readonly refusal: Refusal,
+    readonly refusal: SwarmRefusal,
     prefix = '',
   ) {
     super(prefix + refusalText(refusal));
@@ -39,7 +39,7 @@ export class RefusalError extends CliError {
 }
 
 /** Records the rule as evidence, because no daemon sees the request. */
-export function* refused(refusal: Refusal, prefix = ''): Sys<CliError> {
+export function* refused(refusal: SwarmRefusal, prefix = ''): Sys<CliError> {
   yield* sys.evidence({ kind: 'client-refused', refusal });
   return new RefusalError(refusal, prefix);
 }

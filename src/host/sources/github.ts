@@ -36,7 +36,7 @@ export function gitHubName({ source, name, ref = 'HEAD' }: SourceJob): string | 
 }
 
 /** A failure with a message for the user. */
-class Refusal extends Error {}
+class DownloadRefusal extends Error {}
 
 const escapePath = (path: string) => path.split('/').map(encodeURIComponent).join('/');
 const blobId = (data: Uint8Array) =>
@@ -57,7 +57,7 @@ export class GitHub {
     try {
       return { isKept: true, snapshot: await this.snapshot(job, watcher) };
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
+      if (!(error instanceof DownloadRefusal)) throw error;
       return noSource(job, error.message);
     }
   }
@@ -67,7 +67,7 @@ export class GitHub {
     const prefix = prefixOf(job);
     const { files, omitted } = selectFiles(filesBelow(await this.list(job, signal), prefix));
     const problem = files.length === 0 ? 'it has no files' : listingProblem(files);
-    if (problem !== undefined) throw new Refusal(problem);
+    if (problem !== undefined) throw new DownloadRefusal(problem);
     const read = (ref: string, { path, size }: Entry) => {
       const place = escapePath(`${gitHubName(job)}/${ref}/${prefix}${path}`);
       return this.get(`${this.origins.raw}/${place}`, size, signal);
@@ -79,7 +79,7 @@ export class GitHub {
         const data = await read(job.ref ?? 'HEAD', file);
         if (data?.length !== file.size || blobId(data) !== file.sha) {
           this.listings.clear();
-          throw new Refusal('it changed during the download. Try again in a few minutes');
+          throw new DownloadRefusal('it changed during the download. Try again in a few minutes');
         }
         this.blobs.set(file.sha, data);
         watcher.progress(++done, files.length);
@@ -96,7 +96,7 @@ export class GitHub {
   /** Lists a tree in one request. If that is truncated, lists its top level, and then each subtree. */
   private async list(job: SourceJob, signal: AbortSignal): Promise<Entry[]> {
     const wanted = prefixOf(job);
-    const tooLarge = new Refusal('it has too many files to list');
+    const tooLarge = new DownloadRefusal('it has too many files to list');
     let count = 0;
     const request = async (sha: string, query: string) => {
       if (++count > LISTINGS_MAX) throw tooLarge;
@@ -105,11 +105,13 @@ export class GitHub {
         this.listings.set(url, await this.get(url, LISTING_BYTES_MAX, signal));
       const body = this.listings.get(url);
       if (!body)
-        throw new Refusal(`GitHub has no such public repository${job.ref ? ' or branch' : ''}`);
+        throw new DownloadRefusal(
+          `GitHub has no such public repository${job.ref ? ' or branch' : ''}`,
+        );
       const listing = readListing(body);
       if (listing) return listing;
       this.listings.delete(url);
-      throw new Refusal(INVALID);
+      throw new DownloadRefusal(INVALID);
     };
     const found: Entry[] = [];
     const open = [{ sha: job.ref ?? 'HEAD', prefix: '' }];
@@ -135,19 +137,21 @@ export class GitHub {
     const accept = url.startsWith(this.origins.api) ? 'application/vnd.github+json' : '*/*';
     const isGitHub = (origin: string) => Object.values(this.origins).includes(origin);
     const answer = await follow(url, { accept, as: 'bytes', bytesMax, signal }, isGitHub);
-    if (signal.aborted) throw new Refusal('the download was canceled');
-    if ('missing' in answer) throw new Refusal(`GitHub redirects to ${answer.missing}`);
+    if (signal.aborted) throw new DownloadRefusal('the download was canceled');
+    if ('missing' in answer) throw new DownloadRefusal(`GitHub redirects to ${answer.missing}`);
     const { status, data, retryAtMs = 0 } = answer;
     if (status === 200) return data as Uint8Array;
     if (status === 404) return undefined;
-    if (status === 409) throw new Refusal('it has no files');
+    if (status === 409) throw new DownloadRefusal('it has no files');
     // Without a time from GitHub, its documentation asks for a wait of at least a minute.
     if (status === 403 || status === 429) {
       this.isWaitKnown = retryAtMs > Date.now();
       this.quietUntil = Math.max(retryAtMs, Date.now() + 60_000);
     }
     this.respectLimit();
-    throw new Refusal(status === 0 ? "GitHub can't be reached" : `GitHub returned HTTP ${status}`);
+    throw new DownloadRefusal(
+      status === 0 ? "GitHub can't be reached" : `GitHub returned HTTP ${status}`,
+    );
   }
 
   private respectLimit(): void {
@@ -156,7 +160,7 @@ export class GitHub {
     const wait = this.isWaitKnown
       ? `Try again in ${minutes} min`
       : 'The wait is unknown, so try again later';
-    throw new Refusal(`GitHub is limiting requests from your network. ${wait}`);
+    throw new DownloadRefusal(`GitHub is limiting requests from your network. ${wait}`);
   }
 }
 

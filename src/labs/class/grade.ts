@@ -9,7 +9,7 @@ import { partsOf, variantOf, type Assignment, type Part } from './assignment';
 import { NEEDS_TEACHER_COPY } from './exam';
 import { Examination } from './examination';
 import { restating } from './given-answers';
-import type { Accepted, Refusal } from './intake';
+import type { Accepted, RefusedFile } from './intake';
 import { OutOfTime, Replayer } from './replayer';
 import { beginningOf, setupTime, signatureOf } from './run-checks';
 import { cellOf, NO_CELL, UNGRADED, type Cell, type Row } from './sheet';
@@ -37,7 +37,7 @@ export interface GradeOptions {
   readonly usesToday?: boolean;
   readonly limitSeconds?: number;
   readonly host?: HostKind;
-  readonly onResult: (result: Graded | (Refusal & Pick<Graded, 'id'>)) => void;
+  readonly onResult: (result: Graded | (RefusedFile & Pick<Graded, 'id'>)) => void;
   readonly signal?: AbortSignal;
 }
 

@@ -24,7 +24,7 @@ export interface GivenFile {
   read(): Promise<Uint8Array>;
 }
 
-export interface Refusal {
+export interface RefusedFile {
   readonly file: string;
   readonly cause: string;
 }
@@ -36,7 +36,7 @@ export interface Accepted {
 
 export class Intake {
   readonly accepted: Accepted[] = [];
-  readonly refused: Refusal[] = [];
+  readonly refused: RefusedFile[] = [];
   /** Files that an LMS added. They only show who uploaded. */
   readonly receipts: { readonly file: string }[] = [];
   private bytes = 0;

@@ -1,7 +1,7 @@
 /** The way from handed-in files to a gradebook's records: each is filed under an assignment, and then replayed. */
 import { groupBy } from '../../model';
 import { copyForWork, foreignCause, grade, originOf, scoreOf, UNGRADED } from '../class';
-import type { Accepted, Assignment, GradeOptions, Intake, Refusal, Submission } from '../class';
+import type { Accepted, Assignment, GradeOptions, Intake, RefusedFile, Submission } from '../class';
 import type { Gradebook } from './book';
 import { rowIdOf } from './rows';
 
@@ -37,7 +37,7 @@ export function fileUploads(book: Gradebook, intake: Uploads, assignments: reado
   const { refused: unread = [], receipts = [] } = intake;
   const received: Received[] = [...intake.accepted, ...unread, ...receipts];
   const accepted: Accepted[] = [];
-  const refused: Refusal[] = [];
+  const refused: RefusedFile[] = [];
   const foreign: (Accepted & { home: Assignment; stray: readonly Received[] | false })[] = [];
   const filedUnder = new Set<string>();
   for (const files of groupBy(received, (each) => originOf(each.file)?.download ?? each).values()) {

@@ -1,6 +1,6 @@
 /** Facts about one command, from its trace. A pasted block of lines is one command. */
 import type {
-  Refusal,
+  SwarmRefusal,
   ApiTarget,
   CommandEvent,
   CommandTrace,
@@ -41,7 +41,7 @@ export interface ApiFailure extends ApiWrite {
   readonly status: number;
   readonly message: string;
   /** Real nodes and older simulator builds don't report it. */
-  readonly refusal?: Refusal;
+  readonly refusal?: SwarmRefusal;
 }
 
 /** A connection that the command's own processes opened. */

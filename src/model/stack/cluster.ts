@@ -3,7 +3,7 @@ import { labelsOf } from '../../docker/cli/stack/loader';
 import { DEFAULT_SCENARIO, nodeName } from '../../sim/loop/scenario';
 import type { StackFacts } from './facts';
 import type { PlannedService, StackInput, StackPlan } from './plan';
-import { Refusal, STACK_LIMITS } from './refusal';
+import { StackRefusal, STACK_LIMITS } from './refusal';
 import { unique } from './service';
 import type { StackAssumption } from './words';
 
@@ -109,10 +109,10 @@ function countNodes(
   const isCount = (count: number, limit: number) =>
     Number.isInteger(count) && count >= 1 && count <= limit;
   if (!isCount(nodes, STACK_LIMITS.nodes))
-    throw new Refusal({ kind: 'nodes', limit: STACK_LIMITS.nodes });
-  if (!isCount(managers, nodes)) throw new Refusal({ kind: 'managers', limit: nodes });
+    throw new StackRefusal({ kind: 'nodes', limit: STACK_LIMITS.nodes });
+  if (!isCount(managers, nodes)) throw new StackRefusal({ kind: 'managers', limit: nodes });
   if (services.reduce((sum, service) => sum + replicasOf(service, nodes), 0) > STACK_LIMITS.tasks)
-    throw new Refusal({ kind: 'tasks', limit: STACK_LIMITS.tasks }, ['services']);
+    throw new StackRefusal({ kind: 'tasks', limit: STACK_LIMITS.tasks }, ['services']);
   return { nodes, managers };
 }
 
@@ -225,7 +225,8 @@ export function swarmFor(
     if (key === NAME) nodes.find(({ name }) => name === value)?.traits.set(NAME, value);
   for (const [name, labels] of Object.entries(facts.labels ?? {})) {
     const node = nodes.find((each) => each.name === name);
-    if (!node) throw new Refusal({ kind: 'unknown-node', name }, ['x-drydock', 'labels', name]);
+    if (!node)
+      throw new StackRefusal({ kind: 'unknown-node', name }, ['x-drydock', 'labels', name]);
     for (const [key, value] of Object.entries(
       labelsOf(typeof labels === 'string' ? [labels] : labels),
     ))

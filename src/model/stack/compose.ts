@@ -160,7 +160,7 @@ function convert(config: Dict) {
   return { edits, changes };
 }
 
-/** Throws `Refusal` if the text isn't YAML. */
+/** Throws `StackRefusal` if the text isn't YAML. */
 export function convertCompose(text: string): Conversion {
   const config = parseStack(text);
   const merged = Object.values(dict(config['services'])).some((each) => dict(each)['extends']);

@@ -3,7 +3,7 @@ import { SIGTERM_BEHAVIORS } from '../../api';
 import { isDict, type Dict } from '../../docker/cli/stack/loader';
 import { parseDuration, parseRamSize } from '../../lib/go-compat';
 import type { ServiceFacts, StackInput } from './plan';
-import { Refusal, STACK_LIMITS, type KeyPath } from './refusal';
+import { StackRefusal, STACK_LIMITS, type KeyPath } from './refusal';
 import { dict } from './variables';
 import { WARNING_KINDS, type WarningKind } from './warnings/warning';
 
@@ -94,16 +94,17 @@ function readSettings<Table extends Record<string, Setting<unknown>>>(
   at: KeyPath,
 ): Values<Table> {
   if (!isDict(given ?? {}))
-    throw new Refusal(
+    throw new StackRefusal(
       { kind: 'bad-value', key: String(at.at(-1)), examples: '{start: 5s}, {nodes: 5}' },
       at,
     );
   const entries = Object.entries(dict(given)).map(([key, raw]) => {
     if (!Object.hasOwn(table, key))
-      throw new Refusal({ kind: 'unknown-key', key, known: Object.keys(table) }, [...at, key]);
+      throw new StackRefusal({ kind: 'unknown-key', key, known: Object.keys(table) }, [...at, key]);
     const [read, examples] = table[key]!;
     const value = read(raw) ?? read(unquoted(raw));
-    if (value === undefined) throw new Refusal({ kind: 'bad-value', key, examples }, [...at, key]);
+    if (value === undefined)
+      throw new StackRefusal({ kind: 'bad-value', key, examples }, [...at, key]);
     return [key, value];
   });
   return Object.fromEntries(entries) as Values<Table>;
@@ -118,7 +119,7 @@ export function stackFacts(config: Dict): StackFacts {
 
 function checkService(config: Dict, name: string, at?: KeyPath): void {
   if (!Object.hasOwn(dict(config['services']), name))
-    throw new Refusal({ kind: 'unknown-service', name }, at);
+    throw new StackRefusal({ kind: 'unknown-service', name }, at);
 }
 
 /** Docker allows `x-` keys in a service only from file version 3.7, so they can also be at the top level. */

@@ -7,7 +7,7 @@ import { STACK_FOLDER } from './paths';
 import type { StackInput } from './plan';
 import { configsOf } from './proxies';
 import { asStackFile, loadServices } from './read';
-import { Refusal, STACK_LIMITS } from './refusal';
+import { StackRefusal, STACK_LIMITS } from './refusal';
 import { unique } from './service';
 
 /** The files to look for in a configuration folder that can't be listed. */
@@ -50,7 +50,7 @@ function referencedPaths(input: StackInput): { files: string[]; folders: string[
     };
   } catch (error) {
     // `readStack` reports the error.
-    if (error instanceof Refusal) return { files: [], folders: [] };
+    if (error instanceof StackRefusal) return { files: [], folders: [] };
     throw error;
   }
 }

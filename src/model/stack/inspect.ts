@@ -9,7 +9,7 @@ import {
 import { isDict, labelsOf, type Dict } from '../../docker/cli/stack/loader';
 import { formatDuration } from '../../lib/go-compat';
 import { toYaml } from './edit';
-import { Refusal } from './refusal';
+import { StackRefusal } from './refusal';
 
 const NAMESPACE = 'com.docker.stack.namespace';
 
@@ -190,7 +190,7 @@ export function stackFileOf(specs: readonly ServiceSpec[]): string {
 /** Returns undefined for other text. Accepts the output of several commands, with their prompt lines. */
 export function inspectToStack(source: string): string | undefined {
   const text = source.replace(/\r\n?/g, '\n').trim();
-  if (/^ID:\s+\w{25}\nName:/m.test(text)) throw new Refusal({ kind: 'not-inspect' });
+  if (/^ID:\s+\w{25}\nName:/m.test(text)) throw new StackRefusal({ kind: 'not-inspect' });
   if (!/"TaskTemplate"\s*:/.test(text) || /^services:/m.test(text)) return undefined;
   const json = text
     .replace(/^(?![\s{}\]"]|\[\s*(\{|$)).*/gm, '')
@@ -203,6 +203,6 @@ export function inspectToStack(source: string): string | undefined {
     return stackFileOf(items.flat().map((item) => item.Spec ?? item));
   } catch {
     // The JSON is cut off or has another shape. Values of a wrong type are left to Docker's loader.
-    throw new Refusal({ kind: 'not-inspect' });
+    throw new StackRefusal({ kind: 'not-inspect' });
   }
 }

@@ -22,7 +22,7 @@ import { dirOf, joinPath } from '../../lib/go-compat';
 import { syntaxErrorLine } from './edit';
 import { STACK_FOLDER } from './paths';
 import type { StackInput } from './plan';
-import { Refusal, STACK_LIMITS, type KeyPath } from './refusal';
+import { StackRefusal, STACK_LIMITS, type KeyPath } from './refusal';
 import { dict, guessVariables, readDotenv, variableUses } from './variables';
 import { problemText, type StackAssumption } from './words';
 
@@ -75,7 +75,7 @@ export function parseStack(text: string, engine = NEWEST): Dict {
   if (typeof config !== 'string') return config;
   // go-yaml often names the line on which the enclosing block starts, or none.
   const line = syntaxErrorLine(text) ?? Number(/\bline (\d+):/.exec(config)?.[1] ?? 1);
-  throw new Refusal([config, ...pasteHints(text)].join('\n'), line);
+  throw new StackRefusal([config, ...pasteHints(text)].join('\n'), line);
 }
 
 function convert(
@@ -91,7 +91,7 @@ function convert(
     strings(service['env_file']).map(nodePath),
   )) {
     const lines = asClient(engine, () => envLines(encodeUtf8(files.get(path) ?? ''), env));
-    if (typeof lines === 'string') throw new Refusal(lines, undefined, userPath(path));
+    if (typeof lines === 'string') throw new StackRefusal(lines, undefined, userPath(path));
     envFiles.set(path, lines);
   }
   const ids = (section: Compose['secrets']) =>
@@ -157,7 +157,7 @@ function suppliedFiles({ files, main }: StackInput): Map<string, string> {
 
 export function loadStack(input: StackInput, config: Dict, name: string): LoadedStack {
   if (Object.keys(dict(config['services'])).length > STACK_LIMITS.services)
-    throw new Refusal({ kind: 'services', limit: STACK_LIMITS.services }, ['services']);
+    throw new StackRefusal({ kind: 'services', limit: STACK_LIMITS.services }, ['services']);
   const { engine = NEWEST } = input;
   const files = suppliedFiles(input);
   const dotenv = readDotenv(files.get(nodePath('.env')) ?? '');
@@ -175,16 +175,16 @@ export function loadStack(input: StackInput, config: Dict, name: string): Loaded
   if (typeof loaded === 'string') {
     // Services refer to the other sections, so they have to come last.
     const { services = {}, ...others } = config;
-    throw new Refusal(
+    throw new StackRefusal(
       loaded.trim(),
       culprit({ ...others, services }, (part) => attempt(part) === loaded),
     );
   }
-  if (loaded.specs.size === 0) throw new Refusal({ kind: 'no-services' });
+  if (loaded.specs.size === 0) throw new StackRefusal({ kind: 'no-services' });
   // Docker 20.10 refuses such a service too, but only once it deploys.
   const needsImage = valueIn(NEWEST, SERVICE_NEEDS_IMAGE)!;
   for (const [service, { image }] of Object.entries(loaded.compose.services))
-    if (!image) throw new Refusal(needsImage(service), ['services', service]);
+    if (!image) throw new StackRefusal(needsImage(service), ['services', service]);
 
   const assumptions = [...guessedVariables].map(([variable, value]): StackAssumption => ({
     kind: 'variable',

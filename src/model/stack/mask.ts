@@ -7,7 +7,7 @@ import { nodePath, parseStack } from './load';
 import { DEPLOYED_FILE } from './paths';
 import type { StackInput, StackPlan } from './plan';
 import { loadServices, readStack } from './read';
-import { Refusal } from './refusal';
+import { StackRefusal } from './refusal';
 import { MASK, Secrets } from './secrets';
 import { dict, readDotenv, variableUses } from './variables';
 
@@ -92,7 +92,7 @@ export function maskDeployment(
     const stack = maskStack({ config: parseStack(text), files, variables: {} }, masking);
     return { ...stack.files, [DEPLOYED_FILE]: toYaml(stack.config) };
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof StackRefusal)) throw error;
     // The user has edited the file in the run, and it is no longer YAML.
     return mapValues({ ...files, [DEPLOYED_FILE]: text }, (each) => new Secrets().maskFile(each));
   }

@@ -1,7 +1,7 @@
 /** Routes to a stack's services, from proxy labels and nginx configurations. */
 import { isDict, strings } from '../../docker/cli/stack/loader';
 import { parseStack } from './load';
-import { Refusal } from './refusal';
+import { StackRefusal } from './refusal';
 import { isPort, textOf, type Attachment, type Service } from './service';
 
 export interface Route {
@@ -91,7 +91,7 @@ export function traefikFlags(service: Service): string {
     return asFlags(parseStack(file), []).join(' ').toLowerCase();
   } catch (error) {
     // The file is missing or isn't YAML.
-    if (error instanceof Refusal) return '';
+    if (error instanceof StackRefusal) return '';
     throw error;
   }
 }

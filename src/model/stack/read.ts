@@ -14,7 +14,7 @@ import { loadStack, parseStack, type LoadedStack } from './load';
 import { isLocalName } from './official';
 import { needsPlaceholder, proxyQuestions } from './placeholders';
 import type { Conversion, PlannedService, StackInput, StackPlan, StackReading } from './plan';
-import { Refusal, STACK_LIMITS } from './refusal';
+import { StackRefusal, STACK_LIMITS } from './refusal';
 import { describeService, type Service } from './service';
 import { targetsOf } from './targets';
 import { warningsOf } from './warnings';
@@ -26,11 +26,11 @@ const IGNORED = ['network_mode', 'privileged', 'devices', 'pid', 'security_opt',
 /** Checks the size of the files, and converts `docker service inspect` output. */
 export function asStackFile(input: StackInput): StackInput {
   const { files, main } = input;
-  if (!Object.hasOwn(files, main)) throw new Refusal({ kind: 'no-file' });
+  if (!Object.hasOwn(files, main)) throw new StackRefusal({ kind: 'no-file' });
   const limit = STACK_LIMITS.bytes;
   for (const [path, text] of Object.entries(files))
     if (text.length > limit || encodeUtf8(text).length > limit)
-      throw new Refusal({ kind: 'bytes', limit }, undefined, path);
+      throw new StackRefusal({ kind: 'bytes', limit }, undefined, path);
   const converted = inspectToStack(files[main]!);
   return converted === undefined ? input : { ...input, files: { ...files, [main]: converted } };
 }
@@ -50,7 +50,7 @@ export function loadServices(input: StackInput) {
   const config = parseStack(input.files[input.main]!, input.engine);
   const facts = stackFacts(config);
   const load = (name: string) => {
-    if (!STACK_NAME.test(name)) throw new Refusal({ kind: 'bad-name' });
+    if (!STACK_NAME.test(name)) throw new StackRefusal({ kind: 'bad-name' });
     const stack = loadStack(input, config, name);
     const services = [...stack.specs.keys()].map((key) =>
       describeService(stack, key, serviceFacts(config, input, key)),
@@ -171,7 +171,7 @@ function readAsWritten(given: StackInput): StackReading {
     input = asStackFile(given);
     return planStack(input, input !== given);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof StackRefusal)) throw error;
     const { at, file = input.main, message } = error;
     const line = typeof at === 'object' ? lineFinder(input.files[input.main]!)(at) : at;
     return { kind: 'error', error: { file, line: input === given ? line : undefined, message } };
@@ -184,7 +184,7 @@ export function conversionOf(input: StackInput): Conversion | undefined {
     const conversion = asStackFile(input) === input && convertCompose(input.files[input.main]!);
     return conversion && conversion.changes.length > 0 ? conversion : undefined;
   } catch (error) {
-    if (error instanceof Refusal) return undefined;
+    if (error instanceof StackRefusal) return undefined;
     throw error;
   }
 }

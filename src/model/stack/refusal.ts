@@ -12,7 +12,7 @@ export const STACK_LIMITS = {
 
 export type KeyPath = readonly (string | number)[];
 
-export class Refusal extends Error {
+export class StackRefusal extends Error {
   /** `problem` is a string if Docker worded it. `at` is the setting at fault, or its line. */
   constructor(
     problem: StackProblem | string,

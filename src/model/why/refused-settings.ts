@@ -7,13 +7,13 @@ import { loadsFiles } from './host/compose-files';
 import type { Inquiry } from './inquiry';
 import { endsInQuote } from './restatements';
 
-interface Refusal {
+interface RefusedSetting {
   readonly call: DockerCall;
   readonly reported: string;
 }
 
 /** The command that was asked about failed, or the one that started the chain's container. */
-function ofCall(q: Inquiry, { type, name }: Subject, finding: Finding): Refusal | undefined {
+function ofCall(q: Inquiry, { type, name }: Subject, finding: Finding): RefusedSetting | undefined {
   const start = finding.links.find(({ fact }) => fact.kind === 'start-failed');
   const isDuring = ({ node, at, endedAt = at }: DockerCall) =>
     node === start?.shownBy.node && start.at !== undefined && at <= start.at && start.at <= endedAt;
@@ -27,7 +27,7 @@ function ofCall(q: Inquiry, { type, name }: Subject, finding: Finding): Refusal 
 }
 
 /** The chain ends with a node's refusal of a stack's task. */
-async function ofTask(q: Inquiry, finding: Finding): Promise<Refusal | undefined> {
+async function ofTask(q: Inquiry, finding: Finding): Promise<RefusedSetting | undefined> {
   if (!hasFact(finding, 'task-refused', 'mount-path-relative')) return undefined;
   const service = q.model.services.find(({ name }) => name === finding.links.at(-1)?.about?.name);
   const deployment = service && (await deploymentOf(q, service));

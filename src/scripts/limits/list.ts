@@ -3,7 +3,7 @@
  * simulated" error messages in the source.
  */
 import { images, nginxDirectives, pythonModules, sqlNames } from './tables';
-import { refusalsOf, type Refusal } from './not-simulated';
+import { refusalsOf, type NotSimulatedEntry } from './not-simulated';
 
 export interface Subject {
   readonly name: string;
@@ -65,7 +65,7 @@ const subjectOf = (file: string): string => {
   return found[1].replace('$1', found[0].exec(file)![1] ?? '');
 };
 
-function itemOf({ file, text }: Refusal, subject: string): string {
+function itemOf({ file, text }: NotSimulatedEntry, subject: string): string {
   if (subject !== 'tools') return text;
   const [, folder = '', base = ''] =
     /^linux\/tools\/(?:(?:text|files|net|system)\/)?(?:([^/]+)\/)?([^/]+)\.ts$/.exec(file) ?? [];

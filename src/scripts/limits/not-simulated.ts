@@ -7,7 +7,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { normalizePath, parseSync } from 'vite';
 
-export interface Refusal {
+export interface NotSimulatedEntry {
   /** Path relative to `src`. */
   readonly file: string;
   readonly text: string;
@@ -101,8 +101,8 @@ function subjectIn(text: string): string | undefined {
   return (found.replaceAll(GAP, '').match(/[a-z]+/gi) ?? []).length > 2 ? found : undefined;
 }
 
-export function refusalsOf(root: string): Refusal[] {
-  const found: Refusal[] = [];
+export function refusalsOf(root: string): NotSimulatedEntry[] {
+  const found: NotSimulatedEntry[] = [];
   for (const path of sources(root)) {
     const source = readFileSync(path, 'utf8');
     if (!/not ?simulated|refused: '/i.test(source)) continue;

@@ -1,8 +1,8 @@
 /** The daemon's refusals about its swarm membership (moby `daemon/cluster/errors.go`, `swarm.go`). */
-import { REFUSALS, apiRefusal, type ApiRefusal, type Refusal } from '../../../api';
+import { REFUSALS, apiRefusal, type ApiRefusal, type SwarmRefusal } from '../../../api';
 import { rpcError, rpcRefusal, type RpcError } from '../store';
 
-const unavailable = (refusal: Refusal) => apiRefusal(503, refusal);
+const unavailable = (refusal: SwarmRefusal) => apiRefusal(503, refusal);
 
 export const NO_LIVE_RESTORE = REFUSALS['live-restore'];
 export const ERR_LIVE_RESTORE = apiRefusal(500, { rule: 'live-restore' });

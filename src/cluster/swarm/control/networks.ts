@@ -3,7 +3,7 @@
  * module, serves the API's network list, which combines swarm networks with the node's local ones.
  */
 import { wordTable } from '../../../lib/base';
-import type { Refusal, NetworkSpec } from '../../../api';
+import type { SwarmRefusal, NetworkSpec } from '../../../api';
 import {
   invalidArgument,
   rpcInvalid,
@@ -75,7 +75,7 @@ function removeNetwork(tx: WriteView, { id }: { readonly id: string }): WriteRes
       network.Spec.Ingress &&
       (service.Endpoint.Ports ?? []).some((port) => port.PublishMode !== 'host');
     if (!inMesh && !uses.some((each) => each.Target === id)) continue;
-    const refusal: Refusal = network.Spec.Ingress
+    const refusal: SwarmRefusal = network.Spec.Ingress
       ? { rule: 'ingress-needed', service: service.ID }
       : { rule: 'network-has-service', id, service: service.ID };
     return { failure: rpcRefusal('FailedPrecondition', refusal) };

@@ -1,6 +1,6 @@
 /** Control API methods for nodes (swarmkit `manager/controlapi/node.go`, moby `daemon/cluster/nodes.go`). */
 import { wordTable } from '../../../lib/base';
-import type { Refusal, NodeAvailability, NodeSpec } from '../../../api';
+import type { SwarmRefusal, NodeAvailability, NodeSpec } from '../../../api';
 import { rpcRefusal, type StoredNode, type WriteView } from '../store';
 import { nodeAnswer } from './answers';
 import { gone, write, type ControlContext, type ControlMethod, type WriteResult } from './context';
@@ -81,7 +81,7 @@ function demotionRefusal(
   return undefined;
 }
 
-function failed(refusal: Refusal): WriteResult {
+function failed(refusal: SwarmRefusal): WriteResult {
   return { failure: rpcRefusal('FailedPrecondition', refusal) };
 }
 

@@ -7,7 +7,7 @@ import {
   apiRefusal,
   invalidValue,
   type ApiRefusal,
-  type Refusal,
+  type SwarmRefusal,
   type NetworkAttachmentConfig,
   type Service,
   type ServiceSpec,
@@ -276,7 +276,7 @@ function updateRefusal(
   old: StoredService,
   spec: ServiceSpec,
 ): WriteResult | undefined {
-  const unimplemented = (refusal: Refusal): WriteResult => ({
+  const unimplemented = (refusal: SwarmRefusal): WriteResult => ({
     failure: rpcRefusal('Unimplemented', refusal),
   });
   const before = old.Spec.Networks ?? [];

@@ -2,7 +2,7 @@
  * Errors of store and control calls, as gRPC statuses. Models grpc `status.Error` and the errors of swarmkit
  * `manager/state/store/memory.go`. `rpcText` produces the message that an Engine API client sees.
  */
-import { refusalText, type Refusal } from '../../../api';
+import { refusalText, type SwarmRefusal } from '../../../api';
 
 export type RpcCode =
   | 'Unknown'
@@ -22,7 +22,7 @@ export type RpcCode =
 export interface RpcError {
   readonly code: RpcCode;
   readonly desc: string;
-  readonly refusal?: Refusal;
+  readonly refusal?: SwarmRefusal;
 }
 
 /** An error that can reach an API client, and therefore says which rule it comes from. */
@@ -32,11 +32,11 @@ export function rpcError(code: RpcCode, desc: string): RpcError {
   return Object.freeze({ code, desc });
 }
 
-export function rpcRefusal(code: RpcCode, refusal: Refusal): RpcRefusal {
+export function rpcRefusal(code: RpcCode, refusal: SwarmRefusal): RpcRefusal {
   return Object.freeze({ code, desc: refusalText(refusal), refusal: Object.freeze(refusal) });
 }
 
-export const invalidArgument = (refusal: Refusal): RpcRefusal =>
+export const invalidArgument = (refusal: SwarmRefusal): RpcRefusal =>
   rpcRefusal('InvalidArgument', refusal);
 
 export const rpcInvalid = (problem: string, code: RpcCode = 'InvalidArgument'): RpcRefusal =>

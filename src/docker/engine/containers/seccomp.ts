@@ -105,9 +105,9 @@ export function profileFlaw(options: readonly string[] | null): ApiError | undef
   return isStuck ? { status: 500, message: 'cannot start a stopped process: unknown' } : undefined;
 }
 
-type Refusal = Refusals[keyof Refusals];
+type SeccompRefusal = Refusals[keyof Refusals];
 
-function refusal(profile: Profile, name: string): Refusal {
+function refusal(profile: Profile, name: string): SeccompRefusal {
   const rule = (profile.syscalls ?? []).findLast(
     (own) => (own.name === name || own.names?.includes(name)) && (own.args ?? []).length === 0,
   );
@@ -122,7 +122,7 @@ function refusal(profile: Profile, name: string): Refusal {
 export function refusedCalls(options: readonly string[] | null): Refusals | undefined {
   const profile = readProfile(options);
   if (!profile) return undefined;
-  const refused: Record<string, Refusal> = {};
+  const refused: Record<string, SeccompRefusal> = {};
   for (const [call, names] of Object.entries(CALLS)) {
     const found = names.map((name) => refusal(profile, name)).find((own) => own !== undefined);
     // The simulated kernel has a single call where Linux has several variants, such as `chmod` and

@@ -9,7 +9,7 @@ import type { AccessRule, Location } from './settings';
 import { fillIn, isInNetwork, type Visit } from './visit';
 import { numberedError } from '../privileges';
 
-export interface Refusal {
+export interface AccessRefusal {
   readonly status: number;
   /** Header line of the answer. */
   readonly header?: string;
@@ -20,15 +20,15 @@ export interface Refusal {
 
 const RULE = { status: 403, text: 'access forbidden by rule' };
 
-function byAddress(rules: readonly AccessRule[], address: string): Refusal | undefined {
+function byAddress(rules: readonly AccessRule[], address: string): AccessRefusal | undefined {
   const rule = rules.find((one) => isInNetwork(address, one));
   return !rule || rule.isAllowed ? undefined : RULE;
 }
 
-function* byPassword(visit: Visit): Sys<Refusal | undefined> {
+function* byPassword(visit: Visit): Sys<AccessRefusal | undefined> {
   const { login } = visit.location;
   if (!login) return undefined;
-  const ask: Refusal = {
+  const ask: AccessRefusal = {
     status: 401,
     header: `WWW-Authenticate: Basic realm="${fillIn(login.realm, visit)}"`,
   };
@@ -63,7 +63,7 @@ function* byPassword(visit: Visit): Sys<Refusal | undefined> {
   return undefined;
 }
 
-export function* mayEnter(visit: Visit): Sys<Refusal | undefined> {
+export function* mayEnter(visit: Visit): Sys<AccessRefusal | undefined> {
   const { access, login, satisfiesAny } = visit.location;
   const address = byAddress(access, visit.request.peer.address);
   if (satisfiesAny && login && access.length > 0 && !address) return undefined;
@@ -85,7 +85,7 @@ const KEYS_MAX = 10_000;
 export function* keepRate(
   visit: Visit,
   before: Buckets,
-): Sys<{ readonly buckets: Buckets; readonly refusal?: Refusal; readonly waitUs?: number }> {
+): Sys<{ readonly buckets: Buckets; readonly refusal?: AccessRefusal; readonly waitUs?: number }> {
   let buckets = before;
   let waitMs = 0;
   for (const { zone, key, rate, burst, delayFrom } of visit.location.limits) {

@@ -14,7 +14,7 @@ import {
   type Memory,
   type ServerState,
 } from '../http-server';
-import { isLimited, keepRate, mayEnter, type Refusal } from './access';
+import { isLimited, keepRate, mayEnter, type AccessRefusal } from './access';
 import { folderPage } from './listing';
 import { errorTime, logLine, openLog } from './logs';
 import { NO_ANSWER, errorPage, filePage, redirect, statusOf, textPage, withHeaders } from './pages';
@@ -233,7 +233,7 @@ function* inLocation(visit: Visit, hands: Hands): Sys<Made | 'server' | 'search'
   return yield* content(visit, hands);
 }
 
-function* refused(visit: Visit, config: Worker, refusal: Refusal): Sys<Made> {
+function* refused(visit: Visit, config: Worker, refusal: AccessRefusal): Sys<Made> {
   if (refusal.text !== undefined) yield* logError(visit, config, refusal.text);
   const { response } = errorMade(visit, config, refusal.status);
   const head = refusal.header ? `${response.head}\r\n${refusal.header}` : response.head;

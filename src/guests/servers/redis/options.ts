@@ -16,11 +16,11 @@ export interface Options {
 }
 
 /** What redis-server says, and ends. */
-export interface Refusal {
+export interface StartupRefusal {
   readonly text: string;
 }
 
-export const NO_SENTINEL: Refusal = { text: 'not simulated: Redis Sentinel\n' };
+export const NO_SENTINEL: StartupRefusal = { text: 'not simulated: Redis Sentinel\n' };
 const NO_REPLICATION = 'not simulated: replication';
 
 interface Line {
@@ -38,7 +38,10 @@ function linesOf(args: readonly string[], begun: number): readonly Line[] {
   return lines.map((text, i) => ({ number: begun + i, text }));
 }
 
-export function* readOptions(args: readonly string[], version: string): Sys<Options | Refusal> {
+export function* readOptions(
+  args: readonly string[],
+  version: string,
+): Sys<Options | StartupRefusal> {
   const [path] = args;
   let lines: readonly Line[] = [];
   const hasFile = path !== undefined && !path.startsWith('-');

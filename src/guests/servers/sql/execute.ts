@@ -57,7 +57,7 @@ export interface Outcome {
 }
 
 /** A statement that failed leaves nothing behind but numbers that were given. */
-export interface Refusal {
+export interface FailedStatement {
   readonly error: SqlError;
   readonly database: Database;
   readonly notices: readonly Notice[];
@@ -67,7 +67,7 @@ export function execute(
   begun: Database,
   statement: Statement,
   around: Surroundings,
-): Outcome | Refusal {
+): Outcome | FailedStatement {
   const work = newWork(begun, around);
   try {
     const outcome = carryOut(statement, work);

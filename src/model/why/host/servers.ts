@@ -142,7 +142,7 @@ const CREDENTIALS: Readonly<Record<string, RegExp>> = {
   database: /(DB|DATABASE|DB_NAME)(_FILE)?$/,
 };
 
-type Refusal = EvidenceOf<'login-refused' | 'table-missing'>;
+type DatabaseRefusal = EvidenceOf<'login-refused' | 'table-missing'>;
 
 /** A server's refusal of the client that failed just afterward. */
 export async function explainRefusalBefore(
@@ -161,7 +161,7 @@ export async function explainRefusalBefore(
     q.model.services.some(({ history }) => history.some((task) => task.container?.id === server)) &&
     own.some((address) => subnetOf(address) === subnetOf(peer)) &&
     !everywhere.some((each) => each.container && each.addresses.includes(peer));
-  const isOwn = ({ fact, at, container, cause: input }: Refusal) => {
+  const isOwn = ({ fact, at, container, cause: input }: DatabaseRefusal) => {
     if (at > failure.at || at < failure.at - SECOND_US) return false;
     if (fact.kind === 'table-missing') return input === failure.cause;
     if (!/^(?!127\.)\d+\./.test(fact.peer))
@@ -185,7 +185,7 @@ type Login = EvidenceOf<'login-refused'>['fact'];
 /** The server recorded that it refused a login, or a query for a table that it lacks. */
 export const explainRefusal = rule(
   'refused by a database',
-  async (client: Site, node: string, entry: Refusal): Answer => {
+  async (client: Site, node: string, entry: DatabaseRefusal): Answer => {
     const { fact, container: id, at } = entry;
     const container = await client.q.container(node, id);
     if (!container) return undefined;

@@ -41,7 +41,7 @@ export interface Verdict {
   readonly unset: ReadonlySet<string>;
 }
 
-export type Refusal = Verdict & { readonly error: string };
+export type RefusedVerdict = Verdict & { readonly error: string };
 
 /** The loaders accept typographic quotes around a name, and leave their refusal to the daemon. */
 export const TYPOGRAPHIC_QUOTE = /[“”„‘’]/;

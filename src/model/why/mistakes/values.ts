@@ -2,7 +2,7 @@
 import { RESTART_POLICIES } from '../../../api';
 import { nearest } from '../../../lib/base';
 import type { Remark } from './mistake';
-import type { Objection, Refusal } from './project';
+import type { Objection, RefusedVerdict } from './project';
 import type { Repair, Suspect } from './repair';
 import {
   childNamed,
@@ -104,7 +104,7 @@ function referenceAt({ rows, at, row, schema }: Suspect, error: string) {
   return { name, section: key ?? 'services', isInProfile };
 }
 
-function unsetAt({ rows, at, row }: Suspect, { unset, error }: Refusal): Remark | undefined {
+function unsetAt({ rows, at, row }: Suspect, { unset, error }: RefusedVerdict): Remark | undefined {
   const image = childNamed(rows, at, 'image');
   const { body, line } = rows[image ?? at] ?? row;
   for (const [, name = '', operator] of body.matchAll(/(?<!\$)\$\{?(\w+)(:?[-?])?/g))
@@ -114,7 +114,7 @@ function unsetAt({ rows, at, row }: Suspect, { unset, error }: Refusal): Remark 
 }
 
 /** What can be said about the row of an error without a repair. */
-export function valueRemark(suspect: Suspect, verdict: Refusal): Remark {
+export function valueRemark(suspect: Suspect, verdict: RefusedVerdict): Remark {
   const { rows, at, row, schema } = suspect;
   const shape = shapeAt(suspect);
   const own = {

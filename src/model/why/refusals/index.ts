@@ -1,5 +1,5 @@
 /** The rules for each of swarm mode's refusals. A refusal without one doesn't compile. */
-import type { Refusal } from '../../../api';
+import type { SwarmRefusal } from '../../../api';
 import type { Answer } from '../rule';
 import { JOIN_EXPLANATIONS } from './joins';
 import { LEADER_EXPLANATIONS } from './leader';
@@ -24,6 +24,6 @@ const EXPLANATIONS: Explanations = {
   ...OBJECT_EXPLANATIONS,
 };
 
-export async function explainRule(refused: Refused, refusal: Refusal): Answer {
+export async function explainRule(refused: Refused, refusal: SwarmRefusal): Answer {
   return EXPLANATIONS[refusal.rule](refused, refusal as never);
 }

@@ -2,7 +2,7 @@
  * The rule behind a message, for real nodes and older simulator builds, which report only the text.
  * Untranslated: the strings are Docker's messages.
  */
-import { REFUSALS, type Refusal, type RefusalRule } from '../../../api';
+import { REFUSALS, type SwarmRefusal, type RefusalRule } from '../../../api';
 
 /** Other releases' wordings, the client's additions, and the recognizable part of a free-form message. */
 const VARIANTS: readonly (readonly [RefusalRule, string])[] = [
@@ -43,10 +43,10 @@ const MATCHERS = [
   ...OWN.filter(([, template]) => !/^\{\w+\}$/.test(template)),
 ].map(([rule, template]) => ({ rule, pattern: patternOf(template) }));
 
-export function refusalIn(text: string): Refusal | undefined {
+export function refusalIn(text: string): SwarmRefusal | undefined {
   for (const { rule, pattern } of MATCHERS) {
     const found = pattern.exec(text);
-    if (found) return { problem: text, ...found.groups, rule } as Refusal;
+    if (found) return { problem: text, ...found.groups, rule } as SwarmRefusal;
   }
   const problem = /code = InvalidArgument desc = (.+)/.exec(text)?.[1];
   return problem ? { rule: 'invalid-value', problem } : undefined;

@@ -1,5 +1,5 @@
 /** A refused command, and the parts from which the rules build its explanation. */
-import type { Refusal, RefusalRule } from '../../../api';
+import type { SwarmRefusal, RefusalRule } from '../../../api';
 import { nodeNamed } from '../../cluster/find';
 import type { DockerCall } from '../../commands/facts';
 import type { Fix, NodeCommand } from '../chain';
@@ -19,7 +19,10 @@ export interface Refused {
 }
 
 export type Explanations = {
-  readonly [R in RefusalRule]: (refused: Refused, refusal: Refusal<R>) => Answer | Awaited<Answer>;
+  readonly [R in RefusalRule]: (
+    refused: Refused,
+    refusal: SwarmRefusal<R>,
+  ) => Answer | Awaited<Answer>;
 };
 
 /** A cause, with the command that shows it on the refusing node. */

@@ -1,5 +1,5 @@
 /** Swarm and network commands that failed. */
-import type { Refusal } from '../../../api';
+import type { SwarmRefusal } from '../../../api';
 import type { CommandFacts, DockerCall } from '../../commands/facts';
 import { because, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
@@ -18,7 +18,7 @@ async function refusalOf(
   q: Inquiry,
   { id, apiErrors }: CommandFacts,
   call: DockerCall,
-): Promise<Refusal | undefined> {
+): Promise<SwarmRefusal | undefined> {
   const { node, command, at, error } = call;
   const own = (await q.evidenceOf(node, 'client-refused')).findLast(
     (entry) => entry.cause === id && entry.at >= at,

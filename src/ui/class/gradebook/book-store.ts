@@ -1,6 +1,6 @@
 /** The page's gradebook, which is saved after every change, and the state of the Grade tab. */
 import { create } from 'zustand';
-import type { Refusal } from '../../../labs/class';
+import type { RefusedFile } from '../../../labs/class';
 import {
   Gradebook,
   pagesOf,
@@ -21,7 +21,7 @@ interface BookState {
   /** A dropped grade sheet. It is shown instead of the view. */
   readonly dropped: { readonly file: string; readonly sheet: LmsSheet } | undefined;
   /** The refusals of the latest drop. */
-  readonly refused: readonly Refusal[];
+  readonly refused: readonly RefusedFile[];
   /** The valid work among them. */
   readonly misfiled: readonly Misfiled[];
   /** The number of writes that are under way, and whether one has failed. */
@@ -92,7 +92,7 @@ export const showSheet = (file: string, sheet: LmsSheet): void =>
   useBook.setState({ dropped: { file, sheet } });
 export const closeSheet = (): void => useBook.setState({ dropped: undefined });
 export const clearRefusals = (): void => useBook.setState({ refused: [], misfiled: [] });
-export const refuse = (...more: Refusal[]): void =>
+export const refuse = (...more: RefusedFile[]): void =>
   useBook.setState(({ refused }) => ({ refused: [...refused, ...more] }));
 
 export const offer = (more: readonly Misfiled[]): void =>
