@@ -19,6 +19,9 @@ export const SCANNING: Cost = { byte: 1 / 150 };
 export const REWRITING: Cost = { byte: 1 / 60 };
 export const DECODING: Cost = { byte: 1 / 10 };
 export const BY_LINES: Cost = { byte: 1 / 60, line: 0.5, nonAscii: 1 };
+/** Data that hardly shrinks takes much longer. */
+export const DEFLATING: Cost = { byte: 1 / 100, printed: 0.1 };
+export const INFLATING: Cost = { byte: 1 / 60 };
 
 export interface Streaming {
   /** Objects with everything that `take` changes, as plain data. */

@@ -12,8 +12,7 @@ import {
   type Unpacker,
 } from '../../../lib/base';
 import type { Packing } from './byte-streams';
-import { DEFLATING, INFLATING } from './gzip-format';
-import type { Cost } from '../stream';
+import { DEFLATING, INFLATING, type Cost } from '../stream';
 
 export interface Compressor {
   readonly program: string;

@@ -2,9 +2,8 @@
 import { GzipPacking, GzipUnpacker, isGzip, PackingError, type Damage } from '../../../lib/base';
 import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
 import { ByteInput, convert } from './byte-streams';
-import { DEFLATING, INFLATING } from './gzip-format';
 import { statOrNone } from './paths';
-import { openInput, SHORT_BYTES } from '../stream';
+import { DEFLATING, INFLATING, openInput, SHORT_BYTES } from '../stream';
 import { ToolExit, type Context, type Tool } from '../tool';
 
 interface Work {

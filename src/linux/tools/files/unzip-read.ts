@@ -4,7 +4,6 @@ import { concatBytes, crc32 } from '../../../lib/base';
 import { SysError, type Sys } from '../../kernel';
 import { readBytes } from '../../shell';
 import { ByteInput, CHUNK_BYTES, SAVING_BYTES, type ByteOutput } from './byte-streams';
-import { INFLATING } from './gzip-format';
 import {
   DEFLATED,
   numberAt,
@@ -15,7 +14,7 @@ import {
   type ZipDirectory,
   type ZipEntry,
 } from './zip-format';
-import { openInput, repeat, SCANNING, SHORT_BYTES } from '../stream';
+import { INFLATING, openInput, repeat, SCANNING, SHORT_BYTES } from '../stream';
 import { ToolExit, type Context } from '../tool';
 
 export interface Archive {

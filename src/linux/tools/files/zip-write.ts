@@ -3,7 +3,7 @@ import { NO_BYTES, crc32, deflateBlock } from '../../../lib/base';
 import { sys, type FileStat, type Sys } from '../../kernel';
 import { bytesOf } from '../../shell';
 import { ByteInput, ByteOutput, type Packing } from './byte-streams';
-import { DEFLATING } from './gzip-format';
+import { DEFLATING } from '../stream';
 import {
   DEFLATED,
   descriptor,
