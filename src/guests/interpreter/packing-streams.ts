@@ -37,7 +37,8 @@ export class Compression {
     if (level < 0) level = 6;
     if (format === 'xz') this.packing = new XzPacking();
     else if (format === 'bzip2') this.packing = new Bzip2Packing(level);
-    else if (format === 'gzip') this.packing = new GzipPacking(level, name, mtimeSeconds, true);
+    else if (format === 'gzip')
+      this.packing = new GzipPacking(level, name, mtimeSeconds, { marksLevel: true });
     else this.packing = new DeflatePacking(format, level);
     this.blockBytes = this.packing instanceof DeflatePacking ? 1 << 18 : 1 << 20;
   }
@@ -61,9 +62,9 @@ export class Decompression {
   private output = NO_BYTES;
 
   constructor(format: Format | 'any') {
-    if (format === 'xz') this.unpacker = new Unxz(true);
-    else if (format === 'bzip2') this.unpacker = new Bunzip2(true);
-    else this.unpacker = new Inflater(format, SLICE_BYTES, true);
+    if (format === 'xz') this.unpacker = new Unxz({ isSingle: true });
+    else if (format === 'bzip2') this.unpacker = new Bunzip2({ isSingle: true });
+    else this.unpacker = new Inflater(format, SLICE_BYTES, { isSingle: true });
   }
 
   /** Returns a piece of output: an empty one if it needs input, and null at the end. Throws PackingError. */

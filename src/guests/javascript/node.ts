@@ -149,7 +149,14 @@ function* begin(vm: Vm, options: Options, env: ProcessStart['env'], version: str
   if (kind === 'file') yield* vm.start(get(vm, run, 'main'), run, [text], { below: [] });
   else if (kind === 'text') yield* evaluate(vm, run, text, '[eval]', options.prints);
   else if (yield* sys.isatty(0)) yield* prompt(vm, parts, version);
-  else yield* evaluate(vm, run, decodeUtf8(yield* sys.readAll(0, true)), '[stdin]', options.prints);
+  else
+    yield* evaluate(
+      vm,
+      run,
+      decodeUtf8(yield* sys.readAll(0, { isHeld: true })),
+      '[stdin]',
+      options.prints,
+    );
 }
 
 /** The exit code of a program whose handler of exceptions throws one itself. */

@@ -90,7 +90,7 @@ export function* php(start: ProcessStart): Sys<number> {
     })).code;
   file ??= args.shift();
   if (file === undefined) {
-    const source = textOfBytes(yield* sys.readAll(0, true));
+    const source = textOfBytes(yield* sys.readAll(0, { isHeld: true }));
     return (yield* runScript({
       file: 'Standard input code',
       code: source,

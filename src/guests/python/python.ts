@@ -128,7 +128,7 @@ function* begin(vm: Vm, options: Options, sites: readonly string[]): Sys<unknown
   if (kind === 'module') return yield* runAsMain(vm, main, text);
   if (kind === 'command') return yield* runText(vm, main, text, '<string>');
   if (kind === 'stdin') {
-    const source = withoutMark(decodeUtf8(yield* sys.readAll(0, true)));
+    const source = withoutMark(decodeUtf8(yield* sys.readAll(0, { isHeld: true })));
     return yield* runText(vm, main, source, '<stdin>');
   }
   const source = yield* script(text);

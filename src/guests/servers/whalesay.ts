@@ -18,7 +18,8 @@ const WIDTH = 39;
 
 export function* cowsay({ argv }: ProcessStart): Sys<number> {
   const words = argv.slice(1);
-  const text = words.length > 0 ? words.join(' ') : decodeUtf8(yield* sys.readAll(0, true));
+  const text =
+    words.length > 0 ? words.join(' ') : decodeUtf8(yield* sys.readAll(0, { isHeld: true }));
   const lines: string[] = [''];
   for (const word of text.trim().split(/\s+/)) {
     const line = lines.at(-1)!;

@@ -179,7 +179,10 @@ const HELD_STEP_BYTES = 2 ** 20;
 /** How long a program may wait for the end of an input that the real one streams, before a notice says so. */
 const PATIENCE_US = 2 * SECOND_US;
 
-function* readToEnd(fd: number, isHeld: boolean, isInput: boolean): T.Sys<Uint8Array> {
+function* readToEnd(
+  fd: number,
+  { isHeld, isInput }: { isHeld: boolean; isInput: boolean },
+): T.Sys<Uint8Array> {
   const parts: Uint8Array[] = [];
   let held = 0;
   let told = 0;
@@ -208,19 +211,20 @@ const WAITS_FOR_END = english`Drydock waits for the end of the input, while the 
  * Reads until EOF. Set `isHeld` if the real program does so too: the data then counts toward the caller's memory.
  * Otherwise it counts only toward the simulator's own limit, and waiting for standard input raises a notice.
  */
-export const readAll = (fd: number, isHeld = false) => readToEnd(fd, isHeld, fd === 0);
+export const readAll = (fd: number, { isHeld = false } = {}) =>
+  readToEnd(fd, { isHeld, isInput: fd === 0 });
 /** Reads a whole file, as `readAll` reads standard input. */
-export function* readFile(path: string, isHeld = false): T.Sys<Uint8Array> {
+export function* readFile(path: string, { isHeld = false } = {}): T.Sys<Uint8Array> {
   const fd = yield* open(path, { read: true });
   try {
-    return yield* readToEnd(fd, isHeld, true);
+    return yield* readToEnd(fd, { isHeld, isInput: true });
   } finally {
     yield* close(fd);
   }
 }
 /** Reads a whole file, or standard input for `-`. */
-export const readInput = (path: string, isHeld = false) =>
-  path === '-' ? readAll(0, isHeld) : readFile(path, isHeld);
+export const readInput = (path: string, { isHeld = false } = {}) =>
+  path === '-' ? readAll(0, { isHeld }) : readFile(path, { isHeld });
 export function* readText(path: string): T.Sys<string> {
   return decodeUtf8(yield* readFile(path));
 }

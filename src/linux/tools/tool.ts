@@ -364,7 +364,7 @@ export class Context {
 
   /** Reads a whole file or stdin, which the real tool holds too. Returns undefined after printing an error. */
   *input(path: string): Sys<Uint8Array | undefined> {
-    const bytes = yield* sys.attempt(sys.readInput(path, true));
+    const bytes = yield* sys.attempt(sys.readInput(path, { isHeld: true }));
     if (!(bytes instanceof SysError)) return bytes;
     return (yield* this.inputFailed(path, bytes)) ? undefined : new Uint8Array(0);
   }

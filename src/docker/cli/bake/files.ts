@@ -32,7 +32,7 @@ export function* readBakeFiles(
   const statuses: VertexStatus[] = [];
   let failure: CliError | undefined;
   for (const file of names.length === 0 ? DEFAULT : names) {
-    const data = yield* sys.attempt(sys.readInput(file, true));
+    const data = yield* sys.attempt(sys.readInput(file, { isHeld: true }));
     if (data instanceof SysError && names.length === 0 && data.errno === 'ENOENT') continue;
     const { unixUs: completed } = yield* sys.clock();
     const size = data instanceof SysError ? 0 : data.length;

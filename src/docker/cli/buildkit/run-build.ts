@@ -145,7 +145,7 @@ function* localPlan(context: string, given: string): Sys<Plan> {
   if (given === '') return planOf('', context, context, []);
   if (given === '-') {
     const folder = yield* temporaryFolder();
-    yield* sys.writeFile(`${folder}/Dockerfile`, yield* sys.readAll(0, true), 0o600);
+    yield* sys.writeFile(`${folder}/Dockerfile`, yield* sys.readAll(0, { isHeld: true }), 0o600);
     return planOf('Dockerfile', folder, context, [`${folder}/Dockerfile`, folder]);
   }
   const clean = given.replace(/\/+$/, '');

@@ -322,7 +322,7 @@ function* findFiles(spec: BuildSpec, attributes: Map<string, string>): Sys<Files
     yield* sys.evidence(rejection('no-context', context));
     throw new CliError(`unable to prepare context: path ${goQuote(context)} not found`);
   } else if (dockerfile === '-') {
-    text = decodeUtf8(yield* sys.readAll(0, true));
+    text = decodeUtf8(yield* sys.readAll(0, { isHeld: true }));
     shownFile = 'stdin';
   }
   if (shownFile === '') shownFile = joinPath(context, 'Dockerfile');

@@ -38,7 +38,7 @@ export interface PayloadKind<P extends Payload> {
 /** Reads the content for `create` from a file, or from stdin for "-". */
 export function* readContent(noun: 'config' | 'secret', file: string): Sys<Uint8Array> {
   const unreadable = inRelease(UNREADABLE_CONTENT)[noun];
-  const data = yield* sys.attempt(sys.readInput(file, true));
+  const data = yield* sys.attempt(sys.readInput(file, { isHeld: true }));
   if (data instanceof SysError)
     throw new CliError(unreadable(file, `open ${file}: ${errnoText(data)}`));
   const problem = inRelease(EMPTY_CONTENT);

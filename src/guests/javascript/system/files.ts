@@ -99,7 +99,10 @@ export const FILES = natives(
       return newBytes(vm, yield* attempt(vm, 'read', [], () => sys.read(Number(fd), count)));
     },
     *readAll(vm, _self, [fd]) {
-      return newBytes(vm, yield* attempt(vm, 'read', [], () => sys.readAll(Number(fd), true)));
+      return newBytes(
+        vm,
+        yield* attempt(vm, 'read', [], () => sys.readAll(Number(fd), { isHeld: true })),
+      );
     },
     *write(vm, _self, [fd, data]) {
       const bytes = typeof data === 'string' ? encodeUtf8(data) : toBytes(data).slice();

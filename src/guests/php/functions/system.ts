@@ -31,7 +31,7 @@ function* run(
     }),
   );
   yield* sys.close(write);
-  let text = isShown ? '' : textOfBytes(yield* sys.readAll(read, true));
+  let text = isShown ? '' : textOfBytes(yield* sys.readAll(read, { isHeld: true }));
   for (let bytes; isShown && (bytes = yield* sys.read(read)).length > 0;) {
     const more = textOfBytes(bytes);
     yield* show(php, more);

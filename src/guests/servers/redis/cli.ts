@@ -127,7 +127,7 @@ export function* redisCli(start: ProcessStart): Sys<number> {
   if (options.script !== undefined) return yield* client.evaluate(options.script, args);
   if (args.length === 0) return yield* client.prompt(place, options.database);
   const words = args.map(packed);
-  if (options.takesInput) words.push(textOfBytes(yield* sys.readAll(0, true)));
+  if (options.takesInput) words.push(textOfBytes(yield* sys.readAll(0, { isHeld: true })));
   for (let i = 0; i < options.times; i++) {
     if (i > 0) yield* sys.sleep(options.pauseUs);
     const code = yield* client.run(words);

@@ -3,17 +3,17 @@ import { Deflate, deflateSync } from 'fflate';
 import { NO_BYTES, concatBytes, encodeUtf8 } from '../bytes';
 import { Trailer, type Wrapper } from './gzip-format';
 
-/** `marked`: whether to record compression level 1 or 9 in the XFL byte, as GNU gzip does. */
+/** `marksLevel`: whether to record compression level 1 or 9 in the XFL byte, as GNU gzip does. */
 function headerOf(
   level: number,
   name: string | undefined,
   mtimeSeconds: number,
-  marked: boolean,
+  { marksLevel = false } = {},
 ): Uint8Array {
   const header = new Uint8Array(10);
   header.set([0x1f, 0x8b, 8, name === undefined ? 0 : 8]);
   new DataView(header.buffer).setUint32(4, mtimeSeconds, true);
-  header[8] = marked ? (level === 9 ? 2 : level === 1 ? 4 : 0) : 0;
+  header[8] = marksLevel ? (level === 9 ? 2 : level === 1 ? 4 : 0) : 0;
   header[9] = 3;
   return name === undefined ? header : concatBytes([header, encodeUtf8(`${name}\0`)]);
 }

@@ -16,7 +16,7 @@ const MESSAGES: Readonly<Record<Damage, string>> = {
 
 export class GzipUnpacker extends Inflater {
   constructor() {
-    super('gzip', 16_384, false);
+    super('gzip', 16_384);
   }
 
   override next(): Uint8Array | undefined {

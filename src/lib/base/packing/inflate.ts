@@ -55,9 +55,9 @@ export class Inflater extends Unpacker {
   constructor(
     private readonly wrapper: Wrapper | 'any',
     private readonly sliceBytes: number,
-    isSingle: boolean,
+    { isSingle = false } = {},
   ) {
-    super(isSingle);
+    super({ isSingle });
   }
 
   protected step(): Uint8Array | undefined {

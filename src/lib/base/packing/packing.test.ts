@@ -113,8 +113,8 @@ test('real zlib inflates blocks of any length and level', () => {
 });
 
 test.each([
-  ['bzip2', new Bzip2Packing(9), new Bunzip2(true)],
-  ['xz', new XzPacking(), new Unxz(true)],
+  ['bzip2', new Bzip2Packing(9), new Bunzip2({ isSingle: true })],
+  ['xz', new XzPacking(), new Unxz({ isSingle: true })],
 ])('blocks of %s form one stream, whose end is found in an open input', (_, packing, unpacker) => {
   const text = bytes(REAL[1]!.plain);
   const first = packing.pack(text, false);

@@ -14,8 +14,12 @@ export abstract class Unpacker {
   /** The number of streams that are decoded. */
   protected streams = 0;
 
+  private readonly isSingle: boolean;
+
   /** With `isSingle`, it stops after the first stream, and leaves the rest in `input`. */
-  constructor(private readonly isSingle = false) {}
+  constructor({ isSingle = false } = {}) {
+    this.isSingle = isSingle;
+  }
 
   get isDone(): boolean {
     return this.isSingle && this.streams > 0;

@@ -352,7 +352,7 @@ function* mapfile(sh: Shell, argv: readonly string[]): Sys<number> {
       );
     else i++;
   }
-  const text = decodeUtf8(yield* sys.readAll(0, true));
+  const text = decodeUtf8(yield* sys.readAll(0, { isHeld: true }));
   const lines: string[] = [];
   for (let at = 0; at < text.length;) {
     const end = text.indexOf(delimiter, at);

@@ -33,7 +33,7 @@ const SLOW = { packingCost: { byte: 1 / 20, printed: 0.5 }, unpackingCost: { byt
 export const GZIP: Compressor = {
   program: 'gzip',
   is: isGzip,
-  packing: (level = 6) => new GzipPacking(level, undefined, 0, false),
+  packing: (level = 6) => new GzipPacking(level, undefined, 0),
   unpacker: () => new GzipUnpacker(),
   packingCost: DEFLATING,
   unpackingCost: INFLATING,

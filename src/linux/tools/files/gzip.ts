@@ -102,7 +102,7 @@ function packingOf({ tool, flags, level }: Work, path: string, stat?: FileStat):
   const named = !tool.busybox && !flags.has('n') && path !== '-';
   const seconds = named && stat ? Math.floor(stat.mtimeUs / 1e6) : 0;
   const name = named ? path.replace(/^.*\//, '') : undefined;
-  return new GzipPacking(level, name, seconds, !tool.busybox);
+  return new GzipPacking(level, name, seconds, { marksLevel: !tool.busybox });
 }
 
 /** Compresses a file with `packing`, or decompresses it. */

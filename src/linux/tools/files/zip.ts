@@ -381,7 +381,7 @@ function* readOptions(tool: Context): Sys<Options> {
 
 /** The operands after the archive, and the lines of stdin for `-@`. */
 function* namesOf({ options: { flags, operands } }: Job): Sys<string[]> {
-  const listed = flags.has('@') ? linesOf(readBytes(yield* sys.readAll(0, true))) : [];
+  const listed = flags.has('@') ? linesOf(readBytes(yield* sys.readAll(0, { isHeld: true }))) : [];
   if (operands.length === 0 && !flags.has('@')) return ['-'];
   return [...listed.filter((line) => line !== ''), ...operands.slice(1)];
 }

@@ -84,7 +84,7 @@ function* readConfigs(tool: Context, paths: readonly string[]): Sys<Config> {
     if (/^https?:\/\//.test(path)) yield* tool.notSimulated('build with a URL');
     const bytes =
       path === '-'
-        ? yield* sys.readAll(0, true)
+        ? yield* sys.readAll(0, { isHeld: true })
         : yield* readOrFail(path, 'cannot open config file: ');
     const {
       config,
@@ -178,7 +178,7 @@ function ramDisk(entries: readonly TarEntry[]): Uint8Array {
         ? encodeUtf8(linkname)
         : ((type === 'link' ? contents.get(linkname) : data) ?? NO_BYTES),
   }));
-  return compress(cpioArchive(members), 6, undefined, 0, false);
+  return compress(cpioArchive(members), 6, undefined, 0);
 }
 
 function* runLinuxkit(tool: Context): Sys<number> {

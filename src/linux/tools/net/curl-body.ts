@@ -69,7 +69,7 @@ const NOTHING = new Uint8Array();
 
 /** Reads a file for `-d`. An unreadable file counts as empty. */
 function* dataFile(options: Options, path: string, named = path): Sys<Uint8Array> {
-  const bytes = yield* sys.attempt(sys.readInput(path, true));
+  const bytes = yield* sys.attempt(sys.readInput(path, { isHeld: true }));
   if (!(bytes instanceof SysError)) return bytes;
   yield* warn(options, `Couldn't read data from file "${named}", this makes an empty POST.`);
   return NOTHING;
@@ -203,7 +203,7 @@ function* fieldOf(content: string): Sys<Field> {
     return { bytes: encodeUtf8(first), type: told.get('type'), fileName: told.get('filename') };
   const path = first.slice(1);
   // curl holds a field from standard input, but streams one from a file.
-  const bytes = yield* path === '-' ? sys.readAll(0, true) : filePart(path);
+  const bytes = yield* path === '-' ? sys.readAll(0, { isHeld: true }) : filePart(path);
   if (bytes instanceof SysError)
     throw new CurlFault(26, 'Failed to open/read local data from file/application');
   if (sign === '<') return { bytes, type: told.get('type') ?? typeOf(path) };

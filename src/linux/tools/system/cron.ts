@@ -214,7 +214,7 @@ function* runCrontab(tool: Context): Sys<number> {
   if (flags.has('e')) text = yield* edited(tool, 'crontab', there instanceof SysError ? '' : there);
   else {
     const [file = '-'] = operands;
-    const bytes = yield* sys.attempt(sys.readInput(file, true));
+    const bytes = yield* sys.attempt(sys.readInput(file, { isHeld: true }));
     if (bytes instanceof SysError) {
       yield* tool.say(
         tool.busybox

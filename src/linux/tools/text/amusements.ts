@@ -57,7 +57,8 @@ function* runCowsay(tool: Context): Sys<number> {
   const { flags, values, operands } = yield* tool.options({ short: 'bdgpstwynlf:e:T:W:' });
   if (flags.has('l') || (values.get('f') ?? 'default') !== 'default')
     return yield* tool.notSimulated('with other animals');
-  const text = operands.length > 0 ? operands.join(' ') : decodeUtf8(yield* sys.readAll(0, true));
+  const text =
+    operands.length > 0 ? operands.join(' ') : decodeUtf8(yield* sys.readAll(0, { isHeld: true }));
   const lines = flags.has('n')
     ? text.replace(/\n$/, '').split('\n')
     : wrapped(text, Number(values.get('W') ?? 40) - 1);

@@ -24,7 +24,7 @@ interface Comparison {
 }
 
 function* readSide(path: string): Sys<{ bytes: Uint8Array; stat: FileStat | undefined }> {
-  if (path === '-') return { bytes: yield* sys.readAll(0, true), stat: undefined };
+  if (path === '-') return { bytes: yield* sys.readAll(0, { isHeld: true }), stat: undefined };
   return { bytes: yield* sys.readFile(path), stat: yield* statOrNone(path) };
 }
 

@@ -173,7 +173,7 @@ function* checkOrder(
 function* readTables(tool: Context, paths: readonly string[], end: string): Sys<string[][]> {
   const tables: string[][] = [];
   for (const path of paths) {
-    const bytes = yield* sys.attempt(sys.readInput(path, true));
+    const bytes = yield* sys.attempt(sys.readInput(path, { isHeld: true }));
     if (bytes instanceof SysError) {
       const reason = errnoText(bytes.errno);
       if (tool.busybox && bytes.errno === 'EISDIR') continue;

@@ -85,7 +85,8 @@ export const contextImport: Command = {
   *run(c) {
     const [name = '', file = ''] = c.args;
     yield* checkNewName(c, name);
-    const bytes = file === '-' ? yield* sys.readAll(0, true) : yield* readUserBytes(file);
+    const bytes =
+      file === '-' ? yield* sys.readAll(0, { isHeld: true }) : yield* readUserBytes(file);
     if (decodeUtf8(bytes.subarray(0, 2)) === 'PK')
       throw new CliError('not simulated: contexts in zip files', 125);
     const { meta, tls } = unpacked(bytes);

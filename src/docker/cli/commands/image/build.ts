@@ -169,7 +169,7 @@ function* folderContext(path: string, given: string): Sys<Context> {
   const context = yield* prepared(findFolder(path, given));
   const outside = context.dockerfile === '..' || context.dockerfile.startsWith('../');
   let foreign: Uint8Array | undefined;
-  if (given === '-') foreign = yield* sys.readAll(0, true);
+  if (given === '-') foreign = yield* sys.readAll(0, { isHeld: true });
   else if (outside) foreign = yield* readForeign(given);
   const rules = yield* readIgnored(context, foreign === undefined);
   const entries = yield* collectEntries(context.folder, rules);

@@ -32,7 +32,8 @@ export function* readFiles(names: readonly string[], env: Env): Sys<ComposeFile[
   const cwd = yield* sys.getcwd();
   const files: ComposeFile[] = [];
   for (const name of names) {
-    const content = name === '-' ? yield* sys.readAll(0, true) : yield* readUserBytes(name);
+    const content =
+      name === '-' ? yield* sys.readAll(0, { isHeld: true }) : yield* readUserBytes(name);
     const folder = name === '-' ? cwd : dirOf(absolute(cwd, name, ''));
     try {
       files.push({ folder, config: parseCompose(yamlText(content)) });

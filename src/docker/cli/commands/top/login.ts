@@ -65,7 +65,7 @@ function* givenCredentials(flags: FlagSet): Sys<Given> {
   }
   if (flags.bool('password-stdin') || isDash) {
     if (username === '') throw new CliError('Must provide --username with --password-stdin');
-    password = decodeUtf8(yield* sys.readAll(0, true)).replace(/\r?\n$/, '');
+    password = decodeUtf8(yield* sys.readAll(0, { isHeld: true })).replace(/\r?\n$/, '');
     if (password.trim() === '' && inRelease(DASH_READS_PASSWORD))
       throw new CliError('password is empty');
   }

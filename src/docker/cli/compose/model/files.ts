@@ -38,7 +38,9 @@ export function* isFolder(path: string): Sys<boolean> {
 }
 
 export function* readYaml(path: string): Sys<string> {
-  return yamlText(path === '-' ? yield* sys.readAll(0, true) : yield* readUserBytes(path));
+  return yamlText(
+    path === '-' ? yield* sys.readAll(0, { isHeld: true }) : yield* readUserBytes(path),
+  );
 }
 
 /**

@@ -46,7 +46,7 @@ export function* fail(tool: Context, text: string, status = 1): Sys<never> {
 
 /** Reads a file or stdin, and exits on failure. `what` names the expected contents in the error message. */
 export function* loadText(tool: Context, path: string | undefined, what: string): Sys<string> {
-  if (path === undefined) return decodeUtf8(yield* sys.readAll(0, true));
+  if (path === undefined) return decodeUtf8(yield* sys.readAll(0, { isHeld: true }));
   const bytes = yield* sys.attempt(sys.readFile(path));
   if (bytes instanceof SysError)
     return yield* fail(tool, `Could not open file or uri for loading ${what} from ${path}`);
