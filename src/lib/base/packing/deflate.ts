@@ -18,8 +18,25 @@ function headerOf(
   return name === undefined ? header : concatBytes([header, encodeUtf8(`${name}\0`)]);
 }
 
+const STORED_MAX = 0xffff;
+
+/** Level 0. fflate 0.8.3 marks two blocks as the last if the length is a multiple of `STORED_MAX`. */
+function storedBlocks(data: Uint8Array, isLast: boolean): Uint8Array {
+  const parts: Uint8Array[] = [];
+  for (let at = 0; at === 0 || at < data.length; at += STORED_MAX) {
+    const piece = data.subarray(at, at + STORED_MAX);
+    const { length } = piece;
+    const isFinal = isLast && at + length === data.length;
+    parts.push(Uint8Array.of(Number(isFinal), length, length >> 8, ~length, ~length >> 8), piece);
+  }
+  // An empty block marks a flush, as at the other levels.
+  if (!isLast && data.length > 0) parts.push(storedBlocks(NO_BYTES, false));
+  return concatBytes(parts);
+}
+
 /** Blocks don't refer to earlier ones, so no deflater has to be cloned. */
 export function deflateBlock(block: Uint8Array, level: number, isLast: boolean): Uint8Array {
+  if (level === 0) return storedBlocks(block, isLast);
   const options = { level: level as 6 };
   if (isLast) return deflateSync(block, options);
   // fflate 0.8.3's `push` and `flush(true)` can write invalid data. So this sets its private input and state, and

@@ -112,6 +112,17 @@ test('real zlib inflates blocks of any length and level', () => {
   }
 });
 
+test.each([0, 1, 65_534, 65_535, 65_536, 131_070])('real zlib inflates %i bytes', (length) => {
+  let state = 1;
+  // Higher levels also store data that doesn't shrink.
+  const noise = Uint8Array.from({ length }, () => (state = Math.imul(state, 69069) + 1) >>> 24);
+  for (const level of [0, 1, 6, 9]) {
+    const packing = new DeflatePacking('zlib', level);
+    const made = inflateSync(concatBytes([packing.pack(noise, false), packing.pack(noise, true)]));
+    expect(made.equals(concatBytes([noise, noise])), `level ${level}`).toBe(true);
+  }
+});
+
 test.each([
   ['bzip2', new Bzip2Packing(9), new Bunzip2({ isSingle: true })],
   ['xz', new XzPacking(), new Unxz({ isSingle: true })],
