@@ -1,5 +1,5 @@
 /** All the fixes for a stack as one patch, and what that patch makes worse. */
-import { differences } from '../../lib/base';
+import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { isEqual } from '../cluster/share';
 import type { StackEdit, StackPlan } from '../stack/plan';
 import { earlierRuns, replanned, worseEffect } from './advice';
@@ -62,38 +62,17 @@ export function worseAfter(before: Report, after: Report): Patch['worse'] {
 
 /** The patch in the format of `diff -u`, which `patch` and `git apply` read. */
 export function unifiedDiff({ input }: StackPlan, patched: StackPlan): string {
-  const linesOf = (text: string) => text.match(/.*\r?\n|.+/g) ?? [];
-  const a = linesOf(input.files[input.main]!);
-  const b = linesOf(patched.input.files[input.main]!);
-  const marked = (sign: string, lines: string[]) =>
-    // untranslated: diff's own marker
-    lines
-      .map(
-        (line) => sign + (line.endsWith('\n') ? line : `${line}\n\\ No newline at end of file\n`),
-      )
-      .join('');
-  const hunks = differences(a, b);
-  let out = `--- ${input.main}\n+++ ${input.main}\n`;
-  while (hunks.length > 0) {
-    const gap = hunks.findIndex(
-      (hunk, i) => i > 0 && hunk.fromA - hunks[i - 1]!.toA > 2 * CONTEXT_LINES,
-    );
-    const near = hunks.splice(0, gap < 0 ? hunks.length : gap);
-    const first = near[0]!;
-    const last = near.at(-1)!;
-    const lead = Math.min(CONTEXT_LINES, first.fromA);
-    const tail = Math.min(CONTEXT_LINES, a.length - last.toA);
-    const span = (from: number, to: number) => `${from - lead + 1},${to - from + lead + tail}`;
-    out += `@@ -${span(first.fromA, last.toA)} +${span(first.fromB, last.toB)} @@\n`;
-    let at = first.fromA - lead;
-    for (const { fromA, toA, fromB, toB } of near) {
-      out +=
-        marked(' ', a.slice(at, fromA)) +
-        marked('-', a.slice(fromA, toA)) +
-        marked('+', b.slice(fromB, toB));
-      at = toA;
-    }
-    out += marked(' ', a.slice(at, at + tail));
-  }
-  return out;
+  const { main, files } = input;
+  return createTwoFilesPatch(
+    main,
+    main,
+    files[main]!,
+    patched.input.files[main]!,
+    undefined,
+    undefined,
+    {
+      context: CONTEXT_LINES,
+      headerOptions: FILE_HEADERS_ONLY,
+    },
+  );
 }
