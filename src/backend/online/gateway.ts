@@ -59,7 +59,7 @@ export class Gateway {
       cacheBytes: cache.bytes,
       cacheLimitBytes: cache.limitBytes,
       problem,
-      refused: this.refused.values(),
+      refused: [...this.refused.values()],
     };
   }
 
@@ -121,7 +121,7 @@ export class Gateway {
     this.refusals++;
     this.refused.set(name, { name, why, count: (this.refused.get(name)?.count ?? 0) + 1 });
     const about = `${name}: ${why}`;
-    if (account.refused.get(about) || account.refused.values().length >= LOGGED_MAX) return;
+    if (account.refused.get(about) || [...account.refused.keys()].length >= LOGGED_MAX) return;
     account.refused.set(about, true);
     this.note(member, 'refuse', about);
   }

@@ -1,27 +1,16 @@
-/** A map that forgets entries after a time, and the oldest ones when it is full. Students choose its keys. */
+/** A map whose entries expire. Students choose its keys, so its size is limited too. */
+import { LRUCache } from 'lru-cache';
 
-export class Recent<Value> {
-  private readonly entries = new Map<string, { value: Value; until: number }>();
-
-  constructor(
-    private readonly keepMs: number,
-    private readonly max = 2000,
-  ) {}
-
-  get(key: string): Value | undefined {
-    const entry = this.entries.get(key);
-    return entry && Date.now() < entry.until ? entry.value : undefined;
-  }
-
-  set(key: string, value: Value): void {
-    this.entries.delete(key);
-    this.entries.set(key, { value, until: Date.now() + this.keepMs });
-    const [oldest = ''] = this.entries.keys();
-    if (this.entries.size > this.max) this.entries.delete(oldest);
-  }
-
-  /** The newest first. */
-  values(): Value[] {
-    return [...this.entries.keys()].flatMap((key) => this.get(key) ?? []).reverse();
+export class Recent<Value extends {}> extends LRUCache<string, Value> {
+  constructor(keepMs: number, max = 2000) {
+    super({
+      ttl: keepMs,
+      // `max` would allocate all entries at once, and every student has several of these maps.
+      maxSize: max,
+      sizeCalculation: () => 1,
+      // The wall clock keeps running while the computer sleeps.
+      perf: { now: () => Date.now() },
+      ttlResolution: 0,
+    });
   }
 }
