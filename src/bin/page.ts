@@ -1,9 +1,9 @@
 /** `drydock`: serves the built page, and opens it in a browser if run interactively. */
-import { spawn } from 'node:child_process';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import fastify from 'fastify';
+import open from 'open';
 import { reachableName } from '../backend/reachable-name';
 import { serveStaticFiles } from '../backend/static-files';
 
@@ -67,15 +67,5 @@ async function listenFrom(host: string, port: number, tries: number): Promise<nu
 
 /** If opening the browser fails, the URL is still printed in the terminal. */
 export function openBrowser(address: string): void {
-  const { platform, env } = process;
-  if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return;
-  const [command, ...args] =
-    platform === 'darwin'
-      ? ['open']
-      : platform === 'win32'
-        ? ['cmd', '/c', 'start', '']
-        : ['xdg-open'];
-  const browser = spawn(command!, [...args, address], { stdio: 'ignore', detached: true });
-  browser.on('error', () => undefined);
-  browser.unref();
+  open(address).catch(() => undefined);
 }
