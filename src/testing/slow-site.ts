@@ -9,14 +9,9 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
+import { lookup } from 'mrmime';
 
 const PIECE_BYTES = 16_384;
-const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.svg': 'image/svg+xml',
-};
 
 /** Serves `folder` with gzip on a free port. */
 export async function serveSlowly(folder: string, bitsPerSecond: number) {
@@ -52,7 +47,7 @@ export async function serveSlowly(folder: string, bitsPerSecond: number) {
     const body = compressed.get(path) ?? gzipSync(readFileSync(file));
     compressed.set(path, body);
     response.writeHead(200, {
-      'Content-Type': TYPES[extname(file)] ?? 'application/octet-stream',
+      'Content-Type': lookup(file) ?? 'application/octet-stream',
       'Content-Encoding': 'gzip',
       'Content-Length': body.length,
       'Cache-Control': path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',

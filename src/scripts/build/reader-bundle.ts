@@ -1,16 +1,9 @@
 /** The script and styles of static pages: the manual and articles. */
-import { extname, join } from 'node:path';
+import { join } from 'node:path';
+import { lookup } from 'mrmime';
 import { build, type Connect, type Plugin, type Rolldown } from 'vite';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html',
-  '.css': 'text/css',
-  '.js': 'text/javascript',
-  '.json': 'application/json',
-  '.png': 'image/png',
-  '.woff2': 'font/woff2',
-};
 
 export type Files = Map<string, string | Uint8Array>;
 
@@ -63,7 +56,7 @@ export function serveFiles(paths: RegExp, make: () => Promise<Files>): Connect.N
     if (!files || file.endsWith('.html')) files = make();
     files.then((all) => {
       if (!all.has(file)) return response.writeHead(404).end('Not found');
-      return response.setHeader('Content-Type', TYPES[extname(file)]!).end(all.get(file));
+      return response.setHeader('Content-Type', lookup(file)!).end(all.get(file));
     }, next);
   };
 }
