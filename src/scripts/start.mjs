@@ -1,15 +1,34 @@
 /** `npm start [-- --port N --host ADDRESS]`: installs what is missing, builds what has changed, and serves the page. */
 import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { installPackages, root } from './install.mjs';
 
-if (process.argv.includes('--help') || process.argv.includes('-h')) {
-  console.log(`Usage:  npm start -- [OPTIONS]
+const USAGE = `Usage:  npm start -- [OPTIONS]
 
 Build the page and serve it
 
 Options:
   --host ADDRESS   Address to listen on (default 127.0.0.1)
-  --port PORT      Port to listen on (default 4173, or the next free port)`);
+  --port PORT      Port to listen on (default 4173, or the next free port)`;
+
+function readOptions() {
+  try {
+    return parseArgs({
+      options: {
+        host: { type: 'string', default: '127.0.0.1' },
+        port: { type: 'string' },
+        help: { type: 'boolean', short: 'h' },
+      },
+    }).values;
+  } catch (error) {
+    console.error(`${error.message}\n\n${USAGE}`);
+    return process.exit(2);
+  }
+}
+
+const { host, port, help } = readOptions();
+if (help) {
+  console.log(USAGE);
   process.exit(0);
 }
 installPackages();
@@ -19,12 +38,6 @@ await import('../host/node/load-typescript.mjs');
 const { buildPage } = await import('../backend/page-build.ts');
 const { keepAssets } = await import('./build/keep-assets.ts');
 const { latePacks } = await import('./build/packs.ts');
-const flag = (name) => {
-  const at = process.argv.indexOf(name);
-  return at < 0 ? undefined : process.argv[at + 1];
-};
-const port = flag('--port');
-const host = flag('--host') ?? '127.0.0.1';
 try {
   process.env.DRYDOCK_PACKS_LATER = '1';
   buildPage(root);
