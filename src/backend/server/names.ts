@@ -2,11 +2,12 @@
  * Class lists as teachers paste them: one name per line, a row of names, or a table with tabs,
  * semicolons or commas. Text that could be read in two ways is refused.
  */
-import { openingFence } from '../../labs/format/fences';
 
 const NAME_MAX = 80;
 const SEPARATORS = ['\t', ';', ','];
 const QUOTED = /"(?<=(?:^|[\n\t;,]) *")((?:[^"]|"")*)"(?= *(?:$|[\n\t;,]))/g;
+/** A bullet, a code fence or a table's border, which would become part of a name. */
+const MARKDOWN = /^ *([-*+•] |```|~~~|\|)/;
 /**
  * Control characters that temporarily replace commas and line breaks inside quoted cells, so that the text
  * isn't split there.
@@ -60,7 +61,7 @@ function rowsOf(text: string): Row[] {
     .normalize()
     .replace(/\r\n?|[\u2028\u2029]/g, '\n')
     .replace(/[^\S\t\n]|[^\P{Cc}\t\n]/gu, ' ');
-  const unquoted = withoutMarkdown(plain).replace(QUOTED, (_, cell: string) =>
+  const unquoted = plain.replace(QUOTED, (_, cell: string) =>
     cell.trim().replace(/[\t;]/g, ' ').replaceAll(',', COMMA).replaceAll('\n', BREAK),
   );
   let line = 1;
@@ -71,21 +72,11 @@ function rowsOf(text: string): Row[] {
       throw new Error(
         `Line ${row.line} has a character (\uFFFD) from another encoding. Type it again.`,
       );
+    if (MARKDOWN.test(each))
+      throw new Error(`Line ${row.line} has Markdown formatting. Paste only the names.`);
     // Excel may write "sep=;" as the first line.
     return /^(sep=.|[\s;,"]*)$/.test(each.trim()) ? [] : [row];
   });
-}
-
-/** Removes the code fences, bullets and table borders of a list that was copied from a chat or a wiki. */
-function withoutMarkdown(text: string): string {
-  const lines = text.split('\n').map((line) => {
-    const trimmed = line.trim();
-    const info = openingFence(trimmed)?.info;
-    if (/^[-|: ]+$/.test(trimmed) || (info !== undefined && /^\w*$/.test(info))) return '';
-    if (/^\|.*\|$/.test(trimmed)) return trimmed.slice(1, -1).replaceAll('|', '\t');
-    return line.replaceAll('```', '').replace(/^ *[-*+•] +/, '');
-  });
-  return lines.join('\n');
 }
 
 const separatorOf = ({ text }: Row) => SEPARATORS.find((each) => text.includes(each));
