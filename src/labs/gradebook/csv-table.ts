@@ -1,5 +1,5 @@
 /** CSV files as people save them: with any common separator and encoding, and with rows above the header. */
-import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
+import { getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-browser.js';
 import Papa from 'papaparse';
 import { english } from '../../i18n';
 
@@ -17,6 +17,7 @@ export interface Table {
   readonly guess: { readonly encoding: string; readonly sample: string } | undefined;
 }
 
+/** Statistical detectors such as jschardet take Chinese names among English columns for Windows-1252. */
 function decode(bytes: Uint8Array) {
   const [first, second] = bytes;
   if ((first === 0x50 && second === 0x4b && bytes[2] === 3) || (first === 0xd0 && second === 0xcf))
@@ -26,11 +27,10 @@ function decode(bytes: Uint8Array) {
   const unicode = strictly(encoding, bytes);
   if (unicode !== undefined) return { text: unicode, guess: undefined };
   const chinese = strictly('gb18030', bytes);
-  // Without `stream`, some versions of Node decode Windows-1252 as Latin-1.
   const [name, text] =
     chinese !== undefined && looksChinese(chinese)
       ? ['GBK', chinese]
-      : ['Windows-1252', new TextDecoder('windows-1252').decode(bytes, { stream: true })];
+      : ['Windows-1252', legacyHookDecode(bytes, 'windows-1252')];
   const sample =
     text.split(/["\t\r\n;]|,(?! )/).findLast((field) => /\P{ASCII}/u.test(field)) ?? '';
   return { text, guess: { encoding: name, sample: sample.slice(0, 40) } };

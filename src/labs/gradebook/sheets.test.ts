@@ -226,6 +226,7 @@ describe('a sheet that isn’t Unicode', () => {
 
   it.each([
     ['学生四', 'GBK', Buffer.from('d1a7c9facbc4', 'hex')],
+    ['李娜', 'GBK', Buffer.from('c0eec4c8', 'hex')],
     ['Núñez, Ana', 'Windows-1252', Buffer.from('Núñez, Ana', 'latin1')],
     ['Conceição, Gonçalo', 'Windows-1252', Buffer.from('Conceição, Gonçalo', 'latin1')],
   ])('keeps %s, and says that it was read as %s', async (name, encoding, bytes) => {
