@@ -34,6 +34,7 @@ const DOM_TESTS = ['src/**/*.dom.test.tsx'];
 const MOCKING = [
   'src/backend/launch.test.ts',
   'src/backend/server/sessions.test.ts',
+  'src/bin/written-files.test.ts',
   'src/docker/engine/requests.test.ts',
   'src/host/updates/subscriptions.test.ts',
   'src/model/cluster/planted-mistakes.test.ts',
