@@ -39,7 +39,7 @@ it('rejects an argument of 128 KiB', () => {
   expect(run('#!/bin/true\n', variable(131_072))[1]).not.toBe(long);
 });
 
-it('allows at most 125 layers', () => {
+it('allows at most 125 layers', { tags: ['slow'] }, () => {
   const machine = new TestMachine('real');
   const build = (steps: number) => {
     const lines = Array.from({ length: steps }, (_, i) => `COPY Dockerfile /f${i}\n`).join('');

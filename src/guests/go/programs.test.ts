@@ -129,7 +129,7 @@ function started(code: string) {
   return { bench, process: bench.kernel.process(bench.start('app'))! };
 }
 
-test('a server trims its journal while requests always overlap', () => {
+test('a server trims its journal while requests always overlap', { tags: ['slow'] }, () => {
   const code = `import ("fmt"; "net/http"; "time")
 func main() {
   go http.ListenAndServe(":80", http.HandlerFunc(func(http.ResponseWriter, *http.Request) { time.Sleep(time.Second) }))

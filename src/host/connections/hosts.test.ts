@@ -72,7 +72,7 @@ describe('the same run on every host', () => {
   });
 });
 
-it('a run is not affected by a dry run in a copy', async () => {
+it('a run is not affected by a dry run in a copy', { tags: ['slow'] }, async () => {
   const plain = await story(await open(local, 0));
   for (const [connect, workers] of [[local, 0] as const, [worker, 2] as const]) {
     const host = await open(connect, workers);
