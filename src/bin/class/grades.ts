@@ -23,16 +23,16 @@ Options:
       --out FILE               Where to write the filled-in sheet
       --column TITLE=HEADING   Fill in only this assignment, in this column
                                (repeatable; default: all, matched by title)
+      --max [TITLE=]GRADE      The maximum grade of a column for which the
+                               sheet gives none (repeatable; without TITLE: of
+                               all such columns)
       --term NAME              The term (default: that of the latest assignment)`;
 
 const FEEDBACK_START = '<!doctype html><html lang=';
 const TEXT = { type: 'string' } as const;
-const UNPLACED = new Set<gradebook.Finding['kind']>([
-  'not-in-sheet',
-  'ambiguous',
-  'other-student',
-  'bad-maximum',
-]);
+const UNPLACED = new Set<gradebook.Finding['kind']>(['not-in-sheet', 'ambiguous', 'other-student']);
+const ASK_FOR_MAXIMUM =
+  'Nothing was written. Look up the maximum in your LMS, and give it as in --max 100, or --max TITLE=100 for one assignment.';
 const quoted = (names: Iterable<string>) => [...names].map((name) => `"${name}"`).join(', ');
 const printLines = (lines: readonly string[]) => print(lines.map(oneLine).join('\n'));
 
@@ -48,11 +48,12 @@ export const runGrades = (args: readonly string[]) =>
         out: TEXT,
         term: TEXT,
         column: { ...TEXT, multiple: true },
+        max: { ...TEXT, multiple: true },
       },
     });
-    const { csv, feedback, sheet, out, column } = values;
+    const { csv, feedback, sheet, out, column, max } = values;
     if (positionals.length !== 1) throw new UsageError('expected one GRADEBOOK');
-    if ((sheet ?? out ?? column) !== undefined && !(sheet && out))
+    if ((sheet ?? out ?? column ?? max) !== undefined && !(sheet && out))
       throw new UsageError('filling in a sheet needs both --sheet and --out');
     checkOutput(csv, [...positionals, sheet, out]);
     checkOutput(out, positionals);
@@ -66,7 +67,7 @@ export const runGrades = (args: readonly string[]) =>
     }
     const students = gradebook.studentsOf(book, pages);
     const table = gradebook.termTable(pages, students);
-    if (sheet && out) await fill(pages, sheet, out, column);
+    if (sheet && out) await fill(pages, sheet, out, column, max);
     else printLines(aligned(table));
     const omitted = gradebook.omittedFrom(book, term).map(gradebook.findingText);
     if (omitted.length > 0)
@@ -106,6 +107,7 @@ async function fill(
   path: string,
   out: string,
   choices: readonly string[] | undefined,
+  given: readonly string[] = [],
 ): Promise<void> {
   const sheet = await buffer(createReadStream(path, { end: gradebook.SHEET_MAX_BYTES }))
     .then(gradebook.readLmsSheet)
@@ -115,19 +117,56 @@ async function fill(
     throw new Error(
       'No assignment clearly belongs to this sheet. Name one with --column TITLE=HEADING.',
     );
-  const { text, count, findings } = gradebook.fillSheet(sheet, pages, placement);
+  const lacking = pages.filter(({ assignment: { id } }) => {
+    const place = placement.get(id);
+    return place !== undefined && gradebook.lacksMaximum(sheet, place);
+  });
+  const maximums = maximumsOf(lacking, given);
+  const { text, count, findings } = gradebook.fillSheet(sheet, pages, placement, maximums);
+  const unknown = findings.filter(({ kind }) => kind === 'no-maximum').map(gradebook.findingText);
+  if (unknown.length > 0) throw new Error([...unknown.map(oneLine), ASK_FOR_MAXIMUM].join('\n'));
   replaceFileSync(out, text);
   const places = pages.map(({ assignment: { id, title } }) => {
     const place = placement.get(id);
     if (place === undefined) return `${title} isn't filled in.`;
+    const scale = maximums.has(id) ? `, scaled to ${maximums.get(id)}` : '';
     return place === 'new'
-      ? `${title} gets a new column.`
-      : `${title} goes in "${sheet.header[place]}".`;
+      ? `${title} gets a new column${scale}.`
+      : `${title} goes in "${sheet.header[place]}"${scale}.`;
   });
   const others = findings.filter(({ kind }) => kind !== 'unplaced');
   printLines([...places, ...others.map(gradebook.findingText), `Grades filled in: ${count}`]);
   if (sheet.kind === 'worksheet' && count > 0) printLines([gradebook.worksheetAdvice()]);
   if (findings.some(({ kind }) => UNPLACED.has(kind))) process.exitCode = 1;
+}
+
+/** Reads `--max` for the assignments whose columns lack a maximum. A value with a title overrides one without. */
+function maximumsOf(
+  lacking: readonly gradebook.BookPage[],
+  given: readonly string[],
+): gradebook.Maximums {
+  const titles = lacking.map(({ assignment }) => assignment.title);
+  const byTitle = new Map<string | undefined, number>();
+  for (const text of given) {
+    const [, title, grade = ''] = /^(?:(.*)=)?(.*)$/s.exec(text)!;
+    const max = gradebook.readMaximum(grade);
+    if (max === undefined)
+      throw new UsageError(
+        `--max needs a number above 0 and up to ${gradebook.MAXIMUM_LIMIT}, with up to two decimals, not "${grade}"`,
+      );
+    if (titles.length === 0)
+      throw new Error("--max doesn't apply, because the sheet has the maximum of every column.");
+    if (title !== undefined && !titles.includes(title))
+      throw new Error(`--max applies only to ${quoted(titles)}, not to "${title}".`);
+    if (byTitle.has(title)) throw new UsageError('--max gives a maximum twice');
+    byTitle.set(title, max);
+  }
+  return new Map(
+    lacking.flatMap(({ assignment: { id, title } }) => {
+      const max = byTitle.get(title) ?? byTitle.get(undefined);
+      return max === undefined ? [] : [[id, max] as const];
+    }),
+  );
 }
 
 function chosen(

@@ -13,6 +13,9 @@ import type { Finding } from './words';
 /** The column that gets each assignment's grades, by assignment ID. */
 export type Placement = ReadonlyMap<string, number | 'new'>;
 
+/** The maximum grades that the teacher gave for the assignments' columns, by assignment ID. */
+export type Maximums = ReadonlyMap<string, number>;
+
 /** Places assignments by title, or by the participants or groups of a worksheet. An unclear one isn't placed. */
 export function placementIn(sheet: LmsSheet, pages: readonly BookPage[]): Placement {
   const graded = pages.filter(({ rows }) => rows.length > 0);
@@ -43,6 +46,22 @@ export function omittedFrom(book: Gradebook, term: string) {
   );
 }
 
+/** The maximum that the sheet itself gives for a cell. Zero counts as none, because nothing can be scaled to it. */
+function maximumAt(sheet: LmsSheet, line: number, column: number): number | undefined {
+  const { lines, maxColumn, maxLine = -1 } = sheet;
+  const cell = lines[maxColumn === undefined ? maxLine : line]?.cells[maxColumn ?? column];
+  return numberIn(cell ?? '') || undefined;
+}
+
+/** Only Canvas reads a new column's maximum from the sheet. Moodle applies its own default. */
+const canSetMaximum = ({ maxLine = -1 }: LmsSheet) => maxLine >= 0;
+
+/** Whether the teacher must give this column's maximum. */
+export function lacksMaximum(sheet: LmsSheet, place: number | 'new'): boolean {
+  if (place === 'new') return !canSetMaximum(sheet);
+  return sheet.students.some((student, i) => student && !maximumAt(sheet, i, place));
+}
+
 export interface Filled {
   readonly text: string;
   readonly count: number;
@@ -53,6 +72,7 @@ export function fillSheet(
   sheet: LmsSheet,
   pages: readonly BookPage[],
   placement: Placement,
+  maximums: Maximums = new Map(),
 ): Filled {
   const { kind, students, nameColumns, ownLines = [], maxLine = -1 } = sheet;
   const header = [...sheet.header];
@@ -69,13 +89,22 @@ export function fillSheet(
         findings.push({ kind: 'unplaced', title: page.assignment.title });
       continue;
     }
+    const { title } = page.assignment;
+    const isLacking = lacksMaximum(sheet, place);
+    const max = isLacking ? maximums.get(page.assignment.id) : page.possible;
+    if (max === undefined) {
+      if (page.rows.length > 0) findings.push({ kind: 'no-maximum', title });
+      continue;
+    }
     if (place === 'new') {
-      header.push(newHeading(header, page.assignment.title));
+      header.push(newHeading(header, title));
+      if (isLacking) findings.push({ kind: 'new-column', title, max });
       // In a new grade item, Moodle takes only a dash for "no grade".
       for (const [i, line] of lines.entries())
-        line.push(i === maxLine ? String(page.possible) : kind === 'moodle' ? '-' : '');
+        line.push(i === maxLine ? String(max) : kind === 'moodle' ? '-' : '');
     }
-    count += fillColumn(sheet, page, lines, place === 'new' ? header.length - 1 : place, findings);
+    const column = place === 'new' ? header.length - 1 : place;
+    count += fillColumn(sheet, page, lines, { column, fallback: max }, findings);
   }
   const isKept = (i: number) => students[i] !== undefined || ownLines.includes(i);
   for (const [i, { row, cells }] of sheet.lines.entries())
@@ -92,20 +121,16 @@ function newHeading(header: readonly string[], title: string): string {
   return heading;
 }
 
-/** Returns the number of grades that it wrote. */
+/** Returns the number of grades that it wrote. `fallback` is the maximum where the sheet gives none. */
 function fillColumn(
   sheet: LmsSheet,
   page: BookPage,
   lines: string[][],
-  column: number,
+  { column, fallback }: { readonly column: number; readonly fallback: number },
   findings: Finding[],
 ): number {
   const { possible } = page;
   const { title } = page.assignment;
-  const { maxColumn, maxLine = -1 } = sheet;
-  const columnMax = lines[maxLine]?.[column]?.trim() ?? '';
-  const isScaled = maxColumn !== undefined || (columnMax !== '' && numberIn(columnMax) !== 0);
-  if (!isScaled) findings.push({ kind: 'unscaled', title, possible });
   const { commentColumn } = sheet.targets.find((target) => target.column === column) ?? {};
   const matches = matchesIn(sheet, page, findings);
   if (
@@ -126,11 +151,9 @@ function fillColumn(
         findings.push({ kind: 'replaced-comment', ...about });
       line[commentColumn] = comment;
     }
-    const text = maxColumn === undefined ? columnMax : line[maxColumn]!;
-    const max = isScaled ? numberIn(text) : possible;
+    const max = maximumAt(sheet, i, column) ?? fallback;
     const old = line[column]!.trim();
     if (points === undefined) findings.push({ kind: 'no-grade', ...about });
-    else if (max === undefined) findings.push({ kind: 'bad-maximum', ...about, text });
     else if (/^ex$/i.test(old)) findings.push({ kind: 'excused', ...about });
     else {
       // Moodle skips a grade above the maximum. Both systems read a decimal point in every language.

@@ -152,9 +152,6 @@ describe('a sheet', () => {
       expect.arrayContaining(['replaced Núñez, Ana', 'excused Li, Bo', 'not-in-sheet Ana Nunez']),
     );
     expect(filled(book, lines.join('\n')).lines).toEqual(lines);
-    expect(filled(book, sheet.replace('10.00', '"1,000"')).found).toContain(
-      'bad-maximum Núñez, Ana',
-    );
   });
 
   it('without IDs gets no grade for namesakes', async () => {
@@ -164,9 +161,9 @@ describe('a sheet', () => {
       'Bo,Li,b@x,-',
       'Bo,Li,c@x,-',
     ];
-    const { lines, found } = filled(await moodle(), sheet.join('\n'));
+    const { lines, found } = filled(await moodle(), sheet.join('\n'), 3);
     expect(lines).toEqual(sheet.with(1, 'Ana,Núñez,a@x,2'));
-    expect(found).toEqual(expect.arrayContaining(['unscaled', 'ambiguous Bo Li']));
+    expect(found).toContain('ambiguous Bo Li');
   });
 
   it.each([

@@ -6,3 +6,9 @@ export function readPoints(text: string, max: number): number | undefined {
   const isValid = /^(\d+(\.\d\d?)?|\.\d\d?)$/.test(plain) && Number(plain) <= max;
   return isValid ? Number(plain) : undefined;
 }
+
+export const MAXIMUM_LIMIT = 100_000;
+
+/** Reads the maximum grade of a sheet's column. */
+export const readMaximum = (text: string): number | undefined =>
+  readPoints(text, MAXIMUM_LIMIT) || undefined;

@@ -31,6 +31,25 @@ const exported = (...names: string[]) =>
     ...names.map((name) => `${name},x,-`),
   ].join('\n');
 
+const canvas = canvasSheet(['Ana Paz'], ['Week 1']).toString();
+it.each([
+  ['Moodle’s export', exported('Ana,Paz').replace(/-$/, '85.00'), 3],
+  ['a new column in Moodle’s export', exported('Ana,Paz').replace('Week 1', 'Quiz'), 4],
+  ['a worksheet without one', worksheet(['Ana Paz']).replace(',30,', ',,'), 2],
+  ['Canvas without one', canvas.replace('10.00', ''), 4],
+  ['Canvas with zero', canvas.replace('10.00', '0.00'), 4],
+  ['Canvas with an unclear one', canvas.replace('10.00', '"1,000"'), 4],
+  ['Canvas without its line', canvas.replace(/.*Points.*\n/, ''), 4],
+  ['a new column there', canvas.replace(/.*Points.*\n/, '').replace('Week 1', 'Quiz'), 6],
+])('the teacher must give the maximum for %s', async (_, sheet, index) => {
+  const book = await bookOf({ a: work('Ana Paz', 2) });
+  const gradeIn = (lines: string[]) => lines.at(-1)!.replace('Paz, Ana', '').split(',')[index];
+  const asked = filled(book, sheet);
+  expect(asked.found).toEqual(['no-maximum']);
+  expect(gradeIn(asked.lines) ?? '').toMatch(/^(85\.00)?$/);
+  expect(gradeIn(filled(book, sheet, 100).lines)).toBe('66.67');
+});
+
 describe('Moodle’s groups', () => {
   const teams = () => folders({ 'Team A_3': work('Ana', 3), 'Team B_4': work('Cy', 1) });
 
@@ -88,6 +107,7 @@ describe('a name', () => {
     const { lines } = filled(
       book,
       exported('小明,王', 'Ana,Paz', 'João Pedro,da Silva', 'Anna,Lee'),
+      3,
     );
     expect(column(lines, 3)).toBe('3,2,1,-');
     expect(rowsOf(book).flatMap((row) => row.slice(2))).toEqual([]);
@@ -95,10 +115,10 @@ describe('a name', () => {
 
   it('that fits two students in different orders needs a comma', async () => {
     const sheet = exported('Li,Wei', 'Wei,Li');
-    expect(filled(await bookOf({ a: work('Li Wei', 3) }), sheet).found).toContain(
+    expect(filled(await bookOf({ a: work('Li Wei', 3) }), sheet, 3).found).toContain(
       'ambiguous Li Wei',
     );
-    expect(column(filled(await bookOf({ a: work('Li, Wei', 3) }), sheet).lines, 3)).toBe('-,3');
+    expect(column(filled(await bookOf({ a: work('Li, Wei', 3) }), sheet, 3).lines, 3)).toBe('-,3');
   });
 
   it('is read from a zip file that doesn’t declare UTF-8', async () => {
@@ -200,7 +220,7 @@ describe('Moodle in another language', () => {
     '名,姓,电子邮件地址,作业：Week 1 (分数),作业：Week 1 (反馈)',
     '名,姓氏,学号,作业：Week 1 (分数),作业：Week 1 (反馈)',
   ])('has the export %s', async (headings) => {
-    const { lines } = filled(await commented('Good'), `${headings}\nAna,Paz,1,-,`);
+    const { lines } = filled(await commented('Good'), `${headings}\nAna,Paz,1,-,`, 3);
     expect(lines).toEqual([headings, 'Ana,Paz,1,2,Good']);
   });
 

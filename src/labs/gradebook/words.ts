@@ -57,9 +57,12 @@ export const flagText = (flag: Flag): string => word(FLAGS, flag);
 export type Finding =
   | { readonly kind: 'legacy-encoding'; readonly encoding: string; readonly sample: string }
   | { readonly kind: 'omitted'; readonly term: string; readonly assignments: readonly Assignment[] }
-  | { readonly kind: 'unplaced' | 'no-comment-column' | 'by-group'; readonly title: string }
+  | {
+      readonly kind: 'unplaced' | 'no-maximum' | 'no-comment-column' | 'by-group';
+      readonly title: string;
+    }
   | { readonly kind: 'left-out'; readonly row: number; readonly text: string }
-  | { readonly kind: 'unscaled'; readonly title: string; readonly possible: number }
+  | { readonly kind: 'new-column'; readonly title: string; readonly max: number }
   | ({ readonly title: string; readonly name: string } & (
       | {
           readonly kind:
@@ -75,7 +78,6 @@ export type Finding =
             | 'replaced-comment';
         }
       | { readonly kind: 'other-student'; readonly listed: string }
-      | { readonly kind: 'bad-maximum'; readonly text: string }
       | { readonly kind: 'replaced'; readonly old: string; readonly grade: number }
     ));
 
@@ -103,8 +105,10 @@ const FINDINGS: Wording<Finding> = {
     t`${title}: ${name} was matched by ID, but the upload has another name. If it’s a group’s, check the other members.`,
   'left-out': ({ row, text }) =>
     t`Row ${row} (“${text}”) doesn’t identify a student, so it was left out.`,
-  unscaled: ({ title, possible }) =>
-    t`${title}: the sheet gives no maximum, so set it to ${possible} in your LMS.`,
+  'no-maximum': ({ title }) =>
+    t`${title}: the sheet doesn’t give the column’s maximum grade, which the points must be scaled to.`,
+  'new-column': ({ title, max }) =>
+    t`${title}: the sheet can’t set a new column’s maximum grade, so check that your LMS has ${max}.`,
   'not-in-sheet': ({ title, name }) => t`${title}: no row of the sheet matches ${name}.`,
   ambiguous: ({ title, name }) =>
     t`${title}: several rows or submissions match ${name}, so none was filled in.`,
@@ -115,8 +119,6 @@ const FINDINGS: Wording<Finding> = {
     t`${title}: ${name} was filled in, but has the same file or run as another student.`,
   'typed-name': ({ title, name }) =>
     t`${title}: ${name} was matched by name, because the file didn’t come from an LMS.`,
-  'bad-maximum': ({ title, name, text }) =>
-    t`${title}: ${name} wasn’t filled in, because the maximum “${text}” is unclear. Write it as a plain number.`,
   replaced: ({ title, name, old, grade }) =>
     t`${title}: the grade of ${name} changes from ${old} to ${grade}.`,
 };

@@ -45,10 +45,13 @@ export const studentsOf = (book: Gradebook) => gradebook.studentsOf(book, pagesO
 export const tableOf = (book: Gradebook) =>
   studentsOf(book).map(({ name, points }) => [name, ...points].join('|'));
 
-export function filled(book: Gradebook, content: string | Uint8Array) {
+/** `max` is the teacher's answer if the sheet gives no maximum for the first week. */
+export function filled(book: Gradebook, content: string | Uint8Array, max?: number) {
   const sheet = gradebook.readLmsSheet(Buffer.from(content));
   const pages = pagesOf(book);
-  const { text, findings } = gradebook.fillSheet(sheet, pages, gradebook.placementIn(sheet, pages));
+  const maximums = new Map(max === undefined ? [] : [[WEEK1.id, max]]);
+  const placement = gradebook.placementIn(sheet, pages);
+  const { text, findings } = gradebook.fillSheet(sheet, pages, placement, maximums);
   const lines = text.slice(1, -2).split('\r\n');
   return {
     lines,

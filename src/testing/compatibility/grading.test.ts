@@ -231,6 +231,28 @@ describe('490d5d50', () => {
     const args = [book, '--sheet', path('sheets/moodle.csv'), '--out', out];
     expect(await outputOf(() => runGrades(args))).toContain('“Allow updating records');
     expect(readFileSync(out, 'utf8')).toBe(text('sheets/moodle_filled.csv'));
+    await expect(outputOf(() => runGrades([...args, '--max', '20']))).rejects.toThrow(
+      "doesn't apply",
+    );
+  });
+
+  test('a sheet without a maximum needs --max', async () => {
+    const folder = scratchFolder();
+    const [sheet, out] = [join(folder, 'in.csv'), join(folder, 'out.csv')];
+    const { title } = await assignmentAt(path('assignment.json'));
+    const headings = `First name,Last name,Email address,Assignment: ${title} (Real)`;
+    writeFileSync(sheet, `${headings}\nStudent,One,a,85.00\nStudent,Two,b,-`);
+    const args = [path('gradebook.jsonl'), '--sheet', sheet, '--out', out, '--csv', `${out}2`];
+    const fill = (...max: string[]) =>
+      outputOf(() => runGrades([...args, ...max.map((each) => `--max=${each}`)]));
+    await expect(fill()).rejects.toThrow(/Nothing was written.*--max/);
+    await expect(fill('0')).rejects.toThrow('above 0');
+    await expect(fill('Quiz=10')).rejects.toThrow(`applies only to "${title}"`);
+    expect(readdirSync(folder)).toEqual(['in.csv']);
+    expect(await fill('100')).toContain('scaled to 100');
+    expect(readFileSync(out, 'utf8')).toMatch(/a,100\s.*b,44\.44/s);
+    await fill(`${title}=4,5`, '100');
+    expect(readFileSync(out, 'utf8')).toMatch(/a,4\.5\s.*b,2\s/s);
   });
 });
 

@@ -2,11 +2,19 @@
 import { useState } from 'react';
 import { localized, t } from '../../../i18n';
 import { fileName } from '../../../labs/class';
-import { fillSheet, findingText, placementIn, worksheetAdvice } from '../../../labs/gradebook';
-import type { BookPage, Finding, LmsSheet, Placement } from '../../../labs/gradebook';
+import {
+  fillSheet,
+  findingText,
+  lacksMaximum,
+  MAXIMUM_LIMIT,
+  placementIn,
+  readMaximum,
+  worksheetAdvice,
+} from '../../../labs/gradebook';
+import type { BookPage, Finding, LmsSheet, Maximums, Placement } from '../../../labs/gradebook';
 import { download } from '../../kit/download';
 import { closeSheet } from './book-store';
-import { Button } from './controls';
+import { Button, Field } from './controls';
 import { Omitted } from './Omitted';
 
 const TITLES: Readonly<Record<LmsSheet['kind'], string>> = localized(() => ({
@@ -22,17 +30,40 @@ interface Props {
   readonly term: string;
 }
 
+interface Choices {
+  readonly sheet: LmsSheet;
+  readonly placement: Placement;
+  readonly maximums: Maximums;
+}
+
 export function FillSheet({ file, sheet, pages, term }: Props) {
-  const [chosen, setChosen] = useState<{ sheet: LmsSheet; placement: Placement }>();
-  const placement = chosen?.sheet === sheet ? chosen.placement : placementIn(sheet, pages);
-  const { text, count, findings } = fillSheet(sheet, pages, placement);
+  const [chosen, setChosen] = useState<Choices>();
+  const { placement, maximums }: Choices =
+    chosen?.sheet === sheet
+      ? chosen
+      : { sheet, placement: placementIn(sheet, pages), maximums: new Map() };
+  const { text, count, findings } = fillSheet(sheet, pages, placement, maximums);
+  const isReady = count > 0 && !findings.some(({ kind }) => kind === 'no-maximum');
+  const without = (id: string) => new Map([...maximums].filter(([other]) => other !== id));
+  const setMaximum = (id: string, typed: string) => {
+    const max = readMaximum(typed);
+    const others = without(id);
+    setChosen({ sheet, placement, maximums: max === undefined ? others : others.set(id, max) });
+    return typed !== '' && max === undefined
+      ? t`Enter a number above 0 and up to ${MAXIMUM_LIMIT}, with up to two decimals.`
+      : undefined;
+  };
   const place = (id: string, value: string) => {
     const column = value === 'new' ? value : Number.parseInt(value);
     // A column holds one assignment.
     const next = new Map(
       [...placement].filter(([other, at]) => other !== id && (at === 'new' || at !== column)),
     );
-    setChosen({ sheet, placement: value === '' ? next : next.set(id, column) });
+    setChosen({
+      sheet,
+      placement: value === '' ? next : next.set(id, column),
+      maximums: without(id),
+    });
   };
   const save = () =>
     download(fileName([file.replace(/\.\w+$/, ''), 'filled'], 'csv'), text, 'text/csv');
@@ -57,16 +88,30 @@ export function FillSheet({ file, sheet, pages, term }: Props) {
                 </option>
               ))}
             </select>
+            {placement.has(id) && lacksMaximum(sheet, placement.get(id)!) && (
+              <Field
+                key={placement.get(id)}
+                label={
+                  <>
+                    {t`Maximum grade in your LMS`}
+                    <span className="visually-hidden"> {title}</span>
+                  </>
+                }
+                value={String(maximums.get(id) ?? '')}
+                isPoints
+                onSave={(typed) => setMaximum(id, typed)}
+              />
+            )}
           </li>
         ))}
       </ul>
       <Omitted term={term} />
       <div className="class-row">
-        {count > 0 && <Button isPrimary onClick={save}>{t`Download the filled-in sheet`}</Button>}
+        {isReady && <Button isPrimary onClick={save}>{t`Download the filled-in sheet`}</Button>}
         <Button onClick={closeSheet}>{t`Close`}</Button>
         <span role="status">{t`Grades filled in: ${count}`}</span>
       </div>
-      {sheet.kind === 'worksheet' && count > 0 && <p>{worksheetAdvice()}</p>}
+      {sheet.kind === 'worksheet' && isReady && <p>{worksheetAdvice()}</p>}
       <Findings
         heading={t`Check before you import`}
         findings={findings.filter(({ kind }) => kind !== 'no-submission')}

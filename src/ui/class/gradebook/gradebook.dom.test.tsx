@@ -86,6 +86,16 @@ test('a sheet gets the grades in the chosen column, and names who is missing', a
   expect(String(await downloaded('Download the filled-in sheet'))).toContain(',A,,8.33,');
 });
 
+test('a sheet without a maximum can be downloaded only after the teacher gives one', async () => {
+  const headings = 'First name,Last name,Email address,Assignment: Homework 3 (Real)';
+  await add('moodle.csv', `${headings}\nStudent,One,one@example.org,85.00`);
+  await enter(/^Maximum grade/, '0');
+  await expectAlert('Enter a number above 0');
+  expect(document.body.textContent).not.toContain('Download the filled-in sheet');
+  await enter(/^Maximum grade/, '100');
+  expect(String(await downloaded('Download the filled-in sheet'))).toContain('org,83.33');
+});
+
 test('a damaged submission, and one for another assignment, are refused', async () => {
   await add('cut.json', golden('submissions/one.json').slice(0, 300));
   await expectText(/Refused files.*cut\.json: truncated/);
