@@ -283,24 +283,30 @@ test('two students share a computer', async ({ page: teacher, browser, server })
   await makeAssignment(teacher, 'Week 1');
   await button(teacher, 'Start in this class').click();
   const page = await newStudent(browser, address);
-  page.on(
-    'dialog',
-    (dialog) => void (dialog.message().includes('yours') ? dialog.dismiss() : dialog.accept()),
-  );
+  page.on('dialog', (dialog) => void dialog.accept());
+  const hint = page.getByText('Your teacher: Only for Ann');
   await joinClass(page, ANN, code);
   await work(page, 'Start Week 1', 'one');
+  await teacher.getByRole('button', { name: ANN }).click();
+  await teacher.getByLabel(`Hint for ${ANN}`).fill('Only for Ann');
+  await button(teacher, 'Send a hint').click();
+  await expect(hint).toBeVisible();
   await button(page, 'Assignment').click();
   await button(page, 'Leave the class').click();
+  await expect(hint).toHaveCount(0);
   await joinClass(page, BEN, code);
+  await button(page, 'Yes, another student').click();
   await expect(page.getByText(`Working as ${BEN}.`)).toBeVisible();
   await expect(button(page, 'Start Week 1')).toBeVisible();
+  await expect(hint).toHaveCount(0);
   await button(page, 'Leave the class').click();
   await joinClass(page, ANN, code);
+  await button(page, 'Yes, another student').click();
   await expect(page.getByText('ask your teacher to give your seat back')).toBeVisible();
-  await teacher.getByRole('button', { name: ANN }).click();
   await button(teacher, 'Give this seat back').click();
   await shot(teacher, 'seat');
   await joinClass(page, ANN, code);
+  await expect(hint).toBeAttached();
   await work(page, 'Continue Week 1', 'two');
   await expect.poll(() => gridOf(teacher)).toEqual([`${ANN}: passed passed`, `${BEN}: none none`]);
   await page.context().close();

@@ -4,7 +4,7 @@
  */
 import * as z from 'zod/mini';
 import { english } from '../../i18n';
-import { Fingerprint } from '../../lib/base';
+import { distance, Fingerprint } from '../../lib/base';
 import { LINK_MAX_LENGTH, packText, unpackText } from '../files';
 import { LAB_FILE } from '../format/problems';
 import { parseLab } from '../format/read-lab';
@@ -89,9 +89,26 @@ export const isSameTerm = (a: string, b: string): boolean => plainName(a) === pl
 export const isGradable = ({ checks, parts }: LabStep): boolean =>
   checks.length > 0 || parts.some((part) => 'question' in part);
 
-export function variantOf({ id, labs, exam }: Assignment, name: string): string {
+/** Whether two names could be one student's: apart from typos, each word of one is a word of the other. */
+function isSimilarName(a: string, b: string): boolean {
+  const [one = [], other = []] = [a, b].map((name) => plainName(name).match(/[^\s,.-]+/g) ?? []);
+  const isNear = (x: string, y: string) => {
+    const length = Math.max(x.length, y.length);
+    return distance(x, y) <= (length < 2 ? 0 : length < 6 ? 1 : 2);
+  };
+  const covers = (some: string[], all: string[]) =>
+    some.length > 0 && some.every((word) => all.some((each) => isNear(word, each)));
+  return covers(one, other) || covers(other, one) || one.join('') === other.join('');
+}
+
+/**
+ * `startedAs` is the student's name before a correction. Its variant stays only if the names are similar, or a new
+ * name would be enough to hand in a classmate's work.
+ */
+export function variantOf({ id, labs, exam }: Assignment, name: string, startedAs = name): string {
   if (!exam && !labs.some(({ varies }) => varies)) return '';
-  return new Fingerprint().text(id).text(plainName(name)).digest();
+  const chosen = isSimilarName(name, startedAs) ? startedAs : name;
+  return new Fingerprint().text(id).text(plainName(chosen)).digest();
 }
 
 /** One lab of an assignment, as one student gets it. */

@@ -83,15 +83,16 @@ class Grader {
   ) {}
 
   async grade(source: Accepted): Promise<Graded> {
-    const { name, checksum } = source.submission;
+    const { name, startedAs, checksum } = source.submission;
     if (this.assignment.exam === 'student') throw new Error(NEEDS_TEACHER_COPY);
     const submitted = partsIn(source.submission);
     const found: Findings = { notes: [], missingBuilds: [], signatures: [], isOutOfTime: false };
+    if (startedAs) found.notes.push(english`The work was started under the name “${startedAs}”.`);
     const cells: Cell[] = [];
     // The teacher may have accepted work that was made under another ID, which chose its
     // variant and is in its runs.
     const taken = { ...this.assignment, id: source.submission.assignment };
-    for (const [i, part] of partsOf(taken, variantOf(taken, name)).entries()) {
+    for (const [i, part] of partsOf(taken, variantOf(taken, name, startedAs)).entries()) {
       this.options.signal?.throwIfAborted();
       const own = submitted[i];
       cells.push(

@@ -31,6 +31,8 @@ const SUBMISSION = z.object({
   /** Only for messages, like the title. The checksum covers neither. */
   term: z.optional(z.string()),
   name: NAME,
+  /** The name under which the work was started, if the student has changed it since. */
+  startedAs: z.optional(NAME),
   handedIn: z.string(),
   checksum: z.string(),
   /** The student's work on all labs (`PARTS`), as compressed JSON. */
@@ -38,8 +40,10 @@ const SUBMISSION = z.object({
 });
 export type Submission = z.infer<typeof SUBMISSION>;
 
-const checksumOf = ({ assignment, name, handedIn, work }: Omit<Submission, 'checksum'>) =>
-  toHex(sha256(encodeUtf8(JSON.stringify([assignment, name, handedIn, work]))));
+function checksumOf({ assignment, name, handedIn, work, startedAs }: Omit<Submission, 'checksum'>) {
+  const covered = [assignment, name, handedIn, work, ...(startedAs ? [startedAs] : [])];
+  return toHex(sha256(encodeUtf8(JSON.stringify(covered))));
+}
 
 export const TOO_LARGE = english`too large: a submission can be up to ${SUBMISSION_MAX_BYTES / 1e6} MB, and unpack to ${WORK_MAX_BYTES / 1e6} MB`;
 
@@ -49,14 +53,17 @@ export function writeSubmission(
   name: string,
   parts: readonly (SubmittedPart | null)[],
   handedIn: Date,
+  startedAs?: string,
 ): string {
   const json = JSON.stringify(parts);
   const work = encodeUtf8(json).length > WORK_MAX_BYTES ? undefined : packText(json);
   if (work === undefined || work.length > SUBMISSION_MAX_BYTES - 2000)
     throw new Error(english`it is ${TOO_LARGE}. Every file that you drop on a node counts`);
-  const head = { assignment: id, title, term, name, handedIn: handedIn.toISOString() };
+  const head = { assignment: id, title, term, name, startedAs, handedIn: handedIn.toISOString() };
   const checksum = checksumOf({ ...head, work });
-  return JSON.stringify({ drydock: 'submission', version: 1, ...head, checksum, work }, null, 2);
+  // Earlier releases would grade the wrong variant.
+  const version = startedAs ? 2 : 1;
+  return JSON.stringify({ drydock: 'submission', version, ...head, checksum, work }, null, 2);
 }
 
 /**
@@ -75,7 +82,7 @@ export function readSubmission(text: string, assignment?: Assignment): Submissio
       text.trimEnd().endsWith('}') ? EDITED : english`truncated: the end of the file is missing`,
     );
   }
-  if (typeof value.version === 'number' && value.version > 1)
+  if (typeof value.version === 'number' && value.version > 2)
     throw new Error(english`too new: it needs a newer release of Drydock`);
   const { data } = SUBMISSION.safeParse(value);
   if (!data || data.checksum !== checksumOf(data)) throw new Error(EDITED);

@@ -123,8 +123,12 @@ const withTerm = (book: Gradebook, submission: Submission): Submission => ({
   term: book.termOf(submission.assignment) || submission.term,
 });
 
-const summaryOf = ({ assignment, name, handedIn, checksum }: Submission, of: string) => ({
+const summaryOf = (
+  { assignment, name, startedAs, handedIn, checksum }: Submission,
+  of: string,
+) => ({
   name,
+  ...(startedAs && { startedAs }),
   handedIn: handedIn.slice(0, 30),
   checksum,
   ...(assignment !== of && { isForeign: true }),

@@ -60,6 +60,7 @@ export const RECORD = z.discriminatedUnion('kind', [
     submission: z.optional(
       z.object({
         name: z.string(),
+        startedAs: z.optional(z.string()),
         handedIn: z.string(),
         checksum: z.string(),
         /** Whether it was made for another copy of the assignment. */

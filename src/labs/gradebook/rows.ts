@@ -97,7 +97,7 @@ export function pagesOf(book: Gradebook, term: string): BookPage[] {
       const notes = [...(result?.notes ?? []), ...flags.map(flagText)];
       const sum = earned.includes(undefined) ? undefined : sumOf(earned);
       const points = total === undefined ? sum : Math.min(total, sumOf(stepPoints));
-      const signedAs = upload.submission?.name;
+      const signedAs = upload.submission?.startedAs ?? upload.submission?.name;
       return Object.assign(entry, { signedAs, cells, flags, notes, correction, earned, points });
     });
     return { assignment, stepPoints, possible: sumOf(stepPoints), rows };

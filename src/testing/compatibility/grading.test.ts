@@ -7,7 +7,15 @@ import { describe, expect, test } from 'vitest';
 import { assignmentAt } from '../../bin/class/command';
 import { runGrade } from '../../bin/class/grade';
 import { runGrades } from '../../bin/class/grades';
-import { forNewTerm, partsOf, variantOf, writeAssignment } from '../../labs/class';
+import {
+  forNewTerm,
+  partsIn,
+  partsOf,
+  readSubmission,
+  variantOf,
+  writeAssignment,
+  writeSubmission,
+} from '../../labs/class';
 import { IS_GATE } from '../sample';
 import { outputOf, scratchFolder } from './commands';
 import { goldenPath, readGolden } from './golden';
@@ -285,6 +293,23 @@ describe('5835c5859', () => {
       expect(output).toContain('the sign says: Closed');
     }
   });
+
+  slowTest(
+    'work keeps its variant under a corrected name, but not under a classmate’s',
+    async () => {
+      const corrected = goldenPath('samples', 'submission-renamed.json');
+      const assignment = await assignmentAt(path('assignment.json'));
+      const parts = partsIn(readSubmission(readFileSync(corrected, 'utf8')));
+      const taken = join(scratchFolder(), 'two.json');
+      writeFileSync(
+        taken,
+        writeSubmission(assignment, 'Student Two', parts, new Date(), 'Student One'),
+      );
+      const { csv } = await gradeWith([path('assignment.json'), corrected, taken]);
+      expect(csv).toMatch(/"Student Oné",5,6,.*started under the name “Student One”/);
+      expect(csv).toMatch(/"Student Two",0,6,.*made for another student/);
+    },
+  );
 
   test('the gradebook has the same totals', async () => {
     const output = await outputOf(() => runGrades([path('gradebook.jsonl')]));

@@ -18,10 +18,10 @@ export async function openStudentRun(
   const { submission } = (await keptSubmission(checksum)) ?? {};
   if (!submission)
     throw new Error(t`This browser doesn’t have the submission. Add its file again.`);
-  const { name } = submission;
+  const { name, startedAs } = submission;
   const { run, lines, steps } = grading.partsIn(submission)[column.part]!;
   const taken = { ...assignment, id: submission.assignment };
-  const part = grading.partsOf(taken, grading.variantOf(taken, name))[column.part]!;
+  const part = grading.partsOf(taken, grading.variantOf(taken, name, startedAs))[column.part]!;
   const puzzle = puzzleIn(part.lab.steps[column.step]);
   const moves = puzzle && steps[column.step]?.answers[puzzle.at]?.given;
   const solved = puzzle && moves && { answered: [puzzle.at], given: { [puzzle.at]: moves } };

@@ -4,9 +4,9 @@ import { localized, t } from '../../../i18n';
 import { useLab } from '../../lab-state/lab-store';
 import { setDesk } from '../../state/page-store';
 import { isOpenPart, showTrouble, useDesk } from '../student/desk-store';
-import { keptWork, passesIn } from '../student/records';
+import { EARLIER_ATTEMPT, keptWork, passesIn } from '../student/records';
 import type { Bridge } from './bridge';
-import { EARLIER_ATTEMPT, finishLms, takePackagedAssignment, useLms } from './follow-lms';
+import { finishLms, takePackagedAssignment, useLms } from './follow-lms';
 import type { Delivery, LmsSession } from './session';
 
 const NOTES = localized(() => ({

@@ -7,15 +7,13 @@ import { usePage } from '../../state/page-store';
 import { cellsOf, isOpenPart, takeAssignment, useDesk } from '../student/desk-store';
 import { closeLabOf, labSettled, openPart } from '../student/parts';
 import { read, remove, write } from '../student/record-storage';
-import { setAside } from '../student/records';
+import { EARLIER_ATTEMPT, setAside } from '../student/records';
 import type { Bridge } from './bridge';
 import type { LmsSession } from './session';
 
 const LOOK_MS = 5000;
 /** The attempt that this browser's work belongs to. */
 const ATTEMPT = 'drydock.attempt';
-// untranslated: a storage key
-export const EARLIER_ATTEMPT = 'earlier attempt';
 
 /** Undefined outside a SCORM package. */
 export const scormPackage: Bridge | undefined = window.drydockPackage;

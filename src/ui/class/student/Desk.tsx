@@ -6,31 +6,42 @@ import { Dialog } from '../../kit/controls/Dialog';
 import { currentMode } from '../../state/cluster';
 import { changeMode } from '../../state/mode';
 import { setDesk, usePage } from '../../state/page-store';
+import { openTabRun, tabRun } from '../../state/run/tab-run';
 import '../class.css';
 import { SimulatorNote } from '../SimulatorNote';
 import { followLms, scormPackage } from '../scorm/follow-lms';
 import { LmsNote } from '../scorm/LmsStatus';
 import { AssignmentList, JoinForm } from './Entrance';
 import { takeAssignmentLink, useDesk } from './desk-store';
+import { hideAsideRuns } from './earlier-work';
 import { followWork } from './follow-work';
 import { answerRequest, dismissMessage, resumeClass, useLive } from './live';
+import { arrive, dropQuestion, useNaming } from './naming';
 import { loadRecords } from './record-storage';
+import { takeEntry } from './students';
+import { WhoseWork } from './WhoseWork';
 import { Worksheet } from './Worksheet';
 
 let starting: Promise<void> | undefined;
 
 async function start(): Promise<void> {
   addEventListener('hashchange', () => void takeAssignmentLink());
+  const entry = takeEntry();
   await Promise.all([takeAssignmentLink(), loadRecords()]);
+  // Another student's run must not be recorded as this student's work.
+  const shown = tabRun()?.id ?? '';
+  if ((await hideAsideRuns()).includes(shown)) return openTabRun('fresh');
   if (scormPackage) await followLms(scormPackage);
   followWork();
   resumeClass();
+  if (entry) await arrive(entry);
 }
 
 export function Desk() {
   const desk = usePage((s) => s.desk);
   const { assignment, trouble } = useDesk();
   const isInClass = useLive(({ state }) => state === 'present' || state === 'away');
+  const { entry, former } = useNaming();
   const [hasStarted, setStarted] = useState(false);
   useEffect(() => {
     // A submission is a run, which only the simulator has.
@@ -38,6 +49,10 @@ export function Desk() {
     else void (starting ??= start()).finally(() => setStarted(true));
   }, [desk]);
   if (!hasStarted) return null;
+  const close = () => {
+    dropQuestion();
+    setDesk('closed');
+  };
   const isJoining = desk === 'join' && !isInClass;
   const title = isJoining ? t`Join the class` : (assignment?.title ?? t`Assignments`);
   return (
@@ -45,8 +60,10 @@ export function Desk() {
       <Messages />
       {scormPackage && desk === 'closed' && <LmsNote bridge={scormPackage} />}
       {desk !== 'closed' && (
-        <Dialog title={title} className="class-dialog" isModal onClose={() => setDesk('closed')}>
-          {isJoining ? (
+        <Dialog title={title} className="class-dialog" isModal onClose={close}>
+          {entry && former !== undefined ? (
+            <WhoseWork entry={entry} former={former} />
+          ) : isJoining ? (
             <JoinForm />
           ) : assignment ? (
             <Worksheet key={assignment.id} />

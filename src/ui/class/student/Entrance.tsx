@@ -4,7 +4,8 @@ import { t, translated } from '../../../i18n';
 import { NAME, NAME_MAX } from '../../../labs/class';
 import { FileButton } from '../FileButton';
 import { takeAssignment, takeAssignmentFile } from './desk-store';
-import { joinClass, leaveClass, useLive } from './live';
+import { leaveClass, useLive } from './live';
+import { enterName, useNaming } from './naming';
 import { keptAssignments } from './records';
 
 /** The value of a form's field. */
@@ -13,7 +14,7 @@ export function fieldOf(event: FormEvent<HTMLFormElement>, name: string): string
   return (new FormData(event.currentTarget).get(name) as string).trim();
 }
 
-export function NameField({ name = '' }: { readonly name?: string }) {
+export function NameField({ name = '' }: { readonly name?: string | undefined }) {
   return (
     <label className="class-field">
       {t`Your name`}
@@ -36,12 +37,24 @@ export function NameField({ name = '' }: { readonly name?: string }) {
 
 export function JoinForm() {
   const { state, refusal } = useLive();
+  const { entry } = useNaming();
   return (
-    <form onSubmit={(event) => joinClass(fieldOf(event, 'code'), fieldOf(event, 'name'))}>
-      <NameField />
+    <form
+      onSubmit={(event) =>
+        void enterName({ code: fieldOf(event, 'code'), name: fieldOf(event, 'name') })
+      }
+    >
+      <NameField name={entry?.code && entry.name} />
       <label className="class-field">
         {t`Join code`}
-        <input name="code" required maxLength={20} autoComplete="off" autoCapitalize="characters" />
+        <input
+          name="code"
+          defaultValue={entry?.code}
+          required
+          maxLength={20}
+          autoComplete="off"
+          autoCapitalize="characters"
+        />
       </label>
       <p>{t`Your teacher will see your name, your progress, and commands that fail. Your teacher’s computer also keeps a copy of your work, with everything that you type, so that you can continue elsewhere. If you have joined before, use the same name.`}</p>
       <button type="submit" className="class-button" data-primary>

@@ -14,9 +14,10 @@ import { FileButton } from '../FileButton';
 import { scormPackage } from '../scorm/follow-lms';
 import { LmsStatus } from '../scorm/LmsStatus';
 import { useCopies, type CopyState } from './class-copy';
-import { cellsOf, closeAssignment, showTrouble, takeAssignment, useDesk } from './desk-store';
+import { cellsOf, closeAssignment, showTrouble, useDesk } from './desk-store';
 import { fieldOf, NameField } from './Entrance';
 import { leaveClass, useLive } from './live';
+import { enterName } from './naming';
 import { closeLabOf, openPart } from './parts';
 import { hasUnstored } from './record-storage';
 import { forgetAssignment, keptWork, usualName } from './records';
@@ -123,20 +124,15 @@ function WhereSaved({ id }: { readonly id: string }) {
 }
 
 function NameForm({ close }: { readonly close: () => void }) {
-  const { assignment, name, parts } = useDesk();
+  const { assignment, name } = useDesk();
   return (
     <form
       onSubmit={(event) => {
-        takeAssignment(assignment!, fieldOf(event, 'name'));
-        close();
+        void enterName({ assignment: assignment!, name: fieldOf(event, 'name') }).then(close);
       }}
     >
       <NameField name={name || usualName()} />
-      <p>
-        {t`Your name goes into the file that you hand in.`}
-        {parts[0]!.terms.variant !== '' &&
-          ' ' + t`Each name gets its own version of the labs, so another name starts them over.`}
-      </p>
+      <p>{t`Your name goes into the file that you hand in.`}</p>
       <button type="submit" className="class-button" data-primary>{t`Continue`}</button>
     </form>
   );

@@ -9,7 +9,14 @@ import { isBusy, useLab } from '../../lab-state/lab-store';
 import { linesTyped } from '../../state/command-store';
 import { isOpenPart, takeAssignment, useDesk } from './desk-store';
 import { read, write } from './record-storage';
-import { keepName, keptWork, ownAssignment, passesIn, type OwnAssignment } from './records';
+import {
+  keepName,
+  keepStartingName,
+  keptWork,
+  ownAssignment,
+  passesIn,
+  type OwnAssignment,
+} from './records';
 import { takeWork, writeWork } from './work-file';
 
 /** For each assignment, the seat whose copy this browser has taken. */
@@ -79,6 +86,7 @@ export class ClassCopy {
     const submission = readSubmission(text, assignment);
     // The name determines the variant that the work was done in.
     keepName(assignment.id, submission.name);
+    keepStartingName(assignment.id, submission.startedAs);
     this.own = ownAssignment(assignment);
     await takeWork(this.own.parts, submission);
     if (useDesk.getState().assignment?.id === assignment.id) takeAssignment(assignment);

@@ -28,6 +28,7 @@ interface Desk {
   readonly assignment: Assignment | undefined;
   /** '' until the student has given one. */
   readonly name: string;
+  readonly startedAs?: string | undefined;
   readonly parts: readonly Part[];
   /** Counts the changes to the stored work. */
   readonly revision: number;

@@ -14,6 +14,7 @@ import {
   fill,
   textsOf,
   upload,
+  valueOf,
 } from '../../../testing/dom';
 import { studentCopy } from '../../../labs/class';
 import { REFUSED } from '../../../labs/class/protocol';
@@ -62,8 +63,9 @@ test('an assignment asks for a valid name, and remembers it', async () => {
   await enter('Your name', ' Ann ');
   await expectText(/Working as Ann\..*0 of 5 steps.*0 of 1 step/);
   await click('Change name');
-  await expectText('another name starts them over');
   await enter('Your name', 'Bo');
+  await expectText('This browser has the work of Ann. Is Bo another student?');
+  await click('No, correct my name');
   await click('Other assignments');
   await click(/^Open ?Homework 3/);
   await expectText('Working as Bo.');
@@ -81,6 +83,32 @@ test('a student continues only from their own file, and hands it in again', asyn
   await expectText(/Send this file to your teacher\.$/);
   await upload('Continue from a file', 'again.json', work);
   await expectText('Nothing changed');
+});
+
+test('a corrected name keeps varied work, also in another browser, but another name doesn’t', async () => {
+  const rename = async (name: string) => {
+    await click('Change name');
+    await enter('Your name', name);
+  };
+  await openAssignment();
+  await enter('Your name', 'Student One');
+  await upload('Continue from a file', 'one.json', golden('submissions/one.json'));
+  await expectText('5 of 5 steps');
+  await rename('Student Two');
+  await expectText('starts them over');
+  await click('Cancel');
+  await rename('Student Oné');
+  await click('No, correct my name');
+  await expectText(/Working as Student Oné.*5 of 5 steps/);
+  const work = String(await downloaded('Hand in'));
+  expect(JSON.parse(work)).toMatchObject({ name: 'Student Oné', startedAs: 'Student One' });
+
+  await forgetAssignment('jzh25wm4n8qt');
+  await click('Other assignments');
+  await upload('Open an assignment file', 'assignment.json', golden('assignment.json'));
+  await enter('Your name', 'Student Oné');
+  await upload('Continue from a file', 'one.json', work);
+  await expectText(/5 of 5 steps.*Your work from the file is now in this browser/);
 });
 
 async function join(): Promise<FakeSocket> {
@@ -117,4 +145,6 @@ test('a student in a class gets its exam and the teacher’s messages, and can l
   await click('Leave the class');
   expect(confirmed).toHaveBeenCalledOnce();
   await dialog('Join the class');
+  expect(document.body.textContent).not.toContain('Five more minutes');
+  expect(await valueOf('Your name')).toBe('');
 });

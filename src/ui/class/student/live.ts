@@ -1,14 +1,8 @@
 /** The student's side of a live class: it reports progress, and receives the teacher's messages and faults. */
+import * as z from 'zod/mini';
 import { create } from 'zustand';
 import { english, t, translated, language, onLanguageChange } from '../../../i18n';
-import {
-  FILES_PATH,
-  LIMITS,
-  plainName,
-  RUN_PATH,
-  STUDENT_PATH,
-  StudentLink,
-} from '../../../labs/class';
+import { FILES_PATH, LIMITS, RUN_PATH, STUDENT_PATH, StudentLink } from '../../../labs/class';
 import type { Assignment, Entry, Part, Notice, ToStudent } from '../../../labs/class';
 import { labToSave } from '../../guide/setup/lab-loading';
 import { isBusy } from '../../lab-state/lab-store';
@@ -24,15 +18,16 @@ import { seekToPresent, wholeRun } from '../../state/seek';
 import { isClassRunning, openSocket } from '../open-socket';
 import { ClassCopy, forgetCopies } from './class-copy';
 import { cellsOf, isOpenPart, takeAssignment, useDesk } from './desk-store';
-import { closeLabOf } from './parts';
 import { read, write } from './record-storage';
 import {
+  changeName,
+  IN_CLASS,
   keepAssignment,
   keepName,
+  keepsWork,
   keptAssignment,
+  MESSAGES,
   nameWithWork,
-  setAside,
-  takeBack,
 } from './records';
 
 interface Live {
@@ -78,7 +73,9 @@ export function resumeClass(): void {
   setInterval(updateCopies, COPY_MS);
   usePage.subscribe(({ desk }, before) => desk === before.desk || updateCopies());
   seat = storedSeat() ?? seat;
-  if (seat.token !== '') enter({ type: 'resume', ...seat });
+  if (seat.token === '') return;
+  useLive.setState({ messages: keptMessages() });
+  enter({ type: 'resume', ...seat });
 }
 
 function updateCopies(): void {
@@ -101,7 +98,7 @@ export function leaveClass(refusal = ''): void {
   copies = [];
   forgetCopies();
   keepSeat({ token: '', seen: 0 });
-  useLive.setState({ state: 'outside', refusal, hasHandUp: false, isAsked: false });
+  useLive.setState({ state: 'outside', refusal, hasHandUp: false, isAsked: false, messages: [] });
 }
 
 function enter(entry: Entry): void {
@@ -140,6 +137,8 @@ function receive(message: ToStudent): void {
   if (message.type !== 'welcome') return;
   const isJoining = seat.token === '';
   keepSeat({ token: message.token, seen: message.seen });
+  keepName(IN_CLASS, message.name);
+  if (isJoining) useLive.setState({ messages: keptMessages() });
   blockedTries = 0;
   const take = () => takeWelcome(message, isJoining);
   welcoming = welcoming.then(take, take);
@@ -151,8 +150,9 @@ async function takeWelcome(welcome: ToStudent & { type: 'welcome' }, isJoining: 
     assignment && (!keptAssignment(assignment.id) || (current ?? assignment.id) !== assignment.id);
   current = assignment?.id;
   const all = (assignment ? [...earlier, assignment] : []).map(keepAssignment);
-  if (isJoining) await setOthersAside(all, name);
-  for (const each of all) keepName(each.id, nameWithWork(each) ?? name);
+  // Before joining, the student has said that work under another name is theirs.
+  for (const each of all)
+    if (isJoining ? keepsWork(each, name) : !nameWithWork(each)) changeName(each, name);
   const taken = all.map((each) => new ClassCopy(each, token));
   for (const copy of taken)
     await copy
@@ -175,25 +175,25 @@ async function takeWelcome(welcome: ToStudent & { type: 'welcome' }, isJoining: 
   caching ??= cachePage().catch(() => (caching = undefined));
 }
 
-/** On a shared computer, the work in this browser may be another student's. */
-async function setOthersAside(assignments: readonly Assignment[], name: string): Promise<void> {
-  const isMine = new Map([[plainName(name), true]]);
-  for (const assignment of assignments) {
-    const author = nameWithWork(assignment) ?? name;
-    const key = plainName(author);
-    const question = t`This browser has work that was done as “${author}”. Click OK if it is yours, or Cancel to set it aside.`;
-    if (!isMine.has(key)) isMine.set(key, confirm(question));
-    if (!isMine.get(key)) {
-      await closeLabOf(assignment.id);
-      setAside(assignment.id, key);
-      keepName(assignment.id, name);
-    }
-    takeBack(assignment.id, plainName(name));
-  }
+function showMessage(text: string, id = -performance.now()): void {
+  const others = useLive.getState().messages.filter((message) => message.id !== id);
+  setMessages([...others, { id, text }].slice(-3));
 }
 
-function showMessage(text: string, id = -performance.now()): void {
-  useLive.setState(({ messages }) => ({ messages: [...messages, { id, text }].slice(-3) }));
+/** The teacher's messages are stored, so that they are hidden but not lost when the student leaves. */
+function setMessages(messages: Live['messages']): void {
+  useLive.setState({ messages });
+  if (seat.token !== '') void write(MESSAGES, JSON.stringify(messages.filter(({ id }) => id >= 0)));
+}
+
+function keptMessages(): Live['messages'] {
+  try {
+    return z
+      .array(z.object({ id: z.number(), text: z.string() }))
+      .parse(JSON.parse(read(MESSAGES) ?? ''));
+  } catch {
+    return [];
+  }
 }
 
 async function takeNotice({ id, text, isFault, isPersonal }: Notice): Promise<void> {
@@ -275,4 +275,4 @@ async function cachePage(): Promise<void> {
 
 export const toggleHand = (): void => useLive.setState((s) => ({ hasHandUp: !s.hasHandUp }));
 export const dismissMessage = (id: Live['messages'][number]['id']): void =>
-  useLive.setState((s) => ({ messages: s.messages.filter((message) => message.id !== id) }));
+  setMessages(useLive.getState().messages.filter((message) => message.id !== id));

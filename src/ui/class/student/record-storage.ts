@@ -13,12 +13,20 @@ interface Shape extends DBSchema {
 /** The keys that earlier releases wrote to localStorage only. */
 const RELEASED = /^drydock\.((assignment|name|work)\.|class$)/;
 
-const connection: Connection<Shape> = new Connection(() =>
-  openDB<Shape>(ownKey('drydock-student'), 1, {
-    upgrade: (made) => void made.createObjectStore('records', { keyPath: 'key' }),
-    blocking: () => connection.close(),
-  }),
-);
+const DATABASE = 'drydock-student';
+
+function connectTo(name: string): Connection<Shape> {
+  const made: Connection<Shape> = new Connection(() =>
+    openDB<Shape>(name, 1, {
+      upgrade: (base) => void base.createObjectStore('records', { keyPath: 'key' }),
+      blocking: () => made.close(),
+    }),
+  );
+  return made;
+}
+
+const connection = connectTo(ownKey(DATABASE));
+const firstStudents = connectTo(DATABASE);
 const copies = new Map<string, string>();
 const unstored = new Set<string>();
 let loading: Promise<void> | undefined;
@@ -77,3 +85,21 @@ export async function remove(key: string): Promise<void> {
 
 /** Whether something could be lost if the page closed. */
 export const hasUnstored = (): boolean => unstored.size > 0;
+
+/** Everything in localStorage, including the other students' records. */
+export const localEntries = (): (readonly [key: string, text: string])[] =>
+  local((storage) => Object.keys(storage).map((key) => [key, storage.getItem(key)!] as const)) ??
+  [];
+
+/** Makes sure that localStorage has the records whose keys start like this. Throws if it is blocked or full. */
+export function restoreLocal(start: string): void {
+  for (const key of keys())
+    if (key.startsWith(start)) localStorage.setItem(ownKey(key), read(key)!);
+}
+
+/** Removes a record of this browser's first student, whoever the current student is. */
+export async function removeFirstStudents(key: string): Promise<void> {
+  if (OWN_PREFIX === '') return remove(key);
+  await firstStudents.use((base) => base.delete('records', key));
+  localStorage.removeItem(key);
+}

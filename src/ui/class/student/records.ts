@@ -4,6 +4,7 @@ import {
   LAB_WORK,
   partsOf,
   passedIn,
+  plainName,
   readAssignment,
   reportedCells,
   studentCopy,
@@ -13,10 +14,18 @@ import {
 import type { Assignment, Part, Terms, WorkByStep } from '../../../labs/class';
 import { keys, loadRecords, read, remove, write } from './record-storage';
 
-const ASSIGNMENT = 'drydock.assignment.';
-const NAME = 'drydock.name.';
-const WORK = 'drydock.work.';
+export const ASSIGNMENT = 'drydock.assignment.';
+export const NAME = 'drydock.name.';
+/** The name under which the work was started, if it has been corrected since. */
+export const STARTED = 'drydock.started.';
+export const WORK = 'drydock.work.';
 const ASIDE = 'drydock.aside.';
+/** The teacher's messages that the student hasn't closed. */
+export const MESSAGES = 'drydock.messages';
+/** In place of an assignment's ID, for the name in a live class. */
+export const IN_CLASS = 'class';
+// untranslated: a storage key
+export const EARLIER_ATTEMPT = 'earlier attempt';
 
 const WORK_RECORD = z.object({ run: z.optional(z.string()), steps: LAB_WORK });
 export interface WorkRecord {
@@ -29,6 +38,7 @@ export interface WorkRecord {
 export interface OwnAssignment {
   readonly assignment: Assignment;
   readonly name: string;
+  readonly startedAs?: string | undefined;
   readonly parts: readonly Part[];
 }
 
@@ -36,8 +46,20 @@ export function ownAssignment(
   assignment: Assignment,
   name = keptName(assignment.id),
 ): OwnAssignment {
-  return { assignment, name, parts: partsOf(assignment, variantOf(assignment, name)) };
+  const startedAs = startingName(assignment, name);
+  const parts = partsOf(assignment, variantOf(assignment, name, startedAs));
+  return { assignment, name, startedAs, parts };
 }
+
+/** The earlier name whose work a student with this name continues, if any. */
+function startingName(assignment: Assignment, name: string): string | undefined {
+  const earlier = read(STARTED + assignment.id);
+  if (!earlier || plainName(earlier) === plainName(name)) return undefined;
+  return isSameVariant(assignment, name, earlier) ? earlier : undefined;
+}
+
+const isSameVariant = (assignment: Assignment, name: string, earlier: string) =>
+  variantOf(assignment, name, earlier) === variantOf(assignment, earlier);
 
 /** Returns the copy that applies: an old link doesn't undo a correction. */
 export function keepAssignment(offered: Assignment): Assignment {
@@ -65,10 +87,32 @@ export const keptAssignments = (): Assignment[] =>
 
 export const keptName = (id: string): string => read(NAME + id) ?? '';
 export const keepName = (id: string, name: string): void => void write(NAME + id, name);
+export const keepStartingName = (id: string, name = ''): void => void write(STARTED + id, name);
 
-/** The name in this browser's other assignments. It is '' if they differ, as on a shared computer. */
+/** The name under which the current work was started, if there is any work. */
+function authorOf(assignment: Assignment): string | undefined {
+  const name = nameWithWork(assignment);
+  return name && (startingName(assignment, name) ?? name);
+}
+
+/** Whether the current work would continue under this name. */
+export const keepsWork = (assignment: Assignment, name: string): boolean =>
+  isSameVariant(assignment, name, authorOf(assignment) ?? name);
+
+/** Changes the name of the same student. */
+export function changeName(assignment: Assignment, name: string): void {
+  const author = authorOf(assignment);
+  if (author) keepStartingName(assignment.id, author);
+  keepName(assignment.id, name);
+}
+
+export const keptNames = (): string[] => [
+  ...new Set(keysFrom(NAME).flatMap((key) => read(key) || [])),
+];
+
+/** The name in the student's other assignments. It is '' if they differ. */
 export function usualName(): string {
-  const [name = '', ...others] = new Set(keysFrom(NAME).map(read).filter(Boolean));
+  const [name = '', ...others] = keptNames();
   return others.length === 0 ? name : '';
 }
 
@@ -84,9 +128,11 @@ export const keepWork = (terms: Terms, record: WorkRecord): void =>
 export const keptWork = (terms: Terms, aside?: string): WorkRecord | undefined =>
   workAt(keyOf(terms, aside));
 
-function workAt(key: string): WorkRecord | undefined {
+export const workAt = (key: string): WorkRecord | undefined => workIn(read(key) ?? '');
+
+export function workIn(text: string): WorkRecord | undefined {
   try {
-    return WORK_RECORD.parse(JSON.parse(read(key) ?? ''));
+    return WORK_RECORD.parse(JSON.parse(text));
   } catch {
     return undefined;
   }
@@ -104,15 +150,14 @@ export const passesIn = (work: Pick<WorkRecord, 'steps'> | undefined): number =>
  */
 export function nameWithWork(assignment: Assignment): string | undefined {
   const name = keptName(assignment.id);
-  const start = `${placeOf(assignment.id)}${variantOf(assignment, name)}.`;
+  const variant = variantOf(assignment, name, startingName(assignment, name));
+  const start = `${placeOf(assignment.id)}${variant}.`;
   return name !== '' && keysFrom(start).length > 0 ? name : undefined;
 }
 
-/** Makes room for another student or attempt, without deleting the work. */
-export const setAside = (id: string, label: string): void => move(placeOf(id), placeOf(id, label));
-export const takeBack = (id: string, label: string): void => move(placeOf(id, label), placeOf(id));
-
-function move(from: string, to: string): void {
+/** Makes room for another attempt, without deleting the work. */
+export function setAside(id: string, label: string): void {
+  const [from, to] = [placeOf(id), placeOf(id, label)];
   for (const key of keysFrom(from)) {
     const target = to + key.slice(from.length);
     if (passesIn(workAt(key)) >= passesIn(workAt(target))) void write(target, read(key)!);
@@ -120,10 +165,11 @@ function move(from: string, to: string): void {
   }
 }
 
-/** Removes an assignment, the name and the work. */
+/** Removes an assignment, the name and the work, and what is left of a live class. */
 export async function forgetAssignment(id: string): Promise<void> {
-  const work = [placeOf(id), `${ASIDE}${id}.`].flatMap(keysFrom);
-  await Promise.all([ASSIGNMENT + id, NAME + id, ...work].map(remove));
+  const work = [placeOf(id), placeOf(id, EARLIER_ATTEMPT)].flatMap(keysFrom);
+  const names = [NAME + id, STARTED + id, NAME + IN_CLASS];
+  await Promise.all([ASSIGNMENT + id, MESSAGES, ...names, ...work].map(remove));
 }
 
 /** The student's own account of the counted steps. */

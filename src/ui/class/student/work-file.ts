@@ -7,6 +7,7 @@ import {
   plainName,
   readSubmission,
   SUBMISSION_MAX_BYTES,
+  variantOf,
   writeSubmission,
 } from '../../../labs/class';
 import type { Part, Submission, SubmittedPart, WorkByStep } from '../../../labs/class';
@@ -19,12 +20,20 @@ import { newKeptRun } from '../../runs/autosave';
 import { newId } from '../../runs/kept-run';
 import { currentRun, openRunStore } from '../../runs/go-on';
 import { wholeRun } from '../../state/seek';
-import { isOpenPart, noteRevision, useDesk } from './desk-store';
+import { isOpenPart, noteRevision, takeAssignment, useDesk } from './desk-store';
 import { closeLabOf, storedRun } from './parts';
-import { keepWork, keptWork, passesIn, type OwnAssignment } from './records';
+import {
+  keepStartingName,
+  keepWork,
+  keptWork,
+  passesIn,
+  type OwnAssignment,
+  type WorkRecord,
+} from './records';
 
 /** `lost` lists the started labs whose runs this browser no longer has. Throws if the work is too large. */
-export async function writeWork({ assignment, name, parts }: OwnAssignment, aside?: string) {
+export async function writeWork(own: OwnAssignment, aside?: string) {
+  const { assignment, name, startedAs, parts } = own;
   const submitted: (SubmittedPart | null)[] = [];
   const lost: Part[] = [];
   for (const part of parts) {
@@ -38,14 +47,14 @@ export async function writeWork({ assignment, name, parts }: OwnAssignment, asid
     const lab = { ...(labToShare(saved?.lab) as object), files: undefined };
     submitted.push(saved ? { run: saved.run, lines: saved.lines, steps, lab } : null);
   }
-  return { text: writeSubmission(assignment, name, submitted, new Date()), lost };
+  return { text: writeSubmission(assignment, name, submitted, new Date(), startedAs), lost };
 }
 
 /** Downloads the submission, and resolves to a message for the student. Errors are meant for the student too. */
 export async function handIn(aside?: string): Promise<string> {
-  const { assignment, name, parts } = useDesk.getState();
-  const { text, lost } = await writeWork({ assignment: assignment!, name, parts }, aside);
-  const file = fileName([name, assignment!.title], 'json');
+  const { assignment, ...own } = useDesk.getState();
+  const { text, lost } = await writeWork({ ...own, assignment: assignment! }, aside);
+  const file = fileName([own.name, assignment!.title], 'json');
   download(file, text, 'application/json');
   const warnings = lost.map(
     ({ lab }) => t`It lacks “${lab.title}”, because this browser no longer has that run.`,
@@ -55,14 +64,31 @@ export async function handIn(aside?: string): Promise<string> {
 
 /** Resolves to a message for the student. Errors are meant for the student too. */
 export async function continueFromFile(file: File): Promise<string> {
-  const { assignment, name, parts } = useDesk.getState();
+  const { assignment, name, startedAs = name } = useDesk.getState();
   if (file.size > SUBMISSION_MAX_BYTES) throw new Error(t`it is too large to be a submission`);
   const submission = readSubmission(await readTextFile(file), assignment!);
-  if (plainName(submission.name) !== plainName(name))
+  if (![name, startedAs].map(plainName).includes(plainName(submission.name)))
     throw new Error(t`it has the work of ${submission.name}, and you’re working as ${name}`);
-  return (await takeWork(parts, submission))
+  const hasTaken =
+    takeStartingName(submission) && (await takeWork(useDesk.getState().parts, submission));
+  return hasTaken
     ? t`Your work from the file is now in this browser.`
     : t`Nothing changed, because your work in this browser is at least as far along as the file’s.`;
+}
+
+/** Work that was started under another name may be in another variant. False if this browser's got further. */
+function takeStartingName(submission: Submission): boolean {
+  const { assignment, name, startedAs = name, parts } = useDesk.getState();
+  const author = submission.startedAs ?? submission.name;
+  if (plainName(author) === plainName(startedAs)) return true;
+  const passes = (all: readonly (Pick<WorkRecord, 'steps'> | null | undefined)[]) =>
+    all.reduce((sum, work) => sum + passesIn(work ?? undefined), 0);
+  const isOtherVariant = variantOf(assignment!, name, author) !== parts[0]!.terms.variant;
+  const own = passes(parts.map(({ terms }) => keptWork(terms)));
+  if (isOtherVariant && own > passes(partsIn(submission))) return false;
+  keepStartingName(assignment!.id, author);
+  takeAssignment(assignment!);
+  return true;
 }
 
 /** Takes each lab in which the submission got further than this browser. Returns whether there was one. */

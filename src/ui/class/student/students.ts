@@ -1,0 +1,52 @@
+/** The students of a shared computer, and the switch from one's storage to another's (see `kit/own-storage.ts`). */
+import { JOIN_HASH, plainName, type Assignment } from '../../../labs/class';
+import { Fingerprint } from '../../../lib/base';
+import { OWN_PREFIX, STUDENT_KEY } from '../../kit/own-storage';
+import { localEntries, restoreLocal } from './record-storage';
+import { NAME } from './records';
+
+/** A name that a student has entered, for an assignment or to join a class. */
+export type Entry = { readonly name: string } & (
+  | { readonly assignment: Assignment; readonly code?: never }
+  | { readonly code: string; readonly assignment?: never }
+);
+
+const PREFIX = /^drydock-student\/\w+\//;
+
+/** Every name in this browser, with the prefix of its student. */
+const allNames = () =>
+  localEntries().flatMap(([key, name]) => {
+    const [prefix = ''] = PREFIX.exec(key) ?? [];
+    return key.startsWith(prefix + NAME) && name !== '' ? { prefix, name } : [];
+  });
+
+/** The prefix of a student whose work has been set aside. */
+export const prefixOf = (name: string): string | undefined =>
+  allNames().find((each) => each.prefix !== OWN_PREFIX && plainName(each.name) === plainName(name))
+    ?.prefix;
+
+/** It depends on the name, so the student's databases can be found again after localStorage has been cleared. */
+function newPrefix(name: string): string {
+  const taken = new Set([OWN_PREFIX, ...allNames().map(({ prefix }) => prefix)]);
+  const digest = new Fingerprint().text(plainName(name)).digest();
+  // Once the first student has removed their name, no name leads back to what is left there.
+  let prefix = '';
+  for (let n = 0; taken.has(prefix); n++) prefix = `drydock-student/${digest}${n}/`;
+  return prefix;
+}
+
+/** Reloads the page with that student's storage. Throws if the current student couldn't return. */
+export function handOver(entry: Entry): void {
+  restoreLocal(NAME);
+  localStorage.setItem(STUDENT_KEY, prefixOf(entry.name) ?? newPrefix(entry.name));
+  // The fragment loads the student's dialog, which takes the entry.
+  history.replaceState({ entry }, '', location.pathname + location.search + JOIN_HASH);
+  location.reload();
+}
+
+/** The entry for which the page was reloaded. It is returned only once. */
+export function takeEntry(): Entry | undefined {
+  const { entry, ...rest } = (history.state ?? {}) as { entry?: Entry };
+  if (entry) history.replaceState(rest, '');
+  return entry;
+}
