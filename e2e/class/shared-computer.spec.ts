@@ -1,7 +1,6 @@
 /** Students who open an assignment's link in one browser. term.spec.ts has the same in a live class. */
 import { expect, test, type Page } from '@playwright/test';
-import { assignmentHash, partsIn, readSubmission } from '../../src/labs/class';
-import { assignmentOf } from '../../src/testing/class/scripted-student';
+import { assignmentHash, partsIn, readSubmission, type Assignment } from '../../src/labs/class';
 import { SMALL_LAB } from '../../src/testing/class/small-lab';
 import { button, downloaded, shot } from '../helpers/class-steps';
 import { chooseFromMenu } from '../helpers/menu';
@@ -9,8 +8,19 @@ import { openPage } from '../helpers/terminal';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
-const ASSIGNMENT = assignmentOf([[['lab.md', SMALL_LAB]]]);
+/** Nothing varies, so every student gets the same lab. */
+const ASSIGNMENT: Assignment = {
+  drydock: 'assignment',
+  version: 1,
+  id: 'homework1',
+  title: 'Homework',
+  allowsHints: true,
+  allowsSolutions: false,
+  labs: [{ files: [['lab.md', SMALL_LAB]], counted: [0, 1, 2] }],
+};
 const LINK = `/${assignmentHash(ASSIGNMENT)}`;
+/** What the first step leaves in the terminal. */
+const PULLED = 'Digest: sha256:';
 const expectDesk = (page: Page, name: string, passed: number) =>
   expect(page.locator('.class-dialog')).toContainText(
     new RegExp(`Working as ${name}\\..*${passed} of 3 steps`),
@@ -42,12 +52,12 @@ async function expectNoRuns(page: Page): Promise<void> {
   await page.keyboard.press('Escape');
   await chooseFromMenu(page, 'My runs');
   await expect(page.getByText('No saved runs yet.')).toBeVisible();
-  await expect(page.locator('body')).not.toContainText('docker run -d');
+  await expect(page.locator('body')).not.toContainText(PULLED);
 }
 
 async function expectRunBack(page: Page): Promise<void> {
   await button(page, 'Continue A web server').click();
-  await expect(page.locator('.xterm-rows').first()).toContainText('docker run');
+  await expect(page.locator('.xterm-rows').first()).toContainText(PULLED);
 }
 
 const handedIn = async (page: Page) => readSubmission(String(await downloaded(page, 'Hand in')));
@@ -57,6 +67,11 @@ test('the next student gets nothing of the first, who gets it all back', async (
   context,
 }) => {
   await passFirstStep(page, 'Anm');
+  // A wrong answer can be taken back.
+  await changeName(page, 'Ann');
+  await expectDesk(page, 'Ann', 0);
+  await changeName(page, 'Anm');
+  await expectDesk(page, 'Anm', 1);
   await changeName(page, 'Ann', 'No, correct my name');
   await expectDesk(page, 'Ann', 1);
   expect(await handedIn(page)).toMatchObject({ name: 'Ann', startedAs: 'Anm' });

@@ -106,7 +106,7 @@ const FINDINGS: Wording<Finding> = {
   'left-out': ({ row, text }) =>
     t`Row ${row} (“${text}”) doesn’t identify a student, so it was left out.`,
   'no-maximum': ({ title }) =>
-    t`${title}: the sheet doesn’t give the column’s maximum grade, which the points must be scaled to.`,
+    t`${title}: the points can’t be scaled without the column’s maximum grade, which isn’t in the sheet.`,
   'new-column': ({ title, max }) =>
     t`${title}: the sheet can’t set a new column’s maximum grade, so check that your LMS has ${max}.`,
   'not-in-sheet': ({ title, name }) => t`${title}: no row of the sheet matches ${name}.`,

@@ -3,12 +3,12 @@ import { t } from '../../../i18n';
 import { rich } from '../../kit/language';
 import { asAnotherStudent, asSameStudent, dropQuestion } from './naming';
 import { keepsWork } from './records';
-import { prefixOf, type Entry } from './students';
+import { hasWorkAside, type Entry } from './students';
 
 export function WhoseWork({ entry, former }: { readonly entry: Entry; readonly former: string }) {
   const { name, assignment } = entry;
   // One student's work must never get the name of another who uses this browser.
-  const isKnown = prefixOf(name) !== undefined;
+  const isKnown = hasWorkAside(name);
   const [first, next] = [former, name].map((each) => (
     <b key={each} translate="no">
       {each}

@@ -3,7 +3,7 @@ import { JOIN_HASH, plainName, type Assignment } from '../../../labs/class';
 import { Fingerprint } from '../../../lib/base';
 import { OWN_PREFIX, STUDENT_KEY } from '../../kit/own-storage';
 import { localEntries, restoreLocal } from './record-storage';
-import { NAME } from './records';
+import { NAME, WORK } from './records';
 
 /** A name that a student has entered, for an assignment or to join a class. */
 export type Entry = { readonly name: string } & (
@@ -20,10 +20,20 @@ const allNames = () =>
     return key.startsWith(prefix + NAME) && name !== '' ? { prefix, name } : [];
   });
 
-/** The prefix of a student whose work has been set aside. */
-export const prefixOf = (name: string): string | undefined =>
-  allNames().find((each) => each.prefix !== OWN_PREFIX && plainName(each.name) === plainName(name))
-    ?.prefix;
+const hasWork = (prefix: string) => localEntries().some(([key]) => key.startsWith(prefix + WORK));
+
+/** The prefix of another student with this name. A wrong answer to the question can leave a second one, without work. */
+export function prefixOf(name: string): string | undefined {
+  const prefixes = allNames()
+    .filter((each) => each.prefix !== OWN_PREFIX && plainName(each.name) === plainName(name))
+    .map(({ prefix }) => prefix);
+  return prefixes.find(hasWork) ?? prefixes[0];
+}
+
+export function hasWorkAside(name: string): boolean {
+  const prefix = prefixOf(name);
+  return prefix !== undefined && hasWork(prefix);
+}
 
 /** It depends on the name, so the student's databases can be found again after localStorage has been cleared. */
 function newPrefix(name: string): string {
