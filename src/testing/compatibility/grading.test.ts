@@ -294,8 +294,9 @@ describe('5835c5859', () => {
     }
   });
 
-  slowTest(
+  test(
     'work keeps its variant under a corrected name, but not under a classmate’s',
+    { tags: ['slow'] },
     async () => {
       const corrected = goldenPath('samples', 'submission-renamed.json');
       const assignment = await assignmentAt(path('assignment.json'));

@@ -1,6 +1,6 @@
 /**
- * Separate storage for each student of a shared computer. The keys and databases that hold someone's work start with
- * that student's prefix. The first student's is empty, so a browser with one user never has a prefix.
+ * Separate storage for each student of a shared computer. The keys and databases that hold someone's work
+ * start with that student's prefix. The first student's is empty, so a browser with one user has none.
  */
 
 export const STUDENT_KEY = 'drydock.student';
