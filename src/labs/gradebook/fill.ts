@@ -46,7 +46,7 @@ export function omittedFrom(book: Gradebook, term: string) {
   );
 }
 
-/** The maximum that the sheet itself gives for a cell. Zero counts as none, because nothing can be scaled to it. */
+/** The sheet's own maximum for a cell. Zero counts as none, because nothing can be scaled to it. */
 function maximumAt(sheet: LmsSheet, line: number, column: number): number | undefined {
   const { lines, maxColumn, maxLine = -1 } = sheet;
   const cell = lines[maxColumn === undefined ? maxLine : line]?.cells[maxColumn ?? column];

@@ -1,6 +1,6 @@
 /**
- * Migration of shared computers. Releases before 1.5 kept every student's work in the first student's storage: under
- * another assignment, under another variant, or set aside with the name as its label.
+ * Migration of shared computers. Releases before 1.5 kept every student's work in the first student's storage:
+ * under another assignment, under another variant, or set aside with the name as its label.
  */
 import { plainName, readAssignment, variantOf } from '../../../labs/class';
 import { OWN_PREFIX } from '../../kit/own-storage';

@@ -1,4 +1,4 @@
-/** The students of a shared computer, and the switch from one's storage to another's (see `kit/own-storage.ts`). */
+/** The students of a shared computer, and the switch to another's storage (see `kit/own-storage.ts`). */
 import { JOIN_HASH, plainName, type Assignment } from '../../../labs/class';
 import { Fingerprint } from '../../../lib/base';
 import { OWN_PREFIX, STUDENT_KEY } from '../../kit/own-storage';
@@ -22,7 +22,7 @@ const allNames = () =>
 
 const hasWork = (prefix: string) => localEntries().some(([key]) => key.startsWith(prefix + WORK));
 
-/** The prefix of another student with this name. A wrong answer to the question can leave a second one, without work. */
+/** The prefix of another student with this name. A wrong answer can leave a second one, without work. */
 export function prefixOf(name: string): string | undefined {
   const prefixes = allNames()
     .filter((each) => each.prefix !== OWN_PREFIX && plainName(each.name) === plainName(name))
