@@ -61,7 +61,7 @@ function snapshotOf(tree: FolderTree, name: string, standIns: StandIns, tell: Te
     standIns,
   );
   for (const path of safe.keys) leave(path, 'it is a private key');
-  for (const path of safe.archives) leave(path, 'it contains secrets');
+  for (const path of safe.archives) leave(path, 'it contains secrets or ignored files');
   for (const path of safe.changed)
     tell(`Replaced the secrets in ${path} of ${name} with stand-ins.`);
   const kept = new Map(safe.files.map((file) => [file.path, file]));

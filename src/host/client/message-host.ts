@@ -203,6 +203,7 @@ export class MessageHost implements SimulatedHost {
     const kind = known ? 'terminal-resize' : 'terminal-open';
     this.post({ kind, node, terminal, cols, rows, ...(purpose && { purpose }) });
     return {
+      id: terminal,
       write: (data) => this.post({ kind: 'terminal-data', node, terminal, data }),
       resize: (width, height) =>
         this.post({ kind: 'terminal-resize', node, terminal, cols: width, rows: height }),

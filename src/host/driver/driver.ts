@@ -172,7 +172,7 @@ export class ClusterDriver implements ClusterControl {
     });
     // A frozen node writes the file only when it resumes, so the file can't be verified yet.
     if (this.runner.loop.nodes.some(({ config, frozen }) => config.name === node && frozen)) return;
-    await checkWritten((request) => this.look(node, request), path, data.length);
+    await checkWritten((request) => this.look(node, request), node, path, data);
   }
 
   async look(node: string, request: ApiRequest): Promise<LookAnswer> {

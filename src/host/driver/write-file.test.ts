@@ -4,7 +4,7 @@ import { DEFAULT_SCENARIO } from '../../sim/loop';
 import { connectInline } from '../connections/inline-connection';
 import { MessageHost } from '../client/message-host';
 
-test('writing a file from outside follows symlinks, and fails if the path is blocked', async () => {
+test('writing a file from outside follows symlinks, and fails if the node lacks the bytes', async () => {
   const scenario = { ...DEFAULT_SCENARIO, nodes: 1 };
   const host = new MessageHost({ scenario, speed: 0, paused: true, workers: 0 }, connectInline);
   onTestFinished(() => host.stop());
@@ -21,4 +21,6 @@ test('writing a file from outside follows symlinks, and fails if the path is blo
   await write('link');
   await write('way/new/one');
   expect((await run('cat file folder/new/one')).stdout).toBe('link\nway/new/one\n');
+  await host.chaos('crash node1');
+  await expect(write('file')).rejects.toThrow('node1 is powered off.');
 });

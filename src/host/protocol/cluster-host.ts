@@ -251,6 +251,8 @@ export interface TerminalSize {
 }
 
 export interface HostTerminal {
+  /** Its name in `/xray/directory?terminal=`. */
+  readonly id: string;
   write(data: string): void;
   resize(cols: number, rows: number): void;
   close(): void;
@@ -313,7 +315,7 @@ export interface ClusterHost {
    * immediately.
    */
   look(node: string, request: ApiRequest): Promise<LookAnswer>;
-  /** Creates or replaces a file on the node's own disk, as root. */
+  /** Creates or replaces a file on the node's own disk, as root. Rejects if the node doesn't have it then. */
   writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void>;
 
   /** Runs one chaos command line ("cut node1 node3", "crash node2") and returns its output or error. */

@@ -1,14 +1,14 @@
 /** The small files in a zip or tar archive, which is where its secrets would be. */
-import { gunzipSync, unzipSync } from 'fflate';
-import { isTar, readTar } from '../../lib/go-compat';
+import { gunzipSync, unzipSync, type UnzipFileInfo } from 'fflate';
+import { isTar, joinPath, readTar } from '../../lib/go-compat';
 
 const FILE_MAX = 100_000;
 const UNPACKED_MAX = 128 << 20;
 
 function unzipped(data: Uint8Array) {
   let total = 0;
-  const filter = ({ originalSize }: { originalSize: number }) =>
-    originalSize <= FILE_MAX && (total += originalSize) <= UNPACKED_MAX;
+  const filter = ({ name, originalSize }: UnzipFileInfo) =>
+    !name.endsWith('/') && originalSize <= FILE_MAX && (total += originalSize) <= UNPACKED_MAX;
   return Object.entries(unzipSync(data, { filter }));
 }
 
@@ -29,7 +29,7 @@ export function filesInArchive(name: string, archive: Uint8Array) {
   const unpack = /\.zip$/i.test(name) ? unzipped : /\.(tar|tar\.gz|tgz)$/i.test(name) && untarred;
   try {
     return unpack
-      ? unpack(archive).map(([path, data]) => ({ path: path.replace(/^\.?\//, ''), data }))
+      ? unpack(archive).map(([path, data]) => ({ path: joinPath('/', path).slice(1), data }))
       : [];
   } catch {
     return [];

@@ -41,7 +41,10 @@ export function variablesIn(text: string): Map<string, string> {
 const SETTING = /^(true|false|yes|no|on|off|none|null|0|1|(\/run\/secrets|\.\.?)\/[\w./-]+|)$/i;
 /** A quantity, as in `ACCESS_TOKEN_EXPIRE_MINUTES=30`. */
 const QUANTITY =
-  /(^|_)(EXPIR|LIFE|MIN|MAX|LIMIT|SIZE|ROUNDS|DURATION|VALID|AGE|SECONDS|HOURS|DAYS)\w*=\d+ ?[a-z]{0,7}$/i;
+  /(^|_)(EXPIR\w*|LIFE\w*|MIN|MAX|LIMIT|SIZE|ROUNDS|DURATION|VALIDITY|AGE|SECONDS|MINUTES|HOURS|DAYS)(_\w+)?=\d+ ?[a-z]{0,7}$/i;
+const isSetting = (name: string, value: string) =>
+  SETTING.test(value) || QUANTITY.test(`${name}=${value}`);
+
 /** Other text after a dollar sign, as in `$ecret`, is more likely a password than a variable. */
 const REFERENCE = /^\$(?:\{(\w+)(?::?\?[^}]*)?\}|([A-Z_]+))$/;
 
@@ -64,43 +67,48 @@ function decoded(password: string): string {
   }
 }
 
-/** Replaces the passwords in a value's URLs and parameters. */
-export function replacePasswords(value: string, name: string, replace: Replace): string {
-  const hide = (_: string, head: string, password: string) => {
-    const secret = decoded(password);
-    const next = REFERENCE.test(password) ? secret : replace(secret, name);
-    return head + (next === secret ? password : next);
-  };
-  return PASSWORD_PLACES.reduce((rest, place) => rest.replace(place, hide), value).replace(
-    PARAMETER,
-    (whole, head: string, key: string, given: string) =>
-      (isSecretName(key) || /^pwd$/i.test(key)) && !SETTING.test(given)
-        ? hide(whole, head, given)
-        : whole,
-  );
+function hidden(password: string, name: string, replace: Replace): string {
+  const secret = decoded(password);
+  const next = REFERENCE.test(password) ? secret : replace(secret, name);
+  return next === secret ? password : next;
 }
 
-/** The variables that secrets are taken from, as in `DB_PASSWORD=${MAIN}`. */
+export const replaceInUrls = (text: string, name: string, replace: Replace): string =>
+  PASSWORD_PLACES.reduce(
+    (rest, place) =>
+      rest.replace(
+        place,
+        (_, head: string, password: string) => head + hidden(password, name, replace),
+      ),
+    text,
+  );
+
+const replaceInParameters = (text: string, name: string, replace: Replace) =>
+  text.replace(PARAMETER, (whole, head: string, key: string, value: string) =>
+    (isSecretName(key) || /^pwd$/i.test(key)) && !isSetting(key, value)
+      ? head + hidden(value, name, replace)
+      : whole,
+  );
+
+/** The variables that secrets are taken from, as in `DB_PASSWORD=${MAIN}` and `db://me:${MAIN}@db`. */
 export function secretSources(text: string): string[] {
   return [...variablesIn(text)].flatMap(([name, value]) => {
-    const [, braced, bare] = (isSecretName(name) && REFERENCE.exec(value)) || [];
+    const password = isSecretName(name) ? value : /:(\$[\w{}]+)@/.exec(value)?.[1];
+    const [, braced, bare] = REFERENCE.exec(password ?? '') ?? [];
     return braced ?? bare ?? [];
   });
 }
 
 /** `secretNames` are variables that hold secrets whatever their names say. */
 export function replaceInEnvFile(text: string, secretNames: ReadonlySet<string>, replace: Replace) {
-  return mapValues(text, (value, name, quote) => {
-    const isSecret = isSecretName(name) || secretNames.has(name);
-    if (!isSecret) return replacePasswords(value, name, replace);
-    if (
-      SETTING.test(value) ||
-      QUANTITY.test(`${name}=${value}`) ||
-      (quote !== "'" && REFERENCE.test(value))
-    )
-      return value;
+  const variables = mapValues(text, (value, name, quote) => {
+    if (!isSecretName(name) && !secretNames.has(name))
+      return replaceInParameters(replaceInUrls(value, name, replace), name, replace);
+    if (isSetting(name, value) || (quote !== "'" && REFERENCE.test(value))) return value;
     const secret = quote === '"' ? value.replace(/\\(["\\$])/g, '$1') : value;
     const next = replace(secret, name);
     return next === secret ? value : next;
   });
+  // Comments may have URLs too.
+  return replaceInUrls(variables, 'password', replace);
 }

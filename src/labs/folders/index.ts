@@ -9,6 +9,6 @@ export {
   type Choice,
   type ChoiceOptions,
 } from './choose';
-export { folderOfFiles, readAsync, readSync, type Folder, type FolderEntry } from './folder';
-export { withoutSecrets, type FolderFile, type Protected } from './secrets';
+export { folderOfFiles, readAsync, readSync, type Folder } from './folder';
+export { removeSecrets, withoutSecrets, type FolderFile } from './secrets';
 export { containsStandIn, StandIns } from './stand-ins';

@@ -19,7 +19,7 @@ export const isDockerfile = (path: string): boolean =>
   !/\.(dockerignore|md)$/i.test(path);
 export const isYaml = (path: string): boolean => /\.ya?ml$/i.test(path);
 export const looksLikeCompose = (text: string): boolean =>
-  /^[ \t{]*["']?(services|include|secrets)["']?[ \t]*:/m.test(text);
+  /^[\ufeff \t{]*["']?(services|include|secrets)["']?[ \t]*:/m.test(text);
 
 /** A variable without a known value becomes a wildcard, because the shell may set it. */
 function expanded(text: string, variables: ReadonlyMap<string, string>): string {

@@ -28,6 +28,7 @@ test.each([
   ['A=Server=db;Password=x1;\nB=me:x2@tcp(db)/a', 'A=Server=db;Password=~a;\nB=me:~b@tcp(db)/a'],
   ['A=--requirepass hunter22\nPASS=hunter22', 'A=--requirepass ~pass\nPASS=~pass'],
   ['MAIN=x1\nPASS=${MAIN}', 'MAIN=~main\nPASS=${MAIN}'],
+  ['# or db://me:x1@db\nMINIO_PASS=1234', '# or db://me:~password@db\nMINIO_PASS=~minio-pass'],
   ['USER=root\nPASS=root', 'USER=root\nPASS=~pass'],
   [`CERT="${KEY}"`, `CERT="${KEY.replace(BODY, '~private-key')}"`],
 ])('the env file %j becomes %j', (text, expected) => {
@@ -53,7 +54,7 @@ test('only a value that other files contain as a word is no secret', () => {
 
 test("Compose's files share their stand-ins", () => {
   const { text, keys } = protect({
-    'app/compose.yaml': `services: {a: {env_file: ../vars}}
+    'app/compose.yaml': `\ufeffservices: {a: {env_file: ../vars}}
 secrets: {a: {file: pw}, b: {file: "\${DIR:-.}/url"}, c: {file: a.key}, d: {file: json}, e: {environment: E}}`,
     vars: 'PASS=x1\nE=x2',
     'app/pw': 'x1\r\n',
@@ -103,21 +104,22 @@ test('private keys are left out, by name and by content', () => {
     'account.json': JSON.stringify({ key: KEY }),
   };
   const result = protect({ ...keys, ...kept });
-  expect(result).toMatchObject({ keys: Object.keys(keys), changed: ['account.json'] });
+  expect(result).toMatchObject({ keys: Object.keys(keys).sort(), changed: ['account.json'] });
   expect(JSON.parse(result.text('account.json'))).toEqual({
     key: KEY.replace(BODY, '~private-key'),
   });
 });
 
-test('an archive with secrets is left out', () => {
+test('an archive with secrets or ignored files is left out', () => {
   const zip = (text: string) => zipSync({ 'app/.env': Buffer.from(text) });
   const files = {
     'a.zip': zip('PASS=x1'),
     'b.zip': zip('A=1'),
     'c.tgz': gzipSync(Buffer.from('no tar')),
     'd.tar': '',
+    'e.zip': zipSync({ '.gitignore': Buffer.from('notes'), notes: Buffer.from('') }),
   };
-  expect(protect(files).archives).toEqual(['a.zip']);
+  expect(protect(files).archives).toEqual(['a.zip', 'e.zip']);
 });
 
 test('no lines around a secret protect it, and a second pass changes nothing', () => {

@@ -95,6 +95,8 @@ function answerXray(system: System, call: ApiCall): void {
   else if (call.path === '/xray/swarm-folder') call.json(200, system.disk.swarm.fault ?? null);
   else if (call.path === '/xray/disk') call.json(200, diskXray(system));
   else if (call.path === '/xray/events') answerEvents(system, call);
+  else if (call.path === '/xray/directory')
+    call.json(200, system.terminals.directory(call.query.get('terminal') ?? ''));
   else if (call.path === '/xray/files') answerFile(system, call);
   else if (call.path === '/xray/tree') answerTree(system.kernel, call);
   else call.fail({ status: 404, message: `not simulated: ${call.path}` });

@@ -43,7 +43,7 @@ export class System implements KernelOutside, CallTaker {
   readonly journal: Journal;
   private readonly clock: HostClock;
   readonly docker: DockerService;
-  private readonly terminals: Terminals;
+  readonly terminals: Terminals;
   private readonly execs: Execs;
   private readonly apiCalls: ApiCalls;
 

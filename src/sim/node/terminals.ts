@@ -74,6 +74,13 @@ export class Terminals {
     this.lines.get(id)?.terminal.resize(cols, rows);
   }
 
+  /** The working directory of a terminal's shell, or '' if there is none. */
+  directory(id: string): string {
+    const session = this.lines.get(id)?.terminal.session;
+    const shell = session && this.kernel.signalling.leaderOf(session);
+    return shell ? this.kernel.pathFor(shell, shell.cwd) : '';
+  }
+
   /** Hangs up the shell when its pane is closed. */
   close(id: string): void {
     const line = this.lines.get(id);

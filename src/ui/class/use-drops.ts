@@ -10,7 +10,7 @@ export interface Drop {
 }
 
 async function filesIn(entries: readonly FileSystemEntry[]): Promise<File[]> {
-  const { files } = await gatherFiles(entries, '');
+  const { files } = await gatherFiles(entries);
   return files.map(({ path, file }) => new File([file], path));
 }
 

@@ -14,26 +14,28 @@ function dropped(count: number, size: number) {
     done(Array.from({ length }, () => file(calls.listed++)));
   };
   const folder = { name: 'app', isDirectory: true, createReader: () => ({ readEntries }) };
-  return { calls, gathered: gatherFiles([folder as unknown as FileSystemEntry], '') };
+  return { calls, gathered: gatherFiles([folder as unknown as FileSystemEntry]) };
 }
 
 test('takes 2,000 files in their order', async () => {
-  const { files, left } = await dropped(2000, 10).gathered;
+  const { files, generated } = await dropped(2000, 10).gathered;
   expect([files.length, files[0]!.path, files.at(-1)!.path]).toEqual([
     2000,
     'app/1.txt',
     'app/2000.txt',
   ]);
-  expect([...left]).toEqual(['.DS_Store']);
+  expect(generated).toEqual(['.DS_Store']);
 });
 
 test.each([2001, 1_000_000])('refuses %i files without opening one', async (count) => {
   const { calls, gathered } = dropped(count, 10);
-  await expect(gathered).rejects.toThrow('it has more than 2000 files');
+  await expect(gathered).rejects.toThrow('it has more than 2000 files, mostly in app');
   expect(calls.opened).toBe(0);
   expect(calls.listed).toBeLessThanOrEqual(2100);
 });
 
 test('refuses more than 32 MB by the sizes alone', async () => {
-  await expect(dropped(33, 1 << 20).gathered).rejects.toThrow('it is larger than 32 MB');
+  await expect(dropped(33, 1 << 20).gathered).rejects.toThrow(
+    'it is larger than 32 MB, mostly because of app',
+  );
 });

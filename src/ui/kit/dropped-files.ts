@@ -1,70 +1,101 @@
 /** The files of a dropped folder, and the limits on their number and size. */
 import { t } from '../../i18n';
-const LEFT_OUT: readonly string[] = ['.git', 'node_modules', '.venv', '__pycache__', '.DS_Store'];
+import type { Choice } from '../../labs/folders';
+
 const FILES_MAX = 2000;
 export const BYTES_MAX = 32 << 20;
+/** The longest listing of one folder. Some of its entries may be left out, and many if git ignores them. */
+const LISTED_MAX = { tracked: FILES_MAX + 10, any: 10 * FILES_MAX };
 
 export interface Found {
-  /** Relative to the home directory. */
   readonly path: string;
   readonly file: File;
 }
 
-export interface Gathered {
+export interface Gathered extends Omit<Choice, 'files'> {
   readonly files: readonly Found[];
-  readonly left: ReadonlySet<string>;
 }
 
-interface Listed {
-  readonly path: string;
-  readonly entry: FileSystemFileEntry;
-}
+export const bytesOf = async (blob: Blob): Promise<Uint8Array> =>
+  new Uint8Array(await blob.arrayBuffer());
 
-/**
- * The dropped files, and the names that were left out. `folder` is their parent; '' for the top.
- * Throws if they are more than a node should get. Counting needs only the listings, so it comes first.
- */
-export async function gatherFiles(
-  entries: readonly FileSystemEntry[],
-  folder: string,
-): Promise<Gathered> {
-  const listed: Listed[] = [];
-  const left = new Set<string>();
-  const list = async (entry: FileSystemEntry, parent: string): Promise<void> => {
-    const path = parent === '' ? entry.name : `${parent}/${entry.name}`;
-    if (LEFT_OUT.includes(entry.name)) left.add(entry.name);
-    else if (entry.isDirectory)
-      for await (const child of eachChild(entry as FileSystemDirectoryEntry))
-        await list(child, path);
-    else if (listed.push({ path, entry: entry as FileSystemFileEntry }) > FILES_MAX)
-      throw new Error(t`it has more than ${FILES_MAX} files`);
-  };
-  for (const entry of entries) await list(entry, folder);
-  const files = await Promise.all(
-    listed.map(async ({ path, entry }) => ({
-      path,
-      file: await new Promise<File>((done, failed) => entry.file(done, failed)),
-    })),
+const fileOf = (entry: FileSystemEntry) =>
+  new Promise<File>((done, failed) => (entry as FileSystemFileEntry).file(done, failed));
+
+const tooMany = (folder: string) =>
+  new Error(
+    folder === ''
+      ? t`it has more than ${FILES_MAX} files`
+      : t`it has more than ${FILES_MAX} files, mostly in ${folder}`,
   );
-  if (files.reduce((sum, { file }) => sum + file.size, 0) > BYTES_MAX)
-    throw new Error(t`it is larger than 32 MB`);
-  return { files, left };
+
+/** Throws if the files are more than a node should get. Counting needs only the listings, so it comes first. */
+async function gather(top: readonly FileSystemEntry[], isTracked: boolean): Promise<Gathered> {
+  const { bulkiestFolder, chooseFiles, readAsync, TooManyFiles } =
+    await import('../../labs/folders');
+  const known = new Map<string, FileSystemEntry>();
+  const list = async (path: string) => {
+    const max = isTracked ? LISTED_MAX.tracked : LISTED_MAX.any;
+    const entries = path === '' ? top : await childrenOf(known.get(path)!, max);
+    if (entries.length > max) throw tooMany(path);
+    for (const entry of entries)
+      known.set(path === '' ? entry.name : `${path}/${entry.name}`, entry);
+    return entries.map(({ name, isDirectory }) => ({ name, isFolder: isDirectory }));
+  };
+  const read = async (path: string) => {
+    // Only a file in `.git` is read without a listing of its folder.
+    const [, git, inside] = /^((?:.*\/)?\.git)\/(.*)$/.exec(path) ?? [];
+    const entry = git ? await entryIn(known.get(git), inside!) : known.get(path);
+    const file = entry?.isFile ? await fileOf(entry) : undefined;
+    return file && file.size <= BYTES_MAX ? bytesOf(file) : undefined;
+  };
+  const choice = await readAsync(chooseFiles({ filesMax: FILES_MAX, isTracked }), {
+    list,
+    read,
+  }).catch((error: unknown) => {
+    throw error instanceof TooManyFiles ? tooMany(error.folder) : error;
+  });
+  const files = await Promise.all(
+    choice.files.map(async (path) => ({ path, file: await fileOf(known.get(path)!) })),
+  );
+  const sizes = files.map(({ path, file }) => [path, file.size] as const);
+  if (sizes.reduce((sum, [, size]) => sum + size, 0) <= BYTES_MAX) return { ...choice, files };
+  const path = bulkiestFolder(sizes);
+  throw new Error(
+    path === ''
+      ? t`it is larger than 32 MB`
+      : t`it is larger than 32 MB, mostly because of ${path}`,
+  );
 }
 
-/** Browsers list a folder in batches. An empty batch marks the end. */
-async function* eachChild(folder: FileSystemDirectoryEntry): AsyncGenerator<FileSystemEntry> {
-  const reader = folder.createReader();
-  for (;;) {
+/** A project's files, without those that git ignores. They may still have secrets. */
+export const gatherProject = (entries: readonly FileSystemEntry[]): Promise<Gathered> =>
+  gather(entries, false);
+
+/** All of the dropped files but generated ones. */
+export const gatherFiles = (entries: readonly FileSystemEntry[]): Promise<Gathered> =>
+  gather(entries, true);
+
+function entryIn(folder: FileSystemEntry | undefined, path: string) {
+  return new Promise<FileSystemEntry | undefined>((done) => {
+    if (!folder?.isDirectory) return done(undefined);
+    (folder as FileSystemDirectoryEntry).getFile(path, {}, done, () => done(undefined));
+  });
+}
+
+/** Browsers list a folder in batches, and an empty batch marks the end. Stops once there are more than `max`. */
+export async function childrenOf(
+  folder: FileSystemEntry,
+  max = LISTED_MAX.any,
+): Promise<FileSystemEntry[]> {
+  const reader = (folder as FileSystemDirectoryEntry).createReader();
+  const all: FileSystemEntry[] = [];
+  while (all.length <= max) {
     const part = await new Promise<FileSystemEntry[]>((done, failed) =>
       reader.readEntries(done, failed),
     );
-    if (part.length === 0) return;
-    yield* part;
+    if (part.length === 0) break;
+    for (const entry of part) all.push(entry);
   }
-}
-
-export async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
-  const all: FileSystemEntry[] = [];
-  for await (const child of eachChild(folder)) all.push(child);
   return all;
 }

@@ -18,6 +18,7 @@ import { download } from '../kit/download';
 import { MAX_CAPTION, type SharedMoment } from '../state/run/moment';
 import { addressOf, type SharedRun } from '../state/run/run-link';
 import { maskRun } from '../state/run/mask-run';
+import { IncludedFiles } from './IncludedFiles';
 import { MaskChoice } from './MaskChoice';
 import './share.css';
 import { LINK_MAX_LENGTH } from '../../labs/files';
@@ -34,8 +35,8 @@ async function takeSnapshot() {
   await syncState();
   const moment = presentMoment();
   // A moment on the stage may still be playing, and its link needs all of it.
-  const { shared, until } = await runSoFar(usePage.getState().stageOpen ? moment.to : 0);
-  return { shared, until, moment };
+  const { shared, until, files } = await runSoFar(usePage.getState().stageOpen ? moment.to : 0);
+  return { shared, until, files, moment };
 }
 
 type Snapshot = Awaited<ReturnType<typeof takeSnapshot>>;
@@ -101,6 +102,7 @@ export function Share() {
           <> {t`The link also opens this lab at your step, with your checks and answers.`}</>
         )}
       </p>
+      {snapshot && <IncludedFiles files={snapshot.files} />}
       {contents && <MaskChoice isMasked={isMasked} onChange={setMasked} contents={contents} />}
       {refusal === '' ? (
         <LinkField address={address} isReady={run !== undefined} />

@@ -234,7 +234,13 @@ export async function runSoFar(atLeast = 0) {
   const inputs = run.inputs.filter(({ at }) => at <= until);
   const marks = (run.marks ?? []).filter(([at]) => at <= until);
   const ids = new Set(inputs.map(({ id }) => id));
+  const written = inputs.flatMap(({ action }) =>
+    action.kind === 'input' && action.input.kind === 'write-file'
+      ? `${action.node}:${action.input.path}`
+      : [],
+  );
   return {
+    files: [...new Set(written)].sort(),
     shared: {
       run: writeRun({ ...run, inputs, marks, until }),
       lines: [...typedLines()].filter(([id]) => ids.has(id)),

@@ -158,6 +158,11 @@ export class TerminalSession {
     });
   }
 
+  /** The host's name for this terminal, once it is open. */
+  get id(): string {
+    return this.line?.id ?? '';
+  }
+
   private connect(): void {
     this.opened = true;
     this.tail = '';

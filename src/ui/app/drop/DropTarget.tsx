@@ -4,6 +4,7 @@ import { Suspense, lazy, useEffect } from 'react';
 import { rich } from '../../kit/language';
 import { t, translated } from '../../../i18n';
 import './archive.css';
+import { ReplaceQuestion, Withheld } from './DropChoices';
 import { frontNode, setDrop, useDrop } from './drop-store';
 
 const ProjectReport = lazy(async () => ({
@@ -62,11 +63,15 @@ export function DropTarget() {
     );
   }
   return (
-    <div className="corner-note drop-told" role={drop.kind === 'refused' ? 'alert' : 'status'}>
+    <div
+      className="corner-note drop-told"
+      role={drop.kind === 'loading' || drop.kind === 'loaded' ? 'status' : 'alert'}
+    >
       {drop.kind === 'loading' && <p>{t`Loading ${drop.name}…`}</p>}
       {drop.kind === 'loaded' && (
         <div>
           <p>{drop.text}</p>
+          {drop.withheld && <Withheld {...drop.withheld} />}
           {drop.openLesson && (
             <button type="button" className="drop-try" onClick={drop.openLesson}>
               {t`Open the Markdown files as a lesson`}
@@ -82,6 +87,8 @@ export function DropTarget() {
           <Suspense>{drop.services && <ProjectReport services={drop.services} />}</Suspense>
         </div>
       )}
+      {drop.kind === 'asking' && <ReplaceQuestion {...drop} />}
+      {drop.kind === 'failed' && <p>{drop.text}</p>}
       {drop.kind === 'refused' && (
         <p>
           {rich`${<b translate="no">{drop.name}</b>} was rejected, and nothing was changed: ${translated(drop.text)}.`}

@@ -5,18 +5,33 @@ import { currentModel } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
 import { useEditor } from '../../terminal/editor/editor-store';
 
+export interface Loaded {
+  readonly kind: 'loaded';
+  readonly text: string;
+  /** What was left out or got stand-ins. */
+  readonly withheld?: { readonly lines: readonly string[]; readonly addReal: () => void };
+  readonly tryStack?: () => void;
+  readonly openLesson?: () => void;
+  readonly services?: readonly ServiceReport[];
+}
+
+/** The drop would replace files that were changed on the node. */
+export interface Asking {
+  readonly kind: 'asking';
+  readonly node: string;
+  readonly paths: readonly string[];
+  readonly answer: (replaces: boolean) => void;
+}
+
 export type Drop =
   | { readonly kind: 'none' }
   /** A file is being dragged over the page. */
   | { readonly kind: 'over' }
   | { readonly kind: 'loading'; readonly name: string }
-  | {
-      readonly kind: 'loaded';
-      readonly text: string;
-      readonly tryStack?: () => void;
-      readonly openLesson?: () => void;
-      readonly services?: readonly ServiceReport[];
-    }
+  | Loaded
+  | Asking
+  /** Only some of the files arrived. */
+  | { readonly kind: 'failed'; readonly text: string }
   | { readonly kind: 'refused'; readonly name: string; readonly text: string };
 
 export const useDrop = create<{ readonly drop: Drop }>(() => ({ drop: { kind: 'none' } }));

@@ -4,6 +4,7 @@ import { plainArchive } from '../../../docker/content';
 import { isTar, readTar } from '../../../lib/go-compat';
 import { looksLikeProgress } from '../../guide/progress/progress-file';
 import { looksLikeRun } from '../../state/run/read-run';
+import { bytesOf } from '../../kit/dropped-files';
 import { readTextFile } from '../../../labs/files';
 
 export type FileKind = 'run' | 'progress' | 'assignment' | 'submission' | 'image' | 'other';
@@ -29,8 +30,6 @@ export async function kindOf(file: File, unpackMax: number): Promise<FileKind> {
   if (looksLikeRun(text)) return 'run';
   return looksLikeProgress(text) ? 'progress' : 'other';
 }
-
-const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
 
 /** True for the output of `docker save`, an OCI layout, and an archive that cannot be read here. */
 function isForEngine(bytes: Uint8Array): boolean {

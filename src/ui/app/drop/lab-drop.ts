@@ -6,7 +6,7 @@ import { isLab, openDropped, openPacked } from '../../guide/lab-editor/drop-lab'
 import { isPacked } from '../../guide/lab-editor/unpack';
 import { setDrop } from './drop-store';
 import { publishedIn, withFilesWanted } from './lesson-drop';
-import { childrenOf, gatherFiles, type Found } from '../../kit/dropped-files';
+import { childrenOf, gatherFiles, gatherProject, type Found } from '../../kit/dropped-files';
 
 /** The files that a site generator or a file manager keeps next to pages. */
 const BESIDE_PAGES =
@@ -17,25 +17,33 @@ const belongsToLesson = (path: string) =>
 /** Opens Markdown pages as one lesson. Returns false if there are other files, which make them a project. */
 async function dropPages(entries: readonly FileSystemEntry[]): Promise<boolean> {
   if (entries.some(({ isFile, name }) => isFile && !belongsToLesson(name))) return false;
-  const { files } = await gatherFiles(entries, '');
+  const { files, ignored } = await gatherProject(entries);
   if (!files.every(({ path }) => belongsToLesson(path))) return false;
   const pages = await textsOf(files.filter(({ path }) => isMarkdown(path)));
   if (!isLesson(pages)) return false;
-  await openPages(pages, files);
+  await openPages(
+    pages,
+    files,
+    ignored.filter((path) => path.endsWith('/') || isMarkdown(path)),
+  );
   return true;
 }
 
 const LISTED_MAX = 10;
 
 /** Students get the lesson's URL, so hidden pages are named here, before it opens. */
-async function openPages(pages: ReadonlyMap<string, string>, files: readonly Found[]) {
+async function openPages(
+  pages: ReadonlyMap<string, string>,
+  files: readonly Found[],
+  ignored: readonly string[] = [],
+) {
   const { files: published, hidden } = await publishedIn(pages, files);
   const lesson = await withFilesWanted(published, files);
   const left = [...hidden].flatMap(([file, why]) =>
     isMissed(file, why) && !lesson.has(file) ? file : [],
   );
-  if (left.length === 0 && isLesson(lesson)) return openDropped(lesson);
-  const all = left.length > 0 ? left : [...hidden.keys()];
+  if (left.length + ignored.length === 0 && isLesson(lesson)) return openDropped(lesson);
+  const all = left.length + ignored.length > 0 ? [...left, ...ignored] : [...hidden.keys()];
   const names = all.slice(0, LISTED_MAX).join(', ') + (all.length > LISTED_MAX ? ', …' : '');
   const text = t`The lesson leaves out the pages that its site doesn’t publish: ${names}`;
   const openLesson = () => void reporting(async () => openDropped(lesson));
@@ -78,10 +86,10 @@ export async function dropLab(entries: readonly FileSystemEntry[]): Promise<bool
   const [first] = entries;
   if (!first) return false;
   const isFolder = entries.length === 1 && first.isDirectory;
-  const inside = isFolder ? await childrenOf(first as FileSystemDirectoryEntry) : entries;
+  const inside = isFolder ? await childrenOf(first) : entries;
   try {
     if (!isLab(inside.map(({ name }) => name))) return await dropPages(inside);
-    const { files } = await gatherFiles(inside, '');
+    const { files } = await gatherFiles(inside);
     const [only] = files;
     if (files.length === 1 && isPacked(only!.path))
       return openPacked(only!.path, new Uint8Array(await only!.file.arrayBuffer()));

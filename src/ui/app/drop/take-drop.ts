@@ -14,9 +14,6 @@ import { kindOf } from './file-kind';
 import { BYTES_MAX } from '../../kit/dropped-files';
 import { dropFile, dropProject } from './project-drop';
 
-/** Files that are a project by themselves. */
-const PROJECT = /^(Dockerfile|(docker-)?compose\.ya?ml)$/;
-
 /** `file` is the first of `entries`, which may include folders. */
 export async function takeDrop(file: File, entries: readonly FileSystemEntry[]): Promise<void> {
   const isFolder = entries[0]?.isDirectory ?? false;
@@ -25,7 +22,7 @@ export async function takeDrop(file: File, entries: readonly FileSystemEntry[]):
       const { dropLab } = await import('./lab-drop');
       if (await dropLab(entries)) return;
     }
-    if (isFolder || entries.length > 1 || PROJECT.test(file.name)) await dropProject(entries);
+    if (isFolder || entries.length > 1) await dropProject(entries);
     else await takeFile(file);
   } catch (error) {
     setDrop({ kind: 'refused', name: file.name, text: (error as Error).message });

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { t, translated } from '../../../i18n';
 import { Boundary } from '../../errors/Boundary';
-import { gatherFiles } from '../../kit/dropped-files';
+import { gatherProject } from '../../kit/dropped-files';
 import { ManualLink } from '../../kit/manual/ManualLink';
 import { Results } from './Results';
 import { ShareStack } from './ShareStack';
@@ -40,7 +40,7 @@ async function takeDrop(event: DragEvent): Promise<void> {
   const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   if (!entries.some(({ isDirectory }) => isDirectory))
     return openFiles([...files].map((file) => ({ path: file.name, file })));
-  const gathered = await gatherFiles(entries, '').catch(() => undefined);
+  const gathered = await gatherProject(entries).catch(() => undefined);
   if (gathered) await openFiles(gathered.files);
   else
     showTrouble(
@@ -66,7 +66,7 @@ async function openAddress(): Promise<void> {
 }
 
 function TryPage() {
-  const { input, report, isEditing, trouble } = useTry();
+  const { input, report, isEditing, trouble, withheld } = useTry();
   const file = input?.main;
   const [isSharing, setSharing] = useState(false);
   return (
@@ -91,6 +91,7 @@ function TryPage() {
         <LanguageMenu />
       </header>
       {trouble !== '' && <p role="alert">{translated(trouble)}</p>}
+      {withheld !== '' && <p role="note">{withheld}</p>}
       {report && !isEditing ? (
         <Results report={report} />
       ) : (

@@ -1,8 +1,11 @@
 /** The ways in which a stack reaches the page: dropped or chosen files, and a URL. */
 import { t } from '../../../i18n';
 import { decodeStackFile, gatherFiles, STACK_LIMITS, type StackInput } from '../../../model/stack';
+import { withoutSecrets } from '../../../labs/folders';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { fetchFile, rawAddress } from '../../guide/lab-editor/fetch-file';
 import type { Found } from '../../kit/dropped-files';
+import { withheldText } from '../../kit/withheld';
 import { storeStack } from './stack-link';
 
 /** Enough to tell that a file is too large, even in UTF-16. */
@@ -25,6 +28,21 @@ export async function stackFilesIn(files: readonly Found[]): Promise<string[]> {
   return found
     .toSorted((a, b) => b.score - a.score || a.path.length - b.path.length)
     .map(({ path }) => path);
+}
+
+/** Applies the rule for folders to the files beside a stack. `withheld` names what it changed. */
+export function withStandIns(input: StackInput): { input: StackInput; withheld: string } {
+  const { main, files } = input;
+  const safe = withoutSecrets(
+    Object.entries(files).map(([path, text]) => ({ path, data: encodeUtf8(text) })),
+  );
+  const texts = Object.fromEntries(safe.files.map(({ path, data }) => [path, decodeUtf8(data)]));
+  // The user edits and downloads the stack file itself, which is masked when it is shared.
+  const others = (paths: string[]) => paths.filter((path) => path !== main);
+  return {
+    input: { ...input, files: { ...texts, [main]: files[main] ?? '' } },
+    withheld: withheldText({ changed: others(safe.changed), keys: others(safe.keys) }).join(' '),
+  };
 }
 
 export function inputFrom(files: readonly Found[], main: string): Promise<StackInput> {

@@ -21,7 +21,7 @@ import {
   type Report,
 } from '../../../model/try';
 import type { Found } from '../../kit/dropped-files';
-import { inputFrom, stackFilesIn, textOf } from './sources';
+import { inputFrom, stackFilesIn, textOf, withStandIns } from './sources';
 import { storeStack } from './stack-link';
 
 const MAX_WORKERS = 8;
@@ -46,6 +46,8 @@ interface TryState {
   readonly folder:
     | { readonly files: readonly Found[]; readonly stacks: readonly string[] }
     | undefined;
+  /** Names the files that got stand-ins or were left out. */
+  readonly withheld: string;
   readonly trouble: string;
 }
 
@@ -65,6 +67,7 @@ export const useTry = create<TryState>(() => ({
   reading: undefined,
   history: [],
   folder: undefined,
+  withheld: '',
 }));
 
 let trial: StackTrial | undefined;
@@ -112,8 +115,8 @@ export function tryStack(input: StackInput): void {
   if (reading.kind === 'plan') void play(reading.plan);
 }
 
-export function openStack(input: StackInput, folder?: TryState['folder']): void {
-  useTry.setState({ history: [], folder });
+export function openStack(input: StackInput, folder?: TryState['folder'], withheld = ''): void {
+  useTry.setState({ history: [], folder, withheld });
   // The URL's engine applies once. After that, it's a setting of the stack, which the user can correct.
   const address = new URL(location.href);
   const engine = releaseNamed(address.searchParams.get('engine')) ?? input.engine;
@@ -138,7 +141,8 @@ export async function openFiles(files: readonly Found[], chosen?: string): Promi
     return showTrouble(t`None of these files is a stack file with a "services" section.`);
   // Another file of the same folder is for the same swarm.
   const engine = chosen === undefined ? undefined : useTry.getState().input?.engine;
-  openStack({ ...(await inputFrom(files, main)), engine }, { files, stacks });
+  const { input, withheld } = withStandIns(await inputFrom(files, main));
+  openStack({ ...input, engine }, { files, stacks }, withheld);
 }
 
 function missingFiles(): string[] {
@@ -155,7 +159,11 @@ function missingFiles(): string[] {
 /** Adds a file that the stack refers to. `path` may also be the folder that it belongs in. */
 export async function supplyFile(path: string, file: File): Promise<void> {
   const text = await textOf(file);
-  tryStack(withFile(useTry.getState().input!, path, file.name, text));
+  const { input, withheld } = withStandIns(
+    withFile(useTry.getState().input!, path, file.name, text),
+  );
+  if (withheld !== '') useTry.setState({ withheld });
+  tryStack(input);
 }
 
 export function withFacts(input: StackInput, service: string, facts: ServiceFacts): StackInput {

@@ -1,0 +1,47 @@
+/** What the page shows once a project is on its node: the report, further actions, and the Compose panel. */
+import { jsonRequest, type ServiceReport } from '../../../api';
+import { decodeUtf8 } from '../../../lib/base';
+import { baseOf } from '../../../lib/go-compat';
+import type { Found } from '../../kit/dropped-files';
+import { host } from '../../state/cluster';
+import { setView } from '../../state/page-store';
+import { setDrop, useDrop, type Loaded } from './drop-store';
+
+const COMPOSE = /^(docker-)?compose\.ya?ml$/;
+
+/** Real mode has no report, because everything runs there. */
+async function reportOf(node: string, folder: string): Promise<ServiceReport[]> {
+  const address = `/xray/project-report?folder=${encodeURIComponent(folder)}`;
+  const { status, body } = await host().look(node, jsonRequest('GET', address));
+  return status === 200 ? (JSON.parse(decodeUtf8(body)) as ServiceReport[]) : [];
+}
+
+/** Adds to the current notice, unless it is closed or replaced in the meantime. Paths start at `folder`. */
+export async function showOffers(
+  node: string,
+  folder: string,
+  files: readonly Found[],
+  isProject: boolean,
+) {
+  let notice = useDrop.getState().drop as Loaded;
+  const add = (more: Partial<Loaded>) => {
+    if (useDrop.getState().drop === notice) setDrop((notice = { ...notice, ...more }));
+  };
+  const services = isProject ? await reportOf(node, folder) : [];
+  if (services.length > 0) add({ services });
+  if (files.some(({ path }) => COMPOSE.test(path))) {
+    (await import('../../views/compose/chosen')).showProject(node, folder);
+    setView('compose');
+  }
+  if (files.some(({ path }) => /\.ya?ml$/i.test(path))) {
+    // A stack is named after its folder.
+    const named = files.map(({ path, file }) => ({
+      path: isProject ? `${baseOf(folder)}/${path}` : path,
+      file,
+    }));
+    const tryStack = await (await import('../try/sources')).stackOpener(named);
+    if (tryStack) add({ tryStack });
+  }
+  const openLesson = isProject && (await (await import('./lab-drop')).lessonOpener(files));
+  if (openLesson) add({ openLesson });
+}
