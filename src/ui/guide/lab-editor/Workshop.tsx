@@ -2,7 +2,7 @@
  * The lab editor. The guide beside it previews the lab, and the terminals below are for trying
  * and recording steps.
  */
-import { Circle, Download, FolderOpen, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
+import { Circle, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t, translated } from '../../../i18n';
 import {
@@ -17,13 +17,13 @@ import { ManualLink } from '../../kit/manual/ManualLink';
 import { copyText } from '../../kit/clipboard';
 import { currentMode } from '../../state/cluster';
 import { setGuide, setWorkshop } from '../../state/page-store';
-import { readTextFile } from '../../../labs/files';
 import { LAB_FILE } from '../../../labs/texts';
 import { openDraft, verifyDraft, setDraft, showStepAt, stopVerification, useDraft } from './draft';
 import { openWithHash } from './drop-lab';
 import { labCompletion } from './lab-completion';
 import { labLanguage } from './lab-language';
 import { linkOf } from './lab-files';
+import { DraftButtons } from './DraftButtons';
 import { Findings } from './Findings';
 import { endStep, record, stopRecording, useRecorder } from './recorder';
 import { readObjects } from './snapshot';
@@ -90,7 +90,7 @@ export function Workshop() {
         <button type="button" onClick={() => withLink(editor.current!.text, copyLink, tell)}>
           <Link size={14} aria-hidden /> {t`Copy link`}
         </button>
-        <FileButtons editor={editor} />
+        <DraftButtons editor={editor} />
         <ManualLink to="labSyntax">{t`Syntax reference`}</ManualLink>
         <span role="status">{told}</span>
         <button type="button" aria-label={t`Close`} onClick={close}>
@@ -155,45 +155,5 @@ function VerifyButton({ prove }: { readonly prove: () => void }) {
     >
       <ShieldCheck size={14} aria-hidden /> {t`Verify`}
     </button>
-  );
-}
-
-function FileButtons({
-  editor,
-}: {
-  readonly editor: { readonly current: CodeEditor | undefined };
-}) {
-  const input = useRef<HTMLInputElement>(null);
-  const save = () => {
-    const address = URL.createObjectURL(
-      new Blob([editor.current!.text], { type: 'text/markdown' }),
-    );
-    const anchor = Object.assign(document.createElement('a'), {
-      href: address,
-      download: LAB_FILE,
-    });
-    anchor.click();
-    URL.revokeObjectURL(address);
-  };
-  return (
-    <>
-      <button type="button" onClick={save}>
-        <Download size={14} aria-hidden /> {t`Save`}
-      </button>
-      <button type="button" onClick={() => input.current?.click()}>
-        <FolderOpen size={14} aria-hidden /> {t`Open`}
-      </button>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        accept=".md,.markdown,.txt"
-        aria-label={t`Lab file`}
-        onChange={({ target }) => {
-          const file = target.files?.[0];
-          if (file) void readTextFile(file).then((text) => editor.current?.setText(text));
-        }}
-      />
-    </>
   );
 }

@@ -7,8 +7,7 @@ import { showDraft } from '../setup/lab-loading';
 import { DRAFT, useLab } from '../../lab-state/lab-store';
 import { readRun } from '../../state/run/read-run';
 import { PageMachines } from './page-machines';
-import STARTER from './starter.md?raw';
-import { ownKey } from '../../kit/own-storage';
+import { readDraft, storeDraft } from './stored-drafts';
 
 interface Draft {
   readonly text: string;
@@ -23,7 +22,6 @@ interface Verification {
   readonly trouble: string;
 }
 
-const KEPT = ownKey('drydock.draft');
 export const useDraft = create<Draft>(() => ({
   text: '',
   lab: undefined,
@@ -32,12 +30,7 @@ export const useDraft = create<Draft>(() => ({
 }));
 
 export function openDraft(): string {
-  let text = STARTER;
-  try {
-    text = localStorage.getItem(KEPT) ?? STARTER;
-  } catch {
-    // Without storage a draft lives as long as its page.
-  }
+  const text = readDraft();
   setDraft(text);
   return text;
 }
@@ -51,11 +44,7 @@ export function setDraft(text: string): void {
   const { lab, problems } = readLab(DRAFT, text);
   useDraft.setState({ text, lab, problems });
   if (lab) showDraft(lab, [[LAB_FILE, text]]);
-  try {
-    localStorage.setItem(KEPT, text);
-  } catch {
-    // As above.
-  }
+  storeDraft(text);
 }
 
 /** The guide shows the step that is being written. */

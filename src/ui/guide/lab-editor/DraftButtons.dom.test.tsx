@@ -1,0 +1,26 @@
+/** Tests that the lab editor keeps a draft that another text replaces. */
+import { render, waitFor } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { click, upload } from '../../../testing/dom';
+import { DraftButtons } from './DraftButtons';
+import { readDraft, storeDraft, useEarlierDrafts } from './stored-drafts';
+
+const MINE = '# Mine\n\n## Step\n\nText.\n';
+
+test('Open keeps the draft, also through a reload, and so does a second tab', async () => {
+  const current = { text: MINE, setText: (text: string) => void (current.text = text) };
+  storeDraft(MINE);
+  render(<DraftButtons editor={{ current }} />);
+  await upload('Lab file', 'other.md', '# Other\n');
+  await waitFor(() => expect(current.text).toBe('# Other\n'));
+
+  useEarlierDrafts.setState([], true);
+  expect(readDraft()).toBe('# Other\n');
+  await click('Earlier drafts');
+  await click(/5 lines/, 'menuitem');
+  expect([current.text, useEarlierDrafts.getState()]).toEqual([MINE, ['# Other\n']]);
+
+  localStorage.setItem('drydock.draft', '# From another tab\n');
+  storeDraft(`${MINE}More.\n`);
+  expect(useEarlierDrafts.getState()).toEqual(['# From another tab\n', '# Other\n']);
+});

@@ -1,0 +1,65 @@
+/** The lab editor's buttons that save the draft as a file, and replace it with a file or an earlier draft. */
+import { Download, FolderOpen, History } from 'lucide-react';
+import { useRef } from 'react';
+import { form, plural, t } from '../../../i18n';
+import { readTextFile } from '../../../labs/files';
+import { LAB_FILE, readLab } from '../../../labs/texts';
+import { MenuButton } from '../../kit/controls/Menu';
+import { download } from '../../kit/download';
+import { DRAFT } from '../../lab-state/lab-store';
+import type { CodeEditor } from '../../terminal/editor/code-mirror';
+import { setAside, storeDraft, useEarlierDrafts } from './stored-drafts';
+
+interface Props {
+  readonly editor: { readonly current: Pick<CodeEditor, 'text' | 'setText'> | undefined };
+}
+
+export function DraftButtons({ editor }: Props) {
+  const input = useRef<HTMLInputElement>(null);
+  const earlier = useEarlierDrafts();
+  const replace = (text: string) => {
+    if (!editor.current) return;
+    setAside(editor.current.text, text);
+    storeDraft(text);
+    editor.current.setText(text);
+  };
+  const items = () =>
+    earlier.map((text) => {
+      const lines = text.trimEnd().split('\n').length;
+      return {
+        label: readLab(DRAFT, text).lab?.title || t`Untitled draft`,
+        hint: plural(lines, form`${lines} line`, form`${lines} lines`),
+        run: () => replace(text),
+      };
+    });
+  return (
+    <>
+      <button
+        type="button"
+        onClick={() => download(LAB_FILE, editor.current!.text, 'text/markdown')}
+      >
+        <Download size={14} aria-hidden /> {t`Save`}
+      </button>
+      <button type="button" onClick={() => input.current?.click()}>
+        <FolderOpen size={14} aria-hidden /> {t`Open`}
+      </button>
+      {earlier.length > 0 && (
+        <MenuButton label={t`Earlier drafts`} items={items}>
+          <History size={14} aria-hidden /> {t`Earlier drafts`}
+        </MenuButton>
+      )}
+      <input
+        ref={input}
+        type="file"
+        hidden
+        accept=".md,.markdown,.txt"
+        aria-label={t`Lab file`}
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          if (file) void readTextFile(file).then(replace);
+          target.value = '';
+        }}
+      />
+    </>
+  );
+}
