@@ -38,7 +38,7 @@ test('"Save my files" is offered only while the backend is connected', async ({ 
   await openPage(page, '/?nodes=1');
   await prompt(page);
   socket!.send(JSON.stringify({ batch: [{ kind: 'notice', text: 'Ten minutes left.' }] }));
-  const save = page.getByRole('link', { name: 'Save my files' });
+  const save = page.getByRole('button', { name: 'Save my files' });
   await expect(save).toBeVisible();
   await socket!.close();
   await expect(

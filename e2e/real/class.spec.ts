@@ -28,8 +28,8 @@ test('a teacher and a member', async ({ browser, page }) => {
   await expect(page.getByText('Your teacher is viewing this cluster.')).toBeVisible();
   await type(inside, 'node1', 'cat /root/mark', /of a member/);
   const saved = page.waitForEvent('download');
-  await page.getByRole('status').getByRole('link', { name: 'Save my files' }).click();
-  expect((await saved).suggestedFilename()).toBe('drydock-files.tar.gz');
+  await page.getByRole('status').getByRole('button', { name: 'Save my files' }).click();
+  expect((await saved).suggestedFilename()).toBe('drydock-files.zip');
   await list.getByRole('button', { name: 'End cluster 1', exact: true }).click();
   await list.getByRole('button', { name: 'End cluster 1: confirm' }).click();
   await expect(page.getByText('Your teacher deleted this cluster')).toBeVisible();

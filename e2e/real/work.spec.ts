@@ -2,9 +2,9 @@
  * Tests for a student's work on real engines: exporting and importing it, and coming back to a page that was left
  * or has stalled.
  */
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { unzipSync } from 'fflate';
 import { MAX_HELD_UPDATES } from '../../src/host/updates/update-gate';
 import { openPage, type } from '../helpers/terminal';
 import { joinLink } from './address';
@@ -15,9 +15,12 @@ test('an image of 70 MB is saved with the files, and dropped onto the page', asy
   const fill = 'docker run --name big busybox dd if=/dev/urandom of=/big bs=1M count=70';
   const save = 'docker commit big big; docker save -o big.tar big; docker rm big; docker rmi big';
   await type(page, 'node1', `${fill}; ${save}`, /Deleted: /);
-  const input = await (await page.request.get('/files')).body();
-  const fileOf = (name: string) =>
-    execFileSync('tar', ['-xzO', name], { input, maxBuffer: 2 ** 27 });
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.keyboard.insertText('Save my files');
+  await page.getByRole('option', { name: /^Save my files/ }).click();
+  const files = unzipSync(readFileSync(await (await saved).path()));
+  const fileOf = (name: string) => Buffer.from(files[name]!);
   expect(fileOf('node2/work').toString()).toBe('of a pupil\n');
 
   const archive = test.info().outputPath('big.tar');

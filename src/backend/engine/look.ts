@@ -2,38 +2,21 @@
  * Read-only queries that the page sends to a node, for data that isn't in the node's regular state updates
  * (api/look.ts). GETs go to the node's engine, and files are read by a program inside the node.
  */
-import {
-  ApiCall,
-  jsonRequest,
-  type ApiRequest,
-  type FolderEntry,
-  type LookAnswer,
-} from '../../api';
+import { ApiCall, jsonRequest, type ApiRequest, type LookAnswer } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import { askAnyEngine } from './api-version';
 import { READ_FACTS, containerFacts } from './container-facts';
 import type { RealMachine } from './cluster';
-import { ask, json, plain } from './exchange';
+import { ask, json } from './exchange';
 import { factsByApi, type Inspected } from './facts-by-api';
+import { lookAtFiles } from './node-files';
 import { lookAtImage } from './image-listings';
 import { lookAtPlacement } from './placement';
 import { lookAtSandboxes } from './sandboxes';
 
 const ANSWER_MS = 60_000;
-const FILE_MAX_BYTES = 4 << 20;
 
 const NOTHING: LookAnswer = { status: 0, headers: {}, body: new Uint8Array() };
-
-/**
- * Shell script that prints a path's type, permissions and size, followed by the folder's entries or the
- * file's contents.
- */
-const READ = `
-stat -L -c '%F/%a/%s' -- "$1" || exit 44
-if [ -d "$1" ]; then exec find -L "$1" -mindepth 1 -maxdepth 1 -printf '%y/%s/%f\\0'; fi
-if [ -f "$1" ] && [ "$(stat -L -c %s -- "$1")" -le ${FILE_MAX_BYTES} ]; then exec cat -- "$1"; fi
-`;
-const TYPES: Readonly<Record<string, string>> = { d: 'dir', f: 'file', l: 'symlink' };
 
 export async function lookAt(
   machine: RealMachine | undefined,
@@ -43,7 +26,7 @@ export async function lookAt(
     return NOTHING;
   }
   const call = new ApiCall(request, { head: () => {}, data: () => {}, end: () => {} });
-  if (call.path === '/xray/files') return readFile(machine, call.query.get('path') ?? '/');
+  if (call.path === '/xray/files' || call.path === '/xray/tree') return lookAtFiles(machine, call);
   if (call.path === '/xray/sandboxes') return lookAtSandboxes(machine);
   const [, kind, name = ''] = /^\/xray\/(\w+)\/([\w.:-]+)$/.exec(call.path) ?? [];
   if (kind === 'containers') return lookAtContainer(machine, name);
@@ -64,28 +47,6 @@ async function lookAtContainer(machine: RealMachine, name: string): Promise<Look
   const { stdout } = await machine.execute(['sh', '-c', READ_FACTS, 'sh', Id, String(State.Pid)]);
   const at = Math.round(performance.now() * 1000);
   return json(200, containerFacts(stdout.toString(), Id, State.Pid, at));
-}
-
-async function readFile(machine: RealMachine, path: string): Promise<LookAnswer> {
-  if (!machine.execute) return json(403, { message: "files on this node can't be viewed" });
-  const { code, stdout } = await machine.execute(['sh', '-c', READ, 'sh', path]);
-  if (code === 44) return json(404, { message: `${path}: no such file` });
-  const end = stdout.indexOf('\n');
-  const [kind = '', mode = '', size = ''] = stdout.subarray(0, end).toString().split('/');
-  const body = stdout.subarray(end + 1);
-  if (kind === 'directory') return json(200, entriesOf(body.toString()));
-  if (!kind.startsWith('regular')) return json(400, { message: `${path} is not a regular file` });
-  if (Number(size) > FILE_MAX_BYTES) return json(413, { message: `${path} is larger than 4 MB` });
-  const headers = { 'Content-Type': 'application/octet-stream', 'X-File-Mode': mode };
-  return { status: 200, headers, body: plain(body) };
-}
-
-function entriesOf(text: string): FolderEntry[] {
-  return text.split('\0').flatMap((line) => {
-    const [type = '', size = '', ...name] = line.split('/');
-    if (name.length === 0) return [];
-    return [{ name: name.join('/'), type: TYPES[type] ?? 'other', size: Number(size) }];
-  });
 }
 
 /** Creates or replaces a file as the node's root user, including its parent folders. */

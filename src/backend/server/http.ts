@@ -15,7 +15,6 @@ import { serveArchives } from './archives';
 import type { Audit } from './audit';
 import { serveClass } from './classroom';
 import type { Clusters, Listener } from './clusters';
-import { filesOf } from './files';
 import { keepAlive, partWithAll } from './heartbeat';
 import { metricsOf } from './metrics';
 import { turnAway } from './notice-page';
@@ -69,7 +68,6 @@ export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance
     setup.access,
     setup.clusters,
   ).serve(server);
-  serveFiles(server, setup);
   serveArchives(server, setup);
   serveReset(server, setup);
   serveClass(server, setup);
@@ -155,19 +153,6 @@ function serveClusters(server: FastifyInstance, { access, clusters, options }: H
       link.close();
       session.leave();
     });
-  });
-}
-
-function serveFiles(server: FastifyInstance, { access, clusters }: HttpSetup): void {
-  server.get('/files', async ({ headers, query }, reply) => {
-    const member = access.member(headers);
-    const cluster = member && (await clusters.visit(ownerFor(member, query)));
-    if (!cluster) return turnAway(reply, 404, "You don't have a running cluster.");
-    const name = 'attachment; filename="drydock-files.tar.gz"';
-    const type = 'application/gzip';
-    return reply
-      .headers({ 'Content-Disposition': name, 'Content-Type': type })
-      .send(filesOf(cluster));
   });
 }
 

@@ -20,7 +20,8 @@ import { isAssigned, showsPuzzle, useLab } from '../lab-state/lab-store';
 import { Cards } from './phone/Cards';
 import { useIsPhone } from '../kit/use-is-phone';
 import { currentMode, host } from '../state/cluster';
-import { aboutCluster, changeMode } from '../state/mode';
+import { changeMode } from '../state/mode';
+import { announce, saveMyFiles } from '../terminal/editor/downloads';
 import { applyNotice, useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 import { copyText } from '../kit/clipboard';
@@ -52,10 +53,11 @@ function Notice({ text }: { readonly text: string }) {
     <p className="app-notice" role="status">
       {text.split('\n').map(translated).join(' ')}
       {saves && (
-        <a
-          href={aboutCluster('/files')}
+        <button
+          type="button"
           title={t`Download the home directories of all nodes as one archive`}
-        >{t`Save my files`}</a>
+          onClick={() => announce(saveMyFiles())}
+        >{t`Save my files`}</button>
       )}
       {isConnected && (
         <button type="button" onClick={() => applyNotice('', false)}>{t`Dismiss`}</button>

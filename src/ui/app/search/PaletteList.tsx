@@ -8,6 +8,7 @@ import { useCluster } from '../../state/cluster-store';
 import { setCatalog, setPalette } from '../../state/page-store';
 import { useFoundPages } from '../../catalog/site-pages';
 import { homeItems, labResults, nodeResults, pageResults, paletteItems } from './commands';
+import { downloadResults } from './downloads';
 import { findItems } from './find-items';
 
 interface Props {
@@ -29,7 +30,11 @@ export function PaletteList({ typed, isEntered, isHome }: Props) {
   const [text, setText] = useState(typed);
   const pages = pageResults(useFoundPages(text), isHome);
   const nodes = nodeResults(useCluster.getState(), text);
-  const found = findItems([...items, ...nodes, ...labResults(text, isHome), ...pages], text);
+  const downloads = isHome ? [] : downloadResults(text);
+  const found = findItems(
+    [...items, ...nodes, ...downloads, ...labResults(text, isHome), ...pages],
+    text,
+  );
   const choose = (item: (typeof items)[number]) => {
     // The page is inert until the modal dialogs are gone, and the action may want to move the focus.
     flushSync(() => {

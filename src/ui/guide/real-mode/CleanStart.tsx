@@ -4,6 +4,7 @@ import { t, translated } from '../../../i18n';
 import type { Lab } from '../../../labs';
 import { rich } from '../../kit/language';
 import { noteLab } from '../../lab-state/lab-records';
+import { announce, saveMyFiles } from '../../terminal/editor/downloads';
 import { DRAFT, useLab } from '../../lab-state/lab-store';
 import { useCluster, currentModel } from '../../state/cluster-store';
 import { canResetNodes, keepNodes, useNodeChoice } from './kept-nodes';
@@ -66,14 +67,14 @@ function Offer({ lab }: { readonly lab: Lab }) {
       ) : (
         <>
           <p>
-            {rich`This lab is written for clean nodes. Clearing ${deletes} everything on yours: the swarm, containers, images, volumes and files.`}{' '}
-            <a href="/files">{t`Save my files`}</a>
+            {rich`This lab is written for clean nodes. Clearing ${deletes} everything on yours: the swarm, containers, images, volumes and files.`}
           </p>
           {state instanceof Error && <p>{t`That didn’t work: ${translated(state.message)}.`}</p>}
           <button
             type="button"
             onClick={() => void clear().catch(setState)}
           >{t`Clear the nodes`}</button>
+          <button type="button" onClick={() => announce(saveMyFiles())}>{t`Save my files`}</button>
           <button type="button" onClick={() => keepNodes(true)}>{t`Keep them`}</button>
         </>
       )}

@@ -8,11 +8,11 @@ import { isDockerfile } from './editor-store';
 interface Props {
   readonly node: string;
   readonly path: string;
-  /** The number of saves. A change reloads the list. */
-  readonly saves: number;
+  /** The text on the node's disk. A change reloads the list. */
+  readonly text: string | undefined;
 }
 
-export function BuildLimits({ node, path, saves }: Props) {
+export function BuildLimits({ node, path, text }: Props) {
   const [limits, setLimits] = useState<readonly BuildLimit[]>([]);
   useEffect(() => {
     if (!isDockerfile(path)) return undefined;
@@ -24,7 +24,7 @@ export function BuildLimits({ node, path, saves }: Props) {
     return () => {
       wanted = false;
     };
-  }, [node, path, saves]);
+  }, [node, path, text]);
   if (limits.length === 0) return null;
   return (
     // Focusable, so that a long list can be scrolled by keyboard.

@@ -22,7 +22,7 @@ async function apply({ files }: Improvement, editor: CodeEditor): Promise<void> 
   setOffer(undefined);
   editor.setText(files[0]!.text);
   editor.focus();
-  for (const { node, path, text, mode = 0o644 } of files) await writeFile(node, path, text, mode);
+  for (const { node, path, text } of files) await writeFile(node, path, text);
 }
 
 export function BuildPreview({ node, path, text, mode, editor, tell }: Props) {

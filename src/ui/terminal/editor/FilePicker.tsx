@@ -1,9 +1,11 @@
-/** The file browser for a node: open a file or create one. */
-import { File, Folder } from 'lucide-react';
-import { useEffect, useState, type FormEvent } from 'react';
+/** The file browser for a node: open, create or download a file. */
+import { Download, File, Folder } from 'lucide-react';
+import { useCallback, useState, type FormEvent } from 'react';
 import { rich } from '../../kit/language';
 import { t } from '../../../i18n';
 import type { FolderEntry } from '../../../api';
+import { useReading } from '../../state/use-reading';
+import { downloadFrom } from './downloads';
 import { openFile } from './editor-store';
 import { readFolder } from './machine-files';
 
@@ -12,34 +14,43 @@ const HOME = '/root';
 export function FilePicker({ node }: { readonly node: string }) {
   const [folder, setFolder] = useState(HOME);
   const [name, setName] = useState('');
-  const [entries, setEntries] = useState<readonly FolderEntry[] | Error>([]);
-  useEffect(() => {
-    let wanted = true;
-    readFolder(node, folder).then(
-      (found) => wanted && setEntries(found),
-      (error: Error) => wanted && setEntries(error),
-    );
-    return () => {
-      wanted = false;
-    };
-  }, [node, folder]);
+  const [told, tell] = useState('');
+  const read = useCallback(
+    () => readFolder(node, folder).catch((error: Error) => error.message),
+    [node, folder],
+  );
+  const entries = useReading(`${node} ${folder}`, read) ?? [];
+  const downloadButton = (path: string) => (
+    <button
+      type="button"
+      className="picker-download"
+      aria-label={t`Download ${path}`}
+      title={t`Download ${path}`}
+      onClick={() => void downloadFrom({ node, path }).then(tell)}
+    >
+      <Download size={13} aria-hidden />
+    </button>
+  );
   const pathOf = (entry: string) => `${folder === '/' ? '' : folder}/${entry}`;
   const make = (event: FormEvent) => {
     event.preventDefault();
     if (name.trim() !== '') openFile(node, name.startsWith('/') ? name : pathOf(name.trim()));
   };
-  const listed = entries instanceof Error ? [] : entries;
+  const listed = typeof entries === 'string' ? [] : entries;
   const shown = listed.filter((entry) => folder !== HOME || !entry.name.startsWith('.bash_'));
   return (
     <div className="picker">
-      <p>{rich`${<code>{folder}</code>} on ${node}`}</p>
+      <p>
+        {rich`${<code>{folder}</code>} on ${node}`} {downloadButton(folder)}
+      </p>
+      <p role="status">{told}</p>
       <form onSubmit={make}>
         <input
           aria-label={t`Name of a new file`}
           placeholder={t`New file: app.py`}
           value={name}
           onChange={(event) => setName(event.target.value)}
-          ref={(input) => input?.focus()}
+          autoFocus
         />
         <button type="submit" disabled={name.trim() === ''}>{t`Open`}</button>
       </form>
@@ -61,10 +72,11 @@ export function FilePicker({ node }: { readonly node: string }) {
               enter={() => setFolder(pathOf(entry.name))}
               open={() => openFile(node, pathOf(entry.name))}
             />
+            {entry.type !== 'other' && downloadButton(pathOf(entry.name))}
           </li>
         ))}
       </ul>
-      {entries instanceof Error && <p>{entries.message}</p>}
+      {typeof entries === 'string' && <p>{entries}</p>}
       <p className="picker-hint">{rich`In the terminal, ${<code>edit app.py</code>} opens a file here. ${<code>vi</code>} and ${<code>nano</code>} work too.`}</p>
     </div>
   );

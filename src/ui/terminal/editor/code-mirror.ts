@@ -15,11 +15,12 @@ import { nginx } from '@codemirror/legacy-modes/mode/nginx';
 import { python } from '@codemirror/legacy-modes/mode/python';
 import { shell } from '@codemirror/legacy-modes/mode/shell';
 import { yaml } from '@codemirror/legacy-modes/mode/yaml';
-import { EditorState, type Extension } from '@codemirror/state';
+import { Compartment, EditorState, type Extension } from '@codemirror/state';
 import {
   EditorView,
   drawSelection,
   highlightActiveLine,
+  highlightSpecialChars,
   keymap,
   lineNumbers,
 } from '@codemirror/view';
@@ -41,6 +42,7 @@ export interface CodeEditor {
   /** The cursor's line, starting at 1. */
   readonly line: number;
   setText(text: string): void;
+  setReadOnly(isReadOnly: boolean): void;
   append(text: string): void;
   setMarks(marks: readonly LineMark[]): void;
   setErrors(errors: readonly LineError[]): void;
@@ -89,11 +91,15 @@ export function makeEditor(
   path: string,
   text: string,
   handlers: EditorHandlers,
-  language: Extension = languageOf(path),
+  language: Extension,
 ): CodeEditor {
+  const readOnly = new Compartment();
   const view = new EditorView({
     parent: place,
-    state: EditorState.create({ doc: text, extensions: [extensionsFor(path, handlers), language] }),
+    state: EditorState.create({
+      doc: text,
+      extensions: [extensionsFor(path, handlers), language, readOnly.of([])],
+    }),
   });
   // An update makes the editor read its accessible name again.
   const stopFollowing = onLanguageChange(() => view.dispatch({}));
@@ -104,8 +110,10 @@ export function makeEditor(
     get line() {
       return view.state.doc.lineAt(view.state.selection.main.head).number;
     },
-    setText: (next) => {
-      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } });
+    setText: (next) => view.dispatch({ changes: changeTo(view.state.doc.toString(), next) }),
+    setReadOnly: (isReadOnly) => {
+      if (isReadOnly === view.state.readOnly) return;
+      view.dispatch({ effects: readOnly.reconfigure(EditorState.readOnly.of(isReadOnly)) });
     },
     append: (more) => {
       const end = view.state.doc.length;
@@ -130,6 +138,24 @@ export function makeEditor(
     },
   };
 }
+
+/** Replaces only the part that differs, so that the cursor and the scroll position stay. */
+function changeTo(text: string, next: string) {
+  const shorter = Math.min(text.length, next.length);
+  let from = 0;
+  while (from < shorter && text[from] === next[from]) from++;
+  let end = 0;
+  while (end < shorter - from && text.at(-1 - end) === next.at(-1 - end)) end++;
+  return { from, to: text.length - end, insert: next.slice(from, next.length - end) };
+}
+
+/** The setup for a node's file. Stray carriage returns stay and are shown, but pasting adds none. */
+export const fileLanguage = (path: string): Extension => [
+  EditorState.lineSeparator.of('\n'),
+  EditorView.clipboardInputFilter.of((text) => text.replace(/\r\n?/g, '\n')),
+  highlightSpecialChars(),
+  languageOf(path),
+];
 
 function extensionsFor(path: string, handlers: EditorHandlers): Extension[] {
   const save = { key: 'Mod-s', preventDefault: true, run: () => (handlers.save(), true) };

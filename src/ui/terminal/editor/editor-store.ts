@@ -17,6 +17,8 @@ interface EditorState {
   readonly node: string;
   /** Unsaved text, by `draftKey`. */
   readonly drafts: Readonly<Record<string, string>>;
+  /** For each draft, the file's text that it started from. */
+  readonly bases: Readonly<Record<string, string>>;
 }
 
 export const isDockerfile = (path: string): boolean =>
@@ -32,6 +34,7 @@ export const useEditor = create<EditorState>(() => ({
   shown: false,
   node: 'node1',
   drafts: {},
+  bases: {},
 }));
 
 const same = (a: OpenFile, b: OpenFile) => a.node === b.node && a.path === b.path;
@@ -64,11 +67,16 @@ export function closeFile(file: OpenFile): void {
 }
 
 /** Stores a file's unsaved text. Pass undefined when it matches the file on disk. */
-export function keepDraft(file: OpenFile, text: string | undefined): void {
+export function keepDraft(file: OpenFile, text: string | undefined, base?: string): void {
   const key = draftKey(file);
-  const { [key]: had, ...others } = useEditor.getState().drafts;
-  if (had !== text)
-    useEditor.setState({ drafts: text === undefined ? others : { ...others, [key]: text } });
+  const { [key]: had, ...drafts } = useEditor.getState().drafts;
+  const { [key]: hadBase, ...bases } = useEditor.getState().bases;
+  if (had === text && (text === undefined || hadBase === base)) return;
+  const own = (value: string | undefined) => value !== undefined && { [key]: value };
+  useEditor.setState({
+    drafts: { ...drafts, ...own(text) },
+    bases: { ...bases, ...(text !== undefined && own(base)) },
+  });
 }
 
 const isFile = (value: unknown): value is OpenFile => {
@@ -76,18 +84,21 @@ const isFile = (value: unknown): value is OpenFile => {
   return typeof node === 'string' && typeof path === 'string';
 };
 
+const textsIn = (stored: EditorState['drafts'] | undefined) =>
+  Object.fromEntries(Object.entries(stored ?? {}).filter(([, text]) => typeof text === 'string'));
+
 /** Restores the editor from its saved state. */
 export function restoreEditor(kept: unknown): void {
-  const { files, active, shown, drafts } = (kept ?? {}) as Partial<EditorState>;
+  const { files, active, shown, drafts, bases } = (kept ?? {}) as Partial<EditorState>;
   if (!Array.isArray(files) || !files.every(isFile) || files.length === 0) return;
   const front = active && files.find((file) => same(file, active));
-  const texts = Object.entries(drafts ?? {}).filter(([, text]) => typeof text === 'string');
   useEditor.setState({
     files,
     active: front,
     shown: shown === true,
     node: (front ?? files[0]!).node,
-    drafts: Object.fromEntries(texts),
+    drafts: textsIn(drafts),
+    bases: textsIn(bases),
   });
 }
 

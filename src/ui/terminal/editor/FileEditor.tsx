@@ -1,0 +1,144 @@
+/** One open file in the editor, with its status and actions. */
+import { Download } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { t } from '../../../i18n';
+import { Boundary } from '../../errors/Boundary';
+import { lazyPart } from '../../errors/lazy-part';
+import { currentMode, host } from '../../state/cluster';
+import { useModel } from '../../state/cluster-store';
+import { BuildLimits } from './BuildLimits';
+import { fileLanguage, makeEditor, type CodeEditor } from './code-mirror';
+import { downloadFrom } from './downloads';
+import { closeFile, isDockerfile, isYaml, type OpenFile } from './editor-store';
+import { FileSession, hasConflict, isUnsaved, type FileState } from './file-session';
+import { NEW_MODE } from './machine-files';
+import { usePreview } from './preview-store';
+
+const BuildPreview = lazyPart(() => import('./BuildPreview').then((m) => m.BuildPreview));
+const FileMistakes = lazyPart(() => import('./FileMistakes').then((m) => m.FileMistakes));
+
+/** Copying a larger cluster after each pause in typing would slow it down. */
+const MAX_PREVIEW_NODES = 50;
+
+interface Props {
+  readonly file: OpenFile;
+  readonly front: boolean;
+}
+
+export function FileEditor({ file, front }: Props) {
+  const [session] = useState(() => new FileSession(file));
+  const state = useStore(session.state);
+  // A file in the background is read again when it comes to the front.
+  useEffect(() => (front ? session.follow() : undefined), [session, front]);
+  const { place, editor } = useCodeEditor(session, file.path, state.text !== undefined);
+  useEffect(() => {
+    if (front) editor?.focus();
+  }, [front, editor]);
+  const isSmall = useModel(({ nodes }) => nodes.length <= MAX_PREVIEW_NODES);
+  const mayExplain = usePreview(({ help }) => help !== 'none');
+  const hasPreview =
+    isDockerfile(file.path) && isSmall && currentMode() !== 'real' && !host().isOlder;
+  const { text = '', disk } = state;
+  const opened = front && editor && !disk?.readOnly && { ...file, editor, text };
+  const unsaved = isUnsaved(state);
+  const download = async () => {
+    const result = await downloadFrom(file);
+    session.tell(result || (unsaved ? t`The download lacks your unsaved changes.` : file.path));
+  };
+  return (
+    <div className="editor-file" hidden={!front}>
+      <div className="editor-text" ref={place} />
+      <BuildLimits {...file} text={disk?.text} />
+      <footer>
+        {hasPreview && opened && (
+          <Boundary name={t`The editor`} isHidden>
+            <BuildPreview {...opened} mode={disk?.mode ?? NEW_MODE} tell={session.tell} />
+          </Boundary>
+        )}
+        {mayExplain && isYaml(file.path) && opened && (
+          <Boundary name={t`The editor`} isHidden>
+            <FileMistakes {...opened} />
+          </Boundary>
+        )}
+        <span role="status" data-conflict={hasConflict(state)}>
+          {statusOf(state, file)}
+        </span>
+        {hasConflict(state) ? (
+          <>
+            <button
+              type="button"
+              data-due
+              onClick={() => void session.choose('editor')}
+            >{t`Keep mine`}</button>
+            <button
+              type="button"
+              data-due
+              onClick={() => void session.choose('node')}
+            >{t`Use the node’s`}</button>
+          </>
+        ) : (
+          <button
+            type="button"
+            className="editor-save"
+            disabled={isReadOnly(state)}
+            onClick={() => void session.save()}
+            data-due={unsaved}
+          >
+            {t`Save`} <kbd>Ctrl S</kbd>
+          </button>
+        )}
+        <button
+          type="button"
+          aria-label={t`Download this file`}
+          title={t`Download this file`}
+          hidden={disk?.isNew}
+          onClick={() => void download()}
+        >
+          <Download size={14} aria-hidden />
+        </button>
+        <button type="button" onClick={() => closeFile(file)}>
+          {unsaved ? t`Close without saving` : t`Close`}
+        </button>
+      </footer>
+    </div>
+  );
+}
+
+const isReadOnly = (state: FileState) => state.disk?.readOnly !== undefined && !isUnsaved(state);
+
+function statusOf(state: FileState, { node, path }: OpenFile): string {
+  const { note, problem, disk } = state;
+  if (note !== undefined || problem !== undefined) return note ?? problem!;
+  if (hasConflict(state))
+    return t`This file has changed on ${node} too. Choose a version. The other one is saved beside it.`;
+  if (disk?.isNew) return t`New file. Save to create it.`;
+  return disk?.readOnly ?? (disk?.isCrlf ? t`${path}, with Windows line endings (CRLF)` : path);
+}
+
+/** CodeMirror, in step with the session once that has a text. */
+function useCodeEditor(session: FileSession, path: string, hasText: boolean) {
+  const place = useRef<HTMLDivElement>(null);
+  const [editor, setEditor] = useState<CodeEditor>();
+  useEffect(() => {
+    if (!hasText) return undefined;
+    let shown = session.state.getState().text ?? '';
+    const handlers = {
+      changed: (text: string) => session.edit((shown = text)),
+      save: () => void session.save(),
+    };
+    const made = makeEditor(place.current!, path, shown, handlers, fileLanguage(path));
+    const show = (state: FileState) => {
+      if (state.text !== shown) made.setText((shown = state.text ?? ''));
+      made.setReadOnly(isReadOnly(state));
+    };
+    show(session.state.getState());
+    const stop = session.state.subscribe(show);
+    setEditor(made);
+    return () => {
+      stop();
+      made.destroy();
+    };
+  }, [session, path, hasText]);
+  return { place, editor };
+}

@@ -1,0 +1,132 @@
+/** The editor and downloads, on a simulated node. */
+import { EditorView } from '@codemirror/view';
+import { cleanup, render, waitFor } from '@testing-library/react';
+import { strFromU8, unzipSync } from 'fflate';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { click, downloaded, expectText } from '../../../testing/dom';
+import { StandIns } from '../../../labs/folders';
+import { simulated, startSession } from '../../state/cluster';
+import { syncState } from '../../state/cluster-waits';
+import { followSeeks, seekTo, seekToPresent } from '../../state/seek';
+import { downloadFrom } from './downloads';
+import { openFile, restoreEditor, showFiles, useEditor } from './editor-store';
+import { EditorPane } from './EditorPane';
+
+const EMPTY = useEditor.getState();
+const view = () => EditorView.findFromDOM(document.querySelector('.cm-editor')!)!;
+const expectShown = (text: string) => waitFor(() => expect(view().state.doc.toString()).toBe(text));
+const append = (insert: string) =>
+  view().dispatch({ changes: { from: view().state.doc.length, insert } });
+
+async function run(command: string): Promise<string> {
+  const { stdout } = await simulated().exec({ node: 'node1', command });
+  await syncState();
+  return stdout;
+}
+
+async function inject(line: string): Promise<void> {
+  await simulated().chaos(line);
+  await syncState();
+}
+
+async function open(name: string, text: string): Promise<void> {
+  openFile('node1', `/root/${name}`);
+  render(<EditorPane />);
+  await expectShown(text);
+}
+
+/** As a reload does, with only what a run stores. */
+function reload(): void {
+  const stored = structuredClone(useEditor.getState());
+  cleanup();
+  useEditor.setState(EMPTY, true);
+  restoreEditor(stored);
+  render(<EditorPane />);
+}
+
+beforeAll(async () => {
+  await startSession({ nodes: 1, seed: 1, kind: 'inline', paused: true });
+  followSeeks();
+});
+beforeEach(() => useEditor.setState(EMPTY, true));
+afterAll(() => simulated().stop());
+
+test('an unchanged editor follows its file, also through a rewind', async () => {
+  await run('echo one >a; sleep 1');
+  const { now } = await simulated().clock();
+  await open('a', 'one\n');
+  await run('sleep 1; sed -i s/one/two/ a');
+  await expectShown('two\n');
+  await seekTo(now);
+  await expectShown('one\n');
+  await seekToPresent();
+  await expectShown('two\n');
+});
+
+test('saving keeps the latest mode, the owner and the line endings', async () => {
+  await run(String.raw`printf 'one\r\n' >b`);
+  await open('b', 'one\n');
+  append('two\n');
+  await run('chown 1000:1001 b; chmod 750 b');
+  await click(/^Save/);
+  await expectText('Saved /root/b on node1.');
+  expect(await run('stat -c "%a %u:%g" b; cat b')).toBe('750 1000:1001\none\r\ntwo\r\n');
+});
+
+test.each([
+  ['Keep mine', 'c', 'one\nmine\n', 'theirs\n'],
+  ['Use the node’s', 'd', 'theirs\n', 'one\nmine\n'],
+])('if both have changed, "%s" keeps the other version', async (choice, name, kept, other) => {
+  await run(`echo one >${name}; echo old >${name}.bak`);
+  await open(name, 'one\n');
+  append('mine\n');
+  await run(`echo theirs >${name}`);
+  reload();
+  await click(choice);
+  await expectText(`The other version is in /root/${name}.2.bak.`);
+  await expectShown(kept);
+  expect(await run(`cat ${name} ${name}.2.bak ${name}.bak`)).toBe(`${kept}${other}old\n`);
+  expect(useEditor.getState().drafts).toEqual({});
+});
+
+test.each([
+  ['crash', 'start', 'powered off'],
+  ['freeze', 'thaw', 'frozen'],
+])('after %s, the draft stays until the node can take it', async (fault, repair, state) => {
+  await run(`echo one >${fault}; sync`);
+  await open(fault, 'one\n');
+  await inject(`${fault} node1`);
+  append('two\n');
+  await click(/^Save/);
+  await expectText(`Not saved. node1 is ${state}.`);
+  reload();
+  await expectShown('one\ntwo\n');
+  await inject(`${repair} node1`);
+  expect(await run(`cat ${fault}`)).toBe('one\n');
+  await click(/^Save/);
+  await expectText('Saved /root/');
+  expect(await run(`cat ${fault}`)).toBe('one\ntwo\n');
+});
+
+test('a file that isn’t UTF-8 is read-only, and is downloaded unchanged', async () => {
+  await run(String.raw`printf 'caf\351' >e`);
+  await open('e', 'caf\ufffd');
+  await expectText('this file isn’t UTF-8');
+  expect(view().state.readOnly).toBe(true);
+  expect((await downloaded('Download this file')).toString('latin1')).toBe('café');
+});
+
+test('a folder is downloaded whole, and its files with stand-ins are named', async () => {
+  const standIn = new StandIns().of('hunter2', 'DB_PASSWORD');
+  await run(`mkdir -p shop/empty; cd shop; echo DB_PASSWORD=${standIn} >.env; ln -s .. up`);
+  await run('head -c 5000000 /dev/zero >shop/large');
+  showFiles('node1');
+  render(<EditorPane />);
+  const files = unzipSync(await downloaded('Download /root/shop'));
+  expect(Object.keys(files).sort().join(' ')).toBe(
+    'shop/ shop/.env shop/empty/ shop/large shop/up',
+  );
+  expect([files['shop/large']!.length, strFromU8(files['shop/up']!)]).toEqual([5_000_000, '..']);
+  await expectText(/stand-ins instead of your secrets.*: shop\/\.env\./);
+  expect(await downloadFrom({ node: 'node1', path: '/gone' })).toMatch(/node1 has no \/gone/);
+});
