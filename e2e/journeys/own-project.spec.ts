@@ -117,6 +117,8 @@ test('a stack gets a finding, its run, and a fix', async ({ page, context }) => 
     await expect(tab.getByRole('dialog', { name: /^Share this/ })).toContainText('hunter2');
     await tab.keyboard.press('Escape');
   }
+  await run.reload();
+  await expect(run.locator('.canvas-view')).toContainText('photos');
   await run.close();
 
   await click('Watch side by side');

@@ -3,6 +3,7 @@ import { whileRunLoads } from '../guide/setup/lab-loading';
 import { goOn, keepRun } from '../runs/go-on';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+import { saveRunNow } from '../state/run/change-run';
 import type { TabRun } from '../state/run/tab-run';
 
 const LINK = '#run=';
@@ -13,6 +14,8 @@ export async function loadFirstRun(run: TabRun | undefined, left: unknown): Prom
   if (run) await whileRunLoads(() => goOn(run, left));
   else await whileRunLoads(isShared ? () => openShared(location.hash) : undefined);
   if (!run && host().can.rewind) await keepRun(isShared);
+  // A finding's link has left the address bar, so a reload needs the stored run.
+  if (isShared && location.hash === '') await saveRunNow();
   const isExample = new URLSearchParams(location.search).get('example') === 'layers';
   if (isExample && !run && !isShared && currentMode() === 'simulated')
     await (await import('./welcome/layers-example')).openLayersExample();

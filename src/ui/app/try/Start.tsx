@@ -5,6 +5,7 @@ import { errorText, questionText, type StackInput, type StackQuestion } from '..
 import { namesIn } from './Assumptions';
 import { Converted } from './Converted';
 import {
+  keepDraft,
   openFiles,
   openText,
   showTrouble,
@@ -38,11 +39,13 @@ const openChosen = (files: File[]) =>
   openFiles(files.map((file) => ({ path: file.webkitRelativePath || file.name, file })));
 
 export function Start() {
-  const { input, reading } = useTry();
+  const { input, reading, drafts } = useTry();
   const original =
     (reading?.kind === 'plan' ? reading.plan.input : input)?.files[input!.main] ?? '';
-  const [text, setText] = useState(original);
+  const text = drafts.find(([from]) => from === original)?.[1] ?? original;
+  const setText = (draft: string) => keepDraft(original, draft);
   const submit = () => {
+    setText(original);
     if (!input) return openText(text);
     // Corrections may name services that the new text lacks.
     const edited = { ...input, files: { ...input.files, [input.main]: text } };

@@ -7,9 +7,17 @@ import { ManualLink } from '../../kit/manual/ManualLink';
 import { Results } from './Results';
 import { ShareStack } from './ShareStack';
 import { fetchStack, looksLikeStack } from './sources';
-import { LINK, storedStack, unpackStack } from './stack-link';
+import { LINK, unpackStack } from './stack-link';
 import { Start } from './Start';
-import { openFiles, openStack, openText, setEditing, showTrouble, useTry } from './try-store';
+import {
+  openFiles,
+  openStack,
+  openText,
+  reopenStack,
+  setEditing,
+  showTrouble,
+  useTry,
+} from './try-store';
 import { PageTitle, renderPage } from '../../kit/render';
 import { Logo } from '../../runs/Logo';
 import { LanguageMenu } from '../../kit/translation/LanguageMenu';
@@ -52,11 +60,8 @@ async function openAddress(): Promise<void> {
   const address = new URL(location.href);
   const url = address.searchParams.get('stack');
   const isLink = address.hash.startsWith(LINK);
-  const input = isLink
-    ? unpackStack(address.hash.slice(LINK.length))
-    : url
-      ? await fetchStack(url)
-      : storedStack();
+  if (!isLink && !url) return reopenStack();
+  const input = isLink ? unpackStack(address.hash.slice(LINK.length)) : await fetchStack(url!);
   if (isLink && !input) showTrouble(t`This link is incomplete or damaged. Ask for a new one.`);
   if (!input) return;
   // A reload then keeps the user's corrections and edits.
@@ -92,11 +97,7 @@ function TryPage() {
       </header>
       {trouble !== '' && <p role="alert">{translated(trouble)}</p>}
       {withheld !== '' && <p role="note">{withheld}</p>}
-      {report && !isEditing ? (
-        <Results report={report} />
-      ) : (
-        <Start key={input?.files[input.main]} />
-      )}
+      {report && !isEditing ? <Results report={report} /> : <Start />}
       {report && isSharing && <ShareStack report={report} onClose={() => setSharing(false)} />}
     </div>
   );

@@ -1,5 +1,5 @@
 /** The stack page's forms and its Share dialog. No failure is played. */
-import { render } from '@testing-library/react';
+import { cleanup, render } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
 import {
   button,
@@ -13,12 +13,13 @@ import {
   fill,
   upload,
   user,
+  valueOf,
 } from '../../../testing/dom';
 import { Assumptions } from './Assumptions';
 import { ShareStack } from './ShareStack';
 import { LINK, storedStack, unpackStack } from './stack-link';
 import { Start } from './Start';
-import { openText, useTry } from './try-store';
+import { openText, reopenStack, tryConverted, undoFix, useTry } from './try-store';
 
 const STACK = `services:
   api:
@@ -47,6 +48,24 @@ test('an error shows its line, and can be corrected in place', async () => {
   await fill('Stack file', STACK);
   await click('Play the failures');
   expect(report().plan.services).toMatchObject([{ name: 'api' }]);
+});
+
+test('an edit that wasn’t played, and the undoing of a fix, survive the report and a reload', async () => {
+  const fixed = STACK.replace('80:', '81:');
+  openText(STACK);
+  tryConverted(fixed);
+  render(<Start />);
+  await fill('Stack file', `${fixed}# half done`);
+  cleanup();
+  const stored = sessionStorage.getItem('drydock.stack-edits')!;
+  useTry.setState(useTry.getInitialState());
+  sessionStorage.setItem('drydock.stack-edits', stored);
+
+  reopenStack();
+  render(<Start />);
+  expect(await valueOf('Stack file')).toBe(`${fixed}# half done`);
+  undoFix();
+  expect(useTry.getState().input!.files['stack.yml']).toBe(STACK);
 });
 
 test('a stack without a port asks for one', async () => {

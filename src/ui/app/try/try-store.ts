@@ -22,7 +22,8 @@ import {
 } from '../../../model/try';
 import type { Found } from '../../kit/dropped-files';
 import { inputFrom, stackFilesIn, textOf, withStandIns } from './sources';
-import { storeStack } from './stack-link';
+import { storedStack, storeStack } from './stack-link';
+import { NO_EDITS, storedEdits, storeEdits, type Edits } from './stored-edits';
 
 const MAX_WORKERS = 8;
 /** The share of the device's memory for the workers. The browser and its other tabs need the rest. */
@@ -30,7 +31,7 @@ const MEMORY_SHARE = 1 / 4;
 /** In GiB, for browsers that don't report it. */
 const ASSUMED_MEMORY = 4;
 
-interface TryState {
+interface TryState extends Edits {
   readonly input: StackInput | undefined;
   readonly reading: StackReading | undefined;
   readonly report: Report | undefined;
@@ -40,8 +41,6 @@ interface TryState {
   readonly selected: string | undefined;
   readonly advising: string | undefined;
   readonly advice: Readonly<Record<string, Advice>>;
-  /** The input before each applied fix. */
-  readonly history: readonly StackInput[];
   /** The dropped files, and the paths of the stack files among them. */
   readonly folder:
     | { readonly files: readonly Found[]; readonly stacks: readonly string[] }
@@ -65,10 +64,14 @@ export const useTry = create<TryState>(() => ({
   ...NO_RESULTS,
   input: undefined,
   reading: undefined,
-  history: [],
+  ...NO_EDITS,
   folder: undefined,
   withheld: '',
 }));
+
+useTry.subscribe((state, before) => {
+  if (state.history !== before.history || state.drafts !== before.drafts) storeEdits(state);
+});
 
 let trial: StackTrial | undefined;
 let playing = new AbortController();
@@ -123,6 +126,19 @@ export function openStack(input: StackInput, folder?: TryState['folder'], withhe
   address.searchParams.delete('engine');
   history.replaceState(null, '', address);
   tryStack({ ...input, engine });
+}
+
+/** Shows what this tab had before a reload. */
+export function reopenStack(): void {
+  const [input, edits] = [storedStack(), storedEdits()];
+  if (input) openStack(input);
+  useTry.setState(edits);
+}
+
+/** Keeps the text that the user made of `original`. */
+export function keepDraft(original: string, draft: string): void {
+  const others = useTry.getState().drafts.filter(([from]) => from !== original);
+  useTry.setState({ drafts: draft === original ? others : [...others, [original, draft]] });
 }
 
 export const openText = (text: string): void =>
