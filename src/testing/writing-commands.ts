@@ -1,6 +1,6 @@
 /** Every way in which a command writes files, as a row of the table that bin/written-files.test.ts runs. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { writeRecord } from '../backend/cluster/handover';
 import { Accounts } from '../backend/hub/accounts';
 import { Roster } from '../backend/server/roster';
@@ -27,9 +27,9 @@ export interface Row {
   /** The command, and its options that name what it writes. */
   readonly name: string;
   /** Writes the inputs. Versions 1 and 2 must lead to different files. */
-  prepare?(at: At, version: number): unknown;
-  run(at: At, version: number): unknown;
-  /** Files whose content is random, or has steps between the old and the new. Each reader throws for a damaged file. */
+  readonly prepare?: (at: At, version: number) => unknown;
+  readonly run: (at: At, version: number) => unknown;
+  /** Readers that throw for a damaged file, for those whose content is random or changes in steps. */
   readonly readers?: Readonly<Record<string, (file: string) => unknown>>;
   readonly isSlow?: true;
 }

@@ -13,7 +13,7 @@ const refuse = (holder: string) => {
   throw new Error(holder);
 };
 
-it('refuses a second class while the first is too busy to refresh its lock, but not once it is killed', async () => {
+it('refuses a second class while the first is busy, but not once it is killed', async () => {
   const folder = scratchFolder();
   const program = `
     const { lockFile } = await import('./src/bin/class/lock.ts');

@@ -3,7 +3,7 @@
  *
  * The library takes a lock for stale when its holder stops refreshing it, as a busy, suspended or sleeping process
  * does. So that rule decides only about holders on other computers. A holder on this one is alive while its process
- * exists and its UDP port is bound. The port tells it from a later process with the same ID, and carries no traffic.
+ * exists and its UDP port is bound. The idle port tells it from a later process with the same ID.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';

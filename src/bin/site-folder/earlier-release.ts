@@ -1,4 +1,4 @@
-/** The files of a site that release 1.4 or earlier wrote. Such a site has no record, but its own lists name them. */
+/** The files of a site that release 1.4 or earlier wrote. It has no record, but its own lists name them. */
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { decodeComponent } from '../../api/http';

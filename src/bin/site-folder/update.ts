@@ -1,6 +1,6 @@
 /**
- * The update of a site's folder, which may also hold a teacher's files. A hidden record lists each file that Drydock
- * wrote, with its hash, and only a file that still matches is replaced or removed. The record also names the new
+ * The update of a site's folder, which may also hold a teacher's files. A hidden record has the hash of each
+ * file that Drydock wrote, and only a file that still matches is replaced or removed. The record names the new
  * files before the first of them is written, so an interrupted update can be repeated.
  */
 import { createHash } from 'node:crypto';
@@ -13,7 +13,7 @@ import {
   rmSync,
   statSync,
 } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
+import { dirname, join } from 'node:path';
 import * as z from 'zod/mini';
 import { removeLeftovers, replaceFileSync, TEMPORARY_FILE } from '../../host/node/write-file';
 import { filesOfEarlierRelease, INDEXES, isDrydockPage } from './earlier-release';
@@ -68,7 +68,7 @@ function update(
     if (hash !== undefined && own.has(hash)) rmSync(join(site, path));
     return hash !== undefined && !own.has(hash);
   });
-  for (const folder of new Set([...both.keys()].map(posix.dirname))) tidy(site, folder);
+  for (const folder of new Set([...both.keys()].map((path) => dirname(path)))) tidy(site, folder);
   writeRecord(site, wanted);
   return edited;
 }

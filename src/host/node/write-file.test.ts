@@ -26,7 +26,8 @@ describe.skipIf(process.platform === 'win32')('on Unix', () => {
 
   it('notices a real short write, writes to standard output, and leaves Ctrl-C alone', () => {
     const folder = scratchFolder();
-    const [file, output] = [join(folder, 'out'), join(folder, 'stdout')];
+    const file = join(folder, 'out');
+    const output = join(folder, 'stdout');
     fs.writeFileSync(file, 'old');
     const program = `
       const { replaceFileSync } = await import('./src/host/node/write-file.ts');

@@ -12,8 +12,8 @@ export class DemoServices {
   }
 
   /**
-   * Sorts a listing of `ID NAME` lines. `old` are the demos' IDs. `conflict` is set if `steps` create a service with
-   * the name of another, which they would then change.
+   * Sorts a listing of `ID NAME` lines. `old` are the demos' IDs. `conflict` is set if `steps` create a
+   * service with the name of another, which they would then change.
    */
   sort(listing: string, steps: readonly Step[]): { old: string[]; conflict: string | undefined } {
     const services = [...listing.matchAll(/^(\w+) (\S+)$/gm)].map(([, id, name]) => ({
