@@ -2,8 +2,8 @@
  * One writer at a time, for a class's folder and for a gradebook. The lock is a hidden file that names its holder.
  *
  * The library takes a lock for stale when its holder stops refreshing it, as a busy, suspended or sleeping process
- * does. So that rule decides only about holders on other computers. A holder on this one is alive while its process
- * exists and its UDP port is bound. The idle port tells it from a later process with the same ID.
+ * does. So that rule decides only about holders on other computers. A holder on this one is alive while its
+ * process exists and its UDP port is bound. The idle port tells it from a later process with the same ID.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
