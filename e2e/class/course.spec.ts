@@ -1,12 +1,16 @@
 /** A published course and an exam, as their teacher and a student use them. */
 import { execFileSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { readAssignment, writeAssignment } from '../../src/labs/class';
 import { NEWEST_LABS } from '../../src/labs/released/releases';
+import { SMALL_EXAM } from '../../src/testing/class/small-exam';
+import { LAB } from '../../src/testing/leaks/marked';
 import { accessible } from '../helpers/accessible';
-import { button, downloaded, handIn, newPage, run, shot } from '../helpers/class-steps';
+import { button, downloaded, gridOf, handIn, newPage, run, shot } from '../helpers/class-steps';
 import { answerExam, makeExam, servePage, startExam } from '../helpers/exam-steps';
+import { drop } from '../helpers/folder-drop';
 import { Site } from '../helpers/site';
 import { openPage } from '../helpers/terminal';
 import { chooseHelp } from '../helpers/menu';
@@ -120,6 +124,48 @@ test('the sample exam is marked as public, and opens as an exam', async ({ page 
   await expect(button(page, /^(Hint|Solution)$/)).toHaveCount(0);
   await shot(page, 'sample-exam-task');
   expect(JSON.parse(String(await handIn(page)))).toMatchObject({ assignment: key.id });
+});
+
+test('a course’s own exam is graded with the copy beside its source', async ({ page }, info) => {
+  const path = (name: string) => info.outputPath(name);
+  mkdirSync(path('docker/1'), { recursive: true });
+  writeFileSync(path('docker/course.md'), '# Docker\n');
+  writeFileSync(path('docker/1/week.md'), '---\nexam: exam.md\n---\n# Week 1\n\n- Pass.\n');
+  writeFileSync(path('docker/1/exam.md'), SMALL_EXAM);
+  const copy = path('docker/1/exam.teacher-only.json');
+  expect(drydock('site', path('site'), '--course', path('docker'))).toContain(copy);
+  const site = new Site(path('site'));
+  await site.open();
+  const course = `${site.address}?course=docker&term=Fall+2027`;
+
+  await page.goto(course);
+  await button(page, 'Midterm').click();
+  await page.getByLabel('Your name').fill('Ann');
+  await button(page, 'Continue').click();
+  await servePage(page, await startExam(page));
+  await answerExam(page, true);
+  writeFileSync(path('ann.json'), await handIn(page));
+  expect(drydock('grade', copy, path('ann.json'))).toMatch(/Ann .*2\/2/);
+
+  await page.goto(`${course}&plan`);
+  await button(page, 'Assign or grade').click();
+  await expect(page.getByText('This is the students’ copy of the exam.')).toBeVisible();
+  await expect(button(page, 'Download the teacher’s copy')).toHaveCount(0);
+  await shot(page, 'own-exam');
+  await page.getByRole('tab', { name: 'Grade' }).click();
+  await page.getByLabel('Add files').setInputFiles([path('ann.json'), copy]);
+  await expect.poll(() => gridOf(page)).toEqual(['Ann: passed passed']);
+  await site.close();
+});
+
+test('a dropped lab opens without its unused files, and names them', async ({ page }) => {
+  await openPage(page, '/');
+  await drop(page, 'volumes', LAB);
+  await expect(page.locator('.guide h1')).toHaveText('Create it');
+  await expect(
+    page.getByText('them: .env, grades-2026.csv, private/exam-answers.md'),
+  ).toBeVisible();
+  await shot(page, 'lab-left-out');
 });
 
 test('an exam is handed out without its key, and keeps the first answer', async ({ page }) => {

@@ -114,7 +114,10 @@ test('a stack gets a finding, its run, and a fix', async ({ page, context }) => 
       'API_TOKEN: masked',
     );
     await tab.getByLabel('Mask secrets and the values of variables').uncheck();
-    await expect(tab.getByRole('dialog', { name: /^Share this/ })).toContainText('hunter2');
+    // A finding's run never had the secret.
+    await expect(tab.getByRole('dialog', { name: /^Share this/ })).toContainText(
+      tab === run ? /every value[^]*API_TOKEN: masked/ : 'hunter2',
+    );
     await tab.keyboard.press('Escape');
   }
   await run.reload();

@@ -23,7 +23,7 @@ import { syntaxErrorLine } from './edit';
 import { STACK_FOLDER } from './paths';
 import type { StackInput } from './plan';
 import { StackRefusal, STACK_LIMITS, type KeyPath } from './refusal';
-import { dict, guessVariables, readDotenv, variableUses } from './variables';
+import { dict, dummiesFor, guessVariables, readDotenv, variableUses } from './variables';
 import { problemText, type StackAssumption } from './words';
 
 export interface LoadedStack {
@@ -162,11 +162,13 @@ export function loadStack(input: StackInput, config: Dict, name: string): Loaded
   const files = suppliedFiles(input);
   const dotenv = readDotenv(files.get(nodePath('.env')) ?? '');
   const given = { HOME: '/root', ...input.variables };
-  const unset = [...variableUses(config)].filter((use) => !Object.hasOwn(given, use.name));
+  const uses = [...variableUses(config)];
+  const unset = uses.filter((use) => !Object.hasOwn(given, use.name));
   const guessedVariables = guessVariables(
     unset.filter((use) => !use.hasDefault && !dotenv.has(use.name)),
   );
-  const env = { ...Object.fromEntries([...guessedVariables, ...dotenv]), ...given };
+  const known = { ...Object.fromEntries(dotenv), ...given };
+  const env = { ...Object.fromEntries(guessedVariables), ...known, ...dummiesFor(uses, known) };
   const namespace = new Namespace(name);
   const attempt = (part: unknown) =>
     asClient(engine, () => convert(part as Dict, env, namespace, { files, engine }));

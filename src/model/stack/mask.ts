@@ -27,6 +27,10 @@ const FREE_TEXT =
 const mapValues = <T, U>(entries: Record<string, T>, change: (value: T, key: string) => U) =>
   Object.fromEntries(Object.entries(entries).map(([key, value]) => [key, change(value, key)]));
 
+/** Extension fields hold anchors and notes, which Docker ignores. */
+const ownFields = (settings: Dict): Dict =>
+  Object.fromEntries(Object.entries(settings).filter(([key]) => !/^x-(?!drydock$)/.test(key)));
+
 function maskSettings(value: unknown, secrets: Secrets): unknown {
   if (Array.isArray(value)) return value.map((item) => maskSettings(item, secrets));
   if (!isDict(value)) return value;
@@ -67,10 +71,12 @@ function maskStack({ config, files, variables }: Stack, masking: Masking) {
     .flatMap(([name, value]) => (LOGIN.test(name) && !isKept(name, value, services) ? value : []));
   const readable = masking === 'values' ? [] : logins;
   const secrets = new Secrets([...COMMON_WORDS, ...Object.keys(services), ...readable]);
+  const maskEntry = (entry: unknown) =>
+    isDict(entry) ? maskSettings(ownFields(entry), secrets) : entry;
   const maskAll = () => ({
-    config: mapValues(config, (section) =>
+    config: mapValues(ownFields(config), (section) =>
       // A section's keys are the user's names, and may look like settings.
-      isDict(section) ? mapValues(section, (entry) => maskSettings(entry, secrets)) : section,
+      isDict(section) ? mapValues(section, maskEntry) : section,
     ),
     files: mapValues(files, (text) => secrets.maskFile(text)),
     variables: mapValues(variables, (value, name) => secrets.maskNamed(value, name)),
@@ -98,23 +104,19 @@ export function maskDeployment(
   }
 }
 
-/** The stack as one file, without its comments, env files, build arguments and extension fields. */
+/** The stack as one file, without its comments, env files and build arguments. */
 function flattened({ input, files: deployed }: StackPlan): Stack {
   const { stack, services } = loadServices(input);
-  const ownFields = (settings: unknown) =>
-    Object.fromEntries(
-      Object.entries(dict(settings)).filter(([key]) => !/^x-(?!drydock$)/.test(key)),
-    );
   const merged = services.map(({ name, env }) => {
     const environment = mapValues(env, (value) => value.split('$').join('$$'));
-    const settings = ownFields(dict(stack.config['services'])[name]);
+    const settings = dict(dict(stack.config['services'])[name]);
     return [name, { ...settings, environment, env_file: undefined, build: undefined }] as const;
   });
   const configs = Object.entries(input.files).filter(([, text]) =>
     deployed.some((file) => file.text === text),
   );
   return {
-    config: { ...ownFields(stack.config), services: Object.fromEntries(merged) },
+    config: { ...stack.config, services: Object.fromEntries(merged) },
     files: Object.fromEntries(configs),
     variables: {
       ...Object.fromEntries(readDotenv(stack.files.get(nodePath('.env')) ?? '')),

@@ -11,6 +11,9 @@ export const MASK = 'masked';
 const NOT_A_SECRET =
   /^(|true|false|yes|no|on|off|[01{|>]|\$\$?\(.*|\$\$\{?[A-Z_][A-Z\d_]*\}?|\$http_\w+|\/(run|etc|var)\/[\w./-]+|[\w./-]+\.(key|pem|crt))$/s;
 
+export const isSecret = (name: string, value: string): boolean =>
+  isSecretName(name) && !NOT_A_SECRET.test(value);
+
 const NAME = /(?<![\w.$-]|\$\{)[\w.-]+/g;
 const FLAG = /^--?[a-z][\w.-]*$/i;
 const SCHEME = String.raw`(?:(?:Bearer|Basic|Token) )?`;

@@ -1,9 +1,10 @@
 /** Values for the variables that a stack file uses but that nobody has set. */
 import { isDict, pairs, type Dict } from '../../docker/cli/stack/loader';
-import { isSecretName } from '../cluster/names';
+import { isSecret } from './secrets';
 
 export const dict = (value: unknown): Dict => (isDict(value) ? value : {});
 
+const DUMMY = 'dummy';
 const REFERENCE = /\$(?:\$|([_a-zA-Z]\w*)|\{([_a-zA-Z]\w*)(:?[-?])?[^}$]*\})/g;
 
 interface Use {
@@ -13,6 +14,7 @@ interface Use {
   readonly before: string;
   readonly after: string;
   readonly hasDefault: boolean;
+  readonly fallback?: string | undefined;
 }
 
 export function* variableUses(value: unknown, path = ''): Iterable<Use> {
@@ -28,7 +30,9 @@ export function* variableUses(value: unknown, path = ''): Iterable<Use> {
   )) {
     const before = value.slice(0, index);
     const after = value.slice(index + whole.length);
-    if (name) yield { name, path, before, after, hasDefault: mark.endsWith('-') };
+    const hasDefault = mark.endsWith('-');
+    const fallback = hasDefault ? whole.slice(whole.indexOf('-') + 1, -1) : undefined;
+    if (name) yield { name, path, before, after, hasDefault, fallback };
   }
 }
 
@@ -95,9 +99,25 @@ export function guessVariables(uses: readonly Use[]): Map<string, string> {
 export function readDotenv(text: string): Map<string, string> {
   const lines = text.matchAll(/^[\ufeff \t]*(?:export +)?(\w+) *= *(?:"([^"]*)"|'([^']*)'|(.*))/gm);
   return new Map(
-    [...lines].map(([, name, double, single, plain]) => [
-      name!,
-      isSecretName(name!) ? 'dummy' : (double ?? single ?? plain!.replace(/\s#.*/, '').trim()),
-    ]),
+    [...lines].map(([, name, double, single, plain]) => {
+      const value = double ?? single ?? plain!.replace(/\s#.*/, '').trim();
+      return [name!, isSecret(name!, value) ? DUMMY : value];
+    }),
   );
+}
+
+/**
+ * Dummies for the secrets that variables put into commands and labels. There they lose their names, so a shared
+ * run couldn't mask them. A variable that another setting uses keeps its value, which may have to be valid.
+ */
+export function dummiesFor(uses: readonly Use[], values: Readonly<Record<string, string>>) {
+  const isText = ({ path }: Use) =>
+    /\.(command|entrypoint|healthcheck\.test|labels)(\.|$)/.test(path);
+  const isFree = (use: Use) => isText(use) || /\.environment(\.|$)/.test(use.path);
+  const needed = new Set(uses.flatMap((use) => (isFree(use) ? [] : use.name)));
+  const secrets = uses.filter((use) => {
+    const value = (Object.hasOwn(values, use.name) && values[use.name]) || use.fallback;
+    return isText(use) && !needed.has(use.name) && isSecret(use.name, value ?? '');
+  });
+  return Object.fromEntries(secrets.map(({ name }) => [name, DUMMY]));
 }

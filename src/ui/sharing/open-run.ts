@@ -32,7 +32,7 @@ export async function openLink(hash: string): Promise<void> {
     // Otherwise they would end up in every link that is shared from this page.
     const address = new URL(location.href);
     for (const name of ['whatif', 'from', 'at', 'why']) address.searchParams.delete(name);
-    // A finding's run has the user's stack, unmasked, so it must not be copied from the address bar.
+    // A finding's run has the values of the user's variables, so it must not be copied from the address bar.
     if (options.has('why')) address.hash = '';
     history.replaceState(history.state, '', address);
   }

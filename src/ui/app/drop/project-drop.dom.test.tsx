@@ -2,7 +2,7 @@
 import { act, render } from '@testing-library/react';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { click, expectText } from '../../../testing/dom';
-import { folderOfFiles } from '../../../labs/folders';
+import { entriesOf } from '../../../testing/dropped-entries';
 import { decodeUtf8, SECOND_US } from '../../../lib/base';
 import { host, simulated, startSession } from '../../state/cluster';
 import { syncState } from '../../state/cluster-waits';
@@ -14,20 +14,6 @@ import { takeDrop } from './take-drop';
 vi.mock('../../terminal/terminal-session', () => ({ frontTerminal: () => terminal }));
 
 let terminal: ReturnType<ReturnType<typeof host>['openTerminal']>;
-
-/** The entries of a browser's drop. */
-function entriesOf(files: Record<string, string>, parent = ''): FileSystemEntry[] {
-  const listed = folderOfFiles(Object.keys(files), () => undefined).list(parent);
-  return listed.map(({ name, isFolder }) => {
-    const path = parent === '' ? name : `${parent}/${name}`;
-    const createReader = () => {
-      const batches = [entriesOf(files, path)];
-      return { readEntries: (done: (batch: unknown) => void) => done(batches.pop() ?? []) };
-    };
-    const file = (done: (file: File) => void) => done(new File([files[path]!], name));
-    return { name, isDirectory: isFolder, isFile: !isFolder, createReader, file } as never;
-  });
-}
 
 async function drop(files: Record<string, string>, expected: string): Promise<void> {
   const entries = entriesOf(files);

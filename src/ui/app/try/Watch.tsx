@@ -8,8 +8,8 @@ import { maskRun } from '../../state/run/mask-run';
 import { addressOf } from '../../state/run/run-link';
 import { replayOf } from './try-store';
 
-/** The link ends up in the address bar, from where anyone may copy it. */
-const linkTo = async ({ run }: Replay, options: Record<string, string>) =>
+/** The link can be copied, and stays in the history of the browser. */
+export const runLink = async ({ run }: Replay, options: Record<string, string>) =>
   addressOf(`?${new URLSearchParams({ ...options, lang: language() })}`, {
     run: (await maskRun(run, 'secrets')).run,
     lines: [],
@@ -26,7 +26,7 @@ export function OpenRun({ finding }: { readonly finding: Finding }) {
     if (!replay) return;
     const { at, subject } = replay;
     const host = new URLSearchParams(location.search).get('host') === 'inline' ? 'inline' : 'pool';
-    const address = await linkTo(replay, {
+    const address = await runLink(replay, {
       host,
       from: startOf(replay),
       at: String(at),
@@ -52,7 +52,7 @@ export function SideBySide({ finding, fix }: { readonly finding: Finding; readon
     const [before, after] = await Promise.all([replayOf(finding), replayOf(fix.after, fix.plan)]);
     const { theme = 'dark' } = document.documentElement.dataset;
     const embed = (replay: Replay) =>
-      linkTo(replay, {
+      runLink(replay, {
         embed: '1',
         view: 'overview',
         speed: '3',

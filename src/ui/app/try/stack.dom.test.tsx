@@ -118,7 +118,7 @@ test('a shared stack has its passwords only on request', async () => {
   render(<ShareStack report={report()} onClose={() => undefined} />);
   await dialog('Share this report');
   expect(await copiedStack()).toMatch(/PASSWORD(?!.*swordfish)/);
-  await click('Mask the values of variables', 'checkbox');
+  await click('Mask secrets and the values of variables', 'checkbox');
   await expectText('Anyone who has the link can read every value.');
   expect(await copiedStack()).toContain('PASSWORD: swordfish');
   expect(String(await downloaded('Save the report as HTML'))).toMatch(/^<!doctype html>/i);

@@ -3,6 +3,7 @@ import { language } from '../../../i18n';
 import type { Lab } from '../../../labs';
 import { importLab, isLesson } from '../../../labs/import';
 import { LAB_FILE, sortOutFiles, type LabFiles } from '../../../labs/texts';
+import { TERMS_FILE } from '../../../labs/variants/terms';
 import { fetchLab } from './fetch-lab';
 import { FetchedLesson } from './fetch-lesson';
 import { filesOfLink } from './lab-files';
@@ -21,8 +22,11 @@ async function read(id: string, saved?: LabFiles) {
   // A run keeps the steps that it was saved with.
   const imported = saved && isLesson(saved) ? undefined : importLab(given, home, served);
   const all: LabFiles = imported ? new Map([[LAB_FILE, imported.text]]) : given;
-  // A zip file, or a link from an earlier release, has the lab's whole folder, which Share would pass on.
-  const { files, leftOut } = saved ? { files: all, leftOut: [] } : sortOutFiles(all, mainFile(all));
+  // A zip file, or a link or run of an earlier release, has the lab's whole folder, which Share would pass on.
+  const isFolder = !saved || (all.has(LAB_FILE) && !all.has(TERMS_FILE));
+  const { files, leftOut } = isFolder
+    ? sortOutFiles(all, mainFile(all))
+    : { files: all, leftOut: [] };
   const { lab, demo } = readLabOrDemo(id, files.get(mainFile(files)) ?? '', files);
   return { lab, demo, files, leftOut };
 }
