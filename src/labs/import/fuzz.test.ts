@@ -173,7 +173,7 @@ test("any site's markup becomes a lab, whatever its line endings, and is never t
     ...SITE_MARKUP,
     ...SITE_MARKUP,
   ];
-  for (let seed = 1; seed <= (IS_GATE ? 25 : 300); seed++) {
+  for (let seed = 1; seed <= (IS_GATE ? 50 : 300); seed++) {
     const random = new RandomStream(seed, 'site');
     const some = () =>
       Array.from({ length: random.below(30) }, () => pieces[random.below(pieces.length)]).join('');
