@@ -1,4 +1,4 @@
-/** The story of a stored run's last command. A replay doesn't recover it, because it comes from watching the run. */
+/** The story of a stored run's last command. It comes from watching the run, so a replay doesn't recover it. */
 import { toldCommand } from '../state/command-store';
 import { NO_EVENTS, type KnownEvents } from '../state/known-events';
 import type { KeptRun } from './kept-run';

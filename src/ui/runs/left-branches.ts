@@ -1,9 +1,8 @@
 /** Storage of the branches that the page's run leaves. Each becomes a run of its own, in the same group. */
 import { parseRun } from '../../host';
-import { onBranch } from '../state/branches';
+import { onBranch, type Branch } from '../state/branches';
 import { typedLines } from '../state/command-store';
 import { isWork } from '../state/run/is-work';
-import type { Branch } from '../state/seek';
 import { groupOf, newId, sizeOf, type KeptRun, type RunPiece } from './kept-run';
 import { storyToKeep } from './kept-story';
 import { pictureOf } from './picture';

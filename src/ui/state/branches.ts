@@ -1,9 +1,31 @@
 /** The branches of a run. Whatever discards later inputs leaves a branch, to which the user can return. */
+import { create } from 'zustand';
+import type { ClusterModel } from '../../model';
 import { host } from './cluster';
 import { useCluster } from './cluster-store';
 import type { CommandRecord } from './command-store';
-import { eventsUntil, knownEvents, NO_EVENTS } from './known-events';
-import { loadKnown, useSeek, type Branch } from './seek';
+import { eventsUntil, knownEvents, type KnownEvents } from './known-events';
+import { forgetFuture, loadKnown, useSeek } from './seek';
+
+/** A branch that the run has left. */
+export interface Branch {
+  readonly run: string;
+  /** Its first command after the fork, or '' if the page has seen none. */
+  readonly name: string;
+  /** The time of the fork. `until` is how far the branch had run. */
+  readonly leftAt: number;
+  readonly until: number;
+  readonly known: KnownEvents;
+  readonly model: ClusterModel;
+}
+
+interface BranchState {
+  readonly ways: readonly Branch[];
+  /** The branch that the user's input has just left. */
+  readonly announced?: Branch | undefined;
+}
+
+export const useBranches = create<BranchState>(() => ({ ways: [] }));
 
 /** The timeline offers this many. My runs has all of them. */
 const MAX_BRANCHES = 8;
@@ -22,9 +44,11 @@ export const onBranch = (listener: BranchListener): void => void listeners.add(l
 /** Subscribes to the branches that new input in the past makes. Call it once the cluster exists. */
 export function followBranches(): void {
   host().onSeek({
+    rewound: dismissBranch,
     branched(run, leftAt) {
       const branch = leave(run, leftAt, ({ at }) => at >= leftAt);
-      useSeek.setState({ later: NO_EVENTS, present: undefined, announced: branch });
+      forgetFuture();
+      useBranches.setState({ announced: branch });
       offer(branch);
     },
   });
@@ -49,7 +73,7 @@ function leave(run: string, leftAt: number, isOwn: (command: CommandRecord) => b
 }
 
 function offer(branch: Branch, taken?: Branch): void {
-  useSeek.setState(({ ways }) => ({
+  useBranches.setState(({ ways }) => ({
     ways: [...ways.filter((other) => other !== taken), branch].slice(-MAX_BRANCHES),
   }));
 }
@@ -74,7 +98,9 @@ export async function replaceBranch(shorter: string, leftAt: number): Promise<vo
   offer(branch);
 }
 
-export const dismissBranch = (): void => useSeek.setState({ announced: undefined });
+export const dismissBranch = (): void => useBranches.setState({ announced: undefined });
 
-export const forgetBranches = (): void =>
-  useSeek.setState({ ways: [], later: NO_EVENTS, announced: undefined });
+export function forgetBranches(): void {
+  forgetFuture();
+  useBranches.setState({ ways: [], announced: undefined });
+}

@@ -1,7 +1,6 @@
 /** The page's side of seeking: replays, and what the page knows of the time after the one that it shows. */
 import { create } from 'zustand';
 import { onTodaysMachines } from '../../host';
-import type { ClusterModel } from '../../model';
 import { writeRun } from './run/write-run';
 import { host, simulated } from './cluster';
 import { restoreStory, rewindCluster, useCluster, type ClusterState } from './cluster-store';
@@ -9,19 +8,7 @@ import { sleep } from './cluster-waits';
 import { rewindCommands, typedLines, useCommands, type CommandState } from './command-store';
 import { eventsAfter, eventsUntil, knownEvents, NO_EVENTS, type KnownEvents } from './known-events';
 
-/** A branch that the run has left (branches.ts). */
-export interface Branch {
-  readonly run: string;
-  /** Its first command after the fork, or '' if the page has seen none. */
-  readonly name: string;
-  /** The time of the fork. `until` is how far the branch had run. */
-  readonly leftAt: number;
-  readonly until: number;
-  readonly known: KnownEvents;
-  readonly model: ClusterModel;
-}
-
-/** The page's state before the user rewound. The timeline keeps showing it, because the past doesn't know its end. */
+/** The page's state before the user rewound. The timeline keeps showing it: the past doesn't know its end. */
 export interface Present extends CommandState {
   readonly cluster: ClusterState;
   readonly wasPaused: boolean;
@@ -35,9 +22,6 @@ interface SeekState {
   readonly present: Present | undefined;
   /** The target of the user's last rewind. Its replay may start at a much earlier snapshot. */
   readonly rewoundTo: number;
-  readonly ways: readonly Branch[];
-  /** The branch that the user's input has just left. */
-  readonly announced: Branch | undefined;
   /** A replay is in progress. No updates arrive until it finishes. */
   readonly underway: boolean;
   /** The replay's target, if it isn't the end of the run. */
@@ -62,8 +46,6 @@ export const useSeek = create<SeekState>(() => ({
   later: NO_EVENTS,
   present: undefined,
   rewoundTo: 0,
-  ways: [],
-  announced: undefined,
   underway: false,
   target: undefined,
   isOlder: false,
@@ -133,7 +115,6 @@ function rewound(from: number): void {
     later: eventsAfter(known, from),
     present: isLooking ? (present ?? { ...useCommands.getState(), cluster, wasPaused }) : undefined,
     rewoundTo: arrival?.at ?? 0,
-    announced: undefined,
     isOlder: host().isOlder,
     homeless: undefined,
     strayedAt: undefined,
@@ -249,4 +230,5 @@ export async function runSoFar(atLeast = 0) {
   };
 }
 
+export const forgetFuture = (): void => useSeek.setState({ later: NO_EVENTS, present: undefined });
 export const restoreLater = (later: KnownEvents): void => useSeek.setState({ later });

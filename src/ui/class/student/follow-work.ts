@@ -10,7 +10,7 @@ import { currentRun } from '../../runs/go-on';
 import { useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
-import { useSeek } from '../../state/seek';
+import { useBranches } from '../../state/branches';
 import { recordSteps, type LabRecord } from '../record-steps';
 import { isOpenPart, noteRevision, takeAssignment, useDesk } from './desk-store';
 import { faultsIn } from './exam-faults';
@@ -33,7 +33,7 @@ export function followWork(): void {
     if (knownUntil === undefined && before.knownUntil !== undefined && !isBusy())
       undoAfter(clock.now);
   });
-  useSeek.subscribe(({ ways }, before) => {
+  useBranches.subscribe(({ ways }, before) => {
     const branch = ways.at(-1);
     if (branch && branch !== before.ways.at(-1)) undoAfter(branch.leftAt);
   });

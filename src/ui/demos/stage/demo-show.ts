@@ -22,7 +22,8 @@ import { useCluster } from '../../state/cluster-store';
 import { knowLines } from '../../state/command-store';
 import { showError, select, setView } from '../../state/page-store';
 import { linesOf } from '../../state/play';
-import { repeating, useSeek } from '../../state/seek';
+import { useBranches } from '../../state/branches';
+import { repeating } from '../../state/seek';
 import { viewNamed } from '../../state/view-names';
 import { playPassage, shortly, pauseAt } from './passage';
 import { detachLab, urlOption } from '../../lab-state/lab-store';
@@ -96,11 +97,11 @@ function showOf(demo: Demo, beats: readonly DemoBeat[], run: string): Show {
     lines: [{ kind: 'said', text: played.text }],
     beat: { ...demo.beats[i]!, ...played },
   }));
-  let { ways } = useSeek.getState();
+  let { ways } = useBranches.getState();
   /** Reloads the rehearsed run if the presenter's own input has branched off from it. */
   const returnTo = async (at: number) => {
-    if (useSeek.getState().ways === ways) return pauseAt(at);
-    ({ ways } = useSeek.getState());
+    if (useBranches.getState().ways === ways) return pauseAt(at);
+    ({ ways } = useBranches.getState());
     await repeating(host().loadRun(run, at), at);
   };
   return {
@@ -113,7 +114,7 @@ function showOf(demo: Demo, beats: readonly DemoBeat[], run: string): Show {
     async play(moment, cue) {
       const { from, to } = beats[moment]!;
       await returnTo(from);
-      const isLeft = () => useSeek.getState().ways !== ways;
+      const isLeft = () => useBranches.getState().ways !== ways;
       host().setSpeed(speedOfBeat({ from, to }));
       await playPassage({ from, to }, { ...cue, isDropped: () => cue.isDropped() || isLeft() });
       host().setSpeed(1);

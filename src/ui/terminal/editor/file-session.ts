@@ -32,18 +32,21 @@ export const hasConflict = (state: FileState): boolean =>
 
 export class FileSession {
   readonly state;
+  private readonly update;
   /** Reads and writes take turns, so that an older read can't undo a save. */
   private turn: Promise<void> = Promise.resolve();
 
   constructor(private readonly file: OpenFile) {
     const { drafts, bases } = useEditor.getState();
-    this.state = createStore<FileState>(() => ({
+    const store = createStore<FileState>(() => ({
       text: drafts[draftKey(file)],
       base: bases[draftKey(file)],
       disk: undefined,
       problem: undefined,
       note: undefined,
     }));
+    this.state = store;
+    this.update = store.setState;
   }
 
   /** Reads the file whenever it may have changed. Returns a function that stops that. */
@@ -75,7 +78,7 @@ export class FileSession {
     if (text !== this.state.getState().text) this.set({ text, note: undefined });
   }
 
-  readonly tell = (note: string): void => this.state.setState({ note });
+  readonly tell = (note: string): void => this.update({ note });
 
   refresh(): Promise<void> {
     return (this.turn = this.turn.then(() => this.read()));
@@ -149,7 +152,7 @@ export class FileSession {
   }
 
   private set(change: Partial<FileState>): void {
-    this.state.setState(change);
+    this.update(change);
     const state = this.state.getState();
     // A read may end after the file was closed.
     if (useEditor.getState().files.includes(this.file))

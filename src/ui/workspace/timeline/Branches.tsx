@@ -2,13 +2,13 @@
 import { GitBranch } from 'lucide-react';
 import { t } from '../../../i18n';
 import { MenuButton } from '../../kit/controls/Menu';
-import { returnTo } from '../../state/branches';
+import { returnTo, useBranches } from '../../state/branches';
 import { useSeek } from '../../state/seek';
 import { formatTime } from '../../state/virtual-time';
 import { shortLine } from '../../state/words';
 
 export function Branches() {
-  const branches = useSeek((s) => s.ways);
+  const branches = useBranches((s) => s.ways);
   const isBusy = useSeek((s) => s.underway);
   if (branches.length === 0) return null;
   const items = branches.map((branch) => ({

@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { t } from '../../../i18n';
-import { dismissBranch, returnTo } from '../../state/branches';
+import { dismissBranch, returnTo, useBranches } from '../../state/branches';
 import { useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
 import { seekToPresent, useSeek } from '../../state/seek';
@@ -41,7 +41,7 @@ export function PastNote() {
 }
 
 export function BranchNote() {
-  const branch = useSeek((s) => s.announced);
+  const branch = useBranches((s) => s.announced);
   // After that, the menu of branches is enough.
   const hasMovedOn = useCommands(
     (s) => branch && s.commands.filter(({ at }) => at >= branch.leftAt).length > COMMANDS_SHOWN,
