@@ -77,7 +77,7 @@ test('a cross-origin page embeds a cluster', async ({ page }) => {
     return { version: version.stdout, screen: await element.screen('node1'), failed, wrong, late };
   });
   expect(answers).toMatchObject({
-    version: expect.stringMatching(/^28\./),
+    version: expect.stringMatching(/^29\./),
     screen: expect.stringMatching(/\nbegun\n/),
     failed: { exitCode: 2, stderr: expect.stringContaining('No such file') },
     wrong: 'Error: there is no node named node9',

@@ -60,7 +60,8 @@ test('containers: processes, namespaces, limits, network', async ({ page }) => {
       name: /^nginx: master.*PID (?!1 )\d+ on the host, PID 1 in the container/,
     }),
   ).toBeVisible();
-  await expect(view.locator('.isolation-boundary[data-sharing="own"]')).toHaveCount(5);
+  // With cgroup v2, a container also has its own cgroup namespace.
+  await expect(view.locator('.isolation-boundary[data-sharing="own"]')).toHaveCount(6);
   await expect(view.getByRole('meter', { name: 'Memory' })).toContainText('of 64MiB');
   await accessible(page);
   await view
