@@ -1,7 +1,7 @@
 /**
- * Compatibility tests of the names that stored files and links contain: lab addresses, URL options, check sentences,
- * `chaos` commands, demos, puzzles, warnings and API routes. `testdata` lists them for each release. Saved runs have
- * stricter tests (saved-runs.test.ts).
+ * Compatibility tests of the names that stored files and links contain: lab addresses, URL options, check
+ * sentences, `chaos` commands, demos, puzzles, warnings and API routes. `testdata` lists them for each release.
+ * Saved runs have stricter tests (saved-runs.test.ts).
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
