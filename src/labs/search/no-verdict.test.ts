@@ -42,7 +42,7 @@ it.each([
   [['0s write exit to node1', '1.5s crash node2 for 1s'], 'lost'],
   [['0s write sick to node1', '8s read from node1'], 'lost'],
   [['0s write udp to node1'], 'python: not simulated: UDP in Python'],
-  [['0s write tool to node1'], 'apt-get: not simulated: moo'],
+  [['0s write tool to node1'], 'not simulated: moo'],
   [['0s write words to node1'], 'no failure'],
 ])('plays %j, with the outcome: %s', { tags: ['slow'] }, async (lines, expected) => {
   expect(await outcomeOf(lines)).toContain(expected);

@@ -46,7 +46,9 @@ function* inPackage(home: string, subpath: string): Sys<string | undefined> {
     // The name could be a typo, so the build fails until the user allows a placeholder page.
     if (yield* sys.offerPackage(String(name)))
       throw new NotSimulated(`the package ${String(name)}`);
-    throw new BuildError(`not simulated: the package ${String(name)}`);
+    const message = `not simulated: the package ${String(name)}`;
+    yield* sys.recordNotSimulated(message);
+    throw new BuildError(message);
   }
   const target = exported(exports, subpath, 'require') ?? exported(exports, subpath, 'import');
   const path = joinPath(home, target ?? subpath);
