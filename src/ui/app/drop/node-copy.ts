@@ -60,6 +60,8 @@ async function entryAt(node: string, path: string) {
   const { status, headers, body } = await lookAt(node, path);
   if (status === 404) return undefined;
   if (status === 0) throw new Error(t`${node} isn't responding`);
+  // A real node that Drydock only attached to has no access to files.
+  if (status === 403) throw new Error(t`${node} can't receive files`);
   if (status !== 200) return {};
   if (headers['Content-Type'] === 'application/json')
     return { children: JSON.parse(decodeUtf8(body)) as FolderEntry[] };
