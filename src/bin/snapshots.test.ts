@@ -2,13 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { sourceTreeOf, type SourceTree } from '../api';
+import { readSnapshots } from '../backend/snapshots/read';
 import type { SnapshotOptions } from '../host/node/snapshots';
-import { printError } from './labs/print';
 import { checkedSnapshots } from './snapshots';
-
-vi.mock('./labs/print');
 
 const FOLDER = join(import.meta.dirname, '../../e2e/repositories/images/site');
 const mapped = (name: string) => checkedSnapshots({ image: [`${name}=${FOLDER}`] });
@@ -23,9 +21,9 @@ function folderWith(files: Record<string, string>): string {
   return folder;
 }
 
-function published(options: SnapshotOptions): Record<string, string> {
-  vi.mocked(printError).mockClear();
-  const { files } = sourceTreeOf(checkedSnapshots(options)[0]!) as SourceTree;
+function published(options: SnapshotOptions, told: string[] = []): Record<string, string> {
+  const [made] = readSnapshots(options, '', (line) => told.push(line));
+  const { files } = sourceTreeOf(made!) as SourceTree;
   return Object.fromEntries(files.map(({ path, data }) => [path, Buffer.from(data).toString()]));
 }
 
@@ -81,7 +79,7 @@ test("a snapshot lacks Hugo's drafts in every format", () => {
   expect(published({ repo: [`a/b=${folderWith({ ...kept, ...hidden })}`] })).toEqual(kept);
 });
 
-test('a checkout supplies its commit to --repo, any other folder what git would track, and neither has secrets', () => {
+test('neither a commit nor a folder supplies secrets or ignored files', () => {
   const top = folderWith({
     '.gitignore': 'dist\nnotes.txt',
     'web/Dockerfile': 'COPY dist /www\nCOPY . .',
@@ -110,7 +108,9 @@ test('a checkout supplies its commit to --repo, any other folder what git would 
       ...web,
       'dist/index.html': 'built',
     });
-  expect(vi.mocked(printError).mock.calls.flat()).toEqual([
+  const told: string[] = [];
+  published({ image: [`a/b=${top}/web`] }, told);
+  expect(told).toEqual([
     'Left notes.txt out of a/b: git ignores it.',
     'Left id_rsa out of a/b: it is a private key.',
     'Replaced the secrets in .env of a/b with stand-ins.',

@@ -1,4 +1,4 @@
-/** Stand-ins: the values that replace secrets. They are named after a variable or file, never made from a secret. */
+/** Stand-ins: the values that replace secrets. Each is named after its variable or file, not its secret. */
 import { textIn } from './file-text';
 
 const PREFIX = 'drydock-stand-in-';

@@ -3,6 +3,8 @@ import { X } from 'lucide-react';
 import { Suspense, lazy, useEffect } from 'react';
 import { rich } from '../../kit/language';
 import { t, translated } from '../../../i18n';
+import { usePage } from '../../state/page-store';
+import { frontTerminal } from '../../terminal/terminal-session';
 import './archive.css';
 import { ReplaceQuestion, Withheld } from './DropChoices';
 import { frontNode, setDrop, useDrop } from './drop-store';
@@ -32,7 +34,9 @@ function useDropping(): void {
       // The entries are only readable during the drop event.
       const entries = [...items!].flatMap((item) => item.webkitGetAsEntry() ?? []);
       const file = files[0];
-      void import('./take-drop').then(({ takeDrop }) => takeDrop(file, entries));
+      void import('./take-drop').then(({ takeDrop }) =>
+        takeDrop(file, entries, frontTerminal().id),
+      );
     };
     // When the element under the pointer changes, `dragenter` decides whether a drop is accepted.
     addEventListener('dragenter', over);
@@ -51,7 +55,9 @@ function useDropping(): void {
 export function DropTarget() {
   useDropping();
   const drop = useDrop((s) => s.drop);
-  if (drop.kind === 'none') return null;
+  const isSharing = usePage((s) => s.shareOpen);
+  // The report would cover the buttons of Share.
+  if (drop.kind === 'none' || (drop.kind === 'loaded' && isSharing)) return null;
   if (drop.kind === 'over') {
     return (
       <div className="drop-over">

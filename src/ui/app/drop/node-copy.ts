@@ -97,7 +97,7 @@ export interface Planned extends Incoming {
 const modeOf = ([first, second]: Uint8Array, mode = 0o644): number =>
   first === 0x23 && second === 0x21 ? mode | 0o111 : mode;
 
-/** Compares the files, which have absolute paths in `folder`, with the node's. Throws if a folder is in the way. */
+/** Compares the files, by their absolute paths in `folder`, with the node's. Throws if a folder is in the way. */
 export async function planCopy(
   node: string,
   folder: string,

@@ -1,6 +1,6 @@
 /** Drops of projects and loose files, on a simulated node. */
 import { act, render } from '@testing-library/react';
-import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { click, expectText } from '../../../testing/dom';
 import { entriesOf } from '../../../testing/dropped-entries';
 import { decodeUtf8, SECOND_US } from '../../../lib/base';
@@ -11,15 +11,13 @@ import { setDrop } from './drop-store';
 import { DropTarget } from './DropTarget';
 import { takeDrop } from './take-drop';
 
-vi.mock('../../terminal/terminal-session', () => ({ frontTerminal: () => terminal }));
-
 let terminal: ReturnType<ReturnType<typeof host>['openTerminal']>;
 
 async function drop(files: Record<string, string>, expected: string): Promise<void> {
   const entries = entriesOf(files);
   const { name } = entries[0]!;
   act(() => setDrop({ kind: 'none' }));
-  void takeDrop(new File([files[name] ?? ''], name), entries);
+  void takeDrop(new File([files[name] ?? ''], name), entries, terminal.id);
   await expectText(expected);
 }
 
@@ -52,7 +50,7 @@ afterAll(() => host().stop());
 
 const stack = (service: string, rest = '') => `services:\n  app: {${service}}\n${rest}`;
 
-test('a project with a .env starts without its secrets, and one click adds the real files', async () => {
+test('a project with a .env starts, and one click adds the real files', async () => {
   const files = {
     'env/.gitignore': '.env\nnotes.txt',
     'env/.env': 'DB_PASSWORD=hunter2',
@@ -97,7 +95,7 @@ test('a project with a Compose secret starts, also if the secret is dropped late
   expect(await writtenInRun()).not.toContain('swordfish');
 });
 
-test("loose files go to the terminal's folder below the home folder, and a folder goes home", async () => {
+test("loose files go to the terminal's folder, and a folder goes home", async () => {
   await type('mkdir ~/shop; cd ~/shop');
   await drop({ 'app.py': '' }, 'copied to /root/shop/app.py');
   await drop({ Dockerfile: '', 'b.py': '' }, '2 files in /root/shop');

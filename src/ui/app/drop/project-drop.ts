@@ -19,7 +19,6 @@ import {
 import { withheldText } from '../../kit/withheld';
 import { host } from '../../state/cluster';
 import { sleep } from '../../state/cluster-waits';
-import { frontTerminal } from '../../terminal/terminal-session';
 import { frontNode, setDrop, useDrop } from './drop-store';
 import { checkRunning, copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy';
 import { showOffers } from './project-offers';
@@ -43,32 +42,38 @@ interface Target {
   readonly isLoose: boolean;
 }
 
-/** The active terminal's working directory, if it is below the home folder. Real nodes don't report it. */
-async function terminalFolder(node: string): Promise<string | undefined> {
-  const address = `/xray/directory?terminal=${frontTerminal().id}`;
+/** A terminal's working directory, if it is below the home folder. Real nodes don't report it. */
+async function terminalFolder(node: string, terminal: string): Promise<string | undefined> {
+  const address = `/xray/directory?terminal=${terminal}`;
   const { status, body } = await host().look(node, jsonRequest('GET', address));
   const folder = status === 200 ? (JSON.parse(decodeUtf8(body)) as string) : '';
   return folder.startsWith(`${HOME}/`) ? folder : undefined;
 }
 
-export async function dropProject(entries: readonly FileSystemEntry[]): Promise<void> {
+export async function dropProject(
+  entries: readonly FileSystemEntry[],
+  terminal = '',
+): Promise<void> {
   const node = frontNode();
   const { name, isDirectory } = entries[0]!;
   setDrop({ kind: 'loading', name });
   const isLoose = entries.length > 1 || !isDirectory;
-  const here = entries.some(({ isFile }) => isFile) ? await terminalFolder(node) : undefined;
+  const here = entries.some(({ isFile }) => isFile)
+    ? await terminalFolder(node, terminal)
+    : undefined;
   const folder = isLoose ? (here ?? NO_NAME) : `${HOME}/${name}`;
   const top = isLoose ? entries : await childrenOf(entries[0]!);
   await take({ name, node, folder, isLoose }, await gatherProject(top), () => gatherFiles(top));
 }
 
 /** Takes a single file, such as a package to install. */
-export async function dropFile(file: File): Promise<void> {
+export async function dropFile(file: File, terminal: string): Promise<void> {
   const megabytes = BYTES_MAX >> 20;
   if (file.size > BYTES_MAX) throw new Error(t`it is larger than ${megabytes} MB`);
   const node = frontNode();
   const { name } = file;
-  const folder = (await terminalFolder(node)) ?? (OF_A_PROJECT.test(name) ? NO_NAME : HOME);
+  const folder =
+    (await terminalFolder(node, terminal)) ?? (OF_A_PROJECT.test(name) ? NO_NAME : HOME);
   const gathered = { files: [{ path: name, file }], generated: [], ignored: [] };
   await take({ name, node, folder, isLoose: true }, gathered, async () => gathered);
 }

@@ -14,25 +14,29 @@ import { kindOf } from './file-kind';
 import { BYTES_MAX } from '../../kit/dropped-files';
 import { dropFile, dropProject } from './project-drop';
 
-/** `file` is the first of `entries`, which may include folders. */
-export async function takeDrop(file: File, entries: readonly FileSystemEntry[]): Promise<void> {
+/** `file` is the first of `entries`, which may include folders. `terminal` is the active one's ID. */
+export async function takeDrop(
+  file: File,
+  entries: readonly FileSystemEntry[],
+  terminal: string,
+): Promise<void> {
   const isFolder = entries[0]?.isDirectory ?? false;
   try {
     if (isFolder || /\.(mdx?|markdown|zip|bundle)$/i.test(file.name)) {
       const { dropLab } = await import('./lab-drop');
       if (await dropLab(entries)) return;
     }
-    if (isFolder || entries.length > 1) await dropProject(entries);
-    else await takeFile(file);
+    if (isFolder || entries.length > 1) await dropProject(entries, terminal);
+    else await takeFile(file, terminal);
   } catch (error) {
     setDrop({ kind: 'refused', name: file.name, text: (error as Error).message });
   }
 }
 
-async function takeFile(file: File): Promise<void> {
+async function takeFile(file: File, terminal: string): Promise<void> {
   setDrop({ kind: 'loading', name: file.name });
   const kind = await kindOf(file, BYTES_MAX);
-  if (kind === 'other') return dropFile(file);
+  if (kind === 'other') return dropFile(file, terminal);
   if (kind === 'submission')
     throw new Error(
       t`it is a submission. To continue that work, open its assignment and click Continue from a file. To grade it, choose Labs, then Teach a class`,
