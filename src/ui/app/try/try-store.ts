@@ -130,7 +130,8 @@ export function openStack(input: StackInput, folder?: TryState['folder'], withhe
 
 /** Shows what this tab had before a reload. */
 export function reopenStack(): void {
-  const [input, edits] = [storedStack(), storedEdits()];
+  const input = storedStack();
+  const edits = storedEdits();
   if (input) openStack(input);
   useTry.setState(edits);
 }

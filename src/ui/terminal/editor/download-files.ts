@@ -64,7 +64,8 @@ const explained = (work: () => Promise<string>) =>
 async function save(name: string, items: readonly Item[]): Promise<string> {
   const bytes = items.reduce((sum, { size }) => sum + size, 0);
   if (items.length > MAX_FILES || bytes > MAX_MB * 1_000_000) {
-    const [files, size] = [MAX_FILES, MAX_MB].map((limit) => formatNumber(limit));
+    const files = formatNumber(MAX_FILES);
+    const size = formatNumber(MAX_MB);
     throw new Error(
       t`A download has at most ${files} files and ${size} MB. Choose a smaller folder.`,
     );
