@@ -39,6 +39,7 @@ const MOCKING = [
   'src/host/updates/subscriptions.test.ts',
   'src/model/cluster/planted-mistakes.test.ts',
   'src/ui/app/drop/lab-drop.test.ts',
+  'src/ui/app/resume.dom.test.tsx',
   'src/ui/app/welcome/living-swarm.test.ts',
   'src/ui/demos/gallery/gallery.dom.test.tsx',
   'src/ui/guide/adviser/Trouble.test.ts',

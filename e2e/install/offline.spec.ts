@@ -53,6 +53,15 @@ test('once opened, the page works without its server', async ({ page }) => {
   expect(failed).toEqual([]);
 });
 
+test('after a visit to only the first page, a lab opens without the server', async ({ page }) => {
+  await openPage(page, site.address);
+  await isKept(page);
+  await site.close();
+  await page.getByRole('link', { name: 'Start the first lab' }).click();
+  await expect(page.locator('.guide-body h1')).toHaveText('Run a container');
+  await type(page, 'node1', 'docker run -d nginx && echo $((6 * 7))', '\n42\n');
+});
+
 test('a newer version of the page waits until the user asks for it', async ({ page, context }) => {
   await openPage(page, `${site.address}?host=worker`);
   await isKept(page);

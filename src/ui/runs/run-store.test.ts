@@ -142,6 +142,8 @@ test('tabs that close together each keep their last inputs', async () => {
   dropUnwritten('restored');
   // Earlier releases used one key for all runs.
   items['drydock.unwritten'] = toJson(rest('earlier'));
+  // A page that closes while it shelves them leaves them to the next one.
+  void shelveUnwritten({ write: () => new Promise(() => {}) } as Partial<RunStore> as RunStore);
   await shelveUnwritten(runStore);
   expect((await runStore.list()).map(({ id }) => id).sort()).toEqual(['a', 'b', 'earlier']);
   expect(Object.keys(items)).toEqual([]);

@@ -30,22 +30,22 @@ export function dropUnwritten(id: string): void {
 
 /** The store rejects the inputs if the run has since been deleted or taken over. */
 export async function shelveUnwritten(runStore: RunStore): Promise<void> {
-  for (const text of takeUnwritten()) {
+  for (const [key, text] of readUnwritten()) {
     try {
       const { kept, piece } = fromJson(text) as WholeRun;
       await runStore.write(kept, piece);
     } catch {
       // The stored run is unchanged.
     }
+    // Only now, because this page may close before the write ends too.
+    if (localStorage.getItem(key) === text) localStorage.removeItem(key);
   }
 }
 
-function takeUnwritten(): string[] {
+function readUnwritten(): [key: string, text: string][] {
   try {
     const keys = Object.keys(localStorage).filter((key) => key.startsWith(UNWRITTEN));
-    const texts = keys.flatMap((key) => localStorage.getItem(key) ?? []);
-    for (const key of keys) localStorage.removeItem(key);
-    return texts;
+    return keys.map((key) => [key, localStorage.getItem(key) ?? '']);
   } catch {
     // Storage is blocked.
     return [];

@@ -12,6 +12,7 @@ import { type LabCollection, type LabFiles, translationIn } from '../../../labs/
 import { currentMode, REAL_START_TIME } from '../../state/cluster';
 import { applyNotice } from '../../state/cluster-store';
 import { setDesk, usePage } from '../../state/page-store';
+import { tabRun } from '../../state/run/tab-run';
 import { fetchLab } from './fetch-lab';
 import { leftOutText, takeLeftOut } from './left-out';
 import { addressFor, readForeignLab } from './read-foreign';
@@ -67,6 +68,8 @@ function hasItsMachines(lab: Lab): boolean {
   const { nodes, managers, engine, seed, containerStartUs } = lab;
   const query = new URLSearchParams(location.search);
   if (containerStartUs && currentMode() === 'real') applyNotice(REAL_START_TIME, false);
+  // The lab's address has resumed its run, which has its own nodes.
+  if (tabRun() && !query.has('nodes')) return true;
   // A URL with `nodes` describes its own cluster, but links from before a lab moved to Docker 29 must follow it.
   const hasMoved = !query.has('engine') && !IMPLIED_RELEASES.includes(releaseOf(engine ?? OLDEST));
   if ((query.has('nodes') && !hasMoved) || currentMode() === 'real') return true;

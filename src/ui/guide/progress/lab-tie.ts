@@ -30,7 +30,8 @@ let startedOver = isFreshTab() ? urlOption('lab') : null;
 let counted = 0;
 /** Whether the learner has done something since the tie was stored. Of two tabs, the one in use has the lab. */
 let hasNewInput = false;
-let savedAs: string | undefined;
+/** The page's run as autosave last reported it. */
+let saved: { id: string; isFinished: boolean } | undefined;
 
 export const isStartingOver = (id: string): boolean => id === startedOver;
 
@@ -104,30 +105,29 @@ export const noteBranch = (): void => void (counted = 0);
 export function followSavedRun({ id, nodes }: TabRun): void {
   const state = useLab.getState();
   const key = state.isTied && !state.awaitsRun && keyOf(state);
-  const isMoved = savedAs !== undefined && savedAs !== id;
-  savedAs = id;
-  if (!key || !(hasNewInput || isMoved)) return;
+  const isFinished = !state.isLoading && state.reached >= state.lab.steps.length;
+  const isMoved = saved !== undefined && saved.id !== id;
+  const hasEnded = isFinished && saved?.isFinished === false;
+  if (!state.isLoading && !state.awaitsRun) saved = { id, isFinished };
+  if (!key || !(hasNewInput || isMoved || hasEnded)) return;
   hasNewInput = false;
-  tieLab(key, { id, nodes, ...(state.progress.finished && { isFinished: true }) });
+  tieLab(key, { id, nodes, ...(isFinished && { isFinished }) });
 }
 
 /** Stores the furthest step. Going back doesn't lower it, but starting over or repeating a finished lab does. */
-function noteProgress({ lab, reached, done }: LabState): void {
+async function noteProgress({ lab, reached, done }: LabState): Promise<void> {
+  // Already loaded, with the lab's text.
+  const { stepToResume } = await import('../../../labs/texts');
   const { id, steps } = lab;
-  const { step = 0, stepId, isDone } = readRecords()[id] ?? {};
-  if (reached >= steps.length) {
-    // A learner who skipped to the end stays at the last step.
-    if (isThrough(lab, done) && !(isDone && step === steps.length))
-      noteLab(id, { step: steps.length, title: '', steps: steps.length, isDone: true });
-    return;
-  }
-  const found = steps.findIndex((each) => each.id === stepId);
-  const furthest = found < 0 ? step : found;
-  const isNewAttempt = id === startedOver || furthest >= steps.length;
+  const record = readRecords()[id];
+  const furthest = id === startedOver ? 0 : stepToResume(lab, record);
   startedOver = null;
-  if (reached < furthest && !isNewAttempt) return;
-  const { id: reachedId, title } = steps[reached]!;
-  noteLab(id, { step: reached, stepId: reachedId, title, steps: steps.length });
+  const step = steps[reached];
+  if (step && reached >= furthest)
+    noteLab(id, { step: reached, stepId: step.id, title: step.title, steps: steps.length });
+  // A learner who skipped to the end stays at the last step. A finished lab keeps its date, on which practice depends.
+  else if (!step && isThrough(lab, done) && !(record?.isDone && record.step === reached))
+    noteLab(id, { step: reached, title: '', steps: steps.length, isDone: true });
 }
 
 const isGuideAtWork = (state: LabState) =>
@@ -148,5 +148,5 @@ useLab.subscribe((state, before) => {
   if (isLearnersMove(state, before)) noteGuideInput();
   const hasMoved = !before.isTied || state.reached !== before.reached || state.lab !== before.lab;
   if (state.isTied && hasMoved && !state.isForeign && state.lab.steps.length > 0)
-    noteProgress(state);
+    void noteProgress(state);
 });

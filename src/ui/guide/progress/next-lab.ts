@@ -8,6 +8,8 @@ export type LabStatus = 'open' | 'begun' | 'done';
 export function statusOf(id: string, records: LabRecords): LabStatus {
   const record = records[id];
   if (record?.isDone) return 'done';
+  // A learner who skipped to the end has no step to return to.
+  if (record?.run?.isFinished) return 'open';
   return record && (record.step > 0 || record.run) ? 'begun' : 'open';
 }
 
