@@ -16,8 +16,6 @@ import type { WholeRun } from './run-store';
 import type { TabRun } from '../state/run/tab-run';
 import { showEditor, showView } from './view';
 
-export { openRunStore };
-
 let autosave: Autosave | undefined;
 
 /** The ID of the run that this page is saving, if any. */

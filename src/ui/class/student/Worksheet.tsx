@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { rich } from '../../kit/language';
 import { form, localized, plural, t, translated } from '../../../i18n';
 import { passedIn, termsIn, type Part } from '../../../labs/class';
-import { openRunStore } from '../../runs/go-on';
+import { openRunStore } from '../../runs/open-store';
 import { useRuns } from '../../state/run/runs-state';
 import { openTabRun } from '../../state/run/tab-run';
 import { labIn } from '../../runs/view';

@@ -4,7 +4,7 @@
  */
 import { plainName, readAssignment, variantOf } from '../../../labs/class';
 import { OWN_PREFIX } from '../../kit/own-storage';
-import { openRunStore } from '../../runs/go-on';
+import { openRunStore } from '../../runs/open-store';
 import { RUNS_DATABASE, RunStore } from '../../runs/run-store';
 import { localEntries, read, removeFirstStudents, write } from './record-storage';
 import {

@@ -4,7 +4,7 @@ import { EDITION, type Lab } from '../../../labs';
 import { scenarioOf, termsIn, type Part } from '../../../labs/class';
 import { isSettingUp, useLab } from '../../lab-state/lab-store';
 import { sleep } from '../../state/cluster-waits';
-import { openRunStore } from '../../runs/go-on';
+import { openRunStore } from '../../runs/open-store';
 import { labIn } from '../../runs/view';
 import { openRun } from '../../sharing/open-run';
 import { beginFresh, forgetLast } from '../../state/run/tab-run';
