@@ -1,6 +1,6 @@
 /**
- * The saved run that each lab is tied to. A built-in lab's is part of its progress. External labs have no progress,
- * so theirs are stored by the lab's address.
+ * The saved run that each lab is tied to. A built-in lab's is part of its progress. External labs have no
+ * progress, so theirs are stored by the lab's address.
  */
 import { inSequel } from '../../labs';
 import { Fingerprint } from '../../lib/base';

@@ -3,7 +3,7 @@ import { labInAddress, runOfLab, savedLabId, untieRun, type LabKey } from '../la
 import { asksForRun, runToGoOn, showInTab, type TabRun } from '../state/run/tab-run';
 import type { KeptRun } from './kept-run';
 
-/** The tab's own run, the run of the lab in the address, or the last one. Not a promise if there is none to look up. */
+/** The tab's own run, that of the lab in the address, or the last one. A promise only if it needs a look-up. */
 export function firstRun(): TabRun | undefined | Promise<TabRun | undefined> {
   const lab = asksForRun() ? undefined : labInAddress();
   const run = lab && runOfLab(lab);

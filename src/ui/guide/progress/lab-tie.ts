@@ -125,7 +125,7 @@ async function noteProgress({ lab, reached, done }: LabState): Promise<void> {
   const step = steps[reached];
   if (step && reached >= furthest)
     noteLab(id, { step: reached, stepId: step.id, title: step.title, steps: steps.length });
-  // A learner who skipped to the end stays at the last step. A finished lab keeps its date, on which practice depends.
+  // Skipping to the end completes nothing. A finished lab keeps its date, on which practice depends.
   else if (!step && isThrough(lab, done) && !(record?.isDone && record.step === reached))
     noteLab(id, { step: reached, title: '', steps: steps.length, isDone: true });
 }

@@ -108,7 +108,7 @@ function portable(record: LabRecord): LabRecord {
   return { step, stepId, title, steps, isDone, ...results, touched };
 }
 
-/** The best of both: the later step, done if either is, the better score, and the later practice. The run stays. */
+/** The best of both: the later step and practice, done if either is, and the better score. Our run stays. */
 function merge(id: string, ours: LabRecord, theirs: LabRecord): LabRecord {
   const ids = labCard(id)?.stepIds;
   const stepOf = (record: LabRecord) => (ids ? storedStep(id, ids, record) : record.step);

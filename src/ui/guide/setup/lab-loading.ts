@@ -127,7 +127,7 @@ function startGuide(): void {
   if (step !== null) void import('../solutions/catch-up').then(({ openStep }) => openStep(step));
 }
 
-/** Keeps the lab from touching the cluster while `load` loads a run. Without `load`, the page has no run to wait for. */
+/** Keeps the lab from touching the cluster while `load` loads a run, if the page has one to wait for. */
 export async function whileRunLoads(load?: () => Promise<void>): Promise<void> {
   awaitRun();
   try {
