@@ -94,8 +94,8 @@ async function readWeek(found: Findings, id: string, minutes: number | undefined
 }
 
 /**
- * The files that publish these courses on a site that already has `listed`, and the teacher's copies of their exams,
- * which must stay off it. The courses among `samples` keep their solutions. Throws all errors at once.
+ * The files that publish these courses on a site that already has `listed`, and the teacher's copies of their
+ * exams, which must stay off it. The courses among `samples` keep their solutions. Throws all errors at once.
  */
 export async function courseFiles(
   roots: readonly string[],

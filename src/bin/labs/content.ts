@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { labAt } from '../../labs/built-in/lab-id';
 
-export const CONTENT = fileURLToPath(new URL('../../labs/content', import.meta.url));
+// In a component test, Vite would turn `new URL(path, import.meta.url)` into a web address.
+export const CONTENT = join(fileURLToPath(import.meta.url), '../../../labs/content');
 
 const entriesIn = (folder: string) =>
   readdirSync(folder, { withFileTypes: true })

@@ -26,7 +26,10 @@ export function usedFiles(text: string, beside: LabFiles): LabFiles {
   return used;
 }
 
-/** Splits the files of a lab's folder, of which `main` is the lab, into those that it uses and the others' names. */
+/**
+ * Splits the files of a lab's folder, of which `main` is the lab, into those that it uses and the others'
+ * names.
+ */
 export function sortOutFiles(given: LabFiles, main: string) {
   const files = usedFiles(given.get(main) ?? '', given);
   const used = new Set([main, ...files.keys()].map((name) => name.toLowerCase()));

@@ -1,4 +1,7 @@
-/** Nothing private leaves by itself: each source of marked secrets, through each way out, with default settings. */
+/**
+ * Nothing private leaves by itself: each source of marked secrets, through each way out, with default
+ * settings.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -26,6 +29,7 @@ import { Assign } from '../../ui/class/teacher/Assign';
 import { HandOut } from '../../ui/class/teacher/HandOut';
 import { useTeach } from '../../ui/class/teacher/teach-store';
 import { reportOf } from '../../ui/errors/report';
+import { openForeignLab } from '../../ui/guide/lab-editor/foreign';
 import { linkOf } from '../../ui/guide/lab-editor/lab-files';
 import { readForeignLab } from '../../ui/guide/lab-editor/read-foreign';
 import { currentRun, keepRun } from '../../ui/runs/go-on';
@@ -33,6 +37,7 @@ import { exportRun } from '../../ui/runs/my-runs';
 import { openRun } from '../../ui/sharing/open-run';
 import { Share } from '../../ui/sharing/Share';
 import { simulated, startSession } from '../../ui/state/cluster';
+import { useCluster } from '../../ui/state/cluster-store';
 import { syncState } from '../../ui/state/cluster-waits';
 import { saveRunNow } from '../../ui/state/run/change-run';
 import { assignmentOf } from '../class/scripted-student';
@@ -41,9 +46,6 @@ import { entriesOf } from '../dropped-entries';
 import { inlinePool, planOf } from '../stack-trials';
 import { decoded } from './decode';
 import { LAB, PROJECT, STACK, type Files } from './marked';
-
-// It finds the built-in labs by a file URL, which a simulated browser doesn't have.
-vi.mock('../../bin/labs/content', () => ({}));
 
 type Content = string | Uint8Array;
 type Way = readonly [name: string, send: () => Promise<Content | Iterable<Content>>];
@@ -284,4 +286,13 @@ describe.each(SOURCES)('$name', ({ prepare, control, ways, hasSolutions }) => {
       hasControl: true,
     });
   });
+});
+
+test('the page names what a dropped lab left out, after the reloads that open it', async () => {
+  await dropOnPage(LAB_FOLDER());
+  expect(await openForeignLab('')).toEqual({});
+  expect((await openForeignLab('')).lab?.title).toBe('Volumes');
+  expect(useCluster.getState().notice).toMatch(
+    /: \.env, grades-2026\.csv, private\/exam-answers\.md$/,
+  );
 });

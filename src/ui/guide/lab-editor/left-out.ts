@@ -1,4 +1,7 @@
-/** The message about the files that a lab doesn't use. Opening a dropped lab reloads the page, so the tab keeps them. */
+/**
+ * The message about the files that a lab doesn't use. Opening a dropped lab reloads the page, so the tab
+ * keeps them.
+ */
 import { t } from '../../../i18n';
 
 const KEY = 'drydock.left-out';
