@@ -1,4 +1,4 @@
-/** Tests that seeded trials find flaws. The labs have stored trials, so only these tests depend on the seeded ones. */
+/** Tests that seeded trials find flaws. No other test depends on them, because the labs have stored trials. */
 import { expect, it } from 'vitest';
 import { PORT, deployStore, searchOn } from '../../testing/stores/deploy';
 import { FLAWS } from '../../testing/stores/flaws';

@@ -34,7 +34,7 @@ export const GATE: readonly Shard[] = [
   },
 ];
 
-/** Every test of these files, and not only what the gate leaves out, because a test may build on an earlier one. */
+/** These files run whole, because a test may build on an earlier one. */
 function moreUnit(name: string, folders: RegExp): Shard {
   const files = () => unitTests().filter((file) => folders.test(file));
   const env = { DRYDOCK_BUILT: '1', DRYDOCK_CASES: 'all' };

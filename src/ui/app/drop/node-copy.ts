@@ -5,7 +5,6 @@ import type { FolderFile } from '../../../labs/folders';
 import { concatBytes, decodeUtf8, Fingerprint } from '../../../lib/base';
 import { ownKey } from '../../kit/own-storage';
 import { host } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
 
 /** Each round trip to the cluster costs more than a small file does. */
 const BATCH = 100;
@@ -47,13 +46,6 @@ const lookAt = (node: string, path: string, offset = 0) =>
     node,
     jsonRequest('GET', `/xray/files?path=${encodeURIComponent(path)}&offset=${offset}`),
   );
-
-/** Throws unless the node can take files now. */
-export function checkRunning(node: string): void {
-  const power = currentModel().nodes.find(({ name }) => name === node)?.power;
-  if (power === 'frozen') throw new Error(t`${node} is frozen`);
-  if (power === 'off') throw new Error(t`${node} is powered off`);
-}
 
 /** A node's file or folder, or undefined if there is none. `data` is undefined if it can't be read. */
 async function entryAt(node: string, path: string) {

@@ -20,7 +20,8 @@ import { withheldText } from '../../kit/withheld';
 import { host } from '../../state/cluster';
 import { sleep } from '../../state/cluster-waits';
 import { frontNode, setDrop, useDrop } from './drop-store';
-import { checkRunning, copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy';
+import { checkRunning } from '../../terminal/editor/machine-files';
+import { copyFiles, planCopy, yamlFilesIn, type Planned } from './node-copy';
 import { showOffers } from './project-offers';
 
 const HOME = '/root';

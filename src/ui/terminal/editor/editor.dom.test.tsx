@@ -98,7 +98,7 @@ test.each([
   await inject(`${fault} node1`);
   append('two\n');
   await click(/^Save/);
-  await expectText(`Not saved. node1 is ${state}.`);
+  await expectText(`Not saved: node1 is ${state}`);
   reload();
   await expectShown('one\ntwo\n');
   await inject(`${repair} node1`);

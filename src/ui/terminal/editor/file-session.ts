@@ -124,7 +124,7 @@ export class FileSession {
     };
     return (this.turn = this.turn
       .then(attempt)
-      .catch((error: Error) => this.tell(t`Not saved. ${translated(error.message)}`)));
+      .catch((error: Error) => this.tell(t`Not saved: ${translated(error.message)}`)));
   }
 
   private async read(): Promise<void> {

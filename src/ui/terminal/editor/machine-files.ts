@@ -101,6 +101,6 @@ async function writeBytes(node: string, path: string, data: Uint8Array, mode: nu
 /** Throws unless the node can take files now. A frozen node would accept them, and write them much later. */
 export function checkRunning(node: string): void {
   const power = currentModel().nodes.find(({ name }) => name === node)?.power;
-  if (power === 'frozen') throw new Error(t`${node} is frozen.`);
-  if (power === 'off') throw new Error(t`${node} is powered off.`);
+  if (power === 'frozen') throw new Error(t`${node} is frozen`);
+  if (power === 'off') throw new Error(t`${node} is powered off`);
 }
