@@ -8,6 +8,7 @@ import type { Course } from '../../labs/format/course';
 import { assignmentForWork, fileUploads, Gradebook, replayInto } from '../../labs/gradebook';
 import { doAssignment, handIn } from '../../testing/class/scripted-student';
 import { SMALL_EXAM } from '../../testing/class/small-exam';
+import { readGolden } from '../../testing/compatibility/golden';
 import { assignmentOf } from '../../ui/class/course/assignments';
 import { courseFiles } from './read-course';
 import { writeTeacherCopies } from './teacher-copies';
@@ -60,6 +61,13 @@ test('one teacher’s copy grades each term and release, and keeps them apart', 
   }
   expect(book.assignments().map(({ id }) => book.termOf(id))).toEqual(['Fall 2027', 'Spring 2028']);
   expect(copyForTerm(copy, { id: 'homework1', term: 'Fall 2027' })).toBeUndefined();
+});
+
+test('a stored teacher’s copy still fits the exam that a site gives out', async () => {
+  const course = await courseWith(readGolden('samples', 'every-term/midterm.md')).publish();
+  const copy = readAssignment(readGolden('samples', 'every-term/midterm.teacher-only.json'));
+  const exam = await assignmentOf({ course: { ...course, term: 'Fall' }, week: course.weeks[0]! });
+  expect(studentCopy(copyForTerm(copy, exam)!)).toEqual(exam);
 });
 
 test('replaces only its own file, and writes none in or beside the site', async () => {

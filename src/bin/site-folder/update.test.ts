@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { scratchFolder } from '../../testing/compatibility/commands';
+import { readGolden } from '../../testing/compatibility/golden';
 import { fillDisk } from '../../testing/full-disk';
 import { planUpdate } from './update';
 
@@ -27,6 +28,13 @@ it('removes its old files and their folders, but not one that was edited', () =>
   expect(update({})).toEqual(['manual/a.html']);
   const kept = ['assets/logo.png', 'manual/a.html'];
   expect(present('assets/old.js', 'courses', ...kept)).toEqual(kept);
+});
+
+it('removes the files that a stored record lists', () => {
+  put({ '.drydock-site.json': readGolden('samples', 'site-record.json') });
+  put({ 'index.html': PAGE, 'assets/old.js': 'old', 'assets/logo.png': 'mine' });
+  update({});
+  expect(present('assets/old.js', 'assets/logo.png')).toEqual(['assets/logo.png']);
 });
 
 it.each([
