@@ -4,7 +4,7 @@ import { parseRun } from '../../host';
 import { labText } from '../../labs';
 import { labCard } from '../../labs/built-in/catalog-index';
 import { savedLabId, untieRun } from '../lab-state/lab-runs';
-import { labToShare, type SavedLab } from '../lab-state/saved-lab';
+import { labToShare, type SavedLab, type SavedLab } from '../lab-state/saved-lab';
 import { download } from '../kit/download';
 import { maskRun } from '../state/run/mask-run';
 import { readRunFile } from '../state/run/read-run';
@@ -53,11 +53,21 @@ export async function exportRun(id: string): Promise<void> {
   if (!whole) throw new Error(t`This run was deleted in another tab.`);
   const { kept, piece } = whole;
   const { run } = await maskRun(writeRun({ ...kept.head, inputs: piece.inputs }));
-  const shared = { run, lines: piece.lines, lab: labToShare(labIn(kept.view)) };
+  const shared = { run, lines: piece.lines, lab: await labToExport(kept) };
   const page = new URL(location.href);
   // Whoever opens the link keeps their own language.
   if (page.searchParams.has('lang')) page.searchParams.delete('lang');
   download(`${fileName(nameOf(kept))}.txt`, addressOf(page.href, shared));
+}
+
+/** A run of an earlier release may hold its lab's whole folder. */
+async function labToExport({ view }: KeptRun): Promise<unknown> {
+  const lab = labToShare(labIn(view)) as Pick<SavedLab, 'files'> | null | undefined;
+  const files = new Map(lab?.files);
+  if (files.size < 2) return lab;
+  const { LAB_FILE, sortOutFiles } = await import('../../labs/texts');
+  if (!files.has(LAB_FILE)) return lab;
+  return { ...lab, files: [...sortOutFiles(files, LAB_FILE).files] };
 }
 
 /** Adds a saved run to the others. Rejects with the reason if it cannot. */
