@@ -246,7 +246,8 @@ describe('490d5d50', () => {
 
   test('a sheet without a maximum needs --max', async () => {
     const folder = scratchFolder();
-    const [sheet, out] = [join(folder, 'in.csv'), join(folder, 'out.csv')];
+    const sheet = join(folder, 'in.csv');
+    const out = join(folder, 'out.csv');
     const { title } = await assignmentAt(path('assignment.json'));
     const headings = `First name,Last name,Email address,Assignment: ${title} (Real)`;
     writeFileSync(sheet, `${headings}\nStudent,One,a,85.00\nStudent,Two,b,-`);

@@ -99,7 +99,6 @@ interface RowProps {
 
 function Row({ run, isBranch, isOpen, perform }: RowProps) {
   const [doing, setDoing] = useState<'nothing' | 'rename' | 'delete'>('nothing');
-  const text = useRef<HTMLInputElement>(null);
   const [isHeld, setHeld] = useState(false);
   useEffect(() => void openRuns().then((ids) => setHeld(ids.includes(run.id))), [run]);
   const name = nameOf(run);
@@ -111,27 +110,11 @@ function Row({ run, isBranch, isOpen, perform }: RowProps) {
     <li aria-current={isOpen} data-branch={isBranch}>
       <RunDrawing picture={run.picture} />
       {doing === 'rename' ? (
-        <form
-          onKeyDown={(event) => {
-            if (event.key !== 'Escape') return;
-            // Cancel the rename, but leave the list open.
-            event.stopPropagation();
-            setDoing('nothing');
-          }}
-          onSubmit={(event) => {
-            event.preventDefault();
-            done(renameRun(run.id, text.current?.value ?? ''));
-          }}
-        >
-          <input
-            ref={text}
-            aria-label={t`Name of ${name}`}
-            defaultValue={name}
-            autoFocus
-            maxLength={200}
-          />
-          <button type="submit">{t`Rename`}</button>
-        </form>
+        <RenameForm
+          name={name}
+          cancel={() => setDoing('nothing')}
+          rename={(text) => done(renameRun(run.id, text))}
+        />
       ) : (
         <button
           type="button"
@@ -174,6 +157,39 @@ function Row({ run, isBranch, isOpen, perform }: RowProps) {
         </p>
       )}
     </li>
+  );
+}
+
+interface RenameProps {
+  readonly name: string;
+  readonly rename: (name: string) => void;
+  readonly cancel: () => void;
+}
+
+function RenameForm({ name, rename, cancel }: RenameProps) {
+  const text = useRef<HTMLInputElement>(null);
+  return (
+    <form
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return;
+        // Cancel the rename, but leave the list open.
+        event.stopPropagation();
+        cancel();
+      }}
+      onSubmit={(event) => {
+        event.preventDefault();
+        rename(text.current?.value ?? '');
+      }}
+    >
+      <input
+        ref={text}
+        aria-label={t`Name of ${name}`}
+        defaultValue={name}
+        autoFocus
+        maxLength={200}
+      />
+      <button type="submit">{t`Rename`}</button>
+    </form>
   );
 }
 

@@ -27,18 +27,13 @@ test('packing and unpacking have the same limit, in bytes', () => {
   expect(unpackText(packText(text), 9999)).toBe('too large');
 });
 
-test(
-  'writers and readers name the limit',
-  { tags: ['slow'] },
-  async () => {
-    expect(RUN_TOO_LARGE).toContain('256 MB');
-    expect(() => writeRun(runWith(new Uint8Array(193_000_000)))).toThrow(RUN_TOO_LARGE);
-    expect(await readRunFile({ size: 600_000_000 } as Blob)).toBe(RUN_TOO_LARGE);
-    const bomb = deflateRawSync(new Uint8Array(JSON_MAX_BYTES + 1), { level: 1 });
-    expect(readRun(`#run=${bomb.toString('base64url')}`)).toBe(RUN_TOO_LARGE);
-  },
-  60_000,
-);
+test('writers and readers name the limit', { tags: ['slow'] }, async () => {
+  expect(RUN_TOO_LARGE).toContain('256 MB');
+  expect(() => writeRun(runWith(new Uint8Array(193_000_000)))).toThrow(RUN_TOO_LARGE);
+  expect(await readRunFile({ size: 600_000_000 } as Blob)).toBe(RUN_TOO_LARGE);
+  const bomb = deflateRawSync(new Uint8Array(JSON_MAX_BYTES + 1), { level: 1 });
+  expect(readRun(`#run=${bomb.toString('base64url')}`)).toBe(RUN_TOO_LARGE);
+});
 
 test('no link is made that a browser would not open, but its file opens', () => {
   const noise = randomBytes(1_600_000);

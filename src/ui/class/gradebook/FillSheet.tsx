@@ -36,14 +36,13 @@ interface Choices {
   readonly maximums: Maximums;
 }
 
-export function FillSheet({ file, sheet, pages, term }: Props) {
+/** The column and the maximum that the teacher has chosen for each assignment. */
+function useChoices(sheet: LmsSheet, pages: Props['pages']) {
   const [chosen, setChosen] = useState<Choices>();
   const { placement, maximums }: Choices =
     chosen?.sheet === sheet
       ? chosen
       : { sheet, placement: placementIn(sheet, pages), maximums: new Map() };
-  const { text, count, findings } = fillSheet(sheet, pages, placement, maximums);
-  const isReady = count > 0 && !findings.some(({ kind }) => kind === 'no-maximum');
   const without = (id: string) => new Map([...maximums].filter(([other]) => other !== id));
   const setMaximum = (id: string, typed: string) => {
     const max = readMaximum(typed);
@@ -65,6 +64,13 @@ export function FillSheet({ file, sheet, pages, term }: Props) {
       maximums: without(id),
     });
   };
+  return { placement, maximums, setMaximum, place };
+}
+
+export function FillSheet({ file, sheet, pages, term }: Props) {
+  const { placement, maximums, setMaximum, place } = useChoices(sheet, pages);
+  const { text, count, findings } = fillSheet(sheet, pages, placement, maximums);
+  const isReady = count > 0 && !findings.some(({ kind }) => kind === 'no-maximum');
   const save = () =>
     download(fileName([file.replace(/\.\w+$/, ''), 'filled'], 'csv'), text, 'text/csv');
   return (

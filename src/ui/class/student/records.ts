@@ -157,7 +157,8 @@ export function nameWithWork(assignment: Assignment): string | undefined {
 
 /** Makes room for another attempt, without deleting the work. */
 export function setAside(id: string, label: string): void {
-  const [from, to] = [placeOf(id), placeOf(id, label)];
+  const from = placeOf(id);
+  const to = placeOf(id, label);
   for (const key of keysFrom(from)) {
     const target = to + key.slice(from.length);
     if (passesIn(workAt(key)) >= passesIn(workAt(target))) void write(target, read(key)!);

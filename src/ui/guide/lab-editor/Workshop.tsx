@@ -64,11 +64,6 @@ export function Workshop() {
       made.destroy();
     };
   }, []);
-  const close = () => {
-    setWorkshop(false);
-    if (hasSavedRun(left)) void openLab(left);
-    else chooseLab(left);
-  };
   const copyLink = async (hash: string) => {
     const address = new URL(location.pathname, location.href);
     address.hash = hash;
@@ -93,7 +88,7 @@ export function Workshop() {
         <DraftButtons editor={editor} />
         <ManualLink to="labSyntax">{t`Syntax reference`}</ManualLink>
         <span role="status">{told}</span>
-        <button type="button" aria-label={t`Close`} onClick={close}>
+        <button type="button" aria-label={t`Close`} onClick={() => close(left)}>
           <X size={16} aria-hidden />
         </button>
       </header>
@@ -101,6 +96,13 @@ export function Workshop() {
       <Findings goTo={(line) => editor.current?.goTo(line)} />
     </section>
   );
+}
+
+/** Returns to the lab that was open before. */
+function close(left: string): void {
+  setWorkshop(false);
+  if (hasSavedRun(left)) void openLab(left);
+  else chooseLab(left);
 }
 
 /** A lab that is too large has no link. */

@@ -41,11 +41,6 @@ export function FileEditor({ file, front }: Props) {
     isDockerfile(file.path) && isSmall && currentMode() !== 'real' && !host().isOlder;
   const { text = '', disk } = state;
   const opened = front && editor && !disk?.readOnly && { ...file, editor, text };
-  const unsaved = isUnsaved(state);
-  const download = async () => {
-    const result = await downloadFrom(file);
-    session.tell(result || (unsaved ? t`The download lacks your unsaved changes.` : file.path));
-  };
   return (
     <div className="editor-file" hidden={!front}>
       <div className="editor-text" ref={place} />
@@ -61,47 +56,61 @@ export function FileEditor({ file, front }: Props) {
             <FileMistakes {...opened} />
           </Boundary>
         )}
-        <span role="status" data-conflict={hasConflict(state)}>
-          {statusOf(state, file)}
-        </span>
-        {hasConflict(state) ? (
-          <>
-            <button
-              type="button"
-              data-due
-              onClick={() => void session.choose('editor')}
-            >{t`Keep mine`}</button>
-            <button
-              type="button"
-              data-due
-              onClick={() => void session.choose('node')}
-            >{t`Use the node’s`}</button>
-          </>
-        ) : (
-          <button
-            type="button"
-            className="editor-save"
-            disabled={isReadOnly(state)}
-            onClick={() => void session.save()}
-            data-due={unsaved}
-          >
-            {t`Save`} <kbd>Ctrl S</kbd>
-          </button>
-        )}
-        <button
-          type="button"
-          aria-label={t`Download this file`}
-          title={t`Download this file`}
-          hidden={disk?.isNew}
-          onClick={() => void download()}
-        >
-          <Download size={14} aria-hidden />
-        </button>
-        <button type="button" onClick={() => closeFile(file)}>
-          {unsaved ? t`Close without saving` : t`Close`}
-        </button>
+        <Actions file={file} session={session} />
       </footer>
     </div>
+  );
+}
+
+function Actions({ file, session }: { readonly file: OpenFile; readonly session: FileSession }) {
+  const state = useStore(session.state);
+  const unsaved = isUnsaved(state);
+  const download = async () => {
+    const result = await downloadFrom(file);
+    session.tell(result || (unsaved ? t`The download lacks your unsaved changes.` : file.path));
+  };
+  return (
+    <>
+      <span role="status" data-conflict={hasConflict(state)}>
+        {statusOf(state, file)}
+      </span>
+      {hasConflict(state) ? (
+        <>
+          <button
+            type="button"
+            data-due
+            onClick={() => void session.choose('editor')}
+          >{t`Keep mine`}</button>
+          <button
+            type="button"
+            data-due
+            onClick={() => void session.choose('node')}
+          >{t`Use the node’s`}</button>
+        </>
+      ) : (
+        <button
+          type="button"
+          className="editor-save"
+          disabled={isReadOnly(state)}
+          onClick={() => void session.save()}
+          data-due={unsaved}
+        >
+          {t`Save`} <kbd>Ctrl S</kbd>
+        </button>
+      )}
+      <button
+        type="button"
+        aria-label={t`Download this file`}
+        title={t`Download this file`}
+        hidden={state.disk?.isNew}
+        onClick={() => void download()}
+      >
+        <Download size={14} aria-hidden />
+      </button>
+      <button type="button" onClick={() => closeFile(file)}>
+        {unsaved ? t`Close without saving` : t`Close`}
+      </button>
+    </>
   );
 }
 
