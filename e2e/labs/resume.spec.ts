@@ -42,7 +42,7 @@ test('a second tab continues with a copy, and can’t delete the first tab’s r
   await chooseFromMenu(beside, 'My runs');
   await expect(beside.getByRole('dialog').getByRole('listitem')).toContainText([
     /\(copy\)/,
-    /Open in another tab/,
+    /Already open in another tab/,
   ]);
   await expect(beside.getByRole('button', { name: /^Delete / })).toHaveCount(0);
 });

@@ -13,7 +13,7 @@ it("removes a killed writer's temporary file, but not a running one's", () => {
   expect(fs.readdirSync(folder).sort()).toEqual([alive, 'out']);
 });
 
-describe.skipIf(process.platform === 'win32')('on Unix', () => {
+describe('on Unix', () => {
   it('writes through a link, and keeps the mode', () => {
     const folder = scratchFolder();
     const link = join(folder, 'link');

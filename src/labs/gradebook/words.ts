@@ -108,7 +108,7 @@ const FINDINGS: Wording<Finding> = {
   'no-maximum': ({ title }) =>
     t`${title}: the points can’t be scaled without the column’s maximum grade, which isn’t in the sheet.`,
   'new-column': ({ title, max }) =>
-    t`${title}: the sheet can’t set a new column’s maximum grade, so check that your LMS has ${max}.`,
+    t`${title}: the sheet can’t set a new column’s maximum grade, so check that it is ${max} in your LMS.`,
   'not-in-sheet': ({ title, name }) => t`${title}: no row of the sheet matches ${name}.`,
   ambiguous: ({ title, name }) =>
     t`${title}: several rows or submissions match ${name}, so none was filled in.`,

@@ -9,6 +9,10 @@ const LINUX_ONLY = [
       'src/testing/{real,roundtrip}/**/*.test.ts',
     ],
   },
+  {
+    reason: 'The tests of whole-file writes, which need symbolic links and limits on file size',
+    files: ['src/host/node/write-file.test.ts'],
+  },
 ];
 
 export const skippedTests = (platform = process.platform) =>

@@ -129,7 +129,7 @@ function Row({ run, isBranch, isOpen, perform }: RowProps) {
         </button>
       )}
       <small>
-        {isHeld && !isOpen && <b>{t`Open in another tab`} · </b>}
+        {isHeld && !isOpen && <b>{t`Already open in another tab`} · </b>}
         {isOpen && <b>{t`Open now`} · </b>}
         {isBranch && (
           <>

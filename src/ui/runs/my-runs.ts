@@ -4,7 +4,7 @@ import { parseRun } from '../../host';
 import { labText } from '../../labs';
 import { labCard } from '../../labs/built-in/catalog-index';
 import { savedLabId, untieRun } from '../lab-state/lab-runs';
-import { labToShare, type SavedLab, type SavedLab } from '../lab-state/saved-lab';
+import { labToShare, type SavedLab } from '../lab-state/saved-lab';
 import { download } from '../kit/download';
 import { maskRun } from '../state/run/mask-run';
 import { readRunFile } from '../state/run/read-run';

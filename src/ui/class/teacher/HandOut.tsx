@@ -78,7 +78,7 @@ function TeachersCopy({ assignment }: Pick<Props, 'assignment'>) {
       <p>
         {assignment.exam
           ? t`Only the teacher’s copy of this exam has the answers, and you need it for grading. The link, file and package below are for students.`
-          : t`Only the teacher’s copy has the solutions of your own labs. The link, file and package below are for students. You can grade with either file.`}
+          : t`Only the teacher’s copy has the solutions of your own labs. The link, file and package below are for students. You can grade with the teacher’s copy or the students’ file.`}
       </p>
       <button
         type="button"

@@ -45,7 +45,7 @@ function FurthestStep() {
     <div className="guide-earlier">
       <p>
         {t`Last time you reached step ${number}, “${labText(step.title)}”.`}{' '}
-        {reached > 0 || isUsed ? t`This run isn’t that far yet.` : resultsNote(earlier)}
+        {reached > 0 || isUsed ? t`This run hasn’t reached that step yet.` : resultsNote(earlier)}
       </p>
       <button type="button" onClick={() => void resume(earlier)}>
         {first === earlier ? t`Replay step ${first}` : t`Replay steps ${first} to ${earlier}`}
