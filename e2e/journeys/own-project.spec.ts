@@ -77,7 +77,7 @@ test('a dropped project starts, and can be changed and rebuilt', async ({ page }
     await chooseTool(page, 'Edit a file');
     await expect(page.locator('.drop-told')).toBeHidden();
     for (const name of ['shop', 'web', 'Dockerfile'])
-      await page.locator('.editor').getByRole('button', { name }).click();
+      await page.locator('.editor').getByRole('button', { name, exact: true }).click();
     await expect(page.locator('.cm-line', { hasText: 'COPY' })).toHaveAttribute(
       'data-note',
       /^Cached/,

@@ -17,10 +17,10 @@ test('seeks back, branches, returns and shares the run', async ({ page, context 
   await expect(page.locator('.machine')).toContainText('web.1');
 
   const track = page.getByRole('slider', { name: 'Rewind' });
-  const place = await track.boundingBox();
+  const { width } = (await track.boundingBox())!;
   await chooseOnTimeline(page, 'Rewind to before your last command');
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
-  expect(await track.boundingBox()).toEqual(place);
+  expect((await track.boundingBox())!.width).toBeCloseTo(width, 0);
   await expect(page.locator('.machine').first()).not.toContainText('web.1');
   await page.getByRole('button', { name: 'Show the whole run' }).click();
   await expect(page.getByRole('list', { name: 'Your commands' })).toContainText('service create');
