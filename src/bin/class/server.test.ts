@@ -284,18 +284,22 @@ it('keeps several assignments, with late work and corrections', async () => {
 
 it('sends large assignments whole to a student, before the messages that waited', async () => {
   const { token } = await joinAs('Ann');
-  const labs = assignmentOf([
+  const data = 'é李'.repeat(180_000);
+  // Students get only the files that a lab uses.
+  const text = `${SMALL_LAB}\n\`\`\`file node1 data.txt\n\`\`\`\n`;
+  const { labs } = assignmentOf([
     [
-      ['lab.md', SMALL_LAB],
-      ['data.txt', 'é李'.repeat(180_000)],
+      ['lab.md', text],
+      ['data.txt', data],
     ],
-  ]).labs;
+  ]);
   for (const id of ['week1', 'week2', 'week3', 'week4', 'week5', 'week6'])
     await server.classroom.assign({ ...ASSIGNMENT, id, labs });
   await server.classroom.fromTeacher({ type: 'message', text: 'Hello' });
   const ann = await enter({ type: 'resume', token, seen: 0 });
   await ann.next('notice');
-  expect(ann.inbox).toMatchObject([{ type: 'welcome', token, assignment: { labs } }]);
+  const files = expect.arrayContaining([['data.txt', data]]) as unknown;
+  expect(ann.inbox).toMatchObject([{ type: 'welcome', token, assignment: { labs: [{ files }] } }]);
 });
 
 it('sends students neither an exam’s answers nor a fault', async () => {

@@ -169,21 +169,19 @@ export function applyUpdate(update: ClusterUpdate): void {
   }));
 }
 
+export type EventLists = Pick<ClusterState, keyof typeof XRAY_LISTS | 'story'>;
+
 /** Nothing after that instant has happened yet; `past` is what is known to have happened until then. */
-export function rewindCluster(
-  at: number,
-  past: Pick<ClusterState, 'xray' | 'hops' | 'story'>,
-): void {
-  const until = (events: readonly XrayEvent[]) => events.filter((event) => event.at <= at);
+export function rewindCluster(at: number, past: EventLists): void {
   resetSafetyChecks();
   restoreStory(at, past.story);
-  store.setState(({ copyUps, builds, steps, heartbeats, play }) => ({
+  store.setState(({ heartbeats, play }) => ({
     play: playUntil(play, at),
     xray: past.xray,
     hops: past.hops,
-    copyUps: until(copyUps),
-    builds: until(builds),
-    steps: until(steps),
+    copyUps: past.copyUps,
+    builds: past.builds,
+    steps: past.steps,
     flights: [],
     heartbeats: Object.fromEntries(Object.entries(heartbeats).filter(([, sent]) => sent <= at)),
   }));

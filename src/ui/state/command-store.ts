@@ -72,10 +72,10 @@ export function knowLines(known: Iterable<readonly [number, string]>): void {
   useCommands.setState({ commands: [], traces: undefined });
 }
 
-/** Drops the commands from `at` on. The host reports the inputs at `at` itself again. */
-export function rewindCommands(at: number): void {
+/** Keeps those of the run's `commands` that come before `at`. The host reports the inputs at `at` again. */
+export function rewindCommands(at: number, commands: readonly CommandRecord[]): void {
   for (const input of typedAhead.values()) if (input.at >= at) typedAhead.delete(input.id);
-  useCommands.setState(({ commands }) => ({ commands: commands.filter((c) => c.at < at) }));
+  useCommands.setState({ commands: commands.filter((c) => c.at < at) });
 }
 
 let typed = 0;

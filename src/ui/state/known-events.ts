@@ -1,43 +1,33 @@
 /** The events of a run that the page has seen. A rewind keeps those that it undoes. */
-import type { XrayEvent } from '../../host';
-import type { ClusterEvent } from '../../model';
-import { useCluster } from './cluster-store';
+import { useCluster, type EventLists } from './cluster-store';
 import { useCommands, type CommandRecord } from './command-store';
 
-export interface KnownEvents {
+export interface KnownEvents extends EventLists {
   readonly commands: readonly CommandRecord[];
-  readonly xray: readonly XrayEvent[];
-  readonly hops: readonly XrayEvent[];
-  readonly story: readonly ClusterEvent[];
 }
 
 interface Timed {
   readonly at: number;
 }
 
-export const NO_EVENTS: KnownEvents = { commands: [], xray: [], hops: [], story: [] };
+const LISTS = ['commands', 'xray', 'hops', 'copyUps', 'builds', 'steps', 'story'] as const;
+
+const eachList = (make: (name: keyof KnownEvents) => readonly Timed[]) =>
+  Object.fromEntries(LISTS.map((name) => [name, make(name)])) as unknown as KnownEvents;
+
+export const NO_EVENTS = eachList(() => []);
 
 /** The events up to the current time, followed by the `later` ones that haven't happened again yet. */
 export function knownEvents(later: KnownEvents): KnownEvents {
-  const { xray, hops, story } = useCluster.getState();
-  const join = <T extends Timed>(seen: readonly T[], known: readonly T[]) => {
-    const end = seen.at(-1)?.at ?? -1;
-    return [...seen, ...known.filter((event) => event.at > end)];
-  };
-  return {
-    commands: join(useCommands.getState().commands, later.commands),
-    xray: join(xray, later.xray),
-    hops: join(hops, later.hops),
-    story: join(story, later.story),
-  };
+  const seen: KnownEvents = { ...useCluster.getState(), commands: useCommands.getState().commands };
+  return eachList((name) => {
+    const end = seen[name].at(-1)?.at ?? -1;
+    return [...seen[name], ...later[name].filter((event) => event.at > end)];
+  });
 }
 
-const pick = (all: KnownEvents, wanted: (event: Timed) => boolean): KnownEvents => ({
-  commands: all.commands.filter(wanted),
-  xray: all.xray.filter(wanted),
-  hops: all.hops.filter(wanted),
-  story: all.story.filter(wanted),
-});
+export const eventsUntil = (all: KnownEvents, at: number) =>
+  eachList((name) => all[name].filter((event) => event.at <= at));
 
-export const eventsUntil = (all: KnownEvents, at: number) => pick(all, (event) => event.at <= at);
-export const eventsAfter = (all: KnownEvents, at: number) => pick(all, (event) => event.at > at);
+export const eventsAfter = (all: KnownEvents, at: number) =>
+  eachList((name) => all[name].filter((event) => event.at > at));

@@ -121,7 +121,7 @@ function rewound(from: number): void {
     missingPack: undefined,
   });
   rewindCluster(from, eventsUntil(known, from));
-  rewindCommands(from);
+  rewindCommands(from, known.commands);
   if (arrival) restoreStory(arrival.at, eventsUntil(known, arrival.at).story);
   arrival = undefined;
   isResuming = false;

@@ -3,7 +3,7 @@ import { t } from '../../../i18n';
 import { host } from '../../state/cluster';
 import { announce, downloadFrom, saveMyFiles } from '../../terminal/editor/downloads';
 import { useEditor } from '../../terminal/editor/editor-store';
-import { frontTerminal } from '../../terminal/terminal-session';
+import { frontNode } from '../drop/drop-store';
 import type { PaletteItem } from './commands';
 
 const HOME = '/root';
@@ -13,7 +13,7 @@ export function downloadResults(text: string): PaletteItem[] {
   if (!host().can.own) return [];
   const group = t`Files`;
   const [named] = /\bnode\d+\b(?![./])/.exec(text) ?? [];
-  const node = named ?? frontTerminal().node;
+  const node = named ?? frontNode();
   const itemFor = (path: string, on = node): PaletteItem => ({
     group,
     label: t`Download ${path} from ${on}`,
