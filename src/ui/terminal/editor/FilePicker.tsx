@@ -43,7 +43,6 @@ export function FilePicker({ node }: { readonly node: string }) {
       <p>
         {rich`${<code>{folder}</code>} on ${node}`} {downloadButton(folder)}
       </p>
-      <p role="status">{told}</p>
       <form onSubmit={make}>
         <input
           aria-label={t`Name of a new file`}
@@ -78,6 +77,7 @@ export function FilePicker({ node }: { readonly node: string }) {
       </ul>
       {typeof entries === 'string' && <p>{entries}</p>}
       <p className="picker-hint">{rich`In the terminal, ${<code>edit app.py</code>} opens a file here. ${<code>vi</code>} and ${<code>nano</code>} work too.`}</p>
+      <p role="status">{told}</p>
     </div>
   );
 }
