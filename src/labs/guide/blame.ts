@@ -135,7 +135,8 @@ export function withBlame(state: GuideState, seen: Seen, results: Results): Guid
     );
     return [name, blameFor(trouble, stray, state, seen)] as const;
   });
-  const times = entries.map(([name]) => [name, state.seenAt?.[name] ?? seen.now] as const);
+  const now = Math.max(seen.now, seen.survey?.at ?? 0);
+  const times = entries.map(([name]) => [name, state.seenAt?.[name] ?? now] as const);
   return { ...state, blamed: Object.fromEntries(entries), seenAt: Object.fromEntries(times) };
 }
 

@@ -91,7 +91,7 @@ export interface Observation {
   /** The time at which a file was last saved without a command. */
   readonly editedAt: number;
   /** The answer to an earlier `reads`. */
-  readonly survey?: { readonly stamp: string; readonly objects: State } | undefined;
+  readonly survey?: Survey | undefined;
   /** Whether the learner has begun to work on the step. */
   readonly isTouched: boolean;
   /** Set on real nodes and earlier simulator builds. */
@@ -111,3 +111,10 @@ export interface Seen extends Observation, Expected {
 
 /** The part of an observation that advice needs. */
 export type Situation = Pick<Observation, 'lab' | 'rehearsal' | 'progress' | 'view'>;
+
+interface Survey {
+  readonly stamp: string;
+  readonly objects: State;
+  /** The cluster's time when the reading ended. It can be later than the last update, and show a newer command. */
+  readonly at?: number | undefined;
+}

@@ -13,7 +13,7 @@ import {
   type LabView,
 } from '../../../labs';
 import { guide, NEW_GUIDE, survey, type Guidance, type Observation } from '../../../labs/guide';
-import { host } from '../../state/cluster';
+import { host, simulated } from '../../state/cluster';
 import { onFileWritten } from '../../terminal/editor/machine-files';
 import { useCluster } from '../../state/cluster-store';
 import { onEntered, onPrinted } from '../../terminal/terminal-session';
@@ -177,7 +177,9 @@ function consult(scripts: LabView['scripts'] = {}): Guidance {
 
 async function readObjects({ reads, stamp }: Guidance, { view }: Pick<Observation, 'view'>) {
   const own = attempt;
-  own.survey = { stamp, objects: await survey(reads, view, host().look.bind(host())) };
+  const objects = await survey(reads, view, host().look.bind(host()));
+  const clock = host().can.pacing ? await simulated().clock() : undefined;
+  own.survey = { stamp, objects, at: clock?.now };
   own.reading = undefined;
   if (own !== attempt || isSettingUp(useLab.getState())) return;
   if (isBusy()) consult();
