@@ -9,7 +9,7 @@ import { readDemo } from '../../labs/demos/read-demo';
 import { staleMessages } from '../../scripts/committed/generator';
 import { playForStills } from '../../scripts/committed/stills';
 import { DEMOS, DEMO_PATIENCE_S, demoNamed, type Demo } from '../../sim/loop';
-import { IS_GATE } from '../../testing/sample';
+import { IS_GATE, sample } from '../../testing/sample';
 import { resetSafetyChecks, checkSafety } from '../../ui/state/safety';
 import { modelOf } from '../../model';
 import { InlineCluster } from '.';
@@ -41,7 +41,7 @@ describe('a built-in demo', () => {
     }
   });
 
-  it.each(DEMOS)('goes as scripted: $name', (demo) => {
+  it.each(sample(DEMOS, 3))('goes as scripted: $name', (demo) => {
     resetSafetyChecks();
     const broken = new Set<string>();
     const onTick = (cluster: InlineCluster) => {

@@ -87,18 +87,22 @@ test('work in a first step is there after another lab, and the address follows',
   expect((await storedRuns()).map(page.labOf)).toEqual(['Your first container']);
 });
 
-test('an address resumes the run, and neither Back nor an import loses a step or the run', async () => {
-  await open(addressOf(LESSON));
-  await write('mine-1');
-  await reach(3);
-  await act(() => page.moveStep(0));
-  expect(page.readRecords()[LESSON]?.step).toBe(3);
-  await importStep(LESSON, 6);
-  await closeTab();
-  await open(addressOf(LESSON));
-  expect(await files()).toEqual(['mine-1']);
-  expect(state()).toMatchObject({ reached: 3, earlier: 6 });
-});
+test(
+  'an address resumes the run, and neither Back nor an import loses a step or the run',
+  { tags: ['slow'] },
+  async () => {
+    await open(addressOf(LESSON));
+    await write('mine-1');
+    await reach(3);
+    await act(() => page.moveStep(0));
+    expect(page.readRecords()[LESSON]?.step).toBe(3);
+    await importStep(LESSON, 6);
+    await closeTab();
+    await open(addressOf(LESSON));
+    expect(await files()).toEqual(['mine-1']);
+    expect(state()).toMatchObject({ reached: 3, earlier: 6 });
+  },
+);
 
 describe('other ways in', { tags: ['slow'] }, () => {
   test.each(['step=1', 'engine=28', 'seed=7', 'nodes=2'])(
@@ -196,21 +200,25 @@ describe('other ways in', { tags: ['slow'] }, () => {
   });
 });
 
-test('a run that another tab has open can’t be deleted, and its copy says that it is one', async () => {
-  await open(addressOf(LESSON));
-  await write('mine-1');
-  const { id } = (await storedRuns())[0]!;
-  await page.renameRun(id, 'Monday');
-  await closeTab();
-  const close = holdElsewhere(id);
-  await open(addressOf(LESSON));
-  await expect(page.deleteRun(id)).rejects.toThrow('open in another tab');
-  expect(await page.listRuns()).toHaveLength(1);
-  await write('mine-2');
-  expect((await storedRuns()).map(page.nameOf)).toEqual(['Monday (copy)', 'Monday']);
-  expect(page.readRecords()[LESSON]?.run?.id).toBe(page.currentRun());
-  close();
-});
+test(
+  'a run that another tab has open can’t be deleted, and its copy says that it is one',
+  { tags: ['slow'] },
+  async () => {
+    await open(addressOf(LESSON));
+    await write('mine-1');
+    const { id } = (await storedRuns())[0]!;
+    await page.renameRun(id, 'Monday');
+    await closeTab();
+    const close = holdElsewhere(id);
+    await open(addressOf(LESSON));
+    await expect(page.deleteRun(id)).rejects.toThrow('open in another tab');
+    expect(await page.listRuns()).toHaveLength(1);
+    await write('mine-2');
+    expect((await storedRuns()).map(page.nameOf)).toEqual(['Monday (copy)', 'Monday']);
+    expect(page.readRecords()[LESSON]?.run?.id).toBe(page.currentRun());
+    close();
+  },
+);
 
 describe('random visits', () => {
   const LABS = [LESSON, CHALLENGE, OWN];
