@@ -8,4 +8,4 @@ const { npm_package_resolved: source, npm_config_ignore_scripts: isOff } = proce
 const makesPackage = source !== undefined;
 // npm 10.9 runs this script even with --ignore-scripts, so check the setting here.
 if (isOff !== 'true')
-  execSync(`npm run --silent ${makesPackage ? 'package' : 'pack'}`, { stdio: 'inherit' });
+  execSync(`npm run --silent ${makesPackage ? 'package' : 'gen:sources'}`, { stdio: 'inherit' });
