@@ -51,6 +51,7 @@ export * from './command-trace';
 export * from './entry-change';
 export * from './fault-words';
 export * from './hops';
+export * from './in-flight';
 export { fullCommandName } from './command-names';
 export * from './apps';
 export * from './traffic-targets';

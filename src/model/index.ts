@@ -2,6 +2,9 @@
 export type { Subject } from './why/chain';
 export { dotsOf, type Dot } from './cluster/dots';
 export type * from './cluster/facts';
+export type * from './cluster/wait-facts';
+export { NOTHING_IN_FLIGHT } from './cluster/in-flight';
+export { NO_TIMERS, timersOn } from './cluster/timers';
 export {
   activeRole,
   isRunningNode,

@@ -14,6 +14,8 @@ import { VIEW_NAMES } from '../lab/screen-names';
 export type Help =
   /** The views, the inspector and the story. Without them, the page shows only Monitoring. */
   | 'views'
+  /** Within the views: the timers that say what happens next. */
+  | 'timers'
   /** Within the views: why a task is pending, and the error of a task or container. */
   | 'reasons'
   /** Buttons that undo faults which the learner hasn't found, such as Heal all. */
@@ -75,6 +77,11 @@ function isAsking({ lab: { steps }, progress }: Standing): boolean {
   });
 }
 
+const hasOpenPrediction = ({ lab: { steps }, progress }: Standing) =>
+  steps[progress?.step ?? 0]?.parts.some(
+    ({ kind }, i) => kind === 'prediction' && !progress?.answered?.includes(i),
+  );
+
 /** The moments from which withheld help is allowed. */
 const MOMENTS = {
   hinted: ({ isHinted, isSolved }) => isHinted || isSolved,
@@ -98,6 +105,10 @@ const KINDS: Readonly<Record<string, Kind>> = {
     applies: ({ isSetAside }) => !isSetAside,
     from: { buildHints: 'noTaskNear', improvements: 'finished', settings: 'nothingAsked' },
   },
+  predicting: {
+    applies: (standing) => !standing.isSetAside && hasOpenPrediction(standing),
+    from: { timers: 'never' },
+  },
   /** Includes practice tasks and incidents. */
   challenge: {
     applies: ({ lab }) => isChallenge(lab),
@@ -112,8 +123,14 @@ const KINDS: Readonly<Record<string, Kind>> = {
       drawnGoals: 'never',
     },
   },
-  troubleshooting: { applies: ({ lab }) => hasHiddenCause(lab), from: { views: 'hinted' } },
-  incident: { applies: ({ lab }) => isIncident(lab), from: { views: 'hinted', tips: 'hinted' } },
+  troubleshooting: {
+    applies: ({ lab }) => hasHiddenCause(lab),
+    from: { views: 'hinted', timers: 'hinted' },
+  },
+  incident: {
+    applies: ({ lab }) => isIncident(lab),
+    from: { views: 'hinted', timers: 'hinted', tips: 'hinted' },
+  },
   whyOff: {
     applies: ({ isWhyOff }) => isWhyOff,
     from: { why: 'never', diagnosis: 'never', improvements: 'never' },

@@ -16,6 +16,7 @@ import type {
   TaskState,
 } from '../../api';
 import type { Fault } from '../../sim/loop';
+import type { InFlightFacts, TimerFacts } from './wait-facts';
 
 /** One manager's copy of the swarm's objects, as the Engine API returns them. */
 export type SwarmRecords = NonNullable<NodeScreen['cluster']>;
@@ -39,6 +40,10 @@ export interface ClusterModel {
   readonly requests: RequestFacts | undefined;
   /** Load changes many times a second, so it isn't part of `nodes` and `services`. */
   readonly load: LoadFacts;
+  /** The requests of `chaos traffic` and of the user's commands that are under way, or have just ended. */
+  readonly inFlight: InFlightFacts;
+  /** The timers of broken or changing objects, in the order in which they act. A large cluster has none. */
+  readonly timers: readonly TimerFacts[];
 }
 
 /** Names are those of services, and of containers that belong to none. */

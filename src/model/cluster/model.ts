@@ -12,6 +12,7 @@ import type {
   SwarmFacts,
 } from './facts';
 import { groupBy } from './groups';
+import { NOTHING_IN_FLIGHT } from './in-flight';
 import { loadOf } from './load';
 import { isRunningManager, managersBySwarm } from './managers';
 import { networkOf } from './network';
@@ -19,6 +20,7 @@ import { hostsOf, isUp, type Host } from './nodes';
 import { judgeManagers, sidesOf } from './quorum';
 import { servicesOf } from './services';
 import { isSameList, share, shareAll, rederive, keepList } from './share';
+import { NO_TIMERS } from './timers';
 
 /** The data that one derivation leaves for the next. */
 interface Memory {
@@ -95,6 +97,8 @@ export function modelOf(report: ClusterReport, before?: ClusterModel): ClusterMo
     services: placed.services,
     requests: requestsOf(report.requests),
     load: loadOf(report, placed.detailed, before?.load),
+    inFlight: NOTHING_IN_FLIGHT,
+    timers: NO_TIMERS,
   };
   const result = before && isSameList(Object.values(before), Object.values(model)) ? before : model;
   memories.set(result, { ...remembered, report, inputs, hosts });

@@ -6,6 +6,7 @@ import type { ContainerLoad, EntryChange, GossipScreen } from '../../api';
 import type { AnswerTimes } from '../cluster/answer-times';
 import type { Dot } from '../cluster/dots';
 import type { Side, UpdateFacts } from '../cluster/facts';
+import type { InFlightFacts, TimerFacts } from '../cluster/wait-facts';
 
 /** A short label on a node, a task, a service or the network. */
 export type SceneNote =
@@ -27,6 +28,8 @@ export type SceneNote =
 
 export interface SceneTask {
   readonly id: string;
+  /** Such as "web.2". Scenes of earlier releases lack it. */
+  readonly name?: string;
   /** See `TaskPhase`. Here, `stale` includes a task that is stopping. `frozen`: it would be running. */
   readonly state:
     | 'running'
@@ -125,6 +128,12 @@ export interface SceneLoad {
 }
 
 export interface Scene {
+  /** The virtual time of the scene. Set only with `inFlight` or `timers`, whose times are virtual too. */
+  readonly now?: number;
+  /** Absent without requests. Only a few of the traveling requests are among its `lives`. */
+  readonly inFlight?: InFlightFacts;
+  /** Absent if there are none. */
+  readonly timers?: readonly TimerFacts[];
   /** Set only if the scene is about load. */
   readonly load?: SceneLoad | undefined;
   /** Set only for the Layers view. */
