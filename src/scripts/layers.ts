@@ -93,6 +93,7 @@ export const FOLDER_ORDER: Readonly<Record<string, readonly string[]>> = {
     'parts',
     'focus',
     'why',
+    'marks',
     'settings',
     'load',
     'menu',

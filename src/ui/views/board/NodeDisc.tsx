@@ -2,6 +2,7 @@
 import { AlarmClock, Check, X } from 'lucide-react';
 import { use, type MouseEvent } from 'react';
 import { firstFitting, textEms } from '../../kit/measure-text';
+import { Arc } from '../marks/Dial';
 import type { BoardAction, BoardNode } from './board';
 import { CardContext } from './Card';
 import { clamp, styleOf } from './geometry';
@@ -62,7 +63,7 @@ export function NodeDisc({ face, place: { node, aside, align, isLeft }, layout, 
           {small && <span>{small}</span>}
           {isDisc && timer && (
             <svg className="board-timer" viewBox="-50 -50 100 100" aria-hidden>
-              <circle r="48" pathLength="1" strokeDasharray={`${timer.elapsed} 1`} />
+              <Arc r={48} part={timer.elapsed} width={7} />
             </svg>
           )}
         </Disc>

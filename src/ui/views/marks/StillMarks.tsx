@@ -1,0 +1,111 @@
+/** The marks of requests as part of an SVG picture: everything that doesn't move at this moment. */
+import { useId, type KeyboardEvent, type MouseEvent } from 'react';
+import { t } from '../../../i18n';
+import type { Marks } from './marks';
+import './marks.css';
+import { figureOf, inLayers, type Sprite } from './sprites';
+import { BADGE_LEAD, TEXT_PX, type Badge } from './strips';
+import type { Ways } from './ways';
+
+interface Props {
+  readonly marks: Marks;
+  readonly ways: Pick<Ways, 'unit' | 'labels'>;
+  readonly now: number;
+  /** Makes the badges buttons. */
+  readonly onWhy?: ((name: string) => void) | undefined;
+}
+
+const EVERYWHERE = 'M-9999-9999H9999V9999H-9999Z';
+
+export function StillMarks({ marks: { sprites, queues, badges }, ways, now, onWhy }: Props) {
+  const id = useId();
+  const { unit, labels } = ways;
+  const holes = labels.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}H${x}Z`);
+  return (
+    <g className="marks" fontSize={TEXT_PX * unit}>
+      {sprites.length > 0 && (
+        <g clipPath={`url(#${id})`} aria-hidden>
+          <clipPath id={id}>
+            <path d={EVERYWHERE + holes.join('')} clipRule="evenodd" />
+          </clipPath>
+          {inLayers(sprites).map((sprite) => (
+            <StillSprite key={sprite.key} sprite={sprite} now={now} unit={unit} />
+          ))}
+        </g>
+      )}
+      {queues.map(({ key, x, y, number, sentence }) => (
+        <g key={key} className="mark-queue" role="img" aria-label={sentence}>
+          <text x={x} y={y}>
+            {number}
+          </text>
+        </g>
+      ))}
+      {badges.map((badge) => (
+        <FailureBadge key={badge.key} badge={badge} unit={unit} onWhy={onWhy} />
+      ))}
+    </g>
+  );
+}
+
+export function StillSprite(props: { sprite: Sprite; now: number; unit: number }) {
+  const figure = figureOf(props.sprite, props.now, props.unit);
+  if (!figure) return null;
+  const { x, y, scale, opacity, strokes } = figure;
+  const transform = `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${scale})`;
+  return (
+    <g data-mark={props.sprite.look} transform={transform} opacity={opacity}>
+      {strokes.map(({ d, color, width, dash }, i) => (
+        <path
+          key={i}
+          d={d}
+          style={{ [width ? 'stroke' : 'fill']: `var(--${color})` }}
+          strokeWidth={width}
+          strokeDasharray={dash || undefined}
+        />
+      ))}
+    </g>
+  );
+}
+
+interface BadgeProps extends Pick<Props, 'onWhy'> {
+  readonly badge: Badge;
+  readonly unit: number;
+}
+
+function FailureBadge({ badge, unit, onWhy }: BadgeProps) {
+  const { x, y, width, height, text, hasCross, sentence, opacity, why } = badge;
+  const middle = y + height / 2;
+  const ask = (event: MouseEvent | KeyboardEvent) => {
+    if ('key' in event && event.key !== 'Enter' && event.key !== ' ') return;
+    // The picture behind the badge would take the click too, and the page the space bar.
+    event.stopPropagation();
+    event.preventDefault();
+    onWhy!(why);
+  };
+  const label = onWhy ? `${sentence} ${t`Why?`}` : sentence;
+  return (
+    <g
+      className="mark-badge nopan"
+      data-object={`failures:${why}`}
+      opacity={opacity}
+      aria-label={label}
+      {...(onWhy ? { role: 'button', tabIndex: 0, onClick: ask, onKeyDown: ask } : { role: 'img' })}
+    >
+      {onWhy && <title>{label}</title>}
+      <rect x={x} y={y} width={width} height={height} rx={height / 2} strokeWidth={1.2 * unit} />
+      {hasCross && (
+        <path
+          d="M-3.5-3.5 3.5 3.5M3.5-3.5-3.5 3.5"
+          transform={`translate(${x + 11.5 * unit} ${middle}) scale(${unit})`}
+        />
+      )}
+      <text
+        x={hasCross ? x + BADGE_LEAD * unit : x + width / 2}
+        y={middle}
+        textAnchor={hasCross ? 'start' : 'middle'}
+      >
+        {text}
+      </text>
+    </g>
+  );
+}

@@ -1,0 +1,115 @@
+/**
+ * The journeys of requests. A request leaves as a dot when it is sent. Its answer comes back as a check mark, and a
+ * failure leaves a cross. Both take far less than a frame, so the travel is stretched, but a wait never is.
+ */
+import type { RequestLife } from '../../../model';
+import type { Sprite } from './sprites';
+import { svgPath, type Ways } from './ways';
+
+/** The time for one direction, at normal speed. Facts list a life for twice as long. */
+const TRIP_US = 750_000;
+/** A request that isn't answered at once arrives sooner, so that its travel hides little of its wait. */
+const SLOW_TRIP_US = 450_000;
+/** This is less than the time by which a running picture follows the clock, so a dot never changes its pace. */
+const AT_ONCE_US = 100_000;
+const CROSS_US = 600_000;
+
+const isSlow = ({ sentAt, endedAt = Infinity }: RequestLife) => endedAt - sentAt > AT_ONCE_US;
+
+/** The time from which an open request is drawn as waiting. */
+export const waitsFrom = ({ sentAt }: RequestLife): number => sentAt + SLOW_TRIP_US;
+
+function timesOf(life: RequestLife, stretch: number) {
+  const { sentAt, endedAt = Infinity, failure } = life;
+  const arrives = sentAt + (isSlow(life) ? SLOW_TRIP_US : TRIP_US) * stretch;
+  const ends = Math.max(arrives, endedAt);
+  return { arrives, ends, gone: ends + (failure ? CROSS_US : TRIP_US) * stretch };
+}
+
+export const isAnswered = ({ endedAt, failure }: RequestLife): boolean =>
+  endedAt !== undefined && failure === undefined;
+
+export function journeyOf(life: RequestLife, ways: Ways, now: number, stretch: number): Sprite[] {
+  const { arrives, ends, gone } = timesOf(life, stretch);
+  const route = now < gone ? ways.route(life) : undefined;
+  if (!route) return [];
+  const key = `${life.id} ${life.place.key} ${arrives}`;
+  const sprites: Sprite[] = [{ key, look: 'request', route, from: life.sentAt, to: arrives }];
+  const end = { key: `${key} end`, from: ends, to: gone };
+  if (life.failure) sprites.push({ ...end, look: 'failure', route: route.slice(-1), isLost: true });
+  if (isAnswered(life)) sprites.push({ ...end, look: 'answer', route: route.toReversed() });
+  return sprites.filter(({ to }) => to > now);
+}
+
+/** The ways across the routing mesh that these requests use. One that leads to a wait is dashed. */
+export function crossingsOf(
+  lives: readonly RequestLife[],
+  ways: Ways,
+  now: number,
+  stretch: number,
+): Sprite[] {
+  const byPair = new Map<string, RequestLife[]>();
+  for (const life of lives) {
+    if (life.entry === life.place.node || timesOf(life, stretch).gone <= now) continue;
+    const pair = [life.entry, life.place.node].toSorted().join();
+    byPair.set(pair, [...(byPair.get(pair) ?? []), life]);
+  }
+  return [...byPair.values()].flatMap((users) => {
+    const stuck = users.find((life) => life.endedAt === undefined && waitsFrom(life) <= now);
+    const route = ways.crossing(stuck ?? users[0]!);
+    if (!route) return [];
+    const look = stuck ? 'stuck-way' : 'way';
+    const from = Math.min(...users.map(({ sentAt }) => sentAt));
+    // An open request has no end yet, and the next update will extend its way.
+    const ends = users.map((life) => Math.min(timesOf(life, stretch).gone, now + 2e6 * stretch));
+    const to = Math.max(...ends);
+    return {
+      key: [look, svgPath(route.slice(0, 1)), route.at(-1)!.x, to].join(),
+      look,
+      route,
+      from,
+      to,
+    };
+  });
+}
+
+/** Answered requests are at least this far apart on the screen, and more so while frames are late. */
+const SAMPLE_US = 50_000;
+const LATE_SAMPLE_US = 200_000;
+/** At high speed, failures too are more than could be told apart. Their badges count them all. */
+const MAX_LIVES = 200;
+
+/**
+ * The lives that are drawn. At high speed, a journey takes longer than the facts list its life, so this keeps it.
+ */
+export class LifeLog {
+  private readonly kept = new Map<string, RequestLife>();
+  private seen = new Set<string>();
+  private now = 0;
+  private sampledAt = -Infinity;
+
+  update(lives: readonly RequestLife[], now: number, stretch: number, isLate: boolean) {
+    const { kept, seen } = this;
+    const isPlain = stretch <= 1 && !isLate;
+    if (isPlain || now < this.now) {
+      kept.clear();
+      seen.clear();
+      this.sampledAt = -Infinity;
+    }
+    this.now = now;
+    const gapUs = isPlain ? 0 : (isLate ? LATE_SAMPLE_US : SAMPLE_US) * stretch;
+    this.seen = new Set(lives.map(({ id }) => id));
+    for (const life of lives) {
+      const isSampled = isAnswered(life) && !life.from && !kept.has(life.id) && !isPlain;
+      if (isSampled && (seen.has(life.id) || life.sentAt < this.sampledAt + gapUs)) continue;
+      if (isSampled) this.sampledAt = life.sentAt;
+      if (kept.size < MAX_LIVES || kept.has(life.id)) kept.set(life.id, life);
+    }
+    for (const [id, life] of kept) {
+      const { arrives, gone } = timesOf(life, stretch);
+      if (!this.seen.has(id) && (life.endedAt === undefined ? arrives : gone) <= now)
+        kept.delete(id);
+    }
+    return [...kept.values()];
+  }
+}
