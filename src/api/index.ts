@@ -49,6 +49,7 @@ export * from './traefik';
 export * from './drop-cause';
 export * from './command-trace';
 export * from './entry-change';
+export * from './active-faults';
 export * from './fault-words';
 export * from './hops';
 export * from './in-flight';

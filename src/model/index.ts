@@ -1,5 +1,6 @@
 /** Facts about a cluster, each derived once from what the host reports. */
 export type { Subject } from './why/chain';
+export { faultsOnContainer, faultsOnLink } from './cluster/active-faults';
 export { dotsOf, type Dot } from './cluster/dots';
 export type * from './cluster/facts';
 export type * from './cluster/wait-facts';

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { jsonRequest, type NodeScreen, type RequestReport } from '../../api';
+import { jsonRequest, type ActiveFault, type NodeScreen, type RequestReport } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import {
   Chaos,
@@ -313,6 +313,10 @@ export class ManagedCluster {
       const { cut, delayUs, lossPermille } = this.network.settings(from, to);
       return { from, to, cut, delayUs, lossPermille };
     });
+  }
+
+  get faults(): readonly ActiveFault[] {
+    return this.chaos.active();
   }
 
   machine(name: string): Machine | undefined {

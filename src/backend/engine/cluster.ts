@@ -4,7 +4,7 @@
  */
 import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
-import type { NodeScreen, RequestReport } from '../../api';
+import type { ActiveFault, NodeScreen, RequestReport } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import type { CommandAnswer, CommandOptions } from '../cluster/command';
 import type { PageProxy } from '../cluster/page-proxy';
@@ -48,6 +48,7 @@ export interface RealCluster {
   readonly version: number;
   readonly nodes: readonly NodeState[];
   readonly links: readonly LinkState[];
+  readonly faults?: readonly ActiveFault[];
   screens(): NodeScreen[];
   machine(name: string): RealMachine | undefined;
   /**

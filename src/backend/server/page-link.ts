@@ -398,11 +398,11 @@ export class PageLink {
     const screens = cluster.screens();
     const patches = screens.flatMap((screen) => this.source.patch(screen.name, screen) ?? []);
     const clock = { now: this.nowUs(), speed: 1, paused: false };
-    const { nodes, links } = cluster;
+    const { nodes, links, faults } = cluster;
     const xray = [...hops, ...this.tasks.since(screens, clock.now)];
     const requests = this.takeReport(cluster);
     const rest = { inputs, flights, traffic, xray, requests, commands, knownUntil: undefined };
-    this.post({ kind: 'update', update: { clock, nodes, links, patches, ...rest } });
+    this.post({ kind: 'update', update: { clock, nodes, links, faults, patches, ...rest } });
   }
 
   private takeReport(cluster: RealCluster): RequestReport | 'unchanged' | undefined {

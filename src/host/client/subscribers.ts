@@ -54,6 +54,7 @@ export class Subscribers {
       outline,
       screens,
       requests,
+      faults: rest.faults === 'unchanged' ? this.last?.faults : rest.faults,
       notices: rest.notices === 'unchanged' ? this.last?.notices : rest.notices,
       commands: this.commandsAfter(rest.commands),
       links: links ?? this.last?.links ?? [],

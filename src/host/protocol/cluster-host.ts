@@ -3,6 +3,7 @@
  * is simulated on one thread, simulated in workers, or made of real engines.
  */
 import type {
+  ActiveFault,
   ApiHead,
   ApiRequest,
   Channel,
@@ -93,6 +94,8 @@ export interface ClusterReport {
   readonly now?: number;
   readonly nodes: readonly NodeState[];
   readonly links: readonly LinkState[];
+  /** Earlier simulator builds and attached swarms have no list. */
+  readonly faults?: readonly ActiveFault[] | undefined;
   readonly screens: Readonly<Record<string, NodeScreen>>;
   readonly requests?: RequestReport | undefined;
   /** Set only in the compact feed of a large cluster: the nodes that have screens and links. */
@@ -160,6 +163,8 @@ export interface ClusterUpdate {
   readonly clock: ClockState;
   readonly nodes: readonly NodeState[];
   readonly links: readonly LinkState[];
+  /** Earlier simulator builds and attached swarms have no list. */
+  readonly faults?: readonly ActiveFault[] | undefined;
   readonly screens: Readonly<Record<string, NodeScreen>>;
   readonly flights: readonly Flight[];
   readonly xray: readonly XrayEvent[];

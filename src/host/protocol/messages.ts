@@ -100,13 +100,14 @@ export type ToCluster =
 /** An update that carries patches to the nodes' displayed state, before the page has applied them. */
 export interface RawUpdate extends Omit<
   ClusterUpdate,
-  'screens' | 'links' | 'requests' | 'outline' | 'notices' | 'commands'
+  'screens' | 'links' | 'faults' | 'requests' | 'outline' | 'notices' | 'commands'
 > {
   readonly patches: readonly ScreenPatch[];
   /** The topics that were read for this update; by default, all. */
   readonly topics?: readonly Topic[] | undefined;
   /** The state of the network links; undefined if none changed. */
   readonly links: ClusterUpdate['links'] | undefined;
+  readonly faults?: ClusterUpdate['faults'] | 'unchanged';
   readonly requests?: ClusterUpdate['requests'] | 'unchanged';
   readonly notices?: ClusterUpdate['notices'] | 'unchanged';
   /** The command traces, with only the ID of each unchanged one; undefined if none changed. */

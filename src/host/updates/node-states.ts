@@ -44,6 +44,7 @@ export function reportOf(loop: SimulationLoop, screens: ClusterReport['screens']
     now: loop.edge(),
     nodes: nodeStates(loop),
     links: linkStates(loop),
+    faults: loop.activeFaults(),
     screens,
     requests: loop.clients.report(),
   };

@@ -38,6 +38,7 @@ export class UpdateMaker {
   private xray: XrayEvent[] = [];
   private inputsSent = 0;
   private linksSent = -1;
+  private faultsSent = '';
   private requestsSent: RequestReport | undefined;
   private noticesSent: RawUpdate['notices'];
   private readonly traces: TraceSource;
@@ -116,6 +117,7 @@ export class UpdateMaker {
     const { patch: outline, entries = loop.nodes } = (await feed?.read(topics!, whole)) ?? {};
     const links = this.takeLinks(whole || entries.length !== this.entries.length, feed && entries);
     this.entries = entries;
+    const faults = this.takeFaults(whole);
     const requests = this.takeRequests(whole);
     const commands = this.traces.take(whole);
     const notices = whole || this.noticesSent !== loop.notices.all ? loop.notices.all : 'unchanged';
@@ -133,6 +135,7 @@ export class UpdateMaker {
       outline,
       forming: loop.forming(),
       links,
+      faults,
       patches,
       flights,
       xray,
@@ -169,6 +172,13 @@ export class UpdateMaker {
     return linkStates(this.loop, among);
   }
 
+  private takeFaults(whole: boolean): RawUpdate['faults'] {
+    const before = this.faultsSent;
+    const faults = this.loop.activeFaults();
+    this.faultsSent = JSON.stringify(faults);
+    return whole || before !== this.faultsSent ? faults : 'unchanged';
+  }
+
   private takeRequests(whole: boolean): RawUpdate['requests'] {
     const before = this.requestsSent;
     this.requestsSent = this.loop.clients.report();
@@ -198,10 +208,7 @@ function kindOf(action: OutsideAction): LoggedInput['kind'] {
 function stateOf(clock: ClockState, loop: SimulationLoop): string {
   // This check runs often, so in a large cluster just assume that the state has changed whenever time has passed.
   if (isLarge(loop.nodes.length)) return `${clock.speed} ${clock.paused} ${clock.now}`;
-  const words = loop.nodes.map(({ index, power, isHostUp, frozen, config }) => {
-    const faults = loop.faults(config.name).map(({ text }) => text);
-    return `${index}${power}${isHostUp}${frozen}${faults.join()}`;
-  });
+  const faults = JSON.stringify(loop.activeFaults());
   // While paused, include the time, because a seek can change it without running any node.
-  return `${clock.speed} ${clock.paused && clock.now} ${words.join(' ')}`;
+  return `${clock.speed} ${clock.paused && clock.now} ${loop.nodes.length} ${faults}`;
 }

@@ -1,5 +1,6 @@
 /** The types of the cluster model. A fact that didn't change keeps its identity from one model to the next. */
 import type {
+  ActiveFault,
   ContainerLoad,
   ContainerSummary,
   GossipScreen,
@@ -26,6 +27,8 @@ export interface ClusterModel {
   /** The nodes that report their engines and links. In a large cluster, the managers and the opened nodes. */
   readonly detailed: readonly NodeFacts[];
   readonly network: NetworkFacts;
+  /** Everything that `chaos list` shows and `chaos mend` ends, with its place and its repair. */
+  readonly faults: readonly ActiveFault[];
   /** The managers of all swarms, in node order. Unlike `nodes`, these change with every Raft tick. */
   readonly managers: readonly ManagerFacts[];
   /** There is usually one, or two if the user ran `swarm init` twice. */

@@ -3,6 +3,7 @@ import { sumOfCounts, type RaftScreen, type RequestReport } from '../../api';
 import type { ClusterReport } from '../../host';
 import { oncePer } from '../../lib/base';
 import { leaderOf } from '../../sim/conditions/view';
+import { activeFaultsOf } from './active-faults';
 import type {
   ClusterModel,
   ManagerFacts,
@@ -90,6 +91,7 @@ export function modelOf(report: ClusterReport, before?: ClusterModel): ClusterMo
     nodes: placed.nodes,
     detailed: placed.detailed,
     network,
+    faults: shareAll(before?.faults, activeFaultsOf(report)),
     managers,
     swarms,
     leader,

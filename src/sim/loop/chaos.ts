@@ -3,7 +3,7 @@
  * Tracks the active faults (for `list`) and the inverse of each command (for `undo`).
  */
 import { assert } from '../../lib/base';
-import { faultLabel, isLarge, type FaultDetail, type Input } from '../../api';
+import { isLarge, type ActiveFault, type Input } from '../../api';
 import type { Control } from './entry';
 import { listNodes, MAX_LISTED, pairsOf } from './chaos-targets';
 import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } from './chaos-words';
@@ -21,6 +21,8 @@ import { demoCommand } from './demos/command';
 import { DemoPlayer } from './demos/player';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import { sameSettings, type Network } from './network';
+import { dropFaults, linkFaults } from './link-faults';
+import { faultsOf, ownFaults, sharedFaults, type ChaosNode, type Fault } from './node-faults';
 import { Notices } from './notices';
 import { describeFault } from './chaos-placeholder';
 
@@ -37,26 +39,6 @@ export interface ChaosEffect {
   readonly more?: boolean;
   /** Unset for a command that failed or only printed something. */
   readonly isChange?: boolean;
-}
-
-/** The node state that `chaos` commands need, whether the node is simulated or real. */
-export interface ChaosNode {
-  readonly config: { readonly name: string; readonly address?: string };
-  readonly power: 'on' | 'off';
-  /** True for a node that has power, even if `power` is off because Docker is stopped. */
-  readonly isHostUp?: boolean;
-  readonly frozen: boolean;
-  readonly hung?: readonly string[] | undefined;
-}
-
-/** A persistent fault, and the command that clears it. */
-export interface Fault {
-  /** The broken component. */
-  readonly of: 'disk' | 'clock' | 'registry' | 'engine' | 'gossip' | 'network';
-  /** Earlier simulator builds and attached swarms have only the text. */
-  readonly detail?: FaultDetail;
-  readonly text: string;
-  readonly mend: string;
 }
 
 interface UndoRecord {
@@ -79,6 +61,8 @@ const MAX_UNDO = 100;
 export class Chaos {
   private readonly conditions = new Map<string, Condition>();
   private readonly undoStack: UndoRecord[] = [];
+
+  private links = { version: -1, faults: [] as readonly ActiveFault[] };
 
   readonly player = new DemoPlayer();
   readonly notices = new Notices();
@@ -353,6 +337,21 @@ export class Chaos {
     return faultsOf(node, this.condition(node));
   }
 
+  /** Every active fault of every kind. */
+  active(): ActiveFault[] {
+    const { network, nodes } = this;
+    if (this.links.version !== network.version) {
+      const faults = linkFaults(network, this.names(), isLarge(nodes.length));
+      this.links = { version: network.version, faults };
+    }
+    return [
+      ...this.links.faults,
+      ...dropFaults(network, nodes.length),
+      ...nodes.flatMap((node) => ownFaults(node, this.condition(node.config.name))),
+      ...sharedFaults(this.condition(nodes[0]?.config.name ?? '')),
+    ];
+  }
+
   /** The number of peers that each node gossips to per round. */
   fanout(): number {
     return this.condition(this.nodes[0]?.config.name ?? '').fanout || DOCKER_FANOUT;
@@ -460,28 +459,6 @@ function say(text: string): ChaosEffect {
 
 function pick(all: Condition, fields: Partial<Condition>): Partial<Condition> {
   return Object.fromEntries(Object.keys(fields).map((key) => [key, all[key as keyof Condition]]));
-}
-
-function faultsOf(node: string, condition: Condition): Fault[] {
-  const { diskDelayUs, skewUs, electionTicks, fanout, blocked, pathMtu } = condition;
-  const faults: Fault[] = [];
-  const add = (of: Fault['of'], detail: FaultDetail, mend: string) =>
-    faults.push({ of, detail, text: faultLabel({ detail }), mend });
-  if (diskDelayUs !== HEALTHY.diskDelayUs)
-    add('disk', { kind: 'slow-disk', time: formatDelay(diskDelayUs) }, `slow-disk ${node} off`);
-  if (condition.diskFull) add('disk', { kind: 'disk-full' }, `disk-full ${node} off`);
-  if (skewUs !== 0) add('clock', { kind: 'skew', time: formatDelay(skewUs) }, `skew ${node} 0s`);
-  if (electionTicks) {
-    const mend = `election-timeout ${SWARM_ELECTION_TICKS}s`;
-    add('clock', { kind: 'election-timeout', time: `${electionTicks}s` }, mend);
-  }
-  if (fanout) add('gossip', { kind: 'fanout', peers: fanout }, `fanout ${DOCKER_FANOUT}`);
-  for (const traffic of blocked ? blocked.split(' ') : [])
-    add('network', { kind: 'block', traffic }, `unblock ${node} ${traffic}`);
-  if (pathMtu) add('network', { kind: 'mtu', bytes: pathMtu }, `mtu ${node} off`);
-  if (condition.registryDown) add('registry', { kind: 'registry-down' }, 'registry up');
-  if (condition.registryLimited) add('registry', { kind: 'registry-limit' }, 'registry up');
-  return faults;
 }
 
 function describeLink(settings: LinkSettings): string {

@@ -148,6 +148,7 @@ export class Network {
 
   /** The links that will drop more of their next messages than `dropFirst`. */
   dropping(): readonly Link[] {
+    if (!this.hasDropped) return [];
     return this.links.filter(({ dropNext }) => dropNext > this.dropFirst);
   }
 

@@ -8,13 +8,14 @@
  * everything else that happens at T.
  */
 import { assert } from '../../lib/base';
-import { isLarge, MAX_NODES, type Input } from '../../api';
+import { isLarge, MAX_NODES, type ActiveFault, type Input } from '../../api';
 import { InputLog } from './agenda';
-import { Chaos, type ChaosEffect, type Fault } from './chaos';
+import { Chaos, type ChaosEffect } from './chaos';
 import { Clients } from './clients/clients';
 import type { Exported, NodeResult, NodeWork, TimedOutput } from './entry';
 import { Formation } from './formation';
 import { Lan } from './lan';
+import type { Fault } from './node-faults';
 import { NodeTable, type NodeEntry } from './node-table';
 import { compareOutputs, OutputRouter } from './output-router';
 import { Planner, type NowTarget, type Plan } from './planner';
@@ -278,6 +279,10 @@ export class SimulationLoop {
   /** A node's faults that last until they are fixed. */
   faults(name: string): readonly Fault[] {
     return this.chaos.faults(name);
+  }
+
+  activeFaults(): ActiveFault[] {
+    return this.chaos.active();
   }
 
   allowsPlaceholders(name: string): boolean {

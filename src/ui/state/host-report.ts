@@ -25,7 +25,7 @@ export function requestsToShow({ clock, requests }: ClusterUpdate): ClusterUpdat
 
 /** Lists that didn't change keep their identity, so that the model can skip them. */
 export function mergeReport(update: ClusterUpdate): ClusterReport {
-  const { clock, nodes, links, requests, outline } = update;
+  const { clock, nodes, links, faults, requests, outline } = update;
   const names = outline?.detailed ?? nodes.map(({ name }) => name);
   const screens = names.flatMap((name) => {
     const screen = update.screens[name] ?? report.screens[name];
@@ -35,6 +35,7 @@ export function mergeReport(update: ClusterUpdate): ClusterReport {
     now: clock.now,
     nodes: isEqual(report.nodes, nodes) ? report.nodes : nodes,
     links: isEqual(report.links, links) ? report.links : links,
+    faults,
     screens: Object.fromEntries(screens),
     requests,
     detailed: outline?.detailed,
