@@ -8,10 +8,11 @@ import type { FunctionDecl, Node, TypeName } from './tree';
 import {
   arrayOf,
   Float,
+  intOf,
+  isInt,
   isNumeric,
   kept,
   leading,
-  made,
   PhpArray,
   PhpClass,
   PhpObject,
@@ -20,7 +21,6 @@ import {
   textOf,
   truthOf,
   typeName,
-  wholeOf,
   type Value,
 } from './values';
 
@@ -412,7 +412,7 @@ export abstract class Callables extends Classes {
     switch (to) {
       case 'int':
       case 'integer':
-        return wholeOf(x);
+        return intOf(x);
       case 'float':
       case 'double':
         return new Float(plainNumber(x));
@@ -458,14 +458,15 @@ export abstract class Callables extends Classes {
     }
     const isPlain = !(value instanceof PhpArray) && !(value instanceof PhpObject) && value !== null;
     for (const name of isPlain ? type.names : []) {
-      if (name === 'float' && typeof value === 'number') return new Float(value);
-      if (name === 'int' && value instanceof Float && Number.isInteger(value.n)) return value.n;
+      if (name === 'float' && isInt(value)) return new Float(Number(value));
+      if (name === 'int' && value instanceof Float && Number(intOf(value)) === value.n)
+        return intOf(value);
       if ((name === 'int' || name === 'float') && typeof value === 'string' && isNumeric(value)) {
         const n = leading(value)!;
         if (name === 'float') return new Float(plainNumber(n));
-        if (typeof n === 'number') return n;
+        if (isInt(n)) return n;
       }
-      if (name === 'int' && typeof value === 'boolean') return made(Number(value), false);
+      if (name === 'int' && typeof value === 'boolean') return Number(value);
       if (name === 'string') return yield* this.text(value);
       if (name === 'bool') return truthOf(value);
     }

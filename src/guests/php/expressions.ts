@@ -15,6 +15,8 @@ import {
   equal,
   Float,
   identical,
+  intOf,
+  isInt,
   isNumeric,
   kept,
   keyOf,
@@ -123,7 +125,7 @@ export abstract class Expressions extends Places {
         const x = yield* this.eval(node.x, scope);
         if (node.op === '!') return !truthOf(x);
         this.line = node.line;
-        if (node.op === '~') return ~wholeOf(x);
+        if (node.op === '~') return arithmetic(this, '^', intOf(x), -1);
         return arithmetic(
           this,
           node.op === '-' ? '*' : '+',
@@ -235,7 +237,7 @@ export abstract class Expressions extends Places {
         return yield* this.include(node, scope);
       case 'exit': {
         const x = node.x ? yield* this.eval(node.x, scope) : 0;
-        if (typeof x === 'number') throw new Exit(x & 255);
+        if (isInt(x)) throw new Exit(Number(BigInt(x) & 255n));
         this.echo(yield* this.text(x));
         throw new Exit(0);
       }
@@ -347,7 +349,7 @@ export abstract class Expressions extends Places {
       if (found === undefined && !isQuiet)
         this.complain(
           'Warning',
-          typeof key === 'number' ? `Undefined array key ${key}` : `Undefined array key "${key}"`,
+          isInt(key) ? `Undefined array key ${key}` : `Undefined array key "${key}"`,
         );
       return found;
     }

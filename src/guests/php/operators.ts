@@ -1,15 +1,19 @@
 /** Arithmetic: whole numbers stay whole as long as they can. */
 import { realPower } from '../interpreter/precise';
 import {
+  fitted,
   Float,
+  intOf,
+  isInt,
   isNumeric,
   kept,
   leading,
-  made,
   PhpArray,
   PhpObject,
+  plainNumber,
   typeName,
-  wholeOf,
+  wrapped,
+  type Int,
   type Value,
 } from './values';
 
@@ -19,8 +23,8 @@ interface Speaker {
   complain(kind: 'Warning', text: string): void;
 }
 
-function operand(php: Speaker, value: Value, op: string, x: Value, y: Value): number | Float {
-  if (typeof value === 'number' || value instanceof Float) return value;
+function operand(php: Speaker, value: Value, op: string, x: Value, y: Value): Int | Float {
+  if (isInt(value) || value instanceof Float) return value;
   if (value === null) return 0;
   if (typeof value === 'boolean') return Number(value);
   if (typeof value === 'string') {
@@ -37,14 +41,14 @@ function operand(php: Speaker, value: Value, op: string, x: Value, y: Value): nu
 }
 
 export function arithmetic(php: Speaker, op: string, x: Value, y: Value): Value {
-  if (typeof x === 'number' && typeof y === 'number') return numbers(php, op, x, y, false);
+  if (typeof x === 'number' && typeof y === 'number') return small(php, op, x, y);
   if (op === '+' && x instanceof PhpArray && y instanceof PhpArray) {
     const sum = x.copy();
     for (const key of y.entries.keys()) if (!sum.entries.has(key)) sum.set(key, kept(y.get(key)!));
     return sum;
   }
   // A text that is no number at all: an error since PHP 8, but only a warning for what begins with one.
-  const one = (value: Value): number | Float => {
+  const one = (value: Value): Int | Float => {
     if (typeof value === 'string' && leading(value) === undefined) {
       if (/^[-+*/%]|\*\*$/.test(op)) {
         php.fail('TypeError', `Unsupported operand types: ${typeName(x)} ${op} ${typeName(y)}`);
@@ -57,57 +61,93 @@ export function arithmetic(php: Speaker, op: string, x: Value, y: Value): Value 
     php.fail('TypeError', `Unsupported operand types: ${typeName(x)} ${op} ${typeName(y)}`);
   const a = one(x);
   const b = one(y);
-  const isFloat = a instanceof Float || b instanceof Float;
-  return numbers(php, op, a instanceof Float ? a.n : a, b instanceof Float ? b.n : b, isFloat);
+  if (FLOAT_OPERATORS.has(op) && (a instanceof Float || b instanceof Float))
+    return floats(php, op, plainNumber(a), plainNumber(b));
+  const i = intOf(a);
+  const j = intOf(b);
+  if (typeof i === 'number' && typeof j === 'number') return small(php, op, i, j);
+  return large(php, op, BigInt(i), BigInt(j));
 }
 
-function numbers(php: Speaker, op: string, a: number, b: number, isFloat: boolean): Value {
+const FLOAT_OPERATORS = new Set(['+', '-', '*', '/', '**']);
+
+function floats(php: Speaker, op: string, a: number, b: number): Float {
   switch (op) {
     case '+':
-      return made(a + b, isFloat);
+      return new Float(a + b);
     case '-':
-      return made(a - b, isFloat);
-    case '*': {
-      const product = a * b;
-      if (isFloat || Number.isSafeInteger(product)) return made(product, isFloat);
-      const exact = BigInt(a) * BigInt(b);
-      return exact < 2n ** 63n && exact >= -(2n ** 63n) ? Number(exact) : new Float(product);
-    }
-    case '/': {
-      if (b === 0) return php.fail('DivisionByZeroError', 'Division by zero');
-      const n = a / b;
-      return made(n, isFloat || !Number.isInteger(n));
-    }
-    case '%': {
-      const i = Math.trunc(a);
-      const j = Math.trunc(b);
-      if (j === 0) return php.fail('DivisionByZeroError', 'Modulo by zero');
-      return (i % j) + 0 || 0;
-    }
-    case '**': {
-      const n = realPower(a, b);
-      return made(n, isFloat || !Number.isInteger(n) || b < 0);
-    }
+      return new Float(a - b);
+    case '*':
+      return new Float(a * b);
+    case '/':
+      return b === 0 ? php.fail('DivisionByZeroError', 'Division by zero') : new Float(a / b);
+    default:
+      return new Float(realPower(a, b));
+  }
+}
+
+/** The usual case, which needs no bigint unless the result does. */
+function small(php: Speaker, op: string, a: number, b: number): Int | Float {
+  let n = NaN;
+  switch (op) {
+    case '+':
+      n = a + b;
+      break;
+    case '-':
+      n = a - b;
+      break;
+    case '*':
+      n = a * b + 0;
+      break;
+    case '/':
+      n = a / b + 0;
+      if (!Number.isInteger(n)) return floats(php, op, a, b);
+      break;
+    case '%':
+      n = (a % b) + 0;
+      break;
+    case '**':
+      if (b >= 0) n = realPower(a, b);
+      break;
     case '&':
     case '|':
-    case '^': {
-      if (Math.abs(a) < 2 ** 31 && Math.abs(b) < 2 ** 31)
-        return op === '&'
-          ? wholeOf(a) & wholeOf(b)
-          : op === '|'
-            ? wholeOf(a) | wholeOf(b)
-            : wholeOf(a) ^ wholeOf(b);
-      const i = BigInt(Math.trunc(a));
-      const j = BigInt(Math.trunc(b));
-      return Number(BigInt.asIntN(64, op === '&' ? i & j : op === '|' ? i | j : i ^ j));
-    }
-    case '<<':
-    case '>>': {
-      const i = BigInt(Math.trunc(a));
-      const j = BigInt(Math.trunc(b));
-      return Number(BigInt.asIntN(64, op === '<<' ? i << j : i >> j));
-    }
+    case '^':
+      if ((a | 0) === a && (b | 0) === b) n = op === '&' ? a & b : op === '|' ? a | b : a ^ b;
+      break;
     default:
-      return null;
+  }
+  return Number.isSafeInteger(n) ? n : large(php, op, BigInt(a), BigInt(b));
+}
+
+function large(php: Speaker, op: string, a: bigint, b: bigint): Int | Float {
+  // After an overflow, PHP repeats the operation with floats.
+  const rounded = () => floats(php, op, Number(a), Number(b));
+  const exact = (n: bigint) => (isInt(fitted(n)) ? wrapped(n) : rounded());
+  switch (op) {
+    case '+':
+      return exact(a + b);
+    case '-':
+      return exact(a - b);
+    case '*':
+      return exact(a * b);
+    case '/':
+      return b !== 0n && a % b === 0n ? exact(a / b) : rounded();
+    case '%':
+      return b === 0n ? php.fail('DivisionByZeroError', 'Modulo by zero') : wrapped(a % b);
+    case '**':
+      if (b < 0n || Math.abs(rounded().n) > 2 ** 64) return rounded();
+      // Only -1, 0 and 1 get here with a larger exponent, of which the parity matters.
+      return exact(a ** (b > 64n ? 2n + (b % 2n) : b));
+    case '&':
+      return wrapped(a & b);
+    case '|':
+      return wrapped(a | b);
+    case '^':
+      return wrapped(a ^ b);
+    default: {
+      if (b < 0n) return php.fail('ArithmeticError', 'Bit shift by negative number');
+      const bits = b > 64n ? 64n : b;
+      return wrapped(op === '<<' ? a << bits : a >> bits);
+    }
   }
 }

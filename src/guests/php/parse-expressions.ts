@@ -14,6 +14,7 @@ import type {
   Statement,
   Use,
 } from './tree';
+import { Float, keyOf, parsed } from './values';
 
 export const MODIFIERS = new Set([
   'public',
@@ -560,7 +561,7 @@ export abstract class ExpressionParser extends Cursor {
         const key: Node =
           variable !== undefined
             ? { k: 'var', name: variable }
-            : { k: 'value', value: number !== undefined ? Number(number) : word! };
+            : { k: 'value', value: number !== undefined ? keyOf(number) : word! };
         parts.push({ k: 'index', of, at: key, line });
       } else parts.push(of);
       at += whole.length;
@@ -587,9 +588,6 @@ export abstract class ExpressionParser extends Cursor {
 }
 
 function numberNode(given: string): Node {
-  const text = given.replaceAll('_', '');
-  if (/^0[xXbBoO]/.test(text)) return { k: 'value', value: Number(text) };
-  if (/^0\d+$/.test(text)) return { k: 'value', value: parseInt(text, 8) };
-  const isFloat = /[.eE]/.test(text) || Number(text) > 2 ** 63;
-  return { k: 'value', value: Number(text), isFloat };
+  const n = parsed(given.replaceAll('_', '').replace(/^0(?=[0-7]+$)/, '0o'));
+  return n instanceof Float ? { k: 'value', value: n.n, isFloat: true } : { k: 'value', value: n };
 }

@@ -1,4 +1,4 @@
-/** Scripts as PHP 8.5 ran them (8.2 for streams), but for the numbers of objects. */
+/** Scripts as PHP 8.5 ran them (8.2 for integers and streams), but for the numbers of objects. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeUtf8, takeFaults } from '../../lib/base';
@@ -9,7 +9,7 @@ import { php } from './program';
 const read = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8');
 const unnumbered = (text: string) => text.replace(/^(\s*object\([\w\\]+\)#)\d+/gm, '$1');
 
-test.each(['classes', 'streams', 'values'])('%s', (name) => {
+test.each(['classes', 'integers', 'streams', 'values'])('%s', (name) => {
   const bench = new Bench({ php }, 4, new Outside(), true);
   for (const folder of ['/app', '/tmp']) bench.kernel.makeDirectories(folder);
   bench.put(`/app/${name}.php`, read(`${name}.php`));

@@ -5,6 +5,8 @@ import type { Scope } from './scope';
 import {
   arrayOf,
   Float,
+  fitted,
+  isInt,
   isNumeric,
   kept,
   leading,
@@ -18,11 +20,12 @@ export function stepped(value: Value, by: number): Value {
   if (value === null) return by > 0 ? 1 : null;
   if (typeof value === 'string') {
     const n = isNumeric(value) ? leading(value) : undefined;
-    if (n !== undefined) return n instanceof Float ? new Float(n.n + by) : n + by;
+    if (n !== undefined) return stepped(n, by);
     return by > 0 ? nextText(value) : value;
   }
   if (value instanceof Float) return new Float(value.n + by);
-  return typeof value === 'number' ? value + by : value;
+  if (typeof value === 'number' && Number.isSafeInteger(value + by)) return value + by;
+  return isInt(value) ? fitted(BigInt(value) + BigInt(by)) : value;
 }
 /** "Az" becomes "Ba". */
 function nextText(text: string): string {

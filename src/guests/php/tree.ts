@@ -2,7 +2,7 @@
 export type Node =
   | {
       readonly k: 'value';
-      readonly value: string | number | boolean | null;
+      readonly value: string | number | bigint | boolean | null;
       readonly isFloat?: boolean;
     }
   | { readonly k: 'parts'; readonly parts: readonly Node[] }

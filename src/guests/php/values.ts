@@ -1,9 +1,27 @@
 /**
- * PHP's values. Whole numbers are numbers, others are `Float`s; texts have one character a byte. Arrays are copied
- * when one of several holders writes to them.
+ * PHP's values. Integers are `Int`s, other numbers are `Float`s; texts have one character a byte. Arrays are
+ * copied when one of several holders writes to them.
  */
 import { checkEntries } from '../../lib/base';
 import type { ClassDecl, FunctionDecl, TypeName } from './tree';
+
+/** A 64-bit integer. It is a bigint only if a number can't hold it exactly, so `===` compares any two. */
+export type Int = number | bigint;
+export const INT_MAX = 0x7fff_ffff_ffff_ffffn;
+export const INT_MIN = -INT_MAX - 1n;
+
+export const isInt = (value: unknown): value is Int =>
+  typeof value === 'number' || typeof value === 'bigint';
+/** The lowest 64 bits. */
+export function wrapped(n: bigint): Int {
+  const low = BigInt.asIntN(64, n);
+  return Number.isSafeInteger(Number(low)) ? Number(low) : low;
+}
+/** An integer that overflows becomes a float. */
+export const fitted = (n: bigint): Int | Float =>
+  n >= INT_MIN && n <= INT_MAX ? wrapped(n) : new Float(Number(n));
+const after = (n: Int): Int =>
+  n < Number.MAX_SAFE_INTEGER && typeof n === 'number' ? n + 1 : wrapped(BigInt(n) + 1n);
 
 export class Float {
   constructor(readonly n: number) {}
@@ -29,12 +47,12 @@ export abstract class Place extends Ref {
   /** One that others can have too. */
   abstract bound(): Ref;
 }
-export type Value = null | boolean | number | string | Float | PhpArray | PhpObject;
-export type Key = number | string;
+export type Value = null | boolean | Int | string | Float | PhpArray | PhpObject;
+export type Key = Int | string;
 
 export class PhpArray {
   readonly entries = new Map<Key, Value | Ref>();
-  next = 0;
+  next: Int = 0;
   /** Several hold it: who writes takes a copy. */
   isShared = false;
   /** Of `current` and `next`. */
@@ -51,17 +69,18 @@ export class PhpArray {
     const before = this.entries.get(key);
     if (before instanceof Ref) before.v = value;
     else checkEntries(this.entries.set(key, value).size);
-    if (typeof key === 'number' && key >= this.next) this.next = key + 1;
+    if (typeof key !== 'string' && key >= this.next) this.next = after(key);
   }
   push(value: Value): void {
-    checkEntries(this.entries.set(this.next++, value).size);
+    checkEntries(this.entries.set(this.next, value).size);
+    this.next = after(this.next);
   }
   ref(key: Key): Ref {
     const found = this.entries.get(key);
     if (found instanceof Ref) return found;
     const made = new Ref(found ?? null);
     this.entries.set(key, made);
-    if (typeof key === 'number' && key >= this.next) this.next = key + 1;
+    if (typeof key !== 'string' && key >= this.next) this.next = after(key);
     return made;
   }
   copy(): PhpArray {
@@ -172,14 +191,14 @@ export class PhpObject {
 
 /** `"5"` is the key 5, `"05"` is not. */
 export function keyOf(value: Value): Key {
-  if (typeof value === 'number') return value;
-  if (typeof value === 'string')
-    return /^(?:0|-?[1-9]\d{0,15})$/.test(value) && Number.isSafeInteger(Number(value))
-      ? Number(value)
-      : value;
+  if (isInt(value)) return value;
+  if (typeof value === 'string') {
+    const n = /^(?:0|-?[1-9]\d{0,18})$/.test(value) ? parsed(value) : undefined;
+    return isInt(n) ? n : value;
+  }
   if (value === null) return '';
   if (typeof value === 'boolean') return value ? 1 : 0;
-  return value instanceof Float ? Math.trunc(value.n) : '';
+  return value instanceof Float ? intOf(value) : '';
 }
 
 export function floatText(n: number, precision = 14): string {
@@ -200,17 +219,11 @@ export function floatText(n: number, precision = 14): string {
   const rest = padded.slice(exponent + 1);
   return `${sign}${padded.slice(0, exponent + 1)}${rest === '' ? '' : `.${rest}`}`;
 }
-const LARGEST = 2 ** 63;
-export const wholeText = (n: number): string => {
-  if (Number.isSafeInteger(n)) return String(n);
-  if (n >= LARGEST) return '9223372036854775807';
-  return BigInt(Math.trunc(n)).toString();
-};
 
 /** Objects are asked for their own text elsewhere. */
 export function textOf(value: Value): string {
   if (typeof value === 'string') return value;
-  if (typeof value === 'number') return wholeText(value);
+  if (isInt(value)) return String(value);
   if (value === null || value === false) return '';
   if (value === true) return '1';
   if (value instanceof Float) return floatText(value.n);
@@ -220,17 +233,19 @@ export function textOf(value: Value): string {
 const NUMBER = /^[ \t\n\r\v\f]*([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)/;
 export const isNumeric = (text: string): boolean =>
   new RegExp(`${NUMBER.source}[ \\t\\n\\r\\v\\f]*$`).test(text);
-/** As it begins; nothing where it begins otherwise. */
-export function leading(text: string): number | Float | undefined {
-  const found = NUMBER.exec(text)?.[1];
-  if (found === undefined) return undefined;
-  const n = Number(found);
-  return /[.eE]/.test(found) || Math.abs(n) >= LARGEST ? new Float(n) : n;
+/** A decimal number, or an integer with a prefix such as `0x`. */
+export function parsed(text: string): Int | Float {
+  const n = Number(text);
+  if (Math.abs(n) > 2 ** 63 || !/^(?:[+-]?\d+|0[box]\w+)$/i.test(text)) return new Float(n);
+  return Number.isSafeInteger(n) ? n : fitted(BigInt(text));
 }
-export const made = (n: number, isFloat: boolean): number | Float =>
-  isFloat || !Number.isFinite(n) || Math.abs(n) >= LARGEST ? new Float(n) : n;
-export function numberOf(value: Value): number | Float {
-  if (typeof value === 'number' || value instanceof Float) return value;
+/** As it begins; nothing where it begins otherwise. */
+export function leading(text: string): Int | Float | undefined {
+  const found = NUMBER.exec(text)?.[1];
+  return found === undefined ? undefined : parsed(found);
+}
+export function numberOf(value: Value): Int | Float {
+  if (isInt(value) || value instanceof Float) return value;
   if (typeof value === 'string') return leading(value) ?? 0;
   if (typeof value === 'boolean') return value ? 1 : 0;
   if (value instanceof PhpArray) return value.size > 0 ? 1 : 0;
@@ -238,8 +253,18 @@ export function numberOf(value: Value): number | Float {
 }
 export function plainNumber(value: Value): number {
   const n = numberOf(value);
-  return n instanceof Float ? n.n : n;
+  return n instanceof Float ? n.n : Number(n);
 }
+/** `(int)`: a float wraps around, and a text stops at the largest integer. */
+export function intOf(value: Value): Int {
+  const n = numberOf(value);
+  if (!(n instanceof Float)) return n;
+  if (Math.abs(n.n) <= Number.MAX_SAFE_INTEGER) return Math.trunc(n.n);
+  if (!Number.isFinite(n.n)) return 0;
+  if (typeof value === 'string' && Math.abs(n.n) >= 2 ** 63) return n.n > 0 ? INT_MAX : INT_MIN;
+  return wrapped(BigInt(n.n));
+}
+/** A count or a position, which needn't be exact above 2^53. */
 export function wholeOf(value: Value): number {
   const n = plainNumber(value);
   return Number.isFinite(n) ? Math.trunc(n) : 0;
@@ -247,7 +272,7 @@ export function wholeOf(value: Value): number {
 export function truthOf(value: Value): boolean {
   if (typeof value === 'boolean') return value;
   if (typeof value === 'string') return value !== '' && value !== '0';
-  if (typeof value === 'number') return value !== 0;
+  if (isInt(value)) return value !== 0;
   if (value === null) return false;
   if (value instanceof Float) return value.n !== 0;
   return value instanceof PhpArray ? value.size > 0 : true;
@@ -265,7 +290,11 @@ export function identical(a: Value, b: Value): boolean {
 /** Below 0, 0 or above; NaN where they cannot be compared. */
 export function compare(a: Value, b: Value): number {
   if (typeof a === 'string' && typeof b === 'string') {
-    if (isNumeric(a) && isNumeric(b)) return order(plainNumber(a), plainNumber(b));
+    if (isNumeric(a) && isNumeric(b)) {
+      const found = order(numberOf(a), numberOf(b));
+      // Integers that overflow to the same float are compared as texts.
+      if (found !== 0 || !(overflows(a) || overflows(b))) return found;
+    }
     return a < b ? -1 : a > b ? 1 : 0;
   }
   if (typeof a === 'boolean' || typeof b === 'boolean' || a === null || b === null) {
@@ -297,15 +326,21 @@ export function compare(a: Value, b: Value): number {
   // Since PHP 8 a number and a text that is none are compared as texts.
   if (typeof a === 'string' && !isNumeric(a)) return a === textOf(b) ? 0 : a < textOf(b) ? -1 : 1;
   if (typeof b === 'string' && !isNumeric(b)) return b === textOf(a) ? 0 : textOf(a) < b ? -1 : 1;
-  return order(plainNumber(a), plainNumber(b));
+  return order(numberOf(a), numberOf(b));
 }
-const order = (a: number, b: number) => (a < b ? -1 : a > b ? 1 : a === b ? 0 : NaN);
+const overflows = (text: string) => /^-?\d{19,}$/.test(text) && !isInt(parsed(text));
+function order(x: Int | Float, y: Int | Float): number {
+  const isExact = isInt(x) && isInt(y);
+  const a = isExact ? x : plainNumber(x);
+  const b = isExact ? y : plainNumber(y);
+  return a < b ? -1 : a > b ? 1 : a === b ? 0 : NaN;
+}
 export const equal = (a: Value, b: Value): boolean => a === b || compare(a, b) === 0;
 
 export function typeName(value: Value): string {
   if (value === null) return 'null';
   if (typeof value === 'boolean') return 'bool';
-  if (typeof value === 'number') return 'int';
+  if (isInt(value)) return 'int';
   if (typeof value === 'string') return 'string';
   if (value instanceof Float) return 'float';
   return value instanceof PhpArray ? 'array' : value.class_.name;

@@ -2,6 +2,7 @@
 import { checkEntries } from '../../../lib/base';
 import type { Sys } from '../../../linux/kernel';
 import { ANY_ARGUMENTS } from '../calls';
+import { arithmetic } from '../operators';
 import {
   arrayOf,
   compare,
@@ -9,8 +10,9 @@ import {
   Float,
   identical,
   kept,
+  intOf,
+  isInt,
   keyOf,
-  made,
   numberOf,
   PhpArray,
   PhpObject,
@@ -38,7 +40,7 @@ const call = (php: Php, fn: Value, ...args: Value[]): Sys<Value> =>
 function from(pairs: Iterable<readonly [Key, Value]>, renumbers = false): PhpArray {
   const found = new PhpArray();
   for (const [key, value] of pairs) {
-    if (renumbers && typeof key === 'number') found.push(kept(value));
+    if (renumbers && isInt(key)) found.push(kept(value));
     else found.set(key, kept(value));
   }
   return found;
@@ -140,7 +142,7 @@ function combined(a: PhpArray, b: PhpArray): PhpArray {
   const found = a.copy();
   for (const [key, value] of pairs(b)) {
     const before = typeof key === 'string' ? found.get(key) : undefined;
-    if (typeof key === 'number') found.push(kept(value));
+    if (isInt(key)) found.push(kept(value));
     else if (before instanceof PhpArray && value instanceof PhpArray)
       found.set(key, combined(before, value));
     else if (before !== undefined)
@@ -190,7 +192,7 @@ export const ARRAYS = [
       const found = new PhpArray();
       for (const [i, each] of args.entries())
         for (const [key, value] of pairs(list(php, each, 'array_merge', i + 1)))
-          if (typeof key === 'number') found.push(kept(value));
+          if (isInt(key)) found.push(kept(value));
           else found.set(key, kept(value));
       return found;
     },
@@ -250,7 +252,11 @@ export const ARRAYS = [
       const step = Math.abs(plainNumber(by));
       if (step === 0) php.fail('ValueError', 'range(): Argument #3 ($step) cannot be 0');
       const isFloat = [a, b, by].some((each) => numberOf(each!) instanceof Float);
-      const count = Math.floor(Math.abs(to - from_) / step + 1e-9) + 1;
+      const stride = arithmetic(php, '*', intOf(by), Math.sign(plainNumber(by)));
+      const first = isText ? from_ : intOf(a!);
+      const span =
+        isText || isFloat ? to - from_ : plainNumber(arithmetic(php, '-', intOf(b!), first));
+      const count = Math.floor(Math.abs(span) / step + 1e-9) + 1;
       if (count > 2 ** 30)
         php.fail(
           'ValueError',
@@ -258,8 +264,10 @@ export const ARRAYS = [
         );
       return arrayOf(
         Array.from({ length: checkEntries(count) }, (_e, i) => {
-          const n = from_ + (to < from_ ? -step : step) * i;
-          return isText ? String.fromCharCode(n) : made(n, isFloat);
+          const n = span < 0 ? -i : i;
+          if (isText) return String.fromCharCode(from_ + step * n);
+          if (isFloat) return new Float(from_ + step * n);
+          return arithmetic(php, '+', first, arithmetic(php, '*', stride, n));
         }),
       );
     },
@@ -350,11 +358,11 @@ export const ARRAYS = [
     'array_sum/1': (php, [x]) =>
       list(php, x, 'array_sum')
         .values()
-        .reduce((sum: number | Float, each) => add(sum, numberOf(each)), 0),
+        .reduce((sum: Value, each) => arithmetic(php, '+', sum, numberOf(each)), 0),
     'array_product/1': (php, [x]) =>
       list(php, x, 'array_product')
         .values()
-        .reduce((a: number, each) => a * plainNumber(each), 1),
+        .reduce((product: Value, each) => arithmetic(php, '*', product, numberOf(each)), 1),
     'array_count_values/1': (php, [x]) => {
       const found = new PhpArray();
       for (const each of list(php, x, 'array_count_values').values())
@@ -480,8 +488,3 @@ export const ARRAYS = [
     },
   }),
 ];
-
-function add(a: number | Float, b: number | Float): number | Float {
-  const isFloat = a instanceof Float || b instanceof Float;
-  return made((a instanceof Float ? a.n : a) + (b instanceof Float ? b.n : b), isFloat);
-}

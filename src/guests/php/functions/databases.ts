@@ -4,7 +4,18 @@ import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { ask, connectTo } from '../../servers/postgres/connection';
 import { open, run, socketFor } from '../../servers/mysql/connection';
 import { fromBytes, toBytes } from '../texts';
-import { arrayOf, Float, PhpArray, record, textOf, truthOf, wholeOf, type Value } from '../values';
+import {
+  arrayOf,
+  Float,
+  intOf,
+  keyOf,
+  PhpArray,
+  record,
+  textOf,
+  truthOf,
+  wholeOf,
+  type Value,
+} from '../values';
 import { define, type Php } from './define';
 
 const PORTS: Readonly<Record<string, number>> = { mysql: 3306, pgsql: 5432, redis: 6379 };
@@ -65,7 +76,8 @@ function* connect(
 const WHOLE = /^(?:tiny|small|medium|big)?int|^int\d?$|^integer|^(?:small|big)?serial/i;
 function column(text: string | null, type: string): Value {
   if (text === null) return null;
-  if (WHOLE.test(type)) return Number(text);
+  // An unsigned value that overflows stays a text.
+  if (WHOLE.test(type)) return keyOf(text);
   if (/^(?:float|double|real)/i.test(type)) return new Float(Number(text));
   return toBytes(text);
 }
@@ -129,7 +141,7 @@ function replyIn(text: string, at = 0): readonly [Value, number] | undefined {
   const kind = text[at];
   if (kind === '+') return [line, end + 2];
   if (kind === '-') return [record({ error: line }), end + 2];
-  if (kind === ':') return [Number(line), end + 2];
+  if (kind === ':') return [intOf(line), end + 2];
   const count = Number(line);
   if (count < 0) return [null, end + 2];
   if (kind === '$')

@@ -5,17 +5,21 @@ import { fromBytes, toBytes } from '../texts';
 import {
   Float,
   floatText,
+  intOf,
+  isInt,
   keyOf,
+  parsed,
   PhpArray,
   PhpObject,
   textOf,
   truthOf,
   wholeOf,
-  wholeText,
   type Value,
 } from '../values';
 import type { Php, Table } from './define';
 
+const AS_ARRAY = 1;
+const BIG_AS_TEXT = 2;
 const PRETTY = 128;
 const PLAIN_SLASHES = 64;
 const PLAIN_LETTERS = 256;
@@ -36,14 +40,14 @@ function quoted(text: string, flags: number): string {
 }
 function* encoded(php: Php, x: Value, flags: number, indent: string): Sys<string> {
   if (x === null || typeof x === 'boolean') return String(x);
-  if (typeof x === 'number') return wholeText(x);
+  if (isInt(x)) return String(x);
   if (x instanceof Float)
     return Number.isInteger(x.n) && (flags & KEEP_FLOATS) !== 0
       ? `${floatText(x.n, -1)}.0`
-      : floatText(x.n, -1).replace(/E\+?/, 'e');
+      : floatText(x.n, -1).replace('E', 'e');
   if (typeof x === 'string')
     return (flags & NUMERIC) !== 0 && /^-?\d+(\.\d+)?$/.test(x)
-      ? String(Number(x))
+      ? yield* encoded(php, parsed(x), flags, indent)
       : quoted(x, flags);
   if (x instanceof PhpObject && x.class_.kinds.has('jsonserializable'))
     return yield* encoded(php, yield* php.callMethod(x, 'jsonSerialize', []), flags, indent);
@@ -69,30 +73,40 @@ function* encoded(php: Php, x: Value, flags: number, indent: string): Sys<string
     : open + parts.join(',') + close;
 }
 
-function decoded(php: Php, x: unknown, isArray: boolean): Value {
+/** `JSON.parse` would round numbers, so they become strings too. A first letter tells the two apart. */
+const tagged = (source: string) =>
+  source.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
+    token.startsWith('"') ? `"s${token.slice(1)}` : `"n${token}"`,
+  );
+
+function decoded(php: Php, x: unknown, flags: number): Value {
   if (x === null || typeof x === 'boolean') return x;
-  if (typeof x === 'string') return toBytes(x);
-  if (typeof x === 'number') return Number.isInteger(x) ? x : new Float(x);
+  if (typeof x === 'string') {
+    const text = x.slice(1);
+    if (x.startsWith('s')) return toBytes(text);
+    const n = parsed(text);
+    return (flags & BIG_AS_TEXT) !== 0 && !isInt(n) && !/[.eE]/.test(text) ? text : n;
+  }
   const found = new PhpArray();
   if (Array.isArray(x)) {
-    for (const each of x) found.push(decoded(php, each, isArray));
+    for (const each of x) found.push(decoded(php, each, flags));
     return found;
   }
   const entries = Object.entries(x as object);
-  if (isArray) {
+  if ((flags & AS_ARRAY) !== 0) {
     for (const [key, value] of entries)
-      found.set(keyOf(toBytes(key)), decoded(php, value, isArray));
+      found.set(keyOf(toBytes(key.slice(1))), decoded(php, value, flags));
     return found;
   }
   const object = php.bare(php.classes.get('stdclass')!);
-  for (const [key, value] of entries) object.set(toBytes(key), decoded(php, value, isArray));
+  for (const [key, value] of entries) object.set(toBytes(key.slice(1)), decoded(php, value, flags));
   return object;
 }
 
 function serialized(x: Value): string {
   if (x === null) return 'N;';
   if (typeof x === 'boolean') return `b:${Number(x)};`;
-  if (typeof x === 'number') return `i:${x};`;
+  if (isInt(x)) return `i:${x};`;
   if (x instanceof Float) return `d:${floatText(x.n, -1)};`;
   if (typeof x === 'string') return `s:${x.length}:"${x}";`;
   const items =
@@ -116,7 +130,7 @@ function unserialized(php: Php, text: string): Value {
     at += 2;
     if (kind === 'N') return null;
     if (kind === 'b') return until(';') === '1';
-    if (kind === 'i') return Number(until(';'));
+    if (kind === 'i') return intOf(until(';'));
     if (kind === 'd') return new Float(Number(until(';')));
     const length = Number(until(':'));
     if (kind === 's') {
@@ -153,7 +167,11 @@ export const formatJson: Table = {
     const isWrong = isJsonFailure(decodeWholeJson(source));
     ERRORS.set(php, isWrong ? [4, 'Syntax error'] : [0, 'No error']);
     if (!isWrong)
-      return decoded(php, JSON.parse(source), truthOf(isArray) || (wholeOf(flags) & 1) !== 0);
+      return decoded(
+        php,
+        JSON.parse(tagged(source)),
+        wholeOf(flags) | (truthOf(isArray) ? AS_ARRAY : 0),
+      );
     return (wholeOf(flags) & THROWS) === 0 ? null : php.fail('JsonException', 'Syntax error');
   },
   json_last_error: (php) => ERRORS.get(php)?.[0] ?? 0,

@@ -1,13 +1,17 @@
 /** Mathematics, chance, types and time. */
-import { arcTangent, checkItems, cosine, fromRadix, sine, squareRoot } from '../../../lib/base';
+import { arcTangent, checkItems, cosine, sine, squareRoot } from '../../../lib/base';
 import { exp, log, log10, log2 } from '../../interpreter/precise';
 import { dated, timeIn } from '../dates';
+import { fromDigits } from '../digits';
 import { arithmetic } from '../operators';
 import {
   arrayOf,
   Float,
+  INT_MAX,
+  INT_MIN,
+  intOf,
+  isInt,
   isNumeric,
-  made,
   numberOf,
   PhpArray,
   PhpObject,
@@ -17,6 +21,8 @@ import {
   truthOf,
   typeName,
   wholeOf,
+  wrapped,
+  type Int,
   type Value,
 } from '../values';
 import { define, type Php } from './define';
@@ -26,21 +32,32 @@ const float =
   (fn: (x: number) => number) =>
   (_php: Php, [x]: readonly Value[]) =>
     new Float(fn(plainNumber(x!)));
-const like = (x: Value, n: number) => made(n, numberOf(x) instanceof Float);
 
 /** Between two numbers, both among them. */
-function chance(php: Php, from: number, to: number): number {
-  const span = to - from + 1;
-  return (
-    from +
-    (span > 2 ** 32
-      ? (php.chance() * 2 ** 21 + (php.chance() & 0x1fffff)) % span
-      : php.chance() % span)
-  );
+function chance(php: Php, from: Int, to: Int): Int {
+  if (typeof from === 'number' && typeof to === 'number' && to - from < 2 ** 32)
+    return from + (php.chance() % (to - from + 1));
+  const bits = (BigInt(php.chance()) << 32n) + BigInt(php.chance());
+  return wrapped(BigInt(from) + (bits % (BigInt(to) - BigInt(from) + 1n || 1n)));
+}
+
+/** `strtol`: it stops at another character, and at the largest integer. */
+function leadingDigits(text: string, radix: number): Int {
+  const [, sign, rest = ''] = new RegExp(
+    `^\\s*([+-]?)${radix === 16 ? '(?:0x)?' : ''}(\\w*)`,
+    'i',
+  ).exec(text)!;
+  const end = rest.split('').findIndex((letter) => Number.isNaN(parseInt(letter, radix)));
+  const n = fromDigits(end < 0 ? rest : rest.slice(0, end), radix);
+  if (n instanceof Float) return sign === '-' ? INT_MIN : INT_MAX;
+  return sign === '-' ? wrapped(-BigInt(n)) : n;
 }
 
 export const NUMBERS = define({
-  'abs/1': (_p, [x]) => like(x!, Math.abs(plainNumber(x!))),
+  'abs/1': (php, [x]) => {
+    const n = numberOf(x!);
+    return n instanceof Float ? new Float(Math.abs(n.n)) : arithmetic(php, '*', n, n < 0 ? -1 : 1);
+  },
   'floor/1': float(Math.floor),
   'ceil/1': float(Math.ceil),
   'round/1': (_p, [x, digits = 0]) => new Float(rounding(plainNumber(x!), wholeOf(digits))),
@@ -61,16 +78,20 @@ export const NUMBERS = define({
   'deg2rad/1': float((x) => (x / 180) * Math.PI),
   'rad2deg/1': float((x) => (x / Math.PI) * 180),
   'pow/2': (php, [x, y]) => arithmetic(php, '**', x!, y!),
-  'intdiv/2': (php, [x, y]) =>
-    y === 0
-      ? php.fail('DivisionByZeroError', 'Division by zero')
-      : Math.trunc(wholeOf(x!) / wholeOf(y!)),
+  'intdiv/2': (php, [x, y]) => {
+    const [a, b] = [intOf(x!), intOf(y!)];
+    if (b === 0) php.fail('DivisionByZeroError', 'Division by zero');
+    if (typeof a === 'number' && typeof b === 'number') return Math.trunc(a / b) + 0;
+    if (a === INT_MIN && b === -1)
+      php.fail('ArithmeticError', 'Division of PHP_INT_MIN by -1 is not an integer');
+    return wrapped(BigInt(a) / BigInt(b));
+  },
   'fmod/2': (_p, [x, y]) => new Float(plainNumber(x!) % plainNumber(y!)),
   'is_nan/1': (_p, [x]) => Number.isNaN(plainNumber(x!)),
   'is_infinite/1': (_p, [x]) => Math.abs(plainNumber(x!)) === Infinity,
   'is_finite/1': (_p, [x]) => Number.isFinite(plainNumber(x!)),
   'rand mt_rand random_int': (php, [from = 0, to = 2_147_483_647]) =>
-    chance(php, wholeOf(from), wholeOf(to)),
+    chance(php, intOf(from), intOf(to)),
   'mt_srand srand': () => null,
   'mt_getrandmax getrandmax': () => 2_147_483_647,
   'random_bytes/1 openssl_random_pseudo_bytes/1': (php, [n]) =>
@@ -84,7 +105,7 @@ export const NUMBERS = define({
       .toString(16)
       .padStart(5, '0'),
 
-  'is_int is_integer is_long': (_p, [x]) => typeof x === 'number',
+  'is_int is_integer is_long': (_p, [x]) => isInt(x),
   'is_float is_double': (_p, [x]) => x instanceof Float,
   is_string: (_p, [x]) => typeof x === 'string',
   is_bool: (_p, [x]) => typeof x === 'boolean',
@@ -92,7 +113,7 @@ export const NUMBERS = define({
   is_object: (_p, [x]) => x instanceof PhpObject,
   is_null: (_p, [x]) => x === null,
   is_numeric: (_p, [x]) =>
-    typeof x === 'number' || x instanceof Float || (typeof x === 'string' && isNumeric(x)),
+    isInt(x) || x instanceof Float || (typeof x === 'string' && isNumeric(x)),
   is_scalar: (_p, [x]) => x !== null && !(x instanceof PhpArray) && !(x instanceof PhpObject),
   is_callable: (php, [x]) => php.isCallable(x!),
   is_iterable: (_p, [x]) =>
@@ -112,8 +133,8 @@ export const NUMBERS = define({
   get_debug_type: (_p, [x]) => typeName(x!),
   'intval/1': (_p, [x, base = 10]) =>
     base === 10 || typeof x !== 'string'
-      ? wholeOf(x!)
-      : fromRadix(x, wholeOf(base) || (x.startsWith('0x') ? 16 : 10)) || 0,
+      ? intOf(x!)
+      : leadingDigits(x, wholeOf(base) || (x.startsWith('0x') ? 16 : 10)),
   'floatval/1 doubleval/1': (_p, [x]) => new Float(plainNumber(x!)),
   'strval/1': function* (php, [x]) {
     return yield* php.text(x!);
@@ -127,7 +148,7 @@ export const NUMBERS = define({
       : `${((php.nowUs % 1e6) / 1e6).toFixed(8)} ${Math.floor(php.nowUs / 1e6)}`,
   hrtime: (php, [isNumber = false]) =>
     truthOf(isNumber)
-      ? php.nowUs * 1000
+      ? wrapped(BigInt(Math.floor(php.nowUs)) * 1000n)
       : arrayOf([Math.floor(php.nowUs / 1e6), (php.nowUs % 1e6) * 1000]),
   'date/1 gmdate/1': (php, [format, at]) =>
     dated(

@@ -1,7 +1,19 @@
 /** What is sent besides a page, and what comes with a request. */
 import { english } from '../../../lib/base';
 import { sys } from '../../../linux/kernel';
-import { arrayOf, Float, PhpArray, record, textOf, truthOf, wholeOf, type Value } from '../values';
+import {
+  arrayOf,
+  Float,
+  isInt,
+  keyOf,
+  parsed,
+  PhpArray,
+  record,
+  textOf,
+  truthOf,
+  wholeOf,
+  type Value,
+} from '../values';
 import { define } from './define';
 import { decoded, encoded } from './text';
 
@@ -144,7 +156,7 @@ function filtered(x: Value, kind: number): Value {
   const text = textOf(x).trim();
   switch (kind) {
     case 257:
-      return /^[+-]?(?:0|[1-9]\d*)$/.test(text) ? Number(text) : false;
+      return /^[+-]?(?:0|[1-9]\d*)$/.test(text) && isInt(parsed(text)) ? parsed(text) : false;
     case 258:
       return /^(?:1|true|on|yes)$/i.test(text);
     case 259:
@@ -173,13 +185,13 @@ export function queryOf(text: string): PhpArray {
     const [, first = name, rest = ''] = /^([^[]+)((?:\[[^\]]*\])+)$/.exec(name) ?? [];
     const keys = [...rest.matchAll(/\[([^\]]*)\]/g)].map(([, key]) => key!);
     let at = found;
-    let key: string | number = /^\d+$/.test(first) ? Number(first) : first.replace(/[. ]/g, '_');
+    let key = keyOf(first.replace(/[. ]/g, '_'));
     for (const next of keys) {
       const inner = at.get(key);
       const array = inner instanceof PhpArray ? inner : new PhpArray();
       at.set(key, array);
       at = array;
-      key = next === '' ? array.next : /^\d+$/.test(next) ? Number(next) : next;
+      key = next === '' ? array.next : keyOf(next);
     }
     at.set(key, value);
   }

@@ -3,10 +3,11 @@ import { formatJson } from './json';
 import {
   Float,
   floatText,
+  INT_MIN,
+  isInt,
   PhpArray,
   PhpObject,
   textOf,
-  wholeText,
   type Key,
   type Value,
 } from '../values';
@@ -41,13 +42,13 @@ export function printed(x: Value, indent = ''): string {
 export function dumped(x: Value, indent = ''): string {
   if (x === null) return `${indent}NULL\n`;
   if (typeof x === 'boolean') return `${indent}bool(${x})\n`;
-  if (typeof x === 'number') return `${indent}int(${wholeText(x)})\n`;
+  if (isInt(x)) return `${indent}int(${x})\n`;
   if (x instanceof Float) return `${indent}float(${floatText(x.n, -1)})\n`;
   if (typeof x === 'string') return `${indent}string(${x.length}) "${x}"\n`;
   if (x instanceof PhpArray) {
     const items = [...x.entries.keys()].map(
       (key) =>
-        `${indent}  [${typeof key === 'number' ? key : `"${key}"`}]=>\n${dumped(x.get(key)!, `${indent}  `)}`,
+        `${indent}  [${isInt(key) ? key : `"${key}"`}]=>\n${dumped(x.get(key)!, `${indent}  `)}`,
     );
     return `${indent}array(${x.size}) {\n${items.join('')}${indent}}\n`;
   }
@@ -68,11 +69,13 @@ export function dumped(x: Value, indent = ''): string {
 export function exported(x: Value, indent = ''): string {
   if (x === null) return 'NULL';
   if (typeof x === 'boolean') return String(x);
+  // As a literal, the smallest integer would overflow before its sign applies.
+  if (x === INT_MIN) return `${INT_MIN + 1n}-1`;
   if (x instanceof Float)
     return /[.EN]/.test(floatText(x.n, -1)) ? floatText(x.n, -1) : `${floatText(x.n, -1)}.0`;
   if (typeof x === 'string') return `'${x.replace(/[\\']/g, '\\$&')}'`;
   if (x instanceof PhpArray) {
-    const key = (each: Key) => (typeof each === 'number' ? each : exported(each));
+    const key = (each: Key) => (isInt(each) ? each : exported(each));
     const items = [...x.entries.keys()].map((each) => {
       const value = x.get(each)!;
       const isNested = value instanceof PhpArray || value instanceof PhpObject;

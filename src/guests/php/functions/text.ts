@@ -4,7 +4,6 @@ import {
   checkText,
   crc32,
   fromBase64,
-  fromRadix,
   joinChecked,
   powerOfTen,
   textOfBytes,
@@ -16,11 +15,13 @@ import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import type { CHash } from '@noble/hashes/utils.js';
 import type { Sys } from '../../../linux/kernel';
+import { fromDigits, toDigits } from '../digits';
 import { fromBytes, toBytes } from '../texts';
 import {
   arrayOf,
   Float,
   floatText,
+  intOf,
   PhpArray,
   plainNumber,
   Ref,
@@ -107,10 +108,10 @@ export function* formatted(php: Php, [format = '', ...args]: readonly Value[]): 
     let own: string;
     switch (kind) {
       case 'd':
-        own = textOf(wholeOf(value));
+        own = textOf(intOf(value));
         break;
       case 'u':
-        own = BigInt.asUintN(64, BigInt(wholeOf(value))).toString();
+        own = toDigits(value, 10);
         break;
       case 'f':
       case 'F':
@@ -126,16 +127,16 @@ export function* formatted(php: Php, [format = '', ...args]: readonly Value[]): 
         own = floatText(n, Number(precision ?? 6));
         break;
       case 'x':
-        own = wholeOf(value).toString(16);
+        own = toDigits(value, 16);
         break;
       case 'X':
-        own = wholeOf(value).toString(16).toUpperCase();
+        own = toDigits(value, 16).toUpperCase();
         break;
       case 'o':
-        own = wholeOf(value).toString(8);
+        own = toDigits(value, 8);
         break;
       case 'b':
-        own = (wholeOf(value) >>> 0).toString(2);
+        own = toDigits(value, 2);
         break;
       case 'c':
         own = String.fromCharCode(wholeOf(value));
@@ -161,6 +162,7 @@ export function fixed(n: number, digits: number): string {
 }
 export function rounding(n: number, digits: number): number {
   if (digits >= 0) {
+    if (Math.abs(n) >= 1e15 && Number.isInteger(n)) return n;
     const [mantissa = '0', power = '0'] = Math.abs(n).toPrecision(15).split('e');
     const rounded = Math.round(Number(`${mantissa}e${Number(power) + digits}`));
     return Math.sign(n) * Number(`${rounded}e${-digits}`) || 0;
@@ -317,10 +319,14 @@ export const TEXTS = define({
     php.echo(text);
     return text.length;
   },
-  'number_format/1': (_p, [n, digits = 0, point = '.', comma = ',']) => {
-    const [whole = '', rest] = fixed(Math.abs(plainNumber(n!)), Math.max(0, wholeOf(digits))).split(
-      '.',
-    );
+  'number_format/1': (php, [n, digits = 0, point = '.', comma = ',']) => {
+    const places = Math.max(0, wholeOf(digits));
+    // Before PHP 8.3, an integer becomes a float first.
+    const isExact = typeof n === 'bigint' && !/^(?:[57]|8\.[0-2])\./.test(php.version);
+    const plain = isExact
+      ? fixed(0, places).replace('0', String(n < 0n ? -n : n))
+      : fixed(Math.abs(plainNumber(n!)), places);
+    const [whole = '', rest] = plain.split('.');
     const text =
       whole.replace(/\B(?=(\d{3})+$)/g, textOf(comma)) +
       (rest === undefined ? '' : textOf(point) + rest);
@@ -365,12 +371,14 @@ export const TEXTS = define({
   },
   ord: (_p, [s]) => (textOf(s!) === '' ? 0 : textOf(s!).charCodeAt(0)),
   chr: (_p, [n]) => String.fromCharCode(((wholeOf(n!) % 256) + 256) % 256),
-  dechex: (_p, [n]) => wholeOf(n!).toString(16),
-  hexdec: (_p, [s]) => parseInt(textOf(s!), 16) || 0,
-  decbin: (_p, [n]) => wholeOf(n!).toString(2),
-  bindec: (_p, [s]) => parseInt(textOf(s!), 2) || 0,
-  'base_convert/3': (_p, [s, from, to]) =>
-    toRadix(fromRadix(textOf(s!), wholeOf(from!)), wholeOf(to!)),
+  dechex: (_p, [n]) => toDigits(n!, 16),
+  hexdec: (_p, [s]) => fromDigits(textOf(s!), 16),
+  decbin: (_p, [n]) => toDigits(n!, 2),
+  bindec: (_p, [s]) => fromDigits(textOf(s!), 2),
+  'base_convert/3': (_p, [s, from, to]) => {
+    const n = fromDigits(textOf(s!), wholeOf(from!));
+    return toRadix(n instanceof Float ? n.n : n, wholeOf(to!));
+  },
   bin2hex: (_p, [s]) => hex(bytesOfText(textOf(s!))),
   hex2bin: (_p, [s]) => textOf(s!).replace(/../g, (two) => String.fromCharCode(parseInt(two, 16))),
   base64_encode: (_p, [s]) => toBase64(bytesOfText(textOf(s!))),
