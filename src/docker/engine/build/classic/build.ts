@@ -456,7 +456,9 @@ export class Build
     if (this.waiting?.kind === 'run') {
       const { container } = this.waiting;
       container.exitWaiters.delete(this);
-      this.lifecycle.signal(container, 'KILL', 9);
+      this.waiting = undefined;
+      // The step's container and its anonymous volumes go, even with `--rm=false`.
+      this.lifecycle.remove(container, true, true, this);
     }
   }
 }
