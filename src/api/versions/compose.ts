@@ -31,6 +31,8 @@ interface ComposeBehavior {
   readonly checksArguments: boolean;
   /** A command that fails without a message prints a blank line. */
   readonly printsEmptyErrors: boolean;
+  /** A provider may declare a `stop` command. */
+  readonly stopsProviders: boolean;
   readonly nothingToKill: string;
   /** The long name of `run -T`. */
   readonly noTtyFlag: string;
@@ -53,6 +55,7 @@ export const COMPOSE: ByRelease<ComposeBehavior> = {
     listsPrivatePorts: false,
     checksArguments: false,
     printsEmptyErrors: true,
+    stopsProviders: false,
     nothingToKill: 'no container to kill',
     noTtyFlag: 'no-TTY',
   },
@@ -72,6 +75,7 @@ export const COMPOSE: ByRelease<ComposeBehavior> = {
     listsPrivatePorts: true,
     checksArguments: true,
     printsEmptyErrors: false,
+    stopsProviders: true,
     nothingToKill: 'No container to kill\n',
     noTtyFlag: 'no-tty',
   },
@@ -101,6 +105,8 @@ export const COMPOSE_LOADER: ByRelease<{
   readonly resolvesForLists: boolean;
   /** `config --variables` doesn't validate, and raw output warns that it ignores service names. */
   readonly skipsValidationForVariables: boolean;
+  /** `config` pins and locks the sources of `type: image` volumes too. */
+  readonly pinsVolumes: boolean;
 }> = {
   '20.10': {
     yaml: 3,
@@ -114,6 +120,7 @@ export const COMPOSE_LOADER: ByRelease<{
     checksPaths: false,
     resolvesForLists: false,
     skipsValidationForVariables: false,
+    pinsVolumes: false,
   },
   '29': {
     yaml: 4,
@@ -127,5 +134,6 @@ export const COMPOSE_LOADER: ByRelease<{
     checksPaths: true,
     resolvesForLists: true,
     skipsValidationForVariables: true,
+    pinsVolumes: true,
   },
 };

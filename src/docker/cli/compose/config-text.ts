@@ -13,8 +13,9 @@ import type { Sys } from '../../../linux/kernel';
 import { CliError } from '../errors';
 import { loadModel, loadProject, sortedServices, type LoadSteps } from './load-project';
 import { variablesOf, type NamedVariable } from './model/template';
-import { isDict, type Tree, type TreeDict } from './model/tree';
-import type { Project, ProjectOptions, ServiceConfig } from './project';
+import { isDict, type Tree } from './model/tree';
+import { lockModel, lockProject, pinModel, pinProject } from './pin-images';
+import type { Project, ProjectOptions } from './project';
 import { anyOutput } from './typed/collections';
 import { checkContainerNames } from './typed/consistency';
 import { withPlatforms } from './typed/platforms';
@@ -87,9 +88,9 @@ export function* configText(options: ProjectOptions, request: ConfigOptions): Sy
   }
   if (steps.interpolates === false) return yield* modelText(options, request);
   let project = yield* loadProject(options, { ...steps, readsEnvFiles: resolved });
-  if (request.pin) project = yield* pinned(project, request.pin);
+  if (request.pin) project = yield* pinProject(project, request.pin);
   if (steps.checks ?? true) checkContainerNames(project);
-  if (request.locksDigests) project = imagesOnly(project);
+  if (request.locksDigests) project = yield* lockProject(project);
   const text = formatted(format, {
     yaml: () => projectYaml(project),
     json: () => projectJson(project),
@@ -107,48 +108,18 @@ function formatted(
   throw new CliError(`unsupported format ${goQuote(format)}`);
 }
 
-function* pinned(project: Project, pin: (image: string) => Sys<string>): Sys<Project> {
-  const services: Record<string, ServiceConfig> = {};
-  for (const [name, service] of Object.entries(project.services))
-    services[name] = service.image ? { ...service, image: yield* pin(service.image) } : service;
-  return { ...project, services };
-}
-
-function imagesOnly(project: Project): Project {
-  const services = Object.fromEntries(
-    Object.entries(project.services).map(([name, { image }]) => [
-      name,
-      { name, ...(image === undefined ? {} : { image }) },
-    ]),
-  );
-  const none = { networks: {}, volumes: {}, secrets: {}, configs: {}, models: {} };
-  const { extensions: _extensions, ...rest } = project;
-  return { ...rest, ...none, name: '', services };
-}
-
 /**
  * Renders the raw YAML tree instead of a typed project, since uninterpolated variables may appear anywhere in
  * it.
  */
 function* modelText(options: ProjectOptions, request: ConfigOptions): Sys<string> {
   const tree = yield* loadModel(options, request.steps);
-  const services = isDict(tree['services']) ? Object.values(tree['services']).filter(isDict) : [];
-  if (request.pin)
-    for (const service of services)
-      if (typeof service['image'] === 'string')
-        service['image'] = yield* request.pin(service['image']);
-  if (request.locksDigests) {
-    keepOnly(tree, 'services');
-    for (const service of services) keepOnly(service, 'image');
-  }
+  if (request.pin) yield* pinModel(tree, request.pin);
+  if (request.locksDigests) yield* lockModel(tree);
   return formatted(request.format, {
     yaml: () => marshalYaml(anyOutput(tree, sortedAsYaml), 2, inRelease(COMPOSE_LOADER).yaml),
     json: () => marshalJson(anyOutput(tree, sortedByBytes), '  '),
   });
-}
-
-function keepOnly(dict: TreeDict, kept: string): void {
-  for (const key of Object.keys(dict)) if (key !== kept) delete dict[key];
 }
 
 function listText(

@@ -12,7 +12,7 @@ import { errnoText } from '../../files';
 import { done, failed, working } from '../../progress';
 import type { Session } from './session';
 
-type Command = 'up' | 'down';
+type Command = 'up' | 'down' | 'stop';
 type Variables = Readonly<Record<string, string>>;
 
 const PLUGINS = [
@@ -24,6 +24,7 @@ const PLUGINS = [
 const SHOWN = {
   up: { begun: 'Creating', ended: 'Created', action: 'create' },
   down: { begun: 'Removing', ended: 'Removed', action: 'remove' },
+  stop: { begun: 'Stopping', ended: 'Stopped', action: 'stop' },
 } as const;
 
 function* isProgram(path: string): Sys<boolean> {
@@ -75,19 +76,19 @@ interface Metadata {
   readonly description?: string;
   readonly up?: Parameters;
   readonly down?: Parameters;
+  readonly stop?: Parameters | null;
 }
 
-/** Asks the provider for metadata about its options. Returns undefined if it reports none. */
-function* metadataOf(path: string, env: Variables): Sys<Metadata | undefined> {
+/** Asks the provider for metadata about its options. It is empty if the provider reports none. */
+function* metadataOf(path: string, env: Variables): Sys<Metadata> {
   try {
     const { pid, read } = yield* start(path, ['compose', 'metadata'], env);
     const text = decodeUtf8(yield* sys.readAll(read));
     yield* sys.close(read);
-    if ((yield* sys.waitpid(pid)).exitCode !== 0) return undefined;
-    const told = JSON.parse(text) as Metadata;
-    return told.description || told.up?.parameters || told.down?.parameters ? told : undefined;
+    if ((yield* sys.waitpid(pid)).exitCode !== 0) return {};
+    return (JSON.parse(text) as Metadata | null) ?? {};
   } catch (error) {
-    if (error instanceof CliError || error instanceof SyntaxError) return undefined;
+    if (error instanceof CliError || error instanceof SyntaxError) return {};
     throw error;
   }
 }
@@ -98,17 +99,18 @@ function* metadataOf(path: string, env: Variables): Sys<Metadata | undefined> {
  */
 function optionWords(
   { type = '', options = {} }: ServiceProviderConfig,
-  metadata: Metadata | undefined,
+  metadata: Metadata,
   command: Command,
 ): string[] {
-  const known = metadata?.[command]?.parameters ?? [];
+  const isEmpty = !(metadata.description || metadata.up?.parameters || metadata.down?.parameters);
+  const known = isEmpty ? [] : (metadata[command]?.parameters ?? []);
   const missing = known.find(({ name, required }) => required && !Object.hasOwn(options, name));
   if (missing)
     throw new CliError(
       `required parameter ${goQuote(missing.name)} is missing from provider ${goQuote(type)} definition`,
     );
   return Object.entries(options).flatMap(([key, values]) =>
-    !metadata || known.some(({ name }) => name === key)
+    isEmpty || known.some(({ name }) => name === key)
       ? values.map((value) => `--${key}=${value}`)
       : [],
   );
@@ -131,7 +133,9 @@ export function* runProvider(
   const { begun, ended, action } = SHOWN[command];
   const env = project.environment;
   const path = yield* programOf(provider.type ?? '', session.env);
-  const options = optionWords(provider, yield* metadataOf(path, env), command);
+  const metadata = yield* metadataOf(path, env);
+  if (command === 'stop' && !metadata.stop) return {};
+  const options = optionWords(provider, metadata, command);
   const words = ['compose', `--project-name=${project.name}`, command, ...options, name];
 
   yield* session.event(working(name, begun));

@@ -7,6 +7,7 @@ import { done, failed, working } from '../../progress';
 import { isOf, lineOf, projectContainers, type Container } from './containers';
 import { runHooks, type HookLog } from './hooks';
 import { inReverseOrder } from './order';
+import { runProvider } from './provider';
 import type { Session } from './session';
 
 export interface StopOptions {
@@ -28,8 +29,11 @@ export function* stopServices(
   const containers = yield* projectContainers(project.name, { all: true });
   yield* inReverseOrder(session, project, function* (name) {
     if (services.length > 0 && !services.includes(name)) return;
+    const service = project.services[name];
+    if (service?.provider && session.compose.stopsProviders)
+      yield* runProvider(session, project, service, 'stop');
     yield* session.together(containers.filter(isOf([name])), (container) =>
-      stopContainer(session, container, project.services[name], timeout, log),
+      stopContainer(session, container, service, timeout, log),
     );
   });
 }
