@@ -1,7 +1,7 @@
 /** Routing of the nodes' outputs: to the network, to the loop's own clients and scripts, or out to the host. */
 import { TimeQueue } from '../../lib/base';
 import type { Input } from '../../api';
-import type { Chaos } from './chaos';
+import type { Chaos } from './chaos/chaos';
 import type { Clients } from './clients/clients';
 import type { Exported, TimedOutput } from './entry';
 import type { Formation } from './formation';

@@ -10,12 +10,12 @@
 import { assert } from '../../lib/base';
 import { isLarge, MAX_NODES, type ActiveFault, type Input } from '../../api';
 import { InputLog } from './agenda';
-import { Chaos, type ChaosEffect } from './chaos';
+import { Chaos, type ChaosEffect } from './chaos/chaos';
 import { Clients } from './clients/clients';
 import type { Exported, NodeResult, NodeWork, TimedOutput } from './entry';
 import { Formation } from './formation';
 import { Lan } from './lan';
-import type { Fault } from './node-faults';
+import type { Fault } from './chaos/node-faults';
 import { NodeTable, type NodeEntry } from './node-table';
 import { compareOutputs, OutputRouter } from './output-router';
 import { Planner, type NowTarget, type Plan } from './planner';

@@ -22,7 +22,7 @@ import {
 import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '../../../api';
 import { APP_HEADERS, parseCall, parseHead } from '../../../api';
 import type { FailureReason, RequestFailure, TrafficTarget } from '../../../api';
-import { ChaosError } from '../chaos-words';
+import { ChaosError } from '../chaos/words';
 import type { Lan } from '../lan';
 import type { NodeOutput } from '../entry';
 import type { NodeEntry } from '../node-table';

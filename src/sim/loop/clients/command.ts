@@ -8,8 +8,8 @@ import {
   type SingleRequest,
   type TrafficTarget,
 } from '../../../api';
-import { readClientSettings, readTarget } from '../chaos-settings';
-import { ChaosError, Words, formatDelay } from '../chaos-words';
+import { readClientSettings, readTarget } from '../chaos/settings';
+import { ChaosError, Words, formatDelay } from '../chaos/words';
 import { CHECK_EVERY_US, MAX_RATE, type TrafficPlan } from './balancer';
 import { TIMEOUT_US, clientSettings } from './retries';
 import type { SingleOrder, Singles } from './singles';

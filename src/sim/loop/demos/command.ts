@@ -1,5 +1,5 @@
 /** The `chaos demo` command. */
-import { ChaosError } from '../chaos-words';
+import { ChaosError } from '../chaos/words';
 import { DEMOS, demoNamed } from './catalog';
 import { scriptOf, type Demo } from './demo';
 import type { DemoPlayer } from './player';

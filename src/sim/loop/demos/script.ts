@@ -14,7 +14,7 @@ import { isLarge, MAX_DETAILED_NODES, MAX_NODES } from '../../../api';
 import { versionNamed } from '../../../api/versions';
 import { parseCondition } from '../../conditions';
 import { parseScript, type Action } from '../../script';
-import { ChaosError } from '../chaos-words';
+import { ChaosError } from '../chaos/words';
 
 export interface ActionStep {
   readonly kind: 'action';

@@ -1,9 +1,9 @@
 /**
  * The `chaos` commands that block ports outside a node, like a cloud security group, or limit the network's MTU.
  */
-import { listNodes } from './chaos-targets';
-import type { Change, ClusterView, Verb } from './chaos-verbs';
-import type { Words } from './chaos-words';
+import { listNodes } from './targets';
+import type { Change, ClusterView, Verb } from './verbs';
+import type { Words } from './words';
 
 /** Parses "4789/udp", "esp" or "icmp". A port without a protocol means both TCP and UDP. */
 function parseTraffic(word: string): string[] | undefined {

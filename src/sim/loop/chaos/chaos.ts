@@ -2,11 +2,11 @@
  * Fault injection by command: `chaos crash node2` in a terminal, a click in the visualization, or a lab step.
  * Tracks the active faults (for `list`) and the inverse of each command (for `undo`).
  */
-import { assert } from '../../lib/base';
-import { isLarge, type ActiveFault, type Input } from '../../api';
-import type { Control } from './entry';
-import { listNodes, MAX_LISTED, pairsOf } from './chaos-targets';
-import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } from './chaos-words';
+import { assert } from '../../../lib/base';
+import { isLarge, type ActiveFault, type Input } from '../../../api';
+import type { Control } from '../entry';
+import { listNodes, MAX_LISTED, pairsOf } from './targets';
+import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } from './words';
 import {
   CHAOS_VERBS,
   DOCKER_FANOUT,
@@ -14,17 +14,17 @@ import {
   SWARM_ELECTION_TICKS,
   type Change,
   type Condition,
-} from './chaos-verbs';
-import type { Deliveries } from './agenda';
-import { TRAFFIC_ROW, trafficCommand, trafficHelp, type TrafficSource } from './clients/command';
-import { demoCommand } from './demos/command';
-import { DemoPlayer } from './demos/player';
-import { DEFAULT_LINK, type LinkSettings } from './link';
-import { sameSettings, type Network } from './network';
+} from './verbs';
+import type { Deliveries } from '../agenda';
+import { TRAFFIC_ROW, trafficCommand, trafficHelp, type TrafficSource } from '../clients/command';
+import { demoCommand } from '../demos/command';
+import { DemoPlayer } from '../demos/player';
+import { DEFAULT_LINK, type LinkSettings } from '../link';
+import { sameSettings, type Network } from '../network';
 import { dropFaults, linkFaults } from './link-faults';
 import { faultsOf, ownFaults, sharedFaults, type ChaosNode, type Fault } from './node-faults';
-import { Notices } from './notices';
-import { describeFault } from './chaos-placeholder';
+import { Notices } from '../notices';
+import { describeFault } from './placeholder';
 
 /** The result of a chaos command: output for the user, and inputs that nodes must process immediately. */
 export interface ChaosEffect {

@@ -1,10 +1,10 @@
 /** Tests chaos commands on racks and zones, with the network of 1,000 nodes but without running them. */
 import { expect, it } from 'vitest';
-import { isLarge } from '../../api';
-import { Deliveries } from './agenda';
+import { isLarge } from '../../../api';
+import { Deliveries } from '../agenda';
 import { Chaos } from './chaos';
-import { Network } from './network';
-import { nodeName } from './scenario';
+import { Network } from '../network';
+import { nodeName } from '../scenario';
 
 const thousand = (isOff?: (number: number) => boolean) => clusterOf(1000, isOff);
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, LocalCluster } from '.';
-import { createToyMachine, type ToyMachine } from './testdata/toy-machine';
+import { DEFAULT_SCENARIO, LocalCluster } from '..';
+import { createToyMachine, type ToyMachine } from '../testdata/toy-machine';
 
 /** Runs the commands in order on a four-node cluster; returns the last one's output. */
 function check(...lines: string[]): { text: string; exitCode: number; room: LocalCluster } {

@@ -9,17 +9,17 @@ import {
   expireSuspicion,
   heartbeat,
   probe,
-} from './chaos-moves';
-import { block, mtu, unblock } from './chaos-ports';
-import { parseContainerStart } from '../../api';
-import type { Input, PlaceholderFault, PlaceholderSettings } from '../../api';
-import { listNodes, type Links } from './chaos-targets';
-import { ChaosError, formatDelay, formatRate, formatShare } from './chaos-words';
-import { parseDelay, parseRate, parseShare, type Words } from './chaos-words';
-import { DEFAULT_DISK_DELAY_US } from './disk';
-import { DEFAULT_LINK, type LinkSettings } from './link';
-import type { NetworkSettings } from './network';
-import { app, placeholder } from './chaos-placeholder';
+} from './moves';
+import { block, mtu, unblock } from './ports';
+import { parseContainerStart } from '../../../api';
+import type { Input, PlaceholderFault, PlaceholderSettings } from '../../../api';
+import { listNodes, type Links } from './targets';
+import { ChaosError, formatDelay, formatRate, formatShare } from './words';
+import { parseDelay, parseRate, parseShare, type Words } from './words';
+import { DEFAULT_DISK_DELAY_US } from '../disk';
+import { DEFAULT_LINK, type LinkSettings } from '../link';
+import type { NetworkSettings } from '../network';
+import { app, placeholder } from './placeholder';
 
 /** Faults on one node that last until they are undone. */
 export interface Condition {

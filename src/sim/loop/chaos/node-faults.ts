@@ -1,8 +1,8 @@
 /** The faults of nodes, of their containers, and of the settings that all nodes share. */
-import { faultLabel } from '../../api';
-import type { ActiveFault, FaultDetail, FaultPlace } from '../../api';
-import { DOCKER_FANOUT, HEALTHY, SWARM_ELECTION_TICKS, type Condition } from './chaos-verbs';
-import { formatDelay } from './chaos-words';
+import { faultLabel } from '../../../api';
+import type { ActiveFault, FaultDetail, FaultPlace } from '../../../api';
+import { DOCKER_FANOUT, HEALTHY, SWARM_ELECTION_TICKS, type Condition } from './verbs';
+import { formatDelay } from './words';
 
 /** The node state that `chaos` commands need, whether the node is simulated or real. */
 export interface ChaosNode {

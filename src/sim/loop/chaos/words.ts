@@ -2,7 +2,7 @@
  * Argument parsing for chaos commands: nodes, directions, durations, percentages. Each invalid argument gets
  * an error message that names it and says what is expected.
  */
-import { listNodes, nodesNamed, type Links } from './chaos-targets';
+import { listNodes, nodesNamed, type Links } from './targets';
 
 /** A chaos command that cannot be run; the message is shown to the user. */
 export class ChaosError extends Error {

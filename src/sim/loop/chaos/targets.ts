@@ -1,6 +1,6 @@
 /** The targets of chaos commands: nodes, racks, zones and the links between them. */
-import { locationOf } from '../../api';
-import { nodeName } from './scenario';
+import { locationOf } from '../../../api';
+import { nodeName } from '../scenario';
 
 /** Every link, or the links from one group of nodes to another. */
 export type Links = 'all' | readonly (readonly [from: readonly string[], to: readonly string[]])[];

@@ -1,7 +1,7 @@
 /** The chaos commands that act on a single message or timer. */
-import type { MachineFault } from '../../api';
-import type { Change, ClusterView, Verb } from './chaos-verbs';
-import { ChaosError, formatDelay, parseDelay, type Words } from './chaos-words';
+import type { MachineFault } from '../../../api';
+import type { Change, ClusterView, Verb } from './verbs';
+import { ChaosError, formatDelay, parseDelay, type Words } from './words';
 
 const MAX_DELAY_US = 60_000_000;
 

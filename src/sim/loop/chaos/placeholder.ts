@@ -1,9 +1,9 @@
 /** `chaos placeholder`: allows placeholders for what Drydock lacks, and makes them respond slowly or fail. */
-import { ALLOW_APPS, DEFAULT_BEHAVIOR, appLine, type PlaceholderFault } from '../../api';
-import { readApp } from './chaos-settings';
-import type { ClusterView, Verb } from './chaos-verbs';
-import { deepFreeze } from '../../lib/base';
-import { ChaosError, formatDelay, parseDelay, type Words } from './chaos-words';
+import { ALLOW_APPS, DEFAULT_BEHAVIOR, appLine, type PlaceholderFault } from '../../../api';
+import { readApp } from './settings';
+import type { ClusterView, Verb } from './verbs';
+import { deepFreeze } from '../../../lib/base';
+import { ChaosError, formatDelay, parseDelay, type Words } from './words';
 
 const ACTIONS = '"on", "apps", "off", "slow", "fail" or "ok"';
 
