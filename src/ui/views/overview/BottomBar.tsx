@@ -11,7 +11,7 @@ import { faultsOf, faultText, linkLabel, type LinkFault } from './links';
 import { linkHandlers } from '../menu/menu-store';
 import type { SceneModel, ServiceModel } from '../swarm/model';
 import { Resource } from './Resource';
-import { labelOf } from './tile-layout';
+import { labelOf } from './tile-shape';
 import { TileButton } from './TileButton';
 
 /** More links with the same fault than this are summarized. */

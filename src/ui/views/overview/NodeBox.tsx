@@ -68,7 +68,9 @@ export const NodeBox = memo(function NodeBox({ data, width = 0, height = 0 }: No
           {interior.detail !== 'dot' && rank === 'leader' && <Crown size={15} aria-hidden />}
           {caption.place !== 'none' && <span data-tone={caption.tone}>{caption.text}</span>}
         </button>
-        {caption.hasWhy && <WhyButton subject={{ type: 'node', name }} />}
+        {interior.beside.map((badge) => (
+          <NodeBadge key={badge.title} node={name} badge={badge} />
+        ))}
       </div>
       {interior.badges.length > 0 && (
         <div className="node-badges">

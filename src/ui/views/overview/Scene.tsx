@@ -13,6 +13,7 @@ import { lookInside, select, showTerminal, usePage } from '../../state/page-stor
 import { useScreen } from '../../state/screen-store';
 import { pointIn } from '../../kit/zoom';
 import { Backdrop } from './Backdrop';
+import { ClientsBar } from './ClientsBar';
 import { ClusterTools } from './ClusterTools';
 import { arrangeHost, type Point } from './layout';
 import { openMenu } from '../menu/menu-store';
@@ -22,6 +23,7 @@ import type { HostNode } from '../host/HostScene';
 import { NodeBox, type BoxNode } from './NodeBox';
 import './overview.css';
 import { usePicture } from './use-picture';
+import { useTopRow } from './use-top-row';
 
 const HostScene = lazyPart(() => import('../host/HostScene').then((m) => m.HostScene));
 const ServiceBar = lazyPart(() => import('./ServiceBar').then((m) => m.ServiceBar));
@@ -39,6 +41,8 @@ const NEAR_PX = 8;
 const FEW_LISTED = 5;
 /** If those rows leave the nodes less height than this, the scene scrolls. */
 const MIN_NODES_PX = 110;
+/** In a smaller scene, each of those rows is one line that scrolls sideways. */
+const TIGHT = { width: 560, height: 300 };
 
 /** The inspector moves the nodes, so it opens only once a click can no longer become a double click. */
 const DOUBLE_CLICK_MS = 250;
@@ -90,8 +94,11 @@ function Diagram() {
   const [bottomRef, { height: bottom } = { height: 0 }] = useSize();
   const margin = width < 560 ? 10 : 16;
   const area = { x: margin, y: top, width: width - 2 * margin, height: height - top - bottom };
-  const { nodes, places } = usePicture(scene, area);
+  const row = useTopRow(scene, area);
+  const { nodes, places } = usePicture(scene, area, row.clients);
   const listed = host ? 0 : scene.services.length + scene.resources.length;
+  const isTight = !host && width < TIGHT.width && height < TIGHT.height;
+  const hasClients = !host && row.contents.hasClients;
   const isReady = width > 0 && bottom > 0 && nodes.length > 0;
   const animate = useAnimate(isReady && !host);
   const player = useRef<MotionPlayer>(undefined);
@@ -108,17 +115,34 @@ function Diagram() {
     <div
       className="swarm"
       data-inside={host !== undefined}
-      data-dense={listed > FEW_LISTED}
-      style={{ minHeight: listed > FEW_LISTED ? top + bottom + MIN_NODES_PX : undefined }}
+      data-dense={listed > FEW_LISTED || isTight}
+      data-tight={isTight}
+      style={{
+        minHeight: listed > FEW_LISTED && !isTight ? top + bottom + MIN_NODES_PX : undefined,
+      }}
       data-animate={animate}
       onClickCapture={(event) => selectMessage(event, player.current)}
     >
       <div
         ref={topRef}
         className="swarm-top"
+        data-clients={hasClients && (row.isBelow ? 'below' : 'beside')}
         style={{ marginInline: slack?.x, marginTop: slack?.y }}
       >
-        <div className="swarm-services">{!host && <TopRow listed={listed} width={width} />}</div>
+        <div
+          className="swarm-services"
+          style={{ maxWidth: hasClients && !row.isBelow ? row.servicesWidth : undefined }}
+        >
+          {!host && <Listed listed={listed} width={row.servicesWidth} />}
+        </div>
+        {hasClients && (
+          <ClientsBar
+            scene={scene}
+            contents={row.contents}
+            place={row.clients}
+            rowWidth={area.width}
+          />
+        )}
         <ClusterTools isInside={isLarge || (host !== undefined && nodes.length > 1)} />
       </div>
       <ReactFlow
@@ -156,7 +180,7 @@ function useAnimate(hasTiles: boolean): boolean {
   return animate;
 }
 
-function TopRow({ listed, width }: { readonly listed: number; readonly width: number }) {
+function Listed({ listed, width }: { readonly listed: number; readonly width: number }) {
   const goals = useScreen((s) => s.goals);
   return (
     <>

@@ -4,7 +4,7 @@ import type { CSSProperties } from 'react';
 import { rich } from '../../kit/language';
 import { form, plural, t } from '../../../i18n';
 import { groupBy } from '../../../model';
-import { shorten, textWidth } from '../../kit/measure-text';
+import { shorten } from '../../kit/measure-text';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { imageColor, imageLabel } from '../parts/image-look';
@@ -13,29 +13,20 @@ import { useHighlight, useIsSubject } from '../swarm/highlight';
 import { openMenu } from '../menu/menu-store';
 import { selectScene, type ServiceModel } from '../swarm/model';
 import { Replicas, updateText } from '../swarm/Replicas';
+import { chipWidth } from './top-row';
 
-/** The room that the toolbar and the margins take. */
-const TOOLS = 120;
 /** The room that a note about a problem takes. */
 const NOTE = 130;
 
 /** An estimate that ignores updates, so that one doesn't change how all services look. */
-function fullWidth(service: ServiceModel): number {
-  const { label, desired, stale, hasWhy } = service;
-  return (
-    textWidth(`${label}${imageLabel(service.image)}`) +
-    Math.min(desired, 8) * 13 +
-    70 +
-    (stale > 0 ? NOTE : 0) +
-    (hasWhy ? NOTE : 0)
-  );
-}
+const fullWidth = (service: ServiceModel) =>
+  chipWidth(service) + (service.stale > 0 ? NOTE : 0) + (service.hasWhy ? NOTE : 0);
 
 export function ServiceBar({ width }: { readonly width: number }) {
   const services = useCluster((s) => selectScene(s).services);
   // If the services don't fit on one line, they show only their names and counts.
   const needed = services.reduce((sum, service) => sum + fullWidth(service), 0);
-  const isCompact = services.length > 1 && needed > width - TOOLS;
+  const isCompact = services.length > 1 && needed > width;
   return [...groupBy(services, ({ stack }) => stack)].map(([stack, members]) => {
     const chips = members.map((service) => (
       <ServiceChip key={service.id} service={service} isCompact={isCompact} />

@@ -3,11 +3,12 @@ import { whyWidth } from '../why/why-width';
 import { countOf } from '../words/terms';
 import { t } from '../../../i18n';
 import { fitText, textWidth } from '../../kit/measure-text';
-import { MIN_BOX, MIN_CHIP, MIN_FLAT_BOX, fits, type Size } from './layout';
+import { MIN_CHIP, fits, isBox, portSize, type Size } from './layout';
 import { loadTiles } from './load-tiles';
 import type { NodeModel } from '../swarm/model';
 import type { Condition } from '../words/node-words';
-import { LEVEL, dots, placeTiles, type PlacedTile } from './tile-layout';
+import { dots, placeTiles, type PlacedTile } from './tile-layout';
+import { holds, shapeFor, type TileShape } from './tile-shape';
 import type { VolumeCount } from './use-volumes';
 
 export interface Badge {
@@ -23,16 +24,27 @@ interface Caption {
   readonly text: string;
   readonly tone?: Condition['tone'];
   readonly place: 'beside' | 'below' | 'none';
-  readonly hasWhy?: boolean;
 }
 
 export interface Interior {
   readonly detail: 'large' | 'box' | 'chip' | 'dot';
   readonly caption: Caption;
+  /** The badges on the line of its name, and those above that line. */
+  readonly beside: readonly Badge[];
   readonly badges: readonly Badge[];
-  /** The tiles' level of detail, from 0 for the most. */
-  readonly level: number;
   readonly tiles: readonly PlacedTile[];
+}
+
+/** The layout that all nodes share. */
+export interface Plan {
+  readonly shape: TileShape;
+  /** The distance from a node's top to its tiles, which requests cross. A node that needs the room takes it. */
+  readonly head: number;
+  readonly leastHead: number;
+  /** The number of tiles on the busiest node. */
+  readonly most: number;
+  /** The height for tiles that show their load, if they do. */
+  readonly loadHeight: number | undefined;
 }
 
 /** These sizes match overview.css. */
@@ -42,63 +54,122 @@ const BOXES = {
 } as const;
 const MIN_LARGE: Size = { width: 215, height: 150 };
 const ROLE_LINE = 16;
-const BADGE_LINE = 26;
+const BADGE_LINE = 24;
+const MAX_BADGE_LINES = 3;
+const MAX_HEAD = 80;
 const BADGE_GAP = 4;
 const CROWN = 20;
 
 const fitted = ({ text, short }: Pick<Condition, 'text' | 'short'>, width: number) =>
   textWidth(text) <= width ? text : fitText(short ?? text, width);
 
-/** `from` limits the detail of the tiles, so that all nodes look alike. */
-export function interiorOf(node: NodeModel, size: Size, from = 0, volumes?: VolumeCount): Interior {
-  if (!fits(size, MIN_BOX) && !fits(size, MIN_FLAT_BOX)) return chipOf(node, size);
-  const detail = fits(size, MIN_LARGE) ? 'large' : 'box';
+/** The parts of a node that come before its tiles: its name, its caption, and the badges that it always has. */
+function frameOf(node: NodeModel, size: Size) {
+  const detail: 'large' | 'box' = fits(size, MIN_LARGE) ? 'large' : 'box';
   const { padding, inset, nameLine, namePx, rolePx } = BOXES[detail];
   const width = size.width - 2 * padding;
   const beside = width - textWidth(node.name, namePx) - (node.rank === 'leader' ? CROWN : 0) - 6;
-  const layOut = (wanted: readonly Badge[], condition?: Condition): Interior => {
-    const own = condition ?? { text: node.role };
-    const isBeside = textWidth(condition?.short ?? own.text, rolePx) <= beside;
-    const place = isBeside ? 'beside' : size.height >= 68 ? 'below' : 'none';
-    const text = fitted(own, isBeside ? (beside * 12) / rolePx : width);
-    const hasWhy =
-      condition !== undefined && node.hasWhy && textWidth(text, rolePx) + whyWidth() <= beside;
-    const free = size.height - inset - nameLine - (place === 'below' ? ROLE_LINE : 0);
-    const spare = free - (node.tiles.length > 0 ? 14 : 0);
-    const { badges, lines } = pack(wanted, width, Math.min(3, Math.floor(spare / BADGE_LINE)));
-    const area = {
-      x: inset,
-      y: inset,
-      width: size.width - 2 * inset,
-      height: free - lines * BADGE_LINE,
-    };
-    const loaded = node.hasLoad && loadTiles(node.tiles, area);
-    return {
-      detail,
-      caption: { ...own, text, place, hasWhy },
-      badges,
-      ...(loaded ? { level: from, tiles: loaded } : placeTiles(node.tiles, area, from)),
-    };
-  };
-  const { alerts, controls, labels } = badgesOf(node);
-  const needed = [...controls, ...alerts, ...labels];
-  const plain = layOut(needed);
-  if (
-    plain.level > LEVEL.group ||
-    plain.badges.length < Math.min(needed.length, controls.length + 1)
-  )
-    return layOut(controls, node.conditions[0]);
-  // Counts are shown only if they cost the tiles no detail.
-  const rich =
-    detail === 'large' &&
-    !node.hasLoad &&
-    alerts.length === 0 &&
-    plain.level < LEVEL.row &&
-    layOut([...needed, ...countsOf(node, volumes)]);
-  return rich && rich.level === plain.level ? rich : plain;
+  const [condition] = node.conditions;
+  const captions = [node.role, condition?.short ?? condition?.text ?? ''];
+  const hasRoleLine =
+    size.height >= 68 && captions.some((text) => textWidth(text, rolePx) > beside);
+  const free = size.height - nameLine - (hasRoleLine ? ROLE_LINE : 0);
+  const spare = free - inset - (node.tiles.length > 0 ? 14 : 0);
+  const fixed = pack(fixedBadges(node), width, Math.floor(spare / BADGE_LINE));
+  const bottom = free - fixed.lines * BADGE_LINE;
+  return { detail, inset, rolePx, width, beside, hasRoleLine, fixed, bottom };
+}
+type Frame = ReturnType<typeof frameOf>;
+
+const bottomOf = (tiles: readonly PlacedTile[], top: number) =>
+  Math.max(top, ...tiles.map(({ y, height }) => y + height));
+
+const areaOf = ({ inset, bottom }: Frame, size: Size, top: number) => ({
+  x: inset,
+  y: top,
+  width: size.width - 2 * inset,
+  height: bottom - top,
+});
+
+/** `held` is the plan from before an update. It stays as long as the tiles fit. */
+export function planFor(
+  nodes: readonly NodeModel[],
+  size: Size,
+  hasPorts: boolean,
+  held?: Plan,
+): Plan {
+  const most = Math.max(0, ...nodes.map(({ tiles }) => tiles.length));
+  if (!isBox(size) || nodes.length === 0)
+    return { shape: { kind: 'counts' }, head: 0, leastHead: 0, most, loadHeight: undefined };
+  const frames = nodes.map((node) => frameOf(node, size));
+  const leastHead = Math.max(frames[0]!.inset, hasPorts ? portSize(size).height / 2 + 4 : 0);
+  const areas = frames.map((frame) => areaOf(frame, size, leastHead));
+  const needs = nodes.map(({ tiles }, i) => ({ tiles, height: areas[i]!.height }));
+  const height = Math.min(...areas.map((area) => area.height));
+  const loadHeight = nodes.some(({ hasLoad }) => hasLoad) ? height : undefined;
+  if (held && holds(held.shape, needs))
+    return { ...held, most: Math.max(most, held.most), loadHeight };
+  const shape = shapeFor(needs, areas[0]!.width);
+  const spares = nodes.map(
+    ({ tiles }, i) => frames[i]!.bottom - bottomOf(placeTiles(tiles, areas[i]!, shape), leastHead),
+  );
+  const head = hasPorts ? Math.min(MAX_HEAD, leastHead + Math.min(...spares)) : 0;
+  return { shape, head: Math.max(head, leastHead), leastHead, most, loadHeight };
 }
 
-function chipOf({ conditions, role, tiles }: NodeModel, size: Size): Interior {
+/** Whatever goes wrong with a node takes only the room that its tiles leave, so that they keep their size. */
+export function interiorOf(
+  node: NodeModel,
+  size: Size,
+  plan: Plan,
+  volumes?: VolumeCount,
+): Interior {
+  if (!isBox(size)) return chipOf(node, size, plan.most);
+  const frame = frameOf(node, size);
+  const { detail, width, fixed, bottom } = frame;
+  const { shape, head, leastHead, most, loadHeight } = plan;
+  const area = areaOf(frame, size, leastHead);
+  const loaded =
+    loadHeight === undefined
+      ? undefined
+      : loadTiles(node.tiles, { ...area, height: loadHeight }, most);
+  const tiles = loaded ?? placeTiles(node.tiles, area, shape);
+  const spare = bottom - bottomOf(tiles, leastHead);
+  const { lines, ...words } = wordsOf(node, frame, fixed.lines + Math.floor(spare / BADGE_LINE));
+  const left = spare - (lines - fixed.lines) * BADGE_LINE;
+  const shift = loaded ? 0 : Math.max(0, Math.min(head - leastHead, left));
+  // Counts are shown only where nothing else needs the room.
+  const hasCounts =
+    detail === 'large' && shape.kind === 'cards' && !loaded && alertsOf(node).length === 0;
+  const counts = hasCounts ? countsOf(node, volumes) : [];
+  const mostLines = lines + Math.floor((left - shift) / BADGE_LINE);
+  return {
+    detail,
+    ...words,
+    badges: pack([...words.badges, ...counts], width, Math.max(lines, mostLines)).badges,
+    tiles: tiles.map((tile) => ({ ...tile, y: tile.y + shift })),
+  };
+}
+
+/** A node's caption and badges. Its alerts start beside its name, and go on in at most `most` lines. */
+function wordsOf(node: NodeModel, frame: Frame, most: number) {
+  const { width, rolePx, hasRoleLine, fixed } = frame;
+  const captionOf = (own: Omit<Caption, 'place'> & { short?: string }, room: number): Caption => {
+    if (hasRoleLine) return { ...own, text: fitted(own, width), place: 'below' };
+    const isBeside = textWidth(own.short ?? own.text, rolePx) <= room;
+    return { ...own, text: fitted(own, (room * 12) / rolePx), place: isBeside ? 'beside' : 'none' };
+  };
+  const alerts = alertsOf(node);
+  const room = hasRoleLine ? 0 : frame.beside;
+  const beside = alerts.filter((_, i) => lineWidth(alerts.slice(0, i + 1)) <= room);
+  const rest = pack([...fixed.badges, ...alerts.slice(beside.length)], width, most);
+  const shown = beside.length + rest.badges.length - fixed.badges.length;
+  if (shown === 0 && node.conditions[0])
+    return { caption: captionOf(node.conditions[0], room), beside, ...fixed };
+  return { caption: captionOf({ text: node.role }, room - lineWidth(beside)), beside, ...rest };
+}
+
+function chipOf({ conditions, role, tiles }: NodeModel, size: Size, most: number): Interior {
   const own = conditions[0] ?? { text: role };
   const place = size.height >= 50 && size.width >= 66 ? 'below' : 'none';
   const area = {
@@ -108,44 +179,31 @@ function chipOf({ conditions, role, tiles }: NodeModel, size: Size): Interior {
     height: size.height - (place === 'below' ? 34 : 20),
   };
   const isChip = fits(size, MIN_CHIP);
+  const real = tiles.filter(({ mark }) => mark !== 'goal');
   return {
     detail: isChip ? 'chip' : 'dot',
     caption: { ...own, text: fitted(own, size.width - 8), place },
+    beside: [],
     badges: [],
-    level: LEVEL.dot,
-    tiles: isChip
-      ? dots(
-          tiles.filter(({ mark }) => mark !== 'goal'),
-          area,
-        )
-      : [],
+    tiles: isChip ? dots(real, area, most) : [],
   };
-}
-
-/** The level of detail that all nodes can afford. One crowded node doesn't take the others' cards away. */
-export function commonLevel(nodes: readonly NodeModel[], size: Size): number {
-  if (!fits(size, MIN_BOX)) return LEVEL.small;
-  return Math.min(LEVEL.small, Math.max(0, ...nodes.map((node) => interiorOf(node, size).level)));
 }
 
 const badge = (tone: Badge['tone'], text: string, title = text): Badge => ({ tone, text, title });
 
-function badgesOf({ conditions, labels, ports, isCrashed, hasWhy, goals = [] }: NodeModel) {
+function alertsOf({ conditions, hasWhy }: NodeModel): Badge[] {
   const alerts = conditions
     .filter(({ isImplied }) => !isImplied)
     .map((condition): Badge => ({ ...condition, title: condition.text }));
-  return {
-    alerts: hasWhy ? alerts.toSpliced(2, 0, badge('why', '')) : alerts,
-    controls: [
-      ...(isCrashed ? [badge('restart', t`Power on`)] : []),
-      ...ports.map((port) => ({ ...badge('port', `:${port}`), port })),
-    ],
-    labels: [
-      ...labels.map((label) => badge('label', label, t`Label ${label}`)),
-      ...goals.map((goal) => badge('goal', t`goal: ${goal}`, t`Your goal: ${goal}`)),
-    ],
-  };
+  return hasWhy ? alerts.toSpliced(1, 0, badge('why', '')) : alerts;
 }
+
+const fixedBadges = ({ labels, ports, isCrashed, goals = [] }: NodeModel): Badge[] => [
+  ...(isCrashed ? [badge('restart', t`Power on`)] : []),
+  ...ports.map((port) => ({ ...badge('port', `:${port}`), port })),
+  ...labels.map((label) => badge('label', label, t`Label ${label}`)),
+  ...goals.map((goal) => badge('goal', t`goal: ${goal}`, t`Your goal: ${goal}`)),
+];
 
 function countsOf({ images, networks }: NodeModel, volumes: VolumeCount | undefined): Badge[] {
   return [
@@ -162,17 +220,21 @@ const EXTRA_WIDTH: Partial<Record<Badge['tone'], number>> = {
   restart: 24,
 };
 
+const extraOf = ({ tone }: Badge) => (tone === 'why' ? whyWidth() : (EXTRA_WIDTH[tone] ?? 12));
+const lineWidth = (badges: readonly Badge[]) =>
+  badges.reduce((sum, one) => sum + textWidth(one.text) + extraOf(one) + BADGE_GAP, 0);
+
 /** The badges that fit into this many lines. */
 function pack(wanted: readonly Badge[], width: number, most: number) {
   const badges: Badge[] = [];
   let lines = 0;
   let used = Infinity;
   for (const one of wanted) {
-    const extra = one.tone === 'why' ? whyWidth() : (EXTRA_WIDTH[one.tone] ?? 12);
+    const extra = extraOf(one);
     const text = one.tone === 'port' ? one.text : fitted(one, width - extra);
     const own = textWidth(text) + extra;
     if (used + own > width) {
-      if (lines >= most) break;
+      if (lines >= Math.min(most, MAX_BADGE_LINES)) break;
       [lines, used] = [lines + 1, 0];
     }
     used += own + BADGE_GAP;

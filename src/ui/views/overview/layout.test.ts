@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../lib/base';
 import { textWidth } from '../../kit/measure-text';
-import { commonLevel, interiorOf } from './interior';
-import { arrange, type Rect } from './layout';
+import { interiorOf, planFor } from './interior';
+import { arrange, type Rect, type Size } from './layout';
 import type { NodeModel } from '../swarm/model';
 import { arcBetween, fromMesh, overLan, type Route } from './routes';
 import type { Tile } from '../swarm/tiles';
 
-const LAPTOP = { x: 16, y: 38, width: 953, height: 250 };
+const LAPTOP = { x: 16, y: 38, width: 953, height: 277 };
 const PHONE = { x: 10, y: 70, width: 370, height: 480 };
 const PLAIN = { hasMesh: true, hasFaultyLinks: false, networks: 0 };
 
@@ -56,7 +56,7 @@ function nodeWith(tiles: readonly Tile[], isDown = false): NodeModel {
     role: 'leader',
     isOff: false,
     isCrashed: false,
-    isOnMesh: true,
+    meshPorts: [80],
     hasWhy: isDown,
     swarm: 0,
     conditions: isDown ? [{ text: 'down', tone: 'broken' }] : [],
@@ -67,12 +67,14 @@ function nodeWith(tiles: readonly Tile[], isDown = false): NodeModel {
     tiles,
   };
 }
+const alone = (node: NodeModel, size: Size, volumes?: 0 | 'unknown') =>
+  interiorOf(node, size, planFor([node], size, true), volumes);
 const boxOf = (count: number, area = LAPTOP) =>
   arrange({ ...PLAIN, islands: [count] }, area).boxes[0]!;
 
 test.each([
-  [2, 2, LAPTOP, 'large', 'large'],
-  [3, 2, LAPTOP, 'large', 'wide'],
+  [2, 1, LAPTOP, 'large', 'large'],
+  [3, 1, LAPTOP, 'large', 'wide'],
   [7, 5, LAPTOP, 'box', 'row'],
   [7, 5, { ...LAPTOP, height: 200 }, 'box', 'row'],
   [7, 5, { ...LAPTOP, width: 650 }, 'box', 'row'],
@@ -83,7 +85,7 @@ test.each([
 ] as const)(
   '%i nodes with %i tasks each get the detail that fits',
   (count, tasks, area, detail, tileDetail) => {
-    const interior = interiorOf(nodeWith(replicas('web', tasks)), boxOf(count, area));
+    const interior = alone(nodeWith(replicas('web', tasks)), boxOf(count, area));
     expect(interior.detail).toBe(detail);
     expect(interior.tiles.map((tile) => tile.detail)).toEqual(Array(tasks).fill(tileDetail));
   },
@@ -91,7 +93,7 @@ test.each([
 
 test('zooming in on a chip brings back the names of its tasks', () => {
   const { width, height } = boxOf(25);
-  const { tiles } = interiorOf(nodeWith(replicas('web', 2)), {
+  const { tiles } = alone(nodeWith(replicas('web', 2)), {
     width: width * 2.4,
     height: height * 2.4,
   });
@@ -103,11 +105,54 @@ test('a crowded node counts its tasks, and keeps versions and failures apart', (
     tileOf('web', 41, { image: 'nginx:1.29' }),
     tileOf('web', 42, { disc: 'failed', state: 'failed' }),
   ];
-  const { tiles } = interiorOf(nodeWith([...replicas('web', 40), ...odd]), boxOf(5));
+  const { tiles } = alone(nodeWith([...replicas('web', 40), ...odd]), boxOf(5));
   expect(tiles.map(({ label, image, state }) => `${label} ${image ?? state}`)).toEqual([
     'web ×40 nginx:1.25',
     'web.41 nginx:1.29',
     'web.42 failed',
+  ]);
+});
+
+const sizesOf = (nodes: readonly NodeModel[], size: Size, plan = planFor(nodes, size, true)) => [
+  ...new Set(
+    nodes.flatMap((node) =>
+      interiorOf(node, size, plan).tiles.map((one) => `${one.detail} ${one.width}x${one.height}`),
+    ),
+  ),
+];
+
+test('all nodes use one size of tile, which neither an update nor an alert changes', () => {
+  for (const count of [3, 5, 7])
+    for (let most = 1; most <= 8; most++) {
+      const size = boxOf(count, { ...LAPTOP, width: 1334 });
+      const quiet = nodeWith(replicas('db', 1));
+      const nodes = [nodeWith(replicas('web', most)), quiet];
+      const plan = planFor(nodes, size, true);
+      const before = sizesOf(nodes, size);
+      expect(before).toHaveLength(1);
+      const added = tileOf('web', 1, { id: 'new', image: 'nginx:1.29-alpine-slim' });
+      for (const tiles of [[...replicas('web', most), added], replicas('web', most - 1)]) {
+        const during = [nodeWith(tiles), quiet];
+        expect(sizesOf(during, size, planFor(during, size, true, plan))).toEqual(before);
+      }
+      if (count < 7)
+        expect(sizesOf([nodeWith(replicas('web', most), true), quiet], size)).toEqual(before);
+    }
+});
+
+test('a narrow tile keeps the name of its image, or shows none', () => {
+  const node = nodeWith(
+    replicas('db', 5).map((tile) => ({ ...tile, image: 'postgres:16-alpine' })),
+  );
+  const images = Array.from(
+    { length: 40 },
+    (_, i) => alone(node, { width: 90 + 4 * i, height: 170 }).tiles[0]!.image,
+  );
+  expect([...new Set(images)]).toEqual([
+    undefined,
+    'postgres',
+    'postgres:16',
+    'postgres:16-alpine',
   ]);
 });
 
@@ -142,8 +187,8 @@ test('in random partitioned swarms, nothing overlaps, sticks out or is left out'
     const first = boxes[0]!;
     const last = boxes.at(-1)!;
     const homes = islands.flatMap((count, i) => Array<Rect>(count).fill(grid.islands[i] ?? area));
-    const level = commonLevel(nodes, first);
-    const interiors = nodes.map((node) => interiorOf(node, first, level));
+    const plan = planFor(nodes, first, true);
+    const interiors = nodes.map((node) => interiorOf(node, first, plan));
     const wires =
       islands.length > 1 || first === last
         ? []
@@ -173,9 +218,7 @@ test('in random partitioned swarms, nothing overlaps, sticks out or is left out'
 
 test('a node whose volumes can’t be read doesn’t look like one without any', () => {
   const badges = (volumes: 0 | 'unknown') =>
-    interiorOf(nodeWith([]), { width: 600, height: 400 }, 0, volumes).badges.map(
-      ({ text }) => text,
-    );
+    alone(nodeWith([]), { width: 600, height: 400 }, volumes).badges.map(({ text }) => text);
   expect(badges('unknown')).toContain('volumes unknown');
   expect(badges(0).join()).not.toContain('volume');
 });

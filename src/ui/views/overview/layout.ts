@@ -1,5 +1,5 @@
 /**
- * The scene's layout: the routing mesh on top, the nodes in islands, and overlay networks below. It doesn't
+ * The scene's layout: a lane for requests on top, the nodes in islands, and overlay networks below. It doesn't
  * depend on what the nodes contain, so nodes keep their places while tasks come and go.
  */
 export interface Point {
@@ -25,6 +25,7 @@ export interface Grid {
   readonly hasNotes: boolean;
   /** The space between columns, and the space below each row. */
   readonly gap: Size;
+  /** The lane above the nodes, which requests cross. */
   readonly mesh: Rect;
   /** The overlay networks that are drawn as lines. */
   readonly networks: readonly Rect[];
@@ -34,7 +35,7 @@ export interface Grid {
 export const MIN_BOX: Size = { width: 82, height: 76 };
 export const MIN_CHIP: Size = { width: 58, height: 32 };
 /** A lower node also shows tasks by name, if its role fits beside its own name. */
-export const MIN_FLAT_BOX: Size = { width: 124, height: 52 };
+const MIN_FLAT_BOX: Size = { width: 124, height: 52 };
 /** Narrower nodes have no room for the versions of their tasks. */
 const VERSION_WIDTH = 112;
 const MAX_BOX: Size = { width: 480, height: 260 };
@@ -44,7 +45,15 @@ const MIN_FITTED_WIDTH = 150;
 const ADVICE = 110;
 const HOST_MIN: Size = { width: 300, height: 160 };
 const HOST_MAX: Size = { width: 1280, height: 520 };
-const MESH = 24;
+/** The heights of the lane, each with the least height of the area that can spare it. */
+const LANES = [
+  { least: 255, height: 40 },
+  { least: 200, height: 26 },
+  { least: 150, height: 12 },
+  { least: 0, height: 4 },
+] as const;
+/** The least space between rows of nodes that have ports. */
+const PORT_GAP = 20;
 const NETWORK_LINE = 26;
 /** These two match islands.css. */
 const ISLAND_HEADING = 26;
@@ -54,6 +63,15 @@ export const ARC_DEPTH = 14;
 
 export const fits = (size: Size, least: Size): boolean =>
   size.width >= least.width && size.height >= least.height;
+
+/** Whether a node of this size shows its tasks by name. */
+export const isBox = (size: Size): boolean => fits(size, MIN_BOX) || fits(size, MIN_FLAT_BOX);
+
+/** The size of the port on a node's top border. Smaller nodes have none. */
+export function portSize(box: Size): Size {
+  if (!fits(box, MIN_BOX)) return { width: 0, height: 0 };
+  return box.width >= 200 ? { width: 54, height: 24 } : { width: 44, height: 18 };
+}
 
 export const centerOf = ({ x, y, width, height }: Rect): Point => ({
   x: x + width / 2,
@@ -107,9 +125,13 @@ type Framing = ReturnType<typeof framing>;
 export function arrange(contents: Contents, area: Rect): Grid {
   const { islands, hasMesh, networks } = contents;
   const frame = framing(contents, area);
-  // If there is room, the mesh's place is kept free, so that publishing a port doesn't move the nodes.
-  const mesh = hasMesh || (islands.length < 2 && area.height > 220) ? MESH : 0;
-  const room = { width: area.width, height: area.height - mesh - networks * NETWORK_LINE };
+  const free = area.height - networks * NETWORK_LINE;
+  // A lab's step needs the room for advice, and islands for their headings.
+  const spare = free - frame.below - (contents.boxHeight === undefined ? 0 : 50);
+  // If there is room, the lane is kept free, so that publishing a port doesn't move the nodes.
+  const hasLane = hasMesh || (islands.length < 2 && area.height > 220);
+  const mesh = hasLane ? LANES.find(({ least }) => Math.max(0, spare) >= least)!.height : 0;
+  const room = { width: area.width, height: free - mesh };
   const { shelves, box: largest, gap, lead } = bestPlan(islands, room, frame, mesh > 0);
   const fitted = largest.width >= MIN_FITTED_WIDTH ? contents.boxHeight : undefined;
   const box = { ...largest, height: Math.min(largest.height, fitted ?? Infinity) };
@@ -119,7 +141,7 @@ export function arrange(contents: Contents, area: Rect): Grid {
     rowsOf(shelf) * (box.height + gap.height) + lead + frame.above + frame.below;
   const used = sum(shelves, (shelf) => heightOf(shelf) + frame.wall) - frame.wall;
   const top = Math.round(area.y + Math.max(0, room.height - used - (fitted ? ADVICE : 0)) / 2);
-  const inset = mesh > 0 ? 4 : 0;
+  const inset = mesh > 0 ? 2 : 0;
   const boxes: Rect[] = [];
   const regions: Rect[] = [];
   const walls: Rect[] = [];
@@ -198,7 +220,8 @@ function bestPlan(islands: readonly number[], room: Size, frame: Framing, hasMes
     Array.from({ length: most }, (_, i) => shelve(islands, i + 1, rows)),
   );
   const plansAt = (level: number) => {
-    const { least, gap } = LEVELS[level]!;
+    const { least, gap: plain } = LEVELS[level]!;
+    const gap = hasMesh && level < 2 ? { ...plain, height: PORT_GAP } : plain;
     // The space above an island's first row.
     const lead = hasMesh ? gap.height : 4;
     const across = 2 * frame.side + frame.wall - gap.width;

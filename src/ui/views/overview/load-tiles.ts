@@ -18,11 +18,11 @@ const DOT = 14;
 
 export type LoadDetail = (typeof SHAPES)[number]['detail'];
 
-/** Undefined if the node has no room for them. */
-export function loadTiles(tiles: readonly Tile[], area: Rect) {
+/** Undefined if the node has no room for `most` of them. */
+export function loadTiles(tiles: readonly Tile[], area: Rect, most = tiles.length) {
   for (const { detail, height, least, queue, pad, namePx } of SHAPES) {
-    const columns = Math.min(tiles.length, Math.floor((area.width + GAP) / (least + GAP)));
-    const pitch = Math.floor(area.height / Math.ceil(tiles.length / columns));
+    const columns = Math.min(most, Math.floor((area.width + GAP) / (least + GAP)));
+    const pitch = Math.floor(area.height / Math.ceil(most / columns));
     if (pitch < height + queue) continue;
     const width = Math.min(Math.floor((area.width + GAP) / columns - GAP), MAX_WIDTH);
     const above = Math.min(pitch - height, MAX_QUEUE);

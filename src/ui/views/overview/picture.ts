@@ -3,10 +3,16 @@ import { t } from '../../../i18n';
 import type { NetworkFacts } from '../../../model';
 import { textWidth } from '../../kit/measure-text';
 import type { Interior } from './interior';
-import { centerOf, type Contents, type Grid, type Point, type Rect, type Size } from './layout';
+import { centerOf, portSize } from './layout';
+import type { Contents, Grid, Point, Rect, Size } from './layout';
 import { faultsOf } from './links';
 import type { ResourceModel, SceneModel } from '../swarm/model';
-import { LEVEL, type PlacedTile } from './tile-layout';
+
+export interface TilePlace extends Rect {
+  /** The top of the node's first row of tiles. */
+  readonly top: number;
+  readonly isOnTop: boolean;
+}
 
 /** Where things are in the scene. */
 export interface Places {
@@ -14,12 +20,28 @@ export interface Places {
   /** The nodes, in the order of the grid. */
   readonly names: readonly string[];
   readonly network: NetworkFacts;
+  readonly clients: Rect;
   box(node: string): Rect | undefined;
+  /** The port on a node's top border. On a small node, it is only a point. */
+  port(node: string): Rect | undefined;
   /** The place of a task or container, or of the group that it is in. */
-  tile(node: string, name: string | undefined): (Rect & { readonly isOnTop: boolean }) | undefined;
-  /** The ends of a node's wires from the mesh: its topmost published tasks, or else its border. */
+  tile(node: string, name: string | undefined): TilePlace | undefined;
+  /** The free strip for requests that wait at a node or a task. It is right of their way. */
+  waiting(node: string, task?: string): Rect | undefined;
+  /** The free strip for their failures, left of their way. */
+  failures(node: string, task?: string): Rect | undefined;
+  /** The points at which requests enter a node. */
   gates(node: string): readonly Point[];
 }
+
+const STRIP = 22;
+const LOW_STRIP = 18;
+/** The distance of a strip from the way that it is beside. */
+const CLEARANCE = 8;
+
+/** Whether clients can reach anything. Traffic doesn't count, so that nothing moves when it starts. */
+export const hasPorts = ({ nodes, services }: SceneModel): boolean =>
+  [...services, ...nodes].some(({ ports }) => ports.length > 0);
 
 export const usersOf = (resource: ResourceModel, services: SceneModel['services']): string[] => [
   ...services.filter(({ id }) => resource.services.includes(id)).map(({ label }) => label),
@@ -49,14 +71,14 @@ export function contentsOf(
   const hasLines =
     network.faulty.length === 0 &&
     pitch > 200 &&
-    canvas.height >= 230 + 30 * networks.length &&
+    canvas.height >= 270 + 30 * networks.length &&
     networks.every(hasRoom);
   return {
     islands:
       network.partitions.length > 1
         ? network.partitions.map(({ length }) => length)
         : [nodes.length],
-    hasMesh: hasTraffic || services.some(({ ports }) => ports.length > 0),
+    hasMesh: hasTraffic || hasPorts(scene),
     hasFaultyLinks: faultsOf(network).length > 0,
     networks: hasLines ? networks.length : 0,
   };
@@ -64,50 +86,71 @@ export function contentsOf(
 
 /** The interiors were laid out `scale` times as large as their boxes. */
 export function placesOf(
-  { nodes, services }: SceneModel,
+  { nodes }: SceneModel,
   network: NetworkFacts,
-  grid: Grid,
+  { grid, clients }: Pick<Places, 'grid' | 'clients'>,
   interiors: readonly Interior[],
   scale = 1,
 ): Places {
   const indexes = new Map(nodes.map(({ name }, i) => [name, i]));
-  const published = new Set(services.flatMap(({ id, ports }) => (ports.length > 0 ? [id] : [])));
-  const inScene = (i: number, place: PlacedTile) => {
-    // Requests arrive at the back of the queue.
-    const queue = place.gauge?.queueHeight ?? 0;
+  const box = (node: string) => grid.boxes[indexes.get(node) ?? -1];
+  const port = (node: string) => {
+    const own = box(node);
+    if (!own) return undefined;
+    const size = portSize(own);
+    return { x: Math.round(centerOf(own).x - size.width / 2), y: own.y - size.height / 2, ...size };
+  };
+  const tile = (node: string, name: string | undefined) => {
+    const all = interiors[indexes.get(node) ?? -1]?.tiles ?? [];
+    const named = all.filter(({ tiles }) =>
+      tiles.some((one) => one.name === name && one.mark !== 'past'),
+    );
+    const place = named.find(({ tiles }) => tiles[0]!.disc === 'running') ?? named[0];
+    if (!place) return undefined;
+    const { x, y } = box(node)!;
     return {
-      x: grid.boxes[i]!.x + place.x / scale,
-      y: grid.boxes[i]!.y + (place.y - queue) / scale,
+      x: x + place.x / scale,
+      y: y + place.y / scale,
       width: place.width / scale,
-      height: (place.height + queue) / scale,
-      isOnTop: place.y === interiors[i]!.tiles[0]!.y,
+      height: place.height / scale,
+      top: y + all[0]!.y / scale,
+      isOnTop: place.y === all[0]!.y,
+      queue: (place.gauge?.queueHeight ?? 0) / scale,
     };
+  };
+  const strips = (node: string, task: string | undefined) => {
+    const own = box(node);
+    if (!own) return undefined;
+    const gate = port(node)!;
+    const place = tile(node, task);
+    const above = place?.isOnTop ? place.y - gate.y - gate.height : place?.queue;
+    if (place && above! >= LOW_STRIP + 2) {
+      const height = Math.min(STRIP, above! - 2);
+      return split({ ...place, y: place.y - height - 2, height }, 0);
+    }
+    const hasLane = own.y === grid.boxes[0]!.y && own.y - grid.mesh.y >= 2 * STRIP;
+    const [y, height] = hasLane ? [own.y - STRIP - 3, STRIP] : [own.y - LOW_STRIP + 4, LOW_STRIP];
+    return split({ ...own, y, height }, gate.width);
   };
   return {
     grid,
     names: [...indexes.keys()],
     network,
-    box: (node) => grid.boxes[indexes.get(node) ?? -1],
-    tile: (node, name) => {
-      const i = indexes.get(node) ?? -1;
-      const named = interiors[i]?.tiles.filter(({ tiles }) =>
-        tiles.some((tile) => tile.name === name && tile.mark !== 'past'),
-      );
-      const place = named?.find(({ tiles }) => tiles[0]!.disc === 'running') ?? named?.[0];
-      return place && inScene(i, place);
-    },
-    gates: (node) => {
-      const i = indexes.get(node)!;
-      const served = (interiors[i]!.level < LEVEL.row ? interiors[i]!.tiles : [])
-        .filter(
-          ({ tiles: [tile] }) => tile!.disc === 'running' && published.has(tile!.service ?? ''),
-        )
-        .map((place) => inScene(i, place))
-        .filter(({ isOnTop }) => isOnTop);
-      return (served.length > 0 ? served : [grid.boxes[i]!]).map((end) => ({
-        x: centerOf(end).x,
-        y: end.y,
-      }));
-    },
+    clients,
+    box,
+    port,
+    tile,
+    waiting: (node, task) => strips(node, task)?.[1],
+    failures: (node, task) => strips(node, task)?.[0],
+    gates: (node) => [centerOf(port(node)!)],
   };
+}
+
+/** The parts of a strip that are left and right of something in its middle. */
+function split({ x, y, width, height }: Rect, middle: number): [Rect, Rect] {
+  const half = Math.max(0, (width - middle) / 2 - (middle > 0 ? CLEARANCE / 2 : CLEARANCE));
+  return [
+    { x, y, width: half, height },
+    { x: x + width - half, y, width: half, height },
+  ];
 }

@@ -3,7 +3,7 @@ import { InlineCluster } from '../../../host/inline';
 import { SECOND_US } from '../../../lib/base';
 import { commandFacts, modelOf } from '../../../model';
 import { updateMark } from '../traffic/marks';
-import { interiorOf } from './interior';
+import { interiorOf, planFor } from './interior';
 import { islandsOf } from './island-words';
 import { arrange, centerOf } from './layout';
 import { faultsOf, linkLabel } from './links';
@@ -83,8 +83,8 @@ test('a partition is two islands, and the tasks on the cut-off one run on', () =
   const places = placesOf(
     scene,
     model.network,
-    grid,
-    nodes.map((node) => interiorOf(node, grid.boxes[0]!)),
+    { grid, clients: { ...AREA, height: 0 } },
+    nodes.map((node) => interiorOf(node, grid.boxes[0]!, planFor(nodes, grid.boxes[0]!, true))),
   );
   const endOf = (node: string, container?: string) =>
     routeOf(

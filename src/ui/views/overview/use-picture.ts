@@ -8,12 +8,13 @@ import { useRoom, useScreen } from '../../state/screen-store';
 import { useShowsLoad } from '../load/use-load';
 import { useFocus } from '../settings/use-focus';
 import { withNodeGoals } from './goals';
-import { commonLevel, interiorOf } from './interior';
-import { arrange, type Contents, type Rect } from './layout';
+import { interiorOf, planFor, type Plan } from './interior';
+import { arrange, type Contents, type Rect, type Size } from './layout';
 import type { NodeModel, SceneModel } from '../swarm/model';
 import type { BoxNode } from './NodeBox';
-import { contentsOf, placesOf } from './picture';
+import { contentsOf, hasPorts, placesOf } from './picture';
 import { boxHeight } from './room';
+import { settingLinesOf } from './tile-shape';
 import { useVolumes } from './use-volumes';
 
 /** The nodes are laid out again whenever the zoom has grown by this factor. */
@@ -49,7 +50,24 @@ function useLoad(scene: SceneModel): SceneModel {
   }, [scene, showsLoad]);
 }
 
-export function usePicture(plain: SceneModel, area: Rect) {
+/** The plan that all nodes share. It holds still while a service is updated. */
+function usePlan(scene: SceneModel & { readonly language: string }, size: Size): Plan {
+  const [last] = useState(() => new Map<string, Plan>());
+  return useMemo(() => {
+    const { nodes, services, language } = scene;
+    const settings = settingLinesOf(nodes.flatMap(({ tiles }) => tiles));
+    const key = JSON.stringify([size, language, hasPorts(scene), settings]);
+    const isUpdating = services.some(
+      ({ update }) => update === 'updating' || update === 'rollback_started',
+    );
+    const plan = planFor(nodes, size, hasPorts(scene), isUpdating ? last.get(key) : undefined);
+    last.clear();
+    last.set(key, plan);
+    return plan;
+  }, [scene, size, last]);
+}
+
+export function usePicture(plain: SceneModel, area: Rect, clients: Rect) {
   const actual = useLoad(useTaskSettings(plain));
   const goals = useScreen((s) => s.goals);
   const language = useLanguage();
@@ -60,13 +78,13 @@ export function usePicture(plain: SceneModel, area: Rect) {
   );
   const network = useModel((model) => model.network);
   const hasTraffic = useModel(({ requests }) => (requests?.report.rate ?? 0) > 0);
-  const height = useStore((s) => s.height);
+  const canvasHeight = useStore((s) => s.height);
   const room = useRoom();
   const tiles = Math.max(room?.tiles ?? 0, ...scene.nodes.map((node) => node.tiles.length));
   // As text, the inputs compare by value.
   const inputs = JSON.stringify([
     {
-      ...contentsOf(scene, network, hasTraffic, { ...area, height }),
+      ...contentsOf(scene, network, hasTraffic, { ...area, height: canvasHeight }),
       boxHeight: room && boxHeight({ ...room, tiles }),
     },
     area,
@@ -79,16 +97,17 @@ export function usePicture(plain: SceneModel, area: Rect) {
   const volumes = useVolumes(powered.map(({ name }) => name).join());
   // React Flow renders a node again only if its object is a new one.
   const [cache] = useState(() => new WeakMap<NodeModel, [key: string, BoxNode]>());
+  const { width: w = 0, height: h = 0 } = grid.boxes[0] ?? {};
+  const size = useMemo(() => ({ width: w * scale, height: h * scale }), [w, h, scale]);
+  const plan = usePlan(scene, size);
   return useMemo(() => {
-    const { width: w = 0, height: h = 0 } = grid.boxes[0] ?? {};
-    const size = { width: w * scale, height: h * scale };
-    const level = commonLevel(scene.nodes, size);
     const nodes = scene.nodes.map((node, i) => {
       const box = grid.boxes[i]!;
-      const key = JSON.stringify([scene.language, box, scale, level, volumes?.[node.name]]);
+      const key = JSON.stringify([scene.language, box, scale, plan, volumes?.[node.name]]);
       if (cache.get(node)?.[0] !== key) {
-        const data = { node, scale, interior: interiorOf(node, size, level, volumes?.[node.name]) };
-        const own = { id: node.name, position: box, width: w, height: h, focusable: false, data };
+        const data = { node, scale, interior: interiorOf(node, size, plan, volumes?.[node.name]) };
+        const { width, height } = box;
+        const own = { id: node.name, position: box, width, height, focusable: false, data };
         cache.set(node, [key, { ...own, type: 'box' }]);
       }
       return cache.get(node)![1];
@@ -96,7 +115,7 @@ export function usePicture(plain: SceneModel, area: Rect) {
     const places = placesOf(
       scene,
       network,
-      grid,
+      { grid, clients },
       nodes.map(({ data }) => data.interior),
       scale,
     );
@@ -105,5 +124,5 @@ export function usePicture(plain: SceneModel, area: Rect) {
       nodes: nodes.toSorted((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1)),
       places,
     };
-  }, [scene, network, grid, scale, volumes, cache]);
+  }, [scene, network, grid, clients, size, plan, scale, volumes, cache]);
 }

@@ -28,7 +28,7 @@ export interface NodeModel {
   readonly labels: readonly string[];
   /** Ports that containers publish on this node only. */
   readonly ports: readonly number[];
-  readonly isOnMesh: boolean;
+  readonly meshPorts: readonly number[];
   readonly images: number;
   /** User-defined local networks. */
   readonly networks: readonly string[];
@@ -175,13 +175,13 @@ function nodeOf(node: NodeFacts, state: SceneSource): NodeModel {
       .filter(isTelling)
       .map(([k, v]) => (v ? `${k}=${v}` : k)),
     ports: node.ports,
-    isOnMesh: node.meshPorts.length > 0,
+    meshPorts: node.meshPorts,
     images: engine?.images.length ?? 0,
     networks: (engine?.networks ?? []).flatMap(({ Name, Scope }) =>
       Scope === 'local' && !BUILT_IN_NETWORKS.has(Name) ? [Name] : [],
     ),
     tiles: [
-      // Published tasks come first, where the mesh's wires reach them.
+      // Published tasks come first, where requests reach them directly.
       ...tasks
         .map((task) => [task, serviceWithId(model, task.serviceId)!] as const)
         .sort(([, a], [, b]) => Math.sign(b.ports.length) - Math.sign(a.ports.length))

@@ -1,0 +1,75 @@
+/** The clients above the nodes, with their rate and the ports of the routing mesh. */
+import { Users } from 'lucide-react';
+import { t } from '../../../i18n';
+import { lazyPart } from '../../errors/lazy-part';
+import { useModel } from '../../state/cluster-store';
+import { PortLink } from '../../terminal/web/PortLink';
+import type { SceneModel } from '../swarm/model';
+import { clientsWidth, portWidth, publishedPorts, type RowContents } from './top-row';
+import { boxStyle, type Rect } from './layout';
+
+const RateSlider = lazyPart(() => import('../load/Clients').then((m) => m.RateSlider));
+const Retries = lazyPart(() => import('../load/Clients').then((m) => m.Retries));
+const Shortfall = lazyPart(() => import('../load/Clients').then((m) => m.Shortfall));
+
+/** The room that the figures of load need at least. */
+const MIN_FOR_LOAD = 150;
+
+interface Props {
+  readonly scene: SceneModel;
+  readonly contents: RowContents;
+  readonly place: Rect;
+  readonly rowWidth: number;
+}
+
+export function ClientsBar({ scene: { nodes, services }, contents, place, rowWidth }: Props) {
+  const rate = useModel(({ requests }) => requests?.report.rate ?? 0);
+  const busyPort = useModel(({ requests }) => requests?.report.port);
+  const all = publishedPorts(services);
+  const hasLoad = contents.load !== undefined && rate > 0;
+  const isNarrow = rowWidth < 640;
+  const room =
+    place.width - clientsWidth(contents.hasSlider, rowWidth) - (hasLoad ? MIN_FOR_LOAD : 0);
+  const widthOf = (ports: typeof all, hasLabels: boolean) =>
+    ports.reduce((sum, { port, label }) => sum + portWidth(port, hasLabels ? label : ''), 0);
+  const hasLabels = widthOf(all, true) <= room;
+  const count = Math.max(
+    1,
+    all.filter((_, i) => widthOf(all.slice(0, i + 1), false) <= room).length,
+  );
+  // The port with the traffic has the button that stops it.
+  const kept = all
+    .toSorted((a, b) => Number(b.port === busyPort) - Number(a.port === busyPort))
+    .slice(0, count);
+  return (
+    <div className="mesh" style={boxStyle(place)} role="group" aria-label={t`Routing mesh`}>
+      <span className="mesh-clients">
+        <Users size={13} aria-hidden /> {!(hasLoad && isNarrow) && <b>{t`Clients`}</b>}{' '}
+        {contents.hasSlider && rate > 0 && <RateSlider rate={rate} />}
+        {rate > 0 && t`${rate} req/s`} {hasLoad && <Retries />}
+      </span>
+      {hasLoad && !isNarrow && <Shortfall />}
+      {all.length > 0 && rate === 0 && <span>{t`routing mesh`}</span>}
+      {all.map((published) => {
+        const { port, label } = published;
+        const entry = nodes.find(
+          ({ isOff, meshPorts }) => !isOff && meshPorts.includes(port),
+        )?.name;
+        if (entry === undefined || !kept.includes(published)) return null;
+        return (
+          <span
+            key={`${port} ${label}`}
+            className="port-badge"
+            data-object={`port:${entry}:${port}`}
+          >
+            <PortLink node={entry} port={port}>
+              :{port}
+            </PortLink>
+            {hasLabels && <span translate="no">→ {label}</span>}
+          </span>
+        );
+      })}
+      {count < all.length && <span>+{all.length - count}</span>}
+    </div>
+  );
+}

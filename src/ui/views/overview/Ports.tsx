@@ -1,0 +1,67 @@
+/** Each node's published port, with the ways from the clients to it, and from it to the node's tasks. */
+import { useModel } from '../../state/cluster-store';
+import type { NodeModel, SceneModel } from '../swarm/model';
+import { boxStyle } from './layout';
+import type { Places } from './picture';
+import { svgPath } from './routes';
+import { fromClients, toTask } from './ways';
+
+/** A shorter way inside a node would only blur the edge of its tiles. */
+const MIN_WAY = 14;
+
+interface Props {
+  readonly scene: SceneModel;
+  readonly places: Places;
+  /** There is room for wires to the nodes below the first row. */
+  readonly hasWires: boolean;
+}
+
+export function Ports({ scene: { nodes, services }, places, hasWires }: Props) {
+  const busy = useModel(({ requests }) =>
+    requests?.report.rate ? requests.report.port : undefined,
+  );
+  // The clients keep sending to a node that has lost power.
+  const portOf = ({ isOff, ports, meshPorts }: NodeModel) => {
+    const open = [...meshPorts, ...ports];
+    const port = busy !== undefined && (isOff || open.includes(busy)) ? busy : open[0];
+    return port ?? (isOff ? nodes.find((one) => one.meshPorts[0])?.meshPorts[0] : undefined);
+  };
+  const entries = nodes.flatMap((node) => {
+    const port = portOf(node);
+    return port === undefined ? [] : [{ node, port, place: places.port(node.name)! }];
+  });
+  const ways = entries.flatMap(({ node: { name, tiles }, port, place }) => {
+    const isReached = hasWires || places.box(name)!.y === places.grid.boxes[0]!.y;
+    const serving = services.find(({ ports }) => ports.includes(port));
+    const tasks = tiles.filter((tile) => {
+      const at =
+        tile.containerId && serving && tile.service === serving.id && places.tile(name, tile.name);
+      return at && at.isOnTop && at.y - place.y - place.height >= MIN_WAY;
+    });
+    return [
+      ...(isReached ? [fromClients(places, name)!] : []),
+      ...tasks.map((tile) => toTask(places, name, tile.name)!),
+    ];
+  });
+  return (
+    <>
+      <svg className="swarm-wires mesh-wires" aria-hidden>
+        <path d={ways.map(svgPath).join('')} />
+      </svg>
+      {entries.map(
+        ({ node, port, place }) =>
+          place.width > 0 && (
+            <span
+              key={node.name}
+              className="node-port"
+              style={boxStyle(place)}
+              data-dead={node.isOff}
+              aria-hidden
+            >
+              :{port}
+            </span>
+          ),
+      )}
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+/** The row above the nodes, laid out for the page's current state. */
+import { useMemo } from 'react';
+import { useModel } from '../../state/cluster-store';
+import { useOffer, useRoom } from '../../state/screen-store';
+import { useIsAboutLoad } from '../load/use-load';
+import type { SceneModel } from '../swarm/model';
+import type { Rect } from './layout';
+import { hasPorts } from './picture';
+import { arrangeTop, CLIENTS_HEIGHT, type RowContents } from './top-row';
+
+/** The room for the toolbar in free play, and for "Heal all" in a lab. */
+const TOOLS = 160;
+const LAB_TOOLS = 100;
+/** This matches overview.css. */
+const PADDING = 5;
+
+/** `area` is the room of the nodes, which starts where the row ends. */
+export function useTopRow(scene: SceneModel, area: Rect) {
+  const hasTraffic = useModel(({ requests }) => (requests?.report.rate ?? 0) > 0);
+  const isAboutLoad = useIsAboutLoad();
+  const isExpected = useRoom()?.hasLoad;
+  const isFree = useOffer() === undefined;
+  const contents: RowContents = {
+    services: scene.services,
+    hasClients: hasTraffic || hasPorts(scene),
+    hasSlider: isFree || isAboutLoad,
+    load: isAboutLoad ? (isExpected ? 'expected' : 'shown') : undefined,
+    tools: isFree ? TOOLS : LAB_TOOLS,
+  };
+  const { servicesWidth, clients } = arrangeTop(contents, area.width);
+  const { width, isBelow } = clients;
+  const x = area.x + clients.x;
+  const y = isBelow ? area.y - CLIENTS_HEIGHT : PADDING;
+  const place = useMemo(() => ({ x, y, width, height: CLIENTS_HEIGHT }), [x, y, width]);
+  return { contents, servicesWidth, isBelow, clients: place };
+}
