@@ -1,0 +1,19 @@
+/** The faults that the page may mark now. Every view gets its faults through this file. */
+import { useMemo } from 'react';
+import type { ActiveFault } from '../../../api';
+import { useHelp } from '../../lab-state/allowed-help';
+import { useModel } from '../../state/cluster-store';
+
+/** A fault inside containers is a reason for their errors, which a lab may withhold longer than the views. */
+const isInContainers = ({ place: { kind } }: ActiveFault) =>
+  kind === 'service' || kind === 'task' || kind === 'container' || kind === 'placeholders';
+
+export function useFaults(): readonly ActiveFault[] {
+  const faults = useModel((model) => model.faults);
+  const hasViews = useHelp('views');
+  const hasReasons = useHelp('reasons');
+  return useMemo(
+    () => faults.filter((fault) => hasViews && (hasReasons || !isInContainers(fault))),
+    [faults, hasViews, hasReasons],
+  );
+}
