@@ -97,6 +97,7 @@ export const FOLDER_ORDER: Readonly<Record<string, readonly string[]>> = {
     'settings',
     'load',
     'menu',
+    'faults',
     'swarm',
     'spread',
     'navigation',

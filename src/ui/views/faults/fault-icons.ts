@@ -1,5 +1,30 @@
 /** The icon and the color of each kind of fault, which are the same in every view. */
-import { BrickWall, Bug, CircleStop, Clock, CloudAlert, CloudOff, Copy, Funnel, HardDrive, Hourglass, Loader, MailX, Power, Ruler, Share2, Shuffle, Snail, Snowflake, Timer, Trash2, Turtle, Unplug, Vote, type LucideIcon } from 'lucide-react';
+import {
+  BrickWall,
+  Bug,
+  CircleStop,
+  Clock,
+  CloudAlert,
+  CloudOff,
+  Copy,
+  Funnel,
+  HardDrive,
+  Hourglass,
+  Loader,
+  MailX,
+  Power,
+  Ruler,
+  Share2,
+  Shuffle,
+  Snail,
+  Snowflake,
+  Timer,
+  Trash2,
+  Turtle,
+  Unplug,
+  Vote,
+  type LucideIcon,
+} from 'lucide-react';
 import type { FaultDetail } from '../../../api';
 
 /** `broken`: something doesn't work at all. `warning`: it works badly, or differently. */

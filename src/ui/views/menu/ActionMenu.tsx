@@ -1,5 +1,6 @@
 /** The context menu of an object in any view. It opens by right click, long press or the menu key. */
 import { useState } from 'react';
+import type { ActiveFault } from '../../../api';
 import { t } from '../../../i18n';
 import { nodeNamed, serviceWithId, taskWithId } from '../../../model';
 import { Menu, type MenuItem } from '../../kit/controls/Menu';
@@ -9,13 +10,26 @@ import { lookInside, select, type Selection } from '../../state/page-store';
 import { removeNode } from '../../state/session';
 import { closeMenu, type OpenMenu } from './menu-store';
 import { actionsOn, referenceTo } from './object-actions';
+import { repairOf } from './repair';
 
-export function ActionMenu({ target, at }: OpenMenu) {
+export function ActionMenu({ target, faults = [], at }: OpenMenu) {
   // The items stay as they were when the menu opened, so that none moves under the pointer.
-  const [[title, items]] = useState(() => [titleOf(target), itemsOf(target)] as const);
+  const [[title, items]] = useState(
+    () => [titleOf(target), withRepair(faults, itemsOf(target))] as const,
+  );
   return (
     <Menu label={t`Actions on ${title}`} onClose={closeMenu} title={title} items={items} at={at} />
   );
+}
+
+function withRepair(
+  faults: readonly ActiveFault[],
+  items: readonly MenuItem[],
+): readonly MenuItem[] {
+  const [repair] = repairOf(faults);
+  if (!repair) return items;
+  const others = items.filter(({ command }) => command !== repair.command);
+  return [repair, ...others.map((item, i) => (i === 0 ? { ...item, startsGroup: true } : item))];
 }
 
 function itemsOf(target: Selection): MenuItem[] {

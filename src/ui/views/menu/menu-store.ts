@@ -1,5 +1,6 @@
 /** The context menu: whether it is open, where, and for which object. */
 import { create } from 'zustand';
+import type { ActiveFault } from '../../../api';
 import { imageName, nodeNamed } from '../../../model';
 import { currentModel } from '../../state/cluster-store';
 import { select, type Selection } from '../../state/page-store';
@@ -7,15 +8,26 @@ import { select, type Selection } from '../../state/page-store';
 export interface OpenMenu {
   /** Undefined for the whole cluster. */
   readonly target: Selection;
+  /** The faults whose mark was clicked. */
+  readonly faults?: readonly ActiveFault[] | undefined;
   readonly at: { readonly x: number; readonly y: number };
 }
 
 export const useMenu = create<{ readonly menu: OpenMenu | undefined }>(() => ({ menu: undefined }));
 
-export function openMenu(event: MouseEvent | React.MouseEvent, target: Selection): void {
+export function openMenu(
+  event: MouseEvent | React.MouseEvent,
+  target: Selection,
+  faults?: OpenMenu['faults'],
+): void {
   event.preventDefault();
   event.stopPropagation();
-  useMenu.setState({ menu: { target, at: { x: event.clientX, y: event.clientY } } });
+  // A click by keyboard has no position.
+  const isKey = event.type === 'click' && event.detail === 0;
+  const { left: x, bottom: y } = isKey
+    ? (event.target as Element).getBoundingClientRect()
+    : { left: event.clientX, bottom: event.clientY };
+  useMenu.setState({ menu: { target, faults, at: { x, y } } });
 }
 
 /** For a view of one node: opens the menu of the container, image or node under the pointer. */
