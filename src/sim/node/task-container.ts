@@ -80,13 +80,37 @@ function swapOf(task: StoredTask): Partial<HostConfig> {
   const { Limits, SwapBytes: swap, MemorySwappiness } = task.Spec.Resources ?? {};
   const memory = Limits?.MemoryBytes ?? 0;
   return {
-    ...(swap === undefined ? {} : { MemorySwap: swap < 0 ? -1 : memory + swap }),
+    ...(swap === undefined || !memory ? {} : { MemorySwap: swap < 0 ? -1 : memory + swap }),
     ...(MemorySwappiness === undefined ? {} : { MemorySwappiness }),
   };
 }
 
+interface Privileges {
+  readonly SELinuxContext?: Readonly<Record<string, string | boolean>> | null;
+  readonly Seccomp?: { readonly Mode?: string; readonly Profile?: string } | null;
+  readonly AppArmor?: { readonly Mode?: string } | null;
+  readonly NoNewPrivileges?: boolean;
+}
+
+/** moby's `applyPrivileges`, without the credentials that only Windows reads. */
+function securityOf({ SELinuxContext: label, Seccomp, AppArmor, NoNewPrivileges }: Privileges) {
+  const profile = decodeUtf8(fromBase64(Seccomp?.Profile ?? '') ?? NO_BYTES);
+  const options = [
+    label?.['Disable'] && 'label=disable',
+    ...['User', 'Role', 'Level', 'Type'].map(
+      (part) => label?.[part] && `label=${part.toLowerCase()}:${label[part]}`,
+    ),
+    Seccomp?.Mode === 'unconfined' && 'seccomp=unconfined',
+    Seccomp?.Mode === 'custom' && `seccomp=${profile}`,
+    AppArmor?.Mode === 'disabled' && 'apparmor=unconfined',
+    NoNewPrivileges && 'no-new-privileges=true',
+  ].filter((option): option is string => Boolean(option));
+  return options.length > 0 ? { SecurityOpt: options } : {};
+}
+
+/** Only the scheduler reads a task's reservations, so its container has none. */
 function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConfig> {
-  const { Limits: limits, Reservations: reserved } = task.Spec.Resources ?? {};
+  const limits = task.Spec.Resources?.Limits;
   const dns = spec.DNSConfig;
   const log = task.Spec.LogDriver;
   return {
@@ -97,7 +121,7 @@ function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConf
     Ulimits: (spec.Ulimits ?? []).map((limit) => ({ ...limit })),
     ...(spec.Init === undefined ? {} : { Init: spec.Init }),
     Isolation: spec.Isolation ?? '',
-    ...(spec.Privileges?.['NoNewPrivileges'] ? { SecurityOpt: ['no-new-privileges'] } : {}),
+    ...securityOf(spec.Privileges ?? {}),
     ...(spec.Sysctls ? { Sysctls: spec.Sysctls } : {}),
     ...(spec.CapabilityAdd ? { CapAdd: spec.CapabilityAdd } : {}),
     ...(spec.CapabilityDrop ? { CapDrop: spec.CapabilityDrop } : {}),
@@ -110,8 +134,7 @@ function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConf
     ...(limits?.MemoryBytes === undefined ? {} : { Memory: limits.MemoryBytes }),
     ...swapOf(task),
     ...(limits?.NanoCPUs === undefined ? {} : { NanoCpus: limits.NanoCPUs }),
-    ...(limits?.Pids === undefined ? {} : { PidsLimit: limits.Pids }),
-    ...(reserved?.MemoryBytes === undefined ? {} : { MemoryReservation: reserved.MemoryBytes }),
+    ...((limits?.Pids ?? 0) > 0 ? { PidsLimit: limits!.Pids! } : {}),
     ...(log ? { LogConfig: { Type: log.Name ?? '', Config: log.Options ?? {} } } : {}),
   };
 }

@@ -9,6 +9,7 @@ import {
 } from '../../../linux/kernel';
 import { errnoWords } from '../errno-words';
 import type { HostConfig } from './host-config';
+import { ordinaryPathError } from './ordinary-paths';
 
 interface DeviceRequest {
   readonly Driver?: string;
@@ -63,7 +64,7 @@ function statDevice(kernel: Kernel, path: string): FileStat | ApiError {
     return { status: 500, message: `${what}: ${reason}` };
   };
   const found = attempt(() => kernel.find(path));
-  if (found instanceof SysError) return refuse(errnoWords(found.errno));
+  if (found instanceof SysError) return ordinaryPathError(path) ?? refuse(errnoWords(found.errno));
   const { inode } = found;
   const isDevice = inode.type === 'char' || inode.type === 'block';
   return isDevice ? inode.fs.stat(inode) : refuse('not a device node');

@@ -43,7 +43,7 @@ const FLUENTD_ADDRESS = '127.0.0.1:24224';
 const DRIVERS: Readonly<Record<string, Driver>> = wordTable({
   'json-file': { options: `max-file max-size compress ${COMMON}` },
   local: { options: 'max-file max-size compress' },
-  journald: { options: COMMON, start: () => 'journald is not enabled on this host' },
+  journald: { options: COMMON },
   syslog: {
     options: `syslog-address syslog-facility syslog-format syslog-tls-ca-cert syslog-tls-cert syslog-tls-key syslog-tls-skip-verify ${COMMON}`,
     check: syslogFlaw,
@@ -112,10 +112,10 @@ function syslogFlaw(options: Options): string | undefined {
   return address === '' ? undefined : addressFlaw('syslog-address', address, protocols);
 }
 
-/** No simulated host runs a syslog daemon by default. */
+/** The default address is /dev/log, where systemd's journal listens. */
 function startSyslog({ 'syslog-address': address = '' }: Options, core: EngineCore) {
   const [protocol = '', where = ''] = address.split('://');
-  if (protocol === 'udp') return undefined;
+  if (protocol === 'udp' || address === '' || where === '/dev/log') return undefined;
   return protocol.startsWith('tcp') ? dialFlaw(core, where) : 'Unix syslog delivery error';
 }
 

@@ -6,6 +6,7 @@
 import { cleanPath } from '../../../lib/go-compat';
 import { rejection, type ApiError, type Labels, type Mount } from '../../../api';
 import type { HostConfig } from './host-config';
+import { ordinaryPathError } from './ordinary-paths';
 
 export interface MountSpec {
   readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';
@@ -194,6 +195,8 @@ export function parseMount(
 
 /** The error for a bind whose source does not exist (`--mount`). */
 export function missingSource(path: string): ApiError {
+  const gap = ordinaryPathError(path);
+  if (gap) return gap;
   const reason = `bind source path does not exist: ${path}`;
   return {
     status: 400,

@@ -13,8 +13,8 @@ than 1000 manifests; Image archives without a manifest.json; Image layers with a
 512 MiB; IPv6 subnets on overlay networks; NFS, CIFS and Ceph volumes; Per-interface sysctls
 (com.docker.network.endpoint.sysctls); Profiling the engine (GET /debug/pprof/NAME); Pushing
 plugins; Registry authentication other than HTTP Basic; removing a platform with overlay2;
-removing an image's last platform; Sparse files larger than 256 MiB in tar archives; Upgrading
-plugins
+removing an image's last platform; Sparse files larger than 256 MiB in tar archives; the host's *;
+Upgrading plugins
 
 swarm: More than 20,000 tasks in a swarm; Services that run plugins; Very large overlay networks
 in a swarm of over 100 nodes (the number of tasks on a network times the number of nodes on it,
