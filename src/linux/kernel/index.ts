@@ -6,6 +6,7 @@ export * from './syscalls';
 export { CAPABILITIES, type Capability } from './capabilities';
 export { computeOutside, type Computed } from './computation';
 export { Cgroup, countCpus, CPU_PERIOD_US } from './cgroup';
+export { allowedCpus, installedCpus, onlineCpus } from './cpu-counts';
 export { LoadMeter, type MeteredSecond } from './load-meter';
 export { isEnforced } from './confinement';
 export type { Confinement, Refusals, ResourceLimit, ResourceName } from './confinement';

@@ -1,5 +1,5 @@
 /** Of `os`: files, the environment, the process. */
-import { errnoText, SysError, sys, type Sys } from '../../../linux/kernel';
+import { allowedCpus, errnoText, SysError, sys, type Sys } from '../../../linux/kernel';
 import { reportIgnored } from '../../interpreter/ignored';
 import type { Native } from '../native';
 import { Exit } from '../exit';
@@ -61,7 +61,18 @@ function* ask(vm: Vm, what: string): Sys<string> {
   return path instanceof SysError ? vm.argv[0]! : toBytes(path);
 }
 
+function* numCpu(): Sys<number> {
+  return (yield* allowedCpus()).length;
+}
+
 export const SYSTEM: Readonly<Record<string, Native>> = {
+  'runtime.NumCPU': { waits: numCpu },
+  'runtime.maxProcs': {
+    *waits(vm: Vm) {
+      const wanted = vm.environment['GOMAXPROCS'] ?? '';
+      return /^[1-9]\d*$/.test(wanted) ? Number(wanted) : yield* numCpu();
+    },
+  },
   'os.args': { plain: (vm: Vm) => sliceOf(vm.argv.map(toBytes)) },
   'os.exit': {
     plain: (_vm: Vm, code: number) => {

@@ -9,6 +9,20 @@ const text = (path) => {
 };
 const memory = (name) =>
   +(new RegExp(name + ':\\s+(\\d+)').exec(text('/proc/meminfo')) || [0, 0])[1] * 1024;
+function availableParallelism() {
+  const mask = parseInt(
+    (/^Cpus_allowed:\s*(\w+)/m.exec(text('/proc/self/status')) || [0, '1'])[1],
+    16,
+  );
+  const allowed = mask.toString(2).split('1').length - 1;
+  const [major, minor] = process.versions.node.split('.').map(Number);
+  // libuv 1.49, from Node 22.12, also reads the cgroup's quota.
+  if (major * 100 + minor < 2212) return allowed;
+  const older = (name) => text(`/sys/fs/cgroup/cpu/cpu.cfs_${name}_us`);
+  const limit = text('/sys/fs/cgroup/cpu.max') || `${older('quota')} ${older('period')}`;
+  const [quota, period] = limit.split(/\s+/).map(Number);
+  return quota > 0 ? Math.min(allowed, Math.max(1, Math.floor(quota / period))) : allowed;
+}
 const numbers = {
   HUP: 1,
   INT: 2,
@@ -55,7 +69,7 @@ module.exports = {
       speed: 0,
       times: { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 },
     })),
-  availableParallelism: () => module.exports.cpus().length,
+  availableParallelism,
   userInfo: () => {
     const { uid, gid } = $.who();
     const line =

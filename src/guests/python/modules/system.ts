@@ -3,7 +3,15 @@ import { tracebackText } from '../traceback';
 import { printTo } from '../output';
 import { getAttribute } from '../attributes';
 import { checkBuffer, wordTable } from '../../../lib/base';
-import { SysError, signalNumber, sys, type Signal, type Sys } from '../../../linux/kernel';
+import {
+  allowedCpus,
+  onlineCpus,
+  SysError,
+  signalNumber,
+  sys,
+  type Signal,
+  type Sys,
+} from '../../../linux/kernel';
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
 import { settle, NATIVE_MODULES, SOURCE_MODULES } from '../importing';
@@ -214,7 +222,6 @@ function sysModule(vm: Vm): Names {
 }
 
 const OS_QUICK: Record<string, Native> = wordTable({
-  cpu_count: () => 2,
   getenv: (vm, [name, fallback]) => {
     const environ = plain(vm.modules.get('os')!.names.get('environ')!);
     const found = getItem(environ as PyDict, name!);
@@ -232,6 +239,10 @@ const done = (call: (args: readonly string[]) => Sys<unknown>, hasTwoPaths = fal
   };
 
 const OS_WORKS: Record<string, Native> = wordTable({
+  cpu_count: () => onlineCpus(),
+  *_allowed_cpus() {
+    return new PyList(yield* allowedCpus());
+  },
   getcwd: () => sys.getcwd(),
   getpid: () => sys.getpid(),
   getppid: () => sys.getppid(),

@@ -1,5 +1,5 @@
 /** Makes the settings out of the directives (the merge of `ngx_http_core_module.c` and its modules). */
-import type { Sys } from '../../../linux/kernel';
+import { onlineCpus, type Sys } from '../../../linux/kernel';
 import { readProxy, readUpstream, type Here } from './read-upstream';
 import { checkPattern, readSteps } from './rewrite';
 import { readServerTls } from './secure';
@@ -24,8 +24,6 @@ import { checkVariables } from './variable-names';
 import { networkOf } from './visit';
 import { readStartup } from './startup';
 
-/** One for each of a node's CPUs. */
-const AUTO_WORKERS = 2;
 const COMBINED =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent ' +
   '"$http_referer" "$http_user_agent"';
@@ -47,7 +45,7 @@ export function* readSettings(main: readonly Directive[]): Sys<Settings> {
     upstreams: Object.fromEntries(upstreams),
     maps: mapsOf(http),
     keepalive: keepaliveOf(http),
-    capacity: capacityOf(main),
+    capacity: yield* capacityOf(main),
     startup: yield* readStartup(main),
     isDaemon: all(main, 'daemon')[0]?.args[0] !== 'off',
     pidFile: all(main, 'pid')[0]?.args[0] ?? '/var/run/nginx.pid',
@@ -60,13 +58,13 @@ function keepaliveOf(http: readonly Directive[]): Settings['keepalive'] {
   return { idleUs, requestsMax: idleUs === 0 ? 1 : requestsMax };
 }
 
-function capacityOf(main: readonly Directive[]): Settings['capacity'] {
+function* capacityOf(main: readonly Directive[]): Sys<Settings['capacity']> {
   const events = all(main, 'events')[0]?.block ?? [];
   const connections = Number(valueIn([events], 'worker_connections')) || 512;
   const workers = valueIn([main], 'worker_processes') ?? '1';
   // A listener and the channel to the master take one connection each, and a proxied request two.
   const each = Math.floor((connections - 2) / 2);
-  return { connections, requests: each * (Number(workers) || AUTO_WORKERS) };
+  return { connections, requests: each * (Number(workers) || (yield* onlineCpus())) };
 }
 
 function mapsOf(http: readonly Directive[]): Settings['maps'] {

@@ -256,6 +256,7 @@ function status(kernel: Kernel, namespace: PidNamespace, process: Process): stri
     ['SigIgn', signalMask(ignored)],
     ['SigCgt', signalMask(caught)],
     ...privileges(process),
+    ['Cpus_allowed', (process.cgroup.cpuMask ?? (1n << BigInt(kernel.cpus)) - 1n).toString(16)],
     ['Cpus_allowed_list', process.cgroup.cpuList(kernel.cpus)],
   ];
   return rows.map(([name, value]) => `${name}:\t${value}\n`).join('');

@@ -1,6 +1,6 @@
 /** mountpoint, mknod, whereis, hostid and getconf. Models util-linux, coreutils, glibc and BusyBox. */
 import { wordTable } from '../../../lib/base';
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { errnoText, onlineCpus, sys, SysError, type Sys } from '../../kernel';
 import { applyMode } from './mode';
 import { mounts } from './mounts';
 import { resolvePath } from './paths';
@@ -136,8 +136,7 @@ function* runGetconf(tool: Context): Sys<number> {
   }
   const meminfo = /^_?(PHYS|AVPHYS)_PAGES$/.exec(name);
   if (/^_?NPROCESSORS_(ONLN|CONF)$/.test(name)) {
-    const text = yield* sys.readText('/proc/cpuinfo');
-    yield* tool.print(`${text.match(/^processor/gm)?.length ?? 1}\n`);
+    yield* tool.print(`${yield* onlineCpus()}\n`);
   } else if (meminfo) {
     const text = yield* sys.readText('/proc/meminfo');
     const field = meminfo[1] === 'PHYS' ? 'MemTotal' : 'MemFree';

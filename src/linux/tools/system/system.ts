@@ -1,5 +1,5 @@
 /** uname, nproc, which, sync, man, chaos: small programs that report on the node. */
-import { type Sys, SysError, sys } from '../../kernel';
+import { allowedCpus, installedCpus, type Sys, sys } from '../../kernel';
 import { dmesg } from './dmesg';
 import { LOAD_TOOLS } from './load';
 import { statOrNone } from '../files/paths';
@@ -36,20 +36,15 @@ function* runUname(tool: Context): Sys<number> {
   return 0;
 }
 
-function* readProc(path: string): Sys<string> {
-  const result = yield* sys.attempt(sys.readText(path));
-  return result instanceof SysError ? '' : result;
-}
-
 function* runNproc(tool: Context): Sys<number> {
-  yield* tool.options({ short: '', long: { all: 'all', ignore: '=ignore' } });
-  const status = yield* readProc('/proc/self/status');
-  const list = /^Cpus_allowed_list:\s*(\S+)/m.exec(status)?.[1] ?? '0';
-  const count = (range: string) => {
-    const [from = 0, to = from] = range.split('-').map(Number);
-    return to - from + 1;
-  };
-  yield* tool.print(`${list.split(',').reduce((sum, range) => sum + count(range), 0)}\n`);
+  const { flags, values } = yield* tool.options({
+    short: '',
+    long: { all: 'all', ignore: '=ignore' },
+  });
+  const ignored = values.get('ignore') ?? '0';
+  if (!/^\d+$/.test(ignored)) return yield* tool.fail(`invalid number: '${ignored}'`);
+  const count = flags.has('all') ? yield* installedCpus() : (yield* allowedCpus()).length;
+  yield* tool.print(`${Math.max(1, count - Number(ignored))}\n`);
   return 0;
 }
 

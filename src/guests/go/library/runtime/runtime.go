@@ -33,9 +33,22 @@ func Version() string { return version() }
 func Gosched()
 func Goexit()
 func NumGoroutine() int
-func NumCPU() int           { return 2 }
-func GOMAXPROCS(n int) int { return 2 }
-func GC()                  {}
+func NumCPU() int
+func maxProcs() int
+
+var procs int
+
+func GOMAXPROCS(n int) int {
+	before := procs
+	if before == 0 {
+		before = maxProcs()
+	}
+	if n > 0 {
+		procs = n
+	}
+	return before
+}
+func GC() {}
 
 type MemStats struct {
 	Alloc, TotalAlloc, Sys, Mallocs, Frees, HeapAlloc, HeapSys, HeapObjects uint64

@@ -283,8 +283,9 @@ def times():
     import time
     return times_result((time.process_time(), 0.0, 0.0, 0.0, time.monotonic()))
 def sched_getaffinity(pid):
-    return set(range(cpu_count()))
-process_cpu_count = lambda: cpu_count()
+    from os import _allowed_cpus
+    return set(_allowed_cpus())
+process_cpu_count = lambda: len(sched_getaffinity(0))
 class statvfs_result(tuple):
     f_bsize = property(lambda self: self[0])
     f_frsize = property(lambda self: self[1])
@@ -296,7 +297,7 @@ def statvfs(path):
     return statvfs_result((4096, 4096, total // 4096, free // 4096, free // 4096, 0, 0, 0, 0, 255))
 import posixpath as path
 sys.modules['os.path'] = path
-from os import environ, getpid, kill, rmdir, rename, makedirs, cpu_count
+from os import environ, getpid, kill, rmdir, rename, makedirs
 environb = {}
 def getenvb(key, default=None):
     value = environ.get(fsdecode(key))
