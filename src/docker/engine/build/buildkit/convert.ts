@@ -7,7 +7,7 @@ import { DETAILED_HISTORY, DOCKERFILE_FRONTEND, EXPOSE_HISTORY } from '../../../
 import { BuildFailure, placeFailure } from '../dockerfile/failure';
 import { normalised } from '../dockerfile/platform';
 import { goHealthFields, goQuoteHealth } from '../dockerfile/health-text';
-import { goList, goQuoteList, joinPath } from '../../../../lib/go-compat';
+import { goList, goQuote, goQuoteList, joinPath } from '../../../../lib/go-compat';
 import { parseInstruction, type Instruction } from '../dockerfile/instructions';
 import { parsePortSpecs } from '../dockerfile/ports';
 import { parseSignal } from '../../containers/signal-names';
@@ -147,9 +147,28 @@ function setDir(state: StagePlan, path: string): void {
 
 // --- instructions
 
+/** Stages are converted from top to bottom, so an instruction can read only from those above it. */
+function refuseLaterStages(state: StagePlan, instruction: Instruction): void {
+  const sources = state.sources.get(instruction) ?? [];
+  const at = sources.findIndex((source) => (source?.index ?? -1) > state.index!);
+  if (at < 0) return;
+  if (instruction.kind === 'copy')
+    throw new BuildFailure(
+      `cannot copy from stage ${goQuote(instruction.from)}, ` +
+        `it needs to be defined before current stage ${goQuote(state.shownName)}`,
+    );
+  if (instruction.kind !== 'run') return;
+  const { from, target } = instruction.mounts[at]!;
+  throw new BuildFailure(
+    `cannot mount from stage ${goQuote(from)} to ${goQuote(target)}, ` +
+      'stage needs to be defined before current command',
+  );
+}
+
 function dispatch(state: StagePlan, instruction: Instruction, options: ConvertOptions): void {
   const words = new Words(state.env, options.escape);
   const { config } = state.image;
+  if (options.inRelease(DOCKERFILE_FRONTEND).isModern) refuseLaterStages(state, instruction);
   switch (instruction.kind) {
     case 'run':
       return dispatchRun(state, instruction, options);
