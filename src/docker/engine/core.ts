@@ -41,6 +41,9 @@ import { DEFAULT_ROOT } from './disk-folders';
 import type { Image } from '../content';
 import type { Unpacked } from './containerd/snapshots';
 
+/** The images and containers of one image store. */
+export type StoreContents = Pick<EngineDisk, 'images' | 'containers'>;
+
 /**
  * The engine state that survives a power loss: the records that Docker keeps in /var/lib/docker. Files that are
  * visible in that directory are stored in the node's filesystem instead.
@@ -50,8 +53,8 @@ export class EngineDisk {
    * The overlay2 driver (`layered`) and the containerd image store (`snapshots`) each have their own images and
    * containers. The daemon sees only those of the one that it uses.
    */
-  private readonly layered = { images: new ImageStore(), containers: new Map<string, Container>() };
-  private readonly snapshots = {
+  readonly layered = { images: new ImageStore(), containers: new Map<string, Container>() };
+  readonly snapshots = {
     images: new ImageStore(true),
     containers: new Map<string, Container>(),
   };

@@ -11,19 +11,13 @@ import { chainsOf } from './images/store';
 import { shortLink } from './files/short-link';
 import { Made, folder, text, type Shown } from './files/store-tree';
 
-/** All of the driver's directories; empty with the containerd image store. */
+/** All of the driver's directories, which stay on the disk while the daemon uses the containerd image store. */
 export function overlayFolders(disk: EngineDisk): ReadonlyMap<string, Shown> {
-  const { images, containers, buildCache, usesSnapshots } = disk;
+  const { images, containers } = disk.layered;
   const all = new Map<string, Shown>();
-  if (usesSnapshots) return all;
+  if (!disk.hasOverlay2) return all;
   const links: [string, Shown][] = [];
-  const add = (
-    path: string,
-    diff: Shown,
-    lower: readonly string[],
-    more: Made['inside'],
-    bytes = 0,
-  ) => {
+  const add: Add = (path, diff, lower, more, bytes = 0) => {
     const name = path.slice(path.lastIndexOf('/') + 1);
     const link = shortLink(name);
     const below = lower.map((own) => `l/${shortLink(own.split('/').at(-1)!)}`).join(':');
@@ -48,6 +42,21 @@ export function overlayFolders(disk: EngineDisk): ReadonlyMap<string, Shown> {
       ),
     );
   }
+  if (!disk.usesSnapshots) addBuildCache(disk, add);
+  for (const container of containers.values()) addContainer(container, add);
+  all.set('l', folder(0o710, links));
+  return all;
+}
+
+type Add = (
+  path: string,
+  diff: Shown,
+  lower: readonly string[],
+  more: Made['inside'],
+  bytes?: number,
+) => void;
+
+function addBuildCache({ images, buildCache }: EngineDisk, add: Add): void {
   const inImages = images.chainIds();
   for (const [key, { tree, size }] of buildCache.folders())
     if (!inImages.has(key)) add(layerFolder(key), tree, [], new Map(), size);
@@ -59,15 +68,9 @@ export function overlayFolders(disk: EngineDisk): ReadonlyMap<string, Shown> {
         : buildCache.mounts.get(name)?.root.upper;
     if (tree) add(id, tree, [], new Map());
   }
-  for (const container of containers.values()) addContainer(container, add);
-  all.set('l', folder(0o710, links));
-  return all;
 }
 
-function addContainer(
-  container: Container,
-  add: (path: string, diff: Shown, lower: readonly string[], more: Made['inside']) => void,
-): void {
+function addContainer(container: Container, add: Add): void {
   const { layerId, lowerFolders, fs, isRunning } = container;
   const init = `${layerId}-init`;
   add(init, fs.layers[0]!, lowerFolders, new Map([['committed', text(0o600, '')]]));

@@ -1,4 +1,7 @@
-/** The image store's files on the host: /var/lib/docker/overlay2 or /var/lib/containerd. */
+/**
+ * The image stores' files on the host: /var/lib/docker/overlay2 and /var/lib/containerd. A store that the daemon no
+ * longer uses keeps its files.
+ */
 import { SysError, attempt, type Kernel } from '../../linux/kernel';
 import { CONTAINERD_ROOT, METADATA_STORE } from './containerd/snapshots';
 import { containerdEntries } from './containerd/tree'; // deferred
@@ -10,29 +13,34 @@ import { overlayFolders } from './overlay-tree'; // deferred
 /** This directory represents all of containerd's files while the daemon is stopped. */
 const METADATA = `${CONTAINERD_ROOT}/${METADATA_STORE}`;
 
-class StoreListings implements Listings {
+class ContainerdListings implements Listings {
   constructor(private readonly disk: EngineDisk) {}
 
   entries(name: string): ReadonlyMap<string, Shown> {
-    const { disk } = this;
-    return disk.images.keepsContent ? new Map(containerdEntries(disk, name)) : overlayFolders(disk);
+    return new Map(containerdEntries(this.disk.snapshots, name));
   }
 }
 
-const pathOf = ({ images, root }: EngineDisk) =>
-  images.keepsContent ? CONTAINERD_ROOT : `${root}/overlay2`;
+class OverlayListings implements Listings {
+  constructor(private readonly disk: EngineDisk) {}
+
+  entries(): ReadonlyMap<string, Shown> {
+    return overlayFolders(this.disk);
+  }
+}
 
 export function showStoreFiles(kernel: Kernel, disk: EngineDisk): void {
-  const { keepsContent } = disk.images;
-  makeEngineFolders(kernel, disk.root, !keepsContent);
-  if (keepsContent && attempt(() => kernel.makeDirectories(METADATA, 0o711)) instanceof SysError)
-    return;
-  showTree(kernel, pathOf(disk), new StoreListings(disk));
+  const hasOverlay2 = disk.hasOverlay2 || !disk.images.keepsContent;
+  makeEngineFolders(kernel, disk.root, hasOverlay2);
+  if (hasOverlay2) showTree(kernel, `${disk.root}/overlay2`, new OverlayListings(disk));
+  if (!disk.snapshots.images.keepsContent) return;
+  if (attempt(() => kernel.makeDirectories(METADATA, 0o711)) instanceof SysError) return;
+  showTree(kernel, CONTAINERD_ROOT, new ContainerdListings(disk));
 }
 
 /** Hides the generated files while the daemon is stopped, so that their directory can be moved or removed. */
-export function hideStoreFiles(kernel: Kernel, disk: EngineDisk): void {
-  hideTree(kernel, pathOf(disk));
+export function hideStoreFiles(kernel: Kernel, { root }: EngineDisk): void {
+  for (const path of [`${root}/overlay2`, CONTAINERD_ROOT]) hideTree(kernel, path);
 }
 
 export function isContentDeleted(kernel: Kernel): boolean {

@@ -4,7 +4,7 @@
  * Differences from containerd: the tree is read-only, its databases are empty files, and it has only the
  * blobs that images refer to.
  */
-import type { EngineDisk } from '../core';
+import type { StoreContents } from '../core';
 import { Made, folder, listed, text, type Shown } from '../files/store-tree';
 import { CONTENT_STORE, METADATA_STORE, SNAPSHOTTER } from './snapshots';
 
@@ -39,7 +39,7 @@ function snapshotEntry(number: number | undefined, files: Shown, bytes = 0): Ent
   return number === undefined ? [] : [[String(number), new Made('dir', 0o700, '', inside, bytes)]];
 }
 
-function snapshotEntries({ images, containers }: EngineDisk): Entry[] {
+function snapshotEntries({ images, containers }: StoreContents): Entry[] {
   return [
     ...[...images.unpackedLayers()].flatMap(([chain, { tree, size }]) =>
       snapshotEntry(images.snapshots.byChain.get(chain), tree, size),
@@ -51,17 +51,17 @@ function snapshotEntries({ images, containers }: EngineDisk): Entry[] {
   ];
 }
 
-export function containerdEntries(disk: EngineDisk, listing: string): Entry[] {
+export function containerdEntries(store: StoreContents, listing: string): Entry[] {
   switch (listing) {
     case 'snapshots':
-      return snapshotEntries(disk);
+      return snapshotEntries(store);
     case 'blobs':
-      return [...disk.images.allBlobs()].map(([digest, blob]) => [
+      return [...store.images.allBlobs()].map(([digest, blob]) => [
         digest.slice('sha256:'.length),
         new Made('file', 0o444, '', undefined, 0, blob),
       ]);
     case 'tasks':
-      return [...disk.containers.values()]
+      return [...store.containers.values()]
         .filter(({ isRunning }) => isRunning)
         .map(({ id }) => [id, folder(0o711)]);
     default:
