@@ -21,6 +21,7 @@ import {
   writeOwnBytecode,
   withRealSize,
 } from './pip-space';
+import { placeFor, type Place } from './pip-place';
 import { siteOf } from './sites';
 import { checkBuildable, checkUnmanaged } from './install-checks';
 
@@ -36,15 +37,6 @@ const ROOT_WARNING =
   'with the system package manager. It is recommended to use a virtual environment instead: ' +
   'https://pip.pypa.io/warnings/venv\n';
 
-interface Place {
-  readonly short: string;
-  readonly folder: string;
-  /** Where programs go. */
-  readonly programs: string;
-  readonly isVirtual: boolean;
-  readonly cache?: string | undefined;
-  readonly env: Readonly<Record<string, string>>;
-}
 interface Installed {
   readonly name: string;
   readonly version: string;
@@ -191,7 +183,7 @@ function* install(place: Place, args: readonly string[]): Sys<number> {
   if (!place.isVirtual) yield* checkUnmanaged(args, place.env);
   const order = yield* readOrder(args, place.short);
   if (typeof order === 'number') return order;
-  const { wishes, upgrade, quiet, target } = order;
+  const { wishes, upgrade, quiet } = order;
   if (wishes.length === 0) {
     if (args.some((arg) => /^(-r|--requirement|-e|\.)/.test(arg))) return 0;
     yield* err(
@@ -201,7 +193,7 @@ function* install(place: Place, args: readonly string[]): Sys<number> {
   }
   const indexes = yield* indexesOf(order.indexOptions, place.env);
   const index = new SimpleIndex(indexes, place.short, order.requiresHashes);
-  const chosen = yield* placeFor(place, order.user, target, quiet);
+  const chosen = yield* placeFor(place, order);
   if (index.urls.length > 0 && !quiet) yield* out(`Looking in indexes: ${index.urls.join(', ')}\n`);
   const hasWheels =
     'PIP_FIND_LINKS' in place.env || args.some((arg) => /^(-f|--find-links)|\.whl$/.test(arg));
@@ -225,31 +217,6 @@ export function* pythonModules(start: ProcessStart): Sys<number> {
     queue.push(...wishesOf(found, short));
   }
   return 0;
-}
-
-/** Who may not write where all packages lie has a folder of his own. */
-function* placeFor(
-  place: Place,
-  isUser: boolean,
-  target: string | undefined,
-  quiet: boolean,
-): Sys<Place> {
-  if (target !== undefined) return { ...place, folder: target, programs: `${target}/bin` };
-  let closed = yield* sys.attempt(sys.access(place.folder, { write: true }));
-  // A distribution's Python has no such folder before the first package.
-  if (closed instanceof SysError && closed.errno === 'ENOENT')
-    closed = yield* sys.attempt(sys.makeDirectories(place.folder, 0o755));
-  const isClosed = closed instanceof SysError;
-  // A virtual environment has no user site to fall back on.
-  if (!isUser && (!isClosed || place.isVirtual)) return place;
-  if (!isUser && !quiet)
-    yield* out('Defaulting to user installation because normal site-packages is not writeable\n');
-  const own = `${(place.env['HOME'] ?? '/root').replace(/\/$/, '')}/.local`;
-  return {
-    ...place,
-    folder: `${own}/lib/python${place.short}/site-packages`,
-    programs: `${own}/bin`,
-  };
 }
 
 /** `pip wheel`, `pip download`: files that can be installed later. */

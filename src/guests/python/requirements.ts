@@ -34,6 +34,10 @@ export interface Order {
   user: boolean;
   /** Into this folder. */
   target: string | undefined;
+  /** Into `lib` and `bin` below this folder. */
+  prefix?: string;
+  /** Into the usual folders, but below this one. */
+  root?: string;
   /** Of `pip wheel`. */
   wheels: string | undefined;
 }
@@ -88,6 +92,8 @@ export function* readOrder(words: readonly string[], short: string): Sys<Order |
     else if (VALUED.test(name)) {
       const value = joined ?? args[++i] ?? '';
       if (/^(-t|--target)$/.test(name)) order.target = value;
+      if (name === '--prefix') order.prefix = value;
+      if (name === '--root') order.root = value;
       if (/^(-w|--wheel-dir)$/.test(name)) order.wheels = value;
     } else if (/^(-U|--upgrade)$/.test(arg)) order.upgrade = true;
     else if (/^(-q+|--quiet)$/.test(arg)) order.quiet = true;

@@ -16,6 +16,10 @@ export interface Site {
   readonly folders: readonly string[];
 }
 
+/** The folder below which `pip install --user` installs. */
+export const userBase = (env: ProcessStart['env']): string =>
+  env['PYTHONUSERBASE'] || `${(env['HOME'] ?? '/root').replace(/\/$/, '')}/.local`;
+
 export function* siteOf({ argv, env }: ProcessStart, version: string): Sys<Site> {
   const short = version.split('.').slice(0, 2).join('.');
   const below = `/lib/python${short}/site-packages`;
@@ -24,7 +28,7 @@ export function* siteOf({ argv, env }: ProcessStart, version: string): Sys<Site>
     const folder = `${prefix}${below}`;
     return { short, prefix, folder, folders: yield* withLinked([folder]) };
   }
-  const own = `${env['HOME'] ?? '/root'}/.local${below}`;
+  const own = `${userBase(env)}${below}`;
   const folder = `/usr/local${below}`;
   const folders = (yield* sys.exists(own)) ? [own, folder] : [folder];
   return { short, prefix: '/usr/local', folder, folders: yield* withLinked(folders) };
