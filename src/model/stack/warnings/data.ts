@@ -153,6 +153,17 @@ function* outsideVolumes(service: KnownService, isTagKnown: boolean): Iterable<L
     yield { kind: 'data-outside-volume', service: name, path, mounted, at: ['volumes'] };
 }
 
+/** A relative path names a folder beside the stack file, which only the deploying manager has. */
+export function bindWarnings({ name, spec, attachments, nodes }: KnownService): Located[] {
+  if (spec.TaskTemplate.Placement?.Constraints?.length || nodes?.length === 1) return [];
+  const paths = attachments
+    .filter(({ kind }) => kind === 'bind')
+    .map(({ source }) => userPath(source))
+    .filter((path) => path.startsWith('.'));
+  if (paths.length === 0) return [];
+  return [{ kind: 'local-bind-mount', service: name, path: paths[0]!, at: ['volumes'] }];
+}
+
 export function* dataWarnings(
   services: readonly KnownService[],
   isImageGuessed: (service: KnownService) => boolean,

@@ -3,7 +3,8 @@ import type { LoadedStack } from '../load';
 import type { KeyPath } from '../refusal';
 import type { KnownService } from '../targets';
 import { dict, variableUses } from '../variables';
-import { dataWarnings } from './data';
+import { aliasWarnings } from './aliases';
+import { bindWarnings, dataWarnings } from './data';
 import { imageWarnings } from './images';
 import { nameWarnings, portWarnings } from './ports';
 import { traefikWarnings } from './traefik';
@@ -26,6 +27,8 @@ export function warningsOf(
     ...dataWarnings(services, isImageGuessed),
     ...portWarnings(services, new Set([...guessedVariables.values()].map(Number))),
     ...nameWarnings(services),
+    ...aliasWarnings(services),
+    ...services.flatMap(bindWarnings),
     ...traefikWarnings(services, [...guessedVariables.values()]),
     ...services.flatMap((service) =>
       [...imageWarnings(service, hasWorkers)].filter(({ kind }) => {

@@ -4,6 +4,7 @@ import type { KeyPath } from '../refusal';
 /** Worst first. These names are public: the JSON report prints them, and `accept` takes them. */
 export const WARNING_KINDS = [
   'missing-tag',
+  'local-bind-mount',
   'start-first-database',
   'replicas-share-folder',
   'services-share-folder',
@@ -16,6 +17,7 @@ export const WARNING_KINDS = [
   'proxy-port',
   'called-port',
   'container-name',
+  'shared-alias',
   'removed-image',
   'old-docker-api',
   'traefik-labels',
@@ -36,6 +38,7 @@ export interface Listening {
 
 export type Hazard = { readonly service: string } & Readonly<
   | { kind: 'start-first-database' | 'replicas-share-folder' | 'separate-files'; path: string }
+  | { kind: 'local-bind-mount'; path: string }
   | { kind: 'services-share-folder'; other: string; volume: string }
   | { kind: 'data-outside-volume'; path: string; mounted: readonly string[] }
   | { kind: 'database-file-outside-volume'; path: string; variable: string }
@@ -44,7 +47,7 @@ export type Hazard = { readonly service: string } & Readonly<
   | { kind: 'published-port' | 'proxy-port'; port: number; listening: Listening }
   | { kind: 'called-port'; other: string; port: number; expected: number }
   | { kind: 'removed-image' | 'old-docker-api'; image: string; replacement: string }
-  | { kind: 'container-name'; other: string; host: string }
+  | { kind: 'container-name' | 'shared-alias'; other: string; host: string }
   | { kind: 'local-image' | 'missing-tag'; image: string }
   | { kind: 'traefik-labels'; error: string }
   | { kind: 'traefik-one-node'; other: string }

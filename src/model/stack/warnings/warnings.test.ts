@@ -19,6 +19,7 @@ const server = (image: string, volume: string, deploy = {}, settings = {}) => ({
   deploy: pinned(deploy),
   ...settings,
 });
+const aliased = (network: string) => ({ networks: { [network]: { aliases: ['db'] } } });
 const START_FIRST = { update_config: { order: 'start-first' } };
 const PG = 'data:/var/lib/postgresql/data';
 const SOCKET = ['/var/run/docker.sock:/var/run/docker.sock'];
@@ -78,6 +79,24 @@ test('sound files, and those whose weaknesses take a failure to show, get no war
 
 /** The warning, a stack that gets it, and sound stacks that are much like it. */
 const CASES: [kind: string, hazardous: object, ...sound: object[]][] = [
+  [
+    'local-bind-mount',
+    { web: app({ volumes: ['./src:/app/src'] }) },
+    { web: app({ volumes: ['./src:/app/src'], deploy: pinned() }) },
+    { web: app({ volumes: ['/etc/localtime:/etc/localtime:ro'] }) },
+  ],
+  [
+    'shared-alias',
+    {
+      main: { image: 'redis:7', ...aliased('back') },
+      copy: { image: 'redis:7', ...aliased('back') },
+    },
+    {
+      main: { image: 'redis:7', ...aliased('back') },
+      copy: { image: 'redis:7', ...aliased('edge') },
+    },
+    { stable: app(aliased('back')), canary: app({ ports: ['81:8000'], ...aliased('back') }) },
+  ],
   [
     'start-first-database',
     { db: server('mariadb:11', '/srv/db:/var/lib/mysql', START_FIRST) },

@@ -40,6 +40,10 @@ const FACTS: Wording<Hazard> = {
     t`${service} calls ${other} on port ${port}, but the container port of ${other} is ${expected}.`,
   'container-name': ({ service, other, host }) =>
     t`${service} calls ${host}, which is only the container_name of ${other}.`,
+  'shared-alias': ({ service, other, host }) =>
+    t`${other} and ${service} both answer to the name ${host} on one network.`,
+  'local-bind-mount': ({ service, path }) =>
+    t`${service} mounts ${path} from the manager that deploys the stack, but no constraint keeps it there.`,
   'removed-image': ({ service, image, replacement }) =>
     t`${service} uses ${image}, which its publisher has deleted. The closest replacement is ${replacement}.`,
   'missing-tag': ({ service, image }) =>
@@ -104,6 +108,14 @@ const ADVICE: Record<WarningKind, (services: string) => readonly [effect: string
     'container-name': (services) => [
       t`Swarm ignores container_name, so that name doesn't resolve. The verdicts don't show this.`,
       t`Use service names in the settings of ${services}`,
+    ],
+    'shared-alias': (services) => [
+      t`A client that uses that name can reach either service, so a write may go to a read-only replica or to another database. The verdicts don't show this.`,
+      t`Give ${services} a network alias that no other service has`,
+    ],
+    'local-bind-mount': (services) => [
+      t`Swarm copies no files, so every other node rejects the task with "bind source path does not exist". The verdicts assume that every node has the path.`,
+      t`Put the files of ${services} into the image or a config, or add a constraint for that manager`,
     ],
     'removed-image': (services) => [
       t`A node without a copy of the image rejects the task. The verdicts show this only on Docker 29, and only for an image that was deleted by August 2026.`,
