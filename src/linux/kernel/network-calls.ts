@@ -120,6 +120,8 @@ export interface NetworkCalls {
 
 export type NetworkChange =
   | { readonly link: string; readonly up?: boolean; readonly mtu?: number }
+  /** Adds an IPv4 address, such as 10.0.0.5/24, or deletes one that was added. */
+  | { readonly link: string; readonly address: string; readonly isAdded: boolean }
   /** Replaces the iptables filter table. */
   | { readonly chains: readonly FilterChain[] }
   /** Replaces the nat table. Only Docker's rules have an effect there. */

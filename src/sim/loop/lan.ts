@@ -46,9 +46,9 @@ export class Lan {
     this.network.add(node.config.name);
   }
 
-  /** Assigns an additional address to a node. */
+  /** Assigns an additional address to a node, unless it is another node's primary address. */
   addAddress(address: string, node: NodeEntry): void {
-    this.byAddress.set(address, node);
+    if (this.byAddress.get(address)?.config.address !== address) this.byAddress.set(address, node);
   }
 
   /** Removes an address from a node, unless it is the node's primary address. */

@@ -80,14 +80,12 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
   }
 
   interfaces(): readonly NetworkInterface[] {
-    const found: NetworkInterface[] = [];
-    for (const device of this.system.stack.host.interfaces.values()) {
-      const address = device.addresses[0]?.split('/')[0];
-      if (device.kind === 'ethernet' && address !== undefined) {
-        found.push({ name: device.name, address });
-      }
-    }
-    return found;
+    return [...this.system.stack.host.interfaces.values()]
+      .filter(({ kind }) => kind === 'ethernet' || kind === 'loopback')
+      .flatMap(({ name, addresses }) =>
+        addresses.map((cidr) => ({ name, address: cidr.split('/')[0]! })),
+      )
+      .filter(({ address }) => !/^(127\.|169\.254\.)|:/.test(address));
   }
 
   hasAddress(address: string): boolean {

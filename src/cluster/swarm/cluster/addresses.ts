@@ -25,6 +25,14 @@ export function isIpv4(text: string): boolean {
   );
 }
 
+/** The address of the interface with this name. Any other text is returned as it is. */
+function addressIn(text: string, interfaces: readonly NetworkInterface[]): string | ApiRefusal {
+  const [first, second] = interfaces.filter(({ name }) => name === text);
+  if (!first || !second) return first?.address ?? text;
+  const both = `${first.address} and ${second.address}`;
+  return invalidValue(400, `interface ${text} has more than one IPv4 address (${both})`);
+}
+
 export interface NodeAddresses {
   readonly listen: string;
   readonly advertise: string;
@@ -35,7 +43,8 @@ export function resolveDataPath(
   given: string,
   interfaces: readonly NetworkInterface[],
 ): { readonly dataPathAddress: string } | ApiRefusal {
-  const address = interfaces.find(({ name }) => name === given)?.address ?? given;
+  const address = addressIn(given, interfaces);
+  if (typeof address !== 'string') return address;
   if (address === '' || (isIpv4(address) && address !== '0.0.0.0'))
     return { dataPathAddress: address };
   return unknownAddress('data path', 'a non-zero', 'without a');
@@ -66,17 +75,17 @@ export function resolveAddresses(
   interfaces: readonly NetworkInterface[],
 ): NodeAddresses | ApiRefusal {
   const [listenHost, listenPort] = split(listenAddr);
-  const listenIp = isIpv4(listenHost)
-    ? listenHost
-    : interfaces.find((each) => each.name === listenHost)?.address;
-  if (listenIp === undefined) return ERR_LISTEN;
+  const listenIp = addressIn(listenHost, interfaces);
+  if (typeof listenIp !== 'string') return listenIp;
+  if (!isIpv4(listenIp)) return ERR_LISTEN;
   const listen = `${listenIp}:${listenPort}`;
   if (advertiseAddr !== '') {
     const mark = /^(.*):(\d+)$/.exec(advertiseAddr);
     const host = mark ? mark[1]! : advertiseAddr;
     const port = mark ? mark[2]! : listenPort;
-    const ip = isIpv4(host) ? host : interfaces.find((each) => each.name === host)?.address;
-    if (ip === undefined || ip === '0.0.0.0') return ERR_ADVERTISE;
+    const ip = addressIn(host, interfaces);
+    if (typeof ip !== 'string') return ip;
+    if (!isIpv4(ip) || ip === '0.0.0.0') return ERR_ADVERTISE;
     return { listen, advertise: `${ip}:${port}` };
   }
   if (listenIp !== '0.0.0.0') return { listen, advertise: listen };

@@ -259,7 +259,7 @@ function joinSwarm(owner: LocalNode, call: SwarmCall): void {
   );
   // If the advertise address is invalid, Docker uses the address from which it reaches the manager.
   const addresses = isApiRefusal(advertised)
-    ? resolveAddresses(listenAddr, '', interfaces.slice(0, 1))
+    ? resolveAddresses(listenAddr, '', interfaces.filter(({ name }) => name !== 'lo').slice(0, 1))
     : advertised;
   if (isApiRefusal(addresses)) return call.fail(addresses);
   const availability = readAvailability(body.Availability);

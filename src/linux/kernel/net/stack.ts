@@ -48,6 +48,7 @@ import { NetNamespace, type BridgePolicy, type NetInterface } from './namespace'
 import { PacketFilter } from './packet-filter'; // deferred
 import { PendingAnswer } from './pending-answer'; // deferred
 import type { NetPayload } from './segment';
+import { addAddressTo, deleteAddress } from './added-addresses';
 
 export interface StackOptions {
   readonly runtime: Runtime;
@@ -312,6 +313,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     else {
       const link = ns.named(change.link);
       if (!link) throw new SysError('ENXIO');
+      if ('address' in change)
+        return (change.isAdded ? addAddressTo : deleteAddress)(ns, link, change.address, this.lan);
       link.up = change.up ?? link.up;
       link.mtu = change.mtu ?? link.mtu;
       if (change.mtu && link.kind === 'ethernet') this.startFilter();

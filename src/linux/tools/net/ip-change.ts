@@ -1,8 +1,8 @@
 /**
- * `ip link set`, `ip address add` and similar commands. Links can go up and down and change their MTU; for the
- * rest, only the permission error is simulated.
+ * `ip link set`, `ip address add` and similar commands. Links can go up and down, change their MTU and get
+ * further IPv4 addresses. For the rest, only the permission error is simulated.
  */
-import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { errnoText, parseCidr, sys, SysError, type Sys } from '../../kernel';
 import { ToolExit, type Context } from '../tool';
 
 function* refuse(tool: Context, error: SysError, call: string): Sys<number> {
@@ -12,6 +12,26 @@ function* refuse(tool: Context, error: SysError, call: string): Sys<number> {
   return 2;
 }
 
+function* noDevice(tool: Context, link: string): Sys<number> {
+  yield* tool.say(
+    tool.busybox ? `ip: can't find device '${link}'\n` : `Cannot find device "${link}"\n`,
+  );
+  return 1;
+}
+
+function* changeAddress(tool: Context, isAdded: boolean, text: string, link: string): Sys<number> {
+  const address = text.includes('/') ? text : `${text}/32`;
+  if (!parseCidr(address)) {
+    yield* tool.say(`Error: any valid prefix is expected rather than "${text}".\n`);
+    return 1;
+  }
+  const failed = yield* sys.attempt(sys.netconfig({ link, address, isAdded }));
+  if (!(failed instanceof SysError)) return 0;
+  if (failed.errno === 'ENXIO') return yield* noDevice(tool, link);
+  if (failed.errno === 'ENOTSUP') return yield* tool.notSimulated(tool.args.join(' '));
+  return yield* refuse(tool, failed, 'RTNETLINK answers');
+}
+
 export function* changeNetwork(
   tool: Context,
   object: string,
@@ -19,9 +39,13 @@ export function* changeNetwork(
 ): Sys<number> {
   const isLink = object !== '' && 'link'.startsWith(object);
   const [verb, ...rest] = words;
-  const [link = '', ...settings] = rest.includes('dev')
+  const hasDevice = rest.includes('dev');
+  const [link = '', ...settings] = hasDevice
     ? [...rest.splice(rest.indexOf('dev'), 2).slice(1), ...rest]
     : rest;
+  const isAddress = 'address'.startsWith(object) && /^(add|del|delete)$/.test(verb ?? '');
+  if (isAddress && hasDevice && settings.length === 1 && !settings[0]!.includes(':'))
+    return yield* changeAddress(tool, verb === 'add', settings[0]!, link);
   const mtu = settings.includes('mtu')
     ? (settings.splice(settings.indexOf('mtu'), 2)[1] ?? '')
     : undefined;
@@ -40,11 +64,7 @@ export function* changeNetwork(
       isSimulated ? `SIOCSIF${mtu ? 'MTU' : 'FLAGS'}` : 'RTNETLINK answers',
     );
   if (!isSimulated) return yield* tool.notSimulated(tool.args.join(' '));
-  if (!(failed instanceof SysError)) return 0;
-  yield* tool.say(
-    tool.busybox ? `ip: can't find device '${link}'\n` : `Cannot find device "${link}"\n`,
-  );
-  return 1;
+  return failed instanceof SysError ? yield* noDevice(tool, link) : 0;
 }
 
 function* checkMtu(tool: Context, text: string, link: string): Sys<void> {

@@ -1,5 +1,5 @@
 /** ip: links, addresses, routes and neighbors of a network namespace. Models iproute2 and BusyBox. */
-import { sys, type NetInfo, type Sys } from '../../kernel';
+import { subnetOf, sys, type NetInfo, type Sys } from '../../kernel';
 import { linkDetails, linkFlags, linkLine, linkState, scopeOf6, shownName } from './ip-link';
 import { changeNetwork } from './ip-change';
 import { runNetns } from './ip-netns';
@@ -51,8 +51,12 @@ function addressText6(tool: Context, cidr: string): string {
 const scopeOf = (i: Interface) => (i.kind === 'loopback' ? 'host' : 'global');
 
 function addressText(i: Interface, cidr: string): string {
-  const brd = i.kind === 'loopback' || cidr.endsWith('/32') ? '' : ` brd ${broadcast(cidr)}`;
-  const line = `    inet ${cidr}${brd} scope ${scopeOf(i)} ${i.name}`;
+  const earlier = i.addresses.slice(0, i.addresses.indexOf(cidr));
+  const hasBroadcast = i.kind !== 'loopback' && !cidr.endsWith('/32') && earlier.length === 0;
+  const brd = hasBroadcast ? ` brd ${broadcast(cidr)}` : '';
+  const role = earlier.some((other) => subnetOf(other) === subnetOf(cidr)) ? ' secondary' : '';
+  const scope = cidr.startsWith('127.') ? 'host' : 'global';
+  const line = `    inet ${cidr}${brd} scope ${scope}${role} ${i.name}`;
   return `${line}\n       valid_lft forever preferred_lft forever\n`;
 }
 
