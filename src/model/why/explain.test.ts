@@ -85,3 +85,19 @@ test('a large cluster is searched only where something happened', { tags: ['slow
   expect(await kindsOf({ ...whole, look })).toEqual(['exited', 'file-missing', 'unknown']);
   expect(asked.size).toBeLessThanOrEqual(24);
 });
+
+test('a command without a quorum waits, until it ends', { tags: ['slow'] }, async () => {
+  const cluster = new InlineCluster({ nodes: 3 });
+  const join = 'docker swarm join --token $(ssh node1 docker swarm join-token -q manager) node1';
+  cluster.exec('node1', 'docker swarm init --advertise-addr eth0');
+  for (const node of ['node2', 'node3']) cluster.exec(node, `${join}; sleep 3`);
+  const terminal = cluster.openTerminal('node1');
+  cluster.chaos('partition node1');
+  cluster.runFor(100_000);
+  cluster.type(terminal, 'docker service create -d --name web nginx\r');
+  cluster.runFor(3_000_000);
+  const subject = `command:${cluster.commands().at(-1)!.id}`;
+  expect((await kindsOf(sourceOf(cluster), subject))[0]).toBe('swarm-command-waits');
+  cluster.runFor(40_000_000);
+  expect((await kindsOf(sourceOf(cluster), subject))[0]).toBe('swarm-command-failed');
+});

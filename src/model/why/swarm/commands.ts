@@ -77,7 +77,7 @@ interface Failed extends Refused {
 
 /** A call failed, and a daemon refused it, recorded why, or has no quorum. */
 const failedCall = rule('swarm call failed', async (failed: Failed): Answer => {
-  const { call, node } = failed;
+  const { call, node, facts } = failed;
   // A stated reason comes before one that follows from the swarm's state.
   const found = await firstOf(
     [statedRefusal, recordedRefusal, missingNetwork, missingQuorum],
@@ -85,7 +85,9 @@ const failedCall = rule('swarm call failed', async (failed: Failed): Answer => {
   );
   // A failed join is its own symptom.
   if (!found || found.links[0]?.fact.kind === 'join-failed') return found;
-  const fact = { kind: 'swarm-command-failed', command: call.command, node } as const;
+  const isRunning = call.status === undefined && facts.status === undefined;
+  const kind = isRunning && !failed.error ? 'swarm-command-waits' : 'swarm-command-failed';
+  const fact = { kind, command: call.command, node } as const;
   return because(
     { ...link(fact, call.node, commandLine(['docker', ...call.words])), at: call.at },
     found,

@@ -135,6 +135,8 @@ export const SWARM_WORDS = {
     t`\`${f.node}\` advertises the address ${f.advertised}, but other nodes reach it at ${f.address}.`,
   'swarm-command-failed': (f: Values<'command' | 'node'>) =>
     t`\`docker ${f.command}\` failed on \`${f.node}\`.`,
+  'swarm-command-waits': (f: Values<'command' | 'node'>) =>
+    t`\`docker ${f.command}\` is waiting on \`${f.node}\` for a majority of the managers.`,
   'not-in-swarm': (f: Values<'node'>) => t`\`${f.node}\` isn't part of a swarm.`,
   'not-a-manager': (f: Values<'node'>) =>
     t`\`${f.node}\` is a worker. Only managers can read or change the swarm's state.`,
