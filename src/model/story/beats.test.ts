@@ -248,3 +248,9 @@ describe('a request and a change on one line', () => {
     expect(tell(line)).toMatch(story);
   });
 });
+
+test('a cut in one direction is told with that direction', () => {
+  const tell = watch(3);
+  expect(tell('chaos cut node3 to node1')).toBe('The link from node3 to node1 is cut');
+  expect(tell('chaos cut node1 node2')).toBe('The link between node1 and node2 is cut');
+});

@@ -28,7 +28,8 @@ export type Happening =
     >
   | With<'fault-set' | 'fault-cleared', { fault: string }>
   | With<'partitioned', { groups: readonly (readonly string[])[] }>
-  | With<'links-cut', { isOneWay: boolean }>
+  /** `way` is set if the cut has one direction. Stories of earlier releases have only `isOneWay`. */
+  | With<'links-cut', { isOneWay?: boolean; way?: Record<'from' | 'to', readonly string[]> }>
   | Plain<'links-slow' | 'links-lossy' | 'links-healed'>
   | Plain<
       | 'swarm-created'

@@ -21,6 +21,8 @@ export function* linkChanges(
     if (!kind) continue;
     const ends = group.map(([was, is]) => (is ?? was)!).map(({ from, to }) => [from, to]);
     const names = [...new Set(ends.flat())];
+    const from = [...new Set(ends.map(([name]) => name!))];
+    const to = [...new Set(ends.map(([, name]) => name!))];
     const affects = [
       ...new Set(ends.flatMap((pair) => pair.filter((_, i) => isManager(pair[1 - i]!)))),
     ];
@@ -31,7 +33,7 @@ export function* linkChanges(
         ? { kind }
         : isSplit
           ? { kind: 'partitioned', groups }
-          : { kind, isOneWay: group.length === 1 };
+          : { kind, ...(from.length + to.length === names.length && { way: { from, to } }) };
     yield { fact, names, affects, topic: 'cluster' };
   }
 }

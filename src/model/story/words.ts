@@ -58,7 +58,13 @@ const WORDING: Wording<Values> = {
   'fault-set': ({ who, fault }) => t`A fault starts on ${who}: ${translated(fault)}`,
   'fault-cleared': ({ who, fault }) => t`The fault "${translated(fault)}" ends on ${who}`,
   partitioned: ({ groups }) => t`The network splits: ${groups.map(listOf).join(' / ')}`,
-  'links-cut': ({ isOneWay, n, who }) => {
+  'links-cut': ({ isOneWay, way, n, who }) => {
+    if (way)
+      return plural(
+        n - 1,
+        form`The link from ${listOf(way.from)} to ${listOf(way.to)} is cut`,
+        form`The links from ${listOf(way.from)} to ${listOf(way.to)} are cut`,
+      );
     if (isOneWay) return t`The link between ${who} is cut one way`;
     if (n > 2) return t`Links are cut among ${who}`;
     return t`The link between ${who} is cut`;
