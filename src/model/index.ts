@@ -11,13 +11,14 @@ export {
   isRunningNode,
   managerNamed,
   nodeNamed,
+  nodeReference,
   openPorts,
   serviceWithId,
   taskWithId,
 } from './cluster/find';
 export { groupBy, groupsOf } from './cluster/groups';
 export { totalLoad } from './cluster/load';
-export { isRunningManager } from './cluster/managers';
+export { isRunningManager, memberEntry } from './cluster/managers';
 export { modelOf } from './cluster/model';
 export { containerName, imageName, instructionOf, isSecretName, tagOf } from './cluster/names';
 export { areLinked, linkBetween, reaches } from './cluster/network';

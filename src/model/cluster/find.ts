@@ -31,6 +31,13 @@ export const taskWithId = (
   id: string,
 ): TaskFacts | undefined => tasksById(services).get(id);
 
+/** How `docker node` commands can name a node. The name of one that left and joined again is ambiguous. */
+export function nodeReference(model: Pick<ClusterModel, 'nodes' | 'swarms'>, name: string): string {
+  const { record, swarm = -1 } = nodeNamed(model, name) ?? {};
+  const named = model.swarms[swarm]?.records?.nodes.filter((n) => n.Description.Hostname === name);
+  return !record || (named?.length === 1 && named[0]!.ID === record.ID) ? name : record.ID;
+}
+
 /** The TCP ports on which a node accepts connections from outside, in order. */
 export const openPorts = ({ ports, meshPorts }: NodeFacts): number[] =>
   [...new Set([...ports, ...meshPorts])].sort((a, b) => a - b);

@@ -1,6 +1,6 @@
 /** The drawing of gossip: the nodes as they really are, with their messages, and who believes what. */
 import { use, type MouseEvent, type ReactNode } from 'react';
-import { t } from '../../../i18n';
+import { inContext, t } from '../../../i18n';
 import { firstFitting, textEms } from '../../kit/measure-text';
 import { stateWord } from '../words/terms';
 import type { Belief, Board, GossipNode } from './board';
@@ -31,6 +31,11 @@ function sampleOf(nodes: readonly GossipNode[]): readonly GossipNode[] {
   return nodes.filter((node) => chosen.includes(node));
 }
 
+function truthWord(truth: GossipNode['truth']): string {
+  if (truth === 'deleted') return inContext('node')`deleted`;
+  return truth === 'running' ? '' : truth === 'stopped' ? t`stopped` : stateWord(truth);
+}
+
 interface Props {
   readonly board: Board<GossipNode>;
   readonly children?: ReactNode;
@@ -40,8 +45,7 @@ export function GossipBoard({ board, children }: Props) {
   const faces = board.nodes.map((node) => ({
     ...node,
     role: node.truth,
-    word:
-      node.truth === 'running' ? '' : node.truth === 'stopped' ? t`stopped` : stateWord(node.truth),
+    word: truthWord(node.truth),
     small: [],
   }));
   const nodes = sampleOf(board.nodes);

@@ -110,9 +110,10 @@ function Fire({ name, action }: { readonly name: string; readonly action: BoardA
   );
 }
 
-/** A leader's crown, a candidate's votes, or the cross of a node that is powered off. */
+/** A leader's crown, a candidate's votes, or the cross of a node that is powered off or deleted. */
 function Badge({ face: { role, votes = 0 }, hasRoom }: { face: Face; hasRoom: boolean }) {
-  if (role === 'off') return <X className="board-off" strokeWidth={4} aria-hidden />;
+  if (role === 'off' || role === 'deleted')
+    return <X className="board-off" strokeWidth={4} aria-hidden />;
   if (!hasRoom) return null;
   return (
     <span className="board-badge" aria-hidden>

@@ -68,6 +68,8 @@ export interface RaftNode extends BoardNode {
     | 'off'
     | 'frozen'
     | 'stopped'
+    | 'deleted'
+    | 'left'
     | 'worker';
   /** 0 leaves the term out. */
   readonly term: number;
@@ -81,7 +83,7 @@ export interface RaftNode extends BoardNode {
 export type Belief = 'alive' | 'suspect' | 'dead' | 'left' | 'unknown';
 
 export interface GossipNode extends BoardNode {
-  readonly truth: 'running' | 'off' | 'frozen' | 'stopped';
+  readonly truth: 'running' | 'off' | 'frozen' | 'stopped' | 'deleted';
   /** What this node believes about the others, by name. */
   readonly beliefs: Readonly<Record<string, { readonly state: Belief; readonly detail?: string }>>;
   /** The node whose answer this node is waiting for. */

@@ -11,6 +11,8 @@ export const ROLES: Readonly<Record<RaftNode['role'], string>> = localized(() =>
   off: t`Powered off`,
   frozen: t`Frozen`,
   stopped: t`Stopped`,
+  deleted: inContext('node')`Deleted`,
+  left: inContext('node that left its swarm')`Left`,
   worker: roleWord('worker'),
 }));
 

@@ -25,7 +25,9 @@ export function useGossipBoard() {
   const isLate = useIsLate();
   if (!model) return null;
   if (model.nodes.length === 0) return undefined;
-  const sides = model.partitions.map((names) => ({ names }));
+  const sides = model.partitions.map((names, at) => ({
+    names: at === 0 ? [...names, ...model.deleted] : names,
+  }));
   return {
     caption: captionOf(model, now, paused),
     nodes: nodesOf(model, now),
@@ -33,7 +35,7 @@ export function useGossipBoard() {
     isLate,
     sides,
     links: cutLinks(network, sides),
-    hidesTable: model.nodes.length === 1,
+    hidesTable: model.nodes.length + model.deleted.length === 1,
   };
 }
 

@@ -9,7 +9,12 @@ import { countdownOf, describeEntry, openProbe, timeoutLeft, type Viewer } from 
 import type { Model } from './model';
 
 export function nodesOf(model: Model, now: number): readonly GossipNode[] {
-  return model.nodes.map((node) => {
+  const deleted = model.deleted.map((name): GossipNode => ({
+    name,
+    truth: 'deleted',
+    beliefs: {},
+  }));
+  const present = model.nodes.map((node): GossipNode => {
     const { name, power } = node;
     const viewer = model.viewers.find((each) => each.name === name);
     const isRunning = isRunningNode(node);
@@ -23,6 +28,7 @@ export function nodesOf(model: Model, now: number): readonly GossipNode[] {
       beliefs: viewer ? beliefsOf(viewer, model, now) : {},
     };
   });
+  return [...present, ...deleted];
 }
 
 function beliefsOf({ members }: Viewer, { nameAt }: Model, now: number): GossipNode['beliefs'] {

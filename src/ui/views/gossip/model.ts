@@ -1,7 +1,7 @@
 /** The state that the Gossip picture shows: members, partitions and the latest rumor. */
 import { isRunningNode, type NodeFacts, type ClusterModel } from '../../../model';
 import { verdictOf, type Member, type NameAt, type Viewer } from './members';
-import { lostNodes } from '../spread/outages';
+import { formerName, lostNodes } from '../spread/outages';
 import { latestRumor, type Rumor } from './rumor';
 
 export interface GossipNode extends NodeFacts {
@@ -12,6 +12,8 @@ export interface GossipNode extends NodeFacts {
 export interface Model {
   /** The nodes that gossip, or that are in a member list. */
   readonly nodes: readonly GossipNode[];
+  /** The names of the deleted nodes that are still in a member list. */
+  readonly deleted: readonly string[];
   readonly viewers: readonly Viewer[];
   /** The names of the nodes in each network partition. */
   readonly partitions: readonly (readonly string[])[];
@@ -21,7 +23,7 @@ export interface Model {
 
 /** Entries and the rumor are those of the largest partition. */
 export function gossipOf(
-  { nodes: all, network }: Pick<ClusterModel, 'nodes' | 'network'>,
+  { nodes: all, network, records }: Pick<ClusterModel, 'nodes' | 'network' | 'records'>,
   viewers: readonly Viewer[],
 ): Model {
   const members = all.filter(({ name, address }) =>
@@ -40,7 +42,15 @@ export function gossipOf(
   const side =
     partitions.find((group) => observers.some(({ name }) => group.includes(name))) ?? names;
   const byAddress = new Map(all.map(({ name, address }) => [address, name]));
+  const deleted: string[] = [];
+  for (const address of new Set(viewers.flatMap((viewer) => [...viewer.members.keys()]))) {
+    const name = byAddress.has(address) ? undefined : formerName(address, records);
+    if (name === undefined || all.some((node) => node.name === name)) continue;
+    byAddress.set(address, name);
+    deleted.push(name);
+  }
   return {
+    deleted,
     nodes: members.map((node) => ({ ...node, entry: entryOf(node, observers) })),
     viewers,
     partitions,

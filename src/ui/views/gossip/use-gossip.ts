@@ -15,6 +15,7 @@ export const useLoss = create<{ readonly loss?: Loss | undefined }>(() => ({}));
 export function useGossip(): Model | undefined {
   const nodes = useModel((model) => model.nodes);
   const network = useModel((model) => model.network);
+  const records = useModel((model) => model.records);
   const viewers = useViewers();
   useEffect(() => {
     if (!viewers?.length) return;
@@ -23,5 +24,8 @@ export function useGossip(): Model | undefined {
     const view = { ...model, now: clock.now, viewers, commands, outages: loggedOutages() };
     useLoss.setState(({ loss }) => ({ loss: followLoss(loss, view) }));
   }, [viewers]);
-  return useMemo(() => viewers && gossipOf({ nodes, network }, viewers), [nodes, network, viewers]);
+  return useMemo(
+    () => viewers && gossipOf({ nodes, network, records }, viewers),
+    [nodes, network, records, viewers],
+  );
 }

@@ -3,7 +3,9 @@ import { Info, X } from 'lucide-react';
 import type { MouseEvent, ReactNode } from 'react';
 import type { Protocol } from '../../../api';
 import { t } from '../../../i18n';
+import { nodeNamed } from '../../../model';
 import { canMove } from '../../lab-state/swarm-moves';
+import { currentModel } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { stepToMessage } from '../../state/stepping';
 import { openMenu } from '../menu/menu-store';
@@ -12,7 +14,7 @@ import './protocol.css';
 
 function openNodeMenu(event: MouseEvent): void {
   const node = (event.target as Element).closest('[data-node]')?.getAttribute('data-node');
-  if (node) openMenu(event, { kind: 'node', node });
+  if (node && nodeNamed(currentModel(), node)) openMenu(event, { kind: 'node', node });
 }
 
 export function ProtocolView({ protocol, children }: { protocol: Protocol; children: ReactNode }) {

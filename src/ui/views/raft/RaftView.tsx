@@ -1,7 +1,7 @@
 /** The Raft view: the page's managers on the Raft board. */
 import { useMemo } from 'react';
 import { rich } from '../../kit/language';
-import { useModel, useCluster } from '../../state/cluster-store';
+import { useModel, useCluster, useNodeNames } from '../../state/cluster-store';
 import { useIsLate } from '../../state/pace';
 import { RaftBoard } from '../board/RaftBoard';
 import { useMessages } from '../protocol/live-board';
@@ -15,10 +15,16 @@ export function useRaftBoard() {
   const swarms = useModel((model) => model.swarms);
   const network = useModel((model) => model.network);
   const partitions = useMemo(() => partitionsOf({ managers, swarms }), [managers, swarms]);
+  const names = useNodeNames();
   const messages = useMessages('raft');
   const isLate = useIsLate();
   if (partitions.length === 0) return undefined;
-  return { ...boardOf(partitions, network), messages, isLate, caption: summarize(partitions) };
+  return {
+    ...boardOf(partitions, network, names),
+    messages,
+    isLate,
+    caption: summarize(partitions),
+  };
 }
 
 export function RaftView() {

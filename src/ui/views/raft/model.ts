@@ -1,6 +1,13 @@
 /** The managers as the Raft view draws them: grouped by partition, each group with its quorum. */
 import { form, formatList, plural, t } from '../../../i18n';
-import { majorityOf, type ClusterModel, type ManagerFacts, type Side } from '../../../model';
+import type { RaftMember } from '../../../api';
+import {
+  majorityOf,
+  memberEntry,
+  type ClusterModel,
+  type ManagerFacts,
+  type Side,
+} from '../../../model';
 
 export type Member = ManagerFacts;
 
@@ -10,6 +17,8 @@ export interface Partition extends Pick<Side, 'reachable' | 'total' | 'hasQuorum
   readonly members: readonly Member[];
   /** The swarm's running leader with the highest term, in any partition. */
   readonly leader: Member | undefined;
+  /** The members whose node was deleted or has left. They are drawn in the swarm's first partition. */
+  readonly gone: readonly RaftMember[];
 }
 
 export function partitionsOf({
@@ -17,13 +26,20 @@ export function partitionsOf({
   swarms,
 }: Pick<ClusterModel, 'managers' | 'swarms'>): readonly Partition[] {
   return swarms.flatMap(({ sides, leader }, swarm) =>
-    sides.map((side) => ({
+    sides.map((side, at) => ({
       ...side,
       swarm,
       members: managers.filter(({ name }) => side.managers.includes(name)),
       leader: managers.find(({ name, state }) => name === leader && state === 'leader'),
+      gone: at === 0 ? goneFrom(managers.filter((each) => each.swarm === swarm)) : [],
     })),
   );
+}
+
+function goneFrom(managers: readonly Member[]): RaftMember[] {
+  const latest = managers.toSorted((a, b) => (b.raft.commit ?? 0) - (a.raft.commit ?? 0))[0]!;
+  const present = managers.map((manager) => memberEntry(latest, manager));
+  return latest.raft.members.filter((member) => !present.includes(member));
 }
 
 /** The state of the swarm in one line. */

@@ -1,5 +1,6 @@
 /** The managers of a live swarm, as the Raft board's nodes, sides and links. */
 import { inContext, localized, t } from '../../../i18n';
+import type { RaftMember } from '../../../api';
 import {
   areLinked,
   entryChange,
@@ -23,11 +24,18 @@ import { cutLinks, menuOf } from '../protocol/live-board';
 import { divergesAt, stateOf } from './logs';
 import type { Member, Partition } from './model';
 
-export function boardOf(partitions: readonly Partition[], network: ClusterModel['network']) {
-  const nodes = partitions.flatMap(({ members, leader }) =>
-    members.map((member) => nodeOf(member, leader)),
-  );
-  const sides = partitions.map((partition, at) => sideOf(partition, partitions[at - 1]));
+export function boardOf(
+  partitions: readonly Partition[],
+  network: ClusterModel['network'],
+  nodeNames: readonly string[],
+) {
+  const taken = partitions.flatMap(({ members }) => members.map(({ name }) => name));
+  const groups = partitions.map(({ members, leader, gone }) => [
+    ...members.map((member) => nodeOf(member, leader)),
+    ...gone.map((member) => goneNode(member, taken, nodeNames)),
+  ]);
+  const nodes = groups.flat();
+  const sides = partitions.map((each, at) => sideOf(each, groups[at]!, partitions[at - 1]));
   const followed = partitions.flatMap(({ members }) =>
     members.filter(isRunningManager).flatMap(({ name, raft }): BoardLink[] => {
       const leader = members.find(
@@ -43,16 +51,39 @@ export function boardOf(partitions: readonly Partition[], network: ClusterModel[
   return { nodes, sides, links, hidesTable: nodes.every(({ log }) => log.length === 0) };
 }
 
-function sideOf(partition: Partition, before: Partition | undefined): BoardSide {
-  const { members, reachable, total, hasQuorum, swarm } = partition;
+function sideOf(
+  partition: Partition,
+  nodes: readonly RaftNode[],
+  before: Partition | undefined,
+): BoardSide {
+  const { reachable, total, hasQuorum, swarm } = partition;
   const count = t`${reachable} of ${total}`;
   const fraction = `${reachable}/${total}`;
   const verdict = hasQuorum ? t`quorum` : t`no quorum`;
   return {
-    names: members.map(({ name }) => name),
+    names: nodes.map(({ name }) => name),
     headings: [`${count}: ${verdict}`, `${fraction}: ${verdict}`, count, fraction],
     isWorking: hasQuorum,
     isApart: before?.swarm !== swarm,
+  };
+}
+
+/** `taken` are the names on the board so far. A node that left and joined again is a member twice. */
+function goneNode(
+  { name, raftId }: RaftMember,
+  taken: string[],
+  nodeNames: readonly string[],
+): RaftNode {
+  const shown = name === '' || taken.includes(name) ? `${name} ${raftId.slice(0, 4)}`.trim() : name;
+  taken.push(shown);
+  return {
+    name: shown,
+    role: nodeNames.includes(name) ? 'left' : 'deleted',
+    term: 0,
+    notes: [t`counts until it is demoted`, t`still counts`],
+    isTroubled: true,
+    log: [],
+    isLogUnknown: true,
   };
 }
 

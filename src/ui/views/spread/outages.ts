@@ -43,9 +43,19 @@ export function logOutages(
 }
 
 let outages: readonly Outage[] = [];
+const formerNames = new Map<string, string>();
 
 export function watchOutages(): void {
-  useCluster.subscribe((state, before) => (outages = logOutages(outages, before, state)));
+  useCluster.subscribe((state, before) => {
+    outages = logOutages(outages, before, state);
+    if (state.model.nodes.length < before.model.nodes.length)
+      for (const { address, name } of before.model.nodes) formerNames.set(address, name);
+  });
 }
+
+/** The name of a deleted node. Other nodes' member lists have only its address. */
+export const formerName = (address: string, records: ClusterModel['records']): string | undefined =>
+  records?.nodes.findLast(({ Status }) => Status.Addr === address)?.Description.Hostname ??
+  formerNames.get(address);
 
 export const loggedOutages = (): readonly Outage[] => outages;
