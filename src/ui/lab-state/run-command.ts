@@ -1,9 +1,14 @@
-/** Types a lab command into its node's terminal. */
+/**
+ * Types commands into terminals. A button or a menu uses a free shell on the node (`runCommand`). A lab's command
+ * continues in the shell that the lab names, which may be a container's (`runLabCommand`).
+ */
 import { t } from '../../i18n';
 import { encodeUtf8, joinLines } from '../../lib/base';
 import { isEndless, type LabCommand, type LabFile, type LabShell } from '../../labs';
+import { nodeNamed } from '../../model';
 import { currentMode, host } from '../state/cluster';
-import { waitInCluster } from '../state/cluster-waits';
+import { currentModel, useCluster } from '../state/cluster-store';
+import { sleep, syncState, waitInCluster } from '../state/cluster-waits';
 import { useCommands } from '../state/command-store';
 import { fillTokens, lacksToken, leaderName } from '../state/session';
 import { showError, setShells, showCard, usePage } from '../state/page-store';
@@ -13,11 +18,27 @@ import { startBefore, terminalOf, type TerminalSession } from '../terminal/termi
 import { hasOpenQuote } from '../terminal/typed-line';
 
 const PATIENCE_MS = 3000;
+/** Most commands end within this time, and the next one then needs no tab of its own. */
+const QUICK_MS = 1000;
 
 export const reportNoToken = (): void =>
   showError(t`This command needs a join token, but there is no swarm yet to issue one.`);
 
-export async function runCommand(command: LabCommand, takesOver = false): Promise<void> {
+let latest: Promise<unknown> = Promise.resolve();
+
+/** Runs a command in a free shell. Commands take turns, so that two quick clicks can't choose the same one. */
+export function runCommand({ node, text }: Pick<LabCommand, 'node' | 'text'>): Promise<void> {
+  const done = latest.then(async () => {
+    await new Promise<void>(whenInputIsOpen);
+    if (nodeNamed(currentModel(), node)?.power === 'off')
+      return showError(t`${node} is powered off, so it can't run this command.`);
+    typeInto(await freeShellOn(node), { node, text });
+  });
+  latest = done.catch(() => undefined);
+  return done;
+}
+
+export async function runLabCommand(command: LabCommand, takesOver = false): Promise<void> {
   await new Promise<void>(whenInputIsOpen);
   const text = await fillTokens(command.text, command.of);
   if (lacksToken(text)) return reportNoToken();
@@ -29,10 +50,62 @@ export async function runCommand(command: LabCommand, takesOver = false): Promis
   const isNew =
     !session.isUsed && (isBlank || command.slot !== undefined || currentMode() === 'real');
   await (isNew ? promptOf(session) : clearTheWay(command.node, session, takesOver));
-  session.type(command.isTemplate ? onOneLine(text) : `${text.replaceAll('\n', '\r')}\r`);
+  // A fix belongs on the node, and only a lesson's keys for a program belong in an editor or a pager.
+  const isMisplaced = takesOver ? !isFree(session) : isFullScreen(session) && !command.source;
+  typeInto(isMisplaced ? await freeShellOn(session.node) : session, { ...command, text });
+}
+
+function typeInto(session: TerminalSession, { text, isTemplate }: LabCommand): void {
+  session.type(isTemplate ? onOneLine(text) : `${text.replaceAll('\n', '\r')}\r`);
   // An on-screen keyboard would cover the result.
   if (!matchMedia('(pointer: coarse)').matches) session.terminal.focus();
 }
+
+const isFullScreen = ({ terminal }: TerminalSession) => terminal.buffer.active.type !== 'normal';
+
+/** Whether the node's own shell waits at an empty prompt. In `ssh`, the prompt names another host. */
+function isFree(session: TerminalSession): boolean {
+  const { node } = session;
+  const hostname = nodeNamed(currentModel(), node)?.engine?.info.Name ?? node;
+  return [node, hostname.split('.')[0]].some((name) => name === session.idleOn());
+}
+
+/** Shows a free shell on a node: a visible one if possible, then one in another tab, and otherwise a new one. */
+export async function freeShellOn(node: string): Promise<TerminalSession> {
+  revealTerminal();
+  const { shells, theme } = usePage.getState();
+  const all = [frontShell(shells), ...shells.panes, { node, slot: 0 }, ...shells.more];
+  const slots = new Set(all.flatMap((shell) => (shell.node === node ? shell.slot : [])));
+  const sessionIn = (slot: number) => terminalOf(node, theme, slot);
+  const [first] = [...slots].map(sessionIn);
+  if (first!.isOpen && !isFullScreen(first!) && !first!.hasBegunLine())
+    await whileRunning(() => isFree(first!), QUICK_MS);
+  for (const slot of slots) {
+    const session = sessionIn(slot);
+    if (isFree(session)) return bringShell({ node, slot });
+    if (session.isOpen && (session.isUsed || session.tail !== '')) continue;
+    // A restored run may have left a program running in a tab that this page hasn't shown yet.
+    await startShell({ node, slot });
+    if (isFree(session) || session.tail === '') return session;
+  }
+  let slot = 1;
+  while (slots.has(slot)) slot++;
+  return startShell({ node, slot });
+}
+
+async function startShell(shell: LabShell): Promise<TerminalSession> {
+  const session = bringShell(shell);
+  // A terminal that is on the page first starts with its true size.
+  await sleep(0);
+  session.start();
+  await syncState();
+  await whileRunning(() => isFree(session) || isFullScreen(session), PATIENCE_MS);
+  await session.drawn();
+  return session;
+}
+
+const whileRunning = (holds: () => boolean, ms: number) =>
+  waitInCluster(() => holds() || useCluster.getState().clock.paused, ms);
 
 /** A template must not press Enter, or any other control key. */
 const onOneLine = (text: string): string => joinLines(text).replace(/\p{Cc}/gu, ' ');

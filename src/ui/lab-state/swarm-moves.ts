@@ -1,13 +1,13 @@
 /** The actions on a live swarm's messages, timers and leader. Each is an ordinary input of the run. */
 import type { Flight } from '../../host';
 import { t } from '../../i18n';
-import { managerNamed } from '../../model';
+import { managerNamed, nodeReference } from '../../model';
 import { host, simulated } from '../state/cluster';
 import { currentModel, useCluster } from '../state/cluster-store';
 import { chaos } from '../state/session';
 import { stayPaused } from '../state/stepping';
 import { PROMPT_US } from '../terminal/paused-prompt';
-import { bringShell, runCommand } from './run-command';
+import { freeShellOn, runCommand } from './run-command';
 
 /** Real engines and the simulator builds of earlier releases have neither the steps nor the timer commands. */
 export const canMove = (): boolean => host().can.pacing && !host().isOlder;
@@ -43,20 +43,17 @@ export function sendWrite(node: string) {
   );
   const stored = currentModel().nodes.map(({ record }) => Number(record?.Spec.Labels?.['x']) || 0);
   const value = Math.max(0, ...stored, ...(values ?? [])) + 1;
-  const command = `docker node update --label-add x=${value} ${node}`;
+  const command = `docker node update --label-add x=${value} ${nodeReference(currentModel(), node)}`;
   return { label: t`Send a write`, command, run: () => void write(node, command) };
 }
 
 async function write(node: string, text: string): Promise<void> {
-  if (!useCluster.getState().clock.paused) return runCommand({ node, text }, true);
+  if (!useCluster.getState().clock.paused) return runCommand({ node, text });
   stayPaused();
-  const session = bringShell({ node });
-  session.start();
-  if (session.isUsed && !session.atPrompt()) session.type('\x03');
+  const session = await freeShellOn(node);
   // A paused shell needs a little time to show its prompt, and then to reach the daemon.
-  await session.drawn();
   if (!session.atPrompt()) await simulated().runTo(useCluster.getState().clock.now + PROMPT_US);
-  await runCommand({ node, text });
+  session.type(`${text}\r`);
   await session.drawn();
   await host().stepToMessage('append');
 }

@@ -45,13 +45,20 @@ export async function joinAll(): Promise<void> {
 }
 
 async function join(): Promise<void> {
-  const { nodes, managers: existing } = currentModel();
+  const { nodes, swarms, managers: existing } = currentModel();
   const out = outsiders();
   if (out.length > MAX_JOINED)
     throw new Error(
       t`Too many nodes to join. To start them as a swarm, add &managers=3 to the URL.`,
     );
   let leader = leaderName();
+  // Workers stay in their swarm even if its last manager was deleted.
+  const isInSwarm = ({ role }: NodeFacts) => role !== 'standalone' && role !== 'unknown';
+  const canAdmit = swarms.some((swarm) => swarm.leader === leader && swarm.hasQuorum);
+  if (leader === undefined ? swarms.length > 0 || nodes.some(isInSwarm) : !canAdmit)
+    throw new Error(
+      t`No node can join, because the swarm has no working leader. Bring its managers back first.`,
+    );
   if (leader === undefined) {
     leader = out.shift()!;
     const body = { ListenAddr: LISTEN, AdvertiseAddr: 'eth0', ForceNewCluster: false, Spec: {} };

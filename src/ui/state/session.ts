@@ -3,6 +3,7 @@
  * Untranslated: chaos commands.
  */
 import { jsonRequest, type LookAnswer, type SwarmInfo } from '../../api';
+import { t } from '../../i18n';
 import { fillValues, tokensIn, tokensOf } from '../../labs';
 import { host } from './cluster';
 import { currentModel } from './cluster-store';
@@ -51,6 +52,15 @@ export async function chaos(line: string): Promise<void> {
   } catch (error) {
     showError(error instanceof Error ? error.message : String(error));
   }
+}
+
+const REQUESTS_PER_SECOND = 10;
+
+/** Starts or stops steady traffic to a published port. */
+export function trafficAction(port: number, isFlowing: boolean) {
+  const line = isFlowing ? 'traffic stop' : `traffic ${port} ${REQUESTS_PER_SECOND}`;
+  const label = isFlowing ? t`Stop traffic to port ${port}` : t`Send traffic to port ${port}`;
+  return { label, command: `chaos ${line}`, run: () => void chaos(line) };
 }
 
 export async function addNode(): Promise<void> {

@@ -70,6 +70,8 @@ export class TerminalSession {
   /** The end of the current shell's output, and the number of characters received so far. */
   tail = '';
   received = 0;
+  /** The value of `received` when text was last sent, and when output was last drawn. */
+  private readonly echo = { sent: -1, drawn: 0 };
   private search: SearchAddon | undefined;
   private typed = new TypedLine();
   /** The keys since the last Return. `lastAsked` is the cursor's line plus the keys at that Return. */
@@ -109,6 +111,7 @@ export class TerminalSession {
       else whenInputIsOpen(() => void this.paused.type(data));
     });
     this.terminal.onWriteParsed(noteTerminalOutput);
+    this.terminal.onWriteParsed(() => (this.echo.drawn = this.received));
     this.terminal.onResize(({ cols, rows }) => {
       if (this.opened && !this.isDrawingAgain) this.line?.resize(cols, rows);
     });
@@ -207,6 +210,7 @@ export class TerminalSession {
     this.tail = text.slice(-TAIL_LENGTH);
     this.keys = '';
     this.lastLine = undefined;
+    this.echo.sent = -1;
     this.typed = new TypedLine();
     void this.paused.clear();
     this.terminal.reset();
@@ -325,6 +329,13 @@ export class TerminalSession {
     return this.lineAtPrompt() === '';
   }
 
+  /** The host name in an empty prompt. Undefined in a program, and while keys are on their way to the shell. */
+  idleOn(): string | undefined {
+    const isShell = this.opened && this.terminal.buffer.active.type === 'normal';
+    if (!isShell || this.echo.drawn <= this.echo.sent) return undefined;
+    return /\[([^[\]]*)\] [~/][^#$]* [#$] ?$/.exec(this.lineAtCursor())?.[1];
+  }
+
   /** Whether the user has typed part of a command at the prompt. */
   hasBegunLine(): boolean {
     return this.keys !== '' && !!this.lineAtPrompt();
@@ -345,6 +356,8 @@ export class TerminalSession {
   send(data: string): void {
     void this.paused.clear();
     this.isUsed = true;
+    // A shell answers text and Return, but not every control key.
+    if (/^(\r|\P{Cc})/u.test(data)) this.echo.sent = this.received;
     const keys = joinLines(data);
     const end = keys.indexOf('\r');
     const atPrompt = () => (this.isBlank() ? '' : this.lineAtPrompt());

@@ -5,7 +5,7 @@ import { t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { breakablePorts } from '../../guide/break-it/ports';
 import { canResetNodes, offerReset } from '../../guide/real-mode/kept-nodes';
-import { type NodeFacts } from '../../../model';
+import { openPorts, type NodeFacts } from '../../../model';
 import { applicable, hintOf, type Action } from '../../kit/controls/action';
 import { allowsHelp } from '../../lab-state/allowed-help';
 import { askWhy } from '../../lab-state/why-store';
@@ -13,7 +13,7 @@ import { host } from '../../state/cluster';
 import { changeMode, hasBackend } from '../../state/mode';
 import { canJoinAll, joinAll } from '../../state/join-all';
 import { PAGE_ACTIONS, TIME_ACTIONS, hostCan, isSimulated } from '../../state/page-actions';
-import { addNode } from '../../state/session';
+import { addNode, trafficAction } from '../../state/session';
 import type { ClusterState } from '../../state/cluster-store';
 import {
   select,
@@ -32,7 +32,7 @@ import { actionsOn } from '../../views/menu/object-actions';
 import { SPEEDS, runAt } from '../../workspace/timeline/speeds';
 import { currentLab, useLab } from '../../lab-state/lab-store';
 import { moveStep } from '../../guide/steps/move-step';
-import { runCommand } from '../../lab-state/run-command';
+import { runLabCommand } from '../../lab-state/run-command';
 import { DEMOS } from '../../../host';
 import { openLab } from '../../guide/setup/open-lab';
 import { searchLabs } from '../../catalog/search';
@@ -63,7 +63,7 @@ export function paletteItems(state: ClusterState): PaletteItem[] {
     ...grouped(t`Time`, timeActions()),
     // A node's actions follow its faults, as Unfreeze does.
     ...(hasViews
-      ? [...nodeItems(state), ...serviceItems(state), ...demoItems()]
+      ? [...nodeItems(state), ...serviceItems(state), ...trafficItems(state), ...demoItems()]
       : state.model.detailed.map(terminalItem)),
     ...grouped(t`Faults`, breakActions()),
     ...grouped(t`Page`, pageActions()),
@@ -118,7 +118,7 @@ function stepItems(): PaletteItem[] {
     group: t`Current lab step`,
     label: command.text,
     hint: command.node,
-    run: () => void runCommand(command),
+    run: () => void runLabCommand(command),
   }));
 }
 
@@ -220,11 +220,29 @@ function nodeItems(state: ClusterState): PaletteItem[] {
 }
 
 function serviceItems(state: ClusterState): PaletteItem[] {
-  return state.model.services.map((service) => ({
-    group: t`Services`,
-    label: t`Inspect ${service.name}`,
-    run: () => select({ kind: 'service', service: service.id }),
-  }));
+  return state.model.services.flatMap(({ id, name }) => {
+    const service = { kind: 'service', service: id } as const;
+    const actions = actionsOn(service).map((each) => ({
+      ...each,
+      label: `${each.label}: ${name}`,
+    }));
+    return grouped(t`Services`, [
+      { label: t`Inspect ${name}`, run: () => select(service) },
+      ...actions,
+    ]);
+  });
+}
+
+/** A range of published ports would crowd out everything else. */
+const TRAFFIC_PORTS_MAX = 8;
+
+function trafficItems({ model: { detailed, requests } }: ClusterState): PaletteItem[] {
+  const flowing = requests?.report.rate ? [requests.report.port] : [];
+  const ports = [...new Set([...flowing, ...detailed.flatMap(openPorts)])];
+  const actions = ports
+    .slice(0, TRAFFIC_PORTS_MAX)
+    .map((port) => ({ ...trafficAction(port, flowing.includes(port)), keywords: t`traffic` }));
+  return host().isOlder || !host().can.own ? [] : grouped(t`Traffic`, actions);
 }
 
 function demoItems(): PaletteItem[] {

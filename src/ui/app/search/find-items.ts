@@ -17,12 +17,11 @@ export function findItems<T extends Named>(items: readonly T[], text: string): r
   if (wanted === '') return items;
   const scored = items.map((item) => {
     const { label, hint = '', group, keywords = '' } = item;
-    return {
-      item,
-      score:
-        item.score ??
-        defaultFilter(searchable(`${label} ${hint} ${group} ${keywords}`.trimEnd()), wanted),
-    };
+    const match = (words: string) => defaultFilter(searchable(words.trimEnd()), wanted);
+    // A keyword counts as much as the start of a label.
+    const score =
+      item.score ?? Math.max(match(`${label} ${hint} ${group} ${keywords}`), match(keywords));
+    return { item, score };
   });
   const best = scored.reduce((most, { score }) => Math.max(most, score), 0);
   return scored

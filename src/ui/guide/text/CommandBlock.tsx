@@ -16,7 +16,7 @@ import { nameOf } from '../../state/shells';
 import { partsOf, unitsOf } from './command-wrap';
 import './command.css';
 import { currentLab, isBusy, noteStarted, useLab } from '../../lab-state/lab-store';
-import { reportNoToken, runCommand } from '../../lab-state/run-command';
+import { reportNoToken, runLabCommand } from '../../lab-state/run-command';
 import { shortPath, unwrittenFiles, writeStepFile } from '../steps/step-files';
 
 const VerdictMark = lazyPart(() =>
@@ -59,7 +59,7 @@ export function CommandBlock({ command, takesOver = false, isAction, onRun }: Pr
     onRun?.();
     const files = await unwrittenFiles(currentLab(), command);
     setOffer(files.length > 0 ? { command, files } : undefined);
-    if (files.length === 0) await runCommand(command, takesOver);
+    if (files.length === 0) await runLabCommand(command, takesOver);
   };
   return (
     <div
@@ -140,7 +140,7 @@ function WriteFirst({ command, files, close }: WriteFirstProps) {
     close();
     try {
       for (const file of first) await writeStepFile(file);
-      await runCommand(command);
+      await runLabCommand(command);
     } catch (error) {
       showError((error as Error).message);
     }

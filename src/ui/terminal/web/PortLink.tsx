@@ -8,9 +8,7 @@ import { useModel, useCluster } from '../../state/cluster-store';
 import { aboutCluster } from '../../state/mode';
 import { openWeb, showCard } from '../../state/page-store';
 import { useIsCalm } from '../../state/screen-store';
-import { chaos } from '../../state/session';
-
-const REQUESTS_PER_SECOND = 10;
+import { trafficAction } from '../../state/session';
 
 interface Props {
   readonly node: string;
@@ -57,21 +55,18 @@ export function PortLink({ node, port, children }: Props) {
 function TrafficButton({ port }: { readonly port: number }) {
   const isFlowing = useCluster((s) => s.requests?.port === port && s.requests.rate > 0);
   if (useIsCalm() && !isFlowing) return null;
-  // untranslated: a command
-  const line = isFlowing ? 'traffic stop' : `traffic ${port} ${REQUESTS_PER_SECOND}`;
-  const label = isFlowing ? t`Stop traffic to port ${port}` : t`Send traffic to port ${port}`;
-  const run = (event: MouseEvent) => {
+  const { label, command, run } = trafficAction(port, isFlowing);
+  const onClick = (event: MouseEvent) => {
     event.stopPropagation();
-    void chaos(line);
+    run();
   };
   return (
     <button
       type="button"
       className="nodrag"
       aria-label={label}
-      // untranslated: a command
-      title={`${label}: chaos ${line}`}
-      onClick={run}
+      title={`${label}: ${command}`}
+      onClick={onClick}
     >
       {isFlowing ? (
         <>

@@ -12,12 +12,12 @@ import {
 import { sizeText, SECRETS_DIRECTORY, stateOf } from '../../../model/host';
 import { useModel, useNode } from '../../state/cluster-store';
 import { setView, type ObjectSelection } from '../../state/page-store';
-import { showContainer } from '../processes/chosen';
 import { actionsOn } from '../menu/object-actions';
 import { stateText } from '../host/host-words';
-import { lookAt, lookAtNode, type Target } from '../layers/layers-store';
+import { lookAt, lookAtNode } from '../layers/layers-store';
 import { PortLink } from '../../terminal/web/PortLink';
 import { Actions, Facts, type Fact } from '../parts/Facts';
+import { ContainerLinks } from './ContainerLinks';
 
 interface Description {
   readonly title: string;
@@ -145,9 +145,9 @@ function describe(
   return { title: id, facts };
 }
 
-function showLayers(node: string, target: Target): void {
+function showLayers(node: string, id: string): void {
   lookAtNode(node);
-  lookAt(target);
+  lookAt({ kind: 'image', id });
   setView('layers');
 }
 
@@ -165,6 +165,7 @@ export function ObjectFacts({ selection }: { readonly selection: ObjectSelection
   return (
     <>
       <h2 translate="no">{found.title}</h2>
+      {kind === 'container' && <ContainerLinks node={node} id={id} />}
       <Facts facts={found.facts} />
       {found.ports?.slice(0, PORTS_SHOWN).map((port) => (
         <div key={port} className="inspector-actions">
@@ -173,18 +174,9 @@ export function ObjectFacts({ selection }: { readonly selection: ObjectSelection
           </PortLink>
         </div>
       ))}
-      {(kind === 'container' || kind === 'image') && (
+      {kind === 'image' && (
         <div className="inspector-actions">
-          <button
-            type="button"
-            onClick={() => showLayers(node, { kind, id })}
-          >{t`Show layers`}</button>
-          {kind === 'container' && (
-            <button
-              type="button"
-              onClick={() => showContainer(node, id)}
-            >{t`Show processes`}</button>
-          )}
+          <button type="button" onClick={() => showLayers(node, id)}>{t`Show layers`}</button>
         </div>
       )}
       <Actions actions={actionsOn(selection)} />

@@ -6,6 +6,7 @@ import { useModel, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
 import { actionsOn } from '../menu/object-actions';
+import { ContainerLinks } from './ContainerLinks';
 import { SelectionWhy } from './SelectionWhy';
 import { WhyPending } from '../services/WhyPending';
 import { Actions, Cause, Facts, type Fact } from '../parts/Facts';
@@ -68,6 +69,7 @@ export function TaskFacts({ id }: { readonly id: string }) {
         {DISAGREEMENTS[phase] ?? MEANINGS[Status.State] ?? ''}{' '}
         <SelectionWhy selection={{ kind: 'task', task: id }} />
       </p>
+      {node && found.container && <ContainerLinks node={node} id={found.container.id} />}
       <Facts facts={facts} />
       {!task.NodeID && Status.Err && <WhyPending task={id} />}
       <Cause id={events[0]?.cause} />

@@ -1,15 +1,24 @@
 /** The containers above the image, each with its writable layer, and the selected one's mounts beside them. */
 import { Cylinder, Folder } from 'lucide-react';
-import { inContext, t } from '../../../i18n';
+import { form, formatList, inContext, plural, t } from '../../../i18n';
 import { sizeText } from '../../../model/host';
+import { containerName } from '../../../model';
 import type { MountPoint } from '../../../api';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
+import { moveSelection } from '../focus/selected';
 import { stateWord } from '../words/terms';
 import type { Entry } from './entries';
 import { startCommand } from './file-commands';
 import { FileLine } from './Files';
 import { runHere } from './FileTools';
-import { compareWith, lookAtFile, RELATED, switchContainer, useLayers } from './layers-store';
+import {
+  compareWith,
+  lookAt,
+  lookAtFile,
+  RELATED,
+  switchContainer,
+  useLayers,
+} from './layers-store';
 import { covers, mountAt, type Written } from './overlay';
 import { shortName, shortPath } from './short-names';
 import { statOf, typeOf } from './upper';
@@ -46,10 +55,11 @@ export function writtenEntry(file: Written): Entry {
   return { ...file, note: notes[kind] };
 }
 
-function select({ models }: Scene, { id, image }: Container): void {
+function select({ models, node }: Scene, { id, image }: Container): void {
   // The container's image becomes the first of the comparison.
   if (image !== models[0] && useLayers.getState().other !== RELATED) compareWith(models[0]!.id);
   switchContainer(id);
+  moveSelection(node, id);
 }
 
 interface Props {
@@ -60,19 +70,9 @@ interface Props {
 
 export function Containers(props: Props) {
   const { scene, cards } = props;
-  const { containers, image, node, nameOf } = scene;
+  const { containers } = scene;
   const others = containers.filter((each) => !cards.shown.includes(each));
-  if (containers.length === 0) {
-    const run = () => void runHere(node, startCommand(nameOf(image!.id), undefined));
-    return (
-      <p className="layers-none">
-        {t`No container uses this image. Each container gets its own writable layer here.`}{' '}
-        {image && (
-          <button type="button" className="layers-link" onClick={run}>{t`Run a container`}</button>
-        )}
-      </p>
-    );
-  }
+  if (containers.length === 0) return <NoContainers scene={scene} />;
   return (
     <div className="layers-containers">
       {cards.shown.flatMap((container) => [
@@ -96,6 +96,37 @@ export function Containers(props: Props) {
         </select>
       )}
     </div>
+  );
+}
+
+function NoContainers({ scene: { image, node, nameOf, outdated } }: { readonly scene: Scene }) {
+  const run = () => void runHere(node, startCommand(nameOf(image!.id), undefined));
+  const [first] = outdated;
+  const old = outdated.filter(({ ImageID }) => ImageID === first!.ImageID);
+  const names = formatList(old.slice(0, 3).map(({ Names }) => containerName(Names[0])));
+  const count = old.length;
+  return (
+    <p className="layers-none">
+      {!first
+        ? t`No container uses this image. Each container gets its own writable layer here.`
+        : count > 3
+          ? t`No container uses this image. ${count} containers still run on an old image.`
+          : plural(
+              count,
+              form`No container uses this image. ${names} still runs on an old image.`,
+              form`No container uses this image. ${names} still run on an old image.`,
+            )}{' '}
+      {first && (
+        <button
+          type="button"
+          className="layers-link"
+          onClick={() => lookAt({ kind: 'image', id: first.ImageID })}
+        >{t`Show the old image`}</button>
+      )}{' '}
+      {image && (
+        <button type="button" className="layers-link" onClick={run}>{t`Run a container`}</button>
+      )}
+    </p>
   );
 }
 

@@ -78,7 +78,7 @@ function Editor({ scene, path }: Props) {
   const [text, setText] = useState(file.text);
   const save = () => {
     close();
-    void runHere(scene.node, commandOf('edit', scene.container!.name, { ...file, text }));
+    void runHere(scene.node, commandOf('edit', scene.container!.fullName, { ...file, text }));
   };
   return (
     <>

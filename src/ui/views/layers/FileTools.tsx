@@ -103,7 +103,7 @@ function Actions({ scene, path }: { readonly scene: Scene; readonly path: string
     if (reason) return;
     if (!useLayers.getState().file) lookAtFile({ path });
     if (action === 'edit') openPane('edit');
-    else void runHere(node, commandOf(action, container.name, file));
+    else void runHere(node, commandOf(action, container.fullName, file));
   };
   return (
     <div className="layers-actions" onKeyDown={moveFocus} onBlur={() => setObstacle(undefined)}>

@@ -1,10 +1,11 @@
-/** Files as buttons. A button is at least as wide as its label, and its fill shows the bytes to scale. */
+/** Files as buttons. A filled button's width shows its bytes to scale. The others are as wide as their labels. */
 import { X } from 'lucide-react';
 import type { CSSProperties, MouseEvent } from 'react';
 import { form, plural, t } from '../../../i18n';
 import { sizeText } from '../../../model/host';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
 import type { Entry } from './entries';
+import { fitLine } from './file-line';
 import { focusOn } from './focus';
 import { lookAtFile, openList, useLayers } from './layers-store';
 import { shortPath } from './short-names';
@@ -31,7 +32,7 @@ function measure(entry: Entry, scale: number, room: number, folder = '') {
   const extra = 14 + (note ? textWidth(note) + 6 : 0) + (kind === 'whiteout' ? 18 : 0);
   const most = Math.min(MAX_LABEL, room - extra - 8);
   const label = fitText(path.slice(folder.length), most, codeWidth, shortPath) + end;
-  return { label, note, width: Math.max(codeWidth(label) + extra, Math.min(room, bytes * scale)) };
+  return { label, note, least: codeWidth(label) + extra, bar: Math.min(room, bytes * scale) };
 }
 
 function describe({ path, layer = 0, kind, note = '' }: Entry, { container }: Owner): string {
@@ -49,12 +50,19 @@ interface Props {
   readonly room: number;
 }
 
-/** `folder` is the start of the path that the label leaves out. */
-export function FileButton(props: Props & { readonly entry: Entry; readonly folder?: string }) {
+interface ButtonProps extends Props {
+  readonly entry: Entry;
+  /** The start of the path that the label leaves out. */
+  readonly folder?: string;
+  readonly width?: number | undefined;
+}
+
+export function FileButton(props: ButtonProps) {
   const { entry, owner, room, folder } = props;
   const { path, kind, layer, bytes, wasted = 0, image = owner.image } = entry;
   const { container, scale, key } = owner;
-  const { label, note, width } = measure(entry, scale, room, folder);
+  const { label, note, least, bar } = measure(entry, scale, room, folder);
+  const width = props.width ?? Math.max(least, bar);
   const opens = entry.isDirectory && !container;
   const isOn = useLayers(({ list, file }) =>
     opens
@@ -74,6 +82,7 @@ export function FileButton(props: Props & { readonly entry: Entry; readonly fold
       className="layers-file"
       data-object={`file:${container?.name ?? `layer${layer! + 1}`}:${path}`}
       data-kind={kind}
+      data-filled={bar >= least}
       aria-label={describe(entry, owner)}
       aria-pressed={opens ? undefined : isOn}
       aria-expanded={opens ? isOn : undefined}
@@ -101,21 +110,26 @@ export function FileLine({ entries, pinned, owner, room, folder = '/' }: LinePro
   const isOpen = useLayers(({ list }) => list?.owner === owner.key && list.folder === folder);
   const all = new Map([...entries, ...pinned].map((entry) => [entry.path, entry]));
   const most = room - (all.size > 1 ? MORE_WIDTH : 0);
-  const shown = new Set<string>();
-  let left = most;
-  for (const entry of [...pinned, ...entries.slice(0, MAX_IN_LINE)]) {
-    const { width } = measure(entry, owner.scale, most);
-    if (shown.has(entry.path) || (width > left && shown.size > 0)) continue;
-    shown.add(entry.path);
-    left -= width + 3;
-  }
+  const largest = entries.toSorted((a, b) => (b.bytes ?? 0) - (a.bytes ?? 0)).slice(0, 1);
+  const wanted = [...pinned.slice(0, 1), ...largest, ...pinned, ...entries.slice(0, MAX_IN_LINE)];
+  const candidates = wanted.map((entry) => {
+    const { least, bar } = measure(entry, owner.scale, most);
+    return { path: entry.path, label: least, bar };
+  });
+  const shown = fitLine(candidates, most);
   const more = all.size - shown.size;
   return (
     <>
       {[...all.values()]
         .filter(({ path }) => shown.has(path))
         .map((entry) => (
-          <FileButton key={entry.path} entry={entry} owner={owner} room={most} />
+          <FileButton
+            key={entry.path}
+            entry={entry}
+            owner={owner}
+            room={most}
+            width={shown.get(entry.path)}
+          />
         ))}
       {more > 0 && (
         <button

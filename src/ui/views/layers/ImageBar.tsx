@@ -4,17 +4,28 @@ import { sizeText } from '../../../model/host';
 import { fitText } from '../../kit/measure-text';
 import { useModel } from '../../state/cluster-store';
 import { openFile } from '../../terminal/editor/editor-store';
+import { moveSelection } from '../focus/selected';
 import { compareWith, lookAt, lookAtNode, RELATED, unfold, useLayers } from './layers-store';
 import { bytesOf, layerRows } from './rows';
 import type { ImageModel } from './image-model';
 import type { Scene } from './use-scene';
 import { useIsCalm, useScreen } from '../../state/screen-store';
 
+function pickNode(node: string): void {
+  lookAtNode(node);
+  moveSelection(node);
+}
+
+function pickImage(node: string, id: string): void {
+  lookAt({ kind: 'image', id });
+  moveSelection(node);
+}
+
 export function NodeSelect({ node }: { readonly node: string }) {
   const nodes = useModel((model) => model.detailed);
   if (nodes.length < 2) return null;
   return (
-    <select aria-label={t`Node`} value={node} onChange={(event) => lookAtNode(event.target.value)}>
+    <select aria-label={t`Node`} value={node} onChange={(event) => pickNode(event.target.value)}>
       {nodes.map(({ name }) => (
         <option key={name} value={name} translate="no">
           {name}
@@ -32,12 +43,14 @@ interface Props {
 export function ImageBar({ scene, width, isFolded }: Props & { readonly isFolded: boolean }) {
   // On a calm screen, the tools of a selected file are enough.
   const isAboutFile = useIsCalm() && scene.path !== undefined;
-  const { node, images, id = '', nameOf, dockerfile, stack, related } = scene;
+  const { node, imageIds, outdated, id = '', nameOf, dockerfile, stack, related } = scene;
   const { other = '', isUnfolded } = useLayers();
-  const ids = [...new Set([...images.map(({ Id }) => Id), id])];
+  const ids = [...new Set([...imageIds, id])];
   const option = (each: string) => (
     <option key={each} value={each} translate="no">
-      {nameOf(each || undefined)}
+      {outdated.some(({ ImageID }) => ImageID === each)
+        ? t`${nameOf(each)} (old, in use)`
+        : nameOf(each || undefined)}
     </option>
   );
   return (
@@ -48,7 +61,7 @@ export function ImageBar({ scene, width, isFolded }: Props & { readonly isFolded
           <select
             aria-label={t`Image`}
             value={id}
-            onChange={(event) => lookAt({ kind: 'image', id: event.target.value })}
+            onChange={(event) => pickImage(node, event.target.value)}
           >
             {ids.map(option)}
           </select>

@@ -6,6 +6,7 @@ import { useSize } from '../../kit/use-size';
 import { useNode } from '../../state/cluster-store';
 import { useScreen } from '../../state/screen-store';
 import { UnknownEngine } from '../parts/UnknownEngine';
+import { useSelectedContainer } from '../focus/selected';
 import { useSubject } from '../focus/use-subject';
 import { openMenuOn } from '../menu/menu-store';
 import { Caption } from './Caption';
@@ -16,7 +17,7 @@ import { FileTools } from './FileTools';
 import { focusOn } from './focus';
 import { ImageBar, ImageTitle, NodeSelect } from './ImageBar';
 import { LayerStack } from './LayerStack';
-import { lookAtRow, openPane, useLayers } from './layers-store';
+import { lookAtContainer, lookAtRow, openPane, useLayers } from './layers-store';
 import { isNarrow, place, scaleOf, textWidthIn } from './layout';
 import { rowsIn } from './rows';
 import { RunOffer } from './RunOffer';
@@ -27,6 +28,7 @@ import './layers.css';
 const COLUMN_WIDTH = 240;
 
 export function LayersView() {
+  useSelectedContainer(lookAtContainer);
   const subject = useSubject(useLayers((s) => s.node));
   const { node } = subject;
   const facts = useNode(node);

@@ -53,5 +53,5 @@ export function missingTool(image: Image, overlay: Overlay, action: FileAction, 
 /** The command that provides a running container. `-it` keeps an image's default shell from exiting. */
 export function startCommand(image: string, overlay: Overlay | undefined): string {
   if (!overlay) return `docker run -dit ${image}`;
-  return `docker ${overlay.state === 'paused' ? 'unpause' : 'start'} ${overlay.name}`;
+  return `docker ${overlay.state === 'paused' ? 'unpause' : 'start'} ${overlay.fullName}`;
 }

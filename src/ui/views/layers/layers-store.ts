@@ -49,6 +49,13 @@ export const lookAtNode = (node: string | undefined): void =>
   useLayers.setState({ ...START, node });
 export const lookAt = (target: Target | undefined): void =>
   useLayers.setState({ ...CLOSED, target, isUnfolded: false });
+/** Keeps what is open if the container is shown already. */
+export function lookAtContainer(node: string, id: string | undefined): void {
+  const shown = useLayers.getState();
+  if (id !== undefined && shown.target?.id === id) return useLayers.setState({ node });
+  lookAtNode(node);
+  if (id !== undefined) lookAt({ kind: 'container', id });
+}
 export const lookAtFile = (file: ChosenFile | undefined): void =>
   useLayers.setState({ file, row: undefined, pane: undefined });
 export const lookAtRow = (row: string | undefined): void => useLayers.setState({ ...CLOSED, row });

@@ -24,7 +24,10 @@ export interface Written {
 
 export interface Overlay {
   readonly id: string;
+  /** Without a task's ID: "web.2". */
   readonly name: string;
+  /** The name that commands need. */
+  readonly fullName: string;
   readonly state: string;
   /** The size of the writable layer. Undefined until it has been read. */
   readonly bytes: number | undefined;
@@ -72,6 +75,7 @@ export function overlayOf(
   return {
     id: container.Id,
     name: containerName(container.Names[0]),
+    fullName: container.Names[0]!.slice(1),
     state: container.State,
     bytes: upper?.bytes,
     files,

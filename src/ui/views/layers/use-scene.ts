@@ -18,6 +18,9 @@ import { useContainerFile, useImages, useInventory, useRelated, useUppers } from
 const isNamed = (id: string, names: readonly string[], name: string) =>
   names.includes(`/${name}`) || (name.length > 2 && id.startsWith(name));
 
+/** Once a container's tag has moved to another image, Docker lists its image by ID. */
+const isOutdated = ({ Image, ImageID }: ContainerSummary) => Image === ImageID;
+
 /** A node's builds and commands. A new build, pull or push replaces the user's choice, so that it plays. */
 function useWork(node: string) {
   const records = useCluster((s) => s.builds);
@@ -42,9 +45,13 @@ function useChoice(subject: Subject) {
   const [target, followsBuilds] = useLayers(
     useShallow((s) => [s.target, s.followsBuilds] as const),
   );
+  // An image that has lost its tag may be missing from the engine's list while containers use it.
+  const imageIds = [
+    ...new Set([...images.map(({ Id }) => Id), ...containers.map((c) => c.ImageID)]),
+  ];
   const find = (id: string | undefined) => {
     const container = containers.find(({ Id }) => Id === id);
-    const image = container?.ImageID ?? images.find(({ Id }) => Id === id)?.Id;
+    const image = container?.ImageID ?? imageIds.find((each) => each === id);
     return image === undefined ? undefined : { image, container: container?.Id };
   };
   const objectOf = ({ verb, name }: Activity) =>
@@ -77,7 +84,11 @@ function useChoice(subject: Subject) {
   const isItsCommand = command && build!.plan.tags.map(withTag).includes(withTag(command.name));
   return {
     images,
+    imageIds,
     containers,
+    outdated: containers.filter(
+      (c) => c.State === 'running' && isOutdated(c) && c.ImageID !== shown?.image,
+    ),
     id: shown?.image,
     container: chosen?.container ?? (exec && objectOf(exec)?.container) ?? shown?.container,
     build,
@@ -158,7 +169,7 @@ export function useScene(subject: Subject, columns: number) {
   const others =
     other === RELATED
       ? related.slice(0, columns - 1)
-      : images.flatMap(({ Id }) => (Id === other && Id !== id ? Id : []));
+      : choice.imageIds.filter((each) => each === other && each !== id);
   const { models, error } = useImages(node, id === undefined ? '' : [id, ...others].join());
   const stack = useMemo(() => stackOf(models, build, transfer), [models, build, transfer]);
   const containers = useContainers(node, models, choice.containers);
@@ -169,7 +180,7 @@ export function useScene(subject: Subject, columns: number) {
     own.find(({ state }) => state === 'running') ??
     own[0];
   const isItsExec =
-    container && choice.exec && isNamed(container.id, [`/${container.name}`], choice.exec.name);
+    container && choice.exec && isNamed(container.id, [`/${container.fullName}`], choice.exec.name);
   const exec = isItsExec ? choice.exec : undefined;
   const path =
     image &&

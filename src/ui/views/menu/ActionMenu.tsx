@@ -9,7 +9,7 @@ import { currentModel } from '../../state/cluster-store';
 import { lookInside, select, type Selection } from '../../state/page-store';
 import { removeNode } from '../../state/session';
 import { closeMenu, type OpenMenu } from './menu-store';
-import { actionsOn, referenceTo } from './object-actions';
+import { actionsOn, looksAt, referenceTo } from './object-actions';
 import { repairOf } from './repair';
 
 export function ActionMenu({ target, faults = [], at }: OpenMenu) {
@@ -34,13 +34,14 @@ function withRepair(
 
 function itemsOf(target: Selection): MenuItem[] {
   const model = currentModel();
-  const items: MenuItem[] = [...actionsOn(target)];
+  const items: MenuItem[] = [...actionsOn(target), ...looksAt(target)];
   if (target) items.push({ label: t`Inspect`, startsGroup: true, run: () => select(target) });
   if (target?.kind !== 'node') return items;
   const { node } = target;
   if (model.nodes.length > 1 && nodeNamed(model, node)?.power !== 'off')
     items.push({ label: t`Look inside`, run: () => lookInside(node) });
-  if (host().can.own) items.push({ label: t`Delete node`, run: () => void removeNode(node) });
+  const hint = host().can.rewind ? t`A rewind brings it back` : t`Can't be undone`;
+  if (host().can.own) items.push({ label: t`Delete node`, hint, run: () => void removeNode(node) });
   return items;
 }
 

@@ -3,6 +3,12 @@ import { inContext, t } from '../../../i18n';
 import type { Action } from '../../kit/controls/action';
 import { commandAction } from './actions';
 
+/** `reference` is the container's full name, which includes a task's ID. */
+export const lookActions = (node: string, reference: string, isRunning: boolean): Action[] => [
+  commandAction(t`Show the logs`, node, `docker logs ${reference}`),
+  ...(isRunning ? [commandAction(t`Open a shell`, node, `docker exec -it ${reference} sh`)] : []),
+];
+
 export function containerActions(
   node: string,
   reference: string,

@@ -3,6 +3,7 @@ import { inContext, t } from '../../../i18n';
 import {
   linkBetween,
   nodeNamed,
+  nodeReference,
   serviceWithId,
   taskWithId,
   type ClusterModel,
@@ -13,7 +14,7 @@ import { applicable, type Action } from '../../kit/controls/action';
 import { host } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
 import type { ObjectSelection, Selection } from '../../state/page-store';
-import { containerActions } from './container-actions';
+import { containerActions, lookActions } from './container-actions';
 import {
   clusterActions,
   commandAction,
@@ -26,6 +27,18 @@ import {
 export const actionsOn = (target: Selection): readonly Action[] =>
   applicable(allActions(target, currentModel()));
 
+/** The commands that look into a task's or a node's container. */
+export function looksAt(target: Selection): readonly Action[] {
+  const model = currentModel();
+  const task = target?.kind === 'task' ? taskWithId(model, target.task) : undefined;
+  const { node, id } =
+    target?.kind === 'container' ? target : { node: task?.node, id: task?.container?.id };
+  const container = nodeNamed(model, node)?.engine?.containers.find((each) => each.id === id);
+  if (!container || !host().can.own) return [];
+  const { record, state } = container;
+  return applicable(lookActions(node!, record.Names[0]!.slice(1), state === 'running'));
+}
+
 function allActions(target: Selection, model: ClusterModel): readonly Action[] {
   switch (target?.kind) {
     case undefined:
@@ -33,7 +46,11 @@ function allActions(target: Selection, model: ClusterModel): readonly Action[] {
     case 'node': {
       const node = nodeNamed(model, target.node);
       return node
-        ? nodeActions(node).toSpliced(1, 0, ...onLeader(model, node, membershipCommands(node)))
+        ? nodeActions(node).toSpliced(
+            1,
+            0,
+            ...onLeader(model, node, membershipCommands(model, node)),
+          )
         : [];
     }
     case 'link': {
@@ -104,7 +121,6 @@ function objectActions(target: ObjectSelection, model: ClusterModel): Action[] {
   const isUp = state === 'running' || state === 'restarting';
   return [
     ...containerActions(node, name, state === 'paused' ? state : isUp ? 'running' : 'stopped'),
-    action(t`Show the logs`, 'logs'),
     ...(state === 'running'
       ? [action(t`Restart`, 'restart'), action(t`Pause`, 'pause'), ...containerFaults(id, node)]
       : []),
@@ -123,8 +139,10 @@ function onLeader(
   return commands.flatMap((one) => (one && node ? commandAction(one[0], node, one[1]) : []));
 }
 
-function membershipCommands({ name, record, membership }: NodeFacts): Commands {
+function membershipCommands(model: ClusterModel, node: NodeFacts): Commands {
+  const { record, membership } = node;
   if (!record || membership === 'left' || membership === 'inactive') return [];
+  const name = nodeReference(model, node.name);
   return [
     record.Spec.Availability === 'active'
       ? [inContext('verb')`Drain`, `docker node update --availability drain ${name}`]

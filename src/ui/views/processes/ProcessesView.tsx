@@ -10,6 +10,7 @@ import { RunOffer } from '../layers/RunOffer';
 import { useModel, useNode } from '../../state/cluster-store';
 import { lastChange, useCommands } from '../../state/command-store';
 import { UnknownEngine } from '../parts/UnknownEngine';
+import { moveSelection, useSelectedContainer } from '../focus/selected';
 import { useSubject } from '../focus/use-subject';
 import { WhyButton } from '../why/WhyButton';
 import { openMenuOn } from '../menu/menu-store';
@@ -32,8 +33,14 @@ const TABS: readonly Tab<ProcessesTab>[] = localized(() => [
   { id: 'mounts', label: t`Mounts` },
 ]);
 
+function pick(node: string, container?: string): void {
+  chooseContainer(node, container);
+  moveSelection(node, container);
+}
+
 export function ProcessesView() {
   const nodes = useModel((model) => model.detailed);
+  useSelectedContainer(chooseContainer);
   const chosen = useChosen();
   const subject = useSubject(chosen.node);
   const { node } = subject;
@@ -54,11 +61,7 @@ export function ProcessesView() {
           selected={chosen.tab}
           onSelect={showTab}
         />
-        <select
-          aria-label={t`Node`}
-          value={node}
-          onChange={(event) => chooseContainer(event.target.value)}
-        >
+        <select aria-label={t`Node`} value={node} onChange={(event) => pick(event.target.value)}>
           {nodes.map(({ name }) => (
             <option key={name} value={name} translate="no">
               {name}
@@ -70,7 +73,7 @@ export function ProcessesView() {
             aria-label={t`Container`}
             className="lens-target"
             value={container.Id}
-            onChange={(event) => chooseContainer(node, event.target.value)}
+            onChange={(event) => pick(node, event.target.value)}
           >
             {containers.map((c) => (
               <option key={c.Id} value={c.Id} translate="no">

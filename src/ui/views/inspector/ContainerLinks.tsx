@@ -1,0 +1,28 @@
+/** The ways into a container: its logs, a shell, its processes and its layers. */
+import { t } from '../../../i18n';
+import type { Action } from '../../kit/controls/action';
+import { setView } from '../../state/page-store';
+import { lookAtContainer } from '../layers/layers-store';
+import { looksAt } from '../menu/object-actions';
+import { showContainer } from '../processes/chosen';
+
+export function ContainerLinks({ node, id }: { readonly node: string; readonly id: string }) {
+  const showLayers = () => {
+    lookAtContainer(node, id);
+    setView('layers');
+  };
+  const links: Action[] = [
+    ...looksAt({ kind: 'container', node, id }),
+    { label: t`Show processes`, run: () => showContainer(node, id) },
+    { label: t`Show layers`, run: showLayers },
+  ];
+  return (
+    <div className="inspector-actions inspector-links">
+      {links.map(({ label, command, run }) => (
+        <button key={label} type="button" title={command} onClick={() => run()}>
+          {label}
+        </button>
+      ))}
+    </div>
+  );
+}
