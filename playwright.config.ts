@@ -66,6 +66,8 @@ export default defineConfig({
     // the service worker.
     serviceWorkers: 'block',
     launchOptions: {
+      // Scrollbars take room from a layout, so tests must see them.
+      ignoreDefaultArgs: ['--hide-scrollbars'],
       args: [
         '--no-sandbox',
         '--disable-gpu',

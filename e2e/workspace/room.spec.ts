@@ -1,4 +1,4 @@
-/** Browser tests of the workspace on a laptop: the picture's share, the controls, and what every view has. */
+/** Browser tests of the workspace on a laptop: the terminal's rows, the controls, and what every view has. */
 import { expect, test, type Page } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
@@ -29,28 +29,31 @@ function visibleControls(): string[] {
 
 const pictureOf = async (page: Page) => (await page.locator('[data-picture]').boundingBox())!;
 
-async function expectRoom(page: Page, share: number, moment: string): Promise<void> {
+const rowsOf = (page: Page) => page.locator('.xterm-rows > div').count();
+
+async function expectRoom(page: Page, moment: string): Promise<void> {
   await shot(page, moment);
-  const { width, height } = await pictureOf(page);
-  expect.soft((width * height) / (1366 * 657), moment).toBeGreaterThanOrEqual(share);
-  expect.soft(await page.locator('.xterm-rows > div').count()).toBeGreaterThanOrEqual(7);
+  expect.soft(await rowsOf(page), moment).toBeGreaterThanOrEqual(12);
+  expect.soft((await page.locator('.timeline').boundingBox())!.height).toBeLessThanOrEqual(56);
   const controls = await page.evaluate(visibleControls);
   expect.soft(controls.length, controls.join(' | ')).toBeLessThanOrEqual(25);
   await expect.soft(page.locator('.story [data-folded="true"]')).toHaveCount(0);
   await expectToFit(page, moment, '.timeline');
 }
 
-async function expectRoomThroughMistake(page: Page, share: number, name: string): Promise<void> {
+async function expectRoomThroughMistake(page: Page, name: string): Promise<void> {
   const before = await pictureOf(page);
+  const terminal = await page.locator('.terminal-screen').boundingBox();
   await type(page, 'node1', 'chaos traffic 80 10');
   await expect(page.locator('.traffic')).toContainText('nginx');
-  await expectRoom(page, share, `${name}-traffic`);
+  await expectRoom(page, `${name}-traffic`);
   await type(page, 'node1', 'docker service update --image nginx:1.299 nginx1', 'paused');
   await expect(page.locator('.adviser :is(.command-run, .adviser-link)')).toBeVisible({
     timeout: 90_000,
   });
-  await expectRoom(page, share, `${name}-mistake`);
+  await expectRoom(page, `${name}-mistake`);
   expect(await pictureOf(page)).toEqual(before);
+  expect(await page.locator('.terminal-screen').boundingBox()).toEqual(terminal);
   await accessible(page);
 }
 
@@ -78,15 +81,15 @@ test('a step’s picture fits its nodes, and keeps that room through a mistake',
   await expect(page.locator('.guide h1')).toHaveText(steps[4]!.title, { timeout: 120_000 });
   await page.locator('.question input').first().check();
   await page.getByRole('button', { name: 'Confirm prediction' }).click();
-  await expectRoomThroughMistake(page, 0.33, 'lab');
+  await expectRoomThroughMistake(page, 'lab');
   await page.getByRole('button', { name: 'Dismiss the tip' }).click();
   await expect(page.locator('.adviser')).toContainText('placeholder');
 });
 
-test('free play keeps 55%, and a node has one menu in every view', async ({ page }) => {
+test('free play has twelve rows, and a node has one menu in every view', async ({ page }) => {
   await openPage(page, '/?nodes=3&managers=3');
   await run(page, 'docker service create -q --name nginx1 --replicas 5 -p 80:80 nginx:1.28');
-  await expectRoomThroughMistake(page, 0.55, 'free');
+  await expectRoomThroughMistake(page, 'free');
   await page.locator('.adviser .command-run').click();
   const menus = new Set<string | null>();
   for (const view of ['Overview', 'Raft', 'Gossip', 'Processes'] as const) {

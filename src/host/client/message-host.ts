@@ -198,10 +198,11 @@ export class MessageHost implements SimulatedHost {
     this.terminals.set(terminal, handlers);
     const known = this.unopened.get(terminal);
     this.unopened.delete(terminal);
-    if (known) queueMicrotask(() => handlers.rewound?.(known.text, known.state, known.size));
     const { purpose } = handlers;
-    const kind = known ? 'terminal-resize' : 'terminal-open';
-    this.post({ kind, node, terminal, cols, rows, ...(purpose && { purpose }) });
+    // A terminal of a loaded run keeps its recorded size, until its user asks for another.
+    if (known) queueMicrotask(() => handlers.rewound?.(known.text, known.state, known.size));
+    else
+      this.post({ kind: 'terminal-open', node, terminal, cols, rows, ...(purpose && { purpose }) });
     return {
       id: terminal,
       write: (data) => this.post({ kind: 'terminal-data', node, terminal, data }),

@@ -67,6 +67,15 @@ test('correct commands get no advice', { tags: ['slow'] }, async () => {
     expect(await type(line), line).toBe('');
 });
 
+test('a healthy wait gets no advice, and one that is stuck does', { tags: ['slow'] }, async () => {
+  const { type } = terminals(1);
+  await type('docker swarm init; docker service create -q --name web --replicas 3 nginx:alpine');
+  expect(await type('docker service update --force --update-delay 5m web')).toBe('');
+  expect(await type('docker service create --mode replicated-job alpine sleep 999')).toBe('');
+  const stuck = 'docker service create --constraint node.labels.a==b nginx:alpine';
+  expect(await type(stuck)).not.toBe('');
+});
+
 test('terminals that accept no commands', async () => {
   const { type } = terminals(1);
   expect(await type('echo "web')).toBe('open-quote | ^C');

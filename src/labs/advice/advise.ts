@@ -75,7 +75,7 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
   };
   const finding = async (about: Typed): Promise<Advice | undefined> => {
     const chain = about.facts && (await chainOf(about.facts, source));
-    if (!about.facts || !chain) return undefined;
+    if (!about.facts || !chain || isHealthyWait(chain)) return undefined;
     const isTypo = chain.links.at(-1)?.fact.kind === 'name-typo' && failureOf(about.facts);
     // Anywhere else, a diagnosis is a hint that the learner has to ask for.
     const mayDiagnose = allowsWhy && allows('diagnosis', situation);
@@ -107,6 +107,11 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
     onEarlier()
   );
 }
+
+const HEALTHY_WAITS = /^(waits-for-(health|job|monitor)|update-under-way)$/;
+
+/** The terminal already shows such a wait's progress. */
+const isHealthyWait = ({ links }: Chain) => HEALTHY_WAITS.test(links.at(-1)?.fact.kind ?? '');
 
 /** Why a command failed or, after a restart, why an edit of the Compose file had no effect. */
 async function chainOf(facts: CommandFacts, source: Source): Promise<Chain | undefined> {

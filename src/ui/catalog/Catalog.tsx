@@ -8,7 +8,7 @@ import { LAB_INDEX, labCard, PRACTICE_TASKS } from '../../labs/built-in/catalog-
 import { taskUrl } from '../guide/practice/links';
 import { Dialog } from '../kit/controls/Dialog';
 import { readRecords, type LabRecords } from '../lab-state/lab-records';
-import { useIsPhone } from '../kit/use-is-phone';
+import { useIsNarrow, useIsPhone } from '../kit/use-is-phone';
 import { SiteHeader } from '../runs/SiteHeader';
 import { setCatalog } from '../state/page-store';
 import { countOf, useSiteLabs } from '../guide/lab-editor/site-labs';
@@ -90,6 +90,7 @@ function SearchField({
   search,
 }: SearchProps & { readonly ref: RefObject<HTMLInputElement | null> }) {
   const isPhone = useIsPhone();
+  const isNarrow = useIsNarrow();
   return (
     <form
       role="search"
@@ -109,7 +110,7 @@ function SearchField({
         type="search"
         aria-label={t`Search labs`}
         placeholder={
-          isPhone ? t`Search labs` : t`Search by topic or command, or paste a lesson’s address`
+          isNarrow ? t`Search labs` : t`Search by topic or command, or paste a lesson’s address`
         }
         autoCapitalize="none"
         spellCheck={false}

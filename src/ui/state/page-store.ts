@@ -159,7 +159,7 @@ export function setTheme(theme: Theme): void {
   }
 }
 export const setView = (view: View): void =>
-  usePage.setState({ view, isViewChosen: true, brokenRunOpen: false });
+  usePage.setState({ view, isViewChosen: true, brokenRunOpen: false, isTerminalLarge: false });
 export const suggestView = (view: View): void => usePage.setState({ view });
 export const enlargeTerminal = (isTerminalLarge: boolean): void =>
   usePage.setState({ isTerminalLarge });
@@ -188,11 +188,12 @@ export const setShare = (shareOpen: boolean): void => usePage.setState({ shareOp
 export const setClass = (classOpen: boolean): void => usePage.setState({ classOpen });
 export const setDesk = (desk: PageState['desk']): void => usePage.setState({ desk });
 export const noteWhatIf = (whatIfOpen: boolean): void => usePage.setState({ whatIfOpen });
-export const setBrokenRun = (brokenRunOpen: boolean): void => usePage.setState({ brokenRunOpen });
+export const setBrokenRun = (brokenRunOpen: boolean): void =>
+  usePage.setState(brokenRunOpen ? { brokenRunOpen, isTerminalLarge: false } : { brokenRunOpen });
 export const setWorkshop = (workshopOpen: boolean): void => usePage.setState({ workshopOpen });
 /** Opens the lab editor in place of the picture. */
 export function writeLab(): void {
-  usePage.setState({ workshopOpen: true, guideOpen: true, card: 'canvas' });
+  usePage.setState({ workshopOpen: true, guideOpen: true, card: 'canvas', isTerminalLarge: false });
 }
 export const setRuns = (runsOpen: boolean): void => usePage.setState({ runsOpen });
 export const setSizes = (sizesOpen: boolean): void => usePage.setState({ sizesOpen });
@@ -208,7 +209,8 @@ export function takeStage(): void {
   setStage(true);
   void document.documentElement.requestFullscreen?.().catch(() => undefined);
 }
-export const openWeb = (web: string | undefined): void => usePage.setState({ web });
+export const openWeb = (web: string | undefined): void =>
+  usePage.setState(web === undefined ? { web } : { web, isTerminalLarge: false });
 export const setHelp = (helpOpen: boolean): void => usePage.setState({ helpOpen });
 export function setScreenReader(screenReader: boolean): void {
   try {

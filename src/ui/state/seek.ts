@@ -22,6 +22,10 @@ interface SeekState {
   readonly present: Present | undefined;
   /** The target of the user's last rewind. Its replay may start at a much earlier snapshot. */
   readonly rewoundTo: number;
+  /** The time at which the user's run was reopened, and the notices that it had raised by then. */
+  readonly reopened?:
+    | { readonly at: number; readonly notices: ClusterState['notices'] }
+    | undefined;
   /** A replay is in progress. No updates arrive until it finishes. */
   readonly underway: boolean;
   /** The replay's target, if it isn't the end of the run. */
@@ -62,6 +66,7 @@ interface Arrival {
 }
 
 let arrival: Arrival | undefined;
+let reopensAt: number | undefined;
 /** The page has resumed the cluster, and no update has shown that yet. */
 let isResuming = false;
 
@@ -92,8 +97,12 @@ export function followSeeks(): void {
       useSeek.setState({ homeless: { machines, run, at } });
     },
   });
-  useCluster.subscribe(({ clock, knownUntil }, before) => {
+  useCluster.subscribe(({ clock, knownUntil, notices }, before) => {
     if (clock === before.clock) return;
+    if (reopensAt !== undefined && clock.now >= reopensAt) {
+      useSeek.setState({ reopened: { at: reopensAt, notices } });
+      reopensAt = undefined;
+    }
     isResuming &&= clock.paused;
     const { present } = useSeek.getState();
     const isOver = knownUntil === undefined;
@@ -115,12 +124,15 @@ function rewound(from: number): void {
     later: eventsAfter(known, from),
     present: isLooking ? (present ?? { ...useCommands.getState(), cluster, wasPaused }) : undefined,
     rewoundTo: arrival?.at ?? 0,
+    ...(!isLooking && { reopened: undefined }),
     isOlder: host().isOlder,
     homeless: undefined,
     strayedAt: undefined,
     missingPack: undefined,
   });
+  reopensAt = undefined;
   rewindCluster(from, eventsUntil(known, from));
+  if (arrival?.known) reopensAt = arrival.at;
   rewindCommands(from, known.commands);
   if (arrival) restoreStory(arrival.at, eventsUntil(known, arrival.at).story);
   arrival = undefined;

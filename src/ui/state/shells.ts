@@ -19,6 +19,7 @@ export interface Shells {
 
 const own = (node: string): Shell => ({ node, slot: 0 });
 export const isSame = (a: Shell, b: Shell): boolean => a.node === b.node && a.slot === b.slot;
+export const idOf = ({ node, slot }: Shell): string => `${node}/${slot}`;
 export const nameOf = ({ node, slot = 0 }: { node: string; slot?: number }): string =>
   slot === 0 ? node : `${node}:${slot + 1}`;
 export const frontShell = ({ panes, front }: Shells): Shell => panes[front]!;

@@ -1,34 +1,53 @@
 /** The visible terminals, side by side. */
 import { X } from 'lucide-react';
 import { Fragment, useRef } from 'react';
-import { Group, Panel, type GroupImperativeHandle } from 'react-resizable-panels';
+import { Group, Panel, type GroupImperativeHandle, type Layout } from 'react-resizable-panels';
 import { t } from '../../i18n';
 import { PaneSeparator } from '../kit/PaneSeparator';
 import { useIsPhone } from '../kit/use-is-phone';
 import { setShells } from '../state/page-store';
-import { frontShell, isSame, nameOf, showShell, type Shell, type Shells } from '../state/shells';
+import {
+  frontShell,
+  idOf,
+  isSame,
+  nameOf,
+  showShell,
+  type Shell,
+  type Shells,
+} from '../state/shells';
 import { TerminalScreen } from './TerminalScreen';
 import { close } from './TerminalTabs';
-
-const idOf = ({ node, slot }: Shell) => `${node}/${slot}`;
 
 export function Panes({ shells }: { readonly shells: Shells }) {
   const group = useRef<GroupImperativeHandle>(null);
   const front = frontShell(shells);
   const panes = useIsPhone() ? [front] : shells.panes;
+  const before = useRef<Layout>(undefined);
+  const toggleFront = () => {
+    const layout = group.current!.getLayout();
+    const ids = Object.keys(layout);
+    const isEnlarged = before.current && ids.every((id) => id in before.current!);
+    const enlarged = Object.fromEntries(ids.map((id) => [id, id === idOf(front) ? 100 : 0]));
+    group.current!.setLayout(isEnlarged ? before.current! : enlarged);
+    before.current = isEnlarged ? undefined : layout;
+  };
   return (
     <Group orientation="horizontal" groupRef={group}>
       {panes.map((shell, i) => (
         <Fragment key={idOf(shell)}>
           {i > 0 && (
             <PaneSeparator
-              group={group}
-              winner={idOf(front)}
+              onDoubleClick={toggleFront}
               label={t`Width of ${nameOf(panes[i - 1]!)}`}
               className="terminal-separator"
             />
           )}
-          <Panel id={idOf(shell)} minSize="10%" className="terminal-pane">
+          <Panel
+            id={idOf(shell)}
+            minSize="10%"
+            className="terminal-pane"
+            style={{ overflow: 'clip' }}
+          >
             <div
               className="terminal-pane-inside"
               onFocus={() => isSame(shell, front) || setShells((now) => showShell(now, shell))}

@@ -1,6 +1,6 @@
 /** The terminal panel below the canvas: tabs, and one or more visible terminals. */
 import { ChevronsDown, ChevronsUp, Plus } from 'lucide-react';
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, type ReactNode } from 'react';
 import { t } from '../../i18n';
 import { runShortcut } from '../kit/controls/action';
 import { MenuButton } from '../kit/controls/Menu';
@@ -11,11 +11,11 @@ import { lazyPart } from '../errors/lazy-part';
 import { useIsPhone } from '../kit/use-is-phone';
 import { useNodeNames } from '../state/cluster-store';
 import { setFinding, setShells, usePage } from '../state/page-store';
-import { useIsPlain } from '../state/screen-store';
 import { frontShell, shellsOn } from '../state/shells';
+import { hasTouch, useIsBare } from './bars';
+import { Editor, EditorBeside } from './editor/EditorPlace';
 import { FindBar } from './FindBar';
 import { Panes } from './Panes';
-import { hasTouch } from './TerminalScreen';
 import { TerminalTabs } from './TerminalTabs';
 import './terminal.css';
 import {
@@ -25,10 +25,17 @@ import {
   themeTerminals,
 } from './terminal-session';
 
-const EditorPane = lazyPart(() => import('./editor/EditorPane').then((m) => m.EditorPane));
 export const KeyRow = lazyPart(() => import('./KeyRow').then((m) => m.KeyRow));
 
-export function TerminalPanel({ canEnlarge = false }: { readonly canEnlarge?: boolean }) {
+interface Props {
+  readonly canEnlarge?: boolean;
+  /** Whether the layout shows the editor in a column of its own. */
+  readonly isEditorAbove?: boolean;
+  /** A note, which floats over the terminals. */
+  readonly children?: ReactNode;
+}
+
+export function TerminalPanel({ canEnlarge = false, isEditorAbove = false, children }: Props) {
   const names = useNodeNames();
   const theme = usePage((s) => s.theme);
   const screenReader = usePage((s) => s.screenReader);
@@ -38,7 +45,8 @@ export function TerminalPanel({ canEnlarge = false }: { readonly canEnlarge?: bo
   // The phone layout places the keys itself, below its hints.
   const hasKeys = !useIsPhone() && hasTouch();
   const shells = useMemo(() => shellsOn(wanted, names), [wanted, names]);
-  const isBare = useIsPlain() && names.length === 1 && shells.more.length === 0 && !editing;
+  const isBare = useIsBare();
+  const isMeasured = useEditor((s) => s.lines > 0);
 
   useEffect(() => themeTerminals(theme), [theme]);
   useEffect(() => readTerminalsAloud(screenReader), [screenReader]);
@@ -72,12 +80,10 @@ export function TerminalPanel({ canEnlarge = false }: { readonly canEnlarge?: bo
       </div>
       <div className="terminal-panes">
         <Panes shells={shells} />
-        {editing && (
-          <Boundary name={t`The editor`}>
-            <EditorPane />
-          </Boundary>
-        )}
+        {children}
       </div>
+      {editing && <Editor />}
+      {editing && isMeasured && !isEditorAbove && <EditorBeside />}
       {hasKeys && (
         <Boundary name={t`The key row`}>
           <KeyRow />

@@ -4,6 +4,7 @@ import { t, translated } from '../../i18n';
 import { CrashNote } from '../errors/Crash';
 import { observeSize } from '../kit/use-size';
 import { usePage } from '../state/page-store';
+import { hasTouch } from './bars';
 import { useInputGate } from './input-gate';
 import { startBefore, terminalOf } from './terminal-session';
 
@@ -11,9 +12,6 @@ interface Props {
   readonly node: string;
   readonly slot: number;
 }
-
-/** On a touch screen, focus would bring up the keyboard over half the page. */
-export const hasTouch = () => matchMedia('(pointer: coarse)').matches;
 
 export function TerminalScreen({ node, slot }: Props) {
   const place = useRef<HTMLDivElement>(null);
@@ -27,6 +25,7 @@ export function TerminalScreen({ node, slot }: Props) {
     const tabbing = document.activeElement?.matches('.terminal-tab, .step-actions *') === true;
     // In an iframe, don't take focus from the host page.
     const isHere = parent === window || document.hasFocus();
+    // On a touch screen, focus would bring up the keyboard over half the page.
     if (!hasTouch() && !tabbing && isHere) session.terminal.focus();
     const stopObserving = observeSize(element, () => session.resize());
     return () => {

@@ -8,7 +8,15 @@ import { nodeNamed, activeRole, type NodeFacts } from '../../model';
 import { Tabs, type Tab } from '../kit/controls/Tabs';
 import { useModel } from '../state/cluster-store';
 import { setShells, usePage } from '../state/page-store';
-import { closeShell, frontShell, isSame, nameOf, showShell, type Shell } from '../state/shells';
+import {
+  closeShell,
+  frontShell,
+  idOf,
+  isSame,
+  nameOf,
+  showShell,
+  type Shell,
+} from '../state/shells';
 import { terminalOf } from './terminal-session';
 
 export function TerminalTabs({ front }: { readonly front: Shell }) {
@@ -32,8 +40,6 @@ export function TerminalTabs({ front }: { readonly front: Shell }) {
     />
   );
 }
-
-const idOf = ({ node, slot }: Shell) => `${node}/${slot}`;
 
 export const close = (shell: Shell): void => setShells((shells) => closeShell(shells, shell));
 

@@ -2,7 +2,6 @@
  * One terminal on one node: an xterm instance that lives as long as the page, whichever tab is active. Bytes go
  * directly between the host and the screen, bypassing React.
  */
-import { FitAddon } from '@xterm/addon-fit';
 import type { SearchAddon } from '@xterm/addon-search';
 import { Terminal } from '@xterm/xterm';
 import { joinLines } from '../../lib/base';
@@ -12,7 +11,8 @@ import { currentMode, host } from '../state/cluster';
 import { PAGE_ACTIONS } from '../state/page-actions';
 import { showError, usePage, type Theme } from '../state/page-store';
 import { noteLine } from '../state/command-store';
-import { frontShell, type Shell, type Shells } from '../state/shells';
+import { noteProgram } from '../state/room-store';
+import { frontShell, idOf, type Shell, type Shells } from '../state/shells';
 import { openFile } from './editor/editor-store';
 import { copyText, readClipboard } from '../kit/clipboard';
 import { afterFirstPrompt, noteTerminalOutput } from '../state/first-prompt';
@@ -21,6 +21,8 @@ import { openLink } from './web/open-link';
 import { loadExtras } from './extras';
 import { whenInputIsOpen } from './input-gate';
 import { PausedPrompt } from './paused-prompt';
+import { followProgram } from './screen-program';
+import { TerminalSizer } from './terminal-size';
 import { TERMINAL_THEMES } from './themes';
 import { scrollByTouch } from './touch-scroll';
 import { TypedLine } from './typed-line';
@@ -54,15 +56,15 @@ const fontSize = () => largeType ?? (innerWidth < 1400 ? 12 : 13);
 
 export class TerminalSession {
   readonly terminal: Terminal;
-  private readonly fit = new FitAddon();
+  private readonly sizer: TerminalSizer;
+  private readonly program: ReturnType<typeof followProgram>;
   /** The current shell. `exit` replaces it, and a rewind can bring back the first one. */
   private line: HostTerminal | undefined;
   private firstLine: HostTerminal | undefined;
   private opened = false;
   private appearing: IntersectionObserver | undefined;
   private isGone = false;
-  /** True while the terminal is temporarily resized to redraw earlier output. */
-  private isDrawingAgain = false;
+  private hasFont = false;
   /** Whether the user has typed here. */
   isUsed = false;
   /** The last command entered at this shell's prompt since the page loaded. */
@@ -86,13 +88,14 @@ export class TerminalSession {
   constructor(
     readonly node: string,
     theme: Theme,
+    private readonly slot = 0,
   ) {
     const follow = (address: string) => openLink(node, address);
     this.terminal = new Terminal({
       // untranslated: CSS
       fontFamily: "'JetBrains Mono Variable', ui-monospace, monospace",
       fontSize: fontSize(),
-      lineHeight: 1.15,
+      lineHeight: 1.1,
       // A blinking cursor would keep a paused page repainting.
       cursorBlink: false,
       scrollback: 5000,
@@ -105,16 +108,20 @@ export class TerminalSession {
       linkHandler:
         currentMode() === 'simulated' ? { activate: (_event, address) => follow(address) } : null,
     });
-    this.terminal.loadAddon(this.fit);
+    this.sizer = new TerminalSizer(this.terminal, ({ cols, rows }) => {
+      if (this.opened) this.line?.resize(cols, rows);
+    });
+    this.program = followProgram(
+      this.terminal,
+      () => this.lastAsked,
+      (program) => noteProgram(idOf({ node, slot }), program),
+    );
     this.terminal.onData((data) => {
       if (REPLY.test(data)) this.send(data);
       else whenInputIsOpen(() => void this.paused.type(data));
     });
     this.terminal.onWriteParsed(noteTerminalOutput);
     this.terminal.onWriteParsed(() => (this.echo.drawn = this.received));
-    this.terminal.onResize(({ cols, rows }) => {
-      if (this.opened && !this.isDrawingAgain) this.line?.resize(cols, rows);
-    });
     this.terminal.attachCustomKeyEventHandler((event) => this.handleKey(event));
     void afterFirstPrompt(() => loadExtras(this.terminal, follow)).then(
       (search) => (this.search = search),
@@ -153,10 +160,12 @@ export class TerminalSession {
     textarea?.addEventListener('blur', () => textarea.dispatchEvent(new KeyboardEvent('keyup')));
     const { fontFamily } = this.terminal.options;
     const font = `${fontSize()}px ${fontFamily}`;
-    if (document.fonts?.check(font)) return;
+    this.hasFont = document.fonts?.check(font);
+    if (this.hasFont) return;
     void document.fonts?.load(font).then(() => {
       // Only a changed option makes xterm measure its cells again.
       this.terminal.options.fontFamily = `${fontFamily} `;
+      this.hasFont = true;
       this.resize();
     });
   }
@@ -169,7 +178,7 @@ export class TerminalSession {
   private connect(): void {
     this.opened = true;
     this.tail = '';
-    const { cols, rows } = this.terminal;
+    const { cols, rows } = this.sizer.size;
     const line = host().openTerminal(this.node, cols, rows, {
       data: (text) => {
         this.tail = (this.tail + text).slice(-TAIL_LENGTH);
@@ -192,7 +201,7 @@ export class TerminalSession {
 
   /** Resolves once the text is drawn, or immediately if the terminal is disposed. */
   private draw(text: string): Promise<void> | void {
-    if (!this.isGone) return new Promise((resolve) => this.terminal.write(text, resolve));
+    if (!this.isGone) return new Promise((resolve) => this.sizer.write(text, resolve));
   }
 
   /** Redraws the terminal after a seek. Shells are reported in creation order. */
@@ -214,25 +223,11 @@ export class TerminalSession {
     this.typed = new TypedLine();
     void this.paused.clear();
     this.terminal.reset();
-    this.write(text, size);
+    this.sizer.rewrite(text, size, this.program.isRunning);
     if (state === 'ended') this.terminal.write(shellEnded());
     if (state !== 'never') return;
     this.firstLine = undefined;
     this.connect();
-  }
-
-  /** Writes text at the width it was printed for. xterm rewraps it when the size is restored. */
-  private write(text: string, size: TerminalSize | undefined): void {
-    const { cols, rows } = this.terminal;
-    if (!size || size.cols === cols) return this.terminal.write(text);
-    this.isDrawingAgain = true;
-    this.terminal.resize(size.cols, rows);
-    this.terminal.write(text, () => {
-      if (this.isGone) return;
-      this.terminal.resize(cols, rows);
-      this.isDrawingAgain = false;
-      this.resize();
-    });
   }
 
   /** Handles the usual copy and paste keys. After `exit`, Return starts a new shell. */
@@ -295,14 +290,9 @@ export class TerminalSession {
 
   resize(): void {
     this.terminal.options.fontSize = fontSize();
-    if (!this.terminal.element?.isConnected || this.isDrawingAgain) return;
     // The shell needs its width at once.
-    if (this.appearing)
-      this.terminal.resize(
-        this.fit.proposeDimensions()?.cols || this.terminal.cols,
-        this.terminal.rows,
-      );
-    else this.fit.fit();
+    this.sizer.fit(this.appearing !== undefined);
+    if (this.hasFont && !this.appearing && largeType === undefined) this.sizer.measure();
   }
 
   setTheme(theme: Theme): void {
@@ -376,6 +366,8 @@ export class TerminalSession {
       this.typed.add(keys, atPrompt);
     }
     if (this.opened) this.line?.write(data);
+    // Typing ends a replay.
+    this.sizer.tell();
   }
 
   /** Whether the shell has yet to print its first prompt. Anything typed now goes to that prompt. */
@@ -405,6 +397,8 @@ export class TerminalSession {
   dispose(): void {
     this.isGone = true;
     this.line?.close();
+    this.sizer.dispose();
+    noteProgram(idOf({ node: this.node, slot: this.slot }), undefined);
     this.terminal.dispose();
   }
 }
@@ -413,10 +407,10 @@ const sessions = new Map<string, TerminalSession>();
 
 /** A node's terminal. `slot` distinguishes several on one node. */
 export function terminalOf(node: string, theme: Theme, slot = 0): TerminalSession {
-  const key = `${node}/${slot}`;
+  const key = idOf({ node, slot });
   let session = sessions.get(key);
   if (!session) {
-    session = new TerminalSession(node, theme);
+    session = new TerminalSession(node, theme, slot);
     sessions.set(key, session);
   }
   return session;
@@ -439,10 +433,7 @@ export function startBefore({ node, slot }: Shell): void {
 
 /** Disposes of closed terminals, and those of removed nodes. */
 export function keepTerminals(nodes: readonly string[], { more }: Shells): void {
-  const kept = new Set([
-    ...nodes.map((node) => `${node}/0`),
-    ...more.map(({ node, slot }) => `${node}/${slot}`),
-  ]);
+  const kept = new Set([...nodes.map((node) => `${node}/0`), ...more.map(idOf)]);
   for (const [key, session] of sessions) {
     if (kept.has(key)) continue;
     session.dispose();

@@ -65,12 +65,12 @@ export function Canvas({ first, isFixed = false, beside }: Props) {
               <View />
             </ClusterSource>
           </Boundary>
-          {web !== undefined && (
-            <Boundary name={t`The web page`}>
-              <WebPage key={web} opened={web} />
-            </Boundary>
-          )}
         </div>
+        {web !== undefined && (
+          <Boundary name={t`The web page`}>
+            <WebPage key={web} opened={web} />
+          </Boundary>
+        )}
         {beside}
       </div>
       {hasChart && (

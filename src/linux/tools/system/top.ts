@@ -104,6 +104,15 @@ function* topText(
     .join('\n');
 }
 
+/** Waits for a key, or for a new window size, which is drawn at once. */
+function* wantsToQuit(delay: number): Sys<boolean> {
+  const ready = yield* sys.attempt(sys.poll([{ fd: 0, read: true }], delay), 'EINTR');
+  if (ready instanceof SysError) return (yield* sys.sigpending()).some((name) => name !== 'WINCH');
+  if (ready.length === 0) return false;
+  const key = (yield* sys.read(0, 16))[0];
+  return key === undefined || key === 113 || key === 3;
+}
+
 function* runTop(tool: Context): Sys<number> {
   const { flags, values } = yield* tool.options({ short: 'bn:d:Hip:u:1c', long: {} });
   const turns = values.has('n') ? Number(values.get('n')) : Infinity;
@@ -118,6 +127,7 @@ function* runTop(tool: Context): Sys<number> {
   if (!tool.busybox) yield* sys.sigaction('TERM', 'catch');
   function* refresh(): Sys<void> {
     let last = yield* firstSample();
+    if (!batch) yield* sys.sigaction('WINCH', 'catch');
     for (let i = 0; i < turns; i++) {
       [i, last] = yield* sys.turn('top', [i, last] as const);
       const { list, sample } = yield* measure(last);
@@ -130,10 +140,7 @@ function* runTop(tool: Context): Sys<number> {
       yield* sys.write(1, batch ? `${text}\n\n` : screen);
       if (i === turns - 1) break;
       if (batch) yield* sys.sleep(delay);
-      else if ((yield* sys.poll([{ fd: 0, read: true }], delay)).length > 0) {
-        const key = (yield* sys.read(0, 16))[0];
-        if (key === undefined || key === 113 || key === 3) break;
-      }
+      else if (yield* wantsToQuit(delay)) break;
     }
   }
   try {

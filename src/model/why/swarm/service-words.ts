@@ -119,8 +119,10 @@ export const SERVICE_WORDS = {
     t`The restart policy of \`${f.service}\` delays each replacement by ${f.seconds} s.`,
   'container-outside-service': (f: Values<'task' | 'id'>) =>
     t`The old container of \`${f.task}\`, \`${f.id}\`, was started again. Swarm never resumes a task, so the container runs outside the service.`,
-  'command-waits': (f: Values<'command' | 'service'>) =>
-    t`\`docker ${f.command}\` waits for \`${f.service}\` to converge.`,
+  'command-waits': (f: Values<'command' | 'service'> & { isOver?: boolean }) =>
+    f.isOver
+      ? t`\`docker ${f.command}\` was waiting for \`${f.service}\` to converge.`
+      : t`\`docker ${f.command}\` waits for \`${f.service}\` to converge.`,
   'waits-for-node': (f: Values<'service' | 'node'>) =>
     t`The client still counts the task of \`${f.service}\` on \`${f.node}\`, which can't run. Bring the node back, remove it, or use \`--detach\`.`,
   'waits-for-health': (f: Values<'task'>) =>

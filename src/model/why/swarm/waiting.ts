@@ -131,7 +131,12 @@ export const explainWait = rule(
     // Without a quorum, the write itself is what hangs.
     if (call.status !== 0 && (await lostQuorum(q, call.node))) return undefined;
     const waits = (service: ServiceFacts) => ({
-      ...say(q, service, { kind: 'command-waits', command: call.command, service: service.name }),
+      ...say(q, service, {
+        kind: 'command-waits',
+        command: call.command,
+        service: service.name,
+        isOver: call.status !== undefined,
+      }),
       at: call.at,
     });
     const services = servicesOf(q, call);

@@ -1,48 +1,90 @@
-/** The split between the picture and the terminals. */
+/** The split between the picture and the terminals. What the user works in gets the room. Sizes are in pixels. */
 import type { LabShow } from '../../../labs';
+import type { Divider, ScreenProgram } from '../../state/room-store';
 import type { Offer, Room } from '../../state/screen-store';
 import { overviewHeight } from '../../views/overview/room';
 
-/** The minimum share of either pane, in percent. */
-export const MIN_SHARE = 15;
-const TOP_BAR_PX = 44;
-/** The tab row and seven lines. */
-const MIN_TERMINAL_PX = 168;
-/** The picture and the timeline on a laptop. No step takes that room from them. */
-const MIN_PICTURE_PX = 445;
-/** The timeline. The terminals get its room in a step without a story. */
-const STORY_PX = 72;
-/** The terminals' part of the height beyond those two. */
-const SHARES = { picture: 0.1, usual: 0.65, even: 0.9, terminal: 1 };
-const MAX_PX = { picture: 240, usual: 340, even: Infinity, terminal: Infinity };
-
-/** The tab row and six lines, beside a picture that needs more than a laptop has. */
-const LEAST_TERMINAL_PX = 150;
-/** The timeline without a story. */
-const CLOCK_PX = 33;
-/** This matches canvas.css. */
-const CHART_PX = 100;
-
-/** The terminals' share of the height, in percent, when they get all that the step's Overview doesn't need. */
-export function fittedShare(windowHeight: number, room: Room, offer: Offer): number {
-  const height = Math.max(1, windowHeight - TOP_BAR_PX);
-  const hasClock = room.hasTraffic || offer.controls.some((name) => /clock|rewind/.test(name));
-  const timeline = offer.hasStory ? STORY_PX : hasClock ? CLOCK_PX : 0;
-  const picture = overviewHeight(room, timeline === 0) + (room.hasLoad ? CHART_PX : 0) + timeline;
-  const share = (100 * Math.max(LEAST_TERMINAL_PX, height - picture)) / height;
-  return Math.min(100 - MIN_SHARE, Math.max(MIN_SHARE, share));
+export interface Frame {
+  /** The height of the picture, the timeline and the terminals together. */
+  readonly height: number;
+  readonly rowPx: number;
+  /** The terminals' tabs, padding and other bars. */
+  readonly barsPx: number;
+  readonly timelinePx: number;
+  /** The height below which the view is unreadable, or 0. */
+  readonly needed: number;
+  /** The pane that a lab's step gives the spare height to. */
+  readonly split?: LabShow['split'];
+  /** The height that the picture and the timeline of a lab's step have use for, if that is known. */
+  readonly fitted?: number | undefined;
+  readonly divider?: Divider | undefined;
 }
 
-/** Returns the terminals' share of the height, in percent. `split` is what the lab's step asks for. */
-export function terminalShare(
-  windowHeight: number,
-  split: LabShow['split'] | 'usual' = 'usual',
-  hasPicture = true,
-  hasStory = true,
-): number {
-  const height = Math.max(1, windowHeight - TOP_BAR_PX);
-  const spare = Math.max(0, height - MIN_TERMINAL_PX - (hasPicture ? MIN_PICTURE_PX : 0));
-  const wanted =
-    Math.min(MAX_PX[split], MIN_TERMINAL_PX + SHARES[split] * spare) + (hasStory ? 0 : STORY_PX);
-  return Math.min(split === 'terminal' ? 54 : 50, Math.max(MIN_SHARE, (100 * wanted) / height));
+/** What the user works in: a program, or a file or a diagram above the terminals. */
+export type Work = ScreenProgram | 'above' | undefined;
+
+export const ROWS = { least: 3, belowWork: 5, belowView: 7, usual: 12, program: 20 };
+/** A view is useful from this height. */
+const USEFUL_PX = 260;
+/** The picture and the timeline on a laptop. The height beyond them and the usual rows is spare. */
+const LAPTOP_PICTURE_PX = 375;
+const SPARE_SHARES = { picture: 0, usual: 0.4, even: 0.6, terminal: 0.8 };
+/** In a window that is lower than a laptop's, both panes shrink. */
+const LOW_WINDOW_SHARE = 0.48;
+/** These match timeline.css and canvas.css. */
+const STORY_PX = 56;
+const CLOCK_PX = 33;
+export const CHART_PX = 100;
+
+export const heightOf = (rows: number, { barsPx, rowPx }: Frame): number => barsPx + rows * rowPx;
+
+/** Rounds down, because part of a row is of no use. */
+const inWholeRows = (px: number, frame: Frame) =>
+  heightOf(Math.floor((px - frame.barsPx) / frame.rowPx), frame);
+
+/** The height that a step's Overview and timeline have use for. */
+export function fittedHeight(room: Room, offer: Offer): number {
+  const hasClock = room.hasTraffic || offer.controls.some((name) => /clock|rewind/.test(name));
+  const timeline = offer.hasStory ? STORY_PX : hasClock ? CLOCK_PX : 0;
+  return overviewHeight(room, timeline === 0) + (room.hasLoad ? CHART_PX : 0) + timeline;
+}
+
+function defaultHeight(frame: Frame): number {
+  const { height, split, fitted } = frame;
+  const usual = Math.min(heightOf(ROWS.usual, frame), height * LOW_WINDOW_SHARE);
+  const spare = Math.max(0, height - usual - LAPTOP_PICTURE_PX);
+  const shared = usual + spare * SPARE_SHARES[split ?? 'usual'];
+  if (fitted === undefined || split === 'picture' || split === 'even') return shared;
+  return Math.max(split === 'terminal' ? shared : usual, height - fitted);
+}
+
+/** In a smaller window, the terminals give way first, so that the picture stays useful. */
+function draggedHeight({ terminals, picture }: Divider, frame: Frame): number {
+  const left = frame.height - Math.min(picture, USEFUL_PX + frame.timelinePx);
+  return Math.min(terminals, Math.max(left, frame.height * LOW_WINDOW_SHARE));
+}
+
+function restingHeight(frame: Frame): number {
+  const { height, needed, timelinePx, divider } = frame;
+  const wanted = divider ? draggedHeight(divider, frame) : inWholeRows(defaultHeight(frame), frame);
+  if (needed <= (divider?.needed ?? 0)) return wanted;
+  const left = inWholeRows(height - needed - timelinePx, frame);
+  return Math.min(wanted, Math.max(left, heightOf(ROWS.belowView, frame)));
+}
+
+/** The most that the terminals can have beside a readable picture. */
+const besidePicture = (frame: Frame) =>
+  inWholeRows(frame.height - frame.timelinePx - Math.max(USEFUL_PX, frame.needed), frame);
+
+/** Whether a full-screen program gets its rows only if the picture folds away. */
+export const needsWholeHeight = (frame: Frame): boolean =>
+  Math.max(restingHeight(frame), besidePicture(frame)) < heightOf(ROWS.program, frame);
+
+export function terminalsHeight(frame: Frame, work?: Work): number {
+  const resting = restingHeight(frame);
+  if (work === undefined) return resting;
+  // A tall window has room for both.
+  const left = inWholeRows(frame.height - 2 * LAPTOP_PICTURE_PX, frame);
+  if (work === 'above') return Math.min(resting, Math.max(left, heightOf(ROWS.belowWork, frame)));
+  return Math.max(resting, Math.min(heightOf(ROWS.program, frame), besidePicture(frame)));
 }

@@ -15,7 +15,7 @@ import {
   type Report,
 } from '../../../model/try';
 import { download } from '../../kit/download';
-import { useIsPhone } from '../../kit/use-is-phone';
+import { useIsNarrow } from '../../kit/use-is-phone';
 import { Assumptions } from './Assumptions';
 import { Converted } from './Converted';
 import { Detail } from './Detail';
@@ -24,7 +24,7 @@ import { select, stopPlaying, tryStack, undoFix, useTry } from './try-store';
 
 export function Results({ report }: { readonly report: Report }) {
   const selected = useTry((s) => s.selected);
-  const isPhone = useIsPhone();
+  const isNarrow = useIsNarrow();
   const groups = groupsOf(report);
   const finding = groups.flat().find(({ id }) => id === selected) ?? groups[0]?.[0];
   const current = groups.find((group) => finding && group.includes(finding));
@@ -35,11 +35,11 @@ export function Results({ report }: { readonly report: Report }) {
     some.map((group) => (
       <li key={group[0].id}>
         <Card group={group} isSelected={group === current} />
-        {isPhone && group === current && detail}
+        {isNarrow && group === current && detail}
       </li>
     ));
   return (
-    <main className="try-results" data-phone={isPhone}>
+    <main className="try-results" data-phone={isNarrow}>
       <div>
         <Summary report={report} />
         <div className="try-findings" tabIndex={0}>
@@ -57,7 +57,7 @@ export function Results({ report }: { readonly report: Report }) {
         </div>
         <Assumptions key={JSON.stringify(report.plan.input)} report={report} />
       </div>
-      {!isPhone && detail}
+      {!isNarrow && detail}
     </main>
   );
 }

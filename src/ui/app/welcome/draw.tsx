@@ -2,10 +2,10 @@
 import { t } from '../../../i18n';
 import { Boundary } from '../../errors/Boundary';
 import { hasBackend } from '../../state/mode';
-import { openTabRun, tabRun, type TabRun } from '../../state/run/tab-run';
+import { openTabRun, type TabRun } from '../../state/run/tab-run';
 import { host } from '../../state/cluster';
 import { select, showTerminal, startFreePlay } from '../../state/page-store';
-import { markHome } from './is-home';
+import { markHome, wasHome } from './is-home';
 import { nodeToPlayOn, startSwarm } from './living-swarm';
 import { Opening } from './Opening';
 import { renderPage } from '../../kit/render';
@@ -32,7 +32,10 @@ export async function draw(place: HTMLElement): Promise<void> {
     if (isOver) return;
     isOver = true;
     const whole = await import('../draw');
+    // Back returns to the first page, and Forward to the workspace.
+    history.pushState(null, '');
     leaveHome();
+    history.replaceState({}, '');
     host().setSpeed(1);
     select(undefined);
     startFreePlay();
@@ -41,8 +44,8 @@ export async function draw(place: HTMLElement): Promise<void> {
     root.unmount();
     whole.draw(place);
   };
-  // Forward leads to the run that this page resumed.
-  addEventListener('popstate', () => !isOver && tabRun() && location.reload());
+  // Forward leads to the run that this page resumed or played.
+  addEventListener('popstate', () => !isOver && history.state && !wasHome() && location.reload());
   // A link that is pasted into the address bar may differ only in its fragment.
   addEventListener('hashchange', () => {
     if (isOver) return;

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { form, plural, t } from '../../../i18n';
 import type { Demo } from '../../../host';
 import { markdownHtml } from '../../../labs/markdown';
-import { useIsPhone } from '../../kit/use-is-phone';
+import { useIsNarrow } from '../../kit/use-is-phone';
 import { ScenePicture } from '../../views/diagram/ScenePicture';
 import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
 import { demoAfter } from './order';
@@ -34,9 +34,9 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
   const nextText = t`Next demo: ${demoText(next.title)}`;
   const question = whatIfQuestion(demo);
   const isAsking = at === last && question !== undefined;
-  const isPhone = useIsPhone();
+  const isNarrow = useIsNarrow();
   // On a phone, the simulator's download waits until the question is shown.
-  usePreparedWhatIf(question !== undefined && (isAsking || !isPhone) ? demo : undefined);
+  usePreparedWhatIf(question !== undefined && (isAsking || !isNarrow) ? demo : undefined);
   const goOn = () => {
     if (at < last) move(1);
     else if (isAsking) showWhatIf(demo.whatIf, demo);
@@ -50,7 +50,7 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
         <a href={`?stage=${demo.name}`}>{t`Run it live`}</a>
       </div>
       <div className="explainer-picture" onClick={() => move(1)}>
-        <ScenePicture scene={scene} view={view} highlight={highlight} isNarrow={isPhone} />
+        <ScenePicture scene={scene} view={view} highlight={highlight} isNarrow={isNarrow} />
       </div>
       <div
         className="explainer-text"

@@ -7,7 +7,7 @@ import { t, translated } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { DISK_LOOK, layersOf } from '../../../model/scene/layers';
 import { sceneOf, withLoad } from '../../../model/scene/scene';
-import { useIsPhone } from '../../kit/use-is-phone';
+import { useIsNarrow } from '../../kit/use-is-phone';
 import { highlightOf } from '../../views/diagram/highlight';
 import { ScenePicture } from '../../views/diagram/ScenePicture';
 import { host } from '../../state/cluster';
@@ -50,7 +50,7 @@ export function BeatPicture({ beat, hasLoad }: Props & { readonly hasLoad: boole
       scene={scene}
       view={beat.view}
       highlight={useIsAtPause(beat) && !beat.problem ? highlight : undefined}
-      isNarrow={useIsPhone()}
+      isNarrow={useIsNarrow()}
     />
   );
 }

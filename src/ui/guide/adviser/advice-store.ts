@@ -11,6 +11,7 @@ import { currentMode, host, simulated } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
+import { useSeek } from '../../state/seek';
 import { allowHelp } from '../../terminal/editor/preview-store';
 import { useGuide } from '../checks/guide-store';
 import { settled } from '../checks/lab-checks';
@@ -74,7 +75,9 @@ async function advise(): Promise<void> {
   const undoes = situation && advice && (blamed ?? undoneBy(advice, situation));
   const isOff = situation && mayExplain && isAstray(last, situation);
   noteAstray(blamed ?? undoes ?? (isOff ? last.id : undefined));
-  if (!advice) return useAdvice.setState({ spoken: undefined });
+  // A reload doesn't bring back what the user has read, unless it still stands in their way.
+  const isRead = !situation && last.at < (useSeek.getState().reopened?.at ?? 0);
+  if (!advice || (isRead && !isUrgent(advice))) return useAdvice.setState({ spoken: undefined });
   const { kind } = advice.kind === 'tip' ? advice.remark.tip : advice.chain.links.at(-1)!.fact;
   const key = `${advice.about.facts?.at ?? last.at} ${kind}`;
   const objects = objectsOf(advice, model);

@@ -5,6 +5,7 @@ import { isPlanted } from '../../../labs';
 import { useLab } from '../../lab-state/lab-store';
 import { useCluster } from '../../state/cluster-store';
 import { lastChange, useCommands } from '../../state/command-store';
+import { useSeek } from '../../state/seek';
 
 export const noticeKey = ({ subject, text }: RaisedNotice): string => `${subject}\n${text}`;
 
@@ -23,11 +24,14 @@ export function dismissNotices(notices = raised()): void {
 export function useNotices(): RaisedNotice[] {
   const all = useCluster((s) => s.notices) ?? [];
   const dismissed = useDismissed();
+  // A reload doesn't bring back what the user has read.
+  const read = useSeek((s) => s.reopened?.notices)?.map(noticeKey) ?? [];
+  const isOpen = (key: string) => !dismissed.has(key) && !read.includes(key);
   const lab = useLab((s) => s.isStarted && s.lab);
   const isForeign = useLab((s) => s.isForeign);
   const isIntended = (notice: RaisedNotice) =>
     lab && noticeKind(notice) === 'offer' && isPlanted(notice.subject, lab, !isForeign);
-  return all.filter((notice) => !dismissed.has(noticeKey(notice)) && !isIntended(notice)).reverse();
+  return all.filter((notice) => isOpen(noticeKey(notice)) && !isIntended(notice)).reverse();
 }
 
 export const isFromLastCommand = (notice: RaisedNotice): boolean =>

@@ -5,7 +5,7 @@ import { useHelp } from '../../lab-state/allowed-help';
 import { isBusy, useLab } from '../../lab-state/lab-store';
 import { host } from '../../state/cluster';
 import { frontTerminal } from '../../terminal/terminal-session';
-import { hasTouch } from '../../terminal/TerminalScreen';
+import { hasTouch } from '../../terminal/bars';
 
 const MAX_NAMED = 5;
 

@@ -1,4 +1,4 @@
-/** The file editor beside the terminals. Ctrl-S writes the file to its node's disk. */
+/** The file editor. Ctrl-S writes the file to its node's disk. */
 import { FolderOpen, X } from 'lucide-react';
 import { inContext, t } from '../../../i18n';
 import { Tabs, type Tab } from '../../kit/controls/Tabs';

@@ -10,7 +10,14 @@ import { useModel } from '../../state/cluster-store';
 import { BuildLimits } from './BuildLimits';
 import { fileLanguage, makeEditor, type CodeEditor } from './code-mirror';
 import { downloadFrom } from './downloads';
-import { closeFile, isDockerfile, isYaml, type OpenFile } from './editor-store';
+import {
+  closeFile,
+  isDockerfile,
+  isYaml,
+  noteLines,
+  useEditor,
+  type OpenFile,
+} from './editor-store';
 import { FileSession, hasConflict, isUnsaved, type FileState } from './file-session';
 import { NEW_MODE } from './machine-files';
 import { usePreview } from './preview-store';
@@ -35,6 +42,9 @@ export function FileEditor({ file, front }: Props) {
   useEffect(() => {
     if (front) editor?.focus();
   }, [front, editor]);
+  const lines = linesOf(state);
+  const isMeasured = useEditor((s) => s.lines > 0);
+  useEffect(() => (front ? noteLines(lines) : undefined), [front, lines, isMeasured]);
   const isSmall = useModel(({ nodes }) => nodes.length <= MAX_PREVIEW_NODES);
   const mayExplain = usePreview(({ help }) => help !== 'none');
   const hasPreview =
@@ -112,6 +122,13 @@ function Actions({ file, session }: { readonly file: OpenFile; readonly session:
       </button>
     </>
   );
+}
+
+/** The lines that a file needs room for. A new one is about to be written. */
+function linesOf({ text, disk, problem }: FileState): number {
+  if (disk?.isNew) return Infinity;
+  if (text === undefined) return problem === undefined ? 0 : 1;
+  return text.trimEnd().split('\n').length;
 }
 
 const isReadOnly = (state: FileState) => state.disk?.readOnly !== undefined && !isUnsaved(state);

@@ -13,6 +13,8 @@ interface EditorState {
   readonly active: OpenFile | undefined;
   /** Whether the editor is visible. */
   readonly shown: boolean;
+  /** The most lines that it has had to show since it opened, or 0 until it knows. They decide its place. */
+  readonly lines: number;
   /** The node shown in the file browser. */
   readonly node: string;
   /** Unsaved text, by `draftKey`. */
@@ -32,6 +34,7 @@ export const useEditor = create<EditorState>(() => ({
   files: [],
   active: undefined,
   shown: false,
+  lines: 0,
   node: 'node1',
   drafts: {},
   bases: {},
@@ -54,14 +57,15 @@ export function openFile(node: string, path: string): void {
 
 /** Opens the file browser for a node. */
 export function showFiles(node: string): void {
-  useEditor.setState({ node, active: undefined, shown: true });
+  useEditor.setState({ node, active: undefined, shown: true, lines: Infinity });
 }
 
 export function closeFile(file: OpenFile): void {
-  useEditor.setState(({ files, active }) => {
+  useEditor.setState(({ files, active, lines }) => {
     const rest = files.filter((each) => each !== file);
     const next = active === file ? rest.at(-1) : active;
-    return { files: rest, active: next, shown: rest.length > 0 };
+    const shown = rest.length > 0;
+    return { files: rest, active: next, shown, lines: shown ? lines : 0 };
   });
   keepDraft(file, undefined);
 }
@@ -96,11 +100,14 @@ export function restoreEditor(kept: unknown): void {
     files,
     active: front,
     shown: shown === true,
+    lines: shown === true && !front ? Infinity : 0,
     node: (front ?? files[0]!).node,
     drafts: textsIn(drafts),
     bases: textsIn(bases),
   });
 }
 
-export const hideEditor = (): void => useEditor.setState({ shown: false });
+export const hideEditor = (): void => useEditor.setState({ shown: false, lines: 0 });
+export const noteLines = (lines: number): void =>
+  useEditor.setState((s) => (s.shown && lines > s.lines ? { lines } : s));
 export const bringForward = (active: OpenFile): void => useEditor.setState({ active });

@@ -107,10 +107,8 @@ interface BeatsProps {
   readonly choose: (index: number) => void;
 }
 
-const LINES = 3;
-
 /** The least width in em at which a beat's words fit. */
-function widthOf(beat: Beat, start: number): number {
+function widthOf(beat: Beat, start: number, maxLines: number): number {
   const time = textEms(timeText(beat, start)) + 1.8;
   const words = [time, ...unbreakable(statementText(beat)).map((word) => textEms(word))];
   const fits = (width: number) => {
@@ -118,7 +116,7 @@ function widthOf(beat: Beat, start: number): number {
     let used = 0;
     for (const word of words)
       [lines, used] = used + word > width ? [lines + 1, word] : [lines, used + word];
-    return lines <= LINES;
+    return lines <= maxLines;
   };
   let width = Math.max(...words);
   while (!fits(width)) width += 0.5;
@@ -126,8 +124,8 @@ function widthOf(beat: Beat, start: number): number {
 }
 
 function Beats({ beats, start, chosen, now, choose }: BeatsProps) {
-  const [list, room] = useRoom<HTMLOListElement>();
-  const widths = beats.map((beat) => widthOf(beat, start));
+  const [list, room, lines] = useRoom<HTMLOListElement>();
+  const widths = beats.map((beat) => widthOf(beat, start, lines));
   const open = chosen ?? beats.length - 1;
   const folded = foldedOf(widths, open, room);
   return (
@@ -215,15 +213,18 @@ function foldedOf(widths: readonly number[], open: number, room: number): boolea
   });
 }
 
-/** A ref, and its element's width in em. */
+/** A ref, its element's width in em, and the lines that the style gives a beat. */
 function useRoom<T extends Element>() {
   const ref = useRef<T>(null);
   const [room, setRoom] = useState(Infinity);
+  const [lines, setLines] = useState(3);
   useEffect(() => {
     const element = ref.current!;
-    return observeSize(element, ({ width }) =>
-      setRoom(width / parseFloat(getComputedStyle(element).fontSize)),
-    );
+    return observeSize(element, ({ width }) => {
+      const style = getComputedStyle(element);
+      setRoom(width / parseFloat(style.fontSize));
+      setLines(Number(style.getPropertyValue('--story-lines')) || 3);
+    });
   }, []);
-  return [ref, room] as const;
+  return [ref, room, lines] as const;
 }

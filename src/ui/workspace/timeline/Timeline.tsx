@@ -6,7 +6,7 @@ import { t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { Boundary } from '../../errors/Boundary';
 import { lazyPart } from '../../errors/lazy-part';
-import { useSize } from '../../kit/use-size';
+import { observeSize, useSize } from '../../kit/use-size';
 import { useHelp } from '../../lab-state/allowed-help';
 import { isLabFault } from '../../lab-state/lab-faults';
 import { isBusy, useLab } from '../../lab-state/lab-store';
@@ -14,6 +14,7 @@ import { useCluster } from '../../state/cluster-store';
 import { lastChange, useCommands } from '../../state/command-store';
 import { TIME_ACTIONS } from '../../state/page-actions';
 import { usePage } from '../../state/page-store';
+import { noteTimelineHeight } from '../../state/room-store';
 import { useCountedFrom, useHasStory, useIsCalm, useOffers } from '../../state/screen-store';
 import { useSeek } from '../../state/seek';
 import { percentOf, rangeOf, type TimeRange } from '../../state/time-range';
@@ -34,6 +35,14 @@ interface Props {
   readonly first: ReactNode;
   /** Leaves out the controls, because the stage and embeds have their own. */
   readonly isFixed: boolean;
+}
+
+function reportHeight(element: HTMLDivElement) {
+  const stop = observeSize(element, () => noteTimelineHeight(element.offsetHeight));
+  return () => {
+    stop();
+    noteTimelineHeight(0);
+  };
 }
 
 export function Timeline({ first, isFixed }: Props) {
@@ -68,6 +77,7 @@ export function Timeline({ first, isFixed }: Props) {
   if (!hasWords && !hasClock) return null;
   return (
     <div
+      ref={reportHeight}
       className="timeline"
       data-words={hasWords}
       role="group"

@@ -1,0 +1,164 @@
+/** Browser tests of the room for the user's work: programs, files, web pages, the divider and narrow windows. */
+import { expect, test, type Page } from '@playwright/test';
+import { skipPreloading } from '../helpers/preloading';
+import { run } from '../helpers/scenes';
+import { enter, openPage, prompt, rows, shows, type } from '../helpers/terminal';
+import { openView } from '../helpers/views';
+
+test.beforeEach(skipPreloading);
+test.use({ viewport: { width: 1366, height: 657 } });
+
+const rowsOf = (page: Page) => page.locator('.xterm-rows > div').count();
+const expectRows = (page: Page, count: number) => expect.poll(() => rowsOf(page)).toBe(count);
+const expectLarge = (page: Page) => expect.poll(() => rowsOf(page)).toBeGreaterThanOrEqual(20);
+const boxOf = async (page: Page, selector: string) => (await page.locator(selector).boundingBox())!;
+const picture = (page: Page) => page.locator('[data-picture]');
+
+async function open(page: Page): Promise<void> {
+  await openPage(page, '/?nodes=3&managers=1');
+  await run(page, 'seq 101 199 > long');
+}
+
+test('full-screen programs get rows while they run, and a rewind adds no branch', async ({
+  page,
+}) => {
+  await open(page);
+  await type(page, 'node1', 'stty size', /^12 /m);
+  const scrolls = (pane: HTMLElement) => pane.offsetHeight - pane.clientHeight;
+  expect(await page.locator('.terminal-pane').evaluate(scrolls)).toBe(0);
+  for (const [line, text, keys] of [
+    ['top', /PID[^]*dockerd/, 'q'],
+    ['less long', /^120$/m, 'q'],
+    ['vi long', /^120$/m, ':q\n'],
+    ['docker run --rm -it alpine top', /PID/, 'q'],
+  ] as const) {
+    await type(page, 'node1', line, text);
+    await expectLarge(page);
+    await expect(picture(page)).toBeHidden();
+    await page.keyboard.type(keys);
+    await expectRows(page, 12);
+    await expect(picture(page)).toBeVisible();
+  }
+  await type(page, 'node1', 'watch cat long', /^112$/m);
+  await expectRows(page, 15);
+  await expect(picture(page)).toBeVisible();
+  await page.keyboard.press('Control+c');
+
+  await type(page, 'node1', 'nano long', /^120$/m);
+  const inNano = await rows(page);
+  const slider = page.getByRole('slider', { name: 'Rewind' });
+  const second = async () => Number(await slider.getAttribute('aria-valuenow'));
+  const opened = await second();
+  await expect.poll(second).toBeGreaterThan(opened + 3);
+  await page.keyboard.press('Control+x');
+  await expectRows(page, 12);
+  await slider.press('ArrowLeft');
+  await expect(page.getByText(/in the past/)).toBeVisible();
+  await slider.press('ArrowLeft');
+  await expect.poll(() => rows(page)).toBe(inNano);
+  await page.getByRole('button', { name: 'Back to now' }).click();
+  await expectRows(page, 12);
+  await type(page, 'node1', 'stty size', /^12 /m);
+  await expect(page.getByRole('button', { name: /branch/i })).toHaveCount(0);
+});
+
+test('a replay keeps its recorded sizes in another window', async ({ page }) => {
+  await open(page);
+  const slider = page.getByRole('slider', { name: 'Rewind' });
+  await type(page, 'node1', 'sleep 4; stty size', /^12 /m);
+  await slider.press('ArrowLeft');
+  await slider.press('ArrowLeft');
+  await expect.poll(() => rows(page)).not.toMatch(/^12 /m);
+  await page.setViewportSize({ width: 1366, height: 1000 });
+  await expectLarge(page);
+  await page.getByRole('button', { name: 'Resume time' }).click();
+  await shows(page, /^12 /m);
+  await expect(page.getByText(/in the past/)).toBeHidden();
+  await type(page, 'node1', 'stty size', new RegExp(`^${await rowsOf(page)} `, 'm'));
+});
+
+test('progress rows in the scrollback are kept up to date', async ({ page }) => {
+  await open(page);
+  await type(page, 'node1', 'docker service create --name web --replicas 20 nginx', 'converged');
+  await page.keyboard.press('Control+Shift+X');
+  await shows(page, /overall progress: 20 out of 20 tasks\n(\d+\/20: running.*\n){20}verify/);
+  await expect(picture(page)).toBeHidden();
+  await openView(page, 'Raft');
+  await expect(picture(page)).toBeVisible();
+});
+
+test('a dragged divider is remembered, also after a smaller window', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 1000 });
+  await open(page);
+  const { x, y } = await boxOf(page, '.app-separator');
+  await page.mouse.move(x + 600, y);
+  await page.mouse.down();
+  await page.mouse.move(x + 600, 400, { steps: 4 });
+  await page.mouse.up();
+  await expectRows(page, 33);
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await page.reload();
+  await expectRows(page, 15);
+  await page.setViewportSize({ width: 1366, height: 1000 });
+  await expectRows(page, 33);
+});
+
+test('a file that outgrows its place moves above the terminal', async ({ page }) => {
+  await open(page);
+  await type(page, 'node1', 'echo one > short; edit short');
+  await expect(page.locator('.cm-content')).toBeFocused();
+  expect((await boxOf(page, '.editor')).y).toBe((await boxOf(page, '.terminals')).y);
+  await page.keyboard.insertText('line\n'.repeat(18));
+  await expectRows(page, 5);
+  await page.keyboard.type('still typing ');
+  await expect(page.getByText('still typing one')).toBeInViewport();
+  const editor = await boxOf(page, '.editor');
+  expect((await boxOf(page, '[data-picture]')).x).toBeGreaterThanOrEqual(editor.width);
+  await page.getByRole('button', { name: 'Close without saving' }).click();
+  await expectRows(page, 12);
+  await type(page, 'node1', 'edit long');
+  await expect(page.locator('.cm-content')).toBeFocused();
+  await expect(page.locator('.cm-line', { hasText: '120' })).toBeInViewport();
+});
+
+test('a port’s page opens beside the picture, and a read note stays away', async ({ page }) => {
+  await open(page);
+  await run(page, 'docker service create -q --name web -p 80:80 nginx');
+  await picture(page).getByText(':80').first().click();
+  await expect(page.locator('.web iframe')).toBeVisible();
+  const view = await boxOf(page, '[data-picture]');
+  expect((await boxOf(page, '.web')).x).toBeGreaterThanOrEqual(view.x + view.width);
+  await type(page, 'node1', 'docker login -u me -p secret; dokcer ps');
+  await expect(page.locator('.adviser')).toBeVisible();
+  await page.getByRole('button', { name: /^Dismiss/ }).click();
+  await page.reload();
+  await shows(page, 'dokcer');
+  await page.waitForTimeout(2000);
+  await expect(page.locator('.adviser')).toHaveCount(0);
+  await type(page, 'node1', 'dokcer ps');
+  await expect(page.locator('.adviser')).toContainText('docker ps');
+  await expect(page.locator('.adviser-next')).toHaveCount(0);
+});
+
+test('a narrow window with a mouse stacks the picture and the terminal', async ({ page }) => {
+  await page.setViewportSize({ width: 683, height: 657 });
+  await open(page);
+  await expectRows(page, 12);
+  await expect(picture(page)).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.key-row, .cards-nav')).toHaveCount(0);
+  await openView(page, 'Raft');
+});
+
+test('Back leads from the first page’s swarm to the first page, and Forward returns', async ({
+  page,
+}) => {
+  await openPage(page, '/');
+  await page.getByRole('button', { name: 'Just play' }).click();
+  await page.getByRole('menuitem', { name: 'On this running swarm' }).click();
+  await prompt(page);
+  await enter(page, 'touch mine');
+  await page.goBack();
+  await expect(page.getByRole('button', { name: 'Just play' })).toBeVisible();
+  await page.goForward();
+  await prompt(page);
+});
