@@ -1,10 +1,12 @@
 /** The editor's two places: beside the terminals, or in a column above them for a file that doesn't fit there. */
-import { useLayoutEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { t } from '../../../i18n';
 import { Boundary } from '../../errors/Boundary';
 import { lazyPart } from '../../errors/lazy-part';
 import type { Size } from '../../kit/use-size';
+import { hasTouch } from '../bars';
+import { frontTerminal } from '../terminal-session';
 import { useEditor } from './editor-store';
 
 const EditorPane = lazyPart(() => import('./EditorPane').then((m) => m.EditorPane));
@@ -24,7 +26,14 @@ export function useIsEditorAbove(beside: Size): boolean {
   return useEditor(({ shown, lines }) => shown && lines > fitting);
 }
 
+/** Closing the editor would otherwise leave the keyboard with nothing. */
+function backToTerminal(): void {
+  const isLost = document.activeElement === document.body && document.hasFocus();
+  if (isLost && !hasTouch()) frontTerminal().terminal.focus();
+}
+
 export function Editor() {
+  useEffect(() => backToTerminal, []);
   return createPortal(
     <Boundary name={t`The editor`}>
       <EditorPane />
