@@ -53,6 +53,7 @@ export * from './active-faults';
 export * from './fault-words';
 export * from './hops';
 export * from './in-flight';
+export * from './node-timers';
 export { fullCommandName } from './command-names';
 export * from './apps';
 export * from './traffic-targets';

@@ -1,5 +1,6 @@
 /** The results of `chaos traffic`, as the page, lab checks and `startSwarm` read them. */
 import type { AppCall } from './apps';
+import type { FailureStreak, RequestSpot } from './in-flight';
 import type { TrafficTarget } from './traffic-targets';
 
 /**
@@ -44,6 +45,8 @@ export interface RequestFailure {
   readonly reason: FailureReason;
   /** The task, container or node where the request failed. */
   readonly where: string;
+  /** The same, for the picture. Earlier simulator builds lack it. */
+  readonly spot?: RequestSpot;
   /** A sentence that explains the failure. */
   readonly why: string;
   /** The name of the target. This and the following fields are set only for `chaos traffic add`. */
@@ -87,6 +90,8 @@ export interface RequestReport extends RequestCounts {
   readonly seconds: readonly RequestSecond[];
   /** The paths of the most recent requests, oldest first. Absent if the cluster doesn't trace them. */
   readonly recent?: readonly RequestPath[];
+  /** The latest streak of each spot and reason, oldest first. */
+  readonly streaks?: readonly FailureStreak<RequestFailure>[];
   /**
    * The results for each target of `chaos traffic add`. The other fields then have their sums, and the first port.
    */

@@ -6,6 +6,7 @@ import type { ContainerSummary, ImageSummary, NetworkResource, SystemInfo } from
 import type { Config, Network, Node, Secret, Service, Task } from './swarm-wire';
 import type { EntryChange } from './entry-change';
 import type { LoadScreen } from './load';
+import type { TimersScreen } from './node-timers';
 
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
@@ -115,6 +116,7 @@ export interface NodeScreen {
   /** The TCP ports that the node's containers publish. A manager adds those of the routing mesh. */
   readonly ports?: readonly number[];
   readonly load?: LoadScreen;
+  readonly timers?: TimersScreen;
 }
 
 /** The parts of a node's displayed state (`NodeScreen`) that can be read separately, with their fields. */
@@ -125,10 +127,18 @@ export const SCREEN_FIELDS = {
   gossip: ['gossip'],
   ports: ['ports'],
   load: ['load'],
+  timers: ['timers'],
 } as const satisfies Record<string, readonly (keyof NodeScreen)[]>;
 export type ScreenPart = keyof typeof SCREEN_FIELDS;
 /**
  * The parts of a node's state that are read by default. `ports` is left out: it is for callers that need only
  * the published ports.
  */
-export const SCREEN_PARTS: readonly ScreenPart[] = ['engine', 'swarm', 'raft', 'gossip', 'load'];
+export const SCREEN_PARTS: readonly ScreenPart[] = [
+  'engine',
+  'swarm',
+  'raft',
+  'gossip',
+  'load',
+  'timers',
+];

@@ -4,7 +4,13 @@
  */
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { jsonRequest, type ActiveFault, type NodeScreen, type RequestReport } from '../../api';
+import {
+  jsonRequest,
+  type ActiveFault,
+  type InFlightReport,
+  type NodeScreen,
+  type RequestReport,
+} from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import {
   Chaos,
@@ -541,6 +547,10 @@ export class ManagedCluster {
 
   requests(): RequestReport | undefined {
     return this.traffic.report();
+  }
+
+  inFlight(origin: number): InFlightReport | undefined {
+    return this.traffic.inFlight(origin);
   }
 
   async packets(): Promise<readonly Talk[]> {

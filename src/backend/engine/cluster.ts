@@ -4,7 +4,7 @@
  */
 import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
-import type { ActiveFault, NodeScreen, RequestReport } from '../../api';
+import type { ActiveFault, InFlightReport, NodeScreen, RequestReport } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import type { CommandAnswer, CommandOptions } from '../cluster/command';
 import type { PageProxy } from '../cluster/page-proxy';
@@ -64,6 +64,8 @@ export interface RealCluster {
   connections?(): Promise<ReadonlyMap<string, ConnectionTables>>;
   /** The results of `chaos traffic`. Times are microseconds since the Unix epoch. */
   requests?(): RequestReport | undefined;
+  /** Its requests that wait now, with times relative to `origin` (microseconds since the Unix epoch). */
+  inFlight?(origin: number): InFlightReport | undefined;
   add(): Promise<string>;
   remove(name: string): Promise<void>;
   /** Records that someone may have changed a node. */

@@ -4,6 +4,7 @@
  * the Raft log and its indexes, is empty or absent.
  */
 import type {
+  AilingContainer,
   ContainerSummary,
   GossipScreen,
   Network,
@@ -24,6 +25,7 @@ export interface Answers {
   readonly images: NodeScreen['images'];
   readonly networks: NodeScreen['networks'];
   readonly cluster?: Cluster;
+  readonly ailing?: readonly AilingContainer[];
 }
 
 export const NO_ANSWERS: Answers = { containers: [], images: [], networks: [] };
@@ -42,7 +44,7 @@ export interface Known {
 
 export function screenOf(known: Known): NodeScreen {
   const { name, address, power, answers, raft, raftIds, gossip } = known;
-  const { info, containers, images, networks, cluster } = answers;
+  const { info, containers, images, networks, cluster, ailing = [] } = answers;
   const isMember = power === 'on' && (info?.Swarm.NodeID ?? '') !== '';
   const isManager = power === 'on' && info?.Swarm.ControlAvailable === true;
   return {
@@ -56,6 +58,7 @@ export function screenOf(known: Known): NodeScreen {
     cluster: isManager ? cluster : undefined,
     raft: isManager ? raftOf(raft, cluster?.nodes ?? [], info.Swarm.NodeID, raftIds) : undefined,
     gossip: isMember && gossip ? { members: gossip } : undefined,
+    ...(power === 'on' && { timers: { deadlines: [], ailing } }),
   };
 }
 

@@ -14,6 +14,7 @@ import { getJson } from './exchange';
 import { membersOf, readGossipLine, type GossipState } from './gossip-log';
 import { IDLE_POLL_MS } from './idleness';
 import { readRaftLine, type RaftState } from './raft-log';
+import { ailingAmong } from './health-streaks';
 import { NO_ANSWERS, screenOf, swarmNetworkOf, type Answers, type Cluster } from './screen';
 
 /** The interval between polls when there are no events. */
@@ -198,7 +199,11 @@ export class EngineWatch {
       this.get<Answers['images']>('/images/json'),
     ]);
     const shown = containers?.filter(({ Labels }) => !Labels?.[CHECK_LABEL]);
-    return { ...(shown ? { containers: shown } : {}), ...(images ? { images } : {}) };
+    const ailing = shown && (await ailingAmong(shown, (path) => this.get(path)));
+    return {
+      ...(shown && ailing ? { containers: shown, ailing } : {}),
+      ...(images ? { images } : {}),
+    };
   }
 
   private async askSwarm(): Promise<Partial<Answers>> {

@@ -2,9 +2,10 @@
  * One page's WebSocket connection: terminals, Engine API exchanges, calls, and state updates about ten times
  * a second. Several pages can view the same cluster.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type { IPty } from '@lydell/node-pty';
 import { toJson, english } from '../../lib/base';
-import type { RequestReport } from '../../api';
+import type { InFlightReport, RequestReport } from '../../api';
 import {
   ScreenSource,
   FlowControl,
@@ -84,6 +85,7 @@ export class PageLink {
   private readonly requests = new RequestWatch(this.commands, () => this.cluster!.screens());
   private readonly tasks = new TaskEvents();
   /** The results of `chaos traffic` that the page already has. */
+  private inFlight: InFlightReport | undefined;
   private report: RequestReport | undefined;
   /** The time at which the page's clock showed zero, in microseconds since the Unix epoch. */
   private origin: number | undefined;
@@ -390,7 +392,9 @@ export class PageLink {
     const news = inputs.length + flights.length + hops.length + (commands?.length ?? 0);
     const same =
       this.version === cluster.version && this.report === cluster.requests?.() && news === 0;
-    if (same && ++this.idle < IDLE_UPDATES) return;
+    const inFlight = cluster.inFlight?.(this.originUs());
+    if (same && isDeepStrictEqual(inFlight, this.inFlight) && ++this.idle < IDLE_UPDATES) return;
+    this.inFlight = inFlight;
     this.idle = 0;
     this.version = cluster.version;
     this.inputs = [];
@@ -402,15 +406,21 @@ export class PageLink {
     const xray = [...hops, ...this.tasks.since(screens, clock.now)];
     const requests = this.takeReport(cluster);
     const rest = { inputs, flights, traffic, xray, requests, commands, knownUntil: undefined };
-    this.post({ kind: 'update', update: { clock, nodes, links, faults, patches, ...rest } });
+    this.post({
+      kind: 'update',
+      update: { clock, nodes, links, faults, patches, inFlight, ...rest },
+    });
   }
 
   private takeReport(cluster: RealCluster): RequestReport | 'unchanged' | undefined {
     const before = this.report;
     this.report = cluster.requests?.();
     if (!this.report) return undefined;
-    this.origin ??= Math.round(Date.now() - this.session.ageMs()) * 1000;
-    return this.report === before ? 'unchanged' : relativeTo(this.report, this.origin);
+    return this.report === before ? 'unchanged' : relativeTo(this.report, this.originUs());
+  }
+
+  private originUs(): number {
+    return (this.origin ??= Math.round(Date.now() - this.session.ageMs()) * 1000);
   }
 
   /** Polls the traffic between nodes for as long as the page is connected and the LAN can be inspected. */

@@ -4,10 +4,12 @@
  * own nodes.
  */
 import { SECOND_US } from '../../lib/base';
-import type { NodeScreen, RequestReport } from '../../api';
+import { waitingAmong } from '../../api';
+import type { InFlightReport, NodeScreen, RequestReport, SentRequest } from '../../api';
 import {
   CHECK_EVERY_US,
   Tally,
+  balancerOf,
   entryNodes,
   retryDelayUs,
   type ChaosNode,
@@ -67,6 +69,8 @@ export class RealTraffic implements TrafficSource {
   private tally = new Tally();
   private servers = new Servers(0);
   private readonly passedAt = new Map<TrafficNode, number>();
+  /** The attempts that have no result yet, each with the node that it was sent to. */
+  private readonly open = new Map<Attempt, string>();
   private uncounted: Uncounted[] = [];
   private client: HttpClient | undefined;
   private timers: NodeJS.Timeout[] = [];
@@ -119,6 +123,21 @@ export class RealTraffic implements TrafficSource {
     return this.plan && this.tally.report(this.plan, MAX_RATE);
   }
 
+  /** Where a request waits beyond its entry node is known only afterward. Times are relative to `origin`. */
+  inFlight(origin: number): InFlightReport | undefined {
+    if (!this.plan) return undefined;
+    const now = nowUs();
+    const open = Array.from(this.open, ([{ sentAt: at, plan }, entry]): SentRequest => {
+      const sentAt = at - origin;
+      const deadline = sentAt + plan.timeoutUs;
+      return { id: `${entry} ${at}`, sentAt, deadline, entry, spot: { node: entry } };
+    }).filter(({ deadline }) => deadline! > now - origin);
+    return {
+      waiting: waitingAmong(open, now - origin),
+      ...balancerOf(this.plan, this.passedAt, now),
+    };
+  }
+
   private startClient(): HttpClient {
     const client = new HttpClient(
       (script) => this.target.scriptCommand(script),
@@ -153,11 +172,13 @@ export class RealTraffic implements TrafficSource {
     const entries = entryNodes(plan, this.target.nodes, this.passedAt, sentAt);
     const node = entries[this.sent++ % entries.length];
     if (!node) return this.stop();
+    if (this.client) this.open.set(attempt, node.config.name);
     this.client?.get(node.config.address, plan, (result) => this.finish(node, attempt, result));
   }
 
   private finish(node: TrafficNode, attempt: Attempt, result: HttpResult): void {
     const { plan, number, firstSentAt, tally } = attempt;
+    this.open.delete(attempt);
     if (plan.port !== this.plan?.port) return;
     const finishedAt = nowUs();
     // Any response also counts as a passed load balancer health check. `check` looks only for published
@@ -214,5 +235,9 @@ export function relativeTo(report: RequestReport, origin: number): RequestReport
     ...(failure && { firstFailure: { ...failure, at: failure.at - origin } }),
   }));
   const recent = (report.recent ?? []).map((path) => ({ ...path, at: path.at - origin }));
-  return { ...report, seconds, recent };
+  const streaks = (report.streaks ?? []).map((streak) => ({
+    ...streak,
+    last: { ...streak.last, at: streak.last.at - origin },
+  }));
+  return { ...report, seconds, recent, streaks };
 }

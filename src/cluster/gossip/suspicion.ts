@@ -35,6 +35,10 @@ export class Suspicions implements Wakeable {
     return this.running.get(node);
   }
 
+  all(): Iterable<[node: string, Suspicion]> {
+    return this.running;
+  }
+
   begin(node: string, accuser: string, members: number): void {
     const startedAt = this.runtime.now;
     const endsAt = startedAt + suspicionTimeoutUs(members, 0, this.config);

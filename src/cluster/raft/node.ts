@@ -178,6 +178,7 @@ type Observable =
   | 'learners'
   | 'progress'
   | 'votes'
+  | 'promotable'
   | 'electionElapsed'
   | 'electionTimeout'
   | 'electionTicks'

@@ -284,7 +284,7 @@ export class Raft {
     return active >= majority(this.voters.size);
   }
 
-  private get promotable(): boolean {
+  get promotable(): boolean {
     return this.voters.has(this.id) && this.log.unsavedSnapshot === undefined;
   }
 

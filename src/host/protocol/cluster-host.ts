@@ -13,6 +13,7 @@ import type {
   CommandTrace,
   Protocol,
   RaisedNotice,
+  InFlightReport,
   RequestReport,
   ScreenPart,
   XrayRecord,
@@ -98,6 +99,9 @@ export interface ClusterReport {
   readonly faults?: readonly ActiveFault[] | undefined;
   readonly screens: Readonly<Record<string, NodeScreen>>;
   readonly requests?: RequestReport | undefined;
+  readonly inFlight?: InFlightReport | undefined;
+  /** The latest hops of connections, if the receiver keeps them. */
+  readonly hops?: readonly XrayEvent[];
   /** Set only in the compact feed of a large cluster: the nodes that have screens and links. */
   readonly detailed?: readonly string[] | undefined;
 }
@@ -173,6 +177,8 @@ export interface ClusterUpdate {
   readonly traffic: Readonly<Record<Channel, number>>;
   /** The results of `chaos traffic` so far. Undefined if there are none, as in runs of older releases. */
   readonly requests?: RequestReport | undefined;
+  /** Its requests that are under way. Earlier simulator builds and large clusters' feeds have none. */
+  readonly inFlight?: InFlightReport | undefined;
   /** The settings that this run has used, but whose effect isn't simulated. */
   readonly notices?: readonly RaisedNotice[] | undefined;
   /** The traces of the latest commands. Earlier simulator builds have none. */

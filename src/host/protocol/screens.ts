@@ -21,7 +21,7 @@ export interface Observation {
    * whose counter misses some changes (see `Machine.revision`). `whole` reads and resends every part.
    */
   readonly depth: 'quick' | 'exact' | 'whole';
-  /** If set, only this node reports the swarm's records, in brief form, and no node reports its member list. */
+  /** If set, only this node reports the swarm's records, in brief form, and none its members or timers. */
   readonly recordsFrom?: string | undefined;
 }
 
@@ -45,7 +45,7 @@ export class ScreenSource {
     const { name } = machine.config;
     const isBrief = recordsFrom !== undefined;
     const isLeftOut = (part: ScreenPart) =>
-      part === 'gossip' || (part === 'swarm' && name !== recordsFrom);
+      part === 'gossip' || part === 'timers' || (part === 'swarm' && name !== recordsFrom);
     const parts = isBrief ? asked.filter((part) => !isLeftOut(part)) : asked;
     const before = this.sent.get(name)?.screen;
     const known = before && this.revisions.get(name);

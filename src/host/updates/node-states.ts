@@ -47,5 +47,6 @@ export function reportOf(loop: SimulationLoop, screens: ClusterReport['screens']
     faults: loop.activeFaults(),
     screens,
     requests: loop.clients.report(),
+    inFlight: loop.clients.inFlight(),
   };
 }

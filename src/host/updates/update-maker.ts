@@ -40,6 +40,8 @@ export class UpdateMaker {
   private linksSent = -1;
   private faultsSent = '';
   private requestsSent: RequestReport | undefined;
+  /** The time of the last update, if requests were under way then. Their report changes as time passes. */
+  private inFlightAt: number | undefined;
   private noticesSent: RawUpdate['notices'];
   private readonly traces: TraceSource;
   private lastMs = -Infinity;
@@ -119,6 +121,11 @@ export class UpdateMaker {
     this.entries = entries;
     const faults = this.takeFaults(whole);
     const requests = this.takeRequests(whole);
+    const inFlight = feed || !this.wants('timers') ? undefined : loop.clients.inFlight();
+    const isBusy =
+      inFlight &&
+      (requests !== 'unchanged' || inFlight.traveling!.length + inFlight.waiting.length > 0);
+    this.inFlightAt = isBusy ? clock.now : undefined;
     const commands = this.traces.take(whole);
     const notices = whole || this.noticesSent !== loop.notices.all ? loop.notices.all : 'unchanged';
     this.noticesSent = loop.notices.all;
@@ -141,6 +148,7 @@ export class UpdateMaker {
       xray,
       inputs,
       requests,
+      inFlight,
       notices,
       commands,
       traffic: counts,
@@ -156,6 +164,7 @@ export class UpdateMaker {
       this.inputsSent < loop.inputs().length ||
       this.traces.hasNews ||
       this.requestsSent !== loop.clients.report() ||
+      (this.inFlightAt ?? clock.now) !== clock.now ||
       this.noticesSent !== loop.notices.all ||
       this.stateSent !== stateOf(clock, loop) ||
       this.screens.hasNews(this.entries)

@@ -51,6 +51,15 @@ export class TimeQueue<T> {
     return this.items.find(test);
   }
 
+  /** The entries whose items pass the test, in the order of insertion. Scans all entries. */
+  filter(test: (item: T) => boolean): Due<T>[] {
+    const found: Due<T>[] = [];
+    this.items.forEach((item, i) => {
+      if (test(item)) found.push({ at: this.times[i]!, seq: this.seqs[i]!, item });
+    });
+    return found.sort((a, b) => a.seq - b.seq);
+  }
+
   /** The earliest item, or undefined. Avoids the object that `peek` allocates. */
   first(): T | undefined {
     return this.items[0];

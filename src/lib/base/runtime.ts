@@ -19,11 +19,21 @@ export const MILLISECOND_US = 1_000;
 export interface Wakeable {
   /** `tag` identifies the timer; `data` is the value it was set with. */
   wake(tag: string, data: unknown): void;
+  /** Says what a timer will do, if the page draws it (api/node-timers.ts). */
+  describeTimer?(tag: string, data: unknown): TimerDescription | undefined;
   /**
    * If set, a simulator bug in one of this component's timers doesn't fail the Engine API request that was being
    * handled when the timer was set.
    */
   readonly answersForItself?: boolean;
+}
+
+export interface TimerDescription {
+  readonly kind: string;
+  readonly about: string;
+  /** For a timer that is one tick of a longer wait: the parts of that wait before and after it. */
+  readonly beforeUs?: number;
+  readonly afterUs?: number;
 }
 
 /**
@@ -41,6 +51,7 @@ interface Timer extends TimerHandle {
   readonly owner: Wakeable;
   readonly tag: string;
   readonly data: unknown;
+  readonly delayUs: number;
   cancelled: boolean;
 }
 
@@ -116,8 +127,17 @@ export class Runtime {
   /** Wakes `owner` after `delayUs`. */
   setTimer(delayUs: number, owner: Wakeable, tag: string, data?: unknown): TimerHandle {
     const guard = this.guard?.isOpen && !owner.answersForItself ? this.guard : undefined;
-    const timer: Timer = { owner, tag, data, cause: this.cause, guard, cancelled: false };
-    this.timers.push(this.now + Math.max(0, Math.round(delayUs)), timer);
+    const { cause } = this;
+    const timer: Timer = {
+      owner,
+      tag,
+      data,
+      delayUs: Math.max(0, Math.round(delayUs)),
+      cause,
+      guard,
+      cancelled: false,
+    };
+    this.timers.push(this.now + timer.delayUs, timer);
     return timer;
   }
 
@@ -133,6 +153,18 @@ export class Runtime {
   /** Ignores a timer that has already fired or been canceled. */
   cancelTimer(handle: TimerHandle | undefined): void {
     if (handle) (handle as Timer).cancelled = true;
+  }
+
+  /** The pending timers that their owners describe. Changes nothing. */
+  deadlines(): { kind: string; about: string; startedAt: number; endsAt: number }[] {
+    return this.timers
+      .filter(({ owner, cancelled }) => !cancelled && owner.describeTimer !== undefined)
+      .flatMap(({ at, item: { owner, tag, data, delayUs } }) => {
+        const described = owner.describeTimer!(tag, data);
+        if (!described) return [];
+        const { kind, about, beforeUs = 0, afterUs = 0 } = described;
+        return { kind, about, startedAt: at - delayUs - beforeUs, endsAt: at + afterUs };
+      });
   }
 
   /** Drops all pending timers on power loss. */

@@ -13,7 +13,7 @@ import type {
   SwarmFacts,
 } from './facts';
 import { groupBy } from './groups';
-import { NOTHING_IN_FLIGHT } from './in-flight';
+import { inFlightOf } from './in-flight';
 import { loadOf } from './load';
 import { isRunningManager, managersBySwarm } from './managers';
 import { networkOf } from './network';
@@ -21,7 +21,7 @@ import { hostsOf, isUp, type Host } from './nodes';
 import { judgeManagers, sidesOf } from './quorum';
 import { servicesOf } from './services';
 import { isSameList, share, shareAll, rederive, keepList } from './share';
-import { NO_TIMERS } from './timers';
+import { timersOf } from './timers';
 
 /** The data that one derivation leaves for the next. */
 interface Memory {
@@ -99,8 +99,8 @@ export function modelOf(report: ClusterReport, before?: ClusterModel): ClusterMo
     services: placed.services,
     requests: requestsOf(report.requests),
     load: loadOf(report, placed.detailed, before?.load),
-    inFlight: NOTHING_IN_FLIGHT,
-    timers: NO_TIMERS,
+    inFlight: inFlightOf(report, { nodes: placed.nodes, network }, before?.inFlight),
+    timers: timersOf(report, { ...placed, network, managers, swarms }, before?.timers),
   };
   const result = before && isSameList(Object.values(before), Object.values(model)) ? before : model;
   memories.set(result, { ...remembered, report, inputs, hosts });

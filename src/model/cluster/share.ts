@@ -58,3 +58,16 @@ export function rederive<T extends object>(
 
 export const keepList = <T>(before: readonly T[] | undefined, after: readonly T[]): readonly T[] =>
   before && isSameList(before, after) ? before : after;
+
+/** Like `shareAll`, for small items with optional fields, each of which is kept or replaced whole. */
+export function keepEqual<T extends object>(
+  before: readonly T[] | undefined,
+  after: readonly T[],
+): readonly T[] {
+  const known = new Map(before?.map((item, i) => [keyOf(item) ?? i, item]));
+  const kept = after.map((item, i) => {
+    const old = known.get(keyOf(item) ?? i);
+    return isEqual(old, item) ? old! : item;
+  });
+  return keepList(before, kept);
+}

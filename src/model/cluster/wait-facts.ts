@@ -23,10 +23,10 @@ export interface RequestLife {
   readonly sentAt: number;
   /** When its client gives up. Unknown for a user's own command. */
   readonly deadline?: number;
-  /** The node that it was sent to or, with `from`, on. It crosses to `place.node` if that is another node. */
+  /** The node whose port it was sent to, or else `from.node`. It crosses to `place.node` if that is another. */
   readonly entry: string;
-  /** Set for a user's own command, such as `curl`. `name` is the task or container in which that runs. */
-  readonly from?: { readonly name?: string; readonly isPublished: boolean };
+  /** Set if it starts in the cluster, as a user's `curl` does. `name` is the task or container that sent it. */
+  readonly from?: { readonly node: string; readonly name?: string; readonly isPublished: boolean };
   readonly place: RequestPlace;
   /** Absent while it is open. It was answered if it has ended without a `failure`. */
   readonly endedAt?: number;
@@ -104,11 +104,17 @@ export type RunningTimerKind =
 /**
  * The reasons that nothing will act on a broken object:
  * - `no-health-check`: it hangs, and has no health check.
+ * - `paused`: its container is paused, which Swarm counts as running.
  * - `no-restart`: it is unhealthy, but isn't a task.
  * - `no-quorum`: the node is lost, and no leader can mark it Down.
  * - `no-balancer`: the node is lost, and the clients send to it by name.
  */
-export type MissingTimerKind = 'no-health-check' | 'no-restart' | 'no-quorum' | 'no-balancer';
+export type MissingTimerKind =
+  | 'no-health-check'
+  | 'paused'
+  | 'no-restart'
+  | 'no-quorum'
+  | 'no-balancer';
 
 export interface Countdown {
   readonly startedAt: number;

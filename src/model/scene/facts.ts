@@ -128,9 +128,9 @@ export interface SceneLoad {
 }
 
 export interface Scene {
-  /** The virtual time of the scene. Set only with `inFlight` or `timers`, whose times are virtual too. */
+  /** The virtual time of a recorded scene, for its `inFlight` and `timers`. A live one follows the clock. */
   readonly now?: number;
-  /** Absent without requests. Only a few of the traveling requests are among its `lives`. */
+  /** Absent without requests. A still keeps only the latest few of its `lives`. */
   readonly inFlight?: InFlightFacts;
   /** Absent if there are none. */
   readonly timers?: readonly TimerFacts[];

@@ -35,7 +35,7 @@ export function forkReader(view?: View): (recording: ForkRecording) => Fork {
       models.push(model);
       const scene = view === 'Gossip' ? sceneOf(model, '', 'gossip') : sceneOfTraffic(model);
       const layers = layersOf(model, looks[scenes.length]);
-      scenes.push(layers ? { ...scene, layers } : scene);
+      scenes.push({ ...scene, now: report.now ?? 0, ...(layers && { layers }) });
     }
     return {
       frames: reports ? [...scenes] : (older as readonly OlderScene[]).map(fromOlderScene),

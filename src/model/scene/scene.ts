@@ -1,5 +1,5 @@
 /** The selection of facts that makes a scene. */
-import { isLarge, sumOfCounts } from '../../api';
+import { HANDFUL, isLarge, sumOfCounts } from '../../api';
 import { dotsOf } from '../cluster/dots';
 import type {
   ClusterModel,
@@ -54,7 +54,23 @@ export function sceneOf(model: ClusterModel, subject = '', view?: string): Scene
       gossip: gossipOf(model, kind === 'link' ? subjectName : undefined),
     }),
     ...(requests && { requests: requestsOf(requests) }),
+    ...(!isRacked && waitsOf(model)),
   };
+}
+
+function waitsOf({ inFlight, timers }: ClusterModel): Pick<Scene, 'inFlight' | 'timers'> {
+  const { lives, waiting, failures } = inFlight;
+  return {
+    ...(lives.length + waiting.length + failures.length > 0 && { inFlight }),
+    ...(timers.length > 0 && { timers }),
+  };
+}
+
+/** Adds the time to a scene that is drawn without a clock, and leaves out most of its traveling requests. */
+export function stillOf(scene: Scene, now: number): Scene {
+  const { inFlight, timers } = scene;
+  if (!inFlight) return timers ? { ...scene, now } : scene;
+  return { ...scene, now, inFlight: { ...inFlight, lives: inFlight.lives.slice(-HANDFUL) } };
 }
 
 /** Adds the load to the scene of that model. */

@@ -58,7 +58,7 @@ export function tasksOn(model: ClusterModel, node: string | undefined): SceneTas
       const state = STATES[task.phase];
       if (task.node !== node || !state) return [];
       const label = hasVersions || state === 'running' ? labelOf(task, hasVersions) : undefined;
-      return [{ id: task.id, state, note: reasonOf(task) ?? label }];
+      return [{ id: task.id, name: task.name, state, note: reasonOf(task) ?? label }];
     },
   );
   // Containers keep running without any manager, and after the managers have deleted their tasks.
@@ -66,15 +66,15 @@ export function tasksOn(model: ClusterModel, node: string | undefined): SceneTas
   const others = (nodeNamed(model, node)?.otherContainers ?? []).flatMap(
     (container): SceneTask[] => {
       const { id, name, taskId, exitCode: code } = container;
-      if (taskId) return [{ id: taskId, state }];
+      if (taskId) return [{ id: taskId, name, state }];
       if (container.state === 'running')
-        return [{ id, state: 'running', note: { kind: 'container', name } }];
-      return code ? [{ id, state: 'failed', note: { kind: 'exit', code } }] : [];
+        return [{ id, name, state: 'running', note: { kind: 'container', name } }];
+      return code ? [{ id, name, state: 'failed', note: { kind: 'exit', code } }] : [];
     },
   );
   const isFrozen = nodeNamed(model, node)?.power === 'frozen';
   return [...listed, ...others].map((task) =>
-    isFrozen && task.state === 'running' ? { id: task.id, state: 'frozen' } : task,
+    isFrozen && task.state === 'running' ? { ...task, state: 'frozen', note: undefined } : task,
   );
 }
 

@@ -6,7 +6,7 @@ import { DEMOS, demoNamed, type Demo } from '../../sim/loop';
 import { modelOf, type ClusterModel } from '../../model';
 import { DISK_LOOK, layersOf } from '../../model/scene/layers';
 import { isAboutLoad } from '../../model/scene/load';
-import { sceneOf, withLoad } from '../../model/scene/scene';
+import { sceneOf, stillOf, withLoad } from '../../model/scene/scene';
 import type { Files } from './generator';
 
 /** Plays a demo, and returns how it went and its file of stills. */
@@ -24,7 +24,7 @@ export function playForStills(demo: Demo, onTick: (cluster: InlineCluster) => vo
         : undefined;
     const plain = { ...sceneOf(model, highlight, view), layers: layersOf(model, disk) };
     const scene = isAboutLoad(demo.beats) ? withLoad(plain, model) : plain;
-    stills.push(JSON.stringify({ text, seconds, leader, scene }));
+    stills.push(JSON.stringify({ text, seconds, leader, scene: stillOf(scene, cluster.now) }));
   };
   const played = playDemo(demo, {}, { onTick, onBeat });
   const files: Files = {

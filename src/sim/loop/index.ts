@@ -1,7 +1,7 @@
 export { Deliveries, describeAction } from './agenda';
 export { Chaos, type ChaosEffect, type ChaosMemory } from './chaos/chaos';
 export type { ChaosNode, Fault } from './chaos/node-faults';
-export { CHECK_EVERY_US, entryNodes, type TrafficPlan } from './clients/balancer';
+export { CHECK_EVERY_US, balancerOf, entryNodes, type TrafficPlan } from './clients/balancer';
 export type { TrafficSource } from './clients/command';
 export { retryDelayUs } from './clients/retries';
 export { Tally } from './clients/tally';

@@ -13,6 +13,7 @@ import {
   type ApiError,
   type Network,
   type TaskState,
+  type TimerPurpose,
 } from '../../api';
 import {
   HOST_CONFLICT_STAGE,
@@ -199,6 +200,11 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     if (tag === 'create') this.create(run);
     else if (tag === 'addresses') this.awaitNodeAddresses(run);
     else if (tag === 'stop') this.stop(run);
+  }
+
+  describeTimer(tag: string, data: unknown): TimerPurpose | undefined {
+    const container = tag === 'stop' ? this.containerOf(data as string) : undefined;
+    return container?.isRunning ? { kind: 'stop-delay', about: container.id } : undefined;
   }
 
   /** The configuration of the container to create, or an error. */

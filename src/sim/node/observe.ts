@@ -4,6 +4,7 @@ import { tcpPortsOf } from '../../api';
 import { loadOf } from '../../docker/engine'; // deferred
 import { findMember } from './gossip-xray';
 import type { System } from './system';
+import { timersOf } from './timers';
 
 const NOTHING = Object.freeze([]);
 const NO_LOAD = Object.freeze({ containers: Object.freeze({}) });
@@ -30,6 +31,7 @@ export function observeMachine(
     ...(daemon && parts.includes('ports') && { ports: portsOf(daemon) }),
     ...(system &&
       source('load') && { load: hasLoad(system) ? loadOf(system.daemon!.engine.core) : NO_LOAD }),
+    ...(system && source('timers') && { timers: timersOf(system, daemon!) }),
   };
 }
 
@@ -68,6 +70,8 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
       return manager ? undefined : [daemon];
     case 'load':
       return hasLoad(system) ? undefined : [daemon];
+    case 'timers':
+      return undefined;
     case 'gossip':
       return [daemon, ...daemon.gossip.revision()];
   }

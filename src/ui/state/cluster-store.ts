@@ -145,8 +145,10 @@ export function applyUpdate(update: ClusterUpdate): void {
   if (forming) return store.setState({ forming, outline, clockAt: performance.now() });
   const { clock } = update;
   const requests = requestsToShow(update);
+  const events = mergeXray(store.getState(), update.xray);
+  const { hops = store.getState().hops } = events;
   const model = contained(t`The cluster model`, currentModel(), () =>
-    modelOf(mergeReport({ ...update, requests }), currentModel()),
+    modelOf(mergeReport({ ...update, requests }, hops), currentModel()),
   );
   store.setState((state) => ({
     clock,
@@ -158,7 +160,7 @@ export function applyUpdate(update: ClusterUpdate): void {
     faultHistory: withFaults(state.faultHistory, clock.now, model),
     broken: violationsIn(model, clock.now, state),
     flights: mergeFlights(state.flights, update),
-    ...mergeXray(state, update.xray),
+    ...events,
     play: playOf(state.play, update.xray),
     heartbeats: mergeHeartbeats(state.heartbeats, update.flights),
     traffic: perSecond(state, update),

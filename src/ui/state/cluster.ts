@@ -15,7 +15,15 @@ import { aboutCluster, backendKind, hasBackend, type Mode } from './mode';
 import { ownKey } from '../kit/own-storage';
 
 /** Captions, lab checks and terminal tabs need these in every view. A view asks for more with `useTopic`. */
-const PAGE_TOPICS: readonly Topic[] = ['engine', 'swarm', 'raft', 'load', 'events', 'outline'];
+const PAGE_TOPICS: readonly Topic[] = [
+  'engine',
+  'swarm',
+  'raft',
+  'load',
+  'timers',
+  'events',
+  'outline',
+];
 
 /** The longest time that the first render waits for the worker. */
 const WORKER_START_MS = 100;

@@ -24,8 +24,11 @@ export function requestsToShow({ clock, requests }: ClusterUpdate): ClusterUpdat
 }
 
 /** Lists that didn't change keep their identity, so that the model can skip them. */
-export function mergeReport(update: ClusterUpdate): ClusterReport {
-  const { clock, nodes, links, faults, requests, outline } = update;
+export function mergeReport(
+  update: ClusterUpdate,
+  hops: ClusterReport['hops'] = [],
+): ClusterReport {
+  const { clock, nodes, links, faults, requests, inFlight, outline } = update;
   const names = outline?.detailed ?? nodes.map(({ name }) => name);
   const screens = names.flatMap((name) => {
     const screen = update.screens[name] ?? report.screens[name];
@@ -38,6 +41,8 @@ export function mergeReport(update: ClusterUpdate): ClusterReport {
     faults,
     screens: Object.fromEntries(screens),
     requests,
+    inFlight,
+    hops,
     detailed: outline?.detailed,
   };
   return report;

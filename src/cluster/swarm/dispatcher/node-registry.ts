@@ -2,6 +2,7 @@
  * The nodes that the leader expects heartbeats from (swarmkit `manager/dispatcher/{nodes,period}.go`): their
  * session IDs, the end of their grace period, and how often they registered recently.
  */
+import type { TimerPurpose } from '../../../api';
 import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
 import { rpcError, type RpcError } from '../store';
@@ -113,6 +114,10 @@ export class NodeRegistry implements Wakeable {
 
   wake(tag: string, data: unknown): void {
     this.listener.nodeExpired(data as string, tag === 'unknown');
+  }
+
+  describeTimer(_tag: string, data: unknown): TimerPurpose {
+    return { kind: 'heartbeat', about: data as string };
   }
 
   private choosePeriod(): number {

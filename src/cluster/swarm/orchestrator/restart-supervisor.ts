@@ -3,6 +3,7 @@
  * Ready, and starts that once the restart delay is over and the old task has stopped (swarmkit
  * `manager/orchestrator/restart/restart.go`). Each orchestrator has its own.
  */
+import type { TimerPurpose } from '../../../api';
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
 import type { RpcError, StoredService, StoredTask, StoreEvent, WriteView } from '../store';
@@ -161,6 +162,10 @@ export class RestartSupervisor implements Wakeable, Writer {
       delay.delayOver = true;
       this.startIfDue(delay);
     } else this.oldStopped(delay.newTaskId);
+  }
+
+  describeTimer(tag: string, data: unknown): TimerPurpose | undefined {
+    return tag === 'delay' ? { kind: 'restart-delay', about: data as string } : undefined;
   }
 
   write(tag: string, tx: WriteView, data: unknown): RpcError | undefined {

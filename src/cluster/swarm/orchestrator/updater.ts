@@ -6,6 +6,7 @@
  * swarmkit, failures that occur while the last slots are being updated are queued, and handled when that period
  * starts.
  */
+import type { TimerPurpose } from '../../../api';
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
 import type { RpcError, StoredService, StoredTask, WriteView } from '../store';
@@ -128,6 +129,11 @@ export class Updater implements DelayListener, Wakeable, Writer {
       if (!this.stopped) this.complete();
       this.end();
     } else this.takeSlot(this.workers[data as number]!);
+  }
+
+  describeTimer(tag: string): TimerPurpose | undefined {
+    if (this.phase === 'ended' || this.stopped) return undefined;
+    return { kind: tag === 'monitor' ? 'update-monitor' : 'update-delay', about: this.service.ID };
   }
 
   write(tag: string, tx: WriteView, data: unknown): RpcError | undefined {

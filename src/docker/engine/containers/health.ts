@@ -1,7 +1,13 @@
 /** Health checks (moby `daemon/health.go`): periodic probes, their results, and the events. */
 import { HEALTH_START_INTERVAL_NS } from '../../../api/versions';
 import { concatBytes, decodeUtf8, type Wakeable } from '../../../lib/base';
-import { recordEvidence, type ApiError, type HealthConfig, isApiError } from '../../../api';
+import {
+  HEALTH_RETRIES,
+  recordEvidence,
+  type ApiError,
+  type HealthConfig,
+  isApiError,
+} from '../../../api';
 import { formatTime } from '../../../lib/go-compat';
 import type { EngineCore } from '../core';
 import type { Container } from './container';
@@ -9,12 +15,9 @@ import { countBusyWorkers, ignoreLateProbe } from './evidence';
 import { Execs, type Exec, type ExecListener } from './exec';
 import { excusesProbe } from '../placeholders/containers'; // deferred
 
-/**
- * Probe defaults, with times in ns (moby's `defaultProbeInterval`, `defaultProbeTimeout`, `defaultProbeRetries`).
- */
+/** Probe defaults, in ns (moby's `defaultProbeInterval` and `defaultProbeTimeout`). */
 const INTERVAL_NS = 30e9;
 const TIMEOUT_NS = 30e9;
-const RETRIES = 3;
 /**
  * Number of probe results kept, and the maximum length of each one's output (`maxLogEntries`,
  * `maxOutputLen`).
@@ -151,7 +154,7 @@ export class HealthMonitor implements Wakeable, ExecListener {
       const sinceStart = core.runtime.now - container.running!.startedAt;
       if (!(before === 'starting' && sinceStart < graceUs)) {
         health.FailingStreak++;
-        if (health.FailingStreak >= (check.Retries || RETRIES)) health.Status = 'unhealthy';
+        if (health.FailingStreak >= (check.Retries || HEALTH_RETRIES)) health.Status = 'unhealthy';
       }
       if (health.Status !== before) {
         const seconds = Math.round(sinceStart / 1_000_000);

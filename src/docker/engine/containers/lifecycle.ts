@@ -13,7 +13,7 @@ import {
   KILL_NAMES_CONTAINER,
 } from '../../../api/versions';
 import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
-import { recordEvidence, type ApiError } from '../../../api';
+import { recordEvidence, type ApiError, type TimerPurpose } from '../../../api';
 import type { Signal } from '../../../linux/kernel';
 import type { Completion, EngineCore } from '../core';
 import { haveServersAnswered, unmountVolumes } from './volume-use';
@@ -126,6 +126,12 @@ export class Lifecycle implements Wakeable {
     else if (tag === 'restart') this.restartByPolicy(container);
     else if (tag === 'cleanup') this.cleanUp(container);
     else this.removeNow(container, completion);
+  }
+
+  describeTimer(tag: string, data: unknown): TimerPurpose | undefined {
+    const { id, restarting, removing } = (data as { container: Container }).container;
+    const restarts = tag === 'restart' && restarting && !removing && !this.shuttingDown;
+    return restarts ? { kind: 'restart', about: id } : undefined;
   }
 
   /** Called when the swarm has allocated the container's addresses, or failed to. */
@@ -484,6 +490,9 @@ class Stopping implements ExitWaiter, Wakeable {
   wake(_tag: string, data: unknown): void {
     recordStopTimeout(this.lifecycle.core, this.container, ...(data as [Signal, number]));
     if (this.container.isRunning) this.lifecycle.signal(this.container, 'KILL', 9);
+  }
+  describeTimer(): TimerPurpose {
+    return { kind: 'stop-grace', about: this.container.id };
   }
   containerExited(container: Container): void {
     const { core } = this.lifecycle;

@@ -8,6 +8,7 @@ import type { Envelope } from '../../../api';
 import type { ConnectRequest, SocketOwner } from '../network-calls';
 import { ClientWatcher, ServerWatcher, errorStatus, recordOverflow, recordStop } from './failures';
 import type { Captures } from './capture';
+import { CommandCalls } from './command-calls';
 import { noteRouted, noteSegment } from './flows'; // deferred
 import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding'; // deferred
 import type { Internet } from './internet';
@@ -66,6 +67,7 @@ const PRIVATE_ADDRESS = /^(10|172\.(1[6-9]|2\d|3[01])|192\.168)\./;
 
 export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   readonly tracks = new TrackTable();
+  readonly calls = new CommandCalls();
   private nextFlow: number;
 
   constructor(private readonly on: ConnectionHost) {
@@ -92,6 +94,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const pending = new PendingConnect(this, ns, request, owner, key, local, watcher);
     const { address: to, port: toPort } = request;
     const { program, isByCommand } = owner;
+    if (isByCommand && request.protocol === 'tcp') (watcher.calls = this.calls).waits(flow);
     this.on.hop(flow, { step: 'connect', in: ns.label, program, isByCommand, to, port: toPort });
     this.begin(pending, flow);
     if (!pending.isEnded) pending.startDeadline();

@@ -12,6 +12,7 @@ import type {
 import { decodeUtf8, type Runtime, type Witness } from '../../../lib/base';
 import type { LoadMeter } from '../load-meter';
 import type { Errno } from '../syscalls';
+import { reasonOf, type CommandCalls } from './command-calls';
 import type { ListenSocket } from './listen-socket';
 import type { NetNamespace } from './namespace';
 import { GIVE_UP_US } from './pending-connect'; // deferred
@@ -116,6 +117,8 @@ export class ClientWatcher implements SocketWatcher {
   private probedAt = Infinity;
   /** docker-proxy accepted the connection, but no server is behind it. */
   isForsaken = false;
+  /** Set for a connection of a user's command. */
+  calls: CommandCalls | undefined;
   private readonly cause: number;
 
   constructor(
@@ -137,6 +140,7 @@ export class ClientWatcher implements SocketWatcher {
 
   failed(outcome: RequestOutcome, status?: number): void {
     const { dial, runtime } = this;
+    this.calls?.ended(this.flow, runtime.now, reasonOf(outcome, status));
     const path = pathOf(this.asked);
     const fact: FailedRequest = { kind: 'request-failed', dial, outcome, status, path };
     const failing = (this.history.failing ??= new Map());
@@ -151,6 +155,7 @@ export class ClientWatcher implements SocketWatcher {
   }
 
   succeeded(): void {
+    this.calls?.ended(this.flow, this.runtime.now);
     const { dial } = this;
     const { failing } = this.history;
     if (!failing?.size) return;
@@ -160,6 +165,7 @@ export class ClientWatcher implements SocketWatcher {
   }
 
   sent(data: Uint8Array): void {
+    if (this.calls && !this.isAnswered && !this.asked && pathOf(data)) this.calls.waits(this.flow);
     this.asked ??= data;
   }
 
@@ -168,6 +174,7 @@ export class ClientWatcher implements SocketWatcher {
     if (!this.isAnswered && this.asked?.[0] === TLS_HANDSHAKE && isResponse(data))
       this.failed('not-tls');
     else if (status) this.failed('http', status);
+    this.calls?.ended(this.flow, this.runtime.now);
     this.isAnswered = true;
     this.asked = undefined;
   }

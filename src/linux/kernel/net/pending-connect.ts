@@ -123,6 +123,7 @@ export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
     if (this.ended) return;
     this.end();
     if (this.on.runtime.now - this.startedAt >= GIVE_UP_US) this.watcher.failed('timeout');
+    else this.watcher.calls?.forget(this.watcher.flow);
     this.on.dropConnect(this, false);
   }
 

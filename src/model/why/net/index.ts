@@ -64,10 +64,13 @@ function failureAt(dial: Dial, stop: Stop): FailedRequest {
   return { kind, dial, outcome: 'traffic' in stop.drop ? 'unreachable' : 'silent' };
 }
 
-/** A request is named by its flow, its target or its port. `traffic` and `traffic-SECOND` are `chaos traffic`. */
+/**
+ * A request is named by its flow, its target or its port. `traffic`, `traffic-SECOND` and `traffic-STREAK` are
+ * `chaos traffic`.
+ */
 async function explainRequest(q: Inquiry, { name, node }: Subject) {
-  const traffic = /^traffic(?:-(\d+))?$/.exec(name ?? '');
-  if (traffic) return failedTraffic(q, Number(traffic[1] ?? Infinity));
+  const traffic = /^traffic(?:-(\d+)|-(\w+\/.*))?$/.exec(name ?? '');
+  if (traffic) return failedTraffic(q, traffic[2] ?? Number(traffic[1] ?? Infinity));
   const entry = (await requestsOf(q)).findLast(
     ({ flow, fact: { dial } }) =>
       (node ?? dial.node) === dial.node &&

@@ -54,12 +54,15 @@ interface Failed {
   readonly timeoutUs: number;
 }
 
-/** `chaos traffic` reports a failure. This explains the latest one up to the given second. */
+/** `chaos traffic` reports a failure. This explains the latest one up to a second, or of a streak. */
 export const failedTraffic = rule(
   'traffic request failed',
-  async (q: Inquiry, second: number): Answer => {
-    const failure = latest(q, second);
+  async (q: Inquiry, which: number | string): Answer => {
     const report = q.model.requests?.report;
+    const failure =
+      typeof which === 'number'
+        ? latest(q, which)
+        : report?.streaks?.find(({ id }) => id === which)?.last;
     if (!failure || !report) return undefined;
     const { at, reason, where, status } = failure;
     const target: TrafficTarget = report.targets?.find(

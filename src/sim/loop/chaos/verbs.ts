@@ -2,14 +2,7 @@
  * The chaos verbs: each has a usage string, a line of help, and the changes it makes. A change is plain data
  * with a known inverse, so every verb is undone the same way.
  */
-import {
-  campaign,
-  delayMessage,
-  dropMessage,
-  expireSuspicion,
-  heartbeat,
-  probe,
-} from './moves';
+import { campaign, delayMessage, dropMessage, expireSuspicion, heartbeat, probe } from './moves';
 import { block, mtu, unblock } from './ports';
 import { parseContainerStart } from '../../../api';
 import type { Input, PlaceholderFault, PlaceholderSettings } from '../../../api';

@@ -1,4 +1,5 @@
 /** The load balancer of `chaos traffic`, for simulated and real clusters alike. */
+import { BALANCER_MISSES, type InFlightReport } from '../../../api';
 import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
 import type { ClientSettings } from './retries';
 
@@ -8,11 +9,15 @@ import type { ClientSettings } from './retries';
  */
 export const MAX_RATE = 100;
 export const CHECK_EVERY_US = 2 * SECOND_US;
-/**
- * How long a node counts as healthy after a successful health check. A node that misses two checks in a row
- * gets no more requests.
- */
-const HEALTHY_FOR_US = 2 * CHECK_EVERY_US + 100 * MILLISECOND_US;
+const CHECK_TIMEOUT_US = 100 * MILLISECOND_US;
+
+/** The checks in a row that a node has missed since it passed one. */
+const missesSince = (passedAt: number, now: number) =>
+  Math.max(0, Math.floor((now - passedAt - CHECK_TIMEOUT_US) / CHECK_EVERY_US));
+
+interface Named {
+  readonly config: { readonly name: string };
+}
 
 export interface TrafficPlan extends ClientSettings {
   readonly port: number;
@@ -29,7 +34,7 @@ export interface TrafficPlan extends ClientSettings {
  * The nodes that the clients send requests to. `passedAt` is when each node last passed a health check. If no
  * node is healthy, requests are sent anyway, so that the traffic statistics show why they fail.
  */
-export function entryNodes<Node extends { readonly config: { readonly name: string } }>(
+export function entryNodes<Node extends Named>(
   plan: TrafficPlan,
   nodes: readonly Node[],
   passedAt: ReadonlyMap<Node, number>,
@@ -37,6 +42,20 @@ export function entryNodes<Node extends { readonly config: { readonly name: stri
 ): readonly Node[] {
   if (plan.nodes.length > 0) return nodes.filter(({ config }) => plan.nodes.includes(config.name));
   const known = nodes.filter((node) => passedAt.has(node));
-  const healthy = known.filter((node) => now - passedAt.get(node)! < HEALTHY_FOR_US);
+  const healthy = known.filter((node) => missesSince(passedAt.get(node)!, now) < BALANCER_MISSES);
   return [healthy, known].find((list) => list.length > 0) ?? nodes;
+}
+
+/** The load balancer's state, for the picture. Traffic that has stopped has none. */
+export function balancerOf(
+  { rate, nodes: pinned }: TrafficPlan,
+  passedAt: ReadonlyMap<Named, number>,
+  now: number,
+): Pick<InFlightReport, 'misses' | 'pinned'> {
+  if (rate === 0 || pinned.length > 0) return { misses: {}, pinned: rate === 0 ? [] : pinned };
+  const misses = [...passedAt].map(
+    ([{ config }, at]) => [config.name, missesSince(at, now)] as const,
+  );
+  const used = misses.filter(([, count]) => count < BALANCER_MISSES);
+  return { misses: Object.fromEntries(used), pinned };
 }

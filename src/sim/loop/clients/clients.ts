@@ -21,12 +21,12 @@ import {
 } from '../../../lib/base';
 import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '../../../api';
 import { APP_HEADERS, parseCall, parseHead } from '../../../api';
-import type { FailureReason, RequestFailure, TrafficTarget } from '../../../api';
+import type { FailureReason, InFlightReport, RequestFailure, TrafficTarget } from '../../../api';
 import { ChaosError } from '../chaos/words';
 import type { Lan } from '../lan';
 import type { NodeOutput } from '../entry';
 import type { NodeEntry } from '../node-table';
-import { CHECK_EVERY_US, MAX_RATE, entryNodes, type TrafficPlan } from './balancer';
+import { CHECK_EVERY_US, MAX_RATE, balancerOf, entryNodes, type TrafficPlan } from './balancer';
 import type { TrafficSource } from './command';
 import { Request, type Exchange, type Ticket, type Wire } from './request';
 import { clientSettings, retryDelayUs } from './retries';
@@ -34,6 +34,7 @@ import { Singles, singleExchange, type SingleOrder } from './singles';
 import { Stream, rateOf } from './stream';
 import { Tally } from './tally';
 import { Trail } from './trail';
+import { Whereabouts } from './whereabouts';
 
 /**
  * Delay before the first request, so that the results of the load balancer's first health check arrive first.
@@ -95,6 +96,7 @@ export class Clients implements Wire, TrafficSource {
   readonly singles = new Singles();
   private tally = new Tally();
   private readonly open = new Map<string, Request>();
+  private readonly whereabouts: Whereabouts;
   private readonly events = new TimeQueue<ClientEvent>();
   /** When each node last passed a health check. */
   private readonly passedAt = new Map<NodeEntry, number>();
@@ -115,7 +117,9 @@ export class Clients implements Wire, TrafficSource {
   constructor(
     private readonly cluster: { readonly now: number; readonly nodes: readonly NodeEntry[] },
     private readonly lan: Lan,
-  ) {}
+  ) {
+    this.whereabouts = new Whereabouts(cluster, lan);
+  }
 
   get now(): number {
     return this.cluster.now;
@@ -218,6 +222,14 @@ export class Clients implements Wire, TrafficSource {
     return this.reported.whole;
   }
 
+  /** The requests that are under way now. */
+  inFlight(): InFlightReport | undefined {
+    const { plan, streams, now } = this;
+    if (!plan && !this.singles.isUsed) return undefined;
+    const balancer = plan && streams.size === 0 ? balancerOf(plan, this.passedAt, now) : undefined;
+    return { misses: {}, pinned: [], ...balancer, ...this.whereabouts.report(this.open.values()) };
+  }
+
   // --- methods that the simulation loop calls
 
   /** The minimum delay before a packet that a node sends reaches the simulated clients. */
@@ -282,8 +294,9 @@ export class Clients implements Wire, TrafficSource {
   finished(request: Request, reason: FailureReason | undefined): void {
     const { trail, ticket } = request;
     const { stream } = ticket;
-    if (ticket.isSingle) return this.singles.end(request, reason, this.now);
     if (stream && reason && this.redirects(request, stream, reason)) return;
+    this.whereabouts.finished(request, reason);
+    if (ticket.isSingle) return this.singles.end(request, reason, this.now);
     if (request.isIdle) stream?.idle.push(request);
     this.attempted(ticket, reason ? this.failureOf(request, reason) : trail.image);
     ticket.tally.addPath(trail.path(this.now, reason));
@@ -319,14 +332,14 @@ export class Clients implements Wire, TrafficSource {
     else if (!this.sendPlain(ticket)) this.count(failed, failure);
   }
 
-  private failureOf(
-    { trail, ticket, reader: { head }, node }: Request,
-    reason: FailureReason,
-  ): RequestFailure {
+  private failureOf(request: Request, reason: FailureReason): RequestFailure {
+    const { trail, ticket, node } = request;
+    const { head } = request.reader;
     const entry = this.lan.node(node);
     if (reason === 'timeout')
       trail.isEntryDown = !entry || (entry.power === 'off' && !entry.isHostUp);
-    const failure = trail.failure(this.now, reason, head?.status);
+    const spot = this.whereabouts.spotOf(request);
+    const failure = { ...trail.failure(this.now, reason, head?.status), spot };
     if (!ticket.stream) return failure;
     const dependency = parseCall(parseHead(head?.text ?? '').headers[APP_HEADERS.failed] ?? '');
     const why = dependency
@@ -386,14 +399,17 @@ export class Clients implements Wire, TrafficSource {
 
   private sendTo(stream: Stream, ticket: Ticket): void {
     for (let kept = stream.idle.pop(); kept; kept = stream.idle.pop())
-      if (kept.isIdle && !kept.isClosed && this.usableNodes().includes(this.lan.node(kept.node)!))
+      if (kept.isIdle && !kept.isClosed && this.usableNodes().includes(this.lan.node(kept.node)!)) {
+        this.whereabouts.sent(kept, this.plan!.rate);
         return kept.reuse(ticket);
+      }
     if (this.dispatch(stream, ticket)) return;
     const where = this.cluster.nodes[0]?.config.name ?? '';
     this.attempted(ticket, {
       at: this.now,
       reason: 'timeout',
       where,
+      spot: { node: where },
       why: english`No node is running.`,
       target: stream.target.name,
     });
@@ -418,6 +434,7 @@ export class Clients implements Wire, TrafficSource {
     const trail = new Trail(node.config.name, port, service);
     const request = new Request(this, node.index, packet, trail, ticket);
     this.open.set(packet.flow, request);
+    this.whereabouts.sent(request, ticket.isSingle ? 0 : this.plan!.rate);
     return request;
   }
 

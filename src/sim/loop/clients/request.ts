@@ -71,6 +71,8 @@ export class Request {
   reader = new HttpReader('answer');
   /** The start of the answer to a single request. */
   received: Uint8Array[] | undefined;
+  /** Whether the picture draws the current request even if it is answered at once. */
+  isSampled = false;
   private isConnected = false;
   /** Whether the server took the request from the first packet. */
   private isEarly = false;
@@ -92,7 +94,12 @@ export class Request {
     this.wakeIn(SYN_AGAIN_US);
   }
 
-  private get deadline(): number {
+  /** Whether the current request has no outcome yet. */
+  get isOpen(): boolean {
+    return !this.isCounted;
+  }
+
+  get deadline(): number {
     return this.ticket.sentAt + this.ticket.exchange.timeoutUs;
   }
 

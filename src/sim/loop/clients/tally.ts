@@ -1,8 +1,8 @@
 /** Request counts and times: totals, and a bounded history with one entry per second. */
 import { SECOND_US, deepFreeze, english } from '../../../lib/base';
-import { MAX_LATEST_REQUESTS, answerTimeOf } from '../../../api';
+import { MAX_LATEST_REQUESTS, addToStreak, answerTimeOf } from '../../../api';
 import type { RequestEnding, RequestFailure, RequestPath } from '../../../api';
-import type { RequestReport, RequestSecond } from '../../../api';
+import type { FailureStreak, RequestReport, RequestSecond } from '../../../api';
 import type { ClientSettings } from './retries';
 
 const MAX_SECONDS = 300;
@@ -85,6 +85,7 @@ export class Tally {
   /** The paths of the most recent attempts, which the page draws. */
   private readonly recent: RequestPath[] = [];
   private readonly latest: RequestEnding[] = [];
+  private readonly streaks = new Map<string, FailureStreak<RequestFailure>>();
 
   addPath(path: RequestPath): void {
     if (this.recent.push(Object.freeze(path)) > MAX_PATHS) this.recent.shift();
@@ -105,6 +106,7 @@ export class Tally {
     // Two literals, because a spread makes every request noticeably slower.
     const ending = typeof given === 'string' ? { timeUs: us, attempts } : { attempts };
     if (this.latest.push(Object.freeze(ending)) > MAX_LATEST_REQUESTS) this.latest.shift();
+    if (typeof given !== 'string') addToStreak(this.streaks, given);
   }
 
   /**
@@ -131,6 +133,7 @@ export class Tally {
       seconds: Object.freeze(this.seconds.map((counts) => counts.report())),
       recent: Object.freeze([...this.recent]),
       latest: Object.freeze([...this.latest]),
+      streaks: Object.freeze([...this.streaks.values()]),
     });
     this.last = { sending, totals, report };
     return report;

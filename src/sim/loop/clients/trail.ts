@@ -4,7 +4,13 @@
  */
 import { english, memoized } from '../../../lib/base';
 import { dropText, withoutDigest } from '../../../api';
-import type { FailureReason, HopStep, RequestFailure, RequestPath } from '../../../api';
+import type {
+  FailureReason,
+  HopStep,
+  RequestFailure,
+  RequestPath,
+  RequestSpot,
+} from '../../../api';
 
 /**
  * The name that is reported instead of an image when the server isn't in a container's network namespace, as
@@ -27,13 +33,15 @@ export class Trail {
    * received the request.
    */
   private task: { readonly address: string; readonly node?: string | undefined } | undefined;
-  private container: { readonly name: string; readonly node: string } | undefined;
+  private container:
+    | { readonly id: string; readonly name: string; readonly node: string }
+    | undefined;
   private refusal: (HopStep & { step: 'refused' }) | undefined;
   /** The explanation of a dropped packet. */
   private drop: string | undefined;
 
   constructor(
-    private readonly entry: string,
+    readonly entry: string,
     private readonly port: number,
     private readonly service?: string,
   ) {}
@@ -51,7 +59,8 @@ export class Trail {
     } else if (hop.step === 'dropped') this.drop = english`On ${node}, ${dropText(hop)}.`;
     else if (hop.step === 'ipvs') this.task = { address: hop.to };
     else if (hop.step === 'vxlan') this.task = { address: hop.to, node: via };
-    else if (hop.step === 'bridge' && hop.container) this.container = { name: hop.into, node };
+    else if (hop.step === 'bridge' && hop.container)
+      this.container = { id: hop.container, name: hop.into, node };
     else if (hop.step === 'accept') {
       this.isAccepted = this.isPublished = true;
       // A repeated SYN got through.
@@ -65,18 +74,24 @@ export class Trail {
     return this.isAccepted && this.task?.node === undefined;
   }
 
-  path(at: number, failure: FailureReason | undefined): RequestPath {
+  /** The furthest point that the request was sent to. */
+  spot(): RequestSpot {
     const { entry, container, task } = this;
-    if (this.isEntryDown) return { at, entry, node: entry, container: undefined, failure };
-    const node = container?.node ?? task?.node ?? entry;
-    return { at, entry, node, container: container?.name, failure };
+    if (this.isEntryDown) return { node: entry };
+    if (!container) return { node: task?.node ?? entry };
+    return { node: container.node, container: { id: container.id, name: container.name } };
+  }
+
+  path(at: number, failure: FailureReason | undefined): RequestPath {
+    const { node, container } = this.spot();
+    return { at, entry: this.entry, node, container: container?.name, failure };
   }
 
   /** Describes where and why the request failed. `status` is the HTTP status of a `5xx` failure. */
   failure(at: number, reason: FailureReason, status = 0): RequestFailure {
     const { entry, container, task } = this;
     const where = this.isEntryDown ? entry : (container?.name ?? task?.node ?? entry);
-    return { at, reason, where, why: this.explain(reason, status) };
+    return { at, reason, where, spot: this.spot(), why: this.explain(reason, status) };
   }
 
   private explain(reason: FailureReason, status: number): string {

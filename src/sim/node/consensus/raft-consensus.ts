@@ -7,7 +7,7 @@
  * is in progress the state machine accepts messages, but the next round waits.
  */
 import type { RaftScreen } from '../../../api';
-import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
+import type { Runtime, TimerDescription, TimerHandle, Wakeable } from '../../../lib/base';
 import {
   RaftNode,
   type ConfChange,
@@ -197,6 +197,13 @@ export class RaftConsensus implements Consensus, Wakeable {
     if (this.node.core.leader === '') this.leaderlessTicks++;
     else this.leaderlessTicks = 0;
     this.pump();
+  }
+
+  describeTimer(tag: string): TimerDescription | undefined {
+    const { role, promotable, electionElapsed, electionTimeout } = this.node.core;
+    if (this.stopped || tag !== 'tick' || role === 'leader' || !promotable) return undefined;
+    const afterUs = Math.max(0, electionTimeout - electionElapsed - 1) * TICK_US;
+    return { kind: 'election', about: '', beforeUs: electionElapsed * TICK_US, afterUs };
   }
 
   /** Fires a timer early (an injected fault; nothing in swarmkit does this). */

@@ -99,6 +99,12 @@ const TIMERS: Wording<Said, TimerWords> = {
     short: t`nothing will notice`,
     sentence: t`${name} hangs and has no health check, so nothing will notice.`,
   }),
+  paused: ({ name }) => ({
+    label: t`Swarm`,
+    action: t`counts it as running`,
+    short: t`nothing will notice`,
+    sentence: t`${name} is paused, but Swarm counts it as running, so nothing will notice.`,
+  }),
   'no-restart': ({ name }) => ({
     label: t`Health check`,
     action: t`nothing will restart it`,
