@@ -120,13 +120,13 @@ test('nodes are operated by mouse and by keyboard', async ({ page, context }) =>
     await expect(page.locator('.swarm-wall')).toHaveCount(1);
     await expect(page.locator('.island b')).toHaveText(['1 node', '2 nodes']);
     await page.getByRole('button', { name: 'Heal all' }).click();
-    await expect(page.locator('.swarm-wall, .link-chip')).toHaveCount(0);
+    await expect(page.locator('.swarm-wall, .swarm-bottom .fault-mark')).toHaveCount(0);
     await page.getByRole('button', { name: 'Cut links' }).click();
     await page.mouse.move(first.x + 40, first.y + 40);
     await page.mouse.down();
     await page.mouse.move(second.x + 40, second.y + 40, { steps: 4 });
     await page.mouse.up();
-    await expect(page.locator('.link-chip')).toHaveText('node1 – node2: cut');
+    await expect(page.locator('.swarm-bottom .fault-mark')).toHaveText('node1 – node2: cut');
 
     await page.getByRole('button', { name: 'Add node', exact: true }).click();
     await expect(page.locator('.machine')).toHaveCount(4);

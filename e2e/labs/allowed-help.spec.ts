@@ -43,7 +43,7 @@ test('a challenge shows its cut link after a hint, and never Heal all', async ({
   await expect(page.getByRole('option', { name: /^Heal all/ })).toHaveCount(0);
   await page.keyboard.press('Escape');
   await button(page, 'Hint').click();
-  await expect(page.locator('.link-chip')).toHaveText('node1 – node3: cut');
+  await expect(page.locator('.swarm-bottom .fault-mark')).toHaveText('node1 – node3: cut');
   await expect(button(page, 'Heal all')).toHaveCount(0);
 });
 

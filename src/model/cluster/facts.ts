@@ -136,6 +136,8 @@ export interface SwarmFacts {
   readonly sides: readonly Side[];
   readonly hasQuorum: boolean;
   readonly records: SwarmRecords | undefined;
+  /** Set while no manager runs. `records` are then the last ones that a manager reported. */
+  readonly isFromDisk?: true;
 }
 
 export interface ContainerFacts {

@@ -23,11 +23,17 @@ import { servicesOf } from './services';
 import { isSameList, share, shareAll, rederive, keepList } from './share';
 import { timersOf } from './timers';
 
+/** A manager's Raft state and records, and the time at which it last ran. */
+interface LastSeen {
+  readonly raft: RaftScreen;
+  readonly records: SwarmFacts['records'];
+  readonly at: number;
+}
+
 /** The data that one derivation leaves for the next. */
 interface Memory {
   readonly report: ClusterReport;
-  /** Each manager's Raft state, and the time at which it last ran. */
-  readonly rafts: ReadonlyMap<string, { readonly raft: RaftScreen; readonly at: number }>;
+  readonly rafts: ReadonlyMap<string, LastSeen>;
   /** The network and the running managers, and each manager's term when they last changed. */
   readonly setting: readonly unknown[];
   readonly terms: ReadonlyMap<string, number>;
@@ -61,7 +67,7 @@ export function modelOf(report: ClusterReport, before?: ClusterModel): ClusterMo
   );
   const swarms = shareAll(
     before?.swarms,
-    groups.map((group) => swarmOf(group, network, report)),
+    groups.map((group) => swarmOf(group, network, report, remembered.rafts)),
   );
   // Raft state changes with every tick, and a large swarm has thousands of tasks, so they don't depend on it.
   const inputs = [
@@ -86,7 +92,9 @@ export function modelOf(report: ClusterReport, before?: ClusterModel): ClusterMo
     : hostsOf(report, { network, managers, swarms }, memory?.hosts);
   const placed = isSame ? before : place(report, swarms, hosts, before);
   const leader = leaderAmong(managers, report);
-  const main = swarms.find((swarm) => swarm.leader === leader && swarm.records);
+  const main = swarms.find(
+    (swarm) => swarm.leader === leader && swarm.records && !swarm.isFromDisk,
+  );
   const model: ClusterModel = {
     nodes: placed.nodes,
     detailed: placed.detailed,
@@ -115,7 +123,8 @@ function judge(report: ClusterReport, network: NetworkFacts, memory: Memory | un
   const all = bySwarm.flat();
   const rafts = new Map(
     all.flatMap(({ name, raft }) => {
-      const seen = report.screens[name]?.raft ? { raft, at: now } : known.get(name);
+      const records = report.screens[name]?.cluster ?? known.get(name)?.records;
+      const seen = report.screens[name]?.raft ? { raft, records, at: now } : known.get(name);
       return seen ? [[name, seen] as const] : [];
     }),
   );
@@ -152,17 +161,23 @@ function swarmOf(
   managers: readonly ManagerFacts[],
   network: NetworkFacts,
   report: ClusterReport,
+  seen: Memory['rafts'],
 ): SwarmFacts {
   const leader = leaderAmong(managers, report);
   const sides = sidesOf(managers, network);
   const informed = managers
     .filter(({ records }) => records)
     .sort((a, b) => (b.raft.commit ?? 0) - (a.raft.commit ?? 0));
+  // The workers run on without a manager, so their services and ports stay known.
+  const [last] = (managers.some(isRunningManager) || informed[0] ? [] : managers)
+    .flatMap(({ name }) => seen.get(name) ?? [])
+    .sort((a, b) => b.at - a.at);
   return {
     leader,
     sides,
     hasQuorum: sides.some(({ hasQuorum }) => hasQuorum),
-    records: (informed.find(({ name }) => name === leader) ?? informed[0])?.records,
+    records: (informed.find(({ name }) => name === leader) ?? informed[0] ?? last)?.records,
+    ...(last?.records && { isFromDisk: true }),
   };
 }
 

@@ -1,6 +1,6 @@
 /** The settings of a container or task that are drawn while they are the subject. None holds a password. */
 import type { ContainerDetails, HealthConfig, TaskSpec } from '../../api';
-import type { ClusterModel } from '../cluster/facts';
+import type { ClusterModel, TaskFacts } from '../cluster/facts';
 import { isSecretName } from '../cluster/names';
 import { isNamedIn, type Focus, type Topic } from './topics';
 
@@ -146,6 +146,26 @@ export function containerSettings(
   return topics.flatMap((topic) => (topic === 'load' ? [] : own[topic]()));
 }
 
+/** A task's spec with the placeholders in its variables filled in, as its container has them. */
+function expandedSpec({ id, name, node, record }: TaskFacts): TaskSpec {
+  const dot = name.lastIndexOf('.');
+  const fields = new Map([
+    ['Service.ID', record.ServiceID],
+    ['Service.Name', name.slice(0, dot)],
+    ['Node.ID', record.NodeID],
+    ['Node.Hostname', node],
+    ['Task.ID', id],
+    ['Task.Name', `${name}.${id}`],
+    ['Task.Slot', name.slice(dot + 1)],
+  ]);
+  const { ContainerSpec: spec } = record.Spec;
+  if (!spec?.Env) return record.Spec;
+  const Env = spec.Env.map((variable) =>
+    variable.replace(/\{\{\s*\.([\w.]+)\s*\}\}/g, (raw, field: string) => fields.get(field) ?? raw),
+  );
+  return { ...record.Spec, ContainerSpec: { ...spec, Env } };
+}
+
 /** With more tasks than this, none has room for its settings. */
 const MAX_TASKS = 12;
 
@@ -157,9 +177,9 @@ export function taskSettings({ services }: ClusterModel, focus: Focus): Record<s
     .flatMap((service) => service.tasks)
     .filter((task) => isNamedIn(focus, { name: task.name, id: task.container?.id ?? task.id }));
   return Object.fromEntries(
-    tasks.map(({ id, record }) => [
-      id,
-      focus.topics.flatMap((topic) => (topic === 'load' ? [] : ofTask(record.Spec)[topic]())),
-    ]),
+    tasks.map((task) => {
+      const own = ofTask(expandedSpec(task));
+      return [task.id, focus.topics.flatMap((topic) => (topic === 'load' ? [] : own[topic]()))];
+    }),
   );
 }

@@ -109,7 +109,8 @@ interface Replicas {
 export type Outcome =
   | Plain<'command-running' | 'command-done' | 'command-interrupted'>
   | With<'command-failed', { status: number }>
-  | With<'no-quorum' | 'led', { reachable: number; total: number }>
+  /** `swarm` is set if there are several, and counts from 1. */
+  | With<'no-quorum' | 'led', { reachable: number; total: number; swarm?: number }>
   | With<'uncommitted', { held: number; total: number }>
   | With<'stack-traffic', { rate: number }>
   | With<'traffic', { rate: number; port: number }>

@@ -21,12 +21,13 @@ export function* swarmStates(
   // A node that has left belongs to no swarm, but stays listed.
   if (!side) return yield* model.leader ? nodeStates(nodes, events, model.leader) : [];
   const { reachable, total, leader, managers, hasQuorum } = side;
+  const which = model.swarms.length > 1 && { swarm: index! + 1 };
   const standingOf = (name: string) => managerNamed(model, name)?.standing;
   if (!leader && managers.some((name) => standingOf(name) === 'unknown')) return;
   const up = managers.filter((name) => standingOf(name) !== 'down');
   if (!hasQuorum)
     return yield {
-      fact: { kind: 'no-quorum', reachable, total },
+      fact: { kind: 'no-quorum', reachable, total, ...which },
       names: managers,
       why: { type: 'node', name: up[0] ?? managers[0] },
     };
@@ -37,7 +38,7 @@ export function* swarmStates(
       !/^(labeled|fault-.*|drain|pause|active|campaigns)$/.test(fact.kind) &&
       names.some(standingOf),
   );
-  if (isAboutManagers) yield { fact: { kind: 'led', reachable, total }, names: [leader] };
+  if (isAboutManagers) yield { fact: { kind: 'led', reachable, total, ...which }, names: [leader] };
 }
 
 /** A candidate that lacks committed entries gets no majority, but its terms keep interrupting the others. */

@@ -310,14 +310,21 @@ const WORDING: Wording<Values> = {
   'command-interrupted': () => t`The command is interrupted`,
   'command-failed': ({ status }) => t`The command fails with exit code ${status}`,
   'call-failed': ({ command }) => t`docker ${command} fails`,
-  'no-quorum': ({ total, reachable }) =>
-    total > 1
+  'no-quorum': ({ total, reachable, swarm }) => {
+    if (swarm)
+      return total > 1
+        ? t`Swarm ${swarm} has no quorum, with ${reachable} of ${total} managers`
+        : t`The only manager of swarm ${swarm} is down`;
+    return total > 1
       ? t`The swarm has no quorum, with ${reachable} of ${total} managers`
-      : t`The swarm’s only manager is down`,
-  led: ({ total, who, reachable }) =>
-    total > 1
+      : t`The swarm’s only manager is down`;
+  },
+  led: ({ total, who, reachable, swarm }) => {
+    if (swarm) return t`${who} leads swarm ${swarm}, which is a separate swarm`;
+    return total > 1
       ? t`${who} leads, with ${reachable} of ${total} managers`
-      : t`${who} leads as the only manager`,
+      : t`${who} leads as the only manager`;
+  },
   uncommitted: ({ held, total }) =>
     t`The change reached ${held} of ${total} managers, too few to commit it`,
   'no-leader': ({ who, n }) =>

@@ -1,7 +1,9 @@
 /** A container or task in the host scene, with the buttons that stop, kill and remove it. */
 import { namedText, stateWord } from '../words/terms';
 import type { CSSProperties } from 'react';
+import type { ActiveFault } from '../../../api';
 import { formatList, t } from '../../../i18n';
+import { faultsOnContainer } from '../../../model';
 import {
   sizeText,
   hasProblem,
@@ -13,7 +15,12 @@ import {
 import { lazyPart } from '../../errors/lazy-part';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
 import { host } from '../../state/cluster';
+import { useNode } from '../../state/cluster-store';
 import { select, usePage, type Selection } from '../../state/page-store';
+import { markWidth } from '../faults/mark-size';
+import { useFaults } from '../faults/use-faults';
+import { useTimers } from '../parts/use-timers';
+import { faultText } from '../words/fault-words';
 import { ownerOf } from '../load/use-load';
 import { imageColor } from '../parts/image-look';
 import { settingsText } from '../settings/setting-lines';
@@ -27,6 +34,8 @@ import { styleOf, type Context } from './Objects';
 import { METRICS, effectWidth, gaugeOf, isLarge, isSmall } from './sizes';
 
 const Gauge = lazyPart(() => import('../load/Gauge').then((m) => m.Gauge));
+const Timers = lazyPart(() => import('../marks/Timers').then((m) => m.Timers));
+const FaultMark = lazyPart(() => import('../faults/FaultMark').then((m) => m.FaultMark));
 
 interface Props {
   readonly context: Context;
@@ -72,6 +81,8 @@ export function ContainerCard({ context, card }: Props) {
   const { key, kind, name, tone, state, effect, image, imageId, taskId, pile } = card;
   const isTaskSelected = usePage(({ selection: s }) => s?.kind === 'task' && s.task === taskId);
   const isSelected = selected === key || isTaskSelected;
+  const faults = useCardFaults(node, card);
+  const isHung = faults.some(({ detail }) => detail.kind === 'hang');
   const label = describe(card);
   const isGone = isRemoved(card);
   const common = {
@@ -80,7 +91,7 @@ export function ContainerCard({ context, card }: Props) {
     style: { '--image': image && !isGone ? imageColor(image) : undefined } as CSSProperties,
     'aria-label': label,
     'aria-describedby': gaugeOf(card, layout.detail) ? `load-${card.id}` : undefined,
-    'data-tone': isGone && !isOneOff(card) ? 'stopped' : tone,
+    'data-tone': isGone && !isOneOff(card) ? 'stopped' : isHung ? 'broken' : tone,
     'data-one-off': isOneOff(card) || undefined,
     'data-state': isGone ? undefined : state.kind,
     'data-outline': isGone || imageId === undefined,
@@ -104,13 +115,14 @@ export function ContainerCard({ context, card }: Props) {
             open(node, card);
           }}
         >
-          <Face context={context} card={card} />
+          <Face context={context} card={card} isHung={isHung} />
         </button>
       ) : (
         <div {...common} role="img">
           <Face context={context} card={card} />
         </div>
       )}
+      {faults.length > 0 && <Marks context={context} card={card} faults={faults} />}
       {pile && !isGone && <PileMenu node={node} pile={pile} />}
       {hasProblem(card) && (
         <WhyButton
@@ -119,6 +131,37 @@ export function ContainerCard({ context, card }: Props) {
       )}
       {hasActions && <Actions context={context} card={card} />}
     </div>
+  );
+}
+
+/** The faults of a container or, on a pile, of all that it holds. */
+function useCardFaults(node: string, card: Card): ActiveFault[] {
+  const faults = useFaults();
+  const containers = useNode(node)?.engine?.containers ?? [];
+  const ids = (card.pile ?? [card]).map(({ id }) => id);
+  const own = containers.filter(({ id, state }) => state === 'running' && ids.includes(id));
+  return [...new Set(own.flatMap((container) => faultsOnContainer({ faults }, node, container)))];
+}
+
+/** The marks are on the card's top border, where they cover nothing. */
+function Marks({
+  context: { node, layout },
+  card,
+  faults,
+}: Props & { readonly faults: ActiveFault[] }) {
+  const needed = faults.reduce((sum, fault) => sum + markWidth(faultText(fault)), 0);
+  const hasWords = needed <= layout.boxes.get(card.key)!.width - 12;
+  return (
+    <span className="host-marks">
+      {faults.map((fault) => (
+        <FaultMark
+          key={fault.mend}
+          faults={[fault]}
+          text={hasWords ? faultText(fault) : undefined}
+          target={selectionOf(node, card)}
+        />
+      ))}
+    </span>
   );
 }
 
@@ -146,7 +189,11 @@ function PileMenu({
   );
 }
 
-function Face({ context: { layout, isPlain }, card }: Props) {
+function Face({
+  context: { layout, isPlain },
+  card,
+  isHung,
+}: Props & { readonly isHung?: boolean }) {
   const { detail, model, boxes, faces } = layout;
   const { key, effect, imageId, command, exposed = '' } = card;
   const { title, image, state, notes } = faces.get(key)!;
@@ -165,6 +212,9 @@ function Face({ context: { layout, isPlain }, card }: Props) {
   const gauge = gaugeOf(card, detail);
   const beside = hasProblem(card) ? 0 : room - textWidth(title, METRICS[detail].title) - 20;
   const hasLayer = isLarge(detail) && !gauge && imageId !== undefined && !isGone && !card.pile;
+  const timers = useTimers(card.taskId ?? card.id);
+  const isTimed = timers.length > 0 && !isGone && !card.pile && detail !== 'chip';
+  const word = isPlain && !isGone && card.state.kind === 'exited' ? stateWord('exited') : state;
   const dot = <i className="host-dot" />;
   return (
     <>
@@ -182,9 +232,17 @@ function Face({ context: { layout, isPlain }, card }: Props) {
       )}
       {state && (
         <span className="host-state">
-          {detail !== 'chip' && dot}
-          {isPlain && !isGone && card.state.kind === 'exited' ? stateWord('exited') : state}
-          {badge}
+          {detail !== 'chip' && !isTimed && dot}
+          {isTimed && (
+            <Timers
+              timers={timers}
+              width={room}
+              px={text}
+              rowHeight={isSmall(detail) ? 15 : text + 6}
+            />
+          )}
+          {!isTimed && (isHung ? fitText(t`not responding`, room - 15) : word)}
+          {!isTimed && !isHung && badge}
         </span>
       )}
       {notes.map((note, i) => (

@@ -1,11 +1,16 @@
 /** The host's header: its name, its project, and whatever the objects have no room to say themselves. */
 import { whyWidth } from '../why/why-width';
 import { countOf } from '../words/terms';
+import type { ActiveFault } from '../../../api';
 import { formatList, t } from '../../../i18n';
 import type { NodeFacts } from '../../../model';
 import { hasFailed, hasProblem, isRemoved } from '../../../model/host';
+import { lazyPart } from '../../errors/lazy-part';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
 import { useCluster } from '../../state/cluster-store';
+import { markWidth } from '../faults/mark-size';
+import { useFaults } from '../faults/use-faults';
+import { faultText, placedFaultText } from '../words/fault-words';
 import { factsOf } from '../words/node-words';
 import { WhyButton } from '../why/WhyButton';
 import { effectText, requestText } from './host-words';
@@ -13,6 +18,8 @@ import type { Layout } from './layout';
 import { GroupTitle, styleOf, type Context } from './Objects';
 import { LINE, isSmall, titleSize } from './sizes';
 import { subjectOf, toneOf } from './Surroundings';
+
+const FaultMark = lazyPart(() => import('../faults/FaultMark').then((m) => m.FaultMark));
 
 const GAP = 10;
 
@@ -41,7 +48,20 @@ function noteOf({ model, detail, boxes, requests: [request] }: Layout) {
   return { tone: 'changed', text, hasWhy: false };
 }
 
-function partsOf(layout: Layout, { name, address }: NodeFacts, facts: string) {
+/** The faults that concern a host, but none of its containers in particular. */
+function concerns({ place }: ActiveFault, node: string): boolean {
+  if (place.kind === 'node') return place.node === node;
+  if (place.kind === 'node-links') return place.nodes.includes(node);
+  if (place.kind === 'links') return [...place.from, ...place.to].includes(node);
+  return place.kind !== 'service' && place.kind !== 'task' && place.kind !== 'container';
+}
+
+function partsOf(
+  layout: Layout,
+  { name, address }: NodeFacts,
+  facts: string,
+  faults: readonly ActiveFault[],
+) {
   const { model, counts } = layout;
   const box = layout.boxes.get('header')!;
   const isTwoLines = box.height > LINE;
@@ -53,6 +73,12 @@ function partsOf(layout: Layout, { name, address }: NodeFacts, facts: string) {
     room -= measure(text) + GAP;
     return text;
   };
+  const words = faults.map((fault) =>
+    (fault.place.kind === 'node' ? faultText : placedFaultText)(fault),
+  );
+  const hasWords = words.reduce((sum, text) => sum + markWidth(text) + GAP, 0) <= room / 2;
+  const marks = faults.map((fault, i) => ({ fault, text: hasWords ? words[i] : undefined }));
+  for (const { text } of marks) room -= markWidth(text) + GAP;
   const own = noteOf(layout);
   const count = () => take(counts.join(' · ')) || take(counts[0] ?? '');
   const early = own?.hasWhy ? '' : count();
@@ -65,23 +91,28 @@ function partsOf(layout: Layout, { name, address }: NodeFacts, facts: string) {
   const legend = hasArrows && take(`→ ${t`depends on`}`);
   const about = take(facts) || (room > 160 && take(fitText(facts, room - GAP)));
   const hasAddress = take(address, codeWidth);
-  return { box, isTwoLines, group, counted, own, note, legend, about, hasAddress };
+  return { box, isTwoLines, group, counted, own, note, legend, about, hasAddress, marks };
 }
 
 export function Header({ context, node }: { readonly context: Context; readonly node: NodeFacts }) {
   const { name, address } = node;
   const { layout, isPlain } = context;
   const facts = useCluster((s) => factsOf(s, name));
-  const { box, isTwoLines, group, counted, own, note, legend, about, hasAddress } = partsOf(
+  const faults = useFaults().filter((fault) => concerns(fault, name));
+  const { box, isTwoLines, group, counted, own, note, legend, about, hasAddress, marks } = partsOf(
     layout,
     node,
     facts,
+    faults,
   );
   return (
     <header className="host-header" style={styleOf(box)} data-lines={isTwoLines ? 2 : 1}>
       <strong translate="no" title={facts}>
         {name}
       </strong>
+      {marks.map(({ fault, text }) => (
+        <FaultMark key={fault.mend} faults={[fault]} text={text} />
+      ))}
       {group && <GroupTitle context={context} group={group} />}
       {about && !isPlain && <span title={facts}>{about}</span>}
       {hasAddress && !isPlain && <code>{address}</code>}

@@ -8,6 +8,7 @@ import type { SceneModel } from '../swarm/model';
 import type { Places } from './picture';
 import { Ports } from './Ports';
 import { overLan, svgPath } from './routes';
+import type { OuterFaults } from './troubles';
 
 const Islands = lazyPart(() => import('./Islands').then((m) => m.Islands));
 const FaultyLinks = lazyPart(() => import('./FaultyLinks').then((m) => m.FaultyLinks));
@@ -18,9 +19,10 @@ const MAX_WIRED = 12;
 interface Props {
   readonly scene: SceneModel;
   readonly places: Places;
+  readonly faults: OuterFaults;
 }
 
-export function Backdrop({ scene, places }: Props) {
+export function Backdrop({ scene, places, faults }: Props) {
   const { grid, names, network } = places;
   // Wires between rows would cross the headings of islands, or crowd the gaps between small nodes.
   const hasWires =
@@ -42,7 +44,7 @@ export function Backdrop({ scene, places }: Props) {
   });
   return (
     <ViewportPortal>
-      {grid.islands.length > 0 && <Islands grid={grid} />}
+      {grid.islands.length > 0 && <Islands grid={grid} cuts={faults.walls} />}
       <svg className="swarm-wires" aria-hidden>
         {neighbors.map((link, i) => (
           <g key={i} className="swarm-link" {...linkHandlers(link)}>
@@ -50,8 +52,8 @@ export function Backdrop({ scene, places }: Props) {
             <path d={link.path} className="link-target" />
           </g>
         ))}
-        {network.faulty.length > 0 && <FaultyLinks places={places} />}
       </svg>
+      {faults.links.length > 0 && <FaultyLinks faults={faults.links} places={places} />}
       <Ports scene={scene} places={places} hasWires={hasWires} />
       {grid.networks.length > 0 && <NetworkLines scene={scene} grid={grid} />}
     </ViewportPortal>

@@ -1,43 +1,45 @@
-/** The row below the nodes: faulty links, pending tasks with their reasons, networks, secrets and configs. */
+/** The row below the nodes: faults, pending tasks with their reasons, networks, secrets and configs. */
+import type { ActiveFault } from '../../../api';
 import { t } from '../../../i18n';
 import { groupBy } from '../../../model';
 import { textWidth } from '../../kit/measure-text';
 import { useHelp } from '../../lab-state/allowed-help';
-import { useModel } from '../../state/cluster-store';
 import { setView } from '../../state/page-store';
 import { pendingBecause } from '../services/pending-words';
 import { WhyButton } from '../why/WhyButton';
-import { faultsOf, faultText, linkLabel, type LinkFault } from './links';
-import { linkHandlers } from '../menu/menu-store';
+import { FaultMark } from '../faults/FaultMark';
+import { faultText, placedFaultText } from '../words/fault-words';
 import type { SceneModel, ServiceModel } from '../swarm/model';
 import { Resource } from './Resource';
 import { labelOf } from './tile-shape';
 import { TileButton } from './TileButton';
 
-/** More links with the same fault than this are summarized. */
-const MAX_LINKS = 4;
+/** More faults with the same words than this share one mark. */
+const MAX_ALIKE = 4;
 /** The room that a service's pending tasks take besides their name and reason. */
 const PENDING_EXTRA = 100;
 
 interface Props {
   readonly scene: SceneModel;
+  readonly faults: readonly ActiveFault[];
   readonly width: number;
   /** The networks are drawn as lines in the scene. */
   readonly hasLines: boolean;
 }
 
-export function BottomBar({ scene: { services, resources }, width, hasLines }: Props) {
-  const faults = useModel(({ network }) => faultsOf(network));
+export function BottomBar({ scene: { services, resources }, faults, width, hasLines }: Props) {
   const waiting = services.filter(({ pending }) => pending.length > 0);
   // The reasons share one line on a laptop, and may wrap on a phone.
   const room = Math.max(width, 640) / waiting.length;
   return (
     <>
       {[...groupBy(faults, faultText)].map(([text, same]) =>
-        same.length > MAX_LINKS ? (
-          <LinkChip key={text} link={same[0]!} text={t`${same.length} links: ${text}`} />
+        same.length > MAX_ALIKE ? (
+          <FaultMark key={text} faults={same} text={`${text} ×${same.length}`} />
         ) : (
-          same.map((link) => <LinkChip key={linkLabel(link)} link={link} text={linkLabel(link)} />)
+          same.map((fault) => (
+            <FaultMark key={fault.mend} faults={[fault]} text={placedFaultText(fault)} />
+          ))
         ),
       )}
       {resources
@@ -78,19 +80,5 @@ function Pending({ service, width }: { readonly service: ServiceModel; readonly 
       </button>
       <WhyButton subject={why} />
     </div>
-  );
-}
-
-function LinkChip({ link, text }: { readonly link: LinkFault; readonly text: string }) {
-  return (
-    <button
-      type="button"
-      className="link-chip"
-      data-object={`link:${link.from}:${link.to}`}
-      data-cut={link.isCut}
-      {...linkHandlers(link)}
-    >
-      {text}
-    </button>
   );
 }

@@ -25,7 +25,11 @@ interface Props {
 export function ClientsBar({ scene: { nodes, services }, contents, place, rowWidth }: Props) {
   const rate = useModel(({ requests }) => requests?.report.rate ?? 0);
   const busyPort = useModel(({ requests }) => requests?.report.port);
-  const all = publishedPorts(services);
+  const listed = publishedPorts(services);
+  // Traffic can always be stopped, also if no manager tells which service has its port.
+  const isUnlisted =
+    rate > 0 && ![...services, ...nodes].some(({ ports }) => ports.includes(busyPort!));
+  const all = isUnlisted ? [{ port: busyPort!, label: '' }, ...listed] : listed;
   const hasLoad = contents.load !== undefined && rate > 0;
   const isNarrow = rowWidth < 640;
   const room =
@@ -52,8 +56,11 @@ export function ClientsBar({ scene: { nodes, services }, contents, place, rowWid
       {all.length > 0 && rate === 0 && <span>{t`routing mesh`}</span>}
       {all.map((published) => {
         const { port, label } = published;
-        const entry = nodes.find(
-          ({ isOff, meshPorts }) => !isOff && meshPorts.includes(port),
+        const running = nodes.filter(({ isOff }) => !isOff);
+        const entry = (
+          running.find(({ meshPorts }) => meshPorts.includes(port)) ??
+          running[0] ??
+          nodes[0]
         )?.name;
         if (entry === undefined || !kept.includes(published)) return null;
         return (
@@ -65,7 +72,7 @@ export function ClientsBar({ scene: { nodes, services }, contents, place, rowWid
             <PortLink node={entry} port={port}>
               :{port}
             </PortLink>
-            {hasLabels && <span translate="no">→ {label}</span>}
+            {hasLabels && label && <span translate="no">→ {label}</span>}
           </span>
         );
       })}

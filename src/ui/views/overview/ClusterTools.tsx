@@ -1,4 +1,4 @@
-/** The scene's toolbar: add a node, join all nodes, cut links and heal them. */
+/** The scene's toolbar: add a node, join all nodes, cut links, and end all faults. */
 import { ArrowLeft, Plus, Scissors, Workflow, Wrench } from 'lucide-react';
 import { t } from '../../../i18n';
 import { useHelp } from '../../lab-state/allowed-help';
@@ -8,6 +8,7 @@ import { addNode, chaos } from '../../state/session';
 import { useCluster } from '../../state/cluster-store';
 import { lookInside, setCutting, usePage } from '../../state/page-store';
 import { useOffers } from '../../state/screen-store';
+import { useFaults } from '../faults/use-faults';
 
 const MANY = 5;
 
@@ -16,7 +17,7 @@ export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
   const cutting = usePage((s) => s.cutting);
   const several = useCluster((s) => s.model.nodes.length > 1);
   const mayHeal = useHelp('heal');
-  const broken = useCluster((s) => mayHeal && s.model.network.faulty.length > 0);
+  const broken = useFaults().length > 0 && mayHeal;
   const ready = useCluster((s) => s.ready);
   // In a lab's small cluster, joining the nodes by hand is part of the lesson.
   const many = useCluster((s) => s.model.nodes.length > MANY && canJoinAll());
@@ -66,8 +67,8 @@ export function ClusterTools({ isInside }: { readonly isInside: boolean }) {
         <button
           type="button"
           className="room-heal"
-          onClick={() => void chaos('heal')}
-          title="chaos heal"
+          onClick={() => void chaos('mend')}
+          title="chaos mend"
         >
           <Wrench size={14} aria-hidden /> <span>{t`Heal all`}</span>
         </button>

@@ -1,39 +1,45 @@
-/** Links that are cut, slow or lossy. Each has a line of its own, with an arrow if the fault is one-way. */
-import { faultsOf } from './links';
+/** Links with a fault. Each has a line of its own with the fault's icon, and an arrow if the fault is one-way. */
+import { FAULT_LOOKS } from '../faults/fault-icons';
+import { FaultMark } from '../faults/FaultMark';
+import { svgPath } from '../marks/ways';
 import { linkHandlers } from '../menu/menu-store';
+import { linkMarks } from './link-marks';
 import type { Places } from './picture';
-import { pointAlong } from '../../../host/journeys';
-import { arcBetween, svgPath } from './routes';
+import type { LinkFault } from './troubles';
 
-/** With more faulty links than this, the chips below the scene tell more than lines could. */
-const MAX_FAULTS = 40;
+interface Props {
+  readonly faults: readonly LinkFault[];
+  readonly places: Places;
+}
 
-export function FaultyLinks({ places }: { readonly places: Places }) {
-  const faults = faultsOf(places.network).toSorted((a, b) => Number(a.isCut) - Number(b.isCut));
-  return faults.slice(-MAX_FAULTS).map((link) => {
-    const from = places.box(link.from);
-    const to = places.box(link.to);
-    if (!from || !to) return null;
-    const route = arcBetween(places.grid, from, to);
-    const middle = pointAlong(route, 0.5);
-    const end = route.at(-1)!;
-    return (
-      <g
-        key={`${link.from} ${link.to}`}
-        className="swarm-link"
-        data-cut={link.isCut}
-        {...linkHandlers(link)}
-      >
-        <path d={svgPath(route)} />
-        <path d={svgPath(route)} className="link-target" />
-        {link.isOneWay && <path className="link-arrow" d={`M${end.x},${end.y}l6,10h-12z`} />}
-        {link.isCut && (
-          <g className="link-cross" transform={`translate(${middle.x} ${middle.y})`}>
-            <circle r={7} />
-            <path d="M-3-3 3 3M-3 3 3-3" />
-          </g>
-        )}
-      </g>
-    );
-  });
+export function FaultyLinks({ faults, places }: Props) {
+  const marks = linkMarks(faults, places);
+  return (
+    <>
+      <svg className="swarm-wires" aria-hidden>
+        {marks.map(({ fault, route, link, isOneWay }, i) => {
+          const [start, end] = [route[0]!, route.at(-1)!];
+          const tone = FAULT_LOOKS[fault.detail.kind][1];
+          return (
+            <g key={i} className="swarm-link" data-tone={tone} {...(link && linkHandlers(link))}>
+              <path d={svgPath(route)} />
+              {link && <path d={svgPath(route)} className="link-target" />}
+              {link && <circle className="link-end" cx={start.x} cy={start.y + 2} r={3} />}
+              {link && !isOneWay && <circle className="link-end" cx={end.x} cy={end.y + 2} r={3} />}
+              {isOneWay && <path className="link-end" d={`M${end.x},${end.y}l6,10h-12z`} />}
+            </g>
+          );
+        })}
+      </svg>
+      {marks.map(({ fault, at }, i) => (
+        <FaultMark
+          key={i}
+          faults={[fault]}
+          className="link-mark"
+          style={{ left: at.x, top: at.y }}
+          isEcho
+        />
+      ))}
+    </>
+  );
 }

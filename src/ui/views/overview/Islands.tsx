@@ -1,4 +1,6 @@
-/** A partition: one island for each group of nodes, with cracks between them. */
+/** One island for each group of nodes, with cracks between the sides of a partition. */
+import type { MouseEvent } from 'react';
+import type { ActiveFault } from '../../../api';
 import { whyWidth } from '../why/why-width';
 import { t } from '../../../i18n';
 import { textWidth } from '../../kit/measure-text';
@@ -6,36 +8,82 @@ import { useModel } from '../../state/cluster-store';
 import { WhyButton } from '../why/WhyButton';
 import { islandsOf, type Island } from './island-words';
 import './islands.css';
-import { boxStyle, type Grid, type Rect } from './layout';
-import { linkHandlers } from '../menu/menu-store';
+import { boxStyle, centerOf, type Grid, type Rect } from './layout';
+import { FaultMark } from '../faults/FaultMark';
+import { markWidth } from '../faults/mark-size';
+import { openMenu } from '../menu/menu-store';
+import { faultText } from '../words/fault-words';
+import type { OuterFaults } from './troubles';
 import { svgPath } from './routes';
 
-export function Islands({ grid }: { readonly grid: Grid }) {
+interface Props {
+  readonly grid: Grid;
+  readonly cuts: OuterFaults['walls'];
+}
+
+export function Islands({ grid, cuts }: Props) {
   const islands = islandsOf(useModel((model) => model)).slice(0, grid.islands.length);
   return islands.map((island, i) => {
-    const from = islands[i - 1]?.members[0];
+    const before = islands[i - 1];
     const to = island.members[0]!;
-    const wall = grid.walls[i - 1];
     return (
       <div key={to}>
         <Region island={island} place={grid.islands[i]!} grid={grid} />
-        {wall && from && (
-          <button
-            type="button"
-            className="swarm-wall nopan"
-            style={boxStyle(wall)}
-            data-object={`link:${from}:${to}`}
-            aria-label={t`Partition between ${from} and ${to}`}
-            {...linkHandlers({ from, to })}
-          >
-            <svg aria-hidden>
-              <path d={crack(wall)} />
-            </svg>
-          </button>
+        {before && before.side !== island.side && (
+          <Wall
+            from={before.members[0]!}
+            to={to}
+            place={grid.walls[i - 1]!}
+            cuts={cuts[i - 1] ?? []}
+          />
         )}
       </div>
     );
   });
+}
+
+interface WallProps {
+  readonly from: string;
+  readonly to: string;
+  readonly place: Rect;
+  readonly cuts: readonly ActiveFault[];
+}
+
+function Wall({ from, to, place, cuts }: WallProps) {
+  const target = { kind: 'link', from, to } as const;
+  const open = (event: MouseEvent) => openMenu(event, target, cuts);
+  const { x, y } = centerOf(place);
+  const text = cuts[0] && faultText(cuts[0]);
+  // The mark may reach across the islands' margins, up to their nodes.
+  const hasWords = markWidth(text) <= 2 * place.width;
+  return (
+    <>
+      <button
+        type="button"
+        className="swarm-wall nopan"
+        style={boxStyle(place)}
+        data-object={`link:${from}:${to}`}
+        aria-label={t`Partition between ${from} and ${to}`}
+        aria-haspopup="menu"
+        onClick={open}
+        onContextMenu={open}
+      >
+        <svg aria-hidden>
+          <path d={crack(place)} />
+        </svg>
+      </button>
+      {text && (
+        <FaultMark
+          faults={cuts}
+          text={hasWords ? text : undefined}
+          target={target}
+          className="link-mark"
+          style={{ left: x, top: y }}
+          isEcho
+        />
+      )}
+    </>
+  );
 }
 
 interface RegionProps {
@@ -61,7 +109,7 @@ function Region({ island, place, grid }: RegionProps) {
       data-kind={kind}
       data-below={grid.mesh.height > 0}
       role="group"
-      aria-label={`${members.join(', ')}. ${headings[0]}. ${notes[0]}`}
+      aria-label={[members.join(', '), headings[0], notes[0]].filter(Boolean).join('. ')}
     >
       <div>
         <b style={{ fontSize: px }}>{heading}</b>

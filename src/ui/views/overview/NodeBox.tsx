@@ -6,6 +6,7 @@ import { Crown, Tag } from 'lucide-react';
 import { memo } from 'react';
 import { t } from '../../../i18n';
 import { SwitchOn } from '../../errors/Crash';
+import { lazyPart } from '../../errors/lazy-part';
 import { fitText } from '../../kit/measure-text';
 import { usePage } from '../../state/page-store';
 import { PortLink } from '../../terminal/web/PortLink';
@@ -17,6 +18,9 @@ import { boxStyle } from './layout';
 import type { NodeModel } from '../swarm/model';
 import type { PlacedTile } from './tile-layout';
 import { TileButton } from './TileButton';
+
+const Troubles = lazyPart(() => import('./Troubles').then((m) => m.Troubles));
+const FaultMark = lazyPart(() => import('../faults/FaultMark').then((m) => m.FaultMark));
 
 interface BoxData extends Record<string, unknown> {
   readonly node: NodeModel;
@@ -86,9 +90,13 @@ export const NodeBox = memo(function NodeBox({ data, width = 0, height = 0 }: No
           <TileButton key={placed.tiles[0]!.id} face={placed} node={name} place={placed} />
         ),
       )}
+      {hasTroubles(data) && <Troubles node={node} interior={interior} />}
     </div>
   );
 });
+
+const hasTroubles = ({ node, interior: { rim, tiles } }: BoxData) =>
+  node.timers !== undefined || rim.length > 0 || tiles.some(({ marks }) => marks);
 
 function GoalTile({ place }: { readonly place: PlacedTile }) {
   const { kind, name } = place.tiles[0]!;
@@ -108,7 +116,8 @@ function GoalTile({ place }: { readonly place: PlacedTile }) {
 }
 
 function NodeBadge({ node, badge }: { readonly node: string; readonly badge: Badge }) {
-  const { tone, text, title, port } = badge;
+  const { tone, text, title, port, mark } = badge;
+  if (mark) return <FaultMark faults={[mark]} text={text} />;
   if (tone === 'restart') return <SwitchOn node={node} />;
   if (tone === 'why') return <WhyButton subject={{ type: 'node', name: node }} />;
   if (port !== undefined)

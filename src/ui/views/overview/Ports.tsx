@@ -20,11 +20,13 @@ export function Ports({ scene: { nodes, services }, places, hasWires }: Props) {
   const busy = useModel(({ requests }) =>
     requests?.report.rate ? requests.report.port : undefined,
   );
-  // The clients keep sending to a node that has lost power.
-  const portOf = ({ isOff, ports, meshPorts }: NodeModel) => {
+  const isListed = [...services, ...nodes].some(({ ports }) => ports.includes(busy!));
+  const portOf = ({ rank, isOff, ports, meshPorts }: NodeModel) => {
     const open = [...meshPorts, ...ports];
-    const port = busy !== undefined && (isOff || open.includes(busy)) ? busy : open[0];
-    return port ?? (isOff ? nodes.find((one) => one.meshPorts[0])?.meshPorts[0] : undefined);
+    // The clients keep sending to a node that has lost power, and to a swarm whose ports no manager tells.
+    const isTried = isOff || open.includes(busy!) || (!isListed && rank !== 'alone');
+    if (busy !== undefined && isTried) return busy;
+    return open[0] ?? (isOff ? services.find((one) => one.ports[0])?.ports[0] : undefined);
   };
   const entries = nodes.flatMap((node) => {
     const port = portOf(node);

@@ -95,7 +95,7 @@ function Diagram() {
   const margin = width < 560 ? 10 : 16;
   const area = { x: margin, y: top, width: width - 2 * margin, height: height - top - bottom };
   const row = useTopRow(scene, area);
-  const { nodes, places } = usePicture(scene, area, row.clients);
+  const { nodes, places, outer } = usePicture(scene, area, row.clients);
   const listed = host ? 0 : scene.services.length + scene.resources.length;
   const isTight = !host && width < TIGHT.width && height < TIGHT.height;
   const hasClients = !host && row.contents.hasClients;
@@ -153,15 +153,20 @@ function Diagram() {
       >
         {!host && isReady && (
           <>
-            <Backdrop scene={scene} places={places} />
+            <Backdrop scene={scene} places={places} faults={outer} />
             <MotionLayer places={places} playerRef={player} />
             {cutting && <CutLayer names={places.names} grid={places.grid} />}
           </>
         )}
       </ReactFlow>
       <div ref={bottomRef} className="swarm-bottom">
-        {!host && listed + places.network.faulty.length > 0 && (
-          <BottomBar scene={scene} width={area.width} hasLines={places.grid.networks.length > 0} />
+        {!host && listed + outer.listed.length > 0 && (
+          <BottomBar
+            scene={scene}
+            faults={outer.listed}
+            width={area.width}
+            hasLines={places.grid.networks.length > 0}
+          />
         )}
       </div>
     </div>

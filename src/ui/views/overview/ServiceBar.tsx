@@ -4,10 +4,12 @@ import type { CSSProperties } from 'react';
 import { rich } from '../../kit/language';
 import { form, plural, t } from '../../../i18n';
 import { groupBy } from '../../../model';
+import { lazyPart } from '../../errors/lazy-part';
 import { shorten } from '../../kit/measure-text';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { imageColor, imageLabel } from '../parts/image-look';
+import { useTimers } from '../parts/use-timers';
 import { WhyButton } from '../why/WhyButton';
 import { useHighlight, useIsSubject } from '../swarm/highlight';
 import { openMenu } from '../menu/menu-store';
@@ -15,6 +17,11 @@ import { selectScene, type ServiceModel } from '../swarm/model';
 import { Replicas, updateText } from '../swarm/Replicas';
 import { chipWidth } from './top-row';
 
+const Timers = lazyPart(() => import('../marks/Timers').then((m) => m.Timers));
+
+/** The room for a timer's words, and for its seconds alone. */
+const TIMER = 130;
+const COMPACT_TIMER = 54;
 /** The room that a note about a problem takes. */
 const NOTE = 130;
 
@@ -59,6 +66,7 @@ function ServiceChip({ service, isCompact }: ChipProps) {
   const { id, name, label, image, mode, stale, running, desired } = service;
   const highlight = useHighlight(id);
   const isSubject = useIsSubject(`service:${name}`);
+  const timers = useTimers(id);
   const extra =
     stale > 0 &&
     plural(stale, form`${stale} more still running`, form`${stale} more still running`);
@@ -90,6 +98,9 @@ function ServiceChip({ service, isCompact }: ChipProps) {
         {update && <em data-update={service.update}>{update}</em>}
         {extra && !isCompact && <span data-short>{extra}</span>}
       </button>
+      {timers.length > 0 && (
+        <Timers timers={timers} width={isCompact ? COMPACT_TIMER : TIMER} px={12} rowHeight={20} />
+      )}
       {service.hasWhy && <WhyButton subject={{ type: 'service', name }} />}
     </span>
   );

@@ -17,6 +17,7 @@ import type { Tile } from '../swarm/tiles';
 import './tiles.css';
 
 const Gauge = lazyPart(() => import('../load/Gauge').then((m) => m.Gauge));
+const Timers = lazyPart(() => import('../marks/Timers').then((m) => m.Timers));
 
 interface Props {
   readonly face: TileFace;
@@ -51,7 +52,7 @@ const describe = (
     .join(', ');
 
 export function TileButton({ face, node, place }: Props) {
-  const { tiles, detail, label, image, state, settingLines = 0, gauge } = face;
+  const { tiles, detail, label, image, state, settingLines = 0, gauge, timerWidth } = face;
   const tile = tiles[0]!;
   const { kind, name, mark, selection, containerId } = tile;
   const element = useRef<HTMLButtonElement>(null);
@@ -84,11 +85,17 @@ export function TileButton({ face, node, place }: Props) {
         data-card={image !== undefined && state !== undefined}
         data-disc={isRest ? undefined : tile.disc}
         data-mark={isRest ? undefined : mark}
+        data-hung={isRest ? undefined : tile.isHung}
+        data-timed={timerWidth !== undefined && detail !== 'row' && !gauge}
         data-old={tile.isOld}
         data-highlight={highlight && !isRest}
         data-gauge={gauge && true}
         aria-label={description}
-        aria-describedby={gauge && containerId && `load-${containerId}`}
+        aria-describedby={
+          timerWidth === undefined
+            ? gauge && containerId && `load-${containerId}`
+            : `timer-${tile.id}`
+        }
         title={description}
         onClick={(event) => {
           event.stopPropagation();
@@ -101,7 +108,18 @@ export function TileButton({ face, node, place }: Props) {
         {detail !== 'dot' && !isRest && <i />}
         {label && <b translate={isRest ? 'yes' : 'no'}>{label}</b>}
         {image && <small translate="no">{image}</small>}
-        {state && <span>{state}</span>}
+        {timerWidth === undefined ? (
+          state && <span>{state}</span>
+        ) : (
+          <span id={`timer-${tile.id}`}>
+            <Timers
+              timers={[tile.timer!]}
+              width={timerWidth}
+              px={12}
+              rowHeight={detail === 'row' || gauge ? 16 : 18}
+            />
+          </span>
+        )}
         {settingLines > 0 && <SettingLines settings={tile.settings} />}
         {gauge && containerId && <Gauge id={containerId} owner={ownerOf(tile)} {...gauge} />}
       </button>

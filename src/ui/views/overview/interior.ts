@@ -1,13 +1,16 @@
 /** The layout inside a node. A node shows as much detail as its size on the screen allows. */
+import type { ActiveFault } from '../../../api';
+import { markWidth } from '../faults/mark-size';
+import { faultText } from '../words/fault-words';
 import { whyWidth } from '../why/why-width';
 import { countOf } from '../words/terms';
 import { t } from '../../../i18n';
 import { fitText, textWidth } from '../../kit/measure-text';
-import { MIN_CHIP, fits, isBox, portSize, type Size } from './layout';
+import { MIN_CHIP, fits, isBox, portSize, type Rect, type Size } from './layout';
 import { loadTiles } from './load-tiles';
 import type { NodeModel } from '../swarm/model';
 import type { Condition } from '../words/node-words';
-import { dots, placeTiles, type PlacedTile } from './tile-layout';
+import { dots, faultsOn, placeTiles, withMarks, type PlacedTile } from './tile-layout';
 import { holds, shapeFor, type TileShape } from './tile-shape';
 import type { VolumeCount } from './use-volumes';
 
@@ -17,6 +20,7 @@ export interface Badge {
   readonly title: string;
   readonly tone: Condition['tone'] | 'label' | 'goal' | 'port' | 'count' | 'restart' | 'why';
   readonly port?: number;
+  readonly mark?: ActiveFault;
 }
 
 /** The text next to a node's name: its role or, if it has no room for badges, its main condition. */
@@ -33,6 +37,10 @@ export interface Interior {
   readonly beside: readonly Badge[];
   readonly badges: readonly Badge[];
   readonly tiles: readonly PlacedTile[];
+  /** The lines for its timers. Without any, the next timer's ring is on its border. */
+  readonly timerRoom?: Rect | undefined;
+  /** The faults that have no room inside it. Their icons are on its border. */
+  readonly rim: readonly ActiveFault[];
 }
 
 /** The layout that all nodes share. */
@@ -57,6 +65,8 @@ const ROLE_LINE = 16;
 const BADGE_LINE = 24;
 const MAX_BADGE_LINES = 3;
 const MAX_HEAD = 80;
+export const TIMER_LINE = 22;
+const MAX_TIMERS = 3;
 const BADGE_GAP = 4;
 const CROWN = 20;
 
@@ -134,20 +144,32 @@ export function interiorOf(
       ? undefined
       : loadTiles(node.tiles, { ...area, height: loadHeight }, most);
   const tiles = loaded ?? placeTiles(node.tiles, area, shape);
-  const spare = bottom - bottomOf(tiles, leastHead);
+  const end = bottomOf(tiles, leastHead);
+  const timers = Math.min(MAX_TIMERS, node.timers?.length ?? 0);
+  // The next timer comes before further alerts.
+  const spare = bottom - end - (timers > 0 && bottom - end >= TIMER_LINE ? TIMER_LINE : 0);
   const { lines, ...words } = wordsOf(node, frame, fixed.lines + Math.floor(spare / BADGE_LINE));
-  const left = spare - (lines - fixed.lines) * BADGE_LINE;
-  const shift = loaded ? 0 : Math.max(0, Math.min(head - leastHead, left));
+  const free = bottom - end - (lines - fixed.lines) * BADGE_LINE;
+  const height = Math.min(timers, Math.floor(free / TIMER_LINE)) * TIMER_LINE;
+  // The timers keep a little distance from the tiles, and from the line below.
+  const air = height > 0 ? Math.min(8, free - height) : 0;
+  const shift = loaded ? 0 : Math.max(0, Math.min(head - leastHead, free - height - air));
+  const placed = tiles.map((tile) => withMarks({ ...tile, y: tile.y + shift }));
   // Counts are shown only where nothing else needs the room.
-  const hasCounts =
-    detail === 'large' && shape.kind === 'cards' && !loaded && alertsOf(node).length === 0;
+  const isCalm = timers + alertsOf(node).length === 0;
+  const hasCounts = detail === 'large' && shape.kind === 'cards' && !loaded && isCalm;
   const counts = hasCounts ? countsOf(node, volumes) : [];
-  const mostLines = lines + Math.floor((left - shift) / BADGE_LINE);
+  const mostLines = lines + Math.max(0, Math.floor((free - shift) / BADGE_LINE));
+  const { badges } = pack([...words.badges, ...counts], width, mostLines);
+  const marked = [...words.beside, ...badges].map(({ mark }) => mark);
+  const unmarked = faultsOn(placed.flatMap((tile) => (tile.marks ? [] : tile.tiles)));
   return {
     detail,
     ...words,
-    badges: pack([...words.badges, ...counts], width, Math.max(lines, mostLines)).badges,
-    tiles: tiles.map((tile) => ({ ...tile, y: tile.y + shift })),
+    badges,
+    tiles: placed,
+    timerRoom: height > 0 ? { ...area, y: end + shift + air / 2, height } : undefined,
+    rim: [...(node.faults ?? []).filter((fault) => !marked.includes(fault)), ...unmarked],
   };
 }
 
@@ -161,7 +183,7 @@ function wordsOf(node: NodeModel, frame: Frame, most: number) {
   };
   const alerts = alertsOf(node);
   const room = hasRoleLine ? 0 : frame.beside;
-  const beside = alerts.filter((_, i) => lineWidth(alerts.slice(0, i + 1)) <= room);
+  const beside = alerts.filter((_, i) => lineWidth(alerts.slice(0, i + 1)) <= room + BADGE_GAP);
   const rest = pack([...fixed.badges, ...alerts.slice(beside.length)], width, most);
   const shown = beside.length + rest.badges.length - fixed.badges.length;
   if (shown === 0 && node.conditions[0])
@@ -169,7 +191,11 @@ function wordsOf(node: NodeModel, frame: Frame, most: number) {
   return { caption: captionOf({ text: node.role }, room - lineWidth(beside)), beside, ...rest };
 }
 
-function chipOf({ conditions, role, tiles }: NodeModel, size: Size, most: number): Interior {
+function chipOf(
+  { conditions, role, tiles, faults = [] }: NodeModel,
+  size: Size,
+  most: number,
+): Interior {
   const own = conditions[0] ?? { text: role };
   const place = size.height >= 50 && size.width >= 66 ? 'below' : 'none';
   const area = {
@@ -186,16 +212,26 @@ function chipOf({ conditions, role, tiles }: NodeModel, size: Size, most: number
     beside: [],
     badges: [],
     tiles: isChip ? dots(real, area, most) : [],
+    rim: [...faults, ...faultsOn(tiles)],
   };
 }
 
 const badge = (tone: Badge['tone'], text: string, title = text): Badge => ({ tone, text, title });
 
-function alertsOf({ conditions, hasWhy }: NodeModel): Badge[] {
-  const alerts = conditions
+/** The most important first: the node's main condition, which may be a fault, and then its other faults. */
+function alertsOf({ conditions, hasWhy, faults = [] }: NodeModel): Badge[] {
+  const markOf = (mark: ActiveFault): Badge => ({
+    ...badge('broken', faultText(mark), mark.mend),
+    mark,
+  });
+  const [main, ...others] = conditions
     .filter(({ isImplied }) => !isImplied)
-    .map((condition): Badge => ({ ...condition, title: condition.text }));
-  return hasWhy ? alerts.toSpliced(1, 0, badge('why', '')) : alerts;
+    .map((condition): Badge => {
+      const mark = faults.find(({ detail }) => detail.kind === condition.fault);
+      return mark ? markOf(mark) : { ...condition, title: condition.text };
+    });
+  const marks = faults.filter((fault) => fault !== main?.mark).map(markOf);
+  return [...(main ? [main] : []), ...marks, ...(hasWhy ? [badge('why', '')] : []), ...others];
 }
 
 const fixedBadges = ({ labels, ports, isCrashed, goals = [] }: NodeModel): Badge[] => [
@@ -220,7 +256,10 @@ const EXTRA_WIDTH: Partial<Record<Badge['tone'], number>> = {
   restart: 24,
 };
 
-const extraOf = ({ tone }: Badge) => (tone === 'why' ? whyWidth() : (EXTRA_WIDTH[tone] ?? 12));
+const extraOf = ({ tone, text, mark }: Badge) => {
+  if (mark) return markWidth(text) - textWidth(text);
+  return tone === 'why' ? whyWidth() : (EXTRA_WIDTH[tone] ?? 12);
+};
 const lineWidth = (badges: readonly Badge[]) =>
   badges.reduce((sum, one) => sum + textWidth(one.text) + extraOf(one) + BADGE_GAP, 0);
 

@@ -1,10 +1,10 @@
-/** The heading and the note of each side of a partition: what it can do, and what it believes. */
+/** The heading and the note of each side of a partition, and of each separate swarm: what it can do, and what it believes. */
+import { islandGroups, type IslandModel } from '../swarm/islands';
 import { countOf } from '../words/terms';
 import { form, formatList, plural, t } from '../../../i18n';
 import { groupBy, quorumOf, type ClusterModel } from '../../../model';
 
-export interface Island {
-  readonly members: readonly string[];
+export interface Island extends IslandModel {
   readonly kind: 'quorum' | 'no-quorum' | 'no-manager' | 'plain';
   /** Each list has the same statement in ever shorter forms. */
   readonly headings: readonly string[];
@@ -14,9 +14,26 @@ export interface Island {
 }
 
 export const islandsOf = (model: ClusterModel): Island[] =>
-  model.network.partitions.map((members) => ({ members, ...describe(members, model) }));
+  islandGroups(model).map((island) => ({ ...island, ...wordsOf(island, model) }));
 
-function describe(members: readonly string[], model: ClusterModel): Omit<Island, 'members'> {
+type Words = Omit<Island, keyof IslandModel>;
+
+function wordsOf({ members, swarm }: IslandModel, model: ClusterModel): Words {
+  const own = describe(members, model);
+  const isWhole = model.network.partitions.length === 1;
+  if (swarm === 0)
+    return isWhole ? { kind: 'plain', headings: [t`Not in a swarm`, t`No swarm`], notes: [] } : own;
+  const name = t`Swarm ${swarm}`;
+  const headings = [...own.headings.map((heading) => `${name} · ${heading}`), name];
+  if (!isWhole) return { ...own, headings };
+  const notes =
+    own.kind === 'quorum'
+      ? [t`Separate swarms share no services, networks or managers.`, t`A separate swarm.`]
+      : [t`This swarm accepts no changes.`];
+  return { ...own, headings, notes };
+}
+
+function describe(members: readonly string[], model: ClusterModel): Words {
   const nodes = model.detailed.filter(({ name }) => members.includes(name));
   const managers = model.managers.filter(({ name }) => members.includes(name));
   const side = groupBy(managers, ({ swarm }) => swarm).size === 1 ? quorumOf(managers) : undefined;

@@ -59,7 +59,7 @@ const NETWORK_LINE = 26;
 const ISLAND_HEADING = 26;
 const ISLAND_NOTE = 20;
 /** The room below the nodes for the arcs of faulty links. */
-export const ARC_DEPTH = 14;
+export const ARC_DEPTH = 20;
 
 export const fits = (size: Size, least: Size): boolean =>
   size.width >= least.width && size.height >= least.height;

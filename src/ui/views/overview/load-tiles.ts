@@ -28,9 +28,11 @@ export function loadTiles(tiles: readonly Tile[], area: Rect, most = tiles.lengt
     const above = Math.min(pitch - height, MAX_QUEUE);
     const room = width - 2 * pad - 2;
     return tiles.map((tile, i) => {
-      const { stem, slot, state, why, disc, mark } = tile;
+      const { stem, slot, state, why, disc, mark, isHung, timer } = tile;
       const label = fitText(stem, room - DOT, (text) => textWidth(text + slot, namePx)) + slot;
-      const hasState = (disc !== 'running' || mark !== undefined) && detail !== 'flat-load';
+      const isUsual = disc === 'running' && !mark && !isHung && !timer;
+      const hasWhy = why !== undefined && textWidth(state) + whyWidth() <= room;
+      const hasState = !isUsual && detail !== 'flat-load';
       return {
         x: area.x + (i % columns) * (width + GAP),
         y: area.y + Math.floor(i / columns) * (height + above) + above,
@@ -40,7 +42,8 @@ export function loadTiles(tiles: readonly Tile[], area: Rect, most = tiles.lengt
         detail,
         label,
         state: hasState ? fitText(state, room) : undefined,
-        hasWhy: hasState && why !== undefined && textWidth(state) + whyWidth() <= room,
+        hasWhy: hasState && hasWhy,
+        timerWidth: hasState && timer ? room - (hasWhy ? whyWidth() : 0) : undefined,
         gauge: {
           width: room,
           beside: room - DOT - textWidth(label, namePx) - GAP,

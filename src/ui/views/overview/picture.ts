@@ -5,7 +5,6 @@ import { textWidth } from '../../kit/measure-text';
 import type { Interior } from './interior';
 import { centerOf, portSize } from './layout';
 import type { Contents, Grid, Point, Rect, Size } from './layout';
-import { faultsOf } from './links';
 import type { ResourceModel, SceneModel } from '../swarm/model';
 
 export interface TilePlace extends Rect {
@@ -54,11 +53,11 @@ export const tapOffset = (network: number): number => 18 + 12 * network;
 /** `canvas` includes the rows above and below the nodes, whose heights depend on the result. */
 export function contentsOf(
   scene: SceneModel,
-  network: NetworkFacts,
+  hasFaultyLinks: boolean,
   hasTraffic: boolean,
   canvas: Size,
 ): Contents {
-  const { nodes, services, resources } = scene;
+  const { nodes, islands, services, resources } = scene;
   const networks = resources.filter(({ type }) => type === 'network');
   const pitch = Math.min(canvas.width / nodes.length, 480);
   // A label must fit between the taps of two nodes.
@@ -69,17 +68,15 @@ export function contentsOf(
     ) <
     pitch - tapOffset(networks.length - 1);
   const hasLines =
-    network.faulty.length === 0 &&
+    !hasFaultyLinks &&
+    islands.length < 2 &&
     pitch > 200 &&
     canvas.height >= 270 + 30 * networks.length &&
     networks.every(hasRoom);
   return {
-    islands:
-      network.partitions.length > 1
-        ? network.partitions.map(({ length }) => length)
-        : [nodes.length],
+    islands: islands.length > 1 ? islands.map(({ members }) => members.length) : [nodes.length],
     hasMesh: hasTraffic || hasPorts(scene),
-    hasFaultyLinks: faultsOf(network).length > 0,
+    hasFaultyLinks,
     networks: hasLines ? networks.length : 0,
   };
 }

@@ -49,7 +49,7 @@ export function arcBetween(grid: Grid, from: Rect, to: Rect): Route {
   const inset = (Math.sign(to.x - from.x) * from.width * 0.3) / distance;
   const start = middle(from) + inset;
   const end = middle(to) - inset;
-  const depth = grid.gap.height + ARC_DEPTH - 4 - 6 / distance;
+  const depth = grid.gap.height + ARC_DEPTH - 10 - 10 / distance;
   return Array.from({ length: 25 }, (_, i) => ({
     x: start + ((end - start) * (1 - Math.cos((i * Math.PI) / 24))) / 2,
     y: from.y + from.height + depth * Math.sqrt(Math.sin((i * Math.PI) / 24)),

@@ -6,7 +6,8 @@ import { updateMark } from '../traffic/marks';
 import { interiorOf, planFor } from './interior';
 import { islandsOf } from './island-words';
 import { arrange, centerOf } from './layout';
-import { faultsOf, linkLabel } from './links';
+import { placedFaultText } from '../words/fault-words';
+import { outerFaults } from './troubles';
 import { selectScene } from '../swarm/model';
 import { contentsOf, placesOf } from './picture';
 import { subjectOf } from '../swarm/subject';
@@ -77,9 +78,13 @@ test('a partition is two islands, and the tasks on the cut-off one run on', () =
     'running, the replacement',
   ]);
   expect(services).toMatchObject([{ running: 5, stale: 2 }]);
-  expect(faultsOf(model.network)).toEqual([]);
+  expect(outerFaults(scene, model.faults)).toEqual({
+    links: [],
+    listed: [],
+    walls: [model.faults],
+  });
 
-  const grid = arrange(contentsOf(scene, model.network, true, AREA), AREA);
+  const grid = arrange(contentsOf(scene, false, true, AREA), AREA);
   const places = placesOf(
     scene,
     model.network,
@@ -104,9 +109,10 @@ test('a partition is two islands, and the tasks on the cut-off one run on', () =
 });
 
 test('partial and one-way cuts are links, not islands', () => {
-  const { model, nodes } = draw(after('chaos cut node1 node3 && chaos cut node5 to node4', 60));
+  const scene = draw(after('chaos cut node1 node3 && chaos cut node5 to node4', 60));
+  const { model, nodes } = scene;
   expect(islandsOf(model)).toHaveLength(1);
-  expect(faultsOf(model.network).map(linkLabel)).toEqual([
+  expect(outerFaults(scene, model.faults).links.map(placedFaultText)).toEqual([
     'node1 – node3: cut',
     'node5 → node4: cut one way',
   ]);

@@ -1,4 +1,7 @@
 /** The tiles of one node, in the shape that all nodes share, with the words that fit on them. */
+import type { ActiveFault } from '../../../api';
+import { MARK_SIZE, markWidth } from '../faults/mark-size';
+import { faultText } from '../words/fault-words';
 import { whyWidth } from '../why/why-width';
 import { countOf } from '../words/terms';
 import { codeWidth, fitText, textWidth } from '../../kit/measure-text';
@@ -7,7 +10,16 @@ import type { GaugeProps } from '../load/Gauge';
 import type { Rect } from './layout';
 import type { LoadDetail } from './load-tiles';
 import type { Tile } from '../swarm/tiles';
-import { LOW_ROW, MAX_IMAGE, ROW_EXTRA, groupsOf, labelOf, rowLabel, rowWidth } from './tile-shape';
+import {
+  LOW_ROW,
+  MAX_IMAGE,
+  ROW_EXTRA,
+  cardOf,
+  groupsOf,
+  labelOf,
+  rowLabel,
+  rowWidth,
+} from './tile-shape';
 import type { Card, Cells, TileShape } from './tile-shape';
 
 export interface TileFace {
@@ -21,13 +33,59 @@ export interface TileFace {
   readonly hasWhy?: boolean;
   /** The number of lines that the card has for settings. */
   readonly settingLines?: number;
+  /** The room for the tile's next timer, which takes the place of its state. */
+  readonly timerWidth?: number | undefined;
   readonly gauge?: Omit<GaugeProps, 'id' | 'owner'>;
 }
-export interface PlacedTile extends TileFace, Rect {}
+export interface PlacedTile extends TileFace, Rect {
+  /** The marks of its faults, which take the place of its image. */
+  readonly marks?: {
+    readonly place: Rect;
+    readonly faults: readonly { readonly fault: ActiveFault; readonly text: string | undefined }[];
+  };
+}
+
+/** The room that a timer's ring takes. */
+const RING = 16;
+const MARK_GAP = 2;
+
+export const faultsOn = (tiles: readonly Tile[]): ActiveFault[] => [
+  ...new Set(tiles.flatMap(({ faults = [] }) => faults)),
+];
+
+/** The tile with the marks of its faults, if they fit beside its name or on its image's own line. */
+export function withMarks(placed: PlacedTile): PlacedTile {
+  const { tiles, detail, label, x, y, width, height, gauge } = placed;
+  const faults = faultsOn(tiles);
+  if (faults.length === 0 || detail === 'dot' || detail === 'rest') return placed;
+  const {
+    pad = 3,
+    namePx = gauge && detail === 'load' ? 16 : 12,
+    isStacked = false,
+  } = cardOf(detail) ?? {};
+  const hasDot = detail === 'row' || gauge !== undefined;
+  const room = width - 2 * pad - (isStacked ? 0 : textWidth(label, namePx) + (hasDot ? 22 : 6));
+  const widthOf = (hasWords: boolean) =>
+    faults.reduce((sum, fault) => sum + markWidth(hasWords ? faultText(fault) : '') + MARK_GAP, 0);
+  const hasWords = widthOf(true) <= room;
+  if (widthOf(hasWords) > room + MARK_GAP) return placed;
+  const line = cardOf(detail)?.height ?? height;
+  const top = isStacked || detail === 'row' ? (line - MARK_SIZE) / 2 : line > 50 ? 5 : 1;
+  const place = { x: x + width - pad - room, y: y + top, width: room, height: MARK_SIZE };
+  const marked = faults.map((fault) => ({ fault, text: hasWords ? faultText(fault) : undefined }));
+  return {
+    ...placed,
+    image: placed.image && '',
+    ...(detail === 'row' && { state: undefined, timerWidth: undefined }),
+    ...(gauge && { gauge: { ...gauge, beside: 0 } }),
+    marks: { place, faults: marked },
+  };
+}
 
 const firstWithin = (width: number, texts: readonly (string | undefined)[], px = 12) =>
   texts.find((text) => text !== undefined && textWidth(text, px) <= width);
-const isUnusual = ({ disc, mark }: Tile) => disc === 'failed' || mark === 'stale';
+const isUnusual = ({ disc, mark, isHung = false }: Tile) =>
+  disc === 'failed' || isHung || mark === 'stale';
 
 export function placeTiles(tiles: readonly Tile[], area: Rect, shape: TileShape): PlacedTile[] {
   if (tiles.length === 0) return [];
@@ -72,13 +130,16 @@ function card(tile: Tile, place: Rect, look: Card, settingLines: number): Placed
   const forms = imageForms(tile.image, MAX_IMAGE);
   const image =
     forms.find((form) => measure(form) <= imageRoom) ?? fitText(forms.at(-1)!, imageRoom, measure);
-  return { ...place, tiles: [tile], detail, label, image, state, hasWhy, settingLines };
+  const timerWidth = tile.timer && left + 14;
+  return { ...place, tiles: [tile], detail, label, image, state, hasWhy, settingLines, timerWidth };
 }
 
 function row(group: readonly Tile[], place: Rect): PlacedTile {
   const tile = group[0]!;
   const label = rowLabel(group, place.width);
   const left = place.width - ROW_EXTRA - textWidth(label) - 4;
+  if (group.length === 1 && tile.timer && left >= RING)
+    return { ...place, tiles: group, detail: 'row', label, timerWidth: left };
   const state = isUnusual(tile) ? firstWithin(left, [tile.state]) : undefined;
   const image = state ? undefined : firstWithin(left, imageForms(tile.image));
   return { ...place, tiles: group, detail: 'row', label, image, state };

@@ -60,6 +60,9 @@ const CARDS = [
 ] as const;
 export type Card = (typeof CARDS)[number];
 
+export const cardOf = (detail: string): Card | undefined =>
+  CARDS.find((card) => card.detail === detail);
+
 export const LOW_ROW = { height: 18, gap: 1 };
 const ROWS = [{ height: 24, gap: 3 }, LOW_ROW];
 const MAX_WIDTH = 280;
@@ -92,7 +95,14 @@ export const labelOf = ({ stem, slot }: Tile): string => shorten(stem, MAX_NAME)
 
 export const groupsOf = (tiles: readonly Tile[]): Tile[][] => [
   ...groupBy(tiles, (t) =>
-    [t.service, t.image, t.isOld, t.disc, t.disc === 'pending' || t.state].join(),
+    [
+      t.service,
+      t.image,
+      t.isOld,
+      t.disc,
+      t.disc === 'pending' || t.state,
+      t.faults?.length ?? 0,
+    ].join(),
   ).values(),
 ];
 

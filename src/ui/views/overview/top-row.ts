@@ -58,7 +58,7 @@ export interface TopRow {
 export function arrangeTop(contents: RowContents, rowWidth: number): TopRow {
   const { services, hasClients, hasSlider, load, tools } = contents;
   const ports = sum(publishedPorts(services).map(({ port, label }) => portWidth(port, label)));
-  const plain = clientsWidth(hasSlider, rowWidth) + ports;
+  const plain = clientsWidth(hasSlider, rowWidth) + (ports || portWidth(8080));
   const wanted = Math.min(rowWidth, plain + (load ? LOAD : 0));
   const stacks = [...new Set(services.flatMap(({ stack }) => stack ?? []))];
   const frames = sum(stacks.map((stack) => textWidth(t`stack ${shorten(stack, 24)}`) + 40));

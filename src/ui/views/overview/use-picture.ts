@@ -5,6 +5,8 @@ import { useMemo, useState } from 'react';
 import { taskSettings, type Setting } from '../../../model/host/settings';
 import { useModel } from '../../state/cluster-store';
 import { useRoom, useScreen } from '../../state/screen-store';
+import { useFaults } from '../faults/use-faults';
+import { useTimers } from '../parts/use-timers';
 import { useShowsLoad } from '../load/use-load';
 import { useFocus } from '../settings/use-focus';
 import { withNodeGoals } from './goals';
@@ -15,6 +17,7 @@ import type { BoxNode } from './NodeBox';
 import { contentsOf, hasPorts, placesOf } from './picture';
 import { boxHeight } from './room';
 import { settingLinesOf } from './tile-shape';
+import { outerFaults, withTroubles } from './troubles';
 import { useVolumes } from './use-volumes';
 
 /** The nodes are laid out again whenever the zoom has grown by this factor. */
@@ -68,13 +71,16 @@ function usePlan(scene: SceneModel & { readonly language: string }, size: Size):
 }
 
 export function usePicture(plain: SceneModel, area: Rect, clients: Rect) {
+  const faults = useFaults();
+  const timers = useTimers();
+  const outer = useMemo(() => outerFaults(plain, faults), [plain, faults]);
   const actual = useLoad(useTaskSettings(plain));
   const goals = useScreen((s) => s.goals);
   const language = useLanguage();
   // The layout measures text, so another language makes another scene.
   const scene = useMemo(
-    () => ({ ...withNodeGoals(actual, goals), language }),
-    [actual, goals, language],
+    () => ({ ...withTroubles(withNodeGoals(actual, goals), faults, timers), language }),
+    [actual, goals, faults, timers, language],
   );
   const network = useModel((model) => model.network);
   const hasTraffic = useModel(({ requests }) => (requests?.report.rate ?? 0) > 0);
@@ -84,7 +90,7 @@ export function usePicture(plain: SceneModel, area: Rect, clients: Rect) {
   // As text, the inputs compare by value.
   const inputs = JSON.stringify([
     {
-      ...contentsOf(scene, network, hasTraffic, { ...area, height: canvasHeight }),
+      ...contentsOf(scene, outer.links.length > 0, hasTraffic, { ...area, height: canvasHeight }),
       boxHeight: room && boxHeight({ ...room, tiles }),
     },
     area,
@@ -123,6 +129,7 @@ export function usePicture(plain: SceneModel, area: Rect, clients: Rect) {
     return {
       nodes: nodes.toSorted((a, b) => a.id.length - b.id.length || (a.id < b.id ? -1 : 1)),
       places,
+      outer,
     };
-  }, [scene, network, grid, clients, size, plan, scale, volumes, cache]);
+  }, [scene, network, outer, grid, clients, size, plan, scale, volumes, cache]);
 }

@@ -1,8 +1,15 @@
 /** The multi-node scene's objects: the cluster's facts with the words and colors that they are drawn in. */
+import type { ActiveFault } from '../../../api';
 import { language } from '../../../i18n';
 import { roleWord } from '../words/terms';
 import { resourcesOf, serviceWithId } from '../../../model';
-import type { NodeFacts, ResourceFacts, ServiceFacts, UpdateFacts } from '../../../model';
+import type {
+  NodeFacts,
+  ResourceFacts,
+  ServiceFacts,
+  TimerFacts,
+  UpdateFacts,
+} from '../../../model';
 import type { ClusterState } from '../../state/cluster-store';
 import {
   conditionsOf,
@@ -11,6 +18,7 @@ import {
   type Condition,
   type NodeRank,
 } from '../words/node-words';
+import { islandGroups, type IslandModel } from './islands';
 import { containerTile, pastTile, taskTile, type Tile } from './tiles';
 
 export interface NodeModel {
@@ -37,6 +45,8 @@ export interface NodeModel {
   readonly goals?: readonly string[];
   /** Its tiles show their load. */
   readonly hasLoad?: boolean;
+  readonly faults?: readonly ActiveFault[];
+  readonly timers?: readonly TimerFacts[] | undefined;
 }
 
 type Counts = 'desired' | 'running' | 'current' | 'starting';
@@ -62,6 +72,7 @@ export type ResourceModel = ResourceFacts;
 export interface SceneModel {
   /** Island by island. */
   readonly nodes: readonly NodeModel[];
+  readonly islands: readonly IslandModel[];
   readonly services: readonly ServiceModel[];
   readonly resources: readonly ResourceModel[];
 }
@@ -73,7 +84,7 @@ const MAX_PAST = 3;
 type SceneSource = Pick<ClusterState, 'model' | 'clock' | 'heartbeats'>;
 
 let inputs: readonly unknown[] = [];
-let scene: SceneModel = { nodes: [], services: [], resources: [] };
+let scene: SceneModel = { nodes: [], islands: [], services: [], resources: [] };
 
 /** A selector for `useCluster`. Parts that didn't change keep their identity, so they aren't rendered again. */
 export function selectScene(state: SceneSource): SceneModel {
@@ -87,7 +98,8 @@ export function selectScene(state: SceneSource): SceneModel {
     language(),
   ];
   if (next.every((input, i) => input === inputs[i])) return scene;
-  const order = model.network.partitions.flat();
+  const islands = reuse(scene.islands, islandGroups(model));
+  const order = islands.flatMap(({ members }) => members);
   const sorted = model.detailed.toSorted((a, b) => order.indexOf(a.name) - order.indexOf(b.name));
   const nodes = reuse(
     scene.nodes,
@@ -101,8 +113,8 @@ export function selectScene(state: SceneSource): SceneModel {
   // Set only now. React ignores a selector's first error and calls it again while rendering, so it must throw
   // again to reach the error boundary.
   inputs = next;
-  if (nodes !== scene.nodes || services !== scene.services || resources !== scene.resources)
-    scene = { nodes, services, resources };
+  const parts = { nodes, islands, services, resources };
+  if (Object.values(parts).some((part, i) => part !== Object.values(scene)[i])) scene = parts;
   return scene;
 }
 

@@ -1,7 +1,15 @@
 /** Tiles: the look and the words of the tasks and standalone containers that the scene draws. */
 import { stateWord } from '../words/terms';
+import { workloadNames, type ActiveFault, type WorkloadNames } from '../../../api';
 import { t } from '../../../i18n';
-import type { ContainerFacts, NodeFacts, ServiceFacts, Subject, TaskFacts } from '../../../model';
+import type {
+  ContainerFacts,
+  NodeFacts,
+  ServiceFacts,
+  Subject,
+  TaskFacts,
+  TimerFacts,
+} from '../../../model';
 import type { Setting } from '../../../model/host';
 import type { Selection } from '../../state/page-store';
 
@@ -37,7 +45,19 @@ export interface Tile extends Look {
   readonly settings?: readonly Setting[] | undefined;
   /** Set while its container runs. */
   readonly containerId?: string | undefined;
+  /** The names by which a fault reaches its container, while that runs. */
+  readonly workload?: WorkloadNames | undefined;
+  readonly faults?: readonly ActiveFault[];
+  /** Docker calls it running, but it does nothing. */
+  readonly isHung?: boolean;
+  /** The timer that acts next. */
+  readonly timer?: TimerFacts | undefined;
 }
+
+const workloadOf = (container: ContainerFacts | undefined) =>
+  container?.state === 'running'
+    ? workloadNames(container.record.Names[0] ?? '', container.record.Labels)
+    : undefined;
 
 export function taskTile(
   task: TaskFacts,
@@ -61,6 +81,7 @@ export function taskTile(
     error: record.Status.Err || (look.disc === 'failed' && replaces?.record.Status.Err) || '',
     service: service.id,
     containerId: task.actual === 'running' ? task.container!.id : undefined,
+    workload: workloadOf(task.container),
     selection: { kind: 'task', task: id },
     why: culprit && { type: 'task', name: culprit.id },
   };
@@ -140,6 +161,7 @@ export function containerTile({ name: node, power }: NodeFacts, container: Conta
     error: '',
     service: undefined,
     containerId: state === 'running' ? id : undefined,
+    workload: workloadOf(container),
     selection: { kind: 'container', node, id },
     why: isBroken ? { type: 'container', name: id, node } : undefined,
   };

@@ -1,6 +1,6 @@
 /** A node's role and condition in words. */
 import { countOf, stateWord } from './terms';
-import { inContext, localized, t, translated } from '../../../i18n';
+import { inContext, localized, t } from '../../../i18n';
 import {
   activeRole,
   managerNamed,
@@ -47,21 +47,24 @@ export interface Condition {
   readonly short?: string;
   /** Another condition and the node's island already say it, so it needs no badge. */
   readonly isImplied?: boolean;
+  /** The mark of a fault says the same, if there is one. */
+  readonly fault?: 'off' | 'frozen' | 'docker-stopped';
   readonly tone: 'broken' | 'warning' | 'plain';
 }
 
 const broken = (text: string): Condition => ({ text, tone: 'broken' });
 const warning = (text: string): Condition => ({ text, tone: 'warning' });
 
-/** Everything unusual about a node, most important first. */
+/** Everything unusual about a node's state, most important first. Its other faults have marks. */
 export function conditionsOf(node: NodeFacts, { model, clock, heartbeats }: Source): Condition[] {
   const { name, power, membership, isDown, standing, unknown, role } = node;
   const found: Condition[] = [];
   if (node.crashed !== undefined) found.push(broken(t`internal error`));
-  else if (power === 'off') found.push({ ...broken(t`powered off`), short: stateWord(power) });
-  else if (power === 'frozen') found.push(broken(t`frozen`));
+  else if (power === 'off')
+    found.push({ ...broken(t`powered off`), short: stateWord(power), fault: power });
+  else if (power === 'frozen') found.push({ ...broken(t`frozen`), fault: power });
   else if (unknown === 'daemon-stopped')
-    found.push({ ...broken(t`daemon stopped`), short: t`stopped` });
+    found.push({ ...broken(t`daemon stopped`), short: t`stopped`, fault: 'docker-stopped' });
   else if (unknown && role === 'unknown') found.push(warning(t`starting…`));
   else if (membership === 'pending') found.push(warning(t`joining…`));
   else if (membership === 'locked') found.push(warning(t`locked`));
@@ -86,7 +89,6 @@ export function conditionsOf(node: NodeFacts, { model, clock, heartbeats }: Sour
   const availability = node.record?.Spec.Availability;
   if (membership !== 'left' && (availability === 'drain' || availability === 'pause'))
     found.push(warning(availability));
-  found.push(...node.faults.map(({ text }) => broken(translated(text))));
   const isExpected = role === 'worker' && !unknown && !isDown;
   if (isExpected && clock.now - (heartbeats[name] ?? Infinity) > SILENT_US)
     found.push({ ...warning(t`no heartbeat`), short: t`silent` });
