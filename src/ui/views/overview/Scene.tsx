@@ -10,6 +10,7 @@ import { useCluster, useIsLarge, useModel } from '../../state/cluster-store';
 import { afterFirstPrompt } from '../../state/first-prompt';
 import { useIsLate } from '../../state/pace';
 import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
+import { useNeededHeight } from '../../state/room-store';
 import { useScreen } from '../../state/screen-store';
 import { pointIn } from '../../kit/zoom';
 import { Backdrop } from './Backdrop';
@@ -41,6 +42,8 @@ const NEAR_PX = 8;
 const FEW_LISTED = 5;
 /** If those rows leave the nodes less height than this, the scene scrolls. */
 const MIN_NODES_PX = 110;
+/** The height that islands take from their nodes. */
+const ISLANDS_PX = 70;
 /** In a smaller scene, each of those rows is one line that scrolls sideways. */
 const TIGHT = { width: 560, height: 300 };
 
@@ -99,6 +102,8 @@ function Diagram() {
   const listed = host ? 0 : scene.services.length + scene.resources.length;
   const isTight = !host && width < TIGHT.width && height < TIGHT.height;
   const hasClients = !host && row.contents.hasClients;
+  const needed = top + bottom + MIN_NODES_PX + (scene.islands.length > 1 ? ISLANDS_PX : 0);
+  useNeededHeight(host || width < TIGHT.width ? 0 : needed);
   const isReady = width > 0 && bottom > 0 && nodes.length > 0;
   const animate = useAnimate(isReady && !host);
   const player = useRef<MotionPlayer>(undefined);

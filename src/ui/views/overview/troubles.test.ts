@@ -129,7 +129,7 @@ test('separate swarms are islands without a wall', () => {
 
 test('a task’s variables have their placeholders filled in', () => {
   const model = play();
-  const settings = taskSettings(model, { topics: ['variables'], names: [] });
+  const settings = taskSettings(model, { topics: ['variables'], names: ['web'] });
   for (const { id, node, record } of model.services[0]!.tasks)
     expect(settings[id]).toMatchObject([{ text: `NODE=${node}/${record.Slot}` }]);
 });
