@@ -22,7 +22,8 @@ type View = (typeof VIEWS)[number];
 
 /** On a phone, brings the picture to the front. */
 export async function showPicture(page: Page): Promise<void> {
-  if (page.viewportSize()!.width > 720) return;
+  if (!(await page.evaluate(() => matchMedia('(max-width: 720px) and (pointer: coarse)').matches)))
+    return;
   await page.getByRole('navigation').getByRole('button', { name: 'Cluster' }).click();
   await expect(page.locator('.canvas')).toBeInViewport({ ratio: 0.99 });
 }

@@ -9,6 +9,7 @@ import { test } from '../helpers/journey';
 import { layoutProblems } from '../helpers/layout';
 import { chooseFromMenu } from '../helpers/menu';
 import { openPage, shows } from '../helpers/terminal';
+import { setScreen } from '../helpers/screen';
 
 const TALK = `# One machine
 
@@ -64,7 +65,7 @@ async function press(page: Page, ...keys: string[]): Promise<void> {
 
 test('a demo is read in the gallery and presented', async ({ page }) => {
   await test.step('the gallery works on a phone, without a cluster', async () => {
-    await page.setViewportSize({ width: 390, height: 844 });
+    await setScreen(page, { width: 390, height: 844 });
     await page.goto('./?demos');
     await expect(page.locator('.gallery li')).toHaveCount(DEMOS.length);
     const easy = page.locator('.gallery-easy').getByRole('link', { name: 'Watch' });
@@ -97,7 +98,7 @@ test('a demo is read in the gallery and presented', async ({ page }) => {
   });
 
   await test.step('the stage plays its beats', async () => {
-    await page.setViewportSize({ width: 1280, height: 720 });
+    await setScreen(page, { width: 1280, height: 720 });
     await page.goto('/?stage=two-leaders');
     await expect(page.getByText('Press → to start')).toBeVisible();
     for (const text of ['Three managers', 'cuts off', 'accepts a write']) {

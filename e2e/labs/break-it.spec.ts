@@ -4,6 +4,7 @@ import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, prompt, type } from '../helpers/terminal';
+import { setScreen } from '../helpers/screen';
 
 test.beforeEach(skipPreloading);
 
@@ -49,7 +50,7 @@ the store on port 8000 can lose an acknowledged write
 
 test('Break it finds a lost write, and its diagram opens the run', async ({ page, context }) => {
   const click = (name: string | RegExp) => page.getByRole('button', { name }).click();
-  await page.setViewportSize({ width: 1366, height: 657 });
+  await setScreen(page, { width: 1366, height: 657 });
   await page.route('/files/store.md', (route) => route.fulfill({ body: LAB }));
   await openPage(page, '/?lab=/files/store.md');
   await prompt(page);
@@ -74,10 +75,10 @@ test('Break it finds a lost write, and its diagram opens the run', async ({ page
   });
 
   await test.step('on a phone, time runs down', async () => {
-    await page.setViewportSize({ width: 390, height: 844 });
+    await setScreen(page, { width: 390, height: 844 });
     await click(/^Cluster$/);
     await expect(panel.locator('.messages')).toHaveAttribute('data-vertical', 'true');
-    await page.setViewportSize({ width: 1440, height: 900 });
+    await setScreen(page, { width: 1440, height: 900 });
   });
 
   await test.step('Search offers it without stored trials', async () => {

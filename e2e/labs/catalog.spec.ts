@@ -4,6 +4,7 @@ import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
 import { chooseFromMenu, chooseStep } from '../helpers/menu';
 import { skipPreloading } from '../helpers/preloading';
+import { setScreen } from '../helpers/screen';
 
 test.beforeEach(skipPreloading);
 
@@ -40,7 +41,7 @@ test('a new visitor finds a lab by path and by search', async ({ page }) => {
 
 test('the catalog remembers progress, on a phone too', async ({ page }) => {
   const { id, steps, requires } = ownLab('02-images');
-  await page.setViewportSize({ width: 390, height: 844 });
+  await setScreen(page, { width: 390, height: 844 });
   await page.goto(`/?lab=${id}`);
   await chooseStep(page, 2);
   await expect(page.getByRole('heading', { name: steps[1]!.title })).toBeVisible();

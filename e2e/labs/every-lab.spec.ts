@@ -11,6 +11,7 @@ import { SEQUELS } from '../../src/labs/progress/sequels';
 import { expectActionInView } from '../helpers/action';
 import { say } from '../helpers/language-steps';
 import { Learner, type Hands } from '../helpers/learner';
+import { setScreen } from '../helpers/screen';
 
 /** These labs are played both by clicking and by typing. Challenges have no commands to click. */
 const TYPED = ['01-first-container', '01-process', '01-swarm', '02-images', '05-compose'];
@@ -55,7 +56,7 @@ for (const [lab, hands, screen, language] of ALL) {
   const name = `${lab.id} by ${hands} on a ${screen}${language === 'en' ? '' : ` in ${language}`}`;
   test(name, async ({ page }) => {
     test.setTimeout(600_000);
-    await page.setViewportSize(SCREENS[screen]);
+    await setScreen(page, SCREENS[screen]);
     const errors: string[] = [];
     page.on('pageerror', (error) => errors.push(error.message));
     const neverScrolls = FIRSTS.includes(lab) && hands === 'clicking' && screen === 'laptop';

@@ -5,6 +5,7 @@ import { accessible } from '../helpers/accessible';
 import { drop } from '../helpers/folder-drop';
 import { enter, openPage, prompt, shows } from '../helpers/terminal';
 import { chooseFromMenu, chooseStep } from '../helpers/menu';
+import { setScreen } from '../helpers/screen';
 
 const FIRST_LAB = ownLab('01-first-container');
 
@@ -71,7 +72,7 @@ test('a learner who is new to terminals can get through', async ({ page }) => {
   const marks = page.locator('.guide-progress i');
   await expect(marks.nth(0)).toHaveAttribute('data-state', 'done');
   await expect(marks.nth(2)).toHaveAttribute('data-state', 'skipped');
-  await page.setViewportSize({ width: 390, height: 844 });
+  await setScreen(page, { width: 390, height: 844 });
   await page.getByRole('button', { name: 'Guide', exact: true }).click();
   await expect(page.locator('.question legend')).toBeInViewport();
   await expect(page.locator('[data-object="container:site"]')).toBeInViewport();

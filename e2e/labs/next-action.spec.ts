@@ -3,13 +3,14 @@ import { expect, test, type Page } from '@playwright/test';
 import { expectActionInView } from '../helpers/action';
 import { chooseStep } from '../helpers/menu';
 import { enter, openPage, prompt } from '../helpers/terminal';
+import { setScreen } from '../helpers/screen';
 
 const LAPTOP = { width: 1366, height: 657 };
 const PHONE = { width: 390, height: 844 };
 const READY = '.guide-next[aria-disabled="false"]';
 
 async function open(page: Page, screen: typeof PHONE, query: string): Promise<void> {
-  await page.setViewportSize(screen);
+  await setScreen(page, screen);
   await openPage(page, `/?${query}`);
   await prompt(page);
 }
@@ -55,7 +56,7 @@ test('the next lab is in view above a missed prediction', async ({ page }) => {
   await page.locator(READY).click();
   await expect(page.locator('.ask-again')).toBeVisible();
   for (const screen of [LAPTOP, PHONE]) {
-    await page.setViewportSize(screen);
+    await setScreen(page, screen);
     await expectActionInView(page.locator('.guide-onward'));
   }
 });

@@ -12,6 +12,7 @@ import { layoutProblems } from '../helpers/layout';
 import { Site } from '../helpers/site';
 import { enter, openPage, prompt } from '../helpers/terminal';
 import { LANGUAGE_MENU } from '../helpers/menu';
+import { setScreen } from '../helpers/screen';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 const FOLDER = ownLabFolder('01-first-container');
@@ -74,7 +75,7 @@ for (const { language, screen } of PLAYS) {
   test(`the first lab in ${name}`, async ({ page }) => {
     const overlay = overlayOf(read(`${FOLDER}/${language}.po`));
     expect(LAB.steps.some(({ title }) => overlay(title))).toBe(true);
-    await page.setViewportSize(screen);
+    await setScreen(page, screen);
     await openPage(page, `./?lab=${LAB.id}&lang=${language}`);
     for (const [i, step] of LAB.steps.entries()) {
       await expect(page.locator('.guide-body h1')).toHaveText(overlay(step.title) ?? step.title);
@@ -96,7 +97,7 @@ for (const { language, screen } of PLAYS) {
     const stills = JSON.parse(read('src/ui/demos/gallery/stills/leader-crash.json')) as {
       text: string;
     }[];
-    await page.setViewportSize(screen);
+    await setScreen(page, screen);
     await page.goto(`./?stage=leader-crash&lang=${language}`);
     await expect(page.locator('.stage-title')).toContainText('→', { timeout: 120_000 });
     await expect(page.locator('.stage-title h2')).toHaveText(overlay('Leader crash')!);

@@ -9,6 +9,7 @@ import { expectToFit } from '../helpers/layout';
 import { run as runToEnd } from '../helpers/scenes';
 import { openPage, prompt, speed, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
+import { setScreen } from '../helpers/screen';
 
 const object = (page: Page, name: string) => page.locator(`[data-object="${name}"]`);
 
@@ -43,7 +44,7 @@ function layoutFaults(): string[] {
 }
 
 test('each command changes the picture of a host', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 657 });
+  await setScreen(page, { width: 1366, height: 657 });
   await openPage(page, '/?nodes=1');
   await prompt(page);
   await speed(page, '10×');
@@ -93,7 +94,7 @@ test('each command changes the picture of a host', async ({ page }) => {
     [1440, 900],
     [390, 844],
   ] as const) {
-    await page.setViewportSize({ width, height });
+    await setScreen(page, { width, height });
     if (width < 720) await page.getByRole('navigation').getByText('Cluster').click();
     await expect(object(page, 'container:app-21')).toBeInViewport();
     await expect(page.locator('[data-object^="container:app-"]')).toHaveCount(12);
@@ -148,7 +149,7 @@ function drawnNetworks(): Record<string, string[]> {
 
 for (const seed of [50, 59, 179])
   test(`the networks of random project ${seed} can be read from the picture`, async ({ page }) => {
-    await page.setViewportSize({ width: 1366, height: 657 });
+    await setScreen(page, { width: 1366, height: 657 });
     await openPage(page, '/?nodes=1');
     await prompt(page);
     await speed(page, '10×');

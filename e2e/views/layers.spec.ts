@@ -5,6 +5,7 @@ import { expectToFit, SIZES } from '../helpers/layout';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, prompt, shows, speed, type } from '../helpers/terminal';
 import { openView, showPicture } from '../helpers/views';
+import { setScreen } from '../helpers/screen';
 
 test.use({ viewport: SIZES[0] });
 test.beforeEach(skipPreloading);
@@ -39,7 +40,7 @@ async function expectReadable(page: Page, what: string): Promise<void> {
 }
 
 async function switchToPhone(page: Page): Promise<void> {
-  await page.setViewportSize(SIZES[2]);
+  await setScreen(page, SIZES[2]);
   await showPicture(page);
 }
 

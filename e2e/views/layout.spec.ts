@@ -9,6 +9,7 @@ import { SIZES, expectToFit } from '../helpers/layout';
 import { chooseFromMenu } from '../helpers/menu';
 import { SCENES } from '../helpers/scenes';
 import { VIEWS, openView, showPicture } from '../helpers/views';
+import { setScreen } from '../helpers/screen';
 
 const { DRYDOCK_SHOTS: folder, DRYDOCK_VIEWS: wanted } = process.env;
 const views = VIEWS.filter((view) => wanted?.includes(view) ?? true);
@@ -27,7 +28,7 @@ for (const [scene, prepare] of Object.entries(SCENES)) {
     test.slow();
     await prepare(page);
     for (const size of SIZES) {
-      await page.setViewportSize(size);
+      await setScreen(page, size);
       await showPicture(page);
       for (const view of views) {
         await openView(page, view);

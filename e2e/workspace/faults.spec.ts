@@ -6,6 +6,7 @@ import { listenToCluster, plantFaults, plantScreen } from '../helpers/faults';
 import { enter, front, openPage, prompt, shows } from '../helpers/terminal';
 import { chooseFromMenu } from '../helpers/menu';
 import { openView } from '../helpers/views';
+import { setScreen } from '../helpers/screen';
 
 const MYSQL = { scope: 'program', where: 'mysql', message: 'nested too deeply' } as const;
 const MACHINE = { scope: 'machine', where: 'node2', message: 'a route has its device' } as const;
@@ -86,7 +87,7 @@ test('takes screenshots of internal errors', async ({ page }) => {
   await plantFaults(page, 'node1', [MYSQL]);
   await front(page, 'node2');
   for (const [size, width, height] of SIZES) {
-    await page.setViewportSize({ width, height });
+    await setScreen(page, { width, height });
     if (size === 'phone') await page.getByRole('button', { name: 'Cluster' }).click();
     for (const theme of ['light', 'dark']) {
       await chooseFromMenu(page, `Switch to ${theme} theme`);

@@ -57,13 +57,13 @@ test('the last row and column are fully visible at every size and zoom level', a
       const metrics = { width, height, deviceScaleFactor: zoom, mobile: false };
       await device.send('Emulation.setDeviceMetricsOverride', metrics);
       const name = `${fullWidth}x${fullHeight} at ${zoom}00 %`;
-      if (width <= 720) {
-        for (const button of ['Share', 'Menu', 'Guide', 'Terminal'])
-          await expect(page.getByRole('button', { name: button, exact: true })).toBeInViewport({
-            ratio: 0.9,
-          });
-        await page.getByRole('button', { name: 'Terminal', exact: true }).click();
-      }
+      const isPhone = fullWidth === 390;
+      await device.send('Emulation.setTouchEmulationEnabled', { enabled: isPhone });
+      for (const button of ['Share', 'Menu', ...(isPhone ? ['Guide', 'Terminal'] : [])])
+        await expect(page.getByRole('button', { name: button, exact: true })).toBeInViewport({
+          ratio: 0.9,
+        });
+      if (isPhone) await page.getByRole('button', { name: 'Terminal', exact: true }).click();
       await page.locator('.terminal-screen').click();
       await enter(page, 'clear; seq 50; printf %0400d\\\\n 0');
       await expect.poll(() => rows(page), name).toMatch(/\n0+\n\[node1\] ~ # ?$/);

@@ -5,6 +5,7 @@ import { accessible } from '../helpers/accessible';
 import { openPage, prompt, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
 import { chooseFromMenu } from '../helpers/menu';
+import { setScreen } from '../helpers/screen';
 
 const SIZES = [
   ['desk', 1440, 900],
@@ -19,7 +20,7 @@ test('first visit at every size, both themes', async ({ page }) => {
   await openPage(page, '/?lab=01-swarm');
   await expect(page.getByRole('heading', { name: FIRST_STEP.title })).toBeVisible();
   for (const [size, width, height] of SIZES) {
-    await page.setViewportSize({ width, height });
+    await setScreen(page, { width, height });
     await expect(page.getByRole('button', { name: 'Run on node1' })).toBeVisible();
     if (size === 'phone') await page.getByRole('button', { name: 'Cluster' }).click();
     await expect(page.locator('.machine')).toHaveCount(3);
@@ -33,7 +34,7 @@ test('first visit at every size, both themes', async ({ page }) => {
 });
 
 test('on a phone a lab starts with its text, whichever view it opens', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await setScreen(page, { width: 390, height: 844 });
   await page.goto('/?lab=15-front-door');
   await expect(
     page.getByRole('heading', { name: ownLab('15-front-door').steps[0]!.title }),

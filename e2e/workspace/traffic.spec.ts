@@ -6,6 +6,7 @@ import { openPage, type } from '../helpers/terminal';
 import { showPicture } from '../helpers/views';
 import { skipPreloading } from '../helpers/preloading';
 import { chooseOnTimeline } from '../helpers/menu';
+import { setScreen } from '../helpers/screen';
 
 test.beforeEach(skipPreloading);
 
@@ -25,7 +26,7 @@ test('sends traffic to a port, and rewinds to a failed request', async ({ page }
   await expect(page.getByRole('button', { name: 'Resume time' })).toBeVisible();
   await accessible(page);
   for (const size of SIZES.toReversed()) {
-    await page.setViewportSize(size);
+    await setScreen(page, size);
     await showPicture(page);
     await expectToFit(page, `the request strip at ${size.width}x${size.height}`, '.timeline');
   }
@@ -48,7 +49,7 @@ test('the load appears without taking room from the picture', async ({ page }) =
   expect((await timeline.boundingBox())!.height).toBe(height);
   await accessible(page);
   for (const size of SIZES.toReversed()) {
-    await page.setViewportSize(size);
+    await setScreen(page, size);
     await showPicture(page);
     await expectToFit(page, `the time to answer at ${size.width}x${size.height}`, '.timeline');
   }

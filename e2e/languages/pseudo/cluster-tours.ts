@@ -6,6 +6,7 @@ import { run } from '../../helpers/scenes';
 import { enter, prompt } from '../../helpers/terminal';
 import { openView, showPicture, VIEWS } from '../../helpers/views';
 import { LANGUAGE, LAPTOP, PHONE, type Tour } from './tour';
+import { setScreen } from '../../helpers/screen';
 
 type View = (typeof VIEWS)[number];
 const OF_SWARM: readonly View[] = ['Overview', 'Services', 'Request', 'Raft', 'Gossip'];
@@ -21,7 +22,7 @@ async function start(tour: Tour, nodes: number, ...lines: string[]): Promise<voi
 /** Visits views and their tabs on a laptop, and the views on a phone. */
 async function visit(tour: Tour, name: string, views: readonly View[]): Promise<void> {
   for (const size of [PHONE, LAPTOP]) {
-    await tour.page.setViewportSize(size);
+    await setScreen(tour.page, size);
     await showPicture(tour.page);
     for (const view of views) {
       await openView(tour.page, view);
@@ -88,7 +89,7 @@ export async function swarm(tour: Tour): Promise<void> {
 }
 
 export async function difference(tour: Tour): Promise<void> {
-  await tour.page.setViewportSize(LAPTOP);
+  await setScreen(tour.page, LAPTOP);
   await tour.open('lab', '/?lab=01-first-container', '.guide-body .command');
   await prompt(tour.page);
   await tour.page.locator('.terminal-screen').click();

@@ -9,6 +9,7 @@ import { SIZES } from '../../helpers/layout';
 import { openPage } from '../../helpers/terminal';
 import { clippedIn, pushedOutIn, untranslatedIn } from './problems';
 import { LANGUAGE_MENU } from '../../helpers/menu';
+import { setScreen } from '../../helpers/screen';
 
 export const LANGUAGE = process.env['DRYDOCK_LANG'] ?? PSEUDO;
 export const [LAPTOP, , PHONE] = SIZES;
@@ -60,9 +61,9 @@ export class Tour {
   }
 
   async stopOnPhone(name: string): Promise<void> {
-    await this.page.setViewportSize(PHONE);
+    await setScreen(this.page, PHONE);
     await this.stop(name);
-    await this.page.setViewportSize(LAPTOP);
+    await setScreen(this.page, LAPTOP);
   }
 
   /** Stops at a dialog or a menu, and closes it. `component` is the name of its source file. */

@@ -27,7 +27,7 @@ export interface KernelOutside {
   openApi(request: ApiRequest, sink: ApiSink): ApiCall | undefined;
   /** Runs a `chaos` command line. The reply comes through `Kernel.answer(token, { text, exitCode })`. */
   chaos(line: string, token: number): void;
-  /** Opens a file in the page's editor, next to the terminal that `terminal` identifies. */
+  /** Opens a file in the page's editor, for the terminal that `terminal` identifies. */
   edit?(terminal: string, path: string): void;
   /** Sends a request to the service manager. The reply comes through `Kernel.answer(token, ServiceState)`. */
   service(request: HostRequest, token: number): void;
