@@ -1,25 +1,25 @@
 /**
  * Lazy chunks that are not in the initial bundle: languages and servers. To add one, add a line to `PARTS`
- * and a file with its programs to parts/. Each name is followed by its startup cost: microseconds, then
- * kilobytes of memory.
+ * and a file with its programs to parts/. A name may be followed by the program's memory in kilobytes.
+ * Start times are in start-costs.ts.
  */
 import type { Program, ProgramTable } from '../linux/kernel';
 import { onDemand, provide } from './on-demand';
+import { START_MS } from './start-costs';
 
 const PARTS = {
-  javascript:
-    'node/40000/38912 npm npx yarn yarnpkg pnpm tsc pkg pkg-fetch packed-node/40000/38912',
+  javascript: 'node/38912 npm npx yarn yarnpkg pnpm tsc pkg pkg-fetch packed-node/38912',
   python:
-    'python3/18000/9216 pip virtualenv uv uvx poetry pipenv python2 python-with-flask python2-with-flask ' +
+    'python3/9216 pip virtualenv uv uvx poetry pipenv python2 python-with-flask python2-with-flask ' +
     'python-modules',
   go: 'go gofmt go-program air',
-  php: 'php//20480 php-fpm//12288 apache2-foreground//16384',
-  ruby: 'ruby/60000/20480 irb/60000/20480 gem bundle ruby-program/60000/20480',
+  php: 'php/20480 php-fpm/12288 apache2-foreground/16384',
+  ruby: 'ruby/20480 irb/20480 gem bundle ruby-program/20480',
   web:
-    'nginx//2560 nginx-worker nginx-entrypoint nginx-entrypoint-part httpd//5120 apachectl apache2 apache2ctl htpasswd ' +
+    'nginx/2560 nginx-worker nginx-entrypoint nginx-entrypoint-part httpd/5120 apachectl apache2 apache2ctl htpasswd ' +
     'traefik wordpress httpbin',
   stores:
-    'redis-server//7168 redis-cli memcached rabbitmq-entrypoint rabbitmq-server rabbitmq-management rabbitmqctl ' +
+    'redis-server/7168 redis-cli memcached rabbitmq-entrypoint rabbitmq-server rabbitmq-management rabbitmqctl ' +
     'rabbitmq-diagnostics rabbitmq-plugins',
   databases:
     'mysql-entrypoint mysqld mariadbd mysql mysqladmin mysqldump postgres-entrypoint postgres psql pg_isready pg_dump ' +
@@ -27,7 +27,7 @@ const PARTS = {
   mongo: 'mongo-entrypoint mongod mongo mongosh mongoimport',
   packages: 'apk apt-in-image yum dnf microdnf',
   placeholder: 'placeholder',
-  utilities: 'socat ssh-keygen strace stress supervisord//20480',
+  utilities: 'socat ssh-keygen strace stress supervisord/20480',
   lessons:
     'coins-rng coins-hasher coins-webui coins-worker voting-vote voting-result voting-wait voting-worker ' +
     'swarm-visualizer flow-proxy flow-listener',
@@ -59,11 +59,11 @@ export const loadPart = (part: PartName) =>
   });
 
 function programOf(part: PartName, text: string): readonly [string, Program] {
-  const [name = '', startUs = '', kilobytes = ''] = text.split('/');
-  if (startUs + kilobytes === '') return [name, onDemand(part, name)];
+  const [name = '', kilobytes] = text.split('/');
+  const startMs = START_MS[name];
   const size = {
-    ...(startUs !== '' && { startUs: Number(startUs) }),
-    ...(kilobytes !== '' && { memoryBytes: Number(kilobytes) << 10 }),
+    ...(startMs !== undefined && { startUs: startMs * 1000 }),
+    ...(kilobytes !== undefined && { memoryBytes: Number(kilobytes) << 10 }),
   };
   return [name, onDemand(part, name, size)];
 }

@@ -104,6 +104,11 @@ export class Pace {
     return yield* sys.work(this.sliceUs, this.memoryBytes, this.heap.hostBytes, this.effort);
   }
 
+  /** Pays for work that isn't interpreted, so it never counts as a busy loop. True when signals have arrived. */
+  *spend(us: number): Sys<boolean> {
+    return us > 0 && (yield* sys.work(us, this.memoryBytes, this.heap.hostBytes, 0));
+  }
+
   private record(heap: HeapSize): void {
     // A program that only makes garbage is measured less and less often.
     const isGrowing = heap.bytes - this.heap.bytes > this.allocated / 4;

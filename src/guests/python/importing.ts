@@ -73,10 +73,11 @@ export function* importModule(vm: Vm, name: string): Sys<PyModule> {
   return found!;
 }
 
+const isInstalled = (path: string) => path.includes('/lib/python');
+
 /** Whether the user's code imports from one of Drydock's partial packages, whose original may have the module. */
 function* isLookAlike(vm: Vm, name: string): Sys<boolean> {
   const file = vm.modules.get(name)?.names.get('__file__');
-  const isInstalled = (path: string) => path.includes('/lib/python');
   if (typeof file !== 'string' || !isInstalled(file) || isInstalled(vm.frame.code.file))
     return false;
   return isPackageSource((yield* readIfThere(file)) ?? '');
@@ -113,7 +114,9 @@ export function* sourceToRun(vm: Vm, name: string): Sys<readonly [string, string
   if (NO_PROGRAMS.test(name)) throw new NotSimulated(`the module ${name} as a program`);
   for (const module of [`${name}.__main__`, name]) {
     const own = yield* librarySource(vm, module);
-    if (own !== undefined) return [own, `${vm.library}/${module.replace(/\./g, '/')}.py`];
+    if (own === undefined) continue;
+    yield* payFor(vm, name, false);
+    return [own, `${vm.library}/${module.replace(/\./g, '/')}.py`];
   }
   const dot = name.lastIndexOf('.');
   const parent = dot < 0 ? '' : name.slice(0, dot);
@@ -148,7 +151,14 @@ export function* loadModule(vm: Vm, name: string): Sys<PyModule | undefined> {
   return yield* locks.holding(name, vm.threadId, findAndLoad(vm, name));
 }
 
+/** Takes the CPU time that importing the real module would. */
+function* payFor(vm: Vm, name: string, isIncluded: boolean): Sys<void> {
+  if (yield* vm.pace.spend(vm.importBill.add(name, isIncluded))) yield* vm.takeSignals();
+}
+
 function* findAndLoad(vm: Vm, name: string): Sys<PyModule | undefined> {
+  // A package's time includes its submodules and what it imports. Drydock's private modules take none.
+  const isIncluded = /^_|\./.test(name) || isInstalled(vm.frame.code.file);
   const native = NATIVE_MODULES.get(name);
   let module: PyModule | undefined;
   if (native) {
@@ -166,6 +176,7 @@ function* findAndLoad(vm: Vm, name: string): Sys<PyModule | undefined> {
   }
   const dot = name.lastIndexOf('.');
   if (module && dot > 0) vm.modules.get(name.slice(0, dot))?.names.set(name.slice(dot + 1), module);
+  if (module) yield* payFor(vm, name, isIncluded);
   return module;
 }
 

@@ -16,6 +16,7 @@ import {
   type Sys,
 } from '../../linux/kernel';
 import { Pace } from '../interpreter/pace';
+import { ImportBill } from '../start-costs';
 import { Frame } from './frame';
 import { dataLength, heapSize } from './heap-size';
 import { DONE, type Work } from './handler';
@@ -84,6 +85,7 @@ export class Vm {
   /** What `sys.setrecursionlimit` set. */
   deepest = FRAMES_MAX;
   readonly modules = new Map<string, PyModule>();
+  readonly importBill = new ImportBill('python');
   cpythonFiles: ReadonlyMap<string, string> | undefined;
   builtins: Names = new Map();
   /** Handlers set by `signal.signal`. */

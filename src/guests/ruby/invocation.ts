@@ -11,6 +11,7 @@ import {
   nameSet,
 } from '../interpreter/heap';
 import { reportIgnored } from '../interpreter/ignored';
+import { ImportBill } from '../start-costs';
 import { deeper, sys, type Sys } from '../../linux/kernel';
 import { isPartial, refuseIfReal } from './absent';
 import { NotSimulated } from './errors';
@@ -81,6 +82,7 @@ export type Rebinding = Partial<Pick<Frame, 'self' | 'definee' | 'activation'>>;
 
 export abstract class Invocation extends World {
   readonly pace = new Pace(BASE_BYTES, SLICE_US, SLICE, EFFORT);
+  readonly importBill = new ImportBill('ruby');
   private readonly ignored = new Set<string>();
 
   abstract eval(node: Node, frame: Frame): Sys<Value>;

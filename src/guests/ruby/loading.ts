@@ -36,6 +36,9 @@ export function evalIn(ruby: Interpreter, frame: Frame, text: string, file: stri
 export function* loadLibrary(ruby: Interpreter, name: string): Sys<boolean> {
   const text = LIBRARY.get(`library/${name}.rb`);
   if (text === undefined) return false;
+  // A file in a folder is part of the interpreter or of a gem.
+  const us = ruby.importBill.add(name, name.includes('/'));
+  if (yield* ruby.pace.spend(us)) yield* ruby.takeSignals();
   const frame = ruby.frameOf(ruby.main, `<library>/${name}.rb`, 'require');
   if (!parsed.has(name)) parsed.set(name, treeOf(ruby, text, frame.file, scopeOf(frame.variables)));
   yield* ruby.runIn(frame, parsed.get(name)!);

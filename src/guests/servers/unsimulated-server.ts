@@ -4,10 +4,11 @@
  */
 import type { ReplacedApp } from '../../api';
 import { decodeUtf8, english } from '../../lib/base';
-import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
+import { SMALL_MEMORY_BYTES, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { nginxProxy } from './nginx-proxy';
 import { which } from './which';
 import { onDemand } from '../on-demand';
+import { START_MS } from '../start-costs';
 
 /** Asked for that, a program ends; nothing is known to say. */
 const QUESTIONS = ['--help', '-h', 'help', '--version', '-version', '-v', '-V', 'version'];
@@ -57,6 +58,8 @@ export function* unsimulatedServer(start: ProcessStart): Sys<number> {
   if (name.endsWith('/nginx-proxy')) return yield* nginxProxy(start);
   const program = (start.argv[0] ?? '').replace(/.*\/|[\d.]+$/g, '');
   const own = /^PHP$|\/php\d*-fpm$/.test(name) ? PHP_SERVERS.get(program) : undefined;
+  if (own && start.resume === undefined)
+    yield* sys.work(START_MS[program]! * 1000, SMALL_MEMORY_BYTES);
   if (own) return yield* own(start);
   return yield* runPlaceholder(start, isEntry ? 'image' : 'compiled', { name, ports });
 }

@@ -1,6 +1,6 @@
 /**
- * Scenarios about CPU sharing and overload, which are measured the same way on a real engine and on the simulator.
- * Each runs on one new node. Those with traffic use the rates and limits of the demos about load.
+ * Scenarios about CPU sharing, overload and updates, which are measured the same way on a real engine and on the
+ * simulator. Each runs on one new node. Those about overload use the rates and limits of the demos about load.
  */
 import { sumOfCounts } from '../../api';
 import type { LabCluster } from '../../labs/writing';
@@ -21,6 +21,20 @@ const SHOP = 'docker service create -q --name shop --limit-cpu 0.25 -p 8088:80';
 const HEALTH = "--health-cmd 'wget -qO- 127.0.0.1/health' --health-interval 2s --health-retries 2";
 /** A busy loop that is cheap to simulate from its first second. */
 const SPIN = 'python -c "import time\nwhile True: time.process_time()"';
+const FLASK_FILES = `cat >app.py <<'END'
+from flask import Flask
+app = Flask(__name__)
+@app.get("/")
+def index():
+    return "ok"
+app.run(host="0.0.0.0", port=80)
+END
+cat >Dockerfile <<'END'
+FROM python:3.13-alpine
+RUN pip install flask
+COPY app.py /
+CMD ["python", "/app.py"]
+END`;
 
 class Experiment {
   readonly readings: Readings = {};
@@ -63,6 +77,14 @@ class Experiment {
   async readAnswered(what: string, work = () => this.wait(8)): Promise<void> {
     const { answered, failed } = await this.count(work);
     this.readings[`${what}, % answered`] = Math.round((100 * answered) / (answered + failed));
+  }
+
+  async readLost(what: string, times: number, command: string): Promise<void> {
+    const { failed } = await this.count(async () => {
+      for (let i = 0; i < times; i++) await this.run(command);
+      await this.wait(SETTLE_SECONDS);
+    });
+    this.readings[`${what}, requests lost`] = failed;
   }
 
   async readRate(what: string): Promise<void> {
@@ -120,6 +142,25 @@ async function busyTasks(it: Experiment, timeout: string): Promise<void> {
   await it.readAnswered('25 s after the rush');
 }
 
+/**
+ * Updates of three Flask replicas, without and with a health check and start-first. Real mode sends at most 20
+ * requests per second, so a single update would lose too few to compare.
+ */
+async function flaskUpdates(it: Experiment): Promise<void> {
+  await it.run(`mkdir web && cd web && ${FLASK_FILES}\ndocker build -q -t web .`);
+  const service = '--name web --replicas 3 -p 8088:80 --stop-grace-period 1s';
+  const careful =
+    "--health-cmd 'wget -qO- 127.0.0.1' --health-interval 1s --update-order start-first";
+  for (const [what, flags] of Object.entries({ careless: '', careful })) {
+    await it.run(`docker service create -q ${service} ${flags} web`);
+    await it.traffic('20', SETTLE_SECONDS);
+    await it.readLost(`before the ${what} updates`, 1, 'true');
+    await it.readLost(`four ${what} updates`, 4, 'docker service update -q --force web');
+    await it.run('docker service rm web');
+    await it.wait(SETTLE_SECONDS);
+  }
+}
+
 const SCENARIOS: Readonly<Record<string, (it: Experiment) => Promise<void>>> = {
   async shares(it) {
     await it.readShare('2 workers against 8', ['', 2], ['', 8]);
@@ -149,6 +190,7 @@ const SCENARIOS: Readonly<Record<string, (it: Experiment) => Promise<void>>> = {
   'no-retries': (it) => rush(it, 0),
   'strict-health-check': (it) => busyTasks(it, '1s'),
   'patient-health-check': (it) => busyTasks(it, '10s'),
+  'flask-updates': flaskUpdates,
 };
 
 export const LOAD_SCENARIOS = Object.keys(SCENARIOS);

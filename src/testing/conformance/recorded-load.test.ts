@@ -1,4 +1,4 @@
-/** Compares CPU sharing, capacity and overload with a real engine's (e2e/recordings/load). */
+/** Compares CPU sharing, capacity, overload and updates with a real engine's (e2e/recordings/load). */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
@@ -6,12 +6,15 @@ import { SECOND_US } from '../../lib/base';
 import { sample } from '../sample';
 import { LOAD_SCENARIOS, playLoad, recordingOf, type Readings } from './load-scenarios';
 
-/** How far a reading may be from the real one, by its unit. */
-const TOLERANCES: Readonly<Record<string, (real: number) => number>> = {
-  '% of CPU time': () => 8,
-  'answers per second': (real) => real * 0.15,
-  '% answered': () => 10,
-  'tasks killed': () => 0,
+const around = (real: number, by: number) => [real - by, real + by] as const;
+
+/** The range that a reading must be in, by its unit. */
+const RANGES: Readonly<Record<string, (real: number) => readonly [min: number, max: number]>> = {
+  '% of CPU time': (real) => around(real, 8),
+  'answers per second': (real) => around(real, real * 0.15),
+  '% answered': (real) => around(real, 10),
+  'tasks killed': (real) => [real, real],
+  'requests lost': (real) => [real / 3, real * 3],
 };
 
 test.each(sample(LOAD_SCENARIOS, 7))('%s goes as on a real engine', async (name) => {
@@ -24,8 +27,9 @@ test.each(sample(LOAD_SCENARIOS, 7))('%s goes as on a real engine', async (name)
   const simulated = await playLoad(name, cluster);
   expect(Object.keys(simulated)).toEqual(Object.keys(real));
   for (const [what, value] of Object.entries(real)) {
-    const tolerance = TOLERANCES[what.split(', ').at(-1)!]!(value);
+    const [min, max] = RANGES[what.split(', ').at(-1)!]!(value);
     const message = `${what}: ${simulated[what]}, and ${value} on the real engine`;
-    expect.soft(Math.abs(simulated[what]! - value), message).toBeLessThanOrEqual(tolerance);
+    expect.soft(simulated[what], message).toBeGreaterThanOrEqual(min);
+    expect.soft(simulated[what], message).toBeLessThanOrEqual(max);
   }
 });
