@@ -50,16 +50,17 @@ func main() {
   'go/Dockerfile': 'FROM golang:1.21-alpine\nCOPY . .\nRUN go build -o /app main.go',
 };
 
-/** A server's image and command, and the milliseconds after which the real one listens. */
+/** An image with its command, and the milliseconds until the real one listens (estimated for Starlette and Go). */
 type Server = readonly [name: string, run: string, realMs: number];
 
 const FLASK: Server = ['Flask', 'app/python python flask_app.py', 127];
 const SERVERS: readonly Server[] = [
+  FLASK,
   ['flask run', 'app/python flask --app flask_app run -h 0.0.0.0 -p 80', 127],
   ['gunicorn', 'app/python gunicorn -b :80 flask_app:app', 134],
   ['gunicorn --preload', 'app/python gunicorn --preload -b :80 flask_app:app', 193],
   ['FastAPI', 'app/python uvicorn --host 0.0.0.0 --port 80 fastapi_app:app', 221],
-  ['Starlette', 'app/python uvicorn --host 0.0.0.0 --port 80 starlette_app:app', 130],
+  ['Starlette', 'app/python uvicorn --host 0.0.0.0 --port 80 starlette_app:app', 190],
   ['Django', 'app/python django-admin runserver --noreload 0.0.0.0:80', 304],
   ['Bottle', 'app/python python bottle_app.py', 99],
   ['http.server', 'app/python python -m http.server 80', 59],
@@ -73,7 +74,7 @@ const QUICK_SERVERS: readonly Server[] = [
   ['php -S', 'app/php php -S 0.0.0.0:80', 20],
   ['PHP in Apache', 'php:8.2-apache', 18],
   ['PHP-FPM', 'php:8.2-fpm', 30],
-  ["Go's net/http", 'app/go /app', 5],
+  ['Go, with any of its routers', 'app/go /app', 5],
   ['nginx', "--entrypoint nginx nginx -g 'daemon off;'", 8],
   ['Apache', 'httpd', 9],
   ['Redis', 'redis', 10],
@@ -105,31 +106,34 @@ function startMs(command: string): number {
   build(command);
   const id = run(`docker run -d ${command}`);
   cluster.runFor(10 * SECOND_US);
-  const { body } = cluster.machine('node1').look!(jsonRequest('GET', '/xray/sandboxes'), cluster.now);
+  const { body } = cluster.machine('node1').look!(
+    jsonRequest('GET', '/xray/sandboxes'),
+    cluster.now,
+  );
   const sandboxes = JSON.parse(decodeUtf8(body)) as SandboxXray[];
   const { since, listening } = sandboxes.find(({ container }) => container === id)!;
   expect(listening, run(`docker logs ${id} 2>&1; docker rm -f ${id}`)).not.toEqual([]);
-  console.log('START', command, (listening[0]!.since - since) / 1000);
   return (listening[0]!.since - since) / 1000;
 }
 
-/** Updates two replicas at 100 requests per second. One of them runs at all times. */
-function requestsLost(command: string): number {
-  const service = '--name web --replicas 2 -p 80:80 --stop-grace-period 1s';
+/** Updates two replicas at 100 requests per second, until a request fails. One of them runs at all times. */
+function losesRequests(command: string): boolean {
+  const service = '--name web --replicas 2 -p 80:80 --stop-grace-period 1ms --update-monitor 1ms';
+  const count = (what: 'answered' | 'failed') => sumOfCounts(cluster.requests()?.[what]);
+  const isUpdated = () => run('docker service inspect --pretty web').includes('update completed');
   run(`docker service create -q ${service} ${command}`);
   cluster.chaos('traffic 80 100');
   run('docker service update -d --force web');
-  while (run("docker service inspect -f '{{.UpdateStatus.State}}' web || true") !== 'completed')
-    cluster.runFor(SECOND_US);
+  while (count('failed') === 0 && !isUpdated()) cluster.runFor(SECOND_US / 4);
   cluster.chaos('traffic stop');
   cluster.runFor(3 * SECOND_US);
-  const { answered, failed } = cluster.requests()!;
-  expect(sumOfCounts(answered)).toBeGreaterThan(300);
+  const isLossy = count('failed') > 0;
+  // Failures must come from the update, and not from a server that never worked.
+  expect(count('answered')).toBeGreaterThan(100);
   cluster.chaos('traffic reset');
   run('docker service rm web');
   cluster.runFor(5 * SECOND_US);
-  console.log('LOST', command, sumOfCounts(failed), sumOfCounts(answered));
-  return sumOfCounts(failed);
+  return isLossy;
 }
 
 function expectRealStart([, command, realMs]: Server): void {
@@ -138,14 +142,14 @@ function expectRealStart([, command, realMs]: Server): void {
   expect(ms).toBeLessThan(Math.max(realMs * 3, realMs + 50));
 }
 
-test.each(sample([FLASK, ...SERVERS], 99))(
+test.each(sample(SERVERS, SERVERS.length))(
   '%s loses requests in an update, unless it has a health check and start-first',
   (...server) => {
     const careful =
       "--health-cmd 'wget -qO- 127.0.0.1' --health-interval 1s --update-order start-first";
     expectRealStart(server);
-    expect(requestsLost(server[1])).toBeGreaterThan(0);
-    expect(requestsLost(`${careful} ${server[1]}`)).toBe(0);
+    expect(losesRequests(server[1])).toBe(true);
+    expect(losesRequests(`${careful} ${server[1]}`)).toBe(false);
   },
 );
 

@@ -17,7 +17,7 @@ const RANGES: Readonly<Record<string, (real: number) => readonly [min: number, m
   'requests lost': (real) => [real / 3, real * 3],
 };
 
-test.each(sample(LOAD_SCENARIOS, 7))('%s goes as on a real engine', async (name) => {
+test.each(sample(LOAD_SCENARIOS, 8))('%s goes as on a real engine', async (name) => {
   const { engine, readings: real } = JSON.parse(readFileSync(recordingOf(name), 'utf8')) as {
     engine: string;
     readings: Readings;
