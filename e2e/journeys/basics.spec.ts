@@ -301,7 +301,7 @@ test('a first visit shows a swarm that survives losing its leader, then turns in
   // The intro's animated dots are drawn only when the user doesn't prefer reduced motion.
   await expect(page.getByRole('status')).toContainText('Each small box');
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await expect(page.getByRole('status')).toContainText('Green dots');
+  await expect(page.getByRole('status')).toContainText('Dots are requests');
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);

@@ -217,7 +217,6 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/docker/engine/build/dockerfile/dockerfile.ts',
   'src/docker/engine/containers/objection.ts',
   'src/host/create.ts',
-  'src/host/journeys.ts',
   'src/host/node/snapshots.ts',
   'src/host/node/write-file.ts',
   'src/host/objections.ts',

@@ -4,7 +4,7 @@
  * and workers are classic scripts loaded from memory.
  */
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
@@ -40,10 +40,11 @@ const holdWorkers = (): Plugin => ({
   },
   transform: {
     filter: { id: /\/(src|workers)\/.*\.tsx?$/, code: /new Worker\(/ },
-    handler(code) {
+    handler(code, id) {
       const imports: string[] = [];
-      const held = code.replace(WORKER, (_all, _folder, name: string) => {
-        imports.push(`import ${name}Script from '${PACKED}${name}';`);
+      const held = code.replace(WORKER, (_all, folder: string = '', name: string) => {
+        const packed = JSON.stringify(PACKED + join(dirname(id), folder, name));
+        imports.push(`import ${name}Script from ${packed};`);
         return `${name}Script`;
       });
       const own = held.replaceAll('import.meta.url', 'ownScript()');
@@ -86,7 +87,7 @@ const packs = () =>
  * Bundles a worker script for inlining. An inlined worker can't access the page's memory, so a worker that
  * starts other workers passes them its own source code.
  */
-async function buildWorker(name: string): Promise<string> {
+async function buildWorker(path: string): Promise<string> {
   const result = await build({
     root: ROOT,
     configFile: false,
@@ -100,7 +101,7 @@ async function buildWorker(name: string): Promise<string> {
       chunkSizeWarningLimit: 10_000,
       rolldownOptions: {
         checks: { pluginTimings: false },
-        input: join(ROOT, `workers/${name}.ts`),
+        input: `${path}.ts`,
         output: { format: 'iife', codeSplitting: false },
       },
     },

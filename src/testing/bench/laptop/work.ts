@@ -5,18 +5,6 @@ import { SCENES, visit } from './scenes';
 
 const MEASURE_MS = effort(45_000, 300);
 
-/** The share of the time in which a heartbeat or another message can be seen. */
-const DOTS_SEEN = `(async () => {
-  let seen = 0;
-  for (let i = 0; i < 60; i++) {
-    await new Promise((resolve) => setTimeout(resolve, 70));
-    const pen = new OffscreenCanvas(innerWidth, innerHeight).getContext('2d');
-    for (const canvas of document.querySelectorAll('.motion-layer canvas:not([hidden])')) pen.drawImage(canvas, 0, 0);
-    seen += pen.getImageData(0, 0, innerWidth, innerHeight).data.some(Boolean);
-  }
-  return seen / 60;
-})()`;
-
 function workIn(scene: keyof typeof SCENES, folder?: string) {
   return visit(async ({ browser, page, session }) => {
     await SCENES[scene](page);
@@ -37,8 +25,7 @@ function workIn(scene: keyof typeof SCENES, folder?: string) {
     const share = (key: 'busy' | 'cores') =>
       (after[key] - before[key]) / (after.seconds - before.seconds);
     const frames = await framesPerSecond(page);
-    const dots = await page.evaluate<number>(DOTS_SEEN);
-    return { busy: share('busy'), cores: share('cores'), frames, dots };
+    return { busy: share('busy'), cores: share('cores'), frames };
   }, folder);
 }
 
@@ -62,11 +49,6 @@ export async function workAtFullSpeed(): Promise<Row[]> {
       rows.push(
         { what: 'idle: CPU of the whole browser', value, aim: '', figure: 'idle-cpu' },
         relative('cores', '0.2× or less'),
-        {
-          what: 'idle: heartbeats are visible',
-          value: percent(ours.dots),
-          aim: 'a fifth of the time',
-        },
       );
     } else
       rows.push(

@@ -31,7 +31,7 @@ export function narrate(
   if (!crash) {
     const picture = isStill
       ? t`Each small box is a replica.`
-      : t`Green dots are requests on their way to a replica.`;
+      : t`Dots are requests, and check marks are their answers.`;
     return { text: intro(picture), isCalm: leader !== undefined };
   }
   const seconds = Math.round((now - crash.at) / 1_000_000);

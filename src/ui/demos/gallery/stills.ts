@@ -1,7 +1,7 @@
 /** Each pause of the built-in demos, as the simulator played it. host/inline/demos.test.ts keeps them current. */
 import type { Beat, Demo } from '../../../host';
 import type { Scene } from '../../../model';
-import { highlightOf } from '../../views/diagram/highlight';
+import { highlightOf, sceneFor } from '../../views/diagram/highlight';
 
 interface Recorded {
   readonly text: string;
@@ -19,6 +19,7 @@ export function stillsOf({ name, beats }: Demo): Still[] {
   return FILES[`./stills/${name}.json`]!.map((recorded, i) => ({
     ...beats[i]!,
     ...recorded,
+    scene: sceneFor(recorded, recorded.scene),
     highlight: highlightOf(beats[i]!, recorded.leader),
   }));
 }

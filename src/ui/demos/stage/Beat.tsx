@@ -8,8 +8,8 @@ import { SECOND_US } from '../../../lib/base';
 import { DISK_LOOK, layersOf } from '../../../model/scene/layers';
 import { sceneOf, withLoad } from '../../../model/scene/scene';
 import { useIsNarrow } from '../../kit/use-is-phone';
-import { highlightOf } from '../../views/diagram/highlight';
-import { ScenePicture } from '../../views/diagram/ScenePicture';
+import { highlightOf, sceneFor } from '../../views/diagram/highlight';
+import { LiveScene } from '../../views/diagram/LiveScene';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { useSeek } from '../../state/seek';
@@ -46,8 +46,8 @@ export function BeatPicture({ beat, hasLoad }: Props & { readonly hasLoad: boole
   }, [model, beat, disk, hasLoad]);
   const highlight = highlightOf(beat, beat.leader);
   return (
-    <ScenePicture
-      scene={scene}
+    <LiveScene
+      scene={sceneFor(beat, scene)}
       view={beat.view}
       highlight={useIsAtPause(beat) && !beat.problem ? highlight : undefined}
       isNarrow={useIsNarrow()}

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { sceneOf, withLoad } from '../../../model/scene/scene';
 import { useCluster } from '../../state/cluster-store';
-import { ScenePicture } from '../../views/diagram/ScenePicture';
+import { LiveScene } from '../../views/diagram/LiveScene';
 import type { ViewProps } from './Picture';
 
 export function SceneFigure({ details, isNarrow }: ViewProps) {
@@ -12,5 +12,5 @@ export function SceneFigure({ details, isNarrow }: ViewProps) {
     const plain = sceneOf(model);
     return hasLoad ? withLoad(plain, model) : plain;
   }, [model, hasLoad]);
-  return <ScenePicture scene={scene} view="overview" isNarrow={isNarrow} />;
+  return <LiveScene scene={scene} view="overview" isNarrow={isNarrow} />;
 }

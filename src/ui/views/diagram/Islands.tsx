@@ -13,6 +13,8 @@ interface Props {
   readonly isLit: IsLit;
   readonly top: number;
   readonly bottom: number;
+  /** The row of the labels. */
+  readonly label: number;
 }
 
 const TEETH = 8;
@@ -28,7 +30,8 @@ export function Islands(props: Props) {
   );
 }
 
-function Island({ scene, layout, isLit, top, bottom, index }: Props & { readonly index: number }) {
+function Island({ index, ...props }: Props & { readonly index: number }) {
+  const { scene, layout, isLit, top, bottom } = props;
   const { left, right, nodes } = layout.sides[index]!;
   const quorum = scene.quorums[index];
   const width = right - left;
@@ -40,7 +43,7 @@ function Island({ scene, layout, isLit, top, bottom, index }: Props & { readonly
     ? `${quorum.reachable}/${quorum.total}`
     : fitText(whole, width - 22, measure);
   const text = measure(whole) <= width - 22 ? whole : short;
-  const label = { x: left + 22 + measure(text) / 2, y: top + 40 };
+  const label = { x: left + 22 + measure(text) / 2, y: props.label };
   const isMarked = nodes.some(({ name }) => isLit('partition', name));
   const hasSwarm = scene.quorums.some(Boolean);
   const tone = quorum?.hasQuorum && !quorum.isLeaderCutOff ? 'good' : 'broken';

@@ -1,47 +1,18 @@
-/** The load on the stage: tasks with their queues and CPU bars, and the clients' time to answer. */
+/** The load on the stage: tasks with their CPU bars, and the clients' time to answer. */
 import { inContext, t } from '../../../i18n';
-import type { SceneLoad } from '../../../model';
+import type { Scene, SceneLoad } from '../../../model';
 import { fitText, textWidth } from '../../kit/measure-text';
 import * as words from '../load/load-words';
-import { queuePaths, timePaths } from '../load/shapes';
-import { WIDE, type Layout } from './columns';
+import { timePaths } from '../load/shapes';
+import type { Layout } from './columns';
 import type { IsLit } from './highlight';
 import { Box, Label, Ring } from './marks';
+import { centered, FULL_CARD, GAP, STRIP, timersAt, type Plan, type TaskPlan } from './plan';
+import { SceneTimer } from './SceneTimer';
 
 type Clients = NonNullable<SceneLoad['clients']>;
 
-/** A task's place, by its top left corner. Its card is at the bottom, and its queue has the rest. */
-export interface Cell extends Record<'left' | 'top' | 'width' | 'height', number> {
-  readonly card: number;
-}
-
-const GAP = 14;
 const SIZE = 30;
-const MAX_WIDTH = 620;
-
-/** The cells of a node's tasks, as large as their number allows. */
-export function cellsIn(area: Omit<Cell, 'card'>, count: number): Cell[] {
-  const most = Math.max(1, Math.floor((area.width + GAP) / 250));
-  const rows = Math.ceil(count / most);
-  const columns = Math.ceil(count / rows);
-  const width = Math.min((area.width + GAP) / columns - GAP, MAX_WIDTH);
-  const height = area.height / rows;
-  const left = area.left + (area.width + GAP - columns * (width + GAP)) / 2;
-  return Array.from({ length: count }, (_, i) => ({
-    left: left + (i % columns) * (width + GAP),
-    top: area.top + Math.floor(i / columns) * height,
-    width,
-    height,
-    card: rows === 1 ? 156 : Math.min(84, Math.max(0.62 * height, Math.min(height - 4, 58))),
-  }));
-}
-
-export const cardOf = ({ left, top, width, height, card }: Cell) => ({
-  x: left + width / 2,
-  y: top + height - card / 2,
-  width,
-  height: card,
-});
 
 const firstWithin = (width: number, texts: readonly string[], size = SIZE) =>
   texts.find((text) => textWidth(text, size) <= width) ?? '';
@@ -61,29 +32,32 @@ export function labeledTask({ tasks }: SceneLoad, { columns }: Layout) {
 
 interface TaskProps {
   readonly task: SceneLoad['tasks'][string];
-  readonly all: SceneLoad;
+  readonly scene: Scene;
   readonly isLabeled: boolean;
-  readonly cell: Cell;
+  readonly cell: TaskPlan;
   readonly isLit: IsLit;
 }
 
-export function LoadedTask({ task, all, isLabeled, cell, isLit }: TaskProps) {
+export function LoadedTask({ task, scene, isLabeled, cell, isLit }: TaskProps) {
   const { name, owner, load } = task;
   // The header names a single service.
-  const isNamed = Object.values(all.tasks).some((other) => other.owner !== owner) || name === owner;
-  const card = cardOf(cell);
-  const isFull = cell.card > 100;
-  const pad = cell.width > 400 ? 24 : 14;
-  const left = cell.left + pad;
-  const room = cell.width - 2 * pad;
-  const top = card.y - card.height / 2;
+  const isNamed =
+    Object.values(scene.load!.tasks).some((other) => other.owner !== owner) || name === owner;
+  const card = centered(cell.tile);
+  const isFull = card.height === FULL_CARD;
+  const pad = card.width > 400 ? 24 : 14;
+  const left = cell.tile.x + pad;
+  const room = card.width - 2 * pad;
+  const top = cell.tile.y;
+  const isDrawn = !!scene.inFlight?.waiting.some(({ place }) => place.id === cell.id);
+  const [timer] = isFull ? timersAt(scene, cell.id) : [];
   const size = isFull && room > 400 ? 38 : SIZE;
   const [stem = '', slot = ''] = name.split(/(?=\.[^.]+$)/);
   const label = isNamed ? fitText(stem, room, (text) => textWidth(text + slot, size)) + slot : '';
   const beside = room - textWidth(label, size) - GAP;
-  const nameY = top + (isFull ? 38 : 0.38 * cell.card);
-  const thickness = isFull ? 22 : 0.16 * cell.card;
-  const bar = { x: left, y: isFull ? top + 70 : top + 0.7 * cell.card, height: thickness, rx: 8 };
+  const nameY = top + (isFull ? 38 : 0.38 * card.height);
+  const thickness = isFull ? 22 : 0.16 * card.height;
+  const bar = { x: left, y: isFull ? top + 70 : top + 0.7 * card.height, height: thickness, rx: 8 };
   const tone = load.limit ? 'pending' : 'good';
   return (
     <g data-object="task:running">
@@ -113,7 +87,8 @@ export function LoadedTask({ task, all, isLabeled, cell, isLit }: TaskProps) {
             isNamed ? SIZE : size,
           )}
         </Label>
-        {isFull && isLabeled && (
+        {timer && <SceneTimer timer={timer} now={scene.now!} x={left} y={top + 124} width={room} />}
+        {isFull && isLabeled && !timer && (
           <Label
             x={left}
             y={top + 124}
@@ -124,81 +99,46 @@ export function LoadedTask({ task, all, isLabeled, cell, isLit }: TaskProps) {
             {firstWithin(room, words.cpuTexts(load).slice(-2))}
           </Label>
         )}
-        <Queue
-          load={load}
-          isLabeled={isLabeled}
-          left={left}
-          top={cell.top}
-          width={room}
-          bottom={top - (isFull ? 12 : 6)}
-        />
+        {isLabeled && <QueueWords load={load} cell={cell} isDrawn={isDrawn} />}
       </g>
     </g>
   );
 }
 
-interface QueueProps extends Record<'left' | 'top' | 'width' | 'bottom', number> {
+interface QueueProps {
   readonly load: TaskProps['task']['load'];
-  readonly isLabeled: boolean;
+  readonly cell: TaskPlan;
+  /** Its waiting requests are drawn, and need no words. */
+  readonly isDrawn: boolean;
 }
 
-function Queue({ load, isLabeled, left, top, width, bottom }: QueueProps) {
+/** The server's own view of its queue, which includes the requests of clients that have given up. */
+function QueueWords({ load, cell: { tile, above }, isDrawn }: QueueProps) {
   const queue = words.queueOf(load);
-  if (!queue || bottom - top < 12) return null;
-  const hasLine = bottom - top > 80;
-  const hasNumber = !hasLine && bottom - top >= 26;
-  const size = {
-    width: width - (hasNumber ? 52 : 0),
-    height: bottom - top - (hasLine ? SIZE + 6 : 0),
-  };
-  const fitsAll = (one: number) =>
-    Math.floor(size.width / one) * Math.floor(size.height / one) >= 22;
-  const pitch = [38, 32, 26, 20].find(fitsAll) ?? Math.min(18, size.height);
-  const { dots, crosses } = queuePaths(queue, size, pitch);
-  const waits = words.waitText(queue);
-  const gaveUp = words.gaveUpText(queue);
+  if (!queue || above < SIZE + (isDrawn ? STRIP : 6)) return null;
+  const y = tile.y - SIZE / 2 - 6 - (above < SIZE + STRIP ? 0 : STRIP);
+  const place = { y, size: SIZE, room: tile.width / 2 - 2 * GAP };
   return (
     <>
-      <g transform={`translate(${left} ${bottom - size.height})`}>
-        <path data-tone="pending" className="scene-marks" d={dots} strokeWidth={0.74 * pitch} />
-        <path data-tone="broken" className="scene-marks" d={crosses} strokeWidth={0.17 * pitch} />
-      </g>
-      {hasLine && isLabeled && (
-        <Label x={left} y={top + SIZE / 2} size={SIZE} anchor="start" tone="pending">
-          {waits}
+      {!isDrawn && (
+        <Label {...place} x={tile.x + GAP} anchor="start" tone="pending">
+          {words.waitText(queue)}
         </Label>
       )}
-      {hasLine && isLabeled && textWidth(`${waits} ${gaveUp}`, SIZE) <= width && (
-        <Label x={left + width} y={top + SIZE / 2} size={SIZE} anchor="end" tone="broken">
-          {gaveUp}
-        </Label>
-      )}
-      {hasNumber && (
-        <Label x={left + width} y={bottom - 15} size={SIZE} anchor="end" tone="pending">
-          {String(words.stillWaiting(queue))}
-        </Label>
-      )}
+      <Label {...place} x={tile.x + tile.width - GAP} anchor="end" tone="broken">
+        {words.gaveUpText(queue)}
+      </Label>
     </>
   );
 }
 
-/** The requests that clients send, in the top right corner. */
-export function ClientsRate({ clients, layout }: { clients: Clients; layout: Layout }) {
-  const { rate } = clients;
-  const isWide = layout.width === WIDE;
-  const size = isWide ? 44 : 34;
-  const right = layout.sides.at(-1)!.right - 14;
-  const retries = words.retriesText(clients);
-  const end = right - (retries ? textWidth(retries, size) + GAP : 0);
+/** The clients' retries, right of their rate. */
+export function Retries({ clients, plan }: { readonly clients: Clients; readonly plan: Plan }) {
+  const { x, y, width } = centered(plan.clients);
   return (
-    <>
-      <Label x={end} y={62} size={size} anchor="end">
-        {t`${rate} req/s`}
-      </Label>
-      <Label x={right} y={62} size={size} anchor="end" tone="pending">
-        {retries}
-      </Label>
-    </>
+    <Label x={x + width / 2 + GAP} y={y} size={width > 200 ? 38 : 32} anchor="start" tone="pending">
+      {words.retriesText(clients)}
+    </Label>
   );
 }
 

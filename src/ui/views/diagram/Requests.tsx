@@ -17,7 +17,7 @@ const BOTTOM = 796;
 const STRIP_HEIGHT = 96;
 const LOW_STRIP_HEIGHT = 40;
 /** The time to answer, with and without its labels. */
-const TIMES = { top: 604, line: 646, height: 98 };
+const TIMES = { top: 614, line: 656, height: 90 };
 const TOTALS_WIDTH = 300;
 const BARS = 40;
 

@@ -4,6 +4,9 @@ import { t } from '../../../i18n';
 import type { Beat } from '../../../host';
 import type { Scene } from '../../../model';
 import { latestTime, loadText, retriesText } from '../load/load-words';
+import { marksAt } from '../marks/marks';
+import { StillMarks } from '../marks/StillMarks';
+import { badgeSentence, timerWords, waitingSentence } from '../words/timer-words';
 import { HEIGHT, layOut, NARROW, WIDE } from './columns';
 import { doubtsIn, GossipScene } from './GossipScene';
 import type { IsLit } from './highlight';
@@ -13,6 +16,8 @@ import { RaftScene } from './RaftScene';
 import './scene.css';
 import { SwarmScene } from './SwarmScene';
 import { noteText } from './note-words';
+import { planOf, type Plan } from './plan';
+import { deadIn, waysOf } from './ways';
 
 interface Props {
   readonly scene: Scene;
@@ -20,13 +25,20 @@ interface Props {
   /** `KIND:NAME`. */
   readonly highlight?: string | undefined;
   readonly isNarrow?: boolean;
+  /** False if a layer above the picture draws the marks of its requests. */
+  readonly hasMarks?: boolean;
 }
 
 /** In em. */
 const WIDE_BOARD = { width: 55, height: 23 };
 const NARROW_BOARD = { width: 28.5, height: 26 };
 
-export function ScenePicture({ scene, view, highlight = '', isNarrow = false }: Props) {
+/** Whether the picture has ways for requests. */
+export const hasWays = ({ requests, layers, racks }: Scene, view: Beat['view']): boolean =>
+  requests !== undefined && !layers && !racks && view !== 'raft' && view !== 'gossip';
+
+export function ScenePicture(props: Props) {
+  const { scene, view, highlight = '', isNarrow = false, hasMarks = true } = props;
   const layout = layOut(scene, isNarrow ? NARROW : WIDE);
   // A wall's highlight marks every wall, whatever its number.
   const isLit: IsLit = (kind, name) =>
@@ -46,6 +58,7 @@ export function ScenePicture({ scene, view, highlight = '', isNarrow = false }: 
       </div>
     );
   }
+  const plan = planOf(scene, layout);
   return (
     <svg
       className="scene-picture"
@@ -56,12 +69,27 @@ export function ScenePicture({ scene, view, highlight = '', isNarrow = false }: 
       {scene.racks && (
         <RackScene racks={scene.racks} service={scene.service} width={layout.width} isLit={isLit} />
       )}
-      {layout.columns.length > 0 && <SwarmScene scene={scene} layout={layout} isLit={isLit} />}
+      {layout.columns.length > 0 && <SwarmScene {...{ scene, layout, plan, isLit }} />}
+      {hasMarks && hasWays(scene, view) && <SceneMarks scene={scene} plan={plan} />}
     </svg>
   );
 }
 
-function describe({ partitions, racks, service, requests, gossip, load }: Scene): string {
+function SceneMarks({ scene, plan }: { readonly scene: Scene; readonly plan: Plan }) {
+  const { inFlight: facts, now = 0 } = scene;
+  if (!facts) return null;
+  const ways = waysOf(plan);
+  const marks = marksAt({ facts, ways, dead: deadIn(scene) }, { now, speed: 0, stretch: 1 });
+  return <StillMarks marks={marks} ways={ways} now={now} />;
+}
+
+function describe(scene: Scene): string {
+  const { partitions, racks, service, requests, gossip, load, inFlight, timers, now } = scene;
+  const sentences = [
+    ...(inFlight?.waiting.map(waitingSentence) ?? []),
+    ...(inFlight?.failures.map(badgeSentence) ?? []),
+    ...(timers?.map((timer) => timerWords(timer, now!).sentence) ?? []),
+  ];
   const sides = partitions.map((nodes) =>
     nodes
       .map(({ name, role, power, note }) =>
@@ -83,6 +111,7 @@ function describe({ partitions, racks, service, requests, gossip, load }: Scene)
     load?.clients &&
       `${t`Clients send ${load.clients.rate} per second`} ${retriesText(load.clients)}`,
     load?.clients && `${t`Time to answer`}: ${latestTime(load.clients).text}`,
+    sentences.join(' '),
   ]
     .filter(Boolean)
     .join('. ');

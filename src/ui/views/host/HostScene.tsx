@@ -91,7 +91,7 @@ function Scene({ node, engine, width, height }: SceneProps) {
       <Browser layout={layout} />
       <Client context={context} />
       <Registry layout={layout} isDown={scene.isRegistryDown} />
-      <WireLayer layout={layout} focus={focus} />
+      <WireLayer node={node.name} layout={layout} focus={focus} />
     </div>
   );
 }

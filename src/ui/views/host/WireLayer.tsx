@@ -1,16 +1,22 @@
-/** Draws the lines of the host scene behind its objects. */
+/** Draws the lines of the host scene behind its objects, and the requests on them. */
 import { useMemo } from 'react';
 import { t } from '../../../i18n';
 import type { HostRequest } from '../../../model/host';
+import { lazyPart } from '../../errors/lazy-part';
 import { shorten } from '../../kit/measure-text';
-import { useCluster } from '../../state/cluster-store';
+import { afterFirstPrompt } from '../../state/first-prompt';
 import { labeledArrow } from './floor';
 import { outcomeText } from './host-words';
 import type { Layout } from './layout';
 import type { Point } from './router';
 import { hasOptionalWires, wiresOf, type Wire } from './wires';
 
+const HostMotion = lazyPart(() =>
+  afterFirstPrompt(() => import('./HostMotion').then((m) => m.HostMotion)),
+);
+
 interface Props {
+  readonly node: string;
   readonly layout: Layout;
   readonly focus: readonly string[];
 }
@@ -78,13 +84,19 @@ function DropLabel({ points, request }: Pick<Wire, 'points'> & { readonly reques
   );
 }
 
-export function WireLayer({ layout, focus }: Props) {
+export function WireLayer({ node, layout, focus }: Props) {
   // Routing takes milliseconds, so the pointer causes it only if it can add a wire.
   const wanted = hasOptionalWires(layout) ? focus : undefined;
   const wires = useMemo(() => wiresOf(layout, wanted ?? []), [layout, wanted]);
-  const busyPort = useCluster(({ requests, clock }) =>
-    requests && requests.rate > 0 && !clock.paused ? requests.port : undefined,
+  return (
+    <>
+      <Wires layout={layout} wires={wires} />
+      <HostMotion node={node} layout={layout} wires={wires} />
+    </>
   );
+}
+
+function Wires({ layout, wires }: { readonly layout: Layout; readonly wires: readonly Wire[] }) {
   // Where arrows fan out or cross borders, labels have no room, so only the header's legend explains them.
   const hasLabels =
     layout.islands.every(({ zones }) => zones?.length === 1) &&
@@ -111,10 +123,7 @@ export function WireLayer({ layout, focus }: Props) {
             {to.startsWith('region:') && (
               <DropLabel points={points} request={layout.requests[0]!} />
             )}
-            {from === `port:${busyPort}` && <path className="host-traffic" d={path} />}
-            {['transfer', 'request', 'failure'].includes(kind) && (
-              <circle r={5} style={{ offsetPath: `path('${path}')` }} />
-            )}
+            {kind === 'transfer' && <circle r={5} style={{ offsetPath: `path('${path}')` }} />}
           </g>
         );
       })}

@@ -36,7 +36,7 @@ export function workTexts({ requests, cpus }: ContainerLoad): string[] {
 export const queueOf = ({ requests }: ContainerLoad): RequestLoad | undefined =>
   requests && requests.waiting > 1 ? requests : undefined;
 
-/** The requests in a queue whose clients still wait. The others are drawn as crosses. */
+/** The requests in a queue whose clients still wait. */
 export const stillWaiting = ({ waiting, abandoned }: RequestLoad): number => waiting - abandoned;
 
 export function waitText(queue: RequestLoad): string {

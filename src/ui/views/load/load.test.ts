@@ -6,7 +6,7 @@ import { Outcome } from '../what-if/Outcome';
 import type { RequestLoad, RequestReport, RequestSecond } from '../../../api';
 import { answerTimesOf } from '../../../model/cluster/answer-times';
 import { cpuTexts, latestTime, loadText, retriesText, waitText } from './load-words';
-import { queuePaths, timePaths } from './shapes';
+import { timePaths } from './shapes';
 
 const QUEUE: RequestLoad = {
   arriving: 12,
@@ -16,13 +16,6 @@ const QUEUE: RequestLoad = {
   abandoned: 5,
   isBehind: true,
 };
-
-test('a queue has a mark for each request, and keeps its proportions when it is cut short', () => {
-  const marks = (width: number) =>
-    Object.values(queuePaths(QUEUE, { width, height: 20 }, 10)).map((d) => d.split('M').length - 1);
-  expect(marks(200)).toEqual([5, 15]);
-  expect(marks(40)).toEqual([2, 6]);
-});
 
 test('the words name the limit and the queue', () => {
   const load = { cpus: 0.25, busy: 1, quotaCpus: 0.25, limit: 'quota', requests: QUEUE } as const;

@@ -18,21 +18,10 @@ interface Props {
 const EVERYWHERE = 'M-9999-9999H9999V9999H-9999Z';
 
 export function StillMarks({ marks: { sprites, queues, badges }, ways, now, onWhy }: Props) {
-  const id = useId();
-  const { unit, labels } = ways;
-  const holes = labels.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}H${x}Z`);
+  const { unit } = ways;
   return (
     <g className="marks" fontSize={TEXT_PX * unit}>
-      {sprites.length > 0 && (
-        <g clipPath={`url(#${id})`} aria-hidden>
-          <clipPath id={id}>
-            <path d={EVERYWHERE + holes.join('')} clipRule="evenodd" />
-          </clipPath>
-          {inLayers(sprites).map((sprite) => (
-            <StillSprite key={sprite.key} sprite={sprite} now={now} unit={unit} />
-          ))}
-        </g>
-      )}
+      {sprites.length > 0 && <ClippedSprites sprites={sprites} ways={ways} now={now} />}
       {queues.map(({ key, x, y, number, sentence }) => (
         <g key={key} className="mark-queue" role="img" aria-label={sentence}>
           <text x={x} y={y}>
@@ -47,7 +36,23 @@ export function StillMarks({ marks: { sprites, queues, badges }, ways, now, onWh
   );
 }
 
-export function StillSprite(props: { sprite: Sprite; now: number; unit: number }) {
+export function ClippedSprites(props: Pick<Props, 'ways' | 'now'> & Pick<Marks, 'sprites'>) {
+  const { sprites, ways, now } = props;
+  const id = useId();
+  const holes = ways.labels.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}H${x}Z`);
+  return (
+    <g clipPath={`url(#${id})`} aria-hidden>
+      <clipPath id={id}>
+        <path d={EVERYWHERE + holes.join('')} clipRule="evenodd" />
+      </clipPath>
+      {inLayers(sprites).map((sprite) => (
+        <StillSprite key={sprite.key} sprite={sprite} now={now} unit={ways.unit} />
+      ))}
+    </g>
+  );
+}
+
+function StillSprite(props: { sprite: Sprite; now: number; unit: number }) {
   const figure = figureOf(props.sprite, props.now, props.unit);
   if (!figure) return null;
   const { x, y, scale, opacity, strokes } = figure;
@@ -72,7 +77,7 @@ interface BadgeProps extends Pick<Props, 'onWhy'> {
   readonly unit: number;
 }
 
-function FailureBadge({ badge, unit, onWhy }: BadgeProps) {
+export function FailureBadge({ badge, unit, onWhy }: BadgeProps) {
   const { x, y, width, height, text, hasCross, sentence, opacity, why } = badge;
   const middle = y + height / 2;
   const ask = (event: MouseEvent | KeyboardEvent) => {
@@ -88,6 +93,7 @@ function FailureBadge({ badge, unit, onWhy }: BadgeProps) {
       className="mark-badge nopan"
       data-object={`failures:${why}`}
       opacity={opacity}
+      fontSize={TEXT_PX * unit}
       aria-label={label}
       {...(onWhy ? { role: 'button', tabIndex: 0, onClick: ask, onKeyDown: ask } : { role: 'img' })}
     >

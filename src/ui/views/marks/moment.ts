@@ -5,8 +5,8 @@ import { LAG_US } from '../../state/virtual-time';
 
 export interface Moment {
   readonly now: number;
-  /** The wall time at which `now` was true, as `performance.now()` counts it. */
-  readonly atMs: number;
+  /** The wall time at which `now` was true, as `performance.now()` counts it. By default, that is now. */
+  readonly atMs?: number;
   /** How fast virtual time runs from there on; 0 in a pause, a still and a frame of a video. */
   readonly speed: number;
   /** The factor by which journeys take more virtual time, so that they take the same time on the screen. */
@@ -15,7 +15,7 @@ export interface Moment {
 
 const MAX_SPEED = 50;
 
-export const stillAt = (now: number): Moment => ({ now, atMs: 0, speed: 0, stretch: 1 });
+export const stillAt = (now: number): Moment => ({ now, speed: 0, stretch: 1 });
 
 export function momentOf(state: ClusterState): Moment {
   const { clock, clockAt } = state;
@@ -36,5 +36,7 @@ export const useMoment = (isNeeded: (state: ClusterState) => boolean = hasReques
 const TIMER_STEP_US = 250_000;
 
 /** The time for countdowns, which don't need every update. */
-export const useTimerTime = (): number =>
-  useCluster(({ clock: { now, paused } }) => (paused ? now : now - (now % TIMER_STEP_US)));
+export const useTimerTime = (isNeeded = true): number =>
+  useCluster(({ clock: { now, paused } }) =>
+    isNeeded ? now - (paused ? 0 : now % TIMER_STEP_US) : 0,
+  );

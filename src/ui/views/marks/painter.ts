@@ -1,6 +1,6 @@
 /**
- * The painter of moving sprites. It runs in a worker, so that they cost the page's thread no frames, and it sleeps
- * while none is under way.
+ * The worker that paints the moving sprites, so that they cost the page's thread no frames. It sleeps while none is
+ * under way. The page imports only its types.
  */
 import { figureOf, inLayers, type Color, type Figure, type Sprite } from './sprites';
 import type { Rect } from './ways';
@@ -32,7 +32,7 @@ export interface PainterNews extends Setting {
 
 const LATE_REST_MS = 40;
 
-export class Painter {
+class Painter {
   private pen!: OffscreenCanvasRenderingContext2D;
   private readonly sprites = new Map<string, Sprite>();
   private news!: PainterNews;
@@ -95,3 +95,6 @@ export class Painter {
     else if (dueMs < Infinity) this.timer = setTimeout(() => this.wait(dueMs), dueMs - now);
   }
 }
+
+const painter = new Painter();
+onmessage = ({ data }: MessageEvent<PainterNews>) => painter.take(data);

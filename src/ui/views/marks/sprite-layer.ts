@@ -33,7 +33,7 @@ export class SpriteLayer {
     if (sprites.length === 0) this.canvas.remove();
     else if (!this.canvas.isConnected) this.parent.prepend(this.canvas);
     if (!this.band || added.length + removed.length === 0) return;
-    const passedMs = performance.now() - moment.atMs;
+    const passedMs = moment.atMs === undefined ? 0 : performance.now() - moment.atMs;
     const inMs = (at: number) => (at - moment.now) / moment.speed / 1000 - passedMs;
     this.post({
       ...frame,
@@ -69,7 +69,7 @@ export class SpriteLayer {
 
   private post(news: PainterNews): void {
     if (this.worker) return this.worker.postMessage(news, []);
-    this.worker = new Worker(new URL('../../../../workers/dots.ts', import.meta.url), {
+    this.worker = new Worker(new URL('./painter.ts', import.meta.url), {
       type: 'module',
     });
     const canvas = this.canvas.transferControlToOffscreen();

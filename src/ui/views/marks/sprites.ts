@@ -1,6 +1,6 @@
 /**
  * Sprites: the marks that change with time. A sprite's strokes are a function of time, and are SVG paths, so that
- * the page and the worker that animates them (workers/dots.ts) draw the same shapes.
+ * the page and the worker that animates them (painter.ts) draw the same shapes.
  */
 import { pointAlong, svgPath, type Point, type Route } from './ways';
 
@@ -76,6 +76,7 @@ const LOOKS = {
 const LINES = {
   way: { color: 'line-strong', width: 1.5 },
   'stuck-way': { color: 'amber', width: 1.8, dash: 5 },
+  'own-way': { color: 'accent', width: 2.5 },
 } as const;
 
 const isLine = (look: Sprite['look']): look is keyof typeof LINES => look in LINES;

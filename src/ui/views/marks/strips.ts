@@ -128,3 +128,20 @@ export function badgesOf({ failures }: InFlightFacts, ways: Ways, now: number): 
     });
   });
 }
+
+/** A badge with the cause of a single failure. Its words matter more than the strip's width. */
+export function labelBadge(strip: Rect, text: string): Badge {
+  const width = BADGE_LEAD + textWidth(text, TEXT_PX) + BADGE_TAIL;
+  const x = Math.max(0, strip.x + strip.width - width);
+  return {
+    ...strip,
+    x,
+    width,
+    key: text,
+    text,
+    sentence: text,
+    hasCross: true,
+    opacity: 1,
+    why: '',
+  };
+}

@@ -7,7 +7,8 @@ import { linkHandlers } from '../menu/menu-store';
 import type { SceneModel } from '../swarm/model';
 import type { Places } from './picture';
 import { Ports } from './Ports';
-import { overLan, svgPath } from './routes';
+import { svgPath } from '../marks/ways';
+import { overLan } from './routes';
 import type { OuterFaults } from './troubles';
 
 const Islands = lazyPart(() => import('./Islands').then((m) => m.Islands));

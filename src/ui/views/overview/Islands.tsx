@@ -14,7 +14,7 @@ import { markWidth } from '../faults/mark-size';
 import { openMenu } from '../menu/menu-store';
 import { faultText } from '../words/fault-words';
 import type { OuterFaults } from './troubles';
-import { svgPath } from './routes';
+import { svgPath } from '../marks/ways';
 
 interface Props {
   readonly grid: Grid;

@@ -1,48 +1,59 @@
-/** The layer above the nodes, on which requests and protocol messages move without any React rendering. */
-import { useStoreApi } from '@xyflow/react';
-import { use, useEffect, useEffectEvent, useRef, type RefObject } from 'react';
-import { useIsStill } from '../../kit/theme/use-is-still';
-import { ClusterSource } from '../../state/cluster-store';
-import { usePage } from '../../state/page-store';
-import { useChosenRequest } from '../request/chosen';
-import { MotionPlayer } from './motion-player';
-import type { Places } from './picture';
+/** The layer above the nodes, on which requests and protocol messages move. */
+import { useStore } from '@xyflow/react';
+import { useImperativeHandle, useMemo, type Ref } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Flight } from '../../../host';
+import { useCluster, useModel } from '../../state/cluster-store';
+import { lastChange } from '../../state/command-store';
+import { hasRequests, useMoment } from '../marks/moment';
+import { Motion } from '../marks/Motion';
+import { figureOf } from '../marks/sprites';
+import type { Point } from '../marks/ways';
+import { selectScene } from '../swarm/model';
+import { messageSprites, messagesUnderWay } from './messages';
+import { hasPorts, type Places } from './picture';
+import { RequestPath } from './RequestPath';
+import { waysOf } from './trips';
+
+/** The message under way that is near a point of the layer. */
+export type MessageFinder = (point: Point) => Flight | undefined;
 
 interface Props {
   readonly places: Places;
-  /** Receives the player, so that the scene can tell which message was clicked. */
-  readonly playerRef: RefObject<MotionPlayer | undefined>;
+  readonly finder: Ref<MessageFinder>;
 }
 
-export function MotionLayer({ places, playerRef }: Props) {
-  const canvas = useRef<HTMLCanvasElement>(null);
-  const cluster = use(ClusterSource);
-  const flow = useStoreApi();
-  const theme = usePage((s) => s.theme);
-  const isReduced = useIsStill();
-  const read = useEffectEvent(() => ({
-    state: cluster.getState(),
-    view: flow.getState(),
-    places,
-    isReduced,
-  }));
+const NEAR_PX = 8;
 
-  useEffect(() => {
-    const player = new MotionPlayer(canvas.current!, () => read());
-    playerRef.current = player;
-    player.schedule();
-    const stops = [cluster, useChosenRequest, flow].map((one) => one.subscribe(player.schedule));
-    return () => {
-      for (const stop of stops) stop();
-      player.stop();
-      playerRef.current = undefined;
-    };
-  }, [playerRef, cluster, flow, theme]);
-  useEffect(() => playerRef.current?.schedule(), [playerRef, places, isReduced]);
-
+export function MotionLayer({ places, finder }: Props) {
+  const view = useStore((s) => s.transform);
+  const facts = useModel(({ inFlight }) => inFlight);
+  const dead = useModel(
+    useShallow(({ nodes }) => nodes.flatMap(({ name, power }) => (power === 'on' ? [] : name))),
+  );
+  const flights = useCluster(useShallow(messagesUnderWay));
+  const moment = useMoment((state) => flights.length > 0 || hasRequests(state));
+  // A new command arrives with an update of the cluster.
+  const own = useCluster(() => lastChange()?.id);
+  const isPublished = useCluster((state) => hasPorts(selectScene(state)));
+  const ways = useMemo(() => waysOf(places, isPublished), [places, isPublished]);
+  const messages = useMemo(
+    () => messageSprites(flights, places, moment.stretch, own),
+    [flights, places, moment.stretch, own],
+  );
+  useImperativeHandle(finder, () => (point) => {
+    const [x, y, scale] = view;
+    const now = moment.now + 1000 * moment.speed * (performance.now() - (moment.atMs ?? 0));
+    const near = messages.flatMap((message) => {
+      const at = figureOf(message, now, 1);
+      const distance = at && Math.hypot(at.x * scale + x - point.x, at.y * scale + y - point.y);
+      return distance !== undefined && distance <= NEAR_PX ? { distance, message } : [];
+    });
+    return near.toSorted((a, b) => a.distance - b.distance)[0]?.message.flight;
+  });
   return (
-    <div className="motion-layer" aria-hidden>
-      <canvas ref={canvas} />
-    </div>
+    <Motion {...{ facts, ways, dead, moment, view, messages }} hasWhy>
+      <RequestPath places={places} ways={ways} own={own} />
+    </Motion>
   );
 }

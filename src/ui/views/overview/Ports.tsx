@@ -3,7 +3,7 @@ import { useModel } from '../../state/cluster-store';
 import type { NodeModel, SceneModel } from '../swarm/model';
 import { boxStyle } from './layout';
 import type { Places } from './picture';
-import { svgPath } from './routes';
+import { svgPath } from '../marks/ways';
 import { fromClients, toTask } from './ways';
 
 /** A shorter way inside a node would only blur the edge of its tiles. */

@@ -16,10 +16,10 @@ import { pointIn } from '../../kit/zoom';
 import { Backdrop } from './Backdrop';
 import { ClientsBar } from './ClientsBar';
 import { ClusterTools } from './ClusterTools';
-import { arrangeHost, type Point } from './layout';
+import { arrangeHost } from './layout';
 import { openMenu } from '../menu/menu-store';
 import { selectScene } from '../swarm/model';
-import type { MotionPlayer } from './motion-player';
+import type { MessageFinder } from './MotionLayer';
 import type { HostNode } from '../host/HostScene';
 import { NodeBox, type BoxNode } from './NodeBox';
 import './overview.css';
@@ -36,8 +36,6 @@ const MotionLayer = lazyPart(() =>
 );
 
 const TYPES: NodeTypes = { host: HostScene, box: NodeBox };
-/** A click within this distance of a message selects it. */
-const NEAR_PX = 8;
 /** With more services, networks and secrets than this, their rows are compact. */
 const FEW_LISTED = 5;
 /** If those rows leave the nodes less height than this, the scene scrolls. */
@@ -106,7 +104,7 @@ function Diagram() {
   useNeededHeight(host || width < TIGHT.width ? 0 : needed);
   const isReady = width > 0 && bottom > 0 && nodes.length > 0;
   const animate = useAnimate(isReady && !host);
-  const player = useRef<MotionPlayer>(undefined);
+  const finder = useRef<MessageFinder>(null);
   useResetZoom(host, width, height);
   const extent = useMemo(
     (): Extent => [
@@ -126,7 +124,7 @@ function Diagram() {
         minHeight: listed > FEW_LISTED && !isTight ? top + bottom + MIN_NODES_PX : undefined,
       }}
       data-animate={animate}
-      onClickCapture={(event) => selectMessage(event, player.current)}
+      onClickCapture={(event) => selectMessage(event, finder.current)}
     >
       <div
         ref={topRef}
@@ -159,7 +157,7 @@ function Diagram() {
         {!host && isReady && (
           <>
             <Backdrop scene={scene} places={places} faults={outer} />
-            <MotionLayer places={places} playerRef={player} />
+            <MotionLayer places={places} finder={finder} />
             {cutting && <CutLayer names={places.names} grid={places.grid} />}
           </>
         )}
@@ -232,12 +230,10 @@ function hostToOpen({ nodes }: ClusterModel, wanted: string | undefined) {
 }
 
 /** Dots take no clicks, so a click on one arrives at whatever lies below it. */
-function selectMessage(event: MouseEvent, player: MotionPlayer | undefined): void {
-  if ((event.target as Element).closest('button, a, .cut-layer')) return;
-  const click = pointIn(event.currentTarget, event);
-  const distance = ({ x, y }: Point) => Math.hypot(x - click.x, y - click.y);
-  const [nearest] = (player?.messages() ?? []).toSorted((a, b) => distance(a.at) - distance(b.at));
-  if (!nearest || distance(nearest.at) > NEAR_PX) return;
+function selectMessage(event: MouseEvent, find: MessageFinder | null): void {
+  if ((event.target as Element).closest('button, a, .cut-layer, .mark-badge')) return;
+  const flight = find?.(pointIn(event.currentTarget, event));
+  if (!flight) return;
   event.stopPropagation();
-  select({ kind: 'flight', flight: nearest.flight });
+  select({ kind: 'flight', flight });
 }

@@ -19,6 +19,9 @@ import './tiles.css';
 const Gauge = lazyPart(() => import('../load/Gauge').then((m) => m.Gauge));
 const Timers = lazyPart(() => import('../marks/Timers').then((m) => m.Timers));
 
+/** The marks of waiting requests take this much of the room above a tile. It matches load.css. */
+const MARKS = 22;
+
 interface Props {
   readonly face: TileFace;
   /** Its node, and its place in that node. A pending task has neither. */
@@ -121,7 +124,14 @@ export function TileButton({ face, node, place }: Props) {
           </span>
         )}
         {settingLines > 0 && <SettingLines settings={tile.settings} />}
-        {gauge && containerId && <Gauge id={containerId} owner={ownerOf(tile)} {...gauge} />}
+        {gauge && containerId && (
+          <Gauge
+            id={containerId}
+            owner={ownerOf(tile)}
+            {...gauge}
+            queueHeight={gauge.queueHeight - MARKS}
+          />
+        )}
       </button>
       {face.hasWhy && place && (
         <span

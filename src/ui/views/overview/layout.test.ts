@@ -4,7 +4,8 @@ import { textWidth } from '../../kit/measure-text';
 import { interiorOf, planFor } from './interior';
 import { arrange, type Rect, type Size } from './layout';
 import type { NodeModel } from '../swarm/model';
-import { arcBetween, fromMesh, overLan, type Route } from './routes';
+import type { Route } from '../marks/ways';
+import { arcBetween, overLan } from './routes';
 import type { Tile } from '../swarm/tiles';
 
 const LAPTOP = { x: 16, y: 38, width: 953, height: 277 };
@@ -192,11 +193,7 @@ test('in random partitioned swarms, nothing overlaps, sticks out or is left out'
     const wires =
       islands.length > 1 || first === last
         ? []
-        : [
-            fromMesh(grid, last, last.x + 9),
-            overLan(grid, first, last),
-            arcBetween(grid, first, last),
-          ];
+        : [overLan(grid, first, last), arcBetween(grid, first, last)];
     const problems = [
       ...misplaced(area, [mesh, ...grid.islands, ...walls]),
       ...misplaced(area, [mesh, ...boxes]),

@@ -4,7 +4,7 @@ import type { NetworkFacts } from '../../../model';
 import { textWidth } from '../../kit/measure-text';
 import type { Interior } from './interior';
 import { centerOf, portSize } from './layout';
-import type { Contents, Grid, Point, Rect, Size } from './layout';
+import type { Contents, Grid, Rect, Size } from './layout';
 import type { ResourceModel, SceneModel } from '../swarm/model';
 
 export interface TilePlace extends Rect {
@@ -29,8 +29,6 @@ export interface Places {
   waiting(node: string, task?: string): Rect | undefined;
   /** The free strip for their failures, left of their way. */
   failures(node: string, task?: string): Rect | undefined;
-  /** The points at which requests enter a node. */
-  gates(node: string): readonly Point[];
 }
 
 const STRIP = 22;
@@ -139,7 +137,6 @@ export function placesOf(
     tile,
     waiting: (node, task) => strips(node, task)?.[1],
     failures: (node, task) => strips(node, task)?.[0],
-    gates: (node) => [centerOf(port(node)!)],
   };
 }
 

@@ -1,33 +1,8 @@
-/** Routes through the gaps of the grid: requests use the gaps above the nodes, and messages those below. */
-import { ARC_DEPTH, type Grid, type Point, type Rect } from './layout';
-
-export type Route = readonly Point[];
+/** Routes through the gaps of the grid: the LAN below the nodes, and its faulty links. */
+import type { Route } from '../marks/ways';
+import { ARC_DEPTH, type Grid, type Rect } from './layout';
 
 const middle = ({ x, width }: Rect) => x + width / 2;
-
-/** The line along which requests cross the routing mesh. It is below the band, whose controls they would cover. */
-export function meshLine({ mesh, gap, islands }: Grid): number {
-  const hasLane = mesh.height > 0 && islands.length === 0;
-  return mesh.y + mesh.height + (hasLane ? gap.height / 3 : 0);
-}
-
-/** From the routing mesh down to the top of a node. */
-export function fromMesh(grid: Grid, box: Rect, x: number): Route {
-  const top = meshLine(grid);
-  if (box.y === grid.boxes[0]!.y)
-    return [
-      { x, y: top },
-      { x, y: box.y },
-    ];
-  const side = box.x - grid.gap.width / 2;
-  const lane = box.y - grid.gap.height * 0.3;
-  return [
-    { x: side, y: top },
-    { x: side, y: lane },
-    { x, y: lane },
-    { x, y: box.y },
-  ];
-}
 
 /** From a node's border at `y` to the side of a tile, past the tiles in between. */
 export function toSideOf(tile: Rect, y: number): Route {
@@ -70,6 +45,3 @@ export function overLan(
   const side = left.x === right.x ? left.x + left.width + gap.width / 2 : right.x - gap.width / 2;
   return [port(from), lane(from), lane(from, side), lane(to, side), lane(to), port(to)];
 }
-
-export const svgPath = (route: Route): string =>
-  route.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x},${y}`).join('');

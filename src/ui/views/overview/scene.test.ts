@@ -11,7 +11,7 @@ import { outerFaults } from './troubles';
 import { selectScene } from '../swarm/model';
 import { contentsOf, placesOf } from './picture';
 import { subjectOf } from '../swarm/subject';
-import { routeOf, trafficTrip } from './trips';
+import { waysOf } from './trips';
 
 const AREA = { x: 0, y: 0, width: 1330, height: 300 };
 
@@ -92,18 +92,16 @@ test('a partition is two islands, and the tasks on the cut-off one run on', () =
     nodes.map((node) => interiorOf(node, grid.boxes[0]!, planFor(nodes, grid.boxes[0]!, true))),
   );
   const endOf = (node: string, container?: string) =>
-    routeOf(
-      trafficTrip({
-        at: 0,
+    waysOf(places, true)
+      .route({
+        id: '1',
+        sentAt: 0,
         entry: 'node1',
-        node,
-        container,
-        failure: container ? undefined : 'timeout',
-      }),
-      places,
-    )!.at(-1)!;
+        place: { key: '', node, ...(container ? { name: container } : { cutFrom: 'node1' }) },
+      })!
+      .at(-1)!;
   expect(grid.walls).toHaveLength(1);
-  expect(endOf('node5').x).toBe(centerOf(grid.walls[0]!).x);
+  expect(endOf('node5').x).toBeCloseTo(centerOf(grid.walls[0]!).x);
   const target = places.tile('node4', tiles[1]!.name)!;
   expect(endOf('node4', tiles[1]!.name)).toEqual({ x: centerOf(target).x, y: target.y });
 });

@@ -1,15 +1,14 @@
-/** Trips: requests reduced to the places that the scene draws, and their routes. */
-import { localized, t, translated } from '../../../i18n';
-import type { RequestPath } from '../../../api';
-import { areLinked } from '../../../model';
+/** The routes of requests through the Overview, put together from its ways. */
+import { areLinked, type RequestLife, type RequestPlace } from '../../../model';
+import type { Route, Ways } from '../marks/ways';
 import type { ChosenRequest } from '../request/chosen';
 import { centerOf, type Grid } from './layout';
 import type { Places } from './picture';
-import { fromMesh, meshLine, overLan, toSideOf, type Route } from './routes';
+import { overLan, toSideOf } from './routes';
+import { acrossMesh, fromClients, toTask } from './ways';
 
+/** A request, reduced to the places that the scene draws. */
 export interface Trip {
-  /** Virtual time. */
-  readonly at: number;
   /** The nodes that the request visited or was sent to, in order. */
   readonly nodes: readonly string[];
   /** The task or container on the first node that sent it. */
@@ -20,94 +19,58 @@ export interface Trip {
   readonly isExternal: boolean;
   /** It entered through a published port, so it crosses between nodes on the routing mesh. */
   readonly isPublished: boolean;
-  /** It never arrived at the last node. */
-  readonly isLost: boolean;
-  readonly failure: string | undefined;
+  /** It is stuck on a cut link before the last node. */
+  readonly isCutOff: boolean;
 }
 
-const FAILURES = localized(
-  () =>
-    ({
-      refused: t`connection refused`,
-      timeout: t`timed out`,
-      reset: t`connection reset`,
-      '5xx': t`server error`,
-      invalid: t`invalid response`,
-    }) as const,
-);
+export const lifeTrip = ({ entry, from, place }: RequestLife): Trip => ({
+  nodes: [...new Set([entry, place.cutFrom ?? entry, place.node])],
+  from: from?.name,
+  to: place.name,
+  isExternal: from === undefined,
+  isPublished: from?.isPublished ?? true,
+  isCutOff: place.cutFrom !== undefined,
+});
 
-export function trafficTrip({ at, entry, node, container, failure }: RequestPath): Trip {
-  return {
-    at,
-    from: undefined,
-    to: container,
-    isExternal: true,
-    isPublished: true,
-    nodes: node === entry ? [entry] : [entry, node],
-    isLost: failure === 'timeout' && container === undefined,
-    failure: failure && FAILURES[failure],
-  };
-}
-
-export function requestTrip({ at, hops, from, to, port, failure }: ChosenRequest): Trip {
+export function chosenTrip({ hops, from, to, port, failure }: ChosenRequest, places: Places): Trip {
   const visited = hops.flatMap(({ node, step }) => (/^(answer|timeout)$/.test(step) ? [] : [node]));
-  const nodes = [...visited, ...(failure?.lostTo ? [failure.lostTo] : [])];
+  const lostTo = failure?.lostTo;
+  const nodes = lostTo ? [...visited, lostTo] : visited;
   return {
-    at,
+    nodes: nodes.filter((node, i) => node !== nodes[i - 1]),
     from: from?.name,
-    to: to?.name,
+    to: lostTo ? undefined : to?.name,
     isExternal: false,
     isPublished: port !== undefined,
-    nodes: nodes.filter((node, i) => node !== nodes[i - 1]),
-    isLost: failure?.lostTo !== undefined,
-    failure: failure && translated(failure.label),
+    isCutOff: lostTo !== undefined && !areLinked(places.network, failure!.node, lostTo),
   };
 }
 
-/**
- * The trip's route, which ends where the request was answered or failed. A route that is drawn as a wire stops
- * at a node's border, unless it can go straight on to the tile.
- */
-export function routeOf(trip: Trip, places: Places, isWire = false): Route | undefined {
-  const { nodes, isPublished } = trip;
-  const { grid, network } = places;
+/** The trip's route, which ends where the request was answered, waits or failed. */
+export function routeOf(trip: Trip, places: Places): Route | undefined {
+  const { nodes, isPublished, isCutOff } = trip;
+  const { grid } = places;
   const boxes = nodes.flatMap((node) => places.box(node) ?? []);
   if (boxes.length === 0 || boxes.length < nodes.length) return undefined;
   // Requests to published ports enter a node at the top. Other traffic between nodes uses the LAN below them.
   const isOnTop = isPublished || boxes.length === 1;
   const enter = (i: number, name?: string): Route => {
-    const box = boxes[i]!;
-    const tile = places.tile(nodes[i]!, name);
-    const y = isOnTop ? box.y : box.y + box.height;
-    if (!tile || (isWire && !(isOnTop && tile.isOnTop)))
-      return [{ x: (isOnTop ? places.gates(nodes[i]!)[0]! : centerOf(box)).x, y }];
-    const { x } = centerOf(tile);
-    return isOnTop && tile.isOnTop
-      ? [
-          { x, y },
-          { x, y: tile.y },
-        ]
-      : toSideOf(tile, y);
+    const node = nodes[i]!;
+    if (isOnTop) return toTask(places, node, name) ?? [centerOf(places.port(node)!)];
+    const tile = places.tile(node, name);
+    const y = boxes[i]!.y + boxes[i]!.height;
+    return tile ? toSideOf(tile, y) : [{ x: centerOf(boxes[i]!).x, y }];
   };
   const last = nodes.length - 1;
-  const end = enter(last, trip.isLost ? undefined : trip.to);
-  const start = last === 0 && trip.from === undefined ? end.slice(0, 1) : enter(0, trip.from);
-  const down = (i: number, [gate]: Route) => fromMesh(grid, boxes[i]!, gate!.x);
-  const route = trip.isExternal
-    ? [{ x: grid.mesh.x + 24, y: meshLine(grid) }, ...down(0, start)]
-    : start.toReversed();
-  if (last === 0 && trip.from !== undefined) {
-    const y = boxes[0]!.y - grid.gap.height / 2;
-    route.push({ x: start[0]!.x, y }, { x: end[0]!.x, y });
-  }
+  const start = enter(0, trip.from);
+  const end = enter(last, trip.to);
+  const route = [...(trip.isExternal ? fromClients(places, nodes[0]!)! : start.toReversed())];
   for (let i = 1; i <= last; i++) {
-    const from = i === 1 ? start : enter(i - 1);
-    const to = i === last ? end : enter(i);
+    const ends = [i === 1 ? start : enter(i - 1), i === last ? end : enter(i)];
     const leg = isOnTop
-      ? [...down(i - 1, from).toReversed(), ...down(i, to)]
-      : overLan(grid, boxes[i - 1]!, boxes[i]!, [from[0]!.x, to[0]!.x]);
-    if (trip.isLost && i === last && !areLinked(network, nodes[i - 1]!, nodes[i]!))
-      return [...route, ...untilWall(leg, grid)];
+      ? acrossMesh(places, nodes[i - 1]!, nodes[i]!)!
+      : overLan(grid, boxes[i - 1]!, boxes[i]!, [ends[0]![0]!.x, ends[1]![0]!.x]);
+    if (isCutOff && i === last) return [...route, ...untilWall(leg, grid)];
     route.push(...leg);
   }
   return [...route, ...end];
@@ -117,16 +80,48 @@ export function routeOf(trip: Trip, places: Places, isWire = false): Route | und
 export function untilWall(route: Route, { walls }: Grid): Route {
   for (const [i, to] of route.slice(1).entries()) {
     const from = route[i]!;
-    const axis = from.y === to.y ? 'x' : 'y';
-    const [hit] = walls
-      .filter(({ width, height }) => height > width === (axis === 'x'))
-      .map((wall) => centerOf(wall)[axis])
-      .filter((at) => (at - from[axis]) * (at - to[axis]) < 0)
-      .sort((a, b) => Math.abs(a - from[axis]) - Math.abs(b - from[axis]));
-    if (hit !== undefined) return [...route.slice(0, i + 1), { ...from, [axis]: hit }];
+    const hits = walls.flatMap((wall) => {
+      const axis = wall.height > wall.width ? 'x' : 'y';
+      const part = (centerOf(wall)[axis] - from[axis]) / (to[axis] - from[axis]);
+      return part > 0 && part <= 1 ? part : [];
+    });
+    if (hits.length > 0) return [...route.slice(0, i + 1), between(from, to, Math.min(...hits))];
   }
   const half = route.slice(0, route.length / 2);
-  const a = half.at(-1)!;
-  const b = route[half.length]!;
-  return [...half, { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }];
+  return [...half, between(half.at(-1)!, route[half.length]!, 0.5)];
+}
+
+const between = (a: Route[0], b: Route[0], part: number) => ({
+  x: a.x + (b.x - a.x) * part,
+  y: a.y + (b.y - a.y) * part,
+});
+
+/** A request that is stuck on a cut link waits at the node that it couldn't leave. */
+const standing = ({
+  node,
+  name,
+  cutFrom,
+}: RequestPlace): [node: string, task: string | undefined] =>
+  cutFrom ? [cutFrom, undefined] : [node, name];
+
+export function waysOf(places: Places, hasPorts: boolean): Ways {
+  const routes = new Map<string, Route | undefined>();
+  return {
+    unit: 1,
+    labels: (hasPorts ? places.names : [])
+      .map((name) => places.port(name)!)
+      .filter(({ width }) => width > 0),
+    route(life) {
+      const trip = lifeTrip(life);
+      const key = JSON.stringify(trip);
+      if (!routes.has(key)) routes.set(key, routeOf(trip, places));
+      return routes.get(key);
+    },
+    crossing({ entry, from, place }) {
+      const route = from ? undefined : acrossMesh(places, entry, place.node);
+      return route && place.cutFrom ? untilWall(route, places.grid) : route;
+    },
+    waiting: (place) => places.waiting(...standing(place)),
+    failures: (place) => places.failures(...standing(place)),
+  };
 }

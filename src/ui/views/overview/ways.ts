@@ -1,30 +1,15 @@
 /** The ways of requests: from the clients to a node's port, across the routing mesh, and from a port to a task. */
+import { curve, type Route } from '../marks/ways';
 import { centerOf, type Point, type Rect } from './layout';
 import type { Places } from './picture';
 
-type Way = readonly Point[];
-
-const STEPS = 16;
 /** The ways leave the clients' bar across this part of its width. */
 const FAN = 0.4;
 /** The distance of a way from the tiles that it passes. */
 const GUTTER = 3;
 
-/** A cubic Bézier curve. */
-function curve(a: Point, b: Point, c: Point, d: Point): Point[] {
-  return Array.from({ length: STEPS + 1 }, (_, i) => {
-    const t = i / STEPS;
-    const s = 1 - t;
-    const along = (axis: 'x' | 'y') =>
-      Math.round(
-        10 * (s ** 3 * a[axis] + 3 * s * t * (s * b[axis] + t * c[axis]) + t ** 3 * d[axis]),
-      ) / 10;
-    return { x: along('x'), y: along('y') };
-  });
-}
-
 /** A curve that leaves and arrives vertically. `bend`: the part of the height at which it runs sideways. */
-function drop(from: Point, to: Point, bend = 0.5): Point[] {
+function drop(from: Point, to: Point, bend = 0.5): Route {
   const y = from.y + (to.y - from.y) * bend;
   return curve(from, { x: from.x, y }, { x: to.x, y }, to);
 }
@@ -50,7 +35,7 @@ function descentTo(places: Places, node: string): Point[] | undefined {
 }
 
 /** Ends at the center of the node's port. */
-export function fromClients(places: Places, node: string): Way | undefined {
+export function fromClients(places: Places, node: string): Route | undefined {
   const { clients, grid } = places;
   const down = descentTo(places, node);
   if (!down) return undefined;
@@ -64,7 +49,7 @@ export function fromClients(places: Places, node: string): Way | undefined {
 }
 
 /** An arch from the center of one port to the center of another. */
-export function acrossMesh(places: Places, from: string, to: string): Way | undefined {
+export function acrossMesh(places: Places, from: string, to: string): Route | undefined {
   const up = descentTo(places, from)?.toReversed();
   const down = descentTo(places, to);
   if (!up || !down) return undefined;
@@ -76,7 +61,7 @@ export function acrossMesh(places: Places, from: string, to: string): Way | unde
 }
 
 /** From the center of a node's port to the top of a tile or, below the first row, to its side. */
-export function toTask(places: Places, node: string, name: string | undefined): Way | undefined {
+export function toTask(places: Places, node: string, name: string | undefined): Route | undefined {
   const port = places.port(node);
   const tile = places.tile(node, name);
   if (!port || !tile) return undefined;

@@ -54,6 +54,7 @@ export function Comparison({ source, whatIf, fault, value, setValue }: Props) {
               title={title}
               frame={frame}
               last={last}
+              speed={playback.speed}
               from={from}
               progress={progress}
             />

@@ -57,6 +57,7 @@ export function RunsDialog({ source, runs, close }: Props) {
               label={i === 0 ? runs.ownLabel : runs.labLabel}
               frame={frame}
               last={last}
+              speed={playback.speed}
               from={0}
               progress={undefined}
             >

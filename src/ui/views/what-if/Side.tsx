@@ -6,6 +6,7 @@ import { FRAME_US } from '../../../host';
 import { secondsWithoutLeader } from '../../../labs/texts';
 import type { Fork } from '../../../model';
 import { hasContainers } from '../../../model/scene/outage-cause';
+import { MovingScene } from '../diagram/LiveScene';
 import { ScenePicture } from '../diagram/ScenePicture';
 import { stateText } from '../host/host-words';
 import { stateWord } from '../words/terms';
@@ -24,6 +25,8 @@ interface Props {
   readonly hasLoad: boolean;
   readonly frame: number;
   readonly last: number;
+  /** How fast the frames follow each other; 0 in a pause. */
+  readonly speed: number;
   /** The time of the first frame, after the fork. */
   readonly from: number;
   /** Takes the place of the leader's strip and its totals. */
@@ -31,7 +34,7 @@ interface Props {
 }
 
 export function Side(props: Props) {
-  const { title, label, fork, progress, hasLoad, frame, last, from, children } = props;
+  const { title, label, fork, progress, hasLoad, frame, last, speed, from, children } = props;
   // A side with traffic draws its request strip. Otherwise the strip shows when the swarm had a leader.
   const hasTraffic = fork?.frames.at(-1)!.requests !== undefined;
   const hasSwarm = fork?.frames.some(({ quorums }) => quorums.some(Boolean));
@@ -58,7 +61,8 @@ export function Side(props: Props) {
           <GossipSide beliefs={fork.beliefs} frame={frame} last={last} />
         </>
       ) : fork ? (
-        <ScenePicture
+        <MovingScene
+          moment={{ now: past.at(-1)!.now ?? 0, speed, stretch: 1 }}
           scene={hasLoad ? past.at(-1)! : { ...past.at(-1)!, load: undefined }}
           view={isAboutRaft ? 'raft' : 'overview'}
           isNarrow

@@ -19,12 +19,13 @@ export function usePlayback(last: number, forks: readonly Fork[] | undefined) {
   const [wantsToPlay, setPlaying] = useState(true);
   const isPlaying = wantsToPlay && frame < last;
   const canAdvance = isPlaying && frame < ready;
+  const ms = Math.min(FRAME_US / 1000, PLAY_MS / last);
+  const speed = canAdvance ? FRAME_US / 1000 / ms : 0;
   useEffect(() => {
     if (!canAdvance) return undefined;
-    const ms = Math.min(FRAME_US / 1000, PLAY_MS / last);
     const timer = setInterval(() => setFrame((at) => Math.min(last, at + 1)), ms);
     return () => clearInterval(timer);
-  }, [canAdvance, last]);
+  }, [canAdvance, last, ms]);
   const toggle = () => {
     setPlaying(!isPlaying);
     setFrame(frame === last ? 0 : frame);
@@ -33,5 +34,5 @@ export function usePlayback(last: number, forks: readonly Fork[] | undefined) {
     setPlaying(false);
     setFrame(to);
   };
-  return { frame, shown: frame <= ready ? forks : undefined, isPlaying, toggle, seek };
+  return { frame, shown: frame <= ready ? forks : undefined, isPlaying, speed, toggle, seek };
 }

@@ -1,0 +1,72 @@
+/** The whole route of one request: the one that is selected in the Request panel, or that of the last command. */
+import { memo, useMemo } from 'react';
+import { translated } from '../../../i18n';
+import { useCluster, useModel } from '../../state/cluster-store';
+import { ClippedSprites, FailureBadge } from '../marks/StillMarks';
+import type { Sprite } from '../marks/sprites';
+import { labelBadge } from '../marks/strips';
+import type { Ways } from '../marks/ways';
+import { useChosenRequest } from '../request/chosen';
+import { flowsOf } from '../request/flows';
+import { pathOf } from '../request/path';
+import type { Places } from './picture';
+import { chosenTrip, routeOf } from './trips';
+
+interface Props {
+  readonly places: Places;
+  readonly ways: Ways;
+  /** The ID of the user's last command. */
+  readonly own: number | undefined;
+}
+
+function useShownRequest(own: number | undefined) {
+  const chosen = useChosenRequest((s) => s.request);
+  const hops = useCluster((s) => s.hops);
+  const nodes = useModel((model) => model.nodes);
+  const flows = useMemo(() => flowsOf(hops).filter(({ cause }) => cause === own), [hops, own]);
+  return (
+    chosen ?? flows.map((flow) => pathOf(flow, nodes)).find(({ to, failure }) => to ?? failure)
+  );
+}
+
+export const RequestPath = memo(function RequestPath({ places, ways, own }: Props) {
+  const request = useShownRequest(own);
+  const trip = request && chosenTrip(request, places);
+  const node = trip?.nodes.at(trip.isCutOff ? -2 : -1);
+  // A counted badge takes the label's place.
+  const isCounted = useModel(({ inFlight }) =>
+    inFlight.failures.some(({ place }) => (place.cutFrom ?? place.node) === node),
+  );
+  const route = trip && routeOf(trip, places);
+  if (!route) return null;
+  const { failure } = request!;
+  const tiles = [places.tile(trip.nodes[0]!, trip.from), places.tile(node!, trip.to)];
+  const always = { from: 0, to: Infinity };
+  const sprites: Sprite[] = [
+    { ...always, key: 'route', look: 'own-way', route },
+    { ...always, key: 'end', look: failure ? 'failure' : 'answer', route: route.slice(-1) },
+  ];
+  const strip = places.failures(node!, trip.to)!;
+  return (
+    <g className="marks">
+      {tiles.map(
+        (tile, i) =>
+          tile && (
+            <rect
+              key={i}
+              className="mark-chosen"
+              x={tile.x}
+              y={tile.y}
+              width={tile.width}
+              height={tile.height}
+              rx={7}
+            />
+          ),
+      )}
+      <ClippedSprites sprites={sprites} ways={ways} now={0} />
+      {failure && !isCounted && (
+        <FailureBadge badge={labelBadge(strip, translated(failure.label))} unit={1} />
+      )}
+    </g>
+  );
+});

@@ -1,0 +1,65 @@
+/**
+ * The protocol messages that the Overview draws: those that tell something. The Raft and Gossip views have the routine
+ * ones. A message takes far less than a frame, so its journey is stretched.
+ */
+import type { Flight } from '../../../host';
+import type { ClusterState } from '../../state/cluster-store';
+import { momentOf } from '../marks/moment';
+import type { Sprite } from '../marks/sprites';
+import type { Places } from './picture';
+import { overLan } from './routes';
+import { untilWall } from './trips';
+
+/** How long a message is shown at normal speed. */
+const MESSAGE_US = 600_000;
+const SAME_US = 10_000;
+/** More than this many dots couldn't be told apart. */
+const MAX_MESSAGES = 120;
+
+const ROUTINE: readonly Flight['kind'][] = ['heartbeat', 'heartbeat-answer', 'health-check'];
+
+/** Gossip and a node's exchanges with the dispatcher are routine, unless a command caused them. */
+const isRoutine = ({ channel, kind, cause }: Flight) =>
+  ROUTINE.includes(kind) || ((channel === 'gossip' || channel === 'dispatcher') && cause === 0);
+
+const isTelling = (flight: Flight) =>
+  flight.channel !== 'request' &&
+  (!isRoutine(flight) || flight.arrivesAt === undefined || flight.touched !== undefined);
+
+const endOf = ({ sentAt, arrivesAt = sentAt }: Flight, stretch: number) =>
+  Math.max(sentAt + MESSAGE_US * stretch, arrivesAt);
+
+export function messagesUnderWay(state: ClusterState): readonly Flight[] {
+  const { now, stretch } = momentOf(state);
+  return state.flights
+    .filter((flight) => endOf(flight, stretch) > now && isTelling(flight))
+    .slice(-MAX_MESSAGES);
+}
+
+export interface Message extends Sprite {
+  readonly flight: Flight;
+}
+
+/** `own` is the ID of the user's last command. */
+export function messageSprites(
+  flights: readonly Flight[],
+  places: Places,
+  stretch: number,
+  own: number | undefined,
+): Message[] {
+  const messages = flights.flatMap((flight): Message[] => {
+    const { from, to, sentAt, arrivesAt, channel, cause } = flight;
+    const sender = places.box(from);
+    const receiver = places.box(to);
+    if (!sender || !receiver) return [];
+    const isLost = arrivesAt === undefined;
+    const look = channel === 'gossip' ? 'gossip' : cause === own ? 'own' : 'message';
+    const whole = overLan(places.grid, sender, receiver);
+    const end = endOf(flight, stretch);
+    // Messages that take the same way at the same time would cover each other.
+    const key = [from, to, look, isLost, ...[sentAt, end].map((at) => Math.floor(at / SAME_US))];
+    const route = isLost ? untilWall(whole, places.grid) : whole;
+    return [{ key: key.join(), look, route, from: sentAt, to: end, isLost, flight }];
+  });
+  return [...new Map(messages.map((one) => [one.key, one])).values()];
+}
