@@ -178,6 +178,6 @@ function balancerTimers(inFlight: ClusterReport['inFlight'], cluster: Cluster): 
 
 const unledNodes = ({ nodes, swarms }: Cluster): Found[] =>
   nodes
-    .filter((node) => node.record && !node.isDown && !isRunningNode(node))
+    .filter((node) => !node.isDown && !isRunningNode(node))
     .filter(({ swarm }) => swarm !== undefined && !swarms[swarm]!.hasQuorum)
     .map((node) => ({ kind: 'no-quorum', on: onNode(node) }));

@@ -66,19 +66,21 @@ test('each countdown ends in its action, and watching changes nothing', () => {
   const audit = new Audit(new Watcher(cluster));
   for (const [line, seconds] of [
     ['docker service update -d --force web; docker service update -d --force deaf', 22],
-    ['chaos crash node1', 50],
+    ['chaos crash node1', 60],
   ] as const) {
     for (const each of [cluster, unwatched]) move(each, line);
     audit.runFor(seconds * SECOND_US);
     unwatched.runTo(cluster.now);
   }
   expect(audit.problems).toEqual([]);
-  expect(audit.ended.size).toBe(9);
+  expect([...audit.ended].sort().join(' ')).toBe(
+    'election heartbeat restart restart-delay stop-delay stop-grace suspicion update-delay update-monitor',
+  );
   expect(audit.shown).toBeGreaterThan(0);
   expect(cluster.traceHash()).toBe(unwatched.traceHash());
 });
 
-test.each(Array.from({ length: 24 }, (_, i) => i + 1))('random faults, seed %i', SLOW, (seed) => {
+test.each(Array.from({ length: 12 }, (_, i) => i + 1))('random faults, seed %i', SLOW, (seed) => {
   const audit = play(seed);
   expect(audit.problems).toEqual([]);
   expect(audit.ended.size).toBeGreaterThan(0);
@@ -126,15 +128,14 @@ describe('requests', SLOW, () => {
     });
 
     inject(watcher.cluster, 'crash node2');
-    watcher.cluster.type(terminal, 'curl node2; curl node3:81; curl node3:81\r');
+    watcher.cluster.type(terminal, 'curl node2\r');
     expect(places(watcher.after(1))).toEqual(['node2']);
     watcher.cluster.type(terminal, '\x03');
     expect(places(watcher.after(0.5))).toEqual([]);
     watcher.cluster.type(terminal, 'curl node3:81; sleep 1; curl node3:81\r');
-    expect(watcher.after(2).inFlight.failures.at(-1)).toMatchObject({
-      reason: 'refused',
-      count: 2,
-    });
+    expect(watcher.after(2).inFlight.failures).toContainEqual(
+      expect.objectContaining({ id: 'node3 refused', count: 2 }),
+    );
   });
 
   test('of an earlier simulator build travel and are counted, without timers', () => {

@@ -2,7 +2,7 @@
 import { BADGE_US, sumOfCounts, type RequestReport } from '../../../api';
 import { InlineCluster } from '../../../host/inline';
 import { MILLISECOND_US, RandomStream, SECOND_US } from '../../../lib/base';
-import { managerNamed, nodeNamed, serviceWithId, taskWithId } from '../..';
+import { managerNamed, nodeNamed, serviceWithId, taskWithId, timersOn } from '../..';
 import type { ClusterModel, TimerFacts } from '../..';
 import { must } from './swarm';
 import { Watcher } from './watcher';
@@ -28,8 +28,12 @@ const containerOf = ({ nodes }: ClusterModel, { id }: TimerFacts['on']) =>
     .flatMap(({ engine }) => engine?.containers ?? [])
     .find((each) => each.id === id || each.taskId === id);
 
-const suspectsOf = ({ nodes }: ClusterModel, name: string) =>
-  nodes.filter(({ gossip }) => gossip?.some((m) => m.name === name && m.state === 'suspect'));
+function suspectsOf(model: ClusterModel, name: string) {
+  const { address } = nodeNamed(model, name)!;
+  return model.nodes.filter(({ gossip }) =>
+    gossip?.some((member) => member.address === address && member.state === 'suspect'),
+  );
+}
 
 type Effect = (on: TimerFacts['on'], before: ClusterModel, after: ClusterModel) => boolean;
 
@@ -84,7 +88,9 @@ const EFFECTS: Partial<Record<TimerFacts['kind'], readonly [number, Effect]>> = 
     ({ id }, a, b) => {
       const known = serviceWithId(a, id)!.history.map((task) => task.id);
       const hasNewTask = serviceWithId(b, id)!.history.some((task) => !known.includes(task.id));
-      return hasNewTask || b.timers.some((timer) => timer.id === `update-monitor ${id}`);
+      // The next slot may be up to date already, or there may be none.
+      const waitOf = (model: ClusterModel) => timersOn(model.timers, id)[0]?.countdown!.startedAt;
+      return hasNewTask || waitOf(b)! > waitOf(a)!;
     },
   ],
   'update-monitor': [
