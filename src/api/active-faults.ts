@@ -56,3 +56,12 @@ export function workloadNames(name: string, labels: ContainerSummary['Labels']):
 
 export const isPartOf = (workload: Workload, node: string, names: WorkloadNames): boolean =>
   names[workload.kind] === workload.name && (workload.nodes?.includes(node) ?? true);
+
+/** A rule of `chaos delay NAME TIME`. */
+export interface WorkloadDelay {
+  readonly workload: Workload;
+  /** Its names without a prefix, which end the delay even after its containers are gone. */
+  readonly aliases: readonly string[];
+  readonly delayUs: number;
+  readonly jitterUs: number;
+}

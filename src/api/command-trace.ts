@@ -51,6 +51,14 @@ export interface PushedLayers {
   readonly wasSent: readonly boolean[];
 }
 
+/** The things that the names in a `chaos` command turned out to mean. */
+export interface CommandTargets {
+  /** The nodes that it names. */
+  readonly nodes: readonly string[];
+  /** Set if it names containers, tasks or services. Earlier simulator builds don't report them. */
+  readonly containers?: readonly { readonly node: string; readonly name: string }[];
+}
+
 export type CommandEvent =
   /** A shell starts a line. `within` is the command that opened this shell, such as `ssh` or `docker exec`. */
   | {
@@ -95,13 +103,11 @@ export type CommandEvent =
       readonly isDone: boolean;
     }
   /** A `chaos` command that changed something. */
-  | {
+  | ({
       readonly kind: 'fault';
       readonly verb: string;
       readonly args: readonly string[];
-      /** The nodes that it names. */
-      readonly nodes: readonly string[];
-    }
+    } & CommandTargets)
   | HopRecord;
 
 /** A node's report of one event. `pid` is 0 for the daemon and for `chaos`. */

@@ -2,6 +2,7 @@
  * The inputs and outputs of a simulated node. The simulation loop (sim/) owns time and the network and knows
  * nothing about what a node does. The node (node/) knows only this interface.
  */
+import type { WorkloadDelay } from './active-faults';
 import type { ApiHead, ApiRequest } from './http';
 import type { LookAnswer } from './look';
 import type { MessageContent } from './message-content';
@@ -163,6 +164,8 @@ export type MachineFault =
   | { readonly kind: 'kill-container'; readonly container: string; readonly oom: boolean }
   /** Stops or continues every process of a container, without the engine's knowledge. */
   | { readonly kind: 'hang-container'; readonly container: string; readonly on: boolean }
+  /** Delays what these containers send. */
+  | { readonly kind: 'workload-delays'; readonly delays: readonly WorkloadDelay[] }
   /** Changes the time that the engine takes to start a container; 0 restores the scenario's. */
   | { readonly kind: 'container-start'; readonly us: number }
   /** Fires a manager's election timer now. */

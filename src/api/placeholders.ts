@@ -1,4 +1,5 @@
 /** Types and names for the placeholder server, which runs in place of an app that Drydock can't run. */
+import { withoutDigest } from './reference';
 import { english } from '../lib/base';
 import type { AppBehavior } from './apps';
 
@@ -77,3 +78,20 @@ export const CHECK_LABEL = 'drydock.check';
 
 /** A query parameter that makes a pull fail instead of getting a placeholder, so Compose builds the image. */
 export const BUILDABLE = 'drydock-buildable';
+
+/** The names by which `chaos app` and `chaos placeholder` can refer to a container. '' means every container. */
+export function placeholderNames(
+  name: string,
+  reference: string,
+  labels: Readonly<Record<string, string>> | null | undefined,
+): string[] {
+  const image = withoutDigest(reference);
+  return [
+    '',
+    name.replace(/^\//, ''),
+    image,
+    /:[^/]+$/.test(image) ? image.replace(/:[^/:]+$/, '') : `${image}:latest`,
+    labels?.['com.docker.swarm.service.name'] ?? '',
+    labels?.['com.docker.compose.service'] ?? '',
+  ];
+}

@@ -4,13 +4,8 @@
  */
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import {
-  jsonRequest,
-  type ActiveFault,
-  type InFlightReport,
-  type NodeScreen,
-  type RequestReport,
-} from '../../api';
+import { jsonRequest, type ActiveFault, type ContainerSummary } from '../../api';
+import type { InFlightReport, NodeScreen, RequestReport } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import {
   Chaos,
@@ -22,9 +17,10 @@ import {
   type ChaosEffect,
   type ChaosMemory,
   type ChaosNode,
+  type Look,
 } from '../../sim/loop';
-import type { ConnectionTables, Talk } from '../engine/cluster';
-import { ask } from '../engine/exchange';
+import type { ChaosAnswer, ConnectionTables, Talk } from '../engine/cluster';
+import { ask, getJson } from '../engine/exchange';
 import { isIdle } from '../engine/idleness';
 import { EngineWatch } from '../engine/watch';
 import { logged } from '../faults';
@@ -63,12 +59,6 @@ export interface ClusterRecord {
   readonly hub: HubState;
 }
 
-interface Answer {
-  readonly isChange?: boolean;
-  readonly text: string;
-  readonly exitCode: number;
-}
-
 /** The simulator's `chaos` subcommands that real nodes don't support, with the reasons. */
 const IMPOSSIBLE: Refusals = {
   drop: `individual packets can't be dropped; use "loss" or "cut"`,
@@ -86,6 +76,7 @@ const IMPOSSIBLE: Refusals = {
   placeholder: 'real engines run the real apps',
   app: 'real engines run the real apps',
   hang: 'run "docker kill --signal STOP CONTAINER" instead',
+  'delay SERVICE': 'only the links between nodes can be delayed; name a node instead',
   'start-time': 'real containers take as long to start as they need',
   demo: 'failure demos need virtual time',
 };
@@ -93,6 +84,7 @@ const NO_NETEM = `this host's kernel doesn't support netem; use "loss" or "cut"`
 const FILL =
   'rm -f /var/tmp/.full; fallocate -l "$(df --output=avail -B1 /var | tail -1)" /var/tmp/.full';
 const KILL_MS = 10_000;
+const LIST_MS = 3000;
 const DISK_IS_FULL =
   "this cluster doesn't have enough disk space for another node; delete some files or images first";
 /** The fraction of a cluster's disk quota that is reserved for pushed images. */
@@ -310,7 +302,7 @@ export class ManagedCluster {
     return this.members.map(({ machine }) => {
       const { name, address } = machine.plan;
       const { power, frozen } = machine;
-      return { name, address, power, frozen, faults: this.chaos.faults(name) };
+      return { name, address, power, frozen, faults: this.chaos.state.faults(name) };
     });
   }
 
@@ -322,7 +314,7 @@ export class ManagedCluster {
   }
 
   get faults(): readonly ActiveFault[] {
-    return this.chaos.active();
+    return this.chaos.state.active();
   }
 
   machine(name: string): Machine | undefined {
@@ -419,7 +411,7 @@ export class ManagedCluster {
     member.stop();
     this.members.splice(this.members.indexOf(member), 1);
     this.network.remove(name);
-    this.chaos.forget(name);
+    this.chaos.state.conditions.delete(name);
     this.version++;
     await this.change(() => member.machine.destroy());
   }
@@ -454,7 +446,7 @@ export class ManagedCluster {
   }
 
   /** Runs one chaos command. Resolves once it has been applied. */
-  break(line: string): Promise<Answer> {
+  break(line: string): Promise<ChaosAnswer> {
     return this.change(() => this.disturb(line));
   }
 
@@ -465,16 +457,8 @@ export class ManagedCluster {
     return { ...IMPOSSIBLE, ...refuses, ...Object.fromEntries(slow) };
   }
 
-  private async disturb(line: string): Promise<Answer> {
-    const verb = line.trim().split(/\s+/)[0] ?? '';
-    const reason = this.refuses[verb];
-    if (reason !== undefined) {
-      return {
-        text: `chaos: ${verb} is not available in real mode: ${reason}\n`,
-        exitCode: 1,
-      };
-    }
-    const { text, exitCode, entries, isChange = false } = this.chaos.apply(line, 0);
+  private async disturb(line: string): Promise<ChaosAnswer> {
+    const { text, exitCode, entries, isChange = false, targets } = await this.applyChaos(line);
     await this.breakLinks();
     const hub = hubAfter(entries);
     if (hub) await this.turnHub(hub);
@@ -486,7 +470,28 @@ export class ManagedCluster {
       }),
     );
     this.version++;
-    return { text, exitCode, isChange };
+    return { text, exitCode, isChange, ...(targets && { targets }) };
+  }
+
+  private async applyChaos(line: string): Promise<ChaosEffect> {
+    const seen: (Look & { screens: NodeScreen[] })[] = [];
+    for (;;) {
+      const effect = this.chaos.apply(line, 0, { seen, refuses: this.refuses });
+      if (!effect.needs) return effect;
+      const screens = effect.needs.part === 'engine' ? await this.listAgain() : this.screens();
+      seen.push({ ...effect.needs, screens });
+    }
+  }
+
+  /** The screens with the containers of this instant. A monitor may not know one that has just started. */
+  private listAgain(): Promise<NodeScreen[]> {
+    const screens = this.screens().map(async (screen) => {
+      const { power, frozen, socket } = this.machine(screen.name)!;
+      if (power === 'off' || frozen) return screen;
+      const listed = await getJson<ContainerSummary[]>(socket, '/containers/json?all=1', LIST_MS);
+      return { ...screen, containers: listed ?? screen.containers };
+    });
+    return Promise.all(screens);
   }
 
   private async startHttpServer(): Promise<void> {

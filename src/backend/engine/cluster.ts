@@ -6,6 +6,7 @@ import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
 import type { ActiveFault, InFlightReport, NodeScreen, RequestReport } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
+import type { ChaosEffect } from '../../sim/loop';
 import type { CommandAnswer, CommandOptions } from '../cluster/command';
 import type { PageProxy } from '../cluster/page-proxy';
 
@@ -43,6 +44,8 @@ export interface ConnectionTables {
   readonly ingress: string;
 }
 
+export type ChaosAnswer = Pick<ChaosEffect, 'text' | 'exitCode' | 'isChange' | 'targets'>;
+
 export interface RealCluster {
   /** Incremented whenever the state that the page shows changes. */
   readonly version: number;
@@ -77,7 +80,5 @@ export interface RealCluster {
   /** The `chaos` subcommands that don't work on this cluster, with the reasons. */
   readonly refuses: Refusals;
   /** Runs one chaos command. Resolves once it has been applied. */
-  break(
-    line: string,
-  ): Promise<{ readonly text: string; readonly exitCode: number; readonly isChange?: boolean }>;
+  break(line: string): Promise<ChaosAnswer>;
 }

@@ -113,7 +113,7 @@ describe('a served node', () => {
     };
     expect(await post('/_drydock/chaos', 'freeze node1')).toMatchObject([
       200,
-      { text: 'freeze node1\n', exitCode: 0 },
+      { text: 'froze node1; end this with "chaos thaw node1"\n', exitCode: 0 },
     ]);
     expect(await post('/_drydock/chaos', '{"line":"freeze node9"}')).toMatchObject([
       400,

@@ -118,7 +118,7 @@ test('a health check replaces a hung container', { tags: ['slow'] }, () => {
 });
 
 test('chaos lists a hung container, and mends it', { tags: ['slow'] }, () => {
-  const cluster = fork(hang('api', 'node2'), 'hang mistyped on node1', 3);
+  const cluster = fork(hang('api', 'node2'), 3);
   expect(cluster.chaos('list').text).toMatch(/^node2: container api\.1\.\w+ is hung\n$/);
   expect(result(play(cluster, 'mend', 6)).last).toBeUndefined();
   expect(cluster.chaos('list').text).toBe('nothing is broken\n');

@@ -126,7 +126,13 @@ function faultActions({ verb, args, nodes, at }: CommandFault, view: LabView): T
   if (!/^(partition|isolate)$/.test(verb) || nodes.length === 0) return [action(args)];
   const named = args.join(' ').split(/[/|]/);
   const rest = Object.keys(view.screens).filter((node) => !nodes.includes(node));
-  const groups = [...named.map((group) => group.match(/node\d+/g) ?? []), rest];
+  // `nodes` also has the node that the word "leader" meant.
+  const leader = nodes.filter((node) => !args.join().split(/\W/).includes(node));
+  const membersOf = (group: string) => [
+    ...(group.match(/node\d+/g) ?? []),
+    ...(/\bleader\b/.test(group) ? leader : []),
+  ];
+  const groups = [...named.map(membersOf), rest];
   return [action(groups.map((group) => group.toSorted().join()).filter(Boolean), 'partition')];
 }
 

@@ -58,14 +58,16 @@ export function withCommandEvents(
 
 /** The engine doesn't notice a hang, so only the command shows it. */
 function* hangEvents({ model, command }: StorySource): Generator<ClusterEvent> {
-  for (const { verb, args, at } of command.facts?.faults ?? []) {
-    if (verb !== 'hang' || args.at(-1) === 'off') continue;
-    const given = args[0] ?? '';
-    const node = args.at(-1) ?? '';
-    const found = nodeNamed(model, node)?.engine?.containers.find(
-      ({ id, record }) => id.startsWith(given) || record.Names.includes(`/${given}`),
-    );
-    if (found) yield event({ at, node }, { kind: 'container-hung' }, found.name);
+  for (const { verb, args, at, containers } of command.facts?.faults ?? []) {
+    if (verb !== 'hang' || args.includes('off')) continue;
+    // An earlier simulator build reports only the words: "hang CONTAINER on NODE".
+    for (const { node, name } of containers ?? [{ node: args.at(-1) ?? '', name: args[0] ?? '' }]) {
+      const found = nodeNamed(model, node)?.engine?.containers.find(
+        ({ id, record }) =>
+          record.Names.includes(`/${name}`) || (!containers && id.startsWith(name)),
+      );
+      if (found) yield event({ at, node }, { kind: 'container-hung' }, found.name);
+    }
   }
 }
 

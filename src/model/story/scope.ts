@@ -2,7 +2,8 @@
 import type { XrayEvent } from '../../host';
 import type { ClusterModel } from '../cluster/facts';
 import { nodeNamed } from '../cluster/find';
-import { flagValues, isFromRealShell, type ApiWrite, type CommandFacts } from '../commands/facts';
+import { flagValues, isFromRealShell } from '../commands/facts';
+import type { ApiWrite, CommandFacts, CommandFault } from '../commands/facts';
 import { causesOf, FAULTS, HALTS, isBoot, perObject, REPAIRS } from './causes';
 import type { ClusterEvent, Happening } from './facts';
 
@@ -37,6 +38,10 @@ const FAILURES: readonly Happening['kind'][] = ['task-exited', 'task-rejected', 
 const UNTOLD: readonly Happening['kind'][] = ['commits', 'votes', 'update-ended'];
 /** These faults do nothing to the swarm's nodes or links. */
 const LOCAL_FAULTS = ['traffic', 'kill', 'oom', 'hang', 'app', 'start-time'];
+const isLocal = ({ verb, containers }: CommandFault) =>
+  LOCAL_FAULTS.includes(verb) || containers !== undefined;
+/** An earlier simulator build reports only the words that were typed. */
+const namesIn = ({ args, containers }: CommandFault) => containers?.map(({ name }) => name) ?? args;
 
 /** Real mode doesn't report API writes, so the parsed `docker` commands stand in for them. */
 export const untracedCalls = (facts: CommandFacts | undefined) =>
@@ -47,7 +52,7 @@ export function isClusterWide(facts: CommandFacts | undefined): boolean {
   if (!facts) return true;
   const { faults, writes, changesHost, docker, mayWrite } = facts;
   return (
-    faults.some(({ verb }) => !LOCAL_FAULTS.includes(verb)) ||
+    !faults.every(isLocal) ||
     writes.some(({ object }) => object === 'node' || object === 'swarm') ||
     untracedCalls(facts).some(({ command }) => /^(node|swarm) /.test(command)) ||
     changesHost ||
@@ -113,8 +118,12 @@ const EXITS = /^(task-exited|container-(exited|removed|paused))$/;
 function actedAt(facts: CommandFacts, event: ClusterEvent, model: ClusterModel): number {
   const { kind } = event.fact;
   const isNear = ({ at }: { at: number }) => at <= event.at && event.since - at < LAG_US;
-  const faults = facts.faults.filter(isNear).filter(({ verb, args, nodes }) => {
-    if (LOCAL_FAULTS.includes(verb)) return EXITS.test(kind) && refersTo(args[0] ?? '', event);
+  const faults = facts.faults.filter(isNear).filter((fault) => {
+    const { verb, nodes } = fault;
+    if (isLocal(fault))
+      return (
+        verb !== 'delay' && EXITS.test(kind) && namesIn(fault).some((name) => refersTo(name, event))
+      );
     if (![HALTS, FAULTS, REPAIRS].some((kinds) => kinds.includes(kind))) return false;
     // A repair right after a fault is as close to the fault's event as the fault is, and the other way around.
     if ((REPAIRS.includes(kind) ? HALT_VERBS : REPAIR_VERBS).test(verb)) return false;
@@ -229,7 +238,7 @@ function guessedEvents({
   const given = [
     ...untracedCalls(facts).flatMap(({ args }) => args.map((arg) => arg.split('=')[0]!)),
     ...(facts?.writes.map(({ name }) => name) ?? []),
-    ...(facts?.faults.flatMap(({ args }) => args) ?? []),
+    ...(facts?.faults.flatMap((fault) => [...fault.args, ...namesIn(fault)]) ?? []),
   ];
   const failed = new Set<string>();
   const busy = new Set<string>();

@@ -62,6 +62,18 @@ export class Deliveries {
     this.traffic?.revise(flight, all.find((each) => each.flight === flight)!.at + us, 'delayed');
   }
 
+  /** Brings forward the messages in flight for which `dueAt` returns an earlier time. They keep their order. */
+  hurry(dueAt: (delivery: Delivery) => number | undefined): void {
+    const all = Array.from({ length: this.queue.size }, () => this.queue.take()!);
+    const hurried = new Map<number, number>();
+    for (const each of all) {
+      const at = Math.min(each.at, dueAt(each) ?? Infinity);
+      if (at < each.at) hurried.set(each.flight, at);
+      this.add({ ...each, at });
+    }
+    this.traffic?.hurry(hurried);
+  }
+
   isUnderWay(flight: number): boolean {
     return !this.lost.has(flight) && !!this.queue.find((delivery) => delivery.flight === flight);
   }

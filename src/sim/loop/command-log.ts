@@ -66,12 +66,17 @@ export class CommandLog {
     id: number,
     at: number,
     line: string,
-    { isChange }: Pick<ChaosEffect, 'isChange'>,
+    { isChange, targets }: Pick<ChaosEffect, 'isChange' | 'targets'>,
   ): void {
     const [verb = '', ...args] = splitWords(line);
     const nodes = args.flatMap((arg) => arg.match(/\bnode\d+/g) ?? []);
     if (isChange)
-      this.add(id, { at, node: '', pid: 0, event: { kind: 'fault', verb, args, nodes } });
+      this.add(id, {
+        at,
+        node: '',
+        pid: 0,
+        event: { kind: 'fault', verb, args, nodes, ...targets },
+      });
     if (isChange && verb === 'demo') this.demo = id;
   }
 }

@@ -2,7 +2,7 @@
  * The data exchanged between the simulation loop and the nodes. It is all plain data, because with worker
  * hosts it crosses a MessagePort.
  */
-import type { Input, KeptAnswer, NodeScreen, Output } from '../../api';
+import type { Input, KeptAnswer, NodeScreen, Output, ScreenPart } from '../../api';
 
 /** Faults that the simulation loop applies to a node from outside, without notifying the node's software. */
 export type Control =
@@ -67,8 +67,8 @@ export interface NodeWork {
   readonly maxSteps: number;
   /** During a replay, the `Computation` results (node-runner.ts) that were recorded at the window's start time. */
   readonly told?: readonly RecordedAnswer[];
-  /** If true, the node also reports its state, so that a failure demo can evaluate its wait conditions. */
-  readonly observe?: boolean | 'with-gossip';
+  /** If set, the node also reports its state, for a failure demo's conditions or a chaos command's names. */
+  readonly observe?: boolean | 'with-gossip' | readonly ScreenPart[];
 }
 
 export interface NodeResult {

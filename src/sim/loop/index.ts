@@ -1,5 +1,5 @@
 export { Deliveries, describeAction } from './agenda';
-export { Chaos, type ChaosEffect, type ChaosMemory } from './chaos/chaos';
+export { Chaos, type ChaosEffect, type ChaosMemory, type Look } from './chaos/chaos';
 export type { ChaosNode, Fault } from './chaos/node-faults';
 export { CHECK_EVERY_US, balancerOf, entryNodes, type TrafficPlan } from './clients/balancer';
 export type { TrafficSource } from './clients/command';

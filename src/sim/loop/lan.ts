@@ -4,6 +4,7 @@ import type { Channel, Input, MessageContent, MessageKind } from '../../api';
 import { Deliveries } from './agenda';
 import type { NodeEntry } from './node-table';
 import { Network } from './network';
+import { nodeName } from './scenario';
 import { Traffic } from './traffic';
 
 /** Size of a TCP RST including its Ethernet frame, in bytes. */
@@ -105,6 +106,15 @@ export class Lan {
       this.deliveries.add({ ...way, input, cause, flight: 0 });
       copy++;
     }
+  }
+
+  /** Lets the messages on links that have just become faster arrive as if they were sent now. */
+  release(now: number): void {
+    const dueAt = this.network.release(now);
+    if (!dueAt) return;
+    this.deliveries.hurry(({ from, to, input }) =>
+      input.kind === 'published' ? undefined : dueAt(nodeName(from + 1), nodeName(to + 1)),
+    );
   }
 
   /** Replaces the addresses in a message's description with node names. */

@@ -48,6 +48,8 @@ export class Link {
   settings: LinkSettings | undefined;
   /** Number of upcoming messages to drop. */
   dropNext = 0;
+  /** The number that `dropNext` started from. */
+  dropCount = 0;
   /** A single queue, unless the link carries a node's gossip to all peers in a large cluster. */
   private readonly queues: Queue[] = [];
   /** Nearly every message needs the jitter's stream, and few links need the others. */
@@ -83,6 +85,18 @@ export class Link {
       arrivals.push(this.arrival(queue, channel, settings));
     }
     return arrivals;
+  }
+
+  /** Forgets the backlog of each destination whose messages now arrive by the time that `dueAt` returns. */
+  release(now: number, dueAt: (to: string) => number | undefined): void {
+    for (const queue of this.queues) {
+      const at = dueAt(queue.to);
+      if (at === undefined) continue;
+      queue.busyUntil = Math.min(queue.busyUntil, now);
+      queue.emptyAt = Math.min(queue.emptyAt, at);
+      for (const channel of Object.keys(queue.lastArrival) as Channel[])
+        queue.lastArrival[channel] = Math.min(queue.lastArrival[channel], at);
+    }
   }
 
   private queueFor(to: string, now: number): Queue {

@@ -70,15 +70,15 @@ describe('the network', () => {
     },
   );
 
-  it('tracks its smallest delay', () => {
+  it('tracks its smallest delay, up to that of a healthy link', () => {
     const network = new Network(1);
     for (const name of ['a', 'b', 'c']) network.add(name);
     expect(network.minDelayUs()).toBe(DEFAULT_LINK.delayUs);
     for (const [from, to] of network.pairs()) network.change(from, to, { delayUs: 9_000 });
-    expect(network.minDelayUs()).toBe(9_000);
+    expect(network.minDelayUs()).toBe(DEFAULT_LINK.delayUs);
     network.change('a', 'b', { delayUs: 70 });
     expect(network.minDelayUs()).toBe(70);
     network.remove('a');
-    expect(network.minDelayUs()).toBe(9_000);
+    expect(network.minDelayUs()).toBe(DEFAULT_LINK.delayUs);
   });
 });

@@ -35,6 +35,10 @@ export class Network {
   private minDelay: number | undefined;
   private hasDropped = false;
   private intact: boolean | undefined;
+  private released: { version: number; settings: NetworkSettings } = {
+    version: 0,
+    settings: { defaults: DEFAULT_LINK, rules: [], links: [] },
+  };
 
   /**
    * If the network `isLarge`, each node sends all its gossip through one `Link`, which keeps the destinations
@@ -58,7 +62,10 @@ export class Network {
     this.refresh();
   }
 
-  /** The minimum network delay. No node can affect another in less time. */
+  /**
+   * The minimum network delay. No node can affect another in less time. It never exceeds a healthy link's,
+   * because it is also the time that a typed `chaos` command takes.
+   */
   minDelayUs(): number {
     return (this.minDelay ??= this.findMinDelay());
   }
@@ -77,7 +84,7 @@ export class Network {
     if (from === to) return [now + this.minDelayUs()];
     const link =
       this.find(from, to) ?? this.link(from, this.isLarge && channel === 'gossip' ? '' : to);
-    return link.transmit(to, now, bytes, channel, link.settings ?? this.groupSettings(from, to));
+    return link.transmit(to, now, bytes, channel, link.settings ?? ruledSettings(this, from, to));
   }
 
   /** False if the two nodes are known to have exchanged nothing but gossip, which keeps no connections open. */
@@ -86,7 +93,7 @@ export class Network {
   }
 
   settings(from: string, to: string): LinkSettings {
-    return this.find(from, to)?.settings ?? this.groupSettings(from, to);
+    return this.find(from, to)?.settings ?? ruledSettings(this, from, to);
   }
 
   change(from: string, to: string, change: Partial<LinkSettings>): void {
@@ -97,10 +104,7 @@ export class Network {
   /** Changes every link, including those of nodes that are added later. */
   changeAll(change: Partial<LinkSettings>): void {
     this.defaults = changed(this.defaults, change);
-    this.rules = this.rules.flatMap((rule) => {
-      const rest = Object.entries(rule.change).filter(([key]) => !(key in change));
-      return rest.length > 0 ? [Object.freeze({ ...rule, change: Object.fromEntries(rest) })] : [];
-    });
+    this.rules = this.rules.flatMap((rule) => without(rule, change));
     for (const link of this.links) link.settings &&= changed(link.settings, change);
     this.refresh();
   }
@@ -112,7 +116,16 @@ export class Network {
     change: Partial<LinkSettings>,
   ): void {
     const rule = Object.freeze({ from: new Set(from), to: new Set(to), change });
-    this.rules = [...this.rules, rule];
+    const isCovered = (old: GroupRule) =>
+      [...old.from].every((name) => rule.from.has(name)) &&
+      [...old.to].every((name) => rule.to.has(name));
+    const kept = this.rules.flatMap((old) => (isCovered(old) ? without(old, change) : old));
+    const overlaps = (old: GroupRule) =>
+      from.some((name) => old.from.has(name)) &&
+      to.some((name) => old.to.has(name)) &&
+      Object.keys(change).some((key) => key in old.change);
+    const isDefault = sameSettings(this.defaults, changed(this.defaults, change));
+    this.rules = isDefault && !kept.some(overlaps) ? kept : [...kept, rule];
     for (const link of this.links)
       if (rule.from.has(link.from) && rule.to.has(link.to))
         link.settings &&= changed(link.settings, change);
@@ -132,18 +145,57 @@ export class Network {
     this.refresh();
   }
 
-  /** Adds to the number of upcoming messages to drop from one node to another; a negative count subtracts. */
+  /** Sets the number of upcoming messages to drop from one node to another. */
   dropNext(from: string, to: string, count: number): void {
     this.hasDropped = true;
     const link = this.link(from, to);
-    link.dropNext = Math.max(0, link.dropNext + count);
+    link.dropNext = link.dropCount = count;
   }
 
   /** Like `dropNext` for every link, without listing every pair. */
   dropNextOnAll(count: number): void {
     this.hasDropped = true;
-    this.dropFirst = Math.max(0, this.dropFirst + count);
-    for (const link of this.links) link.dropNext = Math.max(0, link.dropNext + count);
+    this.dropFirst = count;
+    for (const link of this.links) link.dropNext = link.dropCount = count;
+  }
+
+  dropsLeft(from: string, to: string): number {
+    return this.find(from, to)?.dropNext ?? this.dropFirst;
+  }
+
+  /** Whether a link is still working off an order to drop `count` messages, or has none left if that is 0. */
+  isDropping(from: string, to: string, count: number): boolean {
+    const link = this.find(from, to);
+    return (link ? link.dropNext && link.dropCount : this.dropFirst) === count;
+  }
+
+  isDroppingOnAll(count: number): boolean {
+    return (
+      this.dropFirst === count &&
+      this.links.every(({ from, to }) => this.isDropping(from, to, count))
+    );
+  }
+
+  /**
+   * Frees the links that have become faster since the last call from their backlog. Returns a function that gives
+   * the time by which a link's messages in flight must now arrive, or undefined if no setting has changed.
+   */
+  release(now: number): ((from: string, to: string) => number | undefined) | undefined {
+    if (this.released.version === this.version) return undefined;
+    const { defaults, rules, links } = this.released.settings;
+    this.released = { version: this.version, settings: this.save() };
+    const own = new Map(links.map(({ from, to, settings }) => [`${from} ${to}`, settings]));
+    const dueAt = (from: string, to: string) => {
+      const was = own.get(`${from} ${to}`) ?? ruledSettings({ defaults, rules }, from, to);
+      const is = this.settings(from, to);
+      const isFaster =
+        is.delayUs + is.jitterUs < was.delayUs + was.jitterUs ||
+        is.reorderPermille < was.reorderPermille ||
+        is.bytesPerSecond > was.bytesPerSecond;
+      return isFaster ? now + Math.max(MIN_DELAY_US, is.delayUs) : undefined;
+    };
+    for (const link of this.links) link.release(now, (to) => dueAt(link.from, to));
+    return dueAt;
   }
 
   /** The links that will drop more of their next messages than `dropFirst`. */
@@ -155,7 +207,7 @@ export class Network {
   /** The links whose settings differ from what `defaults` and `rules` give them, in order of first use. */
   changed(): NetworkSettings['links'] {
     return this.links.flatMap(({ from, to, settings }) =>
-      settings && !sameSettings(settings, this.groupSettings(from, to))
+      settings && !sameSettings(settings, ruledSettings(this, from, to))
         ? [{ from, to, settings }]
         : [],
     );
@@ -170,13 +222,6 @@ export class Network {
     return pairs;
   }
 
-  private groupSettings(from: string, to: string): LinkSettings {
-    let settings = this.defaults;
-    for (const rule of this.rules)
-      if (rule.from.has(from) && rule.to.has(to)) settings = { ...settings, ...rule.change };
-    return settings;
-  }
-
   private find(from: string, to: string): Link | undefined {
     return this.bySender.get(from)?.get(to);
   }
@@ -185,7 +230,7 @@ export class Network {
     let link = this.find(from, to);
     if (!link) {
       link = new Link(this.seed, from, to);
-      link.dropNext = this.dropFirst;
+      link.dropNext = link.dropCount = this.dropFirst;
       this.links.push(link);
       this.bySender.set(from, (this.bySender.get(from) ?? new Map<string, Link>()).set(to, link));
     }
@@ -199,12 +244,28 @@ export class Network {
 
   private findMinDelay(): number {
     const delays = this.links.flatMap(({ settings }) => settings?.delayUs ?? []);
-    const pairs = this.names.length * (this.names.length - 1);
-    if (delays.length < Math.max(1, pairs)) delays.push(this.defaults.delayUs);
+    delays.push(this.defaults.delayUs, DEFAULT_LINK.delayUs);
     for (const { change } of this.rules) delays.push(change.delayUs ?? Infinity);
     const least = delays.reduce((a, b) => Math.min(a, b));
     return Math.max(MIN_DELAY_US, least);
   }
+}
+
+function ruledSettings(
+  { defaults, rules }: Pick<NetworkSettings, 'defaults' | 'rules'>,
+  from: string,
+  to: string,
+): LinkSettings {
+  let settings = defaults;
+  for (const rule of rules)
+    if (rule.from.has(from) && rule.to.has(to)) settings = { ...settings, ...rule.change };
+  return settings;
+}
+
+/** A rule without the settings that `change` replaces; none if that leaves nothing. */
+function without(rule: GroupRule, change: Partial<LinkSettings>): GroupRule[] {
+  const rest = Object.entries(rule.change).filter(([key]) => !(key in change));
+  return rest.length > 0 ? [Object.freeze({ ...rule, change: Object.fromEntries(rest) })] : [];
 }
 
 function changed(settings: LinkSettings, change: Partial<LinkSettings>): LinkSettings {

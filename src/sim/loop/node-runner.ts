@@ -170,9 +170,7 @@ export class NodeRunner {
       ...result,
       ...(told && { told }),
       ...(observe && {
-        screen: this.machine.observe(
-          observe === 'with-gossip' ? undefined : ['engine', 'swarm', 'raft'],
-        ),
+        screen: this.machine.observe(partsOf(observe)),
       }),
     };
   }
@@ -387,6 +385,12 @@ const hashOf = oncePer((bytes: Uint8Array) => new Fingerprint().bytes(bytes).dig
 const isKept = (answer: unknown): answer is KeptAnswer =>
   typeof answer === 'object' && answer !== null && 'isKept' in answer;
 
-function actsOnFrozen(entry: Entry): boolean {
-  return entry.control !== undefined || entry.input?.kind === 'power-off';
+function partsOf(observe: Exclude<NodeWork['observe'], false | undefined>) {
+  if (observe === 'with-gossip') return undefined;
+  return observe === true ? (['engine', 'swarm', 'raft'] as const) : observe;
+}
+
+/** A fault that waited for the thaw would come after the repair that came with the thaw. */
+function actsOnFrozen({ control, input }: Entry): boolean {
+  return control !== undefined || input?.kind === 'power-off' || input?.kind === 'fault';
 }

@@ -17,7 +17,7 @@ export interface Plan {
   readonly until: number;
   /** Whether only one event is processed (single-stepping). */
   readonly single: boolean;
-  /** Whether each node's result will include the node's state, which a failure demo's conditions read. */
+  /** Whether each node's result will include the node's state, for a failure demo or a chaos command. */
   readonly observes?: boolean;
   /** A node to create before the work runs. */
   readonly add?: { readonly index: number; readonly config: MachineConfig };

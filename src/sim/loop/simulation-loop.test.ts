@@ -189,12 +189,12 @@ describe('faults', () => {
     expect(toy(view, 'node1').seen.some((line) => line.endsWith('persisted'))).toBe(false);
   });
 
-  it('lookahead follows the link delays', () => {
+  it('lookahead follows faster links, but not slower ones', () => {
     const view = cluster();
     run(view, 'delay all 10us');
     expect(view.loop.lan.network.minDelayUs()).toBe(50);
     run(view, 'delay all 10ms');
-    expect(view.loop.lan.network.minDelayUs()).toBe(10_000);
+    expect(view.loop.lan.network.minDelayUs()).toBe(200);
     view.runUntil(SECOND);
     expect(toy(view, 'node1').greetings).toBeGreaterThan(10);
   });

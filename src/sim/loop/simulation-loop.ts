@@ -10,7 +10,8 @@
 import { assert } from '../../lib/base';
 import { isLarge, MAX_NODES, type ActiveFault, type Input } from '../../api';
 import { InputLog } from './agenda';
-import { Chaos, type ChaosEffect } from './chaos/chaos';
+import { DOCKER_FANOUT } from './chaos/changes';
+import { Chaos, type ChaosEffect, type Look, type Surroundings } from './chaos/chaos';
 import { Clients } from './clients/clients';
 import type { Exported, NodeResult, NodeWork, TimedOutput } from './entry';
 import { Formation } from './formation';
@@ -30,6 +31,13 @@ export interface ChaosAnswer {
   readonly exitCode: number;
 }
 
+/** A chaos command that has been taken from its queue, and its source. */
+interface ChaosCall extends Surroundings {
+  readonly line: string;
+  readonly cause: number;
+  readonly from: 'outside' | 'demo' | { readonly node: number; readonly chaos: number };
+}
+
 export class SimulationLoop {
   /** The current virtual time. Every event due before it has been processed, and no later one has. */
   now = 0;
@@ -44,6 +52,8 @@ export class SimulationLoop {
   private readonly router: OutputRouter;
   private formation: Formation | undefined;
   private answers: ChaosAnswer[] = [];
+  /** The chaos command that goes on once the nodes have reported the state that it asked for. */
+  private waiting: { readonly call: ChaosCall; readonly look: Look } | undefined;
   /** After a single step, the events due at `now` may be only partly processed. */
   private midInstant = false;
   /**
@@ -123,7 +133,7 @@ export class SimulationLoop {
 
   /** Earliest instant at which something happens; Infinity if nothing ever will. */
   nextEventAt(): number {
-    if (this.table.toAdd.length > 0) return this.now;
+    if (this.table.toAdd.length > 0 || this.waiting) return this.now;
     return Math.min(this.planner.earliestEvent(), this.log.nextAt(), this.typedAt());
   }
 
@@ -133,6 +143,7 @@ export class SimulationLoop {
    * `limit` (if finite). `mostNodes` asks for smaller batches, which doesn't change the run.
    */
   plan(limit: number, mostNodes = Infinity): Plan | undefined {
+    if (this.waiting) return this.planChaos(this.waiting.call);
     for (;;) {
       if (this.table.toAdd.length > 0) return this.planAdd(this.table.toAdd.shift()!, 0);
       if (!this.midInstant && this.log.nextAt() <= this.now) {
@@ -159,7 +170,7 @@ export class SimulationLoop {
    * pending.
    */
   planSingle(): Plan | undefined {
-    if (this.table.toAdd.length > 0) return this.plan(this.now + 1);
+    if (this.table.toAdd.length > 0 || this.waiting) return this.plan(this.now + 1);
     for (;;) {
       const at = this.planner.earliestEvent();
       const special = Math.min(this.log.nextAt(), this.typedAt());
@@ -192,7 +203,14 @@ export class SimulationLoop {
     }
     ensureSorted(told, (a, b) => a.at - b.at);
     for (const { at, action } of told) this.log.note(at, action);
-    if (plan.observes) {
+    if (plan.observes && this.waiting) {
+      const { call, look } = this.waiting;
+      const seen = [
+        ...(call.seen ?? []),
+        { ...look, screens: results.map(({ screen }) => screen!) },
+      ];
+      this.waiting = { look, call: { ...call, seen } };
+    } else if (plan.observes) {
       const screens = Object.fromEntries(results.map(({ screen }) => [screen!.name, screen!]));
       this.chaos.player.observed({ screens, requests: this.clients.report() });
     }
@@ -273,20 +291,20 @@ export class SimulationLoop {
   }
 
   fanout(): number {
-    return this.chaos.fanout();
+    return this.chaos.state.shared.fanout || DOCKER_FANOUT;
   }
 
   /** A node's faults that last until they are fixed. */
   faults(name: string): readonly Fault[] {
-    return this.chaos.faults(name);
+    return this.chaos.state.faults(name);
   }
 
   activeFaults(): ActiveFault[] {
-    return this.chaos.active();
+    return this.chaos.state.active();
   }
 
   allowsPlaceholders(name: string): boolean {
-    return this.chaos.condition(name).allowsPlaceholders;
+    return this.chaos.state.condition(name).allowsPlaceholders;
   }
 
   node(name: string): NodeEntry | undefined {
@@ -315,7 +333,7 @@ export class SimulationLoop {
     this.lan.attach(node);
     const targets: NowTarget[] = [{ node: index, entry: { input: { kind: 'boot' } } }];
     for (const input of this.router.published) targets.push({ node: index, entry: { input } });
-    for (const { node: _, ...entry } of isFirst ? [] : this.chaos.welcome(config.name)) {
+    for (const { node: _, ...entry } of isFirst ? [] : this.chaos.state.welcome(config.name)) {
       targets.push({ node: index, entry });
     }
     return { ...this.runNow(targets, cause), add: { index, config } };
@@ -328,11 +346,8 @@ export class SimulationLoop {
   private applyOutside(): Plan | undefined {
     const { id, action } = this.log.take()!;
     if (action.kind === 'add-node') return this.planAdd(action.number, id, action.engineVersion);
-    if (action.kind === 'chaos') {
-      const effect = this.applyChaos(action.line, id);
-      this.answers.push({ id, text: effect.text, exitCode: effect.exitCode });
-      return this.runNow(this.targets(effect), id);
-    }
+    if (action.kind === 'chaos')
+      return this.planChaos({ line: action.line, cause: id, from: 'outside' });
     const node = this.node(action.node);
     if (!node || action.kind === 'answer') return undefined;
     if (action.kind === 'remove-node') {
@@ -349,7 +364,7 @@ export class SimulationLoop {
     this.table.remove(node);
     this.planner.wakeups.set(index, Infinity);
     this.lan.detach(node);
-    this.chaos.forget(node.config.name);
+    this.chaos.state.conditions.delete(node.config.name);
   }
 
   private applyTyped(): Plan {
@@ -361,14 +376,7 @@ export class SimulationLoop {
       return { until: this.now, work: [], single: false };
     }
     const { node, chaos, line, cause } = this.router.typed.take()!;
-    const effect = this.applyChaos(line, cause);
-    const targets = this.targets(effect);
-    const { text, exitCode, more = false } = effect;
-    if (this.lan.node(node)) {
-      const input: Input = { kind: 'chaos-result', chaos, text, exitCode, more };
-      targets.push({ node, entry: { input } });
-    }
-    return this.runNow(targets, cause);
+    return this.planChaos({ line, cause, from: { node, chaos } });
   }
 
   /** Plans the next step in forming the scenario's swarm. */
@@ -404,19 +412,35 @@ export class SimulationLoop {
     }
     if (act.kind === 'chaos') {
       const cause = note({ kind: 'chaos', line: act.line });
-      const effect = this.applyChaos(act.line, cause);
-      if (effect.exitCode !== 0) player.fail(effect.text.trim(), this.now);
-      return this.runNow(this.targets(effect), cause);
+      return this.planChaos({ line: act.line, cause, from: 'demo' });
     }
     const { input } = act;
     const cause = act.isLogged ? note({ kind: 'input', node: act.node, input }) : player.by;
     return this.runNow([{ node: this.node(act.node)!.index, entry: { input } }], cause);
   }
 
-  private applyChaos(line: string, cause: number): ChaosEffect {
-    const effect = this.chaos.apply(line, cause);
+  /** Applies a chaos command or, if it names something that only the nodes know, first asks them. */
+  private planChaos(call: ChaosCall): Plan {
+    const { line, cause, from } = call;
+    const effect = this.chaos.apply(line, cause, call);
+    const { text, exitCode, more = false, needs } = effect;
+    this.waiting = needs && { call, look: needs };
+    if (needs) {
+      const asked = this.observation(needs.node === undefined ? undefined : [needs.node]);
+      const work = asked.map((each) => ({ ...each, observe: [needs.part] }));
+      return { until: this.now, work, single: false, observes: true };
+    }
+    this.lan.release(this.now);
     this.commands.addChaos(cause, this.now, line, effect);
-    return effect;
+    const targets = this.targets(effect);
+    if (from === 'outside') this.answers.push({ id: cause, text, exitCode });
+    else if (from === 'demo') {
+      if (exitCode !== 0) this.chaos.player.fail(text.trim(), this.now);
+    } else if (this.lan.node(from.node)) {
+      const input: Input = { kind: 'chaos-result', chaos: from.chaos, text, exitCode, more };
+      targets.push({ node: from.node, entry: { input } });
+    }
+    return this.runNow(targets, cause);
   }
 
   private targets(effect: ChaosEffect): NowTarget[] {

@@ -77,6 +77,18 @@ export class Traffic {
     this.flights = [...this.flights.filter((flight) => flight.id !== id), this.open[index]];
   }
 
+  /** Reports the earlier arrival times of messages in flight, given by their IDs. */
+  hurry(arrivals: ReadonlyMap<number, number>): void {
+    const isHurried = ({ id, arrivesAt }: Flight) => arrivesAt !== undefined && arrivals.has(id);
+    this.open = this.open.map((flight) =>
+      isHurried(flight) ? { ...flight, arrivesAt: arrivals.get(flight.id) } : flight,
+    );
+    this.flights = [
+      ...this.flights.filter((each) => !isHurried(each)),
+      ...this.open.filter(isHurried),
+    ];
+  }
+
   /** Reports the messages in flight again, for a page that has forgotten them in a seek. */
   repeat(now: number): void {
     const waiting = new Set(this.open.filter(({ arrivesAt = -1 }) => arrivesAt >= now));

@@ -188,7 +188,7 @@ export class DockerService implements Completion {
       runtime.log('info', `API listen on ${host.replace(/^\w+:\/\//, '') || '/run/docker.sock'}`);
     this.enter('active');
     this.log('systemd', `Started ${DESCRIPTION}.`);
-    this.system.outbox.put({ kind: 'power', on: true });
+    this.system.started();
     return true;
   }
 

@@ -2,8 +2,8 @@
  * A powered-on node: its kernel, network stack and daemon, and its open terminals, commands and API calls.
  * All of this is lost on power-off; persistent state is on the `Disk`.
  */
-import type { ApiCall, ApiRequest, ApiSink, Input, MachineFault } from '../../api';
-import { ApiCall as Call } from '../../api';
+import type { ApiCall, ApiRequest, ApiSink, Input, MachineFault, WorkloadNames } from '../../api';
+import { ApiCall as Call, workloadNames } from '../../api';
 import { readHostFile } from '../../docker/engine';
 import type { Runtime } from '../../lib/base';
 import {
@@ -35,6 +35,15 @@ import { Journal } from './journal';
 const GATEWAY = '192.168.0.1';
 const NAME_SERVER = '192.168.0.100';
 
+/** The faults that the daemon holds, but that outlast its restarts. */
+const DAEMON_FAULTS: readonly MachineFault['kind'][] = [
+  'registry-down',
+  'registry-limit',
+  'container-start',
+  'election-ticks',
+  'gossip-fanout',
+];
+
 export class System implements KernelOutside, CallTaker {
   readonly kernel: Kernel;
   readonly stack: NetworkStack;
@@ -46,6 +55,7 @@ export class System implements KernelOutside, CallTaker {
   readonly terminals: Terminals;
   private readonly execs: Execs;
   private readonly apiCalls: ApiCalls;
+  private lasting: Map<MachineFault['kind'], MachineFault> | undefined;
 
   constructor(
     readonly runtime: Runtime,
@@ -116,6 +126,12 @@ export class System implements KernelOutside, CallTaker {
 
   get daemon(): Daemon | undefined {
     return this.docker.daemon;
+  }
+
+  /** Called when the daemon has started. */
+  started(): void {
+    for (const fault of this.lasting?.values() ?? []) this.daemon?.fault(fault);
+    this.outbox.put({ kind: 'power', on: true });
   }
 
   /** Called when the daemon has exited after a graceful stop. */
@@ -222,9 +238,18 @@ export class System implements KernelOutside, CallTaker {
       case 'clock-skew':
         this.clock.skew(fault.skewUs);
         return;
+      case 'workload-delays':
+        this.stack.startNetem(this).configure(fault.delays);
+        return;
       default:
+        if (DAEMON_FAULTS.includes(fault.kind)) (this.lasting ??= new Map()).set(fault.kind, fault);
         this.daemon?.fault(fault);
     }
+  }
+
+  namesOf(id: string): WorkloadNames | undefined {
+    const container = this.disk.engine.containers.get(id);
+    return container && workloadNames(container.name, container.config.Labels ?? {});
   }
 
   // --- outbound calls from the kernel

@@ -83,18 +83,29 @@ it('every route of the Engine API', () => {
   expect(gone).toEqual([]);
 });
 
-it.each(offered.chaos.map((lines) => [lines.join('; '), lines] as const))(
-  'chaos %s',
-  (_name, lines) => {
-    const room = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 4 }, createToyMachine);
-    room.runUntil(1_000);
-    for (const line of lines) {
-      room.loop.giveChaos(line);
-      room.runUntil(room.now + 10);
-      expect(room.loop.takeAnswers()[0]).toMatchObject({ exitCode: 0 });
-    }
-  },
-);
+/** These need something to hit: a task on node3, and a manager. */
+const hasTarget = (lines: readonly string[]) => /^(kill|oom|campaign) /.test(lines[0]!);
+
+it.each(
+  offered.chaos
+    .filter((lines) => !hasTarget(lines))
+    .map((lines) => [lines.join('; '), lines] as const),
+)('chaos %s', (_name, lines) => {
+  const room = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 4 }, createToyMachine);
+  room.runUntil(1_000);
+  for (const line of lines) {
+    room.loop.giveChaos(line);
+    room.runUntil(room.now + 10);
+    expect(room.loop.takeAnswers()[0]).toMatchObject({ exitCode: 0 });
+  }
+});
+
+it('the chaos commands of 752ef0b that name a task or a manager', () => {
+  const swarm = new InlineCluster({ seed: 1, nodes: 3, managers: 1 });
+  swarm.exec('node1', 'docker service create --name web --constraint node.hostname==node3 nginx');
+  for (const [line] of offered.chaos.filter(hasTarget))
+    expect(swarm.clone().chaos(line!)).toMatchObject({ exitCode: 0 });
+});
 
 it('every chaos command of 7d17cb3f, and the later traffic options', () => {
   // Racks and zones need more than 25 nodes.

@@ -40,6 +40,60 @@ export async function breakThings({ check }: Checks, cluster: ManagedCluster): P
   );
   await breakLinks({ check }, cluster);
   await fillDisk({ check }, cluster);
+  await nameThings({ check }, cluster);
+  await mendThings({ check }, cluster);
+}
+
+const STACK = '{version: "3", services: {api: {image: "nginx:1.12", deploy: {replicas: 2}}}}';
+
+/** Checks that `chaos` finds tasks, services and containers by the names that the simulator accepts. */
+export async function nameThings({ check }: Pick<Checks, 'check'>, cluster: ManagedCluster) {
+  const says = async (line: string, code: number, answer: RegExp) => {
+    const { text, exitCode } = await cluster.break(line);
+    check(`${line}: ${text.trim()}`, exitCode === code && answer.test(text), `exit ${exitCode}`);
+  };
+  const tasks = () => shell(cluster, 'node1', 'docker service ps shop_api');
+  const reaches = async (word: RegExp, count: number) =>
+    check(
+      `${count} tasks match ${word.source}`,
+      await happens(async () => (await tasks()).match(word)?.length === count),
+      await tasks(),
+    );
+  await shell(cluster, 'node1', `echo '${STACK}' | docker stack deploy -c - shop`);
+  await reaches(/Running +Running/g, 2);
+  await says('kill api.1', 0, /^killed shop_api\.1 on node\d;/);
+  await reaches(/exit \(137\)/g, 1);
+  await says('undo', 1, /cannot be undone/);
+  await reaches(/Running +Running/g, 2);
+  await says('kill api', 0, /^killed shop_api\.1 on node\d and shop_api\.2 on node\d;/);
+  await reaches(/exit \(137\)/g, 3);
+  await says('kill apj', 1, /did you mean "api"/);
+  await shell(cluster, 'node2', 'docker run -d --name solo nginx:1.12');
+  await says('delay solo 300ms', 1, /not available in real mode/);
+  await says('kill solo on node3', 1, /it runs on node2/);
+  await says('kill solo', 0, /^killed solo on node2;/);
+  await says('undo', 0, /^undone/);
+  const running = await shell(cluster, 'node2', 'docker ps --format {{.Names}}; docker rm -f solo');
+  check('undo starts the container again', running.match(/^solo$/gm)?.length === 2, running);
+  await shell(cluster, 'node1', 'docker stack rm shop');
+}
+
+/** Checks that one `mend` ends faults of several kinds. */
+export async function mendThings({ check }: Pick<Checks, 'check'>, cluster: ManagedCluster) {
+  const lines = ['disk-full node2', 'cut leader', 'freeze node2', 'crash node3', 'registry down'];
+  for (const line of lines) await cluster.break(line);
+  const kinds = cluster.faults.map(({ detail }) => detail.kind).sort();
+  const isListed = `${kinds}` === 'cut,disk-full,frozen,off,registry-down';
+  check('the cluster reports each fault', isListed, `${kinds}`);
+  const { text } = await cluster.break('mend');
+  const listed = (await cluster.break('list')).text;
+  check('mend leaves no fault listed', listed === 'nothing is broken\n', text + listed);
+  const nodes = () => shell(cluster, 'node1', 'timeout 5 docker node ls');
+  const isWhole = async () =>
+    (await nodes()).match(/Ready +Active +(Leader|Reachable)/g)?.length === 3;
+  check('after mend, all managers are back', await happens(isWhole), await nodes());
+  const written = await shell(cluster, 'node2', 'dd if=/dev/zero of=/var/tmp/more bs=1M count=9');
+  check('after mend, the disk has space', !/No space left/.test(written), written);
 }
 
 async function hardwareAddresses(cluster: ManagedCluster): Promise<string[]> {

@@ -8,6 +8,7 @@ import {
   splitVersion,
   isIncomplete,
   notesOf,
+  placeholderNames,
   withoutDigest,
   type AppBehavior,
   type PlaceholderContainer,
@@ -143,19 +144,8 @@ export function rescue(
 
 const imageOf = ({ config }: Container) => withoutDigest(config.Image);
 
-/** The names by which `chaos` commands can refer to a container. */
-function namesOf(container: Container) {
-  const { Labels: labels } = container.config;
-  const image = imageOf(container);
-  return [
-    '',
-    container.name.replace(/^\//, ''),
-    image,
-    /:[^/]+$/.test(image) ? image.replace(/:[^/:]+$/, '') : `${image}:latest`,
-    labels?.['com.docker.swarm.service.name'],
-    labels?.['com.docker.compose.service'],
-  ];
-}
+const namesOf = ({ name, config }: Container) =>
+  placeholderNames(name, config.Image, config.Labels);
 
 function faultOf(core: EngineCore, container: Container): PlaceholderFault | undefined {
   return core.kernel.placeholders.faults.findLast(({ target }) =>

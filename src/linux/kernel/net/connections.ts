@@ -14,6 +14,8 @@ import { hasLostDestination, hasTimedOut, isStillForwarded } from './forwarding'
 import type { Internet } from './internet';
 import type { ListenSocket } from './listen-socket';
 import type { NetNamespace } from './namespace';
+import type { Netem, Outgoing } from './netem';
+import { senderOf } from './netem'; // deferred
 import type { Peer } from './packet-filter';
 import type { PathHost, Verdict } from './path';
 import { HOP_US, walkArrived, walkOutput, walkToService } from './path'; // deferred
@@ -36,6 +38,7 @@ export interface LanPort {
 export interface ConnectionHost extends PathHost {
   readonly lan: LanPort;
   readonly captures: Captures | undefined;
+  readonly netem: Netem | undefined;
   takeInode(): number;
   /** True if any traffic has arrived from that LAN address since the node started. */
   isKnownNeighbour(address: string): boolean;
@@ -96,7 +99,9 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const { program, isByCommand } = owner;
     if (isByCommand && request.protocol === 'tcp') (watcher.calls = this.calls).waits(flow);
     this.on.hop(flow, { step: 'connect', in: ns.label, program, isByCommand, to, port: toPort });
-    this.begin(pending, flow);
+    // UDP has no handshake, so only its datagrams are delayed.
+    const leaves = request.protocol === 'tcp' && !ns.holder(to);
+    if (!(leaves && this.on.netem?.holds(ns, { pending, flow }))) this.begin(pending, flow);
     if (!pending.isEnded) pending.startDeadline();
     return pending;
   }
@@ -378,7 +383,21 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   }
 
   /** Sends a segment toward the connection's server or client, depending on `toServer`. */
-  private toward(track: Track, toServer: boolean, segment: Segment, isChecked = false): void {
+  private toward(track: Track, toServer: boolean, segment: Segment): void {
+    const { netem } = this.on;
+    const isHandshake = track.packet.protocol === 'udp' && segment.kind === 'accepted';
+    const sender = netem && !isHandshake && senderOf(track, toServer);
+    if (!(sender && netem.holds(sender, { track, toServer, segment })))
+      this.forward(track, toServer, segment);
+  }
+
+  /** Sends what a container's delay has held back. */
+  emit(outgoing: Outgoing): void {
+    if ('track' in outgoing) this.forward(outgoing.track, outgoing.toServer, outgoing.segment);
+    else if (!outgoing.pending.isEnded) this.begin(outgoing.pending, outgoing.flow);
+  }
+
+  private forward(track: Track, toServer: boolean, segment: Segment, isChecked = false): void {
     const end = toServer ? track.server : track.client;
     if (segment.kind === 'data' && segment.fin) {
       if (toServer) track.clientFin = true;
@@ -408,7 +427,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
   private deliver(track: Track, toServer: boolean, segment: Segment): void {
     const end = toServer ? track.server : track.client;
     if (segment.kind === 'done') this.tracks.delete(track.key);
-    if (end.kind === 'lan') this.toward(track, toServer, segment, true);
+    if (end.kind === 'lan') this.forward(track, toServer, segment, true);
     else if (end.kind === 'pending') this.deliverToPending(track, end.pending, segment);
     else if (end.kind === 'socket') {
       if (!toServer && segment.kind === 'data' && segment.data.length > 0)
@@ -493,7 +512,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const known = this.tracks.find(flow, leg);
     if (known && !hasLostDestination(this.on, known)) return this.repeatConnect(known);
     const packet = copyPacket(payload.packet, HOP_US);
-    if (filter || captures) packet.early = undefined;
+    if (filter || captures || this.on.netem?.isActive) packet.early = undefined;
     const { service } = payload.packet;
     const verdict = service
       ? walkToService(this.on, service, packet)

@@ -74,7 +74,11 @@ export class Echoes {
     }
     const verdict = walkOutput(this.on, ns, packet);
     noteRouted(this.on, this.connections.tracks, packet, verdict);
+    const isLoopback = ns.holder(address) !== undefined;
+    if (!isLoopback) this.addDelay(packet, ns);
     if (verdict.kind === 'deliver') {
+      if (!isLoopback) this.addDelay(packet, verdict.namespace);
+      if (2 * packet.costUs > timeoutUs) pending.failLater('ETIMEDOUT', timeoutUs);
       this.on.captures?.answered(packet, REPLY);
       const ttl = TTL_FIRST - (request.ttl - packet.ttl);
       pending.answerLater(
@@ -86,10 +90,15 @@ export class Echoes {
     else if (verdict.kind === 'lan' && this.stops(pending, ns, packet, verdict, request))
       return pending;
     else if (verdict.kind === 'lan' && this.on.isGateway(verdict.to)) {
-      this.passRouter(pending, packet, verdict.to, request);
+      this.passRouter(pending, ns, packet, verdict.to, request);
     } else if (verdict.kind === 'lan') this.send(pending, ns, packet, verdict, request);
     else pending.failLater('ETIMEDOUT', timeoutUs);
     return pending;
+  }
+
+  /** Adds the delay of a container's interface. A round trip counts the cost twice, but this only once. */
+  private addDelay(packet: Packet, ns: NetNamespace): void {
+    packet.costUs += Math.ceil((this.on.netem?.delayUs(ns) ?? 0) / 2);
   }
 
   /** Applies the packet filter to a request that leaves the node. Returns true if that ends the ping. */
@@ -121,6 +130,7 @@ export class Echoes {
   /** Pings the router itself or a host behind it. */
   private passRouter(
     pending: PendingAnswer<EchoAnswer>,
+    ns: NetNamespace,
     packet: Packet,
     router: string,
     { address, ttl, timeoutUs }: PingRequest,
@@ -132,8 +142,9 @@ export class Echoes {
     if (echo) {
       this.on.captures?.answeredFromOutside(packet, REPLY, echo.roundTripUs);
       this.connections.tracks.remember(packet, 'established', runtime.now);
-      const answer = { roundTripUs: echo.roundTripUs, ttl: echo.ttl - (ttl - packet.ttl) };
-      pending.answerLater({ ...answer, from: address }, echo.roundTripUs);
+      const roundTripUs = echo.roundTripUs + (this.on.netem?.delayUs(ns) ?? 0);
+      const answer = { roundTripUs, ttl: echo.ttl - (ttl - packet.ttl), from: address };
+      pending.answerLater(answer, roundTripUs);
     } else if (internet) pending.failLater('ETIMEDOUT', timeoutUs);
     else pending.failLater('ENETUNREACH', GATEWAY_ROUND_TRIP_US);
   }
@@ -191,6 +202,7 @@ export class Echoes {
     const verdict = walkArrived(this.on, packet, payload.vni);
     noteRouted(this.on, this.connections.tracks, packet, verdict);
     if (verdict.kind !== 'deliver') return;
+    this.addDelay(packet, verdict.namespace);
     const leaves = filter?.passesEchoReply('OUTPUT', peer, verdict.namespace, packet) !== false;
     if (leaves) captures?.answered(packet, REPLY);
     else captures?.answerDropped(packet, REPLY);

@@ -45,6 +45,8 @@ import { isPublicName, type Internet } from './internet';
 import { dnsOutage, failureOf } from './upstream-dns'; // deferred
 import { describeNamespace } from './netinfo';
 import { NetNamespace, type BridgePolicy, type NetInterface } from './namespace';
+import type { NetemHost } from './netem';
+import { Netem } from './netem'; // deferred
 import { PacketFilter } from './packet-filter'; // deferred
 import { PendingAnswer } from './pending-answer'; // deferred
 import type { NetPayload } from './segment';
@@ -107,6 +109,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   readonly internet: Internet | undefined;
   filter: PacketFilter | undefined;
   captures: Captures | undefined;
+  netem: Netem | undefined;
   kernelLog: KernelLog | undefined;
   /** The UDP port of overlay network traffic (`--data-path-port`). */
   vxlanPort = 4789;
@@ -323,6 +326,10 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
 
   startFilter(): PacketFilter {
     return (this.filter ??= new PacketFilter(this));
+  }
+
+  startNetem(host: NetemHost): Netem {
+    return (this.netem ??= new Netem(this.runtime, host, this.connections));
   }
 
   private mine(namespace: NetworkNamespace): NetNamespace {

@@ -132,7 +132,9 @@ const OUTAGES = /^(cut|partition|crash|stop|freeze|block)$/;
 
 /** The part of a command that took a node out of service. */
 function outageIn({ faults, docker }: CommandFacts, node: string): string | undefined {
-  const fault = faults.findLast(({ verb, nodes }) => OUTAGES.test(verb) && nodes.includes(node));
+  const fault = faults.findLast(
+    ({ verb, args, nodes }) => OUTAGES.test(verb) && !args.includes('off') && nodes.includes(node),
+  );
   if (fault) return ['chaos', fault.verb, ...fault.args].join(' ');
   const drain = docker.findLast(
     (call) => call.args.includes(node) && flagValues(call, 'availability').includes('drain'),

@@ -17,33 +17,51 @@ function check(...lines: string[]): { text: string; exitCode: number; room: Loca
 
 describe('chaos reports what it did', () => {
   it.each([
-    ['crash node2', 'crash node2\n'],
-    ['crash node2,node3', 'crash node2 node3\n'],
-    ['cut node1 node2', 'cut node1 <-> node2\n'],
-    ['cut node1 -> node2', 'cut node1 -> node2\n'],
-    ['cut node1->node2', 'cut node1 -> node2\n'],
-    ['cut node1 to node2', 'cut node1 -> node2\n'],
-    ['partition node1,node2 | node3,node4', 'partition node1,node2 | node3,node4\n'],
-    ['partition node1,node2', 'partition node1,node2 | node3,node4\n'],
-    ['partition node1 / node2 / node3', 'partition node1 | node2 | node3\n'],
-    ['delay node1 node2 200ms', 'delay of 200ms on node1 <-> node2\n'],
-    ['delay all 1.5s 20ms', 'delay of 1.5s on all links\n'],
-    ['loss node1 node2 10%', 'loss of 10% on node1 <-> node2\n'],
-    ['duplicate node1 to node2 2.5%', 'duplication of 2.5% on node1 -> node2\n'],
-    ['bandwidth node1 node2 10mbit', 'bandwidth of 10mbit on node1 <-> node2\n'],
-    ['drop node1 node2', 'drop the next message node1 -> node2\n'],
-    ['drop all 3', 'drop the next 3 messages on every link\n'],
-    ['slow-disk node1 500ms', 'writes on node1 take 500ms\n'],
-    ['disk-full node1', 'the disk on node1 is full\n'],
-    ['skew node1 -30s', 'the clock on node1 is 30s behind\n'],
-    ['kill web.1 on node3', 'kill web.1 on node3\n'],
-    ['oom web.1 on node3', 'oom web.1 on node3\n'],
-    ['registry down', 'the registry is down\n'],
-    ['power-cut', 'powered off all nodes\n'],
-    ['heal', 'healed all links\n'],
-    ['list', 'nothing is broken\n'],
-  ])('%s', (line, text) => {
-    expect(check(line)).toMatchObject({ text, exitCode: 0 });
+    ['crash node2', 'powered off node2', 'start node2'],
+    ['crash node2, node3', 'powered off node2,node3', 'start node2,node3'],
+    ['freeze node2 node3', 'froze node2,node3', 'thaw node2,node3'],
+    ['cut node1 node2', 'cut node1 <-> node2', 'cut node1 node2 off'],
+    ['cut node1 -> node2', 'cut node1 -> node2', 'cut node1 to node2 off'],
+    ['cut node1->node2', 'cut node1 -> node2', 'cut node1 to node2 off'],
+    ['cut node4 all', 'cut all links of node4', 'cut node4 off'],
+    ['cut all to node4', 'cut all -> node4', 'cut all to node4 off'],
+    ['cut node1,node2 node3', 'cut node1,node2 <-> node3', 'cut node1,node2 node3 off'],
+    ['partition node1,node2 | node3', 'cut all links between node1,node2 and node3', 'heal'],
+    ['partition node1,node2', 'cut all links between node1,node2 and node3,node4', 'heal'],
+    [
+      'partition node1 / node2 / all',
+      'cut all links between node1 and node2 and node3,node4',
+      'heal',
+    ],
+    ['delay node4 200ms', 'delay of 200ms on all links of node4', 'delay node4 off'],
+    ['delay all 1.5s 20ms', 'delay of 1.5s on all links', 'delay all off'],
+    ['loss node1 node2 10', 'loss of 10% on node1 <-> node2', 'loss node1 node2 off'],
+    [
+      'duplicate node1 to node2 2.5%',
+      'duplication of 2.5% on node1 -> node2',
+      'duplicate node1 to node2 off',
+    ],
+    ['bandwidth node1 10mbit', 'bandwidth of 10mbit on all links of node1', 'bandwidth node1 off'],
+    ['drop node1 node2', 'dropping the next message node1 -> node2', 'drop node1 node2 off'],
+    ['drop node1 9', 'dropping the next 9 messages on all links of node1', 'drop node1 off'],
+    ['drop all 3', 'dropping the next 3 messages on every link', 'drop all off'],
+    ['disk-full node1,node2', 'the disk on node1,node2 is full', 'disk-full node1,node2 off'],
+    ['skew node1 -48h', 'the clock on node1 is 48h behind', 'skew node1 off'],
+    ['registry down', 'the registry is down', 'registry up'],
+    ['power-cut', 'powered off all nodes', 'start all'],
+  ])('%s', (line, text, repair) => {
+    const answer = `${text}; end this with "chaos ${repair}"\n`;
+    expect(check(line)).toMatchObject({ text: answer, exitCode: 0 });
+    expect(check(line, repair, 'list').text).toBe('nothing is broken\n');
+  });
+
+  it.each([
+    ['heal', 'no link has a fault'],
+    ['delay node1 node2 off', 'there is no delay on node1 <-> node2'],
+    ['registry up', 'the registry is up'],
+  ])('%s has nothing to end', (line, text) => {
+    expect(check(line)).toMatchObject({ text: `nothing changed: ${text}\n`, exitCode: 0 });
+    expect(check(line, 'undo').text).toContain('nothing to undo');
   });
 });
 
@@ -66,7 +84,16 @@ describe('chaos reports errors', () => {
     ],
     ['delay node1 node2 fast', 'chaos: invalid duration "fast"; use a value such as 200ms\n', 2],
     ['loss node1 node2 300%', 'chaos: invalid percentage "300%"; use a value such as 10%\n', 2],
-    ['heal node1 node2 now', 'chaos: unexpected "now"\nusage: chaos heal [A B]\n', 2],
+    ['heal node1 node2 now', 'chaos: unexpected "now"\nusage: chaos heal [A [B]]\n', 2],
+    ['Crash node1', 'chaos: "Crash" is not a chaos command; did you mean "crash"?\n', 2],
+    [
+      'crash Node2',
+      'chaos: no such node: Node2 (available nodes: node1, node2, node3, node4); did you mean "node2"?\n',
+      1,
+    ],
+    ['crash leader', 'chaos: there is no leader right now\n', 1],
+    ['start all', 'chaos: node1,node2,node3,node4 are already running\n', 1],
+    ['campaign node4', 'chaos: node4 is not running a manager\n', 1],
     ['undo', 'chaos: nothing to undo\n', 1],
   ])('%s', (line, text, exitCode) => {
     expect(check(line)).toMatchObject({ text, exitCode });
@@ -114,18 +141,17 @@ describe('chaos list and help', () => {
 
   it('helps', () => {
     expect(check('help').text).toContain('  crash NODE...');
-    expect(check('').text).toContain('usage: chaos COMMAND');
-    expect(check('help cut').text).toBe(
-      'usage: chaos cut A B\n\ncut a link in both directions ("cut A to B" cuts only one)\n',
-    );
+    expect(check('').text.match(/^ {2}\w/gm)).toHaveLength(9);
+    expect(check('help thaw').text).toBe('usage: chaos thaw NODE...\n\nresume a frozen node\n');
+    expect(check('undo --help').text).toMatch(/^usage: chaos undo\n/);
   });
 });
 
-it('can break all links of a node that has none', () => {
+it("can't break the links of a node that has none", () => {
   const cluster = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 1 }, createToyMachine);
   cluster.loop.giveChaos('loss all 10%');
   cluster.runUntil(1_000);
-  expect(cluster.loop.takeAnswers()[0]!.text).toBe('loss of 10% on all links\n');
+  expect(cluster.loop.takeAnswers()[0]!.text).toBe('chaos: a cluster of one node has no links\n');
 });
 
 it('drops a message in flight, but not one that has arrived', () => {
@@ -145,7 +171,7 @@ it('drops a message in flight, but not one that has arrived', () => {
   }
   const other = cluster.clone();
   const line = `drop message ${flight.id}`;
-  expect(say(line)).toBe(`${line}\n`);
+  expect(say(line)).toContain(`dropped message ${flight.id}`);
   expect(say(line)).toBe(
     `chaos: message ${flight.id} is not in flight; it has arrived, was lost, or was never sent\n`,
   );

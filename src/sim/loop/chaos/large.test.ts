@@ -6,6 +6,8 @@ import { Chaos } from './chaos';
 import { Network } from '../network';
 import { nodeName } from '../scenario';
 
+const NOTHING_RUNS = (['engine', 'swarm'] as const).map((part) => ({ part, screens: [] }));
+
 const thousand = (isOff?: (number: number) => boolean) => clusterOf(1000, isOff);
 
 function clusterOf(count: number, isOff: (number: number) => boolean = () => false) {
@@ -19,17 +21,17 @@ function clusterOf(count: number, isOff: (number: number) => boolean = () => fal
     } as const;
   });
   const chaos = new Chaos(network, new Deliveries(), nodes);
-  return { network, run: (line: string) => chaos.apply(line, 0) };
+  return { network, chaos, run: (line: string) => chaos.apply(line, 0, { seen: NOTHING_RUNS }) };
 }
 
 it('applies a power command to the nodes of a group that it fits', () => {
   const { run } = thousand((number) => number <= 26);
-  expect(run('crash zone-b').text).toBe('crash node251..node500\n');
+  expect(run('crash zone-b').text).toContain('"chaos start node251..node500"');
   expect(run('crash rack2').entries).toHaveLength(24);
-  expect(run('start rack2').text).toBe('start node26\n');
+  expect(run('start rack2').text).toBe('started node26\n');
   expect(run('crash rack1').text).toContain('already down');
   expect(run('list').text).toBe('node1..node26 are down\n');
-  expect(run('mend').text).toBe('start node1..node26\n');
+  expect(run('mend').text).toBe('started node1..node26\n');
 });
 
 it('changes, lists, undoes and clears faults without storing any single link', () => {
@@ -53,8 +55,29 @@ it('changes, lists, undoes and clears faults without storing any single link', (
 });
 
 it.each([
+  [['cut node7'], ['cut node7 off']],
+  [
+    ['delay rack2 1s', 'loss all 5%'],
+    ['delay node26..node50 off', 'loss all off'],
+  ],
+  [['loss all 5%', 'loss zone-a off'], ['loss node251..node1000 node251..node1000 off']],
+])('reports %j as faults that their own repairs end', (lines, repairs) => {
+  const { chaos, run } = thousand();
+  for (const line of lines) run(line);
+  expect(run(lines.at(-1)!).isChange).toBeUndefined();
+  expect(
+    chaos.state
+      .active()
+      .map(({ mend }) => mend)
+      .sort(),
+  ).toEqual(repairs);
+  for (const line of repairs) run(line);
+  expect(run('list').text).toBe('nothing is broken\n');
+});
+
+it.each([
   ['crash rack41', 'available nodes: node1..node1000'],
-  ['skew rack1 5s', 'takes one node'],
+  ['probe rack1', 'takes one node'],
   ['drop rack1 rack2', 'takes two nodes'],
   ['cut rack1 zone-a', 'no link to itself'],
   ['fanout 0', 'from 1 to 8'],

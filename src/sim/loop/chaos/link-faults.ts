@@ -79,7 +79,7 @@ function placesOf(edges: readonly Edge[], groups: readonly Group[], total: numbe
 }
 
 /** A place as the arguments of a `chaos` command. */
-export function linkArguments(place: LinkPlace): string {
+function linkArguments(place: LinkPlace): string {
   if (place.kind === 'all-links') return 'all';
   if (place.kind === 'node-links') return listNodes(place.nodes);
   return `${listNodes(place.from)} ${place.isOneWay ? 'to ' : ''}${listNodes(place.to)}`;

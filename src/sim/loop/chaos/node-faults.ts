@@ -1,7 +1,8 @@
 /** The faults of nodes, of their containers, and of the settings that all nodes share. */
 import { faultLabel } from '../../../api';
 import type { ActiveFault, FaultDetail, FaultPlace } from '../../../api';
-import { DOCKER_FANOUT, HEALTHY, SWARM_ELECTION_TICKS, type Condition } from './verbs';
+import { DOCKER_FANOUT, HEALTHY, SWARM_ELECTION_TICKS, type Condition } from './changes';
+import { isRunning } from './verb';
 import { formatDelay } from './words';
 
 /** The node state that `chaos` commands need, whether the node is simulated or real. */
@@ -58,7 +59,7 @@ export function ownFaults(node: ChaosNode, condition: Condition): ActiveFault[] 
   const place = { kind: 'node', node: name } as const;
   const faults: ActiveFault[] = [];
   if (node.frozen) faults.push({ detail: { kind: 'frozen' }, place, mend: `thaw ${name}` });
-  if (node.power === 'off') {
+  if (!isRunning(node)) {
     const kind = node.isHostUp ? 'docker-stopped' : 'off';
     faults.push({ detail: { kind }, place, mend: `start ${name}` });
   }
@@ -79,6 +80,21 @@ export function sharedFaults(condition: Condition): ActiveFault[] {
     const place = sharedPlace(fault);
     return place ? [{ detail: fault.detail, place, mend: fault.mend }] : [];
   });
+  if (condition.containerStartUs > 0) {
+    const detail = { kind: 'start-time', time: formatDelay(condition.containerStartUs) } as const;
+    faults.push({ detail, place: { kind: 'cluster' }, mend: 'start-time off' });
+  }
+  for (const { workload, delayUs, jitterUs } of condition.delays) {
+    const jitter = jitterUs > 0 && { jitter: formatDelay(jitterUs) };
+    // Without "on", the name of a node means its links.
+    const isReserved = /^(node\d|rack\d|zone-|all$|leader$|message$)/.test(workload.name);
+    const nodes = workload.nodes?.join() ?? (isReserved ? 'all' : '');
+    faults.push({
+      detail: { kind: 'delay', time: formatDelay(delayUs), ...jitter },
+      place: workload,
+      mend: `delay ${workload.name}${nodes && ` on ${nodes}`} off`,
+    });
+  }
   for (const { target, delayUs, fails } of condition.placeholderFaults)
     faults.push({
       detail: fails

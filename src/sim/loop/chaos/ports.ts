@@ -1,8 +1,10 @@
 /**
  * The `chaos` commands that block ports outside a node, like a cloud security group, or limit the network's MTU.
  */
+import type { Change } from './changes';
+import { conditionOutcome, postponedOn } from './node-verbs';
 import { listNodes } from './targets';
-import type { Change, ClusterView, Verb } from './verbs';
+import { endWith, type ClusterView, type Verb } from './verb';
 import type { Words } from './words';
 
 /** Parses "4789/udp", "esp" or "icmp". A port without a protocol means both TCP and UDP. */
@@ -27,19 +29,25 @@ function changeBlocked(
 }
 
 export const block: Verb = {
-  usage: 'block NODE|all PORT',
+  usage: 'block NODE PORT',
   summary: 'drop inbound traffic to a port ("4789/udp", "7946") or of a protocol ("esp")',
   run(words, cluster) {
     const nodes = words.group();
+    const port = words.peek();
     const traffic = takeTraffic(words);
     words.end();
     const changes = changeBlocked(nodes, cluster, (old) => [...old, ...traffic]);
-    return { changes, text: `blocked ${traffic.join(' and ')} to ${listNodes(nodes)}` };
+    return {
+      changes,
+      text: `blocked ${traffic.join(' and ')} to ${listNodes(nodes)}`,
+      advice: endWith(`unblock ${listNodes(nodes)} ${port!}`),
+      note: postponedOn(nodes, cluster),
+    };
   },
 };
 
 export const unblock: Verb = {
-  usage: 'unblock NODE|all [PORT]',
+  usage: 'unblock NODE [PORT]',
   summary: 'unblock a port, or all ports, of a node',
   run(words, cluster) {
     const nodes = words.group();
@@ -51,14 +59,15 @@ export const unblock: Verb = {
     return {
       changes,
       text: `unblocked ${traffic?.join(' and ') ?? 'all ports'} to ${listNodes(nodes)}`,
+      intact: `${traffic ? `${traffic.join(' or ')} is not` : 'no port is'} blocked to ${listNodes(nodes)}`,
     };
   },
 };
 
 export const mtu: Verb = {
-  usage: 'mtu NODE|all BYTES|off',
+  usage: 'mtu NODE BYTES|off',
   summary: 'silently drop packets larger than BYTES to and from a node',
-  run(words) {
+  run(words, cluster) {
     const nodes = words.group();
     const pathMtu = words.skip('off')
       ? 0
@@ -68,11 +77,10 @@ export const mtu: Verb = {
             : undefined,
         );
     words.end();
-    const changes = nodes.map((node): Change => ({
-      kind: 'condition',
-      node,
-      condition: { pathMtu },
-    }));
-    return { changes, text: `the path MTU of ${listNodes(nodes)} is ${pathMtu || 'restored'}` };
+    const text = `the path MTU of ${listNodes(nodes)} is ${pathMtu || 'restored'}`;
+    return {
+      ...conditionOutcome('mtu', nodes, cluster, { isOff: pathMtu === 0, text, pathMtu }),
+      intact: `the path MTU of ${listNodes(nodes)} is not limited`,
+    };
   },
 };

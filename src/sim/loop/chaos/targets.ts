@@ -1,5 +1,6 @@
 /** The targets of chaos commands: nodes, racks, zones and the links between them. */
 import { locationOf } from '../../../api';
+import { nearest } from '../../../lib/base';
 import { nodeName } from '../scenario';
 
 /** Every link, or the links from one group of nodes to another. */
@@ -11,12 +12,15 @@ export const MAX_LISTED = 24;
 const numberOf = (name: string) => Number(name.slice('node'.length));
 
 /**
- * Expands a target such as `node7`, `rack3` or `zone-b` into node names. `size` is the cluster's initial node
- * count.
+ * Expands a target such as `node7`, `node1..node25`, `rack3`, `zone-b` or `all` into node names. `size` is the
+ * cluster's initial node count.
  */
 export function nodesNamed(word: string, names: readonly string[], size: number): string[] {
   if (names.includes(word)) return [word];
+  if (word === 'all') return [...names];
+  const [, first, last] = /^node(\d+)\.\.node(\d+)$/.exec(word) ?? [];
   return names.filter((name) => {
+    if (first) return numberOf(name) >= Number(first) && numberOf(name) <= Number(last);
     const { zone, rack } = locationOf(numberOf(name), size);
     return word === `rack${rack}` || word === `zone-${zone}`;
   });
@@ -40,4 +44,11 @@ export function pairsOf(links: Links, names: readonly string[]): [string, string
       receivers.filter((to) => to !== from).map((to): [string, string] => [from, to]),
     ),
   );
+}
+
+/** The end of an error message that suggests the closest of `names`, in any letter case; '' if none is close. */
+export function suggestion(typed: string, names: readonly string[]): string {
+  const lower = names.map((name) => name.toLowerCase());
+  const found = nearest(typed.toLowerCase(), lower);
+  return found === undefined ? '' : `; did you mean "${names[lower.indexOf(found)]!}"?`;
 }

@@ -2,7 +2,7 @@
  * Argument parsing for chaos commands: nodes, directions, durations, percentages. Each invalid argument gets
  * an error message that names it and says what is expected.
  */
-import { listNodes, nodesNamed, type Links } from './targets';
+import { listNodes, MAX_LISTED, nodesNamed, suggestion, type Links } from './targets';
 
 /** A chaos command that cannot be run; the message is shown to the user. */
 export class ChaosError extends Error {
@@ -24,19 +24,23 @@ export function splitWords(line: string): string[] {
     .filter((word) => word !== '');
 }
 
-/** Parses "200ms", "1.5s", "300us" or "2m" into microseconds; undefined if invalid. */
+const HOUR_US = 3_600_000_000;
+const UNITS_US = { us: 1, ms: 1_000, s: 1_000_000, m: 60_000_000, h: HOUR_US, d: 24 * HOUR_US };
+
+/** Parses "200ms", "1.5s", "300us", "2m" or "2d" into microseconds; undefined if invalid. */
 export function parseDelay(word: string): number | undefined {
-  const match = /^([+-]?)(\d+(?:\.\d+)?)(us|ms|s|m|h)$/.exec(word);
+  const match = /^([+-]?)(\d+(?:\.\d+)?)(us|ms|s|m|h|d)$/.exec(word);
   if (!match) return undefined;
-  const scale = { us: 1, ms: 1_000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000 }[match[3]!]!;
-  const us = Math.round(Number(match[2]) * scale);
+  const us = Math.round(Number(match[2]) * UNITS_US[match[3] as keyof typeof UNITS_US]);
+  if (!Number.isSafeInteger(us)) return undefined;
   return match[1] === '-' ? -us : us;
 }
 
-/** Formats microseconds as a duration such as "200ms", "1.5s" or "50us". */
+/** Formats microseconds as a duration such as "200ms", "1.5s", "50us" or "48h". */
 export function formatDelay(us: number): string {
   const sign = us < 0 ? '-' : '';
   const size = Math.abs(us);
+  if (size >= HOUR_US && size % (HOUR_US / 100) === 0) return `${sign}${size / HOUR_US}h`;
   if (size >= 1_000_000) return `${sign}${size / 1_000_000}s`;
   if (size >= 1_000) return `${sign}${size / 1_000}ms`;
   return `${sign}${size}us`;
@@ -72,21 +76,53 @@ export function formatRate(bytesPerSecond: number): string {
   return `${bits / 1_000}kbit`;
 }
 
+/** The nodes that a command can name. */
+export interface NodeNames {
+  readonly names: readonly string[];
+  /** The cluster's initial size, which determines its zones. */
+  readonly size: number;
+  leader(): string | undefined;
+  /** Whether a word that names no node names a container, a task or a service. */
+  isWorkload(word: string): boolean;
+}
+
+/** Links as a command names them. */
+export interface Direction {
+  readonly links: Links;
+  /** For messages: "node1 <-> node2". */
+  readonly label: string;
+  /** The arguments that name the same links later, when another node may be the leader. */
+  readonly args: string;
+  /** False if the command names one side only, and means all its links. */
+  readonly isPair: boolean;
+}
+
+const ONE_WAY = ['->', '=>', 'to'];
+
+/** Whether a word can't be a name, so that the names before it are complete. */
+export const isValue = (word: string | undefined): boolean =>
+  word === undefined || /^(off$|[-+]?[.\d])/.test(word);
+
 /** The arguments after a command's verb, consumed in order. */
 export class Words {
+  /** The nodes named so far, except those of a rack, a zone or another large group. */
+  readonly named = new Set<string>();
   private next = 0;
 
   constructor(
     private readonly words: readonly string[],
-    private readonly names: readonly string[],
+    private readonly cluster: NodeNames,
     private readonly usage: string,
-    /** The cluster's initial size, which determines its zones. */
-    private readonly size = names.length,
   ) {}
 
   /** The next argument, without consuming it. */
   peek(): string | undefined {
     return this.words[this.next];
+  }
+
+  /** Whether `word` is among the remaining arguments. */
+  has(word: string): boolean {
+    return this.words.includes(word, this.next);
   }
 
   take(what: string): string {
@@ -108,62 +144,73 @@ export class Words {
     if (extra !== undefined) throw new ChaosError(`unexpected "${extra}"\n${this.usage}`);
   }
 
+  /** Whether the next argument starts with a name of nodes. */
+  isAtNodes(): boolean {
+    const [name = ''] = this.peek()?.split(',') ?? [];
+    const { names, size } = this.cluster;
+    return name === 'leader' || nodesNamed(name, names, size).length > 0;
+  }
+
   node(): string {
-    const word = this.take('node name');
-    if (this.known(word)[0] === word) return word;
-    throw new ChaosError(`this command takes one node, not a rack or zone\n${this.usage}`);
+    const [node, ...more] = this.group();
+    if (more.length === 0) return node!;
+    throw new ChaosError(`this command takes one node, not a group\n${this.usage}`);
   }
 
   /**
-   * Parses "node1,node2" or "node1 rack2", up to an operator or the end. A rack or zone expands to its nodes
-   * that pass `fits`, or to all its nodes if none do.
+   * Parses "node1,node2" or "node1 rack2", up to an operator or the end. A rack, a zone or "all" expands to its
+   * nodes that pass `fits`, or to all its nodes if none do.
    */
-  nodes(fits: (node: string) => boolean = () => true): string[] {
+  nodes(fits?: (node: string) => boolean): string[] {
     const found: string[] = [];
-    for (let word = this.peek(); word !== undefined && !isSign(word); word = this.peek()) {
-      this.next++;
-      for (const name of word.split(',').filter(Boolean)) {
-        const group = this.known(name);
-        found.push(...(group.some(fits) ? group.filter(fits) : group));
-      }
-    }
-    if (found.length === 0) throw new ChaosError(`missing node name\n${this.usage}`);
+    do found.push(...this.group(fits));
+    while (this.peek() !== undefined && !isSign(this.peek()!));
     return [...new Set(found)];
   }
 
-  /** Parses one argument that names nodes: "all", "node1,node2", a rack or a zone. */
-  group(): readonly string[] {
-    if (this.skip('all')) return this.names;
-    return [
-      ...new Set(
-        this.take('node name')
-          .split(',')
-          .flatMap((name) => this.known(name)),
-      ),
-    ];
+  /** Parses one argument that names nodes, or "node1, node2" with spaces after its commas. */
+  group(fits: (node: string) => boolean = () => true): string[] {
+    let list = isSign(this.peek() ?? '') ? '' : this.take('node name');
+    while (list.endsWith(',') && this.isAtNodes()) list += this.take('node name');
+    const names = list.split(',').filter(Boolean);
+    if (names.length === 0) throw new ChaosError(`missing node name\n${this.usage}`);
+    const found = names.flatMap((name) => {
+      const all = this.known(name);
+      const group = all.some(fits) ? all.filter(fits) : all;
+      if (group.length <= MAX_LISTED) for (const node of group) this.named.add(node);
+      return group;
+    });
+    return [...new Set(found)];
   }
 
-  /** Parses network links: "A B" is both directions, "A -> B" or "A to B" is one, "all" is every link. */
-  direction(): Links {
-    if (this.skip('all')) return 'all';
-    const from = this.known(this.take('node name'));
-    const oneWay = this.skip('->', '=>', 'to');
-    if (!oneWay) this.skip('<->', 'and');
-    if (!oneWay && this.peek() === '-') {
-      this.next++;
+  /**
+   * Parses network links: "A B" is both directions, "A -> B" or "A to B" is one, "A" is every link of A, and
+   * "all" is every link.
+   */
+  direction(): Direction {
+    const from = this.side();
+    const isOneWay = this.skip(...ONE_WAY);
+    const isJoined = isOneWay || this.skip('<->', 'and');
+    if (!isOneWay && this.peek() === '-')
       throw new ChaosError(
         'the shell treats ">" as a redirection; write "A to B" for one direction',
       );
-    }
-    const to = this.known(this.take('node name'));
-    const shared = from.find((name) => to.includes(name));
-    if (shared) throw new ChaosError(`${shared} has no link to itself; name two different nodes`);
-    return oneWay
-      ? [[from, to]]
-      : [
-          [from, to],
-          [to, from],
-        ];
+    const to = isJoined || !isValue(this.peek()) ? this.side() : undefined;
+    if (!from && !to) return { links: 'all', label: 'all links', args: 'all', isPair: false };
+    const shared = from?.find((name) => to?.includes(name));
+    // A fault that was ended in part can leave the links within a group.
+    if (shared && !(this.has('off') && from!.length > 1))
+      throw new ChaosError(`${shared} has no link to itself; name two different nodes`);
+    const [senders = this.cluster.names, receivers = this.cluster.names] = [from, to];
+    const links = [[senders, receivers] as const, [receivers, senders] as const];
+    const [a, b] = [from, to].map((side) => (side ? listNodes(side) : 'all')) as [string, string];
+    const isPair = from !== undefined && to !== undefined;
+    if (isOneWay)
+      return { links: [links[0]!], label: `${a} -> ${b}`, args: `${a} to ${b}`, isPair };
+    const only = from ? a : b;
+    return isPair
+      ? { links, label: `${a} <-> ${b}`, args: `${a} ${b}`, isPair }
+      : { links, label: `all links of ${only}`, args: only, isPair };
   }
 
   value<T>(what: string, example: string, parse: (word: string) => T | undefined): T {
@@ -173,11 +220,28 @@ export class Words {
     throw new ChaosError(`invalid ${what} "${word}"; use a value such as ${example}`);
   }
 
+  /** One end of links; undefined for all nodes. */
+  private side(): string[] | undefined {
+    return this.skip('all') ? undefined : this.group();
+  }
+
   private known(name: string): string[] {
-    const nodes = nodesNamed(name, this.names, this.size);
+    const { cluster } = this;
+    if (name === 'leader') {
+      const leader = cluster.leader();
+      if (leader) return [leader];
+      throw new ChaosError('there is no leader right now', 1);
+    }
+    const nodes = nodesNamed(name, cluster.names, cluster.size);
     if (nodes.length > 0) return nodes;
+    // Every other number is as close to an unknown one as the next.
+    const isNumbered = /^node(\d+|.)$/.test(name);
+    const candidates = isNumbered ? [] : [...cluster.names, 'leader', 'all'];
+    const advice = cluster.isWorkload(name)
+      ? '; only "kill", "oom", "hang" and "delay" take a container or service'
+      : suggestion(/^\d+$/.test(name) ? `node${name}` : name, candidates);
     throw new ChaosError(
-      `no such node: ${name} (available nodes: ${listNodes(this.names, ', ')})`,
+      `no such node: ${name} (available nodes: ${listNodes(cluster.names, ', ')})${advice}`,
       1,
     );
   }
@@ -185,4 +249,9 @@ export class Words {
 
 function isSign(word: string): boolean {
   return ['|', '/', 'vs', 'from'].includes(word);
+}
+
+export function positiveDelay(word: string): number | undefined {
+  const us = parseDelay(word);
+  return us !== undefined && us >= 0 ? us : undefined;
 }

@@ -9,7 +9,7 @@ import {
   type TrafficTarget,
 } from '../../../api';
 import { readClientSettings, readTarget } from '../chaos/settings';
-import { ChaosError, Words, formatDelay } from '../chaos/words';
+import { ChaosError, Words, formatDelay, type NodeNames } from '../chaos/words';
 import { CHECK_EVERY_US, MAX_RATE, type TrafficPlan } from './balancer';
 import { TIMEOUT_US, clientSettings } from './retries';
 import type { SingleOrder, Singles } from './singles';
@@ -74,7 +74,7 @@ the requests go straight to the named nodes, even if they are down.
 export function trafficCommand(
   clients: TrafficSource,
   rest: readonly string[],
-  names: readonly string[],
+  names: NodeNames,
   cause: number,
 ): string {
   const [first = 'status'] = rest;
@@ -145,7 +145,7 @@ function changeRate(clients: TrafficSource, words: Words, cause: number): string
 const takeRate = (words: Words, maxRate: number) =>
   wholeNumber(words.take('RATE'), 'RATE (requests per second)', maxRate);
 
-function parsePlan(all: readonly string[], names: readonly string[], maxRate: number): TrafficPlan {
+function parsePlan(all: readonly string[], names: NodeNames, maxRate: number): TrafficPlan {
   const isSetting = (word: string, i: number) => i >= 2 && /^[\w-]+=/.test(word);
   const positional = all.filter((word, i) => !isSetting(word, i));
   const words = new Words(positional, names, USAGE);

@@ -17,15 +17,22 @@ import { joinPath } from '../../../lib/go-compat';
 
 const WIDTH_MAX = 100;
 const NARROWEST = 40;
-const HELP =
-  '  limits [WORD | FOLDER]   list what is not simulated (--used: only what this run has used)';
+const USAGE = 'limits [WORD | FOLDER]';
+const SUMMARY = 'list what is not simulated (--used: only what this run has used)';
+/** The width of the first column of `chaos help`. */
+const USAGE_WIDTH = 27;
 
 export const withLimits = (chaos: Program): Program =>
   function* chaosWithLimits(start): Sys<number> {
-    const [, verb = 'help', ...words] = start.argv;
+    const [, verb, ...words] = start.argv;
+    if (verb === 'help' && words[0] === 'limits') {
+      yield* sys.write(1, `usage: chaos ${USAGE}\n\n${SUMMARY}\n`);
+      return 0;
+    }
     if (verb !== 'limits') {
       const code = yield* chaos(start);
-      if (verb === 'help' && words.length === 0) yield* sys.write(1, `${HELP}\n`);
+      if (verb === 'help' && words.length === 0)
+        yield* sys.write(1, `  ${USAGE.padEnd(USAGE_WIDTH)}  ${SUMMARY}\n`);
       return code;
     }
     return yield* tellLimits(words, start.env);
