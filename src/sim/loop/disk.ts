@@ -16,7 +16,7 @@ export interface PendingWrite {
 }
 
 export class Disk {
-  delayUs = DEFAULT_DISK_DELAY_US;
+  private delayUs = DEFAULT_DISK_DELAY_US;
   private readonly random: RandomStream;
   /** Undefined while the disk is idle. */
   private pending: TimeQueue<PendingWrite> | undefined;
@@ -33,6 +33,18 @@ export class Disk {
     const done = now + this.delayUs + spreadUs + Math.floor(bytes / BYTES_PER_US);
     this.busyUntil = Math.max(done, this.busyUntil);
     (this.pending ??= new TimeQueue()).push(this.busyUntil, { write, cause });
+  }
+
+  /** Changes the latency. If the disk gets faster, its pending writes do too. */
+  setDelay(now: number, delayUs: number): void {
+    const { pending } = this;
+    if (pending && delayUs < this.delayUs) {
+      this.busyUntil = Math.min(this.busyUntil, now + delayUs);
+      this.pending = new TimeQueue();
+      while (pending.size > 0)
+        this.pending.push(Math.min(pending.nextAt(), this.busyUntil), pending.take()!);
+    }
+    this.delayUs = delayUs;
   }
 
   nextAt(): number {

@@ -265,7 +265,7 @@ export class NodeRunner {
 
   private applyControl(control: Control, at: number): void {
     this.fingerprint.number(at).data(control);
-    if (control.kind === 'disk') this.disk.delayUs = control.delayUs;
+    if (control.kind === 'disk') this.disk.setDelay(this.timeOf(at), control.delayUs);
     else this.frozen = control.kind === 'freeze';
     this.clock = this.timeOf(at);
   }
