@@ -109,7 +109,8 @@ export class FaultState {
     const { network } = this;
     switch (change.kind) {
       case 'links': {
-        const [saved, before] = [network.save(), this.linkFaults()];
+        const saved = network.save();
+        const before = this.linkFaults();
         this.make(change);
         const after = this.linkFaults();
         network.restore(saved);

@@ -201,7 +201,8 @@ export class Words {
     // A fault that was ended in part can leave the links within a group.
     if (shared && !(this.has('off') && from!.length > 1))
       throw new ChaosError(`${shared} has no link to itself; name two different nodes`);
-    const [senders = this.cluster.names, receivers = this.cluster.names] = [from, to];
+    const senders = from ?? this.cluster.names;
+    const receivers = to ?? this.cluster.names;
     const links = [[senders, receivers] as const, [receivers, senders] as const];
     const [a, b] = [from, to].map((side) => (side ? listNodes(side) : 'all')) as [string, string];
     const isPair = from !== undefined && to !== undefined;

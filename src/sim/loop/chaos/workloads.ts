@@ -25,7 +25,10 @@ export interface Screens {
 }
 
 /** How well a name matches, best first: a container, a full name, a name without its prefix, a short ID. */
-const [CONTAINER, FULL, SHORT, SHORT_ID] = [0, 1, 2, 3];
+const CONTAINER = 0;
+const FULL = 1;
+const SHORT = 2;
+const SHORT_ID = 3;
 /** The length of the IDs that Docker prints. */
 const ID_LENGTH = 12;
 /** Anything shorter is more likely a name, such as "db", than the start of an ID. */
