@@ -12,7 +12,8 @@ import { loadCluster } from '../sql/data-files';
 import { inBash, lastExec, run, spawn } from '../last-exec';
 import { reportIgnored, variablesMatching } from '../ignored-settings';
 import { SCRIPTS, runInitScripts } from '../init-scripts';
-import { abort, flavourOf, isClassic } from './flavour';
+import { abort, flavourOf, isClassic, logError } from './flavour';
+import { WRONG_VALUE } from './option-values';
 import { readServerOptions } from './server-options';
 import { systemFolder } from './startup';
 
@@ -85,11 +86,12 @@ function* prepare(
     settings.set(name, chosen.value);
   }
   const flavour = flavourOf(env);
-  const { options, error } = yield* readServerOptions(flavour, args);
-  // From MySQL 8, `--help` accepts unknown options, so this check misses them.
-  if (error && isClassic(flavour)) {
+  const { options, error, cause } = yield* readServerOptions(flavour, args);
+  // From MySQL 8, `--help` accepts unknown options, so this check misses them, but not wrong values.
+  if (error && (isClassic(flavour) || error[0] === WRONG_VALUE)) {
     const command = `command was: ${args.join(' ')} --verbose --help`;
     yield* note(`${args[0]} failed while attempting to check config\n\t${command}`, 'ERROR');
+    if (cause) yield* logError(flavour, ...cause);
     return yield* abort(flavour, error[0], error[1]);
   }
   const ignored = variablesMatching(env, IGNORED).filter((name) => env[name] !== '%');

@@ -53,6 +53,8 @@ export const FAILURES = {
   ],
 } as const;
 
+export type StartError = readonly [code: number, text: string];
+
 /** MySQL 5 and MariaDB, as opposed to MySQL 8 and later. */
 export const isClassic = ({ isMaria, version }: Flavour) => isMaria || version.startsWith('5.');
 

@@ -4,7 +4,8 @@ import { reportIgnored } from '../ignored-settings';
 import { optionNames } from '../option-names';
 import type { SqlValue } from '../sql/statements';
 import { SOCKET } from './connection';
-import type { Flavour } from './flavour';
+import type { Flavour, StartError } from './flavour';
+import { valueError } from './option-values';
 import { settingOf, variablesOf } from './variables';
 
 export type ServerOptions = ReadonlyMap<string, string>;
@@ -63,7 +64,7 @@ export function* clientSocket(flavour: Flavour) {
   return parseOptions(lines).get('socket');
 }
 
-/** Also returns the warnings about option files, and the error for an unknown option. */
+/** Also returns the warnings about option files, and the error for an unknown option or a wrong value. */
 export function* readServerOptions(flavour: Flavour, argv: readonly string[]) {
   const groups = flavour.isMaria ? /^(mysqld|mariadbd?|(client-)?server)\]/ : /^(mysqld|server)\]/;
   const { lines: written, warnings } = yield* readOptionFiles(flavour, groups);
@@ -71,11 +72,21 @@ export function* readServerOptions(flavour: Flavour, argv: readonly string[]) {
   const lines = written.concat(flags.split(/ (?=-)/).slice(1));
   const options = parseOptions(lines);
   const unknown = optionError(flavour, options, lines.join());
-  if (!unknown) return { options, warnings };
-  const { error, option } = unknown;
-  const reason = { kind: 'config-invalid', path: '', line: 0, message: error[1], option } as const;
+  const invalid = unknown
+    ? undefined
+    : [...options].map(([name, value]) => valueError(flavour, name, value)).find(Boolean);
+  const error: StartError | undefined = (unknown ?? invalid)?.error;
+  if (!error) return { options, warnings };
+  const option = unknown && { option: unknown.option };
+  const reason = {
+    kind: 'config-invalid',
+    path: '',
+    line: 0,
+    message: error[1],
+    ...option,
+  } as const;
   yield* sys.evidence(reason);
-  return { options, warnings, error, reason };
+  return { options, warnings, error, reason, cause: invalid?.cause };
 }
 
 /** Plugins have options of their own. MariaDB also accepts prefixes of names, and most of MySQL's options. */

@@ -29,7 +29,7 @@ import type { Of, SqlValue, Statement } from '../sql/statements';
 import { currentIn, transact, type Transaction } from '../sql/transaction';
 import { Work, type Surroundings } from '../sql/work';
 import { explained } from './explain';
-import { flavourOf, isClassic, log, abort, FAILURES, type Flavour } from './flavour';
+import { flavourOf, isClassic, log, logError, abort, FAILURES, type Flavour } from './flavour';
 import { ENOUGH, greeting, readLogin, secretOf, switchTo, type Login, type Method } from './login';
 import { numbered, packet, readInt, takePacket } from './packets';
 import { filled, inBytes, preparedReply, type Prepared } from './prepared';
@@ -66,6 +66,7 @@ import {
   openData,
   socketError,
 } from './startup';
+import { isNumericOption } from './option-values';
 import { applyOptions, readServerOptions, type ServerOptions } from './server-options';
 
 interface World {
@@ -121,6 +122,7 @@ function* begin(start: ProcessStart, flavour: Flavour): Sys<SocketServer<World> 
   const pid = yield* sys.getpid();
   const read = yield* readServerOptions(flavour, start.argv);
   yield* sys.write(2, read.warnings);
+  if (read.cause) yield* logError(flavour, ...read.cause);
   const { options } = read;
   const folder = options.get('datadir')!;
   if (yield* isRoot()) {
@@ -502,6 +504,13 @@ function set(world: World, session: Session, statement: Of<'set'>, around: Surro
       throw new SqlError('said', `Unknown system variable '${own.slice(2)}'`, { code: '1193' });
     if (expression.op === 'default') continue;
     const value = valueOf(expression, work);
+    if (
+      !isMine &&
+      typeof value === 'string' &&
+      !/^[\d.]+$/.test(value) &&
+      isNumericOption(own.slice(2).replaceAll('_', '-'))
+    )
+      throw said('1232', `Incorrect argument type to variable '${own.slice(2)}'`);
     variables = { ...variables, [own]: isMine ? value : settingOf(value) };
   }
   return { world, session: { ...session, variables }, reply: done(0) };

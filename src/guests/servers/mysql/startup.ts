@@ -5,11 +5,10 @@ import { SysError, errnoText, sys, type Sys } from '../../../linux/kernel';
 import { errorOf, numberedError, tryCreate } from '../privileges';
 import { newCluster } from '../sql/cluster';
 import { saveCluster } from '../sql/data-files';
-import { FAILURES, abort, isClassic, logError, type Flavour } from './flavour';
+import { FAILURES, abort, isClassic, logError, type Flavour, type StartError } from './flavour';
 import type { ServerOptions } from './server-options';
 
 /** An error's number in MySQL 8, and its text. */
-export type StartError = readonly [code: number, text: string];
 type Check = Sys<StartError | undefined>;
 
 const INNODB_US = SECOND_US;

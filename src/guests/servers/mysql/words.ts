@@ -85,9 +85,14 @@ function saidFailure(
   if (own)
     return error(own[0], own[1], own[2].replace('%%', '\0').replace('%', name).replace('\0', '%'));
   const number = /^\d{4}$/.test(code) ? Number(code) : 1105;
-  const state = { 1044: '42000', 1133: '28000', 1141: '42000', 1142: '42000', 1410: '42000' }[
-    number
-  ];
+  const state = {
+    1044: '42000',
+    1133: '28000',
+    1141: '42000',
+    1142: '42000',
+    1232: '42000',
+    1410: '42000',
+  }[number];
   return error(number, state ?? 'HY000', text);
 }
 

@@ -4,6 +4,7 @@ import { reportIgnored } from '../ignored-settings';
 import { optionNames } from '../option-names';
 import { errorOf } from '../privileges';
 import { log } from './query';
+import { valueFault, type ValueFault } from './setting-types';
 import { settingOf, type Settings } from './settings';
 
 export const LOCAL_RULES = 'local all all trust\nhost all all 127.0.0.1/32 trust\n\n';
@@ -24,12 +25,20 @@ function* refuseOption(option: string, path = '', line = 0): Sys<number> {
   return yield* fail(hasErrors(path), `${message} in file "${path}" line ${line}`);
 }
 
+function* refuseValue({ text, hint }: ValueFault, path = '', line = 0): Sys<number> {
+  yield* sys.evidence({ kind: 'config-invalid', path, line, message: text });
+  yield* log(text, line === 0 ? 'FATAL' : 'LOG');
+  if (hint !== undefined) yield* log(hint, 'HINT');
+  return line === 0 ? 1 : yield* fail(hasErrors(path));
+}
+
 const hasErrors = (path: string) => `configuration file "${path}" contains errors`;
 
 /** Returns the settings, or an exit code after logging an error. */
 export function* readConfiguration({ argv, env }: ProcessStart, folder: string, version: string) {
   const known = optionNames('postgres', version.split(' ')[1]!);
   const isUnknown = (name: string) => known?.has(name) === false && !/^-|\.|^include/.test(name);
+  const major = parseFloat(version.split(' ')[1]!);
   const flags: Record<string, string> = {};
   for (const [, letter = '', text = ''] of argv.join('\0').matchAll(/\0-(.)\0?(?!-)([^\0]*)/g)) {
     const pair = /[c-]/.test(letter) ? text : `${SHORT[letter as 'p'] ?? `-${letter}`}=${text}`;
@@ -37,6 +46,8 @@ export function* readConfiguration({ argv, env }: ProcessStart, folder: string, 
     const name = given.toLowerCase().replace(/(?!^)-/g, '_');
     if (isUnknown(name)) return yield* refuseOption(given);
     flags[name] = value.replace(/^(['"])(.*)\1$/, '$2');
+    const fault = valueFault(name, flags[name], major);
+    if (fault) return yield* refuseValue(fault);
   }
   const path = flags['config_file'] ?? `${folder}/postgresql.conf`;
   const text = yield* sys.attempt(sys.readText(path));
@@ -47,11 +58,18 @@ export function* readConfiguration({ argv, env }: ProcessStart, folder: string, 
     return 2;
   }
   const own: Record<string, string> = { listen_addresses: 'localhost' };
+  const lines = new Map<string, number>();
   for (const [i, line] of text.split('\n').entries()) {
     const [, name, quoted, bare = ''] = /^\s*([\w.]+)[\s=]*(?:'(.*?)'|([^\s#]*))/.exec(line) ?? [];
     if (name === undefined) continue;
     if (isUnknown(name.toLowerCase())) return yield* refuseOption(name, path, i + 1);
     own[name.toLowerCase()] = quoted ?? bare;
+    lines.set(name.toLowerCase(), i + 1);
+  }
+  // Only the last line for a setting counts.
+  for (const [name, line] of lines) {
+    const fault = valueFault(name, own[name]!, major);
+    if (fault) return yield* refuseValue(fault, path, line);
   }
   const settings: Settings = { port: env['PGPORT'] || '5432', ...own, ...flags };
   const error = settings['ssl'] === 'on' && (yield* certificateError(settings, folder));

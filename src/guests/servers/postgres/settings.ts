@@ -2,6 +2,7 @@
 import { wordTable } from '../../../lib/base';
 import { said } from '../sql/errors';
 import { offsetOf } from '../sql/time-zones';
+import { valueFault } from './setting-types';
 import { SETTINGS_TEXT } from './settings-text';
 
 const KNOWN = new Map(
@@ -53,11 +54,14 @@ export function settingOf(
   return found === undefined ? undefined : [shown, found];
 }
 
-export function checkSetting(name: string, value: string | null): void {
+export function checkSetting(name: string, value: string | null, version: string): void {
   if (!KNOWN.has(name) && !name.includes('.') && !/^(role|xmloption|seed|names)$/.test(name))
     throw said('42704', `unrecognized configuration parameter "${name}"`);
   if (FIXED.test(name))
     throw said('55P02', `parameter "${name}" cannot be changed without restarting the server`);
+  const fault =
+    value === null ? undefined : valueFault(name, value, parseFloat(versionIn(version)));
+  if (fault) throw said('22023', fault.text, fault.hint === undefined ? {} : { hint: fault.hint });
   if (name === 'timezone' && value !== null && !/^(local|default)$/i.test(value)) {
     try {
       offsetOf(value, 0);

@@ -95,7 +95,7 @@ export function step(
   const holder = waitsFor ?? waitFor(world, session, current, outcome.database);
   if (holder !== undefined) throw new Waiting(holder);
   const changed = (outcome.variables ?? {}) as Session['settings'];
-  for (const [name, value] of Object.entries(changed)) checkSetting(name, value);
+  for (const [name, value] of Object.entries(changed)) checkSetting(name, value, world.version);
   const next = {
     ...session,
     settings: { ...session.settings, ...changed },
@@ -299,7 +299,7 @@ function setOption(progress: Progress, { name, value }: Of<'set-option'>): Progr
     }
     return { ...progress, session: { ...session, role }, reply: done(tag) };
   }
-  if (name !== 'all') checkSetting(name, value);
+  if (name !== 'all') checkSetting(name, value, world.version);
   const settings =
     name === 'all'
       ? {}
