@@ -30,7 +30,7 @@ export {
 } from './rootfs/busybox';
 export { addUbuntuUser, debianRoot, redhatRoot } from './rootfs/gnu';
 export { initScript } from './rootfs/debian-scripts';
-export { zoneFiles } from './rootfs/zones';
+export { rulesIn, zoneFiles, ZONES } from './rootfs/zones';
 export { type Distribution, groupOf, passwdOf } from './rootfs/users';
 export {
   layerFromTar,

@@ -3,9 +3,10 @@ import { wordTable } from '../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { onDemand } from '../on-demand';
 import { which } from '../servers/which';
+import { nodemon } from './nodemon';
 import { buildPage, PAGE_TOOLS } from './pages';
-import { isRerun, rerun, type Rerun } from './rerun';
-import { err, errNotSimulated, optionsOf, out, readIfThere, refuse, runBuilt } from './stand-in';
+import { isRerun, rerun } from './rerun';
+import { err, errNotSimulated, optionsOf, refuse, runBuilt } from './stand-in';
 
 const FRONT_END = /^(vite|react-scripts|serve|http-server|live-server|local-web-server)$/;
 const frontEnd = onDemand('javascript', 'front-end');
@@ -51,8 +52,8 @@ const STARTERS: Readonly<Record<string, (start: ProcessStart) => Sys<number>>> =
   'cross-env': withSettings,
   rimraf: (start) => runAs(['rm', '-rf', ...start.argv.slice(1)], start),
   mkdirp: (start) => runAs(['mkdir', '-p', ...start.argv.slice(1)], start),
-  nodemon: (start) => runNode('nodemon', start.argv.slice(1), start),
-  supervisor: (start) => runNode('supervisor', start.argv.slice(1), start),
+  nodemon: (start) => nodemon('nodemon', start),
+  supervisor: (start) => nodemon('supervisor', start),
 });
 
 /** What such a program does not do; undefined where it does what it should. */
@@ -115,48 +116,4 @@ function* runAs(argv: readonly string[], { env }: ProcessStart): Sys<number> {
     if (!(status instanceof SysError)) return status.exitCode ?? 1;
     for (const signal of yield* sys.sigpending()) yield* sys.kill(pid, signal);
   }
-}
-
-/** What a folder's package.json starts. */
-function* mainFile(): Sys<string> {
-  const text = yield* readIfThere('package.json');
-  try {
-    const { main } = JSON.parse(text ?? '{}') as { main?: unknown };
-    return typeof main === 'string' ? main : 'index.js';
-  } catch {
-    return 'index.js';
-  }
-}
-
-function* runNode(name: string, args: readonly string[], start: ProcessStart): Sys<number> {
-  const { values, words } = optionsOf(
-    args,
-    /^(-w|-e|-i|-x|-d)$|^--(watch|ext|ignore|exec|delay|signal)$/,
-  );
-  const listed = (letter: string, long: string) =>
-    args.flatMap((arg, i) => (arg === letter || arg === long ? (args[i + 1] ?? []) : []));
-  const exec = values.get('--exec') ?? values.get('-x');
-  if (words.length === 0 && exec === undefined) words.push(yield* mainFile());
-  const file = words.find((word) => !word.startsWith('-')) ?? '';
-  const runs = exec?.split(/\s+/) ?? (/\.tsx?$/.test(file) ? ['ts-node'] : ['node']);
-  const inspect = args
-    .slice(0, args.includes(file) ? args.indexOf(file) : undefined)
-    .filter((arg) => arg.startsWith('--inspect'));
-  const argv = [...runs, ...inspect, ...words];
-  const extensions =
-    values.get('--ext') ??
-    values.get('-e') ??
-    (/\.tsx?$/.test(file) ? 'ts,json' : 'js,mjs,cjs,json');
-  const folders = listed('-w', '--watch');
-  const shown = folders.length === 0 ? '*.*' : folders.join(' ');
-  yield* out(`[${name}] 3.0.1\n[${name}] to restart at any time, enter \`rs\``);
-  yield* out(`[${name}] watching path(s): ${shown}\n[${name}] watching extensions: ${extensions}`);
-  const plan: Rerun = {
-    name,
-    argv,
-    folders: folders.length === 0 ? ['.'] : folders.map((folder) => folder.replace(/\/$/, '')),
-    endings: extensions.split(/[,\s]+/).map((ending) => ending.replace(/^\./, '')),
-    ignored: listed('-i', '--ignore').map((path) => path.replace(/\/\**$/, '')),
-  };
-  return yield* rerun(plan, start);
 }

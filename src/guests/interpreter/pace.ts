@@ -82,6 +82,11 @@ export class Pace {
     this.left -= instructions;
   }
 
+  /** One pass made so many system calls, whose results are kept until the next checkpoint. */
+  countCalls(calls: number): void {
+    this.passes += calls;
+  }
+
   /** Counts a pass; true when it is time for a checkpoint. */
   isDue(): boolean {
     return ++this.passes >= this.patience;

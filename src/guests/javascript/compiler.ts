@@ -83,17 +83,23 @@ export interface CompileOptions {
   readonly names?: Names;
   /** `await` is allowed at its top. */
   readonly isAsync?: boolean;
+  /** The version of Node whose syntax it may use, as a `versionNumber`. */
+  readonly node?: number;
 }
 
 function read(source: Source, options: CompileOptions): Text & { program: Program } {
   const isModule = options.isModule ?? false;
-  const program = parseText(source, {
-    ecmaVersion: 2023,
-    sourceType: isModule ? 'module' : 'script',
-    allowReturnOutsideFunction: !isModule && options.isPrompt !== true,
-    allowAwaitOutsideFunction: isModule || options.isAsync === true,
-    allowHashBang: true,
-  });
+  const program = parseText(
+    source,
+    {
+      ecmaVersion: 2023,
+      sourceType: isModule ? 'module' : 'script',
+      allowReturnOutsideFunction: !isModule && options.isPrompt !== true,
+      allowAwaitOutsideFunction: isModule || options.isAsync === true,
+      allowHashBang: true,
+    },
+    options.node,
+  );
   return { source, declared: analyse(program), parts: PARTS, program };
 }
 

@@ -23,7 +23,7 @@ export function* evaluate(
   yield* vm.call(get(vm, run, 'shortcuts'), run, []);
   let compiled;
   try {
-    compiled = compileText(text, { file, isPrompt: true });
+    compiled = compileText(text, { file, isPrompt: true, node: vm.node });
   } catch (error) {
     throw vm.asThrown(syntaxFault(vm, error));
   }

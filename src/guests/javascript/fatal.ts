@@ -32,7 +32,8 @@ export function* fatal(vm: Vm, error: unknown): Sys<number | undefined> {
     return 125;
   }
   if (value instanceof JsError) yield* sys.evidence(reasonOf(vm, value));
-  const version = `\nNode.js v${String(vm.held.get('version') as string)}\n`;
+  // Node names its version since 17.
+  const version = vm.node < 1700 ? '' : `\nNode.js v${String(vm.held.get('version') as string)}\n`;
   yield* printTo(vm, 2, `${yield* report(vm, value, arrow)}${version}`);
   const process = get(vm, vm.realm.global, 'process');
   if (hooks && process instanceof JsObject) {

@@ -251,3 +251,36 @@ export function nodeLines(version: string): NodeLines {
 /** The place of a function of Node's library that shows up in traces. */
 export const placeIn = ({ places }: NodeLines, name: string): string | undefined =>
   Object.hasOwn(places, name) && places[name] !== '' ? places[name] : undefined;
+
+/** The trace of a syntax error before Node 15, whose own files had other names. The places are Node 12.22's. */
+export function oldSyntaxLines(node: number, how: unknown): string[] | undefined {
+  if (!(node < 1500)) return undefined;
+  const loader = (name: string, place: string) =>
+    `${name} (internal/modules/cjs/loader.js:${place})`;
+  if (how === undefined)
+    return [
+      'new Script (vm.js:88:7)',
+      'createScript (vm.js:261:10)',
+      'Object.runInThisContext (vm.js:309:10)',
+      'Object.<anonymous> ([eval]-wrapper:10:26)',
+      loader('Module._compile', '999:30'),
+      'evalScript (internal/process/execution.js:94:25)',
+      'internal/main/eval_string.js:23:3',
+    ];
+  const main = [
+    'Function.executeUserEntryPoint [as runMain] (internal/modules/run_main.js:60:12)',
+    'internal/main/run_main_module.js:17:47',
+  ];
+  const required = [
+    loader('Module.require', '887:19'),
+    'require (internal/modules/cjs/helpers.js:74:18)',
+  ];
+  return [
+    loader('wrapSafe', '915:16'),
+    loader('Module._compile', '963:27'),
+    loader('Object.Module._extensions..js', '1027:10'),
+    loader('Module.load', '863:32'),
+    loader('Function.Module._load', '708:14'),
+    ...(how === 'main' ? main : required),
+  ];
+}

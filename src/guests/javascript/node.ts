@@ -19,6 +19,8 @@ import { fatal } from './fatal';
 import { NotSimulated } from './fault';
 import { HeapFull, abortOnFullHeap } from './heap-size';
 import { PRELUDE, SOURCES, UNKNOWN_MODULES } from './library';
+import { systemZone } from './local-zone';
+import { versionNumber } from './newer-syntax';
 import { nodeLines } from './node-lines';
 import { readOptions, type Options } from './options';
 import { prompt } from './prompt';
@@ -52,10 +54,24 @@ function* program(start: ProcessStart): Sys<number> {
     return options.code;
   }
   if (options.task === 'watch') {
-    const folder = options.text.replace(/\/?[^/]*$/, '') || '.';
-    const argv = start.argv.filter((arg) => arg !== '--watch');
-    const plan = { name: 'node', argv, folders: [folder], endings: ['js', 'mjs', 'cjs', 'json'] };
-    return yield* rerun({ ...plan, ignored: [] }, start);
+    const own = start.argv.length - options.argv.length;
+    const argv = start.argv.filter(
+      (arg, i) => i >= own || !(arg.startsWith('--watch') || start.argv[i - 1] === '--watch-path'),
+    );
+    const paths = options.watchedPaths ?? [];
+    const followsImports = paths.length === 0;
+    const folders = followsImports ? [options.text, ...options.envFiles] : paths;
+    return yield* rerun(
+      {
+        name: 'node',
+        argv,
+        folders,
+        endings: followsImports ? [] : ['*'],
+        ignored: [],
+        followsImports,
+      },
+      start,
+    );
   }
   if (options.inspector !== undefined)
     yield* sys.sayNotSimulated('node: not simulated: --inspect: no debugger can attach\n');
@@ -64,6 +80,7 @@ function* program(start: ProcessStart): Sys<number> {
   vm.heapLimitBytes = options.heapLimitBytes;
   vm.lines = nodeLines(version);
   vm.held.set('version', version);
+  vm.node = versionNumber(version);
   installLanguage(vm);
   return yield* finish(vm, () => begin(vm, options, start.env, version));
 }
@@ -139,6 +156,7 @@ export function* boot(
 
 function* begin(vm: Vm, options: Options, env: ProcessStart['env'], version: string): Sys<void> {
   yield* sys.sigaction('PIPE', 'ignore');
+  vm.held.set('zone', yield* systemZone());
   const parts = yield* boot(vm, options, env, version);
   const run = get(vm, parts, 'run') as JsObject;
   const { kind, text } = options;

@@ -13,6 +13,8 @@ export interface Options {
   readonly prints: boolean;
   /** Check the file's syntax, rerun it on each change, or run tests, instead of running it once. */
   readonly task?: 'check' | 'watch' | 'test' | undefined;
+  /** From `--watch-path`, which replaces the files that the program loads. */
+  readonly watchedPaths?: readonly string[];
   /** Modules of `-r`, loaded first. */
   readonly required: readonly string[];
   /** Files of `--env-file`. */
@@ -76,7 +78,8 @@ export function readOptions(
     const flag = hasValue ? [word, words.shift()!] : [word];
     const alone = readWords([...flag, '--'], version);
     // Node has many more flags than this file knows, and images set them for programs that run without them.
-    if ('answer' in alone ? !isLimit(word) : word === '--watch') ignored.push(word.split('=')[0]!);
+    if ('answer' in alone ? !isLimit(word) : word.startsWith('--watch'))
+      ignored.push(word.split('=')[0]!);
     else inherited.push(...('argv' in alone && alone.argv.length > 0 ? [word] : flag));
   }
   const options = readWords([...inherited, ...argv.slice(1)], version);
@@ -90,6 +93,7 @@ function readWords(rest: string[], version: string): Options | Answer {
   const flags: string[] = [];
   const required: string[] = [];
   const envFiles: string[] = [];
+  const watchedPaths: string[] = [];
   let task: Options['task'];
   let typescript = readsTypes(version);
   let inspector: string | undefined;
@@ -111,7 +115,7 @@ function readWords(rest: string[], version: string): Options | Answer {
       continue;
     }
     const [, word, value] =
-      /^(--require|-r|--import|--loader|--experimental-loader|--env-file|--test-reporter)(?:=(.*))?$/s.exec(
+      /^(--require|-r|--import|--loader|--experimental-loader|--env-file|--test-reporter|--watch-path)(?:=(.*))?$/s.exec(
         flag,
       ) ?? [];
     if (isLimit(flag)) {
@@ -122,19 +126,23 @@ function readWords(rest: string[], version: string): Options | Answer {
       if (read === undefined) return { answer: `node: ${flag} requires an argument\n`, code: 9 };
       if (value === undefined) flags.push(read);
       if (word === '--env-file') envFiles.push(read);
+      else if (word === '--watch-path') watchedPaths.push(read);
       else if (TYPESCRIPT.test(read)) typescript = true;
       else if (/^--(?:import|loader|exp)/.test(word))
         return { answer: `node: not simulated: ${word}\n`, code: 125 };
       else if (word !== '--test-reporter') required.push(read);
     } else if (TASKS[flag]) task = TASKS[flag];
-    else if (flag === '-i' || flag === '--interactive') continue;
+    else if (flag === '-i' || flag === '--interactive' || flag === '--watch-preserve-output')
+      continue;
     else if (flag === '--experimental-strip-types') typescript = true;
     else if (/^--inspect(?:-brk)?(?:=|$)/.test(flag)) inspector = flag.split('=')[1] ?? '';
     else if (/^--(?:inspect|watch-|test-|prof|input-type)/.test(flag))
       return { answer: `node: not simulated: ${flag}\n`, code: 125 };
     else if (!IGNORED.test(flag)) return { answer: `node: bad option: ${flag}\n`, code: 9 };
   }
+  if (watchedPaths.length > 0) task = 'watch';
   const common = {
+    watchedPaths,
     argv: rest,
     flags,
     prints,

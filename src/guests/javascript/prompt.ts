@@ -78,8 +78,8 @@ function* readLine(): Sys<string | undefined> {
 }
 
 /** An object at the start of a line is a value there, not a block. */
-export function compileEntry(text: string): Compiled {
-  const options = { file: 'REPL', isPrompt: true, isAsync: /\bawait\b/.test(text) } as const;
+export function compileEntry(text: string, node = Infinity): Compiled {
+  const options = { file: 'REPL', isPrompt: true, node, isAsync: /\bawait\b/.test(text) } as const;
   if (/^\s*\{/.test(text) && !/;\s*$/.test(text)) {
     try {
       return compileText(`(${text.trim()}\n)`, options);
@@ -96,7 +96,7 @@ function* runEntry(vm: Vm, text: string): Sys<boolean> {
   try {
     let compiled: Compiled;
     try {
-      compiled = compileEntry(text);
+      compiled = compileEntry(text, vm.node);
     } catch (error) {
       if ((error as { isUnfinished?: boolean }).isUnfinished === true) return false;
       yield* printTo(

@@ -1,7 +1,8 @@
 /** What acorn complains of, in V8's words (`src/common/message-template.h`). */
-import { tokenizer, type Options, type Program } from 'acorn';
+import { tokenizer, type Options, type Program, type Token } from 'acorn';
 import { BoundedParser } from './bounded-parser';
 import { placeOf, type Source } from './code';
+import { COMPILED_MARK, featureError, featuresIn, NEWEST } from './newer-syntax';
 
 export class JsSyntaxError extends Error {
   constructor(
@@ -168,7 +169,7 @@ function special(text: string, at: number, label: string): string {
 }
 
 export function syntaxError(error: SyntaxError, source: Source): JsSyntaxError {
-  const { text, file } = source;
+  const { text } = source;
   const at = (error as SyntaxError & { pos?: number }).pos ?? 0;
   const plain = error.message.replace(/ \(\d+:\d+\)$/, '');
   const token = tokenAt(text, at);
@@ -196,24 +197,36 @@ export function syntaxError(error: SyntaxError, source: Source): JsSyntaxError {
   } else if (plain.startsWith('Unexpected token')) message = special(text, at, token.label);
   else if (!plain.startsWith('Unexpected')) message = plain;
   const [start, end] = markOf(text, at, token.end, message);
+  const unfinished =
+    at >= text.trimEnd().length || /^Unterminated (?:template|comment)/.test(plain);
+  return new JsSyntaxError(message, arrowOf(source, start, end), unfinished);
+}
+
+function arrowOf(source: Source, start: number, end: number): string {
+  const { text, file } = source;
   const { line, column } = placeOf(source, start);
   const rowEnd = (source.lines[line] ?? text.length + 1) - 1;
   const row = text.slice(source.lines[line - 1], rowEnd);
   const width = Math.max(0, Math.min(end, rowEnd) - start);
   const indent = row.slice(0, column - 1).replace(/[^\t]/g, ' ');
-  const unfinished =
-    at >= text.trimEnd().length || /^Unterminated (?:template|comment)/.test(plain);
-  return new JsSyntaxError(
-    message,
-    `${file}:${line}\n${row}\n${indent}${'^'.repeat(width)}\n`,
-    unfinished,
-  );
+  return `${file}:${line}\n${row}\n${indent}${'^'.repeat(width)}\n`;
 }
 
-/** Reads a text; complains in V8's words. */
-export function parseText(source: Source, options: Options): Program {
+/** Packages come in one version for all images, and a real compiler would have rewritten TypeScript. */
+const servesAllVersions = ({ file, text }: Source) =>
+  /\/node_modules\/|\.[cm]?tsx?$/.test(file) || text.endsWith(COMPILED_MARK);
+
+/** Reads a text; complains in V8's words, also of syntax that the version `node` lacks. */
+export function parseText(source: Source, options: Options, node = NEWEST): Program {
+  const { text } = source;
+  const tokens: Token[] | undefined = node < NEWEST && !servesAllVersions(source) ? [] : undefined;
   try {
-    return BoundedParser.parse(source.text, options);
+    const program = BoundedParser.parse(text, tokens ? { ...options, onToken: tokens } : options);
+    const lacked =
+      tokens && featuresIn(text, program, tokens, node).find(({ since }) => since > node);
+    if (!lacked) return program;
+    const arrow = arrowOf(source, lacked.at, lacked.at + lacked.length);
+    throw new JsSyntaxError(featureError(text, lacked, node), arrow, false);
   } catch (error) {
     if (error instanceof SyntaxError) throw syntaxError(error, source);
     throw error;

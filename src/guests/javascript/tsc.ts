@@ -2,11 +2,14 @@
  * `tsc`: a JavaScript file for each of TypeScript, where the settings want it. Knowingly different: types are not
  * checked, and no declarations are written.
  */
+import type { Token } from 'acorn';
 import { english } from '../../lib/base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { rerun } from '../builders/rerun';
 import { err, errNotSimulated, filesBelow, out, readIfThere } from '../builders/stand-in';
-import { NotSimulated } from './fault';
+import { BoundedParser } from './bounded-parser';
+import { Fault, NotSimulated } from './fault';
+import { COMPILED_MARK, featuresIn, NEWEST } from './newer-syntax';
 import { TypeScriptError, withoutTypes, type TypeScriptOptions } from './typescript';
 
 const VERSION = '5.8.3';
@@ -176,7 +179,7 @@ function* compile(
       );
       yield* write(
         output === '' ? source.replace(/\.([cm]?)tsx?$/, '.$1js') : `${output}/${name}`,
-        made,
+        marked(made, textOf(options['target'])),
       );
     } catch (error) {
       if (error instanceof NotSimulated) {
@@ -195,6 +198,25 @@ function* compile(
   if (options['declaration'] === true && options['noEmit'] !== true)
     yield* errNotSimulated('tsc: not simulated: writing declaration files');
   return 0;
+}
+
+/** Marks output with syntax that is newer than the target, so that an old Node still runs it. */
+function marked(text: string, target = 'es5'): string {
+  const year = /next/i.test(target) ? Infinity : Number(/\d+/.exec(target)?.[0]);
+  const tokens: Token[] = [];
+  try {
+    const program = BoundedParser.parse(text, {
+      ecmaVersion: 2023,
+      allowImportExportEverywhere: true,
+      onToken: tokens,
+    });
+    const isNewer = featuresIn(text, program, tokens, NEWEST).some((each) => each.year > year);
+    return isNewer ? `${text.trimEnd()}\n${COMPILED_MARK}` : text;
+  } catch (error) {
+    // Such as JSX that was preserved, which Node can't run either.
+    if (error instanceof SyntaxError || error instanceof Fault) return text;
+    throw error;
+  }
 }
 
 /** JSON files that are imported come along. */

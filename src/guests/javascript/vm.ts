@@ -74,6 +74,8 @@ export class Vm {
   readonly loop = new Loop();
   /** State of modules that programs do not see, by module. */
   readonly held = new Map<string, unknown>();
+  /** Node's version, as a `versionNumber`. */
+  node = Infinity;
   /** Arrays that `collect` is filling, which no frame refers to yet. */
   readonly collecting = new Set<Value[]>();
   /** What is printed above an exception that nobody catches: the place of the last `throw`. */

@@ -75,7 +75,6 @@ memoryview: c_contiguous contiguous f_contiguous strides suboffsets
 slice: indices
 socket: detach dup get_inheritable recvfrom recvfrom_into recvmsg recvmsg_into sendfile sendmsg
   sendmsg_afalg sendto set_inheritable timeout
-struct_time: tm_gmtoff tm_zone
 time: dst fold max min resolution tzname utcoffset
 timezone: max min
 version_info: releaselevel serial

@@ -81,7 +81,7 @@ tempfile: TMP_MAX gettempdirb gettempprefixb template
 threading: BrokenBarrierError ThreadError WeakSet activeCount get_native_id getprofile gettrace
   setprofile settrace stack_size
 time: clock_getres clock_gettime clock_gettime_ns clock_settime clock_settime_ns get_clock_info
-  process_time_ns pthread_getcpuclockid thread_time_ns tzset
+  process_time_ns pthread_getcpuclockid thread_time_ns
 traceback: -
 types: -
 typing: CT_co EXCLUDED_ATTRIBUTES KT MethodDescriptorType MethodWrapperType NamedTupleMeta

@@ -9,6 +9,7 @@ import { compilePython } from './compiler';
 import { compiled, compiledFor, compileValue, frameFor, importModule } from './importing';
 import { CODE } from './trace-objects';
 import { LiveEntries } from './live-entries';
+import { minorFor } from './library-names';
 import { parseExpression } from './parser';
 import { expressionFrom, statementsFrom } from './tree-reading';
 import { PyDict, PyObject, type Keywords, type Names, type Native, type Value } from './values';
@@ -47,6 +48,8 @@ function isExpression(source: string): boolean {
   }
 }
 
+const callersMinor = (vm: Vm) => minorFor(vm.frame.code.file, vm.minor);
+
 function sourceOf(name: string, text: Value | undefined): string {
   const v = plain(text ?? null);
   if (typeof v === 'string') return v;
@@ -80,7 +83,7 @@ function* compile(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
   }
   const source = sourceOf('compile', given);
   const text = vm.note(mode === 'single' && isExpression(source) ? shown(source) : source);
-  compiledFor(kind, text, file, true);
+  compiledFor(kind, text, file, true, callersMinor(vm));
   return new Compiled(text, file, kind);
 }
 
@@ -123,7 +126,13 @@ function* evaluate(
   const code =
     given instanceof Compiled
       ? given.code(names === all)
-      : compiledFor(kind, vm.note(sourceOf(kind, given)), '<string>', names === all);
+      : compiledFor(
+          kind,
+          vm.note(sourceOf(kind, given)),
+          '<string>',
+          names === all,
+          callersMinor(vm),
+        );
   if (code.doc !== null) names.set('__doc__', code.doc);
   const depth = vm.frames.length;
   const made = frameFor(code, all, names);

@@ -190,7 +190,7 @@ export class ExpressionReader {
     let after: Parameter['kind'] = 'plain';
     let optional = false;
     while (!this.is(end)) {
-      if (this.take('/')) {
+      if (this.minor >= 8 && this.take('/')) {
         params.splice(0, params.length, ...params.map((each) => ({ ...each, isPlaced: true })));
       } else if (this.take('**')) params.push({ ...this.noted(notes), kind: 'kwargs' });
       else if (this.take('*')) {
@@ -548,7 +548,7 @@ export class ExpressionReader {
           this.afterStrings(),
         );
       const { line } = this.token;
-      const value = this.within(piece.source);
+      const value = this.within((this.minor < 8 ? piece.label : undefined) ?? piece.source);
       const format: Expr | undefined =
         piece.format === undefined
           ? undefined
@@ -567,13 +567,14 @@ export class ExpressionReader {
         new Lexer(shown).run().map((token) => ({ ...token, line })),
         this.nesting,
       );
+      reader.minor = this.minor;
       const value = this.nested(() => reader.expressions());
       if (reader.token.kind !== 'newline') reader.fail('invalid syntax');
       return value;
     } catch (error) {
       if (!(error instanceof PySyntaxError)) throw error;
       const { column, end } = error;
-      const message = `f-string: ${error.message}`;
+      const message = this.minor < 9 ? error.message : `f-string: ${error.message}`;
       throw new PySyntaxError('SyntaxError', message, line, column, false, end, shown);
     }
   }

@@ -318,10 +318,11 @@ export const compiledFor = (
   text: string,
   file: string,
   isWhole: boolean,
+  minor = Infinity,
 ): Code =>
   compiled(text, file, () => {
-    if (kind === 'exec') return compilePython(parsePython(text), file, { isWhole });
-    return compileValue(parseExpression(text), file, isWhole);
+    if (kind === 'exec') return compilePython(parsePython(text, minor), file, { isWhole });
+    return compileValue(parseExpression(text, minor), file, isWhole);
   });
 
 export function compileValue(value: Expr, file: string, isWhole: boolean): Code {

@@ -21,7 +21,8 @@ const AUGMENTED = /^(\+|-|\*|\/|\/\/|%|@|&|\||\^|>>|<<|\*\*)=$/;
 /** Statements of a whole file, or of one entry at the prompt. */
 export function parsePython(source: string, minor = Infinity): readonly Stmt[] {
   const lexer = new Lexer(source);
-  const reader = new StatementReader(lexer.tryRun());
+  const tokens = lexer.tryRun();
+  const reader = new StatementReader(minor < 8 ? tokens.flatMap(withoutWalrus) : tokens);
   reader.minor = minor;
   try {
     const statements = reader.file();
@@ -34,6 +35,15 @@ export function parsePython(source: string, minor = Infinity): readonly Stmt[] {
   }
 }
 
+/** Before 3.8, `:=` is two tokens. */
+const withoutWalrus = (token: Token): Token[] =>
+  token.kind === 'op' && token.text === ':='
+    ? [
+        { ...token, text: ':', end: token.column + 1 },
+        { ...token, text: '=', column: token.column + 1 },
+      ]
+    : [token];
+
 /** Which of two complaints CPython makes (`_PyPegen_check_tokenizer_errors`). */
 function worse(found: PySyntaxError, text: PySyntaxError | undefined, at: Token): PySyntaxError {
   if (!text || at.kind === 'end') return text ?? found;
@@ -43,8 +53,10 @@ function worse(found: PySyntaxError, text: PySyntaxError | undefined, at: Token)
 }
 
 /** For `eval`: one expression. */
-export function parseExpression(source: string): Expr {
-  const value = new StatementReader(new Lexer(source.trim()).run()).single();
+export function parseExpression(source: string, minor = Infinity): Expr {
+  const reader = new StatementReader(new Lexer(source.trim()).run());
+  reader.minor = minor;
+  const value = reader.single();
   checkDepth([value]);
   return value;
 }

@@ -52,3 +52,14 @@ test.each(read('sqlite'))('$code', (each) => {
 test('command lines', { tags: ['slow'] }, () => {
   for (const each of read('command-lines')) check(each, '/p', '3.11.7');
 });
+test.each([
+  ['3.7.16', 'if (n := 5) > 1: pass', 6],
+  ['3.7.16', 'while line := input(): pass', 12],
+  ['3.7.16', 'def f(a, /, b): pass', 9],
+  ['3.7.16', 'match "abc":', 10],
+  ['3.9.18', 'match "abc":', 6],
+])('Python %s refuses %s', (version, line, column) => {
+  const stderr = `  File "/p/main.py", line 1\n    ${line}\n    ${' '.repeat(column)}^\nSyntaxError: invalid syntax\n`;
+  const code = line.endsWith(':') ? `${line}\n    case 1: pass\n` : `${line}\n`;
+  check({ code, stdout: '', stderr, exit: 1 }, '/p', version);
+});

@@ -55,7 +55,7 @@ function* entry(vm: Vm): Sys<Code | 'end' | undefined> {
     if (text === '' && blank) return undefined;
     text += vm.note(line);
     try {
-      const body = parsePython(text);
+      const body = parsePython(text, vm.minor);
       const opens = /:\s*(#.*)?$/.test(text.split('\n')[0]!) || text.startsWith('@');
       if (opens && !blank) continue;
       return compilePython(body, '<stdin>', { show: true });

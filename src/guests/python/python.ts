@@ -135,7 +135,7 @@ function* begin(vm: Vm, options: Options, sites: readonly string[]): Sys<unknown
   // Since 3.9 the script is known by its whole path.
   const file = text.startsWith('/') ? text : yield* absolute(text);
   main.names.set('__file__', file);
-  return yield* runText(vm, main, source, file);
+  return yield* runText(vm, main, source, vm.minor < 9 ? text : file);
 }
 
 function* absolute(folder: string): Sys<string> {

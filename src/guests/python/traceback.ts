@@ -174,7 +174,9 @@ function* lastLine(vm: Vm, error: PyObject): Sys<string> {
   const at = error.names.get('$at');
   if (at instanceof PyTuple) {
     const [file, line, column, code, end] = at.items as [string, number, number, string, number];
-    const mark = marked(code, column, end);
+    // There is one caret before 3.10, which is under the token's last character before 3.8.
+    const from = vm.minor < 8 ? Math.max(column, end - 1) : column;
+    const mark = marked(code, from, vm.minor < 10 ? Math.min(end, from + 1) : end);
     const said = (vm.minor < 11 ? error.names.get('$older') : undefined) ?? error.names.get('msg')!;
     return `  File "${file}", line ${line}\n${mark}${name}: ${yield* str(vm, said)}\n`;
   }

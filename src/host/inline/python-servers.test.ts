@@ -197,3 +197,20 @@ test.each(sample(BUSY, BUSY.length))(
     expect(ends[0]).toEqual(ends[1]);
   },
 );
+
+test.each(sample([`${FLASK} debug=True`, `${UVICORN} --reload`], 2))(
+  '%s trims its journal while idle, and reloads in a clone',
+  { tags: ['slow'] },
+  (command) => {
+    const cluster = serving(command);
+    const first = longestJournal(cluster, 3600);
+    expect(longestJournal(cluster, 3600)).toBeLessThanOrEqual(1.5 * first);
+    const ends = [cluster.clone(), cluster].map((each) => {
+      each.exec('node1', "sed -i 's/time.sleep(1)/1 \\/ 0/' /root/*_app.py; sleep 3");
+      const status = "curl -s -o /dev/null -w '%{http_code}' localhost:8000";
+      return [each.exec('node1', status).stdout, each.traceHash()];
+    });
+    expect(ends[0]![0], logOf(cluster)).toBe('500');
+    expect(ends[0]).toEqual(ends[1]);
+  },
+);

@@ -1,20 +1,26 @@
 /**
  * Date parsing. `Date.parse` is not used, because each JavaScript engine accepts different formats and reads
- * a time without a zone as the user's local time. Here such a time is UTC, as on every simulated node.
+ * a time without a zone as the user's local time. Here the caller decides, and the default is UTC.
  */
 import { MONTH_NAMES } from './calendar';
 
 const ISO =
   /^([+-]\d{6}|\d{4})(?:-(\d\d)(?:-(\d\d))?)?(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d+))?)?\s*(Z|[+-]\d\d:?\d\d)?)?$/;
 const CLOCK = /(\d{1,2}):(\d\d)(?::(\d\d))?\s*([AP]M)?\s*(?:GMT|UTC)?([+-]\d\d:?\d\d)?/i;
+const ZONED = /GMT|UTC?\b|\dZ\b|:\d\d\s*(?:[AP]M\s*)?[+-]\d\d:?\d\d/i;
 
 /** Unix milliseconds of an ISO 8601, HTTP or English date; NaN for anything else. */
-export function parseDate(text: string): number {
+export function parseDate(text: string, fromLocal = (ms: number) => ms): number {
   const iso = ISO.exec(text.trim());
-  if (!iso) return parseEnglish(text.trim());
+  if (!iso) {
+    const time = parseEnglish(text.trim());
+    return ZONED.test(text) ? time : fromLocal(time);
+  }
   const [, year = '', month = 1, day = 1, h = 0, m = 0, s = 0, fraction = '', zone] = iso;
   const ms = Number(fraction.padEnd(3, '0').slice(0, 3));
-  return instant(+year, +month, +day, +h, +m, +s, zone) + ms;
+  const time = instant(+year, +month, +day, +h, +m, +s, zone) + ms;
+  // A date without a time is UTC.
+  return zone === undefined && iso[4] !== undefined ? fromLocal(time) : time;
 }
 
 /** Parses English dates, such as `Wed, 21 Oct 2015 07:28:00 GMT`, `October 21, 2015` or `10/21/2015 7:28 PM`. */

@@ -65,3 +65,4 @@ export { mayBlock, polled, pollingCall, within } from './polling';
 export { offerPlaceholder } from './offer';
 export { joinCommand, recordEvent } from './commands';
 export { describeExec, hasRemoteMount } from './path-facts';
+export { zoneOf, zoneOfLocal, zoneRule, type LocalZone } from './time-zone';

@@ -8,7 +8,7 @@
  * Each entry is a POSIX time zone rule followed by the zones that use it. `/Name` is a zone in the same
  * directory as the previous zone.
  */
-const ZONES = `
+export const ZONES = `
 <+01>-1 Africa/Casablanca /El_Aaiun
 <+0330>-3:30 Asia/Tehran
 <+03>-3 Asia/Amman /Baghdad /Damascus /Kuwait /Qatar /Riyadh Europe/Istanbul /Minsk
@@ -99,8 +99,9 @@ WIB-7 Asia/Jakarta /Pontianak
 WIT-9 Asia/Jayapura
 WITA-8 Asia/Makassar`;
 
-export function zoneFiles(): (readonly [path: string, text: string])[] {
-  return ZONES.trim()
+export function rulesIn(zones: string): (readonly [name: string, rule: string])[] {
+  return zones
+    .trim()
     .split('\n')
     .flatMap((line) => {
       const [rule, ...places] = line.split(' ');
@@ -108,7 +109,10 @@ export function zoneFiles(): (readonly [path: string, text: string])[] {
       return places.map((place) => {
         const name = place.startsWith('/') ? folder + place : place;
         folder = name.slice(0, name.lastIndexOf('/'));
-        return [`/usr/share/zoneinfo/${name}`, `TZif2\n${rule}\n`] as const;
+        return [name, rule!] as const;
       });
     });
 }
+
+export const zoneFiles = (): (readonly [path: string, text: string])[] =>
+  rulesIn(ZONES).map(([name, rule]) => [`/usr/share/zoneinfo/${name}`, `TZif2\n${rule}\n`]);

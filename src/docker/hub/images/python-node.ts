@@ -1,5 +1,5 @@
 /** The official python and node images, and buildpack-deps, the base of their largest flavors. */
-import type { LayerBuilder } from '../../content';
+import { zoneFiles, type LayerBuilder } from '../../content';
 import type { Values } from './layer-files';
 import { onAlpine, type Family, type Flavour } from './recipe';
 
@@ -100,9 +100,16 @@ export const python: Family = {
     olderSlim: { base: 'debian:%-slim', endings: ['-slim-%'], recipe: PYTHON_SLIM },
     alpine: onAlpine(`${PYTHON_START}
 RUN set -eux; \tapk add --no-cache \t\tca-certificates \t\ttzdata \t;
-  1871872 669696 /etc/ssl/certs/:0 /usr/share/zoneinfo/:0${PYTHON_END}`),
+  1871872 669696 /etc/ssl/certs/:0 /usr/share/zoneinfo/:0 &zones${PYTHON_END}`),
   },
-  fills: { python: interpreter, links: pythonLinks, pip: installer },
+  fills: {
+    python: interpreter,
+    links: pythonLinks,
+    pip: installer,
+    zones: (layer) => {
+      for (const [path, text] of zoneFiles()) layer.file(path, text);
+    },
+  },
   releases: `
 3.12.0 3.12 3 latest; 2023-10-21T18:46:15Z; full:bookworm 1025.1/380.3; slim:bookworm 130.4/47.3; alpine:3.18 53/19.7; olderSlim:bullseye 126.2/46.6; GPG=7169605F62C751356D054A26A821E680E5FA6305 PIP=23.2.1 GET=4cfa4081d27285bda1220a62a5ebf5b4bd749cdb SUM=9cc01665956d22b3bf057ae8287b035827bfd895da235bcea200ab3b811790b6
 3.13.1 3.13; 2024-12-24; full:bookworm 1020/384; slim:bookworm 121/44.6; alpine:3.20 44.5/16.7; GPG=7169605F62C751356D054A26A821E680E5FA6305 PIP=24.3.1

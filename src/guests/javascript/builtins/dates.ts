@@ -1,8 +1,9 @@
-/** Date (ECMA-262, 21.4) in a machine whose time zone is UTC and whose language is English. */
+/** Date (ECMA-262, 21.4) in a machine whose language is English. */
 import { DAYS, MONTHS, parseDate } from '../../../lib/base';
-import { sys, type Sys } from '../../../linux/kernel';
+import { sys, zoneOfLocal, type Sys } from '../../../linux/kernel';
 import { numberOf, toPrimitive } from '../conversions';
 import { fail } from '../fault';
+import { localZone, offsetAt, zoneText } from '../local-zone';
 import { install, native, natives, protoFor, type } from '../realm';
 import { JsDate, JsObject, type Run, type Value } from '../values';
 import type { Vm } from '../vm';
@@ -20,17 +21,24 @@ const two = (n: number) => String(n).padStart(2, '0');
 
 const dayText = (d: Date) =>
   `${DAYS[d.getUTCDay()]!.slice(0, 3)} ${MONTHS[d.getUTCMonth()]!.slice(0, 3)} ${two(d.getUTCDate())} ${String(d.getUTCFullYear()).padStart(4, '0')}`;
-const clockText = (d: Date) =>
-  `${two(d.getUTCHours())}:${two(d.getUTCMinutes())}:${two(d.getUTCSeconds())} GMT+0000 (Coordinated Universal Time)`;
-export const dateText = (time: number): string =>
-  Number.isNaN(time) ? 'Invalid Date' : `${dayText(new Date(time))} ${clockText(new Date(time))}`;
+const clockText = (vm: Vm, time: number) => {
+  const d = toLocal(vm, time);
+  return `${two(d.getUTCHours())}:${two(d.getUTCMinutes())}:${two(d.getUTCSeconds())} ${zoneText(localZone(vm), time)}`;
+};
+const dateText = (vm: Vm, time: number): string =>
+  Number.isNaN(time) ? 'Invalid Date' : `${dayText(toLocal(vm, time))} ${clockText(vm, time)}`;
 
 const text =
-  (make: (d: Date) => string): Run =>
-  (_vm, self) => {
-    const d = dateOf(self);
-    return Number.isNaN(d.getTime()) ? 'Invalid Date' : make(d);
-  };
+  (make: (vm: Vm, time: number) => string): Run =>
+  (vm, self) =>
+    Number.isNaN(timeOf(self)) ? 'Invalid Date' : make(vm, timeOf(self));
+const utcText = text((_vm, time) => new Date(time).toUTCString());
+
+/** A date whose UTC fields show the local time. */
+const toLocal = (vm: Vm, time: number) => new Date(time + offsetAt(localZone(vm), time));
+const fromLocal = (vm: Vm, local: number) =>
+  Number.isNaN(local) ? NaN : local - zoneOfLocal(localZone(vm).rule, local * 1000).seconds * 1000;
+const parse = (vm: Vm, given: string) => parseDate(given, (local) => fromLocal(vm, local));
 
 /** The host's `getUTCX` for both `getX` and `getUTCX`. */
 const PARTS = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'];
@@ -42,20 +50,22 @@ const hostMethod = (name: string) =>
 const getters: Record<string, Run> = {};
 const setters: Record<string, Run> = {};
 for (const part of PARTS) {
-  const get_: Run = (_vm, self) => hostMethod(`getUTC${part}`).call(dateOf(self));
-  getters[`get${part}/0`] = get_;
-  getters[`getUTC${part}/0`] = get_;
+  const getter = hostMethod(`getUTC${part}`);
+  getters[`get${part}/0`] = (vm, self) => getter.call(toLocal(vm, timeOf(self)));
+  getters[`getUTC${part}/0`] = (_vm, self) => getter.call(dateOf(self));
   if (part === 'Day') continue;
-  const set: Run = function* (vm, self, args) {
-    const d = dateOf(self);
-    const numbers: number[] = [];
-    for (const arg of args) numbers.push(yield* numberOf(vm, arg));
-    const [year, month] = part === 'FullYear' ? numbers : part === 'Month' ? [0, ...numbers] : [];
-    if (isOutOfRange(year, month)) return ((self as JsDate).time = NaN);
-    return ((self as JsDate).time = hostMethod(`setUTC${part}`).apply(d, numbers));
-  };
-  setters[`set${part}/1`] = set;
-  setters[`setUTC${part}/1`] = set;
+  const set = (isLocal: boolean): Run =>
+    function* (vm, self, args) {
+      const d = isLocal ? toLocal(vm, timeOf(self)) : dateOf(self);
+      const numbers: number[] = [];
+      for (const arg of args) numbers.push(yield* numberOf(vm, arg));
+      const [year, month] = part === 'FullYear' ? numbers : part === 'Month' ? [0, ...numbers] : [];
+      if (isOutOfRange(year, month)) return ((self as JsDate).time = NaN);
+      const time = hostMethod(`setUTC${part}`).apply(d, numbers);
+      return ((self as JsDate).time = isLocal ? fromLocal(vm, time) : time);
+    };
+  setters[`set${part}/1`] = set(true);
+  setters[`setUTC${part}/1`] = set(false);
 }
 
 const METHODS = natives(
@@ -63,17 +73,18 @@ const METHODS = natives(
     ...getters,
     'getTime/0': (_vm, self) => timeOf(self),
     'valueOf/0': (_vm, self) => timeOf(self),
-    'getTimezoneOffset/0': (_vm, self) => (Number.isNaN(timeOf(self)) ? NaN : 0),
+    'getTimezoneOffset/0': (vm, self) =>
+      (timeOf(self) - toLocal(vm, timeOf(self)).getTime()) / 60_000,
     'toISOString/0': (_vm, self) => {
       if (!(Math.abs(timeOf(self)) <= TIME_MAX)) fail('RangeError', 'Invalid time value');
       return dateOf(self).toISOString();
     },
     'toJSON/1': (_vm, self) => (Number.isNaN(timeOf(self)) ? null : dateOf(self).toISOString()),
-    'toString/0': (_vm, self) => dateText(timeOf(self)),
-    'toDateString/0': text(dayText),
+    'toString/0': (vm, self) => dateText(vm, timeOf(self)),
+    'toDateString/0': text((vm, time) => dayText(toLocal(vm, time))),
     'toTimeString/0': text(clockText),
-    'toUTCString/0': text((d) => d.toUTCString()),
-    'toGMTString/0': text((d) => d.toUTCString()),
+    'toUTCString/0': utcText,
+    'toGMTString/0': utcText,
   },
   {
     ...setters,
@@ -82,9 +93,9 @@ const METHODS = natives(
       const time = yield* numberOf(vm, v);
       return ((self as JsDate).time = Math.abs(time) <= TIME_MAX ? Math.trunc(time) : NaN);
     },
-    *'@@toPrimitive/1'(_vm, self, [hint]) {
+    *'@@toPrimitive/1'(vm, self, [hint]) {
       if (hint === 'number') return timeOf(self);
-      return dateText(timeOf(self));
+      return dateText(vm, timeOf(self));
     },
   },
 );
@@ -106,20 +117,20 @@ const STATICS = natives(
     'now/0': () => now(),
     'UTC/7': (vm, _self, args) => utc(vm, args),
     *'parse/1'(vm, _self, [v]) {
-      return parseDate(String(yield* toPrimitive(vm, v, 'string')));
+      return parse(vm, String(yield* toPrimitive(vm, v, 'string')));
     },
   },
 );
 
 function* makeDate(vm: Vm, _self: Value, args: readonly Value[], newTarget?: JsObject): Sys<Value> {
-  if (!newTarget) return dateText(yield* now());
+  if (!newTarget) return dateText(vm, yield* now());
   const proto = protoFor(vm, newTarget, 'Date');
   if (args.length === 0) return new JsDate(proto, yield* now());
-  if (args.length > 1) return new JsDate(proto, yield* utc(vm, args));
+  if (args.length > 1) return new JsDate(proto, fromLocal(vm, yield* utc(vm, args)));
   const [v] = args;
   if (v instanceof JsDate) return new JsDate(proto, v.time);
   const found = yield* toPrimitive(vm, v);
-  const time = typeof found === 'string' ? parseDate(found) : yield* numberOf(vm, found);
+  const time = typeof found === 'string' ? parse(vm, found) : yield* numberOf(vm, found);
   return new JsDate(proto, Math.abs(time) <= TIME_MAX ? Math.trunc(time) : NaN);
 }
 

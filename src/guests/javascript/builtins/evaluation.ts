@@ -14,7 +14,9 @@ import type { Vm } from '../vm';
 /** The value of a text's last statement. */
 function* evaluate(vm: Vm, text: string, around?: Frame): Sys<Value> {
   const names = around && { names: namesOf(around.scope) };
-  const { code } = compileText(text, { file: '<anonymous>', isPrompt: true, ...names });
+  // Text that a package evaluates is the package's own.
+  const node = vm.frame.code.source.file.includes('/node_modules/') ? Infinity : vm.node;
+  const { code } = compileText(text, { file: '<anonymous>', isPrompt: true, node, ...names });
   const before = vm.result;
   vm.result = undefined;
   const fn = new JsFunction(vm.realm.protos['Function']!, code, around?.scope);

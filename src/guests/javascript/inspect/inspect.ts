@@ -6,7 +6,6 @@ import { bytesItem } from '../byte-items';
 import { className } from '../conversions';
 import { isHidden } from '../keys';
 import { findProperty, functionName, get, isEnumerable, ownKeys, ownProperty } from '../properties';
-import { dateText } from '../builtins/dates';
 import {
   EMPTY,
   JsArguments,
@@ -234,7 +233,7 @@ function simpleText(vm: Vm, v: JsObject, about: About) {
   }
   if (v instanceof JsDate) {
     const own = prefix(about, 'Date');
-    const text = Number.isNaN(v.time) ? dateText(v.time) : new Date(v.time).toISOString();
+    const text = Number.isNaN(v.time) ? 'Invalid Date' : new Date(v.time).toISOString();
     return [`${own === 'Date ' ? '' : own}${text}`, 'date'] as const;
   }
   if (!(v instanceof JsBox)) return undefined;

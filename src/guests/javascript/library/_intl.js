@@ -296,9 +296,7 @@ class DateTimeFormat {
     }
     const { hour12, hourCycle } = options;
     const half = hour12 ?? (hourCycle ? /h1[12]/.test(hourCycle) : data.half === true);
-    const zone = zones.named(
-      options.timeZone === undefined ? process.env.TZ || 'UTC' : options.timeZone,
-    );
+    const zone = zones.named(options.timeZone);
     const cycle = half ? 'h12' : hour12 === false && data.half ? 'h24' : 'h23';
     const own = { name, data, fields, half, zone, dateStyle, timeStyle, cycle: hourCycle || cycle };
     Object.defineProperty(this, '_', { value: own });

@@ -6,6 +6,12 @@ const isFile = (file) => {
   const kind = $.kind(file);
   return kind === 'file' || kind === 'char';
 };
+// `node --watch` learns on descriptor 3 which files to watch. The program's own children don't report.
+const isWatched = $.start.env.WATCH_REPORT_DEPENDENCIES === '1';
+delete $.start.env.WATCH_REPORT_DEPENDENCIES;
+function report(file) {
+  if (isWatched && !file.includes('/node_modules/')) $.write(3, file + '\n');
+}
 const packages = new Map();
 function packageAt(folder) {
   if (!packages.has(folder)) {
@@ -180,6 +186,7 @@ class Module {
     return made.exports;
   }
   load(file) {
+    report(file);
     Module._cache[file] = this;
     this.filename = file;
     let done = false;
@@ -345,6 +352,7 @@ function linked(url) {
   if (url.startsWith('node:')) record = wrap(core(url).exports);
   else {
     const file = fileURLToPath(url);
+    report(file);
     if (!isModule(file)) {
       const made = new Module(file);
       record = wrap(

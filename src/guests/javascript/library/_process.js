@@ -10,6 +10,7 @@ const process = Object.create(
 );
 EventEmitter.call(process);
 const { versions, argv, env, execArgv } = $.start;
+$.hold('env', env);
 Object.assign(process, {
   version: 'v' + versions.node,
   versions,

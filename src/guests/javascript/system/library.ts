@@ -1,9 +1,11 @@
 /** What Node's library needs of the machine itself: its own texts, its errors, who is called how. */
 import { parseExpressionAt } from 'acorn';
+import { zoneOf } from '../../../linux/kernel';
 import { invoke, tail } from '../calls';
 import { captureStack, commonLines, newError, stackOf } from '../errors';
 import type { Frame } from '../frame';
 import { arrayOf } from '../iteration';
+import { localZone, namedZone } from '../local-zone';
 import { natives } from '../realm';
 import { JsArray, JsError, JsFunction, JsObject, Thrown, type Value } from '../values';
 import type { Vm } from '../vm';
@@ -26,6 +28,16 @@ const callerOf = (vm: Vm): Frame | undefined =>
 export const LIBRARY = natives({
   /** A value that our own code needs to know. */
   hold: (vm, _self, [name, value]) => void vm.held.set(name as string, value),
+  /** [name, rule] of a time zone, or of the process's own. */
+  zone: (vm, _self, [name]) => {
+    const zone = typeof name === 'string' ? namedZone(name) : localZone(vm);
+    return zone && arrayOf(vm, [zone.name, zone.rule]);
+  },
+  /** [minutes east of UTC, abbreviation] */
+  zoneAt: (vm, _self, [rule, time]) => {
+    const { seconds, name } = zoneOf(rule as string, Number(time) * 1000);
+    return arrayOf(vm, [seconds / 60, name]);
+  },
   bufferType: (vm, _self, [proto]) => {
     vm.realm.protos['Buffer'] = proto as JsObject;
     return undefined;

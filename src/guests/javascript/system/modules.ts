@@ -6,6 +6,7 @@ import { compileText } from '../compiler';
 import { Fault, NotSimulated } from '../fault';
 import { Frame } from '../frame';
 import { arrayOf } from '../iteration';
+import { oldSyntaxLines } from '../node-lines';
 import { newPromise } from '../promises';
 import { natives, functionOf, native } from '../realm';
 import { boundNames } from '../scopes';
@@ -19,7 +20,8 @@ export function syntaxFault(vm: Vm, error: unknown, how?: Value): unknown {
   if (!(error instanceof JsSyntaxError)) return error;
   const { syntax, main, required } = vm.lines;
   const rest = how === 'main' ? main.slice(1) : how === 'required' ? required.slice(1) : [];
-  const lines = how === undefined ? EVALUATED_SYNTAX : [...syntax, ...rest];
+  const lines =
+    oldSyntaxLines(vm.node, how) ?? (how === undefined ? EVALUATED_SYNTAX : [...syntax, ...rest]);
   return new Fault('SyntaxError', error.message, undefined, {}, lines, error.arrow);
 }
 /** Of `node -e`. */
@@ -125,7 +127,8 @@ export const MODULES = natives(
         const code =
           isLibrary === true
             ? libraryCode(text as string, file as string, names)
-            : compileText(text as string, { file: file as string, params: names }).code;
+            : compileText(text as string, { file: file as string, params: names, node: vm.node })
+                .code;
         return new JsFunction(vm.realm.protos['Function']!, code, undefined);
       } catch (error) {
         throw syntaxFault(vm, error, how);
@@ -135,7 +138,11 @@ export const MODULES = natives(
     module: (vm, _self, [text, file]) => {
       let compiled;
       try {
-        compiled = compileText(text as string, { file: file as string, isModule: true });
+        compiled = compileText(text as string, {
+          file: file as string,
+          isModule: true,
+          node: vm.node,
+        });
       } catch (error) {
         throw syntaxFault(vm, error);
       }

@@ -11,19 +11,6 @@ SIGNALS = {1: 'hup', 2: 'int', 3: 'quit', 15: 'term', 17: 'chld', 21: 'ttin', 22
 # A worker that exits with one of these codes would fail again: it couldn't boot, or needs what isn't simulated.
 FATAL = (3, 4, 125)
 
-def _sources(folder):
-    found = {}
-    for name, kind in _posix.entries(folder):
-        path = os.path.join(folder, name)
-        try:
-            if name.endswith('.py'):
-                found[path] = _posix.stat(path, True)[-1]
-            elif kind == 'dir' and name[0] != '.' and name not in ('node_modules', 'site-packages', 'venv', 'proc', 'sys', 'usr'):
-                found.update(_sources(path))
-        except OSError:
-            pass
-    return found
-
 class Supervisor:
     """Runs `work` in `count` processes. `report(event, *details)` logs the events 'signal', 'killed' and 'changed'."""
     def __init__(self, count, work, report):
@@ -60,9 +47,11 @@ class Supervisor:
             sys.exit(self.work())
         self.workers.append(pid)
 
-    def run(self, reload=False):
+    def run(self, reload=False, folders=('.',)):
         """Returns the name of the signal that stops the server, or None after a fatal exit of a worker."""
-        sources = reload and _sources(os.getcwd())
+        if reload:
+            from _reloader import Watcher
+            watcher = Watcher(folders)
         # With `reload`, a broken app gets another try when its source changes.
         while not self.failure or reload and self.failure != 125:
             self._retire(self.count)
@@ -76,8 +65,7 @@ class Supervisor:
                     self._retire(0)
                 else:
                     self.count = max(1, self.count + (1 if name == 'ttin' else -1))
-            before, sources = sources, reload and _sources(os.getcwd())
-            changed = before != sources and [path for path in sources if before.get(path) != sources[path]]
+            changed = reload and sum(watcher.look(), [])
             if changed:
                 self.report('changed', changed[0])
                 self.failure = 0

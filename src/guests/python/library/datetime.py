@@ -1,8 +1,8 @@
 #@ -
-# The machine's zone is UTC.
 import re as _re
 import time as _time
 import _clock
+import _zones
 
 MINYEAR = 1
 MAXYEAR = 9999
@@ -272,9 +272,14 @@ class date(_Ordered):
     def isocalendar(self):
         return IsoCalendarDate(*[int(n) for n in _clock.format('%G %V %u', date._us(self)).split()])
     def timetuple(self):
-        return _time.gmtime(self._us() // 1000000)
+        dst = self.dst() if isinstance(self, datetime) else None
+        return _time._fields(self._us() // 1000000, 0, None, -1 if dst is None else int(bool(dst)))
     def strftime(self, format):
-        return _clock.format(format.replace('%z', '').replace('%Z', ''), self._us())
+        return self._format(format, '', '')
+    def _format(self, format, offset, name):
+        stamp = '%d' % _time.mktime(self.timetuple()) if '%s' in format else ''
+        parts = [part.replace('%z', offset).replace('%Z', name).replace('%s', stamp) for part in format.split('%%')]
+        return _clock.format('%%'.join(parts), self._us())
     def __format__(self, format):
         return self.strftime(format) if format else str(self)
     def ctime(self):
@@ -331,18 +336,29 @@ class datetime(date):
         seconds, micro = divmod(rest, 1000000)
         return datetime(year, month, day, seconds // 3600, seconds // 60 % 60, seconds % 60, micro, tz)
     @classmethod
+    def _local(cls, us, rule):
+        offset = _zones.at(rule, us // 1000000)[0]
+        made = datetime._of(us + offset * 1000000)
+        made.fold = int(_zones.at_local(rule, us // 1000000 + offset, 0)[0] != offset)
+        return made
+    @classmethod
+    def _in(cls, us, tz):
+        return datetime._local(us, _time._rule) if tz is None else datetime._of(us, tz)
+    @classmethod
     def now(cls, tz=None):
-        return datetime._of(_time.time_ns() // 1000, tz)
+        return datetime._in(_time.time_ns() // 1000, tz)
     @classmethod
     def utcnow(cls):
-        return datetime.now()
+        return datetime._of(_time.time_ns() // 1000)
     @classmethod
     def today(cls):
         return datetime.now()
     @classmethod
     def fromtimestamp(cls, stamp, tz=None):
-        return datetime._of(round(stamp * 1000000), tz)
-    utcfromtimestamp = fromtimestamp
+        return datetime._in(round(stamp * 1000000), tz)
+    @classmethod
+    def utcfromtimestamp(cls, stamp):
+        return datetime._of(round(stamp * 1000000))
     @classmethod
     def strptime(cls, text, format):
         return datetime(*_strptime(text, format))
@@ -372,15 +388,19 @@ class datetime(date):
         return _time.gmtime(self._absolute() // 1000000)
     def tzname(self):
         return self.tzinfo.tzname(self) if self.tzinfo else None
+    def _instant(self):
+        if self.tzinfo:
+            return self._absolute()
+        return self._us() - _zones.at_local(_time._rule, self._us() // 1000000, self.fold)[0] * 1000000
     def timestamp(self):
-        return self._absolute() / 1000000
+        return self._instant() / 1000000
     def date(self):
         return date(self.year, self.month, self.day)
     def time(self):
         return time(self.hour, self.minute, self.second, self.microsecond)
     def strftime(self, format):
         zone = ('%s' % _offset_text(self.utcoffset(), ''), self.tzname()) if self.tzinfo else ('', '')
-        return _clock.format(format.replace('%z', zone[0]).replace('%Z', zone[1]), self._us())
+        return self._format(format, *zone)
     def isoformat(self, sep='T', timespec='auto'):
         text = date.isoformat(self) + sep + _clock_text(self, timespec)
         return text + (_offset_text(self.utcoffset()) if self.tzinfo else '')
@@ -391,7 +411,11 @@ class datetime(date):
         values.update(kw)
         return type(self)(**values)
     def astimezone(self, tz=None):
-        return datetime._of(self._absolute(), tz or timezone.utc)
+        us = self._instant()
+        if tz is None:
+            offset, name, _ = _zones.at(_time._rule, us // 1000000)
+            tz = timezone(timedelta(seconds=offset), name)
+        return datetime._of(us, tz)
     def __add__(self, delta):
         if not isinstance(delta, timedelta):
             return NotImplemented

@@ -79,14 +79,16 @@ class StringTemplateStyle(PercentStyle):
 
 class Formatter:
     default_time_format = '%Y-%m-%d %H:%M:%S'
-    converter = time.localtime
+    converter = staticmethod(time.localtime)
     def __init__(self, fmt=None, datefmt=None, style='%', validate=True, defaults=None):
         self._style = {'%': PercentStyle, '{': StrFormatStyle, '$': StringTemplateStyle}[style](fmt, defaults=defaults)
         self._fmt, self.datefmt = self._style._fmt, datefmt
     def usesTime(self):
         return self._style.usesTime()
     def formatTime(self, record, datefmt=None):
-        at = time.gmtime(record.created)
+        # Programs assign time.gmtime to the class, which a built-in function survives without being bound.
+        is_utc = getattr(self.converter, '__func__', None) is time.gmtime
+        at = (time.gmtime if is_utc else self.converter)(record.created)
         if datefmt:
             return time.strftime(datefmt, at)
         return time.strftime(self.default_time_format, at) + ',%03d' % record.msecs

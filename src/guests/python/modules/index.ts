@@ -14,3 +14,4 @@ import './support';
 import './syntax';
 import './system';
 import './threads';
+import './zones';

@@ -156,6 +156,16 @@ const POSIX: Record<string, Native> = {
     const s = yield* about(vm, typeof path === 'number' ? null : path!, call);
     return tuple(s.type, s.mode, s.size, s.uid, s.gid, s.nlink, s.ino, s.mtimeUs);
   },
+  /** For each path, a text that changes with the file; None where there is none. */
+  *stamps(vm, [paths]) {
+    const stamps: Value[] = [];
+    for (const path of (paths as PyList).items) {
+      const s = yield* sys.attempt(sys.stat(text(path)));
+      stamps.push(s instanceof SysError ? null : `${s.mtimeUs} ${s.size}`);
+    }
+    vm.pace.countCalls(stamps.length);
+    return new PyList(stamps);
+  },
   *entries(vm, [path]) {
     const found = yield* about(vm, path!, () => sys.readdir(text(path)));
     return new PyList(

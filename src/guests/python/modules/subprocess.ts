@@ -16,16 +16,11 @@ const words = (v: Value | undefined) => (v as PyList).items.map((word) => String
 function* start(vm: Vm, [path, args, fds, cwd, env]: readonly Value[]): Sys<Value> {
   const given = env === undefined || env === null ? undefined : plain(env);
   const own = given instanceof PyDict ? [...given.entries.values()] : undefined;
-  const [input, output, errors] = (fds as PyTuple).items as readonly number[];
   const options = {
     path: path as string,
     argv: words(args),
     env: own ? (Object.fromEntries(own) as Record<string, string>) : environmentOf(vm),
-    fds: [
-      [0, input!],
-      [1, output!],
-      [2, errors!],
-    ] as const,
+    fds: (fds as PyTuple).items.map((fd, at) => [at, fd as number] as const),
     ...(typeof cwd === 'string' ? { cwd } : {}),
   };
   return yield* about(vm, path!, () => sys.spawn(options));

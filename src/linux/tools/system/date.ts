@@ -1,10 +1,9 @@
 /** date. Models coreutils and BusyBox. */
-import { type Sys, sys, SysError } from '../../kernel';
+import { type Sys, sys, SysError, zoneOf, zoneRule } from '../../kernel';
 import { UTC, formatTime, isTime } from '../../shell';
 import { parseBusyboxDate, parseDate } from './date-text';
 import { statOrNone } from '../files/paths';
 import type { Context, Options, Tool } from '../tool';
-import { zoneOf, zoneRule } from './zone';
 
 /** The output format to use if the user gives none. */
 function formatOf({ flags, values }: Options): string {

@@ -6,7 +6,7 @@ import datetime
 _DAYS, _MONTHS = 'Mon Tue Wed Thu Fri Sat Sun'.split(), 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split()
 def formatdate(timeval=None, localtime=False, usegmt=False):
     made = datetime.datetime.fromtimestamp(time.time() if timeval is None else timeval, datetime.timezone.utc)
-    return _date(made, 'GMT' if usegmt else '+0000' if localtime else '-0000')
+    return format_datetime(made.astimezone()) if localtime else _date(made, 'GMT' if usegmt else '-0000')
 def _date(dt, zone):
     return '%s, %02d %s %04d %02d:%02d:%02d %s' % (_DAYS[dt.weekday()], dt.day, _MONTHS[dt.month - 1], dt.year, dt.hour, dt.minute, dt.second, zone)
 def format_datetime(dt, usegmt=False):
@@ -67,4 +67,4 @@ def quote(text):
 def unquote(text):
     return text[1:-1].replace('\\\\', '\\').replace('\\"', '"') if len(text) > 1 and text[0] == '"' == text[-1] else text
 def localtime(dt=None):
-    return dt or datetime.datetime.now(datetime.timezone.utc)
+    return (dt or datetime.datetime.now()).astimezone()

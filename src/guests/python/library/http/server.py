@@ -63,7 +63,7 @@ class BaseHTTPRequestHandler(socketserver.StreamRequestHandler):
     def version_string(self):
         return self.server_version + ' Python/' + sys.version.split()[0]
     def date_time_string(self):
-        return time.strftime('%a, %d %b %Y %H:%M:%S GMT')
+        return time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime())
     def log_date_time_string(self):
         return time.strftime('%d/%b/%Y %H:%M:%S')
     def send_response(self, code, message=None):

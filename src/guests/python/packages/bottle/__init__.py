@@ -1,4 +1,4 @@
-# Our own Bottle, served by wsgiref or gunicorn. Answers are sent whole, and nothing is reloaded.
+# Our own Bottle, served by wsgiref or gunicorn. Answers are sent whole.
 import functools
 import mimetypes
 import os
@@ -57,6 +57,11 @@ def run(app=None, server='wsgiref', host='127.0.0.1', port=8080, interval=1, rel
     from wsgiref.simple_server import WSGIRequestHandler, make_server
     if server != 'wsgiref':
         raise NotImplementedError('not simulated: Bottle on the server %s' % (server,))
+    if reloader:
+        import _reloader
+        if not os.environ.get('BOTTLE_CHILD'):
+            return _reloader.keep_restarting({'BOTTLE_CHILD': 'true'})
+        return _reloader.serve_and_watch(lambda: run(app, server, host, port, quiet=quiet, debug=debug), lambda path: None, seconds=interval)
     if debug is not None:
         _settings['debug'] = bool(debug)
     class QuietHandler(WSGIRequestHandler):

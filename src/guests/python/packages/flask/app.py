@@ -141,7 +141,8 @@ class Flask(_Scaffold):
             self.name = import_name
         self.static_folder = static_folder and os.path.join(self.root_path, static_folder)
         self.template_folder = os.path.join(self.root_path, template_folder)
-        debug = os.environ.get('FLASK_DEBUG', '') not in ('', '0', 'false') or os.environ.get('FLASK_ENV') == 'development'
+        from .cli import get_debug_flag
+        debug = get_debug_flag()
         self.env = os.environ.get('FLASK_ENV') or 'production'
         self.config = Config(ENV=self.env, DEBUG=debug, TESTING=False, SECRET_KEY=None,
                              JSON_SORT_KEYS=True)
@@ -371,7 +372,8 @@ class Flask(_Scaffold):
         from .cli import show_server_banner
         show_server_banner(self.env, self.debug, self.name, False)
         from werkzeug.serving import run_simple
-        run_simple(host or '127.0.0.1', int(port or 5000), self, use_debugger=self.debug, threaded=threaded, processes=processes)
+        options = {'use_reloader': self.debug, 'use_debugger': self.debug, **options}
+        run_simple(host or '127.0.0.1', int(port or 5000), self, threaded=threaded, processes=processes, **options)
 
 import _unsimulated
 UNSIMULATED = set('''SERVER_NAME APPLICATION_ROOT PREFERRED_URL_SCHEME PROPAGATE_EXCEPTIONS TRAP_HTTP_EXCEPTIONS TRAP_BAD_REQUEST_ERRORS TRUSTED_HOSTS

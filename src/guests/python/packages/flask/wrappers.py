@@ -212,7 +212,8 @@ class Response:
         if max_age is not None and expires is None:
             expires = time.time() + max_age
         if hasattr(expires, 'timestamp'):
-            expires = expires.timestamp()
+            from datetime import timezone
+            expires = expires.replace(tzinfo=expires.tzinfo or timezone.utc).timestamp()
         parts = ['%s=%s' % (name, value)]
         parts += ['Domain=' + domain] if domain else []
         parts += ['Expires=' + http_date(expires)] if expires is not None else []

@@ -25,8 +25,8 @@ def _write(path, stream, line):
 
 def _say(text, level='INFO', pid=None):
     if settings['loglevel'].upper() not in LEVELS[LEVELS.index(level) + 1:]:
-        stamp = time.strftime('%Y-%m-%d %H:%M:%S')
-        _write(settings['errorlog'], sys.stderr, '[%s +0000] [%d] [%s] %s\n' % (stamp, pid or os.getpid(), level, text))
+        stamp = time.strftime('%Y-%m-%d %H:%M:%S %z')
+        _write(settings['errorlog'], sys.stderr, '[%s] [%d] [%s] %s\n' % (stamp, pid or os.getpid(), level, text))
 
 def _load(name):
     module, _, wanted = name.partition(':')
@@ -72,7 +72,7 @@ def _serve(conn, app, request, peer, keeps_alive):
     is_open_ended = request.method != 'HEAD' and not _http_body.has_length(headers)
     is_chunked = is_open_ended and request.version == 'HTTP/1.1'
     keeps_alive = keeps_alive and is_chunked == is_open_ended
-    lines = ['HTTP/1.1 ' + status, 'Server: gunicorn', 'Date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT'), 'Connection: ' + ('keep-alive' if keeps_alive else 'close')]
+    lines = ['HTTP/1.1 ' + status, 'Server: gunicorn', 'Date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime()), 'Connection: ' + ('keep-alive' if keeps_alive else 'close')]
     lines += ['Transfer-Encoding: chunked'] * is_chunked + ['%s: %s' % (name.strip(), value) for name, value in headers]
     try:
         size = _http_body.send(conn.sendall, '\r\n'.join(lines).encode() + b'\r\n\r\n', _http_body.dropped(body) if request.method == 'HEAD' else body, is_chunked)
@@ -82,7 +82,7 @@ def _serve(conn, app, request, peer, keeps_alive):
         _say('Error handling request\n' + traceback.format_exc().rstrip(), 'ERROR')
         return False
     if log:
-        stamp = time.strftime('%d/%b/%Y:%H:%M:%S +0000')
+        stamp = time.strftime('%d/%b/%Y:%H:%M:%S %z')
         agent = request.headers.get('User-Agent', '-')
         _write(log, sys.stdout, '%s - - [%s] "%s" %s %d "-" "%s"\n' % (peer, stamp, request.line, status.split(' ')[0], size, agent))
     return skip_body(request, conn, keeps_alive)

@@ -52,8 +52,14 @@ def _report(event, subject, *details):
     elif event == 'killed':
         _say('Child process [%d] died' % subject)
 
-def _supervise(serve, listener, workers, reload):
+def _supervise(serve, listener, workers, reload, folders):
     def work():
+        if reload:
+            # The real worker is a new interpreter, without the modules that a script imported before `run`.
+            from _reloader import own_modules
+            tops = {name.partition('.')[0] for name in own_modules()} - {'__main__'}
+            for name in [name for name in sys.modules if name.partition('.')[0] in tops]:
+                del sys.modules[name]
         try:
             return serve(lambda: listener)
         except Exception as error:
@@ -66,13 +72,13 @@ def _supervise(serve, listener, workers, reload):
     role = '%s process [%d]' % ('reloader' if reload else 'parent', os.getpid())
     _say('Started ' + role + (' using StatReload' if reload else ''))
     parent = Supervisor(1 if reload else workers, work, _report)
-    parent.run(reload)
+    parent.run(reload, folders)
     parent.stop(signal.SIGTERM, float('inf'))
     _say('Stopping ' + role)
     return parent.failure
 
 def run(app, *, host='127.0.0.1', port=8000, workers=None, reload=False, factory=False, access_log=True, log_level=None, app_dir=None,
-        env_file=None, timeout_graceful_shutdown=None, timeout_keep_alive=5, backlog=2048, **options):
+        env_file=None, timeout_graceful_shutdown=None, timeout_keep_alive=5, backlog=2048, reload_dirs=(), **options):
     global _quiet
     if options.get('ssl_keyfile'):
         raise NotImplementedError('not simulated: TLS in Python')
@@ -88,12 +94,14 @@ def run(app, *, host='127.0.0.1', port=8000, workers=None, reload=False, factory
         loaded = load(app, factory) if isinstance(app, str) else app() if factory else app
         return Server(loaded, _say, access_log and not _quiet, timeout_graceful_shutdown and int(timeout_graceful_shutdown), int(timeout_keep_alive)).run(listen)
     workers = int(workers or os.environ.get('WEB_CONCURRENCY', 1))
+    folders = [reload_dirs] if isinstance(reload_dirs, str) else reload_dirs or ()
+    folders = sorted(os.path.abspath(each) for each in folders if os.path.isdir(each)) or [os.getcwd()]
     if reload:
-        _say("Will watch for changes in these directories: ['%s']" % os.getcwd())
+        _say('Will watch for changes in these directories: %r' % folders)
     if workers == 1 and not reload:
         code = serve(lambda: _listen(host, int(port), backlog))
     elif isinstance(app, str):
-        code = _supervise(serve, _listen(host, int(port), backlog), workers, reload)
+        code = _supervise(serve, _listen(host, int(port), backlog), workers, reload, folders)
     else:
         _say("You must pass the application as an import string to enable 'reload' or 'workers'.", 'WARNING')
         code = 1
@@ -105,6 +113,7 @@ def main():
     args, name = sys.argv[1:], os.environ.get('UVICORN_APP')
     variables = {key: 'UVICORN_' + key.upper().replace('-', '_') for key in _VALUED}
     options = {key: os.environ[variable] for key, variable in variables.items() if os.environ.get(variable)}
+    options['reload'] = os.environ.get('UVICORN_RELOAD', '').lower() in ('1', 'true', 't', 'yes', 'y', 'on')
     while args:
         arg = args.pop(0)
         if not arg.startswith('--'):
@@ -115,6 +124,8 @@ def main():
             print('Running uvicorn %s with CPython %s on Linux' % (__version__, sys.version.split()[0]))
             return
         options[key] = value if mark else args.pop(0) if key in _VALUED and args else True
+        if key == 'reload-dir':
+            options.setdefault('reload-dirs', []).append(options.pop(key))
     if name is None:
         sys.stderr.write("Usage: uvicorn [OPTIONS] APP\nTry 'uvicorn --help' for help.\n\nError: Missing argument 'APP'.\n")
         sys.exit(2)

@@ -2,6 +2,7 @@
 # Lines of its log are those of Werkzeug 2.1.2.
 #@ -
 import _http_body
+import os
 import socket
 import socketserver
 import sys
@@ -66,7 +67,7 @@ def _answer(conn, app, peer, debugger, protocol):
         _log(failure.rstrip('\n'))
     version = sys.version.split()[0]
     lines = [protocol + ' ' + response.status, 'Server: Werkzeug/2.1.2 Python/' + version,
-             'Date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT')]
+             'Date: ' + time.strftime('%a, %d %b %Y %H:%M:%S GMT', time.gmtime())]
     bare = response.status_code in (204, 304)
     for name, value in response.headers.items():
         if name == 'Content-Length' and isinstance(body, bytes):
@@ -93,19 +94,10 @@ class _Threaded(socketserver.ThreadingMixIn, _Serial):
 class _Forking(socketserver.ForkingMixIn, _Serial):
     pass
 
-def run_simple(hostname, port, application, use_reloader=False, use_debugger=False, threaded=False, processes=1, **kw):
-    if threaded and processes > 1:
-        raise ValueError('Cannot have a multi-thread and multi-process server.')
-    kind = _Threaded if threaded else _Forking if processes > 1 else _Serial
-    protocol = 'HTTP/1.0' if kind is _Serial else 'HTTP/1.1'
-    try:
-        server = kind((hostname, port), lambda conn, peer, _: _answer(conn, application, peer[0], use_debugger, protocol))
-        server.max_children = processes
-    except OSError as error:
-        if error.errno == 98:
-            _log('Address already in use\nPort %d is in use by another program. Either identify and stop that program, or start the server with a different port.' % port)
-            sys.exit(1)
-        raise
+def is_running_from_reloader():
+    return os.environ.get('WERKZEUG_RUN_MAIN') == 'true'
+
+def _log_startup(hostname, port):
     if hostname == '0.0.0.0':
         own = socket.interfaces()
         _log(' * Running on all addresses (0.0.0.0)\n'
@@ -113,8 +105,37 @@ def run_simple(hostname, port, application, use_reloader=False, use_debugger=Fal
              ' * Running on http://127.0.0.1:%d\n * Running on http://%s:%d (Press CTRL+C to quit)' % (port, own[0] if own else '127.0.0.1', port))
     else:
         _log(' * Running on http://%s:%d (Press CTRL+C to quit)' % (hostname, port))
-    if use_debugger:
-        _log(' * Restarting with stat\n * Debugger is active!\n * Debugger PIN: 135-791-113')
+
+def run_simple(hostname, port, application, use_reloader=False, use_debugger=False, extra_files=None, exclude_patterns=None,
+               reloader_interval=1, threaded=False, processes=1, **kw):
+    if threaded and processes > 1:
+        raise ValueError('Cannot have a multi-thread and multi-process server.')
+    kind = _Threaded if threaded else _Forking if processes > 1 else _Serial
+    protocol = 'HTTP/1.0' if kind is _Serial else 'HTTP/1.1'
+    is_child = is_running_from_reloader() and 'WERKZEUG_SERVER_FD' in os.environ
+    try:
+        server = kind((hostname, port), lambda conn, peer, _: _answer(conn, application, peer[0], use_debugger, protocol), not is_child)
+        server.max_children = processes
+    except OSError as error:
+        if error.errno == 98:
+            _log('Address already in use\nPort %d is in use by another program. Either identify and stop that program, or start the server with a different port.' % port)
+            sys.exit(1)
+        raise
+    # The parent keeps the socket, so requests wait during a restart.
+    if is_child:
+        server.socket = socket.socket(fileno=int(os.environ['WERKZEUG_SERVER_FD']))
+    else:
+        _log_startup(hostname, port)
+    if use_reloader and not is_child:
+        from _reloader import keep_restarting
+        variables = {'WERKZEUG_RUN_MAIN': 'true', 'WERKZEUG_SERVER_FD': '3'}
+        return keep_restarting(variables, lambda: _log(' * Restarting with stat'), [server.fileno()])
+    if use_debugger and is_child:
+        _log(' * Debugger is active!\n * Debugger PIN: 135-791-113')
+    if use_reloader:
+        from _reloader import serve_and_watch
+        report = lambda path: _log(' * Detected change in %r, reloading' % path)
+        return serve_and_watch(server.serve_forever, report, extra_files or (), exclude_patterns or (), reloader_interval)
     try:
         server.serve_forever()
     except KeyboardInterrupt:

@@ -1,6 +1,7 @@
 import _unsimulated
 import importlib
 import os
+import time
 from ..core.exceptions import ImproperlyConfigured
 _PRESETS = {
     'DEBUG': False, 'ALLOWED_HOSTS': [], 'INSTALLED_APPS': [], 'MIDDLEWARE': [], 'TEMPLATES': [], 'DATABASES': {}, 'ROOT_URLCONF': None, 'SECRET_KEY': '',
@@ -28,6 +29,9 @@ class Settings:
         self._known = dict(_PRESETS, SETTINGS_MODULE=name, **_checked({key: getattr(module, key) for key in dir(module) if key.isupper()}))
         if not self._known['SECRET_KEY']:
             raise ImproperlyConfigured('The SECRET_KEY setting must not be empty.')
+        if self._known['TIME_ZONE']:
+            os.environ['TZ'] = self._known['TIME_ZONE']
+            time.tzset()
     def __getattr__(self, name):
         if name.startswith('_'):
             raise AttributeError(name)

@@ -35,7 +35,16 @@ def execute_from_command_line(argv=None):
     if name in ('startproject', 'startapp'):
         from .templates import make
         return make(name, rest)
-    django.setup()
+    try:
+        django.setup()
+    except Exception as error:
+        if name != 'runserver' or os.environ.get('RUN_MAIN') != 'true' or 'not simulated' in str(error):
+            raise
+        from .server import watch
+        def fail():
+            raise failure
+        failure = error
+        return watch(fail)
     if name in ('help', '--help', '-h'):
         print("\nType '%s help <subcommand>' for help on a specific subcommand.\n\nAvailable subcommands:\n\n[django]\n    %s" % (program, '\n    '.join(_names())))
         return

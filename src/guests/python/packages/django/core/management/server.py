@@ -1,10 +1,8 @@
 # The development server.
-# Knowingly different: files are not watched.
 import _http_body
 import datetime
 import os
 import re
-import signal
 import socket
 import socketserver
 import sys
@@ -70,9 +68,7 @@ def _check_migrations():
         labels = sorted({label for label, _, _ in plan})
         sys.stdout.write("\nYou have %d unapplied migration(s). Your project may not work properly until you apply the migrations for app(s): %s.\nRun 'python manage.py migrate' to apply them.\n" % (len(plan), ', '.join(labels)))
 def serve(addrport, noreload, nothreading):
-    import django
     from ...conf import settings
-    from ..wsgi import get_wsgi_application
     from .base import CommandError
     if not settings.DEBUG and not settings.ALLOWED_HOSTS:
         raise CommandError('You must set settings.ALLOWED_HOSTS if DEBUG is False.')
@@ -80,8 +76,21 @@ def serve(addrport, noreload, nothreading):
     if match is None:
         raise CommandError('"%s" is not a valid port number or address:port pair.' % addrport)
     host, port = match['host'] or '127.0.0.1', int(match['port'])
-    if not noreload:
-        sys.stderr.write('Watching for file changes with StatReloader\n')
+    if noreload:
+        return _run(host, port, nothreading)
+    if os.environ.get('RUN_MAIN') != 'true':
+        from _reloader import keep_restarting
+        return keep_restarting({'RUN_MAIN': 'true'})
+    watch(lambda: _run(host, port, nothreading))
+def watch(run):
+    """The reloader's child. After an error, it waits for the next change."""
+    from _reloader import serve_and_watch
+    sys.stderr.write('Watching for file changes with StatReloader\n')
+    serve_and_watch(run, lambda path: sys.stderr.write('%s changed, reloading.\n' % path), outlives_errors=True)
+def _run(host, port, nothreading):
+    import django
+    from ...conf import settings
+    from ..wsgi import get_wsgi_application
     print('Performing system checks...\n')
     name = getattr(settings, 'WSGI_APPLICATION', None)
     if name:
@@ -103,7 +112,6 @@ def serve(addrport, noreload, nothreading):
     except OSError as error:
         sys.stderr.write('Error: %s\n' % {98: 'That port is already in use.', 13: "You don't have permission to access that port.", 99: "That IP address can't be assigned to."}.get(error.errno, error))
         os._exit(1)
-    signal.signal(signal.SIGTERM, lambda *args: sys.exit(0))
     try:
         server.serve_forever()
     except KeyboardInterrupt:
