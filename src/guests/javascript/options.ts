@@ -42,7 +42,7 @@ export interface Answer {
 }
 /** Flags that change nothing here, and those among them that take a word. */
 const IGNORED =
-  /^--(?:no-warnings|no-deprecation|enable-source-maps|trace-warnings|trace-uncaught|trace-deprecation|unhandled-rejections=\w+|dns-result-order=\w+|experimental-[\w-]+|use-strict|harmony[\w-]*|throw-deprecation)$/;
+  /^--(?:no-warnings|no-deprecation|enable-source-maps|trace-warnings|trace-uncaught|trace-deprecation|unhandled-rejections=\w+|dns-result-order=\w+|experimental-[\w-]+|use-strict|harmony[\w-]*|throw-deprecation|watch-preserve-output)$/;
 
 /** Flags that set a limit. V8 also takes them with underscores. */
 const LIMIT =
@@ -50,6 +50,9 @@ const LIMIT =
 const isLimit = (flag: string) => LIMIT.test(flag.replaceAll('_', '-'));
 const NOT_IN_ENVIRONMENT =
   /^(?:-[cehipv]|-pe|--(?:|check|eval|help|interactive|print|version|test|env-file|stack[-_]size))(?==|$)/;
+
+const VALUED =
+  /^(--require|-r|--import|--loader|--experimental-loader|--env-file|--test-reporter|--watch-path)(?:=(.*))?$/s;
 
 const TASKS: Readonly<Record<string, Options['task']>> = wordTable({
   '--check': 'check',
@@ -114,10 +117,7 @@ function readWords(rest: string[], version: string): Options | Answer {
       flags.push(text);
       continue;
     }
-    const [, word, value] =
-      /^(--require|-r|--import|--loader|--experimental-loader|--env-file|--test-reporter|--watch-path)(?:=(.*))?$/s.exec(
-        flag,
-      ) ?? [];
+    const [, word, value] = VALUED.exec(flag) ?? [];
     if (isLimit(flag)) {
       const refusal = readLimit(flags, rest, limits);
       if (refusal) return refusal;
@@ -132,21 +132,19 @@ function readWords(rest: string[], version: string): Options | Answer {
         return { answer: `node: not simulated: ${word}\n`, code: 125 };
       else if (word !== '--test-reporter') required.push(read);
     } else if (TASKS[flag]) task = TASKS[flag];
-    else if (flag === '-i' || flag === '--interactive' || flag === '--watch-preserve-output')
-      continue;
+    else if (flag === '-i' || flag === '--interactive') continue;
     else if (flag === '--experimental-strip-types') typescript = true;
     else if (/^--inspect(?:-brk)?(?:=|$)/.test(flag)) inspector = flag.split('=')[1] ?? '';
-    else if (/^--(?:inspect|watch-|test-|prof|input-type)/.test(flag))
+    else if (/^--(?:inspect|watch-(?!preserve)|test-|prof|input-type)/.test(flag))
       return { answer: `node: not simulated: ${flag}\n`, code: 125 };
     else if (!IGNORED.test(flag)) return { answer: `node: bad option: ${flag}\n`, code: 9 };
   }
-  if (watchedPaths.length > 0) task = 'watch';
   const common = {
     watchedPaths,
     argv: rest,
     flags,
     prints,
-    task,
+    task: watchedPaths.length > 0 ? 'watch' : task,
     required,
     envFiles,
     typescript,
@@ -155,7 +153,7 @@ function readWords(rest: string[], version: string): Options | Answer {
   };
   if (text !== undefined) return { ...common, kind: 'text', text };
   const [file] = rest;
-  if (task === 'watch' && file === undefined)
+  if (common.task === 'watch' && file === undefined)
     return { answer: 'node: --watch requires specifying a file\n', code: 9 };
   if ((file === undefined && task !== 'test') || file === '-')
     return { ...common, kind: 'none', text: '' };
