@@ -21,7 +21,7 @@ interface Props extends Requests {
   readonly moment: Moment;
   /** The drawing's position in the layer, or the size of a drawing that is fitted into it, as an SVG is. */
   readonly view: View | Size;
-  /** The badges open Why?, where the lab allows that. */
+  /** The badges open Why?, where the lab allows that. Otherwise the drawing's own description has the marks. */
   readonly hasWhy?: boolean;
   /** Further sprites that travel. */
   readonly messages?: readonly Sprite[];
@@ -64,7 +64,7 @@ export function Motion({
   const [x, y, scale] = 'width' in view ? fitted(view, size) : view;
   const holder = usePainter(sprites.filter(moves), ways, [x, y, scale], size.width, moment);
   return (
-    <div ref={ref} className="motion-layer">
+    <div ref={ref} className="motion-layer" aria-hidden={!hasWhy}>
       <div ref={holder} aria-hidden />
       <svg {...('width' in view && { viewBox: `0 0 ${view.width} ${view.height}` })}>
         <g {...(!('width' in view) && { transform: `translate(${x} ${y}) scale(${scale})` })}>
