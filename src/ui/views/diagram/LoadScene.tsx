@@ -117,16 +117,17 @@ function QueueWords({ load, cell: { tile, above }, isDrawn }: QueueProps) {
   const queue = words.queueOf(load);
   if (!queue || above < SIZE + (isDrawn ? STRIP : 6)) return null;
   const y = tile.y - SIZE / 2 - 6 - (above < SIZE + STRIP ? 0 : STRIP);
-  const place = { y, size: SIZE, room: tile.width / 2 - 2 * GAP };
+  const place = { y, size: SIZE };
+  const fitting = (text: string) => firstWithin(tile.width / 2 - GAP, [text]);
   return (
     <>
       {!isDrawn && (
-        <Label {...place} x={tile.x + GAP} anchor="start" tone="pending">
-          {words.waitText(queue)}
+        <Label {...place} x={tile.x} anchor="start" tone="pending">
+          {fitting(words.waitText(queue))}
         </Label>
       )}
-      <Label {...place} x={tile.x + tile.width - GAP} anchor="end" tone="broken">
-        {words.gaveUpText(queue)}
+      <Label {...place} x={tile.x + tile.width} anchor="end" tone="broken">
+        {fitting(words.gaveUpText(queue))}
       </Label>
     </>
   );

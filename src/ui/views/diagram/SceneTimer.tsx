@@ -15,11 +15,13 @@ const SIGN = 40;
 const LEAD = SIGN + 12;
 
 export function SceneTimer({ timer, now, x, y, width }: Props) {
-  const { short } = timerWords(timer, now);
+  const { label, short } = timerWords(timer, now);
   const room = width - LEAD;
   const least = leastText(timer, now) ?? '';
   // Slightly smaller type is better than words without their action.
-  const text = [short, least].find((one) => textWidth(one, SIZE - 2) <= room) ?? '';
+  // A count of misses says nothing without the one who counts.
+  const named = timer.misses ? [`${label}: ${short}`] : [];
+  const text = [...named, short, least].find((one) => textWidth(one, SIZE - 2) <= room) ?? '';
   return (
     <g data-timer={timer.kind} data-tone="pending">
       <g transform={`translate(${x + SIGN / 2} ${y})`}>

@@ -45,6 +45,7 @@ interface Props {
 }
 
 const PAD = 20;
+const ICON = 32;
 
 /** A version is worth its words only beside another one, or in an update. */
 function isAboutVersions({ partitions, service }: Scene): boolean {
@@ -54,8 +55,8 @@ function isAboutVersions({ partitions, service }: Scene): boolean {
 }
 
 /** The name without its stack or service, if the whole one has no room. */
-const nameWithin = (name: string, width: number, size: number) =>
-  [name, name.replace(/^.*[-_](?=[^-_]+\.\w+$)/, '')].find((one) => textWidth(one, size) <= width);
+const nameWithin = (name: string, width: number) =>
+  [name, name.replace(/^.*[-_](?=[^-_]+\.\w+$)/, '')].find((one) => textWidth(one, 32) <= width);
 
 function wordsOf({ state, note, name = '' }: SceneTask, scene: Scene, width: number) {
   const isVersion = note?.kind === 'version';
@@ -63,7 +64,7 @@ function wordsOf({ state, note, name = '' }: SceneTask, scene: Scene, width: num
   const version = image && (textWidth(image, 32) + 70 < width ? image : noteText(note));
   const remark = isVersion || note?.kind === 'container' ? '' : noteText(note);
   return {
-    own: nameWithin(note?.kind === 'container' ? note.name : name, width - 2 * PAD, 34) ?? '',
+    own: nameWithin(note?.kind === 'container' ? note.name : name, width - 2 * PAD - ICON) ?? '',
     label: version || remark || (LABELS[state] ?? ''),
     color: isVersion && version && state === 'running' ? imageColor(note.image) : undefined,
   };
@@ -87,7 +88,14 @@ export function Tile({ task, scene, tile, isLit }: Props) {
       {isLit('task', state) && <Ring {...box} width={box.width - 8} height={box.height - 8} />}
       <Box {...box} />
       {hasTwoLines && (
-        <Label x={tile.x + PAD} y={box.y - 26} size={34} anchor="start" tone="plain" isName>
+        <Label
+          x={tile.x + PAD}
+          y={box.y - 26}
+          size={tile.width > 330 ? 38 : 34}
+          anchor="start"
+          tone="plain"
+          isName
+        >
           {own}
         </Label>
       )}

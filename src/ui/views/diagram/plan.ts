@@ -56,7 +56,7 @@ export function planOf(scene: Scene, layout: Layout): Plan {
     quorums.some((quorum) => quorum && (quorum.total > 1 || !quorum.hasQuorum));
   const bottom = load?.clients ? 590 : requests ? (hasIslands ? 610 : 630) : 740;
   // The clients' ways come from above, and would cross the labels of the islands there.
-  const top = requests ? (load?.clients ? 196 : 226) : hasIslands ? 266 : 190;
+  const top = requests ? (load?.clients ? 196 : 240) : hasIslands ? 266 : 190;
   const islands = requests
     ? { top: top - 24, bottom: bottom + 70, label: bottom + 38 }
     : { top: 184, bottom: bottom + 70, label: 224 };
@@ -86,7 +86,7 @@ function nodePlan(scene: Scene, node: SceneNode, box: Rect): NodePlan {
   const isGone = power === 'off' || tasks.every(isLost);
   const cells =
     scene.load && !isGone
-      ? cardsIn(area, tasks.length)
+      ? cardsIn({ ...area, height: area.height - 8 }, tasks.length)
       : tilesIn(area, tasks.length, scene.requests && !isGone ? STRIP + 26 : 10, isGone);
   return {
     name,

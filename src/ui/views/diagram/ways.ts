@@ -61,7 +61,7 @@ export function waysOf(plan: Plan): Ways {
   };
   return {
     unit: UNIT,
-    labels: [],
+    labels: [plan.clients],
     crossing,
     waiting: (place) => strip(place, 1),
     failures: (place) => strip(place, -1),

@@ -2,9 +2,9 @@
  * The journeys of requests. A request leaves as a dot when it is sent. Its answer comes back as a check mark, and a
  * failure leaves a cross. Both take far less than a frame, so the travel is stretched, but a wait never is.
  */
-import type { RequestLife } from '../../../model';
+import { groupBy, type RequestLife } from '../../../model';
 import type { Sprite } from './sprites';
-import { svgPath, type Ways } from './ways';
+import type { Ways } from './ways';
 
 /** The time for one direction, at normal speed. Facts list a life for twice as long. */
 const TRIP_US = 750_000;
@@ -13,6 +13,7 @@ const SLOW_TRIP_US = 450_000;
 /** This is less than the time by which a running picture follows the clock, so a dot never changes its pace. */
 const AT_ONCE_US = 100_000;
 const CROSS_US = 600_000;
+const CRAMPED_SIZE = 0.7;
 
 const isSlow = ({ sentAt, endedAt = Infinity }: RequestLife) => endedAt - sentAt > AT_ONCE_US;
 
@@ -34,42 +35,57 @@ export function journeyOf(life: RequestLife, ways: Ways, now: number, stretch: n
   const route = now < gone ? ways.route(life) : undefined;
   if (!route) return [];
   const key = `${life.id} ${life.place.key} ${arrives}`;
-  const sprites: Sprite[] = [{ key, look: 'request', route, from: life.sentAt, to: arrives }];
-  const end = { key: `${key} end`, from: ends, to: gone };
+  const size = ways.isCramped ? CRAMPED_SIZE : 1;
+  const sprites: Sprite[] = [{ key, look: 'request', route, size, from: life.sentAt, to: arrives }];
+  const end = { key: `${key} end`, size, from: ends, to: gone };
   if (life.failure) sprites.push({ ...end, look: 'failure', route: route.slice(-1), isLost: true });
   if (isAnswered(life)) sprites.push({ ...end, look: 'answer', route: route.toReversed() });
   return sprites.filter(({ to }) => to > now);
 }
 
-/** The ways across the routing mesh that these requests use. One that leads to a wait is dashed. */
+/** More ways across the mesh than this are a tangle. Their requests are still drawn. */
+const MAX_CROSSINGS = 3;
+
+/** The ways across the routing mesh that these requests use. One that never gets them to a task is dashed. */
 export function crossingsOf(
   lives: readonly RequestLife[],
   ways: Ways,
   now: number,
   stretch: number,
 ): Sprite[] {
-  const byPair = new Map<string, RequestLife[]>();
-  for (const life of lives) {
-    if (life.entry === life.place.node || timesOf(life, stretch).gone <= now) continue;
-    const pair = [life.entry, life.place.node].toSorted().join();
-    byPair.set(pair, [...(byPair.get(pair) ?? []), life]);
-  }
-  return [...byPair.values()].flatMap((users) => {
-    const stuck = users.find((life) => life.endedAt === undefined && waitsFrom(life) <= now);
-    const route = ways.crossing(stuck ?? users[0]!);
+  const crossing = lives.filter(
+    (life) => !life.from && life.entry !== life.place.node && timesOf(life, stretch).gone > now,
+  );
+  const isStuck = (life: RequestLife) =>
+    life.endedAt === undefined && life.place.id === undefined && waitsFrom(life) <= now;
+  const pairs = [...groupBy(crossing, ({ entry, place }) => [entry, place.node].toSorted().join())];
+  const stuck = pairs.filter(([, users]) => users.some(isStuck));
+  // The order of the nodes, unlike that of the requests, keeps the choice still.
+  const shown = (stuck.length > 0 || pairs.length > MAX_CROSSINGS ? stuck : pairs)
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .slice(0, MAX_CROSSINGS);
+  return shown.flatMap(([pair, users]) => {
+    const route = ways.crossing(users.find(isStuck) ?? users[0]!);
     if (!route) return [];
-    const look = stuck ? 'stuck-way' : 'way';
+    const look = stuck.length > 0 ? 'stuck-way' : 'way';
     const from = Math.min(...users.map(({ sentAt }) => sentAt));
     // An open request has no end yet, and the next update will extend its way.
-    const ends = users.map((life) => Math.min(timesOf(life, stretch).gone, now + 2e6 * stretch));
-    const to = Math.max(...ends);
-    return {
-      key: [look, svgPath(route.slice(0, 1)), route.at(-1)!.x, to].join(),
-      look,
-      route,
-      from,
-      to,
-    };
+    const last = Math.max(...users.map((life) => timesOf(life, stretch).gone));
+    const to = Math.min(last, now + 2 * TRIP_US * stretch);
+    return { key: `${pair} ${look} ${to}`, look, route, from, to };
+  });
+}
+
+/** One of the clients' answered requests in each of these spans is drawn, and fewer where there is little room. */
+const SPAN_US = 75_000;
+const CRAMPED_SPAN_US = 250_000;
+
+export function sampled(lives: readonly RequestLife[], { isCramped }: Ways): RequestLife[] {
+  const spans = new Set<number>();
+  return lives.filter((life) => {
+    if (!isAnswered(life) || life.from || isSlow(life)) return true;
+    const span = Math.floor(life.sentAt / (isCramped ? CRAMPED_SPAN_US : SPAN_US));
+    return !spans.has(span) && spans.add(span);
   });
 }
 

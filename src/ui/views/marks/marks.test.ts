@@ -78,6 +78,15 @@ test('a way across the mesh is drawn while it is used, and is dashed while it le
   expect(drawn(1500, waitingOf([life(0, { entry: 'node1' })])).seen).toContain('stuck-way 0');
 });
 
+test('at a high rate, only the answered requests are a sample', () => {
+  const dots = (failure?: 'refused') => {
+    const lives = Array.from({ length: 30 }, (_, i) => life(10 * i, { endedAt: 10 * i * MS }));
+    return drawn(300, { lives: lives.map((one) => ({ ...one, ...(failure && { failure }) })) })
+      .seen;
+  };
+  expect([dots().length, dots('refused').length]).toEqual([4, 30]);
+});
+
 test.each([
   [3, 200, 3, ''],
   [40, 200, 6, '40'],

@@ -1,6 +1,6 @@
 /** All marks of requests at one moment. They are a function of the facts and of virtual time. */
 import type { InFlightFacts } from '../../../model';
-import { crossingsOf, isAnswered, journeyOf } from './lives';
+import { crossingsOf, isAnswered, journeyOf, sampled } from './lives';
 import type { Moment } from './moment';
 import type { Sprite } from './sprites';
 import { badgesOf, queuesOf, type Badge, type Queue } from './strips';
@@ -32,7 +32,7 @@ export function marksAt(
   // In slow motion, requests are slow too.
   const stretch = Math.max(1, moment.stretch);
   // An answer may still be on its stretched way when its node dies.
-  const lives = facts.lives.filter(
+  const lives = sampled(facts.lives, ways).filter(
     (life) => !isAnswered(life) || !(dead.includes(life.entry) || dead.includes(life.place.node)),
   );
   const queues = queuesOf(facts, ways, now + UPDATE_US * speed);

@@ -34,6 +34,8 @@ export interface Sprite {
   /** It is drawn between these times. */
   readonly from: number;
   readonly to: number;
+  /** Its size, relative to the other marks. */
+  readonly size?: number;
   /** It fades on its way. */
   readonly isLost?: boolean;
 }
@@ -74,7 +76,7 @@ const LOOKS = {
 
 /** These draw their whole route. */
 const LINES = {
-  way: { color: 'line-strong', width: 1.5 },
+  way: { color: 'line-strong', width: 0.8 },
   'stuck-way': { color: 'amber', width: 1.8, dash: 5 },
   'own-way': { color: 'accent', width: 2.5 },
 } as const;
@@ -90,7 +92,7 @@ export interface Figure extends Point {
 
 /** Undefined unless the sprite is drawn at this time. `unit` is the size of the marks. */
 export function figureOf(sprite: Sprite, now: number, unit: number): Figure | undefined {
-  const { look, route, from, to, isLost } = sprite;
+  const { look, route, from, to, isLost, size = 1 } = sprite;
   if (now < from || now >= to) return undefined;
   if (isLine(look)) {
     const line: Omit<Stroke, 'd'> = LINES[look];
@@ -105,7 +107,12 @@ export function figureOf(sprite: Sprite, now: number, unit: number): Figure | un
   }
   const progress = (now - from) / (to - from);
   const opacity = isLost ? Math.min(1, 2.5 * (1 - progress)) : 1;
-  return { ...pointAlong(route, progress), scale: unit, opacity, strokes: LOOKS[look](progress) };
+  return {
+    ...pointAlong(route, progress),
+    scale: unit * size,
+    opacity,
+    strokes: LOOKS[look](progress),
+  };
 }
 
 /** Lines lie below the other sprites. */

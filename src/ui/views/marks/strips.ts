@@ -72,7 +72,8 @@ export function queuesOf({ waiting, lives }: InFlightFacts, ways: Ways, now: num
     const width = strip.width / unit;
     const number = count > slotsIn(width) ? formatNumber(count) : '';
     const room = number ? width - textWidth(number.padEnd(2, '0'), TEXT_PX) - GAP : width;
-    const shown = Math.max(0, Math.min(arrived.length, slotsIn(room)));
+    const least = Number(PITCH + textWidth(number, TEXT_PX) <= width + GAP);
+    const shown = Math.min(arrived.length, Math.max(least, slotsIn(room)));
     const y = strip.y + strip.height / 2;
     const rings = Array.from({ length: shown }, (_, i): Sprite => {
       // Too many are shown by a sample of all ages, which ends with the oldest.

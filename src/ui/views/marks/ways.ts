@@ -8,6 +8,8 @@ export type Route = readonly Point[];
 export interface Ways {
   /** The size of the marks: 1 beside text of 12 px. */
   readonly unit: number;
+  /** The ways are close together, so the requests on them are smaller and fewer. */
+  readonly isCramped?: boolean;
   /** From the request's sender to its place. */
   route(life: RequestLife): Route | undefined;
   /** The part of that route that crosses the routing mesh, if it does. */

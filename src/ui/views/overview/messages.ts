@@ -18,13 +18,17 @@ const MAX_MESSAGES = 120;
 
 const ROUTINE: readonly Flight['kind'][] = ['heartbeat', 'heartbeat-answer', 'health-check'];
 
-/** Gossip and a node's exchanges with the dispatcher are routine, unless a command caused them. */
-const isRoutine = ({ channel, kind, cause }: Flight) =>
-  ROUTINE.includes(kind) || ((channel === 'gossip' || channel === 'dispatcher') && cause === 0);
+/** In a swarm of more nodes, a rumor that a command started is drawn by a sample of its messages. */
+const FEW_NODES = 4;
 
-const isTelling = (flight: Flight) =>
-  flight.channel !== 'request' &&
-  (!isRoutine(flight) || flight.arrivesAt === undefined || flight.touched !== undefined);
+/** Gossip and a node's exchanges with the dispatcher are routine, unless a command caused them. */
+function isTelling({ id, channel, kind, cause, arrivesAt, touched }: Flight, nodes: number) {
+  if (channel === 'request') return false;
+  if (arrivesAt === undefined || touched) return true;
+  if (ROUTINE.includes(kind)) return false;
+  if (channel === 'gossip') return cause !== 0 && id % Math.ceil(nodes / FEW_NODES) ** 2 === 0;
+  return channel !== 'dispatcher' || cause !== 0;
+}
 
 const endOf = ({ sentAt, arrivesAt = sentAt }: Flight, stretch: number) =>
   Math.max(sentAt + MESSAGE_US * stretch, arrivesAt);
@@ -32,7 +36,7 @@ const endOf = ({ sentAt, arrivesAt = sentAt }: Flight, stretch: number) =>
 export function messagesUnderWay(state: ClusterState): readonly Flight[] {
   const { now, stretch } = momentOf(state);
   return state.flights
-    .filter((flight) => endOf(flight, stretch) > now && isTelling(flight))
+    .filter((flight) => endOf(flight, stretch) > now && isTelling(flight, state.model.nodes.length))
     .slice(-MAX_MESSAGES);
 }
 

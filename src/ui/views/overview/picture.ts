@@ -124,7 +124,9 @@ export function placesOf(
       return split({ ...place, y: place.y - height - 2, height }, 0);
     }
     const hasLane = own.y === grid.boxes[0]!.y && own.y - grid.mesh.y >= 2 * STRIP;
-    const [y, height] = hasLane ? [own.y - STRIP - 3, STRIP] : [own.y - LOW_STRIP + 4, LOW_STRIP];
+    // A higher strip would cover the words of the node above.
+    const lift = Math.min(LOW_STRIP - 4, grid.gap.height + 1);
+    const [y, height] = hasLane ? [own.y - STRIP - 3, STRIP] : [own.y - lift, LOW_STRIP];
     return split({ ...own, y, height }, gate.width);
   };
   return {

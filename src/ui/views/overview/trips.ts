@@ -24,7 +24,7 @@ export interface Trip {
 }
 
 export const lifeTrip = ({ entry, from, place }: RequestLife): Trip => ({
-  nodes: [...new Set([entry, place.cutFrom ?? entry, place.node])],
+  nodes: [...new Set([from?.node ?? entry, place.cutFrom ?? entry, place.node])],
   from: from?.name,
   to: place.name,
   isExternal: from === undefined,
@@ -104,10 +104,13 @@ const standing = ({
 }: RequestPlace): [node: string, task: string | undefined] =>
   cutFrom ? [cutFrom, undefined] : [node, name];
 
+const CRAMPED_WIDTH = 200;
+
 export function waysOf(places: Places, hasPorts: boolean): Ways {
   const routes = new Map<string, Route | undefined>();
   return {
     unit: 1,
+    isCramped: places.grid.boxes[0]!.width < CRAMPED_WIDTH,
     labels: (hasPorts ? places.names : [])
       .map((name) => places.port(name)!)
       .filter(({ width }) => width > 0),
