@@ -13,6 +13,8 @@ import { SceneTimer } from './SceneTimer';
 type Clients = NonNullable<SceneLoad['clients']>;
 
 const SIZE = 30;
+/** Beside other cards, the badge of the timeouts says enough about clients that gave up. */
+const WIDE_CARD = 600;
 
 const firstWithin = (width: number, texts: readonly string[], size = SIZE) =>
   texts.find((text) => textWidth(text, size) <= width) ?? '';
@@ -127,7 +129,7 @@ function QueueWords({ load, cell: { tile, above }, isDrawn }: QueueProps) {
         </Label>
       )}
       <Label {...place} x={tile.x + tile.width} anchor="end" tone="broken">
-        {fitting(words.gaveUpText(queue))}
+        {tile.width >= WIDE_CARD ? fitting(words.gaveUpText(queue)) : ''}
       </Label>
     </>
   );

@@ -11,8 +11,8 @@ interface Props extends Record<'x' | 'y' | 'width' | 'now', number> {
 }
 
 const SIZE = 32;
-const SIGN = 40;
-const LEAD = SIGN + 12;
+const SIGN = 38;
+const LEAD = SIGN + 8;
 
 export function SceneTimer({ timer, now, x, y, width }: Props) {
   const { label, short } = timerWords(timer, now);

@@ -64,7 +64,11 @@ function wordsOf({ state, note, name = '' }: SceneTask, scene: Scene, width: num
   const version = image && (textWidth(image, 32) + 70 < width ? image : noteText(note));
   const remark = isVersion || note?.kind === 'container' ? '' : noteText(note);
   return {
-    own: nameWithin(note?.kind === 'container' ? note.name : name, width - 2 * PAD - ICON) ?? '',
+    // Cards with load have no names, and their neighbors need none.
+    own:
+      scene.load && state !== 'running'
+        ? ''
+        : (nameWithin(note?.kind === 'container' ? note.name : name, width - 2 * PAD - ICON) ?? ''),
     label: version || remark || (LABELS[state] ?? ''),
     color: isVersion && version && state === 'running' ? imageColor(note.image) : undefined,
   };
@@ -100,13 +104,7 @@ export function Tile({ task, scene, tile, isLit }: Props) {
         </Label>
       )}
       {timer ? (
-        <SceneTimer
-          timer={timer}
-          now={scene.now!}
-          x={tile.x + PAD - 4}
-          y={y}
-          width={tile.width - PAD}
-        />
+        <SceneTimer timer={timer} now={scene.now!} x={tile.x + 12} y={y} width={tile.width - 18} />
       ) : (
         <StateLine
           {...{ tile, y, text, color }}
