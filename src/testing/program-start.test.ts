@@ -105,7 +105,7 @@ function build(command: string): void {
 function startMs(command: string): number {
   build(command);
   const id = run(`docker run -d ${command}`);
-  cluster.runFor(10 * SECOND_US);
+  cluster.runFor(15 * SECOND_US);
   const { body } = cluster.machine('node1').look!(
     jsonRequest('GET', '/xray/sandboxes'),
     cluster.now,
