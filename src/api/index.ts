@@ -29,6 +29,7 @@ export * from './published-ports';
 export * from './reference';
 export * from './refusals';
 export * from './request-report';
+export * from './request-spots';
 export * from './retired';
 export * from './router';
 export * from './load';

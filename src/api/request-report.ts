@@ -1,14 +1,7 @@
 /** The results of `chaos traffic`, as the page, lab checks and `startSwarm` read them. */
 import type { AppCall } from './apps';
-import type { FailureStreak, RequestSpot } from './in-flight';
+import type { FailureReason, FailureStreak, RequestSpot } from './request-spots';
 import type { TrafficTarget } from './traffic-targets';
-
-/**
- * The reason that a request failed. `reset` includes a connection that closed before the response was
- * complete. `invalid` means that the response was not HTTP, or that its status, though below 500, was not one
- * that the target expects.
- */
-export type FailureReason = 'refused' | 'timeout' | 'reset' | '5xx' | 'invalid';
 
 /** The time from a request's first attempt to its answer. Failed requests have none. */
 export interface AnswerTime {

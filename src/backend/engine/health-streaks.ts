@@ -14,7 +14,7 @@ export async function ailingAmong(
   get: (path: string) => Promise<Inspected | undefined>,
 ): Promise<AilingContainer[]> {
   const found = containers
-    .filter(({ Status, Health }) => Status.includes('health') && Health?.FailingStreak !== 0)
+    .filter(({ Status, Health }) => /health/.test(Status) && Health?.FailingStreak !== 0)
     .map(async ({ Id: id }) => {
       const inspected = await get(`/containers/${id}/json`);
       const count = inspected?.State.Health?.FailingStreak ?? 0;

@@ -80,6 +80,22 @@ it.concurrent.each([
   expect(report.seconds[0]!.firstFailure).toMatchObject({ reason, why, where: 'web' });
 });
 
+it.concurrent('reports waiting requests, and then their failures', { tags: ['slow'] }, async () => {
+  const { traffic, run } = clusterAt(port);
+  const origin = Date.now() * 1000;
+  run(`${port} 5 /timeout timeout=1s`);
+  const [waiting] = await vi.waitUntil(() => {
+    const groups = traffic.inFlight(origin)!.waiting;
+    return groups.length > 0 && groups;
+  }, 20_000);
+  await vi.waitUntil(() => traffic.report()!.streaks!.length, 20_000).finally(() => run('stop'));
+  const { sentAt, deadline, spot } = waiting!.oldest[0]!;
+  expect([deadline! - sentAt, spot]).toEqual([1_000_000, { node: 'node1' }]);
+  const { streaks = [], failed } = relativeTo(traffic.report()!, origin);
+  expect(streaks.reduce((sum, { count }) => sum + count, 0)).toBe(failed.timeout);
+  expect(streaks[0]!.last.at).toBeLessThan(60_000_000);
+});
+
 it.concurrent('measures the time to answer', { tags: ['slow'] }, async () => {
   const { report, status } = await send('/nc');
   expect(report.time!.medianUs).toBeGreaterThan(0);

@@ -3,7 +3,7 @@
  * topic changed.
  */
 import { afterEach, expect, it, vi } from 'vitest';
-import { SCREEN_PARTS, type NodeScreen } from '../../api';
+import { SCREEN_PARTS, type InFlightReport, type NodeScreen } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { NodeMachine } from '../../sim/node/machine';
 import type { Topic } from '../protocol/cluster-host';
@@ -42,6 +42,31 @@ it('reads no node while nobody subscribes', async () => {
   await startSwarm();
   await host.refresh();
   expect(observe).not.toHaveBeenCalled();
+});
+
+it('sends the same waits and timers after a rewind', { tags: ['slow'] }, async () => {
+  await startSwarm();
+  await run('node1', 'docker service create -q --replicas 3 -p 80:80 nginx:1.28');
+  await run('node1', 'chaos traffic 80 10; sleep 3; chaos crash node2; sleep 3');
+  const screens: Record<string, NodeScreen> = {};
+  let inFlight: InFlightReport | undefined;
+  host.subscribe((update) => {
+    Object.assign(screens, update.screens);
+    ({ inFlight } = update);
+  });
+  const at = (await host.clock()).now + SECOND_US / 2;
+  const look = async () => {
+    await host.refresh();
+    return { inFlight, timers: screens['node1']!.timers };
+  };
+  await host.runTo(at);
+  const first = await look();
+  expect(first.inFlight!.waiting).toHaveLength(1);
+  expect(first.timers!.deadlines.map(({ kind }) => kind)).toContain('heartbeat');
+  await host.runTo(at + 20 * SECOND_US);
+  expect((await look()).inFlight!.waiting).toEqual([]);
+  await host.seek(at);
+  expect(await look()).toEqual(first);
 });
 
 it('sends gossip only while a subscriber asks for it', { tags: ['slow'] }, async () => {
@@ -94,7 +119,7 @@ it(
     await host.runTo((await host.clock()).now + 40 * SECOND_US);
     await run('node2', 'docker node demote node1; docker service rm web');
     await run('node3', 'docker swarm leave --force');
-    expect(seen.size).toBe(12);
+    expect(seen.size).toBe(15);
     expect(stale).toEqual([]);
   },
 );

@@ -54,6 +54,23 @@ const TABLE: readonly (readonly [string, string, Standing | undefined])[] = [
   ['V R H W D T O G B I P Z', "the teacher's view of an exam", { lab: exam, isTeacher: true }],
 ];
 
+test.each(TABLE)('%s has timers exactly if it has views, in %s', (_, __, standing) => {
+  expect(allows('timers', standing)).toBe(allows('views', standing));
+});
+
+test('timers are hidden until the step’s prediction is confirmed', () => {
+  const lab = labOf(
+    '',
+    SETUP,
+    '~~~predict\nWhen?\n- [x] Soon\n- [ ] Never\n~~~\n~~~node1\nls\n~~~',
+  );
+  const part = lab.steps[0]!.parts.findIndex(({ kind }) => kind === 'prediction');
+  const progress = { step: 0, results: [], finished: false };
+  expect(allows('timers', { lab, progress })).toBe(false);
+  expect(allows('timers', { lab, progress: { ...progress, answered: [part] } })).toBe(true);
+  expect(allows('timers', { lab, progress, isSetAside: true })).toBe(true);
+});
+
 test.each(TABLE)('%s is the help in %s', (row, _, standing) => {
   const cells = row.split(' ');
   expect(HELP.filter((help) => allows(help, standing))).toEqual(

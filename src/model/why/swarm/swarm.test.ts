@@ -170,6 +170,18 @@ const CASES: WhyCase[] = [
     kinds: ['traffic-failed', 'node-off'],
   },
   {
+    name: 'a badge of timeouts, after later failures elsewhere',
+    run: [
+      ...PAIR,
+      web('-p 8080:80 --replicas 2'),
+      TRAFFIC,
+      'chaos crash node2; sleep 6; docker service rm web; sleep 4',
+    ],
+    ask: 'request:traffic-timeout/node2//',
+    rule: 'node off or frozen',
+    kinds: ['traffic-failed', 'node-off'],
+  },
+  {
     name: 'a crashed node',
     run: [...PAIR, 'chaos crash node2; sleep 30'],
     rule: 'node off or frozen',

@@ -7,7 +7,7 @@
  * is in progress the state machine accepts messages, but the next round waits.
  */
 import type { RaftScreen } from '../../../api';
-import type { Runtime, TimerDescription, TimerHandle, Wakeable } from '../../../lib/base';
+import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import {
   RaftNode,
   type ConfChange,
@@ -36,16 +36,13 @@ import { Peers, lanAddressOf } from './peers';
 import type { ConsensusPorts, HealthPurpose, RaftWire } from './ports';
 import { newRaftId } from './raft-id';
 import { recordStep, recordVote, recordWrites } from './raft-steps';
-import { raftScreen } from './screen';
+import { electionTimer, raftScreen } from './screen';
 import { Strangers } from './strangers';
 import { ElectionLog } from './election-log';
 import { proposedChange } from './about-changes';
 
 const TICK_US = 1_000_000;
-/**
- * After this many ticks without a leader, requests fail instead of waiting for one (swarmkit
- * `lostQuorumTimeout`).
- */
+/** After this many ticks without a leader, requests fail instead of waiting (swarmkit `lostQuorumTimeout`). */
 const LOST_QUORUM_TICKS = 10;
 /** The default snapshot settings, from swarmkit's `DefaultRaftConfig`. */
 const SNAPSHOTS: SnapshotSettings = Object.freeze({ interval: 10_000, entriesKept: 500 });
@@ -199,11 +196,8 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.pump();
   }
 
-  describeTimer(tag: string): TimerDescription | undefined {
-    const { role, promotable, electionElapsed, electionTimeout } = this.node.core;
-    if (this.stopped || tag !== 'tick' || role === 'leader' || !promotable) return undefined;
-    const afterUs = Math.max(0, electionTimeout - electionElapsed - 1) * TICK_US;
-    return { kind: 'election', about: '', beforeUs: electionElapsed * TICK_US, afterUs };
+  describeTimer(tag: string) {
+    return this.stopped || tag !== 'tick' ? undefined : electionTimer(this.node, TICK_US);
   }
 
   /** Fires a timer early (an injected fault; nothing in swarmkit does this). */

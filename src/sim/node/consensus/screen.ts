@@ -1,4 +1,5 @@
 /** A read-only view of a manager's Raft state for the page. */
+import type { TimerDescription } from '../../../lib/base';
 import type { RaftLogEntry, RaftScreen } from '../../../api';
 import type { Entry, RaftNode } from '../../../cluster/raft';
 import type { ConsensusMemberState } from '../../../cluster/swarm';
@@ -73,4 +74,12 @@ export function raftScreen(
         ? [...core.votes].map(([id, granted]) => ({ raftId: id, granted }))
         : [],
   };
+}
+
+/** The election timeout, as the wait around the next tick. A leader has none. */
+export function electionTimer({ core }: RaftNode, tickUs: number): TimerDescription | undefined {
+  const { role, promotable, electionElapsed, electionTimeout } = core;
+  if (role === 'leader' || !promotable) return undefined;
+  const afterUs = Math.max(0, electionTimeout - electionElapsed - 1) * tickUs;
+  return { kind: 'election', about: '', beforeUs: electionElapsed * tickUs, afterUs };
 }
