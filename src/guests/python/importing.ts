@@ -304,13 +304,14 @@ function* runModule(
 }
 
 /** Compiles, and makes a Python exception of a syntax error. */
-export const compileFile = (text: string, file: string, show = false, minor = Infinity): Code =>
-  compiled(text, file, () =>
-    compilePython(parsePython(text, minorFor(file, minor)), file, {
-      show,
-      isOwn: SOURCE_MODULES.has(moduleInLibrary(file) ?? '') || isPackageSource(text),
-    }),
+export function compileFile(text: string, file: string, show = false, minor = Infinity): Code {
+  const isOwn = SOURCE_MODULES.has(moduleInLibrary(file) ?? '') || isPackageSource(text);
+  // `pip install --target` puts Drydock's packages anywhere.
+  const syntax = isOwn ? Infinity : minorFor(file, minor);
+  return compiled(text, file, () =>
+    compilePython(parsePython(text, syntax), file, { show, isOwn }),
   );
+}
 
 /** For `eval`, whose value goes into `__value__`, and `exec`. `isWhole`: its variables are the global ones. */
 export const compiledFor = (

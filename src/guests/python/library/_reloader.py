@@ -57,11 +57,20 @@ class Watcher:
     def look(self):
         return ([], []) if _posix.stamps(self.paths) == self.stamps else self._scan()
 
+def _exit_on_signals():
+    def stop(*args):
+        # A second interrupt mustn't break the first one's cleanup.
+        signal.signal(signal.SIGINT, signal.SIG_IGN)
+        sys.exit(0)
+    signal.signal(signal.SIGTERM, stop)
+    if signal.getsignal(signal.SIGINT) is signal.default_int_handler:
+        signal.signal(signal.SIGINT, stop)
+
 def serve_and_watch(serve, report, files=(), excluded=(), seconds=1, outlives_errors=False):
     """The child process. It serves in a thread, and exits when one of the project's files changes."""
     import threading
     watcher = Watcher([path or '.' for path in sys.path if is_own(path)], [*own_modules().values(), *files], excluded)
-    signal.signal(signal.SIGTERM, lambda *args: sys.exit(0))
+    _exit_on_signals()
     failures = []
     def run():
         try:
@@ -71,17 +80,13 @@ def serve_and_watch(serve, report, files=(), excluded=(), seconds=1, outlives_er
                 raise
             failures.append(error)
     threading.Thread(target=run, daemon=True).start()
-    try:
-        while True:
-            time.sleep(seconds)
-            if failures:
-                raise failures[0]
-            changed, _ = watcher.look()
-            if changed:
-                report(changed[0])
-                sys.exit(RESTART)
-    except KeyboardInterrupt:
-        pass
+    while not failures:
+        time.sleep(seconds)
+        changed, _ = watcher.look()
+        if changed:
+            report(changed[0])
+            sys.exit(RESTART)
+    raise failures[0]
 
 def keep_restarting(variables, announce=None, fds=()):
     """The parent process. It runs its own command line for as long as that asks for it. `fds` follow stderr."""
@@ -93,17 +98,15 @@ def keep_restarting(variables, announce=None, fds=()):
     # The program may have changed its directory.
     if script and sys.argv[0] in words and not sys.modules['__main__'].__package__ and '-m' not in words[:words.index(sys.argv[0])]:
         words[words.index(sys.argv[0])] = script
-    signal.signal(signal.SIGTERM, lambda *args: sys.exit(0))
+    _exit_on_signals()
     code = RESTART
     while code == RESTART:
         if announce:
             announce()
-        pid, code = _process.start(python, [python, *words], (0, 1, 2, *fds), None, dict(os.environ, **variables)), None
+        pid = _process.start(python, [python, *words], (0, 1, 2, *fds), None, dict(os.environ, **variables))
         try:
             code = _process.reap(pid, None)
-        except KeyboardInterrupt:
-            return
-        finally:
-            if code is None:
-                os.kill(pid, signal.SIGKILL)
+        except SystemExit:
+            os.kill(pid, signal.SIGKILL)
+            raise
     sys.exit(code)
