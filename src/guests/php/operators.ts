@@ -1,4 +1,5 @@
 /** Arithmetic: whole numbers stay whole as long as they can. */
+import { integerPower } from '../../lib/base';
 import { realPower } from '../interpreter/precise';
 import {
   fitted,
@@ -136,8 +137,7 @@ function large(php: Speaker, op: string, a: bigint, b: bigint): Int | Float {
       return b === 0n ? php.fail('DivisionByZeroError', 'Modulo by zero') : wrapped(a % b);
     case '**':
       if (b < 0n || Math.abs(rounded().n) > 2 ** 64) return rounded();
-      // Only -1, 0 and 1 get here with a larger exponent, of which the parity matters.
-      return exact(a ** (b > 64n ? 2n + (b % 2n) : b));
+      return exact(integerPower(a, b));
     case '&':
       return wrapped(a & b);
     case '|':

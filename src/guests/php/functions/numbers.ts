@@ -1,5 +1,5 @@
 /** Mathematics, chance, types and time. */
-import { arcTangent, checkItems, cosine, sine, squareRoot } from '../../../lib/base';
+import { arcTangent, checkItems, cosine, fromRadix, sine, squareRoot } from '../../../lib/base';
 import { exp, log, log10, log2 } from '../../interpreter/precise';
 import { dated, timeIn } from '../dates';
 import { fromDigits } from '../digits';
@@ -47,7 +47,7 @@ function leadingDigits(text: string, radix: number): Int {
     `^\\s*([+-]?)${radix === 16 ? '(?:0x)?' : ''}(\\w*)`,
     'i',
   ).exec(text)!;
-  const end = rest.split('').findIndex((letter) => Number.isNaN(parseInt(letter, radix)));
+  const end = rest.split('').findIndex((letter) => Number.isNaN(fromRadix(letter, radix)));
   const n = fromDigits(end < 0 ? rest : rest.slice(0, end), radix);
   if (n instanceof Float) return sign === '-' ? INT_MIN : INT_MAX;
   return sign === '-' ? wrapped(-BigInt(n)) : n;
