@@ -11,7 +11,7 @@ import { PhpObject, textOf, truthOf, type Value } from './values';
 /** By function: the position of its flags, and the bits that are implemented or harmless. */
 const FLAGS: Readonly<Record<string, readonly [at: number, bits: number]>> = wordTable({
   json_encode: [1, 16 | 32 | 64 | 128 | 256 | 1024 | 4_194_304],
-  json_decode: [3, 1 | 4_194_304],
+  json_decode: [3, 1 | 2 | 4_194_304],
   preg_match: [3, 256],
   preg_match_all: [3, 1 | 2],
   preg_split: [3, 1 | 2],
