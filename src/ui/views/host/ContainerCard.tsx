@@ -115,7 +115,7 @@ export function ContainerCard({ context, card }: Props) {
             open(node, card);
           }}
         >
-          <Face context={context} card={card} isHung={isHung} />
+          <Face context={context} card={card} isHung={isHung} hasMarks={faults.length > 0} />
         </button>
       ) : (
         <div {...common} role="img">
@@ -143,16 +143,18 @@ function useCardFaults(node: string, card: Card): ActiveFault[] {
   return [...new Set(own.flatMap((container) => faultsOnContainer({ faults }, node, container)))];
 }
 
-/** The marks are on the card's top border, where they cover nothing. */
+/** The marks are beside the card's title or, without room there, on its top border. */
 function Marks({
   context: { node, layout },
   card,
   faults,
 }: Props & { readonly faults: ActiveFault[] }) {
-  const needed = faults.reduce((sum, fault) => sum + markWidth(faultText(fault)), 0);
-  const hasWords = needed <= layout.boxes.get(card.key)!.width - 12;
+  const { padding, title } = METRICS[layout.detail];
+  const taken = textWidth(layout.faces.get(card.key)!.title, title) + 2 * padding + 16;
+  const room = hasProblem(card) ? 0 : layout.boxes.get(card.key)!.width - taken;
+  const hasWords = faults.reduce((sum, fault) => sum + markWidth(faultText(fault)), 0) <= room;
   return (
-    <span className="host-marks">
+    <span className="host-marks" data-edge={faults.length * markWidth() > room}>
       {faults.map((fault) => (
         <FaultMark
           key={fault.mend}
@@ -189,11 +191,12 @@ function PileMenu({
   );
 }
 
-function Face({
-  context: { layout, isPlain },
-  card,
-  isHung,
-}: Props & { readonly isHung?: boolean }) {
+interface FaceProps extends Props {
+  readonly isHung?: boolean;
+  readonly hasMarks?: boolean;
+}
+
+function Face({ context: { layout, isPlain }, card, isHung, hasMarks }: FaceProps) {
   const { detail, model, boxes, faces } = layout;
   const { key, effect, imageId, command, exposed = '' } = card;
   const { title, image, state, notes } = faces.get(key)!;
@@ -210,7 +213,8 @@ function Face({
   );
   const hasPort = isLarge(detail) && !isGone && codeWidth(`${image} ${exposed}`, text) <= room;
   const gauge = gaugeOf(card, detail);
-  const beside = hasProblem(card) ? 0 : room - textWidth(title, METRICS[detail].title) - 20;
+  const beside =
+    hasProblem(card) || hasMarks ? 0 : room - textWidth(title, METRICS[detail].title) - 20;
   const hasLayer = isLarge(detail) && !gauge && imageId !== undefined && !isGone && !card.pile;
   const timers = useTimers(card.taskId ?? card.id);
   const isTimed = timers.length > 0 && !isGone && !card.pile && detail !== 'chip';

@@ -19,10 +19,17 @@ interface Props {
   readonly scene: SceneModel;
   readonly contents: RowContents;
   readonly place: Rect;
+  readonly maxWidth: number;
   readonly rowWidth: number;
 }
 
-export function ClientsBar({ scene: { nodes, services }, contents, place, rowWidth }: Props) {
+export function ClientsBar({
+  scene: { nodes, services },
+  contents,
+  place,
+  maxWidth,
+  rowWidth,
+}: Props) {
   const rate = useModel(({ requests }) => requests?.report.rate ?? 0);
   const busyPort = useModel(({ requests }) => requests?.report.port);
   const listed = publishedPorts(services);
@@ -33,7 +40,8 @@ export function ClientsBar({ scene: { nodes, services }, contents, place, rowWid
   const hasLoad = contents.load !== undefined && rate > 0;
   const isNarrow = rowWidth < 640;
   const room =
-    place.width - clientsWidth(contents.hasSlider, rowWidth) - (hasLoad ? MIN_FOR_LOAD : 0);
+    Math.min(place.width, maxWidth - (hasLoad ? MIN_FOR_LOAD : 0)) -
+    clientsWidth(contents.hasSlider, rowWidth);
   const widthOf = (ports: typeof all, hasLabels: boolean) =>
     ports.reduce((sum, { port, label }) => sum + portWidth(port, hasLabels ? label : ''), 0);
   const hasLabels = widthOf(all, true) <= room;
@@ -46,7 +54,12 @@ export function ClientsBar({ scene: { nodes, services }, contents, place, rowWid
     .toSorted((a, b) => Number(b.port === busyPort) - Number(a.port === busyPort))
     .slice(0, count);
   return (
-    <div className="mesh" style={boxStyle(place)} role="group" aria-label={t`Routing mesh`}>
+    <div
+      className="mesh"
+      style={{ ...boxStyle(place), width: 'max-content', minWidth: place.width, maxWidth }}
+      role="group"
+      aria-label={t`Routing mesh`}
+    >
       <span className="mesh-clients">
         <Users size={13} aria-hidden /> {!(hasLoad && isNarrow) && <b>{t`Clients`}</b>}{' '}
         {contents.hasSlider && rate > 0 && <RateSlider rate={rate} />}

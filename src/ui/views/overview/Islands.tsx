@@ -8,7 +8,7 @@ import { useModel } from '../../state/cluster-store';
 import { WhyButton } from '../why/WhyButton';
 import { islandsOf, type Island } from './island-words';
 import './islands.css';
-import { boxStyle, centerOf, type Grid, type Rect } from './layout';
+import { boxStyle, type Grid, type Rect } from './layout';
 import { FaultMark } from '../faults/FaultMark';
 import { markWidth } from '../faults/mark-size';
 import { openMenu } from '../menu/menu-store';
@@ -52,17 +52,13 @@ interface WallProps {
 function Wall({ from, to, place, cuts }: WallProps) {
   const target = { kind: 'link', from, to } as const;
   const open = (event: MouseEvent) => openMenu(event, target, cuts);
-  const { x, y } = centerOf(place);
   const text = cuts[0] && faultText(cuts[0]);
   // The mark may reach across the islands' margins, up to their nodes.
   const hasWords = markWidth(text) <= 2 * place.width;
   return (
-    <>
+    <div className="swarm-wall nopan" style={boxStyle(place)} data-object={`link:${from}:${to}`}>
       <button
         type="button"
-        className="swarm-wall nopan"
-        style={boxStyle(place)}
-        data-object={`link:${from}:${to}`}
         aria-label={t`Partition between ${from} and ${to}`}
         aria-haspopup="menu"
         onClick={open}
@@ -78,11 +74,10 @@ function Wall({ from, to, place, cuts }: WallProps) {
           text={hasWords ? text : undefined}
           target={target}
           className="link-mark"
-          style={{ left: x, top: y }}
           isEcho
         />
       )}
-    </>
+    </div>
   );
 }
 

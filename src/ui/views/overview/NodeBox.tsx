@@ -56,7 +56,6 @@ export const NodeBox = memo(function NodeBox({ data, width = 0, height = 0 }: No
       data-tone={conditions[0]?.tone}
       data-selected={isSelected}
       data-subject={isSubject}
-      data-swarm={node.swarm}
       role="group"
       aria-label={t`node ${name}`}
     >

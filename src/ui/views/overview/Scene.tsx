@@ -143,6 +143,7 @@ function Diagram() {
             scene={scene}
             contents={row.contents}
             place={row.clients}
+            maxWidth={row.maxWidth}
             rowWidth={area.width}
           />
         )}

@@ -143,7 +143,10 @@ export function interiorOf(
     loadHeight === undefined
       ? undefined
       : loadTiles(node.tiles, { ...area, height: loadHeight }, most);
-  const tiles = loaded ?? placeTiles(node.tiles, area, shape);
+  // Nothing queues on a node without power, so its timers get that room.
+  const lift = node.isOff && loaded?.[0] ? loaded[0].y - leastHead : 0;
+  const tiles =
+    loaded?.map((tile) => ({ ...tile, y: tile.y - lift })) ?? placeTiles(node.tiles, area, shape);
   const end = bottomOf(tiles, leastHead);
   const timers = Math.min(MAX_TIMERS, node.timers?.length ?? 0);
   // The next timer comes before further alerts.
@@ -178,8 +181,8 @@ function wordsOf(node: NodeModel, frame: Frame, most: number) {
   const { width, rolePx, hasRoleLine, fixed } = frame;
   const captionOf = (own: Omit<Caption, 'place'> & { short?: string }, room: number): Caption => {
     if (hasRoleLine) return { ...own, text: fitted(own, width), place: 'below' };
-    const isBeside = textWidth(own.short ?? own.text, rolePx) <= room;
-    return { ...own, text: fitted(own, (room * 12) / rolePx), place: isBeside ? 'beside' : 'none' };
+    const text = [own.text, own.short].find((one) => one && textWidth(one, rolePx) <= room);
+    return { ...own, text: text ?? '', place: text ? 'beside' : 'none' };
   };
   const alerts = alertsOf(node);
   const room = hasRoleLine ? 0 : frame.beside;

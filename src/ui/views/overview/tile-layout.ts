@@ -59,7 +59,7 @@ export function withMarks(placed: PlacedTile): PlacedTile {
   const faults = faultsOn(tiles);
   if (faults.length === 0 || detail === 'dot' || detail === 'rest') return placed;
   const {
-    pad = 3,
+    pad = gauge ? 6 : 3,
     namePx = gauge && detail === 'load' ? 16 : 12,
     isStacked = false,
   } = cardOf(detail) ?? {};
@@ -70,7 +70,12 @@ export function withMarks(placed: PlacedTile): PlacedTile {
   const hasWords = widthOf(true) <= room;
   if (widthOf(hasWords) > room + MARK_GAP) return placed;
   const line = cardOf(detail)?.height ?? height;
-  const top = isStacked || detail === 'row' ? (line - MARK_SIZE) / 2 : line > 50 ? 5 : 1;
+  const top =
+    isStacked || detail === 'row'
+      ? (line - MARK_SIZE) / 2
+      : line > 50 && detail !== 'small-load'
+        ? 5
+        : 1;
   const place = { x: x + width - pad - room, y: y + top, width: room, height: MARK_SIZE };
   const marked = faults.map((fault) => ({ fault, text: hasWords ? faultText(fault) : undefined }));
   return {

@@ -51,29 +51,35 @@ export interface RowContents {
 export interface TopRow {
   /** The room for services and goals. */
   readonly servicesWidth: number;
-  /** `isBelow`: the clients have a line of their own. */
-  readonly clients: { readonly x: number; readonly width: number; readonly isBelow: boolean };
+  readonly clients: {
+    readonly x: number;
+    readonly width: number;
+    /** The width to which the figures of load may extend the bar. */
+    readonly maxWidth: number;
+    /** The clients have a line of their own. */
+    readonly isBelow: boolean;
+  };
 }
 
 export function arrangeTop(contents: RowContents, rowWidth: number): TopRow {
   const { services, hasClients, hasSlider, load, tools } = contents;
   const ports = sum(publishedPorts(services).map(({ port, label }) => portWidth(port, label)));
   const plain = clientsWidth(hasSlider, rowWidth) + (ports || portWidth(8080));
-  const wanted = Math.min(rowWidth, plain + (load ? LOAD : 0));
+  const width = Math.min(rowWidth, plain + (load === 'expected' ? LOAD : 0));
   const stacks = [...new Set(services.flatMap(({ stack }) => stack ?? []))];
   const frames = sum(stacks.map((stack) => textWidth(t`stack ${shorten(stack, 24)}`) + 40));
   const full = frames + sum(services.map(chipWidth));
-  const least =
-    LEAST_NOTES + (services.length > 1 ? frames + sum(services.map(compactWidth)) : full);
+  const compact = services.length > 1 ? frames + sum(services.map(compactWidth)) : full;
   const shared = rowWidth - tools - GAP;
-  const isBelow = least + (load === 'expected' ? wanted : plain) > shared;
+  const centered = Math.round((rowWidth - width) / 2);
+  const isBelow = hasClients && compact + LEAST_NOTES + width > shared;
   if (isBelow || !hasClients) {
-    const clients = { x: Math.round((rowWidth - wanted) / 2), width: wanted, isBelow: hasClients };
+    const clients = { x: centered, width, maxWidth: rowWidth - centered, isBelow };
     return { servicesWidth: rowWidth - tools, clients };
   }
-  const width = Math.min(wanted, shared - least);
-  const left = Math.round(
-    Math.min(shared - width, Math.max((rowWidth - width) / 2 - GAP, full + NOTES)),
-  );
-  return { servicesWidth: left, clients: { x: left + GAP, width, isBelow } };
+  const left = Math.min(shared - width, Math.max(centered - GAP, full + NOTES));
+  return {
+    servicesWidth: left,
+    clients: { x: left + GAP, width, maxWidth: shared - left, isBelow },
+  };
 }

@@ -141,6 +141,6 @@ test('the clients keep their place when a service is updated or falls behind', (
   expect(clients.isBelow).toBe(false);
   const updated = services.map((one) => ({ ...one, update: 'updating' as const, hasWhy: true }));
   expect(arrangeTop({ ...contents, services: updated }, LAPTOP.width).clients).toEqual(clients);
-  expect(arrangeTop({ ...contents, load: 'shown' }, LAPTOP.width).clients.isBelow).toBe(false);
-  expect(arrangeTop(contents, 370).clients).toEqual({ x: 0, width: 370, isBelow: true });
+  expect(arrangeTop({ ...contents, load: 'shown' }, LAPTOP.width).clients).toEqual(clients);
+  expect(arrangeTop(contents, 370).clients).toMatchObject({ x: 0, width: 370, isBelow: true });
 });

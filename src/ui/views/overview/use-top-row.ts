@@ -28,9 +28,9 @@ export function useTopRow(scene: SceneModel, area: Rect) {
     tools: isFree ? TOOLS : LAB_TOOLS,
   };
   const { servicesWidth, clients } = arrangeTop(contents, area.width);
-  const { width, isBelow } = clients;
+  const { width, maxWidth, isBelow } = clients;
   const x = area.x + clients.x;
   const y = isBelow ? area.y - CLIENTS_HEIGHT : PADDING;
   const place = useMemo(() => ({ x, y, width, height: CLIENTS_HEIGHT }), [x, y, width]);
-  return { contents, servicesWidth, isBelow, clients: place };
+  return { contents, servicesWidth, isBelow, maxWidth, clients: place };
 }

@@ -40,8 +40,11 @@ export function fromClients(places: Places, node: string): Route | undefined {
   const down = descentTo(places, node);
   if (!down) return undefined;
   const share = (down[0]!.x - centerOf(grid.mesh).x) / grid.mesh.width;
+  // The ways fan out from above the middle node, also if the services have pushed the clients aside.
+  const reach = (clients.width * (1 - FAN)) / 2 - clients.height;
+  const offset = Math.max(-reach, Math.min(reach, centerOf(grid.mesh).x - centerOf(clients).x));
   const start = {
-    x: centerOf(clients).x + share * clients.width * FAN,
+    x: centerOf(clients).x + offset + share * clients.width * FAN,
     y: clients.y + clients.height,
   };
   // An early bend keeps the way clear of the marks beside other ports.

@@ -168,7 +168,10 @@ function nodeOf(node: NodeFacts, state: SceneSource): NodeModel {
   // A swarm that starts formed has location labels, which say nothing while all nodes share them.
   const isTelling = ([key, value]: [string, string]) =>
     (key !== 'rack' && key !== 'zone') ||
-    model.nodes.some((other) => other.record && other.record.Spec.Labels?.[key] !== value);
+    model.nodes.some(
+      (other) =>
+        other.swarm === node.swarm && other.record && other.record.Spec.Labels?.[key] !== value,
+    );
   const isMember = role !== 'standalone';
   return {
     name,
