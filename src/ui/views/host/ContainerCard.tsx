@@ -219,6 +219,7 @@ function Face({ context: { layout, isPlain }, card, isHung, hasMarks }: FaceProp
   const timers = useTimers(card.taskId ?? card.id);
   const isTimed = timers.length > 0 && !isGone && !card.pile && detail !== 'chip';
   const word = isPlain && !isGone && card.state.kind === 'exited' ? stateWord('exited') : state;
+  const line = isSmall(detail) ? 15 : text + 6;
   const dot = <i className="host-dot" />;
   return (
     <>
@@ -237,14 +238,7 @@ function Face({ context: { layout, isPlain }, card, isHung, hasMarks }: FaceProp
       {state && (
         <span className="host-state">
           {detail !== 'chip' && !isTimed && dot}
-          {isTimed && (
-            <Timers
-              timers={timers}
-              width={room}
-              px={text}
-              rowHeight={isSmall(detail) ? 15 : text + 6}
-            />
-          )}
+          {isTimed && <Timers timers={timers} width={room} px={text} rowHeight={line} />}
           {!isTimed && (isHung ? fitText(t`not responding`, room - 15) : word)}
           {!isTimed && !isHung && badge}
         </span>

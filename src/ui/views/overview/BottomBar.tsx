@@ -10,6 +10,7 @@ import { WhyButton } from '../why/WhyButton';
 import { FaultMark } from '../faults/FaultMark';
 import { faultText, placedFaultText } from '../words/fault-words';
 import type { SceneModel, ServiceModel } from '../swarm/model';
+import type { Grid } from './layout';
 import { Resource } from './Resource';
 import { labelOf } from './tile-shape';
 import { TileButton } from './TileButton';
@@ -22,15 +23,14 @@ const PENDING_EXTRA = 100;
 interface Props {
   readonly scene: SceneModel;
   readonly faults: readonly ActiveFault[];
-  readonly width: number;
-  /** The networks are drawn as lines in the scene. */
-  readonly hasLines: boolean;
+  readonly grid: Grid;
 }
 
-export function BottomBar({ scene: { services, resources }, faults, width, hasLines }: Props) {
+export function BottomBar({ scene: { services, resources }, faults, grid }: Props) {
+  const hasLines = grid.networks.length > 0;
   const waiting = services.filter(({ pending }) => pending.length > 0);
   // The reasons share one line on a laptop, and may wrap on a phone.
-  const room = Math.max(width, 640) / waiting.length;
+  const room = Math.max(grid.mesh.width, 640) / waiting.length;
   return (
     <>
       {[...groupBy(faults, faultText)].map(([text, same]) =>

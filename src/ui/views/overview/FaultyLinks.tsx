@@ -18,7 +18,8 @@ export function FaultyLinks({ faults, places }: Props) {
     <>
       <svg className="swarm-wires" aria-hidden>
         {marks.map(({ fault, route, link, isOneWay }, i) => {
-          const [start, end] = [route[0]!, route.at(-1)!];
+          const start = route[0]!;
+          const end = route.at(-1)!;
           const tone = FAULT_LOOKS[fault.detail.kind][1];
           return (
             <g key={i} className="swarm-link" data-tone={tone} {...(link && linkHandlers(link))}>

@@ -6,7 +6,7 @@ import { useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import type { ClusterModel } from '../../../model';
 import { lazyPart } from '../../errors/lazy-part';
 import { useSize } from '../../kit/use-size';
-import { useCluster, useIsLarge, useModel } from '../../state/cluster-store';
+import { useCluster, useModel } from '../../state/cluster-store';
 import { afterFirstPrompt } from '../../state/first-prompt';
 import { useIsLate } from '../../state/pace';
 import { lookInside, select, showTerminal, usePage } from '../../state/page-store';
@@ -14,8 +14,6 @@ import { useNeededHeight } from '../../state/room-store';
 import { useScreen } from '../../state/screen-store';
 import { pointIn } from '../../kit/zoom';
 import { Backdrop } from './Backdrop';
-import { ClientsBar } from './ClientsBar';
-import { ClusterTools } from './ClusterTools';
 import { arrangeHost } from './layout';
 import { openMenu } from '../menu/menu-store';
 import { selectScene } from '../swarm/model';
@@ -23,12 +21,11 @@ import type { MessageFinder } from './MotionLayer';
 import type { HostNode } from '../host/HostScene';
 import { NodeBox, type BoxNode } from './NodeBox';
 import './overview.css';
+import { TopBar } from './TopBar';
 import { usePicture } from './use-picture';
 import { useTopRow } from './use-top-row';
 
 const HostScene = lazyPart(() => import('../host/HostScene').then((m) => m.HostScene));
-const ServiceBar = lazyPart(() => import('./ServiceBar').then((m) => m.ServiceBar));
-const GoalBar = lazyPart(() => import('./GoalBar').then((m) => m.GoalBar));
 const BottomBar = lazyPart(() => import('./BottomBar').then((m) => m.BottomBar));
 const CutLayer = lazyPart(() => import('./CutLayer').then((m) => m.CutLayer));
 const MotionLayer = lazyPart(() =>
@@ -86,33 +83,25 @@ function Diagram() {
   const width = useStore((s) => s.width);
   const height = useStore((s) => s.height);
   const scene = useCluster(selectScene);
-  const isLarge = useIsLarge();
   const cutting = usePage((s) => s.cutting);
   const host = useHost(width, height);
-  // The toolbar stays in the host's corner.
   const slack = host && arrangeHost({ width, height })?.slack;
   const [topRef, { height: top } = { height: 0 }] = useSize();
   const [bottomRef, { height: bottom } = { height: 0 }] = useSize();
-  const margin = width < 560 ? 10 : 16;
+  const margin = width < TIGHT.width ? 10 : 16;
   const area = { x: margin, y: top, width: width - 2 * margin, height: height - top - bottom };
   const row = useTopRow(scene, area);
   const { nodes, places, outer } = usePicture(scene, area, row.clients);
   const listed = host ? 0 : scene.services.length + scene.resources.length;
   const isTight = !host && width < TIGHT.width && height < TIGHT.height;
-  const hasClients = !host && row.contents.hasClients;
-  const needed = top + bottom + MIN_NODES_PX + (scene.islands.length > 1 ? ISLANDS_PX : 0);
+  const least = top + bottom + MIN_NODES_PX;
+  const needed = least + (scene.islands.length > 1 ? ISLANDS_PX : 0);
   useNeededHeight(host || width < TIGHT.width ? 0 : needed);
   const isReady = width > 0 && bottom > 0 && nodes.length > 0;
   const animate = useAnimate(isReady && !host);
   const finder = useRef<MessageFinder>(null);
   useResetZoom(host, width, height);
-  const extent = useMemo(
-    (): Extent => [
-      [0, 0],
-      [width, height],
-    ],
-    [width, height],
-  );
+  const extent = useExtent(width, height);
 
   return (
     <div
@@ -120,35 +109,11 @@ function Diagram() {
       data-inside={host !== undefined}
       data-dense={listed > FEW_LISTED || isTight}
       data-tight={isTight}
-      style={{
-        minHeight: listed > FEW_LISTED && !isTight ? top + bottom + MIN_NODES_PX : undefined,
-      }}
+      style={{ minHeight: listed > FEW_LISTED && !isTight ? least : undefined }}
       data-animate={animate}
       onClickCapture={(event) => selectMessage(event, finder.current)}
     >
-      <div
-        ref={topRef}
-        className="swarm-top"
-        data-clients={hasClients && (row.isBelow ? 'below' : 'beside')}
-        style={{ marginInline: slack?.x, marginTop: slack?.y }}
-      >
-        <div
-          className="swarm-services"
-          style={{ maxWidth: hasClients && !row.isBelow ? row.servicesWidth : undefined }}
-        >
-          {!host && <Listed listed={listed} width={row.servicesWidth} />}
-        </div>
-        {hasClients && (
-          <ClientsBar
-            scene={scene}
-            contents={row.contents}
-            place={row.clients}
-            maxWidth={row.maxWidth}
-            rowWidth={area.width}
-          />
-        )}
-        <ClusterTools isInside={isLarge || (host !== undefined && nodes.length > 1)} />
-      </div>
+      <TopBar ref={topRef} scene={scene} row={row} width={area.width} slack={slack} />
       <ReactFlow
         {...FLOW}
         nodes={host ?? (isReady ? nodes : NO_NODES)}
@@ -165,12 +130,7 @@ function Diagram() {
       </ReactFlow>
       <div ref={bottomRef} className="swarm-bottom">
         {!host && listed + outer.listed.length > 0 && (
-          <BottomBar
-            scene={scene}
-            faults={outer.listed}
-            width={area.width}
-            hasLines={places.grid.networks.length > 0}
-          />
+          <BottomBar scene={scene} faults={outer.listed} grid={places.grid} />
         )}
       </div>
     </div>
@@ -189,13 +149,13 @@ function useAnimate(hasTiles: boolean): boolean {
   return animate;
 }
 
-function Listed({ listed, width }: { readonly listed: number; readonly width: number }) {
-  const goals = useScreen((s) => s.goals);
-  return (
-    <>
-      {listed > 0 && <ServiceBar width={width} />}
-      {goals.length > 0 && <GoalBar goals={goals} />}
-    </>
+function useExtent(width: number, height: number): Extent {
+  return useMemo(
+    () => [
+      [0, 0],
+      [width, height],
+    ],
+    [width, height],
   );
 }
 

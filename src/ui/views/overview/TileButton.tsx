@@ -71,6 +71,7 @@ export function TileButton({ face, node, place }: Props) {
   const hasReasons = useHelp('reasons');
   const members = tiles.slice(0, MAX_DESCRIBED).map((each) => describe(each, hasReasons));
   const description = (isGroup ? [label, ...members] : members).join('\n');
+  const load = gauge && containerId && `load-${containerId}`;
   const inset = detail === 'large' ? 8 : 3;
   const below = inset + (settingLines && SETTING_HEIGHT * (tile.settings?.length ?? 0));
   return (
@@ -94,11 +95,7 @@ export function TileButton({ face, node, place }: Props) {
         data-highlight={highlight && !isRest}
         data-gauge={gauge && true}
         aria-label={description}
-        aria-describedby={
-          timerWidth === undefined
-            ? gauge && containerId && `load-${containerId}`
-            : `timer-${tile.id}`
-        }
+        aria-describedby={timerWidth === undefined ? load : `timer-${tile.id}`}
         title={description}
         onClick={(event) => {
           event.stopPropagation();
@@ -108,30 +105,7 @@ export function TileButton({ face, node, place }: Props) {
         }}
         onContextMenu={isGroup ? undefined : (event) => openMenu(event, selection)}
       >
-        {detail !== 'dot' && !isRest && <i />}
-        {label && <b translate={isRest ? 'yes' : 'no'}>{label}</b>}
-        {image && <small translate="no">{image}</small>}
-        {timerWidth === undefined ? (
-          state && <span>{state}</span>
-        ) : (
-          <span id={`timer-${tile.id}`}>
-            <Timers
-              timers={[tile.timer!]}
-              width={timerWidth}
-              px={12}
-              rowHeight={detail === 'row' || gauge ? 16 : 18}
-            />
-          </span>
-        )}
-        {settingLines > 0 && <SettingLines settings={tile.settings} />}
-        {gauge && containerId && (
-          <Gauge
-            id={containerId}
-            owner={ownerOf(tile)}
-            {...gauge}
-            queueHeight={gauge.queueHeight - MARKS}
-          />
-        )}
+        <Face face={face} />
       </button>
       {face.hasWhy && place && (
         <span
@@ -140,6 +114,41 @@ export function TileButton({ face, node, place }: Props) {
         >
           <WhyButton subject={tile.why} />
         </span>
+      )}
+    </>
+  );
+}
+
+function Face({ face }: Pick<Props, 'face'>) {
+  const { tiles, detail, label, image, state, settingLines = 0, gauge, timerWidth } = face;
+  const tile = tiles[0]!;
+  const { containerId } = tile;
+  const isRest = detail === 'rest';
+  return (
+    <>
+      {detail !== 'dot' && !isRest && <i />}
+      {label && <b translate={isRest ? 'yes' : 'no'}>{label}</b>}
+      {image && <small translate="no">{image}</small>}
+      {timerWidth === undefined ? (
+        state && <span>{state}</span>
+      ) : (
+        <span id={`timer-${tile.id}`}>
+          <Timers
+            timers={[tile.timer!]}
+            width={timerWidth}
+            px={12}
+            rowHeight={detail === 'row' || gauge ? 16 : 18}
+          />
+        </span>
+      )}
+      {settingLines > 0 && <SettingLines settings={tile.settings} />}
+      {gauge && containerId && (
+        <Gauge
+          id={containerId}
+          owner={ownerOf(tile)}
+          {...gauge}
+          queueHeight={gauge.queueHeight - MARKS}
+        />
       )}
     </>
   );

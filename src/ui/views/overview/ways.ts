@@ -56,7 +56,8 @@ export function acrossMesh(places: Places, from: string, to: string): Route | un
   const up = descentTo(places, from)?.toReversed();
   const down = descentTo(places, to);
   if (!up || !down) return undefined;
-  const [start, end] = [up.at(-1)!, down[0]!];
+  const start = up.at(-1)!;
+  const end = down[0]!;
   const y = Math.min(start.y, Math.max(places.grid.mesh.y - 8, start.y - 44));
   const lean = (end.x - start.x) * 0.1;
   const arch = curve(start, { x: start.x + lean, y }, { x: end.x - lean, y }, end);
