@@ -11,7 +11,10 @@ export function faultText({ detail, place }: ActiveFault): string {
     return place.kind === 'links' && place.isOneWay ? t`cut one way` : inContext('link')`cut`;
   if (detail.kind === 'docker-stopped') return t`daemon stopped`;
   if (detail.kind === 'disk-full') return t`disk full`;
-  if (detail.kind === 'skew') return t`clock off by ${detail.time}`;
+  if (detail.kind === 'skew') {
+    const time = detail.time.replace('-', '');
+    return time === detail.time ? t`clock ${time} ahead` : t`clock ${time} behind`;
+  }
   if (detail.kind === 'election-timeout') return t`election timeout ${detail.time}`;
   if (detail.kind === 'block') return t`${detail.traffic} blocked`;
   // untranslated: an abbreviation
