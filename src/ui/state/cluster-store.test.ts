@@ -16,7 +16,7 @@ test('a return to the past is no deed of a manager', () => {
       clock: { now, speed: 1, paused: false },
       nodes: [{ name: 'node1', power: 'on', frozen: false, faults: [] } as never],
       screens: { node1: { ...leading, raft: { ...leading.raft!, role } } },
-      traffic: useCluster.getState().traffic,
+      traffic: { raft: 0, gossip: 0, dispatcher: 0, control: 0, request: 0 },
     });
   const story = () => useCluster.getState().story.map(({ fact }) => fact.kind);
   show(10, 'follower');

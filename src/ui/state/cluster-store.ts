@@ -63,8 +63,6 @@ export interface ClusterState {
   readonly play: Play | undefined;
   /** When each machine last sent a heartbeat that reached its manager, virtual time. */
   readonly heartbeats: Readonly<Record<string, number>>;
-  /** Messages a second of virtual time by channel, over the last updates. */
-  readonly traffic: ClusterUpdate['traffic'];
   /** The results of `chaos traffic`, if there are any. */
   readonly requests: ClusterUpdate['requests'];
   readonly notices: ClusterUpdate['notices'];
@@ -77,8 +75,6 @@ export interface ClusterState {
   /** The page is waiting to get its real cluster back. */
   readonly offline: boolean;
 }
-
-const NO_TRAFFIC = { raft: 0, gossip: 0, dispatcher: 0, control: 0, request: 0 };
 
 const store = createStore<ClusterState>(() => ({
   clock: { now: 0, speed: 1, paused: false },
@@ -98,7 +94,6 @@ const store = createStore<ClusterState>(() => ({
   broken: {},
   play: undefined,
   heartbeats: {},
-  traffic: NO_TRAFFIC,
   requests: undefined,
   notices: undefined,
   knownUntil: undefined,
@@ -163,7 +158,6 @@ export function applyUpdate(update: ClusterUpdate): void {
     ...events,
     play: playOf(state.play, update.xray),
     heartbeats: mergeHeartbeats(state.heartbeats, update.flights),
-    traffic: perSecond(state, update),
     requests,
     notices: update.notices,
     knownUntil: update.knownUntil,
@@ -249,24 +243,6 @@ function mergeHeartbeats(before: ClusterState['heartbeats'], flights: readonly F
   const merged = { ...before };
   for (const { from, sentAt } of heard) merged[from] = Math.max(sentAt, merged[from] ?? 0);
   return merged;
-}
-
-/** Smoothed, so that the number can be read. */
-function perSecond(state: ClusterState, update: ClusterUpdate): ClusterState['traffic'] {
-  const seconds = (update.clock.now - state.clock.now) / 1_000_000;
-  if (seconds <= 0) return state.traffic;
-  const weight = Math.min(1, seconds);
-  const smooth = (channel: keyof ClusterState['traffic']) => {
-    const now = update.traffic[channel] / seconds;
-    return state.traffic[channel] * (1 - weight) + now * weight;
-  };
-  return {
-    raft: smooth('raft'),
-    gossip: smooth('gossip'),
-    dispatcher: smooth('dispatcher'),
-    control: smooth('control'),
-    request: smooth('request'),
-  };
 }
 
 export const stepByFrames = (isStepped: boolean): void => store.setState({ isStepped });

@@ -17,9 +17,6 @@ export const LAG_US = 120_000;
 /** While time runs, the page counts answered requests at this interval. */
 export const ANSWERS_US = 250_000;
 
-/** Whether `virtualNow` still moves. */
-export const isAdvancing = ({ clockAt }: Timed): boolean => performance.now() - clockAt < GUESS_MS;
-
 /** Virtual microseconds now. */
 export function virtualNow(state: Timed): number {
   const { clock, clockAt, ready } = state;

@@ -57,7 +57,7 @@ const WRITABLE_HEIGHT = 24;
 /** The height of a gauge's bar and caption, which matches load.css. */
 const GAUGE_HEIGHT = 28;
 
-/** A gauge's least width and the height of the words about its queue. A pile has none, because its containers' loads differ. */
+/** A gauge's least width and the height of its queue's words. A pile has none, because its loads differ. */
 export function gaugeOf({ hasLoad, pile }: Card, detail: Detail) {
   if (!hasLoad || pile) return undefined;
   if (isSmall(detail)) return { width: 110, queue: 0 };

@@ -1,4 +1,4 @@
-/** The sign of a timer, as SVG around the origin: a ring that drains, a dot for each miss, or a sign for "never". */
+/** The sign of a timer, as SVG around the origin: a ring that drains, a dot for each miss, or "never". */
 import { t } from '../../../i18n';
 import type { TimerFacts } from '../../../model';
 import { secondsLeft } from '../words/timer-words';

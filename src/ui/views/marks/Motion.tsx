@@ -1,6 +1,6 @@
 /**
- * The layer above a live drawing, with the marks of its requests. It renders once for each update, and a worker moves
- * the sprites in between. In a pause, a video or with reduced motion, all marks are SVG.
+ * The layer above a live drawing, with the marks of its requests. It renders once for each update, and a
+ * worker moves the sprites in between. In a pause, a video or with reduced motion, all marks are SVG.
  */
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useIsStill } from '../../kit/theme/use-is-still';

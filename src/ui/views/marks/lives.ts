@@ -1,6 +1,6 @@
 /**
- * The journeys of requests. A request leaves as a dot when it is sent. Its answer comes back as a check mark, and a
- * failure leaves a cross. Both take far less than a frame, so the travel is stretched, but a wait never is.
+ * The journeys of requests. A request leaves as a dot when it is sent. Its answer comes back as a check mark,
+ * and a failure leaves a cross. The travel takes far less than a frame, so it is stretched. A wait never is.
  */
 import { groupBy, type RequestLife } from '../../../model';
 import type { Sprite } from './sprites';

@@ -1,6 +1,6 @@
 /**
- * The worker that paints the moving sprites, so that they cost the page's thread no frames. It sleeps while none is
- * under way. The page imports only its types.
+ * The worker that paints the moving sprites, so that they cost the page's thread no frames. It sleeps while
+ * none is under way. The page imports only its types.
  */
 import { figureOf, inLayers, type Color, type Figure, type Sprite } from './sprites';
 import type { Rect } from './ways';

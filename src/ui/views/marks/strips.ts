@@ -1,4 +1,4 @@
-/** The contents of the strips beside a place: the requests that wait there, and the badges of those that failed. */
+/** The strips beside a place: the requests that wait there, and the badges of those that failed. */
 import { BADGE_US, HANDFUL } from '../../../api';
 import { formatNumber } from '../../../i18n';
 import { groupBy } from '../../../model';

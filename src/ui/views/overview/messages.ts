@@ -1,6 +1,6 @@
 /**
- * The protocol messages that the Overview draws: those that tell something. The Raft and Gossip views have the routine
- * ones. A message takes far less than a frame, so its journey is stretched.
+ * The protocol messages that the Overview draws: those that tell something. The Raft and Gossip views have the
+ * routine ones. A message takes far less than a frame, so its journey is stretched.
  */
 import type { Flight } from '../../../host';
 import type { ClusterState } from '../../state/cluster-store';
