@@ -2,6 +2,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { skipPreloading } from '../helpers/preloading';
 import { run } from '../helpers/scenes';
+import { setScreen } from '../helpers/screen';
 import { enter, openPage, prompt, rows, shows, type } from '../helpers/terminal';
 import { openView } from '../helpers/views';
 
@@ -147,6 +148,27 @@ test('a narrow window with a mouse stacks the picture and the terminal', async (
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.key-row, .cards-nav')).toHaveCount(0);
   await openView(page, 'Raft');
+});
+
+test('a full-screen program gets the room on a phone, on the stage and in an embed', async ({
+  page,
+}) => {
+  for (const [address, width, height] of [
+    ['/?lab=01-first-container', 390, 844],
+    ['/?nodes=1&stage', 1366, 768],
+    ['/?nodes=1&embed&view=overview+terminal', 800, 500],
+  ] as const) {
+    await setScreen(page, { width, height });
+    await openPage(page, address);
+    await prompt(page);
+    const before = await rowsOf(page);
+    await page.locator('.terminal-screen').click({ force: true });
+    await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
+    await enter(page, 'seq 101 199 | less');
+    await expectLarge(page);
+    await page.keyboard.press('q');
+    await expectRows(page, before);
+  }
 });
 
 test('Back leads from the first page’s swarm to the first page, and Forward returns', async ({

@@ -14,6 +14,7 @@ import { watchCluster } from '../sharing/waiting';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 import { TerminalPanel } from '../terminal/TerminalPanel';
+import { useFoldsPicture } from '../terminal/use-work';
 import { CALLS } from './calls';
 import './embed.css';
 import type { EmbedOptions } from './options';
@@ -28,12 +29,13 @@ export function Embedded({ options }: { readonly options: EmbedOptions }) {
   const isFresh = commands === '' && run === undefined;
   const web = usePage((s) => s.web);
   const failure = useCluster((s) => s.failure);
+  const isFolded = useFoldsPicture() && hasTerminal;
   useEffect(watchCluster, []);
   return (
     <div className="embed">
-      <main className="embed-parts" data-parts={view && hasTerminal ? 2 : 1}>
+      <main className="embed-parts" data-parts={view && hasTerminal && !isFolded ? 2 : 1}>
         {view && (
-          <div className="embed-view">
+          <div className="embed-view" hidden={isFolded}>
             <Canvas isFixed first={hasTerminal && isFresh && <First />} />
             <LazyInspector />
           </div>

@@ -4,10 +4,10 @@ import type { GroupImperativeHandle, GroupProps } from 'react-resizable-panels';
 import { useHelp } from '../../lab-state/allowed-help';
 import { useLab } from '../../lab-state/lab-store';
 import { enlargeTerminal, usePage } from '../../state/page-store';
-import { rememberDivider, useRooms, type ScreenProgram } from '../../state/room-store';
+import { rememberDivider, useRooms } from '../../state/room-store';
 import { useOffer, useRoom, useScreen } from '../../state/screen-store';
-import { idOf } from '../../state/shells';
 import { useBarsHeight } from '../../terminal/bars';
+import { useProgram } from '../../terminal/use-work';
 import { useHasChart } from '../../views/load/use-load';
 import { overviewHeight } from '../../views/overview/room';
 import {
@@ -42,13 +42,6 @@ export function useFrame(height: number): Frame {
   const view = Math.max(queues, ...needs.map(({ px }) => px));
   const needed = view > 0 && hasChart ? view + CHART_PX : view;
   return { height, rowPx, barsPx, timelinePx, needed, split, fitted, divider };
-}
-
-function useProgram(): ScreenProgram | undefined {
-  const panes = usePage((s) => s.shells.panes);
-  const programs = useRooms((s) => s.programs);
-  const visible = panes.map((shell) => programs[idOf(shell)]);
-  return visible.includes('full') ? 'full' : visible.find(Boolean);
 }
 
 /** Enlarges the terminals for as long as `isDue`, unless the user has done so already. */

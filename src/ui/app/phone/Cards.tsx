@@ -1,5 +1,6 @@
 /** The phone layout: the picture, the guide and the terminal share the screen, or one of them fills it. */
 import { BookOpen, Network, SquareTerminal } from 'lucide-react';
+import { useEffect } from 'react';
 import { localized, t } from '../../../i18n';
 import { Canvas } from '../../workspace/Canvas';
 import { First } from '../../workspace/First';
@@ -10,6 +11,7 @@ import { LazyInspector } from '../../views/inspector/LazyInspector';
 import { AdviserPlace } from '../../guide/adviser/AdviserPlace';
 import { showCard, usePage, type Card } from '../../state/page-store';
 import { KeyRow, TerminalPanel } from '../../terminal/TerminalPanel';
+import { useProgram } from '../../terminal/use-work';
 import './phone.css';
 
 const CARDS = localized(
@@ -21,7 +23,20 @@ const CARDS = localized(
     ] as const,
 );
 
+/** The few rows below the guide are too few for a full-screen program. */
+function useRoomForProgram(): void {
+  const isRunning = useProgram() === 'full';
+  useEffect(() => {
+    if (!isRunning || usePage.getState().card !== 'guide') return undefined;
+    showCard('terminal');
+    return () => {
+      if (usePage.getState().card === 'terminal') showCard('guide');
+    };
+  }, [isRunning]);
+}
+
 export function Cards() {
+  useRoomForProgram();
   const card = usePage((s) => s.card);
   // The other panes stay mounted beside the screen, and come back when they get the focus.
   const reveal = (pane: Card) => () => {

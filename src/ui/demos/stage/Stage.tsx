@@ -17,6 +17,7 @@ import { showError, usePage } from '../../state/page-store';
 import { useSeek } from '../../state/seek';
 import { frontTerminal, sizeTerminals } from '../../terminal/terminal-session';
 import { TerminalPanel } from '../../terminal/TerminalPanel';
+import { useFoldsPicture } from '../../terminal/use-work';
 import { whatIfQuestion } from '../what-if-question';
 import { shortcutActions, stopTyping } from './actions';
 import { BeatCaption, BeatPicture } from './Beat';
@@ -41,7 +42,10 @@ const TERMINAL_PX = 14;
 export function Stage() {
   const { show, moment, curtain, panel, isTyping, isBlank, isSimple, size, notes } = useStage();
   const hasPuzzle = useLab(showsPuzzle) && !show?.demo && !curtain;
-  const parts = useStage((s) => (hasPuzzle ? 'picture' : s.parts));
+  const isFolded = useFoldsPicture();
+  const parts = useStage(({ parts }) =>
+    hasPuzzle ? 'picture' : isFolded && parts === 'both' ? 'terminal' : parts,
+  );
   const hasError = usePage((s) => s.errorMessage !== '');
   const isExporting = useStage((s) => s.isRecordingVideo);
   const beat = show?.moments[moment]?.beat;
