@@ -203,7 +203,7 @@ function Source({ command: { id, text, node, did, by } }: Pick<Props, 'command'>
   );
 }
 
-/** Without room for all sentences, as on a phone, the earliest beats fold into numbers. */
+/** Without room for all sentences, as on a phone, the earliest beats fold into dots. */
 function foldedOf(widths: readonly number[], open: number, room: number): boolean[] {
   let excess = widths.reduce((sum, width) => sum + width + GAP_EM, -room - GAP_EM);
   return widths.map((width, i) => {
