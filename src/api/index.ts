@@ -53,6 +53,7 @@ export * from './entry-change';
 export * from './active-faults';
 export * from './fault-words';
 export * from './hops';
+export * from './calls';
 export * from './in-flight';
 export * from './node-timers';
 export { fullCommandName } from './command-names';

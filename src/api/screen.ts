@@ -4,6 +4,7 @@
  */
 import type { ContainerSummary, ImageSummary, NetworkResource, SystemInfo } from './engine-wire';
 import type { Config, Network, Node, Secret, Service, Task } from './swarm-wire';
+import type { CallEdge, CallLogScreen } from './calls';
 import type { EntryChange } from './entry-change';
 import type { LoadScreen } from './load';
 import type { TimersScreen } from './node-timers';
@@ -117,6 +118,10 @@ export interface NodeScreen {
   readonly ports?: readonly number[];
   readonly load?: LoadScreen;
   readonly timers?: TimersScreen;
+  /** Whether a container here has been called by another since the node started. */
+  readonly hasCalls?: true;
+  readonly calls?: Readonly<Record<string, CallEdge>>;
+  readonly callLog?: CallLogScreen;
 }
 
 /** The parts of a node's displayed state (`NodeScreen`) that can be read separately, with their fields. */
@@ -126,14 +131,15 @@ export const SCREEN_FIELDS = {
   raft: ['raft'],
   gossip: ['gossip'],
   ports: ['ports'],
-  load: ['load'],
+  load: ['load', 'hasCalls'],
+  calls: ['calls'],
+  'call-log': ['callLog'],
   timers: ['timers'],
 } as const satisfies Record<string, readonly (keyof NodeScreen)[]>;
 export type ScreenPart = keyof typeof SCREEN_FIELDS;
-/**
- * The parts of a node's state that are read by default. `ports` is left out: it is for callers that need only
- * the published ports.
- */
+/** The parts of a node's state that are read only for a subscriber that names them. */
+export const EXTRA_PARTS: readonly ScreenPart[] = ['ports', 'calls', 'call-log'];
+/** The parts that are read by default. */
 export const SCREEN_PARTS: readonly ScreenPart[] = [
   'engine',
   'swarm',

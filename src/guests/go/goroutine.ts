@@ -1,4 +1,5 @@
 /** Goroutines as plain data: frames of functions, and what one waits for (`runtime/runtime2.go`). */
+import { NO_STRAND } from '../../linux/kernel';
 import type { Code, Func } from './code';
 import type { Closure, GoPanic, Iface } from './values';
 
@@ -40,6 +41,11 @@ export class Frame {
   ) {}
 }
 
+export interface Work {
+  strand: number;
+}
+const NO_WORK = Object.freeze({ strand: NO_STRAND });
+
 export class Goroutine {
   readonly frames: Frame[] = [];
   /** As a trace calls it: `chan receive`. */
@@ -48,6 +54,8 @@ export class Goroutine {
   turn = 0;
   /** What it wakes up with. */
   thrown: GoPanic | undefined;
+  /** The request that it works for: the latest on the connection that it reads, or else its creator's. */
+  work: Work = NO_WORK;
 
   constructor(readonly id: number) {}
 }

@@ -113,7 +113,7 @@ export const CALLS: Handlers = {
   GO(vm, { registers }, a, b) {
     const closure = registers[a] as Closure | null;
     if (closure === null) throw new GoPanic(new Iface(STRING, 'go of nil func value'));
-    vm.start(closure, registers.slice(a + 1, a + 1 + b));
+    vm.start(closure, registers.slice(a + 1, a + 1 + b)).work = { ...vm.current.work };
     return undefined;
   },
   DEFER(_vm, frame, a, b) {

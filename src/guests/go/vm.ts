@@ -7,7 +7,7 @@ import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../linu
 import { Pace } from '../interpreter/pace';
 import { WIDTH, type Code, type Func } from './code';
 import { NotSimulated } from './not-simulated';
-import { Frame, Goroutine, type Panicking } from './goroutine';
+import { Frame, Goroutine, type Work, type Panicking } from './goroutine';
 import { heapSize } from './heap-size';
 import { isLibraryFile } from './library-texts';
 import type { Program } from './program';
@@ -78,6 +78,10 @@ export class Vm {
   }
 
   // --- goroutines
+
+  /** The connections that the program has accepted, by descriptor. */
+  readonly accepted = new Map<number, Work>();
+  strands = 0;
 
   start(fn: Closure, args: readonly unknown[]): Goroutine {
     const made = new Goroutine(++this.goroutines);

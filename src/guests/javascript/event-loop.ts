@@ -2,17 +2,29 @@
  * The event loop (libuv's `uv_run` and Node's queues around it) as plain data: each turn of it takes what is
  * due, waits for the rest with poll(2), and can be gone on with in a clone of the machine.
  */
-import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../linux/kernel';
+import {
+  NO_STRAND,
+  SysError,
+  sys,
+  type PollEntry,
+  type Signal,
+  type Sys,
+} from '../../linux/kernel';
+import { enterScope, type Scope } from './async-scope';
 import { get } from './properties';
 import { runJob } from './promises';
 import { JsObject, JsPromise, Thrown, type Value } from './values';
 import type { Vm } from './vm';
 
-/** Where a timer keeps what `AsyncLocalStorage` held when it was made. */
+/** Where a timer keeps the scope in which it was made. */
 const CONTEXT = '\0context';
-export function keepContext(vm: Vm, owner: JsObject): void {
-  if (vm.context !== undefined && !owner.props.has(CONTEXT)) owner.props.set(CONTEXT, vm.context);
+const STRAND = '\0strand';
+export function keepContext(vm: Vm, { props }: JsObject): void {
+  if (vm.context !== undefined && !props.has(CONTEXT)) props.set(CONTEXT, vm.context);
+  if (vm.strand !== NO_STRAND && !props.has(STRAND)) props.set(STRAND, vm.strand);
 }
+const keptScope = ({ props }: JsObject) =>
+  ({ context: props.get(CONTEXT), strand: props.get(STRAND) }) as Scope;
 
 interface Timer {
   /** Milliseconds since boot. */
@@ -20,13 +32,12 @@ interface Timer {
   readonly order: number;
   readonly owner: JsObject;
 }
-interface Watch {
+interface Watch extends Scope {
   readonly fd: number;
   readonly callback: Value;
   readonly write: boolean;
   /** Keeps the program alive. */
   readonly counts: boolean;
-  readonly context: Value;
 }
 
 /** What is still to do in a turn of the loop. Each chore calls the program once at most. */
@@ -59,13 +70,9 @@ export class Loop {
   draining: 'ticks' | 'jobs' | undefined;
   timers: Timer[] = [];
   immediates: JsObject[] = [];
-  readonly ticks: {
-    readonly fn: Value;
-    readonly args: readonly Value[];
-    readonly context: Value;
-  }[] = [];
+  readonly ticks: ({ readonly fn: Value; readonly args: readonly Value[] } & Scope)[] = [];
   /** File operations that are done, and have not told yet. */
-  done: { readonly fn: Value; readonly context: Value }[] = [];
+  done: ({ readonly fn: Value } & Scope)[] = [];
   readonly watches = new Map<string, Watch>();
   /** Child processes: who wants to know of their end. */
   readonly children = new Map<number, Value>();
@@ -102,7 +109,7 @@ function* drain(vm: Vm): Sys<void> {
     if (loop.draining !== 'jobs') {
       loop.draining = 'ticks';
       for (let tick = loop.ticks.shift(); tick; tick = loop.ticks.shift()) {
-        vm.context = tick.context;
+        enterScope(vm, tick);
         yield* vm.start(tick.fn, undefined, tick.args, { below: vm.lines.tick });
       }
     }
@@ -147,7 +154,7 @@ function* doChore(vm: Vm, chore: Chore): Sys<void> {
   const { agenda } = loop;
   switch (chore.kind) {
     case 'signals':
-      vm.context = undefined;
+      enterScope(vm);
       if (loop.signalled) loop.arrived.push(...(yield* sys.sigpending()));
       loop.signalled = false;
       return yield* takeSignal(vm);
@@ -185,16 +192,17 @@ function* doChore(vm: Vm, chore: Chore): Sys<void> {
 function* tellOfFile(vm: Vm, left: number): Sys<void> {
   if (left === 0) return;
   vm.loop.agenda.push({ kind: 'file', left: left - 1 });
-  const { fn, context } = vm.loop.done.shift()!;
-  vm.context = context;
-  yield* vm.start(fn, undefined, [], { below: [] });
+  const done = vm.loop.done.shift()!;
+  enterScope(vm, done);
+  yield* vm.start(done.fn, undefined, [], { below: [] });
 }
 
 function* runImmediate(vm: Vm, left: number): Sys<void> {
   const owner = left > 0 ? vm.loop.immediates.shift() : undefined;
   if (!owner) return;
   vm.loop.agenda.push({ kind: 'immediate', left: left - 1 });
-  vm.context = owner.props.get(CONTEXT) as Value;
+  enterScope(vm, keptScope(owner));
+  vm.isBatching = true;
   yield* vm.start(get(vm, owner, '_onImmediate'), owner, argsOf(vm, owner), {
     below: vm.lines.immediate,
   });
@@ -238,7 +246,7 @@ function* runTimer(vm: Vm, now: number, last: number): Sys<void> {
   loop.agenda.push({ kind: 'timer', now, last });
   const { owner } = first;
   loop.timers.splice(loop.timers.indexOf(first), 1);
-  vm.context = owner.props.get(CONTEXT) as Value;
+  enterScope(vm, keptScope(owner));
   const repeat = get(vm, owner, '_repeat');
   if (typeof repeat === 'number') {
     loop.timers.push({ at: now + repeat, order: loop.order++, owner });
@@ -277,7 +285,7 @@ function* wait(vm: Vm): Sys<void> {
 function* tellOfReady(vm: Vm, fd: number, write: boolean): Sys<void> {
   const watch = vm.loop.watches.get(watchKey(fd, write));
   if (!watch) return;
-  vm.context = watch.context;
+  enterScope(vm, watch);
   yield* vm.start(watch.callback, undefined, [fd], { below: [] });
 }
 

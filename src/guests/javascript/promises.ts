@@ -12,19 +12,20 @@ import {
   type Reaction,
   type Value,
 } from './values';
+import { NO_STRAND } from '../../linux/kernel';
+import { enterScope, scopeOf, type Scope } from './async-scope';
 import type { Vm } from './vm';
 
 /** What runs between two turns of the event loop. */
 export type Job =
   | { readonly kind: 'reaction'; readonly reaction: Reaction; readonly promise: JsPromise }
-  | {
+  | ({
       readonly kind: 'thenable';
       readonly promise: JsPromise;
       readonly then: Value;
       readonly from: Value;
-      readonly context?: Value;
-    }
-  | { readonly kind: 'call'; readonly fn: Value; readonly context?: Value };
+    } & Scope)
+  | ({ readonly kind: 'call'; readonly fn: Value } & Scope);
 
 export const newPromise = (vm: Vm): JsPromise => new JsPromise(vm.realm.protos['Promise']!);
 
@@ -61,7 +62,7 @@ export function resolvePromise(vm: Vm, promise: JsPromise, value: Value): void {
     return;
   }
   if (isCallable(then))
-    vm.jobs.push({ kind: 'thenable', promise, then, from: value, context: vm.context });
+    vm.jobs.push({ kind: 'thenable', promise, then, from: value, ...scopeOf(vm) });
   else settle(vm, promise, 'fulfilled', value);
 }
 
@@ -74,7 +75,8 @@ function chainingCycle(): unknown {
 }
 
 export function addReaction(vm: Vm, promise: JsPromise, asked: Reaction): void {
-  const reaction = vm.context === undefined ? asked : { ...asked, context: vm.context };
+  const reaction =
+    vm.context === undefined && vm.strand === NO_STRAND ? asked : { ...asked, ...scopeOf(vm) };
   if (promise.state === 'pending') promise.reactions.push(reaction);
   else vm.jobs.push({ kind: 'reaction', reaction, promise });
   if (promise.state === 'rejected' && !promise.handled) vm.handledLate(promise);
@@ -135,7 +137,7 @@ export function settlers(vm: Vm, promise: JsPromise): readonly [JsNative, JsNati
 
 /** Runs one job to its end. */
 export function* runJob(vm: Vm, job: Job): Sys<void> {
-  vm.context = job.kind === 'reaction' ? job.reaction.context : job.context;
+  enterScope(vm, job.kind === 'reaction' ? job.reaction : job);
   if (job.kind === 'call') yield* vm.start(job.fn, undefined, []);
   else if (job.kind === 'thenable') yield* follow(vm, job.promise, job.then, job.from);
   else {

@@ -247,6 +247,7 @@ export interface Reaction {
   readonly frame: Frame | undefined;
   /** Of `AsyncLocalStorage`, as it was when this was asked for. */
   readonly context?: Value;
+  readonly strand?: number;
 }
 export class JsPromise extends JsObject {
   state: 'pending' | 'fulfilled' | 'rejected' = 'pending';

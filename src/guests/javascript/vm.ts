@@ -5,7 +5,7 @@
  * under way nothing is checkpointed, so functions of the language that take callbacks are themselves
  * written in JavaScript (library/prelude.js).
  */
-import { SysError, atDepth, sys, type Sys } from '../../linux/kernel';
+import { NO_STRAND, SysError, atDepth, sys, type Sys } from '../../linux/kernel';
 import { Pace } from '../interpreter/pace';
 import { construct, invoke } from './calls';
 import { arrowAt, makeError, tooDeepAt } from './errors';
@@ -67,6 +67,11 @@ export class Vm {
   readonly jobs: Job[] = [];
   /** What `AsyncLocalStorage` holds for what runs now, and for all that it starts. */
   context: Value = undefined;
+  /** Each read from a socket starts a strand, which is passed on like `context`. */
+  strand = NO_STRAND;
+  strands = 0;
+  /** Set while the callback of `setImmediate` runs, where drivers write the commands of several requests. */
+  isBatching = false;
   /** Promises that were broken and that nobody looks at yet. */
   readonly rejected: JsPromise[] = [];
   /** What Node's own calls are called in traces, by its version. */

@@ -44,6 +44,14 @@ export class Thread {
   isBetweenInstructions = false;
   /** Set on the main thread when a signal has arrived. */
   isInterrupted = false;
+  /** The strand of the `contextvars` context that it runs in, or 0 outside any. */
+  contextStrand = 0;
+  /**
+   * Its strand outside a context. Once it has run a context, it is taken for an event loop: each read then starts
+   * a strand, which lasts until the loop waits.
+   */
+  ownStrand: number | undefined;
+  isLoop = false;
 
   constructor(
     readonly id: number,

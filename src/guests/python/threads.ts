@@ -13,6 +13,7 @@ import {
   polled,
   pollingCall,
   sys,
+  withStrand,
   type PollEntry,
   type Sys,
   type Syscall,
@@ -20,6 +21,7 @@ import {
 import { setRunning } from './asking';
 import { invoke } from './calling';
 import { heapSize } from './heap-size';
+import { strandFor } from './strands';
 import { SLICES_PER_TURN, type Thread, type Wait } from './thread';
 import { Raised, type Value } from './values';
 import type { Vm } from './vm';
@@ -87,7 +89,7 @@ class Scheduler {
     const { call } = request;
     let value: unknown;
     try {
-      value = yield request;
+      value = yield withStrand(request, strandFor(this.vm, call));
     } catch (error) {
       const { thread } = this.vm;
       if (error instanceof SysError && error.errno !== 'EINTR')
@@ -133,6 +135,7 @@ class Scheduler {
   private *wait(request: Wait['request']): Stepping {
     const { vm } = this;
     const { timeoutUs = Infinity } = request;
+    strandFor(vm, 'poll');
     this.current.until = vm.waitsFor;
     vm.waitsFor = undefined;
     const isTimed = timeoutUs > 0 && timeoutUs < Infinity;

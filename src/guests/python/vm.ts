@@ -71,6 +71,8 @@ export class Vm {
   round: Thread[] = [];
   /** Slices that the running thread has used of its turn. */
   turnSlices = 0;
+  /** The number of strands so far (strands.ts). */
+  strands = 0;
   /** Set while the running thread pays for a slice between two instructions. */
   isPausing = false;
   frames = this.thread.frames;

@@ -3,7 +3,7 @@
  * suspended wherever it would block. Like a process, it keeps a journal of its system calls, so the server can
  * checkpoint at any time.
  */
-import { SysError, polled, sys } from '../../linux/kernel';
+import { SysError, polled, sys, withStrand } from '../../linux/kernel';
 import type { Errno, PollEntry, Sys } from '../../linux/kernel';
 
 /** An unused connection to an upstream server, kept for a later request. */
@@ -69,6 +69,7 @@ export class Coroutine<Result> {
   /** Starts the coroutine, or continues it with the outcome of its poll, until it returns or polls again. */
   *run(
     server: Shared & { isSignaled?: boolean },
+    strand: number,
     { value, errno }: Outcome = {},
   ): Sys<{ result: Result } | Suspended> {
     for (;;) {
@@ -91,7 +92,7 @@ export class Coroutine<Result> {
         return Object.freeze({ journal, entries, untilUs, endsWithClient });
       }
       try {
-        value = yield step.value;
+        value = yield withStrand(step.value, strand);
         errno = undefined;
         if (step.value.call === 'work' && value === true) server.isSignaled = true;
       } catch (error) {

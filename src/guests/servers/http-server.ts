@@ -5,6 +5,8 @@
  */
 import { NO_BYTES, SECOND_US, concatBytes, encodeUtf8, memoized, wordTable } from '../../lib/base';
 import {
+  NO_STRAND,
+  onStrand,
   SysError,
   sys,
   type Accepted,
@@ -282,13 +284,14 @@ function* takeSignal<Config>(
 function* proceed<Config, Result>(
   { state, live }: Server<Config>,
   start: (memory: Memory) => Sys<Result>,
+  strand: number,
   from?: Suspended,
   polled?: Outcome,
 ): Sys<{ result: Result } | Suspended> {
   const coroutine =
     ((from && live.get(from)) as Coroutine<Result> | undefined) ?? new Coroutine(start, from);
   if (from) live.delete(from);
-  const next = yield* coroutine.run(state, polled);
+  const next = yield* coroutine.run(state, strand, polled);
   if ('journal' in next) live.set(next, coroutine);
   return next;
 }
@@ -304,8 +307,8 @@ function* runBackground<Config>(
     const polled = from && outcomeOf(from, ready, nowUs);
     if (from && !polled) continue;
     const start = (memory: Memory) => job(server.config, memory);
-    let next = yield* proceed(server, start, from, polled);
-    while ('result' in next) next = yield* proceed(server, start);
+    let next = yield* proceed(server, start, NO_STRAND, from, polled);
+    while ('result' in next) next = yield* proceed(server, start, NO_STRAND);
     waits[index] = next;
   }
 }
@@ -380,7 +383,8 @@ function* advance<Config>(
     if (unsent.close || server.state.drainsFor) return undefined;
     return yield* digest(server, { ...connection, unsent: undefined }, NO_BYTES);
   }
-  const read = busy ? yield* sys.attempt(sys.read(fd)) : yield* sys.read(fd);
+  const reading = onStrand(connection.number, sys.read(fd));
+  const read = busy ? yield* sys.attempt(reading) : yield* reading;
   if (read instanceof SysError || read.length === 0) {
     if (!busy) return undefined;
     const left = connection.left ?? (read instanceof SysError ? 'reset' : 'closed');
@@ -437,7 +441,13 @@ function* digest<Config>(
       state.memory = memory.value;
     } else {
       const start = (memory: Memory) => handler(request, config, memory);
-      const next = yield* proceed(server, start, busy?.suspended, busy && polled);
+      const next = yield* proceed(
+        server,
+        start,
+        connection.number,
+        busy?.suspended,
+        busy && polled,
+      );
       if ('result' in next) response = next.result;
       else busy = { request, config, suspended: next };
     }

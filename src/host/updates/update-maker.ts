@@ -8,7 +8,7 @@ import {
   type SimulationLoop,
   type OutsideAction,
 } from '../../sim/loop';
-import { isLarge, SCREEN_PARTS, type RequestReport } from '../../api';
+import { EXTRA_PARTS, isLarge, SCREEN_PARTS, type RequestReport } from '../../api';
 import type {
   ClockState,
   LinkState,
@@ -75,7 +75,7 @@ export class UpdateMaker {
     this.topics = topics;
     this.screens = new ScreenSchedule(
       this.fleet,
-      [...SCREEN_PARTS, 'ports' as const].filter((part) => (topics ?? SCREEN_PARTS).includes(part)),
+      [...SCREEN_PARTS, ...EXTRA_PARTS].filter((part) => (topics ?? SCREEN_PARTS).includes(part)),
     );
   }
 

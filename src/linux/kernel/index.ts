@@ -56,6 +56,7 @@ export {
   TerminalRegistry,
 } from './terminal/terminal';
 export type { TraceEvent } from './tracing';
+export { NO_STRAND, onStrand, withStrand } from './strands';
 export { UnixListener } from './unix-socket';
 export { UNAME } from './uname';
 export { type Waiter, WaitQueue } from './wait-queue';

@@ -22,8 +22,6 @@ export interface MeteredSecond {
 export class LoadMeter {
   waiting = 0;
   abandoned = 0;
-  /** The ID of the container that sent the latest request, if a container did. */
-  caller: string | undefined;
   /** The seconds in which something happened, oldest first. */
   private readonly seconds: MeteredSecond[] = [];
   /** For each of those, the requests that waited at its start. */

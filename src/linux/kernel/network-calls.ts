@@ -2,6 +2,8 @@
  * The interface between the kernel's process side and the network stack (net/). Each call runs in the calling
  * process's network namespace. Calls that take time return a `PendingCall`.
  */
+import type { CallLog } from './net/call-log';
+import type { CallOrigin } from './strands';
 import type { LoadMeter } from './load-meter';
 import type { Witness } from '../../lib/base';
 import type { CaptureRequest } from './net/capture';
@@ -53,9 +55,11 @@ export interface ConnectRequest {
   readonly protocol: 'tcp' | 'udp';
   /** Connection timeout. If undefined, the call waits as long as TCP keeps retrying. */
   readonly timeoutUs: number | undefined;
+  readonly origin?: CallOrigin;
 }
 
 export interface ResolveRequest {
+  readonly origin?: CallOrigin;
   readonly name: string;
   /**
    * The DNS record type, or `host` for the addresses a program should connect to (getaddrinfo), IPv6 first if
@@ -78,6 +82,7 @@ export interface PingRequest {
 }
 
 export interface NetworkCalls {
+  readonly calls: CallLog;
   /** Creates an empty network namespace: a loopback device that is down, and no routes. */
   newNamespace(id: number): NetworkNamespace;
   /**

@@ -8,6 +8,7 @@ import type { Kernel } from './kernel';
 import type { PendingCall } from './network-calls';
 import { PendingFile } from './pending-file'; // deferred
 import { type Process, ProcessGroup, Session } from './process';
+import { requestOf, takeRequest } from './strands';
 import { SysError, type Identity, type Syscall, type WaitStatus } from './syscalls';
 import { UNAME } from './uname';
 import { WaitQueue } from './wait-queue';
@@ -111,7 +112,9 @@ export function setsid(_kernel: Kernel, process: Process): number {
 }
 
 export function spawn(kernel: Kernel, process: Process, call: Call<'spawn'>): number {
+  const served = requestOf(process);
   const child = kernel.lifecycle.spawn(process, call.options);
+  if (served) takeRequest(child, served, 0);
   return child.pid.in(process.pid.namespace);
 }
 

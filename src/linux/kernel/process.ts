@@ -2,6 +2,7 @@
  * A process: `task_struct` and its related structures. Only data and simple queries are here. The behavior is
  * in scheduler.ts (running), lifecycle.ts (creation and exit) and signalling.ts.
  */
+import type { Strands } from './strands';
 import type { Lead } from './evidence';
 import type { FileFailure, ReplacedApp } from '../../api';
 import { faultMessage, type TimerHandle, type Witness } from '../../lib/base';
@@ -64,6 +65,8 @@ export class Session {
   isUnconnected = false;
   /** The name of the session's latest lookup, if that has not succeeded. */
   unresolved: string | undefined;
+  /** Whether the session is a health check. */
+  isProbe = false;
   constructor(readonly id: PidNumbers) {}
 }
 
@@ -246,6 +249,8 @@ export class Process implements Waiter {
   get session(): Session {
     return this.group.session;
   }
+
+  strands: Strands | undefined;
 
   get witness(): Witness {
     return {

@@ -17,6 +17,7 @@ import { make } from './path-calls';
 import { PendingFile } from './pending-file'; // deferred
 import type { Process } from './process';
 import { SysError, type Accepted, type NetInfo, type Resolved, type Syscall } from './syscalls';
+import { originOf } from './strands';
 import { UnixListener, UnixSocket } from './unix-socket';
 import { waitOn } from './waiting';
 import { isRequester } from './commands';
@@ -67,6 +68,7 @@ export function connect(kernel: Kernel, process: Process, call: Call<'connect'>)
     port,
     protocol,
     timeoutUs,
+    origin: originOf(process),
   };
   const begin = () => stack.connect(namespace, request, ownerOf(process));
   if (protocol === 'tcp') process.group.session.isUnconnected = true;
@@ -189,7 +191,8 @@ export function resolve(kernel: Kernel, process: Process, call: Call<'resolve'>)
   const begin = () => {
     const hostsFile = query ? '' : textOf(process, '/etc/hosts');
     const resolvConf = textOf(process, '/etc/resolv.conf');
-    return stack.resolve(namespace, { name, type, hostsFile, resolvConf, query }, ownerOf(process));
+    const request = { name, type, hostsFile, resolvConf, query, origin: originOf(process) };
+    return stack.resolve(namespace, request, ownerOf(process));
   };
   if (call.noWait) return addSocket(process, new PendingFile(call, begin(), kernel.nextInode()));
   const state = awaitResult(process, begin);

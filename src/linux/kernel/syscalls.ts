@@ -299,7 +299,7 @@ export type Syscall =
   // --- system calls on files
   | { call: 'open'; path: string; flags: OpenFlags; mode: number }
   | { call: 'close'; fd: number }
-  | { call: 'read'; fd: number; max: number; noWait?: boolean }
+  | { call: 'read'; fd: number; max: number; noWait?: boolean; strand?: number }
   /**
    * With `parts`, the write counts as one system call per part, with the program's own CPU time (`us`) in
    * between. With `noWait`, it writes only what fits.
@@ -311,6 +311,7 @@ export type Syscall =
       parts?: readonly Uint8Array[];
       us?: number;
       noWait?: boolean;
+      strand?: number;
     }
   | { call: 'copy'; from: number; to: number; size: number; count: number }
   | { call: 'readto'; fd: number; last: number }
@@ -374,7 +375,7 @@ export type Syscall =
   | { call: 'getpgid'; pid: number }
   | { call: 'setpgid'; pid: number; pgid: number }
   | { call: 'setsid' }
-  | { call: 'spawn'; options: SpawnOptions }
+  | { call: 'spawn'; options: SpawnOptions; strand?: number }
   | { call: 'exec'; path: string; argv: readonly string[]; env: Readonly<Record<string, string>> }
   /**
    * A `pid` of -1 means any child. The call blocks unless `nohang` is set, in which case it returns undefined
@@ -413,6 +414,7 @@ export type Syscall =
       timeoutUs?: number | undefined;
       /** Returns a `PendingFile` at once. */
       noWait?: boolean;
+      strand?: number;
     }
   | { call: 'runsApps' }
   | {
@@ -430,6 +432,7 @@ export type Syscall =
       type: 'A' | 'AAAA' | 'PTR' | 'host';
       query?: DnsQuery;
       noWait?: boolean;
+      strand?: number;
     }
   /** Closes a `PendingFile` whose operation has ended, and returns or throws the outcome. */
   | { call: 'finish'; fd: number }

@@ -31,6 +31,9 @@ export function observeMachine(
     ...(daemon && parts.includes('ports') && { ports: portsOf(daemon) }),
     ...(system &&
       source('load') && { load: hasLoad(system) ? loadOf(system.daemon!.engine.core) : NO_LOAD }),
+    ...(source('load') && system?.stack.calls.hasCalls && { hasCalls: true }),
+    ...(system && source('calls') && { calls: system.stack.calls.readEdges(system.runtime.now) }),
+    ...(system && source('call-log') && { callLog: system.stack.calls.readLog() }),
     ...(system && source('timers') && { timers: timersOf(system, daemon!) }),
   };
 }
@@ -56,6 +59,7 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
   const daemon = system?.daemon;
   if (!daemon) return [];
   const manager = daemon.swarm.life?.manager;
+  const { calls } = system.stack;
   switch (part) {
     case 'engine':
       return [daemon, ...daemon.engine.revision()];
@@ -69,7 +73,11 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
       // every tick and heartbeat.
       return manager ? undefined : [daemon];
     case 'load':
-      return hasLoad(system) ? undefined : [daemon];
+      return hasLoad(system) ? undefined : [daemon, calls.hasCalls];
+    case 'calls':
+      return calls.isQuiet(system.runtime.now) ? [daemon, calls.revision] : undefined;
+    case 'call-log':
+      return [daemon, calls.revision];
     case 'timers':
       return undefined;
     case 'gossip':

@@ -12,6 +12,7 @@ import {
   SysError,
   type Kernel,
   type MountNamespace,
+  type Process,
 } from '../../../linux/kernel';
 import type { EngineCore } from '../core';
 import { errnoWords } from '../errno-words';
@@ -254,13 +255,18 @@ export class Execs implements Wakeable {
       return refused({ reason: `${reason}: ${errnoWords(pid.errno)}`, exitCode: 126 });
     }
     exec.pid = pid;
-    if (exec.attachment) joinCommand(kernel.process(pid));
-    exec.session = kernel.process(pid)?.group.session;
+    adoptSession(exec, kernel.process(pid));
     skipRuncThreadPids(kernel, pid);
     for (const bytes of exec.heldInput.splice(0)) stdio.type(bytes);
     if (exec.inputEnded) stdio.endInput();
     return undefined;
   }
+}
+
+function adoptSession(exec: Exec, process: Process | undefined): void {
+  if (exec.attachment) joinCommand(process);
+  exec.session = process?.group.session;
+  if (process && exec.captured) process.group.session.isProbe = true;
 }
 
 function isDirectory(kernel: Kernel, namespace: MountNamespace, path: string): boolean {

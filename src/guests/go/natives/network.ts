@@ -1,5 +1,13 @@
 /** Of `net` and `os/signal`: sockets, names, signals; and of `runtime` who called. */
-import { signalOfNumber, SysError, sys, type Signal, type Sys } from '../../../linux/kernel';
+import {
+  NO_STRAND,
+  onStrand,
+  signalOfNumber,
+  SysError,
+  sys,
+  type Signal,
+  type Sys,
+} from '../../../linux/kernel';
 import { toBytes } from '../sources';
 import { typeText } from '../type-text';
 import type { Native } from '../native';
@@ -28,7 +36,7 @@ function callerAt(vm: Vm, skip: number) {
 const KEEPALIVE = Object.freeze({ time: 15, intvl: 15 });
 
 function* started(vm: Vm, start: () => Sys<number>): Sys<unknown> {
-  const fd = yield* patient(vm, start);
+  const fd = yield* patient(vm, () => onStrand(vm.current.work.strand, start()));
   return fd instanceof SysError ? [-1, sentence(fd)] : [fd, ''];
 }
 
@@ -77,6 +85,7 @@ export const NETWORK: Readonly<Record<string, Native>> = {
       const found = yield* patient(vm, () => sys.accept(fd, true));
       if (found instanceof SysError) return [-1, '', '', sentence(found)];
       const { local, peer } = found;
+      vm.accepted.set(found.fd, { strand: NO_STRAND });
       return [found.fd, `${local.address}:${local.port}`, `${peer.address}:${peer.port}`, ''];
     },
   },

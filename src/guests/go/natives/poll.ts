@@ -3,7 +3,7 @@
  * written in Go: a waiting goroutine must stay plain data, or it would stop the journal from being trimmed.
  */
 import { bytesOfText, textOfBytes } from '../../../lib/base';
-import { SysError, sys } from '../../../linux/kernel';
+import { NO_STRAND, onStrand, SysError, sys } from '../../../linux/kernel';
 import type { Native } from '../native';
 import type { Vm } from '../vm';
 import { patient, sentence } from './system';
@@ -16,19 +16,28 @@ export const POLL: Readonly<Record<string, Native>> = {
   },
   'internal/poll.read': {
     *waits(vm: Vm, fd: number, max: number) {
-      const result = yield* patient(vm, () => sys.readNow(fd, Math.min(max, 65_536)));
+      const work = vm.accepted.get(fd);
+      const strand = work ? ++vm.strands : NO_STRAND;
+      const result = yield* patient(vm, () =>
+        onStrand(strand, sys.readNow(fd, Math.min(max, 65_536))),
+      );
+      if (work) vm.current.work = work;
+      if (work && !(result instanceof SysError) && result.length > 0) work.strand = strand;
       return result instanceof SysError ? ['', sentence(result)] : [textOfBytes(result), ''];
     },
   },
   'internal/poll.write': {
     *waits(vm: Vm, fd: number, text: string) {
       const data = bytesOfText(text);
-      const result = yield* patient(vm, () => sys.writeNow(fd, data));
+      const result = yield* patient(vm, () =>
+        onStrand(vm.current.work.strand, sys.writeNow(fd, data)),
+      );
       return result instanceof SysError ? [0, sentence(result)] : [result, ''];
     },
   },
   'internal/poll.closeFile': {
     *waits(vm: Vm, fd: number) {
+      vm.accepted.delete(fd);
       const result = yield* patient(vm, () => sys.close(fd));
       return result instanceof SysError ? sentence(result) : '';
     },

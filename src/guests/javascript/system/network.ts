@@ -1,5 +1,13 @@
 /** Sockets and names for Node's library. No call blocks: the event loop waits for the descriptors. */
-import { SysError, sys, type Errno, type SocketAddress, type Sys } from '../../../linux/kernel';
+import {
+  NO_STRAND,
+  onStrand,
+  SysError,
+  sys,
+  type Errno,
+  type SocketAddress,
+  type Sys,
+} from '../../../linux/kernel';
 import { newBytes, toBytes } from '../builtins/bytes';
 import { Fault } from '../fault';
 import { arrayOf } from '../iteration';
@@ -74,7 +82,7 @@ export const NETWORK = natives(
     *startConnect(vm, _self, [host, port]) {
       const address = String(host as string);
       const number = Number(port);
-      return yield* unlessWaiting(sys.startConnect(address, number), (errno) =>
+      return yield* unlessWaiting(onStrand(vm.strand, sys.startConnect(address, number)), (errno) =>
         networkFault(vm, errno, 'connect', address, number),
       );
     },
@@ -87,14 +95,16 @@ export const NETWORK = natives(
       return arrayOf(vm, [fd, ...parts((yield* sys.addresses(fd)).local)]);
     },
     *receive(vm, _self, [fd]) {
-      const read = vm.wait(() => sys.readNow(Number(fd)));
+      vm.strand = ++vm.strands;
+      const read = vm.wait(() => onStrand(vm.strand, sys.readNow(Number(fd))));
       const bytes = yield* unlessWaiting(read, (errno) => streamFault(errno, 'read'));
       return bytes && newBytes(vm, bytes);
     },
     /** Writes from an offset, and returns how many bytes fit. */
     *send(vm, _self, [fd, data, offset]) {
       const bytes = toBytes(data).slice(Number(offset), Number(offset) + PIECE_BYTES);
-      const write = vm.wait(() => sys.writeNow(Number(fd), bytes));
+      const strand = vm.isBatching ? NO_STRAND : vm.strand;
+      const write = vm.wait(() => onStrand(strand, sys.writeNow(Number(fd), bytes)));
       return (yield* unlessWaiting(write, (errno) => streamFault(errno, 'write'))) ?? 0;
     },
     *keepalive(_vm, _self, [fd, isOn, ms]) {
@@ -113,11 +123,10 @@ export const NETWORK = natives(
       return undefined;
     },
     /** A query goes to the name server, without a look at /etc/hosts. */
-    *startResolve(_vm, _self, [name, isQuery]) {
+    *startResolve(vm, _self, [name, isQuery]) {
       const hostname = String(name as string);
-      return yield* unlessWaiting(sys.startResolve(hostname, isQuery ? 'A' : 'host'), (errno) =>
-        lookupFault(errno, hostname, isQuery),
-      );
+      const lookup = onStrand(vm.strand, sys.startResolve(hostname, isQuery ? 'A' : 'host'));
+      return yield* unlessWaiting(lookup, (errno) => lookupFault(errno, hostname, isQuery));
     },
     *finishResolve(vm, _self, [pending, name, isQuery]) {
       const fault = (errno: Errno) => lookupFault(errno, String(name as string), isQuery);

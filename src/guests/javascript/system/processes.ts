@@ -1,8 +1,9 @@
 /** The process, its children, its signals and its timers for Node's library. */
-import { SysError, sys, type FdMap, type Signal, type Sys } from '../../../linux/kernel';
+import { onStrand, SysError, sys, type FdMap, type Signal, type Sys } from '../../../linux/kernel';
 import { reportIgnored } from '../../interpreter/ignored';
 import { newBytes } from '../builtins/bytes';
 import { Exit, addTimer, keepContext, removeTimer, watchKey } from '../event-loop';
+import { scopeOf } from '../async-scope';
 import { fail } from '../fault';
 import { arrayOf } from '../iteration';
 import { natives } from '../realm';
@@ -55,11 +56,11 @@ export const PROCESSES = natives(
       void vm.loop.ticks.push({
         fn,
         args: args instanceof JsArray ? args.items : [],
-        context: vm.context,
+        ...scopeOf(vm),
       }),
-    microtask: (vm, _self, [fn]) => void vm.jobs.push({ kind: 'call', fn, context: vm.context }),
+    microtask: (vm, _self, [fn]) => void vm.jobs.push({ kind: 'call', fn, ...scopeOf(vm) }),
     /** A file operation is done: its callback runs in the next turn of the loop. */
-    later: (vm, _self, [fn]) => void vm.loop.done.push({ fn, context: vm.context }),
+    later: (vm, _self, [fn]) => void vm.loop.done.push({ fn, ...scopeOf(vm) }),
     /** What `AsyncLocalStorage` holds now; with a value, that instead. */
     context: (vm, _self, args) => {
       const before = vm.context;
@@ -69,7 +70,6 @@ export const PROCESSES = natives(
     watch: (vm, _self, [fd, callback, write, idle]) => {
       const key = watchKey(Number(fd), write === true);
       const counts = idle !== true;
-      const { context } = vm;
       if (callback === undefined) vm.loop.watches.delete(key);
       else
         vm.loop.watches.set(key, {
@@ -77,7 +77,7 @@ export const PROCESSES = natives(
           callback,
           write: write === true,
           counts,
-          context,
+          ...scopeOf(vm),
         });
       return undefined;
     },
@@ -160,13 +160,16 @@ export const PROCESSES = natives(
       const path = yield* findProgram(name, environment['PATH'] ?? '/usr/local/bin:/usr/bin:/bin');
       yield* sys.sigaction('CHLD', 'catch');
       const pid = yield* attempt(vm, `spawn ${name}`, [], () =>
-        sys.spawn({
-          path,
-          argv: words,
-          env: environment,
-          fds: (fds as JsArray).items.map((pair) => (pair as JsArray).items) as unknown as FdMap,
-          ...(typeof cwd === 'string' ? { cwd } : {}),
-        }),
+        onStrand(
+          vm.strand,
+          sys.spawn({
+            path,
+            argv: words,
+            env: environment,
+            fds: (fds as JsArray).items.map((pair) => (pair as JsArray).items) as unknown as FdMap,
+            ...(typeof cwd === 'string' ? { cwd } : {}),
+          }),
+        ),
       );
       if (onExit !== undefined) vm.loop.children.set(pid, onExit);
       return pid;

@@ -1,12 +1,14 @@
 # Our own contextvars, with the interface of CPython's.
 #@ -
 import threading
+from _thread import strand as _strand, enter_strand as _enter_strand
 _MISSING = object()
 class Token:
     MISSING = _MISSING
     def __init__(self, var, old_value):
         self.var, self.old_value, self._used = var, old_value, False
 class Context:
+    _strand = 0
     def __init__(self):
         self._values = {}
     def run(self, callable, *args, **kwargs):
@@ -46,9 +48,12 @@ def _switch(context):
     outer = _current.pop(threading.get_ident(), None)
     if context is not None:
         _current[threading.get_ident()] = context
+    _enter_strand(0 if context is None else context._strand)
     return outer
 def copy_context():
-    return _now().copy()
+    made = _now().copy()
+    made._strand = _strand()
+    return made
 class ContextVar:
     def __init__(self, name, *, default=_MISSING):
         self.name, self._default = name, default

@@ -5,6 +5,7 @@ import { natives } from '../builtins';
 import { raised } from '../classes';
 import { NATIVE_MODULES } from '../importing';
 import { SLICES_PER_TURN, Thread } from '../thread';
+import { enterStrand, strandFor } from '../strands';
 import { PyList, type PyObject, type Value } from '../values';
 import type { Vm } from '../vm';
 
@@ -38,6 +39,11 @@ NATIVE_MODULES.set(
       natives(
         {
           get_ident: (vm) => vm.threadId,
+          strand: (vm) => strandFor(vm),
+          enter_strand: (vm, [strand]) => {
+            enterStrand(vm, strand as number);
+            return null;
+          },
           start: (vm, [fn, ...args]) => {
             if (vm.threads.length > THREADS_MAX)
               throw raised('RuntimeError', "can't start new thread");

@@ -7,6 +7,7 @@ import type { Runtime, Wakeable } from '../../../lib/base';
 import type { Envelope } from '../../../api';
 import type { ConnectRequest, SocketOwner } from '../network-calls';
 import { ClientWatcher, ServerWatcher, errorStatus, recordOverflow, recordStop } from './failures';
+import type { CallLog } from './call-log';
 import type { Captures } from './capture';
 import { CommandCalls } from './command-calls';
 import { noteRouted, noteSegment } from './flows'; // deferred
@@ -37,6 +38,7 @@ export interface LanPort {
 /** The parts of the network stack that connections depend on. */
 export interface ConnectionHost extends PathHost {
   readonly lan: LanPort;
+  readonly calls: CallLog;
   readonly captures: Captures | undefined;
   readonly netem: Netem | undefined;
   takeInode(): number;
@@ -93,6 +95,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     const source = this.sourceFor(ns, request.address);
     const local = { address: source, port };
     const watcher = new ClientWatcher(this.runtime, ns.history, owner, flow, request);
+    if (request.protocol === 'tcp') watcher.record(this.on.calls, flow, request.origin);
     const key = TrackTable.key(flow, 0);
     const pending = new PendingConnect(this, ns, request, owner, key, local, watcher);
     const { address: to, port: toPort } = request;
@@ -347,7 +350,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
       track.client.kind === 'lan',
       listener.owner,
     );
-    socket.watcher = new ServerWatcher(this.runtime, listener, packet, track.hasOverflowed);
+    socket.watcher = new ServerWatcher(this.runtime, this.on.calls, listener, track);
     track.server = { kind: 'socket', socket };
     const { label, container } = listener.namespace;
     const image = packet.reportsImage && listener.namespace.image;

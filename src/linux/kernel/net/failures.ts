@@ -11,8 +11,13 @@ import type {
 } from '../../../api';
 import { decodeUtf8, type Runtime, type Witness } from '../../../lib/base';
 import type { LoadMeter } from '../load-meter';
+import type { Process } from '../process';
+import { originOf, takeRequest, type CallOrigin } from '../strands';
 import type { Errno } from '../syscalls';
 import { reasonOf, type CommandCalls } from './command-calls';
+import { nameOfCall, statusOf } from './call-labels'; // deferred
+import type { CallLog, Served } from './call-log';
+import { CallRecorder } from './call-recorder'; // deferred
 import type { ListenSocket } from './listen-socket';
 import type { NetNamespace } from './namespace';
 import { GIVE_UP_US } from './pending-connect'; // deferred
@@ -30,7 +35,7 @@ export class NamespaceHistory {
   /** The name that each address was last looked up by. */
   names: Map<string, string> | undefined;
   /** The latest failure for each host and port, until a connection succeeds. */
-  failing: Map<string, { readonly fact: FailedRequest; readonly at: number }> | undefined;
+  failing: Map<string, FailedRequest> | undefined;
 
   /** The sockets that have listened, by port. They are all closed by the time the namespace is deleted. */
   listened: Map<string, SandboxXray['listening'][number]> | undefined;
@@ -78,7 +83,9 @@ export function recordStop(runtime: Runtime, { flow, dial }: Traced, stop: Stop)
 
 /** An observer of one end of a connection. */
 export interface SocketWatcher {
-  sent(data: Uint8Array): void;
+  sent(data: Uint8Array, caller: Process | undefined): void;
+  /** A process takes data that has arrived. */
+  readBy?(caller: Process): void;
   received(data: Uint8Array): void;
   shutDown?(): void;
   closed?(byPeer: boolean): void;
@@ -94,13 +101,10 @@ const OUTCOMES: Readonly<Partial<Record<Errno, RequestOutcome>>> = {
 };
 
 const TLS_HANDSHAKE = 0x16;
-const HTTP_PREFIX = Array.from('HTTP/1.', (letter) => letter.charCodeAt(0));
-const isResponse = (data: Uint8Array) => HTTP_PREFIX.every((byte, index) => data[index] === byte);
 
 /** The status of a response that starts with these bytes, if it is 4xx or 5xx. */
 export function errorStatus(data: Uint8Array): number | undefined {
-  const isError = (data[9] === 0x34 || data[9] === 0x35) && isResponse(data);
-  return isError ? Number(decodeUtf8(data.subarray(9, 12))) : undefined;
+  return data[9] === 0x34 || data[9] === 0x35 ? statusOf(data) : undefined;
 }
 
 /** The path of an HTTP request, without its query. */
@@ -119,6 +123,8 @@ export class ClientWatcher implements SocketWatcher {
   isForsaken = false;
   /** Set for a connection of a user's command. */
   calls: CommandCalls | undefined;
+  /** Undefined for Docker's own connections, health checks, pings and UDP. */
+  recorder: CallRecorder | undefined;
   private readonly cause: number;
 
   constructor(
@@ -138,20 +144,28 @@ export class ClientWatcher implements SocketWatcher {
     };
   }
 
+  record(log: CallLog, flow: string, origin: CallOrigin): void {
+    const { runtime, dial, witness } = this;
+    if (origin !== 'probe' && (witness.container || witness.isByCommand))
+      this.recorder = new CallRecorder(log, runtime, dial, witness, flow, origin);
+  }
+
   failed(outcome: RequestOutcome, status?: number): void {
     const { dial, runtime } = this;
     this.calls?.ended(this.flow, runtime.now, reasonOf(outcome, status));
     const path = pathOf(this.asked);
     const fact: FailedRequest = { kind: 'request-failed', dial, outcome, status, path };
-    const failing = (this.history.failing ??= new Map());
-    remember(failing, `${dial.host}:${dial.port}`, { fact, at: runtime.now });
+    this.recorder?.blame(fact);
+    remember((this.history.failing ??= new Map()), `${dial.host}:${dial.port}`, fact);
     runtime.evidence.add(fact, { ...this.witness, flow: this.flow }, runtime.now, this.cause);
   }
 
   failedWith(errno: Errno): void {
     // Only a lookup has no address.
-    if (this.dial.address === '') this.failed(errno === 'ENOTFOUND' ? 'unknown-name' : 'no-dns');
-    else this.failed(OUTCOMES[errno] ?? 'unreachable');
+    const lookup = errno === 'ENOTFOUND' ? 'unknown-name' : 'no-dns';
+    const outcome = this.dial.address === '' ? lookup : (OUTCOMES[errno] ?? 'unreachable');
+    this.failed(outcome);
+    this.recorder?.end(outcome);
   }
 
   succeeded(): void {
@@ -164,23 +178,26 @@ export class ClientWatcher implements SocketWatcher {
       recordEvidence(this.runtime, { kind: 'request-recovered', dial }, this.witness);
   }
 
-  sent(data: Uint8Array): void {
+  sent(data: Uint8Array, caller: Process | undefined): void {
     if (this.calls && !this.isAnswered && !this.asked && pathOf(data)) this.calls.waits(this.flow);
     this.asked ??= data;
+    this.recorder?.sent(data, caller && originOf(caller));
   }
 
   received(data: Uint8Array): void {
     const status = this.asked && errorStatus(data);
-    if (!this.isAnswered && this.asked?.[0] === TLS_HANDSHAKE && isResponse(data))
+    if (!this.isAnswered && this.asked?.[0] === TLS_HANDSHAKE && statusOf(data))
       this.failed('not-tls');
     else if (status) this.failed('http', status);
     this.calls?.ended(this.flow, this.runtime.now);
+    this.recorder?.received(data);
     this.isAnswered = true;
     this.asked = undefined;
   }
 
   shutDown(): void {
     if (!this.asked) this.probedAt = this.runtime.now;
+    this.recorder?.shutDown();
   }
 
   closed(byPeer: boolean): void {
@@ -190,6 +207,7 @@ export class ClientWatcher implements SocketWatcher {
     // Only HTTP is known to answer every request.
     if (this.isForsaken || (this.asked && (pathOf(this.asked) || (byPeer && !this.isAnswered))))
       this.failed(byPeer ? 'closed' : 'silent');
+    this.recorder?.closed(byPeer);
     this.isForsaken = false;
     this.asked = undefined;
   }
@@ -215,16 +233,24 @@ export function recordOverflow(
 
 /** One connection on the server's side. */
 export class ServerWatcher implements SocketWatcher {
-  private askedAt = 0;
   private request: 'waiting' | 'abandoned' | undefined;
+  /** The call that awaits its answer. */
+  private call: Served | undefined;
+  private receivedBytes = 0;
+  private readonly packet: Traced & Pick<Packet, 'src'>;
+  private readonly isProbe: boolean;
+  /** The first request was counted when it found the backlog full. */
+  private isCounted: boolean;
 
   constructor(
     private readonly runtime: Runtime,
+    private readonly log: CallLog,
     private readonly listener: ListenSocket,
-    private readonly packet: Traced & Pick<Packet, 'src'>,
-    /** The first request was counted when it found the backlog full. */
-    private isCounted = false,
+    { packet, client, hasOverflowed = false }: Track,
   ) {
+    this.packet = packet;
+    this.isCounted = hasOverflowed;
+    this.isProbe = client.kind === 'pending' && client.pending.request.origin === 'probe';
     this.noteHung();
   }
 
@@ -234,16 +260,54 @@ export class ServerWatcher implements SocketWatcher {
       recordStop(this.runtime, this.packet, { why: 'hung', container });
   }
 
-  received(): void {
-    this.askedAt = this.runtime.now;
+  private beginCall(data: Uint8Array, container: string): void {
+    const { flow, dial } = this.packet;
+    this.call = {
+      id: `${flow}@${this.receivedBytes}`,
+      container,
+      caller: dial?.container,
+      label: nameOfCall(data).label,
+      startedAt: this.runtime.now,
+      abandonedAt: undefined,
+      endedAt: undefined,
+      isAnswered: false,
+      status: undefined,
+      isProbe: this.isProbe,
+      upstream: undefined,
+    };
+    this.log.beginServing(this.call);
+  }
+
+  private endCall(answer?: Uint8Array): void {
+    const { call } = this;
+    if (!call) return;
+    this.call = undefined;
+    call.endedAt = this.runtime.now;
+    call.isAnswered = answer !== undefined;
+    call.status = answer && statusOf(answer);
+    this.log.endServing(call);
+  }
+
+  readBy(caller: Process): void {
+    if (this.call) takeRequest(caller, this.call);
+  }
+
+  received(data: Uint8Array): void {
+    const { now } = this.runtime;
+    const { protocol, owner } = this.listener;
+    if (!this.call && owner?.container && protocol === 'tcp') this.beginCall(data, owner.container);
+    this.receivedBytes += data.length;
     this.noteHung();
     const meter = !this.request && meterFor(this.listener, this.packet.src);
     if (!meter) return;
-    meter.caller = this.packet.dial?.container;
-    if (!this.isCounted) meter.arrive(this.askedAt);
+    if (!this.isCounted) meter.arrive(now);
     this.isCounted = false;
-    meter.enqueue(this.askedAt);
+    meter.enqueue(now);
     this.request = 'waiting';
+  }
+
+  closed(byPeer: boolean): void {
+    if (this.call && byPeer) this.call.abandonedAt ??= this.runtime.now;
   }
 
   broken(): void {
@@ -255,6 +319,7 @@ export class ServerWatcher implements SocketWatcher {
   }
 
   released(): void {
+    this.endCall();
     this.finish(this.request === 'abandoned' ? 'wasted' : 'dropped');
   }
 
@@ -264,13 +329,12 @@ export class ServerWatcher implements SocketWatcher {
   }
 
   sent(data: Uint8Array): void {
+    const upstream = this.call?.upstream;
+    this.endCall(data);
     this.finish('answered');
     const status = errorStatus(data);
     if (!status) return;
     const container = this.listener.owner?.container;
-    const upstream = Array.from(this.listener.namespace.history.failing?.values() ?? []).findLast(
-      ({ at, fact }) => at >= this.askedAt && fact.dial.container === container,
-    )?.fact;
     recordStop(this.runtime, this.packet, { why: 'http', container, status, upstream });
   }
 }

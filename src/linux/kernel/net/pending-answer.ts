@@ -52,6 +52,7 @@ export class PendingAnswer<R> implements PendingCall<R>, Wakeable {
 
   cancel(): void {
     this.cancelled = true;
+    this.watcher?.recorder?.end('no-dns');
     this.runtime.cancelTimer(this.timer);
   }
 

@@ -94,6 +94,7 @@ export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
     this.end();
     this.outcome = { socket };
     this.watcher.succeeded();
+    this.watcher.recorder?.connected();
     socket.watcher = this.watcher;
     this.waitQueue.wakeAll();
   }
@@ -122,8 +123,9 @@ export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
     if (this.outcome && 'socket' in this.outcome) return this.outcome.socket.close();
     if (this.ended) return;
     this.end();
-    if (this.on.runtime.now - this.startedAt >= GIVE_UP_US) this.watcher.failed('timeout');
+    if (this.on.runtime.now - this.startedAt >= GIVE_UP_US) this.watcher.failedWith('ETIMEDOUT');
     else this.watcher.calls?.forget(this.watcher.flow);
+    this.watcher.recorder?.end('ended');
     this.on.dropConnect(this, false);
   }
 

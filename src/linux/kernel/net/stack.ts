@@ -50,6 +50,7 @@ import { Netem } from './netem'; // deferred
 import { PacketFilter } from './packet-filter'; // deferred
 import { PendingAnswer } from './pending-answer'; // deferred
 import type { NetPayload } from './segment';
+import { CallLog } from './call-log';
 import { addAddressTo, deleteAddress } from './added-addresses';
 
 export interface StackOptions {
@@ -103,6 +104,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   readonly runtime: Runtime;
   readonly lan: LanPort;
   readonly host: NetNamespace;
+  readonly calls = new CallLog();
   readonly connections: Connections;
   readonly echoes: Echoes;
   /** The simulated Internet behind the LAN's router, if any. */
@@ -269,6 +271,8 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       this.hop(`dns ${full}`, { step: 'dns', in: ns.label, server, name: full, addresses });
       return pending;
     }
+    const flow = `lookup ${this.runtime.name}/${this.runtime.now}.${this.calls.revision}`;
+    pending.watcher?.record(this.calls, flow, request.origin);
     if (outage?.notice) {
       this.runtime.notice('nameserver', outage.notice);
       recordStop(this.runtime, watcher, { why: 'no-dns-server', server: upstream[0]! });

@@ -9,6 +9,7 @@ import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import type { OpenFile, Readiness } from '../open-file';
 import { SysError, type Errno, type FileStat, type SocketAddress } from '../syscalls';
 import type { SocketOwner } from '../network-calls';
+import type { Process } from '../process';
 import { WaitQueue } from '../wait-queue';
 import type { SocketWatcher } from './failures';
 import { Keepalive, type KeepaliveOptions } from './keepalive';
@@ -96,8 +97,11 @@ export class StreamSocket implements OpenFile, Wakeable {
   }
 
   // --- file operations
-  read(max: number): Uint8Array | undefined {
-    if (this.receivedBytes > 0) return this.take(max);
+  read(max: number, caller?: Process): Uint8Array | undefined {
+    if (this.receivedBytes > 0) {
+      if (caller) this.watcher?.readBy?.(caller);
+      return this.take(max);
+    }
     if (this.error !== undefined) throw new SysError(this.takeError());
     if (this.finReceived) return NO_BYTES;
     return undefined;
@@ -125,15 +129,16 @@ export class StreamSocket implements OpenFile, Wakeable {
     return concatBytes(parts);
   }
 
-  write(data: Uint8Array): number {
+  write(data: Uint8Array, caller?: Process): number {
     if (this.error !== undefined) throw new SysError(this.takeError());
     if (this.finWanted || this.done) throw new SysError('EPIPE');
     const room = BUFFER_BYTES - this.queuedBytes;
     const taken = Math.min(room, data.length);
     if (taken === 0) return 0;
-    this.queued.push(taken === data.length ? data : data.subarray(0, taken));
+    const part = taken === data.length ? data : data.subarray(0, taken);
+    this.queued.push(part);
     this.queuedBytes += taken;
-    this.watcher?.sent(data);
+    this.watcher?.sent(part, caller);
     if (this.held && this.queued.length === 1) this.hold(CORK_US);
     else this.push();
     return taken;

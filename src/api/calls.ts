@@ -1,0 +1,93 @@
+/**
+ * Calls between programs, as each node's kernel sees them on its sockets. A *call* is one request and the first
+ * byte of its answer. Its ID is the connection's flow and the offset of the request's first byte, which both ends
+ * derive, so packets carry nothing extra. Health checks and Docker's own connections make no calls.
+ */
+import type { RequestOutcome } from './net-evidence';
+
+/** `ended`: the connection closed, and the protocol isn't known to answer. `http` is a status of 500 or more. */
+export type CallOutcome = 'answered' | 'ended' | RequestOutcome;
+
+export const isFailedCall = (outcome: CallOutcome | undefined): outcome is RequestOutcome =>
+  outcome !== undefined && outcome !== 'answered' && outcome !== 'ended';
+
+/** A call as its client saw it. Without `endedAt`, it is still open. */
+export interface CallRecord {
+  readonly id: string;
+  /** The ID of the caller's container; undefined for a command on a node. */
+  readonly container: string | undefined;
+  readonly program: string;
+  readonly isByCommand: boolean;
+  /** The name that the client looked up, or else the address. */
+  readonly host: string;
+  /** Empty if the lookup failed. The port is then 0. */
+  readonly address: string;
+  readonly port: number;
+  /** Such as "GET /orders" or "SELECT", never with arguments. Undefined before the request, or if unknown. */
+  readonly label: string | undefined;
+  /**
+   * `setup` opens a session, such as a login. `blocking` is meant to wait, such as BLPOP. `unknown` is data of a
+   * protocol that may never answer.
+   */
+  readonly kind: 'request' | 'setup' | 'blocking' | 'unknown';
+  /** The ID of the call that the caller was serving. Undefined if there was none, or if it is unknown. */
+  readonly parent: string | undefined;
+  readonly startedAt: number;
+  readonly endedAt: number | undefined;
+  readonly outcome: CallOutcome | undefined;
+  /** The HTTP status of the answer. */
+  readonly status: number | undefined;
+}
+
+/** A call as the container that got it saw it. The clients of `chaos traffic` have only this record. */
+export interface ServedRecord {
+  readonly id: string;
+  readonly container: string;
+  /** The ID of the caller's container, if it has one. */
+  readonly caller: string | undefined;
+  readonly label: string | undefined;
+  /** When its first byte arrived, whether or not the program read it. */
+  readonly startedAt: number;
+  /** When the client's connection broke. The server may still work on the call. */
+  readonly abandonedAt: number | undefined;
+  readonly endedAt: number | undefined;
+  readonly isAnswered: boolean;
+  readonly status: number | undefined;
+}
+
+/** A node's open calls, and its latest ended ones, by ID. */
+export interface CallLogScreen {
+  readonly made: Readonly<Record<string, CallRecord>>;
+  readonly served: Readonly<Record<string, ServedRecord>>;
+}
+
+export type CallLife = Pick<CallRecord, 'id' | 'startedAt' | 'endedAt' | 'outcome'>;
+
+/** The calls from one container, or from a node's commands, to one name and port. */
+export interface CallEdge extends Pick<CallRecord, 'container' | 'host' | 'address' | 'port'> {
+  /** When the latest call started or ended. */
+  readonly lastAt: number;
+  /** Calls per second, over the last few whole seconds. */
+  readonly rate: number;
+  /** The answers in those seconds and since, and the sum of their times. */
+  readonly answered: number;
+  readonly answerUs: number;
+  /** The time of the latest answer, however long ago it came. */
+  readonly lastAnswerUs: number | undefined;
+  /** The outcome of the latest call that was answered or failed. */
+  readonly lastOutcome: CallOutcome | undefined;
+  /** The number of calls that have been open for `WAITING_US`, and aren't meant to wait. */
+  readonly waiting: number;
+  /** The oldest `HANDFUL` of those, and the calls of the last `TRAVEL_US`, of which answered ones are sampled. */
+  readonly lives: readonly CallLife[];
+  /** For each outcome, the failures since the last gap of `BADGE_US`. `id` is the latest call's. */
+  readonly failures: readonly CallFailures[];
+}
+
+export interface CallFailures {
+  readonly outcome: RequestOutcome;
+  readonly status: number | undefined;
+  readonly count: number;
+  readonly lastAt: number;
+  readonly id: string;
+}

@@ -1,0 +1,113 @@
+/** A node's record of calls: the open ones, the latest ended ones, and totals. Nothing here affects a run. */
+import type { CallEdge, CallLogScreen, CallRecord, Dial } from '../../../api';
+import type { FailedRequest, ServedRecord } from '../../../api';
+import { EdgeMeter } from './call-edge';
+
+const CALLS_MAX = 512;
+const EDGES_MAX = 256;
+
+export type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
+
+export interface Served extends Writable<ServedRecord> {
+  readonly isProbe: boolean;
+  /** The latest of the server's own calls that failed while it worked on this one. */
+  upstream: FailedRequest | undefined;
+}
+
+/** The latest values. They are frozen, so that copies of the node share them. */
+class Ring<T> {
+  readonly values: Readonly<T>[] = [];
+  private next = 0;
+
+  add(value: T): void {
+    this.values[this.next] = Object.freeze(value);
+    this.next = (this.next + 1) % CALLS_MAX;
+  }
+}
+
+const byId = <T extends { readonly id: string }>(records: readonly T[]) =>
+  Object.fromEntries(records.map((record) => [record.id, record]));
+
+export class CallLog {
+  /** Changes whenever a call starts or ends. */
+  revision = 0;
+  /** Whether a container has called another. */
+  hasCalls = false;
+  private readonly edges = new Map<string, EdgeMeter>();
+  private readonly made = new Ring<CallRecord>();
+  private readonly serving = new Set<Served>();
+  private readonly served = new Ring<Served>();
+
+  /** A name's addresses share an edge, because a task's replacement has a new one. */
+  edgeFor(dial: Dial): EdgeMeter {
+    const { edges } = this;
+    const key = `${dial.container} ${dial.host}:${dial.port}`;
+    const known = edges.get(key);
+    if (known) {
+      known.dial = dial;
+      return known;
+    }
+    if (edges.size >= EDGES_MAX) {
+      const [oldest] = [...edges].reduce((a, b) => (b[1].lastAt < a[1].lastAt ? b : a));
+      edges.delete(oldest);
+    }
+    const edge = new EdgeMeter(dial);
+    edges.set(key, edge);
+    return edge;
+  }
+
+  addMade(call: CallRecord): void {
+    this.revision++;
+    this.made.add(call);
+  }
+
+  beginServing(call: Served): void {
+    this.revision++;
+    this.serving.add(call);
+    this.hasCalls ||= call.caller !== undefined && call.caller !== call.container;
+  }
+
+  endServing(call: Served): void {
+    this.revision++;
+    this.serving.delete(call);
+    if (!call.isProbe) this.served.add(call);
+  }
+
+  /** The container's request, if it has exactly one. */
+  onlyRequestOf(container: string | undefined): Served | undefined {
+    let only: Served | undefined;
+    for (const call of this.serving) {
+      if (call.container !== container) continue;
+      if (only) return undefined;
+      only = call;
+    }
+    return only;
+  }
+
+  /** The container that has sent the most of a container's open requests. */
+  callerOf(container: string): string | undefined {
+    const counts = new Map<string | undefined, number>();
+    for (const { container: own, caller } of this.serving)
+      if (own === container && caller !== own) counts.set(caller, (counts.get(caller) ?? 0) + 1);
+    return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
+  }
+
+  isQuiet(now: number): boolean {
+    for (const edge of this.edges.values()) if (!edge.isQuiet(now)) return false;
+    return true;
+  }
+
+  readEdges(now: number): Record<string, CallEdge> {
+    return Object.fromEntries(Array.from(this.edges, ([key, edge]) => [key, edge.read(now)]));
+  }
+
+  readLog(): CallLogScreen {
+    const open = [...this.edges.values()].flatMap((edge) => [...edge.open]);
+    const serving = [...this.serving].filter(({ isProbe }) => !isProbe);
+    const copies = <T extends object>(calls: T[]) => calls.map((call) => ({ ...call }));
+    return {
+      made: byId([...this.made.values, ...copies(open)]),
+      served: byId([...this.served.values, ...copies(serving)]),
+    };
+  }
+}
