@@ -3,7 +3,7 @@ export * from './builds';
 export { withChanges } from './changes';
 export * from './compose-project';
 export * from './compose-status';
-export { hasProblem, isAlive, stateOf } from './container-state';
+export { hasProblem, isAlive, stateOf, troubleOf } from './container-state';
 export { BUILT_IN_NETWORKS, contentsOf } from './contents';
 export { readDetails, type HostReader } from './details';
 export * from './objects';

@@ -59,15 +59,22 @@ export function Link({ link: { from, to, state, object }, layout: { places }, li
   const line = curve(b, a, middle);
   const open = curve(a, b, beside(a, b, 0.5, 1));
   if (line.length < 2 || open.length < 2) return null;
+  const label =
+    state === 'cut'
+      ? t`The link between ${from} and ${to} is cut.`
+      : t`The link from ${to} to ${from} is cut.`;
   const isLit = object !== undefined && lit.includes(object);
   return (
     <g
       className="board-link"
       data-object={object}
       data-state={state}
-      {...(isCut && { role: 'img', 'aria-label': t`The link between ${from} and ${to} is cut.` })}
+      {...(isCut && { role: 'img', 'aria-label': label })}
     >
-      <path d={pathOf(line)} />
+      <g>
+        <path d={pathOf(line)} />
+        {state === 'one-way' && <Head points={line} />}
+      </g>
       {state === 'one-way' && (
         <g>
           <path d={pathOf(open)} />

@@ -10,7 +10,7 @@ import { CardContext } from './Card';
 import { styleOf, type Box } from './geometry';
 import { layOut, WALL, type Layout, type Needs } from './layout';
 import { NodeDisc, type Face } from './NodeDisc';
-import { routerOf } from './routes';
+import { placeMarks, routerOf } from './routes';
 
 interface Props {
   readonly board: Board<BoardNode>;
@@ -19,21 +19,30 @@ interface Props {
   readonly hasCrown: boolean;
 }
 
+function needsOf({ board: { sides }, faces, area, hasCrown }: Props): Needs {
+  const hasButtons = faces.some(({ actions }) => (hasCrown ? actions : actions?.length));
+  return {
+    groups: sides?.map(({ names }) => names) ?? [faces.map(({ name }) => name)],
+    area,
+    heading: sides?.some(({ headings }) => headings) ? 1.7 : 0,
+    crown: hasCrown ? 1.4 : 0,
+    buttons: hasButtons ? (hasCrown ? 3 : 1) : 0,
+  };
+}
+
 export function Ring({ board, faces, area, hasCrown }: Props) {
   const { sides = [], links = [], lit = [], isLate = false } = board;
-  const needs = JSON.stringify({
-    groups: board.sides?.map(({ names }) => names) ?? [faces.map(({ name }) => name)],
-    area,
-    heading: sides.some(({ headings }) => headings) ? 1.7 : 0,
-    crown: hasCrown ? 1.4 : 0,
-    buttons: faces.some(({ actions }) => (hasCrown ? actions : actions?.length))
-      ? hasCrown
-        ? 3
-        : 1
-      : 0,
-  } satisfies Needs);
+  const needs = JSON.stringify(needsOf({ board, faces, area, hasCrown }));
   const layout = useMemo(() => layOut(JSON.parse(needs) as Needs), [needs]);
-  const route = useMemo(() => routerOf(layout), [layout]);
+  const marks = useMemo(() => placeMarks(board.marks ?? [], layout), [board.marks, layout]);
+  const route = useMemo(
+    () =>
+      routerOf(
+        layout,
+        marks.map(({ box }) => box),
+      ),
+    [layout, marks],
+  );
   const routes = route(board.messages);
   return (
     <div
@@ -69,6 +78,11 @@ export function Ring({ board, faces, area, hasCrown }: Props) {
           )
         );
       })}
+      {marks.map(({ mark, box, hasText }, i) => (
+        <div key={i} className="board-mark" style={styleOf(box)}>
+          {mark.draw(hasText)}
+        </div>
+      ))}
       {routes.map(
         ({ message, label }) =>
           label && (

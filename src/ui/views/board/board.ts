@@ -1,6 +1,7 @@
 /**
  * The input of the Raft and gossip drawings. They read no store, so a cluster, a copy or a puzzle can feed them.
  */
+import type { ReactNode } from 'react';
 
 export interface BoardAction {
   /** A verb, such as "Drop". */
@@ -103,10 +104,17 @@ export interface BoardSide {
 export interface BoardLink {
   readonly from: string;
   readonly to: string;
-  /** `one-way` carries messages only from `from` to `to`. */
-  readonly state: 'working' | 'slow' | 'cut' | 'one-way';
+  /** `troubled` has a fault other than a cut. `one-way` carries messages only from `from` to `to`. */
+  readonly state: 'working' | 'slow' | 'troubled' | 'cut' | 'one-way';
   /** The name by which a demo highlights it. */
   readonly object?: string | undefined;
+}
+
+/** A label on the line between two nodes. Without room for its text, it is drawn as an icon. */
+export interface BoardMark {
+  readonly ends: readonly [string, string];
+  readonly text: string;
+  readonly draw: (hasText: boolean) => ReactNode;
 }
 
 export interface Board<Node extends BoardNode> {
@@ -117,6 +125,7 @@ export interface Board<Node extends BoardNode> {
   /** By default, all nodes are on one side. */
   readonly sides?: readonly BoardSide[] | undefined;
   readonly links?: readonly BoardLink[] | undefined;
+  readonly marks?: readonly BoardMark[] | undefined;
   /** Frames are late, so changes appear in place. */
   readonly isLate?: boolean | undefined;
   /** Leaves out the logs or beliefs. */

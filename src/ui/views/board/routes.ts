@@ -1,6 +1,6 @@
 /** The place of each message's label, clear of nodes and other labels, and the arrow that runs through it. */
 import { textEms } from '../../kit/measure-text';
-import type { BoardMessage } from './board';
+import type { BoardMark, BoardMessage } from './board';
 import { beside, between, clamp, distance, overlap, type Box, type Point } from './geometry';
 import { WALL, type Layout } from './layout';
 
@@ -94,13 +94,36 @@ function lossOf(from: Point, to: Point, { sides }: Layout): Box {
 const boxesOf = ({ label, points }: Route): Box[] =>
   label ? [label, ...points.slice(-1).map((tip) => ({ ...tip, width: 0.6, height: 0.6 }))] : [];
 
-/** Returns a function that routes messages. A message keeps its route from one call to the next. */
-export function routerOf(layout: Layout) {
-  const { places, crown } = layout;
-  const nodes = [...places.values()].flatMap(({ node, aside }) => [
+const nodeBoxes = ({ places, crown }: Layout): Box[] =>
+  [...places.values()].flatMap(({ node, aside }) => [
     { ...node, y: node.y - crown / 2, width: node.width + 1, height: node.height + crown },
     aside,
   ]);
+
+const MARK_ICON = 1.7;
+const MARK_SPOTS = [0, -2.3, 2.3].flatMap((offset) =>
+  [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].map((along) => ({ along, offset })),
+);
+
+/** The places of marks: on their links if possible, and clear of the nodes and of each other. */
+export function placeMarks(marks: readonly BoardMark[], layout: Layout) {
+  const taken = nodeBoxes(layout);
+  return marks.flatMap((mark) => {
+    const [a, b] = mark.ends.map((name) => layout.places.get(name)?.node);
+    if (!a || !b) return [];
+    const spots = MARK_SPOTS.map(({ along, offset }) => beside(a, b, along, offset));
+    const worded = freeSpot(spots, MARK_ICON + 0.9 + textEms(mark.text), taken, layout)!;
+    const hasText = worded.covered === 0;
+    const { box } = hasText ? worded : freeSpot(spots, MARK_ICON, taken, layout)!;
+    taken.push(box);
+    return { mark, box, hasText };
+  });
+}
+
+/** Returns a function that routes messages. A message keeps its route from one call to the next. */
+export function routerOf(layout: Layout, marks: readonly Box[] = []) {
+  const { places } = layout;
+  const nodes = [...nodeBoxes(layout), ...marks];
   const keyOf = ({ id, from, to, label, fate }: BoardMessage) =>
     [id, from, to, label, fate === 'lost'].join();
   const routes = new Map<string, Route>();

@@ -4,7 +4,10 @@ import { lazyPart } from '../../errors/lazy-part';
 import { useIsLarge, useModel, useCluster } from '../../state/cluster-store';
 import { useIsLate } from '../../state/pace';
 import { GossipBoard } from '../board/GossipBoard';
-import { cutLinks, useMessages } from '../protocol/live-board';
+import { useFaults } from '../faults/use-faults';
+import { faultyLinks } from '../protocol/link-faults';
+import { useLinkMarks } from '../protocol/LinkMarks';
+import { useMessages } from '../protocol/live-board';
 import { ProtocolTools, ProtocolView } from '../protocol/ProtocolView';
 import { captionOf } from './caption';
 import { nodesOf } from './gossip-board';
@@ -22,6 +25,7 @@ export function useGossipBoard() {
   const network = useModel((cluster) => cluster.network);
   const { now, paused } = useCluster((s) => s.clock);
   const messages = useMessages('gossip');
+  const faults = useFaults();
   const isLate = useIsLate();
   if (!model) return null;
   if (model.nodes.length === 0) return undefined;
@@ -34,13 +38,14 @@ export function useGossipBoard() {
     messages,
     isLate,
     sides,
-    links: cutLinks(network, sides),
+    links: faultyLinks(network, faults, sides),
     hidesTable: model.nodes.length + model.deleted.length === 1,
   };
 }
 
 function SmallGossip() {
   const board = useGossipBoard();
+  const { marks, others } = useLinkMarks(board?.sides);
   if (board === null) return null;
   if (!board)
     return (
@@ -50,7 +55,8 @@ function SmallGossip() {
     );
   return (
     <ProtocolView protocol="gossip">
-      <GossipBoard board={board}>
+      <GossipBoard board={{ ...board, marks }}>
+        {others}
         <ProtocolTools protocol="gossip" />
       </GossipBoard>
     </ProtocolView>

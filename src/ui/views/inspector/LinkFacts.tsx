@@ -1,11 +1,15 @@
 /** Details of one link: its state in both directions, and its recent messages. */
+import type { ActiveFault } from '../../../api';
 import { inContext, t } from '../../../i18n';
-import { linkBetween, type LinkFacts as Link } from '../../../model';
+import { faultsOnLink, linkBetween, type LinkFacts as Link } from '../../../model';
 import { useModel, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
-import { actionsOn } from '../menu/object-actions';
+import { otherActionsOn } from '../menu/object-actions';
+import { useFaults } from '../faults/use-faults';
 import { Actions, Facts } from '../parts/Facts';
+import { faultText } from '../words/fault-words';
+import { Faults } from './Faults';
 
 const SHOWN = 12;
 
@@ -17,6 +21,8 @@ interface Props {
 export function LinkFacts({ from, to }: Props) {
   const there = useModel(({ network }) => linkBetween(network, from, to));
   const back = useModel(({ network }) => linkBetween(network, to, from));
+  const faults = useFaults();
+  const target = { kind: 'link', from, to } as const;
   const flights = useCluster((s) => s.flights);
   const recent = flights
     .filter((f) => (f.from === from && f.to === to) || (f.from === to && f.to === from))
@@ -25,12 +31,14 @@ export function LinkFacts({ from, to }: Props) {
   return (
     <>
       <h2>{t`${from} and ${to}`}</h2>
+      <Faults target={target} />
       <Facts
         facts={[
-          [t`${from} to ${to}`, wordsOf(there)],
-          [t`${to} to ${from}`, wordsOf(back)],
+          [t`${from} to ${to}`, wordsOf(there, faultsOnLink({ faults }, from, to))],
+          [t`${to} to ${from}`, wordsOf(back, faultsOnLink({ faults }, to, from))],
         ]}
       />
+      <Actions actions={otherActionsOn(target)} />
       <h3>{t`Recent messages`}</h3>
       <ol className="inspector-list">
         {recent.map((flight) => (
@@ -43,15 +51,13 @@ export function LinkFacts({ from, to }: Props) {
           </li>
         ))}
       </ol>
-      <Actions actions={actionsOn({ kind: 'link', from, to })} />
     </>
   );
 }
 
-function wordsOf(link: Link | undefined): string {
+function wordsOf(link: Link | undefined, faults: readonly ActiveFault[]): string {
+  if (faults.length > 0) return faults.map(faultText).join(', ');
   if (!link) return inContext('link')`healthy`;
-  if (link.isCut && link.lossPermille < 1000) return inContext('link')`cut`;
-  const delay = link.delayUs < 1000 ? `${link.delayUs} µs` : t`${link.delayUs / 1000} ms`;
-  const percent = link.lossPermille / 10;
-  return percent > 0 ? `${delay}, ${t`${percent}% loss`}` : delay;
+  if (link.isCut) return inContext('link')`cut`;
+  return link.delayUs < 1000 ? `${link.delayUs} µs` : t`${link.delayUs / 1000} ms`;
 }

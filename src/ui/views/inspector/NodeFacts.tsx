@@ -1,8 +1,7 @@
 /** Details of one node: its role, containers and links, and the actions on it. */
 import { stateWord, roleWord } from '../words/terms';
 import { rich } from '../../kit/language';
-import { formatNumber, localized, t, translated } from '../../../i18n';
-import { faultLabel } from '../../../api';
+import { formatNumber, localized, t } from '../../../i18n';
 import {
   managerNamed,
   activeRole,
@@ -10,14 +9,14 @@ import {
   type NodeFacts as Node,
   type ManagerFacts,
 } from '../../../model';
-import { applicable } from '../../kit/controls/action';
 import { useModel, useNode, useCluster } from '../../state/cluster-store';
 import { useTopic } from '../../state/use-topic';
 import { lookInside, select } from '../../state/page-store';
 import { MEANINGS, lastHeartbeat } from '../words/node-words';
-import { actionsOn } from '../menu/object-actions';
+import { otherActionsOn } from '../menu/object-actions';
 import { SelectionWhy } from './SelectionWhy';
 import { Actions, Facts, type Fact } from '../parts/Facts';
+import { Faults } from './Faults';
 import { PortLinks } from './PortLinks';
 import { RaftFacts } from './RaftFacts';
 
@@ -36,15 +35,17 @@ export function NodeFacts({ name }: { readonly name: string }) {
   if (!node) return <p>{t`${name} is starting…`}</p>;
   const { engine, record, unknown } = node;
   const facts = factsOf(node, manager);
+  const target = { kind: 'node', node: name } as const;
   // The first action is about the node's power, and stands above the fold.
-  const actions = applicable(actionsOn({ kind: 'node', node: name }));
+  const actions = otherActionsOn(target);
   if (heartbeat !== undefined && record) facts.push([t`Heartbeat`, heartbeat]);
   return (
     <>
       <h2 translate="no">{name}</h2>
+      <Faults target={target} />
       <p>
         {unknown ? UNKNOWN[unknown] : MEANINGS[activeRole(node) ?? 'alone']}{' '}
-        <SelectionWhy selection={{ kind: 'node', node: name }} />
+        <SelectionWhy selection={target} />
       </p>
       <Actions actions={actions.slice(0, 1)} />
       {manager && <RaftFacts name={name} />}
@@ -111,7 +112,7 @@ function Containers({ node: { name, engine, tasks } }: { readonly node: Node }) 
 }
 
 function factsOf(node: Node, manager: ManagerFacts | undefined): Fact[] {
-  const { engine, record, power, crashed, faults, gossip } = node;
+  const { engine, record, power, crashed, gossip } = node;
   const info = engine?.info;
   const facts: Fact[] = [
     [t`Address`, node.address],
@@ -140,8 +141,6 @@ function factsOf(node: Node, manager: ManagerFacts | undefined): Fact[] {
     const labels = Object.entries(record.Spec.Labels ?? {}).map((pair) => pair.join('='));
     if (labels.length > 0) facts.push([t`Labels`, labels.join(', '), 'verbatim']);
   }
-  if (faults.length > 0)
-    facts.push([t`Faults`, faults.map((fault) => translated(faultLabel(fault))).join('; ')]);
   if (!engine) return facts;
   const { images, networks } = engine;
   if (manager && manager.state !== 'stopped') {

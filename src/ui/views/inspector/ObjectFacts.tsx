@@ -9,15 +9,17 @@ import {
   type ContainerFacts,
   type EngineFacts,
 } from '../../../model';
-import { sizeText, SECRETS_DIRECTORY, stateOf } from '../../../model/host';
+import { sizeText, SECRETS_DIRECTORY } from '../../../model/host';
 import { useModel, useNode } from '../../state/cluster-store';
 import { setView, type ObjectSelection } from '../../state/page-store';
-import { actionsOn } from '../menu/object-actions';
+import { otherActionsOn } from '../menu/object-actions';
 import { stateText } from '../host/host-words';
 import { lookAt, lookAtNode } from '../layers/layers-store';
 import { PortLink } from '../../terminal/web/PortLink';
 import { Actions, Facts, type Fact } from '../parts/Facts';
 import { ContainerLinks } from './ContainerLinks';
+import { Faults } from './Faults';
+import { useContainerState } from './use-container-state';
 
 interface Description {
   readonly title: string;
@@ -48,7 +50,6 @@ function describeContainer(facts: ContainerFacts): Description {
   return {
     title: nameOf(container),
     facts: [
-      [t`State`, stateText(stateOf(facts).state)],
       ['ID', Id.slice(0, 12), 'id'],
       [t`Image`, withoutDigest(container.Image), 'id'],
       [t`Command`, container.Command, 'id'],
@@ -155,6 +156,10 @@ export function ObjectFacts({ selection }: { readonly selection: ObjectSelection
   const { kind, node, id } = selection;
   const { engine, swarm = 0 } = useNode(node) ?? {};
   const records = useModel((model) => model.swarms[swarm]?.records);
+  const state = useContainerState(
+    node,
+    engine?.containers.find((each) => kind === 'container' && each.id === id),
+  );
   if (!engine)
     // translators: the kind is a noun of any gender, such as "container" or "network"
     return (
@@ -165,8 +170,9 @@ export function ObjectFacts({ selection }: { readonly selection: ObjectSelection
   return (
     <>
       <h2 translate="no">{found.title}</h2>
+      <Faults target={selection} />
       {kind === 'container' && <ContainerLinks node={node} id={id} />}
-      <Facts facts={found.facts} />
+      <Facts facts={state ? [[t`State`, stateText(state)], ...found.facts] : found.facts} />
       {found.ports?.slice(0, PORTS_SHOWN).map((port) => (
         <div key={port} className="inspector-actions">
           <PortLink node={node} port={port}>
@@ -179,7 +185,7 @@ export function ObjectFacts({ selection }: { readonly selection: ObjectSelection
           <button type="button" onClick={() => showLayers(node, id)}>{t`Show layers`}</button>
         </div>
       )}
-      <Actions actions={actionsOn(selection)} />
+      <Actions actions={otherActionsOn(selection)} />
     </>
   );
 }

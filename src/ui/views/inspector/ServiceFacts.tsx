@@ -4,9 +4,10 @@ import { form, inContext, plural, t } from '../../../i18n';
 import type { Service } from '../../../api';
 import { serviceWithId } from '../../../model';
 import { useModel, useCluster } from '../../state/cluster-store';
-import { actionsOn } from '../menu/object-actions';
+import { otherActionsOn } from '../menu/object-actions';
 import { SlotList } from '../services/SlotList';
 import { Actions, Cause, Facts, type Fact } from '../parts/Facts';
+import { Faults } from './Faults';
 import { PortLinks } from './PortLinks';
 
 export function ServiceFacts({ id }: { readonly id: string }) {
@@ -44,10 +45,11 @@ export function ServiceFacts({ id }: { readonly id: string }) {
   return (
     <>
       <h2 translate="no">{Spec.Name}</h2>
+      <Faults target={{ kind: 'service', service: id }} />
       <Facts facts={facts} />
       <PortLinks nodes={places} ports={ports.flatMap((p) => p.PublishedPort ?? [])} />
       <Cause id={cause} />
-      <Actions actions={actionsOn({ kind: 'service', service: id })} />
+      <Actions actions={otherActionsOn({ kind: 'service', service: id })} />
       <h3>{t`Tasks`}</h3>
       <SlotList service={found} />
     </>

@@ -1,12 +1,14 @@
 /** Details of one task: its state, node, container and history. */
 import { localized, t } from '../../../i18n';
-import { taskWithId, serviceWithId, type TaskPhase } from '../../../model';
+import { taskWithId, serviceWithId, type TaskFacts as Task, type TaskPhase } from '../../../model';
 import { useHelp } from '../../lab-state/allowed-help';
 import { useModel, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
-import { actionsOn } from '../menu/object-actions';
+import { otherActionsOn } from '../menu/object-actions';
 import { ContainerLinks } from './ContainerLinks';
+import { Faults, useFaultsOn } from './Faults';
+import { useContainerState } from './use-container-state';
 import { SelectionWhy } from './SelectionWhy';
 import { WhyPending } from '../services/WhyPending';
 import { Actions, Cause, Facts, type Fact } from '../parts/Facts';
@@ -35,16 +37,27 @@ const DISAGREEMENTS: Partial<Record<TaskPhase, string>> = localized(() => ({
   unknown: t`The container's state is unknown. The managers list the last state that its node reported.`,
 }));
 
+function meaningOf({ phase, record, isFrozen }: Task, isHung: boolean, isOom: boolean): string {
+  if (isHung) return t`The container hangs and answers nothing. Docker still lists it as running.`;
+  if (isFrozen)
+    return t`The container is frozen with its node. The managers list the last state that its node reported.`;
+  if (isOom) return t`The container ran out of memory, so the kernel killed it.`;
+  return DISAGREEMENTS[phase] ?? MEANINGS[record.Status.State] ?? '';
+}
+
 export function TaskFacts({ id }: { readonly id: string }) {
   const found = useModel((model) => taskWithId(model, id));
   const service = useModel((model) => found && serviceWithId(model, found.serviceId));
   const xray = useCluster((s) => s.xray);
   const hasReasons = useHelp('reasons');
+  const target = { kind: 'task', task: id } as const;
+  const isHung = useFaultsOn(target).some(({ detail }) => detail.kind === 'hang');
+  const state = useContainerState(found?.node, found?.container);
   if (!found || !service)
     return (
       <p>{t`No running manager lists this task. Swarm keeps only the last few tasks of each slot.`}</p>
     );
-  const { record: task, node, phase } = found;
+  const { record: task, node } = found;
   const events = xray.filter((e) => e.record.kind === 'task' && e.record.task === id);
   const { Status } = task;
   const { name } = service;
@@ -65,9 +78,9 @@ export function TaskFacts({ id }: { readonly id: string }) {
       <h2 translate="no">
         {name}.{task.Slot ?? node ?? ''}
       </h2>
+      <Faults target={target} />
       <p>
-        {DISAGREEMENTS[phase] ?? MEANINGS[Status.State] ?? ''}{' '}
-        <SelectionWhy selection={{ kind: 'task', task: id }} />
+        {meaningOf(found, isHung, state?.kind === 'oom')} <SelectionWhy selection={target} />
       </p>
       {node && found.container && <ContainerLinks node={node} id={found.container.id} />}
       <Facts facts={facts} />
@@ -87,7 +100,7 @@ export function TaskFacts({ id }: { readonly id: string }) {
           </ol>
         </>
       )}
-      <Actions actions={actionsOn({ kind: 'task', task: id })} />
+      <Actions actions={otherActionsOn(target)} />
       <div className="inspector-actions">
         <button type="button" onClick={() => select({ kind: 'service', service: service.id })}>
           {t`Service ${name}`}

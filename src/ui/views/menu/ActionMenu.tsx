@@ -9,8 +9,8 @@ import { currentModel } from '../../state/cluster-store';
 import { lookInside, select, type Selection } from '../../state/page-store';
 import { removeNode } from '../../state/session';
 import { closeMenu, type OpenMenu } from './menu-store';
-import { actionsOn, looksAt, referenceTo } from './object-actions';
-import { repairOf } from './repair';
+import { looksAt, otherActionsOn, referenceTo } from './object-actions';
+import { repairOf, repairsOn } from './repair';
 
 export function ActionMenu({ target, faults = [], at }: OpenMenu) {
   // The items stay as they were when the menu opened, so that none moves under the pointer.
@@ -22,6 +22,9 @@ export function ActionMenu({ target, faults = [], at }: OpenMenu) {
   );
 }
 
+const group = (items: readonly MenuItem[]) =>
+  items.map((item, i) => (i === 0 ? { ...item, startsGroup: true } : item));
+
 function withRepair(
   faults: readonly ActiveFault[],
   items: readonly MenuItem[],
@@ -29,12 +32,16 @@ function withRepair(
   const [repair] = repairOf(faults);
   if (!repair) return items;
   const others = items.filter(({ command }) => command !== repair.command);
-  return [repair, ...others.map((item, i) => (i === 0 ? { ...item, startsGroup: true } : item))];
+  return [repair, ...group(others)];
 }
 
 function itemsOf(target: Selection): MenuItem[] {
   const model = currentModel();
-  const items: MenuItem[] = [...actionsOn(target), ...looksAt(target)];
+  const items: MenuItem[] = [
+    ...repairsOn(target),
+    ...group(looksAt(target)),
+    ...group(otherActionsOn(target)),
+  ];
   if (target) items.push({ label: t`Inspect`, startsGroup: true, run: () => select(target) });
   if (target?.kind !== 'node') return items;
   const { node } = target;

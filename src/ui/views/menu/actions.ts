@@ -1,7 +1,6 @@
 /** The actions on the objects in the scene. Each one is a command that also works in a terminal. */
-import { localized, t, translated } from '../../../i18n';
-import { faultLabel } from '../../../api';
-import type { LinkFacts, NodeFacts } from '../../../model';
+import { localized, t } from '../../../i18n';
+import type { LinkFacts, NetworkFacts, NodeFacts } from '../../../model';
 import type { Action } from '../../kit/controls/action';
 import { allowsHelp } from '../../lab-state/allowed-help';
 import { host } from '../../state/cluster';
@@ -29,21 +28,21 @@ export const commandAction = (label: string, node: string, text: string): Action
 
 export const CLEAR_FAULTS = localized(() => faultAction(t`Clear all faults`, 'chaos mend'));
 
-export function nodeActions({ name, power, faults }: NodeFacts): readonly Action[] {
-  const fixes = faults.flatMap((fault) =>
-    healing(faultAction(t`Fix: ${translated(faultLabel(fault))}`, `chaos ${fault.mend}`)),
-  );
-  if (power === 'off') return [faultAction(t`Power on`, `chaos start ${name}`), ...fixes];
+export function nodeActions(
+  { name, power, faults }: NodeFacts,
+  network: NetworkFacts,
+): readonly Action[] {
+  if (power === 'off') return [faultAction(t`Power on`, `chaos start ${name}`)];
+  const isAlone = network.partitions.some((group) => group.join() === name);
   const isDiskHealthy = !faults.some((fault) => fault.of === 'disk');
   return [
-    ...fixes,
     faultAction(t`Power off`, `chaos crash ${name}`),
     faultAction(t`Restart`, `chaos restart ${name}`),
     faultAction(t`Shut down gracefully`, `chaos stop ${name}`),
     power === 'frozen'
       ? faultAction(t`Unfreeze`, `chaos thaw ${name}`)
       : faultAction(t`Freeze`, `chaos freeze ${name}`),
-    faultAction(t`Isolate`, `chaos partition ${name}`),
+    ...(isAlone ? [] : [faultAction(t`Isolate`, `chaos partition ${name}`)]),
     ...(isDiskHealthy
       ? [
           faultAction(t`Fill the disk`, `chaos disk-full ${name}`),
@@ -88,15 +87,5 @@ export function linkActions(
     faultAction(t`Reorder 20% of messages`, `chaos reorder ${a} ${b} 20%`),
     faultAction(t`Drop the next message from ${a}`, `chaos drop ${a} to ${b}`),
   );
-  if ([there, back].some((link) => link && (link.isCut || link.isSlow || link.lossPermille > 0)))
-    actions.push(faultAction(t`Heal`, `chaos heal ${a} ${b}`));
   return actions;
-}
-
-export function containerFaults(id: string, node: string): readonly Action[] {
-  const short = id.slice(0, 12);
-  return [
-    faultAction(t`Kill the container`, `chaos kill ${short} on ${node}`),
-    faultAction(t`Trigger an out-of-memory kill`, `chaos oom ${short} on ${node}`),
-  ];
 }

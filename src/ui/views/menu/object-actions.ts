@@ -15,17 +15,22 @@ import { host } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
 import type { ObjectSelection, Selection } from '../../state/page-store';
 import { containerActions, lookActions } from './container-actions';
-import {
-  clusterActions,
-  commandAction,
-  containerFaults,
-  linkActions,
-  nodeActions,
-} from './actions';
+import { clusterActions, commandAction, linkActions, nodeActions } from './actions';
+import { isSameAs, repairsOn } from './repair';
+import { containerFaults, serviceFaults, taskFaults } from './workload-faults';
 
-/** Without a target, the actions on the whole cluster. */
-export const actionsOn = (target: Selection): readonly Action[] =>
-  applicable(allActions(target, currentModel()));
+/** The repairs of an object's faults, then its other actions. Without a target, those of the whole cluster. */
+export const actionsOn = (target: Selection): readonly Action[] => [
+  ...repairsOn(target),
+  ...otherActionsOn(target),
+];
+
+export function otherActionsOn(target: Selection): readonly Action[] {
+  const repairs = repairsOn(target);
+  return applicable(allActions(target, currentModel())).filter(
+    (one) => !repairs.some(isSameAs(one)),
+  );
+}
 
 /** The commands that look into a task's or a node's container. */
 export function looksAt(target: Selection): readonly Action[] {
@@ -46,7 +51,7 @@ function allActions(target: Selection, model: ClusterModel): readonly Action[] {
     case 'node': {
       const node = nodeNamed(model, target.node);
       return node
-        ? nodeActions(node).toSpliced(
+        ? nodeActions(node, model.network).toSpliced(
             1,
             0,
             ...onLeader(model, node, membershipCommands(model, node)),
@@ -70,14 +75,16 @@ function allActions(target: Selection, model: ClusterModel): readonly Action[] {
     case 'config':
       return objectActions(target, model);
     case 'task': {
-      const { node, container, believed, actual, record } = taskWithId(model, target.task) ?? {};
-      const id = container?.id ?? record?.Status.ContainerStatus?.ContainerID;
-      const runs = (actual === 'unknown' ? believed : actual) === 'running';
-      return runs && id && node ? containerFaults(id, node) : [];
+      const task = taskWithId(model, target.task);
+      return task ? taskFaults(task, model) : [];
     }
     case 'service': {
       const service = serviceWithId(model, target.service);
-      return service ? onLeader(model, service, serviceCommands(service)) : [];
+      if (!service) return [];
+      return [
+        ...onLeader(model, service, serviceCommands(service)),
+        ...serviceFaults(service, model),
+      ];
     }
     default:
       return [];
@@ -122,7 +129,11 @@ function objectActions(target: ObjectSelection, model: ClusterModel): Action[] {
   return [
     ...containerActions(node, name, state === 'paused' ? state : isUp ? 'running' : 'stopped'),
     ...(state === 'running'
-      ? [action(t`Restart`, 'restart'), action(t`Pause`, 'pause'), ...containerFaults(id, node)]
+      ? [
+          action(t`Restart`, 'restart'),
+          action(t`Pause`, 'pause'),
+          ...containerFaults(target, name, model),
+        ]
       : []),
   ];
 }

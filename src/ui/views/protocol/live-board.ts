@@ -1,16 +1,17 @@
-/** The parts of a board that both protocols take from the page's cluster: messages, cut links and menus. */
+/** The parts of a board that both protocols take from the page's cluster: messages and menus. */
 import { t } from '../../../i18n';
 import type { Protocol } from '../../../api';
 import type { Flight } from '../../../host';
-import { nodeNamed, type ClusterModel } from '../../../model';
+import { nodeNamed } from '../../../model';
 import { messageWords } from '../../../model/messages/words';
 import { applicable, type Action } from '../../kit/controls/action';
 import { canMove, delayMessage, dropMessage } from '../../lab-state/swarm-moves';
 import { currentModel, looksPaused, useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
-import type { BoardLink, BoardMessage, BoardSide } from '../board/board';
+import type { BoardMessage } from '../board/board';
 import { flightName } from '../words/flight-words';
-import { faultAction, healing, nodeActions } from '../menu/actions';
+import { nodeActions } from '../menu/actions';
+import { repairsOn } from '../menu/repair';
 import { isInFlight, whilePaused, whileRunning } from './shown-flights';
 
 /** Rumors are retransmitted so often that their labels would hide the probes. */
@@ -57,35 +58,19 @@ export function useMessages(protocol: Protocol): readonly BoardMessage[] {
   });
 }
 
-/** The cut links within each side. A wall stands for those between sides. */
-export function cutLinks(
-  { links }: ClusterModel['network'],
-  sides: readonly BoardSide[],
-): BoardLink[] {
-  const cuts = links.filter(
-    ({ from, to, isCut }) =>
-      isCut && sides.some(({ names }) => names.includes(from) && names.includes(to)),
-  );
-  return cuts.flatMap(({ from, to }): BoardLink[] => {
-    const isMutual = cuts.some((other) => other.from === to && other.to === from);
-    if (!isMutual) return [{ from: to, to: from, state: 'one-way' }];
-    return from < to ? [{ from, to, state: 'cut' }] : [];
-  });
-}
-
 const MAIN_FAULTS = /^chaos (crash|start|thaw|partition) /;
 
-/** The main actions of a node's menu, after those of the protocol. The inspector has the rest. */
+/** A node's repairs, the protocol's actions, and its main faults. The inspector has the rest. */
 export function menuOf(name: string, ...first: readonly Action[]): readonly Action[] {
   const model = currentModel();
   const node = nodeNamed(model, name);
-  const isCutOff = model.network.links.some(
-    ({ from, to, isCut }) => isCut && (from === name || to === name),
-  );
+  const repairs = repairsOn({ kind: 'node', node: name });
+  const isMain = ({ command = '' }: Action) =>
+    MAIN_FAULTS.test(command) && !repairs.some((repair) => repair.command === command);
   return applicable([
+    ...repairs,
     ...first,
-    ...(isCutOff ? healing(faultAction(t`Reconnect`, 'chaos heal')) : []),
-    ...(node ? nodeActions(node) : []).filter(({ command = '' }) => MAIN_FAULTS.test(command)),
+    ...(node ? nodeActions(node, model.network) : []).filter(isMain),
     { label: t`Inspect`, run: () => select({ kind: 'node', node: name }) },
   ]);
 }

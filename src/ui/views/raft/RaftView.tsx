@@ -4,6 +4,8 @@ import { rich } from '../../kit/language';
 import { useModel, useCluster, useNodeNames } from '../../state/cluster-store';
 import { useIsLate } from '../../state/pace';
 import { RaftBoard } from '../board/RaftBoard';
+import { useFaults } from '../faults/use-faults';
+import { useLinkMarks } from '../protocol/LinkMarks';
 import { useMessages } from '../protocol/live-board';
 import { ProtocolTools, ProtocolView } from '../protocol/ProtocolView';
 import { partitionsOf, summarize } from './model';
@@ -15,12 +17,13 @@ export function useRaftBoard() {
   const swarms = useModel((model) => model.swarms);
   const network = useModel((model) => model.network);
   const partitions = useMemo(() => partitionsOf({ managers, swarms }), [managers, swarms]);
+  const faults = useFaults();
   const names = useNodeNames();
   const messages = useMessages('raft');
   const isLate = useIsLate();
   if (partitions.length === 0) return undefined;
   return {
-    ...boardOf(partitions, network, names),
+    ...boardOf(partitions, { network, faults }, names),
     messages,
     isLate,
     caption: summarize(partitions),
@@ -30,10 +33,12 @@ export function useRaftBoard() {
 export function RaftView() {
   const board = useRaftBoard();
   const isViolated = useCluster((s) => Object.keys(s.broken).length > 0);
+  const { marks, others } = useLinkMarks(board?.sides);
   if (!board) return <NoSwarm />;
   return (
     <ProtocolView protocol="raft">
-      <RaftBoard board={board}>
+      <RaftBoard board={{ ...board, marks }}>
+        {others}
         <ProtocolTools protocol="raft" isViolated={isViolated} />
       </RaftBoard>
     </ProtocolView>

@@ -20,13 +20,14 @@ import { host } from '../../state/cluster';
 import { commandById, useCommands } from '../../state/command-store';
 import { select } from '../../state/page-store';
 import type { BoardEntry, BoardLink, BoardSide, RaftNode } from '../board/board';
-import { cutLinks, menuOf } from '../protocol/live-board';
+import { faultyLinks } from '../protocol/link-faults';
+import { menuOf } from '../protocol/live-board';
 import { divergesAt, stateOf } from './logs';
 import type { Member, Partition } from './model';
 
 export function boardOf(
   partitions: readonly Partition[],
-  network: ClusterModel['network'],
+  { network, faults }: Pick<ClusterModel, 'network' | 'faults'>,
   nodeNames: readonly string[],
 ) {
   const taken = partitions.flatMap(({ members }) => members.map(({ name }) => name));
@@ -46,7 +47,10 @@ export function boardOf(
         : [];
     }),
   );
-  const links = [...followed, ...cutLinks(network, sides)];
+  const faulty = faultyLinks(network, faults, sides);
+  const isHealthy = ({ from, to }: BoardLink) =>
+    !faulty.some((link) => [link.from, link.to].every((end) => end === from || end === to));
+  const links = [...followed.filter(isHealthy), ...faulty];
   // A real engine encrypts its log.
   return { nodes, sides, links, hidesTable: nodes.every(({ log }) => log.length === 0) };
 }

@@ -61,5 +61,7 @@ export function repairText(fault: ActiveFault): string {
   const { kind } = fault.detail;
   if (kind === 'off') return t`Power on`;
   if (kind === 'frozen') return t`Unfreeze`;
+  if (kind === 'hang') return inContext('a hung container')`Resume`;
+  if (kind === 'cut') return t`Reconnect`;
   return t`Fix: ${faultText(fault)}`;
 }

@@ -1,0 +1,38 @@
+/** The active faults of the selected object, with their repairs. They come before everything else about it. */
+import { useShallow } from 'zustand/react/shallow';
+import type { ActiveFault } from '../../../api';
+import { t } from '../../../i18n';
+import { useModel } from '../../state/cluster-store';
+import type { Selection } from '../../state/page-store';
+import { FAULT_LOOKS } from '../faults/fault-icons';
+import { useFaults } from '../faults/use-faults';
+import { faultsOn } from '../menu/faults-on';
+import { repairsOn } from '../menu/repair';
+import { Actions } from '../parts/Facts';
+import { placedFaultText } from '../words/fault-words';
+
+export function useFaultsOn(target: Selection): readonly ActiveFault[] {
+  const faults = useFaults();
+  return useModel(useShallow((model) => faultsOn(target, { ...model, faults })));
+}
+
+export function Faults({ target }: { readonly target: Selection }) {
+  const faults = useFaultsOn(target);
+  if (faults.length === 0) return null;
+  return (
+    <section className="inspector-faults" aria-label={t`Faults`}>
+      <ul>
+        {faults.map((fault) => {
+          const [Icon, tone] = FAULT_LOOKS[fault.detail.kind];
+          const text = placedFaultText(fault);
+          return (
+            <li key={`${fault.mend} ${text}`} data-tone={tone}>
+              <Icon size={14} aria-hidden /> {text}
+            </li>
+          );
+        })}
+      </ul>
+      <Actions actions={repairsOn(target)} />
+    </section>
+  );
+}
