@@ -58,7 +58,7 @@ test('gossip: a node is cut off, suspected and declared dead, then refutes it', 
   await expect(lanes.nth(2)).toContainText('a worker has no vote');
 
   await node3.click();
-  await page.getByRole('button', { name: 'Reconnect' }).click();
+  await page.getByRole('button', { name: /^Reconnect chaos/ }).click();
   await expect(cell(1, 3)).toHaveAttribute('data-state', 'alive');
   await cell(1, 2).focus();
   await page.keyboard.press('ArrowRight');
