@@ -254,3 +254,12 @@ test('a cut in one direction is told with that direction', () => {
   expect(tell('chaos cut node3 to node1')).toBe('The link from node3 to node1 is cut');
   expect(tell('chaos cut node1 node2')).toBe('The link between node1 and node2 is cut');
 });
+
+test('an out-of-memory kill is told as one', { tags: ['slow'] }, () => {
+  const tell = watch(1);
+  tell('docker run -d --name box nginx:1.25');
+  expect(tell('chaos oom box')).toBe('box runs out of memory and is killed (why: container)');
+  tell('docker swarm init && docker service create --name web nginx:1.25');
+  expect(tell('chaos oom web.1')).toContain('web.1 runs out of memory and is killed');
+  expect(tell('chaos kill web.1', 1, 'sleep 10')).toContain('web.1 exits with code 137');
+});

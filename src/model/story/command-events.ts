@@ -53,7 +53,7 @@ export function withCommandEvents(
       ? { ...one, at: next.at }
       : one;
   });
-  return [...seen.map((one) => asStopped(one, facts)), ...aligned];
+  return [...seen.map((one) => asStopped(asOom(one, facts), facts)), ...aligned];
 }
 
 /** The engine doesn't notice a hang, so only the command shows it. */
@@ -98,6 +98,17 @@ function backdated(one: ClusterEvent, writes: readonly ApiWrite[]): ClusterEvent
     .find(({ action, object }) => object === 'volume' || /^(create|pull|rename)$/.test(action));
   return cause >= 0 && next && one.since < next.at && next.at < one.at
     ? { ...one, at: next.at }
+    : one;
+}
+
+function asOom(one: ClusterEvent, facts: CommandFacts | undefined): ClusterEvent {
+  const { fact } = one;
+  if (fact.kind !== 'container-exited' && fact.kind !== 'task-exited') return one;
+  const hit = facts?.faults.findLast(
+    ({ at, containers }) => at <= one.at && containers?.some(({ name }) => refersTo(name, one)),
+  );
+  return hit?.verb === 'oom' && fact.code === 137
+    ? { ...one, fact: { ...fact, isOom: true } }
     : one;
 }
 

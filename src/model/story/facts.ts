@@ -2,6 +2,8 @@
 import type { EntryChange, ProtocolStep } from '../../api';
 import type { Subject } from '../why/chain';
 
+/** `isOom` is set only if the command asked for an out-of-memory kill. The exit code doesn't tell. */
+type Exit = { code: number | undefined; isOom?: true };
 type Plain<Kind> = Kind extends string ? { readonly kind: Kind } : never;
 type With<Kind, Values> = Plain<Kind> & Readonly<Values>;
 
@@ -71,7 +73,7 @@ export type Happening =
       | 'healthy'
       | 'unhealthy'
     >
-  | With<'container-exited' | 'container-stopped', { code: number | undefined }>
+  | With<'container-exited' | 'container-stopped', Exit>
   | With<'connected' | 'disconnected', { network: string }>
   | Plain<'service-created' | 'service-changed' | 'service-removed' | 'rolling-back'>
   | With<'scaled', { from: number; to: number }>
@@ -86,7 +88,7 @@ export type Happening =
       | 'task-reported'
       | 'task-rejected'
     >
-  | With<'task-exited', { code: number | undefined }>
+  | With<'task-exited', Exit>
   /** A service or container has a queue because it lacks CPU time, or has worked that queue off. */
   | Plain<'falls-behind' | 'catches-up'>
   /** The total of failed requests rose between these two values. */

@@ -200,6 +200,9 @@ function* containerStates(
       const kinds = events.flatMap(({ topic, fact }) =>
         topic === `container:${id}` ? fact.kind : [],
       );
+      const isOom = events.some(
+        ({ topic, fact }) => topic === `container:${id}` && 'isOom' in fact,
+      );
       const names = [name];
       const why = { type: 'container', name, node: node.name } as const;
       const hasStarted =
@@ -211,7 +214,7 @@ function* containerStates(
         (hasStarted || kinds.includes('container-exited'))
       )
         yield {
-          fact: { kind: 'container-exited', code },
+          fact: { kind: 'container-exited', code, ...(isOom && { isOom }) },
           names,
           why: code === 0 ? undefined : why,
         };

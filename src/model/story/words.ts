@@ -42,6 +42,13 @@ function placesOf(names: readonly string[], nodes: readonly string[]): string {
   return paired.join() === nodes.toSorted(order).join() ? listOf(paired) : formatList(paired);
 }
 
+const oomText = (who: string, n: number) =>
+  plural(
+    n,
+    form`${who} runs out of memory and is killed`,
+    form`${who} run out of memory and are killed`,
+  );
+
 const WORDING: Wording<Values> = {
   ...PROTOCOL_WORDING,
   'message-dropped': ({ id }) => t`The network drops message ${id}`,
@@ -198,7 +205,8 @@ const WORDING: Wording<Values> = {
     n === 0 ? t`A container’s settings change` : t`The settings of ${who} change`,
   healthy: ({ who, n }) => plural(n, form`${who} is healthy`, form`${who} are healthy`),
   unhealthy: ({ who, n }) => plural(n, form`${who} is unhealthy`, form`${who} are unhealthy`),
-  'container-exited': ({ code, who, n }) => {
+  'container-exited': ({ code, isOom, who, n }) => {
+    if (isOom) return oomText(who, n);
     if (code === undefined) return plural(n, form`${who} exits`, form`${who} exit`);
     return plural(n, form`${who} exits with code ${code}`, form`${who} exit with code ${code}`);
   },
@@ -250,7 +258,8 @@ const WORDING: Wording<Values> = {
     ),
   'task-rejected': ({ who, where, n }) =>
     plural(n, form`${who} is rejected on ${where}`, form`${who} are rejected on ${where}`),
-  'task-exited': ({ code, who, n }) => {
+  'task-exited': ({ code, isOom, who, n }) => {
+    if (isOom) return oomText(who, n);
     if (code === undefined) return plural(n, form`${who} fails`, form`${who} fail`);
     return plural(n, form`${who} exits with code ${code}`, form`${who} exit with code ${code}`);
   },

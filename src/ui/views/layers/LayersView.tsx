@@ -4,6 +4,7 @@ import { rich } from '../../kit/language';
 import { t } from '../../../i18n';
 import { useSize } from '../../kit/use-size';
 import { useNode } from '../../state/cluster-store';
+import { useNeededHeight } from '../../state/room-store';
 import { useScreen } from '../../state/screen-store';
 import { UnknownEngine } from '../parts/UnknownEngine';
 import { useSelectedContainer } from '../focus/selected';
@@ -18,7 +19,7 @@ import { focusOn } from './focus';
 import { ImageBar, ImageTitle, NodeSelect } from './ImageBar';
 import { LayerStack } from './LayerStack';
 import { lookAtContainer, lookAtRow, openPane, useLayers } from './layers-store';
-import { isNarrow, place, scaleOf, textWidthIn } from './layout';
+import { isNarrow, neededHeight, place, scaleOf, textWidthIn } from './layout';
 import { rowsIn } from './rows';
 import { RunOffer } from './RunOffer';
 import { useScene, type Scene } from './use-scene';
@@ -35,6 +36,7 @@ export function LayersView() {
   const [ref, size] = useSize();
   const scene = useScene(subject, Math.max(2, Math.floor((size?.width ?? 0) / COLUMN_WIDTH)));
   const isEmpty = scene.id === undefined && !scene.build && !scene.transfer;
+  useNeededHeight(size && !isEmpty ? neededHeight(scene.stack, size.width - 32) : 0);
   return (
     <div ref={ref} className="lens-framed" onContextMenu={(event) => openMenuOn(node, event)}>
       {facts?.unknown || isEmpty ? (

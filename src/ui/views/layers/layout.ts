@@ -1,5 +1,5 @@
 /** The sizes of the picture's parts, and the folding that makes the rows fit. */
-import { columnsIn, foldBase, foldOnce, type Row, type Stack } from './rows';
+import { columnsIn, foldBase, foldOnce, rowsIn, type Row, type Stack } from './rows';
 
 export const GAP = 12;
 /** The room for a row's size and for its verdict. */
@@ -22,6 +22,19 @@ export const trackWidthIn = (width: number, hasVerdicts: boolean) =>
   width -
   SIZE_WIDTH -
   (isNarrow(width) ? 16 : textWidthIn(width) + 8 + (hasVerdicts ? VERDICT_WIDTH : 0));
+
+/** The height of everything but the rows, as in layers.css: the containers, the image's bar and the caption. */
+const FRAME = { wide: 149, narrow: 231 };
+/** More rows than this are still readable when folded. */
+const UNFOLDED_ROWS = 6;
+
+/** The height below which the picture is unreadable. */
+export function neededHeight(stack: Stack, width: number): number {
+  const rows = rowsIn(stack).length;
+  return isNarrow(width)
+    ? FRAME.narrow + TALL_ROW * Math.min(rows, MIN_ROWS)
+    : FRAME.wide + ROW * Math.min(rows, UNFOLDED_ROWS);
+}
 
 export interface Placed extends Stack {
   readonly width: number;

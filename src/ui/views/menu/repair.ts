@@ -27,6 +27,7 @@ export function repairsOn(target: Selection): readonly Action[] {
   const repairs = repairsOf(
     service && hangs.length > 1
       ? [
+          // untranslated: a command
           { ...hangs[0]!, mend: `hang ${chaosName(service, currentModel())} off` },
           ...faults.filter((fault) => !hangs.includes(fault)),
         ]

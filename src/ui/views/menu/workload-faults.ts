@@ -15,6 +15,7 @@ function workloadFaults(
   on: string | undefined,
   hangs: boolean,
 ): readonly Action[] {
+  // untranslated: part of a command
   const where = on === undefined ? '' : ` on ${on}`;
   const hang = faultAction(inContext('verb')`Hang`, `chaos hang ${name}${where}`);
   const delay = faultAction(t`Delay by 300 ms`, `chaos delay ${name} 300ms${where}`);
