@@ -3,6 +3,7 @@ import { useLab } from '../lab-state/lab-store';
 import { lastChange, useCommands } from '../state/command-store';
 import { suggestView, usePage } from '../state/page-store';
 import { useSeek } from '../state/seek';
+import { moveSelection } from '../views/focus/selected';
 import { lookAtNode } from '../views/layers/layers-store';
 
 /** Returns a function that stops. */
@@ -20,6 +21,8 @@ export function followWork(): () => void {
     if (useSeek.getState().underway || / (tag|login)$|^login$/.test(call?.command ?? '')) return;
     const [, verb] = /^(?:image|buildx|builder) (build|push)$/.exec(call?.command ?? '') ?? [];
     if (!call || !verb) return suggestView('topology');
+    // Layers would show a selected container instead of the work.
+    moveSelection(call.node);
     lookAtNode(call.node);
     suggestView('layers');
   });

@@ -2,6 +2,7 @@
 import { nodeNamed } from '../../../model';
 import { currentModel } from '../../state/cluster-store';
 import { waitInCluster } from '../../state/cluster-waits';
+import { moveSelection } from '../focus/selected';
 import { lookAt, lookAtNode } from './layers-store';
 
 /** The node's state update arrives shortly after the engine's response. */
@@ -9,6 +10,7 @@ const PATIENCE_MS = 2000;
 
 export function lookAtLoaded(node: string, text: string): void {
   const name = /Loaded image(?: ID)?: (\S+)/.exec(text)?.[1];
+  moveSelection(node);
   lookAtNode(node);
   const find = () =>
     nodeNamed(currentModel(), node)?.engine?.images.find(
