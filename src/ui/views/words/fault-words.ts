@@ -1,6 +1,7 @@
 /** An active fault in a few words, with its place and its repair, for every view. */
 import { faultLabel, type ActiveFault, type FaultPlace } from '../../../api';
 import { form, inContext, plural, t, translated } from '../../../i18n';
+import { containerName } from '../../../model';
 
 /** More nodes than this are counted instead of named. */
 const MAX_NAMED = 3;
@@ -45,8 +46,9 @@ function placeText(place: FaultPlace): string {
       return place.name || t`placeholders`;
     case 'service':
     case 'task':
-    case 'container':
       return place.name;
+    case 'container':
+      return containerName(place.name);
   }
 }
 
