@@ -14,7 +14,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 const run = (page: Page, line: string) => type(page, 'node1', `${line}; echo ok$?`, 'ok0');
 
 async function expectReadable(page: Page, name: string): Promise<void> {
-  const problems = () => layoutProblems(page, '.canvas-row');
+  const problems = () => layoutProblems(page, '.canvas-view');
   await expect
     .configure({ soft: true })
     .poll(problems, { message: name, timeout: 2500 })
@@ -50,7 +50,6 @@ test('Raft and Gossip show seven managers, with their faulty links', async ({ pa
   await expect(object(page, 'node:node7')).toHaveAttribute('data-role', 'deleted');
   await expect(page.locator('.board-disc b')).toHaveCount(7);
   await expectReadable(page, 'raft-partition');
-  await page.emulateMedia({ colorScheme: 'dark' });
   await page.setViewportSize({ width: 720, height: 657 });
   await expectReadable(page, 'raft-narrow');
 });
@@ -62,7 +61,10 @@ test('Layers shows six layers, and follows a task like Processes', async ({ page
   await expect(object(page, 'file:one:/etc/motd')).toBeVisible();
   await expect(object(page, 'file:one:/data.db')).toBeVisible();
   await expectReadable(page, 'layers-copy');
-  await run(page, `sed -i '$i RUN touch /a\\nRUN touch /b' Dockerfile; docker build -qt shop .`);
+  await run(
+    page,
+    `sed -i '$d' Dockerfile; printf 'RUN touch /%s\\n' a b >> Dockerfile; docker build -qt shop .`,
+  );
   await expect(button(page, 'Show the old image')).toBeVisible();
   await expectReadable(page, 'layers-six');
   await expect

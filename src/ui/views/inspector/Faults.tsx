@@ -1,4 +1,5 @@
 /** The active faults of the selected object, with their repairs. They come before everything else about it. */
+import { useEffect, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ActiveFault } from '../../../api';
 import { t } from '../../../i18n';
@@ -18,9 +19,14 @@ export function useFaultsOn(target: Selection): readonly ActiveFault[] {
 
 export function Faults({ target }: { readonly target: Selection }) {
   const faults = useFaultsOn(target);
+  const self = useRef<HTMLElement>(null);
+  // The button that injects a fault is far below its repair.
+  useEffect(() => {
+    self.current?.scrollIntoView({ block: 'nearest' });
+  }, [faults.length]);
   if (faults.length === 0) return null;
   return (
-    <section className="inspector-faults" aria-label={t`Faults`}>
+    <section ref={self} className="inspector-faults" aria-label={t`Faults`}>
       <ul>
         {faults.map((fault) => {
           const [Icon, tone] = FAULT_LOOKS[fault.detail.kind];

@@ -113,8 +113,8 @@ function NoContainers({ scene: { image, node, nameOf, outdated } }: { readonly s
           ? t`No container uses this image. ${count} containers still run on an old image.`
           : plural(
               count,
-              form`No container uses this image. ${names} still runs on an old image.`,
-              form`No container uses this image. ${names} still run on an old image.`,
+              form`No container uses this image. The container ${names} still runs on an old image.`,
+              form`No container uses this image. The containers ${names} still run on an old image.`,
             )}{' '}
       {first && (
         <button
