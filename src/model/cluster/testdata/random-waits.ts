@@ -8,6 +8,8 @@ import { must } from './swarm';
 import { Watcher } from './watcher';
 
 const STEP_US = SECOND_US / 2;
+/** An effect can be brief: a node that is marked Down may register again at once. */
+const SHORT_STEP_US = 40 * MILLISECOND_US;
 
 const SETUP = [
   'docker service create -q --name web --replicas 3 -p 80:80 --update-delay 2s --update-monitor 3s nginx:1.28',
@@ -120,14 +122,19 @@ export class Audit {
     while (cluster.now < until || due.length > 0) {
       const ends = watcher.model.timers.flatMap(({ countdown }) => countdown?.endsAt ?? []);
       const stops = [...ends.map((at) => at - 1), ...due.map(({ at }) => at)];
-      cluster.runTo(Math.min(cluster.now + STEP_US, ...stops.filter((at) => at > cluster.now)));
+      cluster.runTo(
+        Math.min(
+          cluster.now + (due.length > 0 ? SHORT_STEP_US : STEP_US),
+          ...stops.filter((at) => at > cluster.now),
+        ),
+      );
       const model = watcher.look();
-      for (const { timer, before } of due.filter(({ at }) => at <= cluster.now)) {
-        this.ended.add(timer.kind);
-        if (!EFFECTS[timer.kind]![1](timer.on, before, model))
-          this.problems.push(`${timer.kind} of ${timer.on.name} at ${timer.countdown!.endsAt}`);
-      }
-      due = due.filter(({ at }) => at > cluster.now);
+      due = due.filter(({ timer: { kind, on, countdown }, before, at }) => {
+        this.ended.add(kind);
+        if (EFFECTS[kind]![1](on, before, model)) return false;
+        if (at <= cluster.now) this.problems.push(`${kind} of ${on.name} at ${countdown!.endsAt}`);
+        return at > cluster.now;
+      });
       for (const timer of model.timers)
         if (timer.countdown?.endsAt === cluster.now + 1)
           due.push({
