@@ -92,11 +92,14 @@ function Service({ service, scene, layout, plan, isLit }: PartProps & { service:
   const tray = { x: layout.width - (isWide ? 60 : 20) - trayWidth, y: HEADER - TILE / 2 };
   const isTaken = waiting !== undefined || scene.isRegistryDown || !!scene.load?.clients;
   // The note follows the service or, where the clients are in its way, follows them.
-  const afterClients = plan.clients.x + plan.clients.width + 30;
-  const start = scene.requests && !isTaken ? afterClients : left + width + 30;
-  const end = scene.requests && isTaken ? plan.clients.x : isTaken ? tray.x : layout.width;
-  const room = end - start - GAP;
+  const afterClients = plan.clients.x + plan.clients.width + (isWide ? 120 : 30);
   const timer = scene.timers?.find(({ on }) => on.type === 'service' && on.name === name);
+  const afterService = left + width + 24;
+  const isBlocked = afterService + textWidth(noteText(note), 34) + GAP > plan.clients.x;
+  const isMoved = scene.requests && !isTaken && (isBlocked || timer !== undefined);
+  const start = isMoved ? afterClients : afterService;
+  const end = scene.requests && !isMoved ? plan.clients.x : isTaken ? tray.x : layout.width;
+  const room = end - start - GAP;
   const noteWidth = note ? Math.min(room, textWidth(noteText(note), size) + 30) : 0;
   return (
     <>

@@ -1,7 +1,7 @@
 /** The ways of requests in a scene: from the clients to a node's port, across the mesh, and to a task. */
 import type { RequestLife, RequestPlace, Scene } from '../../../model';
 import { curve, type Rect, type Route, type Ways } from '../marks/ways';
-import { centered, GAP, STRIP, type NodePlan, type Plan, type TaskPlan } from './plan';
+import { centered, GAP, HEADER, STRIP, type NodePlan, type Plan, type TaskPlan } from './plan';
 
 /** The marks' text is then as large as the smallest label. */
 export const UNIT = 30 / 13;
@@ -21,7 +21,8 @@ export function fromClients({ clients, nodes }: Plan, node: NodePlan): Route {
 }
 
 export function acrossMesh({ port: from }: NodePlan, { port: to }: NodePlan): Route {
-  const y = from.y - Math.min(105, 40 + Math.abs(to.x - from.x) / 16);
+  // A longer way is higher, so that it stays clear of the ports that it passes, and of their ways.
+  const y = Math.max(HEADER + 16, from.y - 20 - Math.abs(to.x - from.x) / 9);
   const third = (to.x - from.x) / 4;
   return curve(from, { x: from.x + third, y }, { x: to.x - third, y }, to);
 }

@@ -61,13 +61,13 @@ export function crossingsOf(
   const pairs = [...groupBy(crossing, ({ entry, place }) => [entry, place.node].toSorted().join())];
   const stuck = pairs.filter(([, users]) => users.some(isStuck));
   // The order of the nodes, unlike that of the requests, keeps the choice still.
-  const shown = (stuck.length > 0 || pairs.length > MAX_CROSSINGS ? stuck : pairs)
+  const shown = (pairs.length > MAX_CROSSINGS ? stuck : pairs)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .slice(0, MAX_CROSSINGS);
   return shown.flatMap(([pair, users]) => {
     const route = ways.crossing(users.find(isStuck) ?? users[0]!);
     if (!route) return [];
-    const look = stuck.length > 0 ? 'stuck-way' : 'way';
+    const look = users.some(isStuck) ? 'stuck-way' : 'way';
     const from = Math.min(...users.map(({ sentAt }) => sentAt));
     // An open request has no end yet, and the next update will extend its way.
     const last = Math.max(...users.map((life) => timesOf(life, stretch).gone));
@@ -80,11 +80,12 @@ export function crossingsOf(
 const SPAN_US = 75_000;
 const CRAMPED_SPAN_US = 250_000;
 
-export function sampled(lives: readonly RequestLife[], { isCramped }: Ways): RequestLife[] {
+export function sampled(lives: readonly RequestLife[], ways: Ways, stretch: number): RequestLife[] {
+  const spanUs = (ways.isCramped ? CRAMPED_SPAN_US : SPAN_US) * stretch;
   const spans = new Set<number>();
   return lives.filter((life) => {
-    if (!isAnswered(life) || life.from || isSlow(life)) return true;
-    const span = Math.floor(life.sentAt / (isCramped ? CRAMPED_SPAN_US : SPAN_US));
+    if (!isAnswered(life) || life.from) return true;
+    const span = Math.floor(life.endedAt! / spanUs);
     return !spans.has(span) && spans.add(span);
   });
 }

@@ -32,7 +32,7 @@ export function marksAt(
   // In slow motion, requests are slow too.
   const stretch = Math.max(1, moment.stretch);
   // An answer may still be on its stretched way when its node dies.
-  const lives = sampled(facts.lives, ways).filter(
+  const lives = sampled(facts.lives, ways, stretch).filter(
     (life) => !isAnswered(life) || !(dead.includes(life.entry) || dead.includes(life.place.node)),
   );
   const queues = queuesOf(facts, ways, now + UPDATE_US * speed);

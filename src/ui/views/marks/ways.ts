@@ -41,7 +41,7 @@ export function pointAlong(route: Route, fraction: number): Point {
   return route.at(-1)!;
 }
 
-const CURVE_STEPS = 16;
+const CURVE_STEPS = 24;
 
 /** A cubic Bézier curve. */
 export function curve(from: Point, first: Point, second: Point, to: Point): Route {
