@@ -58,8 +58,10 @@ export function acrossMesh(places: Places, from: string, to: string): Route | un
   if (!up || !down) return undefined;
   const start = up.at(-1)!;
   const end = down[0]!;
-  const y = Math.min(start.y, Math.max(places.grid.mesh.y - 8, start.y - 44));
-  const lean = (end.x - start.x) * 0.1;
+  // A short arch is low, so that answers on the clients' ways don't seem to travel on it.
+  const height = Math.min(44, 10 + Math.abs(end.x - start.x) / 22);
+  const y = Math.min(start.y, Math.max(places.grid.mesh.y - 8, start.y - height));
+  const lean = (end.x - start.x) * 0.25;
   const arch = curve(start, { x: start.x + lean, y }, { x: end.x - lean, y }, end);
   return [...up.slice(0, -1), ...arch, ...down.slice(1)];
 }
