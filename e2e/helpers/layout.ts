@@ -25,6 +25,8 @@ interface Label extends Measured {
   readonly window: Box;
   /** The label is in a list of details, which may scroll. */
   readonly mayScroll: boolean;
+  /** The name of the innermost drawn object that has the label. */
+  readonly owner: string | undefined;
 }
 interface Drawn extends Measured {
   readonly window: Box;
@@ -72,8 +74,9 @@ function measure(root: Element): { labels: Label[]; objects: Drawn[] } {
     range.selectNode(text);
     const px = parseFloat(getComputedStyle(element).fontSize) * zoomOf(element);
     const mayScroll = element.closest('[data-scrolls]') !== null;
+    const owner = element.closest('[data-object]')?.getAttribute('data-object') ?? undefined;
     for (const line of range.getClientRects())
-      labels.push({ name, box: boxOf(line), px, window: windowOf(element), mayScroll });
+      labels.push({ name, box: boxOf(line), px, window: windowOf(element), mayScroll, owner });
   }
   const drawn = [...root.querySelectorAll('[data-object]:not([data-scrolls] *)')].filter(isShown);
   const objects = drawn.map((element) => ({
@@ -88,6 +91,8 @@ function measure(root: Element): { labels: Label[]; objects: Drawn[] } {
 /** A line of text is taller than its glyphs, so the boxes of adjacent lines may touch by this much. */
 const SLACK = 3;
 const MIN_PX = 12;
+/** The marks of faults and failures may lie on an object's border, but not on any text. */
+const isMark = (name: string) => /^(fault|failures):/.test(name);
 
 export const common = (a: Box, b: Box): Box => ({
   left: Math.max(a.left, b.left),
@@ -124,7 +129,11 @@ export async function layoutProblems(
   });
   (hasObjects ? objects : []).forEach(({ name, box, window, inside }, at) => {
     if (!contains(window, box)) problems.push(`${name} is out of view`);
+    for (const label of isMark(name) ? labels : [])
+      if (label.owner !== name && hasArea(common(box, label.box)))
+        problems.push(`${name} covers "${label.name}"`);
     objects.slice(0, at).forEach((other, before) => {
+      if (isMark(name) !== isMark(other.name)) return;
       // An object entirely inside another, such as a task inside its node, doesn't count as an overlap.
       const isNested =
         inside.includes(before) || contains(other.box, box) || contains(box, other.box);

@@ -13,7 +13,9 @@ const LOOP_US = 30_000_000;
 /** Everything that is wrong with a service or, if nothing is, the good news. */
 export function serviceStates(service: ServiceFacts, source: StorySource): Ending[] {
   const { name, running, desired, mode } = service;
-  const update = updateState(service, source);
+  // Without a manager, nothing goes on with an update.
+  const isManaged = !source.model.swarms[service.swarm]?.isFromDisk;
+  const update = isManaged ? updateState(service, source) : undefined;
   const about = (fact: StoryFact): Ending => {
     const ending = { fact, names: [name] };
     const needsWhy = toneOf(ending) === 'broken' || fact.kind === 'tasks-rerun';

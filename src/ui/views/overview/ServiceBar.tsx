@@ -5,11 +5,12 @@ import { rich } from '../../kit/language';
 import { form, plural, t } from '../../../i18n';
 import { groupBy } from '../../../model';
 import { lazyPart } from '../../errors/lazy-part';
-import { shorten } from '../../kit/measure-text';
+import { shorten, textWidth } from '../../kit/measure-text';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { imageColor, imageLabel } from '../parts/image-look';
 import { useTimers } from '../parts/use-timers';
+import { whyWidth } from '../why/why-width';
 import { WhyButton } from '../why/WhyButton';
 import { useHighlight, useIsSubject } from '../swarm/highlight';
 import { openMenu } from '../menu/menu-store';
@@ -25,18 +26,17 @@ const COMPACT_TIMER = 54;
 /** The room that a note about a problem takes. */
 const NOTE = 130;
 
-/** An estimate that ignores updates, so that one doesn't change how all services look. */
 const fullWidth = (service: ServiceModel) =>
-  chipWidth(service) + (service.stale > 0 ? NOTE : 0) + (service.hasWhy ? NOTE : 0);
+  chipWidth(service) + (service.stale > 0 ? NOTE : 0) + (service.hasWhy ? whyWidth() : 0);
 
 export function ServiceBar({ width }: { readonly width: number }) {
   const services = useCluster((s) => selectScene(s).services);
   // If the services don't fit on one line, they show only their names and counts.
-  const needed = services.reduce((sum, service) => sum + fullWidth(service), 0);
-  const isCompact = services.length > 1 && needed > width;
+  const spare = width - services.reduce((sum, service) => sum + fullWidth(service), 0);
+  const isCompact = services.length > 1 && spare < 0;
   return [...groupBy(services, ({ stack }) => stack)].map(([stack, members]) => {
     const chips = members.map((service) => (
-      <ServiceChip key={service.id} service={service} isCompact={isCompact} />
+      <ServiceChip key={service.id} service={service} isCompact={isCompact} spare={spare} />
     ));
     if (stack === undefined) return chips;
     return (
@@ -60,9 +60,11 @@ export function ServiceBar({ width }: { readonly width: number }) {
 interface ChipProps {
   readonly service: ServiceModel;
   readonly isCompact: boolean;
+  /** The room that the line has left for an update and its timer. */
+  readonly spare: number;
 }
 
-function ServiceChip({ service, isCompact }: ChipProps) {
+function ServiceChip({ service, isCompact, spare }: ChipProps) {
   const { id, name, label, image, mode, stale, running, desired } = service;
   const highlight = useHighlight(id);
   const isSubject = useIsSubject(`service:${name}`);
@@ -71,6 +73,10 @@ function ServiceChip({ service, isCompact }: ChipProps) {
     stale > 0 &&
     plural(stale, form`${stale} more still running`, form`${stale} more still running`);
   const update = updateText(service);
+  // A second line would move the nodes, so the image gives way first, and then the timer's words.
+  const left = spare - (update ? textWidth(update) + 8 : 0);
+  const hasImage = !isCompact && left >= (update ? TIMER : 0);
+  const isRoomy = hasImage || left + textWidth(imageLabel(image)) >= TIMER;
   const count =
     mode === 'job' ? t`${running} of ${desired} completed` : t`${running} of ${desired} running`;
   const description = [t`service ${name}`, image, count, extra, update].filter(Boolean).join(', ');
@@ -94,12 +100,17 @@ function ServiceChip({ service, isCompact }: ChipProps) {
           {running}/{desired}
         </span>
         {mode !== 'replicated' && <small translate="no">{mode}</small>}
-        {!isCompact && <small translate="no">{imageLabel(image)}</small>}
+        {hasImage && <small translate="no">{imageLabel(image)}</small>}
         {update && <em data-update={service.update}>{update}</em>}
         {extra && !isCompact && <span data-short>{extra}</span>}
       </button>
       {timers.length > 0 && (
-        <Timers timers={timers} width={isCompact ? COMPACT_TIMER : TIMER} px={12} rowHeight={20} />
+        <Timers
+          timers={timers}
+          width={isRoomy && !isCompact ? TIMER : COMPACT_TIMER}
+          px={12}
+          rowHeight={20}
+        />
       )}
       {service.hasWhy && <WhyButton subject={{ type: 'service', name }} />}
     </span>

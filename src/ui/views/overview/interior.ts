@@ -231,7 +231,7 @@ function alertsOf({ conditions, hasWhy, faults = [] }: NodeModel): Badge[] {
     .filter(({ isImplied }) => !isImplied)
     .map((condition): Badge => {
       const mark = faults.find(({ detail }) => detail.kind === condition.fault);
-      return mark ? markOf(mark) : { ...condition, title: condition.text };
+      return mark ? { ...condition, ...markOf(mark) } : { ...condition, title: condition.text };
     });
   const marks = faults.filter((fault) => fault !== main?.mark).map(markOf);
   return [...(main ? [main] : []), ...marks, ...(hasWhy ? [badge('why', '')] : []), ...others];

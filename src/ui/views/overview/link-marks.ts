@@ -57,8 +57,15 @@ function linesOf({ place }: LinkFault, { grid, names, box }: Places): Line[] {
 
 export function linkMarks(faults: readonly LinkFault[], places: Places): LinkMark[] {
   const taken: Point[] = [];
-  const isFree = ({ x, y }: Point) =>
-    taken.every((other) => Math.hypot(other.x - x, other.y - y) >= MARK_SIZE);
+  const ports = places.names.map((name) => places.port(name)!);
+  const isOnPort = ({ x, y }: Point) =>
+    ports.some((port) => {
+      const center = centerOf(port);
+      const isLevel = Math.abs(center.y - y) < (port.height + MARK_SIZE) / 2;
+      return isLevel && Math.abs(center.x - x) < (port.width + MARK_SIZE) / 2;
+    });
+  const isFree = (at: Point) =>
+    !isOnPort(at) && taken.every(({ x, y }) => Math.hypot(at.x - x, at.y - y) >= MARK_SIZE);
   const lines = faults.map((fault) => linesOf(fault, places).map((line) => ({ ...line, fault })));
   // Faults of few links come first, so that a fault of many links leaves them their lines and places.
   return lines

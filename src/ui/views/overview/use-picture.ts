@@ -59,7 +59,7 @@ function usePlan(scene: SceneModel & { readonly language: string }, size: Size):
   return useMemo(() => {
     const { nodes, services, language } = scene;
     const settings = settingLinesOf(nodes.flatMap(({ tiles }) => tiles));
-    const key = JSON.stringify([size, language, hasPorts(scene), settings]);
+    const key = JSON.stringify([size.width, language, hasPorts(scene), settings]);
     const isUpdating = services.some(
       ({ update }) => update === 'updating' || update === 'rollback_started',
     );
