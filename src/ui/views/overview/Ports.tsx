@@ -1,5 +1,6 @@
 /** Each node's published port, with the ways from the clients to it, and from it to the node's tasks. */
 import { useModel } from '../../state/cluster-store';
+import { useShowsTimers } from '../parts/use-timers';
 import type { NodeModel, SceneModel } from '../swarm/model';
 import { boxStyle } from './layout';
 import type { Places } from './picture';
@@ -20,6 +21,9 @@ export function Ports({ scene: { nodes, services }, places, hasWires }: Props) {
   const busy = useModel(({ requests }) =>
     requests?.report.rate ? requests.report.port : undefined,
   );
+  // Idle ports would give away the prediction of which nodes answer.
+  const isAllowed = useShowsTimers();
+  if (busy === undefined && !isAllowed) return null;
   const isListed = [...services, ...nodes].some(({ ports }) => ports.includes(busy!));
   const portOf = ({ rank, isOff, ports, meshPorts }: NodeModel) => {
     const open = [...meshPorts, ...ports];
