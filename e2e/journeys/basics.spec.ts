@@ -138,12 +138,12 @@ test('nodes are operated by mouse and by keyboard', async ({ page, context }) =>
   await test.step('topology: every failure can be caused and undone with the mouse', async () => {
     await page.locator('.react-flow__node').nth(1).click({ button: 'right' });
     await page.getByRole('menuitem', { name: /Fill the disk/ }).click();
-    await expect(page.locator('.machine').nth(1)).toContainText('the disk is full');
+    await expect(page.locator('.machine').nth(1)).toContainText('disk full');
     await page.getByRole('link', { name: 'chaos disk-full node2' }).click();
     await expect(page.locator('.inspector h2')).toHaveText('chaos disk-full node2');
     await page.locator('.react-flow__pane').click({ button: 'right', position: { x: 20, y: 10 } });
     await page.getByRole('menuitem', { name: /Undo the last fault/ }).click();
-    await expect(page.locator('.machine').nth(1)).not.toContainText('the disk is full');
+    await expect(page.locator('.machine').nth(1)).not.toContainText('disk full');
   });
 });
 

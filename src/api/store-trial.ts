@@ -3,7 +3,7 @@
  * Recorded times are the run's virtual times.
  */
 import type { ContainerSummary } from './engine-wire';
-import type { FailureReason } from './request-report';
+import type { FailureReason } from './request-spots';
 
 /** One request that a client sends by itself, with `chaos traffic send`. */
 export interface SingleRequest {
