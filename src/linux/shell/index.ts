@@ -14,4 +14,4 @@ export { append, largest } from './lists';
 export { MemoryExhausted, checkedLength, checkedElementCount, withinMemoryLimit } from './memory';
 export { RegexFault } from './posix-regex-fault';
 export { behindBracket, compileRegex, linearRegex, translateRegex } from './posix-regex';
-export { UTC, type Zone, formatTime, isTime, timeFields } from './time-format';
+export { UTC, formatTime, isTime, timeFields } from './time-format';

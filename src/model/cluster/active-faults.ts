@@ -39,7 +39,9 @@ function olderNodeFaults({ nodes }: ClusterReport): ActiveFault[] {
       const place = mend.includes(name) ? ({ kind: 'node', node: name } as const) : shared;
       byMend.set(mend, { detail, place, mend });
     };
+    // untranslated: a command
     if (frozen) add({ kind: 'frozen' }, `thaw ${name}`);
+    // untranslated: a command
     if (power === 'off') add({ kind: isHostUp ? 'docker-stopped' : 'off' }, `start ${name}`);
     for (const { detail, mend } of faults) if (detail) add(detail, mend);
   }
@@ -65,6 +67,7 @@ function olderLinkFaults({ links }: ClusterReport): ActiveFault[] {
       const isOneWay = !found.has(key);
       const [from, to] = isOneWay ? [link.from, link.to] : [a, b];
       const place = { kind: 'links', from: [from], to: [to], isOneWay } as const;
+      // untranslated: a command
       found.set(key, { detail, place, mend: `heal ${from} ${isOneWay ? 'to ' : ''}${to}` });
     }
   return [...found.values()];

@@ -149,6 +149,7 @@ export function containerSettings(
 /** A task's spec with the placeholders in its variables filled in, as its container has them. */
 function expandedSpec({ id, name, node, record }: TaskFacts): TaskSpec {
   const dot = name.lastIndexOf('.');
+  // untranslated: Swarm's placeholders
   const fields = new Map([
     ['Service.ID', record.ServiceID],
     ['Service.Name', name.slice(0, dot)],

@@ -259,7 +259,9 @@ const PROTOCOLS: readonly Row[] = [
       return raftOf(play(cluster, 'crash node1', 8), 'node2').term > term;
     },
   ),
-  shared('fanout 1', [/^node1: the gossip fan-out is 1$/m, 'fanout', 'cluster'], gossipsToOne, { seconds: 15 }),
+  shared('fanout 1', [/^node1: the gossip fan-out is 1$/m, 'fanout', 'cluster'], gossipsToOne, {
+    seconds: 15,
+  }),
 ];
 
 const OTHERS: readonly Row[] = [
