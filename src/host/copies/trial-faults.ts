@@ -111,7 +111,10 @@ export class TrialFaults {
       .filter(isPower)
       .map(({ kind, node }) => `${kind === 'crash' ? 'start' : 'thaw'} ${node}`);
     if (over.every(isPower)) return lines;
+    // The end of a delay releases its link's messages, so the other links must keep theirs.
+    for (const fault of over.filter((each) => !isPower(each)))
+      lines.push(fault.kind === 'delay' ? `delay ${fault.node} ${fault.peer} off` : 'cut all off');
     // Faults can share a link, so the remaining ones are applied again.
-    return [...lines, 'heal', ...this.active.filter((fault) => !isPower(fault)).map(lineOf)];
+    return [...lines, ...this.active.filter((fault) => !isPower(fault)).map(lineOf)];
   }
 }

@@ -135,6 +135,9 @@ describe('in a swarm', () => {
     ],
     ['chaos traffic stop', 1, /^Clients/],
     ['docker service scale web=3', 1, /from 1 to 3.*web has 3\/3 replicas running$/],
+    ['chaos kill web.2', 8, /^web\.2 .*137.*web has 3\/3 replicas running$/],
+    ['chaos hang web.3', 1, /^web\.3 stops responding/],
+    ['chaos hang web off', 1, /^(?!.*stops responding)./],
     [
       `docker service update --args "sh -c 'exit 1'" web`,
       15,

@@ -1,10 +1,10 @@
 /** Plays the table of `chaos` verbs on a swarm. */
 import { expect, test } from 'vitest';
-import type { InlineCluster } from '../../host/inline';
+import { InlineCluster } from '../../host/inline';
 import { modelOf } from '../../model';
 import { sample } from '../sample';
 import { ROWS, type Row, type Why } from './rows';
-import { output, play, swarm } from './swarm';
+import { output, play, secondsOf, swarm } from './swarm';
 
 const applies = <T>(column: T | Why): column is T =>
   typeof column !== 'object' || !('why' in column!);
@@ -103,3 +103,34 @@ test('every verb of chaos help has a row', () => {
 const inGate = new Set(sample(ROWS, 25));
 for (const row of ROWS)
   test(row.line, { tags: inGate.has(row) ? [] : ['slow'], timeout: 60_000 }, () => check(row));
+
+test(
+  'a delay follows a service to a new node, and ends with a removed one',
+  { tags: ['slow'] },
+  () => {
+    const cluster = swarm('delay web 300ms', 'delay solo 1s');
+    cluster.removeNode('node4');
+    const added = cluster.addNode();
+    const token = output(cluster, 'node1', 'docker swarm join-token -q worker').trim();
+    play(
+      cluster,
+      `${added}$ docker swarm join --token ${token} node1`,
+      `node1$ docker service update -q --replicas 1 --constraint-add node.hostname==${added} web`,
+      10,
+    );
+    expect(secondsOf(cluster, added, 'curl -s 127.0.0.1')).toBeCloseTo(0.6, 1);
+    expect(listOf(cluster)).toBe('service web: delay 300ms\n');
+    expect(listOf(play(cluster, 'mend'))).toBe('nothing is broken\n');
+  },
+);
+
+test('a replay resolves names to the same run', { tags: ['slow'] }, () => {
+  const cluster = swarm(
+    'node2$ chaos hang web.1; chaos delay web 1s',
+    'crash leader',
+    20,
+    'mend',
+    5,
+  );
+  expect(InlineCluster.replay(cluster.save(), {}).traceHash()).toBe(cluster.traceHash());
+});

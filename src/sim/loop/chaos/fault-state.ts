@@ -1,6 +1,6 @@
 /** The active faults of a cluster, and the changes to them. The nodes get their share as orders. */
 import { assert } from '../../../lib/base';
-import { isLarge, type ActiveFault, type Input } from '../../../api';
+import { isLarge, type ActiveFault, type FaultPlace, type Input } from '../../../api';
 import type { Deliveries } from '../agenda';
 import type { Control } from '../entry';
 import { DEFAULT_LINK } from '../link';
@@ -74,11 +74,14 @@ export class FaultState {
   /** Every active fault of every kind. */
   active(): ActiveFault[] {
     const { network, nodes } = this;
+    // The delay of a container ends with its node.
+    const isRemoved = (place: FaultPlace) =>
+      'nodes' in place && place.nodes?.some((name) => !this.names().includes(name));
     return [
       ...this.linkFaults(),
       ...dropFaults(network, nodes.length),
       ...nodes.flatMap((node) => ownFaults(node, this.condition(node.config.name))),
-      ...sharedFaults(this.shared),
+      ...sharedFaults(this.shared).filter(({ place }) => !isRemoved(place)),
     ];
   }
 
