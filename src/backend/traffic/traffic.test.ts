@@ -50,7 +50,8 @@ function clusterAt(PublicPort: number) {
     scriptCommand: (script) => [process.execPath, '-e', script],
   });
   const chaos = new Chaos(new Network(0), new Deliveries(), nodes, traffic);
-  return { traffic, run: (words: string) => chaos.apply(`traffic ${words}`, 0).text };
+  const seen = (['engine', 'swarm'] as const).map((part) => ({ part, screens: [] }));
+  return { traffic, run: (words: string) => chaos.apply(`traffic ${words}`, 0, { seen }).text };
 }
 
 /** Sends traffic until the first results are counted. */

@@ -43,7 +43,7 @@ describe('a paused update', () => {
       start('docker service update -d --update-order start-first --image nginx:nope web', 12);
       for (const line of [
         'curl -s localhost',
-        'chaos heal',
+        'chaos skew node5 1s',
         'docker node update --label-add a node4',
       ])
         expect(outcomeOf(start(line, 2)()).at(-1), line).toBe(PAUSED);

@@ -210,7 +210,10 @@ describe('faults', () => {
     });
     view.runUntil(10_000);
     const last = view.loop.takeExported().at(-1)!;
-    expect(last.output).toMatchObject({ kind: 'terminal', data: 'cut node1 <-> node2\n' });
+    expect(last.output).toMatchObject({
+      kind: 'terminal',
+      data: 'cut node1 <-> node2; end this with "chaos cut node1 node2 off"\n',
+    });
     expect(last.at).toBe(5_200);
     expect(view.loop.lan.network.settings('node2', 'node1').cut).toBe(true);
   });

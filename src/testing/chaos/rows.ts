@@ -90,8 +90,8 @@ function gossipsToOne(cluster: InlineCluster): boolean {
   cluster.takeFlights();
   play(cluster, 'node1$ docker service scale -d web=3', 2);
   const rounds = new Map<string, Set<string>>();
-  for (const { channel, from, to, sentAt } of cluster.takeFlights()) {
-    const key = `${from} ${sentAt}`;
+  for (const { channel, label, from, to, sentAt } of cluster.takeFlights()) {
+    const key = `${from} ${sentAt} ${label}`;
     if (channel === 'gossip') rounds.set(key, (rounds.get(key) ?? new Set()).add(to));
   }
   return [...rounds.values()].every(({ size }) => size < 3);

@@ -117,15 +117,21 @@ export class Chaos {
     this.undoStack.push(...steps);
   }
 
-  /** Chaos commands that end all active faults: one for the links, and one for each fault that nodes have. */
+  /** Chaos commands that end all active faults: one for each kind, as far as the verbs allow. */
   mends(): string[] {
     const lines = new Map<string, string[]>();
-    for (const { place, mend } of this.state.active()) {
+    const hung: string[] = [];
+    for (const { detail, place, mend } of this.state.active()) {
+      if (detail.kind === 'hang' && 'name' in place) {
+        hung.push(place.name);
+        continue;
+      }
       const node = place.kind === 'node' ? place.node : '';
       const line = place.kind.endsWith('links') ? 'heal' : mend.replace(node, node && '%');
       lines.set(line, [...(lines.get(line) ?? []), node]);
     }
     const all = [...lines].map(([line, nodes]) => line.replace('%', listNodes(nodes)));
+    if (hung.length > 0) all.push(`hang ${hung.join()} off`);
     // Without a name, this ends the faults of all placeholders.
     const isCovered = (line: string) =>
       line.startsWith('placeholder ok ') && lines.has('placeholder ok');

@@ -6,7 +6,14 @@ import { listNodes } from './targets';
 import { areNodes, conditionChanges, endWith, haltOf, hasPower, refuseUnfit } from './verb';
 import type { ClusterView, Outcome, Verb } from './verb';
 import { ChaosError, formatDelay, isValue, positiveDelay, type Words } from './words';
-import { ambiguous, containerLabel, listSome, resolveWorkload, shortNames } from './workloads';
+import {
+  ambiguous,
+  containerLabel,
+  containersIn,
+  listSome,
+  resolveWorkload,
+  shortNames,
+} from './workloads';
 import { workloadLabel, type Found, type Meaning } from './workloads';
 
 const NAMES = `NAME is a container, a task such as "web.1", or a service, which means all its running
@@ -126,24 +133,34 @@ export const oom = killVerb(
   ' for lack of memory',
 );
 
+function resume(choice: Choice, cluster: ClusterView): Outcome {
+  const isHung = ({ node, names }: Found) =>
+    cluster.node(node).hung?.includes(names.container) && (choice.nodes?.includes(node) ?? true);
+  const hung = containersIn(cluster).filter(isHung);
+  // `mend` gives the full name of every hung container, which are too many to resolve one by one.
+  const fullNames = new Set(hung.map(({ names }) => names.container));
+  const others = choice.names.filter((name) => !fullNames.has(name));
+  const resolved = containersOf(resolve({ ...choice, names: others }, cluster));
+  const ids = new Set(resolved.map(({ summary }) => summary.Id));
+  const given = new Set(choice.names);
+  const containers = hung.filter(
+    ({ summary, names }) => ids.has(summary.Id) || given.has(names.container),
+  );
+  return {
+    changes: changesOf(containers, 'resume'),
+    text: `resumed ${labelOf(containers)}`,
+    intact: `${choiceArguments(choice)} is not hung`,
+    containers,
+  };
+}
+
 export const hang: Verb = {
   usage: 'hang NAME [on NODE] [off]',
   summary: 'make a running container stop responding, like SIGSTOP',
   details: NAMES,
   run(words, cluster) {
     const choice = takeChoice(words, cluster, true);
-    if (choice.isOff) {
-      const named = containersOf(resolve(choice, cluster));
-      const containers = named.filter(({ node, names }) =>
-        cluster.node(node).hung?.includes(names.container),
-      );
-      return {
-        changes: changesOf(containers.length > 0 ? containers : named, 'resume'),
-        text: `resumed ${labelOf(containers)}`,
-        intact: `${choiceArguments(choice)} is not hung`,
-        containers,
-      };
-    }
+    if (choice.isOff) return resume(choice, cluster);
     const { containers, note } = targetsOf(choice, cluster);
     return {
       changes: changesOf(containers, 'hang'),
