@@ -14,7 +14,7 @@ const REQUESTS = 40;
 
 /** The ID that each call really carried, which no record has. */
 const carried = new Map<string, string>();
-const { sent } = CallRecorder.prototype;
+const sent = Reflect.get(CallRecorder.prototype, 'sent');
 const spy = vi.spyOn(CallRecorder.prototype, 'sent');
 let cluster: InlineCluster;
 

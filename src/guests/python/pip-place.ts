@@ -24,7 +24,9 @@ const below = (place: Place, base: string): Place => ({
 export function* placeFor(place: Place, order: Order): Sys<Place> {
   const option = (name: 'target' | 'prefix' | 'root') =>
     (order[name] ?? (place.env[`PIP_${name.toUpperCase()}`] || undefined))?.replace(/\/$/, '');
-  const [target, prefix, root] = [option('target'), option('prefix'), option('root')];
+  const target = option('target');
+  const prefix = option('prefix');
+  const root = option('root');
   const isUser = order.user || /^(1|true|yes|on)$/i.test(place.env['PIP_USER'] ?? '');
   if (isUser && prefix !== undefined)
     throw new NotInstallable(

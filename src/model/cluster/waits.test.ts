@@ -119,7 +119,11 @@ describe('requests', SLOW, () => {
     inject(watcher.cluster, `hang ${container!.id} on node3`);
     watcher.cluster.type(terminal, 'for i in 1 2 3; do curl -m 2 node2 & done\r');
     const { lives, waiting } = watcher.after(1).inFlight;
-    expect(lives.map(({ endedAt }) => endedAt !== undefined).sort()).toEqual([false, true, true]);
+    expect(lives.map(({ endedAt }) => endedAt !== undefined).sort((a, b) => +a - +b)).toEqual([
+      false,
+      true,
+      true,
+    ]);
     const life = { entry: 'node2', from: { node: 'node1', isPublished: true } };
     expect(waiting).toMatchObject([{ place: { id }, count: 1, oldest: [life] }]);
     expect(watcher.after(2).inFlight).toMatchObject({

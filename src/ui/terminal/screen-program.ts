@@ -44,7 +44,7 @@ export function followProgram(
   terminal.onWriteParsed(look);
   return {
     /** Whether a program has the screen, after all that has been parsed so far. */
-    isRunning(): boolean {
+    isRunning: (): boolean => {
       look();
       return program !== undefined;
     },

@@ -79,7 +79,8 @@ export const NUMBERS = define({
   'rad2deg/1': float((x) => (x / Math.PI) * 180),
   'pow/2': (php, [x, y]) => arithmetic(php, '**', x!, y!),
   'intdiv/2': (php, [x, y]) => {
-    const [a, b] = [intOf(x!), intOf(y!)];
+    const a = intOf(x!);
+    const b = intOf(y!);
     if (b === 0) php.fail('DivisionByZeroError', 'Division by zero');
     if (typeof a === 'number' && typeof b === 'number') return Math.trunc(a / b) + 0;
     if (a === INT_MIN && b === -1)

@@ -27,7 +27,10 @@ interface LinkVerb extends Omit<Verb, 'run'> {
   /** The fault's name in answers. */
   readonly noun: string;
   /** Parses the arguments after the links. `text` goes before the links in the answer. */
-  read(words: Words): { readonly settings: Partial<LinkSettings>; readonly text: string };
+  readonly read: (words: Words) => {
+    readonly settings: Partial<LinkSettings>;
+    readonly text: string;
+  };
   readonly fields: readonly (keyof LinkSettings)[];
 }
 

@@ -9,8 +9,8 @@ import { ChaosError, formatDelay, parseDelay, positiveDelay } from './words';
 
 interface PowerVerb extends Omit<Verb, 'run'> {
   /** The state of a node that the verb doesn't fit. */
-  objection(node: ChaosNode): string | undefined;
-  actions(node: ChaosNode): PowerAction[];
+  readonly objection: (node: ChaosNode) => string | undefined;
+  readonly actions: (node: ChaosNode) => PowerAction[];
   /** The answer's first words, and the verb that ends the fault. */
   readonly done: string;
   readonly opposite?: string;

@@ -20,7 +20,7 @@ export interface Places {
   readonly names: readonly string[];
   readonly network: NetworkFacts;
   readonly clients: Rect;
-  box(node: string): Rect | undefined;
+  readonly box: (node: string) => Rect | undefined;
   /** The port on a node's top border. On a small node, it is only a point. */
   port(node: string): Rect | undefined;
   /** The place of a task or container, or of the group that it is in. */

@@ -49,14 +49,8 @@ export function Timeline({ first, isFixed }: Props) {
   const isHidden = !useHelp('views');
   const isZoomedOut = usePage((s) => s.showsWholeRun) && !isFixed;
   const isWhole = isZoomedOut || isHidden;
-  const countedFrom = useCountedFrom();
   const offersClock = useOffers('clock');
-  const hasRequests = useCluster(({ requests }) => {
-    if (!requests) return false;
-    // Traffic that ended in an earlier step is no reason for a timeline.
-    const last = requests.seconds.at(-1)?.second ?? 0;
-    return offersClock || requests.rate > 0 || last * SECOND_US >= countedFrom;
-  });
+  const hasRequests = useHasRequests(offersClock);
   // Once needed, the strip stays mounted: a rewind may replay the time before the traffic began.
   const [hasStrip, setHasStrip] = useState(false);
   if (hasRequests && !hasStrip) setHasStrip(true);
@@ -115,6 +109,16 @@ export function Timeline({ first, isFixed }: Props) {
       )}
     </div>
   );
+}
+
+function useHasRequests(offersClock: boolean): boolean {
+  const countedFrom = useCountedFrom();
+  return useCluster(({ requests }) => {
+    if (!requests) return false;
+    // Traffic that ended in an earlier step is no reason for a timeline.
+    const last = requests.seconds.at(-1)?.second ?? 0;
+    return offersClock || requests.rate > 0 || last * SECOND_US >= countedFrom;
+  });
 }
 
 /** The range starts at the run's latest action even during a rewind, so that it holds still under the pointer. */
