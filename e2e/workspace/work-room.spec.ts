@@ -156,10 +156,11 @@ test('a full-screen program gets the room on a phone, on the stage and in an emb
   for (const [address, width, height] of [
     ['/?lab=01-first-container', 390, 844],
     ['/?nodes=1&stage', 1366, 768],
-    ['/?nodes=1&embed&view=overview+terminal', 800, 500],
+    ['/?nodes=1&embed=1&view=overview+terminal', 800, 500],
   ] as const) {
     await setScreen(page, { width, height });
     await openPage(page, address);
+    if (address.endsWith('stage')) await page.getByText('Show the current cluster').click();
     await prompt(page);
     const before = await rowsOf(page);
     await page.locator('.terminal-screen').click({ force: true });
