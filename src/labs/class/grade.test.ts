@@ -216,7 +216,7 @@ it('names the cause for each bad file, and grades the others', { tags: ['slow'] 
     cut: text.slice(0, -200),
     renamed: text.replace('"Ann"', '"Eve"'),
     foreign: handIn({ ...PLAIN, id: 'homework2', title: 'Other' }, 'Ann', [ann]),
-    newer: text.replace('"version": 1', '"version": 2'),
+    newer: text.replace('"version": 1', '"version": 99'),
     essay: 'Docker is a tool.',
     empty: '',
     'cut.zip': inner.slice(0, 40),
