@@ -91,6 +91,7 @@ export type Happening =
   | With<'task-exited', Exit>
   /** A service or container has a queue because it lacks CPU time, or has worked that queue off. */
   | Plain<'falls-behind' | 'catches-up'>
+  | Plain<'traffic-failing'>
   /** The total of failed requests rose between these two values. */
   | With<'traffic-failed', { from: number; to: number }>
   | With<

@@ -107,6 +107,7 @@ const ROLES: Readonly<Record<StoryFact['kind'], Role>> = {
   'task-running': [6, 'plain', 'task'],
   'update-ended': [0, 'plain', 'service'],
   removed: [6, 'plain'],
+  'traffic-failing': [8, 'broken'],
   'falls-behind': [8, 'pending', 'service'],
   'catches-up': [9, 'good', 'service'],
   'traffic-failed': [8, 'broken'],

@@ -21,6 +21,15 @@ function outcomesOver(seconds: number, line: string, { start, wait } = swarm()):
   return seen.filter((text, i) => text !== seen[i - 1]);
 }
 
+test('failing requests are no good news, even if every task runs', { tags: ['slow'] }, () => {
+  const { start } = swarm();
+  start('chaos traffic 80 10', 2);
+  expect(outcomeOf(start('chaos block node4 4789/udp', 8)())).toEqual([
+    'broken: Client requests are still failing',
+  ]);
+  expect(outcomeOf(start('chaos mend', 8)()).join()).toMatch(/^good/);
+});
+
 const PAUSED = 'broken: A new task failed, so Swarm paused the update of web';
 
 describe('a paused update', () => {

@@ -20,6 +20,12 @@ const SEVERITY = ['broken', 'pending', 'plain'];
 const isTrouble = (one: Ending) =>
   toneOf(one) !== 'good' && !(one.fact.kind === 'container-exited' && one.fact.code === 0);
 
+/** Whether any of the clients' requests of about the last second has failed. */
+function isFailing({ requests }: ClusterModel): boolean {
+  const { rate = 0, latest = [] } = requests?.report ?? {};
+  return rate > 0 && latest.slice(-Math.ceil(rate)).some(({ timeUs }) => timeUs === undefined);
+}
+
 /** At most `room` endings, with the worst news last. Empty if the last event is the outcome. */
 export function outcomeOf(
   source: StorySource,
@@ -31,6 +37,9 @@ export function outcomeOf(
   // A failed command adds nothing to a state that shows what broke.
   const failure = commandFailure(source, events);
   if (failure && !troubles.some((one) => toneOf(one) === 'broken')) troubles.push(failure);
+  // Every task can be running while a fault in the network fails their requests.
+  if (troubles.length === 0 && source.command.facts?.faults.length && isFailing(source.model))
+    troubles.push({ fact: { kind: 'traffic-failing' }, names: [], why: { type: 'request' } });
   if (troubles.length === 0) {
     const ending = goodEnding(source, events, states);
     return ending ? [ending] : [];

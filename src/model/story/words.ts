@@ -270,6 +270,7 @@ const WORDING: Wording<Values> = {
       form`${who} fall behind, and requests wait`,
     ),
   'catches-up': ({ who, n }) => plural(n, form`${who} catches up`, form`${who} catch up`),
+  'traffic-failing': () => t`Client requests are still failing`,
   'traffic-failed': ({ to, from }) =>
     plural(to - from, form`1 client request fails`, form`${to - from} client requests fail`),
   'request-accepted': ({ count, address, who, where }) =>
