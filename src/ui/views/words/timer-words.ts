@@ -127,7 +127,9 @@ const TIMERS: Wording<Said, TimerWords> = {
 
 /** The whole seconds that a timer still runs; 0 for one without a countdown. Its words change only with these. */
 export const secondsLeft = ({ countdown }: TimerFacts, now: number): number =>
-  countdown ? Math.max(1, Math.ceil((countdown.endsAt - now) / SECOND_US)) : 0;
+  countdown
+    ? Math.max(1, Math.ceil((countdown.endsAt - Math.max(now, countdown.startedAt)) / SECOND_US))
+    : 0;
 
 export function timerWords(timer: TimerFacts, now: number): TimerWords {
   const { kind, by, on, misses = { count: 0, of: 0 } } = timer;
