@@ -92,9 +92,9 @@ test(
 );
 
 test('a hung container has a queue, but no limit', () => {
-  const { shop, behind } = follow(idle.clone())(4, 'hang shop on node1', 'traffic 80 3');
+  const { shop, behind, strained } = follow(idle.clone())(4, 'hang shop on node1', 'traffic 80 3');
   expect(shop).toMatchObject({ busy: 0, requests: { answered: 0, isBehind: true } });
-  expect(behind).toEqual([]);
+  expect([behind, strained]).toEqual([[], []]);
 });
 
 test("an idle node's load keeps its revision, and that of real engines is unknown", () => {

@@ -2,7 +2,7 @@
 import { LOAD_SECONDS, type ContainerLoad, type LoadScreen, type RequestLoad } from '../../api';
 import type { ClusterReport } from '../../host';
 import { SECOND_US } from '../../lib/base';
-import type { ClusterModel, ContainerFacts, LoadFacts, NodeFacts } from './facts';
+import type { ClusterModel, ContainerFacts, LoadFacts } from './facts';
 import { groupBy } from './groups';
 import { isEqual, share } from './share';
 
@@ -23,7 +23,7 @@ export const loadName = ({ name, record }: ContainerFacts): string =>
 
 export function loadOf(
   { screens, now = 0, requests }: ClusterReport,
-  nodes: readonly NodeFacts[],
+  { detailed: nodes, faults }: Pick<ClusterModel, 'detailed' | 'faults'>,
   before: LoadFacts | undefined,
 ): LoadFacts {
   const loaded = nodes.flatMap(({ name, engine }) => {
@@ -38,11 +38,14 @@ export function loadOf(
   const groups = groupBy(loaded, ({ name }) => name);
   const namesWith = (test: (load: ContainerLoad, name: string) => unknown) =>
     loaded.filter(({ load, name }) => test(load, name)).map(({ name }) => name);
-  const strained = remember(
-    memory?.strained,
-    namesWith((load) => load.isShortOfCpu || load.requests?.isBehind),
-    [requests?.rate ? -Infinity : now - STRAINED_US, now],
-  );
+  // The queues at a hung container and at its callers say nothing about load.
+  const isHanging = faults.some(({ detail }) => detail.kind === 'hang');
+  const isStrained = ({ isShortOfCpu, requests: own }: ContainerLoad) =>
+    isShortOfCpu || (!isHanging && own?.isBehind && own.answered + own.wasted > 0);
+  const strained = remember(memory?.strained, namesWith(isStrained), [
+    requests?.rate ? -Infinity : now - STRAINED_US,
+    now,
+  ]);
   // A hung container has a queue too, but it doesn't lack capacity. Catching up takes more than one short queue.
   const isBehind = ({ requests: own, limit }: ContainerLoad, name: string) =>
     memory?.behind.has(name)

@@ -95,18 +95,19 @@ export function modelOf(report: ClusterReport, before?: ClusterModel): ClusterMo
   const main = swarms.find(
     (swarm) => swarm.leader === leader && swarm.records && !swarm.isFromDisk,
   );
+  const faults = shareAll(before?.faults, activeFaultsOf(report));
   const model: ClusterModel = {
     nodes: placed.nodes,
     detailed: placed.detailed,
     network,
-    faults: shareAll(before?.faults, activeFaultsOf(report)),
+    faults,
     managers,
     swarms,
     leader,
     records: main?.records,
     services: placed.services,
     requests: requestsOf(report.requests),
-    load: loadOf(report, placed.detailed, before?.load),
+    load: loadOf(report, { ...placed, faults }, before?.load),
     inFlight: inFlightOf(report, { nodes: placed.nodes, network }, before?.inFlight),
     timers: timersOf(report, { ...placed, network, managers, swarms }, before?.timers),
   };
