@@ -209,8 +209,11 @@ export function takeStage(): void {
   setStage(true);
   void document.documentElement.requestFullscreen?.().catch(() => undefined);
 }
+/** A page takes the inspector's place, because the picture has no room beside both. */
 export const openWeb = (web: string | undefined): void =>
-  usePage.setState(web === undefined ? { web } : { web, isTerminalLarge: false });
+  usePage.setState(
+    web === undefined ? { web } : { web, isTerminalLarge: false, selection: undefined },
+  );
 export const setHelp = (helpOpen: boolean): void => usePage.setState({ helpOpen });
 export function setScreenReader(screenReader: boolean): void {
   try {

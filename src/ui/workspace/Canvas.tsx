@@ -1,5 +1,5 @@
 /** The picture, which is the current view, and the timeline below it. */
-import { useRef, type ReactNode } from 'react';
+import { useRef, type KeyboardEvent, type ReactNode } from 'react';
 import { t } from '../../i18n';
 import { Boundary } from '../errors/Boundary';
 import { lazyPart } from '../errors/lazy-part';
@@ -12,7 +12,7 @@ import { useHasChart } from '../views/load/use-load';
 import { LazyMenu } from '../views/menu/LazyMenu';
 import { ClusterSource } from '../state/cluster-store';
 import { useWhileSeen } from '../state/use-while-seen';
-import { usePage } from '../state/page-store';
+import { select, usePage } from '../state/page-store';
 import { useViewTitle } from './ViewBar';
 import { Timeline } from './timeline/Timeline';
 import './canvas.css';
@@ -59,6 +59,7 @@ export function Canvas({ first, isFixed = false, beside }: Props) {
           aria-label={label}
           tabIndex={-1}
           data-picture
+          onKeyDown={deselectOnEscape}
         >
           <Boundary name={t`The ${label} view`} key={key}>
             <ClusterSource value={source}>
@@ -95,4 +96,9 @@ export function Canvas({ first, isFixed = false, beside }: Props) {
       <LazyMenu key={view} />
     </section>
   );
+}
+
+/** A click leaves the focus on the object, so the inspector doesn't get the key. */
+function deselectOnEscape({ key, target }: KeyboardEvent): void {
+  if (key === 'Escape' && (target as Element).closest('[data-object]')) select(undefined);
 }

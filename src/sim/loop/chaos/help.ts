@@ -57,7 +57,8 @@ export function shortHelp(refused: object): string {
       ? { usage: 'delay node2 300ms', summary: 'slow down all links of a node' }
       : row,
   );
-  return `${INTRO} For example:\n\n${table(rows)}\nRun "chaos help" for all commands.\n`;
+  // With the prompt, it fits a terminal of twelve rows.
+  return `usage: chaos COMMAND, to inject faults and end them. For example:\n${table(rows)}Run "chaos help" for all commands.\n`;
 }
 
 export const fullHelp = (): string => `${INTRO}\n${NAMES}\n\n${table(COMMANDS)}`;

@@ -1,6 +1,6 @@
 /** The running timers of an object, as lines of HTML. They follow the clock themselves. */
 import type { TimerFacts } from '../../../model';
-import { fitText, textWidth } from '../../kit/measure-text';
+import { textWidth } from '../../kit/measure-text';
 import { timerWords } from '../words/timer-words';
 import { Dial, leastText } from './Dial';
 import { useTimerTime } from './moment';
@@ -60,8 +60,8 @@ export function Timers({ timers, width, rows = 1, px = 13, rowHeight = 22 }: Pro
   const measure = (text: string) => textWidth(text, px);
   const brief = ({ timer, short }: (typeof lines)[number]) => {
     const least = leastText(timer, now);
-    if (least === undefined) return room > 4 * px ? fitText(short, room, measure) : '';
-    return [short, least].find((text) => measure(text) <= room);
+    // Half of a sentence says less than the sign alone.
+    return [short, least].find((text) => text !== undefined && measure(text) <= room);
   };
   return lines.map((line) => (
     <span
