@@ -2,7 +2,7 @@
  * The CPU time that programs need to start and to import their libraries, in milliseconds.
  *
  * Each is the least user and system time of several runs of Debian 12's package, with cached bytecode, on a shared
- * Xeon core whose speed varied by half. An import is timed in a new process, without what it needs from this table.
+ * Xeon core whose speed varied by half. An import is timed in a new process, without the listed ones it needs.
  * A server is timed until it listens. Node's own start is a low estimate: Node 20 took 55 to 83 ms. Its packages
  * aren't listed, because their real code runs here and pays for its instructions.
  */

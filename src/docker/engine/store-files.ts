@@ -1,6 +1,6 @@
 /**
- * The image stores' files on the host: /var/lib/docker/overlay2 and /var/lib/containerd. A store that the daemon no
- * longer uses keeps its files.
+ * The image stores' files on the host: /var/lib/docker/overlay2 and /var/lib/containerd. A store that the daemon
+ * no longer uses keeps its files.
  */
 import { SysError, attempt, type Kernel } from '../../linux/kernel';
 import { CONTAINERD_ROOT, METADATA_STORE } from './containerd/snapshots';

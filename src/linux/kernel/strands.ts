@@ -1,6 +1,6 @@
 /**
- * The request that a process works on. A *strand* is a program's own number for one line of work, such as a thread,
- * a task or a connection's handler. It rides along with system calls, and never affects their results.
+ * The request that a process works on. A *strand* is a program's own number for one line of work, such as a
+ * thread, a task or a connection's handler. It rides along with system calls, and never affects their results.
  */
 import type { Served } from './net/call-log';
 import type { Process } from './process';

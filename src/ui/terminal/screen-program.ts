@@ -1,4 +1,4 @@
-/** Detection of a program that paints the whole terminal. It reads the screen, so it works over ssh and in replays. */
+/** Detection of a full-screen program. It reads the screen, so it works over ssh and in replays. */
 import type { Terminal } from '@xterm/xterm';
 import type { ScreenProgram } from '../state/room-store';
 

@@ -69,7 +69,9 @@ export function ScenePicture(props: Props) {
       {scene.racks && (
         <RackScene racks={scene.racks} service={scene.service} width={layout.width} isLit={isLit} />
       )}
-      {layout.columns.length > 0 && <SwarmScene {...{ scene, layout, plan, isLit }} />}
+      {layout.columns.length > 0 && (
+        <SwarmScene scene={scene} layout={layout} plan={plan} isLit={isLit} />
+      )}
       {hasMarks && hasWays(scene, view) && <SceneMarks scene={scene} plan={plan} />}
     </svg>
   );

@@ -46,12 +46,14 @@ interface Props {
 
 const PAD = 20;
 const ICON = 32;
+const FEW_TASKS = 3;
 
-/** A version is worth its words only beside another one, or in an update. */
+/** A version is worth its words only beside another one, in an update, or among few tasks. */
 function isAboutVersions({ partitions, service }: Scene): boolean {
   const notes = partitions.flat().flatMap(({ tasks }) => tasks.map(({ note }) => note));
   const images = notes.flatMap((note) => (note?.kind === 'version' ? note.image : []));
-  return service?.note?.kind === 'update' || new Set(images).size > 1;
+  const isSmall = (service?.desired ?? Infinity) <= FEW_TASKS;
+  return isSmall || service?.note?.kind === 'update' || new Set(images).size > 1;
 }
 
 /** The name without its stack or service, if the whole one has no room. */
@@ -107,7 +109,10 @@ export function Tile({ task, scene, tile, isLit }: Props) {
         <SceneTimer timer={timer} now={scene.now!} x={tile.x + 12} y={y} width={tile.width - 18} />
       ) : (
         <StateLine
-          {...{ tile, y, text, color }}
+          tile={tile}
+          y={y}
+          text={text}
+          color={color}
           Icon={ICONS[state]}
           isName={text === own}
           isCentered={!hasTwoLines}

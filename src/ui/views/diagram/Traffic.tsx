@@ -35,7 +35,14 @@ export function Clients({ scene, layout, plan, isLit }: PartProps) {
     <>
       <Forwarding scene={scene} layout={layout} plan={plan} />
       {layout.columns.map(({ node }, i) => (
-        <Entry key={node.name} {...{ scene, node, plan, isLit }} place={plan.nodes[i]!} />
+        <Entry
+          key={node.name}
+          scene={scene}
+          node={node}
+          plan={plan}
+          isLit={isLit}
+          place={plan.nodes[i]!}
+        />
       ))}
       <rect className="scene-clients" {...clients} rx={clients.height / 2} />
       <Label {...centered(clients)} size={clients.width > 200 ? 38 : 32} room={clients.width - 24}>

@@ -52,7 +52,15 @@ export function MotionLayer({ places, finder }: Props) {
     return near.toSorted((a, b) => a.distance - b.distance)[0]?.message.flight;
   });
   return (
-    <Motion {...{ facts, ways, dead, moment, view, messages }} hasWhy>
+    <Motion
+      facts={facts}
+      ways={ways}
+      dead={dead}
+      moment={moment}
+      view={view}
+      messages={messages}
+      hasWhy
+    >
       <RequestPath places={places} ways={ways} own={own} />
     </Motion>
   );

@@ -19,7 +19,7 @@ import type { NodeModel } from '../swarm/model';
 import type { PlacedTile } from './tile-layout';
 import { TileButton } from './TileButton';
 
-const Troubles = lazyPart(() => import('./Troubles').then((m) => m.Troubles));
+const Troubles = lazyPart(() => import('./TroubleMarks').then((m) => m.Troubles));
 const FaultMark = lazyPart(() => import('../faults/FaultMark').then((m) => m.FaultMark));
 
 interface BoxData extends Record<string, unknown> {

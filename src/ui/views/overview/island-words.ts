@@ -1,4 +1,4 @@
-/** The heading and the note of each side of a partition, and of each separate swarm: what it can do, and what it believes. */
+/** The heading and the note of a partition's side or a separate swarm: what it can do, and what it believes. */
 import { islandGroups, type IslandModel } from '../swarm/islands';
 import { countOf } from '../words/terms';
 import { form, formatList, plural, t } from '../../../i18n';
