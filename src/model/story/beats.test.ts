@@ -109,7 +109,7 @@ describe('on one host', () => {
     ['systemctl stop docker docker.socket', 1, /^(?!.*powers off).*daemon stops on node1/],
     ['systemctl start docker; docker start web', 1, /daemon starts on node1/],
     ['chaos hang web on node1', 1, /^web stops responding/],
-    ['chaos oom web on node1', 1, /^web exits with code 137 \(why: container\)$/],
+    ['chaos oom web on node1', 1, /^web runs out of memory and is killed \(why: container\)$/],
   ])('%s', (line, seconds, story) => expect(tell(line, seconds)).toMatch(story));
 });
 
