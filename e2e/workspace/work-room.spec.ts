@@ -161,10 +161,12 @@ test('a full-screen program gets the room on a phone, on the stage and in an emb
     await setScreen(page, { width, height });
     await openPage(page, address);
     if (address.endsWith('stage')) await page.getByText('Show the current cluster').click();
+    if (address.includes('lab='))
+      await expect(page.getByRole('button', { name: 'Hint' })).toBeVisible();
     await prompt(page);
-    const before = await rowsOf(page);
     await page.locator('.terminal-screen').click({ force: true });
     await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
+    const before = await rowsOf(page);
     await enter(page, 'seq 101 199 | less');
     await expectLarge(page);
     await page.keyboard.press('q');
