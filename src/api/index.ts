@@ -61,4 +61,5 @@ export * from './apps';
 export * from './traffic-targets';
 export type * from './message-content';
 export type * from './protocol-xray';
+export * from './store-api';
 export * from './store-trial';

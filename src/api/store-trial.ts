@@ -4,6 +4,7 @@
  */
 import type { ContainerSummary } from './engine-wire';
 import type { FailureReason } from './request-spots';
+import type { StoreApi } from './store-api';
 
 /** One request that a client sends by itself, with `chaos traffic send`. */
 export interface SingleRequest {
@@ -16,6 +17,8 @@ export interface SingleRequest {
   readonly status?: number;
   /** The start of the answer's body, or of an answer that isn't HTTP. */
   readonly answer?: string;
+  /** The answer's `Location` header. */
+  readonly location?: string;
   /** Set if no HTTP answer came. */
   readonly failure?: FailureReason;
 }
@@ -47,6 +50,7 @@ export interface Trial {
 
 export interface TrialOrder {
   readonly port: number;
+  readonly api?: StoreApi | undefined;
   /** The nodes that run the store. */
   readonly replicas: readonly string[];
   readonly events: readonly TrialEvent[];
@@ -56,13 +60,16 @@ export interface TrialOrder {
   readonly saves?: boolean;
 }
 
-/** A client's request. Each node has its own client. */
+/** A client's request. Each node has its own client. After a referral, `node` is the replica that was asked last. */
 export interface StoreRequest extends SingleRequest {
   readonly kind: 'write' | 'read';
   /** `planned`: an event of the trial. `final`: a read after healing. `probe`: about another key. */
   readonly phase: 'planned' | 'final' | 'probe';
   readonly endedAt: number;
-  /** A 2xx answer, or a read's 404. */
+  readonly key?: string;
+  /** The replicas that redirected the client, or refused because they weren't the leader. */
+  readonly referrals?: readonly string[];
+  /** A 2xx answer, or one that says that the key is absent. */
   readonly isAnswered: boolean;
   /** The value that was written or returned. Undefined for an absent key, and for a read without an answer. */
   readonly value: string | undefined;
@@ -137,7 +144,12 @@ export type StoreProblem =
   /** A stored trial names a node that has no replica. */
   | { readonly kind: 'no-replica'; readonly node: string }
   /** Without any fault, the request failed, or a read didn't return what `expected` says. */
-  | { readonly kind: 'bad-answer'; readonly request: StoreRequest; readonly expected?: string }
+  | {
+      readonly kind: 'bad-answer';
+      readonly request: StoreRequest;
+      readonly expected?: string;
+      readonly api?: StoreApi | undefined;
+    }
   /** The cluster is too large, real, or runs an older simulator build. */
   | { readonly kind: 'unplayable' }
   | Doubt;

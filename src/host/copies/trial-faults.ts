@@ -12,8 +12,11 @@ const isPower = ({ kind }: Kind) => kind === 'crash' || kind === 'freeze';
 const restarts = ({ kind }: Kind) => kind === 'crash' || kind === 'replace';
 const takesDown = ({ kind }: Kind) => kind !== 'cut' && kind !== 'delay';
 
+const isAnswerOf = (node: string, request: StoreRequest) =>
+  (request.isAnswered && request.node === node) || request.referrals?.includes(node);
+
 const firstAnswer = ({ node, from }: PlayedFault, requests: Requests) =>
-  requests.find((each) => each.isAnswered && each.node === node && each.sentAt > from);
+  requests.find((each) => each.sentAt > from && isAnswerOf(node, each));
 
 /** A replica that restarts is down until it has answered a request. */
 function isDownAt(time: number, fault: PlayedFault, requests: Requests): boolean {

@@ -27,6 +27,8 @@ interface Stage {
   readonly replicas: readonly Replica[];
   /** When the test of the API began. Swarm may have stopped a replica since it passed. */
   readonly since: number;
+  /** How quickly a replica referred a client to another in that test, if any did. */
+  readonly referralUs: number | undefined;
 }
 
 const stages = new WeakMap<Copy, Stage>();
@@ -40,9 +42,9 @@ export async function playTrial(copy: Copy, order: TrialOrder): Promise<TrialRes
       const key = `fruit${Math.floor(copy.loop.now / SECOND_US)}`;
       const since = copy.loop.edge();
       const replicas = await runningReplicas(copy, order);
-      const problem = await testApi(copy, order, replicas, key);
+      const { problem, referralUs } = await testApi(copy, order, replicas, key);
       if (problem) return { kind: 'not-ready', problem };
-      stage = { kept: copy.keepUntilClosed(), key, replicas, since };
+      stage = { kept: copy.keepUntilClosed(), key, replicas, since, referralUs };
       stages.set(copy, stage);
     }
     return { kind: 'played', recording: await record(copy, order, stage) };
@@ -59,24 +61,26 @@ export async function playTrial(copy: Copy, order: TrialOrder): Promise<TrialRes
 async function testApi(copy: Copy, order: TrialOrder, replicas: readonly Replica[], name: string) {
   // These fail, harmlessly, if there is nothing to stop or repair.
   for (const line of ['demo stop', 'traffic stop', 'mend']) await copy.chaos(line);
-  const session = new TrialSession(copy, order.port);
-  const problem = await firstBadAnswer(session, order.replicas, name);
+  const session = new TrialSession(copy, order, Infinity);
+  const problem = await firstBadAnswer(session, order, name);
   if (!problem) await session.runTo(session.now + PAUSE_US);
   // A replica may lack a thread or a server that was refused when it started.
-  return refusalIn(await evidenceSince(copy, session.startedAt, replicas)) ?? problem;
+  const refusal = refusalIn(await evidenceSince(copy, session.startedAt, replicas));
+  return { problem: refusal ?? problem, referralUs: session.client.quickestReferralUs };
 }
 
-async function firstBadAnswer(session: TrialSession, replicas: readonly string[], name: string) {
+async function firstBadAnswer(session: TrialSession, { replicas, api }: TrialOrder, name: string) {
   const since = session.now;
   const bad = (request: StoreRequest, expected?: string): StoreProblem => ({
     kind: 'bad-answer',
     request,
     ...(expected !== undefined && { expected }),
+    ...(api && { api }),
   });
   for (const node of replicas) {
     const ask = { node, key: `${name}-${node}`, phase: 'probe' } as const;
     const absent = await session.insist(ask, since, (each) => each.isAnswered || isFinal(each));
-    if (absent.status !== 404) return bad(absent);
+    if (!absent.isAnswered || absent.value !== undefined) return bad(absent);
     const value = 'test';
     const write = await session.insist({ ...ask, value }, since, (w) => w.isAnswered || isFinal(w));
     if (!write.isAnswered) return bad(write);
@@ -87,13 +91,14 @@ async function firstBadAnswer(session: TrialSession, replicas: readonly string[]
 }
 
 /** Whether an answer shows a wrong API, which waiting won't fix. */
-const isFinal = ({ kind, status = 0, failure }: StoreRequest) =>
+const isFinal = ({ kind, status = 0, failure, referrals, isAnswered }: StoreRequest) =>
   failure === 'invalid' ||
-  [400, 405, 415, 501].includes(status) ||
-  (kind === 'write' && status === 404);
+  (!referrals &&
+    !isAnswered &&
+    ([400, 405, 415, 501].includes(status) || (kind === 'write' && status === 404)));
 
 async function record(copy: Copy, order: TrialOrder, stage: Stage): Promise<TrialRecording> {
-  const session = new TrialSession(copy, order.port);
+  const session = new TrialSession(copy, order, stage.referralUs);
   const faults = new TrialFaults(order.replicas.length);
   await playEvents(session, faults, order, stage.key);
   await session.drain();

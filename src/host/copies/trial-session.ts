@@ -2,10 +2,11 @@
  * The clients of one trial, and the limits within which its copy of the cluster runs.
  * Untranslated: its strings are chaos commands.
  */
-import { TRIAL_LIMITS, type Doubt, type SingleRequest, type StoreRequest } from '../../api';
+import { TRIAL_LIMITS, type Doubt, type StoreRequest, type TrialOrder } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import type { NodeResult } from '../../sim/loop';
 import type { Copy } from './copy';
+import { StoreClient, type Ask } from './store-client';
 import { Wiretap } from './wiretap';
 
 /** A trial's work is limited in simulation steps, so that it gets equally far on every computer. */
@@ -19,35 +20,19 @@ export class NoVerdict extends Error {
   }
 }
 
-export interface Ask {
-  readonly node: string;
-  readonly key: string;
-  readonly phase: StoreRequest['phase'];
-  /** The value to write. A read has none. */
-  readonly value?: string | undefined;
-}
-
-function storeRequest({ phase, value }: Ask, sent: SingleRequest, endedAt: number): StoreRequest {
-  const { status = 0, answer = '' } = sent;
-  const isOk = status >= 200 && status < 300;
-  const common = { ...sent, phase, endedAt };
-  if (value !== undefined) return { ...common, kind: 'write', value, isAnswered: isOk };
-  const isAnswered = isOk || status === 404;
-  return { ...common, kind: 'read', value: isOk ? answer.trim() : undefined, isAnswered };
-}
-
 export class TrialSession {
   readonly wiretap: Wiretap;
-  private readonly ended = new Map<string, StoreRequest>();
-  private readonly open = new Map<string, Ask>();
+  readonly client: StoreClient;
   readonly startedAt: number;
   private readonly lastStep: number;
   private doubt: Doubt | undefined;
 
   constructor(
     private readonly copy: Copy,
-    private readonly port: number,
+    order: TrialOrder,
+    referralUs: number | undefined,
   ) {
+    this.client = new StoreClient(copy, order, referralUs);
     this.wiretap = new Wiretap(copy.loop);
     this.startedAt = this.now;
     this.lastStep = this.steps() + MAX_STEPS;
@@ -63,12 +48,12 @@ export class TrialSession {
 
   /** The requests that have ended, in the order of sending. */
   requests(): StoreRequest[] {
-    return [...this.ended.values()].sort((a, b) => a.sentAt - b.sentAt);
+    return [...this.client.ended.values()].sort((a, b) => a.sentAt - b.sentAt);
   }
 
   /** The number of messages that the replicas have sent so far, to each other and to clients. */
   messageCount(): number {
-    return this.wiretap.count + this.ended.size;
+    return this.wiretap.count + this.client.ended.size;
   }
 
   async chaos(line: string): Promise<void> {
@@ -77,27 +62,27 @@ export class TrialSession {
   }
 
   async runTo(limit: number, stops?: () => boolean): Promise<void> {
-    await this.copy.runTo(limit, () => {
-      this.collect();
-      if (this.steps() > this.lastStep) this.doubt ??= { kind: 'too-much-work' };
-      return this.doubt !== undefined || stops?.() === true;
-    });
-    if (this.doubt) throw new NoVerdict(this.doubt);
+    const { client } = this;
+    do {
+      await client.sendDue((line) => this.chaos(line));
+      await this.copy.runTo(limit, () => {
+        client.collect();
+        if (this.steps() > this.lastStep) this.doubt ??= { kind: 'too-much-work' };
+        return this.doubt !== undefined || client.hasDue || stops?.() === true;
+      });
+      if (this.doubt) throw new NoVerdict(this.doubt);
+    } while (client.hasDue);
   }
 
-  /** Sends a request without waiting for it, and returns its ID. */
-  async send(ask: Ask): Promise<string> {
-    const { node, key, value } = ask;
-    const request = value === undefined ? `GET /kv/${key}` : `PUT /kv/${key} ${value}`;
-    await this.chaos(`traffic send ${node} ${this.port} ${request}`);
-    const flow = this.copy.loop.clients.singles.latest;
-    this.open.set(flow, ask);
-    return flow;
+  /** Sends a request without waiting for it. */
+  send(ask: Ask): Promise<void> {
+    this.client.add(ask);
+    return this.client.sendDue((line) => this.chaos(line));
   }
 
   /** Runs until every request has ended. */
   drain(): Promise<void> {
-    return this.runTo(Infinity, () => this.open.size === 0);
+    return this.runTo(Infinity, () => this.client.isIdle);
   }
 
   /** Repeats a request until its answer is good, or the time is up. Returns the most telling attempt. */
@@ -108,23 +93,15 @@ export class TrialSession {
   ): Promise<StoreRequest> {
     let telling: StoreRequest | undefined;
     for (;;) {
-      const flow = await this.send(ask);
+      const attempt = { ...ask };
+      await this.send(attempt);
       await this.drain();
-      const request = this.ended.get(flow)!;
+      const request = this.client.ended.get(attempt)!;
       if (isGood(request)) return request;
       // A replica that crashes on each request mostly refuses connections, which hides the cause.
       if (request.failure !== 'refused') telling = request;
       if (this.now >= since + TRIAL_LIMITS.recoveryUs) return telling ?? request;
       await this.runTo(this.now + RETRY_US);
-    }
-  }
-
-  private collect(): void {
-    for (const [flow, ask] of this.open) {
-      const sent = this.copy.loop.clients.singles.get(flow);
-      if (sent?.endedAt === undefined) continue;
-      this.ended.set(flow, storeRequest(ask, sent, sent.endedAt));
-      this.open.delete(flow);
     }
   }
 

@@ -1,5 +1,6 @@
 /** A store's promise, as a check states it, and the replicas that must keep it. */
-import { replicasAmong, type ContainerSummary, type NodeScreen, type Trial } from '../../api';
+import { replicasAmong, type ContainerSummary, type NodeScreen } from '../../api';
+import type { StoreApi, Trial } from '../../api';
 
 export type StorePromise =
   | { readonly kind: 'durable' | 'fresh' }
@@ -8,6 +9,7 @@ export type StorePromise =
 export interface StoreGoal {
   readonly port: number;
   readonly promise: StorePromise;
+  readonly api?: StoreApi | undefined;
   /** The check passes when a trial breaks the promise. */
   readonly expectsFailure?: boolean;
   /** The lab's stored trials. */

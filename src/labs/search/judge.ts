@@ -36,6 +36,7 @@ function refusal(history: History, { faults }: TrialRecording): Violation | unde
   const request = history.find(
     (each) =>
       !each.isAnswered &&
+      !each.referrals &&
       each.endedAt < calmUntil &&
       !history.some((other) => overlap(each, other)),
   );

@@ -11,7 +11,8 @@ export function witnessesOf(violation: Violation): StoreRequest[] {
   switch (violation.kind) {
     case 'lost': {
       const { write, reads } = violation;
-      return [write, ...reads.filter(({ node }) => node === write.node)];
+      const read = reads.find(({ node }) => node === write.node) ?? reads[0];
+      return read ? [write, read] : [write];
     }
     case 'disagree':
       return [...violation.reads];

@@ -87,7 +87,7 @@ const UNPLAYABLE = { kind: 'not-ready', problem: { kind: 'unplayable' } } as con
 async function search(goal: StoreGoal, options: SearchOptions, count: number, shrinks: boolean) {
   const { screens, open, seed = 0, signal, onProgress } = options;
   if (Object.keys(screens).length > MAX_NODES) return UNPLAYABLE;
-  const { port, promise, trials } = goal;
+  const { port, promise, api, trials } = goal;
   const replicas = replicasOf(screens, port).map(({ node }) => node);
   const problem = problemWith(goal, replicas);
   if (problem) return { kind: 'not-ready', problem } as const;
@@ -97,7 +97,7 @@ async function search(goal: StoreGoal, options: SearchOptions, count: number, sh
 
   const play = async (events: readonly TrialEvent[], saves = false) => {
     signal?.throwIfAborted();
-    const order = { port, replicas, events, settleUs, saves };
+    const order = { port, api, replicas, events, settleUs, saves };
     const { trial = UNPLAYABLE } = await copy.step({ node: replicas[0] ?? '', trial: order });
     signal?.throwIfAborted();
     if (trial.kind !== 'played') return trial;

@@ -1,5 +1,5 @@
 /** The results of a search, as sentences. */
-import { TRIAL_LIMITS } from '../../api';
+import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api';
 import type { StoreProblem, StoreRequest, Violation } from '../../api';
 import { form, plural, t } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
@@ -35,8 +35,8 @@ function afterLoss({ reads }: Violation & { kind: 'lost' }): string {
 }
 
 /** What became of a request that failed. */
-function failed({ node, method, path, status, failure, answer }: StoreRequest): string {
-  const request = `${method} ${path.replace(/[^/]+$/, 'KEY')}`;
+function failed({ node, method, path, key, status, failure, answer }: StoreRequest): string {
+  const request = `${method} ${path.replace(key ?? /[^/]+$/, 'KEY')}`;
   const seconds = TRIAL_LIMITS.requestUs / SECOND_US;
   const text = quoted(answer);
   if (failure === 'timeout') return t`${node} didn't answer ${request} within ${seconds} seconds.`;
@@ -73,16 +73,27 @@ export function violationText(violation: Violation): string {
   }
 }
 
-function badAnswer({ request, expected }: StoreProblem & { kind: 'bad-answer' }): string {
-  const { kind, status, isAnswered } = request;
+function badAnswer({ request, expected, api }: StoreProblem & { kind: 'bad-answer' }): string {
+  const { kind, status, isAnswered, referrals, answer } = request;
+  const { field, absent } = api ?? DEFAULT_STORE_API;
+  const valueRule =
+    field === undefined
+      ? t`A read must return the written value, and nothing else.`
+      : t`A read must return JSON with the written value in the field “${field}”.`;
   if (expected !== undefined && isAnswered)
-    return `${saved({ ...request, value: expected })} ${returnedLater(request)} ${t`GET /kv/KEY must return the body of the PUT, and nothing else.`}`;
+    return `${saved({ ...request, value: expected })} ${returnedLater(request)} ${valueRule}`;
   if (status === undefined) return failed(request);
-  const rule =
-    kind === 'write'
-      ? t`A store acknowledges a write with a 2xx status.`
-      : t`A store answers 200 with the value, or 404 if the key is absent.`;
-  return `${failed(request)} ${rule}`;
+  const text = quoted(answer);
+  const rule = () => {
+    if (referrals) return t`The client followed it, but found no leader.`;
+    if (kind === 'write') return t`A store acknowledges a write with a 2xx status.`;
+    if (expected !== undefined) return valueRule;
+    return absent === DEFAULT_STORE_API.absent
+      ? t`A store answers 200 with the value, or 404 if the key is absent.`
+      : t`The key was absent, so the answer had to match “${absent}”.`;
+  };
+  const body = text === '' || text.startsWith('<') ? [] : [t`Its body was “${text}”.`];
+  return [failed(request), ...body, rule()].join(' ');
 }
 
 /** Why no trial was played, or why one has no verdict. */

@@ -1,6 +1,7 @@
 /** The `chaos traffic` command. Traffic is not a fault, so `chaos undo` and `chaos mend` leave it alone. */
-import { SECOND_US } from '../../../lib/base';
+import { SECOND_US, decodeUtf8 } from '../../../lib/base';
 import {
+  SINGLE_METHODS,
   settingWords,
   sumOfCounts,
   type AnswerTime,
@@ -15,6 +16,7 @@ import { TIMEOUT_US, clientSettings } from './retries';
 import type { SingleOrder, Singles } from './singles';
 
 const MAX_PORT = 65535;
+const MAX_SHOWN_LENGTH = 200;
 
 /** The clients that send the requests, whether simulated or real. */
 export interface TrafficSource {
@@ -36,7 +38,7 @@ export interface TrafficSource {
 const USAGE = `usage: chaos traffic PORT RATE [/PATH] [KEY=VALUE...] [on NODE...]
        chaos traffic add NAME port=PORT [KEY=VALUE...]
        chaos traffic rate RATE [NAME]
-       chaos traffic send NODE PORT METHOD /PATH [BODY]
+       chaos traffic send NODE PORT METHOD /PATH [BODY [TYPE]]
        chaos traffic [status|stop|reset]`;
 
 const NO_TRAFFIC = 'no traffic; start it with "chaos traffic PORT RATE"';
@@ -107,13 +109,18 @@ function sendOne(clients: TrafficSource, words: Words, cause: number): string {
   if (!clients.sendOne) throw new ChaosError('"traffic send" needs a simulated cluster', 1);
   const node = words.node();
   const port = wholeNumber(words.take('PORT'), 'PORT', MAX_PORT);
-  const method = words.value('method', 'PUT', (word) => /^(GET|PUT|POST|DELETE)$/.exec(word)?.[0]);
+  const method = words.value('method', 'PUT', (word) => SINGLE_METHODS.find((m) => m === word));
   const path = words.value('path', '/kv/fruit', (word) => /^\/[!-~]*$/.exec(word)?.[0]);
-  const body = words.peek() === undefined ? '' : words.take('BODY');
+  const text = words.peek() === undefined ? '' : words.take('BODY');
+  const type = words.peek()?.includes('/') ? words.take('TYPE') : undefined;
+  const body = type ? text.replace(/(%[\da-f]{2})+/gi, decodeEscapes) : text;
   words.end();
-  clients.sendOne({ node, port, method, path, body }, cause);
+  clients.sendOne({ node, port, method, path, body, type: type ?? 'text/plain' }, cause);
   return `sent ${method} ${path} to ${node}; "chaos traffic status" prints the answer\n`;
 }
+
+const decodeEscapes = (escapes: string) =>
+  decodeUtf8(Uint8Array.from(escapes.slice(1).split('%'), (hex) => parseInt(hex, 16)));
 
 function describeSingle({
   node,
@@ -123,7 +130,8 @@ function describeSingle({
   failure,
   answer,
 }: SingleRequest): string {
-  const outcome = code === undefined ? (failure ?? 'waiting') : `${code} ${JSON.stringify(answer)}`;
+  const start = JSON.stringify(answer?.slice(0, MAX_SHOWN_LENGTH));
+  const outcome = code === undefined ? (failure ?? 'waiting') : `${code} ${start}`;
   return `${method} ${path} to ${node}: ${outcome}\n`;
 }
 

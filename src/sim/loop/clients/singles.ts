@@ -4,7 +4,7 @@ import { HttpReader, TRIAL_LIMITS, type FailureReason, type SingleRequest } from
 import type { Exchange, Request } from './request';
 
 const MAX_KEPT = 100;
-const MAX_ANSWER_LENGTH = 200;
+const MAX_ANSWER_LENGTH = 4000;
 
 export interface SingleOrder {
   readonly node: string;
@@ -12,13 +12,14 @@ export interface SingleOrder {
   readonly method: string;
   readonly path: string;
   readonly body: string;
+  readonly type: string;
 }
 
 export function singleExchange(order: SingleOrder, address: string): Exchange {
-  const { port, method, path, body } = order;
+  const { port, method, path, body, type } = order;
   const head = [`${method} ${path} HTTP/1.1`, `Host: ${address}:${port}`, 'Connection: close'];
   if (body !== '' || method !== 'GET')
-    head.push('Content-Type: text/plain', `Content-Length: ${encodeUtf8(body).length}`);
+    head.push(`Content-Type: ${type}`, `Content-Length: ${encodeUtf8(body).length}`);
   const text = encodeUtf8(`${head.join('\r\n')}\r\n\r\n${body}`);
   return { text, timeoutUs: TRIAL_LIMITS.requestUs, expect: [100, 999], keepAlive: false };
 }
@@ -60,7 +61,8 @@ export class Singles {
     const reader = new HttpReader('answer');
     const body = reader.feed(bytes);
     const answer = decodeUtf8(failure ? bytes : body).slice(0, MAX_ANSWER_LENGTH);
-    const outcome = failure ? { failure } : { status: reader.head?.status ?? 0 };
+    const { status = 0, location } = reader.head ?? {};
+    const outcome = failure ? { failure } : { status, ...(location && { location }) };
     this.byFlow.set(packet.flow, { ...sent, endedAt, answer, ...outcome });
   }
 }
