@@ -5,8 +5,8 @@ import { form, plural, t } from '../../../i18n';
 import type { Demo } from '../../../host';
 import { markdownHtml } from '../../../labs/markdown';
 import { useIsNarrow } from '../../kit/use-is-phone';
-import { ScenePicture } from '../../views/diagram/ScenePicture';
 import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
+import { MovingStill } from './MovingStill';
 import { demoAfter } from './order';
 import { stillsOf } from './stills';
 import { whatIfQuestion } from '../what-if-question';
@@ -27,7 +27,7 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
     addEventListener('keydown', listen);
     return () => removeEventListener('keydown', listen);
   });
-  const { scene, view, highlight, text, notes, seconds } = stills[at]!;
+  const { text, notes, seconds } = stills[at]!;
   const number = at + 1;
   const total = stills.length;
   const next = demoAfter(demo);
@@ -50,7 +50,7 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
         <a href={`?stage=${demo.name}`}>{t`Run it live`}</a>
       </div>
       <div className="explainer-picture" onClick={() => move(1)}>
-        <ScenePicture scene={scene} view={view} highlight={highlight} isNarrow={isNarrow} />
+        <MovingStill key={at} still={stills[at]!} isNarrow={isNarrow} />
       </div>
       <div
         className="explainer-text"

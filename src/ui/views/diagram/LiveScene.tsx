@@ -14,7 +14,7 @@ type Props = ComponentProps<typeof ScenePicture>;
 
 interface MovingProps extends Props {
   readonly moment: Moment;
-  readonly facts?: InFlightFacts;
+  readonly facts?: InFlightFacts | undefined;
 }
 
 /** A scene of a recording, which knows a few of its requests. */

@@ -1,0 +1,40 @@
+/** A still in the gallery's player, with the stage's motion of requests and timers. */
+import { useEffect, useState } from 'react';
+import { useIsStill } from '../../kit/theme/use-is-still';
+import { MovingScene } from '../../views/diagram/LiveScene';
+import { ScenePicture } from '../../views/diagram/ScenePicture';
+import { LEAD_US, repeated, rewound } from './still-motion';
+import type { Still } from './stills';
+
+interface Props {
+  readonly still: Still;
+  readonly isNarrow: boolean;
+}
+
+/** The painter moves the requests between two of these. */
+const STEP_MS = 125;
+
+export function MovingStill({ still: { scene, view, highlight }, isNarrow }: Props) {
+  const isStill = useIsStill();
+  const [startMs] = useState(() => performance.now());
+  const [atMs, setAtMs] = useState(startMs);
+  const us = Math.round((atMs - startMs) * 1000);
+  const isMoving = !isStill && (us < LEAD_US || scene.inFlight !== undefined);
+  useEffect(() => {
+    if (!isMoving) return undefined;
+    const timer = setInterval(() => setAtMs(performance.now()), STEP_MS);
+    return () => clearInterval(timer);
+  }, [isMoving]);
+  if (isStill)
+    return <ScenePicture scene={scene} view={view} highlight={highlight} isNarrow={isNarrow} />;
+  return (
+    <MovingScene
+      scene={rewound(scene, Math.max(0, LEAD_US - us))}
+      facts={repeated(scene, us)}
+      moment={{ now: (scene.now ?? 0) + us, atMs, speed: 1, stretch: 1 }}
+      view={view}
+      highlight={highlight}
+      isNarrow={isNarrow}
+    />
+  );
+}
