@@ -20,6 +20,10 @@ export const withNotes = (known: readonly string[], output: string): readonly st
     ? [...new Set([...known, ...(output.match(NOTE) ?? [])])]
     : known;
 
+/** A program that lacks only a type check runs as it would with one. */
+export const isTypeCheckNote = (note: string): boolean =>
+  /^[\w+-]+: not simulated: type checking\b/.test(note);
+
 /** The image label that lists what the build didn't compile, check, run or download. */
 export const NOTES_LABEL = 'drydock.not-simulated';
 const SEPARATOR = ' | ';

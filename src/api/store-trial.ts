@@ -150,6 +150,8 @@ export type StoreProblem =
       readonly expected?: string;
       readonly api?: StoreApi | undefined;
     }
+  /** A folder's store didn't get to run. `reason` is a sentence. */
+  | { readonly kind: 'undeployed'; readonly reason: string }
   /** The cluster is too large, real, or runs an older simulator build. */
   | { readonly kind: 'unplayable' }
   | Doubt;

@@ -14,6 +14,7 @@ Commands:
   real     Serve the page with real Docker engines (requires root on Linux)
   site     Export the page as a static site or a single HTML file
   try      Find out which failures would break a stack
+  break    Search a replicated store for a lost write or another failure
   labs     Check labs and verify their solutions
   compare  Play a lab or a saved run on the simulator and on real engines
   class    Run a live class, and watch your students' progress
@@ -46,6 +47,7 @@ async function main([word = '', ...rest]: readonly string[]): Promise<void> {
   }
   if (word === 'compare') return (await import('./compare/main')).runCompare(rest);
   if (word === 'try') return (await import('./try/main')).runTry(rest);
+  if (word === 'break') return (await import('./break/main')).runBreak(rest);
   if (word === 'class') return (await import('./class/main')).runClass(rest);
   if (word === 'grade') return (await import('./class/grade')).runGrade(rest);
   if (word === 'grades') return (await import('./class/grades')).runGrades(rest);

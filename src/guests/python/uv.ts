@@ -8,6 +8,7 @@ import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { errNotSimulated } from '../builders/stand-in';
 import { pip } from './pip';
 import { makeEnvironments } from './sites';
+import { tomlList } from './toml-list';
 
 const err = (text: string) => sys.write(2, `${text}\n`);
 
@@ -104,7 +105,9 @@ function* installProject(tool: string, args: readonly string[], start: ProcessSt
   }
   const wishes = wishesIn(
     text,
-    !args.some((arg) => /^--(no-dev|without|only|system|deploy)/.test(arg)),
+    !/(^| )--(no-dev|no-default-groups|no-group[ =]dev|without|only|system|deploy)/.test(
+      args.join(' '),
+    ),
   );
   if (wishes.length === 0) return 0;
   return yield* pip(yield* inEnvironment(tool, start, args), ['install', '-q', ...wishes]);
@@ -112,15 +115,10 @@ function* installProject(tool: string, args: readonly string[], start: ProcessSt
 
 /** Names and versions: a list of requirements, or a table of them as poetry and pipenv write it. */
 function wishesIn(text: string, withDev: boolean): string[] {
-  const lists = [
-    /^dependencies\s*=\s*\[([^\]]*)\]/m,
-    ...(withDev ? [/^dev\s*=\s*\[([^\]]*)\]/m] : []),
-  ];
-  const listed = lists.flatMap((list) =>
-    [...(list.exec(text)?.[1] ?? '').matchAll(/["']([^"';]+)[^"']*["']/g)].map(([, wish]) =>
-      wish!.trim(),
-    ),
-  );
+  const listed = [
+    ...(tomlList(text, 'dependencies') ?? []),
+    ...((withDev && tomlList(text, 'dev')) || []),
+  ].map((wish) => wish.split(';')[0]!.trim());
   const tables = text.matchAll(/^\[(packages|tool\.poetry\.dependencies)\]\n([^[]*)/gm);
   const tabled = [...tables].flatMap(([, , table = '']) =>
     [...table.matchAll(/^"?([\w.-]+)"?\s*=\s*(?:"([^"]*)"|\{.*?version\s*=\s*"([^"]*)")?/gm)].map(

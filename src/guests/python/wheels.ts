@@ -11,6 +11,7 @@ import { sys, type Sys } from '../../linux/kernel';
 import type { Package } from './packages/catalog';
 import { native } from './packages/entry';
 import { markerHolds } from './markers';
+import { tomlList } from './toml-list';
 
 /** By their paths below the archive's or the project's folder. */
 export type Contents = ReadonlyMap<string, Uint8Array>;
@@ -150,13 +151,15 @@ function aboutProject(files: Contents, short: string) {
     new RegExp(`\\b${key}\\s*=\\s*["']([^"']+)["']`).exec(setup)?.[1] ??
     new RegExp(`^${key}\\s*=\\s*(.+)$`, 'm').exec(config)?.[1]?.trim();
   const list =
-    /^dependencies\s*=\s*\[((?:[^\]"']|"[^"]*"|'[^']*')*)\]/m.exec(settings)?.[1] ??
     /install_requires\s*=\s*\[((?:[^\]"']|"[^"]*"|'[^']*')*)\]/.exec(setup)?.[1] ??
     /^install_requires\s*=\s*((?:\n?[ \t]+.+|.+)*)/m
       .exec(config)?.[1]
       ?.replace(/^\s*(.+)$/gm, '"$1"');
-  const requires = [...(list ?? '').matchAll(/"([^"]+)"|'([^']+)'/g)]
-    .map(([, double, single]) => readRequirement((double ?? single)!))
+  const strings = [...(list ?? '').matchAll(/"([^"]+)"|'([^']+)'/g)];
+  const requires = (
+    tomlList(settings, 'dependencies') ?? strings.map(([, double, single]) => (double ?? single)!)
+  )
+    .map((each) => readRequirement(each))
     .filter(({ marker }) => markerHolds(marker, short));
   return {
     name: valueOf('name') ?? '',

@@ -146,8 +146,9 @@ export class Copy {
     return { isOk: exitCode === 0, text: text.trim() };
   }
 
-  write(node: string, path: string, text: string, mode = 0o644): void {
-    this.loop.give(node, { kind: 'write-file', path, data: encodeUtf8(text), mode });
+  write(node: string, path: string, content: string | Uint8Array, mode = 0o644): void {
+    const data = typeof content === 'string' ? encodeUtf8(content) : content;
+    this.loop.give(node, { kind: 'write-file', path, data, mode });
   }
 
   async look(node: string, path: string) {

@@ -71,13 +71,14 @@ export class FleetSandbox implements Sandbox {
   private async apply({ files = [], chaos = [], commands = [] }: SandboxStep) {
     const { copy } = this;
     let stdout = '';
-    for (const { node, path, text } of files) copy.write(node, path, text);
+    for (const file of files)
+      copy.write(file.node, file.path, 'text' in file ? file.text : file.data, file.mode);
     for (const line of chaos) {
       const { isOk, text } = await copy.chaos(line);
       if (!isOk) return { stdout, error: text };
     }
-    for (const { node, command } of commands) {
-      const answer = await copy.exec({ node, command }, { until: copy.loop.now + COMMAND_US });
+    for (const { node, command, limitUs = COMMAND_US } of commands) {
+      const answer = await copy.exec({ node, command }, { until: copy.loop.now + limitUs });
       stdout += answer.stdout;
       if (answer.exitCode === 0) continue;
       const error = answer.stderr.trim() || english`This command didn't succeed: ${command}`;

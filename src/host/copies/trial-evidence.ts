@@ -2,7 +2,7 @@
  * Evidence of what a store met besides its trial's faults: refusals of the simulator, and Swarm's stops.
  * Untranslated: its strings are API paths.
  */
-import { replicasAmong } from '../../api';
+import { isTypeCheckNote, replicasAmong } from '../../api';
 import type { ContainerDetails, ContainerSummary, Doubt, Evidence, TrialOrder } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import type { Copy } from './copy';
@@ -53,7 +53,8 @@ export async function evidenceSince(copy: Copy, since: number, replicas: readonl
 /** The first refusal that a container met. It may be a replica's database, so any container counts. */
 export function refusalIn(evidence: readonly NodeEvidence[]): Doubt | undefined {
   for (const { fact, node, container } of evidence)
-    if (fact.kind === 'not-simulated' && container) return { ...fact, node };
+    if (fact.kind === 'not-simulated' && container && !isTypeCheckNote(fact.text))
+      return { ...fact, node };
   return undefined;
 }
 

@@ -9,9 +9,12 @@ import type { Patch } from './patch';
 export interface SandboxStep {
   /** The snapshot to restore. Number 0 is the cluster as it was when the sandbox opened. */
   readonly restore?: number;
-  readonly files?: readonly { node: string; path: string; text: string }[];
+  readonly files?: readonly ({ node: string; path: string; mode?: number } & (
+    | { text: string }
+    | { data: Uint8Array }
+  ))[];
   readonly chaos?: readonly string[];
-  readonly commands?: readonly { node: string; command: string }[];
+  readonly commands?: readonly { node: string; command: string; limitUs?: number }[];
   readonly trial?: TrialOrder;
   readonly forUs?: number;
   /** The number for a new snapshot, which replaces an earlier one with that number. */

@@ -61,7 +61,8 @@ export type SearchResult =
   | Failure
   /** `count` trials had a verdict, and `doubts` has an entry for each that had none. */
   | { readonly kind: 'no-failure'; readonly count: number; readonly doubts: readonly Doubt[] }
-  | { readonly kind: 'not-ready'; readonly problem: StoreProblem };
+  /** `output` is the end of what a build or a replica printed. */
+  | { readonly kind: 'not-ready'; readonly problem: StoreProblem; readonly output?: string };
 
 /** Plays the stored trials and then seeded ones, and shrinks the first that fails. Its run is saved. */
 export const breakStore = (goal: StoreGoal, options: SearchOptions): Promise<SearchResult> =>

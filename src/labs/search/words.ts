@@ -108,6 +108,8 @@ export function problemText(problem: StoreProblem): string {
       return t`The trials need a replica on ${problem.node}.`;
     case 'bad-answer':
       return badAnswer(problem);
+    case 'undeployed':
+      return problem.reason;
     case 'unplayable':
       return t`Trials can't be played on this cluster.`;
     case 'not-simulated':

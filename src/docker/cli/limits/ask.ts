@@ -18,7 +18,7 @@ export interface PlannedBuild {
 }
 
 /** Names of the context files that determine what the image installs and starts. */
-const TELLING = /^(package\.json|go\.mod)$|requirements[\w.-]*\.txt$|\.sh$/;
+const TELLING = /^(package\.json|go\.mod|pyproject\.toml)$|requirements[\w.-]*\.txt$|\.sh$/;
 const SKIPPED = /^(\.git|node_modules|vendor|\.venv|__pycache__)$/;
 const LEVELS_MAX = 4;
 const FOLDERS_MAX = 200;

@@ -125,6 +125,7 @@ export const SYSTEM: Readonly<Record<string, Native>> = {
       return [sliceOf(found.map((each) => toBytes(each.name)).sort()), ''];
     },
   },
+  'os.random': { plain: (vm: Vm) => vm.chance() >>> 0 },
   'os.change': { waits: change },
   'os.ask': { waits: ask },
   'os.Getpid': { waits: () => sys.getpid() },

@@ -6,6 +6,7 @@ import {
   programsOf,
   pythonPackageAhead,
   limitOfNpmProgram,
+  tomlList,
 } from '../../../guests';
 import { limitOfProgram } from './programs';
 
@@ -41,6 +42,12 @@ export function installedBy(words: readonly string[], files: Texts): Installed |
   const isModule = /^python[\d.]*$/.test(tool) && args[0] === '-m' && args[1] === 'pip';
   if (isModule) return installedBy(['pip', ...args.slice(2)], files);
   if (/^pip[\d.]*$/.test(tool) && verb === 'install') return pythonPackages(args.slice(1), files);
+  if (tool === 'uv' && verb === 'pip') return installedBy(args.slice(args.indexOf(verb)), files);
+  if (/^(uv sync|poetry install)$/.test(`${tool} ${verb}`))
+    return pythonPackages(
+      tomlList(fileNamed('pyproject.toml', files) ?? '', 'dependencies') ?? [],
+      files,
+    );
   if (/^(npm|yarn|pnpm)$/.test(tool) && /^(install|i|ci|add|)$/.test(verb))
     return nodePackages(
       names,

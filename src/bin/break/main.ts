@@ -1,0 +1,123 @@
+/** `drydock break`: searches folders' stores for a broken promise, and prints the verdicts. */
+import { accessSync, constants, mkdirSync, mkdtempSync, statSync } from 'node:fs';
+import { availableParallelism, tmpdir, totalmem } from 'node:os';
+import { join, resolve } from 'node:path';
+import { LINK_MODE, workingTree } from '../../backend/snapshots/folder-tree';
+import { installWorkers } from '../../host/node/worker-threads';
+import { replaceFileSync } from '../../host/node/write-file';
+import { breakFolder, type FolderProgress, type StoreFile } from '../../labs/break';
+import { StandIns, withoutSecrets } from '../../labs/folders';
+import { workerPool, type Pool } from '../../model/try';
+import { print, printError, printJson } from '../labs/print';
+import { tuneCompiler } from '../v8-tuning';
+import { parseOptions, USAGE, type Options } from './options';
+import { needsFile, outcomeOf, progressText, reportText, type Outcome } from './output';
+import { Progress } from './progress';
+
+const EXIT = { passed: 0, failed: 1, noVerdict: 2, interrupted: 130 };
+const WORKER_BYTES = 600 * 2 ** 20;
+
+export async function runBreak(all: readonly string[], pool?: Pool): Promise<void> {
+  const end = all.includes('--') ? all.indexOf('--') : all.length;
+  const own = all.slice(0, end);
+  if (own.includes('--help') || own.includes('-h')) return print(USAGE);
+  try {
+    const options = parseOptions(own, all.slice(end + 1));
+    process.exitCode = await breakAll(options, pool ?? threadPool(options));
+  } catch (error) {
+    const { message } = error as Error;
+    printError(message);
+    if (own.includes('--json')) printJson({ error: message });
+    process.exitCode = EXIT.noVerdict;
+  }
+}
+
+/** By default, uses up to half of the computer's memory, or of its container's. */
+function threadPool({ jobs }: Options): Pool {
+  installWorkers();
+  tuneCompiler();
+  const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
+  const fitting = Math.max(1, Math.floor(memory / 2 / WORKER_BYTES));
+  return workerPool(jobs ?? Math.min(availableParallelism(), fitting));
+}
+
+/** A link to the run contains the files, so they are read by the rule for folders, without their secrets. */
+function filesOf(folder: string, tell: (line: string) => void): StoreFile[] {
+  const stats = statSync(folder, { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) throw new Error(stats ? "it isn't a folder" : "it doesn't exist");
+  const { files } = workingTree(resolve(folder), ['Dockerfile', '.dockerignore']);
+  const links = files.filter(({ mode }) => mode === LINK_MODE);
+  const regular = files.filter(({ mode }) => mode !== LINK_MODE);
+  const safe = withoutSecrets(regular, new StandIns());
+  for (const path of [...safe.keys, ...safe.archives]) tell(`left out ${path}, which has secrets`);
+  for (const path of safe.changed) tell(`replaced the secrets in ${path} with stand-ins`);
+  return [
+    ...safe.files.map((file) => ({ ...file, mode: parseInt(file.mode, 8) & 0o777 })),
+    ...links.map((file) => ({ ...file, mode: 'link' as const })),
+  ];
+}
+
+/** Writes runs to files that are named after their folders. */
+function runWriter({ save }: Options) {
+  if (save !== undefined) {
+    mkdirSync(save, { recursive: true });
+    accessSync(save, constants.W_OK);
+  }
+  let target = save;
+  const used = new Set<string>();
+  return (outcome: Outcome): Outcome => {
+    target ??= mkdtempSync(join(tmpdir(), 'drydock-break-'));
+    const stem =
+      outcome.folder
+        .match(/[\p{L}\p{N}_]+/gu)
+        ?.join('-')
+        .slice(-60) ?? 'store';
+    let name = stem;
+    for (let count = 2; used.has(name.toLowerCase()); count++) name = `${stem}-${count}`;
+    used.add(name.toLowerCase());
+    const file = join(target, `${name}-run.txt`);
+    replaceFileSync(file, `${outcome.link}\n`);
+    return { ...outcome, file };
+  };
+}
+
+async function breakAll(options: Options, pool: Pool): Promise<number> {
+  const { folders, settings, seed, trialCount } = options;
+  const withFile = runWriter(options);
+  const progress = new Progress(folders.length);
+  const stopper = new AbortController();
+  const { signal } = stopper;
+
+  async function test(folder: string): Promise<Outcome> {
+    const onProgress = (now: FolderProgress) => progress.show(folder, progressText(now));
+    try {
+      const files = filesOf(folder, (line) => progress.tell(`${folder}: ${line}`));
+      const how = { pool, seed, trialCount, signal, onProgress };
+      return outcomeOf(folder, await breakFolder(files, settings, how), options);
+    } catch (error) {
+      const why = signal.aborted ? 'it was interrupted' : (error as Error).message;
+      const reason = `The folder wasn't tested, because ${why}.`;
+      const problem = { kind: 'undeployed', reason } as const;
+      return outcomeOf(folder, { kind: 'not-ready', problem }, options);
+    } finally {
+      progress.finish(folder);
+    }
+  }
+
+  const stop = () => stopper.abort();
+  process.once('SIGINT', stop);
+  const found: Outcome[] = [];
+  const waiting = folders.entries();
+  const work = async () => {
+    for (const [i, folder] of waiting) found[i] = await test(folder);
+  };
+  await Promise.all(Array.from({ length: pool.size }, work));
+  process.off('SIGINT', stop);
+  const outcomes = found.map((each) => (needsFile(each, options) ? withFile(each) : each));
+  if (options.json) printJson({ stores: outcomes });
+  else print(reportText(outcomes, options));
+  const has = (verdict: Outcome['verdict']) => outcomes.some((each) => each.verdict === verdict);
+  if (signal.aborted) return EXIT.interrupted;
+  if (has('failure')) return EXIT.failed;
+  return has('no-verdict') ? EXIT.noVerdict : EXIT.passed;
+}

@@ -1,0 +1,91 @@
+/** The options of `drydock break`. */
+import { parseArgs } from 'node:util';
+import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api';
+import { BadSetting, numberIn, readSettings, SETTING_NAMES, templateText } from '../../labs/break';
+import { SEARCH_TRIALS } from '../../labs/search';
+
+const DEFAULT_SITE = 'http://localhost:4173/';
+const MAX_TRIALS = 10_000;
+const MAX_SEED = 100_000;
+const MAX_JOBS = 64;
+const { minReplicas, maxReplicas } = TRIAL_LIMITS;
+
+export const USAGE = `Usage:  drydock break [OPTIONS] FOLDER... [-- ARG...]
+
+Search for a short run in which a replicated key-value store breaks a promise.
+Builds the folder's Dockerfile on a simulated cluster, and starts a replica on
+each node, with ARG... as its arguments. Several folders give a table.
+
+Options:
+      --promise NAME      no-lost-write (default), agreement or no-outdated-value
+      --within SECONDS    Time to reach agreement after healing (default 10)
+      --replicas N        Number of replicas, ${minReplicas} to ${maxReplicas} (default ${minReplicas})
+      --port PORT         The store's port (default: from EXPOSE, or 8000)
+  -e, --env NAME=VALUE    Set a variable. NODE={node} is set by default
+      --trials N          Number of trials (default ${SEARCH_TRIALS})
+      --seed N            Play other trials (default 0)
+      --jobs N            Folders to test at once (default: one for each core)
+      --json              Print the results as JSON
+      --save FOLDER       Write each failing run to a file in FOLDER
+      --site URL          The page that links open (default ${DEFAULT_SITE})
+
+The store's API:
+      --write REQUEST     Method, path and body (default '${templateText(DEFAULT_STORE_API.write)}')
+      --read REQUEST      Method, path and body (default '${templateText(DEFAULT_STORE_API.read)}')
+      --content-type TYPE The bodies' type (default: JSON, a form or plain text)
+      --field PATH        The value's field in a JSON answer, such as data.value
+      --absent ANSWER     The answer for an absent key: a status (default 404),
+                          a text in the body, or "empty"
+      --not-leader ANSWER A follower's refusal: a status, or a text in the body
+                          (default: 421, or an error that mentions a leader)
+
+Placeholders in --env and ARG, with their values for the second replica:
+  {node} node2   {number} 2   {index} 1   {address} 192.168.0.12   {port} 8000
+  {peers} node1,node3   {nodes} node1,node2,node3
+  {peers:http://{node}:{port}} http://node1:8000,http://node3:8000
+
+The exit code is 1 if a store broke its promise, otherwise 2 if one got no
+verdict, and 130 after Ctrl-C.`;
+
+const NAMES = [...SETTING_NAMES, 'trials', 'seed', 'jobs', 'save', 'site'] as const;
+const TEXTS = Object.fromEntries(NAMES.map((name) => [name, { type: 'string' }])) as Record<
+  (typeof NAMES)[number],
+  { type: 'string' }
+>;
+
+function siteOf(text = DEFAULT_SITE): string {
+  if (/^(https?|file):\/\//.test(text) && URL.canParse(text)) return text;
+  throw new BadSetting('site', text, `Use an address such as ${DEFAULT_SITE}.`);
+}
+
+/** `own` are the arguments before `--`, and `args` those after it. */
+export function parseOptions(own: readonly string[], args: readonly string[]) {
+  const { values, positionals } = parseArgs({
+    args: [...own],
+    allowPositionals: true,
+    options: {
+      ...TEXTS,
+      env: { type: 'string', short: 'e', multiple: true, default: [] },
+      json: { type: 'boolean', default: false },
+    },
+  });
+  if (positionals.length === 0) throw new Error(`expected a FOLDER\n\n${USAGE}`);
+  try {
+    return {
+      folders: [...new Set(positionals)],
+      settings: readSettings({ ...values, args }),
+      trialCount: numberIn('trials', values.trials, 1, MAX_TRIALS) ?? SEARCH_TRIALS,
+      seed: numberIn('seed', values.seed, 0, MAX_SEED) ?? 0,
+      jobs: numberIn('jobs', values.jobs, 1, MAX_JOBS),
+      json: values.json,
+      save: values.save,
+      site: siteOf(values.site),
+    };
+  } catch (error) {
+    if (!(error instanceof BadSetting)) throw error;
+    const name = error.setting === 'args' ? 'argument' : `--${error.setting}`;
+    throw new Error(`invalid ${name} "${error.text}": ${error.message}`);
+  }
+}
+
+export type Options = ReturnType<typeof parseOptions>;
