@@ -114,11 +114,9 @@ test('request: traces each hop and shows where a request stopped', async ({ page
   await cluster.waitFor('Demo finished.', 600);
   await view.locator('.hops').getByRole('button', { name: 'Details' }).click();
   await expect(view.locator('.hops')).toContainText('round robin picks');
-  await view
-    .locator('.request-list')
-    .getByRole('button', { name: /timed out/ })
-    .click();
-  await expect(view.locator('.hops-result')).toContainText(
+  await view.getByRole('button', { name: 'Requests, newest first' }).click();
+  await view.getByRole('menuitemradio', { name: /timed out|gave up/ }).click();
+  await expect(view.locator('.request-result')).toContainText(
     'node3 sent the request to node2, but that link was cut',
   );
   await accessible(page);

@@ -3,7 +3,16 @@
  * byte of its answer. Its ID is the connection's flow and the offset of the request's first byte, which both ends
  * derive, so packets carry nothing extra. Health checks and Docker's own connections make no calls.
  */
+import type { HopRecord } from './hops';
 import type { RequestOutcome } from './net-evidence';
+import type { FailureReason } from './request-spots';
+
+/** The number of ended calls that a node keeps, of those that it made and of those that it served. */
+export const CALLS_MAX = 512;
+/** The prefix of the flows of `chaos traffic`. A node's flows start with the node's name. */
+export const CLIENT_FLOWS = 'client/';
+
+export const flowOfCall = (id: string): string => id.replace(/@\d+$/, '');
 
 /** `ended`: the connection closed, and the protocol isn't known to answer. `http` is a status of 500 or more. */
 export type CallOutcome = 'answered' | 'ended' | RequestOutcome;
@@ -39,7 +48,7 @@ export interface CallRecord {
   readonly status: number | undefined;
 }
 
-/** A call as the container that got it saw it. The clients of `chaos traffic` have only this record. */
+/** A call as the container that got it saw it. Most requests of `chaos traffic` have only this record. */
 export interface ServedRecord {
   readonly id: string;
   readonly container: string;
@@ -53,6 +62,21 @@ export interface ServedRecord {
   readonly endedAt: number | undefined;
   readonly isAnswered: boolean;
   readonly status: number | undefined;
+}
+
+/** A request of `chaos traffic` as its client saw it. */
+export interface ClientCall {
+  readonly id: string;
+  readonly entry: string;
+  readonly port: number;
+  readonly label: string | undefined;
+  /** It was sent with `chaos traffic send`. */
+  readonly isSingle: boolean;
+  readonly startedAt: number;
+  readonly endedAt: number | undefined;
+  readonly status: number | undefined;
+  readonly failure: { readonly reason: FailureReason; readonly why: string } | undefined;
+  readonly hops: readonly (HopRecord & { readonly at: number; readonly node: string })[];
 }
 
 /** A node's open calls, and its latest ended ones, by ID. */

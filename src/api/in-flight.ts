@@ -1,5 +1,6 @@
 /** The requests that are under way, as the host reports them for the picture. */
 import { MILLISECOND_US } from '../lib/base';
+import type { ClientCall } from './calls';
 import { spotKey, type FailureReason, type RequestSpot } from './request-spots';
 
 /** A request that has been open for this long counts as waiting. */
@@ -35,6 +36,10 @@ export interface InFlightReport {
   readonly misses: Readonly<Record<string, number>>;
   /** The nodes that get requests without a load balancer. */
   readonly pinned: readonly string[];
+  /** For a subscriber of `call-log`: the latest single requests, and those of the `request:ID` topics. */
+  readonly calls?: readonly ClientCall[];
+  /** The path that the clients ask for. */
+  readonly path?: string;
 }
 
 /** A node that misses this many checks in a row gets no more requests. */

@@ -40,6 +40,8 @@ export interface RequestFailure {
   readonly where: string;
   /** The same, for the picture. Earlier simulator builds lack it. */
   readonly spot?: RequestSpot;
+  /** The ID of its call. Real engines and earlier simulator builds lack it. */
+  readonly id?: string;
   /** A sentence that explains the failure. */
   readonly why: string;
   /** The name of the target. This and the following fields are set only for `chaos traffic add`. */

@@ -120,6 +120,8 @@ export interface NodeScreen {
   readonly timers?: TimersScreen;
   /** Whether a container here has been called by another since the node started. */
   readonly hasCalls?: true;
+  /** The latest such pairs, as `CALLER>CALLED` with the containers' IDs. */
+  readonly callers?: readonly string[];
   readonly calls?: Readonly<Record<string, CallEdge>>;
   readonly callLog?: CallLogScreen;
 }
@@ -131,7 +133,7 @@ export const SCREEN_FIELDS = {
   raft: ['raft'],
   gossip: ['gossip'],
   ports: ['ports'],
-  load: ['load', 'hasCalls'],
+  load: ['load', 'hasCalls', 'callers'],
   calls: ['calls'],
   'call-log': ['callLog'],
   timers: ['timers'],

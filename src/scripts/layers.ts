@@ -291,6 +291,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/model/try/index.ts',
   'src/model/try/survival.ts',
   'src/model/try/words.ts',
+  'src/model/waterfall/index.ts',
   'src/model/why/index.ts',
   'src/model/why/mistakes/index.ts',
   'src/model/why/saved.ts',

@@ -3,7 +3,7 @@
  * request with its ID, or unknown.
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { CallLogScreen } from '../api';
+import { APP_HEADERS, type CallLogScreen } from '../api';
 import { InlineCluster } from '../host/inline';
 import { SECOND_US, decodeUtf8 } from '../lib/base';
 import { CallRecorder } from '../linux/kernel/net/call-recorder';
@@ -49,25 +49,38 @@ function parentsOf({ made, served }: CallLogScreen, since: number) {
   return count;
 }
 
-function play({ files, start, prefix = '', calls = 1 }: Caller) {
+function play({ files, start, stop = 'true', prefix = '', calls = 1 }: Caller) {
   run('docker rm -f app db; rm -rf app; mkdir app');
   for (const [name, text] of Object.entries(files))
     cluster.writeFile('node1', `/root/app/${name}`, `${text}\n`);
   run(start.replaceAll('RUN ', 'docker run -d --network net -v /root/app:/app -w /app '));
   run(`until curl -sf -m 1 127.0.0.1${prefix}/ready; do sleep 1; done`);
   const since = cluster.now;
-  const clients = `for i in $(seq ${REQUESTS}); do curl -s -m 30 "127.0.0.1${prefix}/rq$i?wait=100ms" & done`;
+  // A placeholder passes on only this header.
+  const curl = `curl -s -m 30 -H "${APP_HEADERS.called}: rq$i"`;
+  const clients = `for i in $(seq ${REQUESTS}); do ${curl} "127.0.0.1${prefix}/rq$i?wait=100ms" & done`;
   run(`(${clients}) >/dev/null 2>&1 &`);
   const read = () => cluster.machine('node1').observe(['call-log']).callLog!;
   const isOpen = ({ endedAt }: { endedAt: number | undefined }) => endedAt === undefined;
   cluster.runUntil(() => Object.values(read().served).filter(isOpen).length >= REQUESTS / 4);
   // A copy in mid-request replays every program from its journal.
-  cluster = cluster.clone();
+  const snapshot = cluster.clone();
   cluster.runFor(30 * SECOND_US);
-  return { ...parentsOf(read(), since), total: calls * REQUESTS };
+  const { now } = cluster;
+  const original = read();
+  // A rewind restores a copy of a snapshot, and stops later in mid-request, where the next snapshot is taken.
+  cluster = snapshot.clone();
+  cluster.runFor(SECOND_US / 25);
+  expect(Object.values(read().served).some(isOpen)).toBe(true);
+  cluster = cluster.clone();
+  cluster.runTo(now);
+  const log = read();
+  expect(log).toEqual(original);
+  run(stop);
+  return { ...parentsOf(log, since), total: calls * REQUESTS };
 }
 
-test.each(sample(CALLERS, 7))('$name', (caller) => {
+test.each(sample(CALLERS, 8))('$name', (caller) => {
   const { right, unknown, wrong, total } = play(caller);
   expect(wrong).toBe(0);
   if (caller.isNested) expect({ right, unknown }).toEqual({ right: total, unknown: 0 });

@@ -196,9 +196,10 @@ export interface ClusterUpdate {
  * sent.
  *
  * `outline` switches a large cluster to the compact feed (outline-feed.ts), for all subscribers. In that feed,
- * `node:NAME` asks for a node's details, and `rumor:NAME` for the gossip about it.
+ * `node:NAME` asks for a node's details, and `rumor:NAME` for the gossip about it. `request:ID` adds a
+ * request of `chaos traffic` to `call-log`.
  */
-export type Topic = ScreenPart | 'events' | 'outline' | `${'node' | 'rumor'}:${string}`;
+export type Topic = ScreenPart | 'events' | 'outline' | `${'node' | 'rumor' | 'request'}:${string}`;
 
 /** An incremental update for a saved run, starting at the first input that the receiver doesn't have. */
 export interface RunPart {

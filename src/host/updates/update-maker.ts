@@ -32,6 +32,11 @@ const IDLE_UPDATE_MS = 1000;
 const MAX_XRAY = 1000;
 const MAX_INPUTS = 400;
 
+const followedIn = (topics: readonly Topic[] | undefined) =>
+  topics?.includes('call-log')
+    ? topics.flatMap((topic) => /^request:(.*)/.exec(topic)?.[1] ?? [])
+    : undefined;
+
 export class UpdateMaker {
   private screens!: ScreenSchedule;
   private topics: readonly Topic[] | undefined;
@@ -121,7 +126,8 @@ export class UpdateMaker {
     this.entries = entries;
     const faults = this.takeFaults(whole);
     const requests = this.takeRequests(whole);
-    const inFlight = feed || !this.wants('timers') ? undefined : loop.clients.inFlight();
+    const inFlight =
+      feed || !this.wants('timers') ? undefined : loop.clients.inFlight(followedIn(topics));
     const isBusy =
       inFlight &&
       (requests !== 'unchanged' || inFlight.traveling!.length + inFlight.waiting.length > 0);

@@ -38,6 +38,7 @@ export const REQUEST_GOALS: Goals = {
   'node2 was frozen and thawed': ([node]) => t`${node} was frozen and thawed`,
   'service web forwards port 8080 to port 80': ([name, port, target]) =>
     t`Service ${name} forwards port ${port} to port ${target}`,
+  'service web calls service db': ([name, other]) => t`Service ${name} calls service ${other}`,
   'service web uses image nginx': ([name, image]) => t`Service ${name} uses image ${image}`,
   'service web mounts /etc/hostname at /srv/name': ([name, source, target]) =>
     t`Service ${name} mounts ${source} at ${target}`,

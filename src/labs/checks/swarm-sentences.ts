@@ -7,8 +7,11 @@ import {
   aboutService,
   count,
   leaderOf,
+  NOT_YET,
+  serviceNamed,
   tasksOf,
   unless,
+  yes,
   type CheckResult,
   type LabView,
   type SENTENCES,
@@ -82,7 +85,28 @@ function managersAgree({ screens }: LabView): CheckResult {
   return unless(have >= want, { kind: 'too-few', have, want });
 }
 
+const containersOf = (tasks: readonly Task[]) =>
+  tasks.flatMap(({ Status }) => Status.ContainerStatus?.ContainerID ?? []);
+
+/** Real engines record no calls, so there it is enough that both services run. */
+function callsService(_: Service, [name = '', other = '']: readonly string[], view: LabView) {
+  if (!serviceNamed(view, other)) return unless(false, { kind: 'no-service', name: other });
+  const [callers, called] = [name, other].map((each) =>
+    containersOf(tasksOf(view, each).filter(({ Status }) => Status.State === 'running')),
+  ) as [string[], string[]];
+  const screens = Object.values(view.screens);
+  const pairs = new Set(screens.flatMap((screen) => screen.callers ?? []));
+  const isRecorded = screens.some(({ load }) => load);
+  const hasCalled = callers.some((a) => called.some((b) => !isRecorded || pairs.has(`${a}>${b}`)));
+  return hasCalled ? yes(true) : { ...NOT_YET, reason: { kind: 'no-request' } as const };
+}
+
 export const SWARM_SENTENCES: typeof SENTENCES = [
+  [
+    'service web calls service db',
+    /^service (\S+) calls service (\S+)$/,
+    aboutService(callsService),
+  ],
   [
     'service web forwards port 8080 to port 80',
     /^service (\S+) forwards port (\d+) to port (\d+)$/,

@@ -16,6 +16,7 @@ import { parseSeconds, shellOf } from '../../sim/script';
 const NEEDS_ALL_NODES = new Set([
   '3 managers have committed the label color=blue',
   'service web answered a request',
+  'service web calls service db',
   'tasks of web on 3 nodes answered requests',
 ]);
 

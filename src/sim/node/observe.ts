@@ -17,6 +17,7 @@ export function observeMachine(
 ): NodeScreen {
   const daemon = system?.daemon;
   const source = (part: ScreenPart) => (parts.includes(part) ? daemon : undefined);
+  const callers = system?.stack.calls.callers;
   const raft = source('raft')?.swarm.life?.manager?.raftScreen();
   return {
     name,
@@ -31,7 +32,7 @@ export function observeMachine(
     ...(daemon && parts.includes('ports') && { ports: portsOf(daemon) }),
     ...(system &&
       source('load') && { load: hasLoad(system) ? loadOf(system.daemon!.engine.core) : NO_LOAD }),
-    ...(source('load') && system?.stack.calls.hasCalls && { hasCalls: true }),
+    ...(source('load') && callers?.[0] && { hasCalls: true, callers }),
     ...(system && source('calls') && { calls: system.stack.calls.readEdges(system.runtime.now) }),
     ...(system && source('call-log') && { callLog: system.stack.calls.readLog() }),
     ...(system && source('timers') && { timers: timersOf(system, daemon!) }),
@@ -73,7 +74,7 @@ export function revisionOf(system: System | undefined, part: ScreenPart): unknow
       // every tick and heartbeat.
       return manager ? undefined : [daemon];
     case 'load':
-      return hasLoad(system) ? undefined : [daemon, calls.hasCalls];
+      return hasLoad(system) ? undefined : [daemon, calls.callers];
     case 'calls':
       return calls.isQuiet(system.runtime.now) ? [daemon, calls.revision] : undefined;
     case 'call-log':

@@ -5,6 +5,8 @@ export interface Caller {
   readonly files: Readonly<Record<string, string>>;
   /** Shell commands. `RUN` starts a container that has the files in its working directory. */
   readonly start: string;
+  /** Undoes what `start` did besides starting `app` and `db`. */
+  readonly stop?: string;
   readonly prefix?: string;
   /** Calls per request, if there are several. */
   readonly calls?: number;
@@ -114,6 +116,15 @@ export const CALLERS: readonly Caller[] = [
     files: { 'app.js': express(pool(50), `${QUERY}; ${PAUSE}; ${QUERY}`) },
     start: `${POSTGRES}; ${node('express pg')}`,
     calls: 2,
+    isNested: true,
+  },
+  {
+    name: 'a placeholder',
+    files: {},
+    start: `chaos placeholder apps; chaos app app calls=http://back:80
+      docker swarm init; docker network create -d overlay --attachable wide; docker network connect wide back
+      docker service create -q --name app --network wide -p 80:80 myapp:1; chaos delay back 50ms`,
+    stop: 'chaos delay back off; docker network disconnect wide back; docker swarm leave -f',
     isNested: true,
   },
   {

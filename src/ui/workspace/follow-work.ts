@@ -2,12 +2,30 @@
 import { useLab } from '../lab-state/lab-store';
 import { lastChange, useCommands } from '../state/command-store';
 import { suggestView, usePage } from '../state/page-store';
+import { followCommandRequests } from '../state/request-store';
 import { useSeek } from '../state/seek';
 import { moveSelection } from '../views/focus/selected';
 import { lookAtNode } from '../views/layers/layers-store';
 
+function isFree(): boolean {
+  const { isViewChosen, stageOpen } = usePage.getState();
+  const lab = useLab.getState();
+  return !(
+    isViewChosen ||
+    stageOpen ||
+    lab.isStarted ||
+    lab.awaitsRun ||
+    useSeek.getState().underway
+  );
+}
+
 /** Returns a function that stops. */
 export function followWork(): () => void {
+  const stops = [followChanges(), followCommandRequests(() => isFree() && suggestView('request'))];
+  return () => stops.forEach((stop) => stop());
+}
+
+function followChanges(): () => void {
   let followed = '';
   return useCommands.subscribe(({ commands }) => {
     const { id, facts } = lastChange(commands) ?? {};
@@ -15,10 +33,7 @@ export function followWork(): () => void {
     const key = `${id} ${call?.at}`;
     if (!facts || key === followed) return;
     followed = key;
-    const { isViewChosen, stageOpen } = usePage.getState();
-    const lab = useLab.getState();
-    if (isViewChosen || stageOpen || lab.isStarted || lab.awaitsRun) return;
-    if (useSeek.getState().underway || / (tag|login)$|^login$/.test(call?.command ?? '')) return;
+    if (!isFree() || / (tag|login)$|^login$/.test(call?.command ?? '')) return;
     const [, verb] = /^(?:image|buildx|builder) (build|push)$/.exec(call?.command ?? '') ?? [];
     if (!call || !verb) return suggestView('topology');
     // Layers would show a selected container instead of the work.

@@ -1,9 +1,9 @@
 /** A node's record of calls: the open ones, the latest ended ones, and totals. Nothing here affects a run. */
+import { CALLS_MAX } from '../../../api';
 import type { CallEdge, CallLogScreen, CallRecord, Dial } from '../../../api';
 import type { FailedRequest, ServedRecord } from '../../../api';
 import { EdgeMeter } from './call-edge';
 
-const CALLS_MAX = 512;
 const EDGES_MAX = 256;
 
 export type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
@@ -31,8 +31,9 @@ const byId = <T extends { readonly id: string }>(records: readonly T[]) =>
 export class CallLog {
   /** Changes whenever a call starts or ends. */
   revision = 0;
-  /** Whether a container has called another. */
-  hasCalls = false;
+  /** The pairs of containers of which the first has called the second, as `NodeScreen` has them. */
+  callers: readonly string[] = [];
+  private readonly callerSet = new Set<string>();
   private readonly edges = new Map<string, EdgeMeter>();
   private readonly made = new Ring<CallRecord>();
   private readonly serving = new Set<Served>();
@@ -64,7 +65,15 @@ export class CallLog {
   beginServing(call: Served): void {
     this.revision++;
     this.serving.add(call);
-    this.hasCalls ||= call.caller !== undefined && call.caller !== call.container;
+    if (call.caller !== undefined && call.caller !== call.container && !call.isProbe)
+      this.notePair(`${call.caller}>${call.container}`);
+  }
+
+  private notePair(pair: string): void {
+    const { callerSet } = this;
+    if (callerSet.has(pair)) return;
+    if (callerSet.add(pair).size > EDGES_MAX) callerSet.delete(this.callers[0]!);
+    this.callers = Object.freeze([...callerSet]);
   }
 
   endServing(call: Served): void {

@@ -205,7 +205,7 @@ export class PacketFilter implements RuleHost {
     if (!about) return;
     recordStop(runtime, about, { why: 'dropped', drop });
     const { kind, flow } = about;
-    // The page's Request panel doesn't show pings.
+    // The page's waterfall doesn't show pings.
     if (kind === 'echo' || this.reported.has(flow)) return;
     if (this.reported.size >= REPORTED_MAX) this.reported.clear();
     this.reported.add(flow);

@@ -20,13 +20,14 @@ import {
   english,
 } from '../../../lib/base';
 import type { HopRecord, NetPacket, NetPayload, RequestReport, Segment } from '../../../api';
-import { APP_HEADERS, parseCall, parseHead } from '../../../api';
+import { APP_HEADERS, CLIENT_FLOWS, parseCall, parseHead } from '../../../api';
 import type { FailureReason, InFlightReport, RequestFailure, TrafficTarget } from '../../../api';
 import { ChaosError } from '../chaos/words';
 import type { Lan } from '../lan';
 import type { NodeOutput } from '../entry';
 import type { NodeEntry } from '../node-table';
 import { CHECK_EVERY_US, MAX_RATE, balancerOf, entryNodes, type TrafficPlan } from './balancer';
+import { ClientLog } from './client-log';
 import type { TrafficSource } from './command';
 import { Request, type Exchange, type Ticket, type Wire } from './request';
 import { clientSettings, retryDelayUs } from './retries';
@@ -47,9 +48,7 @@ const ROUTER = '192.168.0.1';
 const CLIENT_ADDRESS = '203.0.113.10';
 const FIRST_PORT = 32768;
 const PORTS = 28232;
-/** Prefixes of the clients' connection (flow) IDs. A node's flow IDs start with the node's name instead. */
-const FLOWS = 'client/';
-const CHECKS = `${FLOWS}check/`;
+const CHECKS = `${CLIENT_FLOWS}check/`;
 /** The sender number of the simulated clients, used to sort messages that arrive at the same time. */
 const SENDER = -1;
 
@@ -97,6 +96,7 @@ export class Clients implements Wire, TrafficSource {
   private tally = new Tally();
   private readonly open = new Map<string, Request>();
   private readonly whereabouts: Whereabouts;
+  private readonly log = new ClientLog();
   private readonly events = new TimeQueue<ClientEvent>();
   /** When each node last passed a health check. */
   private readonly passedAt = new Map<NodeEntry, number>();
@@ -222,12 +222,19 @@ export class Clients implements Wire, TrafficSource {
     return this.reported.whole;
   }
 
-  /** The requests that are under way now. */
-  inFlight(): InFlightReport | undefined {
+  /** The requests that are under way now. With `followed`, also the records of those calls. */
+  inFlight(followed?: readonly string[]): InFlightReport | undefined {
     const { plan, streams, now } = this;
     if (!plan && !this.singles.isUsed) return undefined;
     const balancer = plan && streams.size === 0 ? balancerOf(plan, this.passedAt, now) : undefined;
-    return { misses: {}, pinned: [], ...balancer, ...this.whereabouts.report(this.open.values()) };
+    return {
+      misses: {},
+      pinned: [],
+      ...balancer,
+      ...this.whereabouts.report(this.open.values()),
+      ...(plan && { path: plan.path }),
+      ...(followed && { calls: this.log.report(followed, this.open.values()) }),
+    };
   }
 
   // --- methods that the simulation loop calls
@@ -268,13 +275,13 @@ export class Clients implements Wire, TrafficSource {
       const payload = output.envelope.payload as NetPayload;
       if (output.envelope.to !== ROUTER || payload.net !== 'segment') return false;
       const { flow, segment } = payload;
-      if (!flow.startsWith(FLOWS)) return false;
+      if (!flow.startsWith(CLIENT_FLOWS)) return false;
       this.events.push(at + DELAY_US, { kind: 'segment', node: node.index, flow, segment });
       return true;
     } else if (output.kind === 'xray' && output.record.kind === 'hop') {
       // Don't report the network hops of this generated traffic to the page: they would crowd out the hops of
       // the user's own requests.
-      if (!output.record.flow.startsWith(FLOWS)) return false;
+      if (!output.record.flow.startsWith(CLIENT_FLOWS)) return false;
       this.noteHop(node, at, output.record);
       return true;
     }
@@ -296,9 +303,11 @@ export class Clients implements Wire, TrafficSource {
     const { stream } = ticket;
     if (stream && reason && this.redirects(request, stream, reason)) return;
     this.whereabouts.finished(request, reason);
+    const failure = reason && this.failureOf(request, reason);
+    this.log.finished(request, failure, this.now);
     if (ticket.isSingle) return this.singles.end(request, reason, this.now);
     if (request.isIdle) stream?.idle.push(request);
-    this.attempted(ticket, reason ? this.failureOf(request, reason) : trail.image);
+    this.attempted(ticket, failure ?? trail.image);
     ticket.tally.addPath(trail.path(this.now, reason));
   }
 
@@ -339,7 +348,7 @@ export class Clients implements Wire, TrafficSource {
     if (reason === 'timeout')
       trail.isEntryDown = !entry || (entry.power === 'off' && !entry.isHostUp);
     const spot = this.whereabouts.spotOf(request);
-    const failure = { ...trail.failure(this.now, reason, head?.status), spot };
+    const failure = { ...trail.failure(this.now, reason, head?.status), spot, id: request.id };
     if (!ticket.stream) return failure;
     const dependency = parseCall(parseHead(head?.text ?? '').headers[APP_HEADERS.failed] ?? '');
     const why = dependency
@@ -428,7 +437,7 @@ export class Clients implements Wire, TrafficSource {
     { port, service }: Pick<TrafficTarget, 'port' | 'service'>,
     ticket: Ticket,
   ): Request {
-    const packet = this.packet(FLOWS, node, port, service);
+    const packet = this.packet(CLIENT_FLOWS, node, port, service);
     const { text } = ticket.exchange;
     if (text.length > 0 && !ticket.isSingle && this.lan.network.isIntact()) packet.early = text;
     const trail = new Trail(node.config.name, port, service);
@@ -470,7 +479,7 @@ export class Clients implements Wire, TrafficSource {
       hop.step === 'vxlan'
         ? this.cluster.nodes.find(({ config }) => config.address === hop.via)
         : undefined;
-    this.open.get(hop.flow)?.trail.note(node.config.name, hop, via?.config.name);
+    this.open.get(hop.flow)?.trail.note(at, node.config.name, hop, via?.config.name);
   }
 
   /**

@@ -94,6 +94,11 @@ export class Request {
     this.wakeIn(SYN_AGAIN_US);
   }
 
+  /** The ID of the current request's call. */
+  get id(): string {
+    return `${this.packet.flow}@${this.offset}`;
+  }
+
   /** Whether the current request has no outcome yet. */
   get isOpen(): boolean {
     return !this.isCounted;

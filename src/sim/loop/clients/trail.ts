@@ -6,6 +6,7 @@ import { english, memoized } from '../../../lib/base';
 import { dropText, withoutDigest } from '../../../api';
 import type {
   FailureReason,
+  HopRecord,
   HopStep,
   RequestFailure,
   RequestPath,
@@ -20,7 +21,11 @@ const HOST_NETWORK = english`host network`;
 
 const unpinned = memoized(64, (image: string) => withoutDigest(image));
 
+/** A repeated first packet repeats its hops. */
+const MAX_HOPS = 40;
+
 export class Trail {
+  readonly hops: { readonly at: number; readonly node: string; readonly hop: HopRecord }[] = [];
   /** The image of the container that accepted the connection. */
   image = HOST_NETWORK;
   /** True if the node that the request was sent to is down. */
@@ -50,7 +55,8 @@ export class Trail {
    * Records one routing step (hop) of the request on `node`. For a VXLAN hop, `via` is the node that the
    * packet is sent to.
    */
-  note(node: string, hop: HopStep, via: string | undefined): void {
+  note(at: number, node: string, hop: HopRecord, via: string | undefined): void {
+    if (this.hops.length < MAX_HOPS) this.hops.push({ at, node, hop });
     if (hop.step === 'published-port' || hop.step === 'dns') this.isPublished = true;
     else if (hop.step === 'refused') {
       this.refusal = hop;

@@ -61,9 +61,8 @@ export class Whereabouts {
   }
 
   private describe(request: Request): SentRequest {
-    const { packet, offset, ticket, deadline, trail } = request;
+    const { id, ticket, deadline, trail } = request;
     const spot = this.spotOf(request);
-    const id = `${packet.flow}+${offset}`;
     return { id, sentAt: ticket.sentAt, deadline, entry: trail.entry, spot };
   }
 }

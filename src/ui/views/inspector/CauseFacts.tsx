@@ -12,6 +12,7 @@ import {
   type CommandRecord,
 } from '../../state/command-store';
 import { select, setView } from '../../state/page-store';
+import { followRequest } from '../../state/request-store';
 import { useBeats } from '../../state/use-beats';
 import { formatAgo, formatClock } from '../../state/virtual-time';
 import { entryChange, entryNames, consequencesOf } from '../../../model';
@@ -161,7 +162,7 @@ function Requests({ command }: Props) {
       <ol className="inspector-list">
         {flows.map((flow) => (
           <li key={flow.flow}>
-            <button type="button" onClick={() => setView('request')}>
+            <button type="button" onClick={() => followRequest(flow.flow)}>
               {targetOf(flow)}
             </button>{' '}
             {outcomeText(flow)}

@@ -5,10 +5,10 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useIsStill } from '../../kit/theme/use-is-still';
 import { useSize, type Size } from '../../kit/use-size';
-import { useHelp } from '../../lab-state/allowed-help';
 import { askWhy } from '../../lab-state/why-store';
 import { useIsLate } from '../../state/pace';
 import { usePage } from '../../state/page-store';
+import { followMark } from '../../state/request-store';
 import { LifeLog } from './lives';
 import { marksAt, type Requests } from './marks';
 import type { Moment } from './moment';
@@ -21,7 +21,7 @@ interface Props extends Requests {
   readonly moment: Moment;
   /** The drawing's position in the layer, or the size of a drawing that is fitted into it, as an SVG is. */
   readonly view: View | Size;
-  /** The badges open Why?, where the lab allows that. Otherwise the drawing's own description has the marks. */
+  /** A click on a badge or a queue follows its request. Otherwise the drawing's own description has the marks. */
   readonly hasWhy?: boolean;
   /** Further sprites that travel. */
   readonly messages?: readonly Sprite[];
@@ -38,7 +38,8 @@ function fitted(drawing: Size, layer: Size): View {
   ];
 }
 
-const explain = (name: string) => askWhy({ type: 'request', name });
+/** Where the clients keep no records, as in real mode, Why? explains a failure instead. */
+const follow = (name: string) => followMark(name) || askWhy({ type: 'request', name });
 
 export function Motion({
   facts,
@@ -52,7 +53,6 @@ export function Motion({
 }: Props) {
   const [ref, size = { width: 0, height: 0 }] = useSize();
   const isReduced = useIsStill();
-  const isAllowed = useHelp('why');
   const isLate = useIsLate() && moment.speed > 0;
   const [log] = useState(() => new LifeLog());
   const lives = log.update(facts.lives, moment.now, moment.stretch, isLate);
@@ -73,7 +73,7 @@ export function Motion({
             marks={{ ...marks, sprites: sprites.filter((sprite) => !moves(sprite)) }}
             ways={ways}
             now={moment.now}
-            onWhy={hasWhy && isAllowed ? explain : undefined}
+            onFollow={hasWhy ? follow : undefined}
           />
         </g>
       </svg>

@@ -11,26 +11,46 @@ interface Props {
   readonly marks: Marks;
   readonly ways: Pick<Ways, 'unit' | 'labels'>;
   readonly now: number;
-  /** Makes the badges buttons. */
-  readonly onWhy?: ((name: string) => void) | undefined;
+  /** Makes the badges and queues buttons. It gets a badge's `why`, or the ID of a waiting request. */
+  readonly onFollow?: ((name: string) => void) | undefined;
 }
 
 const EVERYWHERE = 'M-9999-9999H9999V9999H-9999Z';
 
-export function StillMarks({ marks: { sprites, queues, badges }, ways, now, onWhy }: Props) {
+/** The attributes of a mark that is a button if it has an action. */
+function pressable(sentence: string, action: (() => void) | undefined) {
+  if (!action) return { role: 'img', 'aria-label': sentence };
+  const press = (event: MouseEvent | KeyboardEvent) => {
+    if ('key' in event && event.key !== 'Enter' && event.key !== ' ') return;
+    // The picture behind the mark would take the click too, and the page the space bar.
+    event.stopPropagation();
+    event.preventDefault();
+    action();
+  };
+  return { role: 'button', 'aria-label': sentence, tabIndex: 0, onClick: press, onKeyDown: press };
+}
+
+export function StillMarks({ marks: { sprites, queues, badges }, ways, now, onFollow }: Props) {
   const { unit } = ways;
   return (
     <g className="marks" fontSize={TEXT_PX * unit}>
       {sprites.length > 0 && <ClippedSprites sprites={sprites} ways={ways} now={now} />}
-      {queues.map(({ key, x, y, number, sentence }) => (
-        <g key={key} className="mark-queue" role="img" aria-label={sentence}>
+      {queues.map(({ key, x, y, number, sentence, area, request }) => (
+        <g
+          key={key}
+          className="mark-queue nopan"
+          data-object={`waiting:${key}`}
+          {...pressable(sentence, onFollow && request ? () => onFollow(request) : undefined)}
+        >
+          {onFollow && <title>{`${sentence} ${t`Click to follow one.`}`}</title>}
+          {onFollow && <rect {...area} rx={area.height / 2} />}
           <text x={x} y={y}>
             {number}
           </text>
         </g>
       ))}
       {badges.map((badge) => (
-        <FailureBadge key={badge.key} badge={badge} unit={unit} onWhy={onWhy} />
+        <FailureBadge key={badge.key} badge={badge} unit={unit} onFollow={onFollow} />
       ))}
     </g>
   );
@@ -72,32 +92,23 @@ function StillSprite(props: { sprite: Sprite; now: number; unit: number }) {
   );
 }
 
-interface BadgeProps extends Pick<Props, 'onWhy'> {
+interface BadgeProps extends Pick<Props, 'onFollow'> {
   readonly badge: Badge;
   readonly unit: number;
 }
 
-export function FailureBadge({ badge, unit, onWhy }: BadgeProps) {
+export function FailureBadge({ badge, unit, onFollow }: BadgeProps) {
   const { x, y, width, height, text, hasCross, sentence, opacity, why } = badge;
   const middle = y + height / 2;
-  const ask = (event: MouseEvent | KeyboardEvent) => {
-    if ('key' in event && event.key !== 'Enter' && event.key !== ' ') return;
-    // The picture behind the badge would take the click too, and the page the space bar.
-    event.stopPropagation();
-    event.preventDefault();
-    onWhy!(why);
-  };
-  const label = onWhy ? `${sentence} ${t`Why?`}` : sentence;
   return (
     <g
       className="mark-badge nopan"
       data-object={`failures:${why}`}
       opacity={opacity}
       fontSize={TEXT_PX * unit}
-      aria-label={label}
-      {...(onWhy ? { role: 'button', tabIndex: 0, onClick: ask, onKeyDown: ask } : { role: 'img' })}
+      {...pressable(sentence, onFollow && (() => onFollow(why)))}
     >
-      {onWhy && <title>{label}</title>}
+      {onFollow && <title>{`${sentence} ${t`Click to follow one.`}`}</title>}
       <rect x={x} y={y} width={width} height={height} rx={height / 2} strokeWidth={1.2 * unit} />
       {hasCross && (
         <path

@@ -25,6 +25,9 @@ export interface Queue extends Point {
   /** Empty while each request has a ring. */
   readonly number: string;
   readonly sentence: string;
+  /** The area of its rings and number, and the request that a click there follows. */
+  readonly area: Rect;
+  readonly request: string | undefined;
 }
 
 export interface Badge extends Rect {
@@ -83,7 +86,9 @@ export function queuesOf({ waiting, lives }: InFlightFacts, ways: Ways, now: num
       return { key: `${id} ${key} ${i}`, look: 'waiting', route, from: sentAt, to };
     });
     const sentence = items.map(waitingSentence).join(' ');
-    return { key, rings, number, sentence, x: strip.x + shown * PITCH * unit, y };
+    const area = { ...strip, width: (shown * PITCH + textWidth(number, TEXT_PX)) * unit };
+    const x = strip.x + shown * PITCH * unit;
+    return { key, rings, number, sentence, x, y, area, request: arrived[0]?.id };
   });
 }
 

@@ -37,7 +37,10 @@ export const VIEWS: Readonly<Record<ViewName, View>> = localized(() => ({
     shows: t`membership and failure detection`,
   },
   services: { title: t`Services`, shows: t`desired and running replicas` },
-  request: { title: t`Request`, shows: t`the path of a request, hop by hop` },
+  request: {
+    title: t`Request`,
+    shows: t`the calls and hops of one request, and where its time went`,
+  },
   layers: {
     title: t`Layers`,
     shows: t`image layers, copy-on-write and builds`,

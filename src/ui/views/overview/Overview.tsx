@@ -10,7 +10,7 @@ import './frame.css';
 
 const Large = lazyPart(() => import('../large/LargeOverview').then((m) => m.LargeOverview));
 const Services = lazyPart(() => import('../services/Services').then((m) => m.Services));
-const Requests = lazyPart(() => import('../request/Requests').then((m) => m.Requests));
+const Requests = lazyPart(() => import('../request/RequestPanel').then((m) => m.RequestPanel));
 const ComposeView = lazyPart(() => import('../compose/ComposeView').then((m) => m.ComposeView));
 
 const PANELS: Partial<Record<View, readonly [name: string, Panel: ComponentType]>> = localized(
@@ -29,7 +29,7 @@ export function Overview() {
     <div className="overview">
       <div className="overview-scene">{isLarge ? <Large inside={<Scene />} /> : <Scene />}</div>
       {Panel && (
-        <aside className="overview-focus" aria-label={name}>
+        <aside className="overview-focus" data-view={view} aria-label={name}>
           <Boundary name={t`The ${name} panel`} key={view}>
             <Panel />
           </Boundary>

@@ -1,4 +1,4 @@
-/** The whole route of one request: the one that is selected in the Request panel, or that of the last command. */
+/** The whole route of one request: the one that is chosen in the waterfall, or that of the last command. */
 import { memo, useMemo } from 'react';
 import { translated } from '../../../i18n';
 import { useCluster, useModel } from '../../state/cluster-store';

@@ -192,7 +192,7 @@ function hostToOpen({ nodes }: ClusterModel, wanted: string | undefined) {
 
 /** Dots take no clicks, so a click on one arrives at whatever lies below it. */
 function selectMessage(event: MouseEvent, find: MessageFinder | null): void {
-  if ((event.target as Element).closest('button, a, .cut-layer, .mark-badge')) return;
+  if ((event.target as Element).closest('button, a, .cut-layer, .mark-badge, .mark-queue')) return;
   const flight = find?.(pointIn(event.currentTarget, event));
   if (!flight) return;
   event.stopPropagation();

@@ -1,4 +1,5 @@
 /** The routes of requests through the Overview, put together from its ways. */
+import { CLIENT_FLOWS } from '../../../api';
 import { areLinked, type RequestLife, type RequestPlace } from '../../../model';
 import type { Route, Ways } from '../marks/ways';
 import type { ChosenRequest } from '../request/chosen';
@@ -32,7 +33,8 @@ export const lifeTrip = ({ entry, from, place }: RequestLife): Trip => ({
   isCutOff: place.cutFrom !== undefined,
 });
 
-export function chosenTrip({ hops, from, to, port, failure }: ChosenRequest, places: Places): Trip {
+export function chosenTrip(request: ChosenRequest, places: Places): Trip {
+  const { flow, hops, from, to, port, failure } = request;
   const visited = hops.flatMap(({ node, step }) => (/^(answer|timeout)$/.test(step) ? [] : [node]));
   const lostTo = failure?.lostTo;
   const nodes = lostTo ? [...visited, lostTo] : visited;
@@ -40,7 +42,7 @@ export function chosenTrip({ hops, from, to, port, failure }: ChosenRequest, pla
     nodes: nodes.filter((node, i) => node !== nodes[i - 1]),
     from: from?.name,
     to: lostTo ? undefined : to?.name,
-    isExternal: false,
+    isExternal: flow.startsWith(CLIENT_FLOWS),
     isPublished: port !== undefined,
     isCutOff: lostTo !== undefined && !areLinked(places.network, failure!.node, lostTo),
   };

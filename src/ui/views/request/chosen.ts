@@ -1,4 +1,5 @@
-/** The request that is selected in the Request panel. The Overview's scenes highlight its path. */
+/** The connection that is chosen in the waterfall. The Overview's scenes highlight its path. */
+import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { Flow } from './flows';
 
@@ -27,7 +28,7 @@ export interface ChosenRequest extends Flow {
 }
 
 export interface PathFailure {
-  /** The index of the failing hop in `hops`. */
+  /** The index of the failing hop in `hops`, or -1 if the connection was made and its call failed. */
   readonly hop: number;
   /** The last node that saw the request. */
   readonly node: string;
@@ -37,10 +38,13 @@ export interface PathFailure {
   readonly label: string;
 }
 
-/** `request` is undefined outside the Request focus, and before the first request. */
+/** `request` is undefined while the waterfall is closed, and before the first request. */
 export const useChosenRequest = create<{ readonly request: ChosenRequest | undefined }>(() => ({
   request: undefined,
 }));
 
-export const showPathOf = (request: ChosenRequest | undefined): void =>
-  useChosenRequest.setState({ request });
+/** Has the picture highlight a path while the caller is mounted. */
+export function useShownPath(request: ChosenRequest | undefined): void {
+  useEffect(() => useChosenRequest.setState({ request }), [request]);
+  useEffect(() => () => useChosenRequest.setState({ request: undefined }), []);
+}

@@ -2,6 +2,8 @@
 import { formatNumber, localized, t } from '../../../i18n';
 import { wasReset, type HopRecord } from '../../../api';
 import type { XrayEvent } from '../../../host';
+import { oncePer } from '../../../lib/base';
+import { groupBy } from '../../../model';
 
 export type Hop = HopRecord & { readonly at: number; readonly node: string };
 
@@ -14,7 +16,7 @@ export interface Flow {
 }
 
 /** The maximum number of connections to list. */
-const SHOWN = 30;
+export const SHOWN = 30;
 
 const OUTCOMES = localized(() => ({
   answered: t`answered`,
@@ -26,25 +28,25 @@ const OUTCOMES = localized(() => ({
 export const outcomeText = ({ outcome, hops }: Flow): string =>
   wasReset(hops) ? t`connection reset` : OUTCOMES[outcome];
 
-export function flowsOf(events: readonly XrayEvent[]): readonly Flow[] {
-  const byFlow = new Map<string, XrayEvent[]>();
-  for (const event of events) {
-    if (event.record.kind !== 'hop') continue;
-    const list = byFlow.get(event.record.flow);
-    if (list) list.push(event);
-    else byFlow.set(event.record.flow, [event]);
-  }
-  return [...byFlow.entries()]
-    .toReversed()
-    .slice(0, SHOWN)
-    .map(([flow, list]) => flowOf(flow, list));
+/** Each connection's events, the oldest connection first. */
+export const eventsByFlow = oncePer((events: readonly XrayEvent[]) =>
+  groupBy(
+    events.filter(({ record }) => record.kind === 'hop'),
+    ({ record }) => (record as HopRecord).flow,
+  ),
+);
+
+export const flowsOf = (events: readonly XrayEvent[]): readonly Flow[] =>
+  [...eventsByFlow(events).values()].toReversed().slice(0, SHOWN).map(flowOf);
+
+/** Takes the events of one connection. */
+export function flowOf(events: readonly XrayEvent[]): Flow {
+  const sorted = events.toSorted((a, b) => a.at - b.at);
+  const hops = sorted.map(({ at, node, record }): Hop => ({ ...(record as HopRecord), at, node }));
+  return flowAlong(hops, sorted[0]!.cause);
 }
 
-function flowOf(flow: string, events: readonly XrayEvent[]): Flow {
-  const sorted = [...events].sort((a, b) => a.at - b.at);
-  const hops = sorted.flatMap(({ at, node, record }): Hop[] =>
-    record.kind === 'hop' ? [{ ...record, at, node }] : [],
-  );
+export function flowAlong(hops: readonly Hop[], cause: number): Flow {
   const first = hops[0]!;
   const steps = new Set(hops.map((hop) => hop.step));
   const isDropped = dropIndex(hops) >= 0;
@@ -53,9 +55,9 @@ function flowOf(flow: string, events: readonly XrayEvent[]): Flow {
   const failed =
     isDropped || steps.has('timeout') ? 'no answer' : steps.has('refused') ? 'refused' : undefined;
   return {
-    flow,
+    flow: first.flow,
     at: first.at,
-    cause: sorted[0]!.cause,
+    cause,
     // A client may try a dead address first, and then succeed with another one.
     // untranslated: an identifier
     outcome: answered ? 'answered' : (failed ?? 'under way'),

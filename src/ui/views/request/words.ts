@@ -1,4 +1,4 @@
-/** The text of the Request panel: a request's result, and a label for each hop. */
+/** The text about a connection: its result, and a label for each hop. */
 import { localized, t, translated } from '../../../i18n';
 import { dropText, wasReset } from '../../../api';
 import type { Faults } from '../../../model';
@@ -95,7 +95,7 @@ function explainTimeout({ node: from, lostTo: to }: PathFailure, { nodes, cuts }
   return t`${from} sent the request to ${to}, but no response arrived.`;
 }
 
-const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** The most important value of a hop, short enough to share a line with the hop's name. */
 export function hopValue(hop: Hop): string {

@@ -9,8 +9,10 @@ import { sumOfCounts } from '../../../api';
 import type { RequestFailure, RequestReport, RequestSecond } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { moveFocus } from '../../kit/controls/arrow-keys';
+import { allowsHelp } from '../../lab-state/allowed-help';
 import { currentMode } from '../../state/cluster';
 import { useCluster, useModel } from '../../state/cluster-store';
+import { followRequest, hasCalls } from '../../state/request-store';
 import { useCountedFrom, useIsCalm } from '../../state/screen-store';
 import { seekTo, useSeek } from '../../state/seek';
 import { percentOf, type TimeRange } from '../../state/time-range';
@@ -66,6 +68,7 @@ export function RequestStrip({ range }: Pick<Props, 'range'>) {
   const selected = chosen?.firstFailure;
   const select = (failure: RequestFailure) => {
     if (canRewind()) void seekTo(instantAfter(failure));
+    if (failure.id && hasCalls() && allowsHelp('views')) followRequest(failure.id);
     setSelection(canRewind() || failure !== selected ? failure : undefined);
   };
   const shown = {

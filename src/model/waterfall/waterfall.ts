@@ -1,0 +1,113 @@
+/** The tree of a request's calls. Nodes drop old records, so a waterfall remembers those that it has shown. */
+import { flowOfCall } from '../../api';
+import { groupBy } from '../cluster/groups';
+import type { CallRow, NestedRow, Waterfall } from './facts';
+import { inOrder, type CallRecords } from './records';
+import { longestWait } from './time';
+
+/** A chain of calls can loop, as when a proxy forwards to itself. */
+const MAX_DEPTH = 32;
+
+interface Memory {
+  readonly now: number;
+  readonly seen: ReadonlyMap<string, CallRow>;
+  readonly duringIds: readonly string[];
+}
+
+const memories = new WeakMap<Waterfall, Memory>();
+
+/**
+ * The waterfall of the request that a call belongs to. `id` is a call's or a connection's. `before` is the last
+ * result for the same `id`.
+ */
+export function waterfallOf(
+  records: CallRecords,
+  id: string,
+  before?: Waterfall,
+): Waterfall | undefined {
+  const last = before && memories.get(before);
+  // After a rewind, what was seen hasn't happened yet.
+  const memory = last && last.now <= records.now ? last : undefined;
+  const tree = new Tree(records, memory);
+  const root = (memory && tree.row(before!.rows[0].id)) ?? rootOf(records, id);
+  if (!root) return undefined;
+  const rows = tree.below(root, 0) as [NestedRow, ...NestedRow[]];
+  const unplaced = rows.flatMap((row) => records.callsDuring(row.id).map((call) => call.id));
+  const duringIds = [...new Set([...(memory?.duringIds ?? []), ...unplaced])].filter(
+    (each) => each !== root.id,
+  );
+  const during = joined(duringIds.flatMap((each) => tree.row(each) ?? [])).flatMap((row) =>
+    tree.below(row, 0),
+  );
+  const isPartial = memory ? before!.isPartial : records.since > root.startedAt;
+  const waterfall = { rows, during, isPartial, wait: longestWait(rows, during, records.now) };
+  memories.set(waterfall, { now: records.now, seen: tree.seen, duringIds });
+  return waterfall;
+}
+
+function rootOf(records: CallRecords, id: string): CallRow | undefined {
+  let row = records.row(id) ?? records.rowOnFlow(id);
+  for (let depth = 0; row?.parent !== undefined && depth < MAX_DEPTH; depth++) {
+    const parent = records.row(row.parent);
+    if (!parent) break;
+    row = parent;
+  }
+  return row;
+}
+
+class Tree {
+  readonly seen = new Map<string, CallRow>();
+  private readonly remembered: Map<string | undefined, CallRow[]>;
+
+  constructor(
+    private readonly records: CallRecords,
+    private readonly memory: Memory | undefined,
+  ) {
+    this.remembered = groupBy([...(memory?.seen.values() ?? [])], ({ parent }) => parent);
+  }
+
+  row(id: string, live = this.records.row(id)): CallRow | undefined {
+    const old = this.memory?.seen.get(id);
+    const row = old ? this.merged(old, live) : live;
+    if (row) this.seen.set(id, row);
+    return row;
+  }
+
+  private merged(old: CallRow, live: CallRow | undefined): CallRow | undefined {
+    // A client's own record says more than its server's, and a removed container has no name.
+    if (live && (live.client || !old.client || old.endedAt === undefined))
+      return { ...live, from: old.from, to: old.to ?? live.to };
+    if (old.endedAt !== undefined) return old;
+    // A connection that was made, but hasn't been used, is no call.
+    if (old.kind === 'setup' && this.records.hasLog(old.from!.node)) return undefined;
+    return { ...old, endedAt: this.memory!.now, outcome: 'lost' };
+  }
+
+  below(row: CallRow, depth: number): NestedRow[] {
+    if (!this.seen.has(row.id)) this.seen.set(row.id, row);
+    if (depth === MAX_DEPTH) return [{ ...row, depth }];
+    const live = new Map(this.records.childrenOf(row.id).map((call) => [call.id, call]));
+    const ids = new Set([
+      ...(this.remembered.get(row.id) ?? []).map(({ id }) => id),
+      ...live.keys(),
+    ]);
+    const children = joined([...ids].flatMap((id) => this.row(id, live.get(id)) ?? []));
+    return [{ ...row, depth }, ...children.flatMap((child) => this.below(child, depth + 1))];
+  }
+}
+
+/** Sorts calls by time, makes one row of a login's round trips, and leaves out goodbyes. */
+function joined(calls: readonly CallRow[]): CallRow[] {
+  const rows: CallRow[] = [];
+  const logins = new Map<string, number>();
+  for (const call of inOrder(calls)) {
+    if (call.kind === 'setup' && call.outcome === 'ended') continue;
+    const flow = flowOfCall(call.id);
+    const at = call.kind === 'setup' ? logins.get(flow) : undefined;
+    if (call.kind === 'setup') logins.set(flow, at ?? rows.length);
+    else logins.delete(flow);
+    if (at === undefined) rows.push(call);
+    else rows[at] = { ...rows[at]!, endedAt: call.endedAt, outcome: call.outcome };
+  }
+  return rows;
+}

@@ -1,0 +1,178 @@
+/** The waterfall of one request, with the list of recent requests. Without records of calls, it shows hops. */
+import { ChevronDown } from 'lucide-react';
+import { useMemo, useState, type ReactNode } from 'react';
+import { CLIENT_FLOWS, flowOfCall } from '../../../api';
+import { t } from '../../../i18n';
+import { SECOND_US } from '../../../lib/base';
+import { faultsAt, type Subject } from '../../../model';
+import type { CallRow, Waterfall } from '../../../model/waterfall';
+import { MenuButton, type MenuItem } from '../../kit/controls/Menu';
+import { rich } from '../../kit/language';
+import { currentMode, host } from '../../state/cluster';
+import { useCluster, useModel } from '../../state/cluster-store';
+import { followRequest, useFollow } from '../../state/request-store';
+import { useOffers, useScreen } from '../../state/screen-store';
+import { seekTo } from '../../state/seek';
+import { useCallRecords } from '../../state/use-call-records';
+import { useTopic } from '../../state/use-topic';
+import { formatClock } from '../../state/virtual-time';
+import { OnlySimulated } from '../parts/OnlySimulated';
+import { WhyButton } from '../why/WhyButton';
+import {
+  callerOf,
+  failureOf,
+  headlineOf,
+  resultOfCall,
+  sentenceOf,
+  statusOfCall,
+} from './call-words';
+import { Calls } from './Calls';
+import { useShownPath, type ChosenRequest } from './chosen';
+import { targetOf } from './flows';
+import { Follower, type Followed, type Listed } from './follower';
+import { Hops } from './Hops';
+import { SendOne } from './SendOne';
+import { resultOf, statusOf, verdictOf, type Status } from './words';
+import './request.css';
+
+/** `children` are further buttons. */
+export function RequestPanel({ children }: { readonly children?: ReactNode }) {
+  const records = useCallRecords();
+  const hops = useCluster((s) => s.hops);
+  const nodes = useModel((model) => model.nodes);
+  const since = useScreen((s) => s.stepStart);
+  const asked = useFollow((s) => s.id);
+  const [follower] = useState(() => new Follower());
+  const followed = useMemo(
+    () => follower.update({ records, hops, nodes, since }, asked),
+    [follower, records, hops, nodes, since, asked],
+  );
+  const { id, waterfall, listed } = followed;
+  const rootId = waterfall?.rows[0].id ?? id;
+  useTopic(rootId?.startsWith(CLIENT_FLOWS) ? `request:${rootId}` : undefined);
+  const items = () => follower.list(records).map((each) => itemOf(each, rootId, records.now));
+  return (
+    <div className="requests">
+      <div className="request-tools">
+        {id !== undefined && (
+          <MenuButton label={t`Requests, newest first`} items={items}>
+            {t`Requests`} <ChevronDown size={12} aria-hidden />
+          </MenuButton>
+        )}
+        <SendOne />
+        <GoToMoment row={waterfall?.rows[0] ?? listed?.row} />
+        {children}
+      </div>
+      {waterfall ? (
+        <Recorded key={rootId} waterfall={waterfall} ways={followed.ways} now={records.now} />
+      ) : listed?.path ? (
+        <Unrecorded path={listed.path} />
+      ) : (
+        <NoRequest isGone={id !== undefined} />
+      )}
+    </div>
+  );
+}
+
+function itemOf(
+  { id, startedAt, row, path }: Listed,
+  shown: string | undefined,
+  now: number,
+): MenuItem {
+  const label = row
+    ? `${callerOf(row)} → ${row.target}`
+    : `${path.from?.name ?? path.nodes[0]} → ${targetOf(path)}`;
+  const isAnswered = row?.outcome === 'answered' && row.to;
+  const result = isAnswered ? row.to.name : row ? resultOfCall(row, now) : resultOf(path);
+  return {
+    label: `${formatClock(startedAt).slice(-9, -4)} ${label}`,
+    hint: isAnswered ? t`answered by ${result}` : result,
+    isChecked: id === shown,
+    run: () => followRequest(id),
+  };
+}
+
+function GoToMoment({ row }: { readonly row: CallRow | undefined }) {
+  // A seek stops just before the events of its instant.
+  const at = (row?.endedAt ?? Infinity) + 1;
+  const isPast = useCluster((s) => s.clock.now > at);
+  if (!useOffers('rewind') || !host().can.rewind || !isPast) return null;
+  const go = () => {
+    followRequest(row!.id, useFollow.getState().why);
+    void seekTo(at);
+  };
+  return <button type="button" onClick={go}>{t`Go to this moment`}</button>;
+}
+
+interface ResultProps {
+  readonly status: Status;
+  readonly title: ReactNode;
+  readonly children: ReactNode;
+}
+
+const Result = ({ status, title, children }: ResultProps) => (
+  <header className="request-result" data-status={status}>
+    <b>{title}</b> <span>{children}</span>
+  </header>
+);
+
+/** The name under which Why? knows the request's failure. It doesn't know single requests, but their calls. */
+function subjectOf({ rows }: Waterfall): Subject | undefined {
+  const [root] = rows;
+  if (!failureOf(root)) return undefined;
+  if (!root.from && !root.client?.isSingle)
+    return { type: 'request', name: `traffic-${Math.floor(root.startedAt / SECOND_US)}` };
+  const failed = rows.find((row) => row.from && failureOf(row));
+  const name = failed && (failed.target === failed.host ? failed.host : flowOfCall(failed.id));
+  return failed && { type: 'request', name: name!, node: failed.from!.node };
+}
+
+function Recorded({
+  waterfall,
+  ways,
+  now,
+}: Pick<Followed, 'ways'> & { readonly waterfall: Waterfall; readonly now: number }) {
+  const [root] = waterfall.rows;
+  const faults = useCluster((s) => faultsAt(s.faultHistory, root.endedAt ?? now));
+  const why = useFollow((s) => s.why);
+  const subject: Subject | undefined = why ? { type: 'request', name: why } : subjectOf(waterfall);
+  return (
+    <>
+      <Result status={statusOfCall(root)} title={headlineOf(root, now)}>
+        {sentenceOf(waterfall, ways.get(root.id)?.path, faults)}{' '}
+        {subject && <WhyButton subject={subject} />}
+      </Result>
+      <Calls waterfall={waterfall} ways={ways} now={now} />
+    </>
+  );
+}
+
+function Unrecorded({ path }: { readonly path: ChosenRequest }) {
+  const faults = useCluster((s) => faultsAt(s.faultHistory, path.hops.at(-1)!.at));
+  const { title, reason } = verdictOf(path, faults);
+  useShownPath(path);
+  return (
+    <>
+      <Result status={statusOf(path)} title={title}>
+        {reason} {path.failure && <WhyButton subject={{ type: 'request', name: path.flow }} />}
+      </Result>
+      <div className="calls" data-scrolls>
+        <Hops path={path} lookup={undefined} />
+      </div>
+    </>
+  );
+}
+
+function NoRequest({ isGone }: { readonly isGone: boolean }) {
+  return (
+    <div className="requests-empty">
+      {currentMode() === 'real' && !host().can.own ? (
+        <OnlySimulated>{t`Drydock can't trace requests in an attached swarm, because it has no access to the nodes' kernels.`}</OnlySimulated>
+      ) : isGone ? (
+        <p>{t`There is no record of this request at this moment. Nodes keep only their latest calls.`}</p>
+      ) : (
+        <p>{rich`No requests to show. Run ${<code>curl localhost:PORT</code>} on a node to follow one.`}</p>
+      )}
+    </div>
+  );
+}
