@@ -76,6 +76,9 @@ export interface Rejection {
     | 'no-apt-lists'
     | 'no-npm-script'
     | 'no-stage'
+    | 'own-stage'
+    | 'later-stage'
+    | 'stage-cycle'
     | 'blank-base'
     | 'no-copy-source'
     | 'copy-onto-file'
@@ -130,6 +133,7 @@ export interface RegistryFailure {
     | 'no-repository'
     | 'no-tag'
     | 'hub-down'
+    | 'no-internet'
     | 'rate-limit'
     | 'disk-full'
     | 'no-platform'
@@ -241,6 +245,8 @@ export type HostEvidence =
       readonly argv: Words;
       readonly hasHandler: boolean;
       readonly children: Words;
+      /** The arguments of a child that PID 1 has been waiting for since before it caught the signal. */
+      readonly awaited?: Words | undefined;
     }
   /** `wasStarting`: no check had passed yet. `seconds` count from the container's start. */
   | { readonly kind: 'turned-unhealthy'; readonly wasStarting: boolean; readonly seconds: number }

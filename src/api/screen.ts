@@ -98,7 +98,7 @@ export interface NodeScreen {
   /** A swarm member's daemon is shutting down. Its `info` says `inactive`, although it hasn't left. */
   readonly isStopping?: boolean;
   readonly info: SystemInfo | undefined;
-  readonly containers: readonly ContainerSummary[];
+  readonly containers: readonly ObservedContainer[];
   readonly images: readonly ImageSummary[];
   readonly networks: readonly NetworkResource[];
   /** This manager's copy of the swarm's state. Set only on managers. */
@@ -124,6 +124,11 @@ export interface NodeScreen {
   readonly callers?: readonly string[];
   readonly calls?: Readonly<Record<string, CallEdge>>;
   readonly callLog?: CallLogScreen;
+}
+
+export interface ObservedContainer extends ContainerSummary {
+  /** Set if it was killed for lack of memory, or was unhealthy when it exited. Real engines don't list that. */
+  readonly endedAs?: 'oom' | 'unhealthy';
 }
 
 /** The parts of a node's displayed state (`NodeScreen`) that can be read separately, with their fields. */

@@ -23,6 +23,7 @@ import { SourceBuilds } from './build/source-builds'; // deferred
 import type { ImagePreparer, ImageWaiter } from './images/pull';
 import { ARCHIVE_ROUTES } from './containers/archive-routes'; // deferred
 import type { Container } from './containers/container';
+import { endingOf } from './containers/evidence';
 import { Execs } from './containers/exec';
 import { HealthMonitor } from './containers/health';
 import { Lifecycle, STOP_TIMEOUT_SECONDS } from './containers/lifecycle';
@@ -140,7 +141,7 @@ export class Engine implements EngineParts, ImagePreparer, Wakeable {
   containerSummaries(): EngineScreen['containers'] {
     const { core } = this;
     return [...core.disk.containers.values()].map((container) => {
-      const summary = summarise(core, container, false);
+      const summary = { ...summarise(core, container, false), ...endingOf(container) };
       const app = replacedIn(container);
       return app
         ? { ...summary, Labels: { ...summary.Labels, [PLACEHOLDER_LABEL]: app.name } }

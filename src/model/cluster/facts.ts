@@ -148,6 +148,8 @@ export interface ContainerFacts {
   readonly health: 'healthy' | 'unhealthy' | 'starting' | undefined;
   /** Set if it has exited or is restarting. */
   readonly exitCode: number | undefined;
+  /** Set if it was killed for lack of memory, or was unhealthy when it exited. Unknown on real engines. */
+  readonly endedAs?: 'oom' | 'unhealthy';
   readonly isPlaceholder: boolean;
   readonly taskId: string | undefined;
   /** Its published ports that are bound now. A real engine also lists those of a container that lost power. */
@@ -247,7 +249,7 @@ export interface TaskFacts {
   /** The image without its digest, and its tag: "nginx:1.25" and "1.25". */
   readonly image: string;
   readonly version: string;
-  /** The failed task that came before it in its slot. Set only until this task runs. */
+  /** The task that failed or exited before it in its slot. Set only until this task runs. */
   readonly replaces: TaskFacts | undefined;
   readonly record: Task;
 }
@@ -277,6 +279,8 @@ export interface ServiceFacts {
   readonly current: number;
   /** The number of wanted tasks that run according to the leader. */
   readonly believedRunning: number;
+  /** The number that `docker service ls` prints. It includes unwanted tasks until their node reports their end. */
+  readonly listedRunning: number;
   /** The number of wanted tasks that have a node, but don't run yet. */
   readonly starting: number;
   readonly update: UpdateFacts | undefined;

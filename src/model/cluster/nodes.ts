@@ -2,7 +2,7 @@
 import {
   PLACEHOLDER_LABEL,
   tcpPortsOf,
-  type ContainerSummary,
+  type ObservedContainer,
   type Node,
   type NodeScreen,
 } from '../../api';
@@ -25,7 +25,7 @@ const NONE: readonly never[] = [];
 export const isUp = (state: string): boolean => state === 'running' || state === 'paused';
 
 /** The API's container list has the health and the exit code only as parts of `Status`. */
-export const containerOf = oncePer((record: ContainerSummary): ContainerFacts => {
+export const containerOf = oncePer((record: ObservedContainer): ContainerFacts => {
   const { Id, Names, State, Status, Labels, Ports } = record;
   const health = /\((?:health: )?(healthy|unhealthy|starting)\)/.exec(Status)?.[1];
   const code = /\((-?\d+)\)/.exec(Status)?.[1];
@@ -35,6 +35,7 @@ export const containerOf = oncePer((record: ContainerSummary): ContainerFacts =>
     state: State,
     health: health as ContainerFacts['health'],
     exitCode: code === undefined ? undefined : Number(code),
+    ...(record.endedAs && { endedAs: record.endedAs }),
     isPlaceholder: Boolean(Labels[PLACEHOLDER_LABEL]),
     taskId: Labels['com.docker.swarm.task.id'],
     ports: isUp(State) ? (Ports ?? []).filter(({ PublicPort }) => PublicPort) : [],
@@ -42,7 +43,7 @@ export const containerOf = oncePer((record: ContainerSummary): ContainerFacts =>
   };
 });
 
-const containersOf = oncePer((records: readonly ContainerSummary[]) => records.map(containerOf));
+const containersOf = oncePer((records: readonly ObservedContainer[]) => records.map(containerOf));
 
 function engineOf(screen: NodeScreen | undefined): EngineFacts | undefined {
   if (!screen?.info || screen.isUnattached) return undefined;

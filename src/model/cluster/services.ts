@@ -40,6 +40,8 @@ export function servicesOf(
   return keepList(before, services);
 }
 
+const isJob = ({ Spec: { Mode } }: Service) => Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
+
 function historyOf(
   records: readonly Task[],
   source: TaskSource,
@@ -55,7 +57,8 @@ function historyOf(
     const failed = failures.get(slotOf(record));
     const inputs = [record, failed, source.service, source.hostOf(record), source.isLed];
     const task = rederive(knownAs(record.ID, i), inputs, () => taskOf(record, failed, source));
-    if (task.phase === 'failed') failures.set(slotOf(record), task);
+    const isEarly = task.phase === 'complete' && !isJob(source.service);
+    if (task.phase === 'failed' || isEarly) failures.set(slotOf(record), task);
     else if (hasEnded(task) && outlastedDelay(record)) failures.delete(slotOf(record));
     return task;
   });
@@ -71,17 +74,16 @@ function outlastedDelay(task: Task): boolean {
 function serviceOf(record: Service, swarm: number, history: readonly TaskFacts[]): ServiceFacts {
   const { Name = '', Mode, Labels, TaskTemplate } = record.Spec;
   const stack = Labels?.['com.docker.stack.namespace'];
-  const isJob = Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
   const tasks = shownTasks(history, Mode.Replicated?.Replicas);
   const wanted = tasks.filter(({ isWanted }) => isWanted);
-  const running = tasks.filter(({ phase }) => phase === (isJob ? 'complete' : 'running'));
+  const running = tasks.filter(({ phase }) => phase === (isJob(record) ? 'complete' : 'running'));
   return {
     id: record.ID,
     name: Name,
     stack,
     shortName: stack && Name.startsWith(`${stack}_`) ? Name.slice(stack.length + 1) : Name,
     swarm,
-    mode: isJob ? 'job' : Mode.Global ? 'global' : 'replicated',
+    mode: isJob(record) ? 'job' : Mode.Global ? 'global' : 'replicated',
     image: withoutDigest(TaskTemplate.ContainerSpec?.Image),
     versions: [...new Set(history.map(({ version }) => version))],
     desired:
@@ -91,6 +93,7 @@ function serviceOf(record: Service, swarm: number, history: readonly TaskFacts[]
     running: running.length,
     current: running.filter(({ isOld }) => !isOld).length,
     believedRunning: wanted.filter(({ believed }) => believed === 'running').length,
+    listedRunning: history.filter(({ believed }) => believed === 'running').length,
     starting: wanted.filter(({ phase }) => phase === 'starting').length,
     update: updateOf(record, history),
     ports: tcpPortsOf([], [record]),

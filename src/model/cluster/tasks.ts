@@ -26,7 +26,7 @@ const ENDINGS: Partial<Record<TaskState, TaskPhase>> = {
 
 export const slotOf = ({ Slot, NodeID }: Task): number | string | undefined => Slot || NodeID;
 
-/** `failed` is the last task of the same slot that has ended, if it failed. */
+/** `failed` is the last task of the same slot that has ended, if it failed or exited. */
 export function taskOf(record: Task, failed: TaskFacts | undefined, source: TaskSource): TaskFacts {
   const { ID, DesiredState, Status, Spec } = record;
   const host = source.hostOf(record);
@@ -40,12 +40,13 @@ export function taskOf(record: Task, failed: TaskFacts | undefined, source: Task
     ? wantedPhase(record, actual, host)
     : unwantedPhase(record, actual, host, source);
   const replaces = phase === 'pending' || phase === 'starting' ? failed : undefined;
+  const isWaiting = phase === 'starting' && DesiredState === 'ready';
   return {
     id: ID,
     name: `${source.service.Spec.Name}.${slotOf(record)}`,
     serviceId: source.service.ID,
     node: host?.name,
-    phase: replaces && phase === 'starting' && DesiredState === 'ready' ? 'replacing' : phase,
+    phase: isWaiting && replaces && hasFailed(replaces) ? 'replacing' : phase,
     believed: Status.State,
     actual,
     container,
@@ -103,6 +104,14 @@ function isOld({ Spec, CreatedAt }: Task, { service, isBrief }: TaskSource): boo
   const parts = ['ContainerSpec', 'ForceUpdate', 'Resources', 'Networks', 'LogDriver'] as const;
   return parts.some((part) => !isEqual(Spec[part], wanted[part]));
 }
+
+/** Swarm stops an unhealthy task, and lists it as complete if its program then exits with code 0. */
+export const endedUnhealthy = ({ phase, container, record }: TaskFacts): boolean =>
+  (phase === 'failed' || phase === 'complete') &&
+  (container?.endedAs === 'unhealthy' || /unhealthy container/.test(record.Status.Err ?? ''));
+
+export const hasFailed = (task: TaskFacts): boolean =>
+  task.phase === 'failed' || endedUnhealthy(task);
 
 export const hasEnded = ({ phase }: TaskFacts): boolean =>
   phase === 'failed' || phase === 'complete' || phase === 'stopped';

@@ -159,7 +159,7 @@ describe('in a swarm', () => {
       /Tasks of bad fail.*\(why: service\)$/,
     ],
     ['docker service rm bad gpu', 2, /^Swarm removes services/],
-    ['chaos partition node2', 40, /counts 3\/3 replicas of web, but .* still runs?$/],
+    ['chaos partition node2', 40, /counts [45]\/3 replicas of web: .* still runs?$/],
     ['chaos heal', 30, /node2 is Ready again/],
     ['chaos freeze node3', 1, /no heartbeats from node3, and may mark it Down$/],
     // The node goes Down meanwhile, which isn't this command's doing.
@@ -175,10 +175,14 @@ describe('in a swarm', () => {
     [
       'chaos crash node1',
       70,
-      /^node1 powers off.*becomes the leader.*marks node1 as Down.*replicas running$/,
+      /^node1 powers off.*becomes the leader.*marks node1 as Down.*9\/9 replicas running; .* 13\/9, /,
     ],
     ['chaos crash node2', 2, /no quorum, with 1 of 3 managers \(why: node\)$/],
-    ['chaos start node2', 45, /^node2 powers on(?!.*copied up).*replicas running$/],
+    [
+      'chaos start node2',
+      45,
+      /^node2 powers on(?!.*copied up|.*becomes a manager).*9\/9 replicas running/,
+    ],
   ])('%s', (line, seconds, story) => expect(tell(line, seconds)).toMatch(story));
 });
 
@@ -264,5 +268,5 @@ test('an out-of-memory kill is told as one', { tags: ['slow'] }, () => {
   expect(tell('chaos oom box')).toBe('box runs out of memory and is killed (why: container)');
   tell('docker swarm init && docker service create --name web nginx:1.25');
   expect(tell('chaos oom web.1')).toContain('web.1 runs out of memory and is killed');
-  expect(tell('chaos kill web.1', 1, 'sleep 10')).toContain('web.1 exits with code 137');
+  expect(tell('chaos kill web.1', 1, 'sleep 10')).toContain('web.1 is killed (exit code 137)');
 });

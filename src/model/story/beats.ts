@@ -144,6 +144,15 @@ export function beatOf(group: readonly ClusterEvent[]): Beat {
   };
 }
 
+/** A beat without the reason for a task's end, which an unsolved challenge keeps to itself. */
+export function withoutReason(beat: Beat): Beat {
+  const { fact } = beat;
+  if (fact.kind === 'task-rejected') return { ...beat, fact: { kind: fact.kind } };
+  return fact.kind === 'task-exited' || fact.kind === 'container-exited'
+    ? { ...beat, fact: { kind: fact.kind, code: fact.code } }
+    : beat;
+}
+
 const KILLED = 137;
 
 /** The question to ask about an event that ends a story, if it is a failure or a surprise. */

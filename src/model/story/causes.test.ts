@@ -106,7 +106,7 @@ test.each(
       ['chaos restart node4', 10, /^node4 powers off \| node4 powers on.*5\/5 replicas running$/],
       ['ssh node5 docker swarm leave', 5, /^node5 leaves the swarm.*no heartbeats from node5/],
       ['docker service update -d --image ngnix web', 12, /^(?!.*replaces).*rejected.*paused/],
-      ['docker kill $(docker ps -q)', 10, /^web.\d exits with code 137 \| New web/],
+      ['docker kill $(docker ps -q)', 10, /^web.\d is killed \(exit code 137\) \| New web/],
       [
         'docker service create -d alpine sh -c "sleep 3; false"',
         20,

@@ -53,7 +53,10 @@ export function withCommandEvents(
       ? { ...one, at: next.at }
       : one;
   });
-  return [...seen.map((one) => asStopped(asOom(one, facts), facts)), ...aligned];
+  return [
+    ...seen.map((one) => asStopped(byHand(asOom(one, facts), facts, seen), facts)),
+    ...aligned,
+  ];
 }
 
 /** The engine doesn't notice a hang, so only the command shows it. */
@@ -113,6 +116,29 @@ function asOom(one: ClusterEvent, facts: CommandFacts | undefined): ClusterEvent
 }
 
 const STOPS = ['stop', 'kill', 'restart', 'remove'];
+
+/** A task whose container the command stopped didn't end by itself, whatever its exit code. */
+function byHand(one: ClusterEvent, facts: CommandFacts | undefined, seen: readonly ClusterEvent[]) {
+  const { fact, names } = one;
+  if (fact.kind !== 'task-exited' || !facts || fact.isOom || fact.reason) return one;
+  const stops = [
+    ...facts.writes.filter(
+      ({ object, action }) => object === 'container' && STOPS.includes(action),
+    ),
+    ...facts.faults.flatMap(({ verb, at, containers = [] }) =>
+      verb === 'kill' ? containers.map(({ name }) => ({ name, at })) : [],
+    ),
+  ];
+  // Its successors have the same name.
+  const isFirstAfter = (at: number) =>
+    one ===
+    seen.find(
+      (each) => each.at >= at && each.fact.kind === fact.kind && each.names[0] === names[0],
+    );
+  return stops.some(({ name, at }) => refersTo(name, one) && isFirstAfter(at))
+    ? { ...one, fact: { ...fact, reason: 'by-hand' as const } }
+    : one;
+}
 
 /** An exit that the command asked for is no failure. */
 function asStopped(one: ClusterEvent, facts: CommandFacts | undefined): ClusterEvent {

@@ -2,7 +2,7 @@
 import type { EntryChange, ProtocolStep } from '../../api';
 import type { Subject } from '../why/chain';
 
-/** `isOom` is set only if the command asked for an out-of-memory kill. The exit code doesn't tell. */
+/** The exit code doesn't tell an out-of-memory kill from any other. */
 type Exit = { code: number | undefined; isOom?: true };
 type Plain<Kind> = Kind extends string ? { readonly kind: Kind } : never;
 type With<Kind, Values> = Plain<Kind> & Readonly<Values>;
@@ -86,9 +86,10 @@ export type Happening =
       | 'task-lost'
       | 'task-stale'
       | 'task-reported'
-      | 'task-rejected'
     >
-  | With<'task-exited', Exit>
+  | With<'task-rejected', { reason?: 'image' | 'mount' | 'constraints' | undefined }>
+  /** `by-hand`: the command stopped or killed its container. */
+  | With<'task-exited', Exit & { reason?: 'unhealthy' | 'unstarted' | 'by-hand' | undefined }>
   /** A service or container has a queue because it lacks CPU time, or has worked that queue off. */
   | Plain<'falls-behind' | 'catches-up'>
   | Plain<'traffic-failing'>
@@ -124,10 +125,12 @@ export type Outcome =
   | With<'more-problems', { count: number; tone: Tone }>
   /** The line as a whole succeeded, as `docker run nope; sleep 1` does. */
   | With<'call-failed', { command: string }>
+  /** `running` is the number that `docker service ls` prints. */
   | With<'surplus' | 'surplus-frozen' | 'tasks-frozen', Replicas & { count: number }>
   | With<'rolled-back', { failed: number }>
+  /** `lost` counts the replaced tasks that the leader still lists as running. */
+  | With<'converged', Replicas & { lost?: number }>
   | With<
-      | 'converged'
       | 'converging'
       | 'restarted'
       | 'updated'

@@ -1,4 +1,4 @@
 /** Stories and their wording. The page loads them after the first command. */
-export { beatsOf } from './beats';
+export { beatsOf, withoutReason } from './beats';
 export { statementText, timeText } from './words';
 export { protocolBeats } from './protocol-beats';

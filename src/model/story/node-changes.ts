@@ -145,7 +145,11 @@ function* containerFacts(
       yield { kind: from === 'paused' ? 'container-resumed' : 'container-restarted' };
     if (to === 'paused') yield { kind: 'container-paused' };
     if (to === 'exited' || to === 'restarting')
-      yield { kind: 'container-exited', code: is.exitCode };
+      yield {
+        kind: 'container-exited',
+        code: is.exitCode,
+        ...(is.endedAs === 'oom' && { isOom: true }),
+      };
   }
   if (to === 'running' && is.health && is.health !== 'starting' && is.health !== was?.health)
     yield { kind: is.health };

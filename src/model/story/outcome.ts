@@ -99,15 +99,24 @@ function* statesOf(source: StorySource, events: readonly ClusterEvent[]): Genera
   yield* loadStates(model).filter(({ names }) => isAboutLoad || subjects.has(names[0]!));
 }
 
+const COUNTED = /^(surplus|surplus-frozen|tasks-frozen)$/;
+
 /** States that differ only in their objects and counts become one. */
 function merged(states: readonly Ending[]): Ending[] {
-  const keyOf = ({ fact }: Ending) => JSON.stringify({ ...fact, running: 0, desired: 0, count: 0 });
+  const keyOf = ({ fact, names }: Ending) =>
+    // The leader's counts are those of `docker service ls`, which has a line for each service.
+    JSON.stringify([
+      { ...fact, running: 0, desired: 0, count: 0, lost: undefined },
+      COUNTED.test(fact.kind) && names,
+    ]);
   return [...groupBy(states, keyOf).values()].map((alike) => {
     const perObject = [...new Map(alike.map(({ names, fact }) => [names[0], fact])).values()];
     const sum = (field: 'running' | 'desired') =>
       perObject.reduce((all, fact) => all + ('running' in fact ? fact[field] : 0), 0);
     let { fact } = alike[0]!;
     if ('running' in fact) fact = { ...fact, running: sum('running'), desired: sum('desired') };
+    const lost = perObject.reduce((all, each) => all + ('lost' in each ? (each.lost ?? 0) : 0), 0);
+    if (fact.kind === 'converged' && lost > 0) fact = { ...fact, lost };
     if ('count' in fact) fact = { ...fact, count: alike.length };
     return {
       fact,

@@ -2,6 +2,7 @@
 import type { ServiceFacts, TaskFacts } from '../cluster/facts';
 import { nodeNamed } from '../cluster/find';
 import { isEqual } from '../cluster/share';
+import { hasFailed } from '../cluster/tasks';
 import type { Ending, StoryFact } from './facts';
 import { toneOf } from './kinds';
 import type { StorySource } from './scope';
@@ -9,6 +10,8 @@ import { slotsOf } from './triggers';
 
 /** A restart loop that began this long before a command is still news. */
 const LOOP_US = 30_000_000;
+
+const AFTER_EXITS: readonly StoryFact['kind'][] = ['tasks-rerun', 'tasks-finished', 'restarted'];
 
 /** Everything that is wrong with a service or, if nothing is, the good news. */
 export function serviceStates(service: ServiceFacts, source: StorySource): Ending[] {
@@ -18,7 +21,10 @@ export function serviceStates(service: ServiceFacts, source: StorySource): Endin
   const update = isManaged ? updateState(service, source) : undefined;
   const about = (fact: StoryFact): Ending => {
     const ending = { fact, names: [name] };
-    const needsWhy = toneOf(ending) === 'broken' || fact.kind === 'tasks-rerun';
+    const needsWhy =
+      toneOf(ending) === 'broken' ||
+      AFTER_EXITS.includes(fact.kind) ||
+      (fact.kind === 'converging' && service.tasks.some(({ replaces }) => replaces));
     return needsWhy ? { ...ending, why: { type: 'service', name } } : ending;
   };
   const replicas = [...replicaStates(service, source)];
@@ -29,8 +35,13 @@ export function serviceStates(service: ServiceFacts, source: StorySource): Endin
   const states = [...(update ? [update] : []), ...replicas].map(about);
   const isSettled = states.every((state) => toneOf(state) === 'good');
   states.push(...strayStates(service, source, isSettled));
-  const kind = mode === 'job' ? 'job-done' : 'converged';
-  return states.length > 0 ? states : [about({ kind, running, desired })];
+  if (states.length > 0) return states;
+  if (mode === 'job') return [about({ kind: 'job-done', running, desired })];
+  // Without a leader, `docker service ls` prints nothing.
+  const lost = source.model.leader ? service.listedRunning - running : 0;
+  const isLeft =
+    lost > 0 && service.tasks.some(({ phase }) => phase === 'lost' || phase === 'unknown');
+  return [about({ kind: 'converged', running, desired, ...(isLeft && { lost }) })];
 }
 
 export const isWritten = ({ id }: ServiceFacts, { command }: StorySource): boolean =>
@@ -86,14 +97,15 @@ function slotState(task: TaskFacts, service: ServiceFacts, source: StorySource) 
     // A global service has no use for the slot of a node that can't take tasks.
     const isVacant = node?.isDown || node?.record?.Spec.Availability === 'drain' || task.isOld;
     if (!hasExited(task) || (service.mode === 'global' && isVacant)) return undefined;
-    return phase === 'failed' ? 'tasks-failing' : 'tasks-finished';
+    return hasFailed(task) ? 'tasks-failing' : 'tasks-finished';
   }
   const exits = exitsUpTo(task, service);
   const { Condition = 'any' } = service.record.Spec.TaskTemplate.RestartPolicy ?? {};
-  const isRerun = exits[0]?.phase === 'complete' && Condition === 'any' && service.mode !== 'job';
+  const [last] = exits;
+  const isRerun = last && !hasFailed(last) && Condition === 'any' && service.mode !== 'job';
   if (phase !== 'running') {
     if (isRerun) return 'tasks-rerun';
-    return exits.length > 1 && exits[0]!.phase === 'failed' ? 'tasks-failing' : undefined;
+    return exits.length > 1 && hasFailed(last!) ? 'tasks-failing' : undefined;
   }
   // A task in a restart loop runs for a moment, too.
   if (exits.length < 2 || recentExits(task, source) < 2) return undefined;
@@ -110,7 +122,7 @@ const recentExits = ({ name }: TaskFacts, { events, command }: StorySource) =>
 
 /** The tasks that make the leader's count misleading: frozen ones, and old ones that haven't stopped. */
 function* strayStates(
-  { name, tasks, believedRunning: running, desired }: ServiceFacts,
+  { name, tasks, listedRunning: running, desired }: ServiceFacts,
   { model }: StorySource,
   isSettled: boolean,
 ): Generator<Ending> {

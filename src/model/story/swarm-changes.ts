@@ -10,6 +10,7 @@ import { nodeNamed } from '../cluster/find';
 import { groupBy } from '../cluster/groups';
 import { isRunningManager } from '../cluster/managers';
 import { isEqual } from '../cluster/share';
+import { endedUnhealthy } from '../cluster/tasks';
 import { entryChange, isClientWrite } from '../commands/entries';
 import type { Change, Happening, Pace } from './facts';
 import { resourceChanges } from './node-changes';
@@ -188,7 +189,25 @@ function* taskFacts(
   if (to === 'stale' && nodeNamed(model, is!.node)?.power !== 'frozen')
     yield { kind: 'task-stale' };
   if (to === 'lost' && hasRun && is!.actual === 'off') yield { kind: 'task-lost' };
-  if (to !== 'failed' && to !== 'complete') return;
-  const code = to === 'complete' ? 0 : is!.record.Status.ContainerStatus?.ExitCode || undefined;
-  yield is!.believed === 'rejected' ? { kind: 'task-rejected' } : { kind: 'task-exited', code };
+  if (to === 'failed' || to === 'complete') yield endingOf(is!);
+}
+
+/** The Engine API reports a task's error only as text. */
+const REJECTIONS = [
+  [/no such image|pull access|manifest|failed to resolve reference/i, 'image'],
+  [/\bmount\b/, 'mount'],
+  [/no longer meets constraints/, 'constraints'],
+] as const;
+
+function endingOf(task: TaskFacts): Happening {
+  const { Err = '', ContainerStatus } = task.record.Status;
+  const kind = 'task-exited';
+  if (task.believed === 'rejected')
+    return { kind: 'task-rejected', reason: REJECTIONS.find(([error]) => error.test(Err))?.[1] };
+  // In these two cases, the exit code says nothing about the program.
+  if (endedUnhealthy(task)) return { kind, code: undefined, reason: 'unhealthy' };
+  if (Err.startsWith('starting container failed'))
+    return { kind, code: undefined, reason: 'unstarted' };
+  const code = task.phase === 'complete' ? 0 : ContainerStatus?.ExitCode || undefined;
+  return { kind, code, ...(task.container?.endedAs === 'oom' && { isOom: true }) };
 }

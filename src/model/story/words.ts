@@ -2,6 +2,7 @@
 import { form, formatList, formatNumber, inContext, plural, t, translated } from '../../i18n';
 import { word, type Wording } from '../../lib/base';
 import { entryNames } from '../commands/entry-words';
+import { ENDING_WORDING, oomText } from './ending-words';
 import type { Beat, Statement, StoryFact } from './facts';
 import { PROTOCOL_WORDING } from './protocol-words';
 
@@ -41,13 +42,6 @@ function placesOf(names: readonly string[], nodes: readonly string[]): string {
   const paired = listed.map((name) => nodes[names.indexOf(name)]!);
   return paired.join() === nodes.toSorted(order).join() ? listOf(paired) : formatList(paired);
 }
-
-const oomText = (who: string, n: number) =>
-  plural(
-    n,
-    form`${who} runs out of memory and is killed`,
-    form`${who} run out of memory and are killed`,
-  );
 
 const WORDING: Wording<Values> = {
   ...PROTOCOL_WORDING,
@@ -256,13 +250,7 @@ const WORDING: Wording<Values> = {
       form`Old ${who} keeps running on ${where}`,
       form`Old ${who} keep running on ${where}`,
     ),
-  'task-rejected': ({ who, where, n }) =>
-    plural(n, form`${who} is rejected on ${where}`, form`${who} are rejected on ${where}`),
-  'task-exited': ({ code, isOom, who, n }) => {
-    if (isOom) return oomText(who, n);
-    if (code === undefined) return plural(n, form`${who} fails`, form`${who} fail`);
-    return plural(n, form`${who} exits with code ${code}`, form`${who} exit with code ${code}`);
-  },
+  ...ENDING_WORDING,
   'falls-behind': ({ who, n }) =>
     plural(
       n,
@@ -367,23 +355,28 @@ const WORDING: Wording<Values> = {
     isRollback
       ? t`A task failed, so Swarm paused the rollback of ${who}`
       : t`A new task failed, so Swarm paused the update of ${who}`,
-  converged: ({ who, running, desired, n }) =>
-    plural(
+  converged: ({ who, running, desired, lost, n }) => {
+    if (lost && n === 1)
+      return t`${who} has ${running}/${desired} replicas running; docker service ls shows ${running + lost}/${desired}, counting lost tasks`;
+    if (lost)
+      return t`${who} have ${running}/${desired} replicas running; docker service ls also counts lost tasks`;
+    return plural(
       n,
       form`${who} has ${running}/${desired} replicas running`,
       form`${who} have ${running}/${desired} replicas running`,
-    ),
+    );
+  },
   surplus: ({ who, running, desired, count }) =>
     plural(
       count,
-      form`The leader counts ${running}/${desired} replicas of ${who}, but an old one still runs`,
-      form`The leader counts ${running}/${desired} replicas of ${who}, but ${count} old ones still run`,
+      form`The leader counts ${running}/${desired} replicas of ${who}: an old one still runs`,
+      form`The leader counts ${running}/${desired} replicas of ${who}: ${count} old ones still run`,
     ),
   'surplus-frozen': ({ who, where, running, desired, count }) =>
     plural(
       count,
-      form`The leader counts ${running}/${desired} replicas of ${who}, but an old one is frozen on ${where}`,
-      form`The leader counts ${running}/${desired} replicas of ${who}, but ${count} old ones are frozen on ${where}`,
+      form`The leader counts ${running}/${desired} replicas of ${who}: an old one is frozen on ${where}`,
+      form`The leader counts ${running}/${desired} replicas of ${who}: ${count} old ones are frozen on ${where}`,
     ),
   'tasks-frozen': ({ who, where, running, desired, count }) =>
     plural(

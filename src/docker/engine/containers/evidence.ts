@@ -1,5 +1,11 @@
 /** The engine's evidence about containers. */
-import { recordEvidence, type ContainerDetails } from '../../../api';
+import {
+  HEALTH_RETRIES,
+  recordEvidence,
+  type ContainerDetails,
+  type ObservedContainer,
+} from '../../../api';
+import { SECOND_US } from '../../../lib/base';
 import type { NetNamespace, Signal } from '../../../linux/kernel';
 import type { EngineCore } from '../core';
 import type { Container } from './container';
@@ -61,6 +67,16 @@ export function countBusyWorkers({ running }: Container): number {
   return hasQueue && !servers.some(({ stopped }) => stopped) ? servers.length : 0;
 }
 
+const KILLED = 137;
+
+/** The reasons for an exit that its code doesn't show. */
+export function endingOf(container: Container): Pick<ObservedContainer, 'endedAs'> {
+  if (container.isRunning) return {};
+  if (container.oomKilled && container.exitCode === KILLED) return { endedAs: 'oom' };
+  const retries = container.healthCheck?.Retries || HEALTH_RETRIES;
+  return (container.health?.FailingStreak ?? 0) >= retries ? { endedAs: 'unhealthy' } : {};
+}
+
 export function recordStopTimeout(
   { kernel }: EngineCore,
   { running }: Container,
@@ -71,6 +87,9 @@ export function recordStopTimeout(
   if (!main || seconds === 0) return;
   const children = Array.from(main.children, ({ comm }) => comm).slice(0, 3);
   const hasHandler = main.actions.has(signal);
+  const pid = main.request?.call === 'waitpid' && main.request.pid;
+  const child = Array.from(main.children).find((each) => each.pid.numbers.at(-1) === pid);
+  const isOlder = child && child.startedAt < kernel.runtime.now - seconds * SECOND_US;
   kernel.witness(main, {
     kind: 'stop-timeout',
     signal,
@@ -78,6 +97,7 @@ export function recordStopTimeout(
     argv: main.argv,
     hasHandler,
     children,
+    awaited: isOlder && main.actions.get(signal) === 'catch' ? child.argv : undefined,
   });
 }
 

@@ -46,6 +46,8 @@ const hasSurplus = anyTask(
 const isStuck = anyTask(
   ({ isWanted, record }) => isWanted && !record.NodeID && Boolean(record.Status.Err),
 );
+const listed = ({ history }: ServiceFacts) =>
+  history.filter(({ record }) => record.Status.State === 'running').length;
 const isShort: Check = ({ running, desired }) => running !== desired;
 
 /** Each problem of a service, and the sentences that tell it. */
@@ -118,7 +120,7 @@ export function* faultsOf(
     const [, count, total] = /(\d+)\/(\d+)/.exec(text) ?? [];
     const sum = (of: (one: ServiceFacts) => number) => services.reduce((n, one) => n + of(one), 0);
     const counted = (one: ServiceFacts) => {
-      if (text.includes('leader counts')) return one.believedRunning;
+      if (text.includes('leader counts')) return listed(one);
       return /done$|monitoring/.test(text) ? Math.min(one.current, one.desired) : one.running;
     };
     if (count && `${count}/${total}` !== `${sum(counted)}/${sum(({ desired }) => desired)}`)

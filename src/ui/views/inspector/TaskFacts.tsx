@@ -37,11 +37,17 @@ const DISAGREEMENTS: Partial<Record<TaskPhase, string>> = localized(() => ({
   unknown: t`The container's state is unknown. The managers list the last state that its node reported.`,
 }));
 
-function meaningOf({ phase, record, isFrozen }: Task, isHung: boolean, isOom: boolean): string {
+function meaningOf(
+  { phase, record, isFrozen }: Task,
+  isHung: boolean,
+  ending: 'oom' | 'unhealthy' | undefined,
+): string {
   if (isHung) return t`The container hangs and answers nothing. Docker still lists it as running.`;
   if (isFrozen)
     return t`The container is frozen with its node. The managers list the last state that its node reported.`;
-  if (isOom) return t`The container ran out of memory, so the kernel killed it.`;
+  if (ending === 'unhealthy' && (phase === 'failed' || phase === 'complete'))
+    return t`The container failed its health check, so Swarm stopped it.`;
+  if (ending === 'oom') return t`The container ran out of memory, so the kernel killed it.`;
   return DISAGREEMENTS[phase] ?? MEANINGS[record.Status.State] ?? '';
 }
 
@@ -60,6 +66,7 @@ export function TaskFacts({ id }: { readonly id: string }) {
   const { record: task, node } = found;
   const events = xray.filter((e) => e.record.kind === 'task' && e.record.task === id);
   const { Status } = task;
+  const ending = state?.kind === 'oom' ? 'oom' : hasReasons ? found.container?.endedAs : undefined;
   const { name } = service;
   const facts: Fact[] = [
     [t`State`, Status.State, 'verbatim'],
@@ -80,7 +87,7 @@ export function TaskFacts({ id }: { readonly id: string }) {
       </h2>
       <Faults target={target} />
       <p>
-        {meaningOf(found, isHung, state?.kind === 'oom')} <SelectionWhy selection={target} />
+        {meaningOf(found, isHung, ending)} <SelectionWhy selection={target} />
       </p>
       {node && found.container && <ContainerLinks node={node} id={found.container.id} />}
       <Facts facts={facts} />

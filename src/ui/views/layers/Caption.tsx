@@ -10,7 +10,7 @@ import { durationText } from './copy-ups';
 import { entryAt, totalOf } from './entries';
 import { DIFFERENCES } from './FileList';
 import { openList, useLayers, type ChosenFile } from './layers-store';
-import { answerOf, covers, describeRead } from './overlay';
+import { answerOf, covers, describeRead, whiteoutText } from './overlay';
 import { bytesOf, isBase, isPartial, layerRows, rowsIn, type Row } from './rows';
 import type { Scene } from './use-scene';
 
@@ -77,8 +77,7 @@ function changeText({ image, container }: Scene, { path, layer }: ChosenFile): s
   if (answerOf(image!, container, path).kind === 'mount')
     return t`This path is on a mount, so reads and writes bypass the layers.`;
   const written = container?.files.find((each) => covers(each, path));
-  if ((written ?? entry)?.kind === 'whiteout')
-    return t`A whiteout hides the file. The original stays in the image, so no space is freed.`;
+  if ((written ?? entry)?.kind === 'whiteout') return whiteoutText(written);
   if (!written?.copyUp?.bytes) return '';
   const size = sizeText(written.copyUp.bytes);
   const time = durationText(written.copyUp.us);

@@ -20,6 +20,8 @@ export interface Written {
   readonly source: number | undefined;
   /** Real engines don't report copy-ups. */
   readonly copyUp: CopyUp | undefined;
+  /** Set on a whiteout that took the place of a copied-up file. */
+  readonly hadCopy?: true;
 }
 
 export interface Overlay {
@@ -64,7 +66,19 @@ export function overlayOf(
     const kind = Kind === 2 ? 'whiteout' : Kind === 0 ? 'changed' : 'added';
     const copyUp = kind === 'changed' ? copyUps.find((each) => each.path === path) : undefined;
     const bytes = type === 'file' ? stat!.size : undefined;
-    return [{ path, kind, isDirectory, bytes, source: original?.layer, copyUp }];
+    const hadCopy =
+      kind === 'whiteout' && copyUps.some((each) => each.bytes > 0 && isWithin(each.path, path));
+    return [
+      {
+        path,
+        kind,
+        isDirectory,
+        bytes,
+        source: original?.layer,
+        copyUp,
+        ...(hadCopy && { hadCopy }),
+      },
+    ];
   });
   files.sort(
     (a, b) =>
@@ -111,6 +125,11 @@ export function answerOf(image: Image, overlay: Overlay | undefined, path: strin
 export function covers(file: Written, path: string): boolean {
   return file.kind === 'whiteout' ? isWithin(path, file.path) : file.path === path;
 }
+
+export const whiteoutText = (file: Written | undefined): string =>
+  file?.hadCopy
+    ? t`A whiteout hides the file. Its copy in the writable layer was freed, but the original stays in the image.`
+    : t`A whiteout hides the file. The original stays in the image, and still takes up space.`;
 
 /** Describes a read of `path` by every container, or by none if the image has none. */
 export function describeRead(image: Image, overlays: readonly Overlay[], path: string): string {

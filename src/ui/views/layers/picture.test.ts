@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { addLayer, emptyTree } from './file-tree';
-import { answerOf, describeRead, overlayOf, resolvePath } from './overlay';
+import { answerOf, describeRead, overlayOf, resolvePath, whiteoutText } from './overlay';
 import { place } from './layout';
 import { bytesOf, columnsIn, layerRows, rowsIn, shareRows } from './rows';
 import type { TarFile } from '../../../model/host/image-archive';
@@ -52,6 +52,17 @@ const one = container('one', [
   { Path: '/usr', Kind: 2 },
 ]);
 const two = container('two');
+
+test('deleting a copied-up file frees its copy, and never the original', () => {
+  const { files } = container('three', [
+    { Path: '/large', Kind: 2 },
+    { Path: '/usr', Kind: 2 },
+  ]);
+  expect(files.map(whiteoutText)).toEqual([
+    expect.stringContaining('Its copy in the writable layer was freed'),
+    expect.stringContaining('still takes up space'),
+  ]);
+});
 
 describe('a read', () => {
   test.each([

@@ -2,7 +2,7 @@
 import { Layers } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { rich } from '../../kit/language';
-import { form, plural, t } from '../../../i18n';
+import { t } from '../../../i18n';
 import { groupBy } from '../../../model';
 import { lazyPart } from '../../errors/lazy-part';
 import { shorten, textWidth } from '../../kit/measure-text';
@@ -13,6 +13,7 @@ import { useTimers } from '../parts/use-timers';
 import { whyWidth } from '../why/why-width';
 import { WhyButton } from '../why/WhyButton';
 import { useHighlight, useIsSubject } from '../swarm/highlight';
+import { listedText, strayText } from './count-words';
 import { openMenu } from '../menu/menu-store';
 import { selectScene, type ServiceModel } from '../swarm/model';
 import { Replicas, updateText } from '../swarm/Replicas';
@@ -65,13 +66,11 @@ interface ChipProps {
 }
 
 function ServiceChip({ service, isCompact, spare }: ChipProps) {
-  const { id, name, label, image, mode, stale, running, desired } = service;
+  const { id, name, label, image, mode, running, desired } = service;
   const highlight = useHighlight(id);
   const isSubject = useIsSubject(`service:${name}`);
   const timers = useTimers(id);
-  const extra =
-    stale > 0 &&
-    plural(stale, form`${stale} more still running`, form`${stale} more still running`);
+  const extra = strayText(service);
   const update = updateText(service);
   // A second line would move the nodes, so the image gives way first, and then the timer's words.
   const left = spare - (update ? textWidth(update) + 8 : 0);
@@ -90,7 +89,7 @@ function ServiceChip({ service, isCompact, spare }: ChipProps) {
         data-highlight={highlight}
         data-subject={isSubject}
         aria-label={description}
-        title={description}
+        title={`${description}\n${listedText(service)}`.trim()}
         onClick={() => select({ kind: 'service', service: id })}
         onContextMenu={(event) => openMenu(event, { kind: 'service', service: id })}
       >

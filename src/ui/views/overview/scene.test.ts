@@ -3,6 +3,7 @@ import { InlineCluster } from '../../../host/inline';
 import { SECOND_US } from '../../../lib/base';
 import { commandFacts, modelOf } from '../../../model';
 import { updateMark } from '../traffic/marks';
+import { listedText, strayText } from './count-words';
 import { interiorOf, planFor } from './interior';
 import { islandsOf } from './island-words';
 import { arrange, centerOf } from './layout';
@@ -50,6 +51,7 @@ test(
     expect(looks()).toEqual(['pending,frozen,', 'pending,frozen,']);
     cluster.runFor(40 * SECOND_US);
     expect(looks()).toEqual(['pending,frozen,stale', 'pending,frozen,']);
+    expect(draw(cluster).services.map(strayText)).toEqual(['1 more is frozen']);
   },
 );
 
@@ -78,6 +80,8 @@ test('a partition is two islands, and the tasks on the cut-off one run on', () =
     'running, the replacement',
   ]);
   expect(services).toMatchObject([{ running: 5, stale: 2 }]);
+  expect(strayText(services[0]!)).toBe('2 more still running');
+  expect(listedText(services[0]!)).toContain('docker service ls shows 7/5');
   expect(outerFaults(scene, model.faults)).toEqual({
     links: [],
     listed: [],
@@ -174,6 +178,17 @@ test(
     expect(services[2]!.pending).toMatchObject([{ why: { type: 'task' } }]);
   },
 );
+
+test.each([
+  ['alpine', 'ready'],
+  ['--health-cmd false --health-interval 1s nginx:1.28', 'replacing'],
+])('a service whose tasks exit with code 0 offers Why?: %s', { tags: ['slow'] }, (rest, state) => {
+  const { services, tiles } = draw(
+    after(`docker service create -d --restart-delay 1m --name a ${rest}`, 15),
+  );
+  expect(services[1]!.hasWhy).toBe(true);
+  expect(tiles.filter(({ why }) => why)).toMatchObject([{ name: 'a.1', state }]);
+});
 
 test('the port of an exited container is not drawn, although a real engine still lists it', () => {
   const cluster = after('docker run -d -p 8080:80 nginx:1.28', 1);

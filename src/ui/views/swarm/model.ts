@@ -49,7 +49,7 @@ export interface NodeModel {
   readonly timers?: readonly TimerFacts[] | undefined;
 }
 
-type Counts = 'desired' | 'running' | 'current' | 'starting';
+type Counts = 'desired' | 'running' | 'current' | 'starting' | 'listedRunning';
 
 export interface ServiceModel extends Pick<
   ServiceFacts,
@@ -59,6 +59,8 @@ export interface ServiceModel extends Pick<
   readonly label: string;
   /** Tasks that the leader has given up, but that run on. */
   readonly stale: number;
+  /** The number of those that are frozen with their node. */
+  readonly frozen: number;
   readonly update: UpdateFacts['state'] | undefined;
   readonly hasWhy: boolean;
   /** Tasks without a node. */
@@ -147,9 +149,15 @@ function serviceOf(service: ServiceFacts, all: readonly ServiceFacts[]): Service
     current: service.current,
     starting: service.starting,
     stale: tasks.filter(({ phase }) => phase === 'stale').length,
+    frozen: tasks.filter(({ phase, isFrozen }) => phase === 'stale' && isFrozen).length,
+    listedRunning: service.listedRunning,
     update: update?.state,
     hasWhy:
-      isAborted(update) || tasks.some(({ phase, replaces }) => phase === 'failed' || replaces),
+      isAborted(update) ||
+      tasks.some(
+        ({ phase, replaces }) =>
+          phase === 'failed' || replaces || (phase === 'complete' && mode !== 'job'),
+      ),
     pending: tasks
       .filter(({ phase }) => phase === 'pending')
       .map((task) => taskTile(task, service)),

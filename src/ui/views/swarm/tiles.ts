@@ -65,10 +65,10 @@ export function taskTile(
   look = lookOf(task, service),
 ): Tile {
   const { id, name, image, isOld, record, phase, replaces } = task;
-  const culprit =
-    phase === 'pending'
-      ? task
-      : (replaces ?? (look.disc === 'failed' && task.actual !== 'off' ? task : undefined));
+  const isBroken =
+    (look.disc === 'failed' && task.actual !== 'off') ||
+    (phase === 'complete' && service.mode !== 'job');
+  const culprit = phase === 'pending' ? task : (replaces ?? (isBroken ? task : undefined));
   return {
     ...look,
     id,

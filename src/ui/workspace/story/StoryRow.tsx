@@ -3,10 +3,11 @@ import { Check, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t } from '../../../i18n';
 import type { Beat } from '../../../model';
-import { statementText, timeText } from '../../../model/story';
+import { statementText, timeText, withoutReason } from '../../../model/story';
 import { moveFocus } from '../../kit/controls/arrow-keys';
 import { fitText, textEms, unbreakable } from '../../kit/measure-text';
 import { observeSize } from '../../kit/use-size';
+import { useHelp } from '../../lab-state/allowed-help';
 import { useAstray } from '../../lab-state/astray-store';
 import { isLabFault } from '../../lab-state/lab-faults';
 import { isBusy, useLab } from '../../lab-state/lab-store';
@@ -37,7 +38,9 @@ interface Props {
 export function StoryRow({ command, range, present }: Props) {
   // A command can succeed and still be a slip in the lab's step.
   const isAstray = useAstray((id) => id === command.id);
-  const beats = useBeats(command, present).map((beat): Beat =>
+  const hasReasons = useHelp('reasons');
+  const told = useBeats(command, present);
+  const beats = (hasReasons ? told : told.map(withoutReason)).map((beat): Beat =>
     isAstray && beat.tone === 'good' ? { ...beat, tone: 'plain' } : beat,
   );
   const pastTime = usePastTime();
