@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { InlineCluster, type InlineOptions } from '../host/inline';
 import { commandFacts, modelOf } from '../model';
 import {
+  costTexts,
   explain,
   focusOf,
-  harmTexts,
   linkText,
   parseSubject,
   type Chain,
@@ -102,8 +102,8 @@ async function check({ name, nodes = 1, options, files = {}, run, ask, ...wanted
   if (!wanted.cures) return;
   const fix = await tryFixes(cluster, chain.fixes);
   expect(fix, report).toBeDefined();
-  if (wanted.costs) expect(harmTexts(fix!.costs).join(' ')).toContain(wanted.costs);
-  if (wanted.neverCosts) expect(harmTexts(fix!.costs).join(' ')).not.toMatch(wanted.neverCosts);
+  if (wanted.costs) expect(costTexts(fix!).join(' ')).toContain(wanted.costs);
+  if (wanted.neverCosts) expect(costTexts(fix!).join(' ')).not.toMatch(wanted.neverCosts);
   const lines = [
     ...fix!.edits.flatMap(({ after }) => after),
     ...fix!.commands.map(({ command }) => command),

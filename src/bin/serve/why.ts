@@ -4,8 +4,8 @@ import type { ClusterModel } from '../../model';
 import {
   VERDICT_TEXT,
   canTryFixes,
+  costTexts,
   explain,
-  harmTexts,
   linkText,
   sourceOn,
   tryFixes,
@@ -30,15 +30,15 @@ export async function explainOn(
     verdict,
     text: [...links.map(linkText), fix ? '' : VERDICT_TEXT[verdict]].join('\n').trim(),
     links: links.map((link) => ({ ...link, fact: { ...link.fact }, text: linkText(link) })),
-    ...(fix && { fix: { ...published(fix), costs: harmTexts(fix.costs) } }),
+    ...(fix && { fix: { ...published(fix), costs: costTexts(fix) } }),
     ...(!canCopy &&
       fixes[0] && {
-        untriedFix: { ...published(fixes[0]), costs: harmTexts(fixes[0].erases ?? []) },
+        untriedFix: { ...published(fixes[0]), costs: costTexts(fixes[0]) },
       }),
   };
 }
 
-const published = ({ ends: _, ...fix }: Fix) => fix;
+const published = ({ ends: _, prices: __, ...fix }: Fix) => fix;
 
 function isAbsent({ type, name, node }: Subject, { nodes, services }: ClusterModel): boolean {
   const places = nodes.filter((each) => node === undefined || each.name === node);

@@ -3,7 +3,7 @@
  * other. There is one object per boot; the disk outlives it.
  */
 import { encodeUtf8, type RandomStream, type Runtime } from '../../lib/base';
-import type { ApiCall, ApiError, SystemInfo } from '../../api';
+import { isApiError, type ApiCall, type ApiError, type SystemInfo } from '../../api';
 import { attempt, type Kernel, type NetworkNamespace } from '../../linux/kernel';
 import {
   releaseOf,
@@ -97,6 +97,11 @@ export class EngineDisk {
 
   heldLayers(): Unpacked {
     return new Map([...this.buildCache.folders(), ...this.usedImages().flatMap(chainedLayers)]);
+  }
+
+  /** Whether the image store that isn't in use has an image. */
+  hidesImage(name: string): boolean {
+    return !isApiError((this.usesSnapshots ? this.layered : this.snapshots).images.find(name));
   }
 
   private get own() {

@@ -75,7 +75,8 @@ export async function fixFor(
       const cure = fixes.find((each) => each.commands[0] === commands[0]);
       const isOwn = awaited && !cure;
       if (!isOwn && !(await watch.isCured(awaited ? undefined : cure?.ends))) continue;
-      const fix = { edits: [], commands, probe, costs, isForStep: true } as const;
+      const prices = cure?.prices ?? [];
+      const fix = { edits: [], commands, probe, costs, prices, isForStep: true } as const;
       if (!costs.some(isLoss)) return fix;
       lastResort ??= fix;
     }

@@ -3,7 +3,7 @@
  * terminals do. The caller runs each one on its node and stores the result in the `LabView`.
  */
 import { singleQuote } from '../../lib/base';
-import type { Check, LabScript } from '../lab/lab';
+import { isIncident, type Check, type Lab, type LabScript } from '../lab/lab';
 import type { Statement } from '../../sim/conditions';
 import type { CheckResult, LabView } from '../../sim/conditions/view';
 
@@ -11,6 +11,12 @@ export { scriptResult, type ScriptAnswer } from './observation';
 
 export const scriptCommand = (text: string): string =>
   `cd /root && exec bash -c ${singleQuote(text)}`;
+
+/** The scripts that decide an incident. A fix that fails them is no fix for it. Empty for any other lab. */
+export const incidentGoals = (lab: Lab): { node: string; command: string }[] =>
+  (isIncident(lab) ? lab.steps : [])
+    .flatMap(({ checks }) => checks.flatMap(({ script }) => script ?? []))
+    .map(({ node, text }) => ({ node, command: scriptCommand(text) }));
 
 /** The key under which a script's result is stored in the `LabView`. */
 export const scriptKey = ({ node, text }: LabScript): string => `${node}\n${text}`;

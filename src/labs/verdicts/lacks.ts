@@ -55,7 +55,7 @@ export function lackBehind(
   for (const { fact } of links) {
     const reason = { kind: 'fact', fact } as const;
     // The reader may have built an image without a namespace on another page.
-    if (fact.kind === 'registry-lacks' && 'image' in fact)
+    if (/^registry-(lacks|no-internet)$/.test(fact.kind) && 'image' in fact)
       return String(fact.image).includes('/') ? { reason, realMode: 'with-image' } : undefined;
     if (fact.kind === 'internet-simulated') return { reason, realMode: 'unknown' };
   }

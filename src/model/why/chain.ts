@@ -72,6 +72,25 @@ export interface Erasure {
   readonly name: string;
 }
 
+/** A lasting cost of a fix that no trial shows: a larger image, a safeguard less, or a privilege more. */
+export interface Price {
+  readonly kind: 'price';
+  readonly type:
+    | 'layer'
+    | 'second-copy'
+    | 'reservation'
+    | 'constraint'
+    | 'attempts'
+    | 'capability'
+    | 'root-step'
+    | 'image-user'
+    | 'writable'
+    | 'readable'
+    | 'manager-socket'
+    | 'unprotected';
+  readonly name: string;
+}
+
 /** A change that follows from the cause. It is a candidate until `tryFixes` has tried it. */
 export interface Fix {
   readonly edits: readonly Edit[];
@@ -91,6 +110,7 @@ export interface Fix {
   readonly addsMemoryTo?: string;
   /** `explain` derives this from the commands, so that no rule can forget it. */
   readonly erases?: readonly Erasure[];
+  readonly prices?: readonly Price[];
   /** The error to end: the times of the chain's facts, and the user's action if it can be repeated. */
   readonly ends?: { readonly times: readonly number[]; readonly action: NodeCommand | undefined };
 }

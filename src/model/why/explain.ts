@@ -7,6 +7,7 @@ import { withHistory } from './history';
 import { HOST_RULES } from './host';
 import { Inquiry, type Source } from './inquiry';
 import { NET_RULES } from './net';
+import { withPrices } from './prices';
 import { withRefusedSetting } from './refused-settings';
 import { withUsableCommand } from './removed';
 import { endsInQuote, hasOpenEnd } from './restatements';
@@ -51,7 +52,12 @@ async function chainOf(
   const judged = hasOpenEnd(finding) ? { ...finding, isCause: false } : finding;
   const traced = await withHistory(q, await withServerCause(q, subject, judged));
   const whole = await withRefusedSetting(q, subject, traced);
-  const fixes = await withErrors(q, subject, whole.links, safestFirst(q.model, whole.fixes));
+  const fixes = await withErrors(
+    q,
+    subject,
+    whole.links,
+    safestFirst(q.model, whole.fixes.map(withPrices)),
+  );
   const links = await Promise.all(whole.links.map((link) => withUsableCommand(q, link)));
   if (whole.isCause && endsInQuote(whole))
     return { subject, verdict: 'unknown', isQuote: true, links, fixes };

@@ -3,6 +3,7 @@ import { t } from '../../i18n';
 import { word, type Wording } from '../../lib/base';
 import type { Erasure, Fix } from './chain';
 import { names } from './net/values';
+import { PRICE_WORDS } from './prices';
 import { isAnonymous } from './recreate';
 import type { Store, Vitals, Working } from './vitals';
 
@@ -109,8 +110,14 @@ export function harmTexts(harms: readonly Harm[]): string[] {
   return [...new Set([...erasures, ...damage.map((harm) => word(WORDS, harm))])];
 }
 
-/** The losses that must be shown before a fix's commands; '' if there are none. */
-export const warningOf = ({
-  erases = [],
-  costs = erases,
-}: Fix & { readonly costs?: readonly Harm[] }): string => harmTexts(costs.filter(isLoss)).join(' ');
+type Costly = Fix & { readonly costs?: readonly Harm[] };
+
+/** All that a fix costs: its prices, and its harm or, without a trial, what it erases. */
+export const costTexts = ({ erases = [], costs = erases, prices = [] }: Costly): string[] => [
+  ...new Set(prices.map(({ type, name }) => PRICE_WORDS[type](name))),
+  ...harmTexts(costs),
+];
+
+/** The prices and losses that must be shown before a fix's commands; '' if there are none. */
+export const warningOf = (fix: Costly): string =>
+  costTexts({ ...fix, costs: (fix.costs ?? fix.erases ?? []).filter(isLoss) }).join(' ');

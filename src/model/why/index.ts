@@ -1,7 +1,7 @@
 /** Explanations of failures. A separate entry point, so that the page loads it on demand. */
 export * from './chain';
 export { canTryFixes, tryFixes, type TriedFix } from './try-fix';
-export { harmBetween, harmTexts, isLoss, warningOf } from './harm';
+export { costTexts, harmBetween, harmTexts, isLoss, warningOf } from './harm';
 export { ErrorWatch } from './error-watch';
 export { readVitals } from './vitals';
 export { explain } from './explain';

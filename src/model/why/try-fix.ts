@@ -36,10 +36,14 @@ export const canTryFixes = (
   { nodes }: ClusterModel,
 ): boolean => !host.isOlder && nodes.length <= MAX_COPIED_NODES;
 
-/** The first fix that cures the symptom and breaks nothing else. One that loses data is the last resort. */
+/**
+ * The first fix that cures the symptom and breaks nothing else. One that loses data is the last resort.
+ * `goals` are further commands that must succeed afterward.
+ */
 export async function tryFixes(
   host: { sandbox(): Sandbox | Promise<Sandbox> },
   fixes: readonly Fix[],
+  goals: readonly NodeCommand[] = [],
 ): Promise<TriedFix | undefined> {
   if (fixes.length === 0) return undefined;
   const sandbox = await host.sandbox();
@@ -49,7 +53,7 @@ export async function tryFixes(
     const working: TriedFix[] = [];
     for (const fix of fixes) {
       const harms = await costsOf(sandbox, watch, start, fix);
-      if (!harms) continue;
+      if (!harms || !(await meets(sandbox, fix, goals))) continue;
       const costs = [...(fix.erases ?? []).filter(isCertain), ...harms];
       if (costs.length === 0) return { ...fix, costs };
       working.push({ ...fix, costs });
@@ -84,6 +88,15 @@ async function costsOf(sandbox: Sandbox, watch: ErrorWatch, start: Vitals, fix: 
   await sandbox.step({ restore: CURED });
   const growth = await growthOf(sandbox, fix.addsMemoryTo);
   return growth && [...harms, ...growth];
+}
+
+async function meets(sandbox: Sandbox, { isSlow }: Fix, goals: readonly NodeCommand[]) {
+  for (const probe of goals) {
+    await sandbox.step({ restore: CURED });
+    if (!(await passes(sandbox, { edits: [], commands: [], probe, ...(isSlow && { isSlow }) })))
+      return false;
+  }
+  return true;
 }
 
 async function harmAfter(sandbox: Sandbox, before: Vitals): Promise<Harm[]> {

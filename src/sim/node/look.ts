@@ -90,6 +90,11 @@ function answerXray(system: System, call: ApiCall): void {
   else if (call.path === '/xray/deleted-nat-rules')
     call.json(200, system.stack.host.natTable?.deletedLines() ?? []);
   else if (call.path === '/xray/docker-enabled') call.json(200, system.disk.isDockerEnabled);
+  else if (call.path === '/xray/hidden-image')
+    call.json(
+      200,
+      system.daemon?.engine.core.disk.hidesImage(call.query.get('name') ?? '') ?? false,
+    );
   else if (call.path === '/xray/sandboxes') call.json(200, system.stack.sandboxes());
   else if (/^\/xray\/(storage\/|image-(paths|files)$)/.test(call.path)) answerStorage(system, call);
   else if (call.path === '/xray/swarm-folder') call.json(200, system.disk.swarm.fault ?? null);

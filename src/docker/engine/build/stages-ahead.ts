@@ -74,7 +74,8 @@ function ahead(core: EngineCore, state: StagePlan, all: readonly StagePlan[]): S
 function verdictIfMissing({ puller, hub }: EngineCore, name: string): Verdict {
   const reference = parseReference(name);
   if (isReferenceError(reference)) return 'mistake';
-  return mayLack(hub, reference) ? 'offer' : puller.isData(reference) ? 'mistake' : 'unsupported';
+  if (mayLack(hub, reference) || puller.isOffline(reference)) return 'offer';
+  return puller.isData(reference) ? 'mistake' : 'unsupported';
 }
 
 function imageOf(core: EngineCore, state: StagePlan): ImagePrograms | undefined {

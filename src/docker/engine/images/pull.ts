@@ -15,6 +15,7 @@ import {
   NOTES_LABEL,
   notesOf,
   splitVersion,
+  unresolvedHost,
   type ApiError,
   type ImageReference,
 } from '../../../api';
@@ -40,7 +41,7 @@ import { TagReader, type TagListener } from '../registry/tag-reader'; // deferre
 import { Pull, SMALLEST_STEP_US, type PullPlan, type PullWatcher } from './pulling'; // deferred
 import { chainsOfDiffIds, isHubName, type ImageStore } from './store';
 import { contentPullError, noPlatform, unresolved } from './remote-words'; // deferred
-import { offerPlaceholder } from '../../../linux/kernel';
+import { isPublicName, offerPlaceholder } from '../../../linux/kernel';
 import { HOST_PLATFORM, isFor, withOnly, childrenOf } from '../containerd/content'; // deferred
 import { CONTAINERD_ROOT, CONTENT_STORE } from '../containerd/snapshots';
 
@@ -168,6 +169,13 @@ export class Puller implements Wakeable {
     return this.hasEveryImage || this.hub.isRegistry(domain);
   }
 
+  /** Whether the image's registry is one on the internet of which Drydock has no data. */
+  isOffline(reference: ImageReference): boolean {
+    const name = reference.domain.replace(/:\d+$/, '');
+    if (!this.hub.isPartial || this.isData(reference) || !isPublicName(name)) return false;
+    return !readHostFile(this.host.kernel, '/etc/hosts').split(/\s+/).includes(name);
+  }
+
   /** After `chaos placeholder apps`, private registries and images exist too. */
   private get hasEveryImage(): boolean {
     return this.host.kernel.placeholders.apps !== undefined;
@@ -190,7 +198,7 @@ export class Puller implements Wakeable {
   lacks(reference: ImageReference): boolean {
     const mayExist = this.hasEveryImage
       ? !isGone(this.hub, reference)
-      : mayLack(this.hub, reference);
+      : mayLack(this.hub, reference) || this.isOffline(reference);
     if (!mayExist || this.buildable.has(familiarName(reference))) return false;
     if (this.fromSource(reference)) return false;
     if (isHubName(reference) && this.registry.down) return false;
@@ -215,7 +223,9 @@ export class Puller implements Wakeable {
     // A placeholder that acts as an app raises its own notice.
     if (this.hasEveryImage || !this.lacks(reference)) return;
     const name = familiarString({ ...reference, digest: undefined });
-    const reason = english`Drydock doesn't have this image, but the real registry may. Check the spelling.`;
+    const reason = this.isOffline(reference)
+      ? english`Simulated nodes have no internet access, and Drydock doesn't have this image.`
+      : english`Drydock doesn't have this image, but the real registry may. Check the spelling.`;
     if (offerPlaceholder(this.host.kernel, name, reason))
       this.runtime.notice(
         name,
@@ -241,7 +251,8 @@ export class Puller implements Wakeable {
 
   /** Looks up a reference; failures use the registry's own error messages. */
   lookUp(reference: ImageReference): Manifest | ApiError {
-    if (!this.isData(reference)) return unreachableRegistry(reference.domain);
+    if (!this.isData(reference))
+      return this.unreached(reference, unreachableRegistry(reference.domain));
     if (this.registry.down && (this.hasEveryImage || isHubName(reference)))
       return {
         status: 500,
@@ -279,6 +290,23 @@ export class Puller implements Wakeable {
     }
     const message = `manifest for ${familiarString(reference)} not found: manifest unknown: manifest unknown`;
     return missing(message, false);
+  }
+
+  /** The placeholder for an image on the internet, if those are allowed, or else the error. */
+  private unreached(reference: ImageReference, error: ApiError): Manifest | ApiError {
+    if (!this.isOffline(reference)) return error;
+    if (this.host.kernel.placeholders.allowed && this.lacks(reference))
+      return substituteManifest(reference);
+    return { ...error, evidence: pullFailure('no-internet', reference) };
+  }
+
+  /** Called when a pull over the network gets no manifest. */
+  refused(pull: Pull, error: ApiError): void {
+    if (!unresolvedHost(error.message)) return this.fail(pull, error);
+    const result = this.unreached(pull.reference, error);
+    if (!isApiError(result)) return this.resolve(pull);
+    this.explain(pull.reference);
+    this.fail(pull, result);
   }
 
   wake(tag: string, data: unknown): void {
@@ -493,7 +521,7 @@ class ReaderOf implements ManifestReader {
   ) {}
 
   manifestRead(result: ReadManifest | ApiError): void {
-    if (isApiError(result)) this.puller.fail(this.pull, result);
+    if (isApiError(result)) this.puller.refused(this.pull, result);
     else this.puller.found(this.pull, result);
   }
 

@@ -1,6 +1,6 @@
 export * from './addresses';
 export * from './ipv6';
-export { INTERNET } from './internet';
+export { INTERNET, isPublicName } from './internet';
 export type { LanPort } from './connections';
 export type { ListenSocket } from './listen-socket';
 export type { NameAnswer, NameServer, RecordType } from './names';

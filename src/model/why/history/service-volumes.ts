@@ -5,7 +5,7 @@ import { cause, follow, hasFact, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
 import { rule } from '../rule';
 import { managerOf } from '../swarm/nodes';
-import { strandedData } from '../swarm/surprises';
+import { lostVolume, strandedData } from '../swarm/surprises';
 import type { Suspect } from './change';
 import { OF_MOUNTS, type Kinds } from './kinds';
 
@@ -44,8 +44,10 @@ export const oldVolumes = rule(
 );
 
 export async function leftData(q: Inquiry, service: ServiceFacts): Promise<Suspect[]> {
-  const found = await strandedData(q, service);
+  const stranded = await strandedData(q, service);
+  const found = stranded ?? (await lostVolume(q, service));
   const bearsOn = (failure: Finding) =>
+    (stranded !== undefined || !failure.isCause) &&
     hasFact(failure, 'not-in-mount', 'table-missing', 'login-user', 'login-database');
   return found ? [{ ...found, bearsOn }] : [];
 }

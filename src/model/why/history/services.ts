@@ -5,6 +5,7 @@ import { alsoSeen, cause, hasFact, link, type Finding } from '../finding';
 import { callText } from '../host/site';
 import type { Inquiry } from '../inquiry';
 import { sharedAliases } from '../net/overlays';
+import { priced } from '../prices';
 import { firstFor, firstOf, rule, type Answer } from '../rule';
 import { updateFix } from '../swarm/fixes';
 import { managerOf } from '../swarm/nodes';
@@ -169,7 +170,7 @@ const workerSocket = rule(
         managerOf(q),
         `docker service ps ${service.name}`,
       ),
-      updateFix(q, service, '--constraint-add', 'node.role==manager'),
+      priced(updateFix(q, service, '--constraint-add', 'node.role==manager'), 'manager-socket'),
     );
     return [{ ...found, bearsOn: (failure) => states(failure, 'not a swarm manager') }];
   },

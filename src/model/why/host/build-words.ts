@@ -19,6 +19,12 @@ export const BUILD_WORDS = {
     t`Line ${line} doesn't end with a backslash, so Docker reads the next line as a new instruction.`,
   'no-stage': ({ subject }: Values<'subject'>) =>
     t`The Dockerfile has no stage named \`${subject}\`.`,
+  'own-stage': ({ subject }: Values<'subject'>) =>
+    t`The stage \`${subject}\` copies from itself. A FROM that starts the next stage is probably missing above this line.`,
+  'later-stage': ({ subject }: Values<'subject'>) =>
+    t`A stage can read only from stages above it, so \`${subject}\` must come first.`,
+  'stage-cycle': ({ subject }: Values<'subject'>) =>
+    t`The stage \`${subject}\` needs a stage that needs \`${subject}\` itself. A stage can read only from stages above it.`,
   'stage-as-image': ({ name }: Values<'name'>) =>
     t`No earlier stage is named \`${name}\`, so Docker looked for an image of that name.`,
   'blank-base': ({ subject }: Values<'subject'>) =>

@@ -8,7 +8,7 @@ import { commandLine } from '../recreate';
 import { firstOf, rule, type Answer } from '../rule';
 import { buildOf, instructionOf, replaceIn, rewrite, type Build, type Place } from '../settings';
 import { explainIgnored, explainScope, showLines, variablesIn } from './dockerfile';
-import { commandFix, copyOf, dockerfileFix } from './fixes';
+import { changeFix, commandFix, copyOf, dockerfileFix } from './fixes';
 import { octal } from './ownership';
 import { explainProcess, explainReason } from './reasons';
 import { explainRejection } from './rejections';
@@ -87,6 +87,11 @@ async function inDockerfile(
       );
     case 'no-dockerfile':
       return build?.isLocal ? noDockerfile(site, build) : undefined;
+    case 'later-stage':
+      return {
+        ...(await explainRejection(site, reason)),
+        fixes: await stageFix(site, reason.subject),
+      };
     case 'too-many-layers':
       return because(tooManyLayers(site), explainOwnBase(site, tags));
     case 'dockerfile-syntax':
@@ -94,6 +99,22 @@ async function inDockerfile(
     default:
       return undefined;
   }
+}
+
+/** Moves a stage above the one that failed. */
+async function stageFix(site: Site, name: string) {
+  const lines = site.build?.dockerfile ?? [];
+  const starts = lines.filter((place) => instructionOf(place) === 'FROM');
+  const own = starts.findLast(({ line }) => line < (site.step?.[0]?.line ?? 0));
+  const at = starts.findIndex(
+    ({ text }) => /\sAS\s+(\S+)/i.exec(text)?.[1]?.toLowerCase() === name,
+  );
+  const first = starts[at];
+  if (!own || !first) return [];
+  const end = starts[at + 1]?.line ?? lines.findLast(({ text }) => text.trim())!.line + 1;
+  const moved = lines.slice(first.line - 1, end - 1).map(({ text }) => text);
+  const edits = [rewrite(own, ...moved, own.text), { ...rewrite(first), before: moved }];
+  return changeFix(site, { edits });
 }
 
 /** The image that no registry has is a plain name after `COPY --from`. */

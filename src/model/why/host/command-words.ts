@@ -97,6 +97,10 @@ export const COMMAND_WORDS = {
     t`The registry doesn't have the tag \`${image}\`.`,
   'registry-lacks': ({ image }: Values<'image'>) =>
     t`Drydock's registry doesn't have \`${image}\`. Check the name and the tag: Drydock includes only some public images.`,
+  'registry-no-internet': ({ image }: Values<'image'>) =>
+    t`Simulated nodes have no internet access, and Drydock doesn't have \`${image}\`. To continue with a placeholder, run \`chaos placeholder on\`.`,
+  'image-in-other-store': ({ image, node }: Values<'image' | 'node'>) =>
+    t`\`${image}\` is in the other image store of \`${node}\`, and Docker sees only the store that it uses. Switching \`containerd-snapshotter\` back shows the image again.`,
   'registry-hub-down': ({ image }: Values<'image'>) =>
     t`Docker Hub was unreachable, so \`${image}\` couldn't be pulled.`,
   'registry-rate-limit': () =>

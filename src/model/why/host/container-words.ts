@@ -60,6 +60,8 @@ export const CONTAINER_WORDS = {
     t`PID 1 is \`${program}\`, an interactive shell, which ignores SIGTERM.`,
   'handler-too-slow': ({ program, signal }: Values<'program' | 'signal'>) =>
     t`\`${program}\` catches or ignores SIG${signal}, and didn't exit within the grace period.`,
+  'trap-waits': ({ program, signal, command }: Values<'program' | 'signal' | 'command'>) =>
+    t`\`${program}\` runs its trap for SIG${signal} only after the foreground command, \`${command}\`, has ended. Run that in the background, followed by \`wait\`.`,
   unhealthy: ({ name, command }: Values<'name' | 'command'>) =>
     t`\`${name}\` is unhealthy: its health check, \`${command}\`, keeps failing.`,
   'probe-failing': ({ name, command }: Values<'name' | 'command'>) =>

@@ -21,6 +21,7 @@ import {
 } from './site';
 
 const MAX_SIBLINGS = 4;
+const SWARM_SERVICE = 'com.docker.swarm.service.name';
 
 export const storageOf = ({ q, node }: Site, id: string) =>
   q.json<StorageXray>(node, `/xray/storage/${id}`);
@@ -53,17 +54,21 @@ export const explainVolume = rule(
   },
 );
 
-/** Removed and stopped containers of the same name or image, newest first. */
+/** Removed and stopped containers of the same name, image or Swarm service, newest first. */
 async function predecessors(site: Site, container: Inspected) {
   const { q, node } = site;
   const created = ({ Created }: ContainerDetails) => parseRfc3339(Created) ?? 0;
+  const own = container.Config.Labels?.[SWARM_SERVICE];
+  const isSameService = (labels: ContainerDetails['Config']['Labels']) =>
+    own !== undefined && labels?.[SWARM_SERVICE] === own;
   const found = (await q.evidenceOf(node, 'container-removed')).map(({ fact, at }) => ({
     details: fact.details,
     written: fact.written,
     removedAt: at as number | undefined,
   }));
   const stopped = (await q.containers(node)).filter(
-    ({ State, ImageID }) => State === 'exited' && ImageID === container.Image,
+    ({ State, ImageID, Labels }) =>
+      State === 'exited' && (ImageID === container.Image || isSameService(Labels)),
   );
   for (const { Id } of stopped.slice(0, MAX_SIBLINGS)) {
     const details = await q.container(node, Id);
@@ -82,7 +87,9 @@ async function predecessors(site: Site, container: Inspected) {
     )
     .filter(
       ({ details }) =>
-        details.Name === container.Name || details.Config.Image === container.Config.Image,
+        details.Name === container.Name ||
+        details.Config.Image === container.Config.Image ||
+        isSameService(details.Config.Labels),
     )
     .sort((a, b) => created(b.details) - created(a.details));
 }

@@ -93,8 +93,8 @@ const folderFlattened = rule(
     const wanted = resolvePath(cwd, path);
     return firstFor(before, async (place) => {
       const { sources = [], target, from } = copyOf(place) ?? {};
-      if (!target || from) return undefined;
-      const destination = resolvePath(workdirAt(before, place) ?? cwd, target).replace(/\/$/, '');
+      const destination = destinationOf(before, place, cwd);
+      if (!target || destination === undefined || from) return undefined;
       const rest = wanted.slice(destination.length + 1);
       const [name] = rest.split('/');
       if (!name || !isWithin(wanted, destination)) return undefined;
@@ -123,13 +123,21 @@ const folderFlattened = rule(
   },
 );
 
-/** Undefined if the stage has no WORKDIR, so that the base image decides. */
-function workdirAt(stage: readonly Place[], { line }: Place): string | undefined {
-  const changes = stage.filter((place) => instructionOf(place) === 'WORKDIR');
-  if (changes.length === 0) return undefined;
-  return changes
-    .filter((place) => place.line < line)
-    .reduce((folder, { text }) => resolvePath(folder, text.trim().split(/\s+/)[1] ?? ''), '/');
+/** The absolute target of a COPY or ADD, without a final slash. `cwd` counts if the stage has no WORKDIR. */
+export function destinationOf(
+  stage: readonly Place[],
+  place: Place,
+  cwd = '/',
+): string | undefined {
+  const target = copyOf(place)?.target;
+  const changes = stage.filter((each) => instructionOf(each) === 'WORKDIR');
+  const workdir = changes
+    .filter(({ line }) => line < place.line)
+    .reduce(
+      (folder, { text }) => resolvePath(folder, text.trim().split(/\s+/)[1] ?? ''),
+      changes.length > 0 ? '/' : cwd,
+    );
+  return target && resolvePath(workdir, target).replace(/\/$/, '');
 }
 
 /** The last change of directory is a `cd` at the end of a RUN, and the path is in the working directory. */

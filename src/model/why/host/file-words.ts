@@ -44,6 +44,8 @@ export const FILE_WORDS = {
     t`The container's \`--user\` or \`user\` setting is \`${user}\`, which overrides the user that the image was made for.`,
   'user-instruction': ({ line, text }: Values<'line' | 'text'>) =>
     t`Line ${line} of the Dockerfile switches to \`${text}\`. Files from the base image, COPY and earlier steps belong to root unless you change their owner.`,
+  'copy-destination-new': ({ line, path }: Values<'line' | 'path'>) =>
+    t`\`COPY --from\` on line ${line} keeps the owners of the files that it copies. Their destination, \`${path}\`, isn't copied, so it belongs to root.`,
   'written-by-container': ({ name }: Values<'name'>) =>
     t`\`${name}\` mounts that directory. Files that a container creates belong to the user that it runs as, which is root by default.`,
   'no-capability': ({ capability }: Values<'capability'>) =>

@@ -1,6 +1,7 @@
 /** Fixes for a container or a build. Each returns no fix if it has no way to make its change. */
 import { baseOf } from '../../../lib/go-compat';
 import type { Edit, Fix } from '../chain';
+import { priced } from '../prices';
 import { projectOf, recreate, type RunChange } from '../recreate';
 import {
   findSetting,
@@ -52,6 +53,13 @@ export async function changeFix(
 
 export const dockerfileFix = (site: Site, edit: Edit | undefined): Promise<Fix[]> =>
   edit ? changeFix(site, { edits: [edit], rebuilds: true }) : Promise.resolve([]);
+
+export const capabilityFix = async (site: Site, name: string): Promise<Fix[]> =>
+  priced(
+    await optionFix(site, { add: [['--cap-add', name]] }, 'cap_add', [name]),
+    'capability',
+    name,
+  );
 
 /** Changes flags of `docker run`, or sets the corresponding key of a Compose service. An array adds list items. */
 export async function optionFix(

@@ -1,7 +1,7 @@
 /** Images that are missing, refused or out of date. */
 import type { EvidenceOf, ImageSummary, RegistryFailure } from '../../../api';
 import { baseOf, joinPath } from '../../../lib/go-compat';
-import type { Finding } from '../finding';
+import { cause, link, type Finding } from '../finding';
 import { firstFor, firstOf, rule, type Answer } from '../rule';
 import { buildOfImage } from '../settings';
 import { changeFix } from './fixes';
@@ -11,14 +11,28 @@ import { causeAt, hasContainer, inspect, statOf, type ContainerSite, type Site }
 export async function explainRegistry(site: Site, failure: RegistryFailure): Promise<Finding> {
   const { why, image } = failure;
   const removed = why === 'no-tag' ? await explainRemovedImage(site, image) : undefined;
-  const mistaken =
-    why === 'no-repository'
-      ? await firstOf([otherLocalTag, containerName], site, image)
-      : undefined;
-  return removed ?? mistaken ?? registryAnswer(site, failure);
+  const isMissing = why === 'no-repository' || why === 'no-tag' || why === 'no-internet';
+  const rules = why === 'no-repository' ? [otherLocalTag, containerName] : [];
+  const mistaken = isMissing ? await firstOf([hiddenImage, ...rules], site, image) : undefined;
+  return mistaken ?? removed ?? registryAnswer(site, failure);
 }
 
 const repository = (text: string) => text.replace(/:[^:/]*$/, '');
+
+/** The image store that the daemon doesn't use has the image. */
+export const hiddenImage = rule(
+  'image in the other store',
+  async ({ q, node }: Pick<Site, 'q' | 'node'>, image: string) =>
+    (await q.json<boolean>(node, `/xray/hidden-image?name=${encodeURIComponent(image)}`))
+      ? cause(
+          link(
+            { kind: 'image-in-other-store', image, node },
+            node,
+            "docker info -f '{{.DriverStatus}}'",
+          ),
+        )
+      : undefined,
+);
 
 /** The node has an image with the same last name, under another tag or prefix. */
 const otherLocalTag = rule('local image under another tag', async (site: Site, image: string) => {

@@ -3,11 +3,12 @@ import type { FileFailure, PathFacts } from '../../../api';
 import type { Fix } from '../chain';
 import { because } from '../finding';
 import { explainLeftInVolume } from '../history/builds';
+import { priced } from '../prices';
 import { commandLine } from '../recreate';
 import { firstOf, rule, type Answer } from '../rule';
-import { instructionOf, resolvePath, rewrite } from '../settings';
-import { showLines, stageAt } from './dockerfile';
-import { changeFix, commandFix, dockerfileFix, optionFix } from './fixes';
+import { instructionOf, replaceIn, resolvePath, rewrite } from '../settings';
+import { destinationOf, showLines, stageAt } from './dockerfile';
+import { capabilityFix, changeFix, commandFix, copyOf, dockerfileFix, optionFix } from './fixes';
 import { mountFix } from './mounts';
 import { octal, isOwnData, isStandardFolder } from './ownership';
 import {
@@ -65,7 +66,7 @@ const readOnlyMount = rule(
         site,
         { kind: 'read-only-mount', target: mount.Destination },
         inspect(container, 'Mounts'),
-        fixes,
+        priced(fixes, 'writable', mount.Destination),
       );
     }
     const target = ['/proc/sys', '/sys', '/run/secrets'].find((each) => isWithin(path, each));
@@ -111,9 +112,7 @@ const missingCapability = rule(
     const capability = errno === 'EACCES' ? 'DAC_OVERRIDE' : CAPABILITIES.get(call);
     if (!capability || !container || (call !== 'mount' && !container.HostConfig.CapDrop?.length))
       return undefined;
-    const fixes = await optionFix(site, { add: [['--cap-add', capability]] }, 'cap_add', [
-      capability,
-    ]);
+    const fixes = await capabilityFix(site, capability);
     return causeAt(
       site,
       { kind: 'no-capability', capability },
@@ -198,32 +197,47 @@ export const userSetting = rule(
     const { container } = site;
     const user = container?.Config.User;
     if (!user) return undefined;
-    const fixes = [
-      ...others,
-      ...(await optionFix(site, { drop: (flag) => flag === '-u' }, 'user', undefined)),
-    ];
+    const unset = await optionFix(site, { drop: (flag) => flag === '-u' }, 'user', undefined);
+    const fixes = [...others, ...priced(unset, 'image-user')];
     return causeAt(site, { kind: 'user-setting', user }, inspect(container, 'Config.User'), fixes);
   },
 );
 
+/** The most COPY instructions that a fix is tried on. */
+const MAX_COPIES = 3;
+
 /** A USER instruction of the stage comes before the access to root's file. */
 const userInstruction = rule(
   'USER in the Dockerfile',
-  async (site: Site, { reached: { path } }: PathFacts) => {
-    const place = (await stageAt(site)).before.findLast((each) => instructionOf(each) === 'USER');
+  async (site: Site, { reached: { path, type } }: PathFacts) => {
+    const { before } = await stageAt(site);
+    const place = before.findLast((each) => instructionOf(each) === 'USER');
     if (!place) return undefined;
     const text = place.text.trim();
+    const user = text.split(/\s+/)[1] ?? '';
+    const copies = before.filter((each) => {
+      const destination = destinationOf(before, each);
+      return destination !== undefined && isWithin(path, destination);
+    });
+    const owned = copies
+      .filter((each) => !each.text.includes('--chown'))
+      .map((each) => replaceIn(each, /(?<=^\s*\w+)\s/, ` --chown=${user} `));
+    // A RUN stores each file that it changes again, so `chown -R` is the last resort.
+    const chown = (flags: string) => rewrite(place, `RUN chown ${flags}${user} ${path}`, text);
     const isSystem = /^\/($|etc|lib|bin|var\/(lib|cache)|usr\/(?!src))/.test(path);
-    const edit =
+    const edits =
       isSystem || isStandardFolder(path)
-        ? asRoot(site, text)
-        : rewrite(place, `RUN chown -R ${text.split(/\s+/)[1]} ${path}`, text);
-    return causeAt(
-      site,
-      { kind: 'user-instruction', line: place.line, text },
-      showLines(place.path),
-      await dockerfileFix(site, edit),
+        ? [asRoot(site, text)]
+        : [...owned.toReversed().slice(0, MAX_COPIES), chown(''), chown('-R ')];
+    const fixes = (await Promise.all(edits.map((edit) => dockerfileFix(site, edit)))).flat();
+    const staged = copies.findLast(
+      (each) => copyOf(each)?.from && destinationOf(before, each) === path,
     );
+    const fact =
+      staged && type === 'dir'
+        ? ({ kind: 'copy-destination-new', line: staged.line, path } as const)
+        : ({ kind: 'user-instruction', line: place.line, text } as const);
+    return causeAt(site, fact, showLines(place.path), fixes);
   },
 );
 
@@ -279,7 +293,8 @@ async function accessFixes(
     const first = [
       commandLine(isWritable ? ['chown', '-R', String(uid), path] : ['chmod', 'o+rX', path]),
     ];
-    return site.role === 'main' ? changeFix(site, { first }) : commandFix(site, first);
+    const fixes = site.role === 'main' ? await changeFix(site, { first }) : commandFix(site, first);
+    return isWritable ? fixes : priced(fixes, 'readable', path);
   }
   // Running as root would hand the directory to the container just the same.
   if (reached.uid === 0) return [];

@@ -12,6 +12,7 @@ import { explainNoContainer } from './container-names';
 import { explainVolume } from './data';
 import type { FailedCall } from './failed';
 import { commandFix } from './fixes';
+import { hiddenImage } from './images';
 import { explainReason } from './reasons';
 import { explainLimit } from './refused-limits';
 import { causeAt, messageOf, nameOf, type Site } from './site';
@@ -226,7 +227,8 @@ async function explainImageName(site: Site, call: DockerCall, { links }: Finding
   if (!image || !/^(container|image) /.test(call.command)) return undefined;
   if (kind === 'no-command') return explainImport(site, call);
   return kind === 'registry-no-repository' || kind === 'registry-lacks' || kind === 'no-local-image'
-    ? (explainSplitValue(site, call) ??
+    ? ((await hiddenImage(site, image)) ??
+        explainSplitValue(site, call) ??
         explainTypo(site, call, [image, meantImage(site.q, image)], 'docker images'))
     : undefined;
 }

@@ -9,7 +9,14 @@ import { rule, type Answer } from '../rule';
 import { linesOf, replaceIn, rewrite } from '../settings';
 import { explainLateFlag } from './arguments';
 import { explainNotInImage, installLine, stageAt } from './dockerfile';
-import { changeFix, commandFix, dockerfileFix, optionFix, variableFix } from './fixes';
+import {
+  capabilityFix,
+  changeFix,
+  commandFix,
+  dockerfileFix,
+  optionFix,
+  variableFix,
+} from './fixes';
 import { explainSource, mountFix } from './mounts';
 import { userSetting } from './permissions';
 import { retiredFixes, withFreshData } from './retired';
@@ -79,10 +86,7 @@ async function ofContainer(site: Site, { why, subject, other }: Rejection, found
       };
     }
     case 'capability-missing':
-      return {
-        ...found,
-        fixes: await optionFix(site, { add: [['--cap-add', subject]] }, 'cap_add', [subject]),
-      };
+      return { ...found, fixes: await capabilityFix(site, subject) };
     default:
       return undefined;
   }

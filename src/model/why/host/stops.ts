@@ -4,9 +4,18 @@ import { isShell } from '../../../lib/base';
 import { baseOf } from '../../../lib/go-compat';
 import { because } from '../finding';
 import { firstOf, rule, type Answer } from '../rule';
+import { linesOf, replaceIn, resolvePath } from '../settings';
 import { isInteractive } from './finishes';
-import { argvFix, optionFix } from './fixes';
-import { causeAt, evidenceAt, inspect, observed, shortName, type ContainerSite } from './site';
+import { argvFix, changeFix, optionFix, originOf } from './fixes';
+import {
+  causeAt,
+  evidenceAt,
+  excerpt,
+  inspect,
+  observed,
+  shortName,
+  type ContainerSite,
+} from './site';
 
 type Timeout = EvidenceOf<'stop-timeout'>['fact'];
 
@@ -55,10 +64,36 @@ const interactiveShell = rule(
   },
 );
 
-/** PID 1 handles the signal, but didn't exit in time. */
-const slowHandler = rule('signal handler never exits', (site: ContainerSite, timeout: Timeout) =>
-  causeAt(site, { kind: 'handler-too-slow', program: programOf(timeout), signal: timeout.signal }),
+/** PID 1 handles the signal, but didn't exit in time. A shell may still be waiting for its foreground command. */
+const slowHandler = rule(
+  'signal handler never exits',
+  async (site: ContainerSite, timeout: Timeout) => {
+    const { signal, awaited } = timeout;
+    const program = programOf(timeout);
+    if (!awaited || !isShell(program))
+      return causeAt(site, { kind: 'handler-too-slow', program, signal });
+    const command = excerpt(awaited.join(' '));
+    const fixes = await backgroundFix(site, timeout.argv, baseOf(awaited[0] ?? ''));
+    return causeAt(site, { kind: 'trap-waits', program, signal, command }, undefined, fixes);
+  },
 );
+
+/** Appends `& wait` to the script's last call of a program. */
+async function backgroundFix(site: ContainerSite, argv: readonly string[], program: string) {
+  const name = program.replace(/\W/g, '\\$&');
+  const call = new RegExp(
+    `(?<=(?:^|[;\\s/])${name}\\b[^;&|#\\n]*?)\\s*(?=;|$)(?![^]*\\b${name}\\b)`,
+  );
+  const at = argv.indexOf('-c') + 1;
+  if (at > 0) return argvFix(site, argv.with(at, argv[at]!.replace(call, ' & wait')));
+  const script = argv.slice(1).find((word) => !word.startsWith('-')) ?? '';
+  const origin = await originOf(site, resolvePath(site.container.Config.WorkingDir || '/', script));
+  const lines = origin ? await linesOf(site.q, site.node, origin.path) : [];
+  const place = lines.findLast(({ text }) => !/^\s*(#|trap\b)/.test(text) && call.test(text));
+  return place && origin
+    ? changeFix(site, { edits: [replaceIn(place, call, ' & wait')], rebuilds: origin.rebuilds })
+    : [];
+}
 
 /** PID 1 is a shell without a handler, and the program is its child. */
 const shellAsInit = rule(

@@ -59,6 +59,17 @@ refusalCases(SERVICE_EXPLANATIONS, [
     ['file target twice'],
   ],
   [
+    'target-twice',
+    small,
+    [
+      'echo b | docker secret create pw2 -',
+      "docker service update -d --secret-rm $(docker secret inspect -f '{{.ID}}' pw) --secret-add source=pw2,target=pw web",
+    ],
+    'removed-by-id',
+    ['file target twice'],
+    { fix: '--secret-rm pw ' },
+  ],
+  [
     'memory-too-small',
     small,
     create('--limit-memory 512'),

@@ -1,4 +1,5 @@
 /** Refusals of a service's spec. */
+import { flagValues } from '../../commands/facts';
 import { disruptive } from '../finding';
 import { messageOf } from '../host/site';
 import { freePort } from '../net/refusals';
@@ -7,6 +8,7 @@ import { retryFix } from '../retry';
 import { rule } from '../rule';
 import {
   on,
+  recordsOf,
   retryAfter,
   retryWith,
   retryWithFlag,
@@ -57,9 +59,20 @@ export const SERVICE_EXPLANATIONS = {
     say(refused, { kind: 'mount-twice', path }, HELP),
   ),
   /** The spec has two secrets or configs with one target. */
-  'target-twice': rule('file target twice', (refused, { first, second, path }) =>
-    say(refused, { kind: 'target-twice', first, second, path }, HELP),
-  ),
+  'target-twice': rule('file target twice', (refused, { kind, first, second, path }) => {
+    const flag = `--${kind}-rm`;
+    const given = flagValues(refused.call, flag.slice(2));
+    const byId = recordsOf(refused)?.[kind === 'config' ? 'configs' : 'secrets'].find(
+      ({ ID, Spec: { Name } }) =>
+        (Name === first || Name === second) &&
+        !given.includes(Name) &&
+        given.some((id) => ID.startsWith(id)),
+    );
+    if (!byId) return say(refused, { kind: 'target-twice', first, second, path }, HELP);
+    const name = byId.Spec.Name;
+    const fixes = retryWithFlag(refused, flag, (id) => (byId.ID.startsWith(id) ? name : id));
+    return say(refused, { kind: 'removed-by-id', flag, name, path }, `docker ${kind} ls`, fixes);
+  }),
   /** The manager found a memory value below its minimum. */
   'memory-too-small': rule('service memory too small', (refused, { bytes }) => {
     const fixes = ['--limit-memory', '--reserve-memory'].flatMap((flag) =>

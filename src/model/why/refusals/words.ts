@@ -121,6 +121,8 @@ const SERVICE_WORDS = {
     t`Two of the service's mounts have the same target, \`${f.path}\`.`,
   'target-twice': (f: Values<'first' | 'second' | 'path'>) =>
     t`\`${f.first}\` and \`${f.second}\` have the same target, \`${f.path}\`. To replace one with the other, remove the old one in the same update.`,
+  'removed-by-id': (f: Values<'flag' | 'name' | 'path'>) =>
+    t`\`${f.flag}\` matches only names, not IDs, so it removed nothing. \`${f.name}\` still has the target \`${f.path}\`.`,
   'memory-too-small': (f: Values<'bytes'>) =>
     t`The memory setting is ${f.bytes} bytes, and the minimum is 4 MiB. A number means bytes unless it has a unit, such as \`M\`.`,
   'constraint-malformed': () =>

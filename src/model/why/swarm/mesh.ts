@@ -10,7 +10,7 @@ import { sandboxesOf, type Peer, type Request } from '../net/peers';
 import { rule, type Answer } from '../rule';
 import type { Fact } from '../words';
 import { cutBetween, managerOf, nodeOutage, wrongAdvertiseAddress } from './nodes';
-import { isSuperseded } from './tasks';
+import { hasEnded, isSuperseded } from './tasks';
 
 const JOINING_US = SECOND_US;
 
@@ -82,17 +82,28 @@ const setting = (
   kind: 'stop-first' | 'unlisted-until-healthy',
 ) => cause(link({ kind, service: name }, managerOf(q), `docker service inspect --pretty ${name}`));
 
-/** An update that otherwise went well stopped all the old tasks before it started new ones. */
-const stopFirst = rule('update stopped every task', (gap: Gap) => {
-  const { service, last } = gap;
-  const { desired, update, record, tasks } = service;
+/** An update or a drain that otherwise went well stopped all the old tasks before the new ones were ready. */
+const stopFirst = rule('every task stopped first', (gap: Gap) => {
+  const {
+    request: { q, at },
+    service,
+    last,
+    current,
+  } = gap;
+  const { name, desired, update, record, tasks, history } = service;
+  const isPlaced = desired > 0 && tasks.every(({ phase }) => phase !== 'pending');
+  if (!isPlaced || (last?.phase !== 'stopped' && last?.phase !== 'stopping')) return undefined;
+  const { node = '' } = last;
+  const isSmooth =
+    !history.slice(history.indexOf(last)).some(hasEnded) &&
+    current.every(({ readyAt }) => at < readyAt + JOINING_US);
+  if (isSmooth && nodeNamed(q.model, node)?.record?.Spec.Availability === 'drain')
+    return cause(listing(q, service, { kind: 'drain-stops-first', service: name, node }));
   const { Order = 'stop-first', Parallelism = 1 } = record.Spec.UpdateConfig ?? {};
-  const isAllAtOnce =
-    desired > 0 && Order === 'stop-first' && (Parallelism === 0 || Parallelism >= desired);
-  const isReplaced =
-    last && isSuperseded(service, last) && (last.phase === 'stopped' || last.phase === 'stopping');
-  const isSmooth = update?.failed.length === 0 && tasks.every(({ phase }) => phase !== 'pending');
-  return isAllAtOnce && isReplaced && isSmooth ? setting(gap, 'stop-first') : undefined;
+  const isAllAtOnce = Order === 'stop-first' && (Parallelism === 0 || Parallelism >= desired);
+  return isAllAtOnce && isSuperseded(service, last) && update?.failed.length === 0
+    ? setting(gap, 'stop-first')
+    : undefined;
 });
 
 /** A container asked for a service that has a health check, and no running task. */

@@ -1,6 +1,7 @@
 /** Tasks that have no node. */
 import type { FilterName, Objection, PlacementXray } from '../../../api';
 import type { ServiceFacts, TaskFacts } from '../../cluster/facts';
+import { nodeNamed } from '../../cluster/find';
 import { groupBy } from '../../cluster/groups';
 import { because, cause, follow, link, type Finding } from '../finding';
 import type { Inquiry } from '../inquiry';
@@ -102,15 +103,35 @@ const unmetReservation = rule(
   ({ q, service, task, node, nodes }: Rejected) => {
     const { Spec } = task.record;
     const { MemoryBytes, NanoCPUs } = Spec.Resources?.Reservations ?? {};
-    return cause(
-      onNode(q, node, { kind: 'reservation-unmet', reserved: reservationsOf(Spec), nodes }),
-      [
-        ...(NanoCPUs ? updateFix(q, service, '--reserve-cpu', '0') : []),
-        ...(MemoryBytes ? updateFix(q, service, '--reserve-memory', '0') : []),
-      ],
-    );
+    const fixes = [
+      ...(NanoCPUs ? updateFix(q, service, '--reserve-cpu', '0') : []),
+      ...(MemoryBytes ? updateFix(q, service, '--reserve-memory', '0') : []),
+    ];
+    const unmet = onNode(q, node, {
+      kind: 'reservation-unmet',
+      reserved: reservationsOf(Spec),
+      nodes,
+    });
+    const [held] = nodes.flatMap((each) => heldOn(q, each, task) ?? []);
+    return because(cause(unmet, fixes), held);
   },
 );
+
+/** The tasks whose reservations leave too little for a task that would fit on the empty node. */
+function heldOn(q: Inquiry, node: string, task: TaskFacts): Finding | undefined {
+  const { record, tasks: placed = [] } = nodeNamed(q.model, node) ?? {};
+  const others = placed.filter((each) => each.isWanted && each.id !== task.id);
+  const holders = new Set<string>();
+  for (const key of ['MemoryBytes', 'NanoCPUs'] as const) {
+    const of = (each: TaskFacts) => each.record.Spec.Resources?.Reservations?.[key] ?? 0;
+    const total = record?.Description.Resources?.[key] ?? 0;
+    if (of(task) > total) return undefined;
+    if (others.reduce((sum, each) => sum + of(each), of(task)) > total)
+      for (const each of others.filter(of)) holders.add(each.name);
+  }
+  const fact = { kind: 'reservation-held', node, tasks: [...holders] } as const;
+  return holders.size > 0 ? cause(link(fact, managerOf(q), `docker node ps ${node}`)) : undefined;
+}
 
 /** The scheduler finds the most replicas that are allowed on each of the nodes. */
 const maxReplicas = rule('filter for replicas per node', (rejection: Rejected) => {

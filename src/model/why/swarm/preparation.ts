@@ -3,6 +3,7 @@ import { jsonRequest, type EvidenceOf } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { nodeNamed } from '../../cluster/find';
 import { because, cause, fixBy, link, type Finding } from '../finding';
+import { hiddenImage } from '../host/images';
 import { removedImage } from '../host/retired';
 import { meantImage } from '../host/typos';
 import { commandLine } from '../recreate';
@@ -122,6 +123,12 @@ const failedPull = rule('image of a task not pulled', async (examined: Examined)
 
 async function explainPull(pull: Pull): Answer {
   const { q, node, image, entry } = pull;
+  const hidden = await hiddenImage(pull, image);
+  if (hidden) return hidden;
+  const offline = (await q.evidenceOf(node, 'pull-failed')).findLast(
+    ({ fact }) => fact.why === 'no-internet' && `${image}:latest`.startsWith(fact.image),
+  );
+  if (offline) return q.explainEvidence(node, offline);
   const request = (await q.evidenceOf(node, 'request-failed')).findLast(
     ({ program, at, firstAt, fact: { dial, outcome } }) =>
       program === 'dockerd' &&

@@ -143,7 +143,7 @@ const CASES: WhyCase[] = [
     name: 'traffic during an update',
     run: [INIT, web('-p 8080:80'), TRAFFIC, 'docker service update --force web'],
     ask: 'request',
-    rule: 'update stopped every task',
+    rule: 'every task stopped first',
     via: ['no task behind the service'],
     kinds: ['traffic-failed', 'stop-first'],
   },

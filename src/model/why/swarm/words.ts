@@ -25,6 +25,8 @@ export const SWARM_WORDS = {
     t`\`${f.task}\` stopped before it had finished the request.`,
   'stop-first': (f: Values<'service'>) =>
     t`\`${f.service}\` updates all of its replicas at once, in the order \`stop-first\`. The old tasks stop before the new ones start.`,
+  'drain-stops-first': (f: Values<'service' | 'node'>) =>
+    t`The drain of \`${f.node}\` stopped the tasks of \`${f.service}\` before their replacements were ready. A drain never waits, even with \`start-first\`, which applies only to updates.`,
   'no-task': (f: Values<'service'>) => t`\`${f.service}\` had no running task to take the request.`,
   'peer-silent': (f: Values<'from' | 'to'>) =>
     t`\`${f.from}\` sent the request to \`${f.to}\`, which didn't answer.`,
@@ -73,6 +75,8 @@ export const SWARM_WORDS = {
     t`No node has that value. \`${f.node}\` has the label \`${f.label}=${f.actual}\`.`,
   'reservation-unmet': (f: Values<'reserved'> & Nodes) =>
     t`The task reserves \`${f.reserved}\`, which is more than is left on ${names(f.nodes)}. The scheduler counts reservations, not actual use.`,
+  'reservation-held': (f: Values<'node'> & { tasks: readonly string[] }) =>
+    t`The room that the task needs on \`${f.node}\` is reserved by ${names(f.tasks)}. Swarm never moves a running task to make room.`,
   'plugin-missing': (f: Nodes) =>
     t`A volume, network or logging driver that the task needs is missing on ${names(f.nodes)}.`,
   'platform-unmet': (f: Nodes) => t`The image doesn't support the platform of ${names(f.nodes)}.`,

@@ -1,4 +1,4 @@
-/** The things that a fix erases. It goes before the fix's commands, so that it is read first. */
+/** A fix's prices, and the things that it erases. It goes before the fix's commands, so that it is read first. */
 import { TriangleAlert } from 'lucide-react';
 import { warningOf, type Fix, type TriedFix } from '../../../model/why';
 import { CodeText } from '../../kit/CodeText';

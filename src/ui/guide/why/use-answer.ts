@@ -1,5 +1,6 @@
 /** The answer to a question: first the chain, and then the result of trying its fixes. */
 import { useEffect, useState } from 'react';
+import { incidentGoals } from '../../../labs';
 import { fixFor } from '../../../labs/advice';
 import {
   canTryFixes,
@@ -9,6 +10,7 @@ import {
   type Fix,
   type TriedFix,
 } from '../../../model/why';
+import { useLab } from '../../lab-state/lab-store';
 import type { Question } from '../../lab-state/why-store';
 import { currentMode, simulated } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
@@ -33,6 +35,9 @@ function adviceLike({ links }: Chain) {
 
 /** In a lab, the explanation must not offer other commands than the adviser does. */
 async function fixOf(chain: Chain) {
+  const { lab, isStarted } = useLab.getState();
+  const goals = isStarted ? incidentGoals(lab) : [];
+  if (goals.length > 0) return tryFixes(simulated(), chain.fixes, goals);
   const advice = adviceLike(chain);
   const situation = labSituation();
   if (!advice || !situation) return tryFixes(simulated(), chain.fixes);

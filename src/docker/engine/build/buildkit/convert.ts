@@ -3,6 +3,7 @@
  * `dockerfile2llb/convert.go`). Each instruction changes the stage's state, its image, or both.
  */
 import { parseDockerfile } from '../dockerfile/dockerfile';
+import { rejection } from '../../../../api';
 import { DETAILED_HISTORY, DOCKERFILE_FRONTEND, EXPOSE_HISTORY } from '../../../../api/versions';
 import { BuildFailure, placeFailure } from '../dockerfile/failure';
 import { normalised } from '../dockerfile/platform';
@@ -152,17 +153,18 @@ function refuseLaterStages(state: StagePlan, instruction: Instruction): void {
   const sources = state.sources.get(instruction) ?? [];
   const at = sources.findIndex((source) => (source?.index ?? -1) > state.index!);
   if (at < 0) return;
+  const reason = rejection('later-stage', sources[at]!.shownName);
   if (instruction.kind === 'copy')
     throw new BuildFailure(
       `cannot copy from stage ${goQuote(instruction.from)}, ` +
         `it needs to be defined before current stage ${goQuote(state.shownName)}`,
-    );
+    ).because(reason);
   if (instruction.kind !== 'run') return;
   const { from, target } = instruction.mounts[at]!;
   throw new BuildFailure(
     `cannot mount from stage ${goQuote(from)} to ${goQuote(target)}, ` +
       'stage needs to be defined before current command',
-  );
+  ).because(reason);
 }
 
 function dispatch(state: StagePlan, instruction: Instruction, options: ConvertOptions): void {

@@ -56,7 +56,11 @@ export function findImage(
 /** Whether the image's registry would run on a node. Builds don't connect to those. */
 export function isNeverAsked(core: EngineCore, text: string): boolean {
   const reference = parseReference(text, core);
-  return !isReferenceError(reference) && !core.puller.isData(reference);
+  return (
+    !isReferenceError(reference) &&
+    !core.puller.isData(reference) &&
+    !core.puller.isOffline(reference)
+  );
 }
 
 interface LayerPull {

@@ -352,9 +352,9 @@ function refuseCircles(states: readonly StagePlan[]): void {
         onWay.delete(at.state);
         done.add(at.state);
       } else if (onWay.has(next))
-        throw new BuildFailure(`circular dependency detected on stage: ${next.shownName}`).at(
-          linesNeeding(at.state, next),
-        );
+        throw new BuildFailure(`circular dependency detected on stage: ${next.shownName}`)
+          .because(rejection(next === at.state ? 'own-stage' : 'stage-cycle', next.shownName))
+          .at(linesNeeding(at.state, next));
       else if (!done.has(next)) {
         way.push({ state: next, left: madeFrom(next) });
         onWay.add(next);

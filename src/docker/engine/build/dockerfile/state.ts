@@ -1,5 +1,5 @@
 /** The current state of a build stage (moby `dispatchState`), and the finished stages. */
-import { isApiError } from '../../../../api';
+import { isApiError, rejection } from '../../../../api';
 import { emptyConfig, type ContainerConfig, type Image } from '../../../content';
 import type { ImageStore } from '../../images/store';
 import type { BuildArgs } from './build-args';
@@ -90,7 +90,10 @@ export class FinishedStages {
     if (named !== undefined) return named;
     if (!/^[+-]?\d+$/.test(reference)) return undefined;
     const index = Number(reference);
-    if (index === this.inOrder.length) throw new BuildFailure('refers to current build stage');
+    if (index === this.inOrder.length)
+      throw new BuildFailure('refers to current build stage').because(
+        rejection('own-stage', reference),
+      );
     const found = this.inOrder[index];
     if (found === undefined) throw new BuildFailure('index out of bounds');
     return found;

@@ -1,0 +1,41 @@
+/** In an incident, Why? offers only a fix that passes the incident. */
+import { expect, test } from 'vitest';
+import { explain, tryFixes } from '../../model/why';
+import { labCluster } from '../../testing/lab-cluster';
+import { ownPlays } from '../../testing/own-labs';
+import { Learner } from '../authoring/verify';
+import { incidentGoals, scriptCommand } from '../checks/script';
+import { isIncident } from '../lab/lab';
+import { allLabs } from './every-lab';
+
+const INCIDENTS = allLabs().filter(isIncident);
+
+test('every goal of an incident is a script, which a trial can run', () => {
+  for (const lab of INCIDENTS)
+    expect(incidentGoals(lab), lab.id).toHaveLength(
+      lab.steps.flatMap(({ checks }) => checks).length,
+    );
+});
+
+test.each([
+  ['kept the old inode', 'docker restart', false],
+  ['rotated a secret', '--secret-add', true],
+])(
+  'after the cause “%s”, `%s` is offered: %s',
+  { tags: ['slow'], timeout: 60_000 },
+  async (cause, command, isOffered) => {
+    const { lab } = INCIDENTS.flatMap(({ id }) => ownPlays(id)).find((play) =>
+      play.lab.recap!.includes(cause),
+    )!;
+    const cluster = labCluster(lab);
+    expect(await new Learner(lab, cluster).begin()).toEqual([]);
+    const { node, text } = lab.steps[0]!.evidence![0]!.script!;
+    const copy = cluster.fork();
+    await copy.exec(node, scriptCommand(text));
+    const { fixes } = await explain(copy.source());
+    const host = { sandbox: () => cluster.sandbox!() };
+    const cure = await tryFixes(host, fixes);
+    expect(JSON.stringify(cure?.commands)).toContain(command);
+    expect(await tryFixes(host, fixes, incidentGoals(lab))).toEqual(isOffered ? cure : undefined);
+  },
+);
