@@ -140,7 +140,16 @@ export type Doubt =
 
 /** The reason why no trial can be played. */
 export type StoreProblem =
-  | { readonly kind: 'replica-count'; readonly port: number; readonly count: number }
+  | {
+      readonly kind: 'replica-count';
+      readonly port: number;
+      readonly count: number;
+      /** The port's service uses the routing mesh, or has a task that failed. */
+      readonly cause?: { readonly service: string } & (
+        | { readonly kind: 'mesh' }
+        | { readonly kind: 'task'; readonly error: string }
+      );
+    }
   /** A stored trial names a node that has no replica. */
   | { readonly kind: 'no-replica'; readonly node: string }
   /** Without any fault, the request failed, or a read didn't return what `expected` says. */

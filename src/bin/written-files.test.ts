@@ -6,6 +6,7 @@ import { usageOf } from '../backend/options';
 import { scratchFolder } from '../testing/compatibility/commands';
 import { fillDisk } from '../testing/full-disk';
 import { put, ROWS, type Row } from '../testing/writing-commands';
+import { runBreak } from './break/main';
 import { runGrade } from './class/grade';
 import { runGrades } from './class/grades';
 import { runClass } from './class/main';
@@ -43,6 +44,7 @@ const HELP: Readonly<Record<string, (args: string[]) => unknown>> = {
   real: () => console.log(usageOf('real')),
   site: writeSite,
   try: runTry,
+  break: runBreak,
   labs: (args) => verifyLabs(args, 'labs'),
   compare: runCompare,
   class: runClass,

@@ -289,6 +289,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/model/scene/outage-cause.ts',
   'src/model/scene/scene.ts',
   'src/model/try/index.ts',
+  'src/model/try/pool.ts',
   'src/model/try/survival.ts',
   'src/model/try/words.ts',
   'src/model/waterfall/index.ts',

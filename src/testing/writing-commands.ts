@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { writeRecord } from '../backend/cluster/handover';
 import { Accounts } from '../backend/hub/accounts';
 import { Roster } from '../backend/server/roster';
+import { runBreak } from '../bin/break/main';
 import { readBook } from '../bin/class/book-on-disk';
 import { runGrade } from '../bin/class/grade';
 import { runGrades } from '../bin/class/grades';
@@ -95,6 +96,16 @@ export const ROWS: readonly Row[] = [
     name: 'labs --translate',
     prepare: (at, version) => put(at('web/lab.md'), lab(version)),
     run: (at) => verifyLabs([at('web/lab.md'), '--translate', 'es'], 'labs'),
+  },
+  {
+    name: 'break --save',
+    run: async (at, version) => {
+      const options = ['--promise=agreement', '-e', `PEERS=nobody${version}`, '--save', at('runs')];
+      await runBreak(['docs/store', ...options], inlinePool());
+      // Only a store that fails has a run to save.
+      if (process.exitCode === 1) process.exitCode = 0;
+    },
+    isSlow: true,
   },
   {
     name: 'try --convert --html',

@@ -106,18 +106,31 @@ async function breakAll(options: Options, pool: Pool): Promise<number> {
 
   const stop = () => stopper.abort();
   process.once('SIGINT', stop);
-  const found: Outcome[] = [];
+  const outcomes: Outcome[] = [];
   const waiting = folders.entries();
   const work = async () => {
-    for (const [i, folder] of waiting) found[i] = await test(folder);
+    for (const [i, folder] of waiting) outcomes[i] = await test(folder);
   };
   await Promise.all(Array.from({ length: pool.size }, work));
   process.off('SIGINT', stop);
-  const outcomes = found.map((each) => (needsFile(each, options) ? withFile(each) : each));
+  const exitCode = report(outcomes, options, withFile);
+  return signal.aborted ? EXIT.interrupted : exitCode;
+}
+
+/** A run that can't be saved doesn't cost the verdicts. Returns the exit code. */
+function report(outcomes: Outcome[], options: Options, withFile: (outcome: Outcome) => Outcome) {
+  let isSaved = true;
+  try {
+    for (const [i, each] of outcomes.entries())
+      if (needsFile(each, options)) outcomes[i] = withFile(each);
+  } catch (error) {
+    printError((error as Error).message);
+    isSaved = false;
+  }
   if (options.json) printJson({ stores: outcomes });
   else print(reportText(outcomes, options));
   const has = (verdict: Outcome['verdict']) => outcomes.some((each) => each.verdict === verdict);
-  if (signal.aborted) return EXIT.interrupted;
+  if (!isSaved) return EXIT.noVerdict;
   if (has('failure')) return EXIT.failed;
   return has('no-verdict') ? EXIT.noVerdict : EXIT.passed;
 }

@@ -33,7 +33,7 @@ The store's API:
       --write REQUEST     Method, path and body (default '${templateText(DEFAULT_STORE_API.write)}')
       --read REQUEST      Method, path and body (default '${templateText(DEFAULT_STORE_API.read)}')
       --content-type TYPE The bodies' type (default: JSON, a form or plain text)
-      --field PATH        The value's field in a JSON answer, such as data.value
+      --field NAME        The value's field in a JSON answer, such as data.value
       --absent ANSWER     The answer for an absent key: a status (default 404),
                           a text in the body, or "empty"
       --not-leader ANSWER A follower's refusal: a status, or a text in the body

@@ -1,4 +1,5 @@
 /** The results of `drydock break`, as records for `--json` and as text. */
+import type { StoreProblem, Violation } from '../../api';
 import { PROMISE_NAMES, type breakFolder, type FolderProgress } from '../../labs/break';
 import { noFailureText, problemText, trialText, violationText } from '../../labs/search';
 import { witnessesOf, type Failure } from '../../labs/search';
@@ -9,6 +10,8 @@ import type { Options } from './options';
 /** A longer link would push the verdict off the screen, so it goes into a file. */
 const MAX_PRINTED_LINK = 6000;
 
+const HINT = 'To set the port, the peers or the requests, see "drydock break --help".';
+
 /** docs/file-formats.md describes the fields. */
 export interface Outcome {
   readonly folder: string;
@@ -16,6 +19,7 @@ export interface Outcome {
   readonly promise: string;
   readonly port: number | null;
   readonly trials: number;
+  readonly kind?: Violation['kind'] | StoreProblem['kind'];
   readonly sentence: string;
   readonly trial?: string;
   readonly link?: string;
@@ -40,12 +44,17 @@ export function outcomeOf(
   const common = { promise: PROMISE_NAMES[settings.promise.kind], port: result.port ?? null };
   if (result.kind === 'not-ready') {
     const { problem, output } = result;
-    const details = { sentence: problemText(problem), ...(output && { output }) };
+    const details = {
+      kind: problem.kind,
+      sentence: problemText(problem),
+      ...(output && { output }),
+    };
     return { folder, verdict: 'no-verdict', ...common, trials: 0, ...details };
   }
   if (result.kind === 'failed') {
     const sentence = violationText(result.violation);
-    const details = { sentence, trial: trialText(result.events), link: linkOf(result, site) };
+    const { kind } = result.violation;
+    const details = { kind, sentence, trial: trialText(result.events), link: linkOf(result, site) };
     return { folder, verdict: 'failure', ...common, trials: result.number, ...details };
   }
   const { count, doubts } = result;
@@ -56,6 +65,7 @@ export function outcomeOf(
     verdict: doubt ? 'no-verdict' : 'no-failure',
     ...common,
     trials: count,
+    ...(doubt && { kind: doubt.kind }),
     sentence,
   };
 }
@@ -68,7 +78,7 @@ export function progressText(progress: FolderProgress): string {
   switch (progress.kind) {
     case 'building':
       return 'building the image';
-    case 'deploying':
+    case 'launching':
       return 'starting the replicas';
     case 'playing':
       return `trial ${progress.number} of ${progress.of}`;
@@ -95,6 +105,7 @@ function detailsOf(outcome: Outcome): string {
     trial === '' ? 'It fails without any fault.' : trial && indented(trial),
     output && indented(output),
     run,
+    port && (outcome.kind === 'bad-answer' || outcome.kind === 'undeployed') && HINT,
   ];
   return parts.filter(Boolean).join('\n\n');
 }

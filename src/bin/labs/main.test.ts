@@ -162,3 +162,28 @@ test('a lesson that assumes its repository gets the clone', { tags: ['slow'] }, 
   expect(output).toMatch(/ok +node1\$ git clone [^]*ok +node1\$ grep hello/);
   expect(code).toBe(0);
 });
+
+const STORE_LAB = `---
+title: A store
+format: 2
+nodes: 3
+managers: 1
+engine: 29
+---
+## Deploy it
+~~~run node1
+docker service create --name store --mode global -p mode=host,published=8000,target=8000 -e PEERS=nobody student/store
+~~~
+~~~check
+the replicas of the store on port 8000 agree within 1 second after healing
+~~~
+~~~trial One write
+0s write apple to node2
+~~~
+`;
+
+test('a failed store check prints its sentence and trial', { tags: ['slow'] }, async () => {
+  const { output } = await run({ 'lab.md': STORE_LAB }, '--image', 'student/store=docs/store');
+  expect(output).toMatch(/node2 returned “apple”\.\n +\| 0s write apple to node2/);
+  expect(output).not.toContain('not available');
+});

@@ -24,3 +24,10 @@ test.each(cases)('$line', ({ line, says }) => {
 test.each(whole)('$code', ({ code, says }) => {
   expect(complaints(code)).toBe(says);
 });
+
+test.each([
+  ['os.Symlink("a", "b")', 'Symlink of os'],
+  ['os.Stdout.SyscallConn()', 'File.SyscallConn of os'],
+])("%s is no mistake, although it isn't simulated", (call, missing) => {
+  expect(() => complaints(`package main\nimport "os"\nfunc main() { ${call} }`)).toThrow(missing);
+});

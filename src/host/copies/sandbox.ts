@@ -42,6 +42,7 @@ export class FleetSandbox implements Sandbox {
       lastInput: loop.log.newestId(),
       epochUs: loop.scenario.epochUs,
       report,
+      notices: loop.notices.all,
       traffic: Object.fromEntries(traffic),
       missingPack: missingPackIn(loop.inputs(), lastId)?.pack,
       run: step.saves ? serializeRun({ ...loop.save(), machines: TODAYS }) : undefined,

@@ -1,7 +1,7 @@
 /**
  * Types for a sandbox: a copy of the cluster that its caller advances step by step, and can reset to snapshots.
  */
-import type { LookAnswer, TargetReport, TrialOrder, TrialResult } from '../../api';
+import type { LookAnswer, RaisedNotice, TargetReport, TrialOrder, TrialResult } from '../../api';
 import type { ClusterReport, XrayEvent } from './cluster-host';
 import type { Patch } from './patch';
 
@@ -45,6 +45,8 @@ export interface SandboxState {
   readonly run: string | undefined;
   /** The answers to the step's `looks`. Older simulator builds give none. */
   readonly answers?: readonly LookAnswer[];
+  /** Those of the whole run. Older simulator builds give none. */
+  readonly notices?: readonly RaisedNotice[];
   /** Older simulator builds play no trials. */
   readonly trial?: TrialResult | undefined;
 }

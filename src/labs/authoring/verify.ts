@@ -22,6 +22,7 @@ import type {
 import { hasObject } from '../lab/objects';
 import { isNested, promptIn } from '../lab/place';
 import * as way from '../progress/progress';
+import { reasonText } from '../translation/check-words';
 import { scriptCommand, scriptKey, scriptResult, type ScriptAnswer } from '../checks/script';
 import {
   answerWith,
@@ -34,6 +35,7 @@ import {
   type ScriptDriver,
 } from '../../host/run/play-script';
 import { leaderOf, parseCondition, type LabView, type Reason } from '../../sim/conditions';
+import type { CheckResult } from '../../sim/conditions/view';
 import { keysOfLine, stripControls, tokenCommand } from '../../sim/script';
 import type { Action, Setup, Token } from '../../sim/script';
 
@@ -108,6 +110,13 @@ export async function* verifyLab(
     if (failures.length > 0) return;
     learner.next();
   }
+}
+
+/** What a store did and in which trial, or why it can't be tested. The terminal shows neither. */
+function storeReport(result: CheckResult): string | undefined {
+  const { reason } = result;
+  const trial = reason?.kind === 'store-failed' ? reason.trial : undefined;
+  return reason && [reasonText(result), trial].filter(Boolean).join('\n');
 }
 
 /** A condition that must be true at some point during a step, such as that a highlighted object exists. */
@@ -346,9 +355,11 @@ export class Learner {
       if (isDone() || this.machines.now >= end) break;
       await this.wait(isIncident(this.lab) ? SLOW_LOOK_US : LOOK_US);
     }
-    for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
-      if (!this.progress.results[i]!.done)
-        this.fail(line, `"${sentence}" still fails after the solution has run`);
+    for (const [i, { sentence, store, line = step.line }] of step.checks.entries()) {
+      const result = this.progress.results[i]!;
+      if (result.done) continue;
+      const shown = store && storeReport(result);
+      this.fail(line, `"${sentence}" still fails after the solution has run`, shown);
     }
     for (const { line, failure } of this.unproven) this.fail(line, failure);
     await this.askQuestions(step);

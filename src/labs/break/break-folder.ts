@@ -1,8 +1,14 @@
 /** The way from a folder to a verdict, on a cluster of its own: build, start and search. */
-import { isTypeCheckNote, notesOf, TRIAL_LIMITS } from '../../api';
-import type { ContainerDetails, StoreProblem } from '../../api';
+import {
+  isTypeCheckNote,
+  notesInNotice,
+  notesOf,
+  PLACEHOLDER_OFFER,
+  TRIAL_LIMITS,
+} from '../../api';
+import type { ContainerDetails, Evidence, StoreProblem } from '../../api';
 import { NEWEST, versionNamed } from '../../api/versions';
-import type { Sandbox } from '../../host';
+import type { Sandbox, SandboxState } from '../../host';
 import { formatList, t, translated } from '../../i18n';
 import { SECOND_US, decodeUtf8 } from '../../lib/base';
 import { dirOf } from '../../lib/go-compat';
@@ -23,7 +29,7 @@ export interface StoreFile {
   readonly mode: number | 'link';
 }
 
-export type FolderProgress = SearchProgress | { readonly kind: 'building' | 'deploying' };
+export type FolderProgress = SearchProgress | { readonly kind: 'building' | 'launching' };
 
 interface Options extends Pick<SearchOptions, 'seed' | 'trialCount' | 'signal'> {
   readonly pool: Pool;
@@ -38,7 +44,8 @@ const DOCKERFILE = /(^|\/)[Dd]ockerfile$/;
 const BUILD_US = 900 * SECOND_US;
 /** If an image exposes several ports, or none, the store's is the first of these that fits. */
 const USUAL_PORTS = [8000, 8080, 80];
-const MAX_FOLDERS = 5;
+const EVIDENCE = '/xray/evidence';
+const MAX_NAMED = 5;
 const OUTPUT_LINES = 20;
 const MAX_LINE_LENGTH = 400;
 
@@ -65,17 +72,18 @@ export async function breakFolder(
 }
 
 function noDockerfileText(folders: readonly string[]): string {
-  const list = formatList(folders.slice(0, MAX_FOLDERS));
+  const list = formatList(folders.slice(0, MAX_NAMED));
   return folders.length === 0
     ? t`The folder has no Dockerfile.`
     : t`The folder has no Dockerfile of its own. Try a folder in it: ${list}.`;
 }
 
-/** The end of a command's output. */
+/** The end of a command's output. A replica that restarts repeats its lines. */
 const tailOf = (output: string) =>
   stripControls(output)
     .trimEnd()
     .split('\n')
+    .filter((line, i, lines) => line !== lines[i - 1])
     .slice(-OUTPUT_LINES)
     .map((line) => line.slice(0, MAX_LINE_LENGTH))
     .join('\n');
@@ -96,6 +104,7 @@ function build(sandbox: Sandbox, files: readonly StoreFile[]) {
   return sandbox.step({
     files: placed.flatMap(({ mode, ...file }) => (mode === 'link' ? [] : { ...file, mode })),
     commands: [...links, BUILD].map((command) => ({ node: FIRST, command, limitUs: BUILD_US })),
+    looks: [{ node: FIRST, path: EVIDENCE }],
   });
 }
 
@@ -113,10 +122,11 @@ async function buildAndBreak(
   options: Options,
 ): Promise<FolderResult> {
   const built = await build(sandbox, files);
-  if (built.error !== undefined) return undeployed(t`The image didn't build.`, built.error);
+  if (built.error !== undefined)
+    return undeployed(withGaps(t`The image didn't build.`, gapsOf(built)), built.error);
   const { Config } = await inspect<Pick<ContainerDetails, 'Config'>>(sandbox, FIRST, 'images');
   const { promise, api, replicas, port = exposedPort(Config) } = settings;
-  options.onProgress?.({ kind: 'deploying' });
+  options.onProgress?.({ kind: 'launching' });
   let state = await sandbox.step({ commands: startCommands(settings, port) });
   if (state.error !== undefined)
     return { ...undeployed(t`A replica didn't start.`, state.error), port };
@@ -132,24 +142,41 @@ async function buildAndBreak(
     ? { kind: 'not-ready', problem: { kind: 'not-restarted', node: stopped } }
     : await breakStore({ port, promise, api, trials: [] }, { ...options, screens, open });
   if (result.kind !== 'not-ready') return { ...result, port };
-  return { ...(await explained(sandbox, result.problem, notesOf(Config))), port };
+  const notes = notesOf(Config).filter((note) => !isTypeCheckNote(note));
+  const gaps = notes.length > 0 ? gapsOf(built) || notes.join('; ') : '';
+  return { ...(await explained(sandbox, result.problem, gaps)), port };
 }
 
-/** Adds what the replica printed, and prefers the cause to its symptom. */
-async function explained(sandbox: Sandbox, problem: StoreProblem, notes: readonly string[]) {
-  const { node = FIRST } = 'request' in problem ? problem.request : { node: FIRST, ...problem };
-  const { stdout } = await sandbox.step({ commands: [{ node: node || FIRST, command: LOGS }] });
-  const symptom = { kind: 'not-ready', problem, output: tailOf(stdout) } as const;
-  if (problem.kind === 'not-simulated') return symptom;
-  const missing = notes.filter((note) => !isTypeCheckNote(note)).map(translated);
-  if (missing.length > 0)
-    return {
-      ...symptom,
-      problem: { kind: 'not-simulated', node, text: missing.join('; ') },
-    } as const;
-  const { RestartCount } = await inspect<ContainerDetails>(sandbox, node, 'containers');
-  const isDown = problem.kind !== 'bad-answer' || problem.request.failure === 'refused';
-  return RestartCount > 0 && isDown
-    ? undeployed(t`The replica on ${node} keeps exiting.`, stdout)
-    : symptom;
+/** The things that a build met and Drydock doesn't simulate. A notice's offer of placeholders needs a terminal. */
+function gapsOf({ answers, notices = [] }: SandboxState): string {
+  const evidence = JSON.parse(decodeUtf8(answers![0]!.body)) as Evidence[];
+  const texts = [
+    ...evidence.flatMap(({ fact }) => (fact.kind === 'not-simulated' ? translated(fact.text) : [])),
+    ...notices
+      .filter((notice) => !notesInNotice(notice))
+      .map(({ subject, text }) => `${subject}: ${text.replace(PLACEHOLDER_OFFER, '').trim()}`),
+  ];
+  return [...new Set(texts)]
+    .filter((text) => !isTypeCheckNote(text))
+    .slice(0, MAX_NAMED)
+    .join('; ');
 }
+
+/** Adds what the replica printed, and prefers a cause to its symptom. `gaps` are what the image lacks. */
+async function explained(sandbox: Sandbox, problem: StoreProblem, gaps: string) {
+  const named = 'request' in problem ? problem.request : { node: '', ...problem };
+  const node = named.node || FIRST;
+  const { stdout } = await sandbox.step({ commands: [{ node, command: LOGS }] });
+  const symptom = { kind: 'not-ready', problem, output: tailOf(stdout) } as const;
+  if (gaps) return { ...symptom, problem: { kind: 'not-simulated', node, text: gaps } } as const;
+  const { RestartCount } = await inspect<ContainerDetails>(sandbox, node, 'containers');
+  const isDown =
+    problem.kind === 'not-restarted' ||
+    (problem.kind === 'bad-answer' && problem.request.failure === 'refused');
+  if (!isDown || RestartCount === 0) return symptom;
+  const refusal = gapsOf(await sandbox.step({ looks: [{ node, path: EVIDENCE }] }));
+  return undeployed(withGaps(t`The replica on ${node} keeps exiting.`, refusal), stdout);
+}
+
+const withGaps = (sentence: string, gaps: string) =>
+  gaps ? `${sentence} ${t`It met something that Drydock doesn't simulate: ${gaps}`}` : sentence;

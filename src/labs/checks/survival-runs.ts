@@ -44,13 +44,13 @@ export async function playSurvivals(
 }
 
 async function playTrials(goal: StoreGoal, options: SearchOptions): Promise<Reason | 0> {
-  const { checkStore } = await import('../search/search');
+  const { checkStore, trialText } = await import('../search');
   const result = await checkStore(goal, options);
   if (result.kind === 'not-ready') return { kind: 'store-untested', problem: result.problem };
   if (result.kind === 'failed') {
-    const { violation } = result;
+    const { violation, events } = result;
     const isExpected = goal.expectsFailure && /^(lost|disagree|outdated)$/.test(violation.kind);
-    return isExpected ? 0 : { kind: 'store-failed', violation };
+    return isExpected ? 0 : { kind: 'store-failed', violation, trial: trialText(events) };
   }
   const [problem] = result.doubts;
   if (problem) return { kind: 'store-untested', problem };

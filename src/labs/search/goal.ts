@@ -31,11 +31,3 @@ export function replicasOf(screens: Screens, port: number): { node: string; id: 
     id: startOf(container),
   }));
 }
-
-/** The ports that at least two nodes publish in host mode, for offering the search outside a lab. */
-export function storePorts(screens: Screens): number[] {
-  const ports = Object.values(screens).flatMap(({ containers }) => [
-    ...new Set(containers.flatMap(({ Ports }) => Ports.flatMap((each) => each.PublicPort ?? []))),
-  ]);
-  return [...new Set(ports.filter((port, i) => ports.indexOf(port) < i))];
-}

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { TrialOrder, TrialResult } from '../../api';
-import type { InlineCluster } from '../../host/inline';
+import { InlineCluster } from '../../host/inline';
 import { deployStore, durable, edited, searchOn } from '../../testing/stores/deploy';
 import { storeSource, trialOf } from '../../testing/stores/deploy';
 import { lostWrite } from '../../testing/stores/failure';
@@ -88,4 +88,15 @@ it('keeps the events without which a failing trial has no verdict', async () => 
 it('derives each flawed store from a correct one', { tags: ['slow'] }, () => {
   for (const [file, { store }] of Object.entries(FLAWS))
     expect(storeSource(file)).not.toBe(storeSource(store));
+});
+
+it.each([
+  ['-p 8000:80 nginx:alpine', 'store uses the routing mesh'],
+  ['-p mode=host,published=8000,target=80 built-elsewhere', 'A task of store failed: '],
+])('says why the service "%s" has no replicas', { tags: ['slow'] }, async (flags, reason) => {
+  const cluster = new InlineCluster({ nodes: 3, managers: 1 });
+  cluster.exec('node1', `docker service create -d --name store --mode global ${flags}`);
+  cluster.runFor(10_000_000);
+  const result = await checkStore(durable(), searchOn(cluster));
+  expect(result.kind === 'not-ready' && problemText(result.problem)).toContain(reason);
 });

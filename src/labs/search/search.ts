@@ -4,6 +4,7 @@ import type { Doubt, NodeScreen, StoreProblem, Trial, TrialEvent, TrialOrder } f
 import type { TrialRecording, TrialResult, Violation } from '../../api';
 import { replicasOf, type StoreGoal } from './goal';
 import { violationOf } from './judge';
+import { withCause } from './missing-replicas';
 import { relevantIn, type Relevant } from './relevance';
 import { seededTrial } from './seeded';
 import { shrink } from './shrink';
@@ -91,7 +92,7 @@ async function search(goal: StoreGoal, options: SearchOptions, count: number, sh
   const { port, promise, api, trials } = goal;
   const replicas = replicasOf(screens, port).map(({ node }) => node);
   const problem = problemWith(goal, replicas);
-  if (problem) return { kind: 'not-ready', problem } as const;
+  if (problem) return { kind: 'not-ready', problem: withCause(problem, screens) } as const;
   const copy = await open();
   if (!copy) return UNPLAYABLE;
   const settleUs = promise.kind === 'convergent' ? promise.withinUs : TRIAL_LIMITS.settleUs;

@@ -101,8 +101,12 @@ export function problemText(problem: StoreProblem): string {
   const { minReplicas: least, maxReplicas: most } = TRIAL_LIMITS;
   switch (problem.kind) {
     case 'replica-count': {
-      const { port, count } = problem;
-      return t`A store needs ${least} to ${most} nodes that publish port ${port} in host mode. This one has ${count}.`;
+      const { port, count, cause } = problem;
+      const rule = t`A store needs ${least} to ${most} nodes that publish port ${port} in host mode. This one has ${count}.`;
+      if (!cause) return rule;
+      return cause.kind === 'mesh'
+        ? `${rule} ${t`${cause.service} uses the routing mesh, so a client can't choose its replica. Publish the port with mode=host.`}`
+        : `${rule} ${t`A task of ${cause.service} failed: ${cause.error}`}`;
     }
     case 'no-replica':
       return t`The trials need a replica on ${problem.node}.`;

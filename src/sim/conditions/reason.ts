@@ -24,7 +24,8 @@ export type Reason =
   | { readonly kind: 'no-stack' | 'not-steady'; readonly name: string }
   /** A failure that wasn't survived, and its cause, each as a sentence. */
   | { readonly kind: 'fatal'; readonly failure: string; readonly cause: string }
-  | { readonly kind: 'store-failed'; readonly violation: Violation }
+  /** `trial` has the lines of the trial that failed. */
+  | { readonly kind: 'store-failed'; readonly violation: Violation; readonly trial?: string }
   | { readonly kind: 'store-untested'; readonly problem: StoreProblem }
   | { readonly kind: 'store-held'; readonly count: number }
   | { readonly kind: 'playing' | 'unplayable' }

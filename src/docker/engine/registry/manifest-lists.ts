@@ -255,11 +255,29 @@ function storeOnHub(core: EngineCore, call: ApiCall, target: ImageReference, ord
 
 // --- routes
 
+/** An image that is built from its source on first use exists only after that build. */
+class HubFetch {
+  constructor(
+    private readonly core: EngineCore,
+    private readonly call: ApiCall,
+    private readonly reference: ImageReference,
+  ) {}
+
+  imagePrepared(): void {
+    if (!this.call.ended) this.call.json(200, hubManifests(this.core, this.reference));
+  }
+}
+
 function fetch(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
   const reference = parseReference(name, call);
   if (isReferenceError(reference))
     return call.fail({ status: 400, message: reference.referenceError });
-  if (core.puller.isData(reference)) return call.json(200, hubManifests(core, reference));
+  if (core.puller.isData(reference)) {
+    const answer = new HubFetch(core, call, reference);
+    return core.puller.preparer?.prepareImage(reference, answer)
+      ? undefined
+      : answer.imagePrepared();
+  }
   const insecure = call.query.get('insecure');
   const isInsecure = insecure === '1' || (insecure === 'loopback' && isLoopback(reference.domain));
   new ManifestFetch(core, call, reference, isInsecure).begin();

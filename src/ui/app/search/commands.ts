@@ -255,27 +255,32 @@ function demoItems(): PaletteItem[] {
   }));
 }
 
-/** Break it, for each promise of each port that several nodes publish. */
+/** Break it, for each promise of each port that looks like a store's. */
 function breakActions(): Action[] {
   if (!isSimulated() || !host().can.own || !allowsHelp('diagnosis')) return [];
-  return breakablePorts().flatMap((port) => {
-    const action = (label: string, promise: StorePromise): Action => ({
-      label,
-      keywords: t`replicated store`,
-      run: () =>
-        void import('../../guide/break-it/search-store').then(({ startSearch }) =>
-          startSearch([{ port, promise, trials: [] }], false),
-        ),
-    });
-    return [
-      action(t`Break it: find a lost write on port ${port}`, { kind: 'durable' }),
-      action(t`Break it: find an outdated read on port ${port}`, { kind: 'fresh' }),
-      action(t`Break it: find replicas on port ${port} that disagree 10 seconds after healing`, {
+  const action = (label: string, port: number, promise: StorePromise): Action => ({
+    label,
+    keywords: t`replicated store`,
+    run: () =>
+      void import('../../guide/break-it/search-store').then(({ startSearch }) =>
+        startSearch([{ port, promise, trials: [] }], false),
+      ),
+  });
+  const { likely, guess } = breakablePorts();
+  if (likely.length === 0)
+    return [action(t`Break it: test a replicated store`, guess, { kind: 'durable' })];
+  return likely.flatMap((port) => [
+    action(t`Break it: find a lost write on port ${port}`, port, { kind: 'durable' }),
+    action(t`Break it: find an outdated read on port ${port}`, port, { kind: 'fresh' }),
+    action(
+      t`Break it: find replicas on port ${port} that disagree 10 seconds after healing`,
+      port,
+      {
         kind: 'convergent',
         withinUs: 10 * SECOND_US,
-      }),
-    ];
-  });
+      },
+    ),
+  ]);
 }
 
 function pageActions(): Action[] {

@@ -11,6 +11,7 @@ export const SECTIONS = {
   writeLab: 'labs',
   labSyntax: 'lab-syntax',
   tryStack: 'try',
+  breakFolder: 'stores#options',
   puzzles: 'puzzles',
   present: 'present',
   troubleshooting: 'troubleshooting',

@@ -1,0 +1,132 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { parseRun } from '../../host';
+import { InlineCluster } from '../../host/inline';
+import { inlinePool } from '../../testing/stack-trials';
+import { put } from '../../testing/writing-commands';
+import { readRun } from '../../ui/state/run/read-run';
+import { runBreak } from './main';
+import type { Outcome } from './output';
+
+const root = mkdtempSync(join(tmpdir(), 'drydock-stores-'));
+afterAll(() => rmSync(root, { recursive: true }));
+afterEach(() => {
+  vi.restoreAllMocks();
+  process.exitCode = 0;
+});
+
+function folderWith(name: string, files: Record<string, string>): string {
+  for (const [path, text] of Object.entries(files)) put(join(root, name, path), text);
+  return join(root, name);
+}
+
+async function run(...args: string[]) {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  vi.spyOn(console, 'error').mockImplementation(() => {});
+  await runBreak(args, inlinePool());
+  return { text: log.mock.calls.join('\n'), exitCode: process.exitCode };
+}
+
+async function outcomeOf(...args: string[]) {
+  const { text, exitCode } = await run('--json', ...args);
+  return { ...(JSON.parse(text) as { stores: Outcome[] }).stores[0]!, exitCode };
+}
+
+const NODE = 'FROM node:22-alpine\nCOPY . /\n';
+
+it('gives each folder a row, and the reason why it has no verdict', async () => {
+  const nested = folderWith('nested', { 'api/Dockerfile': NODE });
+  const broken = folderWith('broken', { Dockerfile: 'FROM alpine\nRUN echo oops && false' });
+  const { text, exitCode } = await run(nested, join(root, 'gone'), broken);
+  expect(text).toMatch(
+    /^FOLDER +VERDICT +TRIALS +RESULT\n\S+nested +no verdict +0 .* in it: api\.$/m,
+  );
+  expect(text).toMatch(/gone +no verdict .* it doesn't exist/);
+  expect(text).toMatch(/The image didn't build\.\n\n[^]*oops/);
+  expect(exitCode).toBe(2);
+});
+
+it("prints the manual's failure, with a link that replays it", { tags: ['slow'] }, async () => {
+  const { text, exitCode } = await run('docs/store', '-e', 'PEERS={peers}');
+  const [verdict = ''] = text.split(/http:\S+/);
+  expect(readFileSync('docs/stores.md', 'utf8')).toContain(verdict);
+  expect(exitCode).toBe(1);
+  const shared = readRun(text);
+  if (typeof shared === 'string') return expect.unreachable(shared);
+  const answers = InlineCluster.replay(parseRun(shared.run)!, {}).chaos('traffic status').text;
+  expect(answers).toMatch(/PUT \/kv\/fruit\d+ to node\d: 200/);
+});
+
+/** Only the first replica serves, with an API of its own. */
+const LEADER = `
+const values: Record<string, string> = {};
+require('http').createServer(async (request: any, response: any) => {
+  let body = '';
+  for await (const chunk of request) body += chunk;
+  const answer = (json: object) => response.end(JSON.stringify(json));
+  if (process.argv.at(-1) !== '1') return answer({ error: 'go away' });
+  if (request.headers['content-type'] !== 'application/json') return response.writeHead(415).end();
+  const { k, v } = JSON.parse(body);
+  if (v) values[k] = v;
+  answer({ data: { v: values[k] ?? null } });
+}).listen(9000);`;
+
+it('tests a store with templates, under ts-node', { tags: ['slow'] }, async () => {
+  const folder = folderWith('templates', {
+    Dockerfile: `FROM node:22-alpine\nWORKDIR /app\nCOPY . .\nRUN npm install ts-node typescript\nEXPOSE 9000\n`,
+    'store.ts': LEADER,
+    '.env': 'API_TOKEN=hunter2hunter2',
+  });
+  const requests = [
+    '--write',
+    'POST /w {"k": "{key}", "v": "{value}"}',
+    '--read',
+    'POST /r {"k":"{key}"}',
+  ];
+  const answers = ['--field', 'data.v', '--absent', 'empty', '--not-leader', 'go away'];
+  const command = ['--', 'npx', 'ts-node', 'store.ts', '{number}'];
+  const outcome = await outcomeOf(folder, ...requests, ...answers, ...command);
+  expect(outcome).toMatchObject({ verdict: 'failure', port: 9000, exitCode: 1 });
+  expect(outcome.sentence).toMatch(/^node1 said that “\w+” was saved/);
+  const shared = readRun(outcome.link!);
+  const { inputs } = parseRun(typeof shared === 'string' ? '' : shared.run)!;
+  const written = inputs.map(({ action }) =>
+    action.kind === 'input' && action.input.kind === 'write-file'
+      ? Buffer.from(action.input.data)
+      : '',
+  );
+  expect(written.join()).toMatch(/API_TOKEN=(?!hunter2)/);
+});
+
+it.each([
+  ['FROM python:3.12-slim\nRUN pip install some-rare-package', 'some-rare-package'],
+  ['FROM golang:1.23-alpine\nCOPY a.go /\nRUN go build -o /a /a.go\nCMD ["/a"]', 'Symlink of os'],
+])('names what Drydock lacks for %j', { tags: ['slow'] }, async (Dockerfile, missing) => {
+  const code = 'package main\nimport "os"\nfunc main() { os.Symlink("a", "b") }';
+  const { sentence } = await outcomeOf(folderWith('lacking', { Dockerfile, 'a.go': code }));
+  expect(sentence).toMatch(new RegExp(`doesn't simulate: .*${missing}`));
+});
+
+it.each([
+  ['exits', 'throw new Error("no PEERS")', 'The replica on node1 keeps exiting.', 'no PEERS'],
+  [
+    'has another API',
+    'console.log("up"); require("http").createServer((_, r) => r.writeHead(405).end("use POST")).listen(8000)',
+    'node1 answered GET /kv/KEY with status 405. Its body was “use POST”.',
+    'up',
+  ],
+])(
+  'says why a store that %s has no verdict',
+  { tags: ['slow'] },
+  async (name, code, why, output) => {
+    const folder = folderWith(name, { Dockerfile: `${NODE}CMD ["node", "/a.js"]`, 'a.js': code });
+    expect(await outcomeOf(folder)).toMatchObject({
+      verdict: 'no-verdict',
+      sentence: expect.stringContaining(why),
+      output: expect.stringContaining(output),
+      exitCode: 2,
+    });
+  },
+);
