@@ -38,6 +38,8 @@ function checkLasting(row: Row, broken: InlineCluster): void {
   expect(listOf(play(repeated, 'undo')), 'after a repeat and one undo').toBe('nothing is broken\n');
 }
 
+const failureOf = (line: string) => (/^(kill|oom|hang) \S+$/.test(line) ? 2 : 1);
+
 function checkMissing({ missing }: Row, before: InlineCluster): void {
   if (!applies(missing)) return;
   const cluster = before.clone();
@@ -46,7 +48,8 @@ function checkMissing({ missing }: Row, before: InlineCluster): void {
     return expect([text, exitCode]).toEqual([expect.stringContaining('"nosuch" yet'), 0]);
   }
   const { text, exitCode } = cluster.chaos(missing);
-  expect([text, exitCode]).toEqual([expect.stringMatching(/^chaos: no such .*(node9|nosuch)/), 1]);
+  expect(text).toMatch(/^chaos: no such .*(node9|nosuch)/);
+  expect(exitCode).toBe(failureOf(missing));
   expect(listOf(cluster)).toBe(listOf(before));
 }
 
@@ -60,7 +63,7 @@ function checkHalted(row: Row, before: InlineCluster): void {
     const cluster = play(before.clone(), `${halt} ${node}`);
     const listed = listOf(cluster);
     const { text, exitCode } = cluster.chaos(row.line);
-    expect(exitCode, `${halt}: ${text}`).toBe(expected === 'refused' ? 1 : 0);
+    expect(exitCode, `${halt}: ${text}`).toBe(expected === 'refused' ? failureOf(row.line) : 0);
     if (expected === 'refused') {
       expect(text).toMatch(new RegExp(`${node} is (already )?${word}`));
       expect(listOf(cluster)).toBe(listed);

@@ -67,7 +67,7 @@ export async function nameThings({ check }: Pick<Checks, 'check'>, cluster: Mana
   await reaches(/Running +Running/g, 2);
   await says('kill api', 0, /^killed shop_api\.1 on node\d and shop_api\.2 on node\d;/);
   await reaches(/exit \(137\)/g, 3);
-  await says('kill apj', 1, /did you mean "api"/);
+  await says('kill apj', 2, /did you mean "api"/);
   await shell(cluster, 'node2', 'docker run -d --name solo nginx:1.12');
   await says('delay solo 300ms', 1, /not available in real mode/);
   await says('kill solo on node3', 1, /it runs on node2/);

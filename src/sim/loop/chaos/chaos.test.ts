@@ -100,6 +100,18 @@ describe('chaos reports errors', () => {
   });
 });
 
+it.each([
+  ['kill nosuch', 2],
+  ['kill nosuch on node9', 1],
+  ['delay node1 200', 1],
+  ['delay nosuch', 1],
+  ['loss all nosuch', 2],
+  ['skew all soon', 1],
+  ['heartbeat node1 node9', 2],
+])('the place of the wrong word decides the exit code of "%s"', (line, exitCode) => {
+  expect(check(line).exitCode).toBe(exitCode);
+});
+
 describe('chaos undo', () => {
   it.each([
     'freeze node1',

@@ -11,6 +11,7 @@ import { DemoPlayer } from '../demos/player';
 import type { Network } from '../network';
 import { Notices } from '../notices';
 import { HEALTHY, type Change, type Condition } from './changes';
+import { exitCodeOf } from './exit-codes';
 import { FaultState, type NodeOrder } from './fault-state';
 import { fullHelp, helpOn, shortHelp, unknownCommand } from './help';
 import { listFaults, NOTHING_IS_BROKEN } from './list';
@@ -205,7 +206,13 @@ export class Chaos {
     const verb = CHAOS_VERBS.get(name);
     if (!verb) throw unknownCommand(name);
     const words = new Words(rest, cluster, `usage: chaos ${verb.usage}`);
-    const outcome = verb.run(words, cluster);
+    let outcome: Outcome;
+    try {
+      outcome = verb.run(words, cluster);
+    } catch (error) {
+      if (!(error instanceof ChaosError)) throw error;
+      throw new ChaosError(error.message, exitCodeOf(error, verb.usage, rest, cluster));
+    }
     const { state } = this;
     const changes = outcome.changes
       .flatMap((change) => state.perLink(change))

@@ -129,7 +129,7 @@ Swarm's own traffic and loopback alone.
 export const delay: Verb = {
   ...delayLinks,
   run(words, cluster) {
-    if (words.has('on')) return delayWorkload(words, cluster);
+    if (words.has('on') && !words.isAtNodes()) return delayWorkload(words, cluster);
     if (words.skip('message')) return delayMessage(words, cluster);
     const name = words.peek();
     const isLink =

@@ -51,11 +51,16 @@ const nothingHappened = (why: string): Outcome => ({
 });
 
 /** Parses the nodes of a Raft timer. Of a group, only the running managers whose role `fits` count. */
-function takeManagers(words: Words, cluster: ClusterView, fits: (isLeader: boolean) => boolean) {
+function takeManagers(
+  words: Words,
+  cluster: ClusterView,
+  fits: (isLeader: boolean) => boolean,
+  form: 'nodes' | 'group' = 'nodes',
+) {
   const roles = new Map(cluster.screens('raft').map(({ name, raft }) => [name, raft?.role]));
   const halt = (node: string) => haltOf(cluster.node(node));
   const isFit = (node: string) => !!roles.get(node) && fits(roles.get(node) === 'leader');
-  const nodes = words.nodes((node) => !halt(node) && isFit(node));
+  const nodes = words[form]((node) => !halt(node) && isFit(node));
   words.end();
   refuseUnfit(nodes, halt);
   return { nodes, fit: nodes.filter(isFit), roles };
@@ -80,7 +85,7 @@ export const heartbeat: Verb = {
   usage: 'heartbeat NODE',
   summary: 'fire the heartbeat timer of a Raft leader',
   run(words, cluster) {
-    const { nodes, fit } = takeManagers(words, cluster, (isLeader) => isLeader);
+    const { nodes, fit } = takeManagers(words, cluster, (isLeader) => isLeader, 'group');
     if (fit.length === 0) return nothingHappened(`${areNodes(nodes)} not the leader`);
     const changes = fit.map((node) => fire(node, { kind: 'heartbeat-timeout' }));
     return { changes, text: `${listNodes(fit)} sends heartbeats now` };
