@@ -8,12 +8,15 @@ import { useModel } from '../../state/cluster-store';
 const isInContainers = ({ place: { kind } }: ActiveFault) =>
   kind === 'service' || kind === 'task' || kind === 'container' || kind === 'placeholders';
 
+export const shownFaults = (
+  faults: readonly ActiveFault[],
+  hasViews: boolean,
+  hasReasons: boolean,
+) => faults.filter((fault) => hasViews && (hasReasons || !isInContainers(fault)));
+
 export function useFaults(): readonly ActiveFault[] {
   const faults = useModel((model) => model.faults);
   const hasViews = useHelp('views');
   const hasReasons = useHelp('reasons');
-  return useMemo(
-    () => faults.filter((fault) => hasViews && (hasReasons || !isInContainers(fault))),
-    [faults, hasViews, hasReasons],
-  );
+  return useMemo(() => shownFaults(faults, hasViews, hasReasons), [faults, hasViews, hasReasons]);
 }
