@@ -141,6 +141,46 @@ test('a port’s page opens beside the picture, and a read note stays away', asy
   await expect(page.locator('.adviser-next')).toHaveCount(0);
 });
 
+test('the picture marks the replica that answers a port’s page, at that port', async ({ page }) => {
+  await open(page);
+  await run(page, 'docker service create -q --name other -p 80:80 nginx');
+  const create =
+    "docker service create -q --name who --replicas 3 -p 8080:80 --hostname 'who.{{.Task.Slot}}'";
+  await run(page, `${create} traefik/whoami && curl -s localhost:8080 > /dev/null`);
+  await picture(page).getByRole('button', { name: ':8080', exact: true }).click();
+  const answer = page.frameLocator('.web iframe').locator('pre');
+  let task = 'none';
+  for (let load = 0; load < 3; load++) {
+    await expect(answer).not.toContainText(task);
+    task = /who\.\d/.exec(await answer.innerText())![0];
+    await expect(async () => {
+      const tile = await boxOf(page, `[data-object="task:${task}"]`);
+      const mark = await boxOf(page, '.mark-chosen');
+      expect(Math.hypot(mark.x - tile.x, mark.y - tile.y)).toBeLessThan(4);
+    }).toPass({ timeout: 10_000 });
+    await page.getByRole('button', { name: 'Reload' }).click();
+  }
+  await expect(page.locator('.node-port').first()).toHaveText(':8080');
+});
+
+test('a note leaves the next command’s output free, and Heal all keeps its name', async ({
+  page,
+}) => {
+  await open(page);
+  await run(page, 'for s in a b c d e; do docker service create -qd --name $s nginx; done');
+  await run(page, 'chaos disk-full node3');
+  await expect(page.locator('.room-heal span')).toHaveCSS('opacity', '1');
+  await run(page, 'chaos mend; docker service update -d --image nginx:1.99 a');
+  const note = page.locator('.adviser');
+  await expect(note).toContainText('Next (1/2)');
+  await type(page, 'node1', 'docker service ps a', 'Rejected');
+  await page.mouse.move(0, 0);
+  const { y, height } = await boxOf(page, '.adviser');
+  expect(y + height).toBeLessThanOrEqual((await boxOf(page, '.xterm-rows')).y);
+  await note.hover();
+  await expect(note.getByText('Next (1/2)')).toBeInViewport();
+});
+
 test('a narrow window with a mouse stacks the picture and the terminal', async ({ page }) => {
   await page.setViewportSize({ width: 683, height: 657 });
   await open(page);

@@ -52,6 +52,7 @@ test.for([
   ['a pager', 'seq 99 | less\r', /\n21\b/],
   ["a container's shell", 'docker exec -it box sh\r', /\/ # /],
   ['an ssh session', 'ssh node2\r', /\[node2\]/],
+  ['a shell for another engine', 'export DOCKER_HOST=ssh://node2\r', /node2\r\n[^]*# $/],
   ['a running command', 'sleep 99\r', /99\r\n/],
   ['a half-typed line', 'echo #', /echo #/],
   ['an open quote', "echo 'a\r", /> $/],

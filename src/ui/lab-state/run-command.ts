@@ -82,6 +82,7 @@ export async function freeShellOn(node: string): Promise<TerminalSession> {
     await whileRunning(() => isFree(first!), QUICK_MS);
   for (const slot of slots) {
     const session = sessionIn(slot);
+    if (session.isRedirected) continue;
     if (isFree(session)) return bringShell({ node, slot });
     if (session.isOpen && (session.isUsed || session.tail !== '')) continue;
     // A restored run may have left a program running in a tab that this page hasn't shown yet.

@@ -34,6 +34,8 @@ export interface CommandState {
   readonly traces?: readonly CommandTrace[] | undefined;
   /** The node whose last Return went to a program other than a shell. */
   readonly unread: string | undefined;
+  /** The ID of the last input before a port's page was last loaded. */
+  readonly visitedAfter?: number;
 }
 
 export const useCommands = create<CommandState>(() => ({ commands: [], unread: undefined }));
@@ -108,6 +110,8 @@ let newest = 0;
 
 /** The ID of the last input that the cluster has reported, even a single keystroke. */
 export const newestInput = () => newest;
+
+export const noteVisit = (): void => useCommands.setState({ visitedAfter: newest });
 
 /** Turns complete commands in the input log into records. `model` is the state before them. */
 export function noteInputs(

@@ -69,6 +69,8 @@ export class TerminalSession {
   isUsed = false;
   /** The last command entered at this shell's prompt since the page loaded. */
   lastLine: string | undefined;
+  /** Whether a line may have pointed this shell's `docker` at another engine. */
+  isRedirected = false;
   /** The end of the current shell's output, and the number of characters received so far. */
   tail = '';
   received = 0;
@@ -357,6 +359,7 @@ export class TerminalSession {
       this.keys = '';
       const line = this.typed.take(atPrompt);
       this.lastLine = line ?? this.lastLine;
+      this.isRedirected ||= /\bDOCKER_(HOST|CONTEXT)=/.test(line ?? '');
       noteLine(this.node, line);
       for (const listener of enterListeners) listener(this.node, line ?? this.lastAsked);
     } else {

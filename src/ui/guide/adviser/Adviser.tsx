@@ -1,6 +1,6 @@
 /** The adviser: one message and one main action at a time. Notices wait behind a count. */
 import { X } from 'lucide-react';
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { noticeKind } from '../../../api';
 import { t } from '../../../i18n';
 import { blameOf, troubleOf } from '../../../labs/guide';
@@ -9,6 +9,7 @@ import { useIsPhone } from '../../kit/use-is-phone';
 import { observeSize } from '../../kit/use-size';
 import { isBusy, useLab } from '../../lab-state/lab-store';
 import { useWhy } from '../../lab-state/why-store';
+import { followLines, linesTyped } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
 import { dismissOffer, usePreview } from '../../terminal/editor/preview-store';
 import { frontTerminal } from '../../terminal/terminal-session';
@@ -145,6 +146,15 @@ function useInView(message: HTMLElement | null, key: string | undefined): void {
   }, [message, key]);
 }
 
+/** Whether the user has entered a command since the message appeared, and is now reading its output. */
+function useIsPassed(messages: readonly Message[], shown: Message | undefined): boolean {
+  const typed = useSyncExternalStore(followLines, linesTyped);
+  const [since, setSince] = useState<ReadonlyMap<string, number>>(new Map());
+  const current = new Map(messages.map(({ key }) => [key, since.get(key) ?? typed]));
+  if (current.size !== since.size || messages.some(({ key }) => !since.has(key))) setSince(current);
+  return shown !== undefined && typed > current.get(shown.key)!;
+}
+
 export function Adviser() {
   const messages = useWithVerdict(useMessages());
   const isExplaining = useWhy((s) => s.question !== undefined);
@@ -154,6 +164,7 @@ export function Adviser() {
   const count = messages.length;
   const at = paging.keys === keys ? paging.at : 0;
   const shown = messages[at];
+  const isPassed = useIsPassed(messages, shown);
   const isPhone = useIsPhone();
   const isCovered = usePage(
     (s) =>
@@ -178,6 +189,7 @@ export function Adviser() {
           aria-label={shown.label}
           aria-busy={isTrying}
           data-kind={shown.kind}
+          data-passed={isPassed}
           data-side={place?.side}
           style={place?.style}
           ref={setMessage}

@@ -3,6 +3,7 @@ import { ExternalLink, RotateCw, X } from 'lucide-react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { t } from '../../../i18n';
 import { type KeyPress } from '../../kit/controls/action';
+import { noteVisit } from '../../state/command-store';
 import { PAGE_ACTIONS } from '../../state/page-actions';
 import { openWeb, setPalette } from '../../state/page-store';
 import { fetchFor } from './request';
@@ -31,6 +32,7 @@ function useBrowser(opened: string) {
 
   useEffect(() => {
     let isStale = false;
+    noteVisit();
     void visit(target)
       .catch((error: unknown) => ({ address: target.address, page: '', error: String(error) }))
       .then((got) => {

@@ -61,7 +61,7 @@ export function MotionLayer({ places, finder }: Props) {
       messages={messages}
       hasWhy
     >
-      <RequestPath places={places} ways={ways} own={own} />
+      <RequestPath places={places} ways={ways} />
     </Motion>
   );
 }

@@ -5,6 +5,7 @@ import type { NodeModel, SceneModel } from '../swarm/model';
 import { boxStyle } from './layout';
 import type { Places } from './picture';
 import { svgPath } from '../marks/ways';
+import { useShownRequest } from './use-shown-request';
 import { fromClients, toTask } from './ways';
 
 /** A shorter way inside a node would only blur the edge of its tiles. */
@@ -21,6 +22,7 @@ export function Ports({ scene: { nodes, services }, places, hasWires }: Props) {
   const busy = useModel(({ requests }) =>
     requests?.report.rate ? requests.report.port : undefined,
   );
+  const asked = useShownRequest()?.port?.port;
   // Idle ports would give away the prediction of which nodes answer.
   const isAllowed = useShowsTimers();
   if (busy === undefined && !isAllowed) return null;
@@ -30,6 +32,7 @@ export function Ports({ scene: { nodes, services }, places, hasWires }: Props) {
     // The clients keep sending to a node that has lost power, and to a swarm whose ports no manager tells.
     const isTried = isOff || open.includes(busy!) || (!isListed && rank !== 'alone');
     if (busy !== undefined && isTried) return busy;
+    if (asked !== undefined && open.includes(asked)) return asked;
     return open[0] ?? (isOff ? services.find((one) => one.ports[0])?.ports[0] : undefined);
   };
   const entries = nodes.flatMap((node) => {

@@ -1,36 +1,22 @@
 /** The whole route of one request: the one that is chosen in the waterfall, or that of the last command. */
-import { memo, useMemo } from 'react';
+import { memo } from 'react';
 import { translated } from '../../../i18n';
-import { useCluster, useModel } from '../../state/cluster-store';
+import { useModel } from '../../state/cluster-store';
 import { ClippedSprites, FailureBadge } from '../marks/StillMarks';
 import type { Sprite } from '../marks/sprites';
 import { labelBadge } from '../marks/strips';
 import type { Ways } from '../marks/ways';
-import { useChosenRequest } from '../request/chosen';
-import { flowsOf } from '../request/flows';
-import { pathOf } from '../request/path';
 import type { Places } from './picture';
 import { chosenTrip, routeOf } from './trips';
+import { useShownRequest } from './use-shown-request';
 
 interface Props {
   readonly places: Places;
   readonly ways: Ways;
-  /** The ID of the user's last command. */
-  readonly own: number | undefined;
 }
 
-function useShownRequest(own: number | undefined) {
-  const chosen = useChosenRequest((s) => s.request);
-  const hops = useCluster((s) => s.hops);
-  const nodes = useModel((model) => model.nodes);
-  const flows = useMemo(() => flowsOf(hops).filter(({ cause }) => cause === own), [hops, own]);
-  return (
-    chosen ?? flows.map((flow) => pathOf(flow, nodes)).find(({ to, failure }) => to ?? failure)
-  );
-}
-
-export const RequestPath = memo(function RequestPath({ places, ways, own }: Props) {
-  const request = useShownRequest(own);
+export const RequestPath = memo(function RequestPath({ places, ways }: Props) {
+  const request = useShownRequest();
   const trip = request && chosenTrip(request, places);
   const node = trip?.nodes.at(trip.isCutOff ? -2 : -1);
   // A counted badge takes the label's place.
