@@ -84,6 +84,8 @@ export type Input =
    * still refuses connections. The recordings of real engines were made that way.
    */
   | { readonly kind: 'power-off'; readonly keepsLink?: true }
+  /** After a power loss: the files lose the writes that weren't synced. */
+  | { readonly kind: 'lose-unsynced' }
   /** Graceful shutdown: the daemon gets SIGTERM. The node then leaves the network, unless it `keepsLink`. */
   | { readonly kind: 'shutdown'; readonly keepsLink?: true }
   | {

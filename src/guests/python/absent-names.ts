@@ -37,7 +37,7 @@ logging: BufferingFormatter PlaceHolder RootLogger Template atexit currentframe 
   setLoggerClass weakref
 math: -
 operator: ilshift imatmul irshift
-os: GenericAlias Mapping MutableMapping O_ACCMODE O_ASYNC O_DIRECT O_DSYNC O_FSYNC O_LARGEFILE
+os: GenericAlias Mapping MutableMapping O_ACCMODE O_ASYNC O_DIRECT O_FSYNC O_LARGEFILE
   O_NDELAY O_NOATIME O_RSYNC abc chroot confstr confstr_names ctermid device_encoding eventfd
   eventfd_read eventfd_write execle execlpe fchdir fchmod fchown forkpty fpathconf fstatvfs fwalk
   get_blocking get_inheritable getgrouplist getpriority getresgid getresuid getsid getxattr

@@ -281,6 +281,12 @@ export class InlineCluster {
     this.settle();
   }
 
+  /** The files of a node that has lost its power lose the writes that weren't synced. */
+  loseUnsynced(node: string): void {
+    this.local.loop.give(node, { kind: 'lose-unsynced' });
+    this.settle();
+  }
+
   fault(node: string, fault: MachineFault): void {
     this.local.loop.give(node, { kind: 'fault', fault });
     this.settle();

@@ -37,6 +37,7 @@ const TABLE: { readonly [K in Dispatched]: Handler<K> } = {
   lseek: files.lseek,
   fallocate: files.fallocate,
   ftruncate: files.ftruncate,
+  fsync: files.fsync,
   flock: files.flock,
   pipe: files.pipe,
   dup2: files.dup2,

@@ -133,14 +133,15 @@ function regularFile(
   const { inode } = place;
   const truncate = flags.truncate === true && inode.type === 'file' && writes(flags);
   const data = inode.type === 'dir' ? inode : inode.fs.openInode(inode, writes(flags), truncate);
-  if (truncate) data.fs.truncate(data, 0);
   const openedAt = {
     namespace: process.namespaces.mnt,
     root: process.root,
     parent: walked.parent,
     name: walked.name,
   };
-  return new RegularFile(place, data, flags.append === true, openedAt);
+  const file = new RegularFile(place, data, flags, openedAt, process.kernel.pageCache);
+  if (truncate) file.truncate(0);
+  return file;
 }
 
 /** Opening a FIFO blocks until both ends are open. Opening it for both reading and writing never blocks. */
@@ -267,6 +268,12 @@ export function ftruncate(_kernel: Kernel, process: Process, call: Call<'ftrunca
   const { file, writable } = process.descriptors.get(call.fd);
   if (!writable || !file.truncate || call.size < 0) throw new SysError('EINVAL');
   file.truncate(call.size);
+}
+
+export function fsync(kernel: Kernel, process: Process, { fd }: Call<'fsync'>): void {
+  if (fd === undefined) return kernel.pageCache.sync();
+  const { file } = process.descriptors.get(fd);
+  if (file instanceof RegularFile) file.sync();
 }
 
 export function fallocate(_kernel: Kernel, process: Process, call: Call<'fallocate'>): void {

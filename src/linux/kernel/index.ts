@@ -27,6 +27,7 @@ export { DEVICE_LINKS, DEVICE_NODES, deviceNumber } from './files/devices';
 export { DevPts } from './files/devpts';
 export { Disk } from './files/disk';
 export type { Attributes, FileSystem, Inode, NewInode } from './files/filesystem';
+export type { PageCache } from './files/page-cache';
 export { MemoryFileSystem, type SharedFiles } from './files/memory';
 export { Mount, MountNamespace, type VfsPath } from './files/mounts';
 export { InputPipe, type OutputListener } from './files/outside-pipe';

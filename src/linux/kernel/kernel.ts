@@ -26,6 +26,7 @@ import {
 } from './files/mounts';
 import { KernelLog } from './kernel-log';
 import { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe';
+import { PageCache } from './files/page-cache';
 import { Pipe } from './files/pipe';
 import { type Walker, find, pathOf, walk } from './files/walk';
 import { NamespaceFiles } from './namespace-files';
@@ -91,6 +92,7 @@ export class Kernel {
   /** Terminals in the node's own /dev/pts. */
   readonly terminals = new TerminalRegistry();
   readonly mountIds = new MountIds();
+  readonly pageCache: PageCache;
   /** Open FIFOs. */
   readonly fifos = new Map<Inode, Pipe>();
   /** Unix sockets that have a listener. */
@@ -126,6 +128,7 @@ export class Kernel {
     this.bootedAt = runtime.now;
     this.wallClock = new WallClock(runtime, options.epochUs);
     this.disk = new Disk(options.diskBytes ?? DISK_BYTES);
+    this.pageCache = new PageCache(runtime);
     this.scheduler = new Scheduler(this, options.cpus);
     this.lifecycle = new Lifecycle(this);
     this.signalling = new Signalling(this);

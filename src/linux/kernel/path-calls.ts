@@ -123,7 +123,7 @@ export function unlink(kernel: Kernel, process: Process, call: Call<'unlink'>): 
   if (fifo && fifo.readers + fifo.writers === 0) kernel.fifos.delete(place.inode);
 }
 
-export function rename(_kernel: Kernel, process: Process, call: Call<'rename'>): void {
+export function rename(kernel: Kernel, process: Process, call: Call<'rename'>): void {
   // As in Linux, an invalid parent directory in either path is reported before a missing source file.
   walk(walkerOf(process), call.from, false);
   const to = walk(walkerOf(process), call.to, false);
@@ -138,6 +138,10 @@ export function rename(_kernel: Kernel, process: Process, call: Call<'rename'>):
   if (to.trailingSlash && from.place.inode.type !== 'dir') throw new SysError('ENOTDIR');
   const { fs } = from.parent.inode;
   fs.rename(from.parent.inode, from.name, to.parent.inode, to.name);
+  const entry = { dir: to.parent.inode, name: to.name };
+  kernel.pageCache.noteRename(from.place.inode, to.place?.inode, entry, () =>
+    kernel.pathIn(process, to.parent, to.name),
+  );
 }
 
 export function link(_kernel: Kernel, process: Process, call: Call<'link'>): void {

@@ -105,6 +105,8 @@ export const lseek = (fd: number, offset: number, whence: 'set' | 'cur' | 'end')
   call<number>({ call: 'lseek', fd, offset, whence });
 /** Reserves disk space for a file's first `size` bytes. */
 export const fallocate = (fd: number, size: number) => call<void>({ call: 'fallocate', fd, size });
+/** Without a descriptor, this is sync(2). */
+export const fsync = (fd?: number) => call<void>({ call: 'fsync', fd });
 export const ftruncate = (fd: number, size: number) => call<void>({ call: 'ftruncate', fd, size });
 /**
  * Locks a file, or releases the lock if `kind` is omitted. Throws EAGAIN if a nonblocking call would have to

@@ -198,7 +198,26 @@ export interface OpenFlags {
   readonly exclusive?: boolean;
   readonly truncate?: boolean;
   readonly directory?: boolean;
+  /** Writes stay unsynced until `fsync`. Only for programs whose ways to sync are all simulated. */
+  readonly cached?: boolean;
 }
+/** The flags that a program passes to open(2). */
+export const openFlagsOf = (bits: number): OpenFlags => ({
+  read: (bits & 3) !== 1,
+  write: (bits & 3) !== 0,
+  create: (bits & 0o100) !== 0,
+  exclusive: (bits & 0o200) !== 0,
+  truncate: (bits & 0o1000) !== 0,
+  append: (bits & 0o2000) !== 0,
+  // O_DSYNC, which is part of O_SYNC.
+  cached: (bits & 0o10000) === 0,
+});
+export const openBitsOf = (flags: OpenFlags): number =>
+  (flags.write ? (flags.read ? 2 : 1) : 0) |
+  (flags.create ? 0o100 : 0) |
+  (flags.exclusive ? 0o200 : 0) |
+  (flags.truncate ? 0o1000 : 0) |
+  (flags.append ? 0o2000 : 0);
 /** Terminal settings that matter here (termios). */
 export interface Termios {
   /** Canonical mode: line-buffered input with erase and kill. */
@@ -318,6 +337,7 @@ export type Syscall =
   | { call: 'lseek'; fd: number; offset: number; whence: 'set' | 'cur' | 'end' }
   | { call: 'fallocate'; fd: number; size: number }
   | { call: 'ftruncate'; fd: number; size: number }
+  | { call: 'fsync'; fd: number | undefined }
   | { call: 'flock'; fd: number; kind?: 'shared' | 'exclusive'; nonblocking: boolean }
   | { call: 'pipe' }
   | { call: 'socketpair' }

@@ -104,6 +104,7 @@ const INPUTS: Partial<Record<Input['kind'], Readonly<Record<string, Test>>>> = {
   exec: { exec: isText, command: isText, stdin: isText, tty: isTerminalSize },
   'exec-kill': { exec: isText },
   'write-file': { path: isText, data: isBytes, mode: isTime },
+  'lose-unsynced': {},
   'add-interface': { name: isText, address: isText },
 };
 

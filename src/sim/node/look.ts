@@ -10,7 +10,7 @@ import {
   type DiskXray,
   type LookAnswer,
 } from '../../api';
-import { NO_BYTES, decodeUtf8, encodeUtf8, type Runtime } from '../../lib/base';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { askBuildLimits, reportProject } from '../../docker/cli'; // deferred
 import { imageFiles, pathsEndingIn, storageXray } from '../../docker/engine'; // deferred
 import { attempt, SysError } from '../../linux/kernel';
@@ -53,9 +53,9 @@ export function lookAt(system: System | undefined, request: ApiRequest): LookAns
   return isArchive ? { ...answer, fresh: true } : answer;
 }
 
-/** A node's evidence can be read even while the node is powered off. */
-export function evidenceOf({ evidence }: Runtime): LookAnswer {
-  return { status: 200, headers: {}, body: encodeUtf8(JSON.stringify(evidence.entries())) };
+/** The answer to a read that works even while the node is powered off. */
+export function jsonAnswer(value: unknown): LookAnswer {
+  return { status: 200, headers: {}, body: encodeUtf8(JSON.stringify(value)) };
 }
 
 /** Only the leader can answer `GET /swarm` immediately; any other manager would have to ask the leader. */

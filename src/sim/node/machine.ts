@@ -17,8 +17,9 @@ import type {
 } from '../../api';
 import { baselineOf, type NodeReport } from '../../cluster/gossip';
 import { Runtime, deepClone, noteFault } from '../../lib/base';
+import type { PageCache } from '../../linux/kernel';
 import { Disk } from './disk';
-import { evidenceOf, lookAt } from './look';
+import { jsonAnswer, lookAt } from './look';
 import { glanceAt, observeMachine, revisionOf } from './observe';
 import { Outbox } from './outbox';
 import { System } from './system';
@@ -29,6 +30,8 @@ export class NodeMachine implements Machine {
   private readonly disk: Disk;
   /** The running system; undefined while the power is off. */
   private system: System | undefined;
+  /** From a power loss until the next boot: the writes that the files could have lost. */
+  private unsynced: PageCache | undefined;
   /** The internal simulator error that stopped the node, if any. */
   private crashed: string | undefined;
   /** Lets `hungContainers`, which is called after every window, skip the engine. */
@@ -62,6 +65,11 @@ export class NodeMachine implements Machine {
       case 'power-off':
         this.powerOff();
         return;
+      case 'lose-unsynced':
+        this.unsynced?.lose();
+        // A changed file wakes the processes that were watching it.
+        if (!system) this.runtime.dropTimers();
+        return;
       case 'published':
         this.disk.engine.hub.take(input.record);
         return;
@@ -88,12 +96,15 @@ export class NodeMachine implements Machine {
   }
 
   private boot(): void {
+    this.unsynced = undefined;
     this.crashed = undefined;
     this.system = new System(this.runtime, this.outbox, this.disk);
     this.system.docker.boot();
   }
 
   private powerOff(): void {
+    this.unsynced = this.system?.kernel.pageCache;
+    this.unsynced?.sweep();
     this.system?.lose();
     this.system = undefined;
     this.runtime.dropTimers();
@@ -155,7 +166,8 @@ export class NodeMachine implements Machine {
     // The read is no part of the command that ran last.
     runtime.cause = 0;
     try {
-      if (request.path === '/xray/evidence') return evidenceOf(runtime);
+      if (request.path === '/xray/evidence') return jsonAnswer(runtime.evidence.entries());
+      if (request.path === '/xray/unsynced') return jsonAnswer(this.unsynced?.paths() ?? []);
       return lookAt(this.system, request);
     } finally {
       runtime.now = before;

@@ -327,6 +327,11 @@ export class UnionFs implements FileSystem {
     return this.watches.of((inode as UnionInode).upper ?? inode);
   }
 
+  contentOf(inode: Inode): FileContent {
+    const { top } = inode as UnionInode;
+    return top instanceof UpperNode ? top.content! : new FileContent(top.data);
+  }
+
   write(inode: Inode, offset: number, data: Uint8Array): void {
     const node = this.copyUp(inode as UnionInode);
     this.chargeDisk(

@@ -1,5 +1,12 @@
 /** Of `os`: files, the environment, the process. */
-import { allowedCpus, errnoText, SysError, sys, type Sys } from '../../../linux/kernel';
+import {
+  allowedCpus,
+  errnoText,
+  SysError,
+  openFlagsOf,
+  sys,
+  type Sys,
+} from '../../../linux/kernel';
 import { reportIgnored } from '../../interpreter/ignored';
 import type { Native } from '../native';
 import { Exit } from '../exit';
@@ -22,9 +29,6 @@ export function* patient<T>(vm: Vm, make: () => Sys<T>): Sys<T | SysError> {
     yield* vm.takeSignals();
   }
 }
-
-const O_WRONLY = 1;
-const O_RDWR = 2;
 
 function* change(vm: Vm, what: string, name: string, other: string, mode: number): Sys<string> {
   const path = fromBytes(name);
@@ -95,17 +99,15 @@ export const SYSTEM: Readonly<Record<string, Native>> = {
       return result instanceof SysError ? [0, sentence(result)] : [result, ''];
     },
   },
+  'os.fsync': {
+    *waits(vm: Vm, fd: number) {
+      const result = yield* patient(vm, () => sys.fsync(fd));
+      return result instanceof SysError ? sentence(result) : '';
+    },
+  },
   'os.open': {
     *waits(vm: Vm, name: string, flag: number, perm: number) {
-      const way = flag & 3;
-      const flags = {
-        read: way !== O_WRONLY,
-        write: way === O_WRONLY || way === O_RDWR,
-        create: (flag & 64) !== 0,
-        exclusive: (flag & 128) !== 0,
-        truncate: (flag & 512) !== 0,
-        append: (flag & 1024) !== 0,
-      };
+      const flags = openFlagsOf(flag);
       const result = yield* patient(vm, () => sys.open(fromBytes(name), flags, perm));
       return result instanceof SysError ? [-1, sentence(result)] : [result, ''];
     },

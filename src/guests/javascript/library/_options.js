@@ -15,8 +15,8 @@ const WORKING = {
   dns: { 'lookup promises.lookup': 'all', 'resolve4 promises.resolve4': '' },
   fs: {
     [sync('readFile')]: 'encoding flag',
-    [sync('writeFile')]: 'encoding flag mode',
-    [sync('appendFile')]: 'encoding',
+    [sync('writeFile')]: 'encoding flag mode flush',
+    [sync('appendFile')]: 'encoding flush',
     [sync('readlink realpath mkdtemp')]: '',
     [sync('stat lstat')]: 'throwIfNoEntry',
     [sync('readdir')]: 'withFileTypes recursive',
@@ -24,7 +24,7 @@ const WORKING = {
     [sync('rm rmdir')]: 'recursive force',
     [sync('cp')]: 'recursive',
     createReadStream: 'encoding fd flags start end',
-    createWriteStream: 'encoding flags mode',
+    createWriteStream: 'encoding flags mode flush',
   },
   http: {
     'request get': `method path hostname headers auth agent socketPath createConnection defaultPort setHost maxHeaderSize ${CONNECT} ${URL_PARTS}`,

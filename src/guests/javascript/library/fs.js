@@ -92,19 +92,21 @@ const fs = {
         data,
       );
     const bytes = typeof data === 'string' ? Buffer.from(data, encodingOf(options)) : data;
-    if (typeof path === 'number') {
-      $.write(path, bytes);
-      return;
-    }
-    const fd = fs.openSync(path, (options && options.flag) || 'w', options && options.mode);
+    const isOpen = typeof path === 'number';
+    const fd = isOpen ? path : fs.openSync(path, options?.flag || 'w', options?.mode);
     try {
       $.write(fd, bytes);
+      if (options?.flush) $.fsync(fd);
     } finally {
-      $.close(fd);
+      if (!isOpen) $.close(fd);
     }
   },
   appendFileSync(path, data, options) {
-    fs.writeFileSync(path, data, { encoding: encodingOf(options), flag: 'a' });
+    fs.writeFileSync(path, data, {
+      encoding: encodingOf(options),
+      flag: 'a',
+      flush: options?.flush,
+    });
   },
   readSync(fd, buffer, offset = 0, length = buffer.length - offset, position = null) {
     if (position !== null) $.seek(fd, position);
@@ -252,7 +254,12 @@ const fs = {
   ftruncateSync(fd, size) {
     $.truncate(fd, size);
   },
-  fsyncSync() {},
+  fsyncSync(fd) {
+    $.fsync(fd);
+  },
+  fdatasyncSync(fd) {
+    $.fsync(fd);
+  },
   mkdtempSync(prefix) {
     const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
     const path =
@@ -339,6 +346,29 @@ for (const name of Object.keys(fs)) {
     });
   };
 }
+// Each method of a FileHandle is the function of that name, or with an "f" before it, on its descriptor.
+class FileHandle {
+  constructor(fd) {
+    this.fd = fd;
+  }
+  async read(buffer, ...rest) {
+    return { bytesRead: await promises.read(this.fd, buffer, ...rest), buffer };
+  }
+  async write(buffer, ...rest) {
+    return { bytesWritten: await promises.write(this.fd, buffer, ...rest), buffer };
+  }
+  async close() {
+    const { fd } = this;
+    this.fd = -1;
+    if (fd >= 0) await promises.close(fd);
+  }
+}
+for (const name of 'readFile writeFile appendFile stat truncate sync datasync'.split(' '))
+  FileHandle.prototype[name] = function (...args) {
+    return (promises['f' + name] ?? promises[name])(this.fd, ...args);
+  };
+const openDescriptor = promises.open;
+promises.open = async (...args) => new FileHandle(await openDescriptor(...args));
 class ReadStream extends Readable {
   constructor(path, options = {}) {
     if (typeof options === 'string') options = { encoding: options };
@@ -405,6 +435,7 @@ class WriteStream extends Writable {
     this.path = path;
     this.fd = null;
     this.bytesWritten = 0;
+    Object.defineProperty(this, '_flushes', { value: options.flush });
     ReadStream.prototype._open.call(this, () => {
       this.fd = fs.openSync(path, options.flags || 'w', options.mode);
     });
@@ -430,6 +461,7 @@ class WriteStream extends Writable {
   }
   _destroy(error, done) {
     if (this.fd !== null) {
+      if (this._flushes) $.fsync(this.fd);
       $.close(this.fd);
       this.fd = null;
     }
@@ -450,6 +482,11 @@ const constants = {
   O_WRONLY: 1,
   O_RDWR: 2,
   O_CREAT: 64,
+  O_EXCL: 128,
+  O_TRUNC: 512,
+  O_APPEND: 1024,
+  O_DSYNC: 4096,
+  O_SYNC: 1052672,
 };
 const watch = () => $.notSimulated('fs.watch');
 promises.constants = constants;

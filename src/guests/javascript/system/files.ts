@@ -1,7 +1,7 @@
 /** Files for Node's library: one function a system call, as `process.binding('fs')` has them. */
 import { decodeUtf8, encodeUtf8, wordTable } from '../../../lib/base';
 import { compareText } from '../../../lib/go-compat';
-import { SysError, sys, type FileStat, type OpenFlags, type Sys } from '../../../linux/kernel';
+import { SysError, openFlagsOf, sys, type FileStat, type Sys } from '../../../linux/kernel';
 import { newBytes, toBytes } from '../builtins/bytes';
 import { Fault } from '../fault';
 import { arrayOf } from '../iteration';
@@ -20,14 +20,17 @@ const text = (v: Value): string => {
   );
 };
 
-const FLAGS: Readonly<Record<string, OpenFlags>> = wordTable({
-  r: { read: true },
-  'r+': { read: true, write: true },
-  w: { write: true, create: true, truncate: true },
-  wx: { write: true, create: true, truncate: true, exclusive: true },
-  'w+': { read: true, write: true, create: true, truncate: true },
-  a: { write: true, create: true, append: true },
-  'a+': { read: true, write: true, create: true, append: true },
+/** Node's names for the flags of open(2). */
+const FLAGS: Readonly<Record<string, number>> = wordTable({
+  'r+': 0o2,
+  'rs+': 0o4010002,
+  w: 0o1101,
+  wx: 0o1301,
+  'w+': 0o1102,
+  a: 0o2101,
+  as: 0o4012101,
+  'a+': 0o2102,
+  'as+': 0o4012102,
 });
 
 const TYPES = {
@@ -87,7 +90,7 @@ export const FILES = natives(
   {
     *open(vm, _self, [v, flags, mode]) {
       const path = text(v);
-      const wish = FLAGS[String(flags ?? 'r')] ?? { read: true };
+      const wish = openFlagsOf(typeof flags === 'number' ? flags : (FLAGS[String(flags)] ?? 0));
       return yield* attempt(vm, 'open', [path], () => sys.open(path, wish, Number(mode ?? 0o666)));
     },
     *close(vm, _self, [fd]) {
@@ -113,6 +116,10 @@ export const FILES = natives(
     },
     *truncate(vm, _self, [fd, size]) {
       yield* attempt(vm, 'ftruncate', [], () => sys.ftruncate(Number(fd), Number(size ?? 0)));
+      return undefined;
+    },
+    *fsync(vm, _self, [fd]) {
+      yield* attempt(vm, 'fsync', [], () => sys.fsync(Number(fd)));
       return undefined;
     },
     *stat(vm, _self, [v]) {

@@ -31,8 +31,12 @@ class _Database:
             body += value + bytes(-len(value) % 512)
         with builtins.open(self._name + '.dat', 'wb') as file:
             file.write(body)
+            file.flush()
+            os.fsync(file)
         with builtins.open(self._name + '.dir', 'w', encoding='latin-1') as file:
             file.write(''.join(lines))
+            file.flush()
+            os.fsync(file)
         self._changed = False
     def _all(self):
         if self._values is None:

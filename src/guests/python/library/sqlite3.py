@@ -256,6 +256,8 @@ class Connection:
         try:
             with _open(self._path, 'wb') as file:
                 file.write(data)
+                file.flush()
+                os.fsync(file)
         except OSError as error:
             full = error.errno == 28
             raise OperationalError('database or disk is full' if full else 'attempt to write a readonly database') from None

@@ -3,7 +3,7 @@ import { checkBuffer, checkText, concatBytes } from '../../../lib/base';
 import { codecName, decodeText, encodeText } from '../encodings';
 import { BEFORE_LOOKING, settle, NATIVE_MODULES } from '../importing';
 import { pathText } from '../paths';
-import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { SysError, openBitsOf, sys, type Sys } from '../../../linux/kernel';
 import { natives, readLine } from '../builtins';
 import { collect } from '../iteration';
 import { osError } from '../os-error';
@@ -86,6 +86,7 @@ function* open(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
     create: /[wax]/.test(mode),
     exclusive: mode.includes('x'),
     truncate: mode.includes('w'),
+    cached: true,
   };
   const name = typeof path === 'number' ? path : pathText(path);
   const newline = named.get('newline') ?? args[5];
@@ -98,6 +99,11 @@ function* open(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
   if (typeof name === 'number') return fileOn(vm, name, name, mode, manner);
   if (mode.includes('b') && (args[3] ?? named.get('encoding') ?? null) !== null)
     throw valueError("binary mode doesn't take an encoding argument");
+  const opener = args[7] ?? named.get('opener') ?? null;
+  if (opener !== null) {
+    const own = yield* vm.call(opener, [name, openBitsOf(flags)]);
+    return fileOn(vm, asIndex(own)!, name, mode, manner);
+  }
   yield* settle(vm);
   const fd = yield* sys.attemptExcept(function* () {
     const opened = yield* vm.wait(() => sys.open(name, flags));

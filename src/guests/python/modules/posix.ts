@@ -1,9 +1,9 @@
 /** The part of the module os that is close to the system (`Modules/posixmodule.c`): descriptors and processes. */
 import {
   SysError,
+  openFlagsOf,
   signalNumber,
   sys,
-  type OpenFlags,
   type Sys,
   type Termios,
   type WaitStatus,
@@ -20,19 +20,6 @@ import { Deadline } from './socket-waits';
 import { about, text } from './system';
 
 const number = (v: Value | undefined) => asIndex(v!)!;
-
-/** Flags of open(2) on Linux. */
-function flagsOf(flags: number): OpenFlags {
-  const kind = flags & 3;
-  return {
-    read: kind !== 1,
-    write: kind !== 0,
-    create: (flags & 0o100) !== 0,
-    exclusive: (flags & 0o200) !== 0,
-    truncate: (flags & 0o1000) !== 0,
-    append: (flags & 0o2000) !== 0,
-  };
-}
 
 /** As wait(2) tells it in one number. */
 const statusOf = ({ exitCode, termSignal }: WaitStatus) =>
@@ -62,7 +49,7 @@ function* fork(vm: Vm): Sys<Value> {
 
 const POSIX: Record<string, Native> = {
   *open(vm, [path, flags]) {
-    return yield* about(vm, path!, () => sys.open(text(path), flagsOf(number(flags))));
+    return yield* about(vm, path!, () => sys.open(text(path), openFlagsOf(number(flags))));
   },
   *close(vm, [fd]) {
     yield* about(vm, null, () => sys.close(number(fd)));
@@ -97,6 +84,10 @@ const POSIX: Record<string, Native> = {
     ),
   *ftruncate(vm, [fd, size]) {
     yield* about(vm, null, () => sys.ftruncate(number(fd), number(size)));
+    return null;
+  },
+  *fsync(vm, [fd]) {
+    yield* about(vm, null, () => sys.fsync(fd === undefined ? undefined : number(fd)));
     return null;
   },
   *terminal(vm, [fd]) {

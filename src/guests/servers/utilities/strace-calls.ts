@@ -149,6 +149,7 @@ const WRITERS: { readonly [K in Name]?: Writer<K> } = {
     answering(at, call('lseek', fd, offset, `SEEK_${whence.toUpperCase()}`)),
   fallocate: ({ fd, size }) => call('fallocate', fd, 0, 0, size),
   ftruncate: ({ fd, size }) => call('ftruncate', fd, size),
+  fsync: ({ fd }) => (fd === undefined ? call('sync') : call('fsync', fd)),
   flock: ({ fd, kind }) => call('flock', fd, `LOCK_${(kind ?? 'un').slice(0, 2).toUpperCase()}`),
   pipe: (_, ends) => filling(call('pipe2'), `${pairText(ends)}, 0`),
   socketpair: (_, ends) => filling(call('socketpair', 'AF_UNIX', 'SOCK_STREAM', 0), pairText(ends)),
@@ -301,7 +302,7 @@ const CLASSES = {
   process: 'clone execve wait4 kill exit_group',
   network: 'socket socketpair connect bind listen accept shutdown sendto',
   signal: 'kill rt_sigaction',
-  desc: 'openat close read write sendfile lseek ftruncate flock pipe2 dup2 fcntl newfstatat fstat getdents64 ioctl poll',
+  desc: 'openat close read write sendfile lseek ftruncate fsync flock pipe2 dup2 fcntl newfstatat fstat getdents64 ioctl poll',
 };
 
 /** The calls that `-e trace=WORD` means. */

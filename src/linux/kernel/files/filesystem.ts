@@ -12,6 +12,7 @@ import type { Process } from '../process';
 import type { OpenFile } from '../open-file';
 import type { DirEntry, FileStat, FileType, OpenFlags } from '../syscalls';
 import type { WaitQueue } from '../wait-queue';
+import type { FileContent } from './content';
 
 /**
  * A file, directory or other filesystem node. The same file must always be returned as the same object,
@@ -85,6 +86,8 @@ export interface FileSystem {
   openInode(inode: Inode, write: boolean, truncate?: boolean): Inode;
   /** Reads at most `max` bytes of a regular file; empty past its end. */
   read(inode: Inode, offset: number, max: number): Uint8Array;
+  /** A regular file's current contents. Without this method, every write counts as synced. */
+  contentOf?(inode: Inode): FileContent;
   /** Writes all the data or throws (ENOSPC). A gap is filled with zeros. */
   write(inode: Inode, offset: number, data: Uint8Array): void;
   truncate(inode: Inode, size: number): void;

@@ -351,6 +351,10 @@ export class MemoryFileSystem implements FileSystem {
     return (inode as MemoryInode).content?.read(offset, max) ?? NO_BYTES;
   }
 
+  contentOf(inode: Inode): FileContent {
+    return (inode as MemoryInode).content!;
+  }
+
   write(inode: Inode, offset: number, data: Uint8Array): void {
     const node = inode as MemoryInode;
     const content = (node.content = node.content!.writable());

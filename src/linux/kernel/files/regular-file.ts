@@ -4,10 +4,11 @@ import { attempt } from '../attempt';
 import { UNCONFINED, limitOf, type Confinement } from '../confinement';
 import type { OpenFile, Readiness } from '../open-file';
 import { SysError } from '../syscalls';
-import type { FileStat } from '../syscalls';
+import type { FileStat, OpenFlags } from '../syscalls';
 import { WaitQueue } from '../wait-queue';
 import type { Inode } from './filesystem';
 import type { MountNamespace, VfsPath } from './mounts';
+import type { PageCache } from './page-cache';
 import { pathOf } from './walk';
 
 /** Where a file was opened, so its path can be reported on demand. */
@@ -29,8 +30,9 @@ export class RegularFile implements OpenFile {
     readonly place: VfsPath,
     /** The inode used for reads and writes. On a union filesystem, it belongs to the layer that holds the data. */
     private readonly data: Inode,
-    private readonly appends: boolean,
+    private readonly flags: OpenFlags,
     private readonly openedAt: OpenedAt,
+    private readonly cache: PageCache,
   ) {}
 
   private get isDirectory(): boolean {
@@ -52,10 +54,11 @@ export class RegularFile implements OpenFile {
 
   write(bytes: Uint8Array, writer?: { readonly confinement: Confinement }): number {
     if (bytes.length === 0) return 0;
-    if (this.appends) this.offset = this.stat().size;
+    if (this.flags.append) this.offset = this.stat().size;
     const [limit] = limitOf(writer?.confinement ?? UNCONFINED, 'fsize');
     if (this.offset >= limit) throw new SysError('EFBIG');
     const part = bytes.subarray(0, limit - this.offset);
+    this.noteWrite();
     this.data.fs.write(this.data, this.offset, part);
     this.offset += part.length;
     return part.length;
@@ -102,7 +105,17 @@ export class RegularFile implements OpenFile {
 
   truncate(size: number): void {
     if (this.isDirectory) throw new SysError('EINVAL');
+    this.noteWrite();
     this.data.fs.truncate(this.data, size);
+  }
+
+  sync(): void {
+    this.cache.sync(this.data);
+  }
+
+  private noteWrite(): void {
+    if (this.flags.cached) this.cache.noteWrite(this.data, this);
+    else this.sync();
   }
 
   allocate(size: number): void {

@@ -70,6 +70,7 @@ function* runWhich(tool: Context): Sys<number> {
 
 // eslint-disable-next-line require-yield -- the simulated sync has no buffered writes to flush
 function* runSync(): Sys<number> {
+  yield* sys.fsync();
   return 0;
 }
 

@@ -33,6 +33,7 @@ const (
 	O_EXCL   = 128
 	O_TRUNC  = 512
 	O_APPEND = 1024
+	O_SYNC   = 1052672
 )
 
 const DevNull = "/dev/null"
@@ -119,7 +120,17 @@ func (f *File) Close() error {
 }
 func (f *File) Name() string { return f.name }
 func (f *File) Fd() uintptr  { return uintptr(f.fd.Sysfd) }
-func (f *File) Sync() error  { return nil }
+
+func fsync(fd int) string
+func (f *File) Sync() error {
+	if f == nil {
+		return ErrInvalid
+	}
+	if f.fd.Sysfd < 0 {
+		return failed("sync", f.name, poll.Closed)
+	}
+	return failed("sync", f.name, fsync(f.fd.Sysfd))
+}
 
 func seek(fd int, offset int64, whence int) (int64, string)
 func (f *File) Seek(offset int64, whence int) (int64, error) {

@@ -26,5 +26,11 @@ const EHOSTUNREACH = os.Errno("no route to host")
 const ENETUNREACH = os.Errno("network is unreachable")
 const EADDRINUSE = os.Errno("address already in use")
 
+const O_SYNC = os.O_SYNC
+const O_DSYNC = 4096
+
+func Fsync(fd int) error     { return os.NewFile(uintptr(fd), "").Sync() }
+func Fdatasync(fd int) error { return Fsync(fd) }
+
 func Getpid() int { return os.Getpid() }
 func Exit(code int) { os.Exit(code) }

@@ -5,7 +5,7 @@ import _posix
 from _posix import open, close, read, write, pipe, dup, dup2, isatty, lseek, ftruncate, fork, waitpid, umask, setsid, getpgid, mkfifo
 
 O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_NOCTTY, O_TRUNC, O_APPEND, O_NONBLOCK = 0, 1, 2, 64, 128, 256, 512, 1024, 2048
-O_CLOEXEC, O_SYNC, O_DIRECTORY, O_NOFOLLOW = 0o2000000, 0o4010000, 0o200000, 0o400000
+O_CLOEXEC, O_SYNC, O_DSYNC, O_DIRECTORY, O_NOFOLLOW = 0o2000000, 0o4010000, 0o10000, 0o200000, 0o400000
 F_OK, R_OK, W_OK, X_OK = 0, 4, 2, 1
 SEEK_SET, SEEK_CUR, SEEK_END = 0, 1, 2
 WNOHANG, WUNTRACED, WCONTINUED = 1, 2, 8
@@ -148,10 +148,10 @@ def getlogin():
 def getpgrp():
     return getpgid(0)
 def fsync(fd):
-    pass
+    _posix.fsync(fd if isinstance(fd, int) else fd.fileno())
 fdatasync = fsync
 def sync():
-    pass
+    _posix.fsync()
 def nice(increment):
     return 0
 def abort():
