@@ -13,7 +13,7 @@ function keep(key, entry = ABSENT) {
   const known = store[key] ?? ABSENT;
   if (newer(entry, known) === known) return known;
   store[key] = entry;
-  fs.writeFileSync(`${FILE}.new`, JSON.stringify(store));
+  fs.writeFileSync(`${FILE}.new`, JSON.stringify(store), { flush: true });
   fs.renameSync(`${FILE}.new`, FILE);
   return entry;
 }

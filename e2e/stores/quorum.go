@@ -76,7 +76,10 @@ func keep(key string, entry Entry) Entry {
 	if replaces(entry, store[key]) {
 		store[key] = entry
 		data, _ := json.Marshal(store)
-		os.WriteFile(file+".new", data, 0o644)
+		out, _ := os.Create(file + ".new")
+		out.Write(data)
+		out.Sync()
+		out.Close()
 		os.Rename(file+".new", file)
 	}
 	return store[key]

@@ -24,7 +24,11 @@ export interface SingleRequest {
 }
 
 export type TrialFault =
-  | { readonly kind: 'crash' | 'freeze' | 'isolate'; readonly node: string }
+  /** With `losesWrites`, the node's files lose what wasn't synced. */
+  | { readonly kind: 'crash'; readonly node: string; readonly losesWrites?: boolean }
+  | { readonly kind: 'freeze' | 'isolate'; readonly node: string }
+  /** The node's wall clock is ahead by `byUs`, which can be negative. */
+  | { readonly kind: 'skew'; readonly node: string; readonly byUs: number }
   | { readonly kind: 'cut'; readonly node: string; readonly peer: string }
   | { readonly kind: 'delay'; readonly node: string; readonly peer: string; readonly byUs: number };
 
@@ -39,8 +43,14 @@ export type RequestEvent =
   | { readonly kind: 'write'; readonly atUs: number; readonly node: string; readonly value: string }
   | { readonly kind: 'read'; readonly atUs: number; readonly node: string };
 
-/** A request or a fault. `atUs` counts from the start of the trial. */
-export type TrialEvent = RequestEvent | FaultEvent;
+/** A line of a trial. `atUs` counts from the start of the trial. */
+export type TrialEvent =
+  | RequestEvent
+  | FaultEvent
+  /** The later events wait until the node's replica is back from a crash. */
+  | { readonly kind: 'wait'; readonly atUs: number; readonly node: string }
+  /** For the whole trial, only crashed replicas count toward the minority that may be down. */
+  | { readonly kind: 'limit'; readonly atUs: 0 };
 
 export interface Trial {
   /** A stored trial's title. */
@@ -97,6 +107,8 @@ export interface ReplicaMessage {
 export type PlayedFault = (TrialFault | { readonly kind: 'replace'; readonly node: string }) & {
   readonly from: number;
   readonly until: number;
+  /** The files that lost unsynced writes in this crash. */
+  readonly lostFiles?: readonly string[];
 };
 
 export interface TrialRecording {
@@ -117,8 +129,12 @@ export interface TrialRecording {
   readonly run: string | undefined;
 }
 
-/** A broken promise. */
-export type Violation =
+/** A broken promise. `unsynced` has the nodes that lost unsynced writes in the trial. */
+export type Violation = BrokenPromise & {
+  readonly unsynced?: readonly { readonly node: string; readonly files: readonly string[] }[];
+};
+
+type BrokenPromise =
   /** No replica returns the acknowledged write, or anything that could be newer. */
   | { readonly kind: 'lost'; readonly write: StoreRequest; readonly reads: readonly StoreRequest[] }
   | { readonly kind: 'disagree'; readonly reads: readonly [StoreRequest, StoreRequest] }
@@ -180,6 +196,8 @@ export const TRIAL_LIMITS = {
   recoveryUs: 60_000_000,
   /** How long a fault waits for its messages. */
   aimUs: 1_000_000,
+  /** How long a trial waits for a replica that restarts. */
+  waitUs: 20_000_000,
   /** The wait before the final reads, unless the promise states one. */
   settleUs: 10_000_000,
 } as const;

@@ -50,6 +50,10 @@ export async function evidenceSince(copy: Copy, since: number, replicas: readonl
   return all.filter((entry) => entry.at >= since || isOwn(entry)).sort((a, b) => a.at - b.at);
 }
 
+/** The files that had unsynced writes when the node lost its power. */
+export const unsyncedFiles = async (copy: Copy, node: string): Promise<string[]> =>
+  (await read<string[]>(copy, node, '/xray/unsynced')) ?? [];
+
 /** The first refusal that a container met. It may be a replica's database, so any container counts. */
 export function refusalIn(evidence: readonly NodeEvidence[]): Doubt | undefined {
   for (const { fact, node, container } of evidence)

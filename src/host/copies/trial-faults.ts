@@ -2,7 +2,7 @@
  * The faults of a trial as `chaos` commands, and the rule that at most a minority of the replicas is down.
  * Untranslated: its strings are chaos commands.
  */
-import type { FaultEvent, PlayedFault, StoreRequest, TrialFault } from '../../api';
+import type { FaultEvent, PlayedFault, StoreRequest, TrialFault, TrialOrder } from '../../api';
 
 type Kind = Pick<PlayedFault, 'kind'>;
 /** The requests that have ended, in the order of sending. */
@@ -10,7 +10,8 @@ type Requests = readonly StoreRequest[];
 
 const isPower = ({ kind }: Kind) => kind === 'crash' || kind === 'freeze';
 const restarts = ({ kind }: Kind) => kind === 'crash' || kind === 'replace';
-const takesDown = ({ kind }: Kind) => kind !== 'cut' && kind !== 'delay';
+const isOnLinks = ({ kind }: Kind) => kind === 'isolate' || kind === 'cut' || kind === 'delay';
+const takesDown = (fault: Kind) => restarts(fault) || isPower(fault) || fault.kind === 'isolate';
 
 const isAnswerOf = (node: string, request: StoreRequest) =>
   (request.isAnswered && request.node === node) || request.referrals?.includes(node);
@@ -20,7 +21,7 @@ const firstAnswer = ({ node, from }: PlayedFault, requests: Requests) =>
 
 /** A replica that restarts is down until it has answered a request. */
 function isDownAt(time: number, fault: PlayedFault, requests: Requests): boolean {
-  if (!takesDown(fault) || time < fault.from) return false;
+  if (time < fault.from) return false;
   return (
     time < (restarts(fault) ? (firstAnswer(fault, requests)?.endedAt ?? Infinity) : fault.until)
   );
@@ -30,14 +31,29 @@ function lineOf(fault: TrialFault): string {
   if (fault.kind === 'isolate') return `partition ${fault.node}`;
   if (fault.kind === 'cut') return `cut ${fault.node} ${fault.peer}`;
   if (fault.kind === 'delay') return `delay ${fault.node} ${fault.peer} ${fault.byUs}us`;
+  if (fault.kind === 'skew') return `skew ${fault.node} ${fault.byUs}us`;
   return `${fault.kind} ${fault.node}`;
+}
+
+function endOf(fault: TrialFault): string {
+  if (isPower(fault)) return `${fault.kind === 'crash' ? 'start' : 'thaw'} ${fault.node}`;
+  if (fault.kind === 'skew') return `skew ${fault.node} off`;
+  // The end of a delay releases its link's messages, so the other links must keep theirs.
+  return fault.kind === 'delay' ? `delay ${fault.node} ${fault.peer} off` : 'cut all off';
 }
 
 export class TrialFaults {
   private readonly played: PlayedFault[] = [];
   private active: (PlayedFault & TrialFault)[] = [];
 
-  constructor(private readonly replicaCount: number) {}
+  /** Whether a fault's replica counts as down. */
+  private readonly counts: (fault: Kind) => boolean;
+  private readonly replicaCount: number;
+
+  constructor({ replicas, events }: TrialOrder) {
+    this.replicaCount = replicas.length;
+    this.counts = events.some(({ kind }) => kind === 'limit') ? restarts : takesDown;
+  }
 
   nextEndAt(): number {
     return Math.min(...this.active.map(({ until }) => until));
@@ -48,10 +64,13 @@ export class TrialFaults {
   }
 
   allows(fault: TrialFault, now: number, requests: Requests): boolean {
-    if (!takesDown(fault)) return true;
-    if (isPower(fault) && this.active.some((each) => isPower(each) && each.node === fault.node))
-      return false;
-    return this.isMinority([fault, ...this.downAt(now, requests)]);
+    if (isPower(fault) && this.isHalted(fault.node)) return false;
+    return !this.counts(fault) || this.isMinority([fault, ...this.downAt(now, requests)]);
+  }
+
+  /** Whether the node is frozen or has no power. */
+  isHalted(node: string): boolean {
+    return this.active.some((each) => isPower(each) && each.node === node);
   }
 
   /** Counts the replicas that Swarm has stopped. Returns whether any of them is new. */
@@ -91,7 +110,7 @@ export class TrialFaults {
   }
 
   private downAt(time: number, requests: Requests): PlayedFault[] {
-    return this.played.filter((fault) => isDownAt(time, fault, requests));
+    return this.played.filter((fault) => this.counts(fault) && isDownAt(time, fault, requests));
   }
 
   private isMinority(down: readonly { node: string }[]): boolean {
@@ -106,18 +125,20 @@ export class TrialFaults {
     return lineOf(fault);
   }
 
+  /** Records what the crash that has just started lost. */
+  noteLoss(lostFiles: readonly string[]): void {
+    this.played.push({ ...this.played.pop()!, lostFiles });
+  }
+
   /** Returns the commands that end the faults whose time is up. */
   end(now: number): string[] {
     const over = this.active.filter(({ until }) => until <= now);
     this.active = this.active.filter(({ until }) => until > now);
-    const lines = over
-      .filter(isPower)
-      .map(({ kind, node }) => `${kind === 'crash' ? 'start' : 'thaw'} ${node}`);
-    if (over.every(isPower)) return lines;
-    // The end of a delay releases its link's messages, so the other links must keep theirs.
-    for (const fault of over.filter((each) => !isPower(each)))
-      lines.push(fault.kind === 'delay' ? `delay ${fault.node} ${fault.peer} off` : 'cut all off');
-    // Faults can share a link, so the remaining ones are applied again.
-    return [...lines, ...this.active.filter((fault) => !isPower(fault)).map(lineOf)];
+    const conditions = over.filter((fault) => !isPower(fault));
+    // Faults can share a link or a clock, so the remaining ones are applied again.
+    const remaining = this.active.filter(
+      (fault) => !isPower(fault) && conditions.some((each) => isOnLinks(each) === isOnLinks(fault)),
+    );
+    return [...over.filter(isPower).map(endOf), ...conditions.map(endOf), ...remaining.map(lineOf)];
   }
 }

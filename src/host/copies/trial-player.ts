@@ -2,13 +2,14 @@
  * The player of a store's trials. It records what happens on a copy, and `labs/search` judges it.
  * Untranslated: its strings are chaos commands and keys.
  */
-import { TRIAL_LIMITS, misses } from '../../api';
-import type { FaultEvent, StoreProblem, StoreRequest, TrialOrder } from '../../api';
+import { misses } from '../../api';
+import type { StoreProblem, StoreRequest, TrialOrder } from '../../api';
 import type { TrialRecording, TrialResult } from '../../api';
 import { SECOND_US } from '../../lib/base';
 import { serializeRun } from '../../sim/loop';
 import { TODAYS } from '../older/machines';
 import type { Copy, Kept } from './copy';
+import { EventPlayer } from './trial-events';
 import { evidenceSince, hasFailedByItself, refusalIn } from './trial-evidence';
 import { runningReplicas, swarmStopsIn, type NodeEvidence, type Replica } from './trial-evidence';
 import { TrialFaults } from './trial-faults';
@@ -99,8 +100,8 @@ const isFinal = ({ kind, status = 0, failure, referrals, isAnswered }: StoreRequ
 
 async function record(copy: Copy, order: TrialOrder, stage: Stage): Promise<TrialRecording> {
   const session = new TrialSession(copy, order, stage.referralUs);
-  const faults = new TrialFaults(order.replicas.length);
-  await playEvents(session, faults, order, stage.key);
+  const faults = new TrialFaults(order);
+  await new EventPlayer(copy, session, faults, stage.key).play(order.events);
   await session.drain();
   let ending: Ending;
   let evidence: NodeEvidence[];
@@ -159,50 +160,6 @@ async function heal(
     if (!write.isAnswered) unanswered = write;
   }
   return { healedAt, finalReads: reads.filter(({ isAnswered }) => isAnswered), unanswered };
-}
-
-/** A fault whose time has come. It starts at a count of messages, or else at a deadline. */
-interface Armed {
-  readonly fault: FaultEvent;
-  readonly count: number;
-  readonly deadline: number;
-}
-
-async function playEvents(
-  session: TrialSession,
-  faults: TrialFaults,
-  { events }: TrialOrder,
-  key: string,
-): Promise<void> {
-  const start = session.now;
-  const ahead = events.toSorted((a, b) => a.atUs - b.atUs);
-  const armed = new Set<Armed>();
-  const isDue = ({ count, deadline }: Armed) =>
-    session.messageCount() >= count || session.now >= deadline;
-  for (;;) {
-    for (const line of faults.end(session.now)) await session.chaos(line);
-    for (const each of armed) {
-      if (!isDue(each) || !faults.allows(each.fault, session.now, session.requests())) continue;
-      armed.delete(each);
-      await session.chaos(faults.start(each.fault, session.now));
-    }
-    const [event] = ahead;
-    if (event && start + event.atUs <= session.now) {
-      ahead.shift();
-      if (event.kind === 'read' || event.kind === 'write')
-        await session.send({ ...event, key, phase: 'planned' });
-      else {
-        const count = session.messageCount() + (event.afterMessages ?? 0);
-        armed.add({ fault: event, count, deadline: session.now + TRIAL_LIMITS.aimUs });
-      }
-      continue;
-    }
-    const aiming = [...armed].filter((each) => !isDue(each));
-    const deadlines = aiming.map(({ deadline }) => deadline);
-    const next = Math.min(start + (event?.atUs ?? Infinity), faults.nextEndAt(), ...deadlines);
-    if (next === Infinity) return;
-    await session.runTo(next, () => aiming.some(isDue));
-  }
 }
 
 /**

@@ -9,7 +9,7 @@ import type { CheckResult, LabView } from '../../sim/conditions/view';
 import type { Trial } from '../../api';
 import { replicasOf, type StoreGoal, type StorePromise } from '../search/goal';
 
-const STORE = String.raw`the store on port ([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3})`;
+const STORE = String.raw`the store on port ([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])`;
 
 const FORMS: readonly (readonly [string, string, StorePromise['kind']])[] = [
   [
@@ -28,6 +28,12 @@ const FORMS: readonly (readonly [string, string, StorePromise['kind']])[] = [
     'fresh',
   ],
 ];
+
+/** The limit that a sentence about a store may have broken. */
+export const storeRuleFor = (sentence: string): string | undefined =>
+  / of the store .* after healing$/.test(sentence)
+    ? 'The time is a whole number from 1 to 60 seconds'
+    : undefined;
 
 export function storeGoalOf({ kind: example, values }: Statement): StoreGoal | undefined {
   const kind = FORMS.find(([each]) => each === example)?.[2];
@@ -63,7 +69,7 @@ function evaluate(goal: StoreGoal, { screens, scripts }: LabView): CheckResult {
 
 /** The fields of a check that plays these trials. */
 export function storeCheck(goal: StoreGoal, trials: readonly Trial[] = []) {
-  const store = { ...goal, trials };
+  const store = { ...goal, trials, isInLab: true };
   return { store, evaluate: (view: LabView) => evaluate(store, view) };
 }
 

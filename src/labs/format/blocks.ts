@@ -6,6 +6,7 @@ import { isLarge } from '../../api';
 import { parseCheck, plainSentence, similarSentence } from './check';
 import type { Check, LabAct, LabCommand, LabFile } from '../lab/lab';
 import { commandCheck } from '../checks/script';
+import { storeRuleFor } from '../checks/store-sentence';
 import { absolute, fileNamed } from './paths';
 import type { Block } from './pieces';
 import { adviseOnCharacters } from './plain-text';
@@ -209,7 +210,8 @@ export function readChecks(block: Block, reading: Reading): Check[] {
     if (check) return [{ ...check, ...(goal === undefined ? {} : { goal: goal.trim() }), line }];
     const similar = problems.all.length < SUGGESTIONS_MAX ? similarSentence(sentence) : undefined;
     const like = similar === undefined ? '' : `. A similar valid check: ${similar}`;
-    problems.error(line, `unknown check: ${written.trim()}${like}`);
+    const rule = storeRuleFor(sentence);
+    problems.error(line, `unknown check: ${written.trim()}${rule ? `. ${rule}` : ''}${like}`);
     return [];
   });
 }

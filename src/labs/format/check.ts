@@ -99,7 +99,12 @@ export function similarSentence(sentence: string): string | undefined {
   // of object.
   let best = SENTENCES.find(([example]) => example.startsWith(`${all[0]} `))?.[0];
   let most = 1;
-  for (const [example] of [...SENTENCES, ...DEMO_SENTENCES, ...LOAD_SENTENCES]) {
+  for (const [example] of [
+    ...SENTENCES,
+    ...DEMO_SENTENCES,
+    ...LOAD_SENTENCES,
+    ...STORE_SENTENCES,
+  ]) {
     const words = example.split(' ');
     const common = words.filter((word) => own.has(word)).length;
     const score = common / Math.sqrt(words.length);

@@ -271,7 +271,7 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
     case 'check':
       return append(step.checks, readChecks(block, reading));
     case 'trial':
-      return void step.trials.push(readTrial(block, problems));
+      return void step.trials.push(readTrial(block, reading.nodes, problems));
     case 'assume':
       return takeAssumptions(step, block, reading);
     case 'evidence':

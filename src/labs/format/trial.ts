@@ -5,7 +5,7 @@
 import type { Trial, TrialEvent } from '../../api';
 import { storeCheck } from '../checks/store-sentence';
 import type { Check, LabPart } from '../lab/lab';
-import { parseEvent } from '../search/trial-text';
+import { nodesOf, parseEvent } from '../search/trial-text';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 
@@ -13,16 +13,19 @@ export interface StoredTrial extends Trial {
   readonly line: number;
 }
 
-export function readTrial(block: Block, problems: Problems): StoredTrial {
+export function readTrial(block: Block, nodeCount: number, problems: Problems): StoredTrial {
   const events: TrialEvent[] = [];
   for (const [i, line] of block.lines.entries()) {
     if (/^\s*(#|$)/.test(line)) continue;
     const event = parseEvent(line, events);
-    if (typeof event !== 'string') events.push(event);
-    else {
+    if (typeof event === 'string') {
       problems.error(block.line + 1 + i, event);
       return { line: block.line, events };
     }
+    events.push(event);
+    // Only a warning, since the lab may add nodes.
+    const missing = nodesOf(event).find((node) => Number(node.slice('node'.length)) > nodeCount);
+    if (missing) problems.advise(block.line + 1 + i, `the lab starts without ${missing}`);
   }
   if (!events.some(({ kind }) => kind === 'write'))
     problems.error(block.line, 'a trial needs a write, such as "0s write apple to node1"');
@@ -36,7 +39,8 @@ export function withTrials(
 ): Check[] {
   const [first] = stored;
   if (!first) return checks;
-  if (!checks.some(({ store }) => store))
+  // A check with an error may have been meant for the store.
+  if (!checks.some(({ store }) => store) && !problems.hasError)
     problems.error(first.line, 'a trial needs a check about a store in the same step');
   const trials = stored.map(({ line: _, ...trial }) => trial);
   return checks.map((check) =>

@@ -12,6 +12,8 @@ export interface StoreGoal {
   readonly api?: StoreApi | undefined;
   /** The check passes when a trial breaks the promise. */
   readonly expectsFailure?: boolean;
+  /** A lab's search loses unsynced writes only if one of its stored trials does. */
+  readonly isInLab?: boolean;
   /** The lab's stored trials. */
   readonly trials: readonly Trial[];
 }

@@ -7,6 +7,8 @@ import { violationOf } from './judge';
 import { seededTrial } from './seeded';
 import { shrink } from './shrink';
 import { parseEvent, trialText } from './trial-text';
+import { trialsOfSearch } from './varied';
+import { violationText } from './words';
 
 const REPLICAS = ['node1', 'node2', 'node3'];
 const PROMISES: StorePromise[] = [
@@ -62,6 +64,18 @@ it.each([
   expect(verdicts(planned, finals)).toBe(expected);
 });
 
+it('judges 40 simultaneous requests', () => {
+  const values = 'abcdefghijklmnopqrst'.split('');
+  const requests = values.map((value) => `w:${value}:1-2 r:${value}:1-2`).join(' ');
+  expect(verdicts(requests, 'aaa')).toBe('ok ok ok');
+  expect(verdicts(requests, 'aab')).toBe('ok disagree outdated');
+});
+
+it('leaves direction marks out of a quotation', () => {
+  const text = violationText({ kind: 'invented', read: requestOf('r:a\u202eb:1-2') });
+  expect(text).toBe('node1 returned “ab”. No client had written that value.');
+});
+
 it('requires an answer to a lone request before the first fault', () => {
   expect(verdicts('w:a:1-2?', '___', 50)).toBe('refused refused refused');
   expect(verdicts('w:a:1-3? w:b:2-4', 'bbb', 50)).toBe('ok ok ok');
@@ -77,16 +91,24 @@ it('shrinks until no single event can go', async () => {
   }
 });
 
+it('keeps the rule on faults, and unsynced writes only where they matter', async () => {
+  const lines = ['limit only crashes', '0s crash node1 for 1s', '1s crash node2 for 1s'];
+  const losing = (line: string) => line.replace(/crash .*/, '$& losing unsynced writes');
+  const events = lines.map((line) => parseEvent(losing(line), []) as TrialEvent);
+  const fails = async (fewer: readonly TrialEvent[]) => /node1.*\n.*losing/.test(trialText(fewer));
+  expect(trialText(await shrink(events, fails))).toBe(lines.with(2, losing(lines[2]!)).join('\n'));
+});
+
 it('reads the trials that it prints, and damaged lines without throwing', () => {
   const random = new RandomStream(1, 'damage');
-  for (let seed = 0; seed < 50; seed++) {
-    const { events } = seededTrial(seed, REPLICAS);
+  const seven = [...REPLICAS, 'node4', 'node5', 'node6', 'node7'];
+  for (const { events } of [REPLICAS, seven].flatMap((all) => trialsOfSearch(1, 50, all, true))) {
     const lines = trialText(events).split('\n');
     expect(lines.map((line, i) => parseEvent(line, events.slice(0, i)))).toEqual(events);
     for (const words of lines.map((line) => line.split(' '))) {
       const damaged = words.with(
         random.below(words.length),
-        random.pick(['', '-1s', '1.e9s', '\0']),
+        random.pick(['', '--1s', '1.e9s', '\0']),
       );
       const event = parseEvent(damaged.join(' '), []);
       expect(typeof event).toBe('string');
@@ -109,6 +131,7 @@ it("gives a step's trials to its checks", () => {
     port: 8000,
     promise: { kind: 'durable' },
     expectsFailure: false,
+    isInLab: true,
     trials: [
       { title: 'Early', events: [{ kind: 'write', atUs: 500_000, node: 'node1', value: 'a' }] },
     ],
@@ -119,6 +142,22 @@ it.each([
   ['0s write a to node1\n1s write a to node2', CHECK, 7, 'its own value'],
   ['0s write a to node1\n1s cut node1 node1 for 1s', CHECK, 7, 'a trial has lines such as'],
   ['59s crash node1 for 2s', CHECK, 6, 'must end within 60s'],
+  ['0s write crêpe to node1', CHECK, 6, 'a value has at most 40 characters'],
+  ['0,5s write a to node1', CHECK, 6, `"0,5s" isn't a time`],
+  ['0s crash node1 for 1m', CHECK, 6, `"1m" isn't a time`],
+  ['0s crash node1 for 1s after 100 messages', CHECK, 6, '1 to 99 messages'],
+  ['0s freeze node1 for 1s losing unsynced writes', CHECK, 6, 'only a crash'],
+  ['0s skew node1 by -61s for 1s', CHECK, 6, 'at most 60s'],
+  ['0s limit only crashes', CHECK, 6, 'has no time'],
+  ['0s write a to node9', CHECK, 6, 'starts without node9'],
+  ['0s write a to node1', CHECK.replace('loses', 'looses'), 9, `valid check: ${CHECK}`],
+  ['0s write a to node1', CHECK.replace('8000', '65536'), 9, `valid check: ${CHECK}`],
+  [
+    '0s write a to node1',
+    'the replicas of the store on port 65535 agree within 61 seconds after healing',
+    9,
+    'from 1 to 60',
+  ],
   ['0s read from node1', CHECK, 5, 'needs a write'],
   ['0s write a to node1', 'node1 is the leader', 5, 'needs a check about a store'],
 ])('refuses the trial %j', (trial, check, line, text) => {

@@ -1,7 +1,7 @@
 /** The verdict on a recorded trial. Each write has its own value, so a read names the write that it saw. */
 import { misses, type StoreRequest, type TrialRecording, type Violation } from '../../api';
-import { ANY, explain, type Operation } from '../safety/linearizable';
 import type { StorePromise } from './goal';
+import { isLinearizable } from './register';
 
 const CHECKERS = { durable: lostWrite, convergent: disagreement, fresh: outdatedRead };
 
@@ -10,13 +10,16 @@ export function violationOf(
   promise: StorePromise,
 ): Violation | undefined {
   const history = recording.requests.filter(({ phase }) => phase !== 'probe');
-  const { unanswered } = recording;
-  return (
+  const { unanswered, faults } = recording;
+  const violation =
     inventedValue(history) ??
     refusal(history, recording) ??
     (unanswered && { kind: 'not-recovered', request: unanswered }) ??
-    CHECKERS[promise.kind](history, recording.finalReads)
+    CHECKERS[promise.kind](history, recording.finalReads);
+  const unsynced = faults.flatMap(({ node, lostFiles: files = [] }) =>
+    files.length > 0 ? { node, files } : [],
   );
+  return violation && unsynced.length > 0 ? { ...violation, unsynced } : violation;
 }
 
 type History = readonly StoreRequest[];
@@ -60,7 +63,6 @@ function outdatedRead(history: History): Violation | undefined {
   const known = history.filter(
     (each) => each.isAnswered || (each.kind === 'write' && isSeen(each)),
   );
-  const isLinearizable = (requests: History) => !explain(requests.map(operationOf), undefined);
   if (isLinearizable(known)) return undefined;
   // The culprit is the first read to end that no order of the writes explains.
   const writes = known.filter(({ kind }) => kind === 'write');
@@ -74,22 +76,3 @@ function outdatedRead(history: History): Violation | undefined {
     others.findLast(({ endedAt }) => endedAt < read.endedAt);
   return newer && { kind: 'outdated', read, newer };
 }
-
-const operationOf = ({
-  kind,
-  node,
-  value,
-  sentAt,
-  endedAt,
-  isAnswered,
-}: StoreRequest): Operation => ({
-  key: '',
-  client: node,
-  text: '',
-  effect:
-    kind === 'write'
-      ? { kind: 'swap', before: ANY, after: value }
-      : { kind, before: value, after: value },
-  calledAt: sentAt,
-  answeredAt: isAnswered ? endedAt : undefined,
-});

@@ -6,13 +6,13 @@ import { replicasOf, type StoreGoal } from './goal';
 import { violationOf } from './judge';
 import { withCause } from './missing-replicas';
 import { relevantIn, type Relevant } from './relevance';
-import { seededTrial } from './seeded';
+import { CHECK_TRIALS } from './seeded';
 import { shrink } from './shrink';
+import { losesWrites, nodesOf, stepsOf } from './trial-text';
+import { trialsOfSearch } from './varied';
 
 /** The number of trials, stored ones included, that **Break it** plays. */
-export const SEARCH_TRIALS = 40;
-/** The number of seeded trials for a check that has no stored ones. */
-const CHECK_TRIALS = 10;
+export const SEARCH_TRIALS = 50;
 const MAX_NODES = 10;
 /** The search gives up after this many trials without a verdict. */
 const MAX_DOUBTS = 3;
@@ -79,9 +79,20 @@ function problemWith({ port, trials }: StoreGoal, replicas: string[]): StoreProb
     return { kind: 'replica-count', port, count };
   const node = trials
     .flatMap(({ events }) => events)
-    .flatMap((event) => ('peer' in event ? [event.node, event.peer] : event.node))
+    .flatMap(nodesOf)
     .find((name) => !replicas.includes(name));
   return node === undefined ? undefined : { kind: 'no-replica', node };
+}
+
+function trialsFor(
+  { trials, isInLab }: StoreGoal,
+  replicas: string[],
+  seed: number,
+  count: number,
+) {
+  const testsSync = !isInLab || trials.some(({ events }) => events.some(losesWrites));
+  const seeded = trialsOfSearch(seed, count - trials.length, replicas, testsSync);
+  return [...trials, ...seeded].slice(0, count);
 }
 
 const UNPLAYABLE = { kind: 'not-ready', problem: { kind: 'unplayable' } } as const;
@@ -89,7 +100,7 @@ const UNPLAYABLE = { kind: 'not-ready', problem: { kind: 'unplayable' } } as con
 async function search(goal: StoreGoal, options: SearchOptions, count: number, shrinks: boolean) {
   const { screens, open, seed = 0, signal, onProgress } = options;
   if (Object.keys(screens).length > MAX_NODES) return UNPLAYABLE;
-  const { port, promise, api, trials } = goal;
+  const { port, promise, api } = goal;
   const replicas = replicasOf(screens, port).map(({ node }) => node);
   const problem = problemWith(goal, replicas);
   if (problem) return { kind: 'not-ready', problem: withCause(problem, screens) } as const;
@@ -112,13 +123,14 @@ async function search(goal: StoreGoal, options: SearchOptions, count: number, sh
     { events, violation }: Pick<Failure, 'events' | 'violation'>,
     number: number,
   ) => {
-    const report = (left: number) =>
-      onProgress?.({ kind: 'shrinking', number, from: events.length, left });
-    report(events.length);
+    const from = stepsOf(events).length;
+    const report = (left: readonly TrialEvent[]) =>
+      onProgress?.({ kind: 'shrinking', number, from, left: stepsOf(left).length });
+    report(events);
     const needed = await shrink(events, async (fewer) => {
       const outcome = await play(fewer);
       const fails = outcome.kind === 'failed' && outcome.violation.kind === violation.kind;
-      if (fails) report(fewer.length);
+      if (fails) report(fewer);
       return fails;
     });
     return play(needed, true);
@@ -127,9 +139,8 @@ async function search(goal: StoreGoal, options: SearchOptions, count: number, sh
   try {
     const doubts: Doubt[] = [];
     let number = 0;
-    while (number < count && doubts.length < MAX_DOUBTS) {
-      const original =
-        trials[number] ?? seededTrial(seed * count + number - trials.length, replicas);
+    for (const original of trialsFor(goal, replicas, seed, count)) {
+      if (doubts.length === MAX_DOUBTS) break;
       number++;
       onProgress?.({ kind: 'playing', number, of: count });
       let outcome = await play(original.events);

@@ -1,8 +1,12 @@
 /** Tests that seeded trials find flaws. No other test depends on them, because the labs have stored trials. */
 import { expect, it } from 'vitest';
-import { PORT, deployStore, searchOn } from '../../testing/stores/deploy';
-import { FLAWS } from '../../testing/stores/flaws';
-import { checkStore } from '.';
+import type { Trial, TrialOrder } from '../../api';
+import { PORT, deployStore, durable, searchOn, trialOf } from '../../testing/stores/deploy';
+import { DURABLE, FLAWS, FRESH } from '../../testing/stores/flaws';
+import { lostWrite } from '../../testing/stores/failure';
+import { storeCheck } from '../checks/store-sentence';
+import { SEARCH_TRIALS, breakStore, checkStore, type StoreGoal } from '.';
+import { losesWrites } from './trial-text';
 
 it.each(['stale-read.py', 'send-once.js', 'split-brain.go'])(
   'the first seeded trial breaks %s',
@@ -10,5 +14,41 @@ it.each(['stale-read.py', 'send-once.js', 'split-brain.go'])(
     const goal = { port: PORT, promise: FLAWS[file]!.breaks, trials: [] };
     const result = await checkStore(goal, { ...searchOn(deployStore(file)), trialCount: 1 });
     expect(result.kind).toBe('failed');
+  },
+);
+
+it.each([
+  ['restart-empty.go', DURABLE, 'lost'],
+  ['retry-twice.js', FRESH, 'outdated'],
+  ['wall_clock.py', DURABLE, 'lost'],
+])('the first search breaks %s', { tags: ['slow'] }, async (file, promise, kind) => {
+  const options = { ...searchOn(deployStore(file)), trialCount: SEARCH_TRIALS };
+  const result = await checkStore({ port: PORT, promise, trials: [] }, options);
+  expect(result).toMatchObject({ kind: 'failed', violation: { kind } });
+});
+
+it(
+  'loses unsynced writes last, and in a lab only if a stored trial does',
+  { tags: ['slow'] },
+  async () => {
+    const { screens } = searchOn(deployStore('last-writer.js'));
+    const { recording } = lostWrite({ requests: [], finalReads: [] });
+    /** A character for each trial: x if it loses unsynced writes. */
+    const played = async (goal: StoreGoal) => {
+      let marks = '';
+      const step = async ({ trial }: { trial: TrialOrder }) => {
+        marks += trial.events.some(losesWrites) ? 'x' : '.';
+        return { trial: { kind: 'played', recording } as const };
+      };
+      await breakStore(goal, { screens, open: () => ({ step, close: async () => {} }) });
+      expect(marks).toHaveLength(SEARCH_TRIALS);
+      return marks;
+    };
+    const inLab = (...trials: Trial[]) => storeCheck(durable(), trials).store;
+    const crash = '0s crash node1 for 1s';
+    expect(await played(durable())).toMatch(/^\.+x+$/);
+    expect(await played(inLab())).toMatch(/^\.+$/);
+    expect(await played(inLab(trialOf(crash)))).toMatch(/^\.+$/);
+    expect(await played(inLab(trialOf(`${crash} losing unsynced writes`)))).toMatch(/^x\.+x+$/);
   },
 );

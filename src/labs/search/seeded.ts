@@ -1,64 +1,11 @@
 /**
  * Seeded trials. A trial is a few rounds, each a write with a fault aimed at it, and then requests that could
  * reveal the damage. Writes are rare, because a later write hides what happened to an earlier one.
- * Untranslated: the values are data.
+ * Goals and grades play the first ten, so they must never change.
  */
-import type { Trial, TrialEvent, TrialFault } from '../../api';
-import { MILLISECOND_US, RandomStream } from '../../lib/base';
-
-const VALUES = ['apple', 'pear', 'plum', 'kiwi', 'mango', 'lemon', 'fig', 'peach', 'lime', 'melon'];
-
-class Plan {
-  readonly events: TrialEvent[] = [];
-  private atUs = 0;
-  private readonly values: string[];
-
-  constructor(
-    readonly random: RandomStream,
-    private readonly replicas: readonly string[],
-  ) {
-    this.values = random.shuffle(VALUES);
-  }
-
-  wait(leastMs: number, mostMs = leastMs): void {
-    this.atUs += 10 * MILLISECOND_US * this.random.between(leastMs / 10, mostMs / 10);
-  }
-
-  any(except?: string): string {
-    return this.random.pick(this.replicas.filter((node) => node !== except));
-  }
-
-  write(node: string): void {
-    const value = this.values.pop();
-    if (value) this.events.push({ kind: 'write', atUs: this.atUs, node, value });
-  }
-
-  read(node: string): void {
-    this.events.push({ kind: 'read', atUs: this.atUs, node });
-  }
-
-  fault(fault: TrialFault, forMs: number, afterMessages = 0): void {
-    const aim = afterMessages > 0 ? { afterMessages } : {};
-    this.events.push({ ...fault, atUs: this.atUs, forUs: forMs * MILLISECOND_US, ...aim });
-  }
-
-  /** A number of messages that a write's first two phases can have. */
-  aim(): number {
-    return this.random.between(1, 2 * this.replicas.length - 1);
-  }
-
-  anyFault(node: string): TrialFault {
-    const peer = this.any(node);
-    const byUs = this.random.pick([20, 100, 400]) * MILLISECOND_US;
-    return this.random.pick<TrialFault>([
-      { kind: 'isolate', node },
-      { kind: 'cut', node, peer },
-      { kind: 'delay', node, peer, byUs },
-      { kind: 'freeze', node },
-      { kind: 'crash', node },
-    ]);
-  }
-}
+import type { Trial } from '../../api';
+import { RandomStream } from '../../lib/base';
+import { Plan } from './plan';
 
 /** Both sides of a cut take writes. */
 function splitBrain(plan: Plan, node: string): void {
@@ -76,7 +23,7 @@ function splitBrain(plan: Plan, node: string): void {
 }
 
 /** A node crashes while it handles a write, or right afterward. */
-function crashedWriter(plan: Plan, node: string): void {
+export function crashedWriter(plan: Plan, node: string): void {
   if (plan.random.chance(1, 3)) plan.fault({ kind: 'isolate', node }, 1500);
   plan.fault({ kind: 'crash', node }, 1000, plan.aim());
   plan.write(node);
@@ -86,7 +33,7 @@ function crashedWriter(plan: Plan, node: string): void {
 }
 
 /** A node misses a write, and is read during the fault and right after it. */
-function laggingReplica(plan: Plan, node: string): void {
+export function laggingReplica(plan: Plan, node: string): void {
   const fault = plan.random.chance(1, 2) ? plan.anyFault(node) : { kind: 'isolate' as const, node };
   plan.fault(fault, 3000);
   plan.write(plan.any(node));
@@ -97,7 +44,7 @@ function laggingReplica(plan: Plan, node: string): void {
 }
 
 /** A write reaches only some nodes. One read can see it, and the next can't. */
-function partialWrite(plan: Plan, node: string): void {
+export function partialWrite(plan: Plan, node: string): void {
   plan.fault({ kind: 'isolate', node }, 1500, plan.aim());
   plan.write(node);
   plan.wait(1600, 1800);
@@ -109,7 +56,7 @@ function partialWrite(plan: Plan, node: string): void {
 }
 
 /** Requests overlap at random, around any fault. */
-function scramble(plan: Plan, node: string): void {
+export function scramble(plan: Plan, node: string): void {
   const { random } = plan;
   plan.fault(plan.anyFault(node), 100 * random.between(5, 25), random.pick([0, plan.aim()]));
   plan.write(node);
@@ -120,6 +67,9 @@ function scramble(plan: Plan, node: string): void {
   }
   plan.wait(500, 1500);
 }
+
+/** The number of seeded trials for a check that has no stored ones. */
+export const CHECK_TRIALS = 10;
 
 const ROUNDS = [splitBrain, crashedWriter, laggingReplica, partialWrite, scramble];
 

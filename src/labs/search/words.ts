@@ -1,14 +1,19 @@
 /** The results of a search, as sentences. */
 import { DEFAULT_STORE_API, TRIAL_LIMITS } from '../../api';
 import type { StoreProblem, StoreRequest, Violation } from '../../api';
-import { form, plural, t } from '../../i18n';
+import { form, formatList, plural, t } from '../../i18n';
 import { SECOND_US } from '../../lib/base';
 
 const MAX_QUOTE_LENGTH = 60;
+const MAX_FILES = 3;
 
 /** A program's output, fit for one line. */
 function quoted(text = ''): string {
-  const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
+  // Direction marks would reverse the rest of the sentence.
+  const line = text
+    .replace(/\p{Bidi_Control}/gu, '')
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .trim();
   return line.length > MAX_QUOTE_LENGTH ? `${line.slice(0, MAX_QUOTE_LENGTH - 1)}…` : line;
 }
 
@@ -49,8 +54,17 @@ function failed({ node, method, path, key, status, failure, answer }: StoreReque
   return t`${node} answered ${request} with status ${status}.`;
 }
 
-/** What a client saw, against the promise. */
+/** What a client saw, against the promise, and the files that lost unsynced writes meanwhile. */
 export function violationText(violation: Violation): string {
+  const { unsynced = [] } = violation;
+  if (unsynced.length === 0) return observed(violation);
+  const nodes = formatList([...new Set(unsynced.map(({ node }) => node))]);
+  const paths = [...new Set(unsynced.flatMap(({ files }) => files))];
+  const files = formatList(paths.slice(0, MAX_FILES).map(quoted));
+  return `${observed(violation)} ${t`When the power failed on ${nodes}, writes to ${files} were lost, because they hadn't been synced.`}`;
+}
+
+function observed(violation: Violation): string {
   const seconds = TRIAL_LIMITS.recoveryUs / SECOND_US;
   switch (violation.kind) {
     case 'lost':

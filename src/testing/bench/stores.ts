@@ -3,7 +3,8 @@ import { createHost } from '../../host/create';
 import { installWorkers } from '../../host/node/worker-threads';
 import { TODAYS } from '../../host/older/machines';
 import { serializeRun } from '../../host';
-import { breakStore, checkStore, type StorePromise, type TrialCopy } from '../../labs/search';
+import { SEARCH_TRIALS, breakStore, checkStore } from '../../labs/search';
+import type { StorePromise, TrialCopy } from '../../labs/search';
 import { SECOND_US } from '../../lib/base';
 import { PORT, deployStore, searchOn } from '../stores/deploy';
 import { CONVERGENT, DURABLE, FLAWS, FRESH } from '../stores/flaws';
@@ -11,13 +12,21 @@ import { effort, median, type Measurement, type Row } from './row';
 
 const FLAWED = {
   ...Object.fromEntries(Object.entries(FLAWS).map(([file, { breaks }]) => [file, breaks])),
+  'restart-empty.go': DURABLE,
+  'retry-twice.js': FRESH,
+  'wall_clock.py': DURABLE,
   // The stores of the lab and the challenge.
   'early-answer.py': DURABLE,
   'two-primaries.py': DURABLE,
   'local-read.py': FRESH,
   'no-retry.js': CONVERGENT,
 };
-const CORRECT = { 'majority.py': FRESH, 'last-writer.js': CONVERGENT, 'quorum.go': FRESH };
+const CORRECT = {
+  'majority.py': FRESH,
+  'last-writer.js': CONVERGENT,
+  'quorum.go': FRESH,
+  'raft.go': FRESH,
+};
 
 const goalOf = (promise: StorePromise) => ({ port: PORT, promise, trials: [] });
 
@@ -88,7 +97,7 @@ async function findFlaw(file: string, promise: StorePromise): Promise<Row> {
   const seeds = effort(5);
   const numbers: number[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
-    const options = { ...searchOn(deployStore(file, seed)), trialCount: effort(40) };
+    const options = { ...searchOn(deployStore(file, seed)), trialCount: effort(SEARCH_TRIALS) };
     const result = await checkStore(goalOf(promise), options);
     if (result.kind === 'failed' && /lost|disagree|outdated/.test(result.violation.kind))
       numbers.push(result.number);

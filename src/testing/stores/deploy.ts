@@ -18,6 +18,26 @@ const RUNTIMES: Readonly<Record<string, string>> = {
   '.go': 'golang:1.23-alpine go run /store.go',
 };
 
+/** The commands that install a store's packages. */
+const INSTALLS: Readonly<Record<string, string>> = {
+  'retry-twice.js': 'cd /usr && npm install express axios && mv node_modules /',
+  'wall_clock.py': 'pip install fastapi uvicorn httpx',
+};
+
+/** The image and command of a store. One with packages gets its own image on each node. */
+function runtimeOf(cluster: InlineCluster, file: string): string {
+  const runtime = RUNTIMES[extname(file)]!;
+  const install = INSTALLS[file];
+  if (!install) return runtime;
+  const [base = ''] = runtime.split(' ');
+  for (const node of ['node1', 'node2', 'node3']) {
+    const build = `printf 'FROM ${base}\\nRUN ${install}' | docker build -t store -`;
+    const { exitCode, stderr } = cluster.exec(node, build);
+    assert(exitCode === 0, stderr);
+  }
+  return runtime.replace(base, 'store');
+}
+
 /** The stores that a lab teaches with, each after that many of the edits in its solutions. */
 const TAUGHT: Readonly<Record<string, { lab: string; edits: number }>> = {
   'early-answer.py': { lab: 'replicate-it-yourself', edits: 0 },
@@ -70,7 +90,7 @@ export function deployStore(
       --publish mode=host,published=${PORT},target=${PORT} --env 'NODE={{.Node.Hostname}}' \
       --host node1:192.168.0.11 --host node2:192.168.0.12 --host node3:192.168.0.13 \
       --config source=store,target=/store${extension} --mount source=store,target=/data \
-      ${flags} ${RUNTIMES[extension]}`,
+      ${flags} ${runtimeOf(cluster, file)}`,
   );
   assert(exitCode === 0, stderr);
   for (let s = 0; s < 60 && replicasOf(screensOf(cluster), PORT).length < 3; s++)

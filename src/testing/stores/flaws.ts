@@ -51,4 +51,17 @@ export const FLAWS: Readonly<Record<string, Flaw>> = {
     flawed: '',
     breaks: FRESH,
   },
+  'no-sync.js': {
+    store: 'last-writer.js',
+    correct: ', { flush: true }',
+    flawed: '',
+    breaks: CONVERGENT,
+  },
+  'no-sync.go': { store: 'quorum.go', correct: 'out.Sync()', flawed: '', breaks: DURABLE },
+  'no-sync-raft.go': {
+    store: 'raft.go',
+    correct: 'check(out.Sync())',
+    flawed: '',
+    breaks: DURABLE,
+  },
 };

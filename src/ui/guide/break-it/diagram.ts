@@ -155,7 +155,7 @@ interface Scene {
 function placesOf(fault: PlayedFault, { lanes, laneOf }: Scene): number[] {
   const lane = laneOf(fault.node);
   if ('peer' in fault) return [lane + Math.sign(laneOf(fault.peer) - lane) / 2];
-  if (isOutage(fault)) return [lane];
+  if (isOutage(fault) || fault.kind === 'skew') return [lane];
   return [-1, 1].flatMap((side) => (lanes[lane + side]?.isClient === false ? lane + side / 2 : []));
 }
 
@@ -172,6 +172,12 @@ function faultLabel(fault: PlayedFault): string {
       return t`${node} is cut off`;
     case 'cut':
       return t`Link ${node}–${fault.peer} is cut`;
+    case 'skew': {
+      const time = durationText(Math.abs(fault.byUs));
+      return fault.byUs < 0
+        ? t`${node}'s clock is ${time} behind`
+        : t`${node}'s clock is ${time} ahead`;
+    }
     case 'delay':
       return t`Link ${node}–${fault.peer} is ${durationText(fault.byUs)} slower`;
   }
@@ -241,7 +247,7 @@ function messageArrow(message: ReplicaMessage, values: readonly string[], scene:
   // A lost message ends at the first band in its way, which may have started while it was in flight.
   const ends = [message.from, message.to];
   const [stop] = scene.faults
-    .filter(({ kind, until }) => kind !== 'delay' && until > sentAt)
+    .filter(({ kind, until }) => kind !== 'delay' && kind !== 'skew' && until > sentAt)
     .filter(
       (fault) => ends.includes(fault.node) && (!('peer' in fault) || ends.includes(fault.peer)),
     )

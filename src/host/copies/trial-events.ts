@@ -1,0 +1,92 @@
+/** The playing of a trial's lines: requests at their times, faults when they are due and allowed, and waits. */
+import { TRIAL_LIMITS, type FaultEvent, type TrialEvent } from '../../api';
+import { MILLISECOND_US } from '../../lib/base';
+import type { Copy } from './copy';
+import type { Ask } from './store-client';
+import { unsyncedFiles } from './trial-evidence';
+import type { TrialFaults } from './trial-faults';
+import type { TrialSession } from './trial-session';
+
+/** The pause between two requests to a replica that the trial waits for. */
+const POLL_US = 250 * MILLISECOND_US;
+
+/** A fault whose time has come. It starts at a count of messages, or else at a deadline. */
+interface Armed {
+  readonly fault: FaultEvent;
+  readonly count: number;
+  readonly deadline: number;
+}
+
+export class EventPlayer {
+  private readonly armed = new Set<Armed>();
+
+  constructor(
+    private readonly copy: Copy,
+    private readonly session: TrialSession,
+    private readonly faults: TrialFaults,
+    private readonly key: string,
+  ) {}
+
+  async play(events: readonly TrialEvent[]): Promise<void> {
+    const { session, key } = this;
+    let start = session.now;
+    for (const event of events.toSorted((a, b) => a.atUs - b.atUs)) {
+      if (event.kind === 'limit') continue;
+      await this.runTo(start + event.atUs);
+      if (event.kind === 'read' || event.kind === 'write')
+        await session.send({ ...event, key, phase: 'planned' });
+      else if (event.kind === 'wait') {
+        await this.waitFor(event.node);
+        start = session.now - event.atUs;
+      } else {
+        const count = session.messageCount() + (event.afterMessages ?? 0);
+        this.armed.add({ fault: event, count, deadline: session.now + TRIAL_LIMITS.aimUs });
+      }
+    }
+    await this.runTo(Infinity);
+  }
+
+  /** Starts and ends faults until `limit`, or until `stops` holds. Without a limit, it plays all that remain. */
+  private async runTo(limit: number, stops?: () => boolean): Promise<void> {
+    const { session, faults, armed } = this;
+    const isDue = ({ count, deadline }: Armed) =>
+      session.messageCount() >= count || session.now >= deadline;
+    for (;;) {
+      for (const line of faults.end(session.now)) await session.chaos(line);
+      for (const each of armed) {
+        if (!isDue(each) || !faults.allows(each.fault, session.now, session.requests())) continue;
+        armed.delete(each);
+        await this.start(each.fault);
+      }
+      if (session.now >= limit || stops?.()) return;
+      const aiming = [...armed].filter((each) => !isDue(each));
+      const next = Math.min(limit, faults.nextEndAt(), ...aiming.map(({ deadline }) => deadline));
+      if (next === Infinity) return;
+      await session.runTo(next, () => aiming.some(isDue) || stops?.() === true);
+    }
+  }
+
+  private async start(fault: FaultEvent): Promise<void> {
+    const { copy, session, faults } = this;
+    await session.chaos(faults.start(fault, session.now));
+    if (fault.kind !== 'crash' || !fault.losesWrites) return;
+    faults.noteLoss(await unsyncedFiles(copy, fault.node));
+    copy.loop.give(fault.node, { kind: 'lose-unsynced' });
+  }
+
+  /** Reads another key, which leaves the trial's own as the restart left it. */
+  private async waitFor(node: string): Promise<void> {
+    const { session, faults } = this;
+    const limit = session.now + TRIAL_LIMITS.waitUs;
+    const isBack = () =>
+      !faults.restarting(session.requests()).includes(node) &&
+      ![...this.armed].some(({ fault }) => fault.kind === 'crash' && fault.node === node);
+    while (!isBack() && session.now < limit) {
+      await this.runTo(session.now + POLL_US);
+      if (faults.isHalted(node)) continue;
+      const ask: Ask = { node, key: `${this.key}-probe`, phase: 'probe' };
+      await session.send(ask);
+      await this.runTo(limit, () => session.client.ended.has(ask));
+    }
+  }
+}
