@@ -50,7 +50,7 @@ test('an idle swarm is quiet, and an unseen picture waits while the story goes o
   await expect(off).toHaveCount(0);
 });
 
-test('requests move, wait at a dead node, and fail into a badge that opens Why?', async ({
+test('requests move, wait at a dead node, and fail into a badge that opens one', async ({
   page,
 }) => {
   await openPage(page, '/?nodes=3&managers=1');
@@ -66,5 +66,8 @@ test('requests move, wait at a dead node, and fail into a badge that opens Why?'
   await expect(page.locator('.mark-queue')).toHaveAccessibleName(/^\d+ requests wait at node2/);
   await expect(page.locator('[data-mark="answer"], .motion-layer canvas')).toHaveCount(0);
   await badge.click();
+  const result = page.locator('.request-result');
+  await expect(result).toContainText('Gave up after 2.0 s');
+  await result.getByRole('button', { name: 'Why?' }).click();
   await expect(page.locator('.why-panel')).toContainText('node2');
 });
