@@ -111,6 +111,14 @@ export type PlayedFault = (TrialFault | { readonly kind: 'replace'; readonly nod
   readonly lostFiles?: readonly string[];
 };
 
+/** A short file, after a program on a replica's node wrote to it. */
+export interface WrittenFile {
+  readonly node: string;
+  readonly at: number;
+  readonly path: string;
+  readonly text: string;
+}
+
 export interface TrialRecording {
   readonly replicas: readonly string[];
   readonly startedAt: number;
@@ -125,6 +133,8 @@ export interface TrialRecording {
   readonly finalReads: readonly StoreRequest[];
   /** The last attempt of a request that got no answer within the limit after healing. */
   readonly unanswered: StoreRequest | undefined;
+  /** Oldest first. Like `run`, they are recorded only on request. */
+  readonly files?: readonly WrittenFile[];
   /** The serialized run, up to `endedAt`. */
   readonly run: string | undefined;
 }

@@ -4,7 +4,8 @@
  */
 import { isTypeCheckNote, replicasAmong } from '../../api';
 import type { ContainerDetails, ContainerSummary, Doubt, Evidence, TrialOrder } from '../../api';
-import { decodeUtf8 } from '../../lib/base';
+import type { WrittenFile } from '../../api';
+import { decodeUtf8, type ShortWrite } from '../../lib/base';
 import type { Copy } from './copy';
 
 /** A replica's container, and its service if it is a task. */
@@ -53,6 +54,15 @@ export async function evidenceSince(copy: Copy, since: number, replicas: readonl
 /** The files that had unsynced writes when the node lost its power. */
 export const unsyncedFiles = async (copy: Copy, node: string): Promise<string[]> =>
   (await read<string[]>(copy, node, '/xray/unsynced')) ?? [];
+
+export async function filesSince(copy: Copy, since: number, replicas: readonly string[]) {
+  const files: WrittenFile[] = [];
+  for (const node of replicas) {
+    const writes = (await read<ShortWrite[]>(copy, node, '/xray/short-writes')) ?? [];
+    for (const { at, path, text } of writes) if (at >= since) files.push({ node, at, path, text });
+  }
+  return files.sort((a, b) => a.at - b.at);
+}
 
 /** The first refusal that a container met. It may be a replica's database, so any container counts. */
 export function refusalIn(evidence: readonly NodeEvidence[]): Doubt | undefined {

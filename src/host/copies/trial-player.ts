@@ -10,7 +10,7 @@ import { serializeRun } from '../../sim/loop';
 import { TODAYS } from '../older/machines';
 import type { Copy, Kept } from './copy';
 import { EventPlayer } from './trial-events';
-import { evidenceSince, hasFailedByItself, refusalIn } from './trial-evidence';
+import { evidenceSince, filesSince, hasFailedByItself, refusalIn } from './trial-evidence';
 import { runningReplicas, swarmStopsIn, type NodeEvidence, type Replica } from './trial-evidence';
 import { TrialFaults } from './trial-faults';
 import { NoVerdict, TrialSession } from './trial-session';
@@ -131,6 +131,7 @@ async function record(copy: Copy, order: TrialOrder, stage: Stage): Promise<Tria
     requests,
     messages: session.wiretap.messages(),
     faults: faults.recorded(session.now, requests),
+    files: order.saves ? await filesSince(copy, session.startedAt, order.replicas) : [],
     run: order.saves ? serializeRun({ ...copy.loop.save(), machines: TODAYS }) : undefined,
   };
 }

@@ -181,8 +181,12 @@ function takeBlock(
     const where = isSetup ? 'the setup of a demo' : 'a beat';
     problems.error(line, `${where} can have only these blocks: ${allowed.join(', ')}`);
   } else if (kind === 'show') {
-    const { view, split, inside, highlight, goals } = readShow(block, format, problems);
-    if (split || inside || goals || highlight.length > 1)
+    const { view, split, inside, highlight, goals, edit, chart, speed } = readShow(
+      block,
+      format,
+      problems,
+    );
+    if (split || inside || goals || edit || chart || speed || highlight.length > 1)
       problems.error(line, 'a beat can show only a view and one highlight');
     draft.view = sceneNamed(view, line, problems);
     draft.highlight = highlight[0] ?? '';

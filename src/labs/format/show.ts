@@ -13,6 +13,8 @@ import type { Block } from './pieces';
 import type { Problems } from './problems';
 import { namesOf, newerName } from './vocabulary';
 
+const MAX_SPEED = 10;
+
 export const SPLITS = ['picture', 'even', 'terminal'] as const;
 
 /** Returns the documented spelling of a view's name, which may be written in any case. */
@@ -70,6 +72,8 @@ export function readShow(
       const browser = /^\d+$/.test(value) ? Number(value) : 0;
       if (browser >= 1 && browser <= 65_535) show = { ...show, browser };
       else error('browser needs a port number, for example: browser: 8080');
+    } else if (/^(edit|deploy|chart|speed)$/.test(field)) {
+      show = { ...show, ...codingSetting(field, value, error) };
     } else if (field === 'view') {
       const view = viewNamed(value);
       if (view === undefined) error(unknownWord('view', value, VIEW_NAMES));
@@ -83,7 +87,27 @@ export function readShow(
     else if (/^\w+$/.test(value)) show = { ...show, inside: value.toLowerCase() };
     else error('inside needs a node name, for example: inside: node2');
   }
+  if (show.deploy && !show.edit)
+    problems.error(line, 'deploy needs the file that it deploys, for example: edit: store.py');
   return show;
+}
+
+function codingSetting(field: string, value: string, error: (message: string) => void) {
+  if (field === 'edit') {
+    const [, name, at = ''] = /^(\S*[^\s/])(?:\s+at\s+(.+))?$/.exec(value) ?? [];
+    if (!name) return void error('edit needs a file, for example: edit: store.py at def write');
+    const path = name.startsWith('/') ? name : `/root/${name.replace(/^[.~]\//, '')}`;
+    return { edit: { node: 'node1', path, at } };
+  }
+  if (field === 'speed') {
+    const speed = /^\d+$/.test(value) ? Number(value) : 0;
+    if (speed >= 2 && speed <= MAX_SPEED) return { speed };
+    return void error(`speed needs a whole number from 2 to ${MAX_SPEED}, for example: speed: 5`);
+  }
+  if (field === 'deploy')
+    return value ? { deploy: value } : void error('deploy needs a command, such as ./deploy');
+  if (/^[\w.-]+$/.test(value)) return { chart: value };
+  return void error('chart needs the name of a service, for example: chart: web');
 }
 
 function topicsNamed(text: string, error: (message: string) => void): Topic[] {

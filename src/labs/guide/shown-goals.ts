@@ -27,7 +27,10 @@ export function partsOfGoals(step: LabStep, played: StepRehearsal | undefined): 
     0,
     [...parts, undefined].findIndex((part) => !part || 'question' in part) - 1,
   );
-  return checks.map((_, goal) => {
+  const predicted = parts.findLastIndex(({ kind }) => kind === 'prediction');
+  return checks.map(({ store }, goal) => {
+    // Break it answers the step's prediction, so it comes afterward.
+    if (store && predicted > parts.findLastIndex(isWork)) return predicted;
     const line = played?.lines.findIndex(({ goals }) => goals?.includes(goal)) ?? -1;
     // A step may ask for its work in prose.
     return [owners[line] ?? -1, parts.findLastIndex(isWork)].find((part) => part >= 0) ?? prose;

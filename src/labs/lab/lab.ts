@@ -200,6 +200,14 @@ export interface LabShow {
   readonly story?: boolean;
   /** The port whose page a small browser in the picture shows. */
   readonly browser?: number;
+  /** The file that the editor opens, at the first line that starts with `at`. */
+  readonly edit?: { readonly node: string; readonly path: string; readonly at: string };
+  /** The command that deploys that file, which Break it runs first. */
+  readonly deploy?: string;
+  /** The service whose replicas are charted with the clients' requests. */
+  readonly chart?: string;
+  /** The simulation speed while a command that was typed on node1 runs. */
+  readonly speed?: number;
 }
 
 export interface LabStep {

@@ -174,7 +174,7 @@ function textOf(act: LabAct): string {
 }
 
 /** Monitoring also reports a node that is off, so the views add nothing to that. */
-const DRAWN_FAULT = /\bchaos (?!(crash|stop|start|restart|traffic|add|placeholder)\b)\w/;
+const DRAWN_FAULT = /\bchaos (?!(crash|stop|start|restart|traffic|add|placeholder|list|mend)\b)\w/;
 
 const namesView = ({ show, parts }: LabStep) =>
   show?.view !== undefined ||

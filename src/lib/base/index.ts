@@ -32,3 +32,4 @@ export type { LogEntry, Witness } from './evidence-log';
 export { foldScript, joinLines, singleQuote } from './quote';
 export { SHELLS, isShell } from './shell-names';
 export { STUB_BYTES_MAX, countedBytes, omittedIn, shownSize, sizeStub } from './size-stub';
+export { SHORT_FILE_BYTES, ShortWrites, type ShortWrite } from './short-writes';

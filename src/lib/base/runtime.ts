@@ -4,6 +4,7 @@
  * It is domain-agnostic. The node (node/) owns the single instance and sets `now` and `cause` at each step.
  */
 import { EvidenceLog } from './evidence-log';
+import type { ShortWrites } from './short-writes';
 import { TimeQueue } from './heap';
 import { RandomSource, type RandomStream } from './random';
 
@@ -99,6 +100,7 @@ export class Runtime {
   cause = 0;
   logger: Logger | undefined;
   readonly evidence = new EvidenceLog();
+  shortWrites: ShortWrites | undefined;
   /**
    * The current error boundary. New timers inherit it while the request that it guards is still unanswered.
    */

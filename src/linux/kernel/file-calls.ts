@@ -1,7 +1,7 @@
 /**
  * System calls on file descriptors: open, read, write, close and related calls (`fs/open.c`, `read_write.c`).
  */
-import { NO_BYTES } from '../../lib/base';
+import { NO_BYTES, SHORT_FILE_BYTES, ShortWrites, decodeUtf8 } from '../../lib/base';
 import { TERMINAL_PIECE, terminalTime } from './costs';
 import { Description } from './descriptors';
 import { openDevice } from './files/devices';
@@ -255,7 +255,22 @@ export function write(kernel: Kernel, process: Process, call: Call<'write'>): un
       kernel.signalling.send(process, 'XFSZ');
     throw error;
   }
+  if (data.length <= SHORT_FILE_BYTES && file instanceof RegularFile) logShortFile(process, file);
   return done;
+}
+
+function logShortFile({ cgroup, kernel: { runtime } }: Process, file: RegularFile): void {
+  const { container, isBuildStep } = cgroup;
+  if (container === undefined || isBuildStep) return;
+  const bytes = file.contents(SHORT_FILE_BYTES);
+  if (!bytes) return;
+  runtime.shortWrites ??= new ShortWrites();
+  runtime.shortWrites.add({
+    at: runtime.now,
+    container,
+    path: file.describe(),
+    text: decodeUtf8(bytes),
+  });
 }
 
 export function lseek(_kernel: Kernel, process: Process, call: Call<'lseek'>): number {

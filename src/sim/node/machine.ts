@@ -168,6 +168,8 @@ export class NodeMachine implements Machine {
     try {
       if (request.path === '/xray/evidence') return jsonAnswer(runtime.evidence.entries());
       if (request.path === '/xray/unsynced') return jsonAnswer(this.unsynced?.paths() ?? []);
+      if (request.path === '/xray/short-writes')
+        return jsonAnswer(runtime.shortWrites?.entries ?? []);
       return lookAt(this.system, request);
     } finally {
       runtime.now = before;

@@ -13,6 +13,8 @@ function hookFor(media: string): () => boolean {
 }
 
 // untranslated: CSS
-export const useIsNarrow = hookFor('(max-width: 720px)');
+const NARROW = '(max-width: 720px)';
+export const isNarrow = (): boolean => matchMedia(NARROW).matches;
+export const useIsNarrow = hookFor(NARROW);
 // untranslated: CSS
 export const useIsPhone = hookFor('(max-width: 720px) and (pointer: coarse)');

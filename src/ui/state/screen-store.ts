@@ -50,6 +50,10 @@ interface ScreenState {
   readonly page?: DrawnPage | undefined;
   /** The container settings that the step is about. */
   readonly topics: readonly Topic[];
+  /** Beside a store with a majority of its own, Swarm's leader and quorum would mislead. */
+  readonly hidesRoles: boolean;
+  /** The service whose replicas are charted with the requests. */
+  readonly chart?: string | undefined;
   readonly room?: Room | undefined;
   /** The virtual time at which the step started. */
   readonly stepStart: number;
@@ -66,6 +70,7 @@ export const useScreen = create<ScreenState>(() => ({
   highlight: [],
   goals: [],
   topics: [],
+  hidesRoles: query.get('roles') === 'off',
   stepStart: 0,
 }));
 
@@ -110,6 +115,8 @@ export const offerOnly = (offer: Offer): void => useScreen.setState({ offer });
 export const drawGoals = (goals: readonly GoalObject[]): void => useScreen.setState({ goals });
 export const drawPage = (page: DrawnPage | undefined): void => useScreen.setState({ page });
 export const drawTopics = (topics: readonly Topic[]): void => useScreen.setState({ topics });
+export const drawChart = (chart: string | undefined): void => useScreen.setState({ chart });
+export const hideRoles = (hidesRoles: boolean): void => useScreen.setState({ hidesRoles });
 export const keepRoom = (room: Room | undefined): void => useScreen.setState({ room });
 export const countFrom = (stepStart: number): void => useScreen.setState({ stepStart });
 export const enlargePicture = (): void => useScreen.setState({ split: 'picture' });

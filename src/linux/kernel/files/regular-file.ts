@@ -64,6 +64,11 @@ export class RegularFile implements OpenFile {
     return part.length;
   }
 
+  /** The whole file, unless it's longer than `max`. */
+  contents(max: number): Uint8Array | undefined {
+    return this.stat().size > max ? undefined : this.data.fs.read(this.data, 0, max);
+  }
+
   readiness(): Readiness {
     return { read: true, write: true };
   }

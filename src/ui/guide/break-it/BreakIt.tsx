@@ -1,13 +1,28 @@
 /** **Break it** in a lab's step, for the step's checks about a store. */
+import { useEffect, useRef } from 'react';
 import { t } from '../../../i18n';
+import type { LabStep } from '../../../labs';
 import { violationText, type StoreGoal } from '../../../labs/search';
+import { useIsPhone } from '../../kit/use-is-phone';
 import { useHelp } from '../../lab-state/allowed-help';
-import { usePage } from '../../state/page-store';
+import { showCard, usePage } from '../../state/page-store';
+import { openFile, useEditor } from '../../terminal/editor/editor-store';
+import { scrollWithin } from '../steps/scroll-within';
+import { fileName, useDeploy, type Program } from './deploy';
 import { SearchCard } from './SearchCard';
-import { showDiagram, startSearch, useIsOutdated, useSearch } from './search-store';
+import { isRunning, showDiagram, startSearch, useIsOutdated, useSearch } from './search-store';
+import { useProgram } from './use-program';
 
-export function BreakIt({ goals }: { readonly goals: readonly StoreGoal[] }) {
+interface Props {
+  readonly step: LabStep;
+  readonly goals: readonly StoreGoal[];
+  /** Whether all of those goals are met. */
+  readonly isMet: boolean;
+}
+
+export function BreakIt({ step, goals, isMet }: Props) {
   const latest = useSearch(({ search }) => (search?.isInGuide ? search : undefined));
+  const { program, text, isRunning: isDeployed } = useProgram(step.show);
   const isOutdated = useIsOutdated(latest);
   const isOpen = usePage((s) => s.brokenRunOpen);
   const mayAsk = useHelp('why');
@@ -16,21 +31,51 @@ export function BreakIt({ goals }: { readonly goals: readonly StoreGoal[] }) {
   const isCovered = goals.every(({ port, promise }) =>
     latest?.goals.some((each) => each.port === port && each.promise.kind === promise.kind),
   );
-  const search = isCovered && !isOutdated ? latest : undefined;
-  const status = search?.status;
+  const isBusy = latest !== undefined && isRunning(latest.status);
+  const isEdited = !isBusy && text !== undefined && text !== (latest?.source ?? text);
+  const search = isCovered && !isOutdated && !isEdited ? latest : undefined;
+  const failure = useDeploy((s) => s.failure);
+  const status = (!isBusy && failure) || search?.status;
   const seed = search ? search.seed + 1 : 0;
+  const hasTask = step.parts.some(({ kind }) => kind === 'task');
+  const place = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const pane = place.current?.closest('.guide-body');
+    if (status?.kind && pane) scrollWithin(place.current!, pane);
+  }, [status?.kind]);
   return (
-    <SearchCard status={status} onStart={() => void startSearch(goals, true, seed)}>
-      {status?.kind === 'failed' && !isOpen && (
-        <p>
-          {violationText(status.violation)}{' '}
-          {mayAsk && (
-            <button type="button" onClick={showDiagram}>
-              {isFree ? t`Show the diagram` : t`Show the diagram (counts as a hint)`}
-            </button>
-          )}
-        </p>
-      )}
-    </SearchCard>
+    <div className="break-it-step" ref={place} data-met={isMet}>
+      <SearchCard
+        status={status}
+        action={program && (hasTask || (text && !isDeployed)) ? t`Deploy and break it` : undefined}
+        isFixed={isMet && goals.every(({ expectsFailure }) => !expectsFailure)}
+        onStart={() => void startSearch(goals, true, seed, program)}
+      >
+        {status?.kind === 'failed' && !isOpen && (
+          <p>
+            {violationText(status.violation)}{' '}
+            {mayAsk && (
+              <button type="button" onClick={showDiagram}>
+                {isFree ? t`Show the diagram` : t`Show the diagram (counts as a hint)`}
+              </button>
+            )}
+          </p>
+        )}
+      </SearchCard>
+      {program && <Edit program={program} />}
+    </div>
   );
+}
+
+/** The way to a closed editor. A phone starts with one. */
+function Edit({ program }: { readonly program: Program }) {
+  const isShown = useEditor((s) => s.shown);
+  const isOnGuide = usePage((s) => s.card === 'guide');
+  const isPhone = useIsPhone();
+  const open = () => {
+    openFile(program.node, program.path);
+    if (isPhone) showCard('terminal');
+  };
+  if (isShown && !(isPhone && isOnGuide)) return null;
+  return <button type="button" onClick={open}>{t`Edit ${fileName(program)}`}</button>;
 }

@@ -5,9 +5,11 @@ import { formatNumber, t } from '../../../i18n';
 import { violationText, witnessesOf, type Failure } from '../../../labs/search';
 import { useReturnFocus } from '../../kit/controls/use-return-focus';
 import { useSize } from '../../kit/use-size';
-import { diagramOf } from './diagram';
+import { diagramOf, type Diagram } from './diagram';
+import type { DiagramEvent } from './events';
 import { MessageDiagram } from './MessageDiagram';
-import { openRunAt, shareRunAt } from './run-links';
+import { majorityText, replicasAt } from './moment';
+import { shareRunAt } from './run-links';
 import { SearchCard, shrinkingText } from './SearchCard';
 import { closePanel, startSearch, useIsOutdated, useSearch, type Search } from './search-store';
 
@@ -55,6 +57,7 @@ function FailedRun({ failure, search }: { readonly failure: Failure; readonly se
   const { recording, relevant, violation } = failure;
   const [showsAll, setShowsAll] = useState(false);
   const [pointed, setPointed] = useState<string>();
+  const [chosen, setChosen] = useState<DiagramEvent>();
   const [told, setTold] = useState('');
   const [ref, room] = useSize();
   const isOutdated = useIsOutdated(search);
@@ -70,15 +73,19 @@ function FailedRun({ failure, search }: { readonly failure: Failure; readonly se
         <MessageDiagram
           diagram={diagram}
           room={room}
-          onOpen={(at) => setTold(openRunAt(recording, at))}
+          chosen={chosen?.id}
+          onChoose={(event) => {
+            setChosen(event.id === chosen?.id ? undefined : event);
+            setTold('');
+          }}
           onPoint={setPointed}
         />
       ),
-    [diagram, room, recording],
+    [diagram, room, chosen],
   );
   const hint = isOutdated
     ? t`The store has changed since this run.`
-    : t`Click an arrow to open the cluster at that moment.`;
+    : t`Click an arrow to see that moment.`;
   return (
     <>
       {!search.isInGuide && <p className="broken-run-size">{shrinkingText(failure)}</p>}
@@ -86,18 +93,26 @@ function FailedRun({ failure, search }: { readonly failure: Failure; readonly se
         {drawing}
       </div>
       <footer>
-        <p data-told={told !== '' && !pointed}>
-          <span role="status">{told}</span>
+        <p data-told={(told !== '' || !!chosen) && (pointed ?? chosen?.text) === chosen?.text}>
+          <span role="status">
+            {told || (chosen && <MomentText diagram={diagram} event={chosen} />)}
+          </span>
           <span>{pointed ?? hint}</span>
         </p>
         {hasMore && (
-          <button type="button" onClick={() => setShowsAll(!showsAll)}>
+          <button
+            type="button"
+            onClick={() => {
+              setShowsAll(!showsAll);
+              setChosen(undefined);
+            }}
+          >
             {showsAll ? t`Show only what matters` : t`Show all ${formatNumber(count)} messages`}
           </button>
         )}
         <button
           type="button"
-          onClick={() => void shareRunAt(recording, failedAt).then(setTold)}
+          onClick={() => void shareRunAt(recording, chosen?.at ?? failedAt).then(setTold)}
         >{t`Share the run`}</button>
         {!search.isInGuide && (
           <button
@@ -106,6 +121,24 @@ function FailedRun({ failure, search }: { readonly failure: Failure; readonly se
           >{t`Try again`}</button>
         )}
       </footer>
+    </>
+  );
+}
+
+function MomentText({
+  diagram,
+  event,
+}: {
+  readonly diagram: Diagram;
+  readonly event: DiagramEvent;
+}) {
+  const states = replicasAt(diagram, event.at).map(
+    ({ name, entry, outage }) => `${name}: ${[entry, outage].filter(Boolean).join(', ')}.`,
+  );
+  return (
+    <>
+      {event.text} {majorityText(diagram, event.at)}
+      <span className="visually-hidden"> {states.join(' ')}</span>
     </>
   );
 }

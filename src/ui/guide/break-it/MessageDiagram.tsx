@@ -3,8 +3,10 @@ import { useMemo } from 'react';
 import { t } from '../../../i18n';
 import { moveFocus } from '../../kit/controls/arrow-keys';
 import type { Size } from '../../kit/use-size';
-import type { Arrow, Diagram } from './diagram';
-import { LABEL_PX, layOut, type Label, type Layout } from './layout';
+import type { Diagram } from './diagram';
+import { eventsOf, type DiagramEvent } from './events';
+import { CHIP_PX, FILE_PX, LABEL_PX, layOut, type Label, type Layout } from './layout';
+import { replicasAt } from './moment';
 
 const BAND_PX = 18;
 const PILL_PX = 22;
@@ -12,14 +14,24 @@ const PILL_PX = 22;
 interface Props {
   readonly diagram: Diagram;
   readonly room: Size;
-  readonly onOpen: (at: number) => void;
+  /** The ID of the event whose moment is shown. */
+  readonly chosen: string | undefined;
+  readonly onChoose: (event: DiagramEvent) => void;
   /** Reports the sentence of the arrow under the pointer or the focus. */
   readonly onPoint: (text: string | undefined) => void;
 }
 
-export function MessageDiagram({ diagram, room, onOpen, onPoint }: Props) {
+export function MessageDiagram({ diagram, room, chosen, onChoose, onPoint }: Props) {
   const layout = useMemo(() => layOut(diagram, room), [diagram, room]);
-  const { width, height, isVertical, lanes, faults, pauses, arrows } = layout;
+  const events = useMemo(() => eventsOf(layout), [layout]);
+  const { width, height, isVertical, lanes, faults, pauses, arrows, saves } = layout;
+  const moment = events.all.find(({ id }) => id === chosen);
+  const actsAs = (event: DiagramEvent) => ({
+    'data-later': moment !== undefined && event.order > moment.at,
+    onClick: () => onChoose(event),
+    onPointerEnter: () => onPoint(event.text),
+    onPointerLeave: () => onPoint(undefined),
+  });
   return (
     <div className="messages" data-vertical={isVertical} style={{ width }}>
       <div className="messages-names" style={isVertical ? {} : { height }} aria-hidden>
@@ -57,11 +69,15 @@ export function MessageDiagram({ diagram, room, onOpen, onPoint }: Props) {
               className="messages-arrow"
               data-tone={placed.arrow.tone}
               data-lost={placed.arrow.isLost}
-              onClick={() => onOpen(momentOf(placed.arrow))}
-              onPointerEnter={() => onPoint(placed.arrow.text)}
-              onPointerLeave={() => onPoint(undefined)}
+              {...actsAs(events.arrows[i]!)}
             >
               <ArrowShape {...placed} />
+            </g>
+          ))}
+          {saves.map(({ label }, i) => (
+            <g key={i} className="messages-file" fontSize={FILE_PX} {...actsAs(events.saves[i]!)}>
+              <Box label={label} height={CHIP_PX} radius={5} />
+              <Text {...label} />
             </g>
           ))}
           {faults.map(({ fault, label }, i) => (
@@ -70,14 +86,12 @@ export function MessageDiagram({ diagram, room, onOpen, onPoint }: Props) {
             </g>
           ))}
         </svg>
-        <EventList layout={layout} onOpen={onOpen} onPoint={onPoint} />
+        {moment && <Moment key={chosen} diagram={diagram} layout={layout} event={moment} />}
+        <EventList events={events.all} chosen={chosen} onChoose={onChoose} onPoint={onPoint} />
       </div>
     </div>
   );
 }
-
-/** The run opens once the message has had its effect. */
-const momentOf = ({ endedAt }: Arrow) => endedAt;
 
 type Line = Layout['lanes'][number];
 
@@ -88,6 +102,11 @@ const Text = ({ x, y, text }: Label) => (
     {text}
   </text>
 );
+
+function Box({ label, height, radius }: { label: Label; height: number; radius: number }) {
+  const { x, y, width } = label;
+  return <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={radius} />;
+}
 
 function Band({ start, end, isVertical }: Line & { readonly isVertical: boolean }) {
   const box = isVertical
@@ -113,53 +132,67 @@ function ArrowShape({ arrow, start, end, label }: Layout['arrows'][number]) {
           d="M1 0l-11-5v10z"
         />
       )}
-      {arrow.tone === 'wrong' && (
-        <rect
-          x={label.x - label.width / 2}
-          y={label.y - PILL_PX / 2}
-          width={label.width}
-          height={PILL_PX}
-          rx={PILL_PX / 2}
-        />
-      )}
+      {arrow.tone === 'wrong' && <Box label={label} height={PILL_PX} radius={PILL_PX / 2} />}
       <Text {...label} />
     </>
   );
 }
 
+const reveal = (element: HTMLElement | null) =>
+  element?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+
+/** A line across the lanes, and the state of each replica just past it. */
+function Moment({
+  diagram,
+  layout,
+  event,
+}: {
+  diagram: Diagram;
+  layout: Layout;
+  event: DiagramEvent;
+}) {
+  const { isVertical, lanes } = layout;
+  const { x, y } = event.end;
+  return (
+    <div className="messages-moment" style={isVertical ? { top: y } : { left: x }} aria-hidden>
+      {replicasAt(diagram, event.at).map(({ lane, entry, isFile, outage }, i) => (
+        <p
+          key={lane}
+          ref={i === 0 ? reveal : undefined}
+          data-out={outage !== ''}
+          style={isVertical ? { left: lanes[lane]?.start.x } : { top: lanes[lane]?.start.y }}
+        >
+          {isFile ? <code>{entry}</code> : <span>{entry}</span>}
+          {outage && <b>{outage}</b>}
+        </p>
+      ))}
+    </div>
+  );
+}
+
 /** Each item is placed on its label, so that the focus is visible there and scrolls to it. */
 function EventList({
-  layout,
-  onOpen,
+  events,
+  chosen,
+  onChoose,
   onPoint,
-}: { layout: Layout } & Omit<Props, 'diagram' | 'room'>) {
-  const events = [
-    ...layout.faults.flatMap(({ fault, label }) => [
-      { order: fault.from, at: fault.from, text: fault.text, label },
-      { order: fault.until, at: fault.until, text: t`The fault ends: ${fault.label}.`, label },
-    ]),
-    ...layout.arrows.map(({ arrow, label }) => ({
-      order: arrow.sentAt,
-      at: momentOf(arrow),
-      text:
-        arrow.tone === 'wrong'
-          ? `${arrow.text} ${t`This answer is part of the failure.`}`
-          : arrow.text,
-      label,
-    })),
-  ].sort((a, b) => a.order - b.order);
+}: { events: readonly DiagramEvent[] } & Omit<Props, 'diagram' | 'room'>) {
   return (
     <ol aria-label={t`Events of the run`} onKeyDown={moveFocus}>
-      {events.map(({ at, text, label }, i) => (
-        <li key={i} style={{ left: label.x, top: label.y, width: label.width + 16 }}>
+      {events.map((event, i) => (
+        <li
+          key={i}
+          style={{ left: event.label.x, top: event.label.y, width: event.label.width + 16 }}
+        >
           <button
             type="button"
             tabIndex={i === 0 ? 0 : -1}
-            onClick={() => onOpen(at)}
-            onFocus={() => onPoint(text)}
+            aria-pressed={event.id === chosen}
+            onClick={() => onChoose(event)}
+            onFocus={() => onPoint(event.text)}
             onBlur={() => onPoint(undefined)}
           >
-            <span className="visually-hidden">{text}</span>
+            <span className="visually-hidden">{event.text}</span>
           </button>
         </li>
       ))}

@@ -1,8 +1,9 @@
 /** The status of a search, with the button that starts, stops or repeats it. */
 import type { ReactNode } from 'react';
 import type { Violation } from '../../../api';
-import { form, plural, t, translated } from '../../../i18n';
+import { form, formatList, plural, t, translated } from '../../../i18n';
 import { noFailureText, problemText, type Failure } from '../../../labs/search';
+import { fileName, type DeployFailure } from './deploy';
 import { isRunning, stopSearch, type SearchStatus } from './search-store';
 import './break-it.css';
 
@@ -22,27 +23,56 @@ function failureTitle(kind: Violation['kind'], number: number): string {
   }
 }
 
-export function shrinkingText({ original, events }: Failure): string {
-  const from = original.events.length;
-  const left = events.length;
-  if (left === 0) return t`It fails without any fault.`;
-  if (left === from)
-    return plural(
-      left,
-      form`It takes only ${left} request or fault.`,
-      form`It takes only ${left} requests and faults.`,
-    );
-  return plural(
-    left,
-    form`It had ${from} requests and faults. ${left} is enough.`,
-    form`It had ${from} requests and faults. These ${left} are enough.`,
-  );
+function countText(kind: string, n: number): string {
+  switch (kind) {
+    case 'write':
+      return plural(n, form`${n} write`, form`${n} writes`);
+    case 'read':
+      return plural(n, form`${n} read`, form`${n} reads`);
+    case 'crash':
+      return plural(n, form`${n} crash`, form`${n} crashes`);
+    case 'freeze':
+      return plural(n, form`${n} frozen node`, form`${n} frozen nodes`);
+    case 'cut':
+      return plural(n, form`${n} network cut`, form`${n} network cuts`);
+    case 'delay':
+      return plural(n, form`${n} slow link`, form`${n} slow links`);
+    default:
+      return plural(n, form`${n} wrong clock`, form`${n} wrong clocks`);
+  }
 }
 
-function wordsOf(status: SearchStatus): { readonly title: string; readonly detail?: string } {
+const COUNTED = ['write', 'read', 'crash', 'freeze', 'cut', 'delay', 'skew'];
+
+/** The requests and faults that are left after shrinking, by kind. */
+export function shrinkingText({ events }: Failure): string {
+  const kinds = events.map(({ kind }): string => (kind === 'isolate' ? 'cut' : kind));
+  const counts = COUNTED.flatMap((kind) => {
+    const count = kinds.filter((each) => each === kind).length;
+    return count > 0 ? countText(kind, count) : [];
+  });
+  if (counts.length === 0) return t`It fails without any fault.`;
+  // translators: A list such as "2 writes and 1 crash".
+  return t`It takes only ${formatList(counts)}.`;
+}
+
+function deployWords({ program, error }: DeployFailure) {
+  if (!error)
+    return { title: t`${program.command} failed`, detail: t`The terminal has its output.` };
+  return { title: t`${fileName(program)} fails on line ${error.line}`, detail: error.text };
+}
+
+function wordsOf(
+  status: SearchStatus | DeployFailure,
+  isFixed: boolean,
+): { readonly title: string; readonly detail?: string } {
   switch (status.kind) {
     case 'starting':
       return { title: t`Searching…`, detail: t`Copying your cluster.` };
+    case 'deploying':
+      return { title: t`Deploying…` };
+    case 'not-deployed':
+      return deployWords(status);
     case 'updating':
       return { title: t`Searching…`, detail: t`Waiting for the store's update to finish.` };
     case 'playing':
@@ -65,7 +95,9 @@ function wordsOf(status: SearchStatus): { readonly title: string; readonly detai
     }
     case 'failed':
       return {
-        title: failureTitle(status.violation.kind, status.number),
+        title: isFixed
+          ? t`Your fix works, but this is new`
+          : failureTitle(status.violation.kind, status.number),
         detail: shrinkingText(status),
       };
   }
@@ -73,29 +105,35 @@ function wordsOf(status: SearchStatus): { readonly title: string; readonly detai
 
 interface Props {
   /** Undefined before the first search. */
-  readonly status: SearchStatus | undefined;
+  readonly status: SearchStatus | DeployFailure | undefined;
+  /** The button's name, if it does more than search. */
+  readonly action?: string | undefined;
+  /** Whether the store passes the step's own trials, so that a failure is a further one. */
+  readonly isFixed?: boolean;
   readonly onStart: () => void;
   readonly children?: ReactNode;
 }
 
 /** The button stays the same element in every state, so it keeps the focus. */
-export function SearchCard({ status, onStart, children }: Props) {
-  const { title, detail } = status ? wordsOf(status) : { title: '', detail: '' };
-  const isBusy = status !== undefined && isRunning(status);
+export function SearchCard({ status, action, isFixed = false, onStart, children }: Props) {
+  const { title, detail } = status ? wordsOf(status, isFixed) : { title: '', detail: '' };
+  const isBusy = status !== undefined && status.kind !== 'not-deployed' && isRunning(status);
   return (
-    <div className="break-it" data-status={status?.kind ?? 'idle'}>
-      <strong role="status">{title}</strong>
+    <div className="break-it" data-status={status?.kind ?? 'idle'} data-busy={isBusy}>
+      <div>
+        <strong role="status">{title}</strong>
+        {detail && <p>{detail}</p>}
+        {isBusy && (
+          <progress
+            aria-label={t`Progress of the search`}
+            {...(status.kind === 'playing' && { value: status.number - 1, max: status.of })}
+          />
+        )}
+        {children}
+      </div>
       <button type="button" onClick={isBusy ? stopSearch : onStart}>
-        {isBusy ? t`Stop` : status ? t`Try again` : t`Break it`}
+        {isBusy ? t`Stop` : (action ?? (status ? t`Try again` : t`Break it`))}
       </button>
-      {detail && <p>{detail}</p>}
-      {isBusy && (
-        <progress
-          aria-label={t`Progress of the search`}
-          {...(status.kind === 'playing' && { value: status.number - 1, max: status.of })}
-        />
-      )}
-      {children}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /** The contents of a message diagram: the lanes, arrows and faults of a recorded trial, with their labels. */
-import type { PlayedFault, ReplicaMessage, StoreRequest } from '../../../api';
+import type { PlayedFault, ReplicaMessage, StoreRequest, TrialRecording } from '../../../api';
 import { formatNumber, t } from '../../../i18n';
 import { witnessesOf, type Failure } from '../../../labs/search';
 import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
@@ -21,7 +21,7 @@ export interface Arrow {
   readonly endedAt: number;
   readonly isLost: boolean;
   readonly label: string;
-  /** The written values that a message between replicas carries. */
+  /** The written values that it carries to a replica. */
   readonly carried?: string;
   /** The lane of the client that sends or gets it. */
   readonly client?: number;
@@ -31,10 +31,21 @@ export interface Arrow {
 
 export interface Fault {
   readonly kind: PlayedFault['kind'];
+  /** The lane of its node. */
+  readonly lane: number;
   readonly from: number;
   readonly until: number;
   /** The positions of its bands: on a lane for a node that is down, and between lanes for links. */
   readonly places: readonly number[];
+  readonly label: string;
+  readonly text: string;
+}
+
+/** A replica's write of a short file that holds one of the trial's values. */
+export interface Save {
+  readonly lane: number;
+  readonly at: number;
+  /** The file's contents. */
   readonly label: string;
   readonly text: string;
 }
@@ -44,11 +55,14 @@ export interface Diagram {
   /** In the order of sending. */
   readonly arrows: readonly Arrow[];
   readonly faults: readonly Fault[];
+  /** Oldest first. */
+  readonly saves: readonly Save[];
 }
 
 /** An answer leaves its replica this long before the client has it. */
 const CLIENT_LINK_US = 200;
 const MAX_LABEL_LENGTH = 16;
+const MAX_FILE_LENGTH = 24;
 const MAX_QUOTE_LENGTH = 80;
 
 const oneLine = (text: string) => text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
@@ -78,9 +92,10 @@ export function diagramOf({ recording, violation, relevant }: Failure, showsAll:
   const laneOf = (name: string) => lanes.findIndex((lane) => lane.name === name);
   const scene = { lanes, laneOf, faults };
   const witnesses = witnessesOf(violation);
-  const values = recording.requests.flatMap(({ kind, value }) =>
-    kind === 'write' && value ? value : [],
+  const values = recording.requests.flatMap(({ kind, phase, value }) =>
+    kind === 'write' && phase === 'planned' && value ? value : [],
   );
+  const lastAt = showsAll ? Infinity : Math.max(...witnesses.map(({ endedAt }) => endedAt));
   const arrows = [
     ...requests.flatMap((request) => {
       const pair = clientArrows(request, clientName(request.node), scene);
@@ -102,20 +117,34 @@ export function diagramOf({ recording, violation, relevant }: Failure, showsAll:
       const label = faultLabel(fault);
       // translators: A fault, such as "node1 is cut off", and a duration.
       const text = t`${label} for ${durationText(fault.until - fault.from)}.`;
-      return { ...fault, places: placesOf(fault, scene), label, text };
+      return { ...fault, lane: laneOf(fault.node), places: placesOf(fault, scene), label, text };
     }),
+    saves: savesOf(recording, values, scene).filter(({ at }) => at <= lastAt),
   };
 }
 
-/** The same with less text: a message between replicas names only its value, or only a change of value. */
-export function withShortLabels(diagram: Diagram, repeats: boolean): Diagram {
-  let before = '';
-  const arrows = diagram.arrows.map((arrow) => {
-    const { carried = '', client } = arrow;
-    const label = carried === before && !repeats ? '' : carried;
-    before = carried;
-    return client === undefined ? { ...arrow, label } : arrow;
+function valuesIn(text: string, values: readonly string[]): string[] {
+  const words = text.split(/\W+/);
+  return values.filter((value) => words.includes(value));
+}
+
+function savesOf({ files = [] }: TrialRecording, values: readonly string[], { laneOf }: Scene) {
+  const latest = new Map<string, string>();
+  return files.flatMap(({ node, at, path, text }): Save[] => {
+    const label = oneLine(text);
+    const isShown = label.length <= MAX_FILE_LENGTH && valuesIn(label, values).length > 0;
+    if (!isShown || latest.get(node) === label) return [];
+    latest.set(node, label);
+    return [{ lane: laneOf(node), at, label, text: t`${node} writes “${label}” to ${path}.` }];
   });
+}
+
+/** The same with less text. A message between replicas keeps its label only for a value that no file shows. */
+export function withShortLabels(diagram: Diagram): Diagram {
+  const saved = diagram.saves.map(({ label }) => label).join(' ');
+  const isNeeded = ({ client, carried }: Arrow) =>
+    client !== undefined || (!!carried && valuesIn(saved, carried.split(', ')).length === 0);
+  const arrows = diagram.arrows.map((arrow) => (isNeeded(arrow) ? arrow : { ...arrow, label: '' }));
   return { ...diagram, arrows };
 }
 
@@ -219,7 +248,11 @@ function requestWords({ kind, phase, node, value }: StoreRequest, client: string
     return { label: t`other key`, text: t`${client} tests ${node} with another key.` };
   // translators: A request for the stored value.
   if (kind === 'read') return { label: t`read`, text: t`${client} reads from ${node}.` };
-  return { label: t`write ${value}`, text: t`${client} writes “${value}” to ${node}.` };
+  return {
+    label: t`write ${value}`,
+    carried: value ?? '',
+    text: t`${client} writes “${value}” to ${node}.`,
+  };
 }
 
 function answerWords(request: StoreRequest, client: string): Words {
@@ -270,8 +303,7 @@ function messageWords(message: ReplicaMessage, values: readonly string[]): Words
       ? { label: t`to ${to}`, text: t`${from} can't connect to ${to}.` }
       : { label: t`connect`, text: t`${from} tries to connect to ${to}, and sends nothing.` };
   const body = oneLine(message.body);
-  const words = `${path} ${body}`.split(/\W+/);
-  const carried = values.filter((value) => words.includes(value)).join(', ');
+  const carried = valuesIn(`${path} ${body}`, values).join(', ');
   const head = kind === 'request' ? `${method} ${path}` : String(status);
   // A short body also shows what came with the value, such as its version.
   const isShown = body.length <= MAX_LABEL_LENGTH && body.includes(carried);

@@ -4,9 +4,16 @@
  */
 import { t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
-import { textWidth } from '../../kit/measure-text';
+import { codeWidth, textWidth } from '../../kit/measure-text';
 import type { Size } from '../../kit/use-size';
-import { durationText, withShortLabels, type Arrow, type Diagram, type Fault } from './diagram';
+import {
+  durationText,
+  withShortLabels,
+  type Arrow,
+  type Diagram,
+  type Fault,
+  type Save,
+} from './diagram';
 
 export interface Point {
   readonly x: number;
@@ -29,13 +36,18 @@ export interface Layout extends Size {
   readonly lanes: readonly Line[];
   readonly arrows: readonly (Line & { readonly arrow: Arrow; readonly label: Label })[];
   readonly faults: readonly { fault: Fault; bands: readonly Line[]; label: Label }[];
+  readonly saves: readonly { readonly save: Save; readonly label: Label }[];
   /** The long waits. */
   readonly pauses: readonly (Line & { readonly label: Label })[];
 }
 
 export const LABEL_PX = 13;
+export const FILE_PX = 12;
+export const CHIP_PX = 18;
 /** The width of the lanes' names, at the left. */
 export const NAMES_PX = 84;
+/** Their height, when time runs down. This matches break-it.css. */
+const NAMES_HEIGHT = 30;
 const NARROW_PX = 560;
 /** The least distance between lanes. Below it, the diagram scrolls. */
 const MIN_SPACING = 44;
@@ -56,13 +68,14 @@ const QUICK_US = 20_000;
 type Moment = { readonly at: number } & (
   | { readonly kind: 'send' | 'arrive'; readonly arrow: Arrow }
   | { readonly kind: 'break' | 'heal'; readonly fault: Fault }
+  | { readonly kind: 'save'; readonly save: Save }
 );
 
 /**
  * The moments in drawing order. An arrival follows its sending at once where that changes no lane's order, because
  * messages that are sent together would otherwise cross each other's labels.
  */
-function momentsOf({ arrows, faults }: Diagram): Moment[] {
+function momentsOf({ arrows, faults, saves }: Diagram): Moment[] {
   const sorted = [
     ...faults.map((fault): Moment => ({ kind: 'heal', at: fault.until, fault })),
     ...faults.map((fault): Moment => ({ kind: 'break', at: fault.from, fault })),
@@ -70,14 +83,17 @@ function momentsOf({ arrows, faults }: Diagram): Moment[] {
       { kind: 'send', at: arrow.sentAt, arrow },
       { kind: 'arrive', at: arrow.endedAt, arrow },
     ]),
+    ...saves.map((save): Moment => ({ kind: 'save', at: save.at, save })),
   ].sort((a, b) => a.at - b.at);
   const ordered: Moment[] = [];
   for (const moment of sorted) {
     let index = ordered.length;
     if (moment.kind === 'arrive' && moment.at - moment.arrow.sentAt < QUICK_US) {
       const { arrow } = moment;
-      const last = ordered.findLastIndex(
-        (each) => !('arrow' in each) || each.arrow === arrow || mustPrecede(each, arrow),
+      const last = ordered.findLastIndex((each) =>
+        'save' in each
+          ? each.save.lane === arrow.to
+          : 'fault' in each || each.arrow === arrow || mustPrecede(each, arrow),
       );
       index = last + 1;
     }
@@ -94,6 +110,11 @@ function mustPrecede({ kind, arrow }: Moment & { arrow: Arrow }, arriving: Arrow
 
 const widthOf = ({ label, tone }: Arrow) =>
   textWidth(label, LABEL_PX) + (tone === 'wrong' ? 2 * PILL_PAD : 0);
+
+const chipWidth = ({ label }: Save) => codeWidth(label, FILE_PX) + 2 * PAD;
+
+/** The room above an arrow, when time runs down. */
+const headroom = ({ label, tone }: Arrow) => (label ? ROW + (tone === 'wrong' ? 3 : -2) : STEP - 2);
 
 /** The position across the lanes of the row that has an arrow's label, when time runs to the right. */
 function rowOf({ from, to, client }: Arrow, { lanes }: Diagram): number {
@@ -116,7 +137,7 @@ interface Span {
 
 /** The positions along the time axis. Each label reserves its room, so that nothing else is drawn there. */
 function spansOf(diagram: Diagram, isVertical: boolean) {
-  const spans = new Map<Arrow | Fault, Span>();
+  const spans = new Map<Arrow | Fault | Save, Span>();
   const pauses: { along: number; text: string }[] = [];
   let lastPause = 0;
   const taken = new Map<number, number>();
@@ -139,6 +160,15 @@ function spansOf(diagram: Diagram, isVertical: boolean) {
       }
       lastAt = Math.max(lastAt ?? 0, moment.at);
     }
+    if ('save' in moment) {
+      const { save } = moment;
+      const start = Math.max(along + 3, freeAt(save.lane));
+      const end = start + (isVertical ? CHIP_PX : chipWidth(save));
+      spans.set(save, { start, end });
+      take(save.lane, end + PAD);
+      along = isVertical ? end - 2 : start;
+      continue;
+    }
     const span = spans.get('arrow' in moment ? moment.arrow : moment.fault);
     if ('fault' in moment) {
       const { places, label } = moment.fault;
@@ -158,7 +188,10 @@ function spansOf(diagram: Diagram, isVertical: boolean) {
     const width = widthOf(arrow);
     const isAtEnd = arrow.to === arrow.client;
     if (span) {
-      along = Math.max(along + (isVertical ? STEP : SLANT), isAtEnd ? freeAt(row) + width / 2 : 0);
+      along = Math.max(
+        along + (isVertical ? STEP : SLANT),
+        isAtEnd ? freeAt(row) + width / 2 : freeAt(arrow.to),
+      );
       span.end = along;
       if (isAtEnd) take(row, along + width / 2 + PAD);
       if (arrow.client !== undefined || width === 0) continue;
@@ -167,7 +200,10 @@ function spansOf(diagram: Diagram, isVertical: boolean) {
       take(row, span.anchor + indentOf(arrow) + width + PAD);
       continue;
     }
-    along = Math.max(along + (isVertical ? ROW + 4 : STEP), ...crossedBy(arrow).map(freeAt));
+    along = Math.max(
+      along + (isVertical ? headroom(arrow) : STEP),
+      ...crossedBy(arrow).map(freeAt),
+    );
     if (arrow.client !== undefined && !isVertical) {
       along = Math.max(along, freeAt(row) + width / 2 - (isAtEnd ? SLANT : 0));
       if (!isAtEnd) take(row, along + width / 2 + PAD);
@@ -207,12 +243,13 @@ function frameOf(gaps: number, length: number, room: Size, isVertical: boolean) 
   };
 }
 
-/** The failure is at the end, so labels are shortened if that brings it into view. */
+/** The failure is at the end, so a diagram that doesn't fit leaves out the labels that it can spare. */
 export function layOut(diagram: Diagram, room: Size): Layout {
   const full = arrange(diagram, room);
-  if (full.isVertical || full.width <= room.width) return full;
-  const shorter = [true, false].map((repeats) => arrange(withShortLabels(diagram, repeats), room));
-  return shorter.find(({ width }) => width <= room.width) ?? full;
+  const fits = full.isVertical
+    ? full.height + NAMES_HEIGHT <= room.height
+    : full.width <= room.width;
+  return fits ? full : arrange(withShortLabels(diagram), room);
 }
 
 function arrange(diagram: Diagram, room: Size): Layout {
@@ -226,7 +263,7 @@ function arrange(diagram: Diagram, room: Size): Layout {
     text,
     width: size,
   });
-  const spanOf = (item: Arrow | Fault) => spans.get(item) ?? { start: 0, end: 0 };
+  const spanOf = (item: Arrow | Fault | Save) => spans.get(item) ?? { start: 0, end: 0 };
 
   const arrowLabel = (arrow: Arrow, span: Span): Point => {
     const { from, to, client } = arrow;
@@ -269,6 +306,13 @@ function arrange(diagram: Diagram, room: Size): Layout {
           end: point(end, place),
         })),
         label: labelAt(isVertical ? { x, y: y + ROW / 2 } : { x: x + indent, y }, fault.label),
+      };
+    }),
+    saves: diagram.saves.map((save) => {
+      const { start, end } = spanOf(save);
+      return {
+        save,
+        label: labelAt(point((start + end) / 2, save.lane), save.label, chipWidth(save)),
       };
     }),
     pauses: pauses.map(({ along, text }) => {

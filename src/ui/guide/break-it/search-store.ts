@@ -15,15 +15,16 @@ import { useLab } from '../../lab-state/lab-store';
 import { countAsWhy } from '../../lab-state/why-store';
 import { checkView } from '../../state/check-view';
 import { currentMode, host, simulated } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
+import { currentModel, useCluster } from '../../state/cluster-store';
 import { setBrokenRun, showCard, usePage } from '../../state/page-store';
 import { noteBroken } from '../checks/survival-checks';
+import { deploy, saveProgram, tasksWith, useDeploy, type Program } from './deploy';
 
 export type SearchStatus =
   | SearchProgress
   | SearchResult
   /** `updating`: the search waits for a rolling update. */
-  | { readonly kind: 'starting' | 'updating' | 'stopped' }
+  | { readonly kind: 'starting' | 'deploying' | 'updating' | 'stopped' }
   | { readonly kind: 'error'; readonly message: string };
 
 export interface Search {
@@ -33,6 +34,8 @@ export interface Search {
   readonly seed: number;
   /** The IDs of the containers that it tests. */
   readonly containers: readonly string[];
+  /** The text of the step's program that it tests. */
+  readonly source?: string;
   readonly status: SearchStatus;
 }
 
@@ -41,7 +44,7 @@ export const useSearch = create<{ readonly search?: Search | undefined }>(() => 
 let running: AbortController | undefined;
 
 export const isRunning = ({ kind }: SearchStatus): boolean =>
-  ['starting', 'updating', 'playing', 'shrinking'].includes(kind);
+  ['starting', 'deploying', 'updating', 'playing', 'shrinking'].includes(kind);
 
 const containersOf = (goals: readonly StoreGoal[]) =>
   goals.flatMap(({ port }) => replicasOf(checkView().screens, port).map(({ id }) => id));
@@ -59,7 +62,12 @@ function update(change: Partial<Search>): void {
   useSearch.setState(({ search }) => ({ search: search && { ...search, ...change } }));
 }
 
-export async function startSearch(goals: readonly StoreGoal[], isInGuide: boolean, seed = 0) {
+export async function startSearch(
+  goals: readonly StoreGoal[],
+  isInGuide: boolean,
+  seed = 0,
+  program?: Program,
+) {
   running?.abort();
   running = new AbortController();
   const { signal } = running;
@@ -70,6 +78,7 @@ export async function startSearch(goals: readonly StoreGoal[], isInGuide: boolea
   if (isInGuide) setBrokenRun(false);
   else openPanel();
   try {
+    if (program && !(await isDeployed(program, goals, signal))) return forgetSearch();
     await afterUpdates(goals, signal);
     update({ containers: containersOf(goals) });
     const status = await firstFailure(goals, seed, signal);
@@ -80,6 +89,21 @@ export async function startSearch(goals: readonly StoreGoal[], isInGuide: boolea
   } catch (error) {
     if (!signal.aborted) update({ status: { kind: 'error', message: (error as Error).message } });
   }
+}
+
+/** Saves the program, and deploys it unless every replica is known to run it. */
+async function isDeployed(program: Program, goals: readonly StoreGoal[], signal: AbortSignal) {
+  const file = await saveProgram(program);
+  signal.throwIfAborted();
+  update({ source: file.text });
+  const tasks = tasksWith(file, currentModel());
+  const isCurrent = !!tasks && goals.every((goal) => containersOf([goal]).length === tasks);
+  if (isCurrent && !useDeploy.getState().failure) return true;
+  update({ status: { kind: 'deploying' } });
+  const hasSucceeded = await deploy(program, signal);
+  signal.throwIfAborted();
+  update({ status: { kind: 'starting' } });
+  return hasSucceeded;
 }
 
 /** During a rolling update, a failure could be the old program's. */

@@ -43,9 +43,17 @@ export function StepGoals({ step, progress, isTried }: Props) {
       store && shown[i] && results[i]?.done === isDone ? store : [],
     );
   const stores = [...storesOf(false), ...storesOf(true)];
+  const isMet = step.checks.every(
+    ({ store }, i) => !store || !shown[i] || (results[i]!.done && !results[i]!.hasLapsed),
+  );
+  const breakIt = mayBreak && stores.length > 0 && (
+    <BreakIt step={step} goals={stores} isMet={isMet} />
+  );
+  // A goal that expects a failure is the button's result. Any other is what the button tests.
+  const isButtonFirst = step.checks.some(({ store }) => store?.expectsFailure);
   return (
     <>
-      {mayBreak && stores.length > 0 && <BreakIt goals={stores} />}
+      {isButtonFirst && breakIt}
       <ul
         className="guide-checks"
         aria-label={t`Goals of this step`}
@@ -61,6 +69,7 @@ export function StepGoals({ step, progress, isTried }: Props) {
           />
         ))}
       </ul>
+      {!isButtonFirst && breakIt}
     </>
   );
 }

@@ -14,7 +14,7 @@ import type { ClusterModel } from '../../../model';
 import { currentModel } from '../../state/cluster-store';
 import { builtRows } from './built';
 import { Picture } from '../challenge/Picture';
-import { nextLab } from './next-lab';
+import { challengeAfter, nextLab } from './next-lab';
 import { ExperimentCard } from '../text/ExperimentCard';
 import { GoOnCall } from '../incident/GoOnCall';
 import { ReplayCause } from '../incident/ReplayCause';
@@ -89,6 +89,7 @@ function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: b
   const next = sequel ?? nextLab(readRecords(), isSkipped ? id : undefined);
   const elsewhere = isCluster ? t`Up next, on a new cluster` : t`Up next, with a fresh start`;
   const heading = sequel ? t`Up next, on this cluster` : elsewhere;
+  const challenge = isForeign ? undefined : challengeAfter(id, readRecords());
   const isOnCall = urlOption('oncall') !== null && urlOption('lab') === id;
   return (
     <>
@@ -97,7 +98,10 @@ function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: b
           <GoOnCall title={t`Take another incident`} />
         </Onward>
       )}
-      {next && !isOnCall && <UpNext heading={heading} lab={next} isSequel={sequel !== undefined} />}
+      {challenge && <UpNext heading={t`Now on your own`} lab={challenge} />}
+      {next && next !== challenge && !isOnCall && (
+        <UpNext heading={heading} lab={next} isSequel={sequel !== undefined} />
+      )}
     </>
   );
 }

@@ -26,6 +26,14 @@ export function nextLab(records: LabRecords, passed?: string): LabCard | undefin
   return rest.find(({ id }) => statusOf(id, records) === 'open');
 }
 
+/** The challenges that continue a lab's own program. */
+const CHALLENGES = new Map([['replicate-it-yourself', 'diverging-replicas']]);
+
+export function challengeAfter(id: string, records: LabRecords): LabCard | undefined {
+  const card = LAB_INDEX.find((each) => each.id === CHALLENGES.get(id));
+  return card && statusOf(card.id, records) !== 'done' ? card : undefined;
+}
+
 function newest(records: LabRecords, status: LabStatus): LabCard | undefined {
   const touched = ({ id }: LabCard) => records[id]!.touched;
   return LAB_INDEX.filter(({ id }) => statusOf(id, records) === status).toSorted(

@@ -3,8 +3,10 @@ import { useEffect } from 'react';
 import type { Lab, LabStep } from '../../../labs';
 import { setOpenNode, uncoverPicture } from '../../state/page-store';
 import {
+  drawChart,
   drawTopics,
   followStep,
+  hideRoles,
   highlightObjects,
   offerOnly,
   releaseScreen,
@@ -18,7 +20,7 @@ import { useDrawnPage } from './drawn-page';
 import { stepScreen, stepTopics } from './lab-screen';
 import { nodeToOpen, stepOffer } from './step-offer';
 import { useStepRoom } from './step-room';
-import { DRAFT } from '../../lab-state/lab-store';
+import { DRAFT, isBusy, useLab } from '../../lab-state/lab-store';
 
 /** Directs the screen once per step, so that the learner's own changes last until the next one. */
 export function directScreen(lab: Lab, step: LabStep): void {
@@ -26,6 +28,7 @@ export function directScreen(lab: Lab, step: LabStep): void {
   const { directedBy } = useScreen.getState();
   followStep(step, split, highlight);
   drawTopics(stepTopics(lab, step));
+  drawChart(step.show?.chart);
   if (directedBy === step) return;
   setOpenNode(nodeToOpen(lab, step));
   // The highlights choose what these views show, unless the user has picked something else.
@@ -55,6 +58,29 @@ export function useDirectedScreen(lab: Lab, step: LabStep | undefined): void {
     return () => {
       highlightObjects([]);
       drawTopics([]);
+      drawChart(undefined);
     };
   }, [lab, step]);
+  useCodingScreen(lab, step);
+}
+
+function useCodingScreen(lab: Lab, step: LabStep | undefined): void {
+  const isAboutStore =
+    step !== undefined &&
+    lab.steps
+      .slice(lab.steps.indexOf(step))
+      .some(({ checks }) => checks.some(({ store }) => store));
+  useEffect(() => {
+    if (!isAboutStore) return undefined;
+    hideRoles(true);
+    return () => hideRoles(false);
+  }, [isAboutStore]);
+  // The setup writes the file.
+  const isReady = useLab((s) => s.isStarted && !isBusy(s));
+  const show = lab.id === DRAFT ? undefined : step?.show;
+  useEffect(() => {
+    if (!isReady || !(show?.edit ?? show?.speed ?? show?.chart)) return undefined;
+    const directing = import('./coding-screen').then((m) => m.directCoding(show));
+    return () => void directing.then((stop) => stop());
+  }, [show, isReady]);
 }

@@ -12,6 +12,7 @@ import { fileLanguage, makeEditor, type CodeEditor } from './code-mirror';
 import { downloadFrom } from './downloads';
 import {
   closeFile,
+  draftKey,
   isDockerfile,
   isYaml,
   noteLines,
@@ -21,6 +22,7 @@ import {
 import { FileSession, hasConflict, isUnsaved, type FileState } from './file-session';
 import { NEW_MODE } from './machine-files';
 import { usePreview } from './preview-store';
+import { useStepFile } from './step-file';
 
 const BuildPreview = lazyPart(() => import('./BuildPreview').then((m) => m.BuildPreview));
 const FileMistakes = lazyPart(() => import('./FileMistakes').then((m) => m.FileMistakes));
@@ -42,6 +44,7 @@ export function FileEditor({ file, front }: Props) {
   useEffect(() => {
     if (front) editor?.focus();
   }, [front, editor]);
+  useDirections(file, editor);
   const lines = linesOf(state);
   const isMeasured = useEditor((s) => s.lines > 0);
   useEffect(() => (front ? noteLines(lines) : undefined), [front, lines, isMeasured]);
@@ -72,8 +75,28 @@ export function FileEditor({ file, front }: Props) {
   );
 }
 
+/** The state of the step's file, or nothing for another file. */
+function useAsStepFile(own: OpenFile) {
+  const state = useStepFile();
+  return state.file && draftKey(state.file) === draftKey(own) ? state : {};
+}
+
+function useDirections(own: OpenFile, editor: CodeEditor | undefined): void {
+  const { file, error } = useAsStepFile(own);
+  // The editor can scroll only once it has its place.
+  const isPlaced = useEditor((s) => s.lines > 0);
+  useEffect(() => editor?.showBlock(file?.at ?? ''), [editor, file, isPlaced]);
+  useEffect(() => {
+    if (!editor || !error) return undefined;
+    editor.setErrors([error]);
+    editor.goTo(error.line);
+    return () => editor.setErrors([]);
+  }, [editor, error]);
+}
+
 function Actions({ file, session }: { readonly file: OpenFile; readonly session: FileSession }) {
   const state = useStore(session.state);
+  const { file: stepFile, note } = useAsStepFile(file);
   const unsaved = isUnsaved(state);
   const download = async () => {
     const result = await downloadFrom(file);
@@ -84,6 +107,7 @@ function Actions({ file, session }: { readonly file: OpenFile; readonly session:
       <span role="status" data-conflict={hasConflict(state)}>
         {statusOf(state, file)}
       </span>
+      {note && <em role="status">{note}</em>}
       {hasConflict(state) ? (
         <>
           <button
@@ -117,7 +141,8 @@ function Actions({ file, session }: { readonly file: OpenFile; readonly session:
       >
         <Download size={14} aria-hidden />
       </button>
-      <button type="button" onClick={() => closeFile(file)}>
+      {/* A step's file needs only the editor's own Close, unless there are changes to discard. */}
+      <button type="button" hidden={stepFile && !unsaved} onClick={() => closeFile(file)}>
         {unsaved ? t`Close without saving` : t`Close`}
       </button>
     </>

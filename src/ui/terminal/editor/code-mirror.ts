@@ -26,6 +26,7 @@ import {
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { LineMark } from '../../../model/build-preview';
+import { blockAt, blockMark } from './block-mark';
 import { errorMarks, showErrors, type LineError } from './line-errors';
 import { lineMarks, setLineMarks } from './line-marks';
 
@@ -46,6 +47,8 @@ export interface CodeEditor {
   append(text: string): void;
   setMarks(marks: readonly LineMark[]): void;
   setErrors(errors: readonly LineError[]): void;
+  /** Tints the block whose first line starts with a text, and scrolls to it. '' tints nothing. */
+  showBlock(start: string): void;
   /** Moves the cursor to a line, starting at 1. */
   goTo(line: number): void;
   focus(): void;
@@ -94,11 +97,12 @@ export function makeEditor(
   language: Extension,
 ): CodeEditor {
   const readOnly = new Compartment();
+  const block = new Compartment();
   const view = new EditorView({
     parent: place,
     state: EditorState.create({
       doc: text,
-      extensions: [extensionsFor(path, handlers), language, readOnly.of([])],
+      extensions: [extensionsFor(path, handlers), language, readOnly.of([]), block.of([])],
     }),
   });
   // An update makes the editor read its accessible name again.
@@ -125,6 +129,13 @@ export function makeEditor(
     },
     setMarks: (marks) => view.dispatch({ effects: setLineMarks.of(marks) }),
     setErrors: (errors) => showErrors(view, errors),
+    showBlock: (start) => {
+      view.dispatch({ effects: block.reconfigure(blockMark(start)) });
+      const [first] = blockAt(view.state.doc, start);
+      if (!first) return;
+      const effects = EditorView.scrollIntoView(first.from, { y: 'start', yMargin: 40 });
+      view.dispatch({ selection: { anchor: first.from }, effects });
+    },
     goTo: (line) => {
       const { doc } = view.state;
       const { from } = doc.line(Math.min(Math.max(line, 1), doc.lines));
@@ -182,10 +193,10 @@ function languageOf(path: string): Extension[] {
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (/^Dockerfile|\.dockerfile$/i.test(name))
     return [StreamLanguage.define(dockerFile), lineMarks, errorMarks, EditorView.lineWrapping];
-  if (name.endsWith('.py')) return [StreamLanguage.define(python)];
+  if (name.endsWith('.py')) return [StreamLanguage.define(python), errorMarks];
   if (/\.(sh|bash)$|^\.(bashrc|profile)$/.test(name)) return [StreamLanguage.define(shell)];
   if (/\.ya?ml$/.test(name)) return [StreamLanguage.define(yaml), errorMarks];
-  if (/\.m?js$|\.json$/.test(name)) return [StreamLanguage.define(javascript)];
+  if (/\.m?js$|\.json$/.test(name)) return [StreamLanguage.define(javascript), errorMarks];
   if (name.endsWith('.conf')) return [StreamLanguage.define(nginx)];
   return [];
 }

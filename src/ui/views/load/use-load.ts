@@ -9,13 +9,14 @@ import { useIsCalm, useScreen } from '../../state/screen-store';
 const useIsAsked = () =>
   useScreen((s) => s.topics.includes('load') || s.highlight.some((one) => one.startsWith('load:')));
 
-/** Whether the time to answer has a chart of its own. Only a step can keep that room free from its start. */
+/** Whether the load has a chart of its own. Only a step can keep that room free from its start. */
 export function useHasChart(): boolean {
   const isAsked = useScreen((s) => s.topics.includes('load'));
   const isCalm = useIsCalm();
   const isPhone = useIsPhone();
   const sharesScreen = usePage((s) => isPhone && s.card === 'guide');
-  return isAsked && isCalm && !sharesScreen;
+  const isNamed = useScreen((s) => s.chart !== undefined);
+  return (isNamed || (isAsked && isCalm)) && !sharesScreen;
 }
 
 type Named = Readonly<Record<'kind' | 'name', string>>;

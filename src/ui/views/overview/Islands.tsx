@@ -5,8 +5,9 @@ import { whyWidth } from '../why/why-width';
 import { t } from '../../../i18n';
 import { textWidth } from '../../kit/measure-text';
 import { useModel } from '../../state/cluster-store';
+import { useScreen } from '../../state/screen-store';
 import { WhyButton } from '../why/WhyButton';
-import { islandsOf, type Island } from './island-words';
+import { islandsOf, storeIslandsOf, type Island } from './island-words';
 import './islands.css';
 import { boxStyle, type Grid, type Rect } from './layout';
 import { FaultMark } from '../faults/FaultMark';
@@ -22,7 +23,8 @@ interface Props {
 }
 
 export function Islands({ grid, cuts }: Props) {
-  const islands = islandsOf(useModel((model) => model)).slice(0, grid.islands.length);
+  const describe = useScreen((s) => s.hidesRoles) ? storeIslandsOf : islandsOf;
+  const islands = describe(useModel((model) => model)).slice(0, grid.islands.length);
   return islands.map((island, i) => {
     const before = islands[i - 1];
     const to = island.members[0]!;

@@ -16,6 +16,20 @@ export interface Island extends IslandModel {
 export const islandsOf = (model: ClusterModel): Island[] =>
   islandGroups(model).map((island) => ({ ...island, ...wordsOf(island, model) }));
 
+/** The sides of a partition as a store on every node counts them. */
+export const storeIslandsOf = (model: ClusterModel): Island[] =>
+  islandGroups(model).map((island) => {
+    const total = model.nodes.length;
+    const count = model.nodes.filter(
+      ({ name, power }) => power === 'on' && island.members.includes(name),
+    ).length;
+    const headings =
+      2 * count > total
+        ? [t`${count} of ${total} nodes: a majority`, t`Majority`]
+        : [t`${count} of ${total} nodes: a minority`, t`Minority`];
+    return { ...island, kind: 'plain', headings, notes: [] };
+  });
+
 type Words = Omit<Island, keyof IslandModel>;
 
 function wordsOf({ members, swarm }: IslandModel, model: ClusterModel): Words {

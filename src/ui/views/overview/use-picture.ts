@@ -53,6 +53,17 @@ function useLoad(scene: SceneModel): SceneModel {
   }, [scene, showsLoad]);
 }
 
+function useRoles(scene: SceneModel): SceneModel {
+  const hidesRoles = useScreen((s) => s.hidesRoles);
+  return useMemo(() => {
+    if (!hidesRoles) return scene;
+    const nodes = scene.nodes.map((node): NodeModel =>
+      node.rank === 'alone' ? node : { ...node, rank: 'worker', role: '' },
+    );
+    return { ...scene, nodes };
+  }, [scene, hidesRoles]);
+}
+
 /** The plan that all nodes share. It holds still while a service is updated. */
 function usePlan(scene: SceneModel & { readonly language: string }, size: Size): Plan {
   const [last] = useState(() => new Map<string, Plan>());
@@ -74,7 +85,7 @@ export function usePicture(plain: SceneModel, area: Rect, clients: Rect) {
   const faults = useFaults();
   const timers = useTimers();
   const outer = useMemo(() => outerFaults(plain, faults), [plain, faults]);
-  const actual = useLoad(useTaskSettings(plain));
+  const actual = useRoles(useLoad(useTaskSettings(plain)));
   const goals = useScreen((s) => s.goals);
   const language = useLanguage();
   // The layout measures text, so another language makes another scene.

@@ -3,11 +3,12 @@ import { t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { answerTimesOf, type AnswerTimes } from '../../../model/cluster/answer-times';
 import { useModel } from '../../state/cluster-store';
-import { useCountedFrom } from '../../state/screen-store';
+import { useCountedFrom, useScreen } from '../../state/screen-store';
 import { percentOf } from '../../state/time-range';
 import { formatTime } from '../../state/virtual-time';
 import { latestTime, secondsText } from '../load/load-words';
 import { timePaths } from '../load/shapes';
+import { ScalingChart } from './ScalingChart';
 import './load-chart.css';
 
 const SPAN_SECONDS = 60;
@@ -15,6 +16,11 @@ const WIDTH = 1000;
 const HEIGHT = 100;
 
 export function LoadChart() {
+  const service = useScreen((s) => s.chart);
+  return service ? <ScalingChart service={service} /> : <TimeChart />;
+}
+
+function TimeChart() {
   const times = useModel(({ requests }) => requests && answerTimesOf(requests.report));
   const latest = times && latestTime(times);
   return (

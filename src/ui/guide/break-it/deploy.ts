@@ -1,0 +1,137 @@
+/** The deployment of a step's program: saving its file, running the lab's command, and what went wrong. */
+import { create } from 'zustand';
+import { t } from '../../../i18n';
+import { toBase64 } from '../../../lib/base';
+import type { ClusterModel } from '../../../model';
+import { runCommand } from '../../lab-state/run-command';
+import { host } from '../../state/cluster';
+import { useCluster } from '../../state/cluster-store';
+import { sleep, syncState } from '../../state/cluster-waits';
+import { useCommands } from '../../state/command-store';
+import { draftKey, keepDraft, useEditor, type OpenFile } from '../../terminal/editor/editor-store';
+import type { LineError } from '../../terminal/editor/line-errors';
+import { readFile, writeFile, type NodeFile } from '../../terminal/editor/machine-files';
+import { markError } from '../../terminal/editor/step-file';
+import { onPrinted } from '../../terminal/terminal-session';
+import { dismissAdvice, useAdvice } from '../adviser/advice-store';
+import { errorIn } from './program-error';
+
+/** A source file, and the command on its node that deploys it. */
+export interface Program extends OpenFile {
+  readonly command: string;
+}
+
+export interface DeployFailure {
+  readonly kind: 'not-deployed';
+  readonly program: Program;
+  readonly error: LineError | undefined;
+}
+
+/** The failure of the latest deployment, whether the button or the learner ran it. */
+export const useDeploy = create<{ readonly failure?: DeployFailure | undefined }>(() => ({}));
+
+const MAX_OUTPUT_LENGTH = 8000;
+const POLL_MS = 50;
+
+export const fileName = ({ path }: OpenFile): string => path.slice(path.lastIndexOf('/') + 1);
+
+const lastDeploy = ({ node, command }: Program) =>
+  useCommands
+    .getState()
+    .commands.findLast(
+      (each) => each.node === node && each.text.split(/&&|;/).at(-1)?.trim() === command,
+    );
+
+function setFailure(failure: DeployFailure | undefined): void {
+  useDeploy.setState({ failure });
+  markError(failure?.error);
+}
+
+/** Returns a function that stops watching. */
+export function watchDeploys(program: Program): () => void {
+  let output = '';
+  let judged = lastDeploy(program)?.id;
+  const stops = [
+    onPrinted((node, text) => {
+      if (node === program.node) output = (output + text).slice(-MAX_OUTPUT_LENGTH);
+    }),
+    useCommands.subscribe(() => {
+      const { id, facts } = lastDeploy(program) ?? {};
+      if (id === judged) return;
+      if (!facts?.status) setFailure(undefined);
+      if (facts?.status === undefined) return;
+      judged = id;
+      const own = output.slice(Math.max(0, output.lastIndexOf(program.command)));
+      if (facts.status !== 0)
+        setFailure({ kind: 'not-deployed', program, error: errorIn(own, fileName(program)) });
+    }),
+    // The adviser would explain the script's exit status, but the cause is in the program.
+    useAdvice.subscribe(({ spoken, dismissed }) => {
+      const isExplained = useDeploy.getState().failure?.error !== undefined;
+      if (
+        spoken &&
+        spoken.key !== dismissed &&
+        isExplained &&
+        spoken.advice.about.facts?.id === judged
+      )
+        dismissAdvice(spoken);
+    }),
+  ];
+  return () => {
+    stops.forEach((stop) => stop());
+    setFailure(undefined);
+  };
+}
+
+/** The number of running tasks that have this file as a config. Undefined if the swarm has no configs. */
+export function tasksWith({ data }: NodeFile, { records, services }: ClusterModel) {
+  if (!records?.configs.length) return undefined;
+  const encoded = toBase64(data);
+  const ids = records.configs.filter(({ Spec }) => Spec.Data === encoded).map(({ ID }) => ID);
+  return services
+    .flatMap(({ tasks }) => tasks)
+    .filter(
+      ({ actual, record }) =>
+        actual === 'running' &&
+        record.Spec.ContainerSpec?.Configs?.some(({ ConfigID = '' }) => ids.includes(ConfigID)),
+    ).length;
+}
+
+/** Saves the editor's changes, and returns the file. */
+export async function saveProgram(program: Program): Promise<NodeFile> {
+  const { node, path } = program;
+  const disk = await readFile(node, path);
+  const key = draftKey(program);
+  const { drafts, bases } = useEditor.getState();
+  const draft = drafts[key];
+  if (draft === undefined || draft === disk.text) return disk;
+  if (!disk.isNew && disk.text !== (bases[key] ?? disk.text))
+    throw new Error(t`${path} has changed on ${node} too. Choose a version in the editor.`);
+  await writeFile(node, path, draft);
+  if (useEditor.getState().drafts[key] === draft) keepDraft(program, undefined);
+  return readFile(node, path);
+}
+
+/** Types the command into a terminal. Resolves to whether it succeeded. */
+export async function deploy(program: Program, signal: AbortSignal): Promise<boolean> {
+  if (useCluster.getState().clock.paused) host().resume();
+  const before = lastDeploy(program);
+  // The learner's own deployment may be of an older file, and two at once would get in each other's way.
+  while (before?.facts && lastDeploy(program)?.facts?.status === undefined) await pause(signal);
+  const focused = document.activeElement as HTMLElement | null;
+  await runCommand({ node: program.node, text: program.command });
+  focused?.focus({ preventScroll: true });
+  for (;;) {
+    const { id, facts } = lastDeploy(program) ?? {};
+    if (id !== before?.id && facts?.status !== undefined) {
+      await syncState();
+      return facts.status === 0;
+    }
+    await pause(signal);
+  }
+}
+
+async function pause(signal: AbortSignal): Promise<void> {
+  await sleep(POLL_MS);
+  signal.throwIfAborted();
+}
