@@ -67,13 +67,11 @@ export function watchDeploys(program: Program): () => void {
     }),
     // The adviser would explain the script's exit status, but the cause is in the program.
     useAdvice.subscribe(({ spoken, dismissed }) => {
-      const isExplained = useDeploy.getState().failure?.error !== undefined;
-      if (
-        spoken &&
-        spoken.key !== dismissed &&
-        isExplained &&
-        spoken.advice.about.facts?.id === judged
-      )
+      const { failure } = useDeploy.getState();
+      if (!failure || !spoken || spoken.key === dismissed) return;
+      const { advice } = spoken;
+      const cause = advice.kind === 'finding' && advice.chain.links.at(-1)?.fact.kind;
+      if (advice.about.facts?.id === judged && (failure.error || cause === 'script-exit'))
         dismissAdvice(spoken);
     }),
   ];

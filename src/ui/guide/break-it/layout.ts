@@ -114,7 +114,7 @@ const widthOf = ({ label, tone }: Arrow) =>
 const chipWidth = ({ label }: Save) => codeWidth(label, FILE_PX) + 2 * PAD;
 
 /** The room above an arrow, when time runs down. */
-const headroom = ({ label, tone }: Arrow) => (label ? ROW + (tone === 'wrong' ? 3 : -2) : STEP - 2);
+const headroom = ({ label, tone }: Arrow) => (label ? ROW + (tone === 'wrong' ? 3 : -2) : PAD - 1);
 
 /** The position across the lanes of the row that has an arrow's label, when time runs to the right. */
 function rowOf({ from, to, client }: Arrow, { lanes }: Diagram): number {
@@ -152,7 +152,7 @@ function spansOf(diagram: Diagram, isVertical: boolean) {
       if (lastAt !== undefined && moment.at - lastAt >= SECOND_US) {
         const text = t`${durationText(moment.at - lastAt)} later`;
         const half = isVertical ? 0 : textWidth(text, LABEL_PX) / 2;
-        along = Math.max(pastAll() + (isVertical ? ROW : STEP), pauseEnd + half);
+        along = Math.max(pastAll() + (isVertical ? ROW - PAD : STEP), pauseEnd + half);
         pauseEnd = along + half + PAD;
         pauses.push({ along, text });
         along += STEP;
@@ -179,7 +179,7 @@ function spansOf(diagram: Diagram, isVertical: boolean) {
       }
       spans.set(moment.fault, { start: along, end: along });
       const end = along + textWidth(label, LABEL_PX) + 3 * PAD;
-      if (isVertical) along += ROW + STEP;
+      if (isVertical) along += ROW;
       else for (const place of places) take(place, end);
       continue;
     }
@@ -189,7 +189,7 @@ function spansOf(diagram: Diagram, isVertical: boolean) {
     const isAtEnd = arrow.to === arrow.client;
     if (span) {
       along = Math.max(
-        along + (isVertical ? STEP : SLANT),
+        along + (isVertical ? PAD : SLANT),
         isAtEnd ? freeAt(row) + width / 2 : freeAt(arrow.to),
       );
       span.end = along;
@@ -318,7 +318,7 @@ function arrange(diagram: Diagram, room: Size): Layout {
     pauses: pauses.map(({ along, text }) => {
       const start = point(along, edges[0]);
       const end = point(along, edges[1]);
-      const middle = isVertical ? { x: width / 2, y: end.y } : { x: end.x, y: end.y + ROW / 2 };
+      const middle = isVertical ? { x: width, y: end.y } : { x: end.x, y: end.y + ROW / 2 };
       return { start, end, label: labelAt(middle, text) };
     }),
   };

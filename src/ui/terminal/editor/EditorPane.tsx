@@ -12,6 +12,7 @@ import {
 } from './editor-store';
 import { FileEditor } from './FileEditor';
 import { FilePicker } from './FilePicker';
+import { useStepFile } from './step-file';
 import './editor.css';
 
 function tabOf(file: OpenFile, isUnsaved: boolean): Tab<string> {
@@ -36,6 +37,7 @@ function tabOf(file: OpenFile, isUnsaved: boolean): Tab<string> {
 
 export function EditorPane() {
   const { files, active, node, drafts } = useEditor();
+  const isStepsOwn = useStepFile(({ file }) => !!file && !!active && draftKey(file) === draftKey(active));
   return (
     <section className="editor" aria-label={t`Editor`}>
       <div className="editor-bar">
@@ -45,6 +47,7 @@ export function EditorPane() {
           aria-label={t`Browse files`}
           title={t`Browse files`}
           aria-pressed={active === undefined}
+          hidden={isStepsOwn && files.length === 1}
           onClick={() => showFiles(active?.node ?? node)}
         >
           <FolderOpen size={14} aria-hidden />
