@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { ownLab } from '../../src/testing/own-labs';
 import { accessible } from '../helpers/accessible';
+import { arriveAt, expectFewControls } from '../helpers/calm';
 import { skipPreloading } from '../helpers/preloading';
 import { openPage, prompt, type } from '../helpers/terminal';
 import { setScreen } from '../helpers/screen';
@@ -48,7 +49,7 @@ the store on port 8000 can lose an acknowledged write
 ~~~
 `;
 
-test('Break it finds a lost write, and its diagram opens the run', async ({ page, context }) => {
+test('Break it finds a lost write, and its diagram shows a moment', async ({ page }) => {
   const click = (name: string | RegExp) => page.getByRole('button', { name }).click();
   await setScreen(page, { width: 1366, height: 657 });
   await page.route('/files/store.md', (route) => route.fulfill({ body: LAB }));
@@ -62,16 +63,17 @@ test('Break it finds a lost write, and its diagram opens the run', async ({ page
   await expect(panel.getByRole('heading')).toHaveText(
     'node2 said that “pear” was saved. Later, every replica returned “plum”.',
   );
-  await expect(page.locator('.break-it')).toContainText('These 3 are enough.');
+  await expect(page.locator('.break-it')).toContainText('It takes only 2 writes and 1 network cut.');
   await expect(page.locator('.check')).toHaveAttribute('data-state', 'done');
   await accessible(page);
 
-  await test.step('an arrow opens the run while node1 is cut off', async () => {
-    const opened = context.waitForEvent('page');
+  await test.step('an arrow shows the replicas while node1 is cut off', async () => {
     await panel.locator('[data-tone="wrong"] text', { hasText: 'saved' }).click();
-    const run = await opened;
-    await expect(run.getByLabel('What happened')).toContainText(/pear|node1/);
-    await run.close();
+    await expect(panel.locator('.messages-moment p')).toHaveText([
+      '1 plumcut off',
+      '1 pear',
+      '1 pear',
+    ]);
   });
 
   await test.step('on a phone, time runs down', async () => {
@@ -90,4 +92,36 @@ test('Break it finds a lost write, and its diagram opens the run', async ({ page
     await panel.getByRole('button', { name: 'Try again' }).click();
     await expect(panel.getByRole('heading')).toContainText('Later,', { timeout: 120_000 });
   });
+});
+
+test('one button saves, deploys and breaks, and a syntax error is shown at its line', async ({ page }) => {
+  test.slow();
+  const card = page.locator('.break-it');
+  const tryLine = async (line: string, verdict: string) => {
+    await page.locator('.cm-line.editor-block').nth(6).click();
+    await page.keyboard.press('End');
+    await page.keyboard.press('Shift+Home');
+    await page.keyboard.insertText(line);
+    await page.getByRole('button', { name: 'Deploy and break it' }).click();
+    await expect(card).toHaveAttribute('data-busy', 'true');
+    await expect(card).toContainText(verdict, { timeout: 90_000 });
+  };
+  await setScreen(page, { width: 1366, height: 657 });
+  await openPage(page, '/?lab=replicate-it-yourself');
+  for (const title of ['Start the store', 'Break it']) {
+    await arriveAt(page, title);
+    await page.locator('.guide-next').click();
+  }
+  await arriveAt(page, 'Save before you answer');
+  await expect(page.locator('.editor')).toContainText('Running on 3 nodes');
+  await expect(page.locator('[data-rank="leader"]')).toHaveCount(0);
+  await expectFewControls(page, 'coding');
+
+  await tryLine('copy_to_all(key, entry', 'store.py fails on line 12');
+  await expect(page.locator('.cm-lintRange-error')).toHaveText('copy_to_all(key, entry');
+  await tryLine('threading.Timer(0, copy_to_all, [key, entry]).start()', 'Trial 3 lost a write');
+  await expect(page.locator('.check')).toHaveAttribute('data-state', 'open');
+  await expect(page.locator('.adviser')).toBeHidden();
+  await tryLine('copy_to_all(key, entry)', 'Your fix works, but this is new');
+  await expect(page.locator('.check')).toHaveAttribute('data-state', 'done');
 });

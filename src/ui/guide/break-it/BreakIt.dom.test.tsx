@@ -7,7 +7,7 @@ import { parseLab } from '../../../labs/format/read-lab';
 import { breakStore, type SearchOptions, type SearchResult } from '../../../labs/search';
 import { TERMS_FILE } from '../../../labs/variants/terms';
 import { lostWrite } from '../../../testing/stores/failure';
-import { noteStarted, switchLab, useLab } from '../../lab-state/lab-store';
+import { noteStarted, recordProgress, switchLab, useLab } from '../../lab-state/lab-store';
 import { whyHintsIn } from '../../lab-state/why-store';
 import { usePage } from '../../state/page-store';
 import { runFrom } from '../../state/run/run-link';
@@ -70,14 +70,11 @@ test('the search shows its progress, stops, and tries other trials the next time
   await expectText('This one has 1.');
 });
 
-test('a failure opens its diagram, whose events open the run', async () => {
-  const open = vi.spyOn(window, 'open').mockReturnValue(null);
+test('a failure opens its diagram, whose events show their moment', async () => {
   openLab('raft');
   await search(lostWrite());
   await screen.findByRole('heading', { name: SENTENCE });
-  await expectText(
-    'Trial 13 lost a writeTry againIt had 27 requests and faults. These 3 are enough.',
-  );
+  await expectText('Trial 13 lost a writeIt takes only 3 reads.Try again');
   expect(
     events()
       .getAllByRole('listitem')
@@ -91,12 +88,21 @@ test('a failure opens its diagram, whose events open the run', async () => {
   expect(events().queryByText(/ping/)).toBeNull();
   await click('Show all 11 messages');
   await click('node2 sends to node1: POST /copy/fruit <b>ping</b>');
-  const link = new URL(String(open.mock.lastCall?.[0]));
-  expect(link.searchParams.get('at')).toBe('8001000');
-  expect(runFrom(link.hash)).toMatchObject({ run: '{"inputs":[]}', lab: null });
+  await click('node3 sends to node2: POST /copy/fruit pear');
+  await expectText('node2 and node3 are the majority. node1: got plum, cut off. node2: got pear.');
   await click('Share the run');
   await expectText('Copied a link.');
-  expect(await navigator.clipboard.readText()).toContain(`at=16002000${link.hash}`);
+  const link = new URL(await navigator.clipboard.readText());
+  expect(link.search).toContain('at=2003000&roles=off');
+  expect(runFrom(link.hash)).toMatchObject({ run: '{"inputs":[]}', lab: null });
+});
+
+test('a failure beyond a met goal is called a new one', async () => {
+  openLab('raft');
+  const results = [{ done: true, begun: true }];
+  act(() => recordProgress({ ...useLab.getState().progress, results }));
+  await search(lostWrite());
+  await expectText('Your fix works, but this is new');
 });
 
 test('in a challenge, the diagram waits to be asked for, and counts as one hint', async () => {

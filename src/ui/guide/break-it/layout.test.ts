@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import type { PlayedFault } from '../../../api';
 import { lostWrite, message, request } from '../../../testing/stores/failure';
 import { diagramOf } from './diagram';
+import { eventsOf } from './events';
 import { layOut, type Label } from './layout';
+import { replicasAt } from './moment';
 
 const LAPTOP = { width: 960, height: 360 };
 const PHONE = { width: 390, height: 600 };
@@ -74,16 +76,38 @@ test('a delayed message arrives after the one that overtook it', () => {
   expect(slow?.end.x).toBeGreaterThan(Number(fast?.end.x));
 });
 
-test('messages lose their versions if the failure would be out of view', () => {
-  const messages = [2, 3, 4, 5].map((ms) => message(['node2', 'node3'], `[${ms}, "plum"]`, ms, ms));
-  const diagram = diagramOf(lostWrite({ messages }), true);
-  const labelsIn = (width: number) =>
-    layOut(diagram, { ...LAPTOP, width })
-      .arrows.slice(1, 3)
+const FILES = [
+  { node: 'node1', at: 1000, path: '/data/fruit', text: '1 plum' },
+  { node: 'node3', at: 2_001_000, path: '/data/fruit', text: '1 pear\n' },
+  { node: 'node2', at: 2_004_000, path: '/data/fruit', text: '1 pear' },
+  { node: 'node2', at: 2_005_000, path: '/data/pid', text: '7' },
+  { node: 'node2', at: 7_002_000, path: '/data/fruit', text: '1 plum' },
+];
+
+test('without room, messages keep their values and versions unless files show them', () => {
+  const messages = [2, 3, 4, 5].flatMap((ms) => [
+    message(['node2', 'node3'], `[${ms}, "plum"]`, ms, ms),
+    message(['node3', 'node2'], 'ok', ms + 0.5, ms + 0.5),
+  ]);
+  const labels = (files: typeof FILES) =>
+    layOut(diagramOf(lostWrite({ messages, files }), true), { ...LAPTOP, width: 605 })
+      .arrows.slice(1, 4)
       .map(({ label }) => label.text);
-  expect(labelsIn(1200)).toEqual(['[2, "plum"]', '[3, "plum"]']);
-  expect(labelsIn(720)).toEqual(['plum', 'plum']);
-  expect(labelsIn(605)).toEqual(['plum', '']);
+  expect(labels([])).toEqual(['[2, "plum"]', '', '[3, "plum"]']);
+  expect(labels(FILES)).toEqual(['', '', '']);
+});
+
+test('a chosen message shows each replica after the file that it caused', () => {
+  const diagram = diagramOf(lostWrite({ files: FILES }), false);
+  expect(diagram.saves.map(({ label }) => label).join()).toBe('1 plum,1 pear,1 pear,1 plum');
+  const { arrows } = eventsOf(layOut(diagram, PHONE));
+  const stateAfter = (start: string) => {
+    const { at } = arrows.find(({ text }) => text.startsWith(start))!;
+    return replicasAt(diagram, at).map(({ entry, outage }) => `${entry} ${outage}`.trim());
+  };
+  expect(stateAfter('Client A writes')).toEqual(['1 plum cut off', 'no entry', 'no entry']);
+  expect(stateAfter('node3 sends')).toEqual(['1 plum cut off', '1 pear', '1 pear']);
+  expect(stateAfter('node1 sends to node2')).toEqual(['1 plum', '1 plum', '1 pear']);
 });
 
 const overlap = (a: Label, b: Label) =>
@@ -94,11 +118,11 @@ test.each([LAPTOP, PHONE])('in %j, the diagram fits the width, and no labels ove
     message(['node2', 'node3'], 'there', 9000, 9002),
     message(['node3', 'node2'], 'and back', 9001, 9003),
   ];
-  const failure = lostWrite({ messages: [...lostWrite().recording.messages, ...crossing] });
+  const failure = lostWrite({ messages: [...lostWrite().recording.messages, ...crossing], files: FILES });
   for (const showsAll of [false, true]) {
-    const { width, arrows, faults, pauses } = layOut(diagramOf(failure, showsAll), room);
+    const { width, arrows, faults, pauses, saves } = layOut(diagramOf(failure, showsAll), room);
     if (!showsAll) expect(width).toBeLessThanOrEqual(room.width);
-    const labels = [...arrows, ...faults, ...pauses].map(({ label }) => label);
+    const labels = [...arrows, ...faults, ...pauses, ...saves].map(({ label }) => label).filter(({ text }) => text !== '');
     const clashes = labels.filter((a) => labels.some((b) => a !== b && overlap(a, b)));
     expect(clashes).toEqual([]);
   }
