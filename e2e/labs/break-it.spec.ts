@@ -63,7 +63,9 @@ test('Break it finds a lost write, and its diagram shows a moment', async ({ pag
   await expect(panel.getByRole('heading')).toHaveText(
     'node2 said that “pear” was saved. Later, every replica returned “plum”.',
   );
-  await expect(page.locator('.break-it')).toContainText('It takes only 2 writes and 1 network cut.');
+  await expect(page.locator('.break-it')).toContainText(
+    'It takes only 2 writes and 1 network cut.',
+  );
   await expect(page.locator('.check')).toHaveAttribute('data-state', 'done');
   await accessible(page);
 
@@ -94,7 +96,9 @@ test('Break it finds a lost write, and its diagram shows a moment', async ({ pag
   });
 });
 
-test('one button saves, deploys and breaks, and a syntax error is shown at its line', async ({ page }) => {
+test('one button saves, deploys and breaks, and a syntax error is shown at its line', async ({
+  page,
+}) => {
   test.slow();
   const card = page.locator('.break-it');
   const tryLine = async (line: string, verdict: string) => {

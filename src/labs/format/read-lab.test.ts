@@ -202,6 +202,21 @@ test('a step directs the screen, sets a task and sums up the lab', () => {
   ]);
 });
 
+test('a show block can open a file, and name the command that deploys it', () => {
+  const text = (...lines: string[]) => `---\nformat: 2\n---\n## One\n${block('show', ...lines)}`;
+  const good = text('edit: app/store.py at def write(', 'deploy: ./deploy', 'speed: 5');
+  expect(parseLab('lab', good).steps[0]?.show).toMatchObject({
+    edit: { node: 'node1', path: '/root/app/store.py', at: 'def write(' },
+    deploy: './deploy',
+    speed: 5,
+  });
+  expect(problemsOf(text('deploy: make', 'speed: 0', 'chart: a b'))).toEqual([
+    '5: deploy needs the file that it deploys, for example: edit: store.py',
+    '7: speed needs a whole number from 2 to 10, for example: speed: 5',
+    '8: chart needs the name of a service, for example: chart: web',
+  ]);
+});
+
 test('mistakes in a show block are reported by line', () => {
   const show = block('show', 'view: Rafts', 'highlight: web, contaner:web', 'splt: even');
   expect(

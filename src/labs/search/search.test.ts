@@ -21,6 +21,8 @@ it('shrinks a stored trial, and saves a run that replays', { tags: ['slow'] }, a
   expect(copies).toContainEqual(
     expect.objectContaining({ from: 'node1', to: 'node3', body: '[1, "plum"]' }),
   );
+  const files = result.recording.files?.filter(({ node }) => node === 'node2');
+  expect(files?.slice(0, 2).map(({ text }) => text)).toEqual(['1 pear', '1 plum']);
   const replayed = InlineCluster.replay(parseRun(result.recording.run ?? '')!, {});
   const answers = replayed.chaos('traffic status').text;
   expect(answers).toMatch(/GET \/kv\/fruit\d+ to node3: 200 "plum"/);

@@ -118,11 +118,16 @@ test.each([LAPTOP, PHONE])('in %j, the diagram fits the width, and no labels ove
     message(['node2', 'node3'], 'there', 9000, 9002),
     message(['node3', 'node2'], 'and back', 9001, 9003),
   ];
-  const failure = lostWrite({ messages: [...lostWrite().recording.messages, ...crossing], files: FILES });
+  const failure = lostWrite({
+    messages: [...lostWrite().recording.messages, ...crossing],
+    files: FILES,
+  });
   for (const showsAll of [false, true]) {
     const { width, arrows, faults, pauses, saves } = layOut(diagramOf(failure, showsAll), room);
     if (!showsAll) expect(width).toBeLessThanOrEqual(room.width);
-    const labels = [...arrows, ...faults, ...pauses, ...saves].map(({ label }) => label).filter(({ text }) => text !== '');
+    const labels = [...arrows, ...faults, ...pauses, ...saves]
+      .map(({ label }) => label)
+      .filter(({ text }) => text !== '');
     const clashes = labels.filter((a) => labels.some((b) => a !== b && overlap(a, b)));
     expect(clashes).toEqual([]);
   }

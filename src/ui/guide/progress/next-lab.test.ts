@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LAB_INDEX, LAB_PATHS } from '../../../labs/built-in/catalog-index';
 import type { LabRecord } from '../../lab-state/lab-records';
-import { formatMinutes, leftLab, nextLab } from './next-lab';
+import { challengeAfter, formatMinutes, leftLab, nextLab } from './next-lab';
 
 const record = (touched: number, change: Partial<LabRecord> = {}): LabRecord => ({
   step: 1,
@@ -31,6 +31,13 @@ test('finds the lab in progress, and ignores labs that no longer exist', () => {
   expect(leftLab(records)?.id).toBe('02-images');
   // A completed lab stays done when it is restarted.
   expect(leftLab({ '01-swarm': record(5, { isDone: true }) })).toBeUndefined();
+});
+
+test('the store lab offers its challenge until that is done', () => {
+  expect(challengeAfter('replicate-it-yourself', {})?.id).toBe('diverging-replicas');
+  expect(
+    challengeAfter('replicate-it-yourself', { 'diverging-replicas': done(1) }),
+  ).toBeUndefined();
 });
 
 test('formats long durations in hours', () => {

@@ -37,7 +37,9 @@ function tabOf(file: OpenFile, isUnsaved: boolean): Tab<string> {
 
 export function EditorPane() {
   const { files, active, node, drafts } = useEditor();
-  const isStepsOwn = useStepFile(({ file }) => !!file && !!active && draftKey(file) === draftKey(active));
+  const isStepsOwn = useStepFile(
+    ({ file }) => !!file && !!active && draftKey(file) === draftKey(active),
+  );
   return (
     <section className="editor" aria-label={t`Editor`}>
       <div className="editor-bar">

@@ -5,7 +5,7 @@ import { commandFacts, modelOf } from '../../../model';
 import { updateMark } from '../traffic/marks';
 import { listedText, strayText } from './count-words';
 import { interiorOf, planFor } from './interior';
-import { islandsOf } from './island-words';
+import { islandsOf, storeIslandsOf } from './island-words';
 import { arrange, centerOf } from './layout';
 import { placedFaultText } from '../words/fault-words';
 import { outerFaults } from './troubles';
@@ -71,6 +71,10 @@ test('a partition is two islands, and the tasks on the cut-off one run on', () =
       '2 of 3 managers: quorum',
       'This side believes that node1 and node4 are down.',
     ],
+  ]);
+  expect(storeIslandsOf(model).map(({ headings }) => headings[0])).toEqual([
+    '2 of 5 nodes: a minority',
+    '3 of 5 nodes: a majority',
   ]);
   expect(nodes.map(({ hasWhy }) => hasWhy)).toEqual([true, true, false, false, false]);
   expect(tiles.flatMap(({ longState }) => longState ?? [])).toEqual([
