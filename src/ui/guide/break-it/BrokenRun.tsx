@@ -53,8 +53,12 @@ export function BrokenRun() {
   );
 }
 
+const hasMore = ({ recording, relevant }: Failure) =>
+  relevant.requests.size + relevant.messages.size <
+  recording.requests.length + recording.messages.length;
+
 function FailedRun({ failure, search }: { readonly failure: Failure; readonly search: Search }) {
-  const { recording, relevant, violation } = failure;
+  const { recording, violation } = failure;
   const [showsAll, setShowsAll] = useState(false);
   const [pointed, setPointed] = useState<string>();
   const [chosen, setChosen] = useState<DiagramEvent>();
@@ -63,9 +67,6 @@ function FailedRun({ failure, search }: { readonly failure: Failure; readonly se
   const isOutdated = useIsOutdated(search);
   const diagram = useMemo(() => diagramOf(failure, showsAll), [failure, showsAll]);
   const count = useMemo(() => diagramOf(failure, true).arrows.length, [failure]);
-  const hasMore =
-    relevant.requests.size + relevant.messages.size <
-    recording.requests.length + recording.messages.length;
   const failedAt = Math.max(...witnessesOf(violation).map(({ endedAt }) => endedAt));
   const drawing = useMemo(
     () =>
@@ -83,6 +84,10 @@ function FailedRun({ failure, search }: { readonly failure: Failure; readonly se
       ),
     [diagram, room, chosen],
   );
+  const toggleAll = () => {
+    setShowsAll(!showsAll);
+    setChosen(undefined);
+  };
   const hint = isOutdated
     ? t`The store has changed since this run.`
     : t`Click an arrow to see that moment.`;
@@ -99,14 +104,8 @@ function FailedRun({ failure, search }: { readonly failure: Failure; readonly se
           </span>
           <span>{pointed ?? hint}</span>
         </p>
-        {hasMore && (
-          <button
-            type="button"
-            onClick={() => {
-              setShowsAll(!showsAll);
-              setChosen(undefined);
-            }}
-          >
+        {hasMore(failure) && (
+          <button type="button" onClick={toggleAll}>
             {showsAll ? t`Show only what matters` : t`Show all ${formatNumber(count)} messages`}
           </button>
         )}

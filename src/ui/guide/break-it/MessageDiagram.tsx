@@ -34,17 +34,7 @@ export function MessageDiagram({ diagram, room, chosen, onChoose, onPoint }: Pro
   });
   return (
     <div className="messages" data-vertical={isVertical} style={{ width }}>
-      <div className="messages-names" style={isVertical ? {} : { height }} aria-hidden>
-        {lanes.map(({ start }, i) => (
-          <span
-            key={i}
-            data-client={diagram.lanes[i]?.isClient}
-            style={isVertical ? { left: start.x } : { top: start.y }}
-          >
-            {diagram.lanes[i]?.name}
-          </span>
-        ))}
-      </div>
+      <Names diagram={diagram} layout={layout} />
       <div className="messages-drawing">
         <svg width={width} height={height} fontSize={LABEL_PX} aria-hidden>
           {lanes.map((lane, i) => (
@@ -89,6 +79,23 @@ export function MessageDiagram({ diagram, room, chosen, onChoose, onPoint }: Pro
         {moment && <Moment key={chosen} diagram={diagram} layout={layout} event={moment} />}
         <EventList events={events.all} chosen={chosen} onChoose={onChoose} onPoint={onPoint} />
       </div>
+    </div>
+  );
+}
+
+function Names({ diagram, layout }: { diagram: Diagram; layout: Layout }) {
+  const { height, isVertical, lanes } = layout;
+  return (
+    <div className="messages-names" style={isVertical ? {} : { height }} aria-hidden>
+      {lanes.map(({ start }, i) => (
+        <span
+          key={i}
+          data-client={diagram.lanes[i]?.isClient}
+          style={isVertical ? { left: start.x } : { top: start.y }}
+        >
+          {diagram.lanes[i]?.name}
+        </span>
+      ))}
     </div>
   );
 }

@@ -12,9 +12,6 @@ import { draftKey, keepDraft, useEditor, type OpenFile } from '../../terminal/ed
 import type { LineError } from '../../terminal/editor/line-errors';
 import { readFile, writeFile, type NodeFile } from '../../terminal/editor/machine-files';
 import { markError } from '../../terminal/editor/step-file';
-import { onPrinted } from '../../terminal/terminal-session';
-import { dismissAdvice, useAdvice } from '../adviser/advice-store';
-import { errorIn } from './program-error';
 
 /** A source file, and the command on its node that deploys it. */
 export interface Program extends OpenFile {
@@ -27,58 +24,23 @@ export interface DeployFailure {
   readonly error: LineError | undefined;
 }
 
-/** The failure of the latest deployment, whether the button or the learner ran it. */
+/** The failure of the latest deployment. */
 export const useDeploy = create<{ readonly failure?: DeployFailure | undefined }>(() => ({}));
 
-const MAX_OUTPUT_LENGTH = 8000;
 const POLL_MS = 50;
 
 export const fileName = ({ path }: OpenFile): string => path.slice(path.lastIndexOf('/') + 1);
 
-const lastDeploy = ({ node, command }: Program) =>
+export const lastDeploy = ({ node, command }: Program) =>
   useCommands
     .getState()
     .commands.findLast(
       (each) => each.node === node && each.text.split(/&&|;/).at(-1)?.trim() === command,
     );
 
-function setFailure(failure: DeployFailure | undefined): void {
+export function setFailure(failure: DeployFailure | undefined): void {
   useDeploy.setState({ failure });
   markError(failure?.error);
-}
-
-/** Returns a function that stops watching. */
-export function watchDeploys(program: Program): () => void {
-  let output = '';
-  let judged = lastDeploy(program)?.id;
-  const stops = [
-    onPrinted((node, text) => {
-      if (node === program.node) output = (output + text).slice(-MAX_OUTPUT_LENGTH);
-    }),
-    useCommands.subscribe(() => {
-      const { id, facts } = lastDeploy(program) ?? {};
-      if (id === judged) return;
-      if (!facts?.status) setFailure(undefined);
-      if (facts?.status === undefined) return;
-      judged = id;
-      const own = output.slice(Math.max(0, output.lastIndexOf(program.command)));
-      if (facts.status !== 0)
-        setFailure({ kind: 'not-deployed', program, error: errorIn(own, fileName(program)) });
-    }),
-    // The adviser would explain the script's exit status, but the cause is in the program.
-    useAdvice.subscribe(({ spoken, dismissed }) => {
-      const { failure } = useDeploy.getState();
-      if (!failure || !spoken || spoken.key === dismissed) return;
-      const { advice } = spoken;
-      const cause = advice.kind === 'finding' && advice.chain.links.at(-1)?.fact.kind;
-      if (advice.about.facts?.id === judged && (failure.error || cause === 'script-exit'))
-        dismissAdvice(spoken);
-    }),
-  ];
-  return () => {
-    stops.forEach((stop) => stop());
-    setFailure(undefined);
-  };
 }
 
 /** The number of running tasks that have this file as a config. Undefined if the swarm has no configs. */

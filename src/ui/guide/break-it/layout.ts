@@ -136,81 +136,99 @@ interface Span {
 }
 
 /** The positions along the time axis. Each label reserves its room, so that nothing else is drawn there. */
-function spansOf(diagram: Diagram, isVertical: boolean) {
-  const spans = new Map<Arrow | Fault | Save, Span>();
-  const pauses: { along: number; text: string }[] = [];
-  let lastPause = 0;
-  const taken = new Map<number, number>();
-  const freeAt = (row: number) => (isVertical ? 0 : Math.max(lastPause, taken.get(row) ?? 0));
-  const take = (row: number, until: number) => taken.set(row, Math.max(freeAt(row), until));
-  const pastAll = () => Math.max(along, ...[...taken.keys()].map(freeAt));
-  let pauseEnd = 0;
-  let along = 0;
-  let lastAt: number | undefined;
-  for (const moment of momentsOf(diagram)) {
-    if (moment.kind !== 'heal') {
-      if (lastAt !== undefined && moment.at - lastAt >= SECOND_US) {
-        const text = t`${durationText(moment.at - lastAt)} later`;
-        const half = isVertical ? 0 : textWidth(text, LABEL_PX) / 2;
-        along = Math.max(pastAll() + (isVertical ? ROW - PAD : STEP), pauseEnd + half);
-        pauseEnd = along + half + PAD;
-        pauses.push({ along, text });
-        along += STEP;
-        lastPause = along;
+class TimeAxis {
+  readonly spans = new Map<Arrow | Fault | Save, Span>();
+  readonly pauses: { along: number; text: string }[] = [];
+  private readonly taken = new Map<number, number>();
+  private along = 0;
+  private lastPause = 0;
+  private pauseEnd = 0;
+
+  constructor(
+    private readonly diagram: Diagram,
+    private readonly isVertical: boolean,
+  ) {
+    let lastAt: number | undefined;
+    for (const moment of momentsOf(diagram)) {
+      if (moment.kind !== 'heal') {
+        if (lastAt !== undefined && moment.at - lastAt >= SECOND_US) this.pause(moment.at - lastAt);
+        lastAt = Math.max(lastAt ?? 0, moment.at);
       }
-      lastAt = Math.max(lastAt ?? 0, moment.at);
+      if ('save' in moment) this.placeSave(moment.save);
+      else if ('fault' in moment) this.placeFault(moment.fault);
+      else this.placeArrow(moment.arrow);
     }
-    if ('save' in moment) {
-      const { save } = moment;
-      const start = Math.max(along + 3, freeAt(save.lane));
-      const end = start + (isVertical ? CHIP_PX : chipWidth(save));
-      spans.set(save, { start, end });
-      take(save.lane, end + PAD);
-      along = isVertical ? end - 2 : start;
-      continue;
-    }
-    const span = spans.get('arrow' in moment ? moment.arrow : moment.fault);
-    if ('fault' in moment) {
-      const { places, label } = moment.fault;
-      along = Math.max(along + STEP, ...places.map(freeAt));
-      if (span) {
-        span.end = along;
-        continue;
-      }
-      spans.set(moment.fault, { start: along, end: along });
-      const end = along + textWidth(label, LABEL_PX) + 3 * PAD;
-      if (isVertical) along += ROW;
-      else for (const place of places) take(place, end);
-      continue;
-    }
-    const { arrow } = moment;
-    const row = rowOf(arrow, diagram);
+  }
+
+  /** The position past everything that has been placed. */
+  get end(): number {
+    return this.past(this.along, [...this.taken.keys()]);
+  }
+
+  /** The first position from `least` on at which all of these rows are free. */
+  private past(least: number, rows: readonly number[]): number {
+    return Math.max(least, ...rows.map((row) => this.freeAt(row)));
+  }
+
+  private freeAt(row: number): number {
+    return this.isVertical ? 0 : Math.max(this.lastPause, this.taken.get(row) ?? 0);
+  }
+
+  private take(row: number, until: number): void {
+    this.taken.set(row, Math.max(this.freeAt(row), until));
+  }
+
+  private pause(us: number): void {
+    const text = t`${durationText(us)} later`;
+    const half = this.isVertical ? 0 : textWidth(text, LABEL_PX) / 2;
+    const along = Math.max(this.end + (this.isVertical ? ROW - PAD : STEP), this.pauseEnd + half);
+    this.pauses.push({ along, text });
+    this.pauseEnd = along + half + PAD;
+    this.along = along + STEP;
+    this.lastPause = this.along;
+  }
+
+  private placeSave(save: Save): void {
+    const start = this.past(this.along + 3, [save.lane]);
+    const end = start + (this.isVertical ? CHIP_PX : chipWidth(save));
+    this.spans.set(save, { start, end });
+    this.take(save.lane, end + PAD);
+    this.along = this.isVertical ? end - 2 : start;
+  }
+
+  /** The first call places its start, and the second its end. The same goes for an arrow. */
+  private placeFault(fault: Fault): void {
+    const along = (this.along = this.past(this.along + STEP, fault.places));
+    const span = this.spans.get(fault);
+    this.spans.set(fault, { start: span?.start ?? along, end: along });
+    if (span) return;
+    const end = along + textWidth(fault.label, LABEL_PX) + 3 * PAD;
+    if (this.isVertical) this.along += ROW;
+    else for (const place of fault.places) this.take(place, end);
+  }
+
+  private placeArrow(arrow: Arrow): void {
+    const { isVertical } = this;
+    const row = rowOf(arrow, this.diagram);
     const width = widthOf(arrow);
     const isAtEnd = arrow.to === arrow.client;
+    const span = this.spans.get(arrow);
     if (span) {
-      along = Math.max(
-        along + (isVertical ? PAD : SLANT),
-        isAtEnd ? freeAt(row) + width / 2 : freeAt(arrow.to),
-      );
-      span.end = along;
-      if (isAtEnd) take(row, along + width / 2 + PAD);
-      if (arrow.client !== undefined || width === 0) continue;
+      const free = isAtEnd ? this.freeAt(row) + width / 2 : this.freeAt(arrow.to);
+      span.end = this.along = Math.max(this.along + (isVertical ? PAD : SLANT), free);
+      if (isAtEnd) this.take(row, span.end + width / 2 + PAD);
+      if (arrow.client !== undefined || width === 0) return;
       // A message that crosses this one may have taken the place.
-      span.anchor = Math.max(crossingOf(arrow, span), freeAt(row) - PAD);
-      take(row, span.anchor + indentOf(arrow) + width + PAD);
-      continue;
+      span.anchor = Math.max(crossingOf(arrow, span), this.freeAt(row) - PAD);
+      return this.take(row, span.anchor + indentOf(arrow) + width + PAD);
     }
-    along = Math.max(
-      along + (isVertical ? headroom(arrow) : STEP),
-      ...crossedBy(arrow).map(freeAt),
-    );
+    this.along = this.past(this.along + (isVertical ? headroom(arrow) : STEP), crossedBy(arrow));
     if (arrow.client !== undefined && !isVertical) {
-      along = Math.max(along, freeAt(row) + width / 2 - (isAtEnd ? SLANT : 0));
-      if (!isAtEnd) take(row, along + width / 2 + PAD);
+      this.along = Math.max(this.along, this.freeAt(row) + width / 2 - (isAtEnd ? SLANT : 0));
+      if (!isAtEnd) this.take(row, this.along + width / 2 + PAD);
     }
-    spans.set(arrow, { start: along, end: along });
+    this.spans.set(arrow, { start: this.along, end: this.along });
   }
-  return { spans, pauses, length: pastAll() + STEP };
 }
 
 /** A message's label follows the point where it crosses the first row, or its cross if it's lost there. */
@@ -254,9 +272,10 @@ export function layOut(diagram: Diagram, room: Size): Layout {
 
 function arrange(diagram: Diagram, room: Size): Layout {
   const isVertical = room.width < NARROW_PX;
-  const { spans, pauses, length } = spansOf(diagram, isVertical);
-  const gaps = diagram.lanes.length - 1;
-  const { width, height, last, edges, point } = frameOf(gaps, length, room, isVertical);
+  const axis = new TimeAxis(diagram, isVertical);
+  const { spans, pauses } = axis;
+  const frame = frameOf(diagram.lanes.length - 1, axis.end + STEP, room, isVertical);
+  const { width, height, last, edges, point } = frame;
   const labelAt = ({ x, y }: Point, text: string, size = textWidth(text, LABEL_PX)): Label => ({
     x: Math.max(size / 2 + 2, Math.min(x, width - size / 2 - 2)),
     y,
@@ -309,11 +328,8 @@ function arrange(diagram: Diagram, room: Size): Layout {
       };
     }),
     saves: diagram.saves.map((save) => {
-      const { start, end } = spanOf(save);
-      return {
-        save,
-        label: labelAt(point((start + end) / 2, save.lane), save.label, chipWidth(save)),
-      };
+      const middle = point((spanOf(save).start + spanOf(save).end) / 2, save.lane);
+      return { save, label: labelAt(middle, save.label, chipWidth(save)) };
     }),
     pauses: pauses.map(({ along, text }) => {
       const start = point(along, edges[0]);

@@ -3,7 +3,7 @@ import { shorten } from '../../kit/measure-text';
 import type { LineError } from '../../terminal/editor/line-errors';
 
 const MAX_LENGTH = 160;
-const PLACE = /([^\s"'(/]+)(?:", line |:)(\d+)(?::\d+: (.+))?/g;
+const PLACE = /([^\s"'(/:]+)(?:", line |:)(\d+)(?::\d+: (.+))?/g;
 const MESSAGE = /^[\w.]*(?:Error|Exception)\b.*/gm;
 
 /** Undefined unless the output names a line of a file with this name, and says what is wrong. */

@@ -9,7 +9,7 @@ import { useCommands, type CommandRecord } from '../../state/command-store';
 import { hideEditor, openFile } from '../../terminal/editor/editor-store';
 import { directEditor } from '../../terminal/editor/step-file';
 import { recordReplicas } from '../../views/traffic/replica-history';
-import { watchDeploys } from '../break-it/deploy';
+import { watchDeploys } from '../break-it/watch-deploys';
 
 /** Returns a function that ends the step's direction. */
 export function directCoding({ edit, deploy, speed, chart }: LabShow): () => void {
