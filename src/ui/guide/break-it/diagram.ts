@@ -41,7 +41,7 @@ export interface Fault {
   readonly text: string;
 }
 
-/** A replica's write of a short file that holds one of the trial's values. */
+/** A replica's write of a short file that holds one of the trial's values, or the loss of that write. */
 export interface Save {
   readonly lane: number;
   readonly at: number;
@@ -128,15 +128,33 @@ function valuesIn(text: string, values: readonly string[]): string[] {
   return values.filter((value) => words.includes(value));
 }
 
-function savesOf({ files = [] }: TrialRecording, values: readonly string[], { laneOf }: Scene) {
-  const latest = new Map<string, string>();
-  return files.flatMap(({ node, at, path, text }): Save[] => {
-    const label = oneLine(text);
-    const isShown = label.length <= MAX_FILE_LENGTH && valuesIn(label, values).length > 0;
-    if (!isShown || latest.get(node) === label) return [];
-    latest.set(node, label);
-    return [{ lane: laneOf(node), at, label, text: t`${node} writes “${label}” to ${path}.` }];
-  });
+function savesOf(recording: TrialRecording, values: readonly string[], { laneOf }: Scene): Save[] {
+  const { files = [], faults } = recording;
+  const losses = faults.flatMap(({ node, from, lostFiles = [] }) =>
+    lostFiles.map((path) => ({ node, at: from, path, text: undefined })),
+  );
+  const shown = new Map<string, { label: string; path: string }>();
+  return [...files, ...losses]
+    .sort((a, b) => a.at - b.at)
+    .flatMap(({ node, at, path, text }) => {
+      const lane = laneOf(node);
+      if (text === undefined) {
+        // A file is often written under a longer name, and then renamed.
+        if (!shown.get(node)?.path.startsWith(path)) return [];
+        shown.delete(node);
+        return {
+          lane,
+          at,
+          label: t`file lost`,
+          text: t`${node} loses its unsynced write to ${path}.`,
+        };
+      }
+      const label = oneLine(text);
+      const isShown = label.length <= MAX_FILE_LENGTH && valuesIn(label, values).length > 0;
+      if (!isShown || shown.get(node)?.label === label) return [];
+      shown.set(node, { label, path });
+      return { lane, at, label, text: t`${node} writes “${label}” to ${path}.` };
+    });
 }
 
 /** The same with less text. A message between replicas keeps its label only for a value that no file shows. */

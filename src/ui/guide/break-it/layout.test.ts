@@ -110,6 +110,13 @@ test('a chosen message shows each replica after the file that it caused', () => 
   expect(stateAfter('node1 sends to node2')).toEqual(['1 plum', '1 plum', '1 pear']);
 });
 
+test('a power cut that loses a shown file says so on its line', () => {
+  const crash = { kind: 'crash', node: 'node1', from: 5000, until: 9000 } as const;
+  const faults = [{ ...crash, lostFiles: ['/data/log', '/data/fruit'] }];
+  const { saves } = diagramOf(lostWrite({ files: FILES, faults }), false);
+  expect(saves.slice(0, 3).map(({ label }) => label)).toEqual(['1 plum', 'file lost', '1 pear']);
+});
+
 const overlap = (a: Label, b: Label) =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < 14;
 
