@@ -113,6 +113,7 @@ export const FOLDER_ORDER: Readonly<Record<string, readonly string[]>> = {
     'processes',
     'compose',
     'request',
+    'app',
     'services',
     'traffic',
     'host',
@@ -269,6 +270,7 @@ export const ENTRY_POINTS: readonly string[] = [
   'src/labs/writing.ts',
   'src/linux/shell/syntax/script-commands.ts',
   // The demos' compiler needs this without the simulator, which imports the compiled demos.
+  'src/model/app-map/index.ts',
   'src/model/cluster/answer-times.ts',
   'src/model/cluster/load.ts',
   'src/model/cluster/share.ts',

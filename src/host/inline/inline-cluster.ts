@@ -325,8 +325,12 @@ export class InlineCluster {
   }
 
   /** The input of `modelOf`. */
-  report(): ClusterReport {
-    const screens = Object.fromEntries(this.nodes.map((node) => [node, this.screen(node)]));
+  report({ withCalls = false } = {}): ClusterReport {
+    const read = (node: string) => {
+      const calls = withCalls ? this.machine(node).observe(['calls']).calls : undefined;
+      return calls ? { ...this.screen(node), calls } : this.screen(node);
+    };
+    const screens = Object.fromEntries(this.nodes.map((node) => [node, read(node)]));
     return reportOf(this.local.loop, screens);
   }
 

@@ -7,6 +7,7 @@ const DRAWN = {
   racks: /^(rack:rack\d+|service:.+)$/,
   raft: /^((node|entry|partition|link):(node\d+|leader)|link:all|wall:\d+)$/,
   gossip: /^((node|link):(node\d+|leader)|wall:\d+)$/,
+  app: /^service:.+$/,
   layers: /^(container|image):.+$/,
   overview:
     /^((node|link):(node\d+|leader)|wall:\d+|(service|load):.+|registry:hub|port:(node\d+|leader):\d+|task:(running|starting|pending|failed|lost|stale))$/,

@@ -204,6 +204,7 @@ function sceneNamed(view: string | undefined, line: number, problems: Problems) 
   const name = view?.toLowerCase();
   if (
     name === undefined ||
+    name === 'app' ||
     name === 'raft' ||
     name === 'gossip' ||
     name === 'layers' ||
@@ -212,7 +213,7 @@ function sceneNamed(view: string | undefined, line: number, problems: Problems) 
     return name;
   return void problems.error(
     line,
-    `a demo's view is Raft, Gossip, Layers or Overview, not ${view}`,
+    `a demo's view is App, Raft, Gossip, Layers or Overview, not ${view}`,
   );
 }
 

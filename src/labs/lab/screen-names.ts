@@ -5,6 +5,7 @@
 
 export const VIEW_NAMES: readonly string[] = [
   'Overview',
+  'App',
   'Services',
   'Request',
   'Compose',

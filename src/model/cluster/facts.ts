@@ -47,6 +47,15 @@ export interface ClusterModel {
   readonly inFlight: InFlightFacts;
   /** The timers of broken or changing objects, in the order in which they act. A large cluster has none. */
   readonly timers: readonly TimerFacts[];
+  readonly calls: CallFacts;
+}
+
+/** The calls between programs, which `appMapOf` joins. */
+export interface CallFacts {
+  /** Whether one container has called another. */
+  readonly exist: boolean;
+  /** The calls that each running node has made, while a view subscribes to that topic. */
+  readonly byNode: Readonly<Record<string, NonNullable<NodeScreen['calls']>>>;
 }
 
 /** Names are those of services, and of containers that belong to none. */

@@ -110,6 +110,7 @@ export function modelOf(report: ClusterReport, before?: ClusterModel): ClusterMo
     load: loadOf(report, { ...placed, faults }, before?.load),
     inFlight: inFlightOf(report, { nodes: placed.nodes, network }, before?.inFlight),
     timers: timersOf(report, { ...placed, network, managers, swarms }, before?.timers),
+    calls: share(before?.calls, callsOf(report)),
   };
   const result = before && isSameList(Object.values(before), Object.values(model)) ? before : model;
   memories.set(result, { ...remembered, report, inputs, hosts });
@@ -209,6 +210,14 @@ function nodeOf(host: Host, tasks: NodeFacts['tasks']): NodeFacts {
       taskId === undefined || (isUp(state) && !tasks.some(({ id }) => id === taskId)),
   );
   return { ...host, tasks, otherContainers };
+}
+
+function callsOf({ screens }: ClusterReport): ClusterModel['calls'] {
+  const all = Object.values(screens);
+  return {
+    exist: all.some(({ hasCalls }) => hasCalls),
+    byNode: Object.fromEntries(all.flatMap(({ name, calls }) => (calls ? [[name, calls]] : []))),
+  };
 }
 
 const requestsOf = (report: RequestReport | undefined) =>

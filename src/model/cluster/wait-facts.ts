@@ -4,6 +4,9 @@
  */
 import type { FailureReason } from '../../api';
 
+/** Only the app map tells a name that doesn't resolve, or a missing route, from a timeout. */
+export type CallFailureReason = FailureReason | 'unresolved' | 'unreachable';
+
 /** The point that a request has reached. */
 export interface RequestPlace {
   /** Equal for equal places. */
@@ -30,7 +33,7 @@ export interface RequestLife {
   readonly place: RequestPlace;
   /** Absent while it is open. It was answered if it has ended without a `failure`. */
   readonly endedAt?: number;
-  readonly failure?: FailureReason;
+  readonly failure?: CallFailureReason;
 }
 
 /** The requests that have been open at one place for longer than `WAITING_US`. */
@@ -45,7 +48,7 @@ export interface WaitingRequests {
 export interface FailureBadge {
   readonly id: string;
   readonly place: RequestPlace;
-  readonly reason: FailureReason;
+  readonly reason: CallFailureReason;
   readonly count: number;
   /** The time of the last failure. The badge is gone `BADGE_US` later. */
   readonly lastAt: number;

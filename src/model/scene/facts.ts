@@ -3,6 +3,7 @@
  * it is readable on a projector.
  */
 import type { ContainerLoad, EntryChange, GossipScreen } from '../../api';
+import type { AppMap } from '../app-map';
 import type { AnswerTimes } from '../cluster/answer-times';
 import type { Dot } from '../cluster/dots';
 import type { Side, UpdateFacts } from '../cluster/facts';
@@ -14,6 +15,10 @@ export type SceneNote =
   | { readonly kind: 'no-room' | 'port-in-use' | 'no-node' | 'no-image' | 'unhealthy' | 'stopped' }
   /** Earlier simulator builds don't report the time. */
   | { readonly kind: 'wrong-clock' | 'slow-disk'; readonly time?: string }
+  /** On a node: a single replica's volume. It is new unless the service has started on that node. */
+  | { readonly kind: 'volume'; readonly isNew: boolean }
+  /** On a node: it has the service's image, which may be in no registry. */
+  | { readonly kind: 'has-image' }
   | { readonly kind: 'host-port'; readonly port: number }
   | { readonly kind: 'container'; readonly name: string }
   | { readonly kind: 'behind'; readonly entries: number }
@@ -136,6 +141,8 @@ export interface Scene {
   readonly timers?: readonly TimerFacts[];
   /** Set only if the scene is about load. */
   readonly load?: SceneLoad | undefined;
+  /** Set only for the App view. */
+  readonly app?: AppMap;
   /** Set only for the Layers view. */
   readonly layers?: SceneLayers | undefined;
   /** Set only for the Gossip view. */

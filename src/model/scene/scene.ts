@@ -13,6 +13,7 @@ import { quorumOf } from '../cluster/quorum';
 import { gossipOf } from './gossip';
 import { sceneLoadOf } from './load';
 import { hasLog, writesOf } from './log';
+import { storedOn } from './stored';
 import { serviceOf, tasksOn } from './tasks';
 import type { Scene, SceneNode, SceneNote } from './facts';
 
@@ -139,7 +140,7 @@ function nodeOf(
     name,
     power,
     role: manager ? 'manager' : node.role === 'worker' ? 'worker' : '',
-    note: noteOf(node, manager, isOnQuorumSide),
+    note: noteOf(node, manager, isOnQuorumSide) ?? storedOn(node, model),
     writes: [],
     entry: model.requests?.entries[name],
     version: showsVersion ? versionOf(node) : undefined,

@@ -3,20 +3,27 @@ import type { DemoBeat } from '../../api';
 import { playDemo } from '../../bin/labs/verify-demo';
 import type { InlineCluster } from '../../host/inline';
 import { DEMOS, demoNamed, type Demo } from '../../sim/loop';
-import { modelOf, type ClusterModel } from '../../model';
+import { modelOf, type ClusterModel, type Scene } from '../../model';
+import { appMapOf, stillMap, type AppMap } from '../../model/app-map';
 import { DISK_LOOK, layersOf } from '../../model/scene/layers';
 import { isAboutLoad } from '../../model/scene/load';
 import { sceneOf, stillOf, withLoad } from '../../model/scene/scene';
 import type { Files } from './generator';
 
+const appStill = ({ inFlight: _inFlight, timers: _timers, ...scene }: Scene, map: AppMap) => ({
+  ...scene,
+  app: stillMap(map),
+});
+
 /** Plays a demo, and returns how it went and its file of stills. */
 export function playForStills(demo: Demo, onTick: (cluster: InlineCluster) => void = () => {}) {
   const stills: string[] = [];
   let model: ClusterModel | undefined;
+  let app: AppMap | undefined;
   const onBeat = (cluster: InlineCluster, { text, from, to, leader }: DemoBeat) => {
     const seconds = Math.round((to - from) / 1e6);
     // As on the stage, the model remembers the managers that have lost power.
-    model = modelOf(cluster.report(), model);
+    model = modelOf(cluster.report({ withCalls: true }), model);
     const { highlight, view } = demo.beats[stills.length]!;
     const disk =
       view === 'layers'
@@ -24,7 +31,9 @@ export function playForStills(demo: Demo, onTick: (cluster: InlineCluster) => vo
         : undefined;
     const plain = { ...sceneOf(model, highlight, view), layers: layersOf(model, disk) };
     const scene = isAboutLoad(demo.beats) ? withLoad(plain, model) : plain;
-    stills.push(JSON.stringify({ text, seconds, leader, scene: stillOf(scene, cluster.now) }));
+    app = view === 'app' ? appMapOf(model, cluster.now, app) : undefined;
+    const still = app ? appStill(scene, app) : stillOf(scene, cluster.now);
+    stills.push(JSON.stringify({ text, seconds, leader, scene: still }));
   };
   const played = playDemo(demo, {}, { onTick, onBeat });
   const files: Files = {

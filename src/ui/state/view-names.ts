@@ -11,6 +11,7 @@ export const VIEW_KEYS = [
   'containers',
   'compose',
   'beyond',
+  'app',
 ] as const;
 
 export type ViewName = (typeof VIEW_KEYS)[number];

@@ -10,6 +10,7 @@ export const COMPONENTS: Readonly<Record<ViewName, ComponentType>> = {
   services: Overview,
   request: Overview,
   compose: Overview,
+  app: lazyPart(() => import('./app/AppView').then((m) => m.AppView)),
   raft: lazyPart(() => import('./raft/RaftView').then((m) => m.RaftView)),
   gossip: lazyPart(() => import('./gossip/GossipView').then((m) => m.GossipView)),
   layers: lazyPart(() => import('./layers/LayersView').then((m) => m.LayersView)),

@@ -14,7 +14,7 @@ const RELEASED = 'topology raft gossip services request layers containers compos
 
 test('released view= values and number keys open the same views, and the new names work too', () => {
   expect(RELEASED.map(viewNamed)).toEqual(RELEASED);
-  expect(viewList.map(([key]) => key)).toEqual(RELEASED);
+  expect(viewList.map(([key]) => key)).toEqual([...RELEASED, 'app']);
   expect(['overview', 'processes'].map(viewNamed)).toEqual(['topology', 'containers']);
   expect(['terminal', 'constructor', ''].filter(viewNamed)).toEqual([]);
 });

@@ -32,6 +32,7 @@ export const VIEW_LINKS: ReadonlyMap<string, ViewLink> = new Map(
   Object.entries({
     Overview: link('topology'),
     Topology: link('topology'),
+    App: link('app'),
     Raft: link('raft'),
     Gossip: link('gossip'),
     Services: link('services'),

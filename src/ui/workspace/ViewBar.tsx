@@ -4,6 +4,7 @@ import { localized, t } from '../../i18n';
 import { MenuButton, type MenuItem } from '../kit/controls/Menu';
 import { Tabs } from '../kit/controls/Tabs';
 import { useHelp } from '../lab-state/allowed-help';
+import { useModel } from '../state/cluster-store';
 import { PAGE_ACTIONS } from '../state/page-actions';
 import { setView, usePage, type View } from '../state/page-store';
 import { useOffer } from '../state/screen-store';
@@ -11,7 +12,7 @@ import { setPart, useBeyond } from '../views/navigation/beyond-store';
 import { MORE_VIEWS, VIEWS } from '../views/navigation/table';
 
 const TABS = localized(() =>
-  (['topology', 'raft', 'gossip', 'layers'] as const).map((id) => ({
+  (['topology', 'app', 'raft', 'gossip', 'layers'] as const).map((id) => ({
     id,
     label: VIEWS[id].title,
   })),
@@ -57,10 +58,10 @@ export function ViewBar() {
   const shown = useViewTitle();
   const offer = useOffer();
   const isHidden = !useHelp('views');
+  const hasCalls = useModel(({ calls }) => calls.exist);
   if (isHidden || (offer?.isCalm && view === 'topology' && offer.views.length < 2)) return null;
-  const tabs = TABS.filter(
-    ({ id }) => !offer || id === view || id === 'topology' || offer.views.includes(id),
-  );
+  const isOffered = (id: View) => (offer ? offer.views.includes(id) : id !== 'app' || hasCalls);
+  const tabs = TABS.filter(({ id }) => id === view || id === 'topology' || isOffered(id));
   const leftOut = TABS.flatMap((tab) => (tabs.includes(tab) ? [] : tab.id));
   const isOther = !tabs.some(({ id }) => id === view);
   // A calm screen needs More only for a view of its step that has no tab.

@@ -15,7 +15,7 @@ export interface Beat {
   readonly caption: string;
   /** Speaker notes, in Markdown. */
   readonly notes: string;
-  readonly view: 'raft' | 'gossip' | 'layers' | 'overview';
+  readonly view: 'app' | 'raft' | 'gossip' | 'layers' | 'overview';
   /** The object that the page highlights during the pause, as `KIND:NAME`; '' for none. */
   readonly highlight: string;
   readonly script: readonly ScriptLine[];

@@ -10,7 +10,7 @@ import { whatIfQuestion } from '../what-if-question';
 
 vi.mock('../../views/what-if/use-prepared');
 
-test('the gallery starts with a link to each subject, and Load comes second', () => {
+test('the gallery starts with a link to each subject, and Raft comes later', () => {
   render(<Gallery unknown="" />);
   const links = [...document.querySelectorAll('.gallery-subjects a')];
   const sections = links.map((link) =>
@@ -18,7 +18,8 @@ test('the gallery starts with a link to each subject, and Load comes second', ()
   );
   const titles = sections.map((section) => section.querySelector('h2')?.textContent);
   expect(new Set(titles)).toEqual(new Set(demoGroups().map(([title]) => title)));
-  expect(within(sections[1]!).getByText('Retry storm')).toBeDefined();
+  expect(within(sections[0]!).getByText('Slow database')).toBeDefined();
+  expect(within(sections[2]!).getByText('Retry storm')).toBeDefined();
 });
 
 async function readToEnd(name: string): Promise<void> {

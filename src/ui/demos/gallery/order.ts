@@ -7,7 +7,7 @@ export const EASY_DEMOS = ['container-killed', 'worker-crash', 'bad-update'].map
 );
 
 /** The subjects that need no knowledge of Swarm's internals come first. */
-const FIRST_GROUPS = ['worker-crash', 'too-few-replicas', 'copy-up'].map(
+const FIRST_GROUPS = ['slow-database', 'worker-crash', 'too-few-replicas', 'copy-up'].map(
   (name) => demoNamed(name)?.group,
 );
 

@@ -28,6 +28,7 @@ export async function loadPicture(view: ViewName, nodes: number): Promise<View> 
   if (view === 'containers') return (await import('./ProcessesFigure')).ProcessesFigure;
   if (view === 'layers') return (await import('./LayersFigure')).LayersFigure;
   if (view === 'gossip' && isLarge(nodes)) return (await import('./RumorFigure')).RumorFigure;
+  if (view === 'app') return (await import('../../views/app/LiveApp')).LiveApp;
   if (view === 'topology') return (await import('./SceneFigure')).SceneFigure;
   const { RaftFigure, GossipFigure } = await import('./BoardFigures');
   return view === 'raft' ? RaftFigure : GossipFigure;

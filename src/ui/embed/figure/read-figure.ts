@@ -55,6 +55,7 @@ const ATTRIBUTES =
   'view show nodes managers seed speed engine container-start height caption title id'.split(' ');
 const DETAILS: Readonly<Record<string, readonly string[]>> = {
   topology: ['load'],
+  app: [],
   containers: ['pid', 'net', 'mnt', 'uts', 'ipc', 'cgroup', 'user', 'cpu'],
   layers: ['cache'],
   raft: ['logs'],
@@ -124,7 +125,7 @@ function checkAttributes(attributes: Figure['attributes'], report: (text: string
   if (Number(nodes) > MAX_NODES) report(`a figure can have ${MAX_NODES} nodes`);
   if (!/^[1-9]\d\d$/.test(height)) report('the height of a figure must be 100 to 999 pixels');
   const details = DETAILS[viewNamed(view) ?? ''];
-  if (!details) return report('a figure shows overview, processes, layers, raft or gossip');
+  if (!details) return report('a figure shows overview, app, processes, layers, raft or gossip');
   const offer = details.length > 0 ? `use ${details.join(', ')}` : 'it has no details to choose';
   for (const word of show.match(/[^\s,]+/g) ?? [])
     if (!details.includes(word)) report(`${view} can't show "${word}"; ${offer}`);

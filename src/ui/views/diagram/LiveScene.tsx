@@ -2,6 +2,7 @@
 import { useMemo, type ComponentProps } from 'react';
 import { NOTHING_IN_FLIGHT, type InFlightFacts } from '../../../model';
 import { useModel } from '../../state/cluster-store';
+import { LiveApp } from '../app/LiveApp';
 import { useMoment, useTimerTime, type Moment } from '../marks/moment';
 import { Motion } from '../marks/Motion';
 import { useShowsTimers } from '../parts/use-timers';
@@ -41,7 +42,18 @@ export function MovingScene({ moment, facts, ...props }: MovingProps) {
 }
 
 /** A scene of the page's cluster. */
-export function LiveScene({ scene, ...props }: Props) {
+export function LiveScene(props: Props) {
+  if (props.view !== 'app') return <LiveCluster {...props} />;
+  return (
+    <div className="scene-live">
+      <div className="scene-picture">
+        <LiveApp highlight={props.highlight} isNarrow={props.isNarrow} />
+      </div>
+    </div>
+  );
+}
+
+function LiveCluster({ scene, ...props }: Props) {
   const facts = useModel(({ inFlight }) => inFlight);
   const timers = (useShowsTimers() && scene.timers) || [];
   const shown = { ...scene, timers, now: useTimerTime(timers.length > 0) };

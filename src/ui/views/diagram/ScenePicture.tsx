@@ -3,6 +3,7 @@ import { stateWord, roleWord } from '../words/terms';
 import { t } from '../../../i18n';
 import type { Beat } from '../../../host';
 import type { Scene } from '../../../model';
+import { AppPicture } from '../app/AppPicture';
 import { latestTime, loadText, retriesText } from '../load/load-words';
 import { marksAt } from '../marks/marks';
 import { StillMarks } from '../marks/StillMarks';
@@ -43,6 +44,12 @@ export function ScenePicture(props: Props) {
   // A wall's highlight marks every wall, whatever its number.
   const isLit: IsLit = (kind, name) =>
     highlight === `${kind}:${name}` || (kind === 'wall' && highlight.startsWith('wall:'));
+  if (scene.app)
+    return (
+      <div className="scene-picture" style={{ aspectRatio: layout.width / HEIGHT }}>
+        <AppPicture map={scene.app} highlight={highlight} isNarrow={isNarrow} />
+      </div>
+    );
   if (scene.layers) return <LayersScene layers={scene.layers} width={layout.width} isLit={isLit} />;
   if ((view === 'raft' || view === 'gossip') && layout.columns.length > 0) {
     const BoardScene = view === 'raft' ? RaftScene : GossipScene;

@@ -7,7 +7,7 @@ import { WIDE, xOf } from './columns';
 import { Islands } from './Islands';
 import { labeledTask, LoadedTask, Retries } from './LoadScene';
 import { Box, Cross, Crown, Label, Ring } from './marks';
-import { noteText } from './note-words';
+import { isHarmless, noteText } from './note-words';
 import { centered, GAP, HEADER, NAME_ROW, STATE_ROW, TILE, TIMER_ROW, timersAt } from './plan';
 import type { NodePlan } from './plan';
 import { Requests } from './Requests';
@@ -196,7 +196,7 @@ function Footer({ node, place, cell }: Pick<NodeProps, 'node' | 'place'> & { cel
   const states = [power === 'on' ? '' : stateWord(power), noteText(note)].filter(Boolean);
   const engine = version && (!isStacked && states.length === 0 ? t`Docker ${version}` : version);
   const text = [...states, engine].filter(Boolean).join(', ');
-  const isSick = power !== 'on' || (note !== undefined && note.kind !== 'drain');
+  const isSick = power !== 'on' || (note !== undefined && !isHarmless(note));
   const size = isStacked ? 34 : 42;
   const y = box.y + box.height - NAME_ROW / 2 - 4;
   const middle = box.x + box.width / 2;

@@ -37,6 +37,8 @@ const NOTES: Wording<SceneNote> = {
   'port-in-use': () => t`port in use`,
   'no-node': () => t`no suitable node`,
   'no-image': () => t`no image`,
+  'has-image': () => t`has image`,
+  volume: ({ isNew }) => (isNew ? t`new volume` : t`volume`),
   stopped: () => t`stopped`,
   unhealthy: () => t`unhealthy`,
   // translators: a manager's log lacks this many entries
@@ -59,3 +61,6 @@ export function quorumText(quorum: SceneQuorum | null | undefined): string {
 }
 
 export const noteText = (note: SceneNote | undefined): string => (note ? word(NOTES, note) : '');
+
+export const isHarmless = (note: SceneNote): boolean =>
+  note.kind === 'volume' ? !note.isNew : note.kind === 'drain' || note.kind === 'has-image';

@@ -28,6 +28,7 @@ export const VIEWS: Readonly<Record<ViewName, View>> = localized(() => ({
     title: t`Overview`,
     shows: t`nodes, containers, tasks and traffic`,
   },
+  app: { title: t`App`, shows: t`who calls whom, and who waits` },
   raft: {
     title: t`Raft`,
     shows: t`managers, logs and quorum`,

@@ -144,6 +144,9 @@ const FAILURES: Wording<{ readonly kind: FailureBadge['reason']; readonly count:
   reset: ({ count }) => plural(count, form`${count} reset`, form`${count} reset`),
   '5xx': ({ count }) => plural(count, form`${count} server error`, form`${count} server errors`),
   invalid: ({ count }) => plural(count, form`${count} bad response`, form`${count} bad responses`),
+  unresolved: ({ count }) =>
+    plural(count, form`${count} failed lookup`, form`${count} failed lookups`),
+  unreachable: ({ count }) => plural(count, form`${count} unreachable`, form`${count} unreachable`),
 };
 
 /** "4 timed out" */

@@ -1,0 +1,72 @@
+/** The app map as SVG. The App view, the stage, the gallery and articles all draw it. */
+import type { ReactNode, SVGProps } from 'react';
+import type { AppEdge, AppMap } from '../../../model/app-map';
+import { svgPath } from '../marks/ways';
+import './app.css';
+import { Box, type Handlers } from './Box';
+import { LANE_ROW, type Lane, type Layout } from './layout';
+import { ROW_PX } from './shape';
+import { edgeLabel } from './words';
+
+interface Props extends Pick<SVGProps<SVGSVGElement>, 'role' | 'aria-label'> {
+  readonly map: AppMap;
+  readonly layout: Layout;
+  /** `KIND:NAME`. */
+  readonly highlight?: string | undefined;
+  readonly handlers?: Handlers;
+  readonly children?: ReactNode;
+}
+
+const toneOf = ({ state }: AppEdge): 'warning' | 'broken' =>
+  state === 'slow' ? 'warning' : 'broken';
+
+export function Drawing({ map, layout, highlight, handlers, children, ...aria }: Props) {
+  const ends = new Map(map.troubles.map((chain) => [chain.at(-1)!.to, toneOf(chain.at(-1)!)]));
+  // An edge that only passes on the trouble of a later one isn't at fault.
+  const edgeTone = (edge: AppEdge) => {
+    if (edge.state === 'fine') return undefined;
+    return ends.has(edge.to) || edge.isIdle ? toneOf(edge) : 'warning';
+  };
+  return (
+    <svg
+      className="app-drawing"
+      viewBox={`0 0 ${layout.width} ${layout.height}`}
+      fontSize={ROW_PX}
+      {...aria}
+    >
+      {map.edges.map((edge) => (
+        <Edge key={edge.id} edge={edge} lane={layout.lanes.get(edge.id)!} tone={edgeTone(edge)} />
+      ))}
+      {map.boxes.map((box) => (
+        <Box
+          key={box.id}
+          box={box}
+          rect={layout.boxes.get(box.id)!}
+          tone={ends.get(box.id)}
+          highlight={highlight}
+          handlers={handlers}
+        />
+      ))}
+      {children}
+    </svg>
+  );
+}
+
+function Edge({ edge, lane, tone }: { edge: AppEdge; lane: Lane; tone: string | undefined }) {
+  const { route, middle } = lane;
+  const before = route.at(-2)!;
+  const tip = route.at(-1)!;
+  const degrees = (180 * Math.atan2(tip.y - before.y, tip.x - before.x)) / Math.PI;
+  return (
+    <g className="app-edge" data-state={tone} aria-hidden>
+      <path d={svgPath(route)} />
+      <polygon
+        points="0,0 -10,-5.5 -10,5.5"
+        transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`}
+      />
+      <text x={middle.x} y={middle.y - LANE_ROW + 1} textAnchor="middle">
+        {edgeLabel(edge)}
+      </text>
+    </g>
+  );
+}

@@ -1,0 +1,24 @@
+/** The map of the page's cluster. */
+import { useMemo, useState } from 'react';
+import { appMapOf, type AppMap } from '../../../model/app-map';
+import { useCluster, useModel } from '../../state/cluster-store';
+import { useTopic } from '../../state/use-topic';
+import { useFaults } from '../faults/use-faults';
+
+/** Each map remembers what the earlier ones knew. */
+class Maps {
+  private last: AppMap | undefined;
+
+  next(cluster: Parameters<typeof appMapOf>[0], now: number): AppMap {
+    return (this.last = appMapOf(cluster, now, this.last));
+  }
+}
+
+export function useAppMap(): AppMap {
+  useTopic('calls');
+  const model = useModel((all) => all);
+  const now = useCluster(({ clock }) => clock.now);
+  const faults = useFaults();
+  const [maps] = useState(() => new Maps());
+  return useMemo(() => maps.next({ ...model, faults }, now), [maps, model, faults, now]);
+}
