@@ -241,10 +241,13 @@ func (t Time) Zone() (name string, offset int) { return t.zone() }
 
 func (t Time) IsZero() bool { return t.sec == 0 && t.nsec == 0 }
 func (t Time) After(u Time) bool {
+	if t.mono != 0 && u.mono != 0 {
+		return t.mono > u.mono
+	}
 	return t.sec > u.sec || t.sec == u.sec && t.nsec > u.nsec
 }
 func (t Time) Before(u Time) bool { return u.After(t) }
-func (t Time) Equal(u Time) bool  { return t.sec == u.sec && t.nsec == u.nsec }
+func (t Time) Equal(u Time) bool  { return !t.After(u) && !u.After(t) }
 func (t Time) Compare(u Time) int {
 	if t.Before(u) {
 		return -1
