@@ -6,7 +6,6 @@
 import { NO_BYTES, SECOND_US, concatBytes, encodeUtf8, memoized, wordTable } from '../../lib/base';
 import {
   NO_STRAND,
-  onStrand,
   SysError,
   sys,
   type Accepted,
@@ -383,7 +382,7 @@ function* advance<Config>(
     if (unsent.close || server.state.drainsFor) return undefined;
     return yield* digest(server, { ...connection, unsent: undefined }, NO_BYTES);
   }
-  const reading = onStrand(connection.number, sys.read(fd));
+  const reading = sys.readOn(connection.number, fd);
   const read = busy ? yield* sys.attempt(reading) : yield* reading;
   if (read instanceof SysError || read.length === 0) {
     if (!busy) return undefined;

@@ -44,7 +44,7 @@ const SWEEP_MIN = 16;
 
 /** The unanswered requests that each strand of a process has read. */
 export class Strands {
-  private readonly requests = new Map<number, Served[]>();
+  private requests = new Map<number, Served[]>();
   private sweepAt = SWEEP_MIN;
 
   add(strand: number, served: Served): void {
@@ -53,8 +53,10 @@ export class Strands {
     if (own?.includes(served)) return;
     requests.set(strand, own ? [...own.filter(isOpen), served] : [served]);
     if (requests.size < this.sweepAt) return;
-    for (const [other, list] of requests) if (!list.some(isOpen)) requests.delete(other);
-    this.sweepAt = SWEEP_MIN + 2 * requests.size;
+    // Most entries are over, so a new map is cheaper than deleting them.
+    this.requests = new Map();
+    requests.forEach((list, other) => list.some(isOpen) && this.requests.set(other, list));
+    this.sweepAt = SWEEP_MIN + 2 * this.requests.size;
   }
 
   /** An answered request is no parent, and neither is one of several. */

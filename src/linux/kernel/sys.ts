@@ -75,6 +75,9 @@ export const open = (path: string, flags: T.OpenFlags, mode = 0o666) =>
 export const close = (fd: number) => call<void>({ call: 'close', fd });
 /** Blocks until data is available. Returns an empty array at EOF. */
 export const read = (fd: number, max = 65536) => call<Uint8Array>({ call: 'read', fd, max });
+/** A `read` on a strand, for a server's hottest path. */
+export const readOn = (strand: number, fd: number) =>
+  call<Uint8Array>({ call: 'read', fd, max: 65536, strand });
 /** Writes all the data, blocking while a pipe is full. */
 export const write = (fd: number, data: string | Uint8Array) =>
   call<number>({ call: 'write', fd, data: typeof data === 'string' ? encodeUtf8(data) : data });

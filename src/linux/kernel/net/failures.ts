@@ -9,7 +9,7 @@ import type {
   SandboxXray,
   Stop,
 } from '../../../api';
-import { decodeUtf8, type Runtime, type Witness } from '../../../lib/base';
+import { decodeUtf8, oncePer, type Runtime, type Witness } from '../../../lib/base';
 import type { LoadMeter } from '../load-meter';
 import type { Process } from '../process';
 import { originOf, takeRequest, type CallOrigin } from '../strands';
@@ -231,6 +231,9 @@ export function recordOverflow(
   return drop;
 }
 
+/** Steady traffic sends the same array for every request. */
+const nameOfTraffic = oncePer((data: Uint8Array) => nameOfCall(data));
+
 /** One connection on the server's side. */
 export class ServerWatcher implements SocketWatcher {
   private request: 'waiting' | 'abandoned' | undefined;
@@ -266,7 +269,7 @@ export class ServerWatcher implements SocketWatcher {
       id: `${flow}@${this.receivedBytes}`,
       container,
       caller: dial?.container,
-      label: nameOfCall(data).label,
+      label: (dial ? nameOfCall(data) : nameOfTraffic(data)).label,
       startedAt: this.runtime.now,
       abandonedAt: undefined,
       endedAt: undefined,
