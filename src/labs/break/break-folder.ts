@@ -41,7 +41,8 @@ type FolderResult = SearchResult & { readonly port?: number | undefined };
 
 const FIRST = nodeName(1);
 const DOCKERFILE = /(^|\/)[Dd]ockerfile$/;
-const BUILD_US = 900 * SECOND_US;
+const LAYER_PROGRESS = /^#\d+ (extracting )?sha256:.*\n/gm;
+const BUILD_US = 300 * SECOND_US;
 /** If an image exposes several ports, or none, the store's is the first of these that fits. */
 const USUAL_PORTS = [8000, 8080, 80];
 const EVIDENCE = '/xray/evidence';
@@ -55,6 +56,7 @@ export async function breakFolder(
   options: Options,
 ): Promise<FolderResult> {
   const { pool, signal } = options;
+  signal?.throwIfAborted();
   const folders = files.flatMap(({ path }) => (DOCKERFILE.test(path) ? dirOf(path) : []));
   if (!folders.includes('.')) return undeployed(noDockerfileText(folders));
   options.onProgress?.({ kind: 'building' });
@@ -122,8 +124,14 @@ async function buildAndBreak(
   options: Options,
 ): Promise<FolderResult> {
   const built = await build(sandbox, files);
-  if (built.error !== undefined)
-    return undeployed(withGaps(t`The image didn't build.`, gapsOf(built)), built.error);
+  if (built.error !== undefined) {
+    const seconds = BUILD_US / SECOND_US;
+    const sentence =
+      built.now < BUILD_US
+        ? t`The image didn't build.`
+        : t`The build didn't finish within ${seconds} seconds.`;
+    return undeployed(withGaps(sentence, gapsOf(built)), built.error.replace(LAYER_PROGRESS, ''));
+  }
   const { Config } = await inspect<Pick<ContainerDetails, 'Config'>>(sandbox, FIRST, 'images');
   const { promise, api, replicas, port = exposedPort(Config) } = settings;
   options.onProgress?.({ kind: 'launching' });

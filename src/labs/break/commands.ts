@@ -11,7 +11,7 @@ export const STORE = 'store';
 export const FOLDER = '/root/store';
 
 export const BUILD = `docker build -t ${STORE} ${FOLDER}`;
-export const LOGS = `docker logs --tail 12 ${STORE} 2>&1`;
+export const LOGS = `docker logs --tail 20 ${STORE} 2>&1`;
 
 const quoted = (word: string) =>
   /^[\w=:,./@+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;

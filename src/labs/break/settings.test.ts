@@ -26,8 +26,8 @@ it.each<[TypedSettings, string]>([
   [{ read: 'GET /kv/{key}/{value}' }, 'no other placeholder'],
   [{ write: 'POST /set {key:{key},value:{value}}' }, 'double quotes'],
   [{ env: ['PEERS'] }, 'NAME=VALUE'],
-  [{ env: ['ID={{.Node.Hostname}}'] }, 'is no placeholder'],
-  [{ args: ['{peers:{name}}'] }, '{name} is no placeholder'],
+  [{ env: ['ID={{.Node.Hostname}}'] }, "isn't a placeholder"],
+  [{ args: ['{peers:{name}}'] }, "{name} isn't a placeholder"],
 ])('refuses %j', (typed, message) => {
   expect(() => readSettings(typed)).toThrow(message);
 });

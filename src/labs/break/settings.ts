@@ -107,7 +107,7 @@ function checked(name: 'env' | 'args', texts: readonly string[] = []): readonly 
     if (name === 'env' && !/^[^\s=]+=/.test(text))
       throw new BadSetting(name, text, t`Use the form NAME=VALUE.`);
     const unknown = unknownPlaceholder(text);
-    if (unknown) throw new BadSetting(name, text, t`${unknown} is no placeholder. Use ${names}.`);
+    if (unknown) throw new BadSetting(name, text, t`${unknown} isn't a placeholder. Use ${names}.`);
   }
   return texts;
 }

@@ -157,7 +157,9 @@ const CASES: Record<string, () => Promise<void>> = {
         step: ({ files = [], ...step }) =>
           sandbox.step({
             ...step,
-            files: files.map((file) => ({ ...file, text: spoiled(file.text) })),
+            files: files.map((file) =>
+              'text' in file ? { ...file, text: spoiled(file.text) } : file,
+            ),
           }),
         close: () => sandbox.close(),
       };

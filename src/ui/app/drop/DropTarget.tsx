@@ -90,6 +90,11 @@ export function DropTarget() {
               onClick={drop.tryStack}
             >{t`What would break this stack?`}</button>
           )}
+          {drop.breakStore && (
+            <button type="button" className="drop-try" onClick={drop.breakStore}>
+              {t`Break it as a replicated store`}
+            </button>
+          )}
           <Suspense>{drop.services && <ProjectReport services={drop.services} />}</Suspense>
         </div>
       )}

@@ -11,6 +11,7 @@ export interface Loaded {
   /** What was left out or got stand-ins. */
   readonly withheld?: { readonly lines: readonly string[]; readonly addReal: () => void };
   readonly tryStack?: () => void;
+  readonly breakStore?: () => void;
   readonly openLesson?: () => void;
   readonly services?: readonly ServiceReport[];
 }

@@ -86,7 +86,7 @@ export interface Planned extends Incoming {
 }
 
 /** Browsers don't expose file modes, so a file that starts with `#!` is made executable. */
-const modeOf = ([first, second]: Uint8Array, mode = 0o644): number =>
+export const modeOf = ([first, second]: Uint8Array, mode = 0o644): number =>
   first === 0x23 && second === 0x21 ? mode | 0o111 : mode;
 
 /** Compares the files, by their absolute paths in `folder`, with the node's. Throws if a folder is in the way. */

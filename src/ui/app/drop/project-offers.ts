@@ -2,10 +2,12 @@
 import { jsonRequest, type ServiceReport } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { baseOf } from '../../../lib/go-compat';
-import type { Found } from '../../kit/dropped-files';
+import { bytesOf, type Found } from '../../kit/dropped-files';
+import { allowsHelp } from '../../lab-state/allowed-help';
 import { host } from '../../state/cluster';
 import { setView } from '../../state/page-store';
 import { setDrop, useDrop, type Loaded } from './drop-store';
+import { modeOf } from './node-copy';
 
 const COMPOSE = /^(docker-)?compose\.ya?ml$/;
 
@@ -14,6 +16,19 @@ async function reportOf(node: string, folder: string): Promise<ServiceReport[]> 
   const address = `/xray/project-report?folder=${encodeURIComponent(folder)}`;
   const { status, body } = await host().look(node, jsonRequest('GET', address));
   return status === 200 ? (JSON.parse(decodeUtf8(body)) as ServiceReport[]) : [];
+}
+
+async function breakStore(name: string, found: readonly Found[]): Promise<void> {
+  setDrop({ kind: 'none' });
+  const files = await Promise.all(
+    found.map(async ({ path, file }) => {
+      const data = await bytesOf(file);
+      return { path, data, mode: modeOf(data) };
+    }),
+  );
+  const { latestSettings } = await import('../../guide/break-it/folder-search');
+  const { startFolderSearch } = await import('../../guide/break-it/search-store');
+  await startFolderSearch({ name, files, typed: latestSettings(name) });
 }
 
 /** Adds to the current notice, unless it is closed or replaced in the meantime. Paths start at `folder`. */
@@ -29,6 +44,12 @@ export async function showOffers(
   };
   const services = isProject ? await reportOf(node, folder) : [];
   if (services.length > 0) add({ services });
+  if (
+    isProject &&
+    files.some(({ path }) => /^[Dd]ockerfile$/.test(path)) &&
+    allowsHelp('diagnosis')
+  )
+    add({ breakStore: () => void breakStore(baseOf(folder), files) });
   if (files.some(({ path }) => COMPOSE.test(path))) {
     (await import('../../views/compose/chosen')).showProject(node, folder);
     setView('compose');

@@ -7,11 +7,12 @@ import { useReturnFocus } from '../../kit/controls/use-return-focus';
 import { useSize } from '../../kit/use-size';
 import { diagramOf, type Diagram } from './diagram';
 import type { DiagramEvent } from './events';
+import { FolderOptions } from './FolderOptions';
 import { MessageDiagram } from './MessageDiagram';
 import { majorityText, replicasAt } from './moment';
 import { shareRunAt } from './run-links';
 import { SearchCard, shrinkingText } from './SearchCard';
-import { closePanel, startSearch, useIsOutdated, useSearch, type Search } from './search-store';
+import { closePanel, searchAgain, useIsOutdated, useSearch, type Search } from './search-store';
 
 export function BrokenRun() {
   const search = useSearch((s) => s.search);
@@ -24,8 +25,9 @@ export function BrokenRun() {
       panel.current?.focus({ preventScroll: true });
   }, []);
   if (!search) return null;
-  const { status, goals, seed } = search;
+  const { status, folder } = search;
   const failure = status.kind === 'failed' ? status : undefined;
+  const title = folder ? t`Break it: ${folder.name}` : t`Break it`;
   return (
     <section
       ref={panel}
@@ -39,7 +41,8 @@ export function BrokenRun() {
       }}
     >
       <header>
-        <h2 aria-live="polite">{failure ? violationText(failure.violation) : t`Break it`}</h2>
+        <h2 aria-live="polite">{failure ? violationText(failure.violation) : title}</h2>
+        {folder && <FolderOptions folder={folder} />}
         <button type="button" aria-label={t`Close`} onClick={closePanel}>
           <X size={18} aria-hidden />
         </button>
@@ -47,7 +50,7 @@ export function BrokenRun() {
       {failure ? (
         <FailedRun failure={failure} search={search} />
       ) : (
-        <SearchCard status={status} onStart={() => void startSearch(goals, false, seed + 1)} />
+        <SearchCard status={status} onStart={() => searchAgain(search)} />
       )}
     </section>
   );
@@ -111,13 +114,12 @@ function FailedRun({ failure, search }: { readonly failure: Failure; readonly se
         )}
         <button
           type="button"
-          onClick={() => void shareRunAt(recording, chosen?.at ?? failedAt).then(setTold)}
+          onClick={() =>
+            void shareRunAt(recording, chosen?.at ?? failedAt, !!search.folder).then(setTold)
+          }
         >{t`Share the run`}</button>
         {!search.isInGuide && (
-          <button
-            type="button"
-            onClick={() => void startSearch(search.goals, false, search.seed + 1)}
-          >{t`Try again`}</button>
+          <button type="button" onClick={() => searchAgain(search)}>{t`Try again`}</button>
         )}
       </footer>
     </>

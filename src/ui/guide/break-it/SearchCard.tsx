@@ -75,6 +75,10 @@ function wordsOf(
       return deployWords(status);
     case 'updating':
       return { title: t`Searching…`, detail: t`Waiting for the store's update to finish.` };
+    case 'building':
+      return { title: t`Searching…`, detail: t`Building the image on a separate cluster.` };
+    case 'launching':
+      return { title: t`Searching…`, detail: t`Starting the replicas.` };
     case 'playing':
       return { title: t`Searching…`, detail: t`Playing trial ${status.number} of ${status.of}.` };
     case 'shrinking':
@@ -123,6 +127,11 @@ export function SearchCard({ status, action, isFixed = false, onStart, children 
       <div>
         <strong role="status">{title}</strong>
         {detail && <p>{detail}</p>}
+        {status?.kind === 'not-ready' && status.output && (
+          <pre className="break-it-output" translate="no">
+            {status.output}
+          </pre>
+        )}
         {isBusy && (
           <progress
             aria-label={t`Progress of the search`}

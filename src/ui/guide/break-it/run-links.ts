@@ -7,13 +7,13 @@ import { copyText } from '../../kit/clipboard';
 import { download } from '../../kit/download';
 import { typedLines } from '../../state/command-store';
 import { maskRun } from '../../state/run/mask-run';
-import { addressOf } from '../../state/run/run-link';
+import { addressOf, type SharedRun } from '../../state/run/run-link';
 
 /** The link plays the second before `at`, so that the story says what led to it. */
-function linkAt(run: string, at: number): string {
+function linkAt(run: string, at: number, lines: SharedRun['lines']): string {
   const times = { from: String(Math.max(0, at - SECOND_US)), at: String(at) };
   const page = new URL(`?${new URLSearchParams({ ...times, roles: 'off' })}`, location.href);
-  return addressOf(page.href, { run, lines: [...typedLines()], lab: null });
+  return addressOf(page.href, { run, lines, lab: null });
 }
 
 function saveAsFile(link: string): string {
@@ -21,11 +21,16 @@ function saveAsFile(link: string): string {
   return t`Saved the run as a file. To open it, drop it onto the page.`;
 }
 
-/** Returns what to tell the user. */
-export async function shareRunAt({ run = '' }: TrialRecording, at: number): Promise<string> {
-  const link = linkAt((await maskRun(run)).run, at);
+/** Returns what to tell the user. Nobody typed in a folder's run. */
+export async function shareRunAt(
+  { run = '' }: TrialRecording,
+  at: number,
+  isOfFolder = false,
+): Promise<string> {
+  const link = linkAt((await maskRun(run)).run, at, isOfFolder ? [] : [...typedLines()]);
   const isCopied = link.length <= LINK_MAX_LENGTH && (await copyText(link));
-  return isCopied
-    ? t`Copied a link. It contains everything you typed in this run.`
-    : saveAsFile(link);
+  if (!isCopied) return saveAsFile(link);
+  return isOfFolder
+    ? t`Copied a link. It contains the folder's files.`
+    : t`Copied a link. It contains everything you typed in this run.`;
 }

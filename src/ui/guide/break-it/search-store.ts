@@ -1,6 +1,7 @@
 /** The search that **Break it** starts: its progress and its result. One runs at a time. */
 import { create } from 'zustand';
 import type { Doubt } from '../../../api';
+import type { FolderProgress } from '../../../labs/break';
 import { storeKey } from '../../../labs/checks/survival-runs';
 import {
   SEARCH_TRIALS,
@@ -19,9 +20,10 @@ import { currentModel, useCluster } from '../../state/cluster-store';
 import { setBrokenRun, showCard, usePage } from '../../state/page-store';
 import { noteBroken } from '../checks/survival-checks';
 import { deploy, saveProgram, tasksWith, useDeploy, type Program } from './deploy';
+import { searchFolder, type StoreFolder } from './folder-search';
 
 export type SearchStatus =
-  | SearchProgress
+  | FolderProgress
   | SearchResult
   /** `updating`: the search waits for a rolling update. */
   | { readonly kind: 'starting' | 'deploying' | 'updating' | 'stopped' }
@@ -36,6 +38,8 @@ export interface Search {
   readonly containers: readonly string[];
   /** The text of the step's program that it tests. */
   readonly source?: string;
+  /** The dropped folder that it tests, instead of a store in the cluster. */
+  readonly folder?: StoreFolder;
   readonly status: SearchStatus;
 }
 
@@ -44,7 +48,9 @@ export const useSearch = create<{ readonly search?: Search | undefined }>(() => 
 let running: AbortController | undefined;
 
 export const isRunning = ({ kind }: SearchStatus): boolean =>
-  ['starting', 'deploying', 'updating', 'playing', 'shrinking'].includes(kind);
+  ['starting', 'deploying', 'updating', 'building', 'launching', 'playing', 'shrinking'].includes(
+    kind,
+  );
 
 const containersOf = (goals: readonly StoreGoal[]) =>
   goals.flatMap(({ port }) => replicasOf(checkView().screens, port).map(({ id }) => id));
@@ -90,6 +96,27 @@ export async function startSearch(
     if (!signal.aborted) update({ status: { kind: 'error', message: (error as Error).message } });
   }
 }
+
+export async function startFolderSearch(folder: StoreFolder, seed = 0): Promise<void> {
+  running?.abort();
+  running = new AbortController();
+  const { signal } = running;
+  const show = (status: SearchStatus) => {
+    if (!signal.aborted) update({ status });
+  };
+  const status = { kind: 'building' } as const;
+  useSearch.setState({
+    search: { goals: [], isInGuide: false, seed, containers: [], folder, status },
+  });
+  openPanel();
+  await searchFolder(folder, { seed, signal, onProgress: show }).then(show, ({ message }: Error) =>
+    show({ kind: 'error', message }),
+  );
+}
+
+/** Repeats a search outside the guide, with other trials. */
+export const searchAgain = ({ goals, folder, seed }: Search): void =>
+  void (folder ? startFolderSearch(folder, seed + 1) : startSearch(goals, false, seed + 1));
 
 /** Saves the program, and deploys it unless every replica is known to run it. */
 async function isDeployed(program: Program, goals: readonly StoreGoal[], signal: AbortSignal) {
