@@ -14,7 +14,7 @@ export interface CallRow extends Pick<
 > {
   /** Undefined for the clients of `chaos traffic`. */
   readonly from: Party | undefined;
-  /** Undefined unless a container is known to have got the request. */
+  /** Undefined unless a container is known to have accepted the connection. */
   readonly to: Party | undefined;
   /** The destination as the caller named it: "db:6379". */
   readonly target: string;

@@ -2,7 +2,7 @@
 import { CALLS_MAX, CLIENT_FLOWS, flowOfCall } from '../../api';
 import type { CallLogScreen, CallOutcome, CallRecord, ClientCall } from '../../api';
 import type { FailureReason, ServedRecord } from '../../api';
-import type { ClusterReport } from '../../host';
+import type { ClusterReport, XrayEvent } from '../../host';
 import { oncePer } from '../../lib/base';
 import type { ClusterModel } from '../cluster/facts';
 import { nodeNamed } from '../cluster/find';
@@ -49,6 +49,18 @@ const taskNames = oncePer(
     ),
 );
 
+/** The containers that accepted connections, by flow. */
+const acceptorsOf = oncePer(
+  (hops: readonly XrayEvent[]) =>
+    new Map(
+      hops.flatMap(({ node, record }) =>
+        record.kind === 'hop' && record.step === 'accept' && record.container
+          ? [[record.flow, { node, container: record.container }] as const]
+          : [],
+      ),
+    ),
+);
+
 /** A login or goodbye that went well is no request by itself. */
 const isRequest = ({ kind, outcome }: CallRecord) =>
   kind !== 'setup' || (outcome !== 'answered' && outcome !== 'ended');
@@ -58,13 +70,15 @@ const byStatus = (status = 0): CallOutcome => (status >= 500 ? 'http' : 'answere
 export class CallRecords {
   readonly now: number;
   private readonly logs: readonly (readonly [node: string, log: CallLogScreen])[];
+  private readonly hops: readonly XrayEvent[];
   private readonly clients: readonly ClientCall[];
 
   constructor(
-    { now = 0, screens, inFlight }: ClusterReport,
+    { now = 0, screens, inFlight, hops = [] }: ClusterReport,
     private readonly cluster: Cluster,
   ) {
     this.now = now;
+    this.hops = hops;
     this.logs = Object.values(screens).flatMap(({ name, callLog }) =>
       callLog ? [[name, callLog] as const] : [],
     );
@@ -158,8 +172,9 @@ export class CallRecords {
     return undefined;
   }
 
+  /** A server has no record before the request's first byte, or after a crash. */
   private serverOf(id: string): Party | undefined {
-    const served = this.served(id);
+    const served = this.served(id) ?? acceptorsOf(this.hops).get(flowOfCall(id));
     return served && this.party(served.node, served.container);
   }
 

@@ -25,13 +25,14 @@ export const RequestPath = memo(function RequestPath({ places, ways }: Props) {
   );
   const route = trip && routeOf(trip, places);
   if (!route) return null;
-  const { failure } = request!;
+  const { failure, outcome } = request!;
   const tiles = [places.tile(trip.nodes[0]!, trip.from), places.tile(node!, trip.to)];
   const always = { from: 0, to: Infinity };
   const sprites: Sprite[] = [
     { ...always, key: 'route', look: 'own-way', route },
     { ...always, key: 'end', look: failure ? 'failure' : 'answer', route: route.slice(-1) },
   ];
+  if (!failure && outcome !== 'answered') sprites.pop();
   const strip = places.failures(node!, trip.to)!;
   return (
     <g className="marks">

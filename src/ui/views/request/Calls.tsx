@@ -25,9 +25,15 @@ interface Props {
   readonly now: number;
 }
 
-/** A call can fail on a connection whose hops all went well. */
-function withFailure(path: ChosenRequest | undefined, label: string | undefined) {
-  if (!path || path.failure || !label) return path;
+/** A call can wait or fail on a connection whose hops all went well. */
+function withResult(
+  path: ChosenRequest | undefined,
+  label: string | undefined,
+  isOpen: boolean,
+): ChosenRequest | undefined {
+  if (!path || path.failure) return path;
+  // untranslated: an identifier
+  if (!label) return isOpen ? { ...path, outcome: 'under way' } : path;
   const node = path.nodes.at(-1)!;
   return { ...path, failure: { hop: -1, node, lostTo: undefined, label } };
 }
@@ -40,7 +46,8 @@ export function Calls({ waterfall: { rows, during, isPartial }, ways, now }: Pro
   const chosen = all.find(({ id }) => id === opened) ?? root;
   const path = ways.get(chosen.id)?.path;
   const failure = failureOf(chosen);
-  useShownPath(useMemo(() => withFailure(path, failure), [path, failure]));
+  const isWaiting = statusOfCall(chosen) === 'pending';
+  useShownPath(useMemo(() => withResult(path, failure, isWaiting), [path, failure, isWaiting]));
 
   const sinceStart = ({ endedAt = now }: CallRow) => endedAt - root.startedAt;
   const length = Math.max(1, sinceStart(root));
@@ -105,8 +112,6 @@ interface CallProps {
 
 function Call({ row, now, bar, way, isOpen, toggle }: CallProps) {
   const label = labelOf(row);
-  // A dead node has no record of the call, but the hops may show where it went.
-  const callee = row.to ? calleeOf(row) : (way?.path.to?.name ?? row.target);
   return (
     <li aria-level={row.depth + 1}>
       <button
@@ -119,7 +124,7 @@ function Call({ row, now, bar, way, isOpen, toggle }: CallProps) {
         style={{ '--depth': Math.min(row.depth, 6) } as CSSProperties}
       >
         <b translate="no">
-          {callerOf(row)} → {callee}
+          {callerOf(row)} → {calleeOf(row)}
         </b>{' '}
         <small>{placeOf(row)}</small>{' '}
         <span className="call-track" aria-hidden>

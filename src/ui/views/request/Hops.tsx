@@ -1,5 +1,5 @@
 /** The hops of one connection, grouped by node. */
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { rich } from '../../kit/language';
 import { t } from '../../../i18n';
 import { currentMode } from '../../state/cluster';
@@ -14,10 +14,19 @@ export function Hops({ path, lookup }: Way) {
   const [hasDetails, setHasDetails] = useState(false);
   const hops = lookup ? [lookup, ...path.hops] : path.hops;
   const failed = path.failure && path.hops[path.failure.hop];
+  const section = useRef<HTMLElement>(null);
+  const hasFailed = failed !== undefined;
+  // A connection ends at its failing hop, so a short panel shows the end of the path.
+  useEffect(() => {
+    const panel = section.current!.closest('.calls')!;
+    const hidden =
+      section.current!.getBoundingClientRect().bottom - panel.getBoundingClientRect().bottom;
+    if (hasFailed && hidden > 0) panel.scrollTop += hidden;
+  }, [path.flow, hasFailed]);
   // Real kernels don't record when a hop happened.
   const hasTimes = hasDetails && currentMode() !== 'real';
   return (
-    <section className="hops" aria-label={t`Hops`}>
+    <section ref={section} className="hops" aria-label={t`Hops`}>
       <button
         type="button"
         aria-pressed={hasDetails}

@@ -95,6 +95,6 @@ export function targetOf({ hops }: Flow): string {
 export function formatTime(us: number): string {
   if (us < 1000) return `${us} µs`;
   return us < 1_000_000
-    ? t`${formatNumber(us / 1000, 1)} ms`
+    ? t`${formatNumber(us / 1000, us < 100_000 ? 1 : 0)} ms`
     : `${formatNumber(us / 1_000_000, 1)} s`;
 }

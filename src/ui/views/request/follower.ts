@@ -40,6 +40,8 @@ export interface Sources {
 
 /** Without a request of the user's, the newest other one is shown for this long after its end. */
 const HOLD_US = 3 * SECOND_US;
+/** The number of listed requests that aren't the user's. */
+const OTHERS = 10;
 /** A connection that follows a lookup within this time was the reason for it. */
 const LOOKUP_US = SECOND_US;
 
@@ -89,7 +91,9 @@ export class Follower {
   /** Newest first. The user's own requests aren't crowded out by traffic. */
   list(records: CallRecords): Listed[] {
     const ids = new Set(this.own.map(({ id }) => id));
-    const others = inOrder(records.otherRequests(SHOWN)).filter(({ id }) => !ids.has(id));
+    const others = inOrder(records.otherRequests(OTHERS))
+      .filter(({ id }) => !ids.has(id))
+      .slice(-OTHERS);
     return [...this.own.toReversed(), ...others.toReversed().map(listedRow)].slice(0, SHOWN);
   }
 
