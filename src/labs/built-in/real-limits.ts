@@ -55,6 +55,10 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
     // All nodes share the host's clock.
     '40-cannot-join': { step: 'add-the-new-server', why: NO_SPOILER, variations: [2, 5] },
     'diverging-replicas': { step: 'make-the-replicas-agree', why: NEEDS_COPIES },
+    'follow-a-request': {
+      step: 'slow-the-database',
+      why: english`only the simulator can record and delay a service's calls`,
+    },
     'replicate-it-yourself': { step: 'break-it', why: NEEDS_COPIES },
     'shrink-an-image': { step: 'shrink-the-image', ...lacks('debian:12-slim') },
     'write-a-compose-file': { step: 'add-a-service-to-a-compose-file', ...NO_COMPOSE },
