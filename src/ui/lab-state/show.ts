@@ -1,6 +1,8 @@
 /** Types for a show, which a presenter steps through on the stage: a failure demo, a lab or a shared moment. */
 import type { DemoBeat } from '../../api';
 import type { Beat, Demo } from '../../host';
+import type { Cue } from '../kit/playhead';
+import type { BeatLook } from '../state/run/moment';
 
 /** A line of a caption. */
 export type CaptionLine = {
@@ -23,20 +25,14 @@ export interface ShowMoment {
   readonly lines: readonly CaptionLine[];
   /** In a failure demo: the beat as it was written, and as it was played. */
   readonly beat?: Beat & DemoBeat;
+  /** In a failure demo, and in a moment that was shared from one: the picture. */
+  readonly look?: BeatLook & Span;
 }
 
 /** Virtual microseconds. */
 export interface Span {
   readonly from: number;
   readonly to: number;
-}
-
-/** What the presenter has pressed since a moment began. */
-export interface Cue {
-  /** The presenter pressed Next, so this moment should finish quickly. */
-  readonly isHurried: () => boolean;
-  /** The presenter went back or chose another show. */
-  readonly isDropped: () => boolean;
 }
 
 export interface Show {
@@ -51,4 +47,11 @@ export interface Show {
   undo(moment: number): Promise<void>;
   /** The time span of a moment that has started. */
   spanOf(moment: number): Span | undefined;
+  /** Set if the whole run is known in advance, so that the presenter's own input departs from it. */
+  readonly script?: {
+    /** Reports such input, until the returned function is called. */
+    watch(onOwnInput: () => void): () => void;
+    /** Lets the cluster run on without the script. */
+    abandon(): Promise<void>;
+  };
 }

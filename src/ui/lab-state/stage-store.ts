@@ -1,10 +1,8 @@
-/**
- * Stage state: the show, its current moment and the layout. Key presses are handled in order, however fast they
- * come.
- */
+/** Stage state: the show, the position in it, and the layout. */
 import { create } from 'zustand';
 import { t, translated } from '../../i18n';
 import type { Demo } from '../../host';
+import { Playhead } from '../kit/playhead';
 import { host } from '../state/cluster';
 import { setStage, showError } from '../state/page-store';
 import type { Show } from './show';
@@ -26,6 +24,8 @@ export interface StageState {
   readonly isBlank: boolean;
   /** A demo has ended, and a card asks the question of its what-if. */
   readonly isAsking: boolean;
+  /** The presenter has changed the cluster, so the show's caption may be false. */
+  readonly isOffScript: boolean;
   readonly isRecordingVideo: boolean;
   /** How much of the video is done, in percent. */
   readonly videoProgress: number;
@@ -49,6 +49,7 @@ export const useStage = create<StageState>(() => ({
   isTyping: false,
   isBlank: false,
   isAsking: false,
+  isOffScript: false,
   isRecordingVideo: false,
   videoProgress: 0,
   isSimple: true,
@@ -63,8 +64,10 @@ export function presentDemo(demo: Demo): void {
 }
 
 export const clearRequest = (): void => useStage.setState({ requested: undefined });
-export const lowerCurtain = (curtain: StageState['curtain']): void =>
-  useStage.setState({ curtain, awaited: TITLE, parts: 'picture', isSimple: true });
+export const lowerCurtain = (curtain: StageState['curtain'], awaited = TITLE): void =>
+  useStage.setState({ curtain, awaited, parts: 'picture', isSimple: true });
+export const arrange = (layout: Pick<StageState, 'parts' | 'panel' | 'isSimple'>): void =>
+  useStage.setState(layout);
 export const showParts = (parts: StageState['parts']): void => useStage.setState({ parts });
 export const showPanel = (panel: StageState['panel']): void =>
   useStage.setState({ panel, isBlank: false });
@@ -89,90 +92,105 @@ export function resetStage(): void {
 }
 
 export const startVideo = (): void =>
-  useStage.setState({ isRecordingVideo: true, videoProgress: 0, isAsking: false, isTyping: false });
+  useStage.setState({ isRecordingVideo: true, videoProgress: 0, isTyping: false });
 export const advanceVideo = (moment: number, videoProgress: number): void =>
   useStage.setState({ moment, videoProgress });
 export const endVideo = (): void => useStage.setState({ isRecordingVideo: false });
 
-let wanted = TITLE;
-/** Incremented to cancel the moment that is playing. */
-let drops = 0;
-let following: Promise<void> | undefined;
+let playhead: Playhead | undefined;
+let stopWatching: (() => void) | undefined;
 
-/** Stops playback and leaves the cluster as it is. */
-export async function halt(): Promise<void> {
-  drops++;
-  wanted = useStage.getState().moment;
-  await following;
+/** The question of a demo's what-if has the position after its last moment. */
+const lastPosition = ({ moments, demo }: Show) => moments.length - (demo?.whatIf ? 0 : 1);
+
+export const positionOf = ({ curtain, awaited, moment, isAsking }: StageState): number =>
+  curtain ? awaited : moment + Number(isAsking);
+
+function playheadOf(show: Show, at: number): Playhead {
+  const last = show.moments.length - 1;
+  const made: Playhead = new Playhead(
+    {
+      play: async (position, cue) => (position > last ? undefined : show.play(position, cue)),
+      restore: (position) => show.undo(Math.min(position, last) + 1),
+      changed: () =>
+        useStage.setState({
+          moment: Math.min(made.at, last),
+          isAsking: made.at > last,
+          isOffScript: made.isOffScript,
+        }),
+      failed: ({ message }) =>
+        showError(t`This moment could not be shown: ${translated(message)}.`),
+    },
+    at,
+  );
+  return made;
 }
 
-export async function putOn(show: Show | undefined, moment = TITLE): Promise<void> {
-  await halt();
-  wanted = moment;
-  useStage.setState({ show, moment, curtain: undefined, panel: undefined, isAsking: false });
+/** Resolves when the stage has caught up with the keys, and its moment has ended. */
+export const stageSettled = async (): Promise<void> => playhead?.settled();
+
+/** Replaces the show. The cluster is left as it is, and must be at that position. */
+export async function putOn(
+  show: Show | undefined,
+  position = TITLE,
+  isOffScript = false,
+): Promise<void> {
+  await playhead?.halt();
+  stopWatching?.();
+  playhead = show && Object.assign(playheadOf(show, position), { isOffScript });
+  stopWatching = show?.script?.watch(() => {
+    if (!playhead!.isOffScript) improvise();
+  });
+  const moment = Math.min(position, (show?.moments.length ?? 0) - 1);
+  const isAsking = position > moment;
+  useStage.setState({ show, moment, isAsking, isOffScript, curtain: undefined, panel: undefined });
 }
 
-/** Puts on the prepared show, and applies the presses that came in the meantime. */
+/** Puts on the prepared show, and goes to the position that the address and the keys have asked for. */
 export async function raiseCurtain(show: Show): Promise<void> {
   await putOn(show);
-  goTo(useStage.getState().awaited);
+  const { awaited } = useStage.getState();
+  goTo(awaited, awaited > 0);
 }
 
-export function isAtTitle(): boolean {
-  const { curtain, awaited, moment } = useStage.getState();
-  return (curtain ? awaited : moment) === TITLE;
+/** The position that the keys so far lead to. */
+function wantedPosition(): number {
+  const { curtain, awaited } = useStage.getState();
+  return curtain ? awaited : (playhead?.wanted ?? TITLE);
 }
 
-export function turn(by: 1 | -1): void {
-  const { show, moment, curtain, awaited, isAsking } = useStage.getState();
-  const hasEnded = !following && moment + 1 === show?.moments.length;
-  if (hasEnded && show.demo?.whatIf && (by > 0 || isAsking))
-    return useStage.setState({ isAsking: by > 0 });
-  goTo((curtain ? awaited : wanted) + by);
+export const isAtTitle = (): boolean => wantedPosition() === TITLE;
+
+export function isAtQuestion(): boolean {
+  const { show } = useStage.getState();
+  return wantedPosition() === show?.moments.length;
 }
 
-export function goTo(moment: number): void {
-  const { show, curtain, moment: present } = useStage.getState();
-  if (curtain) return useStage.setState({ awaited: Math.max(TITLE, moment) });
-  if (!show) return;
+export const turn = (by: 1 | -1): void => goTo(wantedPosition() + by);
+
+export function goTo(position: number, isJump = false): void {
+  const { show, curtain } = useStage.getState();
+  if (curtain) return useStage.setState({ awaited: Math.max(TITLE, position) });
+  if (!show || !playhead) return;
   showError('');
-  useStage.setState({ isAsking: false });
-  if (moment < present && !host().can.rewind) return showError(t`Real nodes can’t be rewound.`);
-  wanted = Math.max(TITLE, Math.min(moment, show.moments.length - 1));
-  if (wanted < present) drops++;
-  follow();
+  if (position < playhead.at && !host().can.rewind)
+    return showError(t`Real nodes can’t be rewound.`);
+  playhead.goTo(Math.max(TITLE, Math.min(position, lastPosition(show))), isJump);
 }
 
 /** Replays the current moment. */
-export async function playAgain(): Promise<void> {
-  const { show, moment } = useStage.getState();
-  if (!show || moment === TITLE || !host().can.rewind) return;
-  goTo(moment - 1);
-  await following;
-  if (useStage.getState().show === show && wanted === moment - 1) goTo(moment);
+export function playAgain(): void {
+  if (isAtTitle()) return;
+  showError('');
+  playhead?.replay();
 }
 
-function follow(): void {
-  following ??= reachWanted()
-    .catch((error: Error) => {
-      wanted = useStage.getState().moment;
-      showError(t`This moment could not be shown: ${translated(error.message)}.`);
-    })
-    .finally(() => {
-      following = undefined;
-      if (wanted !== useStage.getState().moment) follow();
-    });
-}
-
-async function reachWanted(): Promise<void> {
-  const { show, moment: present } = useStage.getState();
-  if (!show || wanted === present) return;
-  const moment = wanted < present ? wanted : present + 1;
-  const dropsBefore = drops;
-  useStage.setState({ moment });
-  if (moment < present) return show.undo(moment + 1);
-  await show.play(moment, {
-    isHurried: () => wanted > moment,
-    isDropped: () => drops !== dropsBefore,
+/** Runs an action of the presenter's own. A scripted show stops there, until the next move returns to it. */
+export function improvise(action?: () => Promise<void>): void {
+  const script = useStage.getState().show?.script;
+  if (!script) return void action?.();
+  playhead!.improvise(async () => {
+    await script.abandon();
+    await action?.();
   });
 }

@@ -163,6 +163,7 @@ function linkOf(run: SharedRun, moment: SharedMoment): string | undefined {
 function textOf(run: SharedRun, moment: SharedMoment): string {
   const page = new URL(location.href);
   page.searchParams.delete('stage');
+  page.searchParams.delete('beat');
   // Whoever opens the link reads it in their own language.
   page.searchParams.delete('lang');
   return addressOf(page.href, moment.caption.trim() === '' ? run : { ...run, moment });

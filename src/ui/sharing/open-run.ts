@@ -91,6 +91,6 @@ async function loadRun(shared: SharedRun, at?: number): Promise<boolean> {
     if (isLoaded || useSeek.getState().homeless) showView({ lab: shared.lab });
   };
   await whileRunLoads(() => changeRun(load));
-  if (moment && isLoaded) (await import('../demos/stage/shared-show')).showShared(moment);
+  if (moment && isLoaded) await (await import('../demos/stage/shared-show')).showShared(moment);
   return isLoaded;
 }

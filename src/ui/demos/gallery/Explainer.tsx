@@ -5,6 +5,7 @@ import { form, plural, t } from '../../../i18n';
 import type { Demo } from '../../../host';
 import { markdownHtml } from '../../../labs/markdown';
 import { useIsNarrow } from '../../kit/use-is-phone';
+import { turnWhatIf } from '../../views/what-if/remote';
 import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
 import { MovingStill } from './MovingStill';
 import { demoAfter } from './order';
@@ -21,12 +22,6 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
   const last = stills.length - 1;
   const [at, setAt] = useState(0);
   const move = (by: number) => setAt(Math.max(0, Math.min(last, at + by)));
-  useEffect(() => {
-    const listen = ({ key, altKey }: KeyboardEvent) =>
-      move((!altKey && !document.querySelector('dialog') && KEYS.get(key)) || 0);
-    addEventListener('keydown', listen);
-    return () => removeEventListener('keydown', listen);
-  });
   const { text, notes, seconds } = stills[at]!;
   const number = at + 1;
   const total = stills.length;
@@ -42,6 +37,17 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
     else if (isAsking) showWhatIf(demo.whatIf, demo);
     else location.assign(`?demos=${next.name}`);
   };
+  useEffect(() => {
+    const listen = (event: KeyboardEvent) => {
+      if (event.altKey) return;
+      if (document.querySelector('.what-if')) return void turnWhatIf(event);
+      const by = (!document.querySelector('dialog') && KEYS.get(event.key)) || 0;
+      if (by > 0 && isAsking) goOn();
+      else move(by);
+    };
+    addEventListener('keydown', listen);
+    return () => removeEventListener('keydown', listen);
+  });
   return (
     <main>
       <div className="gallery-title">

@@ -1,5 +1,4 @@
 /** A beat of a failure demo on the stage: the picture, and one sentence once the beat has paused. */
-import { demoText } from '../../../labs';
 import { FastForward } from 'lucide-react';
 import { useCallback, useMemo } from 'react';
 import type { LookAnswer } from '../../../api';
@@ -8,7 +7,6 @@ import { SECOND_US } from '../../../lib/base';
 import { DISK_LOOK, layersOf } from '../../../model/scene/layers';
 import { sceneOf, withLoad } from '../../../model/scene/scene';
 import { useIsNarrow } from '../../kit/use-is-phone';
-import { highlightOf, sceneFor } from '../../views/diagram/highlight';
 import { LiveScene } from '../../views/diagram/LiveScene';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
@@ -16,16 +14,21 @@ import { useSeek } from '../../state/seek';
 import { useReading } from '../../state/use-reading';
 import { useTopic } from '../../state/use-topic';
 import type { ShowMoment } from '../../lab-state/show';
+import { useStage } from '../../lab-state/stage-store';
+import { showText } from './show-text';
 
 interface Props {
-  readonly beat: NonNullable<ShowMoment['beat']>;
+  readonly look: NonNullable<ShowMoment['look']>;
 }
 
 /** Before the pause, the caption would give the outcome away. After the presenter's own input, it may be false. */
-function useIsAtPause({ to }: Props['beat']): boolean {
+function useIsAtPause({ to }: Props['look']): boolean {
   const isSeeking = useSeek((s) => s.underway);
+  const isOffScript = useStage((s) => s.isOffScript);
   // A seek that restores a snapshot from within that instant ends a microsecond later.
-  return useCluster(({ clock: { now } }) => now === to || now === to + 1) && !isSeeking;
+  return (
+    useCluster(({ clock: { now } }) => now === to || now === to + 1) && !isSeeking && !isOffScript
+  );
 }
 
 function useDisk(isWanted: boolean): LookAnswer | undefined {
@@ -36,28 +39,30 @@ function useDisk(isWanted: boolean): LookAnswer | undefined {
   return useReading(String(isWanted), read, { everyMs: 0 });
 }
 
-export function BeatPicture({ beat, hasLoad }: Props & { readonly hasLoad: boolean }) {
+export function BeatPicture({ look }: Props) {
+  const { view, subject, highlight, hasLoad } = look;
   const model = useCluster((s) => s.model);
-  useTopic(beat.view === 'gossip' ? 'gossip' : undefined);
-  const disk = useDisk(beat.view === 'layers');
+  const hasTimers = useStage((s) => s.isOffScript) || look.hasTimers;
+  useTopic(view === 'gossip' ? 'gossip' : undefined);
+  const disk = useDisk(view === 'layers');
   const scene = useMemo(() => {
-    const plain = { ...sceneOf(model, beat.highlight, beat.view), layers: layersOf(model, disk) };
+    const plain = { ...sceneOf(model, subject, view), layers: layersOf(model, disk) };
     return hasLoad ? withLoad(plain, model) : plain;
-  }, [model, beat, disk, hasLoad]);
-  const highlight = highlightOf(beat, beat.leader);
+  }, [model, subject, view, disk, hasLoad]);
   return (
     <LiveScene
-      scene={sceneFor(beat, scene)}
-      view={beat.view}
-      highlight={useIsAtPause(beat) && !beat.problem ? highlight : undefined}
+      scene={hasTimers ? scene : { ...scene, timers: [] }}
+      view={view}
+      highlight={useIsAtPause(look) ? highlight : undefined}
       isNarrow={useIsNarrow()}
     />
   );
 }
 
-export function BeatCaption({ beat }: Props) {
-  const isAtPause = useIsAtPause(beat);
-  const { problem, text } = beat;
+export function BeatCaption({ look, moment }: Props & { readonly moment: ShowMoment }) {
+  const isAtPause = useIsAtPause(look);
+  const problem = moment.beat?.problem;
+  const text = moment.lines.find((line) => 'text' in line)?.text;
   return (
     <div
       className="stage-caption stage-beat"
@@ -68,7 +73,7 @@ export function BeatCaption({ beat }: Props) {
         <p>
           {problem
             ? t`Not as scripted: ${translated(problem.text)}. Press → to continue.`
-            : demoText(text)}
+            : showText(text)}
         </p>
       )}
     </div>
@@ -76,7 +81,7 @@ export function BeatCaption({ beat }: Props) {
 }
 
 /** The time that the beat has taken so far. */
-export function BeatTime({ beat: { from } }: Props) {
+export function BeatTime({ look: { from } }: Props) {
   const seconds = useCluster((s) => Math.round((s.clock.now - from) / SECOND_US));
   if (seconds < 1) return null;
   return (

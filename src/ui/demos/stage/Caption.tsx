@@ -20,8 +20,8 @@ const ACTIONS = 3;
 const widthOf = (text: string) => text.replace(/[\u3000-\u9fff\uff00-\uff60]/g, '..').length;
 
 export function Caption() {
-  const show = useStage((s) => s.show);
-  const lines = useStage((s) => s.show?.moments[s.moment]?.lines) ?? [];
+  const show = useStage((s) => (s.isOffScript ? undefined : s.show));
+  const lines = useStage((s) => show?.moments[s.moment]?.lines) ?? [];
   const count = useCluster((s) => lines.filter(({ at = 0 }) => at <= s.clock.now).length);
   const problem = usePage((s) => s.errorMessage);
   const asks = useLab((s) => s.preparation !== undefined && s.preparation !== 'runs');

@@ -1,6 +1,5 @@
 /** The stage's menu: the current lab, the failure demos and the puzzles. It works with a presenter's remote. */
 import { demoText, labText } from '../../../labs';
-import type { KeyboardEvent } from 'react';
 import { t } from '../../../i18n';
 import { demoGroups } from '../../../host';
 import { SERIES } from '../../../labs/built-in/puzzle-labs';
@@ -14,21 +13,15 @@ import { useCluster } from '../../state/cluster-store';
 import { setCatalog } from '../../state/page-store';
 import { showDemo } from './demo-show';
 import { showLab } from './lab-show';
-import { putOn } from '../../lab-state/stage-store';
-
-const STEPS: ReadonlyMap<string, number> = new Map([
-  ['ArrowDown', 1],
-  ['ArrowRight', 1],
-  ['ArrowUp', -1],
-  ['ArrowLeft', -1],
-  ['PageUp', -1],
-]);
+import { showText } from './show-text';
+import { putOn, showPanel, useStage } from '../../lab-state/stage-store';
 
 const focusFirst = (list: HTMLElement | null) => list?.querySelector('button')?.focus();
 
 export function Programme() {
   const isReady = useCluster((s) => s.ready);
   const hasText = useLab((s) => s.lab.steps.length > 0);
+  const title = useStage((s) => (s.curtain ?? s.show)?.title);
   if (!isReady) return null;
   return (
     <nav
@@ -36,10 +29,14 @@ export function Programme() {
       className="stage-programme"
       aria-label={t`What to show`}
       ref={focusFirst}
-      onKeyDown={walk}
     >
       <section>
         <h2>{t`Step by step`}</h2>
+        {title !== undefined && (
+          <button type="button" onClick={() => showPanel(undefined)}>
+            {title === '' ? t`Return to the shared moment` : t`Return to “${showText(title)}”`}
+          </button>
+        )}
         {hasText && host().can.own && <LabChoice />}
         {host().can.own && (
           <button type="button" onClick={() => setCatalog(true)}>{t`Another lab`}</button>
@@ -96,15 +93,4 @@ function LabChoice() {
       </small>
     </button>
   );
-}
-
-/** A remote has two keys: one cycles through the choices, and the other selects. */
-function walk(event: KeyboardEvent<HTMLElement>): void {
-  const all = [...event.currentTarget.querySelectorAll('button')];
-  const at = all.indexOf(event.target as HTMLButtonElement);
-  const step = STEPS.get(event.key);
-  if (step !== undefined) all.at((at + step) % all.length)?.focus();
-  else if (event.key === 'PageDown') all[at]?.click();
-  else return;
-  event.preventDefault();
 }

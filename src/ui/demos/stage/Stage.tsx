@@ -5,16 +5,12 @@
 import { showText } from './show-text';
 import { useEffect, useLayoutEffect, type CSSProperties } from 'react';
 import { t } from '../../../i18n';
-import { isAboutLoad } from '../../../model/scene/load';
-import { demoNamed, type Demo } from '../../../host';
+import type { Demo } from '../../../host';
 import { Canvas } from '../../workspace/Canvas';
 import { Boundary } from '../../errors/Boundary';
 import { LazyInspector } from '../../views/inspector/LazyInspector';
 import { usePreparedWhatIf } from '../../views/what-if/use-prepared';
-import { currentMode } from '../../state/cluster';
-import { useCluster } from '../../state/cluster-store';
-import { showError, usePage } from '../../state/page-store';
-import { useSeek } from '../../state/seek';
+import { usePage } from '../../state/page-store';
 import { frontTerminal, sizeTerminals } from '../../terminal/terminal-session';
 import { TerminalPanel } from '../../terminal/TerminalPanel';
 import { useFoldsPicture } from '../../terminal/use-work';
@@ -22,14 +18,14 @@ import { whatIfQuestion } from '../what-if-question';
 import { shortcutActions, stopTyping } from './actions';
 import { BeatCaption, BeatPicture } from './Beat';
 import { Caption } from './Caption';
-import { showDemo } from './demo-show';
 import './main-stage.css';
 import { Programme } from './Programme';
 import { SpeakerNotes } from './SpeakerNotes';
 import { StageBar } from './StageBar';
-import { TITLE, clearRequest, startTyping, useStage } from '../../lab-state/stage-store';
+import { TITLE, startTyping, useStage } from '../../lab-state/stage-store';
 import { lazyPart } from '../../errors/lazy-part';
 import { showsPuzzle, useLab } from '../../lab-state/lab-store';
+import { useAddress } from './use-address';
 import { useStageZoom } from './use-stage-zoom';
 import { useStageKeys } from './use-stage-keys';
 
@@ -41,14 +37,17 @@ const TERMINAL_PX = 14;
 
 export function Stage() {
   const { show, moment, curtain, panel, isTyping, isBlank, isSimple, size, notes } = useStage();
-  const hasPuzzle = useLab(showsPuzzle) && !show?.demo && !curtain;
+  const hasPuzzle = useLab(showsPuzzle) && !show?.moments[0]?.look && !curtain;
   const isFolded = useFoldsPicture();
   const parts = useStage(({ parts }) =>
     hasPuzzle ? 'picture' : isFolded && parts === 'both' ? 'terminal' : parts,
   );
   const hasError = usePage((s) => s.errorMessage !== '');
   const isExporting = useStage((s) => s.isRecordingVideo);
-  const beat = show?.moments[moment]?.beat;
+  const isOffScript = useStage((s) => s.isOffScript);
+  const current = show?.moments[moment];
+  const look = current?.look;
+  const hasScene = isSimple && (curtain ?? show?.moments[0]?.look) !== undefined;
   const zoom = useStageZoom() * size;
   const viewZoom = zoom === size ? size : Math.max(size, VIEW[hasPuzzle ? 'both' : parts] * zoom);
   const card = curtain ?? (moment === TITLE && show?.title ? show : undefined);
@@ -73,9 +72,9 @@ export function Stage() {
       <StageBar />
       {parts !== 'terminal' && (
         <div className="stage-view" inert={isCovered} onPointerDown={stopTyping}>
-          {beat && isSimple && <BeatPicture beat={beat} hasLoad={isAboutLoad(demo?.beats ?? [])} />}
+          {look && isSimple && <BeatPicture look={look} />}
           {hasPuzzle && <LabPuzzle isOnStage />}
-          {!hasPuzzle && !(isSimple && (curtain ?? show?.demo)) && <Canvas isFixed first={null} />}
+          {!hasPuzzle && !hasScene && <Canvas isFixed first={null} />}
           <LazyInspector />
         </div>
       )}
@@ -94,7 +93,11 @@ export function Stage() {
           </div>
         </div>
       )}
-      {beat && !hasError ? <BeatCaption beat={beat} /> : <Caption />}
+      {look && !hasError && !isOffScript ? (
+        <BeatCaption look={look} moment={current} />
+      ) : (
+        <Caption />
+      )}
       {notes && <SpeakerNotes target={notes} />}
       {card && (
         <section className="stage-title" aria-label={t`Title`}>
@@ -118,35 +121,6 @@ function Question({ demo }: { readonly demo: Demo }) {
       <p role="status">{t`Press → to compare.`}</p>
     </section>
   );
-}
-
-/**
- * Keeps `?stage` in the URL while the stage is open, so it survives a reload. `?stage=NAME` starts a failure
- * demo.
- */
-function useAddress(): void {
-  const isReady = useCluster((s) => s.ready);
-  const isUnderway = useSeek((s) => s.underway);
-  const requested = useStage((s) => s.requested);
-  useEffect(() => {
-    if (!isReady || isUnderway) return;
-    const name = new URLSearchParams(location.search).get('stage') ?? '';
-    writeAddress(true);
-    if (name === '' && !requested) return;
-    clearRequest();
-    const demo = requested ?? demoNamed(name);
-    if (currentMode() === 'real') showError(t`Failure demos need the simulator.`);
-    else if (demo) void showDemo(demo);
-    else showError(t`There is no failure demo named “${name}”.`);
-  }, [isReady, isUnderway, requested]);
-  useEffect(() => () => writeAddress(false), []);
-}
-
-function writeAddress(isOpen: boolean): void {
-  const address = new URL(location.href);
-  if (isOpen) address.searchParams.set('stage', '');
-  else address.searchParams.delete('stage');
-  if (address.href !== location.href) history.replaceState(history.state, '', address);
 }
 
 function Keys() {

@@ -34,14 +34,16 @@ const buttons = () => [
 ];
 
 export function StageBar() {
-  const { show, moment, isRecordingVideo, videoProgress, isTyping, curtain } = useStage();
+  const { show, moment, isRecordingVideo, videoProgress, isTyping, curtain, isOffScript } =
+    useStage();
   const speed = useCluster((s) => s.clock.speed);
   const isPaused = useCluster(looksPaused);
   const count = show?.moments.length ?? 0;
-  const { heading, beat } = show?.moments[moment] ?? {};
+  const { heading, look } = show?.moments[moment] ?? {};
+  const isDemo = (curtain ?? show?.moments[0]?.look) !== undefined;
   const pace = speed === 1 ? '' : Number.isFinite(speed) ? `${formatNumber(speed)}×` : t`fast`;
   return (
-    <header className="stage-bar" data-demo={!!(show?.demo ?? curtain)}>
+    <header className="stage-bar" data-demo={isDemo}>
       <h1 className="stage-name">
         {(moment !== TITLE && showText(show?.title)) || /* untranslated: a name */ 'Drydock'}
         {heading !== undefined && <span>{showText(heading)}</span>}
@@ -54,10 +56,12 @@ export function StageBar() {
             <button type="button" onClick={endVideo}>{t`Cancel`}</button>
           </>
         )}
-        {isTyping && t`Typing in the terminal. Press F6 to stop.`}
+        {isTyping
+          ? t`Typing in the terminal. Press F6 to stop.`
+          : isOffScript && t`Press → or ← to return to the script.`}
       </p>
-      {beat && <BeatTime beat={beat} />}
-      {!curtain && !show?.demo && (
+      {look && !isOffScript && <BeatTime look={look} />}
+      {(!isDemo || isOffScript) && (
         <p className="stage-time">
           <span data-paused={isPaused}>{isPaused ? t`Paused` : pace}</span> <Clock />
         </p>

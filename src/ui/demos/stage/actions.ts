@@ -6,7 +6,10 @@ import { CLEAR_FAULTS } from '../../views/menu/actions';
 import { viewList } from '../../views/navigation/table';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
+import { syncState } from '../../state/cluster-waits';
+import { lastChange } from '../../state/command-store';
 import { showError, select, setShare, setStage, setView, usePage } from '../../state/page-store';
+import { seekBack, seeksFinished, seekToPresent } from '../../state/seek';
 import { chaos, leaderName } from '../../state/session';
 import { frontTerminal } from '../../terminal/terminal-session';
 import { openWhatIf } from '../../views/what-if/open';
@@ -16,6 +19,8 @@ import {
   attachNotes,
   endTyping,
   goTo,
+  improvise,
+  isAtQuestion,
   isAtTitle,
   playAgain,
   putOn,
@@ -45,6 +50,10 @@ const after = <T>(all: readonly T[], one: T): T => all[(all.indexOf(one) + 1) % 
 const canRewind = hostCan('rewind');
 const canPace = hostCan('pacing');
 const canBreak = hostCan('own');
+/** A demo is being rehearsed, which any input would spoil. */
+const isPreparing = () => useStage.getState().curtain !== undefined;
+const hasShow = () => isPreparing() || useStage.getState().show !== undefined;
+const NOTICE_MS = 4000;
 const VIEW_DIGITS = viewList.slice(0, 9).map((_view, i) => String(i + 1));
 
 const playbackActions = () =>
@@ -59,25 +68,33 @@ const playbackActions = () =>
       label: t`Replay this moment`,
       shortcut: plainKeys('R'),
       applies: canRewind,
-      run: () => void playAgain(),
+      run: replay,
     },
     title: {
       label: t`Go to the title`,
       // translators: The label on a keyboard.
       shortcut: plainKeys(inContext('key')`Home`, HOME),
-      applies: canRewind,
-      run: () => goTo(TITLE),
+      applies: () => canRewind() && hasShow(),
+      run: () => {
+        showPanel(undefined);
+        goTo(TITLE);
+      },
     },
     choose: {
       label: t`Choose what to show`,
       shortcut: plainKeys('L'),
       run: () => togglePanel('programme'),
     },
-    pause: { ...TIME_ACTIONS.pause, label: t`Pause or resume`, shortcut: plainKeys('P') },
+    pause: {
+      ...TIME_ACTIONS.pause,
+      label: t`Pause or resume`,
+      shortcut: plainKeys('P'),
+      applies: () => canPace() && !isPreparing(),
+    },
     speed: {
       label: t`Change speed: 1×, 10×, 0.1×`,
       shortcut: plainKeys('X'),
-      applies: canPace,
+      applies: () => canPace() && !isPreparing(),
       run: changePace,
     },
     crash: {
@@ -92,7 +109,11 @@ const playbackActions = () =>
       applies: canBreak,
       run: () => toLeader('partition'),
     },
-    clearFaults: { ...CLEAR_FAULTS, shortcut: plainKeys('M') },
+    clearFaults: {
+      ...CLEAR_FAULTS,
+      shortcut: plainKeys('M'),
+      run: () => inject(() => chaos('mend')),
+    },
   }) satisfies Record<string, Action>;
 
 const screenActions = () =>
@@ -126,12 +147,13 @@ const screenActions = () =>
       label: t`Type in the terminal (F6 to stop)`,
       // translators: The label on a keyboard.
       shortcut: plainKeys(inContext('key')`Return`, ENTER),
+      applies: () => !isPreparing(),
       run: startTyping,
     },
     share: {
       label: t`Share this moment as a link or video`,
       shortcut: plainKeys('S'),
-      applies: canRewind,
+      applies: () => canRewind() && !isPreparing(),
       run: () => setShare(true),
     },
     // A remote's start button sends F5.
@@ -175,16 +197,40 @@ function togglePanel(panel: StageState['panel']): void {
 }
 
 function next(): void {
-  const { show, curtain, isAsking } = useStage.getState();
-  showPanel(show || curtain ? undefined : 'programme');
-  if (isAsking) askWhatIf();
-  else turn(1);
+  showPanel(undefined);
+  if (isAtQuestion()) askWhatIf();
+  else if (hasShow()) turn(1);
+  else if (useCluster.getState().knownUntil === undefined) showPanel('programme');
+  else void seekToPresent();
 }
 
-/** Going back from the title opens the menu. */
+/** Without a show, this undoes the last change. Going back from the very start opens the list. */
 function back(): void {
-  if (isAtTitle()) showPanel('programme');
-  else turn(-1);
+  showPanel(undefined);
+  if (hasShow() && !isAtTitle()) turn(-1);
+  else if (!hasShow() && canRewind() && lastChange()) rewindChange();
+  else showPanel('programme');
+}
+
+function rewindChange(): void {
+  showError('');
+  seekBack();
+}
+
+function replay(): void {
+  if (hasShow()) return playAgain();
+  // After a rewind, the change to play lies ahead.
+  if (useCluster.getState().knownUntil === undefined || !useCluster.getState().clock.paused) {
+    if (!lastChange()) return notice(t`There is nothing to replay yet.`);
+    rewindChange();
+  }
+  void seeksFinished().then(() => host().resume());
+}
+
+/** Shows a message that is true only for now. */
+function notice(message: string): void {
+  showError(message);
+  setTimeout(() => usePage.getState().errorMessage === message && showError(''), NOTICE_MS);
 }
 
 export function stopTyping(): void {
@@ -231,10 +277,20 @@ function changePace(): void {
   host().setSpeed(after(SPEEDS, useCluster.getState().clock.speed));
 }
 
+/** Injects or repairs a fault, unless a card hides the cluster. */
+function inject(action: () => Promise<void>): void {
+  if (!hasShow() || !(isPreparing() || isAtTitle() || isAtQuestion())) improvise(action);
+}
+
 function toLeader(verb: string): void {
-  const leader = leaderName();
-  if (leader === undefined) showError(t`There is no leader right now.`);
-  else void chaos(`${verb} ${leader}`);
+  const refuse = () => notice(t`There is no leader right now.`);
+  if (leaderName() === undefined && !isPreparing()) return refuse();
+  inject(async () => {
+    await syncState();
+    const leader = leaderName();
+    if (leader === undefined) refuse();
+    else await chaos(`${verb} ${leader}`);
+  });
 }
 
 function fillScreen(): void {

@@ -13,8 +13,11 @@ import {
   parseRun,
   playCommand,
   serializeRun,
+  type Beat,
   type Demo,
 } from '../../../host';
+import { isAboutLoad } from '../../../model/scene/load';
+import { highlightOf, showsTimers } from '../../views/diagram/highlight';
 import { refusalOf } from '../../views/large/capacity';
 import { changeRun } from '../../state/run/change-run';
 import { host } from '../../state/cluster';
@@ -22,34 +25,29 @@ import { useCluster } from '../../state/cluster-store';
 import { knowLines } from '../../state/command-store';
 import { showError, select, setView } from '../../state/page-store';
 import { linesOf } from '../../state/play';
-import { useBranches } from '../../state/branches';
+import { speedOfBeat } from '../../state/run/moment';
 import { repeating } from '../../state/seek';
 import { viewNamed } from '../../state/view-names';
-import { playPassage, shortly, pauseAt } from './passage';
+import { shortly } from './passage';
+import { scriptedShow } from './scripted-show';
 import { detachLab, urlOption } from '../../lab-state/lab-store';
-import type { Show, ShowMoment, Span } from '../../lab-state/show';
+import type { Show, ShowMoment } from '../../lab-state/show';
 import { lowerCurtain, putOn, raiseCurtain, useStage } from '../../lab-state/stage-store';
 
-/** A longer wait is fast-forwarded to this many seconds. */
-const WAIT_S = 4;
-
-export const speedOfBeat = ({ from, to }: Span): number =>
-  Math.max(1, Math.round((to - from) / (WAIT_S * SECOND_US)));
-
-export async function showDemo(demo: Demo): Promise<void> {
+export async function showDemo(demo: Demo, position?: number): Promise<void> {
   const curtain = { title: demo.title, about: demo.summary, demo };
   await putOn(undefined);
   showError('');
   select(undefined);
   setView(viewNamed(demo.beats[0]!.view)!);
-  lowerCurtain(curtain);
+  lowerCurtain(curtain, position);
   const isWanted = () => useStage.getState().curtain === curtain;
   try {
     const beats = await rehearse(demo, isWanted);
     if (!beats) return;
-    const show = showOf(demo, beats, await host().saveRun());
-    await show.undo(0);
-    if (isWanted()) await raiseCurtain(show);
+    const run = await runUntil(beats.at(-1)!.to);
+    if (isWanted()) await repeating(host().loadRun(run, beats[0]!.from), beats[0]!.from);
+    if (isWanted()) await raiseCurtain(showOf(demo, beats, run));
   } catch (error) {
     await putOn(undefined);
     showError(t`This demo could not be prepared. ${translated((error as Error).message)}`);
@@ -92,32 +90,37 @@ async function startNewCluster(demo: Demo): Promise<void> {
   });
 }
 
-function showOf(demo: Demo, beats: readonly DemoBeat[], run: string): Show {
-  const moments = beats.map((played, i): ShowMoment => ({
-    lines: [{ kind: 'said', text: played.text }],
-    beat: { ...demo.beats[i]!, ...played },
-  }));
-  let { ways } = useBranches.getState();
-  /** Reloads the rehearsed run if the presenter's own input has branched off from it. */
-  const returnTo = async (at: number) => {
-    if (useBranches.getState().ways === ways) return pauseAt(at);
-    ({ ways } = useBranches.getState());
-    await repeating(host().loadRun(run, at), at);
+/** The run up to just after `end`. At full speed, the rehearsal has run far beyond it. */
+async function runUntil(end: number): Promise<string> {
+  const run = parseRun(await host().saveRun())!;
+  const until = end + SECOND_US;
+  return serializeRun({ ...run, until, marks: (run.marks ?? []).filter(([at]) => at <= until) });
+}
+
+function momentOf(demo: Demo, written: Beat, played: DemoBeat): ShowMoment {
+  const { text, from, to, leader, problem } = played;
+  return {
+    lines: [{ kind: 'said', text }],
+    beat: { ...written, ...played },
+    look: {
+      from,
+      to,
+      view: written.view,
+      subject: written.highlight,
+      highlight: problem ? '' : highlightOf(written, leader),
+      hasLoad: isAboutLoad(demo.beats),
+      hasTimers: showsTimers(text),
+    },
   };
+}
+
+function showOf(demo: Demo, beats: readonly DemoBeat[], run: string): Show {
+  const spans = beats.map(({ from, to }) => ({ from, to }));
   return {
     title: demo.title,
     about: demo.summary,
     demo,
-    moments,
-    spanOf: (moment) => beats[moment] && { from: beats[moment].from, to: beats[moment].to },
-    undo: (moment) => returnTo(beats[moment - 1]?.to ?? beats[0]!.from),
-    async play(moment, cue) {
-      const { from, to } = beats[moment]!;
-      await returnTo(from);
-      const isLeft = () => useBranches.getState().ways !== ways;
-      host().setSpeed(speedOfBeat({ from, to }));
-      await playPassage({ from, to }, { ...cue, isDropped: () => cue.isDropped() || isLeft() });
-      host().setSpeed(1);
-    },
+    moments: beats.map((played, i) => momentOf(demo, demo.beats[i]!, played)),
+    ...scriptedShow(run, spans, speedOfBeat),
   };
 }

@@ -13,7 +13,8 @@ import { repeating, restoreLater, useSeek } from '../../state/seek';
 import { virtualNow } from '../../state/virtual-time';
 import { labMoments, type LabMoment } from './lab-moments';
 import { shortly } from './passage';
-import type { Cue, Show } from '../../lab-state/show';
+import type { Cue } from '../../kit/playhead';
+import type { Show } from '../../lab-state/show';
 import { putOn, showParts } from '../../lab-state/stage-store';
 
 /** The virtual time that a skipped moment may still take. The page notices its end slightly later. */

@@ -1,7 +1,8 @@
 /** Replays a span of a known run and pauses exactly at its end. */
 import { host, simulated } from '../../state/cluster';
 import { repeating } from '../../state/seek';
-import type { Cue, Span } from '../../lab-state/show';
+import type { Cue } from '../../kit/playhead';
+import type { Span } from '../../lab-state/show';
 
 const LOOK_MS = 50;
 /** Seek to the end when it is this close in wall time, so that playback never overshoots. */
@@ -11,8 +12,8 @@ export const shortly = () => new Promise((resolve) => setTimeout(resolve, LOOK_M
 
 export const pauseAt = (at: number): Promise<void> => repeating(host().seek(at), at);
 
-export async function playPassage({ from, to }: Span, cue: Cue): Promise<void> {
-  await pauseAt(from);
+/** The cluster must be paused at the start of the span. */
+export async function playPassage({ to }: Span, cue: Cue): Promise<void> {
   for (let isFirst = true; !cue.isHurried(); isFirst = false) {
     const { now, speed } = await simulated().clock();
     if (cue.isDropped()) return;

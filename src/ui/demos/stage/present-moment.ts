@@ -1,7 +1,12 @@
 /** The moment to share: the one on the stage, or else the time since the user's last action. */
 import { showText } from './show-text';
 import { SECOND_US } from '../../../lib/base';
-import { MAX_CAPTION, MAX_MOMENT_US, type SharedMoment } from '../../state/run/moment';
+import {
+  MAX_CAPTION,
+  MAX_MOMENT_US,
+  type BeatLook,
+  type SharedMoment,
+} from '../../state/run/moment';
 import { useCluster } from '../../state/cluster-store';
 import { lastChange } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
@@ -15,16 +20,26 @@ const LAST_US = 10 * SECOND_US;
 
 export function presentMoment(): SharedMoment {
   const { stageOpen, view, terminal } = usePage.getState();
-  const { show, moment, parts } = useStage.getState();
-  const lines = (stageOpen && show?.moments[moment]?.lines) || [];
-  const { from, to } = (stageOpen && show?.spanOf(moment)) || sinceLastAction();
+  const { show, moment, parts, isSimple, isOffScript } = useStage.getState();
+  const current = stageOpen ? show?.moments[moment] : undefined;
+  const isScripted = current !== undefined && !isOffScript;
+  const { from, to } = (isScripted && show!.spanOf(moment)) || sinceLastAction();
+  // The caption of a beat that went wrong didn't come true.
+  const lines = isScripted && !current.beat?.problem ? current.lines : [];
   return {
     from,
     to: Math.min(to, from + MAX_MOMENT_US),
     view,
     terminal: stageOpen && parts === 'picture' ? '' : terminal,
     caption: captionOf(lines).slice(0, MAX_CAPTION),
+    ...(current && { title: showText(show!.title) }),
+    ...(current?.look && { look: sharedLook(current.look, isOffScript) }),
+    ...(current?.look && !isSimple && { isFullView: true }),
   };
+}
+
+function sharedLook({ from: _from, to: _to, ...look }: BeatLook & Span, isOffScript: boolean) {
+  return isOffScript ? { ...look, highlight: '', hasTimers: true } : look;
 }
 
 function sinceLastAction(): Span {

@@ -1,38 +1,37 @@
-/** Plays a shared moment on the stage, with its view and caption. Used for links and video export. */
+/** Plays a shared moment on the stage, with its picture and caption. Used for links and video export. */
 import { viewNamed } from '../../state/view-names';
 import { speedOf, type SharedMoment } from '../../state/run/moment';
 import { host } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
 import { setStage, setView, showTerminal } from '../../state/page-store';
-import { playPassage, pauseAt } from './passage';
 import type { Show } from '../../lab-state/show';
-import { goTo, putOn, showPanel, showParts } from '../../lab-state/stage-store';
+import { arrange, goTo, putOn } from '../../lab-state/stage-store';
+import { scriptedShow } from './scripted-show';
 
-export function showShared(moment: SharedMoment): void {
+export async function showShared(moment: SharedMoment): Promise<void> {
   setScene(moment);
-  void putOn(showOf(moment)).then(() => goTo(0));
+  await putOn(await showOf(moment));
+  goTo(0);
 }
 
-export function setScene({ view, terminal }: SharedMoment): void {
+export function setScene({ view, terminal, look, isFullView }: SharedMoment): void {
   const known = viewNamed(view);
   if (known) setView(known);
   if (currentModel().nodes.some(({ name }) => name === terminal)) showTerminal(terminal);
-  showParts(terminal === '' ? 'picture' : 'both');
-  showPanel(undefined);
+  const parts = terminal === '' ? 'picture' : 'both';
+  arrange({ parts, panel: undefined, isSimple: look !== undefined && !isFullView });
   setStage(true);
 }
 
-export function showOf(moment: SharedMoment, title = ''): Show {
+/** The show of a moment of the page's run. */
+export async function showOf(moment: SharedMoment): Promise<Show> {
+  const { from, to, caption, title = '', look } = moment;
   return {
     title,
     about: '',
-    moments: [{ lines: [{ kind: 'said', text: moment.caption }] }],
-    spanOf: () => moment,
-    undo: () => pauseAt(moment.from),
-    async play(_first, cue) {
-      host().setSpeed(speedOf(moment));
-      await playPassage(moment, cue);
-      host().setSpeed(1);
-    },
+    moments: [
+      { lines: [{ kind: 'said', text: caption }], ...(look && { look: { ...look, from, to } }) },
+    ],
+    ...scriptedShow(await host().saveRun(), [{ from, to }], () => speedOf(moment)),
   };
 }

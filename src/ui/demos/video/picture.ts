@@ -17,7 +17,7 @@ const FONT = /@font-face\s*\{[^}]*\}/g;
 export async function makeCamera(
   part: HTMLElement,
   change: (copy: HTMLElement) => void,
-): Promise<() => Promise<HTMLImageElement>> {
+): Promise<() => Promise<HTMLCanvasElement>> {
   if (!(await readContentPolicy())('img-src', 'data:'))
     throw new Error(t`this site's Content-Security-Policy doesn't allow img-src data:`);
   const sheets = await Promise.all([...document.styleSheets].map(rulesOf));
@@ -25,7 +25,7 @@ export async function makeCamera(
   const adopted = document.adoptedStyleSheets.flatMap(({ cssRules }) => [...cssRules]);
   style.textContent = [...sheets, ...adopted.map((rule) => rule.cssText), STILL].join('\n');
   const styleText = encodeURIComponent(asXml(style));
-  let last: { readonly text: string; readonly image: HTMLImageElement } | undefined;
+  let last: { readonly text: string; readonly picture: HTMLCanvasElement } | undefined;
   return async () => {
     const copy = copyOf(part);
     change(copy);
@@ -37,13 +37,21 @@ export async function makeCamera(
       `<svg xmlns="http://www.w3.org/2000/svg" ${size} xml:lang="${lang}" data-theme="${dataset['theme']}">` +
       `<foreignObject ${size}><body xmlns="http://www.w3.org/1999/xhtml" dir="${dir}">`;
     const end = `${asXml(copy)}</body></foreignObject></svg>`;
-    if (last?.text === begin + end) return last.image;
+    if (last?.text === begin + end) return last.picture;
     const image = new Image();
     image.src = `data:image/svg+xml,${encodeURIComponent(begin)}${styleText}${encodeURIComponent(end)}`;
     await image.decode();
-    last = { text: begin + end, image };
-    return image;
+    last = { text: begin + end, picture: pixelsOf(image) };
+    return last.picture;
   };
+}
+
+/** Draws the image at its own size. At any other, Chromium misplaces the SVG elements of a zoomed stage. */
+function pixelsOf(image: HTMLImageElement): HTMLCanvasElement {
+  const { width, height } = image;
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  canvas.getContext('2d')!.drawImage(image, 0, 0);
+  return canvas;
 }
 
 /** Strips characters that programs can print but that XML and URLs don't allow. */

@@ -3,22 +3,21 @@ import { t } from '../../../i18n';
 import { fetchParts } from '../../errors/lazy-part';
 import { download } from '../../kit/download';
 import { stepByFrames } from '../../state/cluster-store';
-import { speedOf, type SharedMoment } from '../../state/run/moment';
+import { speedOf, speedOfBeat, type SharedMoment } from '../../state/run/moment';
 import { makeCamera } from './picture';
 import type { Video } from './video';
 import { host, simulated } from '../../state/cluster';
 import { showError, setShare, setStage, usePage } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
 import { frontTerminal } from '../../terminal/terminal-session';
-import { speedOfBeat } from '../stage/demo-show';
 import { shortly, pauseAt } from '../stage/passage';
 import { setScene, showOf } from '../stage/shared-show';
 import type { Show } from '../../lab-state/show';
 import {
+  arrange,
   endVideo,
+  positionOf,
   putOn,
-  showPanel,
-  showParts,
   startVideo,
   useStage,
 } from '../../lab-state/stage-store';
@@ -36,15 +35,19 @@ export async function saveVideo(moment: SharedMoment): Promise<void> {
   const before = useStage.getState();
   setShare(false);
   const { now, speed, paused } = await simulated().clock();
-  const show = showOf(moment, stageOpen ? before.show?.title : '');
-  const shot = { ...moment, speed: speedOf(moment), holdSeconds: END_SECONDS };
+  const holdSeconds = moment.look ? READING_SECONDS : END_SECONDS;
+  const shot = { ...moment, speed: speedOf(moment), holdSeconds };
+  const show = await showOf(moment);
   const trouble = await exportVideo(show, [shot], nameAt(moment.from), () => setScene(moment));
-  await pauseAt(now);
-  host().setSpeed(speed);
-  if (!paused) host().resume();
-  await putOn(before.show, before.moment);
-  showParts(before.parts);
-  showPanel(before.panel);
+  await putOn(before.show, positionOf(before), before.isOffScript);
+  if (before.show?.script && !before.isOffScript) await before.show.undo(before.moment + 1);
+  else {
+    await pauseAt(now);
+    host().setSpeed(speed);
+    if (!paused) host().resume();
+  }
+  const { parts, panel, isSimple } = before;
+  arrange({ parts, panel, isSimple });
   endVideo();
   setStage(stageOpen);
   showError(trouble);
@@ -53,17 +56,17 @@ export async function saveVideo(moment: SharedMoment): Promise<void> {
 /** Exports the failure demo on the stage, from its first beat to its last. */
 export async function saveDemoVideo(): Promise<void> {
   setShare(false);
-  const { show, moment } = useStage.getState();
-  const shots = show!.moments.map(({ beat }) => ({
-    from: beat!.from,
-    to: beat!.to,
-    speed: speedOfBeat(beat!),
+  const before = useStage.getState();
+  const show = before.show!;
+  const shots = show.moments.map(({ look }) => ({
+    from: look!.from,
+    to: look!.to,
+    speed: speedOfBeat(look!),
     holdSeconds: READING_SECONDS,
   }));
-  const trouble = await exportVideo(show!, shots, show!.demo!.name.replace(/\W+/g, '-'));
-  host().setSpeed(1);
-  await putOn(show, moment);
-  await show!.undo(moment + 1);
+  const trouble = await exportVideo(show, shots, show.demo!.name.replace(/\W+/g, '-'));
+  await putOn(show, positionOf(before));
+  await show.undo(before.moment + 1);
   endVideo();
   showError(trouble);
 }
@@ -73,15 +76,17 @@ async function exportVideo(
   show: Show,
   shots: readonly Shot[],
   name: string,
-  arrange?: () => void,
+  prepare?: () => void,
 ): Promise<string> {
   try {
     const { encodeVideo } = await import('./video');
-    await putOn(show, 0);
+    // Without its script, the show doesn't take the inputs that a video replays for the presenter's own.
+    const { script: _script, ...unwatched } = show;
+    await putOn(unwatched, 0);
     showError('');
     startVideo();
     stepByFrames(true);
-    arrange?.();
+    prepare?.();
     await show.undo(0);
     // A part that loaded during the export would be missing from the first frames.
     await fetchParts(true);
@@ -135,7 +140,7 @@ async function stageDrawn(): Promise<HTMLElement> {
 /** Removes the export's own progress. A WebGL terminal can't be read back, so it is replaced with its text. */
 function dress(copy: HTMLElement): void {
   copy.dataset['film'] = '';
-  copy.querySelector('.stage-note')?.remove();
+  copy.querySelector('.stage-note')?.replaceChildren();
   const screen = copy.querySelector('.xterm-screen:has(canvas)');
   if (!screen) return;
   const { buffer, rows, options } = frontTerminal().terminal;

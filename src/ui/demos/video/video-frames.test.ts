@@ -19,6 +19,7 @@ test('each shot plays in equal steps, and is held exactly at its end', () => {
     [2, 2_200_000, 1],
     [2, 2_400_000, 38],
   ]);
+  expect(frames.slice(-2).map(({ speed }) => speed)).toEqual([5, 1]);
 });
 
 test('a browser without WebCodecs is told why it can’t export', () => {

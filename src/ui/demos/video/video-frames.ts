@@ -29,7 +29,8 @@ export function framesOf(shots: readonly Shot[]): Frame[] {
       speed,
       count: 1,
     }));
-    return [...playing, { moment, at: to, speed, count: Math.ceil(holdSeconds * FRAME_RATE) }];
+    // As in a pause on the stage, the last frame doesn't stretch the requests' journeys.
+    return [...playing, { moment, at: to, speed: 1, count: Math.ceil(holdSeconds * FRAME_RATE) }];
   });
 }
 

@@ -14,8 +14,8 @@ export class Canceled extends Error {}
 export async function* picturesOf(
   frames: readonly Frame[],
   stage: HTMLElement,
-  camera: () => Promise<HTMLImageElement>,
-): AsyncGenerator<HTMLImageElement> {
+  camera: () => Promise<HTMLCanvasElement>,
+): AsyncGenerator<HTMLCanvasElement> {
   for (const [i, { moment, at, speed, count }] of frames.entries()) {
     if (!useStage.getState().isRecordingVideo) throw new Canceled();
     advanceVideo(moment, Math.floor((100 * i) / frames.length));

@@ -21,7 +21,7 @@ export interface Video {
 
 /** Encodes one frame per picture. If `pictures` throws, the video is discarded. */
 export async function encodeVideo(
-  pictures: AsyncIterable<HTMLImageElement>,
+  pictures: AsyncIterable<HTMLCanvasElement>,
   shape: { readonly width: number; readonly height: number },
   frameRate: number,
 ): Promise<Video> {
@@ -37,11 +37,12 @@ export async function encodeVideo(
   const output = new Output({ format, target: new BufferTarget() });
   const canvas = Object.assign(document.createElement('canvas'), { width, height });
   const context = canvas.getContext('2d', { alpha: false })!;
+  context.imageSmoothingQuality = 'high';
   const source = new CanvasSource(canvas, { codec, bitrate });
   output.addVideoTrack(source, { frameRate });
   await output.start();
   try {
-    let drawn: HTMLImageElement | undefined;
+    let drawn: HTMLCanvasElement | undefined;
     let frame = 0;
     for await (const picture of pictures) {
       if (picture !== drawn) context.drawImage(picture, 0, 0, width, height);

@@ -10,5 +10,7 @@ export const highlightOf = ({ highlight }: Pick<Beat, 'highlight'>, leader: stri
   highlight.replace(/^(?!service:|load:)(\w+):leader\b/, `$1:${leader}`);
 
 /** A timer would give away the answer to a beat's question. */
+export const showsTimers = (caption: string): boolean => !caption.endsWith('?');
+
 export const sceneFor = ({ text }: { readonly text: string }, scene: Scene): Scene =>
-  text.endsWith('?') ? { ...scene, timers: [] } : scene;
+  showsTimers(text) ? scene : { ...scene, timers: [] };

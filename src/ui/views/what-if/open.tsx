@@ -10,6 +10,7 @@ import { currentMode } from '../../state/cluster';
 import { noteWhatIf, showError } from '../../state/page-store';
 import { sourceFor } from './ahead';
 import type { Runs } from './play-runs';
+import { remote } from './remote';
 import { RunsDialog } from './RunsDialog';
 import { pageSource, type Source } from './sources';
 import { WhatIfDialog } from './WhatIfDialog';
@@ -44,10 +45,12 @@ function show(source: Source, dialog: (close: () => void) => ReactNode): void {
   const place = document.body.appendChild(document.createElement('div'));
   noteWhatIf(true);
   const close = () => {
+    remote.close = undefined;
     noteWhatIf(false);
     root.unmount();
     place.remove();
     source.close();
   };
+  remote.close = close;
   const root = renderRoot(place, () => <Boundary name={t`The what-if`}>{dialog(close)}</Boundary>);
 }

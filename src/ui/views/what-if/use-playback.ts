@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import { FRAME_US } from '../../../host';
 import type { Fork } from '../../../model';
+import { remote } from './remote';
 
 /** Playback takes at most this long. */
 const PLAY_MS = 12_000;
@@ -26,6 +27,12 @@ export function usePlayback(last: number, forks: readonly Fork[] | undefined) {
     const timer = setInterval(() => setFrame((at) => Math.min(last, at + 1)), ms);
     return () => clearInterval(timer);
   }, [canAdvance, last, ms]);
+  // A second press leaves, even if the simulation hasn't got that far.
+  const canFinish = wanted < last;
+  useEffect(() => {
+    remote.finish = canFinish ? () => setFrame(last) : undefined;
+    return () => void (remote.finish = undefined);
+  }, [canFinish, last]);
   const toggle = () => {
     setPlaying(!isPlaying);
     setFrame(frame === last ? 0 : frame);

@@ -1,0 +1,188 @@
+/** The stage under random keys: its position alone decides the cluster, the picture and the caption. */
+import { act, fireEvent, render, waitFor } from '@testing-library/react';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { expectText } from '../../../testing/dom';
+import { readGolden } from '../../../testing/compatibility/golden';
+import { fc } from '../../../testing/properties';
+import { demoNamed } from '../../../host';
+import { positionOf, putOn, stageSettled, useStage } from '../../lab-state/stage-store';
+import { followBranches } from '../../state/branches';
+import { simulated, startSession } from '../../state/cluster';
+import { currentModel } from '../../state/cluster-store';
+import { sleep, syncState } from '../../state/cluster-waits';
+import { momentIn } from '../../state/run/moment';
+import { readRun } from '../../state/run/read-run';
+import type { SharedRun } from '../../state/run/run-link';
+import { followSeeks, runSoFar, seeksFinished } from '../../state/seek';
+import { showDemo } from './demo-show';
+import { presentMoment } from './present-moment';
+import { showShared } from './shared-show';
+import { Stage } from './Stage';
+
+const SLOW = { tags: ['slow'], timeout: 200_000 };
+const HASTE = 8;
+
+beforeAll(async () => {
+  await startSession({ nodes: 1, seed: 1, kind: 'inline', paused: true });
+  followSeeks();
+  followBranches();
+  const setSpeed = simulated().setSpeed.bind(simulated());
+  simulated().setSpeed = (speed) => setSpeed(speed * HASTE);
+});
+afterAll(() => simulated().stop());
+
+const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key });
+const position = () => positionOf(useStage.getState());
+const caption = () => document.querySelector('.stage-caption')!.textContent;
+const powered = () => currentModel().nodes.map(({ power }) => power);
+
+async function settle(): Promise<void> {
+  await stageSettled();
+  await seeksFinished();
+  await syncState();
+  await act(() => sleep(0));
+}
+
+async function pressAll(...keys: string[]): Promise<void> {
+  for (const key of keys) press(key);
+  await settle();
+}
+
+async function seen() {
+  await settle();
+  return {
+    cluster: await simulated().traceHash(),
+    caption: caption(),
+    picture: document.querySelector('.scene-picture')?.outerHTML.replace(/_r_\w+_/g, ''),
+    isAsking: useStage.getState().isAsking,
+  };
+}
+
+async function open(name: string): Promise<void> {
+  history.replaceState(null, '', '/?stage');
+  render(<Stage />);
+  await showDemo(demoNamed(name)!);
+  await settle();
+}
+
+const KEYS = ['ArrowRight', 'ArrowRight', 'PageDown', 'ArrowLeft', 'Home', ...'kimrpxlb'];
+/** `click` is a fault that doesn't come from a key. */
+const PRESSES = fc.array(fc.tuple(fc.constantFrom(...KEYS, 'click'), fc.constantFrom(0, 0, 60)), {
+  maxLength: 10,
+});
+
+async function pressRandomKeys(name: string, numRuns: number): Promise<void> {
+  await open(name);
+  const { beats, whatIf } = demoNamed(name)!;
+  const scripted = [await seen()];
+  for (let i = 0; i < beats.length + Number(whatIf !== ''); i++) {
+    press('ArrowRight');
+    scripted.push(await seen());
+  }
+  expect(scripted.slice(1).filter((each) => each.caption === '' || !each.picture)).toEqual([]);
+  const last = fc.constantFrom('ArrowRight', 'ArrowLeft');
+  const property = fc.asyncProperty(PRESSES, last, async (presses, final) => {
+    for (const [key, ms] of presses) {
+      if (key === 'click') await simulated().chaos('crash node3');
+      // In the list, next would choose another show.
+      else press(useStage.getState().panel ? 'l' : key);
+      if (ms > 0) await sleep(ms);
+    }
+    // Panels and the what-if take a press to leave.
+    if (document.querySelector('.what-if')) press('ArrowLeft');
+    if (useStage.getState().panel) press('l');
+    press(final);
+    if (document.querySelector('.what-if')) press('ArrowLeft');
+    const now = await seen();
+    // The title covers the cluster.
+    if (position() >= 0) expect(now).toEqual(scripted[position() + 1]);
+  });
+  await fc.assert(property, { seed: 1, numRuns, endOnFailure: true });
+}
+
+test('after random keys, next or back shows what the script shows there', SLOW, async () => {
+  await pressRandomKeys('worker-crash', 25);
+});
+
+test.each(['power-cut', 'two-leaders'])('so it does in %s', SLOW, async (name) => {
+  await pressRandomKeys(name, 15);
+});
+
+test('a fault of the speaker’s own ends the script and its caption, until the next move', async () => {
+  await open('worker-crash');
+  await pressAll('ArrowRight', 'ArrowRight', 'ArrowLeft');
+  const first = await seen();
+  await pressAll('k');
+  await waitFor(() => expect(caption()).toContain('node1 powers off'));
+  expect(powered()).toEqual(['off', 'on', 'on']);
+  await pressAll('ArrowRight', 'ArrowLeft');
+  expect(await seen()).toEqual(first);
+  expect(location.search).toBe('?stage=worker-crash&beat=1');
+
+  await simulated().chaos('crash node3');
+  await waitFor(() => expect(caption()).toContain('node3 powers off'));
+  await sleep(100);
+  expect(powered()).toEqual(['on', 'on', 'off']);
+});
+
+test('next and back reach and leave the list and the what-if', SLOW, async () => {
+  await open('worker-crash');
+  await pressAll('ArrowLeft');
+  expect(document.activeElement!.textContent).toBe('Return to “Worker crash”');
+  await pressAll(...Array<string>(10).fill('ArrowRight'));
+  await waitFor(() => expect(document.querySelector('.what-if')).not.toBeNull());
+  await pressAll('PageUp');
+  expect([document.querySelector('.what-if'), position()]).toEqual([null, 7]);
+  await pressAll('PageDown');
+  await expectText('Simulating');
+  await pressAll('PageDown');
+  await pressAll('PageDown');
+  expect([document.querySelector('.what-if'), useStage.getState().panel]).toEqual([
+    null,
+    'programme',
+  ]);
+});
+
+test('the address opens a demo at its beat', SLOW, async () => {
+  await putOn(undefined);
+  history.replaceState(null, '', '/?stage=worker-crash&beat=4');
+  render(<Stage />);
+  await vi.waitFor(() => expect(caption()).toContain('still counts six'), 30_000);
+  expect(location.search).toBe('?stage=worker-crash&beat=4');
+});
+
+/** Opens the moment as a page does that has never seen its run. */
+async function openShared({ run, moment }: Pick<SharedRun, 'run' | 'moment'>): Promise<void> {
+  await putOn(undefined);
+  await simulated().loadRun(run, 0);
+  await syncState();
+  await simulated().loadRun(run, moment!.from);
+  await showShared(moment!);
+}
+
+test.each(['worker-crash', 'power-cut'])(
+  'each shared beat of %s is as on the stage',
+  SLOW,
+  async (name) => {
+    await open(name);
+    const beats = [];
+    for (const _beat of demoNamed(name)!.beats) {
+      press('ArrowRight');
+      const shown = await seen();
+      const moment = momentIn(JSON.parse(JSON.stringify(presentMoment())));
+      beats.push({ shown, moment, ...(await runSoFar(moment!.to)).shared });
+    }
+    for (const beat of beats) {
+      await openShared(beat);
+      expect(await seen()).toEqual(beat.shown);
+    }
+  },
+);
+
+test('the golden link of a beat keeps its picture', () => {
+  expect((readRun(readGolden('samples', 'beat-link.txt')) as SharedRun).moment).toMatchObject({
+    title: 'Worker crash',
+    caption: 'Requests fail while Swarm still counts six replicas.',
+    look: { view: 'overview', highlight: 'port:node2:8088', hasLoad: false, hasTimers: true },
+  });
+});
