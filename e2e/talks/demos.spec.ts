@@ -137,7 +137,7 @@ test("a teacher's demo is dropped, presented with notes, and exported", async ({
   // The address contains the demo, so it can be shared.
   const other = await context.newPage();
   await other.goto(page.url());
-  await started(other);
+  await expect(caption(other)).toHaveText('node1 crashes.', { timeout: 120_000 });
 });
 
 test('on the stage, a demo ends with the question of its what-if', async ({ page }) => {

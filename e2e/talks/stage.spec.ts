@@ -49,6 +49,7 @@ test('a moment of a failure can be shared as a link and as a video', async ({ pa
   await press(page, ...Array<string>(5).fill('PageDown'));
   await expect(caption(page)).toContainText(/node[23] times out/);
   await expect(page.locator('.stage-skipped')).toHaveText(/\+\d+s/);
+  const picture = (await page.locator('.scene-picture').textContent())!;
   await accessible(page);
   await press(page, 's');
   await page.getByLabel('Caption').fill(words);
@@ -67,11 +68,7 @@ test('a moment of a failure can be shared as a link and as a video', async ({ pa
   const other = await context.newPage();
   await other.goto(link);
   await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
-  await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
-  await expect(other.locator('.raft .board-disc[data-role="leader"]')).toContainText('term 3', {
-    timeout: 120_000,
-  });
-  await expect(other.locator('.stage-time')).toContainText('Paused');
+  await expect(other.locator('.scene-picture')).toHaveText(picture);
 });
 
 /**

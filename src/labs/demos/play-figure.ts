@@ -32,6 +32,10 @@ const PATIENCE_US = 120 * SECOND_US;
 /** The virtual time that one command can take. */
 const SETUP_SECONDS = 120;
 const CONTROL_SECONDS = 60;
+/** This is enough for three rounds of voting. */
+const ELECTION_US = 60 * SECOND_US;
+/** The commands that need a leader. */
+const SWARM_COMMAND = /\bdocker (service|node|stack|secret|config) /;
 /** The status with which a node that is off refuses a command. */
 const NO_CONNECTION = 255;
 
@@ -56,8 +60,25 @@ function nodeForCommands({ screens }: Pick<LabView, 'screens'>): string {
 export const playSetup = (script: string, cluster: FigureCluster) =>
   playScript(script, driverOf(cluster, SETUP_SECONDS));
 
-export const playControl = async (script: string, cluster: FigureCluster) =>
-  playScript(script, driverOf(cluster, CONTROL_SECONDS), nodeForCommands(await cluster.view()));
+export async function playControl(script: string, cluster: FigureCluster) {
+  if (SWARM_COMMAND.test(script)) await awaitElection(cluster);
+  const node = nodeForCommands(await cluster.view());
+  return playScript(script, driverOf(cluster, CONTROL_SECONDS), node);
+}
+
+/** Whether a majority of the managers is running, but none of them leads. */
+function isElecting({ screens }: Pick<LabView, 'screens'>): boolean {
+  const running = Object.values(screens).flatMap(
+    ({ power, raft }) => (power === 'on' && raft) || [],
+  );
+  return !leaderOf(screens) && running.some(({ members }) => 2 * running.length > members.length);
+}
+
+/** An election can outlast Docker's deadline, and a reader would take that error for a lost quorum. */
+async function awaitElection(cluster: FigureCluster): Promise<void> {
+  for (let waited = 0; waited < ELECTION_US && isElecting(await cluster.view()); waited += POLL_US)
+    await cluster.pass(POLL_US);
+}
 
 async function playScript(
   script: string,

@@ -23,6 +23,8 @@ export interface Watch {
 interface SideRequest extends ForkRequest {
   readonly actions: readonly (ForkAction & { readonly isChange?: boolean })[];
   readonly view?: WhatIf['view'];
+  /** The commands of both sides, which tell what they compare. */
+  readonly script?: readonly string[];
 }
 
 function requestFor(whatIf: WhatIf, isChanged: boolean, value: number): SideRequest {
@@ -30,7 +32,8 @@ function requestFor(whatIf: WhatIf, isChanged: boolean, value: number): SideRequ
   const { view } = whatIf;
   const own = actions.filter(({ isChange }) => isChanged || !isChange);
   const look = { node: DISK_LOOK.node, path: DISK_LOOK.request.path };
-  return { actions: own, from, to, view, ...(view === 'Layers' && { look }) };
+  const script = actions.map(({ text }) => text);
+  return { actions: own, from, to, view, script, ...(view === 'Layers' && { look }) };
 }
 
 /** One side of a what-if, which keeps its progress and its recording so far. */
@@ -40,7 +43,7 @@ class Side {
   readonly read: (recording: ForkRecording) => Fork;
 
   constructor(private readonly request: SideRequest) {
-    this.read = forkReader(request.view);
+    this.read = forkReader(request.view, request.script);
   }
 
   async play(host: SimulatedHost, signal?: AbortSignal, tell?: () => void): Promise<Fork> {

@@ -70,7 +70,7 @@ export const secondsWithoutLeader = (frames: readonly Scene[]): number =>
   secondsOf(frames.filter((frame) => !frame.acceptsWrites));
 
 /** The number used to compare what-if results. It measures what a user of that cluster would notice first. */
-export function damageOf({ frames, beliefs, builds, health }: Fork): {
+export function damageOf({ frames, beliefs, builds, health, app }: Fork): {
   readonly value: number;
   readonly unit: string;
 } {
@@ -93,9 +93,9 @@ export function damageOf({ frames, beliefs, builds, health }: Fork): {
     return { value: Math.round(bytes / 1e6), unit: english`Megabytes in writable layers` };
   }
   if (requests) return { value: requests.failed, unit: english`Failed requests` };
-  return hasContainers(frames[0]!)
+  return hasContainers(frames[0]!, app)
     ? {
-        value: secondsOf(frames.filter((frame) => !hasContainers(frame))),
+        value: secondsOf(frames.filter((frame) => !hasContainers(frame, app))),
         unit: english`Seconds without a running container`,
       }
     : { value: secondsWithoutLeader(frames), unit: english`Seconds without a leader` };

@@ -167,5 +167,7 @@ export interface Scene {
     readonly answered: number;
     readonly failed: number;
     readonly seconds: readonly (readonly [answered: number, failed: number])[];
+    /** The seconds that the chart has room for, if those are more than usual. */
+    readonly span?: number;
   };
 }

@@ -4,14 +4,17 @@ import type { ForkRecording } from '../../host';
 import type { ClusterModel, ContainerFacts } from '../cluster/facts';
 import { modelOf } from '../cluster/model';
 import { beliefsOf, type Beliefs } from './beliefs';
+import { comparedApp } from './compared-app';
 import { layersOf } from './layers';
 import { fromOlderScene, type OlderScene } from './older';
-import { sceneOf, withLoad } from './scene';
+import { requestsOf, sceneOf, withLoad } from './scene';
 import type { Scene } from './facts';
 
 export interface Fork extends Pick<ForkRecording, 'commands' | 'builds' | 'forkMs'> {
   /** One scene for every `FRAME_US` of virtual time. */
   readonly frames: readonly Scene[];
+  /** The name of the service or container that is compared. */
+  readonly app?: string | undefined;
   readonly beliefs?: Beliefs;
   /** The time to answer of all the requests that were answered. */
   readonly time?: AnswerTime | undefined;
@@ -24,16 +27,21 @@ type View = 'Gossip' | 'Build' | 'Layers' | 'Health';
 
 /**
  * Returns a reader for one recording, which may have grown since its last call. Each scene is derived once. A fork
- * has `beliefs`, `builds` or `health` only if its view is about them.
+ * has `beliefs`, `builds` or `health` only if its view is about them. `script` has the texts of its actions.
  */
-export function forkReader(view?: View): (recording: ForkRecording) => Fork {
+export function forkReader(
+  view?: View,
+  script: readonly string[] = [],
+): (recording: ForkRecording) => Fork {
   const models: ClusterModel[] = [];
   const scenes: Scene[] = [];
+  let app: string | undefined;
   return ({ reports, frames: older, commands, builds = [], looks = [], forkMs }) => {
     for (const report of reports?.slice(models.length) ?? []) {
       const model = modelOf(report, models.at(-1));
       models.push(model);
-      const scene = view === 'Gossip' ? sceneOf(model, '', 'gossip') : sceneOfTraffic(model);
+      app ??= comparedApp(model, script);
+      const scene = view === 'Gossip' ? sceneOf(model, '', 'gossip') : sceneOfApp(model, app);
       const layers = layersOf(model, looks[scenes.length]);
       scenes.push({ ...scene, now: report.now ?? 0, ...(layers && { layers }) });
     }
@@ -41,6 +49,7 @@ export function forkReader(view?: View): (recording: ForkRecording) => Fork {
       frames: reports ? [...scenes] : (older as readonly OlderScene[]).map(fromOlderScene),
       commands,
       forkMs,
+      app,
       time: models.at(-1)?.requests?.report.time,
       ...(view === 'Build' && { builds }),
       ...(view === 'Gossip' && reports && { beliefs: beliefsOf(models) }),
@@ -61,10 +70,8 @@ function healthOf(models: readonly ClusterModel[]): NonNullable<Fork['health']> 
 export const isShortOfCpu = (forks: readonly Fork[] = []): boolean =>
   forks.some(({ frames }) => frames.some(({ load }) => load?.isShortOfCpu));
 
-/** A what-if is about the service that gets the requests. */
-function sceneOfTraffic(model: ClusterModel): Scene {
-  const service = model.services.find(({ ports }) =>
-    ports.includes(model.requests?.report.port ?? 0),
-  );
-  return withLoad(sceneOf(model, service && `service:${service.name}`), model);
+/** Its charts keep every second, because they cover the whole comparison. */
+function sceneOfApp(model: ClusterModel, app: string | undefined): Scene {
+  const scene = withLoad(sceneOf(model, app && `service:${app}`), model, Infinity);
+  return model.requests ? { ...scene, requests: requestsOf(model.requests, Infinity) } : scene;
 }

@@ -75,9 +75,9 @@ export function stillOf(scene: Scene, now: number): Scene {
 }
 
 /** Adds the load to the scene of that model. */
-export function withLoad(scene: Scene, model: ClusterModel): Scene {
+export function withLoad(scene: Scene, model: ClusterModel, span = STRIP_SECONDS): Scene {
   const seconds = model.requests?.report.seconds ?? [];
-  const from = Math.max(seconds[0]?.second ?? 0, (seconds.at(-1)?.second ?? 0) + 1 - STRIP_SECONDS);
+  const from = Math.max(seconds[0]?.second ?? 0, (seconds.at(-1)?.second ?? 0) + 1 - span);
   return { ...scene, load: sceneLoadOf(model, from) };
 }
 
@@ -107,13 +107,17 @@ function worstLink({ faulty }: NetworkFacts): SceneNote | undefined {
   return { kind: 'delay', us: Math.max(...open.map(({ delayUs }) => delayUs)) };
 }
 
-function requestsOf({ answered, failed, report: { port, seconds } }: RequestFacts) {
+/** `span` is the number of seconds to keep. */
+export function requestsOf(
+  { answered, failed, report: { port, seconds } }: RequestFacts,
+  span = STRIP_SECONDS,
+) {
   return {
     port,
     answered,
     failed,
     seconds: seconds
-      .slice(-STRIP_SECONDS)
+      .slice(-span)
       .map((second) => [sumOfCounts(second.answered), sumOfCounts(second.failed)] as const),
   };
 }

@@ -17,9 +17,11 @@ import { TerminalPanel } from '../terminal/TerminalPanel';
 import { useFoldsPicture } from '../terminal/use-work';
 import { CALLS } from './calls';
 import './embed.css';
+import { useMistakes } from './mistakes';
 import type { EmbedOptions } from './options';
 import { stopTime, usePace } from './pace';
-import { beginAgain } from './start-state';
+import { noteReset } from './reader-input';
+import { beginAgain, startedAt } from './start-state';
 import { LanguageMenu } from '../kit/translation/LanguageMenu';
 
 const WebPage = lazyPart(() => import('../terminal/web/WebPage').then((m) => m.WebPage));
@@ -56,8 +58,23 @@ export function Embedded({ options }: { readonly options: EmbedOptions }) {
           {t`The cluster stopped. ${translated(failure)}`}
         </p>
       )}
+      <Mistakes />
       <Why isFloating />
       <Foot caption={caption} />
+    </div>
+  );
+}
+
+function Mistakes() {
+  const mistakes = useMistakes();
+  if (mistakes.length === 0) return null;
+  return (
+    <div className="embed-failure" role="alert" lang="en">
+      {mistakes.map(({ attribute, text }) => (
+        <p key={attribute + text}>
+          <code>{attribute}</code>: {text}
+        </p>
+      ))}
     </div>
   );
 }
@@ -85,7 +102,7 @@ function Foot({ caption }: { readonly caption: string }) {
       <button
         type="button"
         title={t`Return to the initial state`}
-        onClick={() => void beginAgain()}
+        onClick={() => void beginAgain().then(() => noteReset(startedAt()))}
       >
         <RotateCcw size={14} aria-hidden /> <span className="embed-label">{t`Start over`}</span>
       </button>

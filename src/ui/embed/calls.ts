@@ -8,7 +8,8 @@ import type { ClusterCalls } from './protocol';
 import { screenOf, sessionOf } from './hands';
 import { stopTime, whileItRuns } from './pace';
 import { play } from './play';
-import { beginAgain, goTo, startedAt } from './start-state';
+import { noteScripted } from './reader-input';
+import { beginAgain, goTo, hasLeftStart, startedAt } from './start-state';
 import { forgetPrinted, waitFor } from './wait-for';
 
 /** The same calls, which may be asynchronous. */
@@ -24,6 +25,7 @@ export const CALLS: Omit<Calls, 'theme' | 'lang'> = {
   type: (node, text) => {
     const session = sessionOf(node);
     forgetPrinted(node);
+    noteScripted(text);
     session.type(text.replaceAll('\n', '\r'));
   },
   run: (node, command) => {
@@ -48,8 +50,17 @@ export const CALLS: Omit<Calls, 'theme' | 'lang'> = {
     stopTime(false);
   },
   play: (commands) => whileItRuns(() => play(commands, usePage.getState().terminal)),
-  seek: (seconds) => goTo(Math.round(seconds * 1_000_000)),
+  seek: (seconds) => {
+    // untranslated: an error of the embed API
+    if (!Number.isFinite(seconds) || seconds < 0)
+      throw new Error(`can't seek to ${seconds} seconds`);
+    return goTo(Math.round(seconds * 1_000_000));
+  },
   reset: beginAgain,
   link,
-  keep: async () => ({ link: await link(), begun: startedAt() }),
+  keep: async () => {
+    // untranslated: an error of the embed API
+    if (hasLeftStart()) throw new Error('the run no longer has its initial state');
+    return { link: await link(), begun: startedAt() };
+  },
 };

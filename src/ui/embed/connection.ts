@@ -7,6 +7,7 @@ import { askForLanguage } from '../kit/translation/choice';
 import { showTheme } from '../state/page-store';
 import type { ClusterEvents } from './embed-api';
 import type { Call, ClusterCalls, FrameMessage } from './protocol';
+import { onTurnKeys } from './turn-keys';
 
 export type Emit = <Name extends keyof ClusterEvents>(
   name: Name,
@@ -31,7 +32,7 @@ export function connect(
   addEventListener('message', ({ source, data, ports: [port] }) => {
     if (source !== parent || data !== 'drydock: port' || !port) return;
     const emit = serve(port, { ...calls, ...PAGE_CALLS }, started);
-    if (query.has('turns')) passTurns(emit);
+    if (query.has('turns')) onTurnKeys((by) => emit('turn', { by }));
     onPort?.(emit);
   });
   parent.postMessage('drydock: here', '*');
@@ -59,15 +60,4 @@ function serve(port: MessagePort, calls: Calls, started: Promise<void> | undefin
     }
   };
   return (event, detail) => tell({ event, detail });
-}
-
-function passTurns(emit: Emit): void {
-  const turn = (press: KeyboardEvent) => {
-    const by = { PageDown: 1, PageUp: -1 }[press.key] as 1 | -1 | undefined;
-    if (by === undefined) return;
-    press.preventDefault();
-    press.stopPropagation();
-    emit('turn', { by });
-  };
-  addEventListener('keydown', turn, true);
 }

@@ -11,6 +11,7 @@ import { followSeeks } from '../state/seek';
 import { reopen } from '../runs/way-back';
 import { followLargeCluster } from '../views/large/follow-lazily';
 import { Embedded } from './Embedded';
+import { checkAttributes } from './mistakes';
 import { embedOptions } from './options';
 import { firstWanted, keepPace, watchSight } from './pace';
 import { listenToPage } from './port';
@@ -22,6 +23,8 @@ export function draw(place: HTMLElement): void {
   const options = embedOptions(location);
   if (options.view) setView(options.view);
   showTerminal(options.node);
+  const hasRun = typeof options.run === 'object';
+  checkAttributes(new URLSearchParams(location.search), hasRun ? Infinity : options.session.nodes);
   watchPage();
   watchSight();
   const started = firstWanted().then(async () => {

@@ -295,10 +295,15 @@ class Cluster extends HTMLElement implements DrydockCluster {
     const query = address.searchParams;
     query.set('embed', '1');
     query.set('theme', this.theme());
-    for (const name of ASKED) {
+    // The iframe shows the mistakes in all attributes.
+    for (const name of [...ASKED, 'theme', 'height', 'zoom']) {
       const value = this.getAttribute(name);
       if (value !== null) query.set(name, value);
     }
+    const others = this.getAttributeNames().filter(
+      (name) => !query.has(name) && !/^(data|aria)-/.test(name),
+    );
+    if (others.length > 0) query.set('others', others.join(' '));
     const { kept } = this;
     const run = kept?.link ?? this.getAttribute('run');
     if (kept) query.set('begun', String(kept.begun));

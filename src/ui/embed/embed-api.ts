@@ -45,7 +45,11 @@ export interface ClusterEvents {
   readonly leader: { readonly node: string | undefined };
   /** A node or a service changed. */
   readonly change: ClusterState;
-  /** With the `turns` attribute: PageDown (1) or PageUp (-1) was pressed inside the element. */
+  /** The reader pressed a key in a terminal, changed the cluster, or started over. `seconds` is just before that. */
+  readonly interact: { readonly kind: 'key' | 'change' | 'reset'; readonly seconds: number };
+  /** An attribute is invalid, or a line of `commands` failed. */
+  readonly problem: { readonly attribute: string; readonly text: string };
+  /** With the `turns` attribute: a key for next (1) or back (-1) was pressed inside the element. */
   readonly turn: { readonly by: 1 | -1 };
 }
 
@@ -71,7 +75,10 @@ export interface DrydockCluster extends HTMLElement {
   pause(): Promise<void>;
   /** Resumes, optionally at a new `speed`: 10 is ten times as fast, and Infinity is as fast as possible. */
   resume(speed?: number): Promise<void>;
-  /** Types commands at the current speed. The syntax is that of the `commands` attribute. */
+  /**
+   * Types commands at the current speed. The syntax is that of the `commands` attribute. Rejects at the first line
+   * that fails, and when `seek` or `reset` cancels it.
+   */
   play(commands: string): Promise<void>;
   /** Seeks backward or forward to that second of virtual time. */
   seek(seconds: number): Promise<void>;

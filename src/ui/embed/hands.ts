@@ -7,6 +7,7 @@ import { currentModel, useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';
 import { terminalOf, type TerminalSession } from '../terminal/terminal-session';
 import { promptWatcher } from './prompt-watcher';
+import { noteScripted } from './reader-input';
 
 /** How long to wait for a command, in virtual time. */
 const PATIENCE_US = 120_000_000;
@@ -20,17 +21,22 @@ export function sessionOf(node: string, slot = 0): TerminalSession {
 }
 
 /** Types a command at the next prompt, and resolves when the next command can follow. */
-export const typeLine: ScriptDriver['type'] = async ({ shell, text, typed }) => {
+export async function typeLine(
+  { shell, text, typed }: Omit<Parameters<ScriptDriver['type']>[0], 'kind'>,
+  signal: AbortSignal,
+): Promise<void> {
   const session = sessionOf(shell.node, shell.slot);
   const isReady = promptWatcher(session);
   if (typed !== 'program') await settled(session, isReady, PATIENCE_US);
+  signal.throwIfAborted();
+  noteScripted(text);
   let unsent = text.split('\n').length;
   const feed = session.terminal.onLineFeed(() => unsent--);
   session.type(keysOfLine(text));
   if (typed !== 'moment')
     await settled(session, () => !session.isOpen || (unsent <= 0 && isReady()), PATIENCE_US);
   feed.dispose();
-};
+}
 
 /** Resolves when the condition holds, or after `most` microseconds of virtual time. */
 function settled({ terminal }: TerminalSession, holds: () => boolean, most: number): Promise<void> {

@@ -30,16 +30,20 @@ export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>
   query.set('host', 'pool');
   query.set('lab', query.get('lab') ?? '');
   if (saved) query.set('nodes', String(saved.scenario.nodes));
-  const words = (query.get('view') ?? 'terminal').split(/[\s,+]+/);
+  const words = (query.get('view') ?? 'terminal').toLowerCase().split(/[\s,+]+/);
   const view = words.map(viewNamed).find(Boolean);
   const speed = Number(query.get('speed') ?? 1);
   const at = Number(query.get('at') ?? NaN);
   const begun = query.get('begun');
+  // The embed reports wrong attributes itself.
+  const { warning: _warning, ...session } = optionsFromAddress(`?${query}`, hash);
+  const node = query.get('node') ?? '';
   return {
-    session: { ...optionsFromAddress(`?${query}`, hash), kind: 'shared' },
+    session: { ...session, kind: 'shared' },
     view,
     hasTerminal: view === undefined || words.includes('terminal'),
-    node: query.get('node') ?? 'node1',
+    node:
+      Number(/^node([1-9]\d*)$/.exec(node)?.[1]) <= nodesIn(saved, session.nodes) ? node : 'node1',
     commands: query.get('commands') ?? '',
     speed: speed > 0 ? speed : 1,
     caption: query.get('caption') ?? '',
@@ -48,6 +52,9 @@ export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>
     begun: begun === null ? undefined : Number(begun),
   };
 }
+
+/** A saved run may have added nodes. */
+const nodesIn = (saved: ReturnType<typeof parseRun>, nodes: number) => (saved ? Infinity : nodes);
 
 function runIn(hash: string): EmbedOptions['run'] {
   if (hash.startsWith('#run=')) return readRun(hash);

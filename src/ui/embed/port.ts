@@ -4,7 +4,9 @@ import { useCommands } from '../state/command-store';
 import { leaderName } from '../state/session';
 import { CALLS } from './calls';
 import { clusterState } from './cluster-state';
+import { useMistakes } from './mistakes';
 import { whileItRuns } from './pace';
+import { watchReader } from './reader-input';
 import { connect, type Emit } from './connection';
 import type { ClusterState } from './embed-api';
 
@@ -16,6 +18,8 @@ export function listenToPage(started: Promise<void>): void {
     // A host page that sends a port needs the cluster to start, even if it isn't visible yet.
     void whileItRuns(() => started).then(() => {
       event('ready', clusterState());
+      for (const mistake of useMistakes.getState()) event('problem', mistake);
+      watchReader((input) => event('interact', input));
       follow(event);
     });
   });

@@ -2,13 +2,18 @@
 import { forgetCommands, knowLines } from '../state/command-store';
 import { host, hostStarted, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+import { syncState } from '../state/cluster-waits';
 import { showError } from '../state/page-store';
 import { repeating } from '../state/seek';
+import { noteMistake } from './mistakes';
 import type { EmbedOptions } from './options';
 import { stopTime, whileItRuns } from './pace';
-import { play } from './play';
+import { cancelPlays, play } from './play';
 
-let begunAt = 0;
+/** Undefined until the initial state is reached. */
+let begunAt: number | undefined;
+/** The run from before a seek that discarded part of its initial state. */
+let initialRun: string | undefined;
 let speed = 1;
 /** Whether the run has inputs after its initial state, which starting over must keep. */
 let isReplay = false;
@@ -32,7 +37,7 @@ export function begin(options: EmbedOptions): Promise<void> {
       try {
         await play(commands, node);
       } catch (error) {
-        showError(error instanceof Error ? error.message : String(error));
+        noteMistake({ attribute: 'commands', text: (error as Error).message });
       }
     }
     // The reader has done nothing yet.
@@ -45,20 +50,27 @@ export function begin(options: EmbedOptions): Promise<void> {
 
 /** Returns to the initial state. */
 export async function beginAgain(): Promise<void> {
-  await goTo(begunAt);
+  if (begunAt === undefined) return;
+  await goTo(begunAt, initialRun);
   host().setSpeed(speed);
 }
 
-/** Seeks to `at` and resumes, discarding all later input. */
-export async function goTo(at: number): Promise<void> {
+/** Seeks to `at`, in `run` if one is given, and resumes. Later input is discarded, and scripts stop. */
+export async function goTo(at: number, run?: string): Promise<void> {
+  cancelPlays();
   stopTime(true);
-  await repeating(host().seek(at));
+  if (run !== undefined) initialRun = undefined;
+  else if (at < startedAt()) initialRun ??= await host().saveRun();
+  await repeating<unknown>(run === undefined ? host().seek(at) : host().loadRun(run, at));
   // Any input starts a new branch. This one changes nothing.
   if (!isReplay) await host().chaos('list');
+  // The next script's waits start from the page's clock.
+  await syncState();
   stopTime(false);
 }
 
-export const startedAt = (): number => begunAt;
+export const startedAt = (): number => begunAt ?? 0;
+export const hasLeftStart = (): boolean => initialRun !== undefined;
 
 /** At a higher speed, the cluster would run far ahead of the page's updates. */
 const QUICK = 20;

@@ -64,6 +64,12 @@ export class Playhead {
     this.follow();
   }
 
+  /** Returns the cluster to the position, even if it seems to be there. */
+  restore(): void {
+    this.mustReturn = true;
+    this.follow();
+  }
+
   /** Leaves the script, once the moves so far are done. The moment that is playing stops. */
   improvise(action: () => Promise<void>): void {
     this.actions.push(action);

@@ -1,11 +1,11 @@
 /** The stage under random keys: its position alone decides the cluster, the picture and the caption. */
-import { act, fireEvent, render, waitFor } from '@testing-library/react';
+import { fireEvent, render, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { expectText } from '../../../testing/dom';
 import { readGolden } from '../../../testing/compatibility/golden';
 import { fc } from '../../../testing/properties';
 import { demoNamed } from '../../../host';
-import { positionOf, putOn, stageSettled, useStage } from '../../lab-state/stage-store';
+import { positionOf, putOn, showParts, stageSettled, useStage } from '../../lab-state/stage-store';
 import { followBranches } from '../../state/branches';
 import { simulated, startSession } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
@@ -19,15 +19,17 @@ import { presentMoment } from './present-moment';
 import { showShared } from './shared-show';
 import { Stage } from './Stage';
 
-const SLOW = { tags: ['slow'], timeout: 200_000 };
+const SLOW = { tags: ['slow'], timeout: 100_000 };
 const HASTE = 8;
 
 beforeAll(async () => {
   await startSession({ nodes: 1, seed: 1, kind: 'inline', paused: true });
   followSeeks();
   followBranches();
+  // A terminal can't be laid out without a browser.
+  showParts('picture');
   const setSpeed = simulated().setSpeed.bind(simulated());
-  simulated().setSpeed = (speed) => setSpeed(speed * HASTE);
+  simulated().setSpeed = (speed) => setSpeed(Math.min(100, speed * HASTE));
 });
 afterAll(() => simulated().stop());
 
@@ -40,7 +42,7 @@ async function settle(): Promise<void> {
   await stageSettled();
   await seeksFinished();
   await syncState();
-  await act(() => sleep(0));
+  await sleep(20);
 }
 
 async function pressAll(...keys: string[]): Promise<void> {
@@ -97,7 +99,7 @@ async function pressRandomKeys(name: string, numRuns: number): Promise<void> {
     // The title covers the cluster.
     if (position() >= 0) expect(now).toEqual(scripted[position() + 1]);
   });
-  await fc.assert(property, { seed: 1, numRuns, endOnFailure: true });
+  await fc.assert(property, { numRuns, endOnFailure: true });
 }
 
 test('after random keys, next or back shows what the script shows there', SLOW, async () => {

@@ -14,6 +14,7 @@ import { runSoFar } from '../../state/seek';
 import { watchOutages } from '../../views/spread/outages';
 import { embedOptions } from '../options';
 import { keepPace, stopTime, watchSight, whileItRuns } from '../pace';
+import { onTurnKeys } from '../turn-keys';
 import type { FigureFrame, FigureOrder } from './frame';
 import { loadPicture, Picture } from './Picture';
 
@@ -26,7 +27,7 @@ const clusterOf = (isPaused: boolean): FigureCluster => ({
   now: () => useCluster.getState().clock.now,
   nodes: () => currentModel().nodes.map(({ name }) => name),
   view: async () => {
-    if (isPaused) await syncState();
+    await syncState();
     return checkView();
   },
   exec: (node, command, timeoutUs) => simulated().exec({ node, command, timeoutUs }),
@@ -102,8 +103,10 @@ export function draw(place: HTMLElement): void {
   watchPage();
   watchSight();
   // A presenter's remote must turn the slide, even after a click in the picture.
-  addEventListener('keydown', ({ key }: KeyboardEvent) => {
-    if (key.startsWith('Page')) parent.dispatchEvent(new KeyboardEvent('keydown', { key }));
-  });
+  if (parent.document.querySelector('.deck'))
+    onTurnKeys((by) =>
+      // untranslated: key names
+      parent.dispatchEvent(new KeyboardEvent('keydown', { key: by > 0 ? 'PageDown' : 'PageUp' })),
+    );
   start(place, order).catch(({ message }: Error) => order.failed(translated(message)));
 }

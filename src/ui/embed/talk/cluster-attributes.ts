@@ -70,24 +70,39 @@ export function readAttributes(
     const newer = newerName('clusterAttribute', name, format);
     if (newer) report(newer);
     else if (value === undefined && rule) report(`${name} needs a value: ${name}=VALUE`);
-    else if (value === undefined || name === 'view') {
-      for (const view of (value ?? name).toLowerCase().match(/[^\s,+]+/g) ?? []) {
-        if (VIEWS.includes(view)) views.push(view);
-        else report(unknown('view', view, VIEWS));
-      }
-    } else if (!rule)
+    else if (value === undefined || name === 'view') views.push(...wordsOfViews(value ?? name));
+    else if (!rule)
       report(unknown('attribute', written, ['view', ...namesOf('clusterAttribute', format)]));
     else if (isUnclosed) report(`the quote after ${name}= is never closed`);
     else if (value === '' && rule !== ANY) report(`${name} needs a value, with no space after =`);
-    else if (!rule[0](value)) report(`${name} must be ${rule[1]}, not "${value}"`);
+    else if (!rule[0](value)) report(valueMistake(name, value)!);
     else {
       if (name in attributes) report(`${name} is set twice; the last value is used`);
       attributes[name] = value;
     }
   }
+  const view = viewsIn(views.join(' '), report).join(' ');
+  return view === '' ? attributes : { ...attributes, view };
+}
+
+export const ATTRIBUTE_NAMES: readonly string[] = ['view', ...Object.keys(RULES)];
+
+/** The error message for an attribute's value, if it is invalid. */
+export function valueMistake(name: string, value: string): string | undefined {
+  const [isValid, expected] = Object.hasOwn(RULES, name) ? RULES[name as keyof typeof RULES] : ANY;
+  return isValid(value) ? undefined : `${name} must be ${expected}, not "${value}"`;
+}
+
+const wordsOfViews = (text: string) => text.toLowerCase().match(/[^\s,+]+/g) ?? [];
+
+/** The views that the attribute `view` names. Unknown ones are reported and skipped. */
+export function viewsIn(text: string, report: (text: string) => void): string[] {
+  const views = wordsOfViews(text).filter(
+    (view) => VIEWS.includes(view) || report(unknown('view', view, VIEWS)),
+  );
   if (new Set(views.map(viewNamed).filter(Boolean)).size > 1)
     report('a cluster shows one view besides terminal; the first one is used');
-  return views.length > 0 ? { ...attributes, view: views.join(' ') } : attributes;
+  return views;
 }
 
 function unknown(kind: string, word: string, known: readonly string[]): string {

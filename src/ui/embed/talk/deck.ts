@@ -1,4 +1,4 @@
-/** A talk's slide deck. Moments play one at a time, and going back rewinds the cluster. */
+/** A talk's slide deck. Its position is a slide, and a number of that slide's moments. */
 import { inContext, language, onLanguageChange, t } from '../../../i18n';
 import { htmlWithTables } from '../../../labs/markdown';
 import type { DrydockCluster } from '../embed-api';
@@ -7,75 +7,71 @@ import { enliven } from '../figure/live-figure';
 import { figureTexts, showTexts } from '../figure/texts';
 import '../figure/figure.css';
 import { drawDiagram } from './draw-diagram';
-import { isCluster, type Moment, type Piece, type StageCluster, type Talk } from './read-talk';
-import { problemList } from './talk-problems';
-
-/** A moment with the cluster that it belongs to. */
-interface Step extends Moment {
-  readonly cluster: DrydockCluster;
-  /** The cluster's time before this step, in seconds. */
-  before?: number;
-}
+import { isCluster, type Piece, type StageCluster, type Talk } from './read-talk';
+import { mistakeOf, SlideScript, type Caption, type Step } from './slide-script';
+import { ProblemList } from './talk-problems';
 
 interface Slide {
   readonly place: HTMLElement;
   readonly caption: HTMLElement;
-  readonly clusters: readonly DrydockCluster[];
-  readonly steps: readonly Step[];
-  /** The number of steps played. */
-  done: number;
+  readonly script: SlideScript;
 }
 
-/** The speed for catching up to the moment in a link. */
-const QUICK = 20;
 let figureCount = 0;
 
 export class Deck {
   readonly place = document.createElement('main');
+  readonly problems: ProblemList;
   private readonly slides: readonly Slide[];
   private readonly count = document.createElement('footer');
   private at = 0;
-  /** The number of moments to play to reach the one in the URL. */
-  private wanted = 0;
-  /** Moments play in order, however fast keys are pressed. */
-  private last: Promise<unknown> = Promise.resolve();
 
   constructor(talk: Talk) {
     this.place.className = 'deck';
-    this.slides = talk.slides.map(slideOf);
-    this.place.append(...this.slides.map(({ place }) => place), this.count);
-    if (talk.problems.length > 0) this.place.append(problemList(talk.problems));
+    this.problems = new ProblemList(talk.problems);
+    this.slides = talk.slides.map((pieces) => slideOf(pieces, () => this.tell(), this.problems));
+    this.place.append(...this.slides.map(({ place }) => place), this.count, this.problems.place);
     enliven(this.place, { site: './', texts: () => figureTexts(t) });
     this.showLanguage();
     onLanguageChange(() => this.showLanguage());
   }
 
+  /** Back enters a slide at its end, so that it retraces next. */
   turn(by: 1 | -1): void {
-    this.last = this.last.then(() => (by > 0 ? this.next() : this.back())).catch(() => undefined);
+    const { playhead, steps } = this.slide.script;
+    const moment = playhead.wanted + by;
+    if (moment >= 0 && moment <= steps.length) this.show(this.at, moment);
+    else if (this.slides[this.at + by]) this.show(this.at + by, by > 0 ? 0 : Infinity, true);
+    else this.show(this.at, playhead.wanted);
   }
 
   /** `#3.2`: the third slide, after two of its moments. */
   goToAddress(): void {
     const [, slide = '1', done = '0'] = /^#(\d+)(?:\.(\d+))?$/.exec(location.hash) ?? [];
-    const at = Math.min(Math.max(Number(slide), 1), this.slides.length) - 1;
-    const { length } = this.slides[at]!.steps;
-    if (at === this.at && Number(done) === this.slides[at]!.done && this.count.textContent) return;
-    this.wanted = Math.min(Number(done), length);
-    this.show(at);
-    this.last = this.last.then(() => this.catchUp()).catch(() => undefined);
+    this.show(Math.min(Math.max(Number(slide), 1), this.slides.length) - 1, Number(done), true);
   }
 
   goTo(end: 'first' | 'last'): void {
-    this.show(end === 'first' ? 0 : this.slides.length - 1);
+    this.show(end === 'first' ? 0 : this.slides.length - 1, 0);
+  }
+
+  restartSlide(): void {
+    this.slide.script.restart();
+    this.tell();
+  }
+
+  /** Resolves when every slide has caught up with the keys. */
+  async settled(): Promise<void> {
+    for (const { script } of this.slides) await script.playhead.settled();
   }
 
   /** All clusters of the slide that is shown. */
   get clusters(): readonly DrydockCluster[] {
-    return this.slide.clusters;
+    return this.slide.script.clusters;
   }
 
   get elements(): readonly DrydockCluster[] {
-    return this.slides.flatMap(({ clusters }) => clusters);
+    return this.slides.flatMap(({ script }) => script.clusters);
   }
 
   private showLanguage(): void {
@@ -88,62 +84,46 @@ export class Deck {
     return this.slides[this.at]!;
   }
 
-  private async next(): Promise<void> {
-    const { slide, at } = this;
-    const step = slide.steps[slide.done];
-    if (!step) return this.show(Math.min(at + 1, this.slides.length - 1));
-    slide.done++;
-    this.tell();
-    step.before = (await step.cluster.state()).seconds;
-    // Not awaited: a command that never ends must not block the next moment.
-    void step.cluster.play(step.commands).catch(() => undefined);
-  }
-
-  private async back(): Promise<void> {
-    const { slide, at } = this;
-    if (slide.done === 0) return this.show(Math.max(at - 1, 0));
-    const step = slide.steps[--slide.done]!;
-    this.tell();
-    if (step.before !== undefined) await step.cluster.seek(step.before);
-  }
-
-  private async catchUp(): Promise<void> {
-    const { slide, wanted } = this;
-    while (slide.done > wanted) await this.back();
-    while (slide.done < wanted) {
-      const step = slide.steps[slide.done++]!;
-      this.tell();
-      step.before = (await step.cluster.state()).seconds;
-      await step.cluster.resume(QUICK);
-      await step.cluster.play(step.commands);
-      await step.cluster.resume(1);
+  private show(at: number, moment: number, isJump = false): void {
+    if (at !== this.at) {
+      void this.slide.script.playhead.halt();
+      this.problems.place.open = false;
     }
-    this.wanted = 0;
-  }
-
-  private show(at: number): void {
     this.at = at;
-    for (const [i, { place, clusters }] of this.slides.entries()) {
-      place.dataset['place'] = i === at ? 'here' : i === at + 1 ? 'next' : 'away';
+    for (const [i, { place, script }] of this.slides.entries()) {
+      const was = place.dataset['place'];
+      const is = (place.dataset['place'] = i === at ? 'here' : i === at + 1 ? 'next' : 'away');
       place.inert = i !== at;
       // Start the next slide's clusters early, paused.
-      if (i === at + 1) for (const each of clusters) void each.pause().catch(() => undefined);
-      if (i === at) for (const each of clusters) void each.resume().catch(() => undefined);
+      if (is === 'next' && (was ?? 'away') === 'away')
+        for (const each of script.clusters) void each.pause().catch(() => undefined);
+      if (is === 'here')
+        for (const each of script.clusters) void each.resume().catch(() => undefined);
     }
+    const { playhead, steps } = this.slide.script;
+    playhead.goTo(Math.min(moment, steps.length), isJump);
     this.tell();
   }
 
   private tell(): void {
     const { slide, at, slides } = this;
-    const { caption, steps, done } = slide;
-    caption.textContent = steps[done - 1]?.caption ?? '';
+    const { caption, playhead } = slide.script;
+    const text = captionText(caption);
+    // A screen reader would read the same text again.
+    if (slide.caption.textContent !== text) slide.caption.textContent = text;
+    slide.caption.dataset['state'] = caption.state;
     this.count.textContent = `${at + 1} / ${slides.length}`;
-    const moment = Math.max(done, this.wanted);
-    history.replaceState(null, '', `#${at + 1}${moment > 0 ? `.${moment}` : ''}`);
+    const hash = `#${at + 1}${playhead.wanted > 0 ? `.${playhead.wanted}` : ''}`;
+    if (location.hash !== hash) history.replaceState(null, '', hash);
   }
 }
 
-function slideOf(pieces: readonly Piece[]): Slide {
+function captionText(caption: Caption): string {
+  if (caption.state !== 'failed') return caption.state === 'waiting' ? '…' : caption.text;
+  return t`Not as scripted, in line ${caption.line}: ${caption.text}`;
+}
+
+function slideOf(pieces: readonly Piece[], changed: () => void, problems: ProblemList): Slide {
   const place = document.createElement('section');
   const caption = document.createElement('p');
   caption.className = 'caption';
@@ -167,6 +147,9 @@ function slideOf(pieces: readonly Piece[]): Slide {
       place.insertAdjacentHTML('beforeend', figureHtml(piece.block.figure, { id }));
     } else {
       const cluster = elementOf(piece);
+      cluster.addEventListener('problem', ({ detail }) =>
+        problems.add(mistakeOf(detail.text, piece.line)),
+      );
       clusters.push(cluster);
       steps.push(...piece.moments.map((moment) => ({ ...moment, cluster })));
       place.append(cluster);
@@ -179,7 +162,8 @@ function slideOf(pieces: readonly Piece[]): Slide {
   }
   place.dataset['live'] = String(clusters.length > 0);
   if (steps.length > 0) place.append(caption);
-  return { place, caption, clusters, steps, done: 0 };
+  const script = new SlideScript(clusters, steps, changed, (mistake) => problems.add(mistake));
+  return { place, caption, script };
 }
 
 /** The default zoom grows with the window, as the slide's text does. Views with more to show get less of it. */
@@ -208,7 +192,8 @@ function keysText(): string {
     B: inContext('hide the slide')`blank`,
     '+ −': t`text size`,
     P: inContext('verb')`pause`,
-    R: t`restart the slide’s clusters`,
+    R: t`restart the slide`,
+    O: t`open another file`,
     '?': t`keyboard shortcuts`,
   };
   return Object.entries(keys)

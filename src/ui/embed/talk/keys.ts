@@ -30,22 +30,29 @@ const KEYS: ReadonlyMap<string, Action> = new Map<string, Action>([
   ['+', () => resize(1)],
   ['-', () => resize(-1)],
   ['p', stopTime],
-  ['r', (deck) => deck.clusters.forEach((cluster) => void cluster.reset())],
+  ['r', (deck) => deck.restartSlide()],
+  ['o', () => location.assign(location.pathname)],
   ['?', () => root.toggleAttribute('data-help')],
 ]);
 
 export function listenToKeys(deck: Deck): void {
   addEventListener('keydown', (event: KeyboardEvent) => {
-    const action = KEYS.get(event.key);
+    const action = KEYS.get(event.key.length === 1 ? event.key.toLowerCase() : event.key);
     if (!action || event.ctrlKey || event.metaKey || event.altKey) return;
-    // A figure's controls need the arrow keys and Space.
-    const isInFigure = event.target instanceof Element && event.target.closest('.figure');
-    if (isInFigure && !event.key.startsWith('Page')) return;
+    // Sliders and menus need the arrow keys, and a figure's buttons need Space.
+    const own = event.key === ' ' ? '.figure, select' : 'input, select';
+    const isTaken = event.target instanceof Element && event.target.closest(own);
+    if (isTaken && !event.key.startsWith('Page')) return;
     event.preventDefault();
     action(deck);
   });
   for (const cluster of deck.elements)
-    cluster.addEventListener('turn', ({ detail }) => deck.turn(detail.by));
+    cluster.addEventListener('turn', ({ detail }) => {
+      // The other keys work only outside the cluster.
+      cluster.blur();
+      window.focus();
+      deck.turn(detail.by);
+    });
 }
 
 function resize(by: 1 | -1): void {

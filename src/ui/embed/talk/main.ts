@@ -5,6 +5,7 @@ import { t } from '../../../i18n';
 import '../../kit/theme/tokens.css';
 import './stage.css';
 import { readTextFile } from '../../../labs/files';
+import { ownKey } from '../../kit/own-storage';
 import { Deck } from './deck';
 import { listenToKeys } from './keys';
 import { languageBar } from './language-bar';
@@ -13,7 +14,10 @@ import { welcome } from './welcome';
 import { startLanguage } from '../../kit/translation/choice';
 
 const showPage = (page: HTMLElement) => document.querySelector('main')!.replaceWith(page);
-const askForFile = (trouble?: () => string) => showPage(welcome(show, trouble));
+const askForFile = (trouble?: () => string) => showPage(welcome(showFile, trouble));
+
+/** The tab keeps a talk that was opened from a file, so that a reload returns to it. */
+const KEPT = ownKey('drydock.talk');
 
 async function begin(): Promise<void> {
   const dark = matchMedia('(prefers-color-scheme: dark)').matches;
@@ -26,6 +30,8 @@ async function begin(): Promise<void> {
       () => t`The page didn’t load completely, so clusters can’t start. Reload it to try again.`,
     );
   const address = new URLSearchParams(location.search).get('talk');
+  const kept = address === null && location.hash !== '' ? keptFile() : null;
+  if (kept !== null) return void show(kept);
   if (address === null) return askForFile();
   const answer = await fetch(address).catch(() => undefined);
   const isPage = answer?.headers.get('content-type')?.includes('text/html');
@@ -33,13 +39,38 @@ async function begin(): Promise<void> {
   show(await readTextFile(answer));
 }
 
-function show(text: string): void {
+function keptFile(): string | null {
+  try {
+    return sessionStorage.getItem(KEPT);
+  } catch {
+    return null;
+  }
+}
+
+function showFile(text: string): void {
+  // The address may name a talk that couldn't be loaded.
+  const address = new URL(location.href);
+  address.searchParams.delete('talk');
+  history.replaceState(null, '', address);
+  const deck = show(text);
+  try {
+    sessionStorage.removeItem(KEPT);
+    if (deck) sessionStorage.setItem(KEPT, text);
+  } catch {
+    // untranslated: a message for authors
+    deck?.problems.add({
+      line: 1,
+      text: 'the browser can’t store this file, so a reload closes it',
+    });
+  }
+}
+
+function show(text: string): Deck | undefined {
   const talk = readTalk(text);
   if (talk.slides.length === 0) {
     const error = talk.problems.find(({ isError }) => isError);
-    return askForFile(() =>
-      error ? t`Line ${error.line}: ${error.text}.` : t`This file has no slides.`,
-    );
+    askForFile(() => (error ? t`Line ${error.line}: ${error.text}.` : t`This file has no slides.`));
+    return undefined;
   }
   document.title = talk.title;
   const deck = new Deck(talk);
@@ -47,6 +78,7 @@ function show(text: string): void {
   listenToKeys(deck);
   deck.goToAddress();
   addEventListener('hashchange', () => deck.goToAddress());
+  return deck;
 }
 
 /** Talks use the same `<drydock-cluster>` element as embeds. */

@@ -40,9 +40,10 @@ test('slides, clusters and their moments', () => {
       commands: 'docker swarm init\n',
     },
     moments: [
-      { caption: 'The leader loses its power', commands: 'node2$ chaos crash node1\n' },
-      { caption: 'Somebody else leads', commands: '' },
+      { caption: 'The leader loses its power', commands: 'node2$ chaos crash node1\n', line: 11 },
+      { caption: 'Somebody else leads', commands: '', line: 13 },
     ],
+    line: 9,
   });
   // A --- line inside another block doesn't separate slides.
   expect(rest).toContain('---\na: 1');
@@ -56,6 +57,16 @@ test('an unclosed block, and an empty text', () => {
 const F = '```';
 const problemsOf = (text: string) =>
   readTalk(text).problems.map(({ line, text: message }) => `${line}: ${message}`);
+
+test.each([
+  ['chaos crsh node1', '3: "crsh" is not a chaos command; did you mean "crash"?'],
+  ['node2$ chaos crsh node1', '3: "crsh" is not a chaos command; did you mean "crash"?'],
+  ['wiat 8s', '3: there is no command "wiat"; did you mean "wait"?'],
+  ['wait the swram has 3 nodes', expect.stringMatching(/^3: .* is not a check sentence/) as string],
+])('the mistake in %j is listed with its line', (line, problem) =>
+  expect(problemsOf(`${F}cluster\n> One\n${line}\n${F}`)).toEqual([problem]),
+);
+
 const attributesOf = (info: string) => {
   const [[cluster] = []] = readTalk(`${F}cluster ${info}\n${F}`).slides;
   return cluster && isCluster(cluster) ? cluster.attributes : undefined;

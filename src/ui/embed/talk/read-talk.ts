@@ -22,6 +22,7 @@ import {
   type LabProblem,
   type Name,
 } from '../../../labs/markdown';
+import { mistakesIn } from '../../../labs/format/talk-script';
 import { figureWordOf, readFigure, type FigureBlock } from '../figure/read-figure';
 import { readAttributes } from './cluster-attributes';
 import { readDiagram, type Diagram } from './read-diagram';
@@ -31,11 +32,17 @@ export interface Moment {
   readonly caption: string;
   /** As the attribute `commands` has them. */
   readonly commands: string;
+  /** The line of its caption. */
+  readonly line: number;
+  /** Its first error, which keeps it from playing. */
+  readonly mistake?: { readonly line: number; readonly text: string };
 }
 
 export interface StageCluster {
   readonly attributes: Readonly<Record<string, string>>;
   readonly moments: readonly Moment[];
+  /** The line that opens its block. */
+  readonly line: number;
   /** Set if the cluster is a figure, which has no moments. */
   readonly block?: FigureBlock;
 }
@@ -230,20 +237,36 @@ function clusterOf(fence: Fence, { format, isArticle }: Dialect, problems: Probl
   const newer = word && newerName('figureLine', word, format);
   if (newer) problems.advise(start + 1, newer);
   else if (word || isArticle)
-    return { attributes, moments: [], block: readFigure(fence, attributes, problems) };
+    return {
+      attributes,
+      moments: [],
+      line: start + 1,
+      block: readFigure(fence, attributes, problems),
+    };
   if ('show' in attributes) problems.error(start + 1, 'show needs a cluster with controls');
   // A saved run brings its own nodes.
   const nodes = 'run' in attributes ? Infinity : Number(attributes['nodes'] ?? 3);
-  const moments = [{ caption: '', commands: '' }];
+  const moments = [{ caption: '', commands: '', line: start + 1 }];
   for (const [i, line] of lines.entries()) {
-    if (line.startsWith('>')) moments.push({ caption: line.replace(/^> ?/, ''), commands: '' });
+    if (line.startsWith('>'))
+      moments.push({ caption: line.replace(/^> ?/, ''), commands: '', line: start + i + 2 });
     else moments.at(-1)!.commands += `${line}\n`;
     const advice = line.startsWith('>') ? undefined : adviceOn(line.trim(), nodes);
     if (advice !== undefined) problems.advise(start + i + 2, advice);
   }
-  const [first, ...later] = moments;
+  const [first, ...later] = moments.map((moment) => checked(moment, problems));
   const commands = first!.commands.trim() === '' ? {} : { commands: first!.commands };
-  return { attributes: { ...attributes, ...commands }, moments: later };
+  return { attributes: { ...attributes, ...commands }, moments: later, line: start + 1 };
+}
+
+function checked(moment: Moment, problems: Problems): Moment {
+  let mistake: Moment['mistake'];
+  for (const { at, text, isError } of mistakesIn(moment.commands)) {
+    const line = moment.line + 1 + at;
+    problems[isError ? 'error' : 'advise'](line, text);
+    if (isError) mistake ??= { line, text };
+  }
+  return mistake ? { ...moment, mistake } : moment;
 }
 
 /** For a line of a cluster that would fail in front of the audience. */

@@ -22,14 +22,14 @@ const TOTALS_WIDTH = 300;
 const BARS = 40;
 
 export function Requests({
-  requests: { answered, failed, seconds },
+  requests: { answered, failed, seconds, span = BARS },
   clients,
   layout,
   isLit,
 }: Props) {
   const left = layout.sides[0]!.left + 20;
   const width = layout.width - 2 * left;
-  const step = (width - TOTALS_WIDTH) / BARS;
+  const step = (width - TOTALS_WIDTH) / Math.max(BARS, span, seconds.length);
   const height = clients ? LOW_STRIP_HEIGHT : STRIP_HEIGHT;
   const top = clients ? TIMES.top : BOTTOM - height;
   const unit = height / Math.max(1, ...seconds.map(([good, bad]) => good + bad));

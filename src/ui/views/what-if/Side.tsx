@@ -4,7 +4,7 @@ import { formatNumber, t } from '../../../i18n';
 import { SECOND_US } from '../../../lib/base';
 import { FRAME_US } from '../../../host';
 import { secondsWithoutLeader } from '../../../labs/texts';
-import type { Fork } from '../../../model';
+import type { Fork, Scene } from '../../../model';
 import { hasContainers } from '../../../model/scene/outage-cause';
 import { MovingScene } from '../diagram/LiveScene';
 import { ScenePicture } from '../diagram/ScenePicture';
@@ -39,7 +39,11 @@ export function Side(props: Props) {
   const hasTraffic = fork?.frames.at(-1)!.requests !== undefined;
   const hasSwarm = fork?.frames.some(({ quorums }) => quorums.some(Boolean));
   const isAboutRaft =
-    !children && !hasLoad && hasSwarm && !hasTraffic && !fork?.frames.some(hasContainers);
+    !children &&
+    !hasLoad &&
+    hasSwarm &&
+    !hasTraffic &&
+    !fork?.frames.some((scene) => hasContainers(scene));
   const past = fork?.frames.slice(0, frame + 1) ?? [];
   return (
     <section aria-label={title}>
@@ -63,7 +67,7 @@ export function Side(props: Props) {
       ) : fork ? (
         <MovingScene
           moment={{ now: past.at(-1)!.now ?? 0, speed, stretch: 1 }}
-          scene={hasLoad ? past.at(-1)! : { ...past.at(-1)!, load: undefined }}
+          scene={chartedScene(past.at(-1)!, hasLoad, last)}
           view={isAboutRaft ? 'raft' : 'overview'}
           isNarrow
         />
@@ -86,6 +90,17 @@ export function Side(props: Props) {
         ))}
     </section>
   );
+}
+
+/** The scene with a chart that has room for all frames up to `last`. */
+function chartedScene(scene: Scene, hasLoad: boolean, last: number): Scene {
+  const { requests, load } = scene;
+  const span = Math.ceil((last * FRAME_US) / SECOND_US) + 1;
+  return {
+    ...scene,
+    load: hasLoad ? load : undefined,
+    ...(requests && { requests: { ...requests, span } }),
+  };
 }
 
 function lastCommand({ commands }: Fork, from: number, now: number): string {

@@ -30,7 +30,8 @@ export async function playRuns(
   signal?.throwIfAborted();
   const stop = new AbortController();
   signal?.addEventListener('abort', () => stop.abort());
-  const side = (typed: Lines) => ({ origin, typed, actions, from: 0, to: LIMIT_US });
+  const script = [...actions, ...lab, ...own].map(({ text }) => text);
+  const side = (typed: Lines) => ({ origin, typed, actions, script, from: 0, to: LIMIT_US });
   let settled: readonly Fork[] | undefined;
   const hear: Watch['onNews'] = (read) => {
     const news = read();

@@ -1,0 +1,73 @@
+/**
+ * The checks of a talk's script that need no cluster, and the line that its caption waits for.
+ * Untranslated: syntax errors are for authors.
+ */
+import { distance } from '../../lib/base';
+import { helpOn } from '../../sim/loop/chaos/help';
+import { parseScript, problemText, type Action } from '../../sim/script';
+import { parseCheck } from './check';
+
+export interface ScriptMistake {
+  /** The index of the line. */
+  readonly at: number;
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+const KEYWORDS = ['wait', 'chaos'];
+
+const parse = (script: string) =>
+  parseScript(
+    script.split('\n').map((line) => line.trimEnd()),
+    { defaultNode: 'node1', hasOwnConditions: true },
+  );
+
+/** The words of the action, as they would be typed. */
+function wordsOf(action: Action): string[] {
+  if (action.kind === 'chaos') return ['chaos', ...action.line.split(/\s+/)];
+  const isInShell = action.kind === 'command' && action.typed !== 'program';
+  return isInShell ? action.command.text.trim().split(/\s+/) : [];
+}
+
+const waitsForText = (action: Action) =>
+  action.kind === 'wait' && !action.check.script && !parseCheck(action.check.sentence);
+
+function errorOf(action: Action): string | undefined {
+  const [word = '', verb = ''] = wordsOf(action);
+  const meant = KEYWORDS.find((each) => each !== word && distance(word.toLowerCase(), each) <= 1);
+  if (meant && /^\w+$/.test(word)) return `there is no command "${word}"; did you mean "${meant}"?`;
+  // A node answers `chaos limits` itself.
+  if (word !== 'chaos' || !/^\w[\w-]*$/.test(verb) || verb === 'limits') return undefined;
+  try {
+    return void helpOn(verb);
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+export function mistakesIn(script: string): ScriptMistake[] {
+  return parse(script).flatMap(({ at, value }) => {
+    const error = value.kind === 'invalid' ? problemText(value.problem) : errorOf(value);
+    if (error !== undefined) return { at, text: error, isError: true };
+    if (value.kind !== 'wait' || !waitsForText(value)) return [];
+    const text = `"${value.written}" is not a check sentence, so this line waits until a terminal prints that text`;
+    return { at, text, isError: false };
+  });
+}
+
+/**
+ * The number of lines that must succeed before a moment's caption is true. They end with its last fault, or its last
+ * wait that may never end. A final wait for a condition only lets the audience watch.
+ */
+export function linesBeforeCaption(script: string): number {
+  const steps = parse(script);
+  const lastAction = steps.findLastIndex(({ value }) => !/^(wait|pause)$/.test(value.kind));
+  const last = steps.findLastIndex(
+    ({ value }, i) =>
+      value.kind !== 'invalid' &&
+      (wordsOf(value)[0] === 'chaos' ||
+        waitsForText(value) ||
+        (value.kind === 'wait' && i < lastAction)),
+  );
+  return last < 0 ? 0 : (steps[last + 1]?.at ?? script.split('\n').length);
+}

@@ -1,0 +1,57 @@
+/** The reader's own input in an embed, as opposed to that of its scripts. */
+import { SECOND_US } from '../../lib/base';
+import { simulated } from '../state/cluster';
+import { useCommands } from '../state/command-store';
+import type { ClusterEvents } from './embed-api';
+
+type Listener = (input: ClusterEvents['interact']) => void;
+
+const KEPT_LINES = 20;
+
+let listener: Listener | undefined;
+/** The lines that scripts have sent, and that the cluster hasn't reported yet. */
+let scripted: string[] = [];
+
+const squeezed = (line: string) => line.replace(/[\s\\]/g, '');
+
+export function noteScripted(line: string): void {
+  scripted = [...scripted, squeezed(line)].slice(-KEPT_LINES);
+}
+
+export const noteReset = (at: number): void =>
+  listener?.({ kind: 'reset', seconds: at / SECOND_US });
+
+function takeScripted(text: string): boolean {
+  // A command of several lines is reported by one of them.
+  const at = scripted.findIndex((line) => line.includes(squeezed(text)));
+  scripted = scripted.filter((_, i) => i !== at);
+  return at >= 0;
+}
+
+/** Call this once the initial commands have run. */
+export function watchReader(onInput: Listener): void {
+  listener = onInput;
+  scripted = [];
+  let isTouched = false;
+  const onKey = ({ target, key }: KeyboardEvent) => {
+    isTouched = true;
+    const isInTerminal = target instanceof Element && target.closest('.xterm') !== null;
+    if (!isInTerminal || /^(Shift|Control|Alt|Meta|F6)$/.test(key)) return;
+    // The cluster answers this before it gets the key.
+    void simulated()
+      .clock()
+      .then(({ now }) => onInput({ kind: 'key', seconds: now / SECOND_US }));
+  };
+  document.addEventListener('keydown', onKey, true);
+  document.addEventListener('pointerdown', () => (isTouched = true), true);
+  const seen = new Set<number>();
+  /** The reader's commands that haven't changed anything so far. */
+  const own = new Set<number>();
+  useCommands.subscribe(({ commands }) => {
+    for (const { id, at, text, changes, by } of commands) {
+      if (!seen.has(id) && !takeScripted(text) && isTouched && by === undefined) own.add(id);
+      seen.add(id);
+      if (changes && own.delete(id)) onInput({ kind: 'change', seconds: (at - 1) / SECOND_US });
+    }
+  });
+}

@@ -1,0 +1,186 @@
+/** A talk under random keys, with a simulated cluster: its position alone decides the cluster and the caption. */
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import '../../../testing/dom';
+import { fc } from '../../../testing/properties';
+import { SECOND_US } from '../../../lib/base';
+import { followBranches } from '../../state/branches';
+import { simulated, startSession } from '../../state/cluster';
+import { currentModel } from '../../state/cluster-store';
+import { sleep, syncState } from '../../state/cluster-waits';
+import { followSeeks } from '../../state/seek';
+import { CALLS } from '../calls';
+import { checkAttributes, useMistakes } from '../mistakes';
+import { embedOptions } from '../options';
+import { keepPace, usePace, whileItRuns } from '../pace';
+import { watchReader } from '../reader-input';
+import { begin } from '../start-state';
+import { listenToTerminals } from '../wait-for';
+import { Deck } from './deck';
+import { listenToKeys } from './keys';
+import { readTalk } from './read-talk';
+
+const SLOW = { tags: ['slow'], timeout: 200_000 };
+const TALK = `# Title
+
+---
+
+\`\`\`cluster speed=15
+docker volume create first
+> Two volumes
+docker volume create second
+> node3 crashes
+wait 4s
+chaos crash node3
+> No such node
+chaos crash node9
+> node3 is back
+chaos start node3
+wait 1s
+docker volume rm first
+> Misspelled
+chaos crsh node1
+\`\`\`
+
+---
+
+# End
+`;
+const ADDRESSES = ['#1', '#2', '#2.1', '#2.2', '#2.3', '#2.4', '#2.5', '#3'];
+
+/** The element, with the calls that its iframe would serve. */
+class Cluster extends HTMLElement {}
+for (const [name, call] of Object.entries(CALLS))
+  Object.assign(Cluster.prototype, {
+    [name]: async (...words: unknown[]) => (call as (...all: unknown[]) => unknown)(...words),
+  });
+
+let deck: Deck;
+
+beforeAll(async () => {
+  customElements.define('drydock-cluster', Cluster);
+  await startSession({ nodes: 3, seed: 1, kind: 'inline' });
+  followSeeks();
+  followBranches();
+  listenToTerminals();
+  deck = new Deck(readTalk(TALK));
+  const [element] = deck.elements;
+  const query = new URLSearchParams({ commands: element!.getAttribute('commands')!, speed: '15' });
+  await begin(embedOptions({ search: `?${query}`, hash: '' }));
+  void whileItRuns(() => new Promise(() => {}));
+  keepPace();
+  watchReader((detail) => element!.dispatchEvent(new CustomEvent('interact', { detail })));
+  listenToKeys(deck);
+  deck.goToAddress();
+}, 60_000);
+afterAll(() => simulated().stop());
+
+const press = (key: string) => dispatchEvent(new KeyboardEvent('keydown', { key }));
+const caption = () => deck.place.querySelector('[data-place=here] .caption')?.textContent;
+
+async function pressAll(...keys: string[]): Promise<void> {
+  for (const key of keys) press(key);
+  await deck.settled();
+}
+
+async function crashByClick(): Promise<void> {
+  document.dispatchEvent(new Event('pointerdown'));
+  await simulated().chaos('crash node2');
+  await syncState();
+}
+
+/** The state after anything that a moment could still have to do. */
+async function seen() {
+  await deck.settled();
+  if (!location.hash.startsWith('#2')) return { caption: caption() };
+  await simulated().runTo((await simulated().clock()).now + 5 * SECOND_US);
+  await sleep(150);
+  await syncState();
+  const { stdout } = await simulated().attempt({ node: 'node1', command: 'docker volume ls -q' });
+  const off = currentModel().nodes.flatMap(({ name, power }) => (power === 'off' ? name : []));
+  return { caption: caption(), volumes: stdout.trim().split('\n'), off };
+}
+
+test('back cancels what the moment still had to do', async () => {
+  await pressAll('ArrowRight', 'ArrowRight');
+  press('ArrowRight');
+  await sleep(100);
+  expect(caption()).toBe('…');
+  press('ArrowLeft');
+  expect(await seen()).toEqual({ caption: 'Two volumes', volumes: ['first', 'second'], off: [] });
+});
+
+test('the speaker’s own fault ends the caption, and next returns to the script', SLOW, async () => {
+  await pressAll('Home', 'ArrowRight', 'ArrowRight');
+  await crashByClick();
+  await vi.waitFor(() => expect(caption()).toBe(''));
+  press('ArrowRight');
+  expect(await seen()).toMatchObject({ caption: 'node3 crashes', off: ['node3'] });
+  press('r');
+  expect([await seen(), location.hash]).toEqual([
+    { caption: '', volumes: ['first'], off: [] },
+    '#2',
+  ]);
+});
+
+test('after random keys, next or back shows what the script shows there', SLOW, async () => {
+  await pressAll('Home');
+  const scripted = new Map<string, Awaited<ReturnType<typeof seen>>>();
+  for (const address of ADDRESSES) {
+    expect(location.hash).toBe(address);
+    scripted.set(address, await seen());
+    press('ArrowRight');
+  }
+  expect(scripted.get('#2.3')!.caption).toMatch(/^Not as scripted, in line 13: .*node9/);
+  expect(scripted.get('#2.4')).toEqual({ caption: 'node3 is back', volumes: ['second'], off: [] });
+  expect(scripted.get('#2.5')!.caption).toMatch(/^Not as scripted, in line 19: "crsh"/);
+  expect(deck.problems.place.textContent).toMatch(/^2 errors.*line 13.*line 19/);
+
+  const keys = [
+    'ArrowRight',
+    'ArrowRight',
+    ' ',
+    'ArrowLeft',
+    'PageUp',
+    'Home',
+    'End',
+    'r',
+    'p',
+    'click',
+  ];
+  const presses = fc.array(fc.tuple(fc.constantFrom(...keys), fc.constantFrom(0, 30, 200)), {
+    maxLength: 8,
+  });
+  const last = fc.constantFrom('ArrowRight', 'ArrowLeft');
+  const property = fc.asyncProperty(presses, last, async (all, final) => {
+    for (const [key, ms] of all) {
+      if (key !== 'click') press(key);
+      else if (location.hash.startsWith('#2')) await crashByClick();
+      if (ms > 0) await sleep(ms);
+    }
+    press(final);
+    expect(await seen()).toEqual(scripted.get(location.hash));
+  });
+  await fc.assert(property, { numRuns: 40, endOnFailure: true });
+});
+
+test('reset returns to the initial state after a seek to before it', SLOW, async () => {
+  await pressAll('Home', 'ArrowRight');
+  await expect(deck.elements[0]!.seek(-5)).rejects.toThrow("can't seek to -5 seconds");
+  await CALLS.seek(0);
+  await CALLS.reset();
+  expect(await seen()).toMatchObject({ volumes: ['first'] });
+  expect(usePace.getState().isStopped).toBe(false);
+});
+
+test('an embed names each wrong attribute', () => {
+  const query =
+    'embed=1&view=overveiw&nodes=abc&engine=99&node=node7&seed=2&others=id+veiw+onclick';
+  checkAttributes(new URLSearchParams(query), 3);
+  expect(useMistakes.getState().map(({ attribute, text }) => `${attribute}: ${text}`)).toEqual([
+    'view: there is no view "overveiw"; did you mean "overview"?',
+    'nodes: nodes must be a whole number from 1 to 1000, not "abc"',
+    'engine: engine must be a Docker version such as 28 or 29, not "99"',
+    'node: there is no node7: this cluster has nodes=3',
+    'veiw: there is no such attribute; did you mean "view"?',
+  ]);
+});

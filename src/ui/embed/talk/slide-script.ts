@@ -1,0 +1,160 @@
+/** The moments of one slide. Its position, the number of moments played, decides its clusters and its caption. */
+import { linesBeforeCaption } from '../../../labs/format/talk-script';
+import { Playhead, type Cue } from '../../kit/playhead';
+import type { ClusterEvents, DrydockCluster } from '../embed-api';
+import type { Moment } from './read-talk';
+
+/** A moment with the cluster that it belongs to. */
+export interface Step extends Moment {
+  readonly cluster: DrydockCluster;
+}
+
+export interface Mistake {
+  readonly line: number;
+  readonly text: string;
+}
+
+/** `waiting`: the caption isn't true yet. `playing`: its moment hasn't ended. */
+export type Caption =
+  | { readonly state: 'none' | 'waiting' | 'playing' | 'done'; readonly text: string }
+  | ({ readonly state: 'failed' } & Mistake);
+
+interface Played {
+  /** The cluster's time before the step, in seconds. */
+  readonly before: number;
+  caption: Caption;
+}
+
+/** The speed for finishing a moment that the speaker has moved past. */
+const QUICK = 20;
+const LOOK_MS = 50;
+
+const speedOf = (cluster: DrydockCluster) => Number(cluster.getAttribute('speed') ?? 1);
+
+export class SlideScript {
+  readonly playhead: Playhead;
+  /** The steps whose commands the clusters have had. */
+  private readonly played: Played[] = [];
+  /** The time of the speaker's first own input in each cluster. */
+  private readonly touched = new Map<DrydockCluster, number>();
+  private playing: DrydockCluster | undefined;
+  private mustReset = false;
+
+  constructor(
+    readonly clusters: readonly DrydockCluster[],
+    readonly steps: readonly Step[],
+    private readonly changed: () => void,
+    private readonly report: (mistake: Mistake) => void,
+  ) {
+    this.playhead = new Playhead(
+      {
+        play: (position, cue) => this.play(position - 1, cue),
+        restore: (position) => this.restore(position),
+        changed,
+        failed: ({ message }) => this.fail(this.playhead.at - 1, message),
+      },
+      0,
+    );
+    for (const cluster of steps.length > 0 ? clusters : [])
+      cluster.addEventListener('interact', ({ detail }) => this.noteInput(cluster, detail));
+  }
+
+  get caption(): Caption {
+    const { at, isOffScript } = this.playhead;
+    if (at === 0 || isOffScript) return { state: 'none', text: '' };
+    return this.played[at - 1]?.caption ?? { state: 'waiting', text: '' };
+  }
+
+  /** Returns to the start of the slide, with its clusters in their initial state. */
+  restart(): void {
+    this.mustReset = true;
+    this.playhead.goTo(0);
+    this.playhead.restore();
+  }
+
+  private noteInput(cluster: DrydockCluster, { kind, seconds }: ClusterEvents['interact']): void {
+    if (kind === 'reset') return this.restart();
+    // Keys between the script's own can't be undone without those.
+    if (kind === 'key' && this.playing === cluster) return;
+    this.touched.set(cluster, Math.min(seconds, this.touched.get(cluster) ?? Infinity));
+    if (kind === 'change') this.playhead.improvise(() => Promise.resolve());
+  }
+
+  private async restore(position: number): Promise<void> {
+    const { mustReset } = this;
+    const times = new Map(this.touched);
+    this.mustReset = false;
+    this.touched.clear();
+    for (const [i, { before }] of this.played.splice(position).entries()) {
+      const { cluster } = this.steps[position + i]!;
+      times.set(cluster, Math.min(before, times.get(cluster) ?? Infinity));
+    }
+    const live = this.clusters.filter((cluster) => !cluster.hasAttribute('puzzle'));
+    if (mustReset) await Promise.all(this.clusters.map((cluster) => cluster.reset()));
+    else
+      await Promise.all(live.flatMap((one) => (times.has(one) ? one.seek(times.get(one)!) : [])));
+  }
+
+  private async play(index: number, cue: Cue): Promise<void> {
+    const { cluster, caption: text, commands, mistake } = this.steps[index]!;
+    await this.restore(index);
+    const { seconds: before } = await cluster.state();
+    const played: Played = (this.played[index] = {
+      before,
+      caption: { state: 'waiting', text: '' },
+    });
+    const show = (caption: Caption) => {
+      played.caption = caption;
+      this.changed();
+    };
+    if (mistake) return show({ state: 'failed', ...mistake });
+    const lines = commands.split('\n');
+    const count = linesBeforeCaption(commands);
+    await this.follow(cluster, cue, async () => {
+      if (count > 0) await cluster.play(lines.slice(0, count).join('\n'));
+      if (cue.isDropped()) return;
+      show({ state: 'playing', text });
+      // Blank lines keep the numbers of the others.
+      await cluster.play(lines.fill('', 0, count).join('\n'));
+      show({ state: 'done', text });
+    }).catch(({ message }: Error) => this.fail(index, message));
+  }
+
+  /** Runs a script on the cluster. It speeds up when the speaker hurries, and ends when the speaker leaves. */
+  private async follow(cluster: DrydockCluster, cue: Cue, script: () => Promise<void>) {
+    let speed = speedOf(cluster);
+    await cluster.resume(speed);
+    if (cue.isDropped()) return;
+    this.playing = cluster;
+    const running = script().then(() => true);
+    const pause = () => new Promise<false>((resolve) => setTimeout(resolve, LOOK_MS, false));
+    try {
+      while (!(await Promise.race([running, pause()]))) {
+        if (cue.isDropped()) return await cancelScript(cluster);
+        if (cue.isHurried() && speed < QUICK) await cluster.resume((speed = QUICK));
+      }
+    } finally {
+      this.playing = undefined;
+      if (speed !== speedOf(cluster)) await cluster.resume(speedOf(cluster));
+    }
+  }
+
+  private fail(index: number, message: string): void {
+    const mistake = mistakeOf(message, this.steps[index]?.line ?? 0);
+    if (this.played[index]) this.played[index].caption = { state: 'failed', ...mistake };
+    this.report(mistake);
+    this.changed();
+  }
+}
+
+/** The message of a script whose first line follows line `above` of the talk. */
+export function mistakeOf(message: string, above: number): Mistake {
+  const [, line = 0, text = message] = /^line (\d+): ([^]*)$/.exec(message) ?? [];
+  return { line: above + Number(line), text };
+}
+
+/** Any seek ends a script, and one to the present changes nothing else. */
+async function cancelScript(cluster: DrydockCluster): Promise<void> {
+  await cluster.pause();
+  await cluster.seek((await cluster.state()).seconds);
+}
