@@ -17,6 +17,18 @@ const KEYS = new Map(Object.entries({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1,
 export const showWhatIf = (text: string, demo: Demo): void =>
   void import('../../views/what-if/open').then(({ openWhatIf }) => openWhatIf(text, demo));
 
+function useTurnKeys(turn: (by: number) => void): void {
+  useEffect(() => {
+    const listen = (event: KeyboardEvent) => {
+      if (event.altKey) return;
+      if (document.querySelector('.what-if')) turnWhatIf(event);
+      else if (!document.querySelector('dialog')) turn(KEYS.get(event.key) ?? 0);
+    };
+    addEventListener('keydown', listen);
+    return () => removeEventListener('keydown', listen);
+  });
+}
+
 export function Explainer({ demo }: { readonly demo: Demo }) {
   const stills = stillsOf(demo);
   const last = stills.length - 1;
@@ -37,17 +49,7 @@ export function Explainer({ demo }: { readonly demo: Demo }) {
     else if (isAsking) showWhatIf(demo.whatIf, demo);
     else location.assign(`?demos=${next.name}`);
   };
-  useEffect(() => {
-    const listen = (event: KeyboardEvent) => {
-      if (event.altKey) return;
-      if (document.querySelector('.what-if')) return void turnWhatIf(event);
-      const by = (!document.querySelector('dialog') && KEYS.get(event.key)) || 0;
-      if (by > 0 && isAsking) goOn();
-      else move(by);
-    };
-    addEventListener('keydown', listen);
-    return () => removeEventListener('keydown', listen);
-  });
+  useTurnKeys((by) => (by > 0 && isAsking ? goOn() : move(by)));
   return (
     <main>
       <div className="gallery-title">

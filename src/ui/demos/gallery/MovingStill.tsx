@@ -1,8 +1,11 @@
 /** A still in the gallery's player, with the stage's motion of requests and timers. */
 import { useEffect, useState } from 'react';
 import { useIsStill } from '../../kit/theme/use-is-still';
+import { AppPicture } from '../../views/app/AppPicture';
+import type { Layout } from '../../views/app/layout';
 import { MovingScene } from '../../views/diagram/LiveScene';
 import { ScenePicture } from '../../views/diagram/ScenePicture';
+import { Motion } from '../../views/marks/Motion';
 import { LEAD_US, repeated, rewound } from './still-motion';
 import type { Still } from './stills';
 
@@ -19,7 +22,9 @@ export function MovingStill({ still: { scene, view, highlight }, isNarrow }: Pro
   const [startMs] = useState(() => performance.now());
   const [atMs, setAtMs] = useState(startMs);
   const us = Math.round((atMs - startMs) * 1000);
-  const isMoving = !isStill && (us < LEAD_US || scene.inFlight !== undefined);
+  const { app } = scene;
+  const inFlight = app?.marks ?? scene.inFlight;
+  const isMoving = !isStill && (us < LEAD_US || inFlight !== undefined);
   useEffect(() => {
     if (!isMoving) return undefined;
     const timer = setInterval(() => setAtMs(performance.now()), STEP_MS);
@@ -27,11 +32,26 @@ export function MovingStill({ still: { scene, view, highlight }, isNarrow }: Pro
   }, [isMoving]);
   if (isStill)
     return <ScenePicture scene={scene} view={view} highlight={highlight} isNarrow={isNarrow} />;
+  const now = app?.now ?? scene.now ?? 0;
+  const facts = inFlight && repeated(inFlight, now, us);
+  const moment = { now: now + us, atMs, speed: 1, stretch: 1 };
+  if (app) {
+    const layer = (layout: Layout) => (
+      <Motion facts={facts!} ways={layout.ways} dead={[]} moment={moment} view={layout} />
+    );
+    return (
+      <div className="scene-live">
+        <div className="scene-picture">
+          <AppPicture map={app} highlight={highlight} isNarrow={isNarrow} layer={layer} />
+        </div>
+      </div>
+    );
+  }
   return (
     <MovingScene
       scene={rewound(scene, Math.max(0, LEAD_US - us))}
-      facts={repeated(scene, us)}
-      moment={{ now: (scene.now ?? 0) + us, atMs, speed: 1, stretch: 1 }}
+      facts={facts}
+      moment={moment}
       view={view}
       highlight={highlight}
       isNarrow={isNarrow}

@@ -32,10 +32,9 @@ const delayed = (life: RequestLife, us: number): RequestLife => ({
 });
 
 /** The requests `us` after the still appeared. Each lap ends with the requests of the still itself. */
-export function repeated({ inFlight, now = 0 }: Scene, us: number): InFlightFacts | undefined {
-  if (!inFlight) return undefined;
+export function repeated(inFlight: InFlightFacts, now: number, us: number): InFlightFacts {
   const { lives, waiting, failures } = inFlight;
-  const lapUs = Math.max(MIN_LAP_US, now - (lives[0]?.sentAt ?? now));
+  const lapUs = Math.max(MIN_LAP_US, ...lives.map(({ sentAt }) => now - sentAt));
   const shift = Math.ceil(us / lapUs) * lapUs;
   const ended = lives.filter(({ endedAt }) => endedAt !== undefined);
   return {

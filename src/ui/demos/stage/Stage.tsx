@@ -78,21 +78,7 @@ export function Stage() {
           <LazyInspector />
         </div>
       )}
-      {parts !== 'picture' && (
-        <div
-          className="stage-terminals"
-          data-typing={isTyping}
-          inert={isExporting}
-          onClick={startTyping}
-        >
-          {/* Otherwise a newly active terminal would take keyboard focus. */}
-          <div inert={!isTyping}>
-            <Boundary name={t`The terminals`}>
-              <TerminalPanel />
-            </Boundary>
-          </div>
-        </div>
-      )}
+      {parts !== 'picture' && <Terminals />}
       {look && !hasError && !isOffScript ? (
         <BeatCaption look={look} moment={current} />
       ) : (
@@ -110,6 +96,25 @@ export function Stage() {
       {panel === 'programme' && <Programme />}
       {panel === 'keys' && <Keys />}
     </main>
+  );
+}
+
+function Terminals() {
+  const { isTyping, isRecordingVideo } = useStage();
+  return (
+    <div
+      className="stage-terminals"
+      data-typing={isTyping}
+      inert={isRecordingVideo}
+      onClick={startTyping}
+    >
+      {/* Otherwise a newly active terminal would take keyboard focus. */}
+      <div inert={!isTyping}>
+        <Boundary name={t`The terminals`}>
+          <TerminalPanel />
+        </Boundary>
+      </div>
+    </div>
   );
 }
 

@@ -162,7 +162,7 @@ async function openShared({ run, moment }: Pick<SharedRun, 'run' | 'moment'>): P
   await showShared(moment!);
 }
 
-test.each(['worker-crash', 'power-cut'])(
+test.each(['worker-crash', 'power-cut', 'data-stays-behind'])(
   'each shared beat of %s is as on the stage',
   SLOW,
   async (name) => {
