@@ -7,6 +7,7 @@ import { clusterState } from './cluster-state';
 import { useMistakes } from './mistakes';
 import { whileItRuns } from './pace';
 import { watchReader } from './reader-input';
+import { startedAt } from './start-state';
 import { connect, type Emit } from './connection';
 import type { ClusterState } from './embed-api';
 
@@ -19,7 +20,7 @@ export function listenToPage(started: Promise<void>): void {
     void whileItRuns(() => started).then(() => {
       event('ready', clusterState());
       for (const mistake of useMistakes.getState()) event('problem', mistake);
-      watchReader((input) => event('interact', input));
+      watchReader(startedAt(), (input) => event('interact', input));
       follow(event);
     });
   });

@@ -28,8 +28,8 @@ function takeScripted(text: string): boolean {
   return at >= 0;
 }
 
-/** Call this once the initial commands have run. */
-export function watchReader(onInput: Listener): void {
+/** The initial commands ended at the time `since`. */
+export function watchReader(since: number, onInput: Listener): void {
   listener = onInput;
   scripted = [];
   let isTouched = false;
@@ -49,7 +49,8 @@ export function watchReader(onInput: Listener): void {
   const own = new Set<number>();
   useCommands.subscribe(({ commands }) => {
     for (const { id, at, text, changes, by } of commands) {
-      if (!seen.has(id) && !takeScripted(text) && isTouched && by === undefined) own.add(id);
+      const isNew = !seen.has(id) && at > since && by === undefined;
+      if (isNew && !takeScripted(text) && isTouched) own.add(id);
       seen.add(id);
       if (changes && own.delete(id)) onInput({ kind: 'change', seconds: (at - 1) / SECOND_US });
     }

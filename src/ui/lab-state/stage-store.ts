@@ -148,9 +148,13 @@ export async function putOn(
 
 /** Puts on the prepared show, and goes to the position that the address and the keys have asked for. */
 export async function raiseCurtain(show: Show): Promise<void> {
-  await putOn(show);
-  const { awaited } = useStage.getState();
-  goTo(awaited, awaited > 0);
+  const { curtain, awaited } = useStage.getState();
+  // A known run can be at a later position before anyone sees it.
+  const position = show.script && awaited > 0 ? Math.min(awaited, lastPosition(show)) : TITLE;
+  if (position !== TITLE) await show.undo(Math.min(position + 1, show.moments.length));
+  if (useStage.getState().curtain !== curtain) return;
+  await putOn(show, position);
+  goTo(useStage.getState().awaited);
 }
 
 /** The position that the keys so far lead to. */
@@ -168,14 +172,14 @@ export function isAtQuestion(): boolean {
 
 export const turn = (by: 1 | -1): void => goTo(wantedPosition() + by);
 
-export function goTo(position: number, isJump = false): void {
+export function goTo(position: number): void {
   const { show, curtain } = useStage.getState();
   if (curtain) return useStage.setState({ awaited: Math.max(TITLE, position) });
   if (!show || !playhead) return;
   showError('');
   if (position < playhead.at && !host().can.rewind)
     return showError(t`Real nodes can’t be rewound.`);
-  playhead.goTo(Math.max(TITLE, Math.min(position, lastPosition(show))), isJump);
+  playhead.goTo(Math.max(TITLE, Math.min(position, lastPosition(show))));
 }
 
 /** Replays the current moment. */

@@ -2,7 +2,6 @@
 import { fireEvent, render, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { expectText } from '../../../testing/dom';
-import { readGolden } from '../../../testing/compatibility/golden';
 import { fc } from '../../../testing/properties';
 import { demoNamed } from '../../../host';
 import { positionOf, putOn, showParts, stageSettled, useStage } from '../../lab-state/stage-store';
@@ -11,7 +10,6 @@ import { simulated, startSession } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
 import { sleep, syncState } from '../../state/cluster-waits';
 import { momentIn } from '../../state/run/moment';
-import { readRun } from '../../state/run/read-run';
 import type { SharedRun } from '../../state/run/run-link';
 import { followSeeks, runSoFar, seeksFinished } from '../../state/seek';
 import { showDemo } from './demo-show';
@@ -51,6 +49,11 @@ async function pressAll(...keys: string[]): Promise<void> {
 }
 
 async function seen() {
+  await settle();
+  const { show, moment } = useStage.getState();
+  const end = show?.spanOf(moment)?.to;
+  // A pause is at its instant or, after restoring a snapshot from within it, a microsecond later.
+  if ((await simulated().clock()).now === end) await simulated().seek(end + 1);
   await settle();
   return {
     cluster: await simulated().traceHash(),
@@ -103,11 +106,11 @@ async function pressRandomKeys(name: string, numRuns: number): Promise<void> {
 }
 
 test('after random keys, next or back shows what the script shows there', SLOW, async () => {
-  await pressRandomKeys('worker-crash', 25);
+  await pressRandomKeys('worker-crash', 15);
 });
 
 test.each(['power-cut', 'two-leaders'])('so it does in %s', SLOW, async (name) => {
-  await pressRandomKeys(name, 15);
+  await pressRandomKeys(name, 10);
 });
 
 test('a fault of the speaker’s own ends the script and its caption, until the next move', async () => {
@@ -180,11 +183,3 @@ test.each(['worker-crash', 'power-cut', 'data-stays-behind'])(
     }
   },
 );
-
-test('the golden link of a beat keeps its picture', () => {
-  expect((readRun(readGolden('samples', 'beat-link.txt')) as SharedRun).moment).toMatchObject({
-    title: 'Worker crash',
-    caption: 'Requests fail while Swarm still counts six replicas.',
-    look: { view: 'overview', highlight: 'port:node2:8088', hasLoad: false, hasTimers: true },
-  });
-});

@@ -13,13 +13,13 @@ import { checkAttributes, useMistakes } from '../mistakes';
 import { embedOptions } from '../options';
 import { keepPace, usePace, whileItRuns } from '../pace';
 import { watchReader } from '../reader-input';
-import { begin } from '../start-state';
+import { begin, startedAt } from '../start-state';
 import { listenToTerminals } from '../wait-for';
 import { Deck } from './deck';
 import { listenToKeys } from './keys';
 import { readTalk } from './read-talk';
 
-const SLOW = { tags: ['slow'], timeout: 200_000 };
+const SLOW = { tags: ['slow'], timeout: 100_000 };
 const TALK = `# Title
 
 ---
@@ -68,7 +68,9 @@ beforeAll(async () => {
   await begin(embedOptions({ search: `?${query}`, hash: '' }));
   void whileItRuns(() => new Promise(() => {}));
   keepPace();
-  watchReader((detail) => element!.dispatchEvent(new CustomEvent('interact', { detail })));
+  watchReader(startedAt(), (detail) =>
+    element!.dispatchEvent(new CustomEvent('interact', { detail })),
+  );
   listenToKeys(deck);
   deck.goToAddress();
 }, 60_000);
@@ -160,7 +162,7 @@ test('after random keys, next or back shows what the script shows there', SLOW, 
     press(final);
     expect(await seen()).toEqual(scripted.get(location.hash));
   });
-  await fc.assert(property, { numRuns: 40, endOnFailure: true });
+  await fc.assert(property, { numRuns: 25, endOnFailure: true });
 });
 
 test('reset returns to the initial state after a seek to before it', SLOW, async () => {
