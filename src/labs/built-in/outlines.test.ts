@@ -31,6 +31,7 @@ const WITHOUT_OUTLINE: Readonly<Record<string, readonly string[]>> = {
     '11-logs log-to-stdout',
     'replicate-it-yourself read-from-a-majority',
     'replicate-it-yourself save-before-you-answer',
+    'replicate-it-yourself sync-before-you-answer',
     'replicate-it-yourself write-to-a-majority',
   ],
   'ends with a request, not with an object': [
