@@ -272,11 +272,11 @@ test('a lab is found in the catalog, and notices another setting', async ({ page
     .click();
   await expectFirstStep(page, 'en', '01-first-container');
 
-  await test.step('a harmless setting gets one quiet line', async () => {
+  await test.step('a harmless setting gets one quiet line, above the lab’s conclusion', async () => {
     const step = page.locator('.guide-body');
     await type(page, 'node1', 'docker run -d --name web --cap-drop NET_RAW nginx');
     await expect(step.locator('[data-difference="--cap-drop"]')).toContainText('NET_RAW');
-    await expect(step).not.toContainText('With the lab’s command');
+    await expect(step.locator('.guide-difference + .guide-lab-run')).toBeVisible();
     await expect(step).toContainText('last line is the container');
     await expect(page.locator('.adviser')).toHaveCount(0);
 

@@ -160,3 +160,6 @@ export function isDigest(text: string): boolean {
 export function isFullId(text: string): boolean {
   return IDENTIFIER_PATTERN.test(text) || DIGEST_PATTERN.test(text);
 }
+
+/** Whether a name is a valid Docker ID: 4 to 30 characters, each a-z or 0-9. */
+export const isDockerId = (name: string): boolean => /^[a-z0-9]{4,30}$/.test(name);

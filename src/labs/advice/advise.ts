@@ -2,7 +2,13 @@
  * The one piece of advice about the learner's latest command: a typing tip, an effect other than the step's,
  * or the short form of a Why? finding. Correct work gets none.
  */
-import { failureOf, type ClusterModel, type CommandFacts } from '../../model';
+import {
+  commandFacts,
+  failureOf,
+  type ClusterModel,
+  type CommandFacts,
+  type DockerCall,
+} from '../../model';
 import { explain, factText, focusOf, type Chain, type Link, type Source } from '../../model/why';
 import { isOwnChange } from '../guide/blame';
 import type { Situation } from '../guide/observation';
@@ -11,12 +17,13 @@ import { isByLearner } from '../progress/progress';
 import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
 import { onHostRedirect, onOtherMount, onOtherTarget } from './host-or-container';
 import { isIntended, lessonOf, onOtherDirectory, unmetEffect } from './lesson';
-import { onEmptyNode, onOtherEffect } from './other-effect';
+import { onEmptyNode, onOtherEffect, onServiceName } from './other-effect';
 import { linesOf, type Known, type Remark, type Rule, type Typed } from './rule';
 import { tipText } from './tip-words';
 import {
   onCapital,
   onDashes,
+  onDockerId,
   onMisspelledDocker,
   onPlaceholder,
   onPrompt,
@@ -24,6 +31,7 @@ import {
   onUnknownWord,
   withoutDocker,
 } from './typed';
+import { onOtherValue, UNCOUNTED } from './uncounted';
 
 export type Advice = { readonly about: Typed } & (
   | { readonly kind: 'tip'; readonly remark: Remark }
@@ -49,6 +57,7 @@ const TYPOS = [
   onUnknownWord,
   onDashes,
   onScalePair,
+  onDockerId,
 ];
 
 /** Whether the terminal accepts no commands, so that nothing else could help. */
@@ -94,16 +103,18 @@ export async function adviceOn(occasion: Occasion): Promise<Advice | undefined> 
   const onEarlier = async () => {
     if (!earlier || !isDue(earlier) || !startsSomething(change)) return undefined;
     const isRefused = change.changeCount === 0 && failureOf(change);
-    return isRefused ? undefined : ((await finding(earlier)) ?? tip([onOtherEffect], earlier));
+    return isRefused ? undefined : finding(earlier);
   };
   const start = commands.findLast((each) => each.isTyped && isOwn(each) && startsSomething(each));
   const onSetting = start && tip([onOtherMount, onOtherTarget, onEmptyNode], typedOf(start));
-  if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? onSetting ?? onEarlier();
+  const uncounted = isOwn(last.facts) ? tip(UNCOUNTED) : undefined;
+  if (tip(TRAPS) || !isDue(last)) return tip(TRAPS) ?? uncounted ?? onSetting ?? onEarlier();
   return (
     tip([...TYPOS, onOtherDirectory, onHostRedirect]) ??
     onSetting ??
     (await finding(last)) ??
-    tip([onOtherEffect]) ??
+    uncounted ??
+    tip([onOtherEffect, onOtherValue, onServiceName]) ??
     onEarlier()
   );
 }
@@ -141,13 +152,37 @@ const mayHaveFailed = (facts: CommandFacts) =>
   facts.requests.some(({ httpError }) => httpError) ||
   (startsSomething(facts) && !facts.writes.some(({ action }) => action === 'kill'));
 
-/** The ID of the command that advice is about, if undoing it would take anything back. */
-export function undoneBy({ about: { facts } }: Advice, { lab, progress, view }: Situation) {
-  const isOwn = facts && view.commands?.some(({ id }) => id === facts.id);
-  // A refused command may still have pulled an image.
-  const isIdle =
-    facts && failureOf(facts) && facts.writes.every(({ object }) => object === 'image');
-  return isOwn && !isIdle && isOwnChange(facts, lab.steps[progress.step]!) ? facts.id : undefined;
+/** A refused command may still have pulled an image. */
+const isIdle = (facts: CommandFacts) =>
+  failureOf(facts) !== undefined && facts.writes.every(({ object }) => object === 'image');
+
+/** The words that tell one attempt from an unrelated command. Many containers have the same image. */
+const subjectsOf = ({ command, flags, args }: DockerCall) => [
+  ...flags.flatMap(([, value]) => (value === 'true' ? [] : value)),
+  ...(/^(container (run|create)|service create)$/.test(command) ? [] : args),
+];
+
+/** The slip that a failed command was a second try at, if it has left something behind. */
+function slipBefore(retry: CommandFacts, changes: readonly CommandFacts[], situation: Situation) {
+  const slip = changes.findLast(({ id }) => id < retry.id);
+  const first = slip?.docker.at(-1);
+  const second = retry.docker.at(-1);
+  if (!slip || !first || first.command !== second?.command) return undefined;
+  const isRetried = subjectsOf(first).some((word) => subjectsOf(second).includes(word));
+  return isRetried && !isIntended(typedOf(slip), situation) ? slip : undefined;
+}
+
+/** The ID of the command that advice is about, or of the slip that it retries, if there is anything to undo. */
+export function undoneBy({ about: { facts } }: Advice, situation: Situation): number | undefined {
+  const { lab, progress, view } = situation;
+  const commands = (view.commands ?? []).map(commandFacts);
+  const own = commands.find(({ id }) => id === facts?.id);
+  if (!own) return undefined;
+  const changes = commands.filter(
+    (each) => !isIdle(each) && isOwnChange(each, lab.steps[progress.step]!),
+  );
+  const slip = failureOf(own) && slipBefore(own, changes, situation);
+  return (slip ?? changes.find((each) => each === own))?.id;
 }
 
 /** Whether a command changed something other than the step asks for, and left a goal unmet. */

@@ -17,7 +17,7 @@ import type { LabCommand } from '../lab/lab';
 import { allows } from '../progress/help';
 import { areMet } from '../progress/progress';
 import { actionsIn, awaitedIn, unmetEffect } from './lesson';
-import type { Line, Remark, Rule } from './rule';
+import { onDocker, type Line, type Remark, type Rule } from './rule';
 import type { Tip } from './tips';
 
 interface Attempt {
@@ -44,19 +44,22 @@ const newNameIn = (action: Action) =>
     ? action.terms.find(isNaming)?.replace(/^.*?=/, '')
     : action.terms[0];
 
-function onOtherNode({ line: { node }, given, effect, command }: Attempt): Remark | undefined {
+function onOtherNode(attempt: Attempt): Remark | undefined {
+  const { line, given, effect, command, isAsked } = attempt;
+  const { node } = line;
   const wanted = effect.actions?.at(-1);
-  if (!command || !wanted || wanted.failure || node === command.node) return undefined;
+  const meant = command?.node ?? wanted?.terms.find((term) => term.startsWith('on '))?.slice(3);
+  if (!meant || !wanted || wanted.failure || node === meant || !isAsked(meant)) return undefined;
   const isMoved = ({ verb, failure, terms }: Action) =>
     verb === wanted.verb &&
     !failure &&
     !hasSameTerms(terms, wanted.terms) &&
     hasSameTerms(
-      terms.map((term) => term.replace(node, command.node)),
+      terms.map((term) => term.replace(node, meant)),
       wanted.terms,
     );
   return given.some(isMoved)
-    ? { tip: { kind: 'other-node', word: node, meant: command.node }, command }
+    ? { tip: { kind: 'other-node', word: node, meant }, command }
     : undefined;
 }
 
@@ -80,7 +83,9 @@ function inOtherContainer({ line, situation, given, effect, isAsked }: Attempt):
 const effectOf = (verb: string) => verb.replace('kill', 'stop').replace('restart', 'start');
 
 /** The command did the step's change to another object. */
-function onOtherObject({ given, effect, isAsked }: Attempt): Tip | undefined {
+function onOtherObject({ line, given, effect, isAsked }: Attempt): Tip | undefined {
+  // `docker rm -f` succeeds even if there is no such container.
+  if (line.facts?.apiErrors.some(({ status }) => status === 404)) return undefined;
   const wanted = effect.actions?.findLast(({ isChange }) => isChange);
   const targets = (actions: readonly Action[]) =>
     actions
@@ -178,6 +183,19 @@ export const onOtherEffect: Rule = (line, { lesson }) => {
   const tip = inOtherContainer(attempt) ?? onOtherObject(attempt) ?? onOtherResult(attempt);
   return onOtherNode(attempt) ?? (tip && { tip, needsFix: true });
 };
+
+/** A command for containers was given the name of a service. */
+export const onServiceName = onDocker(/^container /, ({ call, facts }, { model, lesson }) => {
+  const service = model.services.find(
+    ({ name }) =>
+      call.args.includes(name) &&
+      facts.apiErrors.some(
+        (error) => error.object === 'container' && error.status === 404 && error.name === name,
+      ),
+  );
+  if (!service || !allows('diagnosis', lesson?.situation)) return undefined;
+  return { tip: { kind: 'service-name', name: service.name, word: call.command.split(' ')[1]! } };
+});
 
 /** The step brings a node back and then adds replicas, but the learner's replicas were placed without it. */
 export const onEmptyNode: Rule = ({ call }, { lesson }) => {

@@ -4,7 +4,7 @@ import { word, type Wording } from '../../lib/base';
 import type { Remark } from './rule';
 import type { Tip } from './tips';
 
-const TIP_WORDS: Wording<Tip> = {
+export const TIP_WORDS: Wording<Tip> = {
   'open-quote': () =>
     t`A quote or parenthesis is still open, so the \`>\` prompt is waiting for the rest. Press Ctrl-C and try again.`,
   'container-shell': ({ node }) =>
@@ -70,6 +70,30 @@ const TIP_WORDS: Wording<Tip> = {
     t`\`${word}\` publishes port ${String(port)}, but this step needs port ${meant}.`,
   'empty-node': ({ node, name }) =>
     t`${node} has no replica of \`${name}\`. They all started while it was away, and Swarm doesn't move running tasks.`,
+
+  'too-early': () => t`That command comes later in this step. Run it again when you get there.`,
+  'manager-token': ({ node }) =>
+    t`That was the manager token, so ${node} joined as a manager. This step needs the worker token.`,
+  'worker-token': ({ node }) =>
+    t`That was the worker token, so ${node} joined as a worker. This step needs the manager token.`,
+  interrupted: ({ name }) =>
+    t`Ctrl-C stopped \`${name}\`, because this terminal was attached to it. Use -d to run a container in the background.`,
+  'other-context': ({ word, directory, meant }) =>
+    t`\`${word}\` is the build context, so Docker built from \`${directory}\`, not from \`${meant}\`.`,
+  'tag-for-build': ({ name, word }) =>
+    t`\`docker tag\` builds nothing, so \`${name}\` is only another name for the old image \`${word}\`.`,
+  'too-many-replicas': ({ name, count }) =>
+    t`You scaled \`${name}\` to ${count}, but fewer replicas would do.`,
+  'too-few-replicas': ({ name, count }) =>
+    t`You scaled \`${name}\` to ${count}, but this step needs more replicas.`,
+  'idle-node': ({ word, name, task, node }) =>
+    t`${word} had no running task of \`${name}\`. \`${task}\` runs on ${node}.`,
+  'other-value': ({ word, meant }) =>
+    t`That worked, but this step needs \`${meant}\` instead of \`${word}\`.`,
+  'service-name': ({ name, word }) =>
+    t`\`${name}\` is a service, and \`docker ${word}\` works only on containers.`,
+  'bad-docker-id': ({ name }) =>
+    t`A username on Docker Hub has 4 to 30 lowercase letters and digits, so \`${name}\` can't be one.`,
 };
 
 /** A final colon introduces the suggested command, so it becomes a period if there is none. */

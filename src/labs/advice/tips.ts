@@ -19,4 +19,12 @@ export type Tip =
   | { readonly kind: 'secret-for-config' | 'volume-for-network' | 'network-for-volume' }
   | Named<'no-name' | 'no-port'>
   | (Typo<'chosen-port' | 'other-port'> & { readonly port: number })
-  | (Named<'empty-node'> & { readonly node: string });
+  | (Named<'empty-node'> & { readonly node: string })
+  | { readonly kind: 'too-early' }
+  | { readonly kind: 'manager-token' | 'worker-token'; readonly node: string }
+  | Named<'interrupted' | 'bad-docker-id'>
+  | (Named<'tag-for-build' | 'service-name'> & { readonly word: string })
+  | Typo<'other-value'>
+  | (Typo<'other-context'> & { readonly directory: string })
+  | (Named<'too-many-replicas' | 'too-few-replicas'> & { readonly count: number })
+  | (Named<'idle-node'> & Readonly<Record<'word' | 'task' | 'node', string>>);

@@ -1,8 +1,9 @@
 /** Tips about commands that aren't understood: copied placeholders, a missing `docker`, and typos. */
+import { isDockerId } from '../../api';
 import { distance, nearest } from '../../lib/base';
-import { nodeNamed } from '../../model';
+import { flagValues, nodeNamed } from '../../model';
 import { dockerCallsIn, lessonWords } from '../commands/lesson-words';
-import { containersOn, corrected, hasFailed, withWord } from './rule';
+import { containersOn, corrected, hasFailed, onDocker, withWord } from './rule';
 import type { Known, Line, Remark, Rule } from './rule';
 import type { Tip } from './tips';
 
@@ -137,6 +138,14 @@ export const onScalePair: Rule = (line) => {
   if (text === line.text) return undefined;
   return { tip: { kind: 'scale-pair' }, command: corrected(line, text) };
 };
+
+export const onDockerId = onDocker(/^login$/, ({ call, facts }) => {
+  const [name] = flagValues(call, 'username');
+  const isRefused = call.args.length === 0 && facts.apiErrors.some(({ status }) => status === 401);
+  // Docker Hub also accepts an email address.
+  if (!isRefused || !name || isDockerId(name) || name.includes('@')) return undefined;
+  return { tip: { kind: 'bad-docker-id', name } };
+});
 
 export const onDashes: Rule = (line) => {
   const { call } = line;

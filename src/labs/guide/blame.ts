@@ -76,6 +76,9 @@ function deedOf(command: CommandFacts, difference: Difference, seen: Seen): Blam
   if (aspect === 'member' && did(/^leave$/) && own === 'no') return 'left';
   if (aspect === 'member' && did(/^init$/)) return own === 'elsewhere' ? 'new-swarm' : 'swarm';
   if (aspect === 'member' && did(/^join$/) && own === 'yes') return 'joined';
+  // The client passes Ctrl-C on as a signal.
+  const isRun = command.docker.length === 1 && command.docker[0]!.command === 'container run';
+  if (aspect === 'state' && own === 'exited' && isRun && did(/^kill$/)) return 'interrupted';
   if (aspect === 'state' && own === 'exited' && did(/^(stop|kill)$/)) return 'stopped';
   if (aspect === 'state' && own === 'paused' && did(/^pause$/)) return 'paused';
   if (aspect === 'state' && own === 'running' && did(/start$/)) return 'started';

@@ -1,6 +1,6 @@
 /**
- * What followed from a setting that differs from the lab's. Without a consequence, a difference changes nothing in
- * the guide. The step's outcome is compared with the rehearsal's: its commands, requests, claims and goals.
+ * What followed from a setting that differs from the lab's. Without a consequence, a difference costs no
+ * verdict. The step's outcome is compared with the rehearsal's: its commands, requests, claims and goals.
  */
 import { sumOfCounts } from '../../api';
 import { SECOND_US } from '../../lib/base';
@@ -74,8 +74,12 @@ function awaitedClaim(state: GuideState, seen: Seen, at: number): Awaited | [] {
   const run = progress.runs?.[commandsAfter(step, at).at(-1) ?? -1];
   const sinceTest = run ? timeSince(run.at, seen) : Infinity;
   const isBlamable = run !== undefined && hasOtherSetting(state);
-  if (run && isAboutOutput(question))
-    return isBlamable ? { consequence: { kind: 'output' }, leftUs: TRACE_LAG_US - sinceTest } : [];
+  if (run && isAboutOutput(question)) {
+    // A run starts a moment before its trace.
+    const kind =
+      seen.commands.filter((each) => each.at >= run.at).length > 1 ? 'earlier' : 'output';
+    return isBlamable ? { consequence: { kind }, leftUs: TRACE_LAG_US - sinceTest } : [];
+  }
   const consequence = { kind: 'unmet', check: expect } as const;
   if (state.solvedAt !== undefined)
     return { consequence, leftUs: AFTER_GOALS_US - Math.min(sinceTest, now - state.solvedAt) };
@@ -119,7 +123,9 @@ export function consequenceOf(
     if (seen.played?.losesNoRequest && isOutage(count, seen)) return { kind: 'requests', count };
   }
   if (hasOtherSetting(state) && isSuspect(state, seen)) {
-    if (judgment.otherEnding) return { kind: judgment.otherEnding };
+    const { otherEnding } = judgment;
+    if (otherEnding)
+      return { kind: seen.commands.at(-1)!.at > otherEnding.at ? 'earlier' : otherEnding.kind };
     awaited.push(...awaitedGoals(seen, judgment));
   }
   if (awaited.length === 0) return undefined;

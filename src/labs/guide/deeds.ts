@@ -101,7 +101,7 @@ export interface Match {
   readonly at: number;
   readonly differences: readonly Difference[];
   /** How the learner's action ended, if the lab's ends the other way. */
-  readonly otherEnding: 'failed' | 'succeeded' | undefined;
+  readonly otherEnding: { readonly kind: 'failed' | 'succeeded'; readonly at: number } | undefined;
 }
 
 export class Deeds {
@@ -124,9 +124,9 @@ export class Deeds {
     );
   }
 
-  /** Whether the learner has tried a change that works in the lab's run, and it failed on objects that exist. */
-  hasFailedAt(wanted: Action, since: number): boolean {
-    return [...this.unused.keys()].some(
+  /** The learner's latest try at a change that works in the lab's run, if it failed on objects that exist. */
+  failureAt(wanted: Action, since: number): TracedAction | undefined {
+    return [...this.unused.keys()].findLast(
       (given) =>
         given.failure &&
         Number(given.failure) !== 404 &&
@@ -175,7 +175,10 @@ export class Deeds {
     for (const { given } of found) this.unused.delete(given);
     const differences = found.flatMap((each) => each.differences);
     const other = found.find(({ given }, i) => given.failure !== wanted[i]!.failure);
-    const otherEnding = other && (other.given.failure ? 'failed' : 'succeeded');
+    const otherEnding: Match['otherEnding'] = other && {
+      kind: other.given.failure ? 'failed' : 'succeeded',
+      at: other.at,
+    };
     return { at: Math.max(since, ...found.map(({ at }) => at)), differences, otherEnding };
   }
 }

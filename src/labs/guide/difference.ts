@@ -12,6 +12,8 @@ export interface Difference {
   /** The learner's value and the lab's. '' means the default. */
   readonly own: string;
   readonly lab: string;
+  /** The two values' fields that differ, if a value has several. */
+  readonly parts?: { readonly own: string; readonly lab: string } | undefined;
   /** The version that it is measured against. A command whose container is already removed has none. */
   readonly version?: Version;
   /** The learner's other object that publishes a port which this one needs. */

@@ -80,7 +80,7 @@ describe.each<[string, string[], Record<string, string>]>([
   [
     `${COMPOSE('1')} | docker compose -p shop -f - up -d`,
     [`mkdir shop; cd shop; ${COMPOSE('1')} > compose.yaml; docker compose up -d`],
-    { [`${COMPOSE('2')} | docker compose -p shop -f - up -d`]: '--env: A=2 / A=1' },
+    { [`${COMPOSE('2')} | docker compose -p shop -f - up -d`]: 'env: A=2 / A=1' },
   ],
 ])('%s', (command, same, different) => {
   const lab = labOf(SETUP, block('run', command));
@@ -107,7 +107,7 @@ test('every flag that a difference can name is one of the client’s', () => {
 
 test.each([
   ['docker run -d --name other -p 81:80 nginx:alpine', []],
-  ['docker run -d --name other -p 81:80 nginx:alpine; curl localhost', ['--env:  / A=1']],
+  ['docker run -d --name other -p 81:80 nginx:alpine; curl localhost', ['-e:  / A=1']],
 ])('a difference on port 80 lasts into `%s`: %j', { tags: ['slow'] }, async (command, lasting) => {
   const start = block('run', `${RUN} -p 80:80 -e A=1 nginx:alpine`);
   const lab = labOf('true', start, block('run', command));
@@ -166,7 +166,7 @@ test(
       await learner.open();
       await learner.follow(moves([...lines, 'wait 3']));
     }
-    expect(told(learner)).toEqual(['--env:  / A=1']);
+    expect(told(learner)).toEqual(['-e:  / A=1']);
   },
 );
 
@@ -278,7 +278,7 @@ describe('in the built-in labs', () => {
       if (!own) await learner.open();
       await learner.follow(own ?? learner.step.solution);
     }
-    expect(told(learner)).toEqual(['--publish: published=80,target=80,mode=host / 80:80']);
+    expect(told(learner)).toEqual(['-p: published=80,target=80,mode=host / 80:80']);
     expect(verdicts(learner)).toEqual(['different']);
   });
 

@@ -7,8 +7,9 @@
  * 2. Changes are compared whole. Each line of the step is the same as in the lab's own run, different, or not yet
  *    done (rules.ts). Every field of a spec counts (effects/specs.ts), and a difference lasts until it is undone.
  * 3. Consequences count, not settings (consequence.ts). A prediction whose claim holds is graded, whatever the
- *    learner typed, and another setting changes nothing until something follows from it. If an object is missing,
- *    stopped or in the way, no prediction is graded, and the command behind it can be undone (blame.ts).
+ *    learner typed, and another setting costs nothing until something follows from it. The text after such a
+ *    command is only introduced as the lab's (departure.ts). If an object is missing, stopped or in the way,
+ *    no prediction is graded, and the command behind it can be undone (blame.ts).
  *    What Drydock can't read, it neither blocks nor asserts.
  */
 import { SECOND_US } from '../../lib/base';
@@ -32,6 +33,7 @@ import { watched, withAssumptions } from './assumed';
 import { withBlame } from './blame';
 import { choiceIn } from './choice';
 import { consequenceOf, failedRequests, restsOnOutcome } from './consequence';
+import { departureOf } from './departure';
 import { hasOtherSetting, isBlocking, keyOf, type Difference, type Trouble } from './difference';
 import { expectedOf } from './expected';
 import { judge, type Judgment } from './judge';
@@ -130,6 +132,7 @@ export function guide(before: GuideState, observed: Observation): Guidance {
     progress = withGrounds({ ...seen, progress }, judgment.results);
     ({ state, progress, isSettling } = withOutcome(state, { ...seen, progress }, judgment));
     progress = followCards(lab, progress, view.commands && commands);
+    state = { ...state, departure: departureOf(state, { ...seen, progress }, judgment.results) };
   }
   const { results } = progress;
   // On a real node, a script's side effects stay.

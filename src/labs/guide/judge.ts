@@ -2,6 +2,7 @@
  * The judgment of the learner's run against the lab's: its differences, and the result of each of the step's
  * lines.
  */
+import { playedLines } from '../effects/rehearsal';
 import { fileOf, textOf } from '../lab/lab';
 import { cardsOf, openCard } from '../progress/cards';
 import { commandsAfter, openPredictions } from '../progress/progress';
@@ -11,7 +12,7 @@ import { changedBy, type Line } from './expected';
 import { Objects } from './objects';
 import type { GuideState, Result, Results, Seen } from './observation';
 import { printedCommand, RULES, type Evidence } from './rules';
-import { spelledAspect } from './spelling';
+import { spelled } from './spelling';
 
 export interface Judgment {
   readonly results: Results;
@@ -42,12 +43,19 @@ export function judge(state: GuideState, seen: Seen): Judgment {
   let since = -1;
   for (const [index, line] of lines.entries()) {
     const ids = changedBy(line);
-    // Objects can be changed in any order. Anything else depends on the changes above it, and all on the files.
+    const sharesObject = (other: Line) => changedBy(other).some((id) => ids.includes(id));
+    // Different objects can be changed in any order. Anything else depends on the changes above it, and all on
+    // the files.
     const isEarly = undone.some(
-      (each) => ids.length === 0 || (each.line.kind === 'write' && line.part >= 0),
+      (each) =>
+        ids.length === 0 || sharesObject(each) || (each.line.kind === 'write' && line.part >= 0),
+    );
+    const readyAt = Math.max(
+      -1,
+      ...lines.slice(0, index).map((each, i) => (sharesObject(each) ? timeOf(results[i]) : -1)),
     );
     const isDue = !isEarly && ids.every((id) => index <= objects.lastLineFor(id));
-    const known = { seen, line, index, since, isDue, tests, objects, deeds, results };
+    const known = { seen, line, index, since, readyAt, isDue, tests, objects, deeds, results };
     const evidence = { ...known, match: isDue ? takeActions(known, state) : undefined };
     judged.push(evidence);
     const answer = firstAnswer(evidence);
@@ -60,19 +68,28 @@ export function judge(state: GuideState, seen: Seen): Judgment {
   for (const evidence of judged) results[evidence.index] ??= firstAnswer(evidence, true);
   const otherEnding = judged.map(otherEndingOf).find(Boolean);
   const calls = commands.flatMap(({ docker }) => docker);
-  const written = seen.step.solution.map(textOf).join('\n');
-  const differences = [...objects.differences(), ...passing].map((each) => ({
-    ...each,
-    spelling: spelledAspect(each.aspect, calls, written),
-  }));
+  const differences = [...objects.differences(), ...passing].map((each) =>
+    spelled(each, calls, writtenSoFar(seen)),
+  );
   return { results, differences, otherEnding };
 }
 
-function otherEndingOf({ line, index, results, match, deeds, since, isDue }: Evidence) {
+/** The other rules know only a time by which the line was done. */
+const timeOf = (result: Result | undefined) =>
+  result?.rule === 'printed command' || result?.rule === 'same actions' ? result.at : -1;
+
+const writtenSoFar = ({ lab, progress }: Seen) =>
+  lab.steps
+    .slice(0, progress.step + 1)
+    .flatMap(playedLines)
+    .map(textOf)
+    .join('\n');
+
+function otherEndingOf(evidence: Evidence): Judgment['otherEnding'] {
+  const { line, index, results, match, deeds, since, isDue } = evidence;
   if (results[index] || !isDue) return match?.otherEnding;
-  return line.effect.actions?.some((action) => deeds.hasFailedAt(action, since))
-    ? 'failed'
-    : undefined;
+  const failed = line.effect.actions?.map((each) => deeds.failureAt(each, since)).find(Boolean);
+  return failed && { kind: 'failed', at: failed.at };
 }
 
 /** Uses up the actions that match a line, whichever rule decides it, so that they can't count for a later line. */

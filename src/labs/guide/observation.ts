@@ -1,6 +1,7 @@
 /** The guide's inputs: an observation of the learner's run, and what it remembers of earlier ones. */
 import type { CommandFacts } from '../../model/commands/facts';
 import type { LabView } from '../../sim/conditions/view';
+import type { ObjectId } from '../effects/object-id';
 import type { Rehearsal, StepRehearsal } from '../effects/rehearsal';
 import type { Scene, State } from '../effects/state';
 import type { Check, Lab, LabStep } from '../lab/lab';
@@ -27,13 +28,21 @@ export interface Result {
 export type Results = readonly (Result | undefined)[];
 
 /**
- * What followed from another setting (consequence.ts). The first three kinds are about one of the step's
- * commands.
+ * What followed from another setting (consequence.ts). The first three kinds are about the latest command, and
+ * become `earlier` with the next one.
  */
 export type Consequence =
-  | { readonly kind: 'failed' | 'succeeded' | 'output' }
+  | { readonly kind: 'failed' | 'succeeded' | 'output' | 'earlier' }
   | { readonly kind: 'requests'; readonly count: number }
   | { readonly kind: 'unmet'; readonly check: Check };
+
+/** Where the step's text isn't about the learner's run (departure.ts). */
+export interface Departure {
+  /** The indexes of the cards that describe only what the lab's command does. */
+  readonly cards: readonly number[];
+  /** The objects that the learner's command removed, and that the lab's keeps. */
+  readonly gone: readonly ObjectId[];
+}
 
 /** The learner's command that led to a difference. */
 export interface Blame {
@@ -44,6 +53,7 @@ export interface Blame {
     | 'removed'
     | 'forced'
     | 'stopped'
+    | 'interrupted'
     | 'paused'
     | 'started'
     | 'powered-off'
@@ -69,6 +79,7 @@ export interface GuideState {
   readonly reached: Readonly<Record<number, Result>>;
   readonly differences: readonly Difference[];
   readonly consequence?: Consequence | undefined;
+  readonly departure?: Departure | undefined;
   /** The keys of the differences that earlier steps have told, and of all that the step began with. */
   readonly said: readonly string[];
   readonly inherited: readonly string[];

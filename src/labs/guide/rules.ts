@@ -22,6 +22,8 @@ export interface Evidence {
   readonly index: number;
   /** The time of the learner's latest change above the line. */
   readonly since: number;
+  /** The time of their latest command for a line above that changes one of the same objects. */
+  readonly readyAt: number;
   /** Whether the work that the line depends on is done. */
   readonly isDue: boolean;
   /** The learner's actions that do what the line's do. */
@@ -114,7 +116,7 @@ export const latestChange = (commands: readonly CommandFacts[]): CommandFacts | 
       changeCount > 0 || mayWrite || changesHost || docker.length + requests.length === 0,
   );
 
-function isChanging({ commands }: Seen): boolean {
+export function isChanging({ commands }: Seen): boolean {
   const { isTyped, status, changeCount = 0, mayWrite } = latestChange(commands) ?? {};
   return Boolean(isTyped && status === undefined && (changeCount > 0 || mayWrite));
 }
@@ -131,13 +133,14 @@ export function printedCommand({
   seen,
   line,
   since,
+  readyAt,
   isDue,
-}: Pick<Evidence, 'seen' | 'line' | 'since' | 'isDue'>): Answer {
+}: Pick<Evidence, 'seen' | 'line' | 'since' | 'readyAt' | 'isDue'>): Answer {
   const { step, progress, commands } = seen;
   const run = progress.runs?.[line.part];
   const block = step.parts[line.part];
   if (!isDue || !run || run.basis || block?.kind !== 'command') return undefined;
-  if (run.at < since && !line.effect.isChange) return undefined;
+  if (run.at < (line.effect.isChange ? readyAt : since)) return undefined;
   const { state } = attemptAt(block.command, {
     commands,
     after: -1,

@@ -1,11 +1,12 @@
 /** The wording of troubles and differences. */
 import { english, form, language, plural, t, translated } from '../../i18n';
+import { word, type Wording } from '../../lib/base';
 import type { LabView } from '../../sim/conditions';
 import { parseCheck } from '../format/check';
 import { goalOf, reasonText } from '../translation/check-words';
 import { isContents } from '../effects/files';
 import { defaultOf } from '../effects/specs';
-import { isByPort, objectOf } from '../effects/object-id';
+import { isByPort, objectOf, type ObjectId } from '../effects/object-id';
 import type { Check } from '../lab/lab';
 import type { Difference, Trouble } from './difference';
 import type { Blame, Consequence } from './observation';
@@ -66,65 +67,76 @@ export function troubleText(trouble: Trouble, view: LabView): string {
 /** A longer command would bury the sentence, and the terminal has it. */
 const MAX_QUOTED = 60;
 
+export type Deed = { readonly kind: NonNullable<Blame['did']> | 'after' } & Record<
+  'command' | 'name',
+  string
+>;
+
+const inSwarm = ({ command, name }: Deed) =>
+  t`\`${command}\` put \`${name}\` in a swarm, but this step needs it outside of one.`;
+
 /** What a command did to the step. Text in backticks is shown as code. */
-export function blameText({ text, did }: Blame, trouble: Trouble): string {
+export const DEED_WORDS: Wording<Deed> = {
+  removed: ({ command, name }) => t`\`${command}\` removed \`${name}\`, which this step needs.`,
+  forced: ({ command, name }) =>
+    t`\`${command}\` forced Docker to remove the running container \`${name}\`, which this step needs.`,
+  stopped: ({ command, name }) =>
+    t`\`${command}\` stopped \`${name}\`, but this step needs it running.`,
+  interrupted: ({ name }) => t`Ctrl-C stopped \`${name}\`, but this step needs it running.`,
+  paused: ({ command, name }) =>
+    t`\`${command}\` paused \`${name}\`, but this step needs it running.`,
+  started: ({ command, name }) =>
+    t`\`${command}\` started \`${name}\`, but this step needs it stopped.`,
+  'powered-off': ({ command, name }) =>
+    t`\`${command}\` powered off \`${name}\`, but this step needs it running.`,
+  'powered-on': ({ command, name }) =>
+    t`\`${command}\` powered on \`${name}\`, but this step needs it off.`,
+  left: ({ command, name }) =>
+    t`\`${command}\` took \`${name}\` out of the swarm, where this step needs it.`,
+  joined: inSwarm,
+  swarm: inSwarm,
+  'new-swarm': ({ command, name }) =>
+    t`\`${command}\` created a second swarm on \`${name}\`, and a node can be in only one.`,
+  'no-traffic': ({ command }) => t`\`${command}\` stopped the traffic, which this step needs.`,
+  after: ({ command }) => t`After \`${command}\`, this step can’t continue as written.`,
+};
+
+export function deedOf({ text, did }: Blame, trouble: Trouble): Deed {
   const line = text.replaceAll('`', "'");
   const command = line.length > MAX_QUOTED ? `${line.slice(0, MAX_QUOTED - 1)}…` : line;
-  const name = 'aspect' in trouble && !isByPort(trouble.id) ? objectOf(trouble.id).name : undefined;
-  switch (name && did) {
-    case 'removed':
-      return t`\`${command}\` removed \`${name!}\`, which this step needs.`;
-    case 'forced':
-      return t`\`${command}\` forced Docker to remove the running container \`${name!}\`, which this step needs.`;
-    case 'stopped':
-      return t`\`${command}\` stopped \`${name!}\`, but this step needs it running.`;
-    case 'paused':
-      return t`\`${command}\` paused \`${name!}\`, but this step needs it running.`;
-    case 'started':
-      return t`\`${command}\` started \`${name!}\`, but this step needs it stopped.`;
-    case 'powered-off':
-      return t`\`${command}\` powered off \`${name!}\`, but this step needs it running.`;
-    case 'powered-on':
-      return t`\`${command}\` powered on \`${name!}\`, but this step needs it off.`;
-    case 'left':
-      return t`\`${command}\` took \`${name!}\` out of the swarm, where this step needs it.`;
-    case 'joined':
-    case 'swarm':
-      return t`\`${command}\` put \`${name!}\` in a swarm, but this step needs it outside of one.`;
-    case 'new-swarm':
-      return t`\`${command}\` created a second swarm on \`${name!}\`, and a node can be in only one.`;
-    case 'no-traffic':
-      return t`\`${command}\` stopped the traffic, which this step needs.`;
-    default: {
-      const sentence = 'aspect' in trouble ? assumptionOf(trouble) : trouble.sentence;
-      const check = 'aspect' in trouble ? parseCheck(sentence) : trouble;
-      const goal = check ? goalOf(check) : translated(sentence);
-      return t`After \`${command}\`, something that this step needs isn’t true: ${goal}.`;
-    }
-  }
+  const name = 'aspect' in trouble && !isByPort(trouble.id) ? objectOf(trouble.id).name : '';
+  return { kind: name && did ? did : 'after', command, name };
 }
 
-export function consequenceText(consequence: Consequence): string {
-  switch (consequence.kind) {
-    case 'failed':
-      return t`Your command failed in a way that the lab’s doesn’t.`;
-    case 'succeeded':
-      return t`Your command worked, but the lab’s fails.`;
-    case 'output':
-      return t`Your command printed something other than the lab’s.`;
-    case 'requests': {
-      const n = consequence.count;
-      return plural(
-        n,
-        form`${n} request failed. In the lab’s run, none do.`,
-        form`${n} requests failed. In the lab’s run, none do.`,
-      );
-    }
-    case 'unmet': {
-      const goal = goalOf(consequence.check);
-      return t`True in the lab’s run, but not in yours: ${goal}.`;
-    }
-  }
+export function blameText(blame: Blame, trouble: Trouble, view: LabView): string {
+  const deed = deedOf(blame, trouble);
+  const text = word(DEED_WORDS, deed);
+  return deed.kind === 'after' ? `${text} ${troubleText(trouble, view)}` : text;
+}
+
+export const CONSEQUENCE_WORDS: Wording<Consequence> = {
+  failed: () => t`Your command failed in a way that the lab’s doesn’t.`,
+  succeeded: () => t`Your command worked, but the lab’s fails.`,
+  output: () => t`Your command printed something other than the lab’s.`,
+  earlier: () => t`One of your earlier commands had another result than the lab’s.`,
+  requests: ({ count: n }) =>
+    plural(
+      n,
+      form`${n} request failed. In the lab’s run, none do.`,
+      form`${n} requests failed. In the lab’s run, none do.`,
+    ),
+  unmet: ({ check }) => {
+    const goal = goalOf(check);
+    return t`True in the lab’s run, but not in yours: ${goal}.`;
+  },
+};
+
+export const consequenceText = (consequence: Consequence): string =>
+  word(CONSEQUENCE_WORDS, consequence);
+
+export function goneText(ids: readonly ObjectId[]): string {
+  const names = ids.map((id) => `\`${objectOf(id).name}\``).join(', ');
+  return t`Your command removed more than the lab’s: ${names}.`;
 }
 
 export interface Setting {
@@ -138,8 +150,10 @@ export interface Setting {
 }
 
 /** A difference with only the items and lines that differ. */
-export function settingOf({ id, aspect, own, lab, spelling = aspect }: Difference): Setting {
+export function settingOf(difference: Difference): Setting {
+  const { id, aspect, own, lab, spelling = aspect, parts } = difference;
   const { kind, name } = objectOf(id);
+  if (parts) return { name: spelling, object: name, ...parts };
   const isDockerfile = aspect === 'Dockerfile' || (kind === 'file' && /\bDockerfile/.test(name));
   const instructionOf = (line: string) => line.split(' ')[0];
   // A missing instruction matters more than one that is written another way.
@@ -169,7 +183,8 @@ export function settingOf({ id, aspect, own, lab, spelling = aspect }: Differenc
 export function settingText(difference: Difference, side: 'own' | 'lab'): string {
   const { name, own, lab, [side]: value } = settingOf(difference);
   const item = own + lab === 'true' ? '' : own + lab;
-  if (value === '' && !name.startsWith('-')) return t`${name} without ${item}`;
+  const isPart = difference.parts !== undefined || !name.startsWith('-');
+  if (value === '' && item && isPart) return t`${name} without ${item}`;
   const flag = `${name} ${item}`.trim();
   if (value === '') return t`without ${flag}`;
   return value === 'true' ? name : `${name} ${value}`;

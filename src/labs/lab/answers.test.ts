@@ -18,7 +18,12 @@ test.each([
   ],
   ['How long is the delay?', '30s', ['30 seconds', '30 s', '30'], ['30 ms', '30 minutes', '3s']],
   ['What is the status code?', '200', ['200 OK', 'status 200'], ['not 200', '2000']],
-  ['Which node runs it?', 'node2', ['on node2', '`node2`', "It's node2"], ['not node2', 'node1']],
+  [
+    'Which node runs it?',
+    'node2',
+    ['on node2', '`node2`', "It's node2", 'Node 2'],
+    ['not node2', 'node1', 'Node 22'],
+  ],
   ['Is it running or exited?', 'exited', ['it is exited'], ['running exited', 'it']],
   ['Which version?', '1.20', ['"1.20"'], ['1.2']],
 ])('"%s" is answered by what means %s', (ask, answer, right, wrong) => {

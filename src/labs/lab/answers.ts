@@ -15,7 +15,10 @@ export function isRightAnswer(question: LabQuestion, typed: string, told?: strin
   const given = plainAnswer(typed);
   if (given === '') return false;
   const right = told === undefined ? question.answers : [...question.answers, plainAnswer(told)];
-  return right.some((answer) => answer === given || meansSame(given, answer, question.ask));
+  const readings = [given, given.replace(/\bnode[ -](?=\d+\b)/g, 'node')];
+  return right.some((answer) =>
+    readings.some((text) => text === answer || meansSame(text, answer, question.ask)),
+  );
 }
 
 /** The question's known mistakes that match a typed answer. */

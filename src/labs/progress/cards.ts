@@ -7,8 +7,8 @@ import { isChaosLine } from '../commands/chaos-line';
 import { isEndless } from '../commands/endless';
 import { attemptAt, isSameCommand } from './command-attempts';
 import type { Lab, LabCommand, LabStep } from '../lab/lab';
-import { commandsAfter, openPredictions, stepDone } from './progress';
-import type { CardProgress, CommandRun, LabProgress } from './progress';
+import { areMet, commandsAfter, openPredictions, stepDone } from './progress';
+import type { CardHold, CardProgress, CommandRun, LabProgress } from './progress';
 
 /** The indexes of a card's parts. */
 export type Card = readonly number[];
@@ -60,6 +60,28 @@ export function revealedParts(step: LabStep, progress: LabProgress): number {
 export function heldCommand({ steps }: Lab, { step, cards }: LabProgress): LabCommand | undefined {
   const part = steps[step]?.parts[cards?.heldAt ?? -1];
   return part?.kind === 'command' ? part.command : undefined;
+}
+
+/** What the guide says that the open card waits for. `unjudged` is a prediction's verdict. */
+export type CardNote = CardHold | 'unjudged';
+
+/** A command's failure is news only until the next command. */
+export function cardNote(
+  lab: Lab,
+  progress: LabProgress,
+  commands: readonly CommandFacts[] | undefined,
+): CardNote {
+  const { hold = 'untried', heldAt = -1 } = progress.cards ?? {};
+  if (hold === 'pending' && areMet(progress)) return 'unjudged';
+  const command = heldCommand(lab, progress);
+  if (!command || (hold !== 'failed' && hold !== 'succeeded')) return hold;
+  const { state } = attemptAt(command, {
+    commands: commands?.slice(-1),
+    after: -1,
+    run: progress.runs?.[heldAt],
+    keepsRunning: keepsRunning(lab.steps[progress.step]!, command),
+  });
+  return state === hold ? hold : 'untried';
 }
 
 const goalsMet = ({ results }: LabProgress) => results.filter(({ done }) => done).length;

@@ -106,7 +106,10 @@ export class CarelessLearner extends Learner {
   /** The guide's sentence about the trouble. */
   get troubleText(): string | undefined {
     const { trouble, blame } = this;
-    return trouble && (blame ? blameText(blame, trouble) : troubleText(trouble, this.view()));
+    return (
+      trouble &&
+      (blame ? blameText(blame, trouble, this.view()) : troubleText(trouble, this.view()))
+    );
   }
 
   /** The moves that remain after undoing the blamed command. */
@@ -121,6 +124,10 @@ export class CarelessLearner extends Learner {
 
   get consequence() {
     return this.state.consequence;
+  }
+
+  get departure() {
+    return this.state.departure;
   }
 
   /** The commands that **Compare both runs** plays for a difference. */
@@ -390,7 +397,7 @@ export class CarelessLearner extends Learner {
     return this.step.parts.some(({ kind }, i) => kind === 'prediction' && !this.verdicts.has(i));
   }
 
-  private situation() {
+  situation() {
     const { lab, rehearsal, progress } = this;
     return { lab, rehearsal, progress, view: this.view() };
   }

@@ -4,12 +4,22 @@ import { oneLine } from '../guide/words';
 import { textOf } from '../lab/lab';
 import type { Slip } from './slips';
 
+/** What the learner does after a slip. `both` is a second try that fails, and then a clean-up. */
+export type Sequel = 'none' | 'retry' | 'clean-up' | 'both';
+
 export type Finding = { readonly line: number } & (
   | { readonly kind: 'dead-end'; readonly slip: Slip; readonly step: string; readonly goal: string }
   | {
       readonly kind: 'unfounded' | 'lost-text' | 'no-undo';
       readonly slip: Slip;
       readonly step: string;
+    }
+  | {
+      readonly kind: 'false-statement';
+      readonly slip: Slip;
+      readonly sequel: Sequel;
+      readonly step: string;
+      readonly text: string;
     }
   | { readonly kind: 'by-waiting' | 'by-echo' | 'unsolved'; readonly goal: string }
   | { readonly kind: 'by-crash'; readonly goal: string; readonly node: string }
@@ -26,8 +36,16 @@ const SLIPS: Wording<Slip> = {
   'no-flag': (slip) => `leaves ${oneLine(slip.flag)} out of ${quoted(slip)}`,
   name: (slip) => `uses the name ${slip.wrong} in ${quoted(slip)}`,
   port: (slip) => `publishes ${slip.wrong} in ${quoted(slip)}`,
+  typo: (slip) => `types ${slip.wrong} in ${quoted(slip)}`,
   node: (slip) => `runs ${quoted(slip)} on ${slip.wrong}`,
   undo: (slip) => `runs ${quoted(slip)} ${slip.isEarly ? 'before' : 'in'} this step`,
+};
+
+const SEQUELS: Readonly<Record<Sequel, string>> = {
+  none: '',
+  retry: ' and then runs the right command',
+  'clean-up': ' and then cleans up',
+  both: ', tries again, and then cleans up',
 };
 
 const FINDINGS: Wording<Finding> = {
@@ -39,6 +57,8 @@ const FINDINGS: Wording<Finding> = {
     `lost text: if the learner ${word(SLIPS, slip)}, some of the text of "${step}" disappears`,
   'no-undo': ({ slip, step }) =>
     `no way back: if the learner ${word(SLIPS, slip)}, "${step}" goes wrong, and Undo doesn't bring it back`,
+  'false-statement': ({ slip, sequel, step, text }) =>
+    `false statement: if the learner ${word(SLIPS, slip)}${SEQUELS[sequel]}, the guide says in "${step}": ${text}`,
   'by-waiting': ({ goal }) => `weak goal: "${goal}" passes if the learner only waits`,
   'by-echo': ({ goal }) => `weak goal: "${goal}" passes with echo`,
   'by-crash': ({ goal, node }) => `weak goal: "${goal}" passes if ${node} crashes`,

@@ -10,6 +10,7 @@ import { objectOf } from '../effects/object-id';
 import { expectedOf } from '../guide/expected';
 import { textOf, type Lab, type LabStep } from '../lab/lab';
 import { CarelessLearner, type ForkableCluster, type Verdict } from './careless-learner';
+import { falseStatements } from './false-statements';
 import type { Finding } from './findings';
 import { slipsIn, undoingsOf, type Slip } from './slips';
 import { fingerprintOf } from './states';
@@ -57,7 +58,9 @@ export async function* findSlips(lab: Lab, cluster: ForkableCluster): AsyncGener
     const findings: Finding[] = [];
     const endings: Ending[] = [];
     for await (const finding of weakGoals(start)) findings.push(finding);
-    for (const slip of slipsAt(lab, path, i))
+    const slips = slipsAt(lab, path, i);
+    for await (const finding of falseStatements(start, slips)) findings.push(finding);
+    for (const slip of slips)
       if (!isCovered(slip, path[i]!)) endings.push(await trySlip(slip, path.slice(i), findings));
     yield { title, endings, findings };
   }

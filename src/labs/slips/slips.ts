@@ -15,7 +15,7 @@ export type Move = SolutionLine | { readonly kind: 'interrupt'; readonly line: C
 export type Mistake =
   | { readonly kind: 'skip' | 'twice' | 'interrupt' }
   | { readonly kind: 'no-flag'; readonly flag: string }
-  | { readonly kind: 'name' | 'port' | 'node'; readonly wrong: string }
+  | { readonly kind: 'name' | 'port' | 'node' | 'typo'; readonly wrong: string }
   /** A command that undoes earlier work, typed before the learner opens the step, or just after. */
   | { readonly kind: 'undo'; readonly isEarly: boolean };
 
@@ -85,6 +85,24 @@ function* mistakesIn(
     if (call.args[0] && /^((network|volume|secret|config) create|stack deploy)$/.test(call.name))
       yield [{ kind: 'name', wrong }, changed({ args: call.args.with(0, wrong) })];
   }
+}
+
+/** Slips in a command's first argument, user or token. They mostly end in an error, so only the advice is tested. */
+export function typosIn({ solution }: LabStep): Slip[] {
+  return solution.flatMap((line, i) => {
+    if (line.kind !== 'command' || (line.typed ?? 'shell') !== 'shell') return [];
+    const [call] = callsIn(line.command.text);
+    if (!call?.head.startsWith('docker ')) return [];
+    const named = call.flags.find(([name]) => /^(token|username|image)$/.test(name));
+    const right = named?.[1] ?? call.args[0];
+    if (!right || !/^[\w{][\w./:=}-]*$/.test(right)) return [];
+    const other = right === '{worker-token}' ? '{manager-token}' : '{worker-token}';
+    const wrong = named?.[0] === 'token' ? other : `${right}2`;
+    const at = line.command.text.lastIndexOf(right);
+    const text = line.command.text.slice(0, at) + line.command.text.slice(at).replace(right, wrong);
+    const moves = solution.with(i, { ...line, command: { ...line.command, text } });
+    return { kind: 'typo', wrong, line, isChange: true, moves } as const;
+  });
 }
 
 /**

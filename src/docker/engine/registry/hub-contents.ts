@@ -105,11 +105,6 @@ export function secretOf({ username, password }: Credentials): string {
   return sha256Hex(`${username}:${password}`);
 }
 
-/** Whether a name is a valid Docker ID: 4 to 30 characters, each a-z or 0-9. */
-export function isDockerId(name: string): boolean {
-  return /^[a-z0-9]{4,30}$/.test(name);
-}
-
 /**
  * Deep-freezes a manifest received from another node, so that clones of this node can share it instead of
  * copying it.

@@ -18,6 +18,7 @@ import {
   unknownFilter,
   withDefaultTag,
   familiarName,
+  isDockerId,
   type ApiCall,
   type ApiError,
   type ImageReference,
@@ -36,7 +37,7 @@ import { HUB_UNREACHABLE, type ImageWaiter } from '../images/pull';
 import { isHubName } from '../images/store';
 import { RegistrySession } from './session';
 import { basicAuth, credentialsOf, type Credentials } from './credentials';
-import { isDockerId, secretOf } from './hub-contents';
+import { secretOf } from './hub-contents';
 import { searchHub } from './hub-search';
 import { HubTarget } from './hub-target';
 import { NetworkTarget } from './network-target';

@@ -30,8 +30,9 @@ export function Trouble() {
   const trouble = troubleOf(guide);
   if (!trouble) return null;
   const blame = blameOf(guide, trouble);
+  const { view } = observation();
   // A real shell doesn't report the text of its commands.
-  const text = blame?.text ? blameText(blame, trouble) : troubleText(trouble, observation().view);
+  const text = blame?.text ? blameText(blame, trouble, view) : troubleText(trouble, view);
   return (
     <>
       <p data-difference={'aspect' in trouble ? trouble.aspect : undefined}>

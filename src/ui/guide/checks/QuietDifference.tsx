@@ -1,11 +1,20 @@
-/** One line about the settings that differ from the lab's, as long as nothing has followed from them. */
+/** The lines about what differs from the lab's run, as long as nothing has followed from it. */
 import { blameOf, type Difference } from '../../../labs/guide';
-import { settingOf, settingText } from '../../../labs/guide/telling';
+import { goneText, settingOf, settingText } from '../../../labs/guide/telling';
+import { CodeText } from '../../kit/CodeText';
 import { rich } from '../../kit/language';
 import { useLab } from '../../lab-state/lab-store';
 import { UndoButton } from '../adviser/UndoButton';
 import { useGuide } from './guide-store';
 import { useCanUndo } from '../undo/use-undo';
+
+export function GoneNote({ ids }: { readonly ids: Parameters<typeof goneText>[0] }) {
+  return (
+    <div className="guide-difference">
+      <CodeText text={goneText(ids)} />
+    </div>
+  );
+}
 
 export function QuietDifference({ differences }: { readonly differences: readonly Difference[] }) {
   const first = differences[0]!;

@@ -13,6 +13,7 @@ import {
   type LabView,
 } from '../../../labs';
 import { guide, NEW_GUIDE, survey, type Guidance, type Observation } from '../../../labs/guide';
+import type { ClusterModel } from '../../../model';
 import { host, simulated } from '../../state/cluster';
 import { onFileWritten } from '../../terminal/editor/machine-files';
 import { useCluster } from '../../state/cluster-store';
@@ -40,8 +41,8 @@ import { useCommands } from '../../state/command-store';
 
 /** Terminal output since the last evaluation, batched so that a flood is read once. */
 const printed = new Map<string, string>();
-/** Whether there was output since the script checks were last asked for. */
-let hasNewOutput = false;
+/** Whether there was output, or a node or a task came or went, since the script checks were last asked for. */
+let hasNews = false;
 const LOOK_MS = 150;
 /** A card should open as soon as a command ends. */
 const PROMPT_MS = 20;
@@ -104,10 +105,16 @@ useCommands.subscribe(({ traces }, before) => {
   lookSoon(traces?.at(-1)?.events.at(-1)?.event.kind === 'line-end' ? PROMPT_MS : LOOK_MS);
 });
 useCluster.subscribe((state, before) => {
+  hasNews ||= state.model !== before.model && standingOf(state.model) !== standingOf(before.model);
   if (state.model !== before.model || state.requests !== before.requests) lookSoon();
   if (state.knownUntil !== before.knownUntil) lookSoon();
   if (!isBusy()) void injectFaults(state.clock.now);
 });
+
+/** What changes without a command, long after a fault. */
+function standingOf({ nodes, services }: ClusterModel): string {
+  return [nodes.filter(({ isDown }) => isDown).length, ...services.map((s) => s.running)].join();
+}
 
 function noteEdit(): void {
   // Two edits can share one instant while the clock is paused.
@@ -134,8 +141,8 @@ export function lookSoon(afterMs = LOOK_MS): void {
 function look(): void {
   if (isBusy() || isBeforeSetup()) return takePrinted();
   const guidance = consult();
-  if (guidance.scripts.length > 0) void askScripts(guidance.scripts, hasNewOutput);
-  hasNewOutput = false;
+  if (guidance.scripts.length > 0) void askScripts(guidance.scripts, hasNews);
+  hasNews = false;
   const isNew = ![guidance.stamp, 'running'].includes(attempt.rechecked);
   if (isNew && guidance.rechecks.length > 0) void recheck(guidance);
   if (guidance.isSettling) lookSoon(SETTLING_MS);
@@ -151,7 +158,7 @@ function isBeforeSetup(): boolean {
 
 function takePrinted(): void {
   if (printed.size === 0) return;
-  hasNewOutput = true;
+  hasNews = true;
   let { progress } = useLab.getState();
   for (const [node, text] of printed) progress = notePrinted(progress, node, text);
   printed.clear();

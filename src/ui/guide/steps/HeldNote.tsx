@@ -1,28 +1,22 @@
 /** The note that says what a step's open card is waiting for. */
 import type { MouseEvent } from 'react';
-import { foldScript } from '../../../lib/base';
-import { localized, t } from '../../../i18n';
-import { heldCommand, nextCard, type CardHold, type LabPart } from '../../../labs';
+import { foldScript, word } from '../../../lib/base';
+import { t } from '../../../i18n';
+import { cardNote, heldCommand, nextCard, type CardNote, type LabPart } from '../../../labs';
+import { NOTE_WORDS } from '../../../labs/guide';
+import { commandFacts } from '../../../model';
 import { isBusy, recordProgress, useLab } from '../../lab-state/lab-store';
 import { host } from '../../state/cluster';
+import { useCommands } from '../../state/command-store';
 import { resetStep } from '../solutions/catch-up';
 import { lookSoon } from '../checks/lab-checks';
+import { stepCommands } from './step-commands';
 import './step-card.css';
 
 const onOneLine = (text: string) => foldScript(text).replace(/\{\w+-token\}/g, '…');
 
-const HOLDS: Readonly<Record<Exclude<CardHold, 'unanswered' | 'running'>, string>> = localized(
-  () => ({
-    untried: t`The step continues after you run this.`,
-    unwritten: t`You ran a command before writing the file above it. Write the file, and run the command again.`,
-    pending: t`The step continues when its goals are met.`,
-    failed: t`The command failed, so the text that follows may not apply. Read its output, and try again.`,
-    succeeded: t`This step expects the command to fail, but it succeeded. The text that follows may not apply.`,
-  }),
-);
-
 /** After some slips, neither waiting nor another try ends these. */
-const MAY_LAST: readonly CardHold[] = ['pending', 'failed', 'succeeded'];
+const MAY_LAST: readonly CardNote[] = ['pending', 'unjudged', 'failed', 'succeeded'];
 
 export function readAhead(): void {
   recordProgress(nextCard(useLab.getState().progress));
@@ -39,8 +33,10 @@ interface HeldProps {
 
 /** The way on is always open, because the guide can't recognize every way to get a result. */
 export function HeldNote({ parts, isLast, isTried, hasOpenGoal }: HeldProps) {
-  const hold = useLab((s) => s.progress.cards?.hold ?? 'untried');
-  const command = useLab(({ lab, progress }) => heldCommand(lab, progress));
+  const lab = useLab((s) => s.lab);
+  const progress = useLab((s) => s.progress);
+  const hold = useCommands(() => cardNote(lab, progress, stepCommands()?.map(commandFacts)));
+  const command = heldCommand(lab, progress);
   const isOneOfMany = parts.filter(({ kind }) => kind === 'command').length > 1;
   const canReset = useLab((s) => s.progress.step === s.reached && !isBusy(s)) && host().can.rewind;
   if (hold === 'unanswered' || (isLast && hold !== 'unwritten')) return null;
@@ -55,7 +51,7 @@ export function HeldNote({ parts, isLast, isTried, hasOpenGoal }: HeldProps) {
     <p className="guide-held" data-hold={hold}>
       <span className="guide-held-advice" aria-live="polite">
         {command && isOneOfMany && <code>{onOneLine(command.text)}</code>}
-        {HOLDS[hold]}
+        {word(NOTE_WORDS, { kind: hold })}
       </span>{' '}
       {!isLast && (
         <button type="button" onClick={(event) => leave(event, readAhead)}>{t`Read ahead`}</button>

@@ -24,6 +24,7 @@ import { Picture } from '../challenge/Picture';
 import { lazyPart } from '../../errors/lazy-part';
 import { CommandBlock } from '../text/CommandBlock';
 import { currentAction } from './current-action';
+import { drawnOrder, goalsPlace } from './drawn-order';
 import { Earlier } from '../solutions/Earlier';
 import { explainWords } from '../text/explain';
 import { FileBlock } from '../text/FileBlock';
@@ -48,6 +49,7 @@ const PlacementNote = lazyPart(() =>
 const QuietDifference = lazyPart(() =>
   import('../checks/QuietDifference').then((m) => m.QuietDifference),
 );
+const GoneNote = lazyPart(() => import('../checks/QuietDifference').then((m) => m.GoneNote));
 const Score = lazyPart(() => import('../challenge/Score').then((m) => m.Score));
 
 const LessonParts = lazyPart(() => import('../document/LessonParts').then((m) => m.LessonParts));
@@ -82,8 +84,11 @@ export function StepText({
   );
   const { owners, shown: shownGoals } = useShownGoals();
   // The goals stand under the last task that has one. Those of earlier cards come before the open card's text.
-  const goalsAt = Math.max(...owners.filter((_, i) => shownGoals[i]));
+  const goalsAt = goalsPlace(step, Math.max(...owners.filter((_, i) => shownGoals[i])), shown);
   const areGoalsEarlier = goalsAt < (cards[open]![0] ?? Infinity);
+  const labRuns = useLabRuns(progress, open).filter((card) => card <= last);
+  // The difference comes before the text that it contradicts.
+  const differenceAt = labRuns.find((card) => card >= open) ?? labRuns.at(-1);
   const draw = (i: number) => (
     <Fragment key={i}>
       {i < shown && <Part step={step} at={i} html={texts[i]!} isAction={i === action} />}
@@ -100,7 +105,8 @@ export function StepText({
           <div key={index} className="step-card" data-age={Math.max(0, open - index)}>
             {index === open && adviser}
             {index === open && areGoalsEarlier && goals}
-            {index === open && index > 0 && progress.isDifferent && (
+            {index === differenceAt && <OtherSettings />}
+            {labRuns.includes(index) && (
               <h2 className="guide-lab-run">{t`With the lab’s command`}</h2>
             )}
             <CardParts step={step} card={card} shown={shown} draw={draw} />
@@ -114,7 +120,7 @@ export function StepText({
             parts={cards[open]!.map((i) => step.parts[i]!)}
           />
         )}
-        <OtherSettings />
+        {differenceAt === undefined && <OtherSettings />}
       </div>
     </>
   );
@@ -138,7 +144,7 @@ interface CardProps {
 
 /** An imported lesson draws its own prose, whose boxes can reach around other parts. */
 function CardParts({ step, card, shown, draw }: CardProps) {
-  if (!useIsLesson()) return card.map(draw);
+  if (!useIsLesson()) return drawnOrder(step, card).map(draw);
   const to = Math.min(shown, (card.at(-1) ?? -1) + 1);
   return <LessonParts parts={step.parts} from={card[0]} to={to} draw={draw} />;
 }
@@ -156,12 +162,27 @@ function LabNotes({ lab, step }: Omit<Props, 'progress'>) {
   );
 }
 
+const useIsFurthest = () => useLab(({ progress, reached }) => progress.step === reached);
+
+/** The cards whose text is about the lab's run, and not about the learner's. */
+function useLabRuns({ isDifferent }: LabProgress, open: number): number[] {
+  const departed = useGuide((state) => state.departure?.cards);
+  const cards = (useIsFurthest() && departed) || [];
+  return [...new Set(isDifferent && open > 0 ? [...cards, open] : cards)].sort((a, b) => a - b);
+}
+
 /** Once a setting has a consequence, the adviser tells it instead. */
 function OtherSettings() {
-  const isFurthest = useLab(({ progress, reached }) => progress.step === reached);
+  const isFurthest = useIsFurthest();
   const guide = useGuide();
   const differences = isFurthest && !guide.consequence ? untoldSettings(guide) : [];
-  return differences.length > 0 && <QuietDifference differences={differences} />;
+  const gone = (isFurthest && guide.departure?.gone) || [];
+  return (
+    <>
+      {differences.length > 0 && <QuietDifference differences={differences} />}
+      {gone.length > 0 && <GoneNote ids={gone} />}
+    </>
+  );
 }
 
 interface PartProps {
