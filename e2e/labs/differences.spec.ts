@@ -58,3 +58,15 @@ test('a rewind undoes a command that was typed while the lab loaded', async ({ p
   await chooseHelp(page, 'Reset the step');
   await expect(page.locator('.xterm-rows')).toHaveText('[node1] ~ #');
 });
+
+test('a goal drops its observation as soon as the node is Down', async ({ page }) => {
+  await openPage(page, '/?lab=08-two-copies&step=Power%20off%20its%20node');
+  await page.getByRole('radio', { name: 'About 20 seconds' }).check({ timeout: 90_000 });
+  await expect(page.locator('.step-status')).toBeHidden();
+  await button(page, 'Confirm prediction').click();
+  await type(page, 'node1', 'chaos crash node4');
+  const goals = page.locator('.check');
+  await expect(goals.last()).toContainText('no node that ran a task');
+  await expect(goals.first()).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+  await expect(goals.last()).not.toContainText('no node that ran a task', { timeout: 4000 });
+});

@@ -121,10 +121,14 @@ function withRemoval(fix: Fix, { about: { facts, node, text } }: Advice): Fix {
 
 /** False if the step is done, or if the learner was only looking at something else. */
 function concernsStep({ about }: Advice, situation: Situation): boolean {
-  const { lab, progress } = situation;
+  const { lab, rehearsal, progress } = situation;
   const awaited = awaitedIn(situation);
   if (isChallenge(lab) || (!awaited && progress.results.every(({ done }) => done))) return false;
-  const names = idsIn(awaited?.effect.changes).map((id) => objectOf(id).name);
+  // A cure for the symptom alone may remove what the step is about.
+  const { objects } = expectedOf(lab, rehearsal, progress.step);
+  const isRemoval = about.facts?.docker.some(({ command }) => command.endsWith(' rm'));
+  const ids = [...idsIn(awaited?.effect.changes), ...(isRemoval ? objects.keys() : [])];
+  const names = ids.map((id) => objectOf(id).name);
   const actions = actionsIn(about, situation);
   return (
     actions.length === 0 ||

@@ -1,6 +1,7 @@
 /** The step's side of advice: what it waits for, and whether a command is what it intends. */
+import { plainImage } from '../../api';
 import { joinLines } from '../../lib/base';
-import { commandFacts, failureOf, type CommandFacts } from '../../model';
+import { commandFacts, failureOf, flagValues, type CommandFacts } from '../../model';
 import { changesDirectory, lessonWords, quotedLike } from '../commands/lesson-words';
 import type { Situation } from '../guide/observation';
 import { heldCommand } from '../progress/cards';
@@ -10,6 +11,7 @@ import { partsOfLines, playedLines, type Effect } from '../effects/rehearsal';
 import { idsIn, objectOf, type ObjectId } from '../effects/object-id';
 import { agreesWith } from '../effects/state';
 import { isAlike } from '../guide/deeds';
+import { wordsIn } from '../guide/expected';
 import { textOf, type LabCommand, type LabStep } from '../lab/lab';
 import { plainLine, type Lesson, type Rule, type Typed } from './rule';
 
@@ -32,6 +34,13 @@ export function unmetEffect({ rehearsal, progress }: Situation): Effect | undefi
   const lines = rehearsal[progress.step]?.lines ?? [];
   const due = lines.findIndex(({ goals }) => goals?.some((goal) => !progress.results[goal]?.done));
   return lines.slice(0, due + 1).findLast(({ isChange }) => isChange);
+}
+
+/** The names and ports in the step's tasks and goals. An exercise's solution may have chosen others freely. */
+export function askedWords({ lab, progress }: Situation): Set<string> {
+  const { parts, checks } = lab.steps[progress.step]!;
+  const tasks = parts.flatMap((part) => (part.kind === 'task' ? part.markdown : []));
+  return wordsIn([...tasks, ...checks.map(({ sentence }) => sentence)].join(' '));
 }
 
 /** Whether a command's container has failed, while the one that a goal waits for keeps running. */
@@ -76,7 +85,12 @@ export function isIntended(typed: Typed, situation: Situation): boolean {
   if (isSolved && !hasFailed) return true;
   if (hasCrashed(facts, situation)) return false;
   const given = actionsIn(typed, situation);
-  const words = facts.docker.flatMap((call) => [call.node, ...call.words.join('=').split('=')]);
+  const words = facts.docker.flatMap((call) =>
+    // A build's context often has the name of the image.
+    call.command.endsWith(' build')
+      ? flagValues(call, 'tag').map(plainImage)
+      : [call.node, ...call.words.join('=').split('=')],
+  );
   // A lookup's action has no outcome.
   const actsAlike = ({ actions = [] }: Effect) =>
     actions

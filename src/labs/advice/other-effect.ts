@@ -10,13 +10,13 @@ import { idsIn, objectOf, ownerOf } from '../effects/object-id';
 import type { Effect } from '../effects/rehearsal';
 import { portsOf } from '../effects/state';
 import { isLook } from '../guide/deeds';
-import { expectedOf, wordsIn } from '../guide/expected';
+import { expectedOf } from '../guide/expected';
 import type { Situation } from '../guide/observation';
 import { spelledFlag } from '../guide/spelling';
 import type { LabCommand } from '../lab/lab';
 import { allows } from '../progress/help';
 import { areMet } from '../progress/progress';
-import { actionsIn, awaitedIn, unmetEffect } from './lesson';
+import { actionsIn, askedWords, awaitedIn, unmetEffect } from './lesson';
 import { onDocker, type Line, type Remark, type Rule } from './rule';
 import type { Tip } from './tips';
 
@@ -45,22 +45,27 @@ const newNameIn = (action: Action) =>
     : action.terms[0];
 
 function onOtherNode(attempt: Attempt): Remark | undefined {
-  const { line, given, effect, command, isAsked } = attempt;
+  const { line, situation, given, effect, command, isAsked } = attempt;
   const { node } = line;
-  const wanted = effect.actions?.at(-1);
-  const meant = command?.node ?? wanted?.terms.find((term) => term.startsWith('on '))?.slice(3);
-  if (!meant || !wanted || wanted.failure || node === meant || !isAsked(meant)) return undefined;
-  const isMoved = ({ verb, failure, terms }: Action) =>
-    verb === wanted.verb &&
-    !failure &&
-    !hasSameTerms(terms, wanted.terms) &&
-    hasSameTerms(
-      terms.map((term) => term.replace(node, meant)),
-      wanted.terms,
-    );
-  return given.some(isMoved)
-    ? { tip: { kind: 'other-node', word: node, meant }, command }
-    : undefined;
+  // An exercise's changes can come in any order.
+  const { lines } = situation.rehearsal[situation.progress.step]!;
+  const due = command
+    ? (effect.actions?.slice(-1) ?? [])
+    : lines.flatMap(({ actions = [] }) => actions.filter(({ isChange }) => isChange));
+  for (const wanted of due) {
+    const meant = command?.node ?? wanted.terms.find((term) => term.startsWith('on '))?.slice(3);
+    if (!meant || wanted.failure || node === meant || !isAsked(meant)) continue;
+    const isMoved = ({ verb, failure, terms }: Action) =>
+      verb === wanted.verb &&
+      !failure &&
+      !hasSameTerms(terms, wanted.terms) &&
+      hasSameTerms(
+        terms.map((term) => term.replace(node, meant)),
+        wanted.terms,
+      );
+    if (given.some(isMoved)) return { tip: { kind: 'other-node', word: node, meant }, command };
+  }
+  return undefined;
 }
 
 /** The command ran in another container than the step's, or on the host. */
@@ -162,12 +167,6 @@ function onOtherPort(attempt: Attempt, own: Action): Tip | undefined {
   const word = `${spelledFlag(line.call, 'publish')} ${value}`;
   const isChosen = !new RegExp(`\\b${ports[0]}\\b`).test(value);
   return { kind: isChosen ? 'chosen-port' : 'other-port', word, meant, port: ports[0]! };
-}
-
-function askedWords({ lab, progress }: Situation): Set<string> {
-  const { parts, checks } = lab.steps[progress.step]!;
-  const tasks = parts.flatMap((part) => (part.kind === 'task' ? part.markdown : []));
-  return wordsIn([...tasks, ...checks.map(({ sentence }) => sentence)].join(' '));
 }
 
 export const onOtherEffect: Rule = (line, { lesson }) => {

@@ -51,6 +51,14 @@ test.each<[string, number, string[], string | RegExp]>([
     ['node2$ docker swarm join --token {manager-token} 192.168.0.11:2377'],
     /^That was the manager token, so node2 joined as a manager/,
   ],
+  ['03-cache-order', 4, ['docker build -t page2 page'], /^You named it `page2`, but/],
+  [
+    '03-push-again',
+    3,
+    ['docker tag page:1 alice/page'],
+    /`alice\/page:1` instead of `alice\/page`/,
+  ],
+  ['03-push-again', 3, ['node2$ docker login -u alice -p harbour'], /^You ran that on node2, but/],
   ['01-swarm', 10, ['docker rm -f hello'], /^`hello` is a service, and `docker rm`/],
   ['capacity', 3, ['docker service scale shop=4'], /to 4, but fewer replicas would do/],
   ['capacity', 3, ['docker service scale shop=2'], /to 2, but this step needs more/],
@@ -74,6 +82,11 @@ test('a tip about "that" command ends with the next one', async () => {
 
 test('a forced removal of nothing isn’t said to have changed it', { tags: ['slow'] }, async () => {
   expect(await said(await after(ownLab('04-volumes'), 3, 'docker rm -f web2'))).toBeUndefined();
+});
+
+test('no fix finishes the removal of what the step keeps', { tags: ['slow'] }, async () => {
+  const learner = await after(ownLab('04-volumes'), 7, 'docker volume rm pages');
+  expect(await learner.fix((await learner.advice())!)).toBeUndefined();
 });
 
 test('Undo survives a failed retry, and takes back the slip', { tags: ['slow'] }, async () => {

@@ -15,7 +15,7 @@ import { changedBy, expectedOf, wordsIn, type Line as LabLine } from '../guide/e
 import { textOf } from '../lab/lab';
 import { isSameCommand } from '../progress/command-attempts';
 import { allows } from '../progress/help';
-import { actionsIn, awaitedIn, unmetEffect } from './lesson';
+import { actionsIn, askedWords, awaitedIn, unmetEffect } from './lesson';
 import { hasFlag, type Lesson, type Line, type Rule } from './rule';
 import type { Tip } from './tips';
 
@@ -189,12 +189,13 @@ export const UNCOUNTED = [
   onIdleNode,
 ];
 
-/** One of the step's printed commands was run with another name or value in one place. */
-export const onOtherValue = onWork(({ call, given, lines, ahead }) => {
+/** One of the step's commands was run with another name or value in one place. */
+export const onOtherValue = onWork(({ call, given, lines, ahead, situation }) => {
   const own = given.at(-1);
   if (!call || !own || own.failure || / (run|create|build)$/.test(own.verb)) return undefined;
   const isLike = ({ verb }: Action) => verb === own.verb;
-  const due = isDockerQuery(own.verb) ? ahead.slice(0, 1) : ahead.filter(({ isShown }) => isShown);
+  const changes = ahead.length > 0 ? ahead.filter(({ isShown }) => isShown) : lines;
+  const due = isDockerQuery(own.verb) ? ahead.slice(0, 1) : changes;
   // A line that looks up its objects, or that changes one, has other ways to count.
   const plain = due.filter(({ effect }) => !effect.isComposite && (effect.made ?? !effect.changes));
   const wanted = actionsOfAll(plain).find(isLike);
@@ -205,7 +206,8 @@ export const onOtherValue = onWork(({ call, given, lines, ahead }) => {
   const [, flag, word] = splitTerm(extra);
   const [, other, meant] = splitTerm(missing);
   const isTyped = word && meant && call.words.some((each) => each.includes(word));
-  return flag === other && isTyped ? { kind: 'other-value', word, meant } : undefined;
+  const isAsked = ahead.length > 0 || askedWords(situation).has(meant ?? '');
+  return flag === other && isTyped && isAsked ? { kind: 'other-value', word, meant } : undefined;
 });
 
 /** A flag and its value, or an argument. */

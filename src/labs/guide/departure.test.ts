@@ -76,7 +76,8 @@ test('a consequence of an earlier command says so', { tags: ['slow'] }, async ()
 });
 
 test('a setting that nobody typed isn’t shown as an option', { tags: ['slow'] }, async () => {
-  const join = 'node2$ docker swarm join --token {manager-token} 192.168.0.11:2377';
+  const token = '$(ssh node1 docker swarm join-token -q manager)';
+  const join = `node2$ docker swarm join --token ${token} 192.168.0.11:2377`;
   expect(settings(await after(ownLab('01-swarm'), 2, join))).toEqual(['role manager']);
 });
 
