@@ -123,7 +123,8 @@ function onOtherResult(attempt: Attempt): Tip | undefined {
   const { situation, given, effect, isAsked } = attempt;
   const own = given.findLast(creates);
   const wanted = effect.actions?.findLast(creates);
-  if (!own || !wanted || !effect.made) return undefined;
+  // A rebuilt image isn't a new object.
+  if (!own || !wanted || !(effect.made ?? wanted.verb === 'image build')) return undefined;
   const name = newNameIn(own);
   const meant = newNameIn(wanted);
   const isSameImage = imageOf(own) === imageOf(wanted);
@@ -158,8 +159,8 @@ function publishedBy(action: Action, { line: { node, facts }, situation: { view 
 function onOtherPort(attempt: Attempt, own: Action): Tip | undefined {
   const { line, effect, isAsked } = attempt;
   const ports = line.call && publishedBy(own, attempt);
-  const meant = effect
-    .made!.flatMap((id) => portsOf(effect.changes![id]))
+  const meant = effect.made
+    ?.flatMap((id) => portsOf(effect.changes![id]))
     .find((port) => isAsked(port) && !ports?.includes(Number(port)));
   if (!ports || !meant || ports.includes(0)) return undefined;
   const [value] = flagValues(line.call, 'publish');
