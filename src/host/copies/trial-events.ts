@@ -70,7 +70,7 @@ export class EventPlayer {
     const { copy, session, faults } = this;
     await session.chaos(faults.start(fault, session.now));
     if (fault.kind !== 'crash' || !fault.losesWrites) return;
-    faults.noteLoss(await unsyncedFiles(copy, fault.node));
+    faults.noteLoss(await unsyncedFiles(copy, fault.node, session.startedAt));
     copy.loop.give(fault.node, { kind: 'lose-unsynced' });
   }
 

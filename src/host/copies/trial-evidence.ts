@@ -51,9 +51,12 @@ export async function evidenceSince(copy: Copy, since: number, replicas: readonl
   return all.filter((entry) => entry.at >= since || isOwn(entry)).sort((a, b) => a.at - b.at);
 }
 
-/** The files that had unsynced writes when the node lost its power. */
-export const unsyncedFiles = async (copy: Copy, node: string): Promise<string[]> =>
-  (await read<string[]>(copy, node, '/xray/unsynced')) ?? [];
+/** The files that had unsynced writes when the node lost its power: those written since a time, or else all. */
+export async function unsyncedFiles(copy: Copy, node: string, since: number): Promise<string[]> {
+  const all = (await read<{ path: string; at: number }[]>(copy, node, '/xray/unsynced')) ?? [];
+  const recent = all.filter(({ at }) => at >= since);
+  return (recent.length > 0 ? recent : all).map(({ path }) => path);
+}
 
 export async function filesSince(copy: Copy, since: number, replicas: readonly string[]) {
   const files: WrittenFile[] = [];

@@ -167,7 +167,7 @@ export class NodeMachine implements Machine {
     runtime.cause = 0;
     try {
       if (request.path === '/xray/evidence') return jsonAnswer(runtime.evidence.entries());
-      if (request.path === '/xray/unsynced') return jsonAnswer(this.unsynced?.paths() ?? []);
+      if (request.path === '/xray/unsynced') return jsonAnswer(this.unsynced?.files() ?? []);
       if (request.path === '/xray/short-writes')
         return jsonAnswer(runtime.shortWrites?.entries ?? []);
       return lookAt(this.system, request);

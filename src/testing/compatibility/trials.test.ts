@@ -1,6 +1,7 @@
 /** Tests that the trials on which grades depend keep their lines and their meaning. */
 import { expect, test } from 'vitest';
 import type { Trial } from '../../api';
+import { InlineCluster } from '../../host/inline';
 import { parseLab } from '../../labs/format/read-lab';
 import { checkStore, trialText, violationText } from '../../labs/search';
 import { trialsOfSearch } from '../../labs/search/varied';
@@ -31,10 +32,28 @@ test('a skew moves the wall clock', SLOW, async () => {
   );
 });
 
+test("a skew leaves Go's deadlines alone", SLOW, () => {
+  const cluster = new InlineCluster({ nodes: 1 });
+  const main = `deadline := time.Now().Add(29 * time.Second); time.Sleep(30 * time.Second)
+    println(time.Now().After(deadline), time.Now().Unix() > deadline.Unix())`;
+  cluster.writeFile('node1', '/root/a.go', `package main; import "time"; func main() { ${main} }`);
+  cluster.exec(
+    'node1',
+    'docker run -d --name go -v /root:/app golang:1.23-alpine go run /app/a.go',
+  );
+  cluster.exec('node1', 'sleep 20');
+  cluster.chaos('skew node1 -10s');
+  expect(cluster.exec('node1', 'docker wait go; docker logs go').stderr).toBe('true false\n');
+});
+
 test('a crash can lose unsynced writes, and the sentence names the file', SLOW, async () => {
   expect(await verdictOn('no-sync.go', POWER_CUTS)).toBe(
     'node1 said that “apple” was saved. Later, no replica had a value. When the power failed on node1, ' +
       "node2 and node3, writes to /data/store.json were lost, because they hadn't been synced.",
+  );
+  // This store has a file for each key, and the test of its API has left some unsynced too.
+  expect(await verdictOn('no-sync.py', POWER_CUTS)).toMatch(
+    / writes to \/data\/fruit\d+ were lost/,
   );
   expect(await verdictOn('quorum.go', POWER_CUTS)).toContain('"count":1');
 });

@@ -51,6 +51,12 @@ export const FLAWS: Readonly<Record<string, Flaw>> = {
     flawed: '',
     breaks: FRESH,
   },
+  'no-sync.py': {
+    store: 'majority.py',
+    correct: 'os.fsync(file.fileno())',
+    flawed: 'pass',
+    breaks: DURABLE,
+  },
   'no-sync.js': {
     store: 'last-writer.js',
     correct: ', { flush: true }',

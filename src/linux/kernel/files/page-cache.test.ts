@@ -49,7 +49,12 @@ it.each([
   for (const [verb = '', name = '', other = ''] of actions.split(', ').map((a) => a.split(' ')))
     ACTIONS[verb]!(name, other);
   cache.sweep();
-  expect(cache.paths().join(' ')).toBe(lost);
+  expect(
+    cache
+      .files()
+      .map(({ path }) => path)
+      .join(' '),
+  ).toBe(lost);
   cache.lose();
   const files = fs.entries(fs.root).map(({ name }) => {
     return `${name}=${decodeUtf8(fs.read(find(name)!, 0, 9))}`;

@@ -83,9 +83,12 @@ export class PageCache {
     }
   }
 
-  /** The files with unsynced writes, as their writers name them. */
-  paths(): string[] {
-    return [...new Set(Array.from(this.dirty.values(), ({ path }) => path))];
+  /** The files with unsynced writes, as their writers name them, and roughly when each was last written. */
+  files(): { path: string; at: number }[] {
+    return Array.from(this.dirty.values(), ({ path, versions }) => ({
+      path,
+      at: versions.at(-1)!.at,
+    }));
   }
 
   /** Undoes the unsynced writes. */
