@@ -70,7 +70,7 @@ export interface TrialOrder {
   readonly saves?: boolean;
 }
 
-/** A client's request. Each node has its own client. After a referral, `node` is the replica that was asked last. */
+/** A client's request. Each node has its own client. After a referral, `node` was asked last. */
 export interface StoreRequest extends SingleRequest {
   readonly kind: 'write' | 'read';
   /** `planned`: an event of the trial. `final`: a read after healing. `probe`: about another key. */

@@ -1,4 +1,4 @@
-/** The progress of `drydock break` on stderr: one line that changes in a terminal, or occasional lines in a log. */
+/** The progress of `drydock break` on stderr: a line that changes in a terminal, or occasional lines in a log. */
 import { printError, visible } from '../labs/print';
 
 const LOG_EVERY_MS = 10_000;
