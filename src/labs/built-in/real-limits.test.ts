@@ -6,18 +6,22 @@ it.each([...REAL_LIMITS])('names a step that exists in %s', (id, { step }) => {
   expect(ownLab(id).steps.map((each) => each.id)).toContain(step);
 });
 
-/** The search for failures needs the simulator by design. */
-const searches = (id: string) =>
-  ownLab(id).steps.some(({ checks }) => checks.some(({ store }) => store));
+/** The search for failures and the App view need the simulator by design. */
+const needsSimulator = (id: string) =>
+  ownLab(id).steps.some(
+    ({ checks, show }) => show?.view === 'App' || checks.some(({ store }) => store),
+  );
 
-it('announces the limit of each lab that searches for failures', () => {
-  const labs = pathLabIds().filter(searches);
+it('announces the limit of each lab that needs the simulator by design', () => {
+  const labs = pathLabIds().filter(needsSimulator);
   expect(labs).not.toEqual([]);
   expect(labs.filter((id) => !realLimit(id))).toEqual([]);
 });
 
 it('leaves at most eight other labs that real nodes may be unable to finish', () => {
-  const limited = pathLabIds().filter((id) => !searches(id) && realLimit(id, realVariation(id)));
+  const limited = pathLabIds().filter(
+    (id) => !needsSimulator(id) && realLimit(id, realVariation(id)),
+  );
   expect(limited.length).toBeLessThanOrEqual(8);
 });
 

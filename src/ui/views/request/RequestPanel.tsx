@@ -11,7 +11,7 @@ import { rich } from '../../kit/language';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster, useModel } from '../../state/cluster-store';
 import { followRequest, useFollow } from '../../state/request-store';
-import { useOffers, useScreen } from '../../state/screen-store';
+import { useIsCalm, useOffers, useScreen } from '../../state/screen-store';
 import { seekTo } from '../../state/seek';
 import { useCallRecords } from '../../state/use-call-records';
 import { useTopic } from '../../state/use-topic';
@@ -35,7 +35,7 @@ import { SendOne } from './SendOne';
 import { resultOf, statusOf, verdictOf, type Status } from './words';
 import './request.css';
 
-/** `children` are further buttons. */
+/** `children` take the place of the button that sends a request, where the view has its own. */
 export function RequestPanel({ children }: { readonly children?: ReactNode }) {
   const records = useCallRecords();
   const hops = useCluster((s) => s.hops);
@@ -59,9 +59,8 @@ export function RequestPanel({ children }: { readonly children?: ReactNode }) {
             {t`Requests`} <ChevronDown size={12} aria-hidden />
           </MenuButton>
         )}
-        <SendOne />
         <GoToMoment row={waterfall?.rows[0] ?? listed?.row} />
-        {children}
+        {children ?? <SendOne />}
       </div>
       {waterfall ? (
         <Recorded key={rootId} waterfall={waterfall} ways={followed.ways} now={records.now} />
@@ -96,7 +95,8 @@ function GoToMoment({ row }: { readonly row: CallRow | undefined }) {
   // A seek stops just before the events of its instant.
   const at = (row?.endedAt ?? Infinity) + 1;
   const isPast = useCluster((s) => s.clock.now > at);
-  if (!useOffers('rewind') || !host().can.rewind || !isPast) return null;
+  const isCalm = useIsCalm();
+  if (!useOffers('rewind') || isCalm || !host().can.rewind || !isPast) return null;
   const go = () => {
     followRequest(row!.id, useFollow.getState().why);
     void seekTo(at);
