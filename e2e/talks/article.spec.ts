@@ -90,7 +90,7 @@ test.describe('without JavaScript', () => {
     await expect(page.getByRole('heading', { level: 1 })).toContainText('funciona');
     for (const media of ['screen', 'print'] as const) {
       await page.emulateMedia({ media });
-      await expect(page.locator('figure img:visible')).toHaveCount(18);
+      await expect(page.locator('figure img:visible')).toHaveCount(19);
       await expect(page.getByRole('button')).toHaveCount(0);
     }
   });

@@ -67,7 +67,7 @@ test('two stacks keep their own edges, also when a node is lost', { tags: ['slow
       db: { image: 'redis:alpine', deploy: { placement: { constraints: ['node.role==manager'] } } },
       worker: {
         image: 'redis:alpine',
-        command: 'sh -c "while :; do redis-cli -h db blpop jobs 30; sleep 1; done"',
+        command: 'sh -c "while :; do redis-cli -h db blpop jobs 1; done"',
         deploy: { placement: { constraints: ['node.role==worker'] } },
       },
     },

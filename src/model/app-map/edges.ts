@@ -112,8 +112,9 @@ function stateOf(all: readonly Calls[], lives: readonly Life[], now: number) {
   const patienceUs = Math.max(SECOND_US, 1.5 * (answerUs ?? 0));
   const isOverdue = lives.some((life) => isWaiting(life, now - patienceUs + WAITING_US));
   const isSilent = !isAnswering && !isIdle && (isOverdue || reason === 'timeout');
-  const isSlow =
-    waiting > 0 || lives.some(({ sentAt, endedAt = sentAt }) => endedAt - sentAt >= WAITING_US);
+  const wasLate = lives.some(({ sentAt, endedAt = sentAt }) => endedAt - sentAt >= WAITING_US);
+  // The time to answer leaves out the calls that are meant to wait.
+  const isSlow = waiting > 0 || (wasLate && (answerUs ?? 0) >= WAITING_US);
   const state = isSilent ? 'silent' : reason ? 'failing' : isSlow ? 'slow' : 'fine';
   return {
     rate: sum(all, ({ rate }) => rate),

@@ -36,7 +36,7 @@ const NARROW_BOARD = { width: 28.5, height: 26 };
 
 /** Whether the picture has ways for requests. */
 export const hasWays = ({ requests, layers, racks }: Scene, view: Beat['view']): boolean =>
-  requests !== undefined && !layers && !racks && view !== 'raft' && view !== 'gossip';
+  requests !== undefined && !layers && !racks && view === 'overview';
 
 export function ScenePicture(props: Props) {
   const { scene, view, highlight = '', isNarrow = false, hasMarks = true } = props;
