@@ -17,7 +17,8 @@ export function storedOn(
   if (hasVolume && service.desired === 1 && started.some((task) => task.node === node.name))
     return { kind: 'volume', isNew: started[0]!.node !== node.name };
   // A registry has confirmed an image that is pinned to a digest.
-  if (Image.includes('@')) return undefined;
+  const images = service.history.map(({ record }) => record.Spec.ContainerSpec?.Image);
+  if ([Image, ...images].some((image) => image?.includes('@'))) return undefined;
   const hasImage = ({ engine }: NodeFacts) =>
     engine?.images.some(({ RepoTags }) => RepoTags?.map(plainImage).includes(plainImage(Image)));
   if (hasImage(node)) return { kind: 'has-image' };

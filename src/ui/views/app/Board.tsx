@@ -102,7 +102,7 @@ function useFit(layout: Layout, focus = ''): [[number, number], [number, number]
   const { setViewport } = useReactFlow();
   const width = useStore((s) => s.width);
   const height = useStore((s) => s.height);
-  const fit = Math.min(width / layout.width, height / layout.height);
+  const fit = Math.min((width - 2 * SIDE_PX) / layout.width, height / layout.height);
   const zoom = Math.min(MAX_FIT, Math.max(MIN_FIT, fit));
   const box = layout.boxes.get(focus) ?? [...layout.boxes.values()][0];
   const offset = (room: number, size: number, middle: number) =>

@@ -1,6 +1,8 @@
 /** The app map as SVG. The App view, the stage, the gallery and articles all draw it. */
 import type { ReactNode, SVGProps } from 'react';
 import type { AppEdge, AppMap } from '../../../model/app-map';
+import { textWidth } from '../../kit/measure-text';
+import { queuesOf } from '../marks/strips';
 import { svgPath } from '../marks/ways';
 import './app.css';
 import { Box, type Handlers } from './Box';
@@ -37,6 +39,9 @@ export function Drawing({ map, layout, highlight, handlers, children, ...aria }:
       {map.edges.map((edge) => (
         <Edge key={edge.id} edge={edge} lane={layout.lanes.get(edge.id)!} tone={edgeTone(edge)} />
       ))}
+      {queuesOf(map.marks, layout.ways, map.now).map(({ key, area }) => (
+        <rect key={key} className="app-backing" {...area} y={area.y + 6} height={8} />
+      ))}
       {map.boxes.map((box) => (
         <Box
           key={box.id}
@@ -56,6 +61,9 @@ function Edge({ edge, lane, tone }: { edge: AppEdge; lane: Lane; tone: string | 
   const { route, middle } = lane;
   const before = route.at(-2)!;
   const tip = route.at(-1)!;
+  const label = edgeLabel(edge);
+  const width = textWidth(label, ROW_PX);
+  const y = middle.y - LANE_ROW + 1;
   const degrees = (180 * Math.atan2(tip.y - before.y, tip.x - before.x)) / Math.PI;
   return (
     <g className="app-edge" data-state={tone} aria-hidden>
@@ -64,8 +72,9 @@ function Edge({ edge, lane, tone }: { edge: AppEdge; lane: Lane; tone: string | 
         points="0,0 -10,-5.5 -10,5.5"
         transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`}
       />
-      <text x={middle.x} y={middle.y - LANE_ROW + 1} textAnchor="middle">
-        {edgeLabel(edge)}
+      <rect className="app-backing" x={middle.x - width / 2} y={y - 8} width={width} height={16} />
+      <text x={middle.x} y={y} textAnchor="middle">
+        {label}
       </text>
     </g>
   );

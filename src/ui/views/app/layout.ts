@@ -42,7 +42,7 @@ const UPRIGHT_GAP = 92;
 /** The usual width of a box with its gap. */
 const PITCH = 260;
 /** The distance of a lane's label, and of its badges, from its middle. */
-export const LANE_ROW = 19;
+export const LANE_ROW = 21;
 
 /** A box's start and end along the axis, and its middle and size across it. */
 interface Slot {
