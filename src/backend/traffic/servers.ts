@@ -107,9 +107,10 @@ export class Servers {
   }
 
   /** Adds the request's network hops to `trail`, in the form in which a simulated node reports them. */
-  private trace(trail: Trail, server: Server, { reason, isConnected }: FinishedRequest): void {
+  private trace(trail: Trail, server: Server, request: FinishedRequest): void {
+    const { reason, isConnected, finishedAt } = request;
     const { id: container, name, node, port, address: to = '' } = server;
-    const note = (hop: Parameters<Trail['note']>[1]) => trail.note(node, hop, node);
+    const note = (hop: Parameters<Trail['note']>[2]) => trail.note(finishedAt, node, hop, node);
     if (!this.service && !this.isRunning(server)) return;
     note({ step: 'published-port', by: 'iptables', port: this.port, to, toPort: port });
     if (this.service) note({ step: 'vxlan', vni: 0, via: '', to });

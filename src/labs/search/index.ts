@@ -1,5 +1,5 @@
 export { replicasOf, type StoreGoal, type StorePromise } from './goal';
 export { witnessesOf } from './relevance';
 export * from './search';
-export { stepsOf, trialText } from './trial-text';
+export { trialText } from './trial-text';
 export { noFailureText, problemText, violationText } from './words';

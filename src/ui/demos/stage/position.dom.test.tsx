@@ -70,7 +70,14 @@ async function open(name: string): Promise<void> {
   await settle();
 }
 
-const KEYS = ['ArrowRight', 'ArrowRight', 'PageDown', 'ArrowLeft', 'Home', ...'kimrpxlb'];
+const KEYS = [
+  'ArrowRight',
+  'ArrowRight',
+  'PageDown',
+  'ArrowLeft',
+  'Home',
+  ...'k i m r p x l b'.split(' '),
+];
 /** `click` is a fault that doesn't come from a key. */
 const PRESSES = fc.array(fc.tuple(fc.constantFrom(...KEYS, 'click'), fc.constantFrom(0, 0, 60)), {
   maxLength: 10,
