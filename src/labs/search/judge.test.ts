@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { StoreRequest, TrialEvent, TrialRecording } from '../../api';
 import { RandomStream } from '../../lib/base';
+import { lostWrite } from '../../testing/stores/failure';
 import { readLab } from '../format/read-lab';
 import type { StorePromise } from './goal';
 import { violationOf } from './judge';
@@ -177,4 +178,16 @@ it("lets a prediction expect one of its step's store checks, with that check's t
   expect(expecting(CHECK).problems).toMatchObject([
     { line: 14, text: expect.stringContaining('needs the same check') },
   ]);
+});
+
+it('names only the unsynced file that held a value of the trial, if it knows one', () => {
+  const lostFiles = ['/data/test', '/data/fruit'];
+  const faults = [{ kind: 'crash', node: 'node3', from: 0, until: 1, lostFiles }] as const;
+  const named = (text: string) => {
+    const files = [{ node: 'node3', at: 0, path: '/data/fruit.new', text }];
+    const { recording } = lostWrite({ faults, files });
+    return violationOf(recording, { kind: 'durable' })?.unsynced?.[0]?.files;
+  };
+  expect(named('1 pear')).toEqual(['/data/fruit']);
+  expect(named('ok')).toEqual(lostFiles);
 });

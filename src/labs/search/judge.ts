@@ -16,13 +16,23 @@ export function violationOf(
     refusal(history, recording) ??
     (unanswered && { kind: 'not-recovered', request: unanswered }) ??
     CHECKERS[promise.kind](history, recording.finalReads);
-  const unsynced = faults.flatMap(({ node, lostFiles: files = [] }) =>
-    files.length > 0 ? { node, files } : [],
-  );
+  const unsynced = faults.flatMap(({ node, lostFiles = [] }) => {
+    // A store with a file for each key also loses those of other keys, which don't matter.
+    const own = lostFiles.filter((path) => heldValue(recording, path, history));
+    const files = own.length > 0 ? own : lostFiles;
+    return files.length > 0 ? { node, files } : [];
+  });
   return violation && unsynced.length > 0 ? { ...violation, unsynced } : violation;
 }
 
 type History = readonly StoreRequest[];
+
+/** A file is often written under a longer name, and then renamed. */
+const heldValue = ({ files = [] }: TrialRecording, lost: string, history: History) =>
+  files.some(
+    ({ path, text }) =>
+      path.startsWith(lost) && history.some(({ value }) => value && text.includes(value)),
+  );
 
 function inventedValue(history: History): Violation | undefined {
   const wasWritten = ({ value, endedAt }: StoreRequest) =>

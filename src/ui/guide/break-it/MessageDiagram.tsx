@@ -160,8 +160,10 @@ function Moment({
 }) {
   const { isVertical, lanes } = layout;
   const { x, y } = event.end;
+  const spacing = `${(lanes[1]?.start.x ?? 0) - (lanes[0]?.start.x ?? 0)}px`;
+  const place = isVertical ? { top: y, '--spacing': spacing } : { left: x };
   return (
-    <div className="messages-moment" style={isVertical ? { top: y } : { left: x }} aria-hidden>
+    <div className="messages-moment" style={place} aria-hidden>
       {replicasAt(diagram, event.at).map(({ lane, entry, isFile, outage }, i) => (
         <p
           key={lane}

@@ -6,7 +6,7 @@ import type { ClusterModel } from '../../../model';
 import { runCommand } from '../../lab-state/run-command';
 import { host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
-import { sleep, syncState } from '../../state/cluster-waits';
+import { sleep, syncState, waitInCluster } from '../../state/cluster-waits';
 import { useCommands } from '../../state/command-store';
 import { draftKey, keepDraft, useEditor, type OpenFile } from '../../terminal/editor/editor-store';
 import type { LineError } from '../../terminal/editor/line-errors';
@@ -28,6 +28,8 @@ export interface DeployFailure {
 export const useDeploy = create<{ readonly failure?: DeployFailure | undefined }>(() => ({}));
 
 const POLL_MS = 50;
+/** A command whose node lost power never ends. */
+const PATIENCE_MS = 15_000;
 
 export const fileName = ({ path }: OpenFile): string => path.slice(path.lastIndexOf('/') + 1);
 
@@ -77,7 +79,9 @@ export async function deploy(program: Program, signal: AbortSignal): Promise<boo
   if (useCluster.getState().clock.paused) host().resume();
   const before = lastDeploy(program);
   // The learner's own deployment may be of an older file, and two at once would get in each other's way.
-  while (before?.facts && lastDeploy(program)?.facts?.status === undefined) await pause(signal);
+  const isIdle = () => !before?.facts || lastDeploy(program)?.facts?.status !== undefined;
+  await waitInCluster(isIdle, PATIENCE_MS);
+  signal.throwIfAborted();
   const focused = document.activeElement as HTMLElement | null;
   await runCommand({ node: program.node, text: program.command });
   focused?.focus({ preventScroll: true });
@@ -87,11 +91,7 @@ export async function deploy(program: Program, signal: AbortSignal): Promise<boo
       await syncState();
       return facts.status === 0;
     }
-    await pause(signal);
+    await sleep(POLL_MS);
+    signal.throwIfAborted();
   }
-}
-
-async function pause(signal: AbortSignal): Promise<void> {
-  await sleep(POLL_MS);
-  signal.throwIfAborted();
 }
