@@ -3,6 +3,7 @@
  * Untranslated: syntax errors are for authors.
  */
 import { create } from 'zustand';
+import { NEWEST } from '../../api/versions';
 import { nearest } from '../../lib/base';
 import type { ClusterEvents } from './embed-api';
 import { ATTRIBUTE_NAMES, valueMistake, viewsIn } from './talk/cluster-attributes';
@@ -18,7 +19,7 @@ export const noteMistake = (mistake: Mistake): void =>
 export function checkAttributes(query: URLSearchParams, nodes: number): void {
   for (const [attribute, value] of query) {
     const report = (text: string) => noteMistake({ attribute, text });
-    const mistake = valueMistake(attribute, value) ?? sizeMistake(attribute, value, nodes);
+    const mistake = valueMistake(attribute, value) ?? rangeMistake(attribute, value, nodes);
     if (mistake !== undefined) report(mistake);
     if (attribute === 'view') viewsIn(value, report);
   }
@@ -32,7 +33,9 @@ export function checkAttributes(query: URLSearchParams, nodes: number): void {
 
 const IN_ADDRESS = /^(embed|others|begun|at|host|lab|slot|role|part|hidden|name)$/;
 
-function sizeMistake(name: string, value: string, nodes: number): string | undefined {
+function rangeMistake(name: string, value: string, nodes: number): string | undefined {
+  if (name === 'engine' && parseInt(value) > Number(NEWEST))
+    return `Docker ${value} is not simulated, so it behaves like Docker ${NEWEST}`;
   if (name === 'height' && !/^\d+$/.test(value) && !CSS.supports('height', value))
     return `height must be pixels or a CSS length such as 60vh, not "${value}"`;
   if (name === 'managers' && Number(value) > nodes)

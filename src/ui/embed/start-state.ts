@@ -4,7 +4,7 @@ import { host, hostStarted, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { syncState } from '../state/cluster-waits';
 import { showError } from '../state/page-store';
-import { repeating } from '../state/seek';
+import { repeating, seeksFinished, seekTo } from '../state/seek';
 import { noteMistake } from './mistakes';
 import type { EmbedOptions } from './options';
 import { stopTime, whileItRuns } from './pace';
@@ -61,7 +61,10 @@ export async function goTo(at: number, run?: string): Promise<void> {
   stopTime(true);
   if (run !== undefined) initialRun = undefined;
   else if (at < startedAt()) initialRun ??= await host().saveRun();
-  await repeating<unknown>(run === undefined ? host().seek(at) : host().loadRun(run, at));
+  if (run !== undefined) await repeating(host().loadRun(run, at));
+  // Unlike a bare seek, this keeps the story of what came before.
+  else if (!isReplay) await seekTo(at).then(seeksFinished);
+  else await repeating(host().seek(at));
   // Any input starts a new branch. This one changes nothing.
   if (!isReplay) await host().chaos('list');
   // The next script's waits start from the page's clock.

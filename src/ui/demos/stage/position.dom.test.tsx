@@ -2,6 +2,7 @@
 import { fireEvent, render, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { expectText } from '../../../testing/dom';
+import { readGolden } from '../../../testing/compatibility/golden';
 import { fc } from '../../../testing/properties';
 import { demoNamed } from '../../../host';
 import { positionOf, putOn, showParts, stageSettled, useStage } from '../../lab-state/stage-store';
@@ -10,6 +11,7 @@ import { simulated, startSession } from '../../state/cluster';
 import { currentModel } from '../../state/cluster-store';
 import { sleep, syncState } from '../../state/cluster-waits';
 import { momentIn } from '../../state/run/moment';
+import { readRun } from '../../state/run/read-run';
 import type { SharedRun } from '../../state/run/run-link';
 import { followSeeks, runSoFar, seeksFinished } from '../../state/seek';
 import { showDemo } from './demo-show';
@@ -190,3 +192,11 @@ test.each(['worker-crash', 'power-cut', 'data-stays-behind'])(
     }
   },
 );
+
+test('the golden link of a beat keeps its picture', () => {
+  expect((readRun(readGolden('samples', 'beat-link.txt')) as SharedRun).moment).toMatchObject({
+    title: 'Worker crash',
+    caption: 'Requests fail while Swarm still counts six replicas.',
+    look: { view: 'overview', highlight: 'port:node2:8088', hasLoad: false, hasTimers: true },
+  });
+});

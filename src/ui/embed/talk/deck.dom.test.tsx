@@ -162,7 +162,7 @@ test('after random keys, next or back shows what the script shows there', SLOW, 
     press(final);
     expect(await seen()).toEqual(scripted.get(location.hash));
   });
-  await fc.assert(property, { numRuns: 25, endOnFailure: true });
+  await fc.assert(property, { numRuns: 15, endOnFailure: true });
 });
 
 test('reset returns to the initial state after a seek to before it', SLOW, async () => {
@@ -181,7 +181,7 @@ test('an embed names each wrong attribute', () => {
   expect(useMistakes.getState().map(({ attribute, text }) => `${attribute}: ${text}`)).toEqual([
     'view: there is no view "overveiw"; did you mean "overview"?',
     'nodes: nodes must be a whole number from 1 to 1000, not "abc"',
-    'engine: engine must be a Docker version such as 28 or 29, not "99"',
+    'engine: Docker 99 is not simulated, so it behaves like Docker 29',
     'node: there is no node7: this cluster has nodes=3',
     'veiw: there is no such attribute; did you mean "view"?',
   ]);

@@ -91,14 +91,16 @@ export class Deck {
     }
     this.at = at;
     for (const [i, { place, script }] of this.slides.entries()) {
-      const was = place.dataset['place'];
-      const is = (place.dataset['place'] = i === at ? 'here' : i === at + 1 ? 'next' : 'away');
+      const role = i === at ? 'here' : i === at + 1 ? 'next' : 'away';
+      place.dataset['place'] = role;
       place.inert = i !== at;
-      // Start the next slide's clusters early, paused.
-      if (is === 'next' && (was ?? 'away') === 'away')
-        for (const each of script.clusters) void each.pause().catch(() => undefined);
-      if (is === 'here')
-        for (const each of script.clusters) void each.resume().catch(() => undefined);
+      const tellAll = (call: 'pause' | 'resume') => {
+        for (const each of script.clusters) void each[call]().catch(() => undefined);
+      };
+      if (role === 'here') tellAll('resume');
+      // Start the next slide's clusters early, paused. One that was just left must first stop its moment.
+      if (role === 'next')
+        void script.playhead.settled().then(() => this.at === at && tellAll('pause'));
     }
     const { playhead, steps } = this.slide.script;
     playhead.goTo(Math.min(moment, steps.length), isJump);

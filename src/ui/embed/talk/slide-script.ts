@@ -20,14 +20,16 @@ export type Caption =
   | ({ readonly state: 'failed' } & Mistake);
 
 interface Played {
-  /** The cluster's time before the step, in seconds. */
+  /** The cluster's time before and after the step, in seconds. */
   readonly before: number;
+  after: number;
   caption: Caption;
 }
 
 /** The speed for finishing a moment that the speaker has moved past. */
 const QUICK = 20;
 const LOOK_MS = 50;
+const CATCHING_UP: Cue = { isHurried: () => true, isDropped: () => false };
 
 const speedOf = (cluster: DrydockCluster) => Number(cluster.getAttribute('speed') ?? 1);
 
@@ -37,7 +39,6 @@ export class SlideScript {
   private readonly played: Played[] = [];
   /** The time of the speaker's first own input in each cluster. */
   private readonly touched = new Map<DrydockCluster, number>();
-  private playing: DrydockCluster | undefined;
   private mustReset = false;
 
   constructor(
@@ -74,8 +75,6 @@ export class SlideScript {
 
   private noteInput(cluster: DrydockCluster, { kind, seconds }: ClusterEvents['interact']): void {
     if (kind === 'reset') return this.restart();
-    // Keys between the script's own can't be undone without those.
-    if (kind === 'key' && this.playing === cluster) return;
     this.touched.set(cluster, Math.min(seconds, this.touched.get(cluster) ?? Infinity));
     if (kind === 'change') this.playhead.improvise(() => Promise.resolve());
   }
@@ -85,14 +84,20 @@ export class SlideScript {
     const times = new Map(this.touched);
     this.mustReset = false;
     this.touched.clear();
-    for (const [i, { before }] of this.played.splice(position).entries()) {
-      const { cluster } = this.steps[position + i]!;
+    // Input in the middle of a step can't be undone without the rest of that step.
+    const spoiled = this.played.findIndex(
+      ({ after }, i) => (times.get(this.steps[i]!.cluster) ?? Infinity) < after,
+    );
+    const kept = spoiled < 0 ? position : Math.min(spoiled, position);
+    for (const [i, { before }] of this.played.splice(kept).entries()) {
+      const { cluster } = this.steps[kept + i]!;
       times.set(cluster, Math.min(before, times.get(cluster) ?? Infinity));
     }
     const live = this.clusters.filter((cluster) => !cluster.hasAttribute('puzzle'));
     if (mustReset) await Promise.all(this.clusters.map((cluster) => cluster.reset()));
     else
       await Promise.all(live.flatMap((one) => (times.has(one) ? one.seek(times.get(one)!) : [])));
+    for (let index = kept; index < position; index++) await this.play(index, CATCHING_UP);
   }
 
   private async play(index: number, cue: Cue): Promise<void> {
@@ -101,6 +106,7 @@ export class SlideScript {
     const { seconds: before } = await cluster.state();
     const played: Played = (this.played[index] = {
       before,
+      after: before,
       caption: { state: 'waiting', text: '' },
     });
     const show = (caption: Caption) => {
@@ -118,6 +124,7 @@ export class SlideScript {
       await cluster.play(lines.fill('', 0, count).join('\n'));
       show({ state: 'done', text });
     }).catch(({ message }: Error) => this.fail(index, message));
+    played.after = (await cluster.state()).seconds;
   }
 
   /** Runs a script on the cluster. It speeds up when the speaker hurries, and ends when the speaker leaves. */
@@ -125,7 +132,6 @@ export class SlideScript {
     let speed = speedOf(cluster);
     await cluster.resume(speed);
     if (cue.isDropped()) return;
-    this.playing = cluster;
     const running = script().then(() => true);
     const pause = () => new Promise<false>((resolve) => setTimeout(resolve, LOOK_MS, false));
     try {
@@ -134,7 +140,6 @@ export class SlideScript {
         if (cue.isHurried() && speed < QUICK) await cluster.resume((speed = QUICK));
       }
     } finally {
-      this.playing = undefined;
       if (speed !== speedOf(cluster)) await cluster.resume(speedOf(cluster));
     }
   }
