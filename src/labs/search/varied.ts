@@ -1,6 +1,7 @@
 /**
  * The seeded trials of a search. After those that goals play, each trial ends with another kind of round, aimed at
  * another replica, and draws its other faults from a random subset of the kinds, as in swarm testing.
+ * Untranslated: its strings name random streams.
  */
 import type { Trial } from '../../api';
 import { RandomStream, SECOND_US } from '../../lib/base';
