@@ -45,9 +45,32 @@ function errorOf(action: Action): string | undefined {
   }
 }
 
-export function mistakesIn(script: string): ScriptMistake[] {
+/** The cluster that a script runs on. */
+export interface Surroundings {
+  readonly nodes: number;
+  /** All lines of its block. Undefined if it starts from a saved run, which may have any service. */
+  readonly lines: readonly string[] | undefined;
+}
+
+/** A wait for something that doesn't exist would keep a false caption until it times out. */
+function missingIn(action: Action, { nodes, lines }: Surroundings): string | undefined {
+  if (action.kind !== 'wait' || action.check.script || waitsForText(action)) return undefined;
+  const { sentence } = action.check;
+  const node = sentence.match(/\bnode\d+\b/g)?.find((name) => Number(name.slice(4)) > nodes);
+  if (node) return `there is no ${node}: this cluster has nodes=${nodes}`;
+  const service = /^service ([\w-]+) /.exec(sentence)?.[1];
+  const commands = lines?.filter((line) => !/^\s*(wait |>)/.test(line)).join('\n');
+  // A stack or a variable can name a service that no line spells out.
+  if (!service || commands === undefined || /stack|\$[{(\w]/.test(commands)) return undefined;
+  return commands.includes(service) ? undefined : `no line creates a service named ${service}`;
+}
+
+export function mistakesIn(script: string, around: Surroundings): ScriptMistake[] {
   return parse(script).flatMap(({ at, value }) => {
-    const error = value.kind === 'invalid' ? problemText(value.problem) : errorOf(value);
+    const error =
+      value.kind === 'invalid'
+        ? problemText(value.problem)
+        : (errorOf(value) ?? missingIn(value, around));
     if (error !== undefined) return { at, text: error, isError: true };
     if (value.kind !== 'wait' || !waitsForText(value)) return [];
     const text = `"${value.written}" is not a check sentence, so this line waits until a terminal prints that text`;

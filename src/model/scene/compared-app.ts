@@ -17,5 +17,5 @@ export function comparedApp(model: ClusterModel, script: readonly string[]): str
   if (port) return apps.find(({ ports }) => ports.includes(port))?.name;
   const words = script.flatMap((line) => line.split(/[^\w-]+/));
   const named = words.find((word) => apps.some(({ name }) => name === word));
-  return named ?? (services.find(({ ports }) => ports.length > 0) ?? services[0])?.name;
+  return named ?? services[0]?.name;
 }

@@ -143,6 +143,8 @@ export interface Scene {
   readonly load?: SceneLoad | undefined;
   /** Set only for the App view. */
   readonly app?: AppMap;
+  /** Set only in a what-if: the nodes that are marked Down, whatever their note says. */
+  readonly down?: readonly string[];
   /** Set only for the Layers view. */
   readonly layers?: SceneLayers | undefined;
   /** Set only for the Gossip view. */

@@ -43,7 +43,8 @@ export function forkReader(
       app ??= comparedApp(model, script);
       const scene = view === 'Gossip' ? sceneOf(model, '', 'gossip') : sceneOfApp(model, app);
       const layers = layersOf(model, looks[scenes.length]);
-      scenes.push({ ...scene, now: report.now ?? 0, ...(layers && { layers }) });
+      const down = model.nodes.filter(({ isDown }) => isDown).map(({ name }) => name);
+      scenes.push({ ...scene, down, now: report.now ?? 0, ...(layers && { layers }) });
     }
     return {
       frames: reports ? [...scenes] : (older as readonly OlderScene[]).map(fromOlderScene),

@@ -43,8 +43,10 @@ export const hasContainers = ({ partitions }: Scene, app?: string): boolean =>
 const hasQuorum = ({ quorums }: Scene) => quorums.some((side) => side?.hasQuorum);
 
 /** A dead node's tasks stay lost, but Swarm has noticed that once it marks the node Down. */
-function unnoticedShare({ partitions }: Scene, app: App): number {
-  const nodes = partitions.flat().filter(({ note }) => note?.kind !== 'down');
+function unnoticedShare({ partitions, down }: Scene, app: App): number {
+  const nodes = partitions
+    .flat()
+    .filter(({ name, note }) => !down?.includes(name) && note?.kind !== 'down');
   const listed = tasksOf(nodes, app).filter(({ state }) => state === 'lost' || state === 'running');
   return listed.filter(({ state }) => state === 'lost').length / Math.max(1, listed.length);
 }

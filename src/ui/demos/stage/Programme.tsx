@@ -43,7 +43,7 @@ export function Programme() {
         )}
         <button
           type="button"
-          onClick={() => void putOn(undefined)}
+          onClick={() => void showCluster()}
         >{t`Show the current cluster`}</button>
       </section>
       {currentMode() === 'simulated' &&
@@ -73,6 +73,13 @@ export function Programme() {
       )}
     </nav>
   );
+}
+
+/** The cluster runs on from where the show has left it, without the rest of its script. */
+async function showCluster(): Promise<void> {
+  const script = useStage.getState().show?.script;
+  await putOn(undefined);
+  await script?.abandon();
 }
 
 function LabChoice() {

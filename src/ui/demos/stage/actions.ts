@@ -89,6 +89,7 @@ const playbackActions = () =>
       ...TIME_ACTIONS.pause,
       label: t`Pause or resume`,
       shortcut: plainKeys('P'),
+      run: togglePause,
       applies: () => canPace() && !isPreparing(),
     },
     speed: {
@@ -124,6 +125,14 @@ const screenActions = () =>
       run: (press) => {
         showFullView();
         setView(viewList[Number(press?.key ?? 1) - 1]![0]);
+      },
+    },
+    app: {
+      label: t`Switch to the App view`,
+      shortcut: plainKeys('A'),
+      run: () => {
+        showFullView();
+        setView('app');
       },
     },
     picture: {
@@ -271,6 +280,15 @@ function openNotes(): void {
   notes.document.body.style.cssText =
     'margin: 24px; font: 20px/1.4 system-ui; overflow-wrap: anywhere';
   attachNotes(notes);
+}
+
+/** Running on from the end of a scripted moment leaves the script, which would inject its later faults unseen. */
+function togglePause(): void {
+  const { show, moment, isOffScript } = useStage.getState();
+  const { now, paused } = useCluster.getState().clock;
+  const hasEnded = paused && now >= (show?.spanOf(moment)?.to ?? 0);
+  if (show?.script && !isOffScript && hasEnded) inject(() => Promise.resolve());
+  else TIME_ACTIONS.pause.run();
 }
 
 function changePace(): void {

@@ -3,7 +3,7 @@
  * Untranslated: syntax errors are for authors.
  */
 import { isKnown, namesOf, nearest, newerName, type Name } from '../../../labs/markdown';
-import { CONTAINER_START_RANGE, parseContainerStart } from '../../../api';
+import { CONTAINER_START_RANGE, MAX_NODES, parseContainerStart } from '../../../api';
 import { versionNamed } from '../../../api/versions';
 import { puzzleNamed } from '../../../sim/experiments/puzzles/catalog';
 import { VIEW_WORDS, viewNamed } from '../../state/view-names';
@@ -21,7 +21,7 @@ const ANY: Rule = [() => true, ''];
 
 /** No other attribute reaches the element: a talk may be a stranger's, and `onclick` would run their code. */
 const RULES: Readonly<Record<Name<'clusterAttribute'>, Rule>> = {
-  nodes: whole(1, 1000),
+  nodes: whole(1, MAX_NODES),
   managers: whole(1, 7),
   seed: whole(0, 2 ** 31),
   speed: POSITIVE,

@@ -180,7 +180,7 @@ test('an embed names each wrong attribute', () => {
   checkAttributes(new URLSearchParams(query), 3);
   expect(useMistakes.getState().map(({ attribute, text }) => `${attribute}: ${text}`)).toEqual([
     'view: there is no view "overveiw"; did you mean "overview"?',
-    'nodes: nodes must be a whole number from 1 to 1000, not "abc"',
+    'nodes: nodes must be a whole number from 1 to 5000, not "abc"',
     'engine: Docker 99 is not simulated, so it behaves like Docker 29',
     'node: there is no node7: this cluster has nodes=3',
     'veiw: there is no such attribute; did you mean "view"?',

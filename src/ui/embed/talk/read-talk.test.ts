@@ -61,6 +61,8 @@ const problemsOf = (text: string) =>
 test.each([
   ['chaos crsh node1', '3: "crsh" is not a chaos command; did you mean "crash"?'],
   ['node2$ chaos crsh node1', '3: "crsh" is not a chaos command; did you mean "crash"?'],
+  ['wait service wbe 3/3', '3: no line creates a service named wbe'],
+  ['wait node9 is down', '3: there is no node9: this cluster has nodes=3'],
   ['wiat 8s', '3: there is no command "wiat"; did you mean "wait"?'],
   ['wait the swram has 3 nodes', expect.stringMatching(/^3: .* is not a check sentence/) as string],
 ])('the mistake in %j is listed with its line', (line, problem) =>

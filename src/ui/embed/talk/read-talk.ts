@@ -22,7 +22,7 @@ import {
   type LabProblem,
   type Name,
 } from '../../../labs/markdown';
-import { mistakesIn } from '../../../labs/format/talk-script';
+import { mistakesIn, type Surroundings } from '../../../labs/format/talk-script';
 import { figureWordOf, readFigure, type FigureBlock } from '../figure/read-figure';
 import { readAttributes } from './cluster-attributes';
 import { readDiagram, type Diagram } from './read-diagram';
@@ -254,14 +254,15 @@ function clusterOf(fence: Fence, { format, isArticle }: Dialect, problems: Probl
     const advice = line.startsWith('>') ? undefined : adviceOn(line.trim(), nodes);
     if (advice !== undefined) problems.advise(start + i + 2, advice);
   }
-  const [first, ...later] = moments.map((moment) => checked(moment, problems));
+  const around = { nodes, lines: 'run' in attributes ? undefined : lines };
+  const [first, ...later] = moments.map((moment) => checked(moment, around, problems));
   const commands = first!.commands.trim() === '' ? {} : { commands: first!.commands };
   return { attributes: { ...attributes, ...commands }, moments: later, line: start + 1 };
 }
 
-function checked(moment: Moment, problems: Problems): Moment {
+function checked(moment: Moment, around: Surroundings, problems: Problems): Moment {
   let mistake: Moment['mistake'];
-  for (const { at, text, isError } of mistakesIn(moment.commands)) {
+  for (const { at, text, isError } of mistakesIn(moment.commands, around)) {
     const line = moment.line + 1 + at;
     problems[isError ? 'error' : 'advise'](line, text);
     if (isError) mistake ??= { line, text };

@@ -79,6 +79,12 @@ const CASES: Readonly<Record<string, Case>> = {
     reason: /^B: up to 33% of the tasks of demo-web were gone, and Swarm took (\d+) s to notice\.$/,
     span: ['powered-off', 'down'],
   },
+  'lost tasks on a node with another fault': {
+    demo: 'container-killed',
+    lines: 'chaos disk-full node2\nchange chaos crash node2\nwait 25s',
+    reason: /^B: up to 33% of the tasks of demo-web were gone, and Swarm took (\d+) s to notice\.$/,
+    span: ['powered-off', 'down'],
+  },
   'no container': {
     demo: 'container-killed',
     setup: ONLY_ON_NODE2,
@@ -119,7 +125,7 @@ const CASES: Readonly<Record<string, Case>> = {
 const scriptOf = ({ setup = '', lines }: Case, first = '') =>
   `${first}\n${setup}\n${first + setup === '' ? '' : 'wait 15s'}\nwatch\n${lines}`;
 
-test.each(sample(Object.entries(CASES), 7))(
+test.each(sample(Object.entries(CASES), 8))(
   'the seconds of %s are those of the events',
   async (_name, each) => {
     const { reason, secondOf } = await compare(each.demo, scriptOf(each));
