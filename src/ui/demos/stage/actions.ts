@@ -117,7 +117,7 @@ const playbackActions = () =>
     },
   }) satisfies Record<string, Action>;
 
-const screenActions = () =>
+const viewActions = () =>
   ({
     view: {
       label: t`Switch views`,
@@ -140,6 +140,10 @@ const screenActions = () =>
       shortcut: plainKeys('0'),
       run: showDemoPicture,
     },
+  }) satisfies Record<string, Action>;
+
+const screenActions = () =>
+  ({
     whatIf: {
       label: t`What if: compare two copies of the cluster`,
       shortcut: plainKeys('W'),
@@ -196,7 +200,11 @@ const screenActions = () =>
     leave: { label: t`Leave the stage`, run: leaveStage },
   }) satisfies Record<string, Action>;
 
-export const STAGE_ACTIONS = localized(() => ({ ...playbackActions(), ...screenActions() }));
+export const STAGE_ACTIONS = localized(() => ({
+  ...playbackActions(),
+  ...viewActions(),
+  ...screenActions(),
+}));
 
 export const shortcutActions = (): Action[] =>
   applicable<Action>(Object.values(STAGE_ACTIONS)).filter(({ shortcut }) => shortcut);

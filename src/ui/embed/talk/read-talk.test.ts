@@ -136,7 +136,7 @@ test.each([
   [`${F}clutser\n${F}`, '1: unknown block type "clutser"; did you mean "cluster"?'],
   [`${F}cluster rfat\n${F}`, '1: there is no view "rfat"; did you mean "raft"?'],
   [`${F}cluster ndoes=5\n${F}`, '1: there is no attribute "ndoes"; did you mean "nodes"?'],
-  [`${F}cluster nodes=five\n${F}`, '1: nodes must be a whole number from 1 to 1000, not "five"'],
+  [`${F}cluster nodes=five\n${F}`, '1: nodes must be a whole number from 1 to 5000, not "five"'],
   [`${F}cluster caption="Five\n${F}`, '1: the quote after caption= is never closed'],
   [`${F}cluster\n$ docker ps\n${F}`, '2: remove the prompt'],
   [`${F}cluster nodes=1\n> Go\nnode2$ ls\n${F}`, '3: there is no node2'],
