@@ -202,6 +202,14 @@ test('mistakes with swarms and services', { tags: ['slow'] }, async () => {
   `);
 });
 
+test('a command that converged isn’t said to wait after a crash', { tags: ['slow'] }, async () => {
+  const { type } = terminals(2);
+  await type('docker swarm init --advertise-addr eth0');
+  await type('ssh node2 docker swarm join --token $(docker swarm join-token -q worker) node1');
+  const create = 'docker service create -q --name web --replicas 3 nginx';
+  expect(await type(`${create}; sleep 2; chaos crash node2`)).toBe('');
+});
+
 test('SUBCOMMANDS are commands of the CLI', () => {
   const names = commandsOf(RELEASES.at(-1)!).commands.map(({ name }) => name);
   expect(SUBCOMMANDS.filter((name) => !names.includes(name))).toEqual([]);

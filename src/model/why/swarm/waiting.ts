@@ -109,7 +109,7 @@ const waitsForMonitor = rule(
 );
 
 /** The last call, if it wrote a service and may not have seen it converge. */
-function waitingCall(q: Inquiry, { id, docker, writes, status }: CommandFacts) {
+function waitingCall(q: Inquiry, { id, docker, writes, faults, status }: CommandFacts) {
   const call = docker.at(-1);
   if (!call || !writes.some(({ object, at }) => object === 'service' && at >= call.at))
     return undefined;
@@ -119,7 +119,9 @@ function waitingCall(q: Inquiry, { id, docker, writes, status }: CommandFacts) {
     return { call, isCut: true };
   // After Ctrl-C, the client exits with 0, so only a service that still hasn't converged shows it.
   const isLatest = !q.source.commands?.some((each) => each.id > id && each.changeCount > 0);
-  return call.status === 0 && isLatest ? { call, isCut: false } : undefined;
+  // A fault later on the same line may be what holds the service back.
+  const isLast = isLatest && !faults.some(({ at }) => at > call.at);
+  return call.status === 0 && isLast ? { call, isCut: false } : undefined;
 }
 
 /** The line's last call wrote a service without `--detach`, and may not have seen it converge. */
