@@ -87,7 +87,7 @@ function* mistakesIn(
   }
 }
 
-/** Slips in a command's first argument, user or token. They mostly end in an error, so only the advice is tested. */
+/** Slips in a command's first argument, user or token. Most end in an error, so only advice is tested. */
 export function typosIn({ solution }: LabStep): Slip[] {
   return solution.flatMap((line, i) => {
     if (line.kind !== 'command' || (line.typed ?? 'shell') !== 'shell') return [];

@@ -105,7 +105,7 @@ function witnessOf(learner: CarelessLearner, before: Inspector): Witness {
 
 const optionsIn = (text: string) => text.match(/(?<![\w-])--?[a-z][\w-]*/gi) ?? [];
 
-/** Whether the learner or the lab has typed every option in a sentence. `-dp` has `-d`, and `-name` has `--name`. */
+/** Whether the learner or the lab has typed each of a text's options. `-dp` has `-d`, and `-name` has `--name`. */
 function hasKnownOptions(text: string, learner: CarelessLearner, { commands }: Witness): boolean {
   const { lab, progress } = learner.situation();
   const written = lab.steps.slice(0, progress.step + 1).flatMap(playedLines);

@@ -26,7 +26,7 @@ export const troubleClaim: Claim<Trouble> = async (trouble, { now, before, comma
   return !isOneCommand || isNamed || state !== (await before.stateOf(objectOf(id)));
 };
 
-export type BlamedDeed = Deed & {
+type BlamedDeed = Deed & {
   readonly object: LabObject | undefined;
   readonly by: CommandFacts | undefined;
 };
@@ -112,7 +112,7 @@ export const settingClaim: Claim<{ difference: Difference; setting: Setting }> =
 export const goneClaim: Claim<ObjectId> = async (id, { now, before }) =>
   (await now.stateOf(objectOf(id))) === 'gone' && (await before.stateOf(objectOf(id))) !== 'gone';
 
-export type HeldNote = Note & { readonly held: LabCommand | undefined };
+type HeldNote = Note & { readonly held: LabCommand | undefined };
 
 const wordsOf = (text: string) => text.replace(/\{\w+-token\}|SWMTKN\S+|[\s\\'"]/g, '');
 

@@ -115,7 +115,8 @@ export const TIP_CLAIMS: Claims<Tip> = {
   'volume-for-network': madeInstead('volume', /network create/),
   'network-for-volume': madeInstead('network', /volume create/),
   'other-name': (tip, w) =>
-    w.latest.writes.some(({ action }) => /create|build/.test(action)) && isOtherWord(tip, w),
+    w.latest.docker.some(({ command }) => / (run|create|build)$/.test(command)) &&
+    isOtherWord(tip, w),
   'no-name': ({ name }, w) =>
     hasWorked(w.latest) && !flagOf(w, 'name') && !flagOf(w, 'tag') && w.asked.includes(name),
   'no-port': async ({ name }, w) =>
