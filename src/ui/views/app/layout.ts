@@ -220,6 +220,6 @@ function waysOf(lanes: Layout['lanes']): Ways {
     crossing: () => undefined,
     waiting: ({ key }) => strip(key, 0, 16),
     failures: ({ key }) => strip(key, LANE_ROW + 1, 2),
-    labels: [],
+    labels: [...lanes.keys()].map((key) => strip(key, -LANE_ROW, 16)!),
   };
 }
