@@ -88,6 +88,7 @@ const ENDINGS: readonly (readonly [string, number, string])[] = [
     '^Swarm drains node2 . Swarm stops web.1 on node2',
   ],
   ['ssh node2 docker swarm leave', 25, '^node2 leaves the swarm.*marks node2 as Down'],
+  ['docker node rm -f node2', 4, '^Swarm removes node2.*Swarm marks web.1 as orphaned'],
   ['chaos crash node2', 2, '^node2 powers off . web.1 is lost with node2'],
 ];
 

@@ -84,6 +84,7 @@ export type Happening =
       | 'task-running'
       | 'task-stopped'
       | 'task-lost'
+      | 'task-orphaned'
       | 'task-stale'
       | 'task-reported'
     >

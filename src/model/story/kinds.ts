@@ -36,6 +36,7 @@ const ROLES: Readonly<Record<StoryFact['kind'], Role>> = {
   active: [9, 'plain', 'node'],
   labeled: [8, 'plain', 'node'],
   'task-lost': [5, 'broken', 'task'],
+  'task-orphaned': [5, 'broken', 'task'],
   'steps-down': [4, 'plain', 'node'],
   campaigns: [3, 'pending', 'node'],
   votes: [0, 'plain', 'node'],

@@ -179,6 +179,8 @@ function* taskFacts(
   const from = was?.phase;
   const to = is?.phase ?? 'stopped';
   if (is?.node && !was?.record.NodeID) yield { kind: 'task-assigned' };
+  if (was && was.believed !== 'orphaned' && is?.believed === 'orphaned')
+    return yield { kind: 'task-orphaned' };
   if (from === to) return;
   const hasRun = from === 'running' || from === 'stopping' || from === 'stale';
   if (to === 'running' && was?.believed !== 'running') yield { kind: 'task-running' };

@@ -242,6 +242,7 @@ const WORDING: Wording<Values> = {
   'task-running': ({ who, where, n }) =>
     plural(n, form`New ${who} starts on ${where}`, form`New ${who} start on ${where}`),
   'task-stopped': ({ who, where }) => t`Swarm stops ${who} on ${where}`,
+  'task-orphaned': ({ who }) => t`Swarm marks ${who} as orphaned: the node is gone`,
   'task-lost': ({ who, where, n }) =>
     plural(n, form`${who} is lost with ${where}`, form`${who} are lost with ${where}`),
   'task-stale': ({ who, where, n }) =>
