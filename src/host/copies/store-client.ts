@@ -42,8 +42,8 @@ export class StoreClient {
   quickestReferralUs: number | undefined;
 
   /**
-   * `referralUs` is `quickestReferralUs` of the store without faults. If it referred nobody then, clients stay with
-   * their replica.
+   * `referralUs` is `quickestReferralUs` of the store without faults. If it referred nobody then, clients stay
+   * with their replica.
    */
   constructor(
     private readonly copy: Copy,

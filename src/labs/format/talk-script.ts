@@ -79,8 +79,8 @@ export function mistakesIn(script: string, around: Surroundings): ScriptMistake[
 }
 
 /**
- * The number of lines that must succeed before a moment's caption is true. They end with its last fault, or its last
- * wait that may never end. A final wait for a condition only lets the audience watch.
+ * The number of lines that must succeed before a moment's caption is true. They end with its last fault, or its
+ * last wait that may never end. A final wait for a condition only lets the audience watch.
  */
 export function linesBeforeCaption(script: string): number {
   const steps = parse(script);

@@ -1,4 +1,7 @@
-/** The join of a call's two ends: the owner of the container that made it, and that of the address that it dialed. */
+/**
+ * The join of a call's two ends: the owner of the container that made it, and that of the address that it
+ * dialed.
+ */
 import type { CallEdge } from '../../api';
 import type { NodeFacts } from '../cluster/facts';
 import { groupBy } from '../cluster/groups';

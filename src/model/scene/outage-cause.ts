@@ -93,8 +93,8 @@ function describe(kind: Kind, frames: readonly Scene[], app: App): Omit<OutageCa
 }
 
 /**
- * The cause on the side that did worse, or on both if they did equally badly. `damage` is each side's result, where
- * more is worse. `subject` is what that result measures.
+ * The cause on the side that did worse, or on both if they did equally badly. `damage` is each side's result,
+ * where more is worse. `subject` is what that result measures.
  */
 export function outageCauses(
   sides: readonly (readonly Scene[])[],

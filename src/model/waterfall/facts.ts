@@ -18,7 +18,10 @@ export interface CallRow extends Pick<
   readonly to: Party | undefined;
   /** The destination as the caller named it: "db:6379". */
   readonly target: string;
-  /** Undefined while it is open. `lost`: its record is gone, as after a crash, and it ends where it was last seen. */
+  /**
+   * Undefined while it is open. `lost`: its record is gone, as after a crash, and it ends where it was last
+   * seen.
+   */
   readonly outcome: CallOutcome | 'lost' | undefined;
   readonly client?: ClientCall;
 }

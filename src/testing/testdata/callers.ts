@@ -1,4 +1,7 @@
-/** Servers on port 80 that pass a request's path on to `back` or `db`, after a wait that makes requests overlap. */
+/**
+ * Servers on port 80 that pass a request's path on to `back` or `db`, after a wait that makes requests
+ * overlap.
+ */
 
 export interface Caller {
   readonly name: string;

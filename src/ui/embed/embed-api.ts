@@ -45,7 +45,10 @@ export interface ClusterEvents {
   readonly leader: { readonly node: string | undefined };
   /** A node or a service changed. */
   readonly change: ClusterState;
-  /** The reader pressed a key in a terminal, changed the cluster, or started over. `seconds` is just before that. */
+  /**
+   * The reader pressed a key in a terminal, changed the cluster, or started over. `seconds` is just before
+   * that.
+   */
   readonly interact: { readonly kind: 'key' | 'change' | 'reset'; readonly seconds: number };
   /** An attribute is invalid, or a line of `commands` failed. */
   readonly problem: { readonly attribute: string; readonly text: string };

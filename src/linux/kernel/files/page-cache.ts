@@ -52,8 +52,8 @@ export class PageCache {
   }
 
   /**
-   * Must be called after the rename. As on ext4, a new file that replaces another brings the other's contents back if
-   * it is lost.
+   * Must be called after the rename. As on ext4, a new file that replaces another brings the other's contents
+   * back if it is lost.
    */
   noteRename(inode: Inode, replaced: Inode | undefined, entry: Entry, pathOf: () => string): void {
     const known = this.dirty.get(inode);

@@ -1,6 +1,6 @@
 /**
- * The list of problems in a talk's file. It is open on the first slide if it has errors, and takes its room from the
- * slide. Advice alone stays folded, and only on the first slide.
+ * The list of problems in a talk's file. It is open on the first slide if it has errors, and takes its room
+ * from the slide. Advice alone stays folded, and only on the first slide.
  * Untranslated: syntax errors are for authors.
  */
 import type { LabProblem } from '../../../labs/markdown';

@@ -5,8 +5,8 @@ const USUAL_PORT = 8000;
 const REGISTRY_PORT = 5000;
 
 /**
- * `likely` are the ports that a service publishes in host mode, or that several nodes publish. Without any, a search
- * on the `guess` says what is missing.
+ * `likely` are the ports that a service publishes in host mode, or that several nodes publish. Without any, a
+ * search on the `guess` says what is missing.
  */
 export function breakablePorts(): { likely: number[]; guess: number } {
   const screens = Object.values(checkView().screens);

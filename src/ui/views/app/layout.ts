@@ -1,6 +1,6 @@
 /**
- * The geometry of the app map. Ranks follow each other *along* one axis, and their boxes stand side by side *across*
- * it. In the gap before its target, each edge has a *lane* of its own for its figures and marks.
+ * The geometry of the app map. Ranks follow each other *along* one axis, and their boxes stand side by side
+ * *across* it. In the gap before its target, each edge has a *lane* of its own for its figures and marks.
  */
 import { groupBy } from '../../../model';
 import { CLIENTS } from '../../../model/app-map';

@@ -23,7 +23,10 @@ export interface Ranks {
   readonly links: readonly Forward[];
 }
 
-/** A depth-first search. `seen` has the boxes and links in the order of their discovery, which avoids crossings. */
+/**
+ * A depth-first search. `seen` has the boxes and links in the order of their discovery, which avoids
+ * crossings.
+ */
 function search(ids: readonly string[], links: readonly Link[]) {
   const outgoing = groupBy(links, ({ from }) => from);
   const called = new Set(links.map(({ to }) => to));

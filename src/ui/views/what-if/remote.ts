@@ -18,7 +18,8 @@ export function turnWhatIf(event: KeyboardEvent): number {
   const { key, target } = event;
   const isIn = (selector: string) => target instanceof Element && target.matches(selector);
   const by = key === ' ' && !isIn('button') ? 1 : TURNS.get(key);
-  // Sliders and choices need the arrow keys, but not a remote's. Nothing may discard a script that is being edited.
+  // Sliders and choices need the arrow keys, but not a remote's. Nothing may discard a script that is being
+  // edited.
   // untranslated: CSS selectors
   if (!by || isIn(key.startsWith('Page') ? 'textarea' : 'textarea, input')) return 0;
   event.preventDefault();
