@@ -15,6 +15,9 @@ export interface ScriptMistake {
 }
 
 const KEYWORDS = ['wait', 'chaos'];
+/** A wait for such text was probably meant as a check sentence or a time. */
+const LIKE_A_CHECK =
+  /^\d|\b(has|is|swarm|leader|node\d+|(node|service|manager|task|container|request)s?)\b/;
 
 const parse = (script: string) =>
   parseScript(
@@ -73,6 +76,7 @@ export function mistakesIn(script: string, around: Surroundings): ScriptMistake[
         : (errorOf(value) ?? missingIn(value, around));
     if (error !== undefined) return { at, text: error, isError: true };
     if (value.kind !== 'wait' || !waitsForText(value)) return [];
+    if (!LIKE_A_CHECK.test(value.check.sentence)) return [];
     const text = `"${value.written}" is not a check sentence, so this line waits until a terminal prints that text`;
     return { at, text, isError: false };
   });

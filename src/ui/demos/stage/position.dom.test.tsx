@@ -50,6 +50,14 @@ async function pressAll(...keys: string[]): Promise<void> {
   await settle();
 }
 
+/** Unlike its markup, this doesn't depend on the order in which an element got its attributes. */
+function describe({ tagName, attributes, children, textContent }: Element): string {
+  const values = [...attributes].map(({ name, value }) => `${name}=${value}`).toSorted();
+  return [tagName, ...values, children.length === 0 && textContent]
+    .join(' ')
+    .replace(/_r_\w+_/g, '');
+}
+
 async function seen() {
   await settle();
   const { show, moment } = useStage.getState();
@@ -60,7 +68,7 @@ async function seen() {
   return {
     cluster: await simulated().traceHash(),
     caption: caption(),
-    picture: document.querySelector('.scene-picture')?.outerHTML.replace(/_r_\w+_/g, ''),
+    picture: [...document.querySelectorAll('.scene-picture, .scene-picture *')].map(describe),
     isAsking: useStage.getState().isAsking,
   };
 }
@@ -93,7 +101,9 @@ async function pressRandomKeys(name: string, numRuns: number): Promise<void> {
     press('ArrowRight');
     scripted.push(await seen());
   }
-  expect(scripted.slice(1).filter((each) => each.caption === '' || !each.picture)).toEqual([]);
+  expect(
+    scripted.slice(1).filter((each) => each.caption === '' || each.picture.length === 0),
+  ).toEqual([]);
   const last = fc.constantFrom('ArrowRight', 'ArrowLeft');
   const property = fc.asyncProperty(PRESSES, last, async (presses, final) => {
     for (const [key, ms] of presses) {
