@@ -23,7 +23,8 @@ const HEALTH = `--health-cmd 'test ! -e /sick' --health-interval 2s --health-ret
 let forgetful: InlineCluster;
 
 beforeAll(() => {
-  const source = edited(storeSource('majority.py'), '/data/store.json', '/store.json');
+  const moved = storeSource('majority.py').replaceAll('/data', '/state');
+  const source = `import os; os.makedirs("/state", exist_ok=True)\n${moved}`;
   const changed = edited(source, 'def save(key, entry):\n', MISCHIEF);
   forgetful = deployStore('majority.py', 1, changed, `--stop-signal KILL ${HEALTH}`);
 }, 120_000);
