@@ -86,6 +86,7 @@ export interface Price {
     | 'image-user'
     | 'writable'
     | 'readable'
+    | 'owner'
     | 'manager-socket'
     | 'unprotected';
   readonly name: string;

@@ -54,6 +54,7 @@ export const PRICE_WORDS: Readonly<Record<Price['type'], (name: string) => strin
   'image-user': () => t`The container then runs as the image's own user, which is often root.`,
   writable: (path) => t`The container can then change or delete the files at \`${path}\`.`,
   readable: (path) => t`Every user of the host can then read \`${path}\`.`,
+  owner: (path) => t`This changes the owner of every file in \`${path}\` on the host.`,
   'manager-socket': () => t`With a manager's Docker socket, the task controls the whole swarm.`,
   unprotected: () => t`Anyone who can reach Redis can then use it without a password.`,
 };

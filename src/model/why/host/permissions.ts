@@ -294,7 +294,7 @@ async function accessFixes(
       commandLine(isWritable ? ['chown', '-R', String(uid), path] : ['chmod', 'o+rX', path]),
     ];
     const fixes = site.role === 'main' ? await changeFix(site, { first }) : commandFix(site, first);
-    return isWritable ? fixes : priced(fixes, 'readable', path);
+    return priced(fixes, isWritable ? 'owner' : 'readable', path);
   }
   // Running as root would hand the directory to the container just the same.
   if (reached.uid === 0) return [];
