@@ -1,5 +1,5 @@
 /** `drydock break`: searches folders' stores for a broken promise, and prints the verdicts. */
-import { accessSync, constants, mkdirSync, mkdtempSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, statSync } from 'node:fs';
 import { availableParallelism, tmpdir, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
 import { LINK_MODE, workingTree } from '../../backend/snapshots/folder-tree';
@@ -45,7 +45,8 @@ function threadPool({ jobs }: Options): Pool {
 function filesOf(folder: string, tell: (line: string) => void): StoreFile[] {
   const stats = statSync(folder, { throwIfNoEntry: false });
   if (!stats?.isDirectory()) throw new Error(stats ? "it isn't a folder" : "it doesn't exist");
-  const { files } = workingTree(resolve(folder), ['Dockerfile', '.dockerignore']);
+  const { files, ignored } = workingTree(resolve(folder), ['Dockerfile', '.dockerignore']);
+  for (const path of ignored) tell(`left out ${path}, which git ignores`);
   const links = files.filter(({ mode }) => mode === LINK_MODE);
   const regular = files.filter(({ mode }) => mode !== LINK_MODE);
   const safe = withoutSecrets(regular, new StandIns());
@@ -57,14 +58,13 @@ function filesOf(folder: string, tell: (line: string) => void): StoreFile[] {
   ];
 }
 
-/** Writes runs to files that are named after their folders. */
+/** Writes runs to files that are named after their folders. It never replaces a file. */
 function runWriter({ save }: Options) {
   if (save !== undefined) {
     mkdirSync(save, { recursive: true });
     accessSync(save, constants.W_OK);
   }
   let target = save;
-  const used = new Set<string>();
   return (outcome: Outcome): Outcome => {
     target ??= mkdtempSync(join(tmpdir(), 'drydock-break-'));
     const stem =
@@ -72,10 +72,8 @@ function runWriter({ save }: Options) {
         .match(/[\p{L}\p{N}_]+/gu)
         ?.join('-')
         .slice(-60) ?? 'store';
-    let name = stem;
-    for (let count = 2; used.has(name.toLowerCase()); count++) name = `${stem}-${count}`;
-    used.add(name.toLowerCase());
-    const file = join(target, `${name}-run.txt`);
+    let file = join(target, `${stem}-run.txt`);
+    for (let count = 2; existsSync(file); count++) file = join(target, `${stem}-${count}-run.txt`);
     replaceFileSync(file, `${outcome.link}\n`);
     return { ...outcome, file };
   };

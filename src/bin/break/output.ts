@@ -87,6 +87,8 @@ export function progressText(progress: FolderProgress): string {
   }
 }
 
+const CONTENTS = "The run contains the folder's files, and your variables and arguments.";
+
 const indented = (text: string) => text.replace(/^(?=.)/gm, '    ');
 
 function detailsOf(outcome: Outcome): string {
@@ -104,7 +106,7 @@ function detailsOf(outcome: Outcome): string {
     `${folder}: ${heading} (${tested})\n${sentence}`,
     trial === '' ? 'It fails without any fault.' : trial && indented(trial),
     output && indented(output),
-    run,
+    run && `${CONTENTS}\n${run}`,
     port && (outcome.kind === 'bad-answer' || outcome.kind === 'undeployed') && HINT,
   ];
   return parts.filter(Boolean).join('\n\n');

@@ -18,6 +18,8 @@ it.each<[Partial<StoreApi>, number, string, string]>([
   [{ absent: 'empty' }, 204, '', 'absent'],
   [{ absent: 'empty' }, 404, '', 'no answer'],
   [{ absent: 'Not found' }, 500, 'key not found', 'absent'],
+  [{ absent: 'not found' }, 500, 'leader not found', 'no answer'],
+  [{ absent: 'null' }, 503, '{"value":null}', 'no answer'],
   [{ notLeader: 'ask another' }, 200, 'Ask another node', 'no answer'],
 ])('reads with %j the answer %i %j as: %s', (changes, status, answer, expected) => {
   const { isAnswered, value } = readOutcome(

@@ -63,13 +63,15 @@ function fieldIn(answer: string, field: string): unknown {
   }
 }
 
+const UNAVAILABLE = [502, 503, 504];
 const NO_ANSWER = { isAnswered: false, value: undefined };
 const ABSENT = { isAnswered: true, value: undefined };
 
 export function readOutcome(api: StoreApi, sent: SingleRequest) {
   const { field, absent } = api;
-  const isRefused = api.notLeader !== undefined && isReferral(api, sent);
-  if (isRefused || isRedirect(sent)) return NO_ANSWER;
+  // An outage's text can resemble that of an absent key, as "leader not found" does.
+  const isOutage = UNAVAILABLE.includes(sent.status ?? 0) && String(absent) !== String(sent.status);
+  if (isOutage || isReferral(api, sent)) return NO_ANSWER;
   if (absent !== 'empty' && matches(absent, sent)) return ABSENT;
   if (!isOk(sent)) return NO_ANSWER;
   const text = sent.answer?.trim() ?? '';

@@ -38,6 +38,9 @@ export function BreakIt({ step, goals, isMet }: Props) {
   const status = (!isBusy && failure) || search?.status;
   const seed = search ? search.seed + 1 : 0;
   const hasTask = step.parts.some(({ kind }) => kind === 'task');
+  // A goal stays met if the learner brings its bug back.
+  const isOldFailure =
+    status?.kind === 'failed' && goals.some(({ trials }) => trials.includes(status.original));
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const pane = place.current?.closest('.guide-body');
@@ -48,7 +51,7 @@ export function BreakIt({ step, goals, isMet }: Props) {
       <SearchCard
         status={status}
         action={program && (hasTask || (text && !isDeployed)) ? t`Deploy and break it` : undefined}
-        isFixed={isMet && goals.every(({ expectsFailure }) => !expectsFailure)}
+        isFixed={isMet && !isOldFailure && goals.every(({ expectsFailure }) => !expectsFailure)}
         onStart={() => void startSearch(goals, true, seed, program)}
       >
         {status?.kind === 'failed' && !isOpen && (

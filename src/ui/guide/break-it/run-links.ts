@@ -31,6 +31,6 @@ export async function shareRunAt(
   const isCopied = link.length <= LINK_MAX_LENGTH && (await copyText(link));
   if (!isCopied) return saveAsFile(link);
   return isOfFolder
-    ? t`Copied a link. It contains the folder's files.`
+    ? t`Copied a link. It contains the folder's files, and your variables and arguments.`
     : t`Copied a link. It contains everything you typed in this run.`;
 }
