@@ -3,7 +3,13 @@
  * and the nodes' connection tracking tables show which task the routing mesh picked.
  */
 import { SECOND_US } from '../../lib/base';
-import { withoutDigest, type NodeScreen, type RequestFailure, type RequestPath } from '../../api';
+import {
+  withoutDigest,
+  type HopStep,
+  type NodeScreen,
+  type RequestFailure,
+  type RequestPath,
+} from '../../api';
 import { CHECK_EVERY_US, Trail } from '../../sim/loop';
 import { BRIDGE_ADDRESS } from '../cluster/lan';
 import type { ConnectionTables } from '../engine/cluster';
@@ -110,7 +116,8 @@ export class Servers {
   private trace(trail: Trail, server: Server, request: FinishedRequest): void {
     const { reason, isConnected, finishedAt } = request;
     const { id: container, name, node, port, address: to = '' } = server;
-    const note = (hop: Parameters<Trail['note']>[2]) => trail.note(finishedAt, node, hop, node);
+    const note = (hop: HopStep) =>
+      trail.note(finishedAt, node, { ...hop, kind: 'hop', flow: '' }, node);
     if (!this.service && !this.isRunning(server)) return;
     note({ step: 'published-port', by: 'iptables', port: this.port, to, toPort: port });
     if (this.service) note({ step: 'vxlan', vni: 0, via: '', to });
