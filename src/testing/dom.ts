@@ -58,6 +58,8 @@ vi.stubGlobal('WebSocket', FakeSocket);
 vi.stubGlobal('Worker', SilentWorker);
 location.assign = visited;
 URL.createObjectURL = blobUrls;
+// xterm's grapheme add-on reads its table from the start of a Buffer's memory, and can hang if that is shared.
+Buffer.poolSize = 0;
 
 // No style sheet is loaded, so checking each element's visibility would only take time.
 configure({ asyncUtilTimeout: 15_000, defaultHidden: true });

@@ -29,8 +29,6 @@ async function occupy(keys: string, until: RegExp) {
 }
 
 beforeAll(async () => {
-  // xterm's grapheme add-on reads garbage as the size of its table if Node gives it a pooled buffer.
-  Buffer.poolSize = 0;
   await startSession({ nodes: 2, managers: 1, seed: 1, kind: 'inline' });
   const command = 'docker run -d --name box --hostname node1 alpine sleep 999';
   await simulated().exec({ node: 'node1', command });

@@ -128,7 +128,7 @@ test('after random keys, next or back shows what the script shows there', SLOW, 
   await pressRandomKeys('worker-crash', 15);
 });
 
-test.each(['power-cut', 'two-leaders'])('so it does in %s', SLOW, async (name) => {
+test.each(['power-cut', 'two-leaders', 'slow-database'])('so it does in %s', SLOW, async (name) => {
   await pressRandomKeys(name, 10);
 });
 
