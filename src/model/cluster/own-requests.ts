@@ -81,12 +81,17 @@ function requestOf(hops: readonly Hop[], { nodes }: Cluster): OwnRequest | undef
   // A health check connects to its own container.
   if (!isByCommand && name !== undefined && name === spot.container?.name) return undefined;
   const from = { node: connect.node, ...(name && { name }), isPublished: gate !== undefined };
-  return { id: connect.flow, sentAt: connect.at, entry, spot, from, isByCommand, ...endOf(hops) };
+  const end = endOf(hops, isByCommand);
+  return { id: connect.flow, sentAt: connect.at, entry, spot, from, isByCommand, ...end };
 }
 
-function endOf(hops: readonly Hop[]): Pick<SentRequest, 'endedAt' | 'failure'> {
+function endOf(
+  hops: readonly Hop[],
+  isByCommand: boolean,
+): Pick<SentRequest, 'endedAt' | 'failure'> {
   const last = hops.findLast(({ step }) => /^(accept|answer|refused|timeout)$/.test(step));
-  if (!last) return {};
+  // The kernel of a hung container still accepts. Only for a command does its node report a longer wait.
+  if (!last || (last.step === 'accept' && !isByCommand)) return {};
   const endedAt = last.at;
   if (wasReset(hops)) return { endedAt, failure: 'reset' };
   if (last.step === 'refused' || last.step === 'timeout') return { endedAt, failure: last.step };

@@ -142,6 +142,18 @@ describe('requests', SLOW, () => {
     );
   });
 
+  test('of a task to a hung one never look answered', () => {
+    const watcher = watch();
+    const poll = "sh -c 'while true; do wget -T 1 -qO- 192.168.0.12; sleep 0.2; done'";
+    must(watcher.cluster, 'node1', `docker service create -q --name poll nginx:alpine ${poll}`);
+    const answered = ({ inFlight }: ClusterModel) =>
+      inFlight.lives.filter(({ endedAt, failure }) => endedAt !== undefined && !failure);
+    expect(answered(watcher.after(1))).not.toEqual([]);
+    inject(watcher.cluster, 'hang web');
+    watcher.after(2);
+    for (let i = 0; i < 8; i++) expect(answered(watcher.after(0.3))).toEqual([]);
+  });
+
   test('of an earlier simulator build travel and are counted, without timers', () => {
     const { cluster } = watch('traffic 80 10', 'crash node2');
     let model: ClusterModel | undefined;
