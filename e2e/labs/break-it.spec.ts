@@ -126,6 +126,6 @@ test('one button saves, deploys and breaks, and a syntax error is shown at its l
   await tryLine('threading.Timer(0, copy_to_all, [key, entry]).start()', 'Trial 3 lost a write');
   await expect(page.locator('.check')).toHaveAttribute('data-state', 'open');
   await expect(page.locator('.adviser')).toBeHidden();
-  await tryLine('copy_to_all(key, entry)', 'Your fix works, but this is new');
+  await tryLine('copy_to_all(key, entry)', 'Your fix works, but this failure is new');
   await expect(page.locator('.check')).toHaveAttribute('data-state', 'done');
 });

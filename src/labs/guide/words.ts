@@ -118,7 +118,7 @@ export const CONSEQUENCE_WORDS: Wording<Consequence> = {
   failed: () => t`Your command failed in a way that the lab’s doesn’t.`,
   succeeded: () => t`Your command worked, but the lab’s fails.`,
   output: () => t`Your command printed something other than the lab’s.`,
-  earlier: () => t`One of your earlier commands had another result than the lab’s.`,
+  earlier: () => t`One of your earlier commands had a different result from the lab’s.`,
   requests: ({ count: n }) =>
     plural(
       n,

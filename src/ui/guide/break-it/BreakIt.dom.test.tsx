@@ -102,7 +102,7 @@ test('a failure beyond a met goal is called a new one', async () => {
   const results = [{ done: true, begun: true }];
   act(() => recordProgress({ ...useLab.getState().progress, results }));
   await search(lostWrite());
-  await expectText('Your fix works, but this is new');
+  await expectText('Your fix works, but this failure is new');
 });
 
 test('in a challenge, the diagram waits to be asked for, and counts as one hint', async () => {

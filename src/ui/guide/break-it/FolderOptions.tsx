@@ -25,7 +25,7 @@ const fields = (): Field[] => [
   ['field', t`JSON field with the value`, t`The whole body`],
   ['absent', t`Answer for an absent key`, DEFAULT_STORE_API.absent],
   ['content-type', t`Content type`, t`JSON, a form or plain text`],
-  ['not-leader', t`Refusal of a follower`, t`421, or an error about a leader`],
+  ['not-leader', t`A follower’s refusal`, t`421, or an error about a leader`],
 ];
 
 function typedIn(form: HTMLFormElement): TypedSettings {

@@ -100,7 +100,7 @@ function wordsOf(
     case 'failed':
       return {
         title: isFixed
-          ? t`Your fix works, but this is new`
+          ? t`Your fix works, but this failure is new`
           : failureTitle(status.violation.kind, status.number),
         detail: shrinkingText(status),
       };
