@@ -1,15 +1,17 @@
 /** The stage under random keys: its position alone decides the cluster, the picture and the caption. */
 import { fireEvent, render, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { expectText } from '../../../testing/dom';
+import { click, expectText } from '../../../testing/dom';
 import { readGolden } from '../../../testing/compatibility/golden';
 import { fc } from '../../../testing/properties';
 import { demoNamed } from '../../../host';
+import { SECOND_US } from '../../../lib/base';
 import { positionOf, putOn, showParts, stageSettled, useStage } from '../../lab-state/stage-store';
 import { followBranches } from '../../state/branches';
 import { simulated, startSession } from '../../state/cluster';
-import { currentModel } from '../../state/cluster-store';
+import { currentModel, useCluster } from '../../state/cluster-store';
 import { sleep, syncState } from '../../state/cluster-waits';
+import { setStage } from '../../state/page-store';
 import { momentIn } from '../../state/run/moment';
 import { readRun } from '../../state/run/read-run';
 import type { SharedRun } from '../../state/run/run-link';
@@ -26,6 +28,7 @@ beforeAll(async () => {
   await startSession({ nodes: 1, seed: 1, kind: 'inline', paused: true });
   followSeeks();
   followBranches();
+  setStage(true);
   // A terminal can't be laid out without a browser.
   showParts('picture');
   const setSpeed = simulated().setSpeed.bind(simulated());
@@ -147,6 +150,66 @@ test('a fault of the speaker’s own ends the script and its caption, until the 
   await waitFor(() => expect(caption()).toContain('node3 powers off'));
   await sleep(100);
   expect(powered()).toEqual(['on', 'on', 'off']);
+});
+
+const clock = () => simulated().clock();
+
+async function runFor(seconds: number): Promise<void> {
+  await simulated().runTo((await clock()).now + seconds * SECOND_US);
+  await settle();
+}
+
+test('P at a pause runs the cluster on, without the script’s later faults', SLOW, async () => {
+  await open('worker-crash');
+  await pressAll('ArrowRight');
+  const first = await seen();
+  await pressAll('p');
+  expect((await clock()).paused).toBe(false);
+  await runFor(30);
+  expect(powered()).toEqual(['on', 'on', 'on']);
+  expect(caption()).not.toContain(first.caption);
+  await pressAll('ArrowRight', 'ArrowLeft');
+  expect(await seen()).toEqual(first);
+});
+
+/** Leaves a demo at its first pause. */
+async function showCurrentCluster(): Promise<void> {
+  await open('worker-crash');
+  await pressAll('ArrowRight');
+  await pressAll('l');
+  await click('Show the current cluster');
+  await vi.waitFor(async () => expect((await clock()).paused).toBe(false), 15_000);
+}
+
+test('after a demo, the current cluster runs on without its script', SLOW, async () => {
+  await showCurrentCluster();
+  await runFor(30);
+  expect(powered()).toEqual(['on', 'on', 'on']);
+});
+
+test('on the current cluster, back undoes the last fault, and R replays it', SLOW, async () => {
+  await showCurrentCluster();
+  await pressAll('k');
+  await expectText('node1 powers off');
+  await pressAll('ArrowLeft');
+  expect([powered()[0], useStage.getState().panel]).toEqual(['on', undefined]);
+  await pressAll('r');
+  await waitFor(() => expect(powered()[0]).toBe('off'));
+
+  const power: unknown[] = [];
+  const stop = useCluster.subscribe(() => power.push(powered()[0]));
+  await pressAll('r');
+  await waitFor(() => expect(power.join()).toMatch(/on,off/));
+  stop();
+});
+
+test('the notice that there is no leader gives way to the story', SLOW, async () => {
+  await showCurrentCluster();
+  await pressAll('k');
+  await expectText('node1 powers off');
+  await pressAll('k');
+  expect(caption()).toBe('There is no leader right now.');
+  await waitFor(() => expect(caption()).toContain('node1'));
 });
 
 test('next and back reach and leave the list and the what-if', SLOW, async () => {
