@@ -86,7 +86,10 @@ test.each([
   ['a block in a quote', TALK.replace(/```cluster[^]*?\n```/, (all) => all.replace(/^/gm, '> '))],
   ['a slide in a comment', `<!--\n# Old\n\n---\n\n${F}cluster\n${F}\n-->\n${TALK}`],
 ])('a talk with %s reads like a clean one', (_, text) => {
-  expect(readTalk(text)).toEqual(readTalk(TALK));
+  // Lines count from the start of each file.
+  const withoutLines = (talk: string) =>
+    JSON.stringify(readTalk(talk), (key, value: unknown) => (key === 'line' ? undefined : value));
+  expect(withoutLines(text)).toBe(withoutLines(TALK));
 });
 
 test('Marp and Slidev front matter is not a slide', () => {
