@@ -5,6 +5,7 @@ import { chooseFromMenu } from './menu';
 const TABS = ['Overview', 'Raft', 'Gossip', 'Layers'];
 export const VIEWS = [
   'Overview',
+  'App',
   'Services',
   'Request',
   'Compose',
@@ -32,7 +33,9 @@ export async function openView(page: Page, view: View): Promise<void> {
   // A guided lab has tabs only for the views that its step names.
   if ((await page.locator('.app[data-calm="true"]').count()) > 0)
     await chooseFromMenu(page, 'Show all views and controls');
-  if (!TABS.includes(view)) {
+  // App is under More until one container has called another.
+  const hasTab = view === 'App' && (await page.getByRole('tab', { name: view }).count()) > 0;
+  if (!TABS.includes(view) && !hasTab) {
     await page.getByRole('button', { name: 'More views' }).click();
     await page.getByRole('menuitemradio', { name: view }).click();
   } else {

@@ -12,6 +12,7 @@ import { openView, VIEWS } from '../helpers/views';
 /** What each view says about a swarm that runs the service web. */
 const CONTENTS: Readonly<Record<(typeof VIEWS)[number], string | RegExp>> = {
   Overview: 'web.3',
+  App: 'web',
   Services: '3 desired, 3 running',
   Request: /web\.\d/,
   Compose: /compose/i,
@@ -106,7 +107,7 @@ test('a service is explained, sent traffic and forked', async ({ page }) => {
     await type(page, 'node1', 'docker swarm init', 'join-token manager');
     const create = 'docker service create -d --name db --constraint disk==ssd redis';
     await type(page, 'node1', create, /\n[a-z0-9]{25}\n/);
-    await expect(page.getByRole('note')).toContainText('--constraint-rm disk==ssd');
+    await expect(page.locator('.adviser')).toContainText('--constraint-rm disk==ssd');
     await openView(page, 'Services');
     await expect(page.locator('.why td[data-fails="true"]')).toHaveText('not disk==ssd');
     await accessible(page);

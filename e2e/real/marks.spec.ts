@@ -1,6 +1,7 @@
 /** The Overview's marks on real engines: it draws what the engines report, and invents no countdown. */
 import { expect, test } from '@playwright/test';
 import { openPage, type } from '../helpers/terminal';
+import { openView } from '../helpers/views';
 import { joinLink } from './address';
 
 test('requests wait and fail at a dead node, and a click on its mark repairs it', async ({
@@ -28,4 +29,8 @@ test('requests wait and fail at a dead node, and a click on its mark repairs it'
   await page.getByRole('menuitem').first().click();
   await expect(page.locator('.fault-mark')).toHaveCount(0);
   await expect(page.locator('.mark-badge')).toHaveCount(0);
+  await openView(page, 'App');
+  await expect(page.getByRole('tabpanel', { name: 'App' })).toContainText(/simulat/);
+  await openView(page, 'Request');
+  await page.screenshot({ path: test.info().outputPath('request.png') });
 });
