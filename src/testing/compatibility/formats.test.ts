@@ -120,7 +120,10 @@ test.each(['format: revealjs', 'format:\n  revealjs:\n    theme: dark'])(
   "Quarto's %j is not a version",
   (line) => {
     const { slides, problems } = readTalk(inFormat(TALK, line));
-    expect(slides).toEqual(readTalk(TALK).slides);
+    // Longer front matter moves every line.
+    const withoutLines = (read: unknown) =>
+      JSON.stringify(read, (key, value: unknown) => (key === 'line' ? undefined : value));
+    expect(withoutLines(slides)).toBe(withoutLines(readTalk(TALK).slides));
     expect(problems).toMatchObject([{ text: 'this front matter has no effect here: format' }]);
   },
 );
