@@ -57,7 +57,7 @@ test('text that is read ahead is the lab’s, until its command has run', async 
   expect(learner.departure).toBeUndefined();
 });
 
-test('a failure is told only until the next command', async () => {
+test('a failure is shown only until the next command', async () => {
   const lab = labOf('docker volume create a', block('run', 'docker network create a/b c'));
   const learner = await after(lab, 1, 'docker network create a/b c');
   const note = () => cardNote(lab, learner.progress, learner.view().commands!.map(commandFacts));
@@ -81,7 +81,7 @@ test('a setting that nobody typed isn’t shown as an option', { tags: ['slow'] 
   expect(settings(await after(ownLab('01-swarm'), 2, join))).toEqual(['role manager']);
 });
 
-test('a mount is told by the field that differs', { tags: ['slow'] }, async () => {
+test('a mount is named by the field that differs', { tags: ['slow'] }, async () => {
   const mount = 'type=bind,src=/etc/hostname,dst=/usr/share/nginx/html/index.html';
   const update = `docker service update nginx1 --mount-add ${mount}`;
   expect(settings(await after(ownLab('01-swarm'), 8, update))).toEqual(['--mount-add without ro']);
