@@ -21,6 +21,7 @@ import { DIGEST, NAME, StoreFull, TAG, type Store } from './store';
 export const HUB_NAMES = ['registry-1.docker.io', 'auth.docker.io', 'index.docker.io'] as const;
 
 const MANIFEST = 'application/vnd.docker.distribution.manifest.v2+json';
+const INDEX = 'application/vnd.oci.image.index.v1+json';
 const MANIFEST_MAX_BYTES = 4 << 20;
 const FOUND_MAX = 100;
 /** The namespace of the images that exist only in Drydock. On the real Docker Hub, it is someone else's. */
@@ -116,7 +117,9 @@ export class Answers {
     const { method = 'GET' } = request;
     const user = this.userOf(request);
     if (path === '/v2/') return json(response, 200, {});
-    const match = /^\/v2\/(.+?)\/(blobs\/uploads|blobs|manifests|tags)\/([^/]*)$/.exec(path);
+    const match = /^\/v2\/(.+?)\/(blobs\/uploads|blobs|manifests|tags|referrers)\/([^/]*)$/.exec(
+      path,
+    );
     const [, repository = '', kind, what = ''] = match ?? [];
     if (!NAME.test(repository))
       throw new RegistryRefusal(404, 'NAME_INVALID', 'invalid repository name');
@@ -131,6 +134,7 @@ export class Answers {
       throw new RegistryRefusal(403, 'DENIED', message, { Name: repository });
     }
     if (kind === 'tags') return this.listTags(ask);
+    if (kind === 'referrers' && isReading) return this.listReferrers(ask);
     if (kind === 'blobs' && isReading) return this.readBlob(ask);
     if (kind === 'blobs/uploads') return this.upload(ask, method);
     if (kind === 'manifests' && method === 'PUT') return this.putManifest(ask);
@@ -159,6 +163,17 @@ export class Answers {
     const tags = [...new Set([...own, ...(others ?? [])])].sort();
     if (tags.length > 0) return json(response, 200, { name, tags });
     throw new RegistryRefusal(404, 'NAME_UNKNOWN', 'repository name not known to registry');
+  }
+
+  /**
+   * Docker 29 asks for the signatures of each attestation, and any error ends its pull. So upstream is never
+   * asked. Clients list the referrers that they push under a tag (OCI distribution, "Referrers tag schema").
+   */
+  private listReferrers({ response, repository, what }: Ask): void {
+    if (!DIGEST.test(what)) throw new RegistryRefusal(400, 'DIGEST_INVALID', 'invalid digest');
+    const pushed = this.store.resolve(repository, what.replace(':', '-'));
+    const none = JSON.stringify({ schemaVersion: 2, mediaType: INDEX, manifests: [] });
+    response.setHeader('Content-Type', INDEX).end(pushed ? this.store.text(pushed) : none);
   }
 
   private async readBlob(ask: Ask): Promise<void> {

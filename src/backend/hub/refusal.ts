@@ -5,7 +5,33 @@ const LIMIT =
   'You have reached your pull rate limit. You may increase the limit by authenticating and ' +
   'upgrading: https://www.docker.com/increase-rate-limit';
 
+/** The cause of a failed pull from upstream. An engine's error message often hides it. */
+export type Reason =
+  | 'no-tag'
+  /** The repository is private or doesn't exist. */
+  | 'no-access'
+  | 'rate-limit'
+  /** Upstream is down, refuses public images, or sends damaged data. */
+  | 'unreachable'
+  | 'pulls'
+  | 'transfer'
+  /** Another limit of the cluster, such as its open connections. */
+  | 'budget'
+  /** The address rule or the proxy refused one of upstream's hosts. */
+  | 'refused-host'
+  /** The cache has no room. */
+  | 'too-large';
+
+const REASONS: Readonly<Record<number, Reason>> = {
+  401: 'no-access',
+  404: 'no-tag',
+  429: 'rate-limit',
+  507: 'too-large',
+};
+
 export class RegistryRefusal extends Error {
+  reason: Reason;
+
   constructor(
     readonly status: number,
     readonly code: string,
@@ -15,6 +41,7 @@ export class RegistryRefusal extends Error {
     readonly headers: Readonly<Record<string, string>> = {},
   ) {
     super(message);
+    this.reason = REASONS[status] ?? 'unreachable';
   }
 }
 

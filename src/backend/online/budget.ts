@@ -1,6 +1,6 @@
 /** One user's limits on downloads and connections, so that nobody can spend the whole class's share. */
 import { english } from '../../lib/base';
-import { OwnRefusal } from '../hub/refusal';
+import { OwnRefusal, type Reason } from '../hub/refusal';
 
 /** The period of Docker Hub's own pull limit. */
 export const PERIOD_MS = 6 * 3_600_000;
@@ -9,8 +9,9 @@ const LOOKUPS_MAX = 2000;
 const HOSTS_MAX = 1000;
 
 export class OverBudget extends OwnRefusal {
-  constructor(message: string) {
+  constructor(message: string, reason: Reason) {
     super(429, 'TOOMANYREQUESTS', message);
+    this.reason = reason;
   }
 }
 
@@ -21,6 +22,7 @@ class Allowance {
   constructor(
     private readonly max: number,
     private readonly why: string,
+    private readonly reason: Reason = 'budget',
     private readonly periodMs = PERIOD_MS,
   ) {}
 
@@ -30,7 +32,7 @@ class Allowance {
       this.used = 0;
       this.until = Date.now() + this.periodMs;
     }
-    if (this.used + amount > this.max) throw new OverBudget(this.why);
+    if (this.used + amount > this.max) throw new OverBudget(this.why, this.reason);
     this.used += amount;
   }
 
@@ -67,16 +69,18 @@ export class Budget {
   private readonly connections = new Allowance(
     CONNECTIONS_MAX,
     english`this cluster has too many open connections`,
+    'budget',
     Infinity,
   );
 
   constructor({ pulls, transfer }: { readonly pulls: number; readonly transfer: number }) {
     const why = english`this cluster has reached its limit of ${pulls} new images in six hours (--pulls); cached images still work`;
-    this.images = new Allowance(pulls, why);
-    this.indexes = new Allowance(2 * pulls, why);
+    this.images = new Allowance(pulls, why, 'pulls');
+    this.indexes = new Allowance(2 * pulls, why, 'pulls');
     this.bytes = new Allowance(
       transfer,
       english`this cluster has reached its transfer limit for six hours (--transfer)`,
+      'transfer',
     );
   }
 
