@@ -9,10 +9,12 @@ import { BIG, CERTIFICATE, PREPARED, SERVERS } from './places';
 const OCI = 'application/vnd.oci.image';
 const STORAGE = `${SERVERS}/cdn.test/docker/registry/v2`;
 const PLATFORM = { os: 'linux', architecture: process.arch === 'x64' ? 'amd64' : process.arch };
+const NO_PLATFORM = { os: 'unknown', architecture: 'unknown' };
 
 const digestOf = (bytes: Buffer) => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 const idIn = (path: string) => `sha256:${readFileSync(path, 'utf8').trim()}`;
-const sh = (script: string) => execFileSync('sh', ['-ec', script], { cwd: SERVERS });
+const sh = (script: string) =>
+  execFileSync('sh', ['-ec', script], { cwd: SERVERS, maxBuffer: 2 ** 26 });
 
 function made(path: string): string {
   mkdirSync(dirname(path), { recursive: true });
@@ -26,8 +28,20 @@ function link(repository: string, path: string, digest: string): void {
   writeFileSync(made(`${STORAGE}/repositories/${repository}/${path}/link`), digest);
 }
 
-/** Writes an image into docker-registry's storage. `top` is a tar archive that goes above the root filesystem. */
-function publish(repository: string, base: string, top: Buffer, config: object): void {
+interface Layer {
+  /** The digest of the uncompressed archive. */
+  readonly id: string;
+  readonly packed: Buffer;
+}
+
+const layerOf = (tar: Buffer): Layer => ({
+  id: digestOf(tar),
+  packed: gzipSync(tar, { level: 1 }),
+});
+
+/** Writes `REPOSITORY[:TAG]` into docker-registry's storage. Like an official image, it has an attestation. */
+function publish(name: string, layers: readonly Layer[], config: object): void {
+  const [repository = '', tag = 'latest'] = name.split(':');
   const put = (kind: string, content: Buffer | object) => {
     const bytes = Buffer.isBuffer(content) ? content : Buffer.from(JSON.stringify(content));
     const digest = digestOf(bytes);
@@ -38,16 +52,42 @@ function publish(repository: string, base: string, top: Buffer, config: object):
   };
   const putManifest = (kind: string, fields: object) =>
     put(kind, { schemaVersion: 2, mediaType: `${OCI}.${kind}`, ...fields });
-  const rootfs = { type: 'layers', diff_ids: [idIn(`${PREPARED}/${base}.id`), digestOf(top)] };
-  const layers = [readFileSync(`${PREPARED}/${base}.tar.gz`), gzipSync(top)];
+  const rootfs = { type: 'layers', diff_ids: layers.map(({ id }) => id) };
   const image = putManifest('manifest.v1+json', {
     config: put('config.v1+json', { ...PLATFORM, config, rootfs }),
-    layers: layers.map((layer) => put('layer.v1.tar+gzip', layer)),
+    layers: layers.map(({ packed }) => put('layer.v1.tar+gzip', packed)),
   });
-  const index = putManifest('index.v1+json', { manifests: [{ ...image, platform: PLATFORM }] });
-  link(repository, '_manifests/tags/latest/current', index.digest);
+  const statement = put('statement', { subject: [{ name, digest: image.digest }] });
+  const attestation = putManifest('manifest.v1+json', {
+    config: put('config.v1+json', {
+      ...NO_PLATFORM,
+      rootfs: { type: 'layers', diff_ids: [statement.digest] },
+    }),
+    layers: [{ ...statement, mediaType: 'application/vnd.in-toto+json' }],
+  });
+  const annotations = {
+    'vnd.docker.reference.type': 'attestation-manifest',
+    'vnd.docker.reference.digest': image.digest,
+  };
+  const manifests = [
+    { ...image, platform: PLATFORM },
+    { ...attestation, platform: NO_PLATFORM, annotations },
+  ];
+  const index = putManifest('index.v1+json', { manifests });
+  link(repository, `_manifests/tags/${tag}/current`, index.digest);
 }
 
+/** Publishes an image that prints `Hello from NAME`. Its one layer has BusyBox and 4 MB of its own. */
+export function publishSmall(name: string): void {
+  const tar = sh(`
+    mkdir -p small/bin
+    cp /usr/bin/busybox small/bin/echo
+    head -c 4M /dev/urandom >small/padding
+    tar -C small -c bin padding`);
+  publish(name, [layerOf(tar)], { Cmd: ['/bin/echo', `Hello from ${name}`] });
+}
+
+/** Publishes the results of prepare.sh. */
 export function makeContent(): void {
   // Like an official image, this layer makes apt and npm use their repositories, and trust those servers.
   const settings = sh(`
@@ -56,10 +96,14 @@ export function makeContent(): void {
     cp ${CERTIFICATE} top/etc/ssl/public.crt
     printf 'registry=https://packages.test/npm/\\ncafile=/etc/ssl/public.crt\\n' >top/root/.npmrc
     tar -C top -c etc root`);
-  publish('library/debian', 'debian', settings, { Cmd: ['bash'] });
-  publish('library/hello-world', 'debian', settings, { Cmd: ['echo', 'Hello from upstream'] });
-  publish('library/node', 'node', settings, { Cmd: ['node'] });
-  publish('prom/prometheus', 'prometheus', settings, {
+  const on = (base: string) => [
+    { id: idIn(`${PREPARED}/${base}.id`), packed: readFileSync(`${PREPARED}/${base}.tar.gz`) },
+    layerOf(settings),
+  ];
+  publish('library/debian', on('debian'), { Cmd: ['bash'] });
+  publish('library/hello-world', on('debian'), { Cmd: ['echo', 'Hello from upstream'] });
+  publish('library/node', on('node'), { Cmd: ['node'] });
+  publish('prom/prometheus', on('prometheus'), {
     Entrypoint: ['prometheus'],
     User: 'nobody',
   });

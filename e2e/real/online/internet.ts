@@ -20,7 +20,6 @@ import { createServer, request, type IncomingMessage, type ServerResponse } from
 import { createServer as createTlsServer } from 'node:https';
 import { answerName } from '../../../src/backend/cluster/names';
 import { happens } from '../../../src/testing/real/checks';
-import { makeContent } from './content';
 import { CERTIFICATE, FAULT, REQUESTS, SERVERS } from './places';
 
 const ADDRESS = '198.51.100.2';
@@ -34,6 +33,7 @@ const NAMES = [
   'unlisted.test',
 ];
 const KEY = `${SERVERS}/tls.key`;
+const CHALLENGE = 'Bearer realm="https://auth.test/",service="hub"';
 const REGISTRY = {
   version: '0.1',
   log: { level: 'error' },
@@ -51,12 +51,11 @@ const REGISTRY = {
 };
 
 rmSync(SERVERS, { recursive: true, force: true });
-mkdirSync(SERVERS);
+mkdirSync(`${SERVERS}/cdn.test`, { recursive: true });
 const identity = `req -x509 -newkey rsa:2048 -nodes -subj /CN=Test -keyout ${KEY} -out ${CERTIFICATE}`;
 const alternatives = `subjectAltName=${NAMES.map((name) => `DNS:${name}`).join()}`;
 execFileSync('openssl', [...identity.split(' '), '-addext', alternatives], { stdio: 'pipe' });
 const tls = { cert: readFileSync(CERTIFICATE), key: readFileSync(KEY) };
-makeContent();
 
 /** A token to pull from a repository. Like Docker Hub's, it grants nothing for one that doesn't exist. */
 function tokenFor(scope: string): string {
@@ -78,11 +77,12 @@ function answer(asked: IncomingMessage, response: ServerResponse): unknown {
   const { method, url: path, headers } = asked;
   const { host, pathname, searchParams } = new URL(`https://${headers.host}${path}`);
   const fault = existsSync(FAULT) ? readFileSync(FAULT, 'utf8') : '';
-  appendFileSync(REQUESTS, `${method} ${host}${path}\n`);
+  appendFileSync(REQUESTS, `${method} ${host}${path}${headers.range ? ` ${headers.range}` : ''}\n`);
+  if (Number(fault) > 0 && [...REGISTRIES, 'auth.test'].includes(host))
+    return response.writeHead(Number(fault), { 'WWW-Authenticate': CHALLENGE }).end();
   if (host === 'auth.test')
     return response.end(JSON.stringify({ token: tokenFor(searchParams.get('scope') ?? '') }));
   if (REGISTRIES.includes(host)) {
-    if (Number(fault) > 0) return response.writeHead(Number(fault)).end();
     const onward = request({ host: '127.0.0.1', port: 5000, method, path, headers }, (got) =>
       got.pipe(response.writeHead(got.statusCode ?? 502, got.headers)),
     );
@@ -93,9 +93,15 @@ function answer(asked: IncomingMessage, response: ServerResponse): unknown {
   const file = `${SERVERS}/${host}${pathname}`;
   const stats = statSync(file, { throwIfNoEntry: false });
   if (!stats?.isFile()) return response.writeHead(404).end();
-  response.setHeader('Content-Length', stats.size);
-  if (fault !== 'slow' || stats.size < 1 << 20) return createReadStream(file).pipe(response);
-  return createReadStream(file, { end: stats.size >> 1 }).pipe(response, { end: false });
+  const { size } = stats;
+  const start = Number(/^bytes=(\d+)-/.exec(headers.range ?? '')?.[1] ?? 0);
+  const part = start > 0 ? { 'Content-Range': `bytes ${start}-${size - 1}/${size}` } : {};
+  response.writeHead(start > 0 ? 206 : 200, { 'Content-Length': size - start, ...part });
+  const breaks = fault === 'slow' || (fault === 'cut' && start === 0);
+  if (!breaks || size < 1 << 20) return createReadStream(file, { start }).pipe(response);
+  const half = createReadStream(file, { start, end: (start + size) >> 1 });
+  if (fault === 'cut') half.on('end', () => response.socket?.end());
+  return half.pipe(response, { end: false });
 }
 
 writeFileSync(`${SERVERS}/registry.yml`, JSON.stringify(REGISTRY));

@@ -1,74 +1,35 @@
 /** `--online` on real engines, from the page. It runs only inside sandbox.sh, against the servers of internet.ts. */
-import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { once } from 'node:events';
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { Access } from '../../../src/backend/server/access';
-import { endBackend, startProgram, type OwnBackend } from '../../../src/testing/real/own-backend';
-import { openPage, prompt, rows, type } from '../../helpers/terminal';
+import { prompt } from '../../helpers/terminal';
+import { makeContent } from './content';
+import {
+  BACKEND,
+  COMMAND_MS,
+  TRUST,
+  backend,
+  downloads,
+  join,
+  requests,
+  run,
+  said,
+  start,
+  stop,
+  withInternet,
+} from './harness';
 import { BIG, CERTIFICATE, FAULT, PREPARED, REQUESTS, STATE } from './places';
 
-const NODE = [process.execPath, '--import', 'tsx'];
-const BACKEND = [...NODE, 'src/backend/main.ts', '--state', STATE, '--sessions', '3'];
 const WEB = '--online web --allow packages.test --allow git.test --allow registry.test'.split(' ');
-const TRUST = { SSL_CERT_FILE: CERTIFICATE };
 const DEBIAN_13 = '/var/lib/drydock-kernel/13/tree';
-const COMMAND_MS = 600_000;
 const MB = 2 ** 20;
 /** Defines `blob REPOSITORY DIGEST`, which gets a blob from the cluster's Hub as an engine does. */
 const BLOB = `token=$(curl -s https://auth.docker.io/token | cut -d '"' -f 4)
 blob() { curl -sf -H "Authorization: Bearer $token" "https://registry-1.docker.io/v2/$1/blobs/$2" "\${@:3}"; }`;
 
-let internet: ChildProcess | undefined;
-let backend: OwnBackend | undefined;
-
-test.beforeAll(async () => {
-  const routes = execFileSync('ip', ['route'], { encoding: 'utf8' });
-  expect(routes, 'Run: npm run real:test -- online').toMatch(
-    /^198\.51\.100\.0\/24 dev uplink .*\n$/,
-  );
-  const enter = ['-t', process.env['DRYDOCK_INTERNET']!, '-n'];
-  const command = [...enter, ...NODE, 'e2e/real/online/internet.ts'];
-  internet = spawn('nsenter', command, { stdio: ['pipe', 'pipe', 'inherit'] });
-  const [first] = await Promise.race([once(internet.stdout!, 'data'), once(internet, 'exit')]);
-  expect(String(first)).toBe('ready\n');
-});
-test.afterAll(() => internet?.stdin?.end());
-test.beforeEach(() => {
-  for (const path of [`${STATE}/cache`, FAULT]) rmSync(path, { recursive: true, force: true });
-  writeFileSync(REQUESTS, '');
-});
-test.afterEach(async () => {
-  if (backend) await endBackend(backend);
-  backend = undefined;
-});
-
-async function start(flags: readonly string[], command = BACKEND): Promise<void> {
-  backend = await startProgram(command, TRUST, flags);
-}
-
-async function join(page: Page, role: 'teacher' | 'student', nodes: number, state = STATE) {
-  const { tokens } = new Access(readFileSync(`${state}/secret`));
-  await openPage(page, `${new URL(backend!.link).origin}/?join=${tokens[role]}&nodes=${nodes}`);
-}
-
-/** Runs a script in a terminal, and returns the end of its output. */
-async function run(page: Page, script: string, node = 'node1'): Promise<string> {
-  const source = `eval "$(echo ${btoa(script)} | base64 -d)" >/tmp/out 2>&1`;
-  await type(page, node, `${source}; clear; tail -n 8 /tmp/out; echo END$?`);
-  await expect.poll(() => rows(page), { timeout: COMMAND_MS }).toContain('END0');
-  await prompt(page);
-  // Join the rows, because the terminal wraps long lines.
-  const text = (await rows(page)).replace(/END0[^]*/, '');
-  console.log(text);
-  return text.replaceAll('\n', '');
-}
-
-/** Matches text that may have lost spaces at the ends of the terminal's rows. */
-const said = (pattern: string) => new RegExp(pattern.replaceAll(' ', ' ?'));
-const requests = () => readFileSync(REQUESTS, 'utf8').trim().split('\n');
-const downloads = () => requests().filter((line) => line.startsWith('GET cdn.test'));
+withInternet();
+test.beforeAll(() => makeContent());
 
 async function pullAndPush(page: Page): Promise<void> {
   expect(await run(page, 'docker run --rm hello-world')).toMatch(said('Hello from upstream'));
@@ -142,8 +103,7 @@ test('other registries work without --allow, also after the backend restarts', a
   await start(['--online', 'web']);
   await join(page, 'teacher', 1);
   await prompt(page, COMMAND_MS);
-  backend!.process.kill('SIGTERM');
-  await backend!.ended;
+  await stop();
   await start(['--online', 'web']);
   await join(page, 'teacher', 1);
   const other = 'docker run --rm registry.test/library/hello-world';
@@ -168,8 +128,7 @@ test('the class link gets images, clear errors and stale tags, but not the web',
   await run(page, 'docker pull prom/prometheus >/dev/null 2>&1 &');
   await expect.poll(() => downloads().length).toBeGreaterThanOrEqual(2);
   await expect.poll(() => readdirSync(`${STATE}/cache/partial`)).toHaveLength(1);
-  backend!.process.kill('SIGKILL');
-  await backend!.ended;
+  await stop('SIGKILL');
   writeFileSync(FAULT, '429');
   await start(WEB);
   await join(page, 'student', 1);
@@ -191,11 +150,11 @@ test('thirty pulls share one download, and a cached 1 GB layer is fast', async (
   await join(page, 'student', 1);
   await run(page, BLOB);
   const memory = (field: string) => {
-    const status = readFileSync(`/proc/${backend!.process.pid}/status`, 'utf8');
+    const status = readFileSync(`/proc/${backend().process.pid}/status`, 'utf8');
     return Number(new RegExp(`${field}:\\s*(\\d+)`).exec(status)![1]) * 1024;
   };
   // Reset the peak.
-  writeFileSync(`/proc/${backend!.process.pid}/clear_refs`, '5');
+  writeFileSync(`/proc/${backend().process.pid}/clear_refs`, '5');
   const before = memory('VmRSS');
   const id = readFileSync(`${BIG}.id`, 'utf8').trim();
   const get = `blob library/debian sha256:${id} -o /dev/null`;

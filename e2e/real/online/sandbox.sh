@@ -1,14 +1,19 @@
 #!/bin/sh
 # sandbox.sh COMMAND...: runs COMMAND in a new network namespace with no route out, its own resolver and no proxy.
 # Its only link leads to a second namespace, for the servers of internet.ts. DRYDOCK_INTERNET is a process in it.
+# DRYDOCK_ENGINE may name a folder with another Docker's programs, which then replace the host's for COMMAND.
 set -e
 if [ "$1" != --inside ]; then
-  exec env -i PATH="$PATH" HOME="$HOME" DRYDOCK_BROWSER="$DRYDOCK_BROWSER" \
+  exec env -i PATH="$PATH" HOME="$HOME" DRYDOCK_BROWSER="$DRYDOCK_BROWSER" DRYDOCK_ENGINE="$DRYDOCK_ENGINE" \
+    DRYDOCK_RELEASE="$DRYDOCK_RELEASE" DRYDOCK_PROOF_STATE="${DRYDOCK_PROOF_STATE:-/var/lib/drydock-proof}" \
     unshare --net --mount sh "$0" --inside "$@"
 fi
 shift
 [ "$(ip -o link show up)" = '' ] || { echo 'This is not a new network namespace.' >&2; exit 1; }
 
+if [ -n "$DRYDOCK_ENGINE" ]; then
+  for folder in /usr/bin /usr/sbin; do mount -t overlay -o "ro,lowerdir=$DRYDOCK_ENGINE:$folder" engine $folder; done
+fi
 resolver=$(mktemp)
 unshare --net sleep infinity &
 internet=$!
