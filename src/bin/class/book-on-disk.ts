@@ -49,5 +49,13 @@ function writableBook(path: string, lock: Lock): gradebook.Gradebook {
   return book;
 }
 
+/** The students without a total, and the way to answer the questions that only the page asks. */
+export function lackLines(lacks: readonly gradebook.Lack[]): string[] {
+  const lines = lacks.map(gradebook.lackText);
+  if (lacks.some(({ kind }) => kind === 'namesakes' || kind === 'changed'))
+    lines.push("To decide what counts, add the gradebook or the files on the teacher's Grade tab.");
+  return lines;
+}
+
 /** Replaces line breaks with spaces, so that a student's name or a file name can't fake a line of output. */
 export const oneLine = (text: string): string => text.replace(/[\r\n]+/g, ' ');

@@ -9,7 +9,7 @@ import { replaceFileSync } from '../../host/node/write-file';
 import * as grading from '../../labs/class';
 import * as gradebook from '../../labs/gradebook';
 import { print, printError } from '../labs/print';
-import { oneLine, openBook } from './book-on-disk';
+import { lackLines, oneLine, openBook } from './book-on-disk';
 import { assignmentAt, causeOf, checkOutput, runCommand, UsageError } from './command';
 import { applyRuling, tallyLines } from './rulings';
 
@@ -17,7 +17,8 @@ const USAGE = `Usage:  drydock grade [OPTIONS] ASSIGNMENT FILES...
 
 Replay students' submissions and check every step again. ASSIGNMENT is a file
 or a link. FILES are submissions, zip files or folders. The exit code is 1 if
-a file was refused or handed in twice, or if a step wasn't graded.
+a file was refused or handed in twice, or if a step wasn't graded. A file that
+continues an earlier one replaces it.
 
 Options:
       --book FILE       Keep the grades in this gradebook, and replay only what
@@ -50,8 +51,8 @@ const MARKS: Readonly<Record<grading.Cell['state'], string>> = {
 
 const isUnfinished = ({ upload, points }: gradebook.BookRow) =>
   upload.submission && points === undefined;
-const isDuplicate = ({ flags }: gradebook.BookRow) =>
-  flags.some(({ kind }) => kind === 'same-file' || kind === 'repeated');
+const isDuplicate = ({ flags, asksAbout }: gradebook.BookRow) =>
+  asksAbout !== undefined || flags.some(({ kind }) => kind === 'same-file' || kind === 'repeated');
 
 export async function runGrade(args: readonly string[]): Promise<void> {
   let release: (() => void) | undefined;
@@ -111,10 +112,11 @@ export async function runGrade(args: readonly string[]): Promise<void> {
     for (const flag of values['accept-answer']) applyRuling(book, derive(), flag, true);
     for (const flag of values['withdraw-answer']) applyRuling(book, derive(), flag, false);
     const page = derive();
-    print(report(page, refused, misfiled));
+    const lacks = gradebook.lacksIn(book, [page]);
+    print(report(page, refused, misfiled, lacks));
     if (values.csv !== undefined) replaceFileSync(values.csv, gradebook.assignmentCsv(page));
-    if (refused.length > 0 || page.rows.some((row) => isUnfinished(row) || isDuplicate(row)))
-      process.exitCode = 1;
+    const isOpen = (row: gradebook.BookRow) => isUnfinished(row) || isDuplicate(row);
+    if (refused.length > 0 || page.rows.some(isOpen)) process.exitCode = 1;
   });
   release?.();
 }
@@ -148,6 +150,7 @@ function report(
   page: gradebook.BookPage,
   refused: readonly grading.RefusedFile[],
   misfiled: readonly gradebook.Misfiled[],
+  lacks: readonly gradebook.Lack[],
 ): string {
   const { assignment, rows } = page;
   const columns = grading.columnsOf(grading.partsOf(assignment, ''));
@@ -177,7 +180,7 @@ function report(
   if (rows.some(({ result }) => result?.missingBuilds.length))
     notes.push("Use --today to replay such runs on today's simulator. The results may differ.");
   const unfinished = rows.filter(({ points }) => points === undefined);
-  if (unfinished.length > 0)
+  if (unfinished.some(({ cells }) => grading.scoreOf(cells) === undefined))
     notes.push('Steps marked - were not graded, so their row has no score.');
   if (unfinished.some(({ result }) => result?.isOutOfTime))
     notes.push('Use a higher --limit to grade them.');
@@ -202,6 +205,7 @@ function report(
     ...section('Most common errors (students):', errors),
     ...section('Notes:', notes),
     ...section('Refused:', refusals),
+    ...section('No total:', lackLines(lacks)),
     '',
     `${rows.length - unfinished.length} graded, ${refused.length} refused`,
   ]

@@ -6,8 +6,8 @@ import { parseArgs } from 'node:util';
 import { replaceFileSync } from '../../host/node/write-file';
 import * as gradebook from '../../labs/gradebook';
 import { writeCsv } from '../../lib/base';
-import { print } from '../labs/print';
-import { oneLine, readBook } from './book-on-disk';
+import { print, printError } from '../labs/print';
+import { lackLines, oneLine, readBook } from './book-on-disk';
 import { causeOf, checkOutput, runCommand, UsageError } from './command';
 
 const USAGE = `Usage:  drydock grades [OPTIONS] GRADEBOOK
@@ -76,6 +76,8 @@ export const runGrades = (args: readonly string[]) =>
         ...omitted,
         "Show another term with --term, or move an assignment with 'drydock grade --term'.",
       ]);
+    const lacks = lackLines(gradebook.lacksIn(book, pages)).map((line) => `  ${oneLine(line)}`);
+    if (lacks.length > 0) printError(['No total:', ...lacks].join('\n'));
     if (csv !== undefined) replaceFileSync(csv, writeCsv(table));
     if (feedback !== undefined) writeFeedback(feedback, gradebook.feedbackPages(pages, students));
   });

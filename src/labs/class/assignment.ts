@@ -90,7 +90,7 @@ export const isGradable = ({ checks, parts }: LabStep): boolean =>
   checks.length > 0 || parts.some((part) => 'question' in part);
 
 /** Whether two names could be one student's: apart from typos, each word of one is a word of the other. */
-function isSimilarName(a: string, b: string): boolean {
+export function isSimilarName(a: string, b: string): boolean {
   const [one = [], other = []] = [a, b].map((name) => plainName(name).match(/[^\s,.-]+/g) ?? []);
   const isNear = (x: string, y: string) => {
     const length = Math.max(x.length, y.length);

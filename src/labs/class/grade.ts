@@ -15,6 +15,7 @@ import { beginningOf, setupTime, signatureOf } from './run-checks';
 import { cellOf, NO_CELL, UNGRADED, type Cell, type Row } from './sheet';
 import { isComplete } from './shortfall';
 import { partsIn, type SubmittedPart } from './submission';
+import { trailOf } from './trail';
 import { stampOf } from '../variants/terms';
 import { stepAt } from './work';
 
@@ -29,6 +30,8 @@ export interface Graded extends Row {
   readonly isOutOfTime: boolean;
   /** Hashes of the times at which the student entered commands. If two submissions share one, a run was copied. */
   readonly signatures: readonly string[];
+  /** The marks of `trailOf`, separated by spaces. A submission continues one whose marks it has. */
+  readonly trail?: string;
 }
 
 export interface GradeOptions {
@@ -71,6 +74,7 @@ interface Findings {
   readonly notes: string[];
   readonly missingBuilds: string[];
   readonly signatures: string[];
+  readonly trail: string[];
   isOutOfTime: boolean;
 }
 
@@ -86,7 +90,13 @@ class Grader {
     const { name, startedAs, checksum } = source.submission;
     if (this.assignment.exam === 'student') throw new Error(NEEDS_TEACHER_COPY);
     const submitted = partsIn(source.submission);
-    const found: Findings = { notes: [], missingBuilds: [], signatures: [], isOutOfTime: false };
+    const found: Findings = {
+      notes: [],
+      missingBuilds: [],
+      signatures: [],
+      trail: [],
+      isOutOfTime: false,
+    };
     if (startedAs) found.notes.push(english`The work was started under the name “${startedAs}”.`);
     const cells: Cell[] = [];
     // The teacher may have accepted work that was made under another ID, which chose its
@@ -99,7 +109,8 @@ class Grader {
         ...(own ? await this.gradeTexts(part, own, found) : part.counted.map(() => NO_CELL)),
       );
     }
-    return { id: checksum, name, cells, source, ...found, notes: [...new Set(found.notes)] };
+    const trail = [...new Set(found.trail)].join(' ');
+    return { id: checksum, name, cells, source, ...found, trail, notes: [...new Set(found.notes)] };
   }
 
   stop(): void {
@@ -163,6 +174,7 @@ class Grader {
       at > authored && !submitted.steps[stepAt(submitted.steps, at)]?.isAssisted;
     const signature = signatureOf(run, isOwn);
     if (signature !== undefined) found.signatures.push(signature);
+    found.trail.push(...trailOf(part, submitted.steps, run, authored));
     if (setupTime(run, [stampOf(part.terms)]) === undefined)
       return reject(english`${title}: the run was made for another student or assignment.`);
     const { nodes, seed, containerStartUs } = run.scenario;

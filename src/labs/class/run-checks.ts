@@ -61,7 +61,7 @@ export const terminalNodes = ({ inputs }: SavedRun) =>
   );
 
 /** Lists the inputs of a run in which the user pressed Enter in a terminal. */
-export const returnsIn = ({ inputs }: SavedRun) =>
+export const returnsIn = ({ inputs }: Pick<SavedRun, 'inputs'>) =>
   inputs.flatMap(({ id, at, action }) =>
     action.kind === 'input' &&
     action.input.kind === 'terminal-data' &&

@@ -6,8 +6,8 @@ import { RECORD, type BookRecord } from './records';
 
 export const BOOK_MAX_BYTES = 100_000_000;
 export const BOOK_TOO_LARGE = english`A gradebook file can be up to ${BOOK_MAX_BYTES / 1e6} MB.`;
-/** A reader of version 1 would ignore rulings and scaled corrections, and show other grades. */
-const VERSION = 2;
+/** A reader of version 2 would take the records of single values for damage. */
+const VERSION = 3;
 const HEADER = z.object({ drydock: z.literal('gradebook'), version: z.number(), records: z.int() });
 
 export const isGradebook = (start: string): boolean =>

@@ -2,12 +2,17 @@
 import { isSameTerm, NEEDS_TEACHER_COPY, rulesDigest, scoreOf } from '../class';
 import { studentCopy, succeeding, writeAssignment } from '../class';
 import type { Assignment, Graded } from '../class';
-import type { BookRecord, RecordOf } from './records';
+import { replaces, revisionOf, rulingId, timeAfter } from './records';
+import type { BookRecord, RecordOf, Ruling } from './records';
 
 type Kind = BookRecord['kind'];
 type Undated<R> = R extends unknown ? Omit<R, 'at'> : never;
 
-type Settings = Pick<RecordOf<'settings'>, 'term' | 'points' | 'accepts' | 'rulings'>;
+interface SettingsChange {
+  readonly term?: string;
+  /** By the index of the graded step. The other steps keep their points. */
+  readonly points?: Readonly<Record<number, number>>;
+}
 
 export const byName = new Intl.Collator(undefined, { numeric: true }).compare;
 
@@ -16,7 +21,7 @@ export class Gradebook {
   private readonly tables = new Map<string, Map<string, BookRecord>>();
 
   constructor(records: readonly BookRecord[] = []) {
-    for (const record of records) this.table(record.kind, record.of).set(record.id, record);
+    for (const record of records) this.adopt(record, false);
   }
 
   get records(): BookRecord[] {
@@ -31,17 +36,27 @@ export class Gradebook {
     return this.table(kind, of).get(id) as RecordOf<K> | undefined;
   }
 
-  put(fields: Undated<BookRecord>, at = Date.now()): void {
+  put(
+    fields: Undated<BookRecord>,
+    at = timeAfter(this.get(fields.kind, fields.of, fields.id)),
+  ): void {
     const record = { ...fields, at };
-    this.table(record.kind, record.of).set(record.id, record);
+    this.adopt(record, false);
     this.onChange?.(record, false);
   }
 
   remove(records: readonly BookRecord[]): void {
     for (const record of records) {
-      this.table(record.kind, record.of).delete(record.id);
+      this.adopt(record, true);
       this.onChange?.(record, true);
     }
+  }
+
+  /** Takes over a change that is saved already. */
+  adopt(record: BookRecord, isRemoved: boolean): void {
+    const table = this.table(record.kind, record.of);
+    if (isRemoved) table.delete(record.id);
+    else table.set(record.id, record);
   }
 
   /** Adds the records of another gradebook. An old backup never undoes newer work. */
@@ -51,7 +66,7 @@ export class Gradebook {
       if (record.kind === 'assignment' && own?.kind === 'assignment') {
         if (revisionOf(record.assignment) > revisionOf(own.assignment))
           this.addAssignment(record.assignment);
-      } else if (!own || own.at <= record.at) this.put(record, record.at);
+      } else if (replaces(record, own)) this.put(record, record.at);
     }
   }
 
@@ -77,36 +92,54 @@ export class Gradebook {
 
   /** Of several spellings of one term, that of the earliest assignment applies. */
   termOf(id = ''): string {
-    const { term } = this.settingsOf(id);
+    const term = this.ownTermOf(id);
     const [first] = this.all('assignment')
-      .filter((each) => isSameTerm(this.settingsOf(each.id).term, term))
+      .filter((each) => isSameTerm(this.ownTermOf(each.id), term))
       .sort((a, b) => a.at - b.at);
-    return this.settingsOf(first?.id ?? id).term;
+    return this.ownTermOf(first?.id ?? id);
   }
 
-  settingsOf(of: string): Undated<RecordOf<'settings'>> {
-    return this.get('settings', of) ?? { kind: 'settings', of, id: '', term: '', points: [] };
+  changeSettings(of: string, { term, points = {} }: SettingsChange): void {
+    if (term !== undefined) this.putSetting({ kind: 'term', of, id: '', term });
+    for (const [id, own] of Object.entries(points))
+      this.putSetting({ kind: 'worth', of, id, points: own });
   }
 
-  changeSettings(of: string, change: Partial<Settings>): void {
-    if (change.points) {
-      // Corrections of format 1 don't say what they were out of.
-      const outOf = this.pointsOf(this.assignment(of)!);
-      for (const old of this.all('correction', of))
-        if (!old.outOf) this.put({ ...old, outOf }, old.at + 1);
-    }
-    this.put({ ...this.settingsOf(of), ...change });
+  putSetting(fields: Undated<RecordOf<'term' | 'worth' | 'ruling'>>): void {
+    const { kind, of, id } = fields;
+    this.put(fields, timeAfter(this.get('settings', of), this.get(kind, of, id)));
   }
 
   /** Whether submissions that were made for the assignment `id` count for the assignment `of`. */
   accepts(of: string, id: string): boolean {
-    return of === id || (this.settingsOf(of).accepts?.includes(id) ?? false);
+    return (
+      of === id ||
+      (this.get('settings', of)?.accepts?.includes(id) ?? false) ||
+      !!this.get('copy', of, id)
+    );
   }
 
   /** The points of each graded step. */
   pointsOf({ id, labs }: Assignment): number[] {
-    const points = this.get('settings', id)?.points;
-    return labs.flatMap(({ counted }) => counted).map((_, i) => points?.[i] ?? 1);
+    const { points = [], at = 0 } = this.get('settings', id) ?? {};
+    return labs
+      .flatMap(({ counted }) => counted)
+      .map((_, i) => {
+        const own = this.get('worth', id, String(i));
+        const base = points[i] ?? 1;
+        // An earlier release saved the default along with the points that the teacher changed.
+        return own && (own.at >= at || base === 1) ? own.points : base;
+      });
+  }
+
+  /** The answers whose verdict the teacher has reversed. */
+  rulingsOf(of: string): Ruling[] {
+    const { rulings = [], at = 0 } = this.get('settings', of) ?? {};
+    const all = new Map(rulings.map((ruling) => [rulingId(ruling), ruling]));
+    for (const own of this.all('ruling', of))
+      if (!own.isUndone) all.set(own.id, own.ruling);
+      else if (own.at >= at) all.delete(own.id);
+    return [...all.values()];
   }
 
   /** Adds or corrects an assignment, and returns the copy that applies. Throws an error for the teacher. */
@@ -135,7 +168,7 @@ export class Gradebook {
   }
 
   addResult(of: string, rules: string, graded: Omit<Graded, 'name' | 'source'>): void {
-    const { id, cells, notes, signatures, missingBuilds, isOutOfTime } = graded;
+    const { id, cells, notes, signatures, trail, missingBuilds, isOutOfTime } = graded;
     this.put({
       kind: 'result',
       of,
@@ -144,10 +177,18 @@ export class Gradebook {
       cells,
       notes,
       signatures,
+      trail,
       missingBuilds,
       isOutOfTime,
       hasAnswers: true,
     });
+  }
+
+  /** Removes the results of those of these submissions that no upload has any more. */
+  removeUnusedResults(of: string, checksums: readonly string[]): void {
+    const used = new Set(this.all('upload', of).map(({ submission }) => submission?.checksum));
+    const unused = checksums.filter((checksum) => !used.has(checksum));
+    this.remove(unused.flatMap((checksum) => this.get('result', of, checksum) ?? []));
   }
 
   /** The checksums of the submissions to replay. `retries` adds those whose replay didn't finish. */
@@ -168,6 +209,12 @@ export class Gradebook {
     return new Set(old.map(({ id }) => id));
   }
 
+  private ownTermOf(of: string): string {
+    const { term = '', at = 0 } = this.get('settings', of) ?? {};
+    const own = this.get('term', of);
+    return own && own.at >= at ? own.term : term;
+  }
+
   private table(kind: Kind, of: string): Map<string, BookRecord> {
     const key = `${kind} ${of}`;
     if (!this.tables.has(key)) this.tables.set(key, new Map());
@@ -175,7 +222,6 @@ export class Gradebook {
   }
 }
 
-const revisionOf = ({ revision = 0 }: Assignment) => revision;
 const isSame = (a: Assignment, b: Assignment) => writeAssignment(a) === writeAssignment(b);
 /** The students' copy lacks the solutions, so it must not replace the teacher's. */
 const isCopyOf = (copy: Assignment, whole: Assignment) =>

@@ -5,7 +5,8 @@
 import { writeCsv } from '../../lib/base';
 import { columnsOf, partsOf, tableOf } from '../class';
 import { answersIn } from './answer-words';
-import { sumOf, type BookPage } from './rows';
+import { sumOf } from './points';
+import type { BookPage } from './rows';
 import { counts } from './rulings';
 import type { Student } from './students';
 

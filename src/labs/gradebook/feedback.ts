@@ -12,7 +12,8 @@ import {
 } from '../class';
 import { escapeHtml } from '../format/markdown-html';
 import { answersIn, verdictText } from './answer-words';
-import { sumOf, type BookPage, type BookRow } from './rows';
+import { sumOf } from './points';
+import type { BookPage, BookRow } from './rows';
 import type { Student } from './students';
 import { flagText, pointsText } from './words';
 

@@ -3,12 +3,14 @@ import { groupBy } from '../../model';
 import { copyForWork, foreignCause, grade, originOf, scoreOf, UNGRADED } from '../class';
 import type { Accepted, Assignment, GradeOptions, Intake, RefusedFile, Submission } from '../class';
 import type { Gradebook } from './book';
-import { rowIdOf } from './rows';
+import { rowIdOf } from './entries';
+import type { RecordOf } from './records';
 
 interface Received {
   readonly file: string;
   readonly submission?: Submission;
   readonly cause?: string;
+  readonly seat?: string;
 }
 
 /** Valid work for one other assignment, term or copy than the one that it was handed in for. */
@@ -26,7 +28,8 @@ export interface Misfiled {
 }
 
 export type Uploads = Partial<Pick<Intake, 'refused' | 'receipts'>> & {
-  readonly accepted: readonly Accepted[];
+  /** A live class's copy of a student's work names the student's seat. */
+  readonly accepted: readonly (Accepted & Pick<Received, 'seat'>)[];
 };
 
 /**
@@ -52,7 +55,7 @@ export function fileUploads(book: Gradebook, intake: Uploads, assignments: reado
     const of = home.id;
     // A whole download for an unknown assignment is the teacher's slip, and must not add a class of empty rows.
     const isStray = submissions.length > 1 && count(home) === 0;
-    for (const { file, submission: given, cause } of files) {
+    for (const { file, submission: given, cause, seat } of files) {
       const isForeign = given && !book.accepts(of, given.assignment);
       const refusal = isForeign ? foreignCause(withTerm(book, given), home) : cause;
       const uploader = originOf(file)?.uploader;
@@ -64,8 +67,9 @@ export function fileUploads(book: Gradebook, intake: Uploads, assignments: reado
       if (isStray || !(uploader ?? submission)) continue;
       // The same upload may come again in a download with another name.
       const part = uploader ? (given?.checksum ?? baseName(file)) : file;
-      const id = `${rowIdOf({ uploader, submission })} ${part}`;
-      book.put({ kind: 'upload', of, id, file, uploader, submission, refusal });
+      const row = rowIdOf({ uploader, seat, submission });
+      const id = seat === undefined ? `${row} ${part}` : row;
+      replaceUpload(book, { kind: 'upload', of, id, file, uploader, seat, submission, refusal });
     }
   }
   const groups = groupBy(foreign, ({ home, submission }) => `${home.id} ${submission.assignment}`);
@@ -93,6 +97,16 @@ export function fileUploads(book: Gradebook, intake: Uploads, assignments: reado
   return { accepted, refused, misfiled, filedUnder: [...filedUnder] };
 }
 
+/** A seat keeps only its latest copy. */
+function replaceUpload(book: Gradebook, upload: Omit<RecordOf<'upload'>, 'at'>): void {
+  const { of, id, submission } = upload;
+  const old = book.get('upload', of, id)?.submission;
+  if (!old || old.checksum === submission?.checksum) return book.put(upload);
+  if (submission && submission.handedIn < old.handedIn) return;
+  book.put(upload);
+  book.removeUnusedResults(of, [old.checksum]);
+}
+
 /**
  * Adds the assignment that grades these files. A copy for every term becomes that of their term, and leaves no
  * empty column in the term that it had until then.
@@ -103,16 +117,15 @@ export function assignmentForWork(book: Gradebook, given: Assignment, files: rea
     2 * own.length > files.length ? given : copyForWork(given, files),
   );
   if (assignment.id === given.id || book.all('upload', given.id).length > 0) return assignment;
-  const { points } = book.settingsOf(given.id);
-  if (points.length > 0) book.changeSettings(assignment.id, { points });
+  for (const [step, points] of book.pointsOf(given).entries())
+    if (points !== 1) book.changeSettings(assignment.id, { points: { [step]: points } });
   book.removeAssignment(given.id);
   return assignment;
 }
 
 /** Makes the work on another copy of an assignment count for this one, from now on. */
 export function acceptCopy(book: Gradebook, of: string, id: string): void {
-  if (!book.accepts(of, id))
-    book.changeSettings(of, { accepts: [...(book.settingsOf(of).accepts ?? []), id] });
+  if (!book.accepts(of, id)) book.put({ kind: 'copy', of, id });
 }
 
 const baseName = (file: string) => file.split(/[\\/]/).at(-1)!;

@@ -7,7 +7,8 @@ import type { Gradebook } from './book';
 import { writeTable } from './csv-table';
 import type { LmsSheet } from './lms-sheet';
 import { caveatOf, claiming, matchesIn } from './matching';
-import { rounded, type BookPage, type BookRow } from './rows';
+import { rounded } from './points';
+import type { BookPage, BookRow } from './rows';
 import type { Finding } from './words';
 
 /** The column that gets each assignment's grades, by assignment ID. */
@@ -142,7 +143,7 @@ function fillColumn(
     findings.push({ kind: 'by-group', title });
   let count = 0;
   for (const [i, match] of matches) {
-    const { points, flags, correction } = match.row;
+    const { points, flags, correction, outdated } = match.row;
     const line = lines[i]!;
     const about = { title, name: sheet.students[i]!.name };
     if (commentColumn !== undefined && correction?.comment) {
@@ -153,7 +154,8 @@ function fillColumn(
     }
     const max = maximumAt(sheet, i, column) ?? fallback;
     const old = line[column]!.trim();
-    if (points === undefined) findings.push({ kind: 'no-grade', ...about });
+    if (points === undefined)
+      findings.push({ kind: outdated.length > 0 ? 'changed' : 'no-grade', ...about });
     else if (/^ex$/i.test(old)) findings.push({ kind: 'excused', ...about });
     else {
       // Moodle skips a grade above the maximum. Both systems read a decimal point in every language.
@@ -171,10 +173,15 @@ function fillColumn(
   return count;
 }
 
-/** Moodle reads feedback as HTML. Inside a tag, a spreadsheet can't take a comment for a formula either. */
+/**
+ * Moodle reads feedback as HTML, so tags and character references keep a spreadsheet from taking a comment for a
+ * formula, and the student sees no apostrophe. A reference ends in a semicolon too, so a whole run is encoded.
+ */
 function feedbackCell(comment: string): string {
-  const isPlain = inertText(comment) === comment && !/[<>&]/.test(comment);
-  return isPlain ? comment : inertText(`<p>${escapeHtml(comment)}</p>`);
+  if (inertText(comment) === comment && !/[<>&]/.test(comment)) return comment;
+  const encoded = (signs: string) =>
+    signs.replace(/[^\s;]/g, (sign) => `&#${sign.codePointAt(0)};`);
+  return `<p>${escapeHtml(comment).replace(/[;\t\r\n][\s"=+\-@＝＋－＠]+/g, encoded)}</p>`;
 }
 
 /** Reads "7.5", "7,50" and "1,000.00". "1,000" could be one or a thousand, so it isn't read. */

@@ -4,7 +4,10 @@
 export * from './answer-words';
 export * from './book';
 export * from './book-file';
+export * from './corrections';
+export { rename } from './entries';
 export * from './exports';
+export { answerNamesakes, askAgain } from './hand-ins';
 export * from './feedback';
 export * from './fill';
 export * from './filing';

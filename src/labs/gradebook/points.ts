@@ -12,3 +12,7 @@ export const MAXIMUM_LIMIT = 100_000;
 /** Reads the maximum grade of a sheet's column. */
 export const readMaximum = (text: string): number | undefined =>
   readPoints(text, MAXIMUM_LIMIT) || undefined;
+
+export const rounded = (points: number): number => Math.round(points * 100) / 100;
+export const sumOf = (points: readonly (number | undefined)[]): number =>
+  rounded(points.reduce<number>((sum, each) => sum + (each ?? 0), 0));

@@ -1,6 +1,7 @@
 /**
  * The records that a gradebook consists of. Each is saved by itself, so saving a grade takes the same time in a
- * gradebook of any size, and an interruption loses only the replays that were running.
+ * gradebook of any size, and an interruption loses only the replays that were running. Each value that a teacher
+ * sets is a record too, so a change in one tab or backup can't undo a change to another value.
  */
 import * as z from 'zod/mini';
 import {
@@ -10,7 +11,9 @@ import {
   MAX_STEPS,
   STATE_WORDS,
   UPLOADER,
+  type Assignment,
   type Cell,
+  type ClassAnswer,
 } from '../class';
 
 export const MAX_POINTS = 1000;
@@ -40,8 +43,12 @@ const KEY = { of: z.string(), id: z.string(), at: z.number() };
 const RULING = z.extend(CLASS_ANSWER, { step: z.int() });
 export type Ruling = z.infer<typeof RULING>;
 
+/** The row that a correction is for, and its graded step. Without a step, it is for the whole row. */
+const PLACE = { row: z.string(), step: z.optional(z.int().check(z.gte(0), z.lt(1e4))) };
+
 export const RECORD = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('assignment'), ...KEY, assignment: ASSIGNMENT, rules: z.string() }),
+  /** An assignment's initial term. Up to format 2, it held all settings. The next four kinds override it. */
   z.object({
     kind: z.literal('settings'),
     ...KEY,
@@ -51,12 +58,20 @@ export const RECORD = z.discriminatedUnion('kind', [
     accepts: z.optional(TEXTS),
     rulings: z.optional(z.readonly(z.array(RULING))),
   }),
+  z.object({ kind: z.literal('term'), ...KEY, term: z.string() }),
+  /** The points of the graded step whose index is the ID. */
+  z.object({ kind: z.literal('worth'), ...KEY, points: POINTS }),
+  /** The copy of the assignment that has this ID counts here. */
+  z.object({ kind: z.literal('copy'), ...KEY }),
+  z.object({ kind: z.literal('ruling'), ...KEY, ruling: RULING, isUndone: z.boolean() }),
   /** A file that was handed in. An LMS's receipt has neither a submission nor a refusal. */
   z.object({
     kind: z.literal('upload'),
     ...KEY,
     file: z.string(),
     uploader: z.optional(UPLOADER),
+    /** The student's seat, if this is a live class's copy of the work. */
+    seat: z.optional(z.string()),
     submission: z.optional(
       z.object({
         name: z.string(),
@@ -77,12 +92,14 @@ export const RECORD = z.discriminatedUnion('kind', [
     cells: z.custom<readonly Cell[]>((cells) => Array.isArray(cells) && cells.every(isCell)),
     notes: TEXTS,
     signatures: TEXTS,
+    /** Results up to format 2 lack it. */
+    trail: z.optional(z.string()),
     missingBuilds: TEXTS,
     isOutOfTime: z.boolean(),
     /** Results of format 1 lack the students' answers. */
     hasAnswers: z.optional(z.boolean()),
   }),
-  /** The teacher's points for the steps of a row, where they aren't null. Its ID is the row's. */
+  /** Up to format 2, all corrections of the row that has this ID. The next two kinds override it. */
   z.object({
     kind: z.literal('correction'),
     ...KEY,
@@ -93,8 +110,50 @@ export const RECORD = z.discriminatedUnion('kind', [
     outOf: z.optional(perStep(POINTS)),
     comment: z.string(),
   }),
-  /** The name that the teacher gave a student. Its ID is a row's `person`. */
+  /** The teacher's points for a step or a row's total. Null takes a correction back. */
+  z.object({
+    kind: z.literal('points'),
+    ...KEY,
+    ...PLACE,
+    points: z.nullable(z.number().check(z.gte(0))),
+    /** The points that were possible at the time. The correction scales with them. */
+    outOf: z.number().check(z.gte(0)),
+    /** The result that the teacher corrected, as `resultOf` gives it. */
+    result: z.optional(z.string()),
+  }),
+  z.object({ kind: z.literal('comment'), ...KEY, ...PLACE, comment: z.string() }),
+  /** The teacher's answer to whether two rows with one name are one student's. Null takes it back. */
+  z.object({
+    kind: z.literal('namesakes'),
+    ...KEY,
+    /** For one student, the row that counts comes first. */
+    rows: z.tuple([z.string(), z.string()]),
+    isSame: z.nullable(z.boolean()),
+    /** The checksum of the second row's submission. If that row gets a later one, the teacher is asked again. */
+    passedOver: z.string(),
+  }),
+  /** The name that the teacher gave a student. Its ID is a row's `nameId`. */
   z.object({ kind: z.literal('name'), ...KEY, name: z.string() }),
 ]);
 export type BookRecord = z.infer<typeof RECORD>;
 export type RecordOf<Kind> = Extract<BookRecord, { kind: Kind }>;
+
+export const revisionOf = ({ revision = 0 }: Assignment): number => revision;
+
+/** Whether a record replaces another one with the same key. */
+export function replaces(record: BookRecord, old: BookRecord | undefined): boolean {
+  const revisions =
+    record.kind === 'assignment' && old?.kind === 'assignment'
+      ? revisionOf(record.assignment) - revisionOf(old.assignment)
+      : 0;
+  return !old || (revisions || record.at - old.at) >= 0;
+}
+
+/** The time for a change that must override these records, even if another computer's clock was ahead. */
+export const timeAfter = (...records: readonly ({ readonly at: number } | undefined)[]): number =>
+  Math.max(Date.now(), ...records.map((record) => (record?.at ?? 0) + 1));
+
+export const answerKey = ({ question, variation, value, isRight }: ClassAnswer): string =>
+  JSON.stringify([question, variation, value, isRight]);
+
+export const rulingId = (ruling: Ruling): string => `${ruling.step} ${answerKey(ruling)}`;

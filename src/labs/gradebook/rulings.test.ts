@@ -109,7 +109,7 @@ it(
     expect(feedback).toContain('can fail? Your answer: Three (wrong)');
     expect(feedback).not.toContain('Two');
     rule(1, '8080/tcp', false);
-    expect([points(), book.settingsOf(exam.id).rulings]).toEqual([[2, 0, 0, 0], []]);
+    expect([points(), book.rulingsOf(exam.id)]).toEqual([[2, 0, 0, 0], []]);
   },
 );
 

@@ -6,10 +6,7 @@ import { NO_ANSWER, writtenQuestions, WRONG_ANSWER } from '../class';
 import type { Assignment, Cell, ClassAnswer, Row, StudentAnswer, Verdict } from '../class';
 import type { LabQuestion } from '../lab/lab';
 import type { Gradebook } from './book';
-import type { Ruling } from './records';
-
-const keyOf = ({ question, variation, value, isRight }: ClassAnswer) =>
-  JSON.stringify([question, variation, value, isRight]);
+import { answerKey, rulingId, type Ruling } from './records';
 
 /** Whether an answer counts as right, after the teacher's ruling. */
 export const counts = ({ isRight, isOverruled = false }: StudentAnswer): boolean =>
@@ -23,8 +20,8 @@ export const lacksAttempts = ({ exam }: Assignment, { quiz }: Cell): boolean =>
 export function ruled(cell: Cell, rulings: readonly Ruling[]): Cell {
   const { quiz } = cell;
   if (!quiz || rulings.length === 0 || cell.state === 'ungraded') return cell;
-  const keys = new Set(rulings.map(keyOf));
-  const answers = quiz.answers.map((each) => ({ ...each, isOverruled: keys.has(keyOf(each)) }));
+  const keys = new Set(rulings.map(answerKey));
+  const answers = quiz.answers.map((each) => ({ ...each, isOverruled: keys.has(answerKey(each)) }));
   if (!answers.some(({ isOverruled }) => isOverruled)) return cell;
   const firsts = answers.filter(({ question }, i) => question !== answers[i - 1]?.question);
   const right = new Set(answers.filter(counts).map(({ question }) => question)).size;
@@ -40,11 +37,9 @@ export function ruled(cell: Cell, rulings: readonly Ruling[]): Cell {
 /** Makes an answer count, or not, for everyone who gave it. */
 export function rule(book: Gradebook, of: string, answer: Ruling, shouldCount: boolean): void {
   const { step, question, variation, value, isRight } = answer;
-  const others = (book.settingsOf(of).rulings ?? []).filter(
-    (each) => each.step !== step || keyOf(each) !== keyOf(answer),
-  );
-  const own = shouldCount === isRight ? [] : [{ step, question, variation, value, isRight }];
-  book.changeSettings(of, { rulings: [...others, ...own] });
+  const ruling = { step, question, variation, value, isRight };
+  const isUndone = shouldCount === isRight;
+  book.putSetting({ kind: 'ruling', of, id: rulingId(ruling), ruling, isUndone });
 }
 
 /** The questions of a graded step, as the teacher wrote them. */
@@ -70,7 +65,7 @@ export function talliesOf(assignment: Assignment, rows: readonly Row[], step: nu
   const all = new Map<string, Tallied>();
   for (const { name, cells } of rows) {
     // Two attempts can be one answer once the student's own names and ports are replaced.
-    const own = new Map(cells[step]?.quiz?.answers.map((answer) => [keyOf(answer), answer]));
+    const own = new Map(cells[step]?.quiz?.answers.map((answer) => [answerKey(answer), answer]));
     for (const [key, answer] of own) {
       if (!all.has(key)) all.set(key, { ...answer, step, names: [] });
       all.get(key)!.names.push(name);

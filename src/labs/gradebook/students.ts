@@ -3,7 +3,9 @@ import { groupBy } from '../../model';
 import { isAnonymous } from '../class';
 import { byName, type Gradebook } from './book';
 import { nameKey } from './names';
-import { sumOf, type BookPage, type BookRow } from './rows';
+import { sumOf } from './points';
+import type { BookPage, BookRow } from './rows';
+import type { Lack } from './words';
 
 export interface Student {
   readonly id: string;
@@ -27,8 +29,8 @@ export function studentsOf(book: Gradebook, pages: readonly BookPage[]): Student
   );
   const groups = groupBy(all, ({ row, key }) => {
     const isNamed =
-      (row.uploader && isAnonymous(row.uploader)) || book.get('name', '', row.person)?.name;
-    const isShared = row.person.startsWith('row:') && !isNamed;
+      (row.uploader && isAnonymous(row.uploader)) || book.get('name', '', row.nameId)?.name;
+    const isShared = row.person.startsWith('row:') && (row.isApart || !isNamed);
     if (hasUserId(row) || isShared) return row.person;
     const [user, other] = new Set(users.get(key)?.map((each) => each.row.person));
     return user !== undefined && other === undefined ? user : `name:${key}`;
@@ -46,6 +48,22 @@ export function studentsOf(book: Gradebook, pages: readonly BookPage[]): Student
     return { id, name, rows, points, total: isOpen ? undefined : sumOf(points) };
   });
   return students.sort((a, b) => byName(a.name, b.name));
+}
+
+/** The students who handed in something for these assignments, but have no total. Every export names them. */
+export const lacksIn = (book: Gradebook, pages: readonly BookPage[]): Lack[] =>
+  studentsOf(book, pages).flatMap(({ name, rows }) =>
+    rows.flatMap((own, i) => {
+      const kind = lackOf(own);
+      return kind ? { kind, name, title: pages[i]!.assignment.title } : [];
+    }),
+  );
+
+function lackOf([row, other]: readonly BookRow[]): Lack['kind'] | undefined {
+  if (other) return 'namesakes';
+  if (!row || row.points !== undefined) return undefined;
+  if (row.outdated.length > 0) return 'changed';
+  return row.upload.submission ? 'ungraded' : 'no-file';
 }
 
 /** Of one student's rows, a refused upload gives way to a file that the student sent in another way. */

@@ -15,11 +15,18 @@ export type Flag =
   | { readonly kind: 'refused'; readonly file: string; readonly cause: string }
   | { readonly kind: 'repeated'; readonly files: readonly string[] }
   | { readonly kind: 'other-name'; readonly name: string }
-  | { readonly kind: 'unrecorded'; readonly step: number }
-  | { readonly kind: 'several'; readonly count: number }
+  | { readonly kind: 'unrecorded' | 'changed'; readonly step: number }
+  | { readonly kind: 'several' | 'chosen'; readonly count: number }
   | { readonly kind: 'accepted' | 'withdrawn'; readonly step: number; readonly answer: string }
   | {
-      readonly kind: 'no-submission' | 'outdated' | 'late' | 'corrected' | 'foreign' | 'anonymous';
+      readonly kind:
+        | 'no-submission'
+        | 'outdated'
+        | 'late'
+        | 'corrected'
+        | 'foreign'
+        | 'anonymous'
+        | 'changed-total';
     };
 
 /** These are also exported as CSV. */
@@ -38,6 +45,10 @@ const FLAGS: Wording<Flag> = {
   repeated: ({ files }) => english`These files hold the same submission: ${files.join(', ')}.`,
   'other-name': ({ name }) => english`The name in the file is “${name}”.`,
   several: ({ count }) => english`The latest of ${count} submissions counts.`,
+  chosen: ({ count }) => english`The teacher chose which of ${count} submissions counts.`,
+  changed: ({ step }) =>
+    english`The result of graded step ${step} has changed since the teacher corrected its points.`,
+  'changed-total': () => english`The results have changed since the teacher corrected the total.`,
   'no-submission': () => english`No file was uploaded.`,
   outdated: () => english`This grade is from before the lab was corrected.`,
   corrected: () => english`The teacher corrected the points.`,
@@ -69,6 +80,7 @@ export type Finding =
             | 'not-in-sheet'
             | 'ambiguous'
             | 'no-grade'
+            | 'changed'
             | 'no-submission'
             | 'excused'
             | 'shared'
@@ -113,6 +125,8 @@ const FINDINGS: Wording<Finding> = {
   ambiguous: ({ title, name }) =>
     t`${title}: several rows or submissions match ${name}, so none was filled in.`,
   'no-grade': ({ title, name }) => t`${title}: ${name} has no grade yet.`,
+  changed: ({ title, name }) =>
+    t`${title}: ${name} has no grade, because a result has changed since you corrected it.`,
   'no-submission': ({ title, name }) => t`${title}: no submission matches ${name}.`,
   excused: ({ title, name }) => t`${title}: ${name} stays excused.`,
   shared: ({ title, name }) =>
@@ -123,6 +137,21 @@ const FINDINGS: Wording<Finding> = {
     t`${title}: the grade of ${name} changes from ${old} to ${grade}.`,
 };
 export const findingText = (finding: Finding): string => word(FINDINGS, finding);
+
+/** The reason why a student has no total for the assignment with this title. */
+export interface Lack {
+  readonly kind: 'namesakes' | 'changed' | 'no-file' | 'ungraded';
+  readonly title: string;
+  readonly name: string;
+}
+
+const LACKS: Wording<Lack> = {
+  namesakes: ({ title, name }) => t`${name} (${title}): several submissions have this name.`,
+  changed: ({ title, name }) => t`${name} (${title}): a result has changed since you corrected it.`,
+  'no-file': ({ title, name }) => t`${name} (${title}): no valid file was uploaded.`,
+  ungraded: ({ title, name }) => t`${name} (${title}): a step isn’t graded.`,
+};
+export const lackText = (lack: Lack): string => word(LACKS, lack);
 
 /**
  * Moodle can't read back a worksheet's dates unless they are in English, and then takes every

@@ -23,6 +23,8 @@ import { ClassAnswers, StudentAnswers } from './Answers';
 import { book, refuse, removePage } from './book-store';
 import { Button, Field, NoteList, PointsField } from './controls';
 import { DropHint } from './DropHint';
+import { useExport } from './exporting';
+import { Questions } from './Questions';
 import { replay, useReplays } from './replays';
 import { RowActions } from './RowActions';
 
@@ -52,6 +54,7 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
     <div className="teach-sheet">
       <section className="book-aside">
         <Header page={page} />
+        <Questions pages={[page]} />
         {rows.length > 0 ? (
           <ClassGrid columns={columns} rows={rows} selected={selected} onSelect={onSelect} />
         ) : (
@@ -102,18 +105,24 @@ export function AssignmentGrades({ page, selected, onSelect }: Props) {
 function Header({ page }: Pick<Props, 'page'>) {
   const { assignment, rows } = page;
   const { title } = assignment;
-  const exportCsv = () => download(fileName([title], 'csv'), assignmentCsv(page), 'text/csv');
+  const { exporting, lacks } = useExport([page]);
+  const exportCsv = exporting(() =>
+    download(fileName([title], 'csv'), assignmentCsv(page), 'text/csv'),
+  );
   const remove = () =>
     confirm(t`Remove “${title}” and its grades from this browser?`) && removePage(page);
   return (
-    <header className="class-row">
-      <h1>{rows.length > 0 ? submissionCount(rows.length) : inContext('verb')`Grade`}</h1>
-      <span>{book.termOf(assignment.id)}</span>
-      <time className="teach-date">{TODAY.toLocaleDateString(dateLocale())}</time>
-      {rows.length > 0 && <Button onClick={exportCsv}>{t`Export CSV`}</Button>}
-      {rows.length > 0 && <Button onClick={() => print()}>{t`Print report`}</Button>}
-      <Button onClick={remove}>{t`Remove assignment`}</Button>
-    </header>
+    <>
+      <header className="class-row">
+        <h1>{rows.length > 0 ? submissionCount(rows.length) : inContext('verb')`Grade`}</h1>
+        <span>{book.termOf(assignment.id)}</span>
+        <time className="teach-date">{TODAY.toLocaleDateString(dateLocale())}</time>
+        {rows.length > 0 && <Button onClick={exportCsv}>{t`Export CSV`}</Button>}
+        {rows.length > 0 && <Button onClick={exporting(() => print())}>{t`Print report`}</Button>}
+        <Button onClick={remove}>{t`Remove assignment`}</Button>
+      </header>
+      {lacks}
+    </>
   );
 }
 
@@ -168,8 +177,7 @@ function Steps({
             ? { ...each, text: words.failing(column, each.text, each.first) }
             : each,
         );
-        const onSave = (own = 1) =>
-          book.changeSettings(assignment.id, { points: points.with(i, own) });
+        const onSave = (own = 1) => book.changeSettings(assignment.id, { points: { [i]: own } });
         return (
           <div key={i}>
             <PointsField

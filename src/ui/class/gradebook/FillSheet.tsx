@@ -16,6 +16,7 @@ import { download } from '../../kit/download';
 import { closeSheet } from './book-store';
 import { Button, Field } from './controls';
 import { Omitted } from './Omitted';
+import { Questions } from './Questions';
 
 const TITLES: Readonly<Record<LmsSheet['kind'], string>> = localized(() => ({
   worksheet: t`Moodle grading worksheet`,
@@ -112,6 +113,7 @@ export function FillSheet({ file, sheet, pages, term }: Props) {
         ))}
       </ul>
       <Omitted term={term} />
+      <Questions pages={pages.filter(({ assignment }) => placement.has(assignment.id))} />
       <div className="class-row">
         {isReady && <Button isPrimary onClick={save}>{t`Download the filled-in sheet`}</Button>}
         <Button onClick={closeSheet}>{t`Close`}</Button>

@@ -2,8 +2,9 @@
 import { useState } from 'react';
 import { t, translated } from '../../../i18n';
 import type { Column } from '../../../labs/class';
+import { askAgain, comment, correct, removeRows, rename } from '../../../labs/gradebook';
 import type { BookPage, BookRow } from '../../../labs/gradebook';
-import { book, removeRows } from './book-store';
+import { book } from './book-store';
 import { Button, Field, PointsField } from './controls';
 import { openStudentRun } from './open-run';
 
@@ -15,31 +16,18 @@ interface Props {
   readonly step: number;
 }
 
-export function RowActions({
-  page: { assignment, stepPoints, possible },
-  row,
-  columns,
-  step,
-}: Props) {
+export function RowActions({ page, row, columns, step }: Props) {
   const [trouble, setTrouble] = useState('');
+  const { assignment, stepPoints, possible } = page;
   const { error, at, state } = row.cells[step]!;
-  const { id, name, person, result } = row;
-  const points = stepPoints.map((_, i) => row.correction?.points[i] ?? null);
-  const correction = {
-    kind: 'correction',
-    of: assignment.id,
-    id,
-    points,
-    total: row.correction?.total,
-    outOf: stepPoints,
-    comment: row.correction?.comment ?? '',
-  } as const;
+  const { name, result, correction, answers } = row;
   const open = (moment: number | undefined) =>
     openStudentRun(assignment, result!.id, columns[step]!, moment).catch(({ message }: Error) =>
       setTrouble(message),
     );
   const remove = () =>
-    confirm(t`Remove this row of ${name}, with its files?`) && removeRows(assignment.id, [row]);
+    confirm(t`Remove this row of ${name}, with its files?`) &&
+    removeRows(book, assignment.id, [row]);
   return (
     <>
       {error && (
@@ -54,29 +42,32 @@ export function RowActions({
       {trouble !== '' && <p role="alert">{translated(trouble)}</p>}
       <PointsField
         label={t`Corrected points for this step (0 to ${stepPoints[step]})`}
-        value={points[step] ?? undefined}
+        value={correction?.points[step] ?? undefined}
         fallback={row.earned[step]}
         max={stepPoints[step]!}
-        onSave={(own) => book.put({ ...correction, points: points.with(step, own ?? null) })}
+        onSave={(own) => correct(book, page, row, step, own)}
       />
       <PointsField
         label={t`Corrected total (0 to ${possible})`}
-        value={correction.total}
+        value={correction?.total}
         fallback={row.points}
         max={possible}
-        onSave={(total) => book.put({ ...correction, total })}
+        onSave={(total) => correct(book, page, row, undefined, total)}
       />
       <Field
         label={t`Comment for the student`}
-        value={correction.comment}
-        onSave={(comment) => book.put({ ...correction, comment })}
+        value={correction?.comment ?? ''}
+        onSave={(text) => comment(book, page, row, text)}
       />
       <Field
         label={t`Name in the gradebook`}
         value={name}
-        onSave={(text) => book.put({ kind: 'name', of: '', id: person, name: text })}
+        onSave={(text) => rename(book, row, text)}
       />
       <small translate="no">{row.upload.file}</small>
+      {answers.length > 0 && (
+        <Button onClick={() => askAgain(book, answers)}>{t`Ask again who handed this in`}</Button>
+      )}
       <Button onClick={remove}>{t`Remove this row`}</Button>
     </>
   );

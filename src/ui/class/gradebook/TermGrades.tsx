@@ -22,7 +22,9 @@ import { studentCount, submissionCount, focusOf } from '../grid/words';
 import { addFiles } from './add-files';
 import { book, showAssignment } from './book-store';
 import { Button } from './controls';
+import { useExport } from './exporting';
 import { Omitted } from './Omitted';
+import { Questions } from './Questions';
 
 interface Props {
   readonly pages: readonly BookPage[];
@@ -32,6 +34,7 @@ interface Props {
 
 export function TermGrades({ pages, term, onSelect }: Props) {
   const students = useMemo(() => studentsOf(book, pages), [pages]);
+  const { exporting, lacks } = useExport(pages);
   const exportCsv = () =>
     download(fileName([term, 'grades'], 'csv'), writeCsv(termTable(pages, students)), 'text/csv');
   const saveFeedback = async () => {
@@ -60,9 +63,11 @@ export function TermGrades({ pages, term, onSelect }: Props) {
             accept=".csv,.tsv,.txt"
             onFiles={addFiles}
           >{t`Fill in a Moodle or Canvas sheet`}</FileButton>
-          <Button onClick={saveFeedback}>{t`Download feedback`}</Button>
-          <Button onClick={exportCsv}>{t`Export CSV`}</Button>
+          <Button onClick={exporting(saveFeedback)}>{t`Download feedback`}</Button>
+          <Button onClick={exporting(exportCsv)}>{t`Export CSV`}</Button>
         </header>
+        {lacks}
+        <Questions pages={pages} />
         <div
           className="book-table"
           role="region"

@@ -2,57 +2,64 @@
  * The gradebook in IndexedDB. Submissions have a store of their own, because opening the
  * gradebook doesn't need them.
  */
-import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
+import { openDB, unwrap, type DBSchema } from 'idb';
 import type { Accepted } from '../../../labs/class';
-import type { BookRecord } from '../../../labs/gradebook';
+import { replaces, type BookRecord } from '../../../labs/gradebook';
+import { Connection } from '../../runs/connection';
+
+export type Key = [kind: BookRecord['kind'], of: string, id: string];
+export type Change = readonly [record: BookRecord, isRemoved: boolean];
 
 interface Schema extends DBSchema {
   /** Records as JSON, which browsers store and load faster than objects. */
-  records: { key: string[]; value: string };
+  records: { key: Key; value: string };
   submissions: { key: string; value: Accepted };
 }
 
-/** Each use opens its own connection, because browsers close idle ones. */
-async function withDatabase<T>(job: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
-  const database = await openDB<Schema>('drydock-gradebook', 1, {
+const connection: Connection<Schema> = new Connection(() =>
+  openDB<Schema>('drydock-gradebook', 1, {
     upgrade(created) {
       created.createObjectStore('records');
       created.createObjectStore('submissions', { keyPath: 'submission.checksum' });
     },
-  });
-  return job(database).finally(() => database.close());
-}
+    blocking: () => connection.close(),
+  }),
+);
+
+export const keyOf = ({ kind, of, id }: BookRecord): Key => [kind, of, id];
+const parsed = (json: string | undefined) =>
+  json === undefined ? undefined : (JSON.parse(json) as BookRecord);
 
 export const keptRecords = (): Promise<BookRecord[]> =>
-  withDatabase(async (database) =>
-    (await database.getAll('records')).map((json) => JSON.parse(json) as BookRecord),
+  connection.use(async (database) =>
+    (await database.getAll('records')).map((json) => parsed(json)!),
   );
 
-export type Change = readonly [record: BookRecord, isRemoved: boolean];
+export const keptAt = (keys: readonly Key[]): Promise<(BookRecord | undefined)[]> =>
+  connection.use(async (database) => {
+    const { store } = database.transaction('records');
+    return (await Promise.all(keys.map((key) => store.get(key)))).map(parsed);
+  });
 
-/** A gradebook file has thousands of records. The page can draw between transactions of this size. */
-const BATCH = 200;
-let lastWrite: Promise<unknown> = Promise.resolve();
-
-export function keepChanges(changes: readonly Change[]): Promise<unknown> {
-  const write = async () => {
-    for (let i = 0; i < changes.length; i += BATCH) await keepBatch(changes.slice(i, i + BATCH));
-  };
-  lastWrite = lastWrite.then(write, write);
-  return lastWrite;
-}
-
-const keepBatch = (changes: readonly Change[]): Promise<unknown> =>
-  withDatabase(async (database) => {
+/** Applies changes to what is stored, in one transaction. Returns the stored records that were newer, and stay. */
+export const keepChanges = (changes: readonly Change[]): Promise<BookRecord[]> =>
+  connection.use(async (database) => {
     const { store, done } = database.transaction('records', 'readwrite');
     // One promise for the transaction is enough.
     const plain = unwrap(store);
+    const newer: BookRecord[] = [];
     for (const [record, isRemoved] of changes) {
-      const key = [record.kind, record.of, record.id];
-      if (isRemoved) plain.delete(key);
-      else plain.put(JSON.stringify(record), key);
+      const key = keyOf(record);
+      const request = plain.get(key) as IDBRequest<string | undefined>;
+      request.addEventListener('success', () => {
+        const old = parsed(request.result);
+        if (!replaces(record, old)) newer.push(old!);
+        else if (isRemoved) plain.delete(key);
+        else plain.put(JSON.stringify(record), key);
+      });
     }
-    return done;
+    await done;
+    return newer;
   });
 
 /** Submissions that aren't stored yet, or that the browser refused to store. */
@@ -60,7 +67,7 @@ const unstored = new Map<string, Accepted>();
 
 export async function keepSubmissions(files: readonly Accepted[]): Promise<void> {
   for (const file of files) unstored.set(file.submission.checksum, file);
-  await withDatabase(async (database) => {
+  await connection.use(async (database) => {
     const { store, done } = database.transaction('submissions', 'readwrite');
     await Promise.all([...files.map((file) => store.put(file)), done]);
   });
@@ -69,9 +76,9 @@ export async function keepSubmissions(files: readonly Accepted[]): Promise<void>
 
 export const keptSubmission = async (checksum: string): Promise<Accepted | undefined> =>
   unstored.get(checksum) ??
-  withDatabase((database) => database.get('submissions', checksum)).catch(() => undefined);
+  connection.use((database) => database.get('submissions', checksum)).catch(() => undefined);
 
 export const dropSubmissions = (checksums: readonly string[]): Promise<unknown> =>
-  withDatabase((database) =>
+  connection.use((database) =>
     Promise.all(checksums.map((checksum) => database.delete('submissions', checksum))),
   );

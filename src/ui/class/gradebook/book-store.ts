@@ -1,18 +1,11 @@
 /** The page's gradebook, which is saved after every change, and the state of the Grade tab. */
 import { create } from 'zustand';
 import type { RefusedFile } from '../../../labs/class';
-import {
-  Gradebook,
-  pagesOf,
-  type BookPage,
-  type BookRecord,
-  type BookRow,
-  type LmsSheet,
-  type Misfiled,
-} from '../../../labs/gradebook';
+import { pagesOf, type BookPage, type LmsSheet, type Misfiled } from '../../../labs/gradebook';
 import { requestPersistence } from '../../kit/persistence';
 import { setAssignment, useTeach } from '../teacher/teach-store';
-import { dropSubmissions, keepChanges, keptRecords, type Change } from './book-db';
+import { dropSubmissions, type Change } from './book-db';
+import { StoredBook } from './stored-book';
 
 interface BookState {
   /** The assignments of the selected assignment's term; undefined until the gradebook is loaded. */
@@ -29,7 +22,16 @@ interface BookState {
   readonly isUnsaved: boolean;
 }
 
-export const book = new Gradebook();
+const stored = new StoredBook({
+  changed: (change, isOwn) => {
+    derivedTerm = undefined;
+    if (changes.push({ change, isOwn }) === 1) queueMicrotask(showChanges);
+  },
+  writing: track,
+});
+export const { book } = stored;
+/** The functions that save what is still in a field, for when the page closes. */
+export const drafts = new Set<() => void>();
 export const useBook = create<BookState>(() => ({
   pages: undefined,
   view: 'assignment',
@@ -45,7 +47,7 @@ const REDRAW_MS = 500;
 let redraw: ReturnType<typeof setTimeout> | undefined;
 /** The term of `pages`; undefined once the gradebook has changed. */
 let derivedTerm: string | undefined;
-const changes: Change[] = [];
+const changes: { readonly change: Change; readonly isOwn: boolean }[] = [];
 
 export function refresh(): void {
   clearTimeout(redraw);
@@ -57,7 +59,7 @@ export function refresh(): void {
 }
 
 export async function loadBook(): Promise<void> {
-  await keptRecords().then((records) => book.merge(records), warnUnsaved);
+  await stored.open().catch(warnUnsaved);
   if (book.assignments().filter(({ id }) => book.all('upload', id).length > 0).length > 1)
     showView('term');
   addEventListener('beforeunload', (event) => {
@@ -65,18 +67,37 @@ export async function loadBook(): Promise<void> {
     if ((writes > 0 || isUnsaved) && pages?.some(({ rows }) => rows.length > 0))
       event.preventDefault();
   });
-  book.onChange = (...change) => {
-    derivedTerm = undefined;
-    if (changes.push(change) === 1) queueMicrotask(save);
-  };
+  addEventListener('pagehide', () => {
+    for (const save of drafts) save();
+    stored.leave();
+  });
 }
 
-function save(): void {
+function showChanges(): void {
   const batch = changes.splice(0);
-  track(keepChanges(batch));
-  if (batch.some(([{ kind }]) => kind === 'upload')) requestPersistence();
-  if (batch.every(([{ kind }]) => kind === 'result')) redraw ??= setTimeout(refresh, REDRAW_MS);
+  const own = batch.filter(({ isOwn }) => isOwn).map(({ change }) => change);
+  const others = batch.filter(({ isOwn }) => !isOwn).map(({ change: [record] }) => record);
+  if (own.some(([{ kind }]) => kind === 'upload')) requestPersistence();
+  dropUnused(own);
+  const shown = useTeach.getState().assignment?.id;
+  // Another tab has corrected or removed the selected assignment, or added the first one.
+  if (others.some(({ kind, id }) => kind === 'assignment' && id === (shown ?? id)))
+    setAssignment(book.assignment(shown ?? '') ?? book.latest);
+  const isBulk = others.length > 1 || batch.every(({ change: [{ kind }] }) => kind === 'result');
+  if (isBulk) redraw ??= setTimeout(refresh, REDRAW_MS);
   else refresh();
+}
+
+/** Deletes the work of removed uploads and results, unless another row has the same file. */
+function dropUnused(own: readonly Change[]): void {
+  const checksumIn = (record: Change[0]) =>
+    record.kind === 'upload' ? record.submission?.checksum : undefined;
+  const removed = own.flatMap(([record, isRemoved]) =>
+    isRemoved ? (record.kind === 'result' ? record.id : (checksumIn(record) ?? [])) : [],
+  );
+  if (removed.length === 0) return;
+  const used = new Set(book.records.map(checksumIn));
+  track(dropSubmissions(removed.filter((checksum) => !used.has(checksum))));
 }
 
 /** Follows a write to the database, so that the page doesn't close during it. */
@@ -113,24 +134,7 @@ export function showAssignment(id: string): void {
   useBook.setState({ view: 'assignment', dropped: undefined, refused: [], misfiled: [] });
 }
 
-/** Also removes the rows' work, unless another row has the same file. */
-export function removeRows(of: string, rows: readonly BookRow[]): void {
-  const checksums = () =>
-    new Set(book.all('upload', of).flatMap(({ submission }) => submission?.checksum ?? []));
-  const before = checksums();
-  book.remove(
-    rows.flatMap<BookRecord>(({ uploads, correction }) =>
-      correction ? [...uploads, correction] : uploads,
-    ),
-  );
-  const after = checksums();
-  const unused = [...before].filter((checksum) => !after.has(checksum));
-  book.remove(unused.flatMap((checksum) => book.get('result', of, checksum) ?? []));
-  track(dropSubmissions(unused));
-}
-
-export function removePage({ assignment: { id }, rows }: BookPage): void {
-  removeRows(id, rows);
+export function removePage({ assignment: { id } }: BookPage): void {
   book.removeAssignment(id);
   setAssignment(book.latest);
 }

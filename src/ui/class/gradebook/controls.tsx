@@ -1,7 +1,8 @@
 /** Small controls that the gradebook's views share. */
 import { t, translated } from '../../../i18n';
 import { readPoints } from '../../../labs/gradebook';
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
+import { drafts } from './book-store';
 
 interface ButtonProps {
   readonly onClick: () => unknown;
@@ -31,6 +32,14 @@ interface FieldProps {
   readonly onSave: (text: string) => string | void;
 }
 
+/** Calls `save` if the page closes or reloads, which takes the focus from no field. */
+function useUnsaved(save: () => void): void {
+  useEffect(() => {
+    drafts.add(save);
+    return () => void drafts.delete(save);
+  });
+}
+
 /** A field that saves on Enter, or when it loses the focus. An invalid value is explained, and isn't saved. */
 export function Field({ label, value, placeholder, isPoints, onSave }: FieldProps) {
   const [draft, setDraft] = useState<string>();
@@ -40,6 +49,7 @@ export function Field({ label, value, placeholder, isPoints, onSave }: FieldProp
     setTrouble(message);
     if (message === '') setDraft(undefined);
   };
+  useUnsaved(save);
   return (
     <>
       <label className="class-field" data-points={isPoints}>

@@ -1,0 +1,26 @@
+/** The students whom an export leaves without a total. They are named next to its button. */
+import { useState } from 'react';
+import { flushSync } from 'react-dom';
+import { t } from '../../../i18n';
+import { lacksIn, lackText, type BookPage } from '../../../labs/gradebook';
+import { book } from './book-store';
+
+/** `exporting` wraps an export of these pages. `lacks` is shown from then on, until everyone has a total. */
+export function useExport(pages: readonly BookPage[]) {
+  const [hasExported, setExported] = useState(false);
+  const exporting = (save: () => unknown) => () => {
+    // A printed report has the list too.
+    flushSync(() => setExported(true));
+    return save();
+  };
+  const all = hasExported ? lacksIn(book, pages) : [];
+  const lacks = all.length > 0 && (
+    <div className="book-notice" role="alert" tabIndex={0}>
+      <h2>{t`These students have no total in the export`}</h2>
+      {all.map((lack, i) => (
+        <p key={i}>{lackText(lack)}</p>
+      ))}
+    </div>
+  );
+  return { exporting, lacks };
+}
