@@ -1,4 +1,4 @@
-/** Points as teachers type them. */
+/** Points as teachers type them, and their sums. */
 
 /** Reads "0.5" and "0,5" in any language. A third decimal could be a thousands separator, so it is refused. */
 export function readPoints(text: string, max: number): number | undefined {
