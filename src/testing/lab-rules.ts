@@ -6,6 +6,7 @@ import {
   isExperimentOnly,
   isIncident,
   isPractice,
+  openQuestionIn,
   type Lab,
   type LabPart,
   type LabStep,
@@ -50,7 +51,8 @@ const predictsBeforeTask = ({ parts }: LabStep) =>
 /** Returns the rules that `lab` breaks. `labs` are all built-in labs. */
 export function brokenRules(lab: Lab, labs: readonly Lab[]): string[] {
   if (isPractice(lab)) return broken(practiceRules(lab, labs));
-  const parts = lab.steps.flatMap((step) => step.parts);
+  // Like an experiment, an open question isn't needed to complete the lab, so it adds no minutes.
+  const parts = lab.steps.flatMap((step) => (openQuestionIn(step) ? [] : step.parts));
   const has = (kind: LabPart['kind']) => parts.some((part) => part.kind === kind);
   // An exercise must be worked out, and then typed.
   const actions = parts.reduce(
@@ -147,6 +149,7 @@ const broken = (rules: Record<string, boolean>) =>
 function stepRules(step: LabStep, lab: Lab, labs: readonly Lab[]) {
   const isReview = isQuiz(lab);
   const isExperiment = isExperimentOnly(lab, step);
+  const open = openQuestionIn(step);
   const { parts, checks, solution, hints, show } = step;
   const questions = parts.flatMap((part) => ('question' in part ? part.question : []));
   const commands = parts.flatMap((part) => (part.kind === 'command' ? part.command.text : []));
@@ -155,7 +158,9 @@ function stepRules(step: LabStep, lab: Lab, labs: readonly Lab[]) {
     line.kind === 'command' ? !commands.includes(line.command.text) : line.kind === 'chaos',
   );
   return {
-    'has something to type or answer': isExperiment || solution.length + questions.length > 0,
+    'has something to type or answer':
+      isExperiment || open !== undefined || solution.length + questions.length > 0,
+    'gives its open question a sample answer': open?.sample !== '',
     'names its view':
       isReview || isExperiment || !allows('views', { lab }) || show?.view !== undefined,
     [`has paragraphs of at most ${PARAGRAPH_WORDS} words`]: paragraphs.every(

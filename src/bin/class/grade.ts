@@ -46,6 +46,8 @@ const MARKS: Readonly<Record<grading.Cell['state'], string>> = {
   working: 'x',
   unconfirmed: '?',
   ungraded: '-',
+  written: 'w',
+  partial: 'p',
   none: '.',
 };
 

@@ -12,6 +12,7 @@ import {
   NO_CELL,
   REFUSED,
   RUN_PATH,
+  filesDigest,
   shortHash,
   STUDENT_PATH,
   TEACHER_PATH,
@@ -317,7 +318,9 @@ it('sends students neither an exam’s answers nor a fault', async () => {
 it('takes a short link that the page has made', async () => {
   const id = '03-small-images';
   const assignment = assignmentOf([[...(await builtInFiles(id))]]);
-  const { labs } = await assignmentAt(shortHash(assignment, [id])!);
+  const { labs } = await assignmentAt(
+    shortHash(assignment, [[id, filesDigest(assignment.labs[0]!.files)]])!,
+  );
   expect(new Map(labs[0]!.files)).toEqual(new Map(assignment.labs[0]!.files));
 });
 

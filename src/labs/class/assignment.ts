@@ -48,6 +48,8 @@ export const ASSIGNMENT = z.object({
   allowsSolutions: z.boolean(),
   /** Whether students can ask Why?. The default is `allowsHints`. */
   allowsWhy: z.optional(z.boolean()),
+  /** Marks a course's practice lab with sample answers. Nobody grades it, so students get all of its text. */
+  showsSamples: z.optional(z.boolean()),
   /**
    * Whether the page follows the browser's language. Assignments of earlier releases lack this, and stay English.
    */
@@ -87,7 +89,7 @@ export const isSameTerm = (a: string, b: string): boolean => plainName(a) === pl
 
 /** Whether a lab step can be graded, which requires a check or a question. */
 export const isGradable = ({ checks, parts }: LabStep): boolean =>
-  checks.length > 0 || parts.some((part) => 'question' in part);
+  checks.length > 0 || parts.some((part) => 'question' in part || part.kind === 'open');
 
 /** Whether two names could be one student's: apart from typos, each word of one is a word of the other. */
 export function isSimilarName(a: string, b: string): boolean {

@@ -8,6 +8,7 @@ import { isAboutRequests, isAboutTerminal } from '../format/check';
 import { readChecks } from '../format/blocks';
 import { readSettings } from '../format/front-matter';
 import { markdownNodes } from '../format/markdown-nodes';
+import { isOpenQuestion, readOpenQuestion } from '../format/open-question';
 import { withoutComments } from '../format/passage-text';
 import { piecesOf, type Block } from '../format/pieces';
 import { plainText } from '../format/plain-text';
@@ -148,6 +149,7 @@ function paperOf(source: string, lab: Lab, paper: Paper): string {
   const write = (piece: Piece): string => {
     if (piece.kind === 'heading') return `## ${piece.text}`;
     if (piece.kind === 'prose') return withoutComments(piece.markdown);
+    if (isOpenQuestion(piece, format)) return openQuestionText(piece);
     if (piece.block === 'question') return questionText(piece, ++questions, format, paper);
     return blockText(piece, lab, paper);
   };
@@ -195,6 +197,12 @@ function blockText(block: Block, { nodes, format = 1 }: Lab, { hasKey }: Paper):
   if (block.block === 'task') return fenced('task', [withoutComments(block.lines.join('\n'))]);
   const isKept = KEPT_BLOCKS.has(block.block) || (hasKey && block.block === 'solution');
   return isKept ? keep(() => true) : '';
+}
+
+function openQuestionText(block: Block): string {
+  const { markdown } = readOpenQuestion(block, new Problems(''));
+  // untranslated: lab syntax
+  return fenced('question open', [withoutComments(markdown)]);
 }
 
 function questionText(block: Block, number: number, format: number, paper: Paper): string {

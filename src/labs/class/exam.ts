@@ -7,7 +7,7 @@ import { parseLab } from '../format/read-lab';
 import { usedFiles } from '../format/used-files';
 import { filesDigest } from '../released/digest';
 import { RELEASED_LABS } from '../released/releases';
-import { withoutSolutions } from './without-solutions';
+import { hasSamples, withoutSolutions } from './without-solutions';
 import type { LabStep } from '../lab/lab';
 import type { Assignment } from './assignment';
 import { faultStepsOf } from './exam-faults';
@@ -33,14 +33,15 @@ const isBuiltIn = (files: FileList) => {
 export function studentFiles(files: FileList, allowsSolutions = false): [string, string][] {
   const given = new Map(files);
   // Short links name a built-in lab by its hash, and its solutions are public anyway.
-  if (isBuiltIn(files)) return [...given];
+  if (isBuiltIn(files) && !hasSamples(given)) return [...given];
   const used = usedFiles(given.get(LAB_FILE) ?? '', given);
-  return [...(allowsSolutions ? used : withoutSolutions(used))];
+  return [...withoutSolutions(used, allowsSolutions)];
 }
 
 /** The assignment as students get it. Except in an exam, it grades like the teacher's copy. */
 export const studentCopy = oncePer((assignment: Assignment): Assignment => {
   if (assignment.exam) return assignment.exam === 'teacher' ? sealed(assignment) : assignment;
+  if (assignment.showsSamples) return assignment;
   const own = (files: FileList) => studentFiles(files, assignment.allowsSolutions);
   const labs = assignment.labs.map((lab) => ({
     ...lab,
@@ -84,7 +85,7 @@ export function examFlaws(written: FileList): (ExamFlaw | undefined)[] {
 }
 
 function flawOf({ parts, checks, solution }: LabStep): ExamFlaw | undefined {
-  if (parts.some(({ kind }) => kind === 'question')) return undefined;
+  if (parts.some(({ kind }) => kind === 'question' || kind === 'open')) return undefined;
   if (checks.length === 0) return 'no-behavior';
   const isShown = (text: string) =>
     parts.some((part) => part.kind === 'command' && isSameCommand(part.command.text, text));

@@ -5,8 +5,10 @@
 import { english } from '../../i18n';
 import { machinesOf, onTodaysMachines, parseRun } from '../../host';
 import type { HostKind } from '../../host/create';
+import { openQuestionIn } from '../lab/lab';
 import { partsOf, variantOf, type Assignment, type Part } from './assignment';
 import { NEEDS_TEACHER_COPY } from './exam';
+import { variationFor } from './exam-paper';
 import { Examination } from './examination';
 import { restating } from './given-answers';
 import type { Accepted, RefusedFile } from './intake';
@@ -17,7 +19,7 @@ import { isComplete } from './shortfall';
 import { partsIn, type SubmittedPart } from './submission';
 import { trailOf } from './trail';
 import { stampOf } from '../variants/terms';
-import { stepAt } from './work';
+import { stepAt, writtenIn } from './work';
 
 /** The default wall-clock limit for the replay of one lab. Steps that it cuts off are ungraded, never failed. */
 export const REPLAY_LIMIT_SECONDS = 120;
@@ -105,8 +107,9 @@ class Grader {
     for (const [i, part] of partsOf(taken, variantOf(taken, name, startedAs)).entries()) {
       this.options.signal?.throwIfAborted();
       const own = submitted[i];
+      const replayed = own ? await this.gradeTexts(part, own, found) : [];
       cells.push(
-        ...(own ? await this.gradeTexts(part, own, found) : part.counted.map(() => NO_CELL)),
+        ...part.counted.map((step, k) => this.openCell(part, step, own) ?? replayed[k] ?? NO_CELL),
       );
     }
     const trail = [...new Set(found.trail)].join(' ');
@@ -115,6 +118,16 @@ class Grader {
 
   stop(): void {
     this.replayer?.stop();
+  }
+
+  /** The teacher judges a written answer, whatever has become of the run. */
+  private openCell({ lab, terms }: Part, step: number, submitted: SubmittedPart | null = null) {
+    const work = submitted?.steps[step];
+    const text = writtenIn(work);
+    if (!openQuestionIn(lab.steps[step]) || text === '') return undefined;
+    const { exam, labs } = this.assignment;
+    const variation = exam ? variationFor(labs[terms.part]!.files, terms.variant) : 1;
+    return { ...cellOf(lab.steps[step]!, work), written: { text, variation } };
   }
 
   /** The student may have worked before a correction, so a step passes if it passes under any text of its lab. */

@@ -25,4 +25,5 @@ export * from './submission';
 export * from '../variants/terms';
 export * from './uploader';
 export * from '../variants/variation';
+export { hasSamples, withPrunedTranslations } from './without-solutions';
 export * from './work';

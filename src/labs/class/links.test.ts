@@ -6,6 +6,7 @@ import { LAB_INDEX } from '../built-in/catalog-index';
 import { builtInFiles } from '../built-in/library';
 import { assignmentHash, MAX_LABS, readAssignment } from './assignment';
 import { linkWarnings } from './reach';
+import { filesDigest } from '../released/digest';
 import { openAssignment, shortHash } from './short-link';
 
 const SITE = 'https://example.edu/drydock/';
@@ -20,7 +21,12 @@ test(
     const assignment = assignmentOf(
       await Promise.all(ids.map(async (id) => [...(await builtInFiles(id))])),
     );
-    const link = SITE + shortHash(assignment, ids)!;
+    const link =
+      SITE +
+      shortHash(
+        assignment,
+        ids.map((id, i) => [id, filesDigest(assignment.labs[i]!.files)]),
+      )!;
     expect(linkWarnings(link)).toEqual([]);
     expect(await openAssignment(link, builtInFiles)).toEqual(assignment);
     expect(linkWarnings(SITE + assignmentHash(assignment)!).join()).toMatch('too long');
@@ -28,7 +34,7 @@ test(
 );
 
 test('a short link never opens with another text than the teacher’s', async () => {
-  const link = shortHash(SMALL, ['small'])!;
+  const link = shortHash(SMALL, [['small', filesDigest(SMALL.labs[0]!.files)]])!;
   const updated = siteWith(SMALL_LAB.replace('8080', '8081'));
   await expect(openAssignment(link, updated)).rejects.toThrow('another release');
   expect(await openAssignment(link, updated, () => SMALL)).toEqual(SMALL);

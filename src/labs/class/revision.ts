@@ -2,7 +2,7 @@
 import { english } from '../../i18n';
 import { Fingerprint, word, type Wording } from '../../lib/base';
 import { LAB_FILE } from '../format/problems';
-import type { Lab, LabStep } from '../lab/lab';
+import { openQuestionIn, type Lab, type LabStep } from '../lab/lab';
 import {
   isSameTerm,
   partsOf,
@@ -36,6 +36,7 @@ const questionsOf = ({ parts }: LabStep) =>
 
 const shapeOf = (step: LabStep) => [
   step.checks.length,
+  openQuestionIn(step) !== undefined,
   questionsOf(step).map(({ index, choices }) => [index, choices.length]),
 ];
 

@@ -5,7 +5,7 @@
 import * as z from 'zod/mini';
 import { inContext, localized } from '../../i18n';
 import { writeCsv } from '../../lib/base';
-import type { LabStep } from '../lab/lab';
+import { openQuestionIn, type LabStep } from '../lab/lab';
 import { isRightGiven } from '../progress/progress';
 import type { Part } from './assignment';
 import { errorKind } from './errors';
@@ -25,9 +25,20 @@ const count = z.int().check(z.nonnegative());
 const VERDICT = z.object({
   /**
    * `assisted`: solved by "Do it for me". `unconfirmed`: reported as passed, but the replay disagrees. `ungraded`:
-   * no replay has reached this step.
+   * no replay has reached this step. `written`: an open question has an answer, but no points yet. `partial`: the
+   * teacher has given that answer some of its points.
    */
-  state: z.enum(['none', 'working', 'passed', 'assisted', 'failed', 'unconfirmed', 'ungraded']),
+  state: z.enum([
+    'none',
+    'working',
+    'passed',
+    'assisted',
+    'failed',
+    'unconfirmed',
+    'ungraded',
+    'written',
+    'partial',
+  ]),
   /** The reason why the step doesn't count. */
   failing: z.optional(z.string().check(z.maxLength(TEXT_MAX))),
 });
@@ -59,6 +70,8 @@ export const CELL = z.extend(VERDICT, {
       rest: VERDICT,
     }),
   ),
+  /** The answer to the step's open question, and the variation of the lab that asked it. Only grading sets it. */
+  written: z.optional(z.object({ text: z.string(), variation: count })),
   /** The virtual time at which the student's run opens when the teacher selects this cell. */
   at: z.optional(count),
 });
@@ -138,6 +151,8 @@ export function cellOf(step: LabStep, work: StepWork | undefined, isCurrent = fa
     return !isRightGiven(part.question, first) && !isSameAnswer(first, answers[i]?.given);
   }).length;
   const failing = shortfallsOf(step, work)[0]?.text;
+  if (failing === undefined && openQuestionIn(step))
+    return { state: 'written', seconds, hints, misses };
   if (failing === undefined)
     return { state: work.isAssisted ? 'assisted' : 'passed', seconds, hints, misses };
   return { state: isCurrent ? 'working' : 'failed', seconds, hints, misses, error, failing };
@@ -173,6 +188,10 @@ export const passedIn = (cells: readonly Cell[]): number =>
 export const scoreOf = (cells: readonly Cell[]): number | undefined =>
   cells.some(({ state }) => state === 'ungraded') ? undefined : passedIn(cells);
 
+/** Like `scoreOf`, but also undefined while a written answer awaits its points. */
+export const finalScoreOf = (cells: readonly Cell[]): number | undefined =>
+  cells.some(({ state }) => state === 'written') ? undefined : scoreOf(cells);
+
 export interface CommonError {
   readonly message: string;
   readonly column: number;
@@ -202,6 +221,8 @@ export const STATE_WORDS: Readonly<Record<Cell['state'], string>> = {
   failed: 'not passed',
   unconfirmed: 'not confirmed',
   ungraded: 'not graded',
+  written: 'answered, not graded',
+  partial: 'partial credit',
 };
 
 export const STATE_LABELS = localized((): typeof STATE_WORDS => ({
@@ -212,6 +233,8 @@ export const STATE_LABELS = localized((): typeof STATE_WORDS => ({
   failed: inContext('state of a step')`not passed`,
   unconfirmed: inContext('state of a step')`not confirmed`,
   ungraded: inContext('state of a step')`not graded`,
+  written: inContext('state of a step')`answered, not graded`,
+  partial: inContext('state of a step')`partial credit`,
 }));
 
 export const csvOf = (columns: readonly Column[], rows: readonly Row[]): string =>
@@ -234,7 +257,7 @@ export function tableOf(columns: readonly Column[], rows: readonly Row[]): (stri
     ],
     ...rows.map(({ name, cells, notes }) => [
       name,
-      scoreOf(cells) ?? '',
+      finalScoreOf(cells) ?? '',
       columns.length,
       Math.round(sum(cells, 'seconds') / 60),
       sum(cells, 'hints'),

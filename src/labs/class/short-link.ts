@@ -15,6 +15,8 @@ import {
   writeAssignment,
   type Assignment,
 } from './assignment';
+import { studentFiles } from './exam';
+import { hasSamples } from './without-solutions';
 
 const SHORT = z.object({
   version: z.literal(2),
@@ -23,12 +25,15 @@ const SHORT = z.object({
   assignment: ASSIGNMENT,
 });
 
-/** Like `assignmentHash`. `ids` has the ID of each lab that is an unchanged built-in lab. */
-export function shortHash(whole: Assignment, ids: readonly (string | undefined)[]) {
+/** A version of a built-in lab. */
+export type BuiltInSource = readonly [id: string, digest: string];
+
+/** Like `assignmentHash`. `sources` names each lab that is an unchanged built-in lab, or the students' copy of one. */
+export function shortHash(whole: Assignment, sources: readonly (BuiltInSource | undefined)[]) {
   // A built-in lab comes with its solutions.
-  if (whole.exam || !ids.some(Boolean)) return assignmentHash(whole);
-  const builtIn = whole.labs.map(({ files }, i) => (ids[i] ? [ids[i], filesDigest(files)] : null));
-  const labs = whole.labs.map((lab, i) => (ids[i] ? { ...lab, files: [] } : lab));
+  if (whole.exam || !sources.some(Boolean)) return assignmentHash(whole);
+  const builtIn = whole.labs.map((_, i) => sources[i] ?? null);
+  const labs = whole.labs.map((lab, i) => (sources[i] ? { ...lab, files: [] } : lab));
   const short = { drydock: 'assignment', version: 2, builtIn, assignment: { ...whole, labs } };
   const hash = ASSIGNMENT_HASH + packText(JSON.stringify(short));
   return hash.length > LINK_MAX_LENGTH ? undefined : hash;
@@ -56,6 +61,8 @@ export async function openAssignment(
       throw new Error(
         english`the link needs another release’s version of the lab “${id}”. Use the assignment’s file instead`,
       );
+    if (hasSamples(new Map(lab.files)))
+      lab.files = studentFiles(lab.files, assignment.allowsSolutions);
   }
   return readAssignment(writeAssignment(assignment));
 }

@@ -3,7 +3,7 @@ import { english, inEnglish, t, translatedClauses } from '../../i18n';
 import { NOT_YET, type CheckResult } from '../../sim/conditions/view';
 import { goalOf, reasonText } from '../translation/check-words';
 import type { Check, LabStep } from '../lab/lab';
-import { shortened, type StepWork } from './work';
+import { shortened, writtenIn, type StepWork } from './work';
 
 export const WRONG_ANSWER = english`The answer to a question is wrong`;
 export const NO_ANSWER = english`A question is unanswered`;
@@ -32,6 +32,7 @@ export function shortfallsOf({ checks, parts }: LabStep, work: StepWork): Shortf
   const unmet = checks.find((_, i) => typeof work.passedAt[i] !== 'number');
   const needsPredictions = checks.length === 0 && !parts.some(({ kind }) => kind === 'question');
   const open = parts.flatMap((part, i): Shortfall | [] => {
+    if (part.kind === 'open') return writtenIn(work) ? [] : { kind: 'question', text: NO_ANSWER };
     const answer = work.answers[i];
     if (!('question' in part) || answer?.given !== undefined) return [];
     if (part.kind === 'prediction')

@@ -1,10 +1,11 @@
 /**
- * An author's lab without its solutions. Work is recorded by the positions of a step's parts, so the text must
- * still split into the same parts.
+ * An author's lab without its solutions and sample answers. Work is recorded by the positions of a step's parts,
+ * so the text must still split into the same parts.
  */
 import { writePo } from '../../i18n/po';
 import { markdownNodes } from '../format/markdown-nodes';
 import { readSettings } from '../format/front-matter';
+import { isOpenQuestion, sampleStart } from '../format/open-question';
 import { passageText } from '../format/passage-text';
 import { piecesOf } from '../format/pieces';
 import { plainText } from '../format/plain-text';
@@ -12,13 +13,14 @@ import { languageOfFile } from '../format/po-files';
 import { AS_CODE, LAB_FILE, Problems, SOLUTION_FILE } from '../format/problems';
 import { readLab, type LabFiles, type LabReading } from '../format/read-lab';
 import { applyVariation } from '../format/variations';
+import { openQuestionIn } from '../lab/lab';
 import { currentEntries, filledFor } from '../translation/overlay';
 import { labPassages } from '../translation/passages';
 
 /** `accept` and `reject` blocks are other solutions, which only verification plays. */
 const SOLUTIONS = new Set(['solution', 'accept', 'reject']);
 
-/** A line's part in a solution block. A `spare` fence separates nothing. */
+/** A line's part in a solution block or a sample answer. A `spare` fence separates nothing. */
 type Role = 'content' | 'fence' | 'spare' | 'other';
 
 function readingsOf(text: string, files: LabFiles): LabReading[] {
@@ -28,7 +30,7 @@ function readingsOf(text: string, files: LabFiles): LabReading[] {
 }
 
 /** The role of each line in one variation. It is undefined for a blank line, and one that the variation lacks. */
-function rolesIn(written: string[], { lab, problems }: LabReading): (Role | undefined)[] {
+function rolesIn(written: string[], { lab, problems }: LabReading, keepsSolutions: boolean) {
   const { format = 1, variation } = lab ?? {};
   const ignored = new Problems('', format === 1);
   const { lines } = applyVariation([...written], variation?.number ?? 1, ignored);
@@ -40,10 +42,14 @@ function rolesIn(written: string[], { lab, problems }: LabReading): (Role | unde
   const { pieces } = piecesOf(lines, nodes, { format }, ignored);
   const isSolution = (i: number) => {
     const piece = pieces[i];
-    return piece?.kind === 'block' && SOLUTIONS.has(piece.block);
+    return !keepsSolutions && piece?.kind === 'block' && SOLUTIONS.has(piece.block);
   };
   for (const [i, piece] of pieces.entries()) {
-    if (piece.kind !== 'block' || !isSolution(i)) continue;
+    if (piece.kind !== 'block') continue;
+    if (isOpenQuestion(piece, format))
+      for (let at = sampleStart(piece); at < piece.lines.length; at++)
+        roles[piece.line + at] &&= 'content';
+    if (!isSolution(i)) continue;
     const { start, end, parent } = fences.get(piece.line)!;
     // Students see such a block as part of the text.
     if (asCode.some((line) => start < line && line <= end)) continue;
@@ -57,17 +63,18 @@ function rolesIn(written: string[], { lab, problems }: LabReading): (Role | unde
   return roles;
 }
 
-/** Everything in a lab but its solutions and line numbers. */
+/** Everything in a lab but its solutions, sample answers and line numbers. */
 const outline = (readings: readonly LabReading[]) =>
   JSON.stringify(
     readings.map(({ lab }) => lab),
-    (key, value: unknown) => (/^(solution|alternatives|line)$/.test(key) ? undefined : value),
+    (key, value: unknown) =>
+      /^(solution|alternatives|sample|line)$/.test(key) ? undefined : value,
   );
 
-function textWithout(text: string, files: LabFiles): string {
+function textWithout(text: string, files: LabFiles, keepsSolutions: boolean): string {
   const written = plainText(text, new Problems('')).split('\n');
   const readings = readingsOf(text, files);
-  const roles = readings.map((reading) => rolesIn(written, reading));
+  const roles = readings.map((reading) => rolesIn(written, reading, keepsSolutions));
   const isOnly = (at: number, ...wanted: Role[]) =>
     roles.some((own) => own[at]) && roles.every((own) => !own[at] || wanted.includes(own[at]));
   if (!written.some((_, at) => isOnly(at, 'content'))) return text;
@@ -91,18 +98,36 @@ function translationOf(po: string, language: string, readings: readonly LabReadi
   return writePo(entries, language);
 }
 
-/** Returns `files` itself if the lab has no solution of its own. */
-export function withoutSolutions(files: LabFiles): LabFiles {
-  const kept = new Map([...files].filter(([path]) => path.toLowerCase() !== SOLUTION_FILE));
+/** Whether a lab has a sample answer. A long lesson is slow to parse, so its text is searched first. */
+export function hasSamples(files: LabFiles): boolean {
+  const text = files.get(LAB_FILE) ?? '';
+  if (!/question\s+open/i.test(text)) return false;
+  return readingsOf(text, files).some(({ lab }) =>
+    lab?.steps.some((step) => openQuestionIn(step)?.sample),
+  );
+}
+
+/** Returns `files` itself if the lab has nothing to leave out. Sample answers never stay. */
+export function withoutSolutions(files: LabFiles, keepsSolutions = false): LabFiles {
+  if (keepsSolutions && !hasSamples(files)) return files;
+  const kept = new Map(
+    [...files].filter(([path]) => keepsSolutions || path.toLowerCase() !== SOLUTION_FILE),
+  );
   const written = files.get(LAB_FILE) ?? '';
-  const text = textWithout(written, kept);
+  const text = textWithout(written, kept, keepsSolutions);
   if (text === written && kept.size === files.size) return files;
-  kept.set(LAB_FILE, text);
+  return withPrunedTranslations(kept.set(LAB_FILE, text));
+}
+
+/** Removes the translations of whatever the lab's text lacks. */
+export function withPrunedTranslations(files: LabFiles): LabFiles {
+  const kept = new Map(files);
   let readings: LabReading[] | undefined;
-  for (const [path, po] of kept) {
+  for (const [path, po] of files) {
     const language = languageOfFile(path);
-    if (language)
-      kept.set(path, translationOf(po, language, (readings ??= readingsOf(text, kept))));
+    if (!language) continue;
+    readings ??= readingsOf(files.get(LAB_FILE) ?? '', files);
+    kept.set(path, translationOf(po, language, readings));
   }
   return kept;
 }

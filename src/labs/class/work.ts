@@ -15,6 +15,9 @@ export const shortened = (long: string): string =>
 export const STEP_ERROR = z.object({ command: text(TEXT_MAX), message: text(TEXT_MAX), at: count });
 export type StepError = z.infer<typeof STEP_ERROR>;
 
+/** The answer to an open question. `at` is the Unix time of its last edit, in milliseconds. */
+const WRITTEN = z.object({ text: text(ANSWER_MAX), at: count });
+
 export const STEP_WORK = z.object({
   startedAt: count,
   /** The times at which the student came back to the step. */
@@ -30,6 +33,8 @@ export const STEP_WORK = z.object({
   answers: z.record(z.string(), z.object({ first: ANSWER, given: z.optional(ANSWER), at: count })),
   /** The different answers that the page judged wrong, in order, keyed like `answers`. Older work has none. */
   rejected: z.optional(z.record(z.string(), z.array(ANSWER).check(z.maxLength(REJECTED_MAX)))),
+  /** It doesn't depend on the cluster, so no reset or rewind changes it. */
+  written: z.optional(WRITTEN),
   hints: count,
   isAssisted: z.boolean(),
   /** Wall-clock seconds until the step was done. */
@@ -39,6 +44,9 @@ export const STEP_WORK = z.object({
   failing: z.optional(text(TEXT_MAX)),
 });
 export type StepWork = z.infer<typeof STEP_WORK>;
+
+/** The answer to a step's open question; '' if there is none. */
+export const writtenIn = (work: StepWork | undefined): string => work?.written?.text.trim() ?? '';
 
 /** A student's work on a lab, keyed by step index. Steps that the student never opened have no entry. */
 export const LAB_WORK = z.record(z.string(), STEP_WORK);

@@ -23,7 +23,21 @@ const PUZZLE = /^\s*puzzle: *(\S+)\s*$/;
 const SEE = /^\s*see: *([\w-]+) *# *(\S.*)$/i;
 const NO_ANSWER =
   'this question has no correct answer: mark one with "- [x] ...", or write it as "= ..."';
-const NO_TEXT = 'this question block has no question text';
+export const NO_TEXT = 'this question block has no question text';
+
+export const isMarkedOpen = ({ block, rest }: Block): boolean =>
+  block === 'question' && rest.trim().toLowerCase() === 'open';
+
+export const hasAnswerLines = ({ lines }: Block): boolean =>
+  lines.some((line) => CHOICE.test(line) || TYPED.test(line) || PUZZLE.test(line));
+
+function missingKey(block: Block, format: number): string {
+  if (format === 1 && isMarkedOpen(block))
+    return `${NO_ANSWER}. An open question needs "format: 2" in the front matter`;
+  return format > 1 && block.block === 'question' && !hasAnswerLines(block)
+    ? `${NO_ANSWER}. If students answer in their own words, name the block "question open"`
+    : NO_ANSWER;
+}
 
 export function readQuestion(
   block: Block,
@@ -31,6 +45,8 @@ export function readQuestion(
   format = 1,
   isExam = false,
 ): LabQuestion {
+  if (format > 1 && isMarkedOpen(block))
+    problems.advise(block.line, '"open" has no effect on a question with choices or a key (=)');
   const puzzle = format > 1 && block.block === 'question' && readPuzzle(block, problems);
   return puzzle || readAnswerable(block, problems, format, isExam);
 }
@@ -55,11 +71,12 @@ function readPuzzle({ line, lines }: Block, problems: Problems): LabQuestion | u
 }
 
 function readAnswerable(
-  { block, rest, line, lines }: Block,
+  whole: Block,
   problems: Problems,
   format: number,
   isExam: boolean,
 ): LabQuestion {
+  const { block, rest, line, lines } = whole;
   const ask: string[] = [];
   const after: string[] = [];
   const choices: LabChoice[] = [];
@@ -107,7 +124,7 @@ function readAnswerable(
     problems.error(line, 'a question can have choices or typed answers (=), but not both');
   else if (!isTyped && !choices.some(({ isRight }) => isRight)) {
     if (isExam) extra = { sealed: rest === 'several' ? rest : 'one' };
-    else problems.error(line, NO_ANSWER);
+    else problems.error(line, missingKey(whole, format));
   }
   return {
     ask: ask.join('\n').trim(),

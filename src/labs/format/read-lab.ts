@@ -28,6 +28,7 @@ import { readExperiment } from './experiment';
 import { readFormat, readSettings } from './front-matter';
 import { readHeadings, readImage, readPage } from './lesson-blocks';
 import { markdownNodes, type MarkdownNode } from './markdown-nodes';
+import { checkOpenStep, isOpenQuestion, readOpenQuestion } from './open-question';
 import { fileNamed } from './paths';
 import { readPicture } from './picture';
 import { piecesOf, type Block } from './pieces';
@@ -296,10 +297,7 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
       step.show = readShow(block, reading.format, problems);
       return;
     case 'question':
-      return void step.parts.push({
-        kind: 'question',
-        question: readQuestion(block, problems, reading.format, reading.beside.has(EXAM_FILE)),
-      });
+      return void step.parts.push(questionPart(block, reading));
     case 'predict':
       return void step.parts.push({
         kind: 'prediction',
@@ -312,6 +310,12 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
       step.solution ??= [];
       return append(step.solution, readSolution(block.lines, block.line + 1, step.title, reading));
   }
+}
+
+function questionPart(block: Block, { problems, format, beside }: Reading): LabPart {
+  if (isOpenQuestion(block, format)) return readOpenQuestion(block, problems);
+  const question = readQuestion(block, problems, format, beside.has(EXAM_FILE));
+  return { kind: 'question', question };
 }
 
 function takeLessonBlock(step: Draft, block: Block, problems: Problems): void {
@@ -385,7 +389,10 @@ function stepOf(draft: Draft, problems: Problems): LabStep {
   const lines = solution?.map(({ value }) => value) ?? shownSolution(step);
   const checks = withTrials(step.checks, trials, problems);
   const parts = withStoreClaims(step.parts, checks, problems);
-  return { ...step, parts, checks, solution: withWritesCounted(withSources(lines, step.parts)) };
+  const counted = withWritesCounted(withSources(lines, step.parts));
+  const whole = { ...step, parts, checks, solution: counted };
+  checkOpenStep(whole, problems);
+  return whole;
 }
 
 /** Replaces a solution's commands with the imported blocks that they repeat, which know their source. */

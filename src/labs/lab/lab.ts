@@ -124,6 +124,13 @@ export interface LabQuestion {
   /** The step of a built-in lab that teaches the answer, by lab ID and step title. */
   readonly see?: { readonly lab: string; readonly step: string };
 }
+/** A question that learners answer in their own words. It has no key, and its step has nothing else to grade. */
+export interface OpenQuestion {
+  readonly kind: 'open';
+  readonly markdown: string;
+  /** The author's answer, as Markdown. It is '' if there is none, as in the students' copy of an assignment. */
+  readonly sample: string;
+}
 /** A box in a picture, such as a node, service or port. */
 export interface PictureBox {
   /** Label of the arrow that points to the box; undefined if there is no arrow. */
@@ -147,6 +154,7 @@ export type LabPart =
   /** The source of a what-if: a comparison of two copies of the learner's cluster (demos/what-if.ts). */
   | { readonly kind: 'whatif'; readonly text: string }
   | { readonly kind: 'question'; readonly question: LabQuestion }
+  | OpenQuestion
   /** A question that the output of the next command answers. */
   | { readonly kind: 'prediction'; readonly question: LabQuestion };
 
@@ -365,6 +373,9 @@ export const puzzleIn = (step: Pick<LabStep, 'parts'> | undefined) =>
   step?.parts.flatMap((part, at) =>
     part.kind === 'question' && part.question.puzzle ? { name: part.question.puzzle, at } : [],
   )[0];
+
+export const openQuestionIn = (step: Pick<LabStep, 'parts'> | undefined) =>
+  step?.parts.find((part) => part.kind === 'open');
 
 /** The command line of a solution's line, or '' if it has none. */
 export function textOf(line: SolutionLine): string {

@@ -15,6 +15,7 @@ import type { NodePair } from '../lab/trade-names';
 import { allows } from './help';
 import {
   isExperimentOnly,
+  openQuestionIn,
   type Lab,
   type LabPart,
   type LabQuestion,
@@ -447,16 +448,17 @@ export function stepDone({ parts }: LabStep, { results, answered }: LabProgress)
   // Once the learner has solved a challenge, there is nothing left to predict.
   const isChallenge = results.length > 0 && has('task') && !has('command');
   const isOpen = ({ kind }: LabPart, i: number) =>
-    (kind === 'question' || (kind === 'prediction' && !isChallenge)) && !answered.includes(i);
+    (kind === 'question' || kind === 'open' || (kind === 'prediction' && !isChallenge)) &&
+    !answered.includes(i);
   return results.every(({ done }) => done) && !parts.some(isOpen);
 }
 
 /**
  * Whether a learner at the end of a lab completed it rather than skipping ahead: either the last step's checks
- * passed, or at least half of the steps are listed in `done`. An experiment's step doesn't count.
+ * passed, or at least half of the steps are listed in `done`. Experiments and open questions don't count.
  */
 export function isThrough(lab: Lab, done: readonly number[]): boolean {
-  const steps = lab.steps.filter((step) => !isExperimentOnly(lab, step));
+  const steps = lab.steps.filter((step) => !isExperimentOnly(lab, step) && !openQuestionIn(step));
   const completed = steps.filter((step) => done.includes(lab.steps.indexOf(step)));
   const hasEnded = completed.some((step) => step === steps.at(-1) && step.checks.length > 0);
   return hasEnded || 2 * completed.length >= steps.length;

@@ -60,6 +60,8 @@ function questionPassages({ ask, answers, choices, mistakes = [], after }: LabQu
 }
 
 function partPassages(part: LabPart): Passage[] {
+  if (part.kind === 'open')
+    return [...prose('Open question', part.markdown), ...prose('Sample answer', part.sample)];
   if ('markdown' in part) return prose(part.kind === 'task' ? 'Task' : '', part.markdown);
   if ('question' in part) return questionPassages(part.question);
   if (part.kind === 'whatif') return whatIfPassages(part.text);

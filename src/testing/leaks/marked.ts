@@ -108,11 +108,21 @@ Remove the volume.
 ~~~check node1 The volume is gone
 ! docker volume inspect data
 ~~~
+
+## Explain it
+
+~~~question open
+Why use a volume?
+> It outlives hushSolutionSample.
+~~~
 `,
   'solution.txt': '# Remove it\nnode1$ docker volume rm data # hushSolutionFile\n',
   'es.po': `# hushSolutionComment
 msgid "Create a volume."
 msgstr "Crea un volumen."
+
+msgid "It outlives hushSolutionSample."
+msgstr "Sobrevive a hushSolutionSampleTranslated."
 
 #~ msgid "Run hushSolutionTranslated."
 #~ msgstr "Ejecuta hushSolutionTranslated."

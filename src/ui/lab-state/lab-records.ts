@@ -41,6 +41,8 @@ const KEY = ownKey('drydock.labs');
 /** The lab from the last visit. The page needs it before it starts the cluster. */
 export const LAST_LAB = ownKey('drydock.lab');
 export const EXTERNAL_RUNS = ownKey('drydock.external-runs');
+/** The start of the keys of written answers (written-store.ts). */
+export const WRITTEN = ownKey('drydock.written.');
 /** Earlier releases stored only a step number per lab. */
 const OLDER = `${LAST_LAB}.`;
 const NOTHING: LabRecord = { step: 0, title: '', steps: 0, isDone: false, touched: 0 };
@@ -124,7 +126,7 @@ export function writeRecords(records: LabRecords): boolean {
 export function forgetLabs(): void {
   try {
     for (const key of Object.keys(localStorage))
-      if (key === KEY || key === EXTERNAL_RUNS || key.startsWith(OLDER))
+      if (key === KEY || key === EXTERNAL_RUNS || key.startsWith(OLDER) || key.startsWith(WRITTEN))
         localStorage.removeItem(key);
   } catch {
     // Nothing was stored.

@@ -188,6 +188,14 @@ export function answerQuestion(part: number, attempt: FirstAnswer): void {
   }));
 }
 
+/** Records whether the learner has finished the open question. Its text is in written-store.ts. */
+export function noteWritten(part: number, isAnswered: boolean): void {
+  useLab.setState(({ progress }) => ({
+    progress: { ...progress, answered: isAnswered ? [part] : [] },
+    isStarted: true,
+  }));
+}
+
 /** Replaces the lab, and forgets all work on the previous one. */
 export function switchLab(
   lab: Lab,

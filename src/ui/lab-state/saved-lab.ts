@@ -249,7 +249,7 @@ function fitted(saved: Saved['progress'], lab: Lab, isPast = false): LabProgress
   if (!step) return fresh;
   const fits = (index: number, answer: GivenAnswer = []) => {
     const part = step.parts[index];
-    if (!part || !('question' in part)) return false;
+    if (!part || !('question' in part)) return part?.kind === 'open';
     const { choices } = part.question;
     return typeof answer === 'string' ? choices.length === 0 : answer.every((i) => choices[i]);
   };

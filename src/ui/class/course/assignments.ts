@@ -2,7 +2,12 @@
  * The assignments of a course. The student's page and the teacher's derive the same ones, so
  * no file has to travel.
  */
-import { courseAssignmentId, readAssignment, type Assignment } from '../../../labs/class';
+import {
+  courseAssignmentId,
+  hasSamples,
+  readAssignment,
+  type Assignment,
+} from '../../../labs/class';
 import type { Course, CourseLab, Week } from '../../../labs/format/course';
 import { builtInVersion, digestIn } from '../../../labs/released';
 
@@ -33,11 +38,12 @@ async function labsOf({ course, week, practice }: CourseWork): Promise<Assignmen
 }
 
 export async function assignmentOf(work: CourseWork): Promise<Assignment> {
-  const { course, week } = work;
+  const { course, week, practice } = work;
   return {
     ...(await labsOf(work)),
     id: assignmentId(work),
     revision: week.revision,
+    ...(hasSamples(new Map(practice?.files)) && { showsSamples: true }),
     course: { id: course.id, title: course.title, week: course.weeks.indexOf(week) + 1 },
     ...(course.term !== '' && { term: course.term }),
   };

@@ -1,5 +1,5 @@
 /** The class grid in real mode, for one of the labs that students have open. */
-import { labText } from '../../../labs';
+import { labText, openQuestionIn } from '../../../labs';
 import { useEffect, useMemo, useState } from 'react';
 import { t, translated } from '../../../i18n';
 import type { ClassCluster } from '../../../host';
@@ -70,7 +70,10 @@ function Sheet({ labId, clusters, reports, done }: Props & { readonly labId: str
   }, [labId]);
   const columns = useMemo(() => {
     if (!lab || lab instanceof Error) return [];
-    const counted = lab.steps.flatMap((step, i) => (isGradable(step) ? i : []));
+    // Outside an assignment, a written answer stays in the student's browser.
+    const counted = lab.steps.flatMap((step, i) =>
+      isGradable(step) && !openQuestionIn(step) ? i : [],
+    );
     return columnsOf([{ lab, counted }]);
   }, [lab]);
   if (!lab) return <p>{t`Loading the lab…`}</p>;

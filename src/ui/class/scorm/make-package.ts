@@ -3,7 +3,7 @@ import { strToU8 } from 'fflate';
 import { t } from '../../../i18n';
 import type { Assignment } from '../../../labs/class';
 import { measureNeeds } from './measure-needs';
-import { siteFiles, translationFiles, writtenFiles } from './package-files';
+import { packagedCopy, siteFiles, translationFiles, writtenFiles } from './package-files';
 import { PLAN_FILE, type PackagePlan } from './plan';
 import { zipOf } from './zip';
 
@@ -23,7 +23,7 @@ export async function makePackage(assignment: Assignment, onProgress: (text: str
   const copied = await copyFiles(paths, (count) =>
     onProgress(t`Copying files… ${Math.floor((10 * count) / paths.length) * 10}%`),
   );
-  const written = Object.entries(writtenFiles(assignment, plan, paths)).map(
+  const written = Object.entries(writtenFiles(await packagedCopy(assignment), plan, paths)).map(
     ([path, text]) => [path, strToU8(text)] as const,
   );
   const zip = await zipOf(new Map<string, Uint8Array>([...written, ...copied]));

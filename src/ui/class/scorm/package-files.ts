@@ -3,8 +3,15 @@
  * Untranslated: markup, and an error that terminals print.
  */
 import { english } from '../../../i18n';
+import { openQuestionIn, translationsOf } from '../../../labs';
 import { cardTitled } from '../../../labs/built-in/catalog-index';
-import { partsOf, studentCopy, writeAssignment, type Assignment } from '../../../labs/class';
+import {
+  partsOf,
+  studentCopy,
+  withPrunedTranslations,
+  writeAssignment,
+  type Assignment,
+} from '../../../labs/class';
 import { STATIC_SCRIPT, staticTexts, type StaticText } from '../../kit/translation/static-texts';
 import type { Needs } from './measure-needs';
 import type { PackagePlan } from './plan';
@@ -23,10 +30,25 @@ export function siteFiles(plan: PackagePlan, { parts, packs, unsolved }: Needs):
   return [...new Set(paths)];
 }
 
-/** The translations of an assignment's built-in labs. An exam has its own, without hints. */
+/** The students' copy. A built-in lab with an open question brings its translations, without the sample answer. */
+export async function packagedCopy(assignment: Assignment): Promise<Assignment> {
+  const copy = studentCopy(assignment);
+  if (copy.exam) return copy;
+  const labs = partsOf(copy, '').map(async ({ lab }, i) => {
+    const own = copy.labs[i]!;
+    if (!lab.steps.some(openQuestionIn)) return own;
+    const files = new Map([...(await translationsOf(lab)), ...own.files]);
+    return { ...own, files: [...withPrunedTranslations(files)] };
+  });
+  return { ...copy, labs: await Promise.all(labs) };
+}
+
+/** The translations of an assignment's built-in labs, unless it has its own, as an exam does. */
 export function translationFiles(plan: PackagePlan, assignment: Assignment): string[] {
   if (assignment.exam) return [];
-  const ids = partsOf(assignment, '').map(({ lab }) => cardTitled(lab.title)?.id);
+  const ids = partsOf(assignment, '').map(
+    ({ lab }) => !lab.steps.some(openQuestionIn) && cardTitled(lab.title)?.id,
+  );
   return plan.translations.flatMap(([id, file]) => (ids.includes(id) ? file : []));
 }
 

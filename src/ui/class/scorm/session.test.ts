@@ -130,6 +130,14 @@ test('an attempt keeps its identity, and a preview has none', async () => {
   expect(lmsWith({ 'cmi.core.credit': 'no-credit' }).session.attempt).toBe('');
 });
 
+test('an assignment of only open questions reports completion, and never a score of 0', async () => {
+  const { stored, session } = lmsWith({}, { passingScore: 50 });
+  await session.report([]);
+  await session.finish();
+  expect(stored[STATUS]).toBe('completed');
+  expect(Object.keys(stored).join()).not.toContain('score');
+});
+
 test('an exam reports only completion', async () => {
   const { stored, session } = lmsWith({}, { exam: 'student', passingScore: 50 });
   await session.report([true, true]);

@@ -68,6 +68,8 @@ export class LmsSession {
   isFinished = false;
   /** One digit for each counted step: 1 if it has passed. An assignment has at most 200. */
   private steps: string;
+  /** False in an exam, and if only open questions count. The LMS then gets only the completion status. */
+  private hasScore: boolean;
   private readonly id: string;
   private readonly atLaunch: { readonly status: string; readonly score: number };
   private readonly startedAt = performance.now();
@@ -91,6 +93,7 @@ export class LmsSession {
     const get = (name: string) => String((api.LMSGetValue(name) as string | null) ?? '');
     this.id = terms.id;
     this.isExam = terms.exam !== undefined;
+    this.hasScore = !this.isExam;
     this.studentName = get('cmi.core.student_name').replace(/^([^,]*),(.*)$/, '$2 $1');
     this.studentId = get('cmi.core.student_id') || this.studentName;
     this.hasCredit = get('cmi.core.credit') !== 'no-credit';
@@ -117,10 +120,11 @@ export class LmsSession {
     return this.score === this.atLaunch.score ? 'confirmed' : 'sent';
   }
 
-  /** `passed` has an entry for each counted step. Call this regularly, because it also retries. */
+  /** `passed` has an entry for each step of the score. Call this regularly, because it also retries. */
   async report(passed: readonly boolean[], location = this.location): Promise<void> {
     if (this.isFinished) return;
     const { score, savedAt } = this;
+    this.hasScore &&= passed.length > 0;
     const digits = passed.map((is, i) => (is || this.steps[i] === '1' ? '1' : '0'));
     const steps = this.isExam ? '' : digits.join('');
     const isNew = savedAt === undefined || steps !== this.steps || location !== this.location;
@@ -158,7 +162,7 @@ export class LmsSession {
   private status(): string {
     const { score, passingScore, isEnding } = this;
     const { status } = this.atLaunch;
-    if (this.isExam) return isEnding || status === 'completed' ? 'completed' : 'incomplete';
+    if (!this.hasScore) return isEnding || status === 'completed' ? 'completed' : 'incomplete';
     if (status === 'passed') return status;
     if (passingScore === undefined) return score === 100 ? 'completed' : 'incomplete';
     // Moodle ends the attempt at "passed" or "failed", even with "suspend", so a student could earn no more.
@@ -173,7 +177,7 @@ export class LmsSession {
       'cmi.core.lesson_location': this.location,
       [STATUS]: status,
       // Merely opening a new attempt must not replace an earlier grade with 0.
-      ...((this.passed > 0 || (this.isEnding && !this.isExam)) && {
+      ...((this.passed > 0 || (this.isEnding && this.hasScore)) && {
         'cmi.core.score.min': '0',
         'cmi.core.score.max': '100',
         [SCORE]: String(this.score),

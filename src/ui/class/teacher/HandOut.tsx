@@ -39,9 +39,7 @@ export function HandOut({ assignment, onNew }: Props) {
         {allowsHints ? t`Hints are allowed.` : t`Hints are off.`}{' '}
         {allowsSolutions ? t`“Do it for me” is allowed.` : t`“Do it for me” is off.`}
       </p>
-      {!allowsSolutions && studentCopy(assignment) !== assignment && (
-        <TeachersCopy assignment={assignment} />
-      )}
+      {studentCopy(assignment) !== assignment && <TeachersCopy assignment={assignment} />}
       {assignment.exam === 'student' && (
         <p>{t`This is the students’ copy of the exam. To grade, drop the teacher’s copy here: “drydock site” wrote it beside the exam’s source.`}</p>
       )}
@@ -78,7 +76,7 @@ function TeachersCopy({ assignment }: Pick<Props, 'assignment'>) {
       <p>
         {assignment.exam
           ? t`Only the teacher’s copy of this exam has the answers, and you need it for grading. The link, file and package below are for students.`
-          : t`Only the teacher’s copy has the solutions of your own labs. The link, file and package below are for students. You can grade with the teacher’s copy or the students’ file.`}
+          : t`Only the teacher’s copy has the solutions and sample answers that students don’t get. The link, file and package below are for students. You can grade with the teacher’s copy or the students’ file.`}
       </p>
       <button
         type="button"

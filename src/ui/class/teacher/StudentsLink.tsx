@@ -1,35 +1,24 @@
 /** The link of an assignment, with the reasons why it may not work for students. */
 import { useEffect, useState } from 'react';
 import { t } from '../../../i18n';
-import { cardTitled } from '../../../labs/built-in/catalog-index';
 import {
   assignmentHash,
-  filesDigest,
   linkWarnings,
-  partsOf,
   shortHash,
   studentCopy,
   type Assignment,
 } from '../../../labs/class';
-import { RELEASED_LABS } from '../../../labs/released';
-import { builtInFiles } from '../../../labs/texts';
 import { copyText } from '../../kit/clipboard';
+import { builtInSource } from './built-in-source';
 import { useClass } from './class-store';
 import { pageAddress } from './teach-store';
 
 async function hashesOf(assignment: Assignment) {
   const copy = studentCopy(assignment);
-  const ids = partsOf(copy, '').map(async ({ lab }, i) => {
-    const digest = filesDigest(copy.labs[i]!.files);
-    const released = RELEASED_LABS.find((each) => each.digest === digest);
-    if (released) return released.id;
-    const id = cardTitled(lab.title)?.id;
-    const files = id === undefined ? [] : await builtInFiles(id).catch(() => []);
-    return filesDigest([...files]) === digest ? id : undefined;
-  });
+  const sources = assignment.labs.map(({ files }) => builtInSource(files));
   return {
     assignment,
-    short: shortHash(copy, await Promise.all(ids)),
+    short: shortHash(copy, await Promise.all(sources)),
     whole: assignmentHash(copy),
   };
 }

@@ -1,7 +1,7 @@
 /** The labs that a teacher has picked, and the assignment made from them. */
 import { refuseWrongTranslations } from '../../../labs/translation/review';
 import { labCard } from '../../../labs/built-in/catalog-index';
-import { translationsOf } from '../../../labs';
+import { openQuestionIn, translationsOf } from '../../../labs';
 import { formatList, t } from '../../../i18n';
 import { parseRun } from '../../../host';
 import type { Lab } from '../../../labs';
@@ -17,7 +17,6 @@ import {
 } from '../../../labs/class';
 import type { Assignment, FileList, Variation } from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
-import { RELEASED_LABS } from '../../../labs/released';
 import {
   builtInFiles,
   LAB_FILE,
@@ -33,6 +32,7 @@ import { readRun } from '../../state/run/read-run';
 import { fetchLab } from '../../guide/lab-editor/fetch-lab';
 import { PageMachines, type CreateCluster } from '../../guide/lab-editor/page-machines';
 import { isPacked, labFolders, unpackTexts } from '../../guide/lab-editor/unpack';
+import { builtInSource } from './built-in-source';
 
 export interface PickedLab {
   /** A built-in lab's ID, a site lab's URL, or the name of the teacher's file. */
@@ -58,7 +58,10 @@ export function picked(key: string, files: LabFiles): PickedLab {
   const lab = parseLab(key, files.get(LAB_FILE) ?? '', files);
   if (lab.managers)
     throw new Error(t`“${lab.title}” starts as a ready-made swarm, which can’t be graded`);
-  const counted = lab.steps.flatMap((step, i) => (isGradable(step) ? i : []));
+  // Grading by hand takes time, so a built-in lab's open question counts only if the teacher selects it.
+  const counted = lab.steps.flatMap((step, i) =>
+    isGradable(step) && !(labCard(key) && openQuestionIn(step)) ? i : [],
+  );
   if (counted.length === 0) throw new Error(t`“${lab.title}” has no check or question to grade`);
   return { key, files: [...files], lab, counted };
 }
@@ -138,8 +141,8 @@ export async function withCurrentLabs(assignment: Assignment): Promise<Assignmen
   const labs: Assignment['labs'] = [];
   for (const lab of assignment.labs) {
     // An exam has its labs' translations among their files.
-    const digest = filesDigest(lab.files.filter(([path]) => !languageOfFile(path)));
-    const id = RELEASED_LABS.find((each) => each.digest === digest)?.id;
+    const [id, digest] =
+      (await builtInSource(lab.files.filter(([path]) => !languageOfFile(path)))) ?? [];
     const current = id === undefined ? undefined : await pickBuiltIn(id);
     if (!current || filesDigest(current.files) === digest) {
       labs.push(lab);
@@ -148,8 +151,10 @@ export async function withCurrentLabs(assignment: Assignment): Promise<Assignmen
     const old = picked(current.key, new Map(lab.files));
     const chosen = new Set(lab.counted.map((step) => old.lab.steps[step]!.id));
     // New steps count only if the teacher left none out.
-    const isWhole = lab.counted.length === old.counted.length;
-    const counted = current.counted.filter((i) => isWhole || chosen.has(current.lab.steps[i]!.id));
+    const isWhole = old.counted.every((step) => lab.counted.includes(step));
+    const counted = current.lab.steps.flatMap((step, i) =>
+      (chosen.has(step.id) ? isGradable(step) : isWhole && current.counted.includes(i)) ? i : [],
+    );
     const { title, allowsHints, allowsSolutions, exam } = assignment;
     const choices = { title, allowsHints, allowsSolutions, varies: !!lab.varies, isExam: !!exam };
     labs.push(...(await makeAssignment([{ ...current, counted }], choices, () => undefined)).labs);

@@ -8,6 +8,7 @@ import {
   isThrough,
   noteEntered,
   notePrinted,
+  openQuestionIn,
   stepDone,
   type Check,
   type LabView,
@@ -86,10 +87,11 @@ onEntered((node, lines) => {
 });
 useLab.subscribe(({ lab, progress, isForeign, done, assisted }, before) => {
   // Record completion now: many users close the page without pressing Next.
-  const isLast = progress.step === lab.steps.length - 1 && !assisted.includes(progress.step);
+  const last = lab.steps.findLastIndex((step) => !openQuestionIn(step));
+  const isLast = progress.step === last && !assisted.includes(last);
   if (isForeign || !isLast || progress === before.progress) return;
   if (
-    stepDone(lab.steps.at(-1)!, progress) &&
+    stepDone(lab.steps[last]!, progress) &&
     isThrough(lab, [...new Set([...done, progress.step])])
   )
     noteLab(lab.id, { isDone: true, steps: lab.steps.length });

@@ -143,6 +143,8 @@ async function wordOptions(
     if (!fence) return undefined;
     const [, type, node] =
       /^(\w*)(?: (\w*))?$/.exec(line.slice(fence.before.length + fence.mark.length)) ?? [];
+    if (node !== undefined && type === 'question')
+      return [node, [{ label: 'open', detail: t`students answer in their own words` }]];
     if (node !== undefined)
       return /^(run|type|file|check|assume|setup)$/.test(type!)
         ? [node, await named('node')]

@@ -50,6 +50,9 @@ const QuietDifference = lazyPart(() =>
   import('../checks/QuietDifference').then((m) => m.QuietDifference),
 );
 const GoneNote = lazyPart(() => import('../checks/QuietDifference').then((m) => m.GoneNote));
+const WrittenAnswer = lazyPart(() =>
+  import('../questions/WrittenAnswer').then((m) => m.WrittenAnswer),
+);
 const Score = lazyPart(() => import('../challenge/Score').then((m) => m.Score));
 
 const LessonParts = lazyPart(() => import('../document/LessonParts').then((m) => m.LessonParts));
@@ -201,6 +204,7 @@ function Part({ step, at, html, isAction }: PartProps) {
   if (part.kind === 'file') return <FileBlock file={part.file} isAction={isAction} />;
   if (part.kind === 'picture')
     return <Picture rows={part.rows} caption={isGoal ? t`Your goal` : undefined} />;
+  if (part.kind === 'open') return <WrittenAnswer at={at} question={part} />;
   if (part.kind === 'whatif') return <WhatIfButton text={part.text} />;
   if (part.kind === 'question' && part.question.puzzle)
     return (
@@ -224,7 +228,9 @@ function useTexts(intro: string, { parts }: LabStep): readonly string[] {
   const isExam = useLab((s) => s.lab.isExam);
   const language = useLanguage();
   return useMemo(() => {
-    const texts = parts.map((part) => ('markdown' in part ? part.markdown : ''));
+    const texts = parts.map((part) =>
+      'markdown' in part && part.kind !== 'open' ? part.markdown : '',
+    );
     const html = [intro, ...texts].map((text) => htmlOf(text, isForeign));
     return isExam ? html : explainWords(html, language);
   }, [intro, parts, isForeign, isExam, language]);
