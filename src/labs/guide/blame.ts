@@ -100,6 +100,20 @@ function failedAttempt(difference: Difference, state: GuideState, seen: Seen) {
   );
 }
 
+const OUTAGE = /^(crash|stop|freeze)$/;
+const RECOVERY = /^(mend|start|thaw|undo)$/;
+
+/** A node's losses show only once it is back, so they belong to the fault that took it down. */
+function outageBefore(latest: CommandFacts, suspects: CommandFacts[], difference?: Difference) {
+  const { faults, docker } = latest;
+  const isRecovery = faults.length > 0 && faults.every(({ verb }) => RECOVERY.test(verb));
+  if (!isRecovery || docker.length > 0 || difference?.aspect === 'power') return undefined;
+  const node = difference && objectOf(difference.id).node;
+  return suspects.findLast((each) =>
+    each.faults.some(({ verb, nodes }) => OUTAGE.test(verb) && (!node || nodes.includes(node))),
+  );
+}
+
 function blameFor(trouble: Trouble, stray: CommandFacts[], state: GuideState, seen: Seen) {
   const difference = 'aspect' in trouble ? trouble : undefined;
   const isAboutFiles = !difference || isKind(difference.id, 'file');
@@ -114,7 +128,8 @@ function blameFor(trouble: Trouble, stray: CommandFacts[], state: GuideState, se
   // A file may have been saved in the editor since.
   const isEdited = isAboutFiles && latest && latest.at < seen.editedAt;
   const attempt = difference && failedAttempt(difference, state, seen);
-  const command = direct ?? attempt ?? (isEdited ? undefined : latest);
+  const cause = latest && (outageBefore(latest, suspects, difference) ?? latest);
+  const command = direct ?? attempt ?? (isEdited ? undefined : cause);
   if (!command) return undefined;
   const did = difference && deedOf(command, difference, seen);
   return { id: command.id, text: commandText(command), did };

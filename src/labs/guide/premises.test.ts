@@ -264,6 +264,23 @@ test('the leader has another role than a worker', { tags: ['slow'] }, async () =
   expect(learner.troubleText).toMatch(/^`chaos crash node1` powered off `node1`/);
 });
 
+test.each(
+  sample(
+    [
+      ['click crash node1', 'click mend'],
+      ['click crash node1', 'click registry limit', 'click mend'],
+      ['click stop node1', 'click start node1'],
+      ['click crash node1', 'click undo'],
+    ],
+    4,
+  ),
+)('a container that an outage stopped is blamed on %s, not on %s', async (outage, ...rest) => {
+  const lines = [outage, ...rest].flatMap((line) => [line, 'wait 15']);
+  const learner = await slipIn('01-first-container', 8, ...lines);
+  expect(learner.trouble).toMatchObject({ aspect: 'state', own: 'exited' });
+  expect(learner.blame).toMatchObject({ text: outage.replace('click', 'chaos') });
+});
+
 test('a task on another node has the same role', { tags: ['slow'] }, async () => {
   const lab = parseLab(
     'a',
