@@ -1,9 +1,23 @@
 /** Problems in the lab's text, each linked to its line, and the results of verification. */
 import { form, plural, t } from '../../../i18n';
+import { failedCommands } from '../../../labs/writing';
+import { useCommands } from '../../state/command-store';
 import { useDraft } from './draft';
+import { useRecorder } from './recorder';
+
+/** The text's own problems, and the commands that failed during verification, or else while they were recorded. */
+function useProblems() {
+  const { problems, proof, lab, text } = useDraft();
+  const recorded = useRecorder((s) => s.recorded);
+  const commands = useCommands((s) => s.commands);
+  const runs = commands.flatMap(({ id, facts }) => (facts && recorded.includes(id) ? facts : []));
+  const failed = proof?.warnings ?? (lab ? failedCommands(lab, text, runs, 'end') : []);
+  return [...problems, ...failed];
+}
 
 export function Findings({ goTo }: { readonly goTo: (line: number) => void }) {
-  const { problems, proof, lab } = useDraft();
+  const { proof, lab } = useDraft();
+  const problems = useProblems();
   const steps = lab?.steps.length ?? 0;
   return (
     <div className="workshop-findings" aria-live="polite">
@@ -57,7 +71,9 @@ export function Findings({ goTo }: { readonly goTo: (line: number) => void }) {
             proof.trouble === '' &&
             proof.steps.length === steps &&
             proof.steps.every(({ failures }) => failures.length === 0) &&
-            t`Verified: the lab can be solved, and no check passes too early.`}
+            (proof.warnings.length > 0
+              ? t`The lab can be solved, but some of its commands fail. They are listed above.`
+              : t`Verified: the lab can be solved, and no check passes too early.`)}
         </p>
       )}
     </div>

@@ -2,7 +2,8 @@
 import { create } from 'zustand';
 import type { Lab } from '../../../labs';
 import { LAB_FILE, readLab, type LabProblem } from '../../../labs/texts';
-import { verifyLab, type StepResult } from '../../../labs/writing';
+import { failedCommands, verifyLab, type StepResult } from '../../../labs/writing';
+import { commandFacts } from '../../../model';
 import { showDraft } from '../setup/lab-loading';
 import { DRAFT, useLab } from '../../lab-state/lab-store';
 import { readRun } from '../../state/run/read-run';
@@ -17,6 +18,8 @@ interface Draft {
 }
 interface Verification {
   readonly steps: readonly StepResult[];
+  /** The commands that failed although they aren't meant to. */
+  readonly warnings: readonly LabProblem[];
   readonly state: 'runs' | 'ended' | 'stopped';
   /** Why the cluster failed to start, or ''. */
   readonly trouble: string;
@@ -77,9 +80,19 @@ export async function verifyDraft(text: string): Promise<void> {
     if (typeof run === 'string') throw new Error(run);
     await own.start(run?.run);
     const steps: StepResult[] = [];
+    const warnings: LabProblem[] = [];
+    let lastRun = 0;
     for await (const step of verifyLab(lab, own)) {
+      const runs = own
+        .commands()
+        .map(commandFacts)
+        .filter(({ id, isTyped }) => id > lastRun && isTyped);
+      lastRun = runs.at(-1)?.id ?? lastRun;
+      warnings.push(
+        ...failedCommands({ ...lab, steps: [lab.steps[steps.length]!] }, text, runs, 'start'),
+      );
       steps.push(step);
-      tell({ steps: [...steps] });
+      tell({ steps: [...steps], warnings: [...warnings] });
       if (machines !== own) return;
     }
     tell({ state: 'ended' });
@@ -88,7 +101,7 @@ export async function verifyDraft(text: string): Promise<void> {
   }
   if (machines === own) stopMachines();
 }
-const BEGUN: Verification = { steps: [], state: 'runs', trouble: '' };
+const BEGUN: Verification = { steps: [], warnings: [], state: 'runs', trouble: '' };
 
 export function stopVerification(): void {
   stopMachines();

@@ -21,8 +21,10 @@ interface Recorder {
   readonly isOn: boolean;
   /** The number of actions in the current step. */
   readonly actions: number;
+  /** The input IDs of the commands that were recorded. */
+  readonly recorded: readonly number[];
 }
-export const useRecorder = create<Recorder>(() => ({ isOn: false, actions: 0 }));
+export const useRecorder = create<Recorder>(() => ({ isOn: false, actions: 0, recorded: [] }));
 
 const FENCE = '```';
 /** Commands that don't belong in a lab. */
@@ -59,6 +61,7 @@ export function record(write: (text: string) => void, countSteps: () => number):
     for (const command of fresh) {
       const text = textOf(command);
       if (text === undefined) continue;
+      useRecorder.setState(({ recorded }) => ({ recorded: [...recorded, command.id] }));
       const shell = shellName({
         node: command.node || 'node1',
         slot: slots.get(command.node) ?? 0,
