@@ -122,6 +122,7 @@ export class Classroom {
       return this.welcome(peer, known, message.seen);
     }
     if (message.type === 'decline') return void this.passRun(student!, undefined);
+    if (message.type === 'outcome') return this.passOutcome(student!, message);
     const { earlier } = student!;
     if (noteStatus(this.state, student!, message.status)) {
       await this.store.save();
@@ -144,6 +145,14 @@ export class Classroom {
   passRun(student: Student, hash: string | undefined): void {
     if (!this.asked.delete(student)) return;
     for (const peer of this.teachers) peer.send({ type: 'run', id: student.id, hash });
+  }
+
+  private passOutcome(
+    { id }: Student,
+    { notice, outcome }: FromStudent & { type: 'outcome' },
+  ): void {
+    if (notice !== this.state.notices.findLast(({ isFault }) => isFault)?.id) return;
+    for (const peer of this.teachers) peer.send({ type: 'outcome', id, outcome });
   }
 
   private async join(peer: Peer<ToStudent>, entry: FromStudent & { type: 'join' }, from: string) {
@@ -259,6 +268,8 @@ export class Classroom {
     if (message.type === 'fault') {
       if (this.state.assignment?.exam)
         throw new Error(english`Faults can’t be sent during an exam.`);
+      const students = this.state.students.map(({ id }) => id);
+      for (const peer of this.teachers) peer.send({ type: 'fault', text: message.text, students });
       return this.announce(message.text, true);
     }
     if (message.type === 'reseat') return this.giveSeatsBack(message.id);

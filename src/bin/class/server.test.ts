@@ -7,6 +7,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import {
   addressWarnings,
+  COPIES_PATH,
   EXAM_SETTINGS,
   LIMITS,
   NO_CELL,
@@ -256,6 +257,41 @@ it('keeps each student’s work apart, and deletes it with the student', async (
   expect(await work(ann.token)).toEqual([200, WORK]);
   await server.classroom.fromTeacher({ type: 'remove', id: ann.id });
   expect(await files.readdir(join(folder, 'work'))).toEqual([]);
+});
+
+it('gives the copies of students’ work to the teacher, and to nobody else', async () => {
+  const ann = await joinAs('Ann');
+  const ben = await joinAs('Ben');
+  const get = (path: string, token = store.state.secret) =>
+    fetch(addressOf(COPIES_PATH + path), { headers: { authorization: `Bearer ${token}` } });
+  const list = async () => (await get(ASSIGNMENT.id)).json();
+  await work(ann.token, WORK);
+  const first = await list();
+  expect(first).toMatchObject([{ seat: ann.id, name: 'Ann' }]);
+  expect(await (await get(`${ASSIGNMENT.id}/${ann.id}`)).text()).toBe(WORK);
+  expect(await list()).toEqual(first);
+  await work(ann.token, `${WORK}\n`);
+  expect(await list()).not.toEqual(first);
+  for (const path of [ASSIGNMENT.id, `${ASSIGNMENT.id}/${ann.id}`])
+    expect((await get(path, ben.token)).status).toBe(403);
+  for (const path of ['homework2', `${ASSIGNMENT.id}/${ben.id}`, `${ASSIGNMENT.id}/nobody`])
+    expect((await get(path)).status).toBe(404);
+});
+
+it('tells the teacher what the latest fault did for each student', async () => {
+  const ann = await joinAs('Ann');
+  const teacher = await teach();
+  const send = async (text: string) => {
+    teacher.send({ type: 'fault', text });
+    expect(await teacher.next('fault')).toEqual({ type: 'fault', text, students: [ann.id] });
+    return (await ann.next('notice')).notice.id;
+  };
+  const earlier = await send('crash node1');
+  const latest = await send('crash node2');
+  const outcome = { kind: 'failed', error: 'no such node' };
+  ann.send({ type: 'outcome', notice: earlier, outcome: { kind: 'applied' } });
+  ann.send({ type: 'outcome', notice: latest, outcome });
+  expect(await teacher.next('outcome')).toEqual({ type: 'outcome', id: ann.id, outcome });
 });
 
 it('keeps several assignments, with late work and corrections', async () => {

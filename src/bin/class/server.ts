@@ -13,7 +13,7 @@ import { PAGE } from '../page';
 import { Classroom } from './classroom';
 import { serveSockets } from './sockets';
 import type { ClassStore } from './store';
-import { serveWork, tokenOf } from './work-routes';
+import { serveCopies, serveWork, tokenOf } from './work-routes';
 
 export interface ListenOptions {
   readonly host: string;
@@ -45,6 +45,7 @@ export async function startClass(store: ClassStore, options: ListenOptions) {
   app.get(FILES_PATH, () => files);
   for (const [path, content] of snapshotFiles(snapshots)) app.get(`/${path}`, () => content);
   serveWork(app, classroom, store);
+  serveCopies(app, classroom, store);
   const senderOf = (request: FastifyRequest) => classroom.askedStudent(tokenOf(request));
   app.post(RUN_PATH, {
     bodyLimit: LIMITS.runBytes,

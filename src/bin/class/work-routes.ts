@@ -1,12 +1,14 @@
-/** The routes by which a student's page stores and retrieves its own work. */
+/** The routes by which a student's page stores and retrieves its own work, and the teacher collects it. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { LIMITS, readSubmission, WORK_PATH } from '../../labs/class';
+import { COPIES_PATH, LIMITS, readSubmission, WORK_PATH, type ListedCopy } from '../../labs/class';
 import { assignmentsIn } from './assignments';
 import type { Classroom } from './classroom';
 import type { ClassStore } from './store';
 
 export const tokenOf = ({ headers }: FastifyRequest): string =>
   headers.authorization?.replace('Bearer ', '') ?? '';
+
+const refuse = (reply: FastifyReply) => reply.code(403).send();
 
 export function serveWork(app: FastifyInstance, classroom: Classroom, store: ClassStore): void {
   const placeOf = (request: FastifyRequest) => {
@@ -15,7 +17,6 @@ export function serveWork(app: FastifyInstance, classroom: Classroom, store: Cla
     const assignment = assignmentsIn(store.state).find((each) => each.id === id);
     return student && assignment && { student, assignment };
   };
-  const refuse = (reply: FastifyReply) => reply.code(403).send();
   app.get(`${WORK_PATH}:id`, async (request, reply) => {
     const place = placeOf(request);
     if (!place) return refuse(reply);
@@ -43,5 +44,24 @@ export function serveWork(app: FastifyInstance, classroom: Classroom, store: Cla
       }
       return reply.code(204).send();
     },
+  });
+}
+
+export function serveCopies(app: FastifyInstance, classroom: Classroom, store: ClassStore): void {
+  app.get(`${COPIES_PATH}:id/:seat?`, async (request, reply) => {
+    if (!classroom.isTeacher(tokenOf(request))) return refuse(reply);
+    const { id, seat } = request.params as { id: string; seat?: string };
+    const { students } = store.state;
+    void reply.header('cache-control', 'no-store');
+    if (!assignmentsIn(store.state).some((each) => each.id === id)) return reply.code(404).send();
+    if (seat !== undefined) {
+      const text = students.some((each) => each.id === seat) && (await store.work.read(seat, id));
+      return text ? reply.send(text) : reply.code(404).send();
+    }
+    const copies = students.map(async ({ id: seat, name }): Promise<ListedCopy[]> => {
+      const version = await store.work.version(seat, id);
+      return version === undefined ? [] : [{ seat, name, version }];
+    });
+    return (await Promise.all(copies)).flat();
   });
 }

@@ -1,8 +1,13 @@
 /** Copies of students' work, which follow a student to another computer or address. Each is a submission file. */
-import { mkdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PRIVATE, replaceFile } from '../../host/node/write-file';
 import type { Lock } from './lock';
+
+function ifMissing(error: NodeJS.ErrnoException): undefined {
+  if (error.code !== 'ENOENT') throw error;
+  return undefined;
+}
 
 export class WorkStore {
   /** Each student's latest operation, because two tabs can send their work at once. */
@@ -14,14 +19,19 @@ export class WorkStore {
   ) {}
 
   read(student: string, assignment: string): Promise<string | undefined> {
-    return this.inTurn(student, async (folder) => {
-      try {
-        return await readFile(join(folder, `${assignment}.json`), 'utf8');
-      } catch (error) {
-        if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-        return undefined;
-      }
-    });
+    return this.inTurn(student, (folder) =>
+      readFile(join(folder, `${assignment}.json`), 'utf8').catch(ifMissing),
+    );
+  }
+
+  /** A text that changes with each write. Undefined if there is no copy. */
+  version(student: string, assignment: string): Promise<string | undefined> {
+    return this.inTurn(student, (folder) =>
+      stat(join(folder, `${assignment}.json`)).then(
+        ({ mtimeMs, size }) => `${mtimeMs} ${size}`,
+        ifMissing,
+      ),
+    );
   }
 
   write(student: string, assignment: string, text: string): Promise<void> {

@@ -13,6 +13,8 @@ export const RUN_PATH = '/class/run';
 export const FILES_PATH = '/class/files';
 /** Followed by an assignment's ID, the URL path of the server's copy of a student's work. */
 export const WORK_PATH = '/class/work/';
+/** Followed by an assignment's ID, the teacher's list of those copies. One more part, a seat's ID, names a copy. */
+export const COPIES_PATH = '/class/copies/';
 export const JOIN_HASH = '#join';
 
 export const LIMITS = {
@@ -42,6 +44,8 @@ const text = (max: number) => z.string().check(z.maxLength(max));
 export const STATUS = z.object({
   assignment: text(32),
   cells: z.array(CELL).check(z.maxLength(MAX_STEPS)),
+  /** The index of the cell whose step the student has open. */
+  current: z.optional(z.int().check(z.nonnegative())),
   hasHandUp: z.boolean(),
   /** The student's nodes, for a thumbnail. */
   nodes: z
@@ -57,12 +61,20 @@ export const STATUS = z.object({
 /** A student's whole progress. Each status replaces the last, so sending one twice is harmless. */
 export type Status = z.infer<typeof STATUS>;
 
+/** What a fault from the teacher did in one student's page. `error` is the output of `chaos`. */
+const FAULT_OUTCOME = z.object({
+  kind: z.enum(['applied', 'no-lab', 'failed']),
+  error: z.optional(text(LIMITS.noticeLength)),
+});
+export type FaultOutcome = z.infer<typeof FAULT_OUTCOME>;
+
 export const FROM_STUDENT = z.discriminatedUnion('type', [
   z.object({ type: z.literal('join'), code: text(20), name: NAME }),
   /** `seen` is the ID of the last message from the teacher that the student received. */
   z.object({ type: z.literal('resume'), token: text(64), seen: z.number() }),
   z.object({ type: z.literal('status'), number: z.number(), status: STATUS }),
   z.object({ type: z.literal('decline') }),
+  z.object({ type: z.literal('outcome'), notice: z.number(), outcome: FAULT_OUTCOME }),
 ]);
 export type FromStudent = z.infer<typeof FROM_STUDENT>;
 
@@ -112,6 +124,14 @@ export interface LiveStudent {
   readonly earlier?: readonly Status[] | undefined;
 }
 
+/** The server's copy of a student's work on one assignment. */
+export interface ListedCopy {
+  readonly seat: string;
+  readonly name: string;
+  /** Changes whenever the copy does. */
+  readonly version: string;
+}
+
 export interface ClassAddress {
   /** The address at which students join the class. */
   readonly address: string;
@@ -132,4 +152,8 @@ export type ToTeacher =
   | { readonly type: 'student'; readonly student: LiveStudent }
   /** `hash` is the URL fragment that opens the run; undefined if the student declined. */
   | { readonly type: 'run'; readonly id: string; readonly hash: string | undefined }
+  /** A fault is on its way to these students, by ID. */
+  | { readonly type: 'fault'; readonly text: string; readonly students: readonly string[] }
+  /** A student's answer to the latest fault. */
+  | { readonly type: 'outcome'; readonly id: string; readonly outcome: FaultOutcome }
   | { readonly type: 'error'; readonly text: string };

@@ -103,6 +103,8 @@ export interface Row {
   /** Whether the student is connected. Undefined if the row comes from a submitted file. */
   readonly isOnline?: boolean;
   readonly hasHandUp?: boolean;
+  /** The index of the cell whose step the student has open, if a live class reports it. */
+  readonly current?: number | undefined;
 }
 
 /** The wording of the text that a grade quotes from its lab. */

@@ -2,7 +2,7 @@
  * A student's connection to a live class. It resends the student's latest progress (status) until the server
  * confirms that it has been saved.
  */
-import type { FromStudent, Status, ToStudent } from './protocol';
+import type { FaultOutcome, FromStudent, Status, ToStudent } from './protocol';
 import { SteadySocket, type OpenSocket, type SocketHandlers } from './steady-socket';
 
 /**
@@ -59,6 +59,11 @@ export class StudentLink {
   /** Refuses the teacher's request to show the cluster. */
   decline(): void {
     this.socket.send({ type: 'decline' });
+  }
+
+  /** Tells the teacher what the fault in this notice did. */
+  answerFault(notice: number, outcome: FaultOutcome): void {
+    this.socket.send({ type: 'outcome', notice, outcome });
   }
 
   close(): void {

@@ -3,9 +3,9 @@ import * as z from 'zod/mini';
 import { create } from 'zustand';
 import { english, t, translated, language, onLanguageChange } from '../../../i18n';
 import { FILES_PATH, LIMITS, RUN_PATH, STUDENT_PATH, StudentLink } from '../../../labs/class';
-import type { Assignment, Entry, Part, Notice, ToStudent } from '../../../labs/class';
+import type { Assignment, Entry, FaultOutcome, Part, Notice, ToStudent } from '../../../labs/class';
 import { labToSave } from '../../guide/setup/lab-loading';
-import { isBusy } from '../../lab-state/lab-store';
+import { isBusy, useLab } from '../../lab-state/lab-store';
 import { sleep } from '../../state/cluster-waits';
 import { labToShare } from '../../lab-state/saved-lab';
 import { pictureOf } from '../../runs/picture';
@@ -199,23 +199,33 @@ function keptMessages(): Live['messages'] {
 async function takeNotice({ id, text, isFault, isPersonal }: Notice): Promise<void> {
   keepSeat({ ...seat, seen: id });
   if (isPersonal) useLive.setState({ hasHandUp: false });
-  showMessage(isFault ? await injectFault(text) : t`Your teacher: ${text}`, id);
+  showMessage(isFault ? await injectFault(id, text) : t`Your teacher: ${text}`, id);
 }
 
-/** Resolves to a sentence for the student. */
-async function injectFault(line: string): Promise<string> {
+/** Tells the teacher the outcome, and resolves to a sentence for the student. */
+async function injectFault(notice: number, line: string): Promise<string> {
   while (isBusy()) await sleep(200);
   const command = `chaos ${line}`;
+  const answer = (outcome: FaultOutcome, sentence: string) => {
+    link?.answerFault(notice, outcome);
+    return sentence;
+  };
   if (!useDesk.getState().parts.some(isOpenPart))
-    return t`Your teacher sent “${command}”, but you have no lab open.`;
+    return answer({ kind: 'no-lab' }, t`Your teacher sent “${command}”, but you have no lab open.`);
   if (useDesk.getState().assignment?.exam)
-    return t`Your teacher sent a fault, which doesn’t apply to an exam.`;
+    return answer(
+      { kind: 'no-lab' },
+      t`Your teacher sent a fault, which doesn’t apply to an exam.`,
+    );
   // A fault in the past would discard the student's later work.
   await seekToPresent();
   const { exitCode, text } = await host().chaos(line);
-  return exitCode === 0
-    ? t`Your teacher sent “${command}” to your cluster.`
-    : t`Your teacher sent “${command}”, which failed: ${text.trim()}`;
+  if (exitCode === 0)
+    return answer({ kind: 'applied' }, t`Your teacher sent “${command}” to your cluster.`);
+  return answer(
+    { kind: 'failed', error: text.trim().slice(0, LIMITS.noticeLength) },
+    t`Your teacher sent “${command}”, which failed: ${text.trim()}`,
+  );
 }
 
 function report({
@@ -229,7 +239,17 @@ function report({
   if (!assignment || copies.length === 0) return;
   const nodes = parts.some(isOpenPart) ? [...pictureOf(currentModel())] : [];
   const { hasHandUp } = useLive.getState();
-  link?.report({ assignment: assignment.id, cells: parts.flatMap(cellsOf), hasHandUp, nodes });
+  const cells = parts.flatMap(cellsOf);
+  link?.report({ assignment: assignment.id, cells, current: openCell(parts), hasHandUp, nodes });
+}
+
+/** The cell of the open step. For a step that doesn't count, it is the one before. */
+function openCell(parts: readonly Part[]): number | undefined {
+  const { step: open } = useLab.getState().progress;
+  const index = parts
+    .flatMap((part) => part.counted.map((step, i) => isOpenPart(part) && (i === 0 || step <= open)))
+    .lastIndexOf(true);
+  return index < 0 ? undefined : index;
 }
 
 /** Answers the teacher's request to show this cluster. */
