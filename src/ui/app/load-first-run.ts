@@ -3,6 +3,7 @@ import { whileRunLoads } from '../guide/setup/lab-loading';
 import { goOn, keepRun } from '../runs/go-on';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+import { writeLab } from '../state/page-store';
 import { saveRunNow } from '../state/run/change-run';
 import type { TabRun } from '../state/run/tab-run';
 
@@ -16,9 +17,19 @@ export async function loadFirstRun(run: TabRun | undefined, left: unknown): Prom
   if (!run && host().can.rewind) await keepRun(isShared);
   // A finding's link has left the address bar, so a reload needs the stored run.
   if (isShared && location.hash === '') await saveRunNow();
+  openEditorIfAsked();
   const isExample = new URLSearchParams(location.search).get('example') === 'layers';
   if (isExample && !run && !isShared && currentMode() === 'simulated')
     await (await import('./welcome/layers-example')).openLayersExample();
+}
+
+/** `?write` applies once, or else the editor would cover each lab and run that is opened from here. */
+function openEditorIfAsked(): void {
+  const address = new URL(location.href);
+  if (!address.searchParams.has('write')) return;
+  address.searchParams.delete('write');
+  history.replaceState(history.state, '', address);
+  writeLab();
 }
 
 async function openShared(hash: string): Promise<void> {

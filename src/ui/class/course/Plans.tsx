@@ -86,7 +86,7 @@ export function WeekPlan({ course, week }: CourseWork) {
 
 function teach(assignment: Assignment): void {
   setAssignment(assignment);
-  location.assign('?teach');
+  location.assign('?teach#current');
 }
 
 function WeekActions(work: CourseWork) {

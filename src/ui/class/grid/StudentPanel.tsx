@@ -14,7 +14,7 @@ import {
   type Row,
 } from '../../../labs/class';
 import type { Selected } from './ClassGrid';
-import { cellText, studentCount, lookOf } from './words';
+import { cellText, listed, studentCount, lookOf } from './words';
 
 interface Sheet {
   readonly columns: readonly Column[];
@@ -33,14 +33,7 @@ interface Props extends Sheet {
   readonly children: ReactNode;
 }
 
-const NAMES_SHOWN = 3;
 const ERRORS_SHOWN = 5;
-
-function listed(all: readonly string[]): string {
-  const names = all.slice(0, NAMES_SHOWN).join(', ');
-  const others = all.length - NAMES_SHOWN;
-  return others > 0 ? t`${names} and ${others} more` : names;
-}
 
 export function StudentPanel(props: Props) {
   const { columns, rows, row, column, onSelect, picture, answers, children } = props;

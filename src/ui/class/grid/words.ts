@@ -1,6 +1,6 @@
 /** The text in and about the cells of the class grid. */
 import { form, plural, t } from '../../../i18n';
-import { isStuck, STATE_LABELS, type Cell, type Row } from '../../../labs/class';
+import { isStuck, STATE_LABELS, tookLong, type Cell, type Row } from '../../../labs/class';
 
 export type Look = Cell['state'] | 'stuck' | 'offline';
 
@@ -9,6 +9,14 @@ export const studentCount = (count: number): string =>
 
 export const submissionCount = (count: number): string =>
   plural(count, form`${count} submission`, form`${count} submissions`);
+
+const NAMES_SHOWN = 3;
+
+export function listed(all: readonly string[]): string {
+  const names = all.slice(0, NAMES_SHOWN).join(', ');
+  const others = all.length - NAMES_SHOWN;
+  return others > 0 ? t`${names} and ${others} more` : names;
+}
 
 const minutes = (seconds: number) =>
   seconds < 60 ? t`<1 min` : t`${Math.round(seconds / 60)} min`;
@@ -22,7 +30,7 @@ export function cellText(cell: Cell, look: Look): string {
   if (look === 'offline') return t`offline`;
   const duration = minutes(cell.seconds);
   if (look === 'working') return t`working ${duration}`;
-  if (look === 'stuck') return t`stuck ${duration}`;
+  if (look === 'stuck') return stuckFor(cell.seconds);
   if (look !== 'passed') return STATE_LABELS[look];
   const { hints, misses } = cell;
   const parts = [
@@ -34,11 +42,38 @@ export function cellText(cell: Cell, look: Look): string {
   return parts.filter(Boolean).join(' · ');
 }
 
-/** The column that matters most in a row: the current step, or else the first that didn't pass. */
-export function focusOf({ cells }: Row): number {
-  const found = [
+export interface Place {
+  readonly column: number;
+  /** The time that the student has spent on that step, if they are stuck on it. */
+  readonly stuckSeconds: number | undefined;
+}
+
+/** The step that a student has open, or else the last one that they reached. */
+export function placeOf({ cells, current, isOnline }: Row): Place | undefined {
+  const column = [
     cells.findIndex(({ state }) => state === 'working'),
-    cells.findIndex(({ state }) => state !== 'passed'),
-  ];
-  return found.find((column) => column >= 0) ?? cells.length - 1;
+    current ?? -1,
+    cells.findLastIndex(({ state }) => state !== 'none' && state !== 'ungraded'),
+  ].find((index) => cells[index]);
+  if (column === undefined) return undefined;
+  const cell = cells[column]!;
+  // A submission has no open step, so the student was stuck if the work ends on a long failure.
+  const isStuckThere =
+    isOnline === undefined ? cell.state === 'failed' && tookLong(cell) : isOnline && isStuck(cell);
+  return { column, stuckSeconds: isStuckThere ? cell.seconds : undefined };
+}
+
+export function stuckFor(seconds: number): string {
+  const duration = minutes(seconds);
+  return t`stuck ${duration}`;
+}
+
+/** The column that matters most in a row: the one with unfinished work, or else the first that didn't pass. */
+export function focusOf(row: Row): number {
+  const { cells } = row;
+  const place = placeOf(row);
+  if (place && (place.stuckSeconds !== undefined || cells[place.column]!.state === 'working'))
+    return place.column;
+  const open = cells.findIndex(({ state }) => state !== 'passed');
+  return open < 0 ? Math.max(0, cells.length - 1) : open;
 }

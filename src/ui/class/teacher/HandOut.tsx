@@ -13,18 +13,21 @@ import { download } from '../../kit/download';
 
 import { ScormExport } from '../scorm/ScormExport';
 import { startInClass, useClass } from './class-store';
+import { changeSettings, useAssignDraft } from './draft-store';
 import { describeVariation } from './make-assignment';
 import { StudentsLink } from './StudentsLink';
 import { Revise } from './Revise';
 
 interface Props {
   readonly assignment: Assignment;
-  readonly onNew: () => void;
 }
 
-export function HandOut({ assignment, onNew }: Props) {
+export function HandOut({ assignment }: Props) {
   const { title, allowsHints, allowsSolutions } = assignment;
   const live = useClass((s) => s.live);
+  const hasDraft = useAssignDraft(
+    ({ picks, settings }) => picks.length > 0 || settings.title !== '',
+  );
   const save = () =>
     download(
       fileName([title, 'assignment'], 'json'),
@@ -58,16 +61,14 @@ export function HandOut({ assignment, onNew }: Props) {
       <ScormExport key={assignment.id} assignment={assignment} />
       {!assignment.exam && <p>{t`Keep the file, because you need it for grading.`}</p>}
       {assignment.exam !== 'student' && <Revise assignment={assignment} />}
-      <button
-        type="button"
-        className="class-link"
-        onClick={onNew}
-      >{t`Make another assignment`}</button>
+      <button type="button" className="class-link" onClick={() => changeSettings()}>
+        {hasDraft ? t`Continue your draft` : t`Make another assignment`}
+      </button>
     </section>
   );
 }
 
-function TeachersCopy({ assignment }: Pick<Props, 'assignment'>) {
+function TeachersCopy({ assignment }: Props) {
   // translators: part of a file name.
   const name = fileName([assignment.title, t`teacher only`], 'json');
   const save = () => download(name, writeAssignment(assignment), 'application/json');
@@ -87,7 +88,7 @@ function TeachersCopy({ assignment }: Pick<Props, 'assignment'>) {
   );
 }
 
-function LabList({ assignment }: Pick<Props, 'assignment'>) {
+function LabList({ assignment }: Props) {
   const { labs } = assignment;
   const parts = useMemo(() => partsOf(assignment, ''), [assignment]);
   return (

@@ -5,31 +5,34 @@ import { t } from '../../../i18n';
 import {
   unverified,
   LIMITS,
-  partsOf,
   type Assignment,
   type LiveStudent,
   type Row,
 } from '../../../labs/class';
-import { MenuButton } from '../../kit/controls/Menu';
 import { ClassGrid, type Selected } from '../grid/ClassGrid';
 import { NodesPicture } from '../grid/NodesPicture';
 import { CommonErrors, StudentPanel } from '../grid/StudentPanel';
 import { studentCount } from '../grid/words';
 import { tellClass, useClass, type LiveClass } from './class-store';
+import { FaultMenu, FaultReport } from './Faults';
+import { HelpList } from './HelpList';
 import { AddressNotes, AssignmentPicker, GiveSeatBack } from './LiveSetup';
 import { columnsFor, exportCsv, pageAddress } from './teach-store';
+
+const NAME_ORDER = new Intl.Collator(undefined, { numeric: true });
 
 /** A row keeps its identity until its student changes, so that the grid redraws only that row. */
 const rowCache = new WeakMap<LiveStudent, Row>();
 
 function rowOf(student: LiveStudent): Row {
-  const { id, name, isOnline, status: { cells = [], hasHandUp = false } = {} } = student;
+  const { id, name, isOnline, status: { cells = [], current, hasHandUp = false } = {} } = student;
   if (!rowCache.has(student))
     rowCache.set(student, {
       id,
       name,
       isOnline,
       cells,
+      current,
       hasHandUp: hasHandUp && isOnline,
       notes: [],
     });
@@ -51,17 +54,16 @@ export function Live({ live }: { readonly live: LiveClass }) {
   const students = earlier ? live.students.map((each) => inEarlier(each, shownId)) : live.students;
   const [selected, onSelect] = useState<Selected>();
   const columns = useMemo(() => columnsFor(assignment), [assignment]);
-  const rows = students
-    .map(rowOf)
-    .sort((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }));
+  const rows = students.map(rowOf).sort((a, b) => NAME_ORDER.compare(a.name, b.name));
   const student = students.find(({ id }) => id === selected?.id);
-  const hands = rows.filter(({ hasHandUp }) => hasHandUp).map(({ name }) => name);
   return (
     <div className="teach-sheet">
       <section>
         <Header live={live} assignment={assignment} rows={rows} />
         <AddressNotes live={live} />
+        <FaultReport students={live.students} />
         <div className="class-row">
+          <HelpList rows={rows} onSelect={onSelect} />
           {assignment && (
             <AssignmentPicker
               live={live}
@@ -74,9 +76,6 @@ export function Live({ live }: { readonly live: LiveClass }) {
           )}
           {rows.length > 0 && <GiveSeatBack />}
         </div>
-        <p className="teach-hands" role="status">
-          {hands.length > 0 && t`Hands raised: ${hands.join(', ')}`}
-        </p>
         {assignment?.exam && (
           <p>{t`In an exam, “passed” only means that the student completed the step. Grading checks the answers.`}</p>
         )}
@@ -167,40 +166,6 @@ function MessageForm({ label, action, to }: MessageProps) {
       </button>
       <span role="status">{isSent && text === '' && t`Sent.`}</span>
     </form>
-  );
-}
-
-function FaultMenu({ assignment }: { readonly assignment: Assignment }) {
-  const [sent, setSent] = useState('');
-  const size = useMemo(
-    () => Math.max(...partsOf(assignment, '').map(({ lab }) => lab.nodes)),
-    [assignment],
-  );
-  const nodes = Array.from({ length: Math.min(size, 5) }, (_, i) => `node${i + 1}`);
-  const fault = (label: string, ...words: string[]) => [label, words.join(' ')] as const;
-  const faults = [
-    ...nodes.map((node) => fault(t`Crash ${node}`, 'crash', node)),
-    ...nodes
-      .slice(1)
-      .map((node) => fault(t`Cut the link between node1 and ${node}`, 'cut', 'node1', node)),
-    fault(t`Make Docker Hub refuse pulls`, 'registry', 'limit'),
-    fault(t`Clear all faults`, 'mend'),
-  ];
-  const items = faults.map(([label, text]) => ({
-    label,
-    run: () => setSent(tellClass({ type: 'fault', text }) ? `chaos ${text}` : ''),
-  }));
-  return (
-    <>
-      <MenuButton
-        className="class-button"
-        label={t`Send a fault to everyone`}
-        items={items}
-      >{t`Send a fault`}</MenuButton>
-      <span className="teach-sent" role="status">
-        {sent && t`Sent: ${sent}`}
-      </span>
-    </>
   );
 }
 

@@ -1,13 +1,26 @@
 /** The teacher's side of a live class. */
 import { create } from 'zustand';
 import { english } from '../../../i18n';
-import { SteadySocket, TEACHER_PATH } from '../../../labs/class';
-import type { Assignment, FromTeacher, ToTeacher } from '../../../labs/class';
+import { COPIES_PATH, SteadySocket, TEACHER_PATH } from '../../../labs/class';
+import type {
+  Assignment,
+  FaultOutcome,
+  FromTeacher,
+  LiveStudent,
+  ToTeacher,
+} from '../../../labs/class';
 import { openSocket } from '../open-socket';
 import { setAssignment, useTeach } from './teach-store';
 
-export type TeachTab = 'assign' | 'live' | 'grade';
+const TABS = ['assign', 'live', 'grade'] as const;
+type TeachTab = (typeof TABS)[number];
 export type LiveClass = Extract<ToTeacher, { type: 'class' }>;
+
+export interface SentFault {
+  readonly text: string;
+  /** By student ID. It is undefined until that student's page answers. */
+  readonly outcomes: Readonly<Record<string, FaultOutcome | undefined>>;
+}
 
 interface ClassState {
   readonly tab: TeachTab;
@@ -17,19 +30,33 @@ interface ClassState {
   readonly trouble: string;
   /** The requests to show a cluster, by student: 'waiting', 'declined', or the URL fragment of the run. */
   readonly requests: Readonly<Record<string, string>>;
+  readonly fault: SentFault | undefined;
 }
 
+const tabInUrl = () =>
+  TABS.find((tab) => tab === new URLSearchParams(location.search).get('teach'));
+
 export const useClass = create<ClassState>(() => ({
-  tab: 'assign',
+  tab: tabInUrl() ?? 'assign',
   live: undefined,
   trouble: '',
   requests: {},
+  fault: undefined,
 }));
-export const setTab = (tab: TeachTab): void => useClass.setState({ tab });
+
+/** The URL names the tab, so that a reload returns to it. */
+export function setTab(tab: TeachTab): void {
+  const address = new URL(location.href);
+  address.searchParams.set('teach', tab);
+  history.replaceState(history.state, '', address);
+  useClass.setState({ tab });
+}
 
 const SECRET = 'drydock.teacher';
 const AWAY = english`The class server can’t be reached. Students can keep working, and will catch up.`;
+const COPY_TIMEOUT_MS = 30_000;
 let socket: SteadySocket<ToTeacher, FromTeacher> | undefined;
+let teacherSecret = '';
 
 /** Takes the secret out of the URL, which may be on the projector. */
 function takeSecret(): string {
@@ -46,6 +73,7 @@ function takeSecret(): string {
 export function connectClass(): void {
   const secret = takeSecret();
   if (secret === '') return;
+  teacherSecret = secret;
   socket?.close();
   socket = new SteadySocket(openSocket(`${TEACHER_PATH}?${secret}`), {
     opened: () => useClass.setState({ trouble: '' }),
@@ -55,26 +83,77 @@ export function connectClass(): void {
   });
 }
 
+/** A large class reports hundreds of times a second, so the page takes the students' news at this pace. */
+const NEWS_MS = 250;
+const news = {
+  students: new Map<string, LiveStudent>(),
+  outcomes: new Map<string, FaultOutcome>(),
+};
+let newsTimer: ReturnType<typeof setTimeout> | undefined;
+
 function receive(message: ToTeacher): void {
+  if (message.type === 'student') {
+    const { student } = message;
+    news.students.set(student.id, { ...news.students.get(student.id), ...student });
+  } else if (message.type === 'outcome') {
+    if (isBetter(message.outcome, news.outcomes.get(message.id)))
+      news.outcomes.set(message.id, message.outcome);
+  } else {
+    takeNews();
+    return take(message);
+  }
+  newsTimer ??= setTimeout(takeNews, NEWS_MS);
+}
+
+/** Each of a student's tabs answers, and the one with the lab counts. */
+const isBetter = ({ kind }: FaultOutcome, known: FaultOutcome | undefined) =>
+  !known || kind === 'applied' || known.kind === 'no-lab';
+
+function takeNews(): void {
+  clearTimeout(newsTimer);
+  newsTimer = undefined;
+  const { live, fault } = useClass.getState();
+  if (live && news.students.size > 0) {
+    const students = new Map(live.students.map((student) => [student.id, student]));
+    for (const [id, student] of news.students)
+      students.set(id, { ...students.get(id), ...student });
+    useClass.setState({ live: { ...live, students: [...students.values()] } });
+  }
+  if (fault && news.outcomes.size > 0) {
+    const better = [...news.outcomes].filter(([id, each]) => isBetter(each, fault.outcomes[id]));
+    const outcomes = { ...fault.outcomes, ...Object.fromEntries(better) };
+    useClass.setState({ fault: { ...fault, outcomes } });
+  }
+  news.students.clear();
+  news.outcomes.clear();
+}
+
+function take(message: Exclude<ToTeacher, { type: 'student' | 'outcome' }>): void {
   const { live, requests } = useClass.getState();
   if (message.type === 'error') useClass.setState({ trouble: message.text });
   else if (message.type === 'run')
     useClass.setState({ requests: { ...requests, [message.id]: message.hash ?? 'declined' } });
-  else if (message.type === 'class') {
+  else if (message.type === 'fault') {
+    const outcomes = Object.fromEntries(message.students.map((id) => [id, undefined]));
+    useClass.setState({ fault: { text: message.text, outcomes } });
+  } else {
     const { assignment } = message;
     useClass.setState({ live: message });
     if (!assignment || assignment.id === live?.assignment?.id) return;
+    useClass.setState({ fault: undefined });
     if (assignment.id !== useTeach.getState().assignment?.id) setAssignment(assignment);
-    setTab('live');
-  } else if (live) {
-    const others = live.students.filter(({ id }) => id !== message.student.id);
-    const student = {
-      ...live.students.find(({ id }) => id === message.student.id),
-      ...message.student,
-    };
-    useClass.setState({ live: { ...live, students: [...others, student] } });
+    // A reload stays on its tab.
+    if (live || !tabInUrl()) setTab('live');
   }
 }
+
+/** Asks the class server for its list of students' work on an assignment, or for one student's. */
+export const fetchCopies = (...ids: [assignment: string, seat?: string]): Promise<Response> =>
+  fetch(COPIES_PATH + ids.map((id = '') => encodeURIComponent(id)).join('/'), {
+    // untranslated: HTTP
+    headers: { authorization: `Bearer ${teacherSecret}` },
+    signal: AbortSignal.timeout(COPY_TIMEOUT_MS),
+  });
 
 /** Returns false if the server is away. */
 export function tellClass(message: FromTeacher): boolean {

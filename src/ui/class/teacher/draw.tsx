@@ -10,6 +10,7 @@ import { gradeDrop, openGradebook } from '../gradebook/add-files';
 import { printInLightTheme } from '../print-theme';
 import { useDrops } from '../use-drops';
 import { Assign } from './Assign';
+import { openAssign } from './assign-address';
 import { connectClass, setTab, useClass } from './class-store';
 import { Live } from './Live';
 import { useTeach } from './teach-store';
@@ -28,6 +29,7 @@ const TABS = localized(
 );
 
 export function draw(place: HTMLElement): void {
+  openAssign();
   connectClass();
   openGradebook();
   printInLightTheme();

@@ -1,5 +1,5 @@
 /** The teacher's forms: assignments, exams, corrections, a course's term and the live class. */
-import { fireEvent, render, screen, waitFor } from '@testing-library/react';
+import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import { strToU8, zipSync } from 'fflate';
 import { beforeEach, expect, test } from 'vitest';
 import {
@@ -17,13 +17,23 @@ import {
   valueOf,
   visited,
 } from '../../../testing/dom';
-import { readAssignment, type Assignment, type ToTeacher } from '../../../labs/class';
+import {
+  NO_CELL,
+  readAssignment,
+  type Assignment,
+  type Cell,
+  type LiveStudent,
+  type ToTeacher,
+} from '../../../labs/class';
+import { labCard } from '../../../labs/built-in/catalog-index';
 import type { Course } from '../../../labs/format/course';
 import { NEWEST_LABS } from '../../../labs/released';
 import { SMALL_EXAM } from '../../../testing/class/small-exam';
+import { linkOf } from '../../guide/lab-editor/lab-files';
 import { TeacherOverview } from '../course/Plans';
 import { rememberedTerm } from '../term';
 import { Assign } from './Assign';
+import { openAssign } from './assign-address';
 import { connectClass, useClass } from './class-store';
 import { labsAmong } from './dropped-labs';
 import { Live } from './Live';
@@ -44,6 +54,7 @@ const savedAssignment = async () => readAssignment(String(await downloaded('Down
 beforeEach(() => {
   localStorage.clear();
   setAssignment(undefined);
+  openAssign();
   useClass.setState(useClass.getInitialState());
 });
 
@@ -74,6 +85,51 @@ test('an assignment has the chosen title, term, steps and help', async () => {
   expect(readAssignment(await navigator.clipboard.readText())).toEqual(made);
   await click('Make another assignment');
   expect(await valueOf('Term')).toBe('Fall 2027');
+});
+
+/** Opens the page again, with only what the browser has stored. */
+function reload(address = '?teach'): void {
+  cleanup();
+  history.replaceState(null, '', address);
+  openAssign();
+  render(<Assign />);
+}
+
+test('a lab has its summary and a link, and the draft outlasts the page', async () => {
+  setAssignment(HOMEWORK);
+  render(<Assign />);
+  await click('Make another assignment');
+  await fill('Search labs', 'your first container');
+  const link = screen.getByText('Your first container');
+  expect(link.getAttribute('href')).toBe('?lab=01-first-container');
+  expect(link.parentElement!.textContent).toContain(labCard('01-first-container')!.summary);
+  await click('Add Your first container');
+  await upload('Add your own lab', 'midterm.md', SMALL_EXAM);
+  await click('Files', 'checkbox');
+  await click('Allow hints', 'checkbox');
+  await fill('Title', 'Week 2');
+  reload('?teach#current');
+  fireEvent.click(screen.getByText('Continue your draft'));
+  await fill('Search labs', 'penguin');
+  await click('Make the assignment');
+  expect(await savedAssignment()).toMatchObject({
+    title: 'Week 2',
+    allowsHints: false,
+    labs: [{}, { counted: [0] }],
+  });
+  reload();
+  await expectText('Make another assignment');
+});
+
+test('a lab from the editor replaces its earlier version in the draft', async () => {
+  const fromEditor = (text: string) =>
+    reload(`?teach=assign${linkOf(new Map([['lab.md', text]]))}`);
+  fromEditor(SMALL_EXAM);
+  await screen.findByText('Files');
+  fromEditor(SMALL_EXAM.replace('## Files', '## Folders'));
+  await screen.findByText('Folders');
+  expect([screen.queryByText('Files'), location.hash]).toEqual([null, '']);
+  expect(screen.getByText('Write a lab').getAttribute('href')).toBe('?write&nodes=1');
 });
 
 const drop = (...files: File[]) => fireEvent.drop(window, { dataTransfer: { files, items: [] } });
@@ -188,7 +244,9 @@ test('a course hides its link until a changed term is set', async () => {
   expect(rememberedTerm()).toBe('Fall');
 });
 
-function openClass(): FakeSocket {
+const ANN: LiveStudent = { id: 'ann', name: 'Ann', isOnline: true, status: undefined };
+
+function openClass(students = [ANN]): FakeSocket {
   history.replaceState(null, '', '?teach#secret');
   connectClass();
   FakeSocket.latest.receive({
@@ -199,7 +257,7 @@ function openClass(): FakeSocket {
     formerAddress: undefined,
     assignment: HOMEWORK,
     earlier: [],
-    students: [{ id: 'ann', name: 'Ann', isOnline: true, status: undefined }],
+    students,
   } satisfies ToTeacher);
   render(<Live live={useClass.getState().live!} />);
   return FakeSocket.latest;
@@ -212,7 +270,7 @@ test('the teacher sends a message, a fault, a hint and a request', async () => {
   await enter('Message to everyone', 'Five more minutes');
   await click('Send a fault to everyone');
   await click('Crash node1', 'menuitem');
-  expect(textsOf('status')).toEqual(expect.arrayContaining(['Sent.', 'Sent: chaos crash node1']));
+  expect(textsOf('status')).toEqual(expect.arrayContaining(['Sent.']));
   await click(/Ann/);
   await enter('Hint for Ann', 'Check the port');
   await click('Ask to show this cluster');
@@ -225,6 +283,47 @@ test('the teacher sends a message, a fault, a hint and a request', async () => {
   ]);
   server.receive({ type: 'run', id: 'ann' });
   await expectText('Ann didn’t share the cluster.');
+});
+
+test('a fault reports whom it reached, and why not the others', async () => {
+  const names = ['Ann', 'Ben', 'Cy', 'Di', 'Ed'];
+  const server = openClass(
+    names.map((name) => ({ ...ANN, id: name, name, isOnline: name !== 'Ed' })),
+  );
+  server.receive({ type: 'fault', text: 'crash node2', students: names });
+  const answer = (id: string, kind: string, error?: string) =>
+    server.receive({ type: 'outcome', id, outcome: { kind, error } });
+  answer('Ann', 'applied');
+  // Her second tab.
+  answer('Ann', 'no-lab');
+  answer('Ben', 'failed', 'no such node');
+  answer('Cy', 'no-lab');
+  await expectText(
+    '“chaos crash node2” applied to 1 of 5 students. Failed for Ben: “no such node” · No lab is open: Cy · No answer yet: Di · Offline: Ed',
+  );
+});
+
+test('each name has the student’s step, and says who is stuck', async () => {
+  const passed: Cell = { ...NO_CELL, state: 'passed' };
+  const stuck: Cell = { ...NO_CELL, state: 'working', seconds: 360 };
+  const student = (name: string, cells: Cell[], current?: number): LiveStudent => ({
+    id: name,
+    name,
+    isOnline: name !== 'Cy',
+    status: { assignment: HOMEWORK.id, cells, current, hasHandUp: false, nodes: [] },
+  });
+  openClass([
+    student('Ann', [passed, stuck]),
+    student('Ben', [passed, passed], 0),
+    student('Cy', [stuck]),
+  ]);
+  expect(textsOf('rowheader')).toEqual([
+    'Ann 2. Files stuck 6 min 1/2',
+    expect.stringMatching(/^Ben 1\. Serve.* 2\/2$/),
+    expect.not.stringContaining('stuck'),
+  ]);
+  await user.click(within(screen.getByText(/^Stuck:/)).getByRole('button'));
+  expect(await valueOf('Step')).toBe('1');
 });
 
 test('a message stays in its field while the server is away', async () => {

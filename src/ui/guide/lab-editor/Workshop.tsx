@@ -2,7 +2,7 @@
  * The lab editor. The guide beside it previews the lab, and the terminals below are for trying
  * and recording steps.
  */
-import { Circle, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
+import { Circle, GraduationCap, Link, Play, ShieldCheck, Square, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { t, translated } from '../../../i18n';
 import {
@@ -17,9 +17,9 @@ import { ManualLink } from '../../kit/manual/ManualLink';
 import { copyText } from '../../kit/clipboard';
 import { currentMode } from '../../state/cluster';
 import { setGuide, setWorkshop } from '../../state/page-store';
+import { openTabRun } from '../../state/run/tab-run';
 import { LAB_FILE } from '../../../labs/texts';
 import { openDraft, verifyDraft, setDraft, showStepAt, stopVerification, useDraft } from './draft';
-import { openWithHash } from './drop-lab';
 import { labCompletion } from './lab-completion';
 import { labLanguage } from './lab-language';
 import { linkOf } from './lab-files';
@@ -64,27 +64,12 @@ export function Workshop() {
       made.destroy();
     };
   }, []);
-  const copyLink = async (hash: string) => {
-    const address = new URL(location.pathname, location.href);
-    address.hash = hash;
-    const isCopied = await copyText(address.href);
-    tell(isCopied ? t`Link copied. It contains the whole lab.` : t`The browser blocked copying.`);
-  };
   return (
     <section className="workshop" aria-label={t`Write a lab`}>
       <header>
         <RecordButtons write={write} />
         <VerifyButton prove={() => void verifyDraft(editor.current!.text)} />
-        <button
-          type="button"
-          title={t`Open the lab on a new cluster`}
-          onClick={() => withLink(editor.current!.text, openWithHash, tell)}
-        >
-          <Play size={14} aria-hidden /> {t`Try it`}
-        </button>
-        <button type="button" onClick={() => withLink(editor.current!.text, copyLink, tell)}>
-          <Link size={14} aria-hidden /> {t`Copy link`}
-        </button>
+        <LinkButtons textOf={() => editor.current!.text} tell={tell} />
         <DraftButtons editor={editor} />
         <ManualLink to="labSyntax">{t`Syntax reference`}</ManualLink>
         <span role="status">{told}</span>
@@ -105,13 +90,52 @@ function close(left: string): void {
   else chooseLab(left);
 }
 
-/** A lab that is too large has no link. */
-function withLink(text: string, use: (hash: string) => unknown, tell: (why: string) => void): void {
-  try {
-    use(linkOf(new Map([[LAB_FILE, text]])));
-  } catch (error) {
-    tell(t`Can’t create a link: ${translated((error as Error).message)}.`);
-  }
+function tryLab(hash: string): void {
+  history.pushState(null, '', `?from=editor${hash}`);
+  openTabRun('fresh');
+}
+
+const assignLab = (hash: string) => location.assign(`?teach=assign${hash}`);
+
+interface LinkProps {
+  readonly textOf: () => string;
+  readonly tell: (text: string) => void;
+}
+
+/** The buttons that put the lab into a link. A lab that is too large has none. */
+function LinkButtons({ textOf, tell }: LinkProps) {
+  const run = (action: (hash: string) => unknown) => {
+    // The page may be left before the last keystrokes are stored.
+    setDraft(textOf());
+    try {
+      action(linkOf(new Map([[LAB_FILE, textOf()]])));
+    } catch (error) {
+      tell(t`Can’t create a link: ${translated((error as Error).message)}.`);
+    }
+  };
+  const copyLink = async (hash: string) => {
+    const address = new URL(location.pathname, location.href);
+    address.hash = hash;
+    const isCopied = await copyText(address.href);
+    tell(isCopied ? t`Link copied. It contains the whole lab.` : t`The browser blocked copying.`);
+  };
+  return (
+    <>
+      <button type="button" title={t`Open the lab on a new cluster`} onClick={() => run(tryLab)}>
+        <Play size={14} aria-hidden /> {t`Try it`}
+      </button>
+      <button
+        type="button"
+        title={t`Add the lab to a new assignment`}
+        onClick={() => run(assignLab)}
+      >
+        <GraduationCap size={14} aria-hidden /> {t`Assign`}
+      </button>
+      <button type="button" onClick={() => run(copyLink)}>
+        <Link size={14} aria-hidden /> {t`Copy link`}
+      </button>
+    </>
+  );
 }
 
 function RecordButtons({ write }: { readonly write: (text: string) => void }) {

@@ -60,12 +60,10 @@ export function useSiteLabs(query: string): FetchedCollection | undefined {
 }
 
 /** Each lab of a list once, with its absolute URL. */
-export function linksOf(list: FetchedCollection | undefined): { title: string; url: string }[] {
+export function linksOf(list: FetchedCollection | undefined): (LabLink & { url: string })[] {
   const labs = list?.collection.groups.flatMap((group) => group.labs) ?? [];
-  const titles = new Map(
-    labs.map(({ title, address }) => [new URL(address, list!.base).href, title]),
-  );
-  return [...titles].map(([url, title]) => ({ title, url }));
+  const byUrl = new Map(labs.map((lab) => [new URL(lab.address, list!.base).href, lab]));
+  return [...byUrl].map(([url, lab]) => ({ ...lab, url }));
 }
 
 export const countOf = (list: FetchedCollection | undefined): number => linksOf(list).length;

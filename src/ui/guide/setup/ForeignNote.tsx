@@ -1,13 +1,21 @@
 /** The note that a lab isn't one of Drydock's own. */
 import { t } from '../../../i18n';
-import { DRAFT, FIRST, isAssigned, useLab } from '../../lab-state/lab-store';
+import { DRAFT, FIRST, isAssigned, LINKED, urlOption, useLab } from '../../lab-state/lab-store';
+import { usePage, writeLab } from '../../state/page-store';
 import { openLab } from './open-lab';
 
 export function ForeignNote() {
   const { id, source } = useLab((s) => s.lab);
   const isInAssignment = useLab(isAssigned);
+  const isWriting = usePage((s) => s.workshopOpen);
   if (isInAssignment) return null;
-  if (id === DRAFT) return <p className="guide-foreign">{t`Preview of your lab.`}</p>;
+  if (id === DRAFT || (id === LINKED && urlOption('from') === 'editor'))
+    return (
+      <p className="guide-foreign">
+        {id === DRAFT ? t`Preview of your lab.` : t`You’re trying your lab.`}{' '}
+        {!isWriting && <button type="button" onClick={writeLab}>{t`Back to the editor`}</button>}
+      </p>
+    );
   return (
     <p className="guide-foreign">
       {source === undefined

@@ -8,7 +8,7 @@ export function addressOf(id: string): URL {
   const drop = (...names: string[]) => names.forEach((name) => query.delete(name));
   if (address.hash.startsWith('#lab=')) address.hash = '';
   else if (id === urlOption('lab')) return address;
-  drop('oncall', 'variation', 'placement');
+  drop('oncall', 'variation', 'placement', 'from');
   if (entryOf(id)?.managers || query.has('managers')) drop('nodes', 'managers');
   if (foreignId() !== undefined) drop('nodes', 'seed', 'container-start');
   if (query.get('engine') === currentLab().engine) drop('engine');

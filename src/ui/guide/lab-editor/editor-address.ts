@@ -1,0 +1,8 @@
+/** The URL that opens the lab editor, on as many nodes as the stored draft needs. */
+import { LAB_FILE, readLab } from '../../../labs/texts';
+import { readDraft } from './stored-drafts';
+
+export function editorAddress(): string {
+  const nodes = readLab(LAB_FILE, readDraft()).lab?.nodes ?? 1;
+  return `?write&nodes=${nodes}`;
+}
