@@ -63,3 +63,4 @@ export type * from './message-content';
 export type * from './protocol-xray';
 export * from './store-api';
 export * from './store-trial';
+export * from './built-in-images';

@@ -127,7 +127,7 @@ export interface NodeScreen {
 }
 
 export interface ObservedContainer extends ContainerSummary {
-  /** Set if it was killed for lack of memory, or was unhealthy when it exited. Real engines don't list that. */
+  /** Set if it was killed for lack of memory, or was unhealthy when it exited. Real nodes know only the latter. */
   readonly endedAs?: 'oom' | 'unhealthy';
 }
 

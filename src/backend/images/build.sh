@@ -11,6 +11,24 @@ copy_with_libraries() {
   cp -L --parents "$@" "$to"
   ldd "$@" 2>/dev/null | grep -o '/lib[^ ]*' | grep -v ':$' | sort -u | xargs -r cp -L --parents -t "$to"
 }
+# Gives the image `built` each of these names. A last instruction records the name, so that the page can tell
+# where a built-in base image ends (api/built-in-images.ts).
+name_built() {
+  for image in "$@"; do
+    printf 'FROM built\nLABEL drydock.image=%s\n' "${image%:latest}" | docker build -q -t "$image" -
+  done
+  docker rmi built
+}
+# Builds the folder $1 as the image `built`, with the other arguments as flags. Files that the base image already
+# has are left out, because they would only hide its own.
+build() {
+  folder=$1
+  shift
+  (cd "$root" && find . -type f) | while read -r file; do
+    if cmp -s "$root/$file" "$folder/root/$file"; then rm "$folder/root/$file"; fi
+  done
+  docker build -q -t built "$@" "$folder"
+}
 # Runs make_NAME to build an optional image. A failure is reported but doesn't stop the script.
 try() {
   set +e
@@ -33,8 +51,8 @@ ln -s ../run "$root/var/run"
 echo 'root:x:0:0:root:/root:/bin/sh' >"$root/etc/passwd"
 echo 'nobody:x:65534:65534:nobody:/:/bin/false' >>"$root/etc/passwd"
 printf 'root:x:0:\nnobody:x:65534:\n' >"$root/etc/group"
-tar -C "$root" -c . | docker import --change 'CMD ["sh"]' - busybox:1.35
-docker tag busybox:1.35 busybox:latest
+tar -C "$root" -c . | docker import -m BusyBox --change 'CMD ["sh"]' - built
+name_built busybox:1.35 busybox:latest
 
 # Build a placeholder for Alpine from BusyBox plus getent and adduser, which Alpine also has. The image has no
 # package manager.
@@ -43,11 +61,10 @@ printf 'Welcome to Alpine Linux 3.18\nKernel \\r on an \\m (\\l)\n\n' >"$root/et
 printf 'NAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.18.0\nPRETTY_NAME="Alpine Linux v3.18"\n' >"$root/etc/os-release"
 copy_with_libraries "$root" /usr/bin/getent
 if [ ! -e "$root/bin/adduser" ]; then install -m 755 alpine/adduser "$root/usr/sbin"; fi
-tar -C "$root" -c . | docker import --change 'CMD ["/bin/sh"]' \
-  --change 'LABEL drydock.stand-in="made from busybox, without apk"' - alpine:3.18
-docker tag alpine:3.18 alpine:latest
+tar -C "$root" -c . | docker import -m 'BusyBox and getent' --change 'CMD ["/bin/sh"]' \
+  --change 'LABEL drydock.stand-in="made from busybox, without apk"' - built
+name_built alpine:3.18 alpine:latest
 
-rm -rf "$root"
 echo "The local Docker Hub serves these images, built from this host's programs:" >&3
 tell "busybox:1.35 and alpine:3.18 are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
 
@@ -55,11 +72,14 @@ tell "busybox:1.35 and alpine:3.18 are $(busybox | head -n 1 | cut -d ' ' -f 1,2
 build_nginx() {
   for version in 1.12 1.13 1.14 1.15 1.16 1.24 1.25 1.27 1.28 1.29; do
     "$2" $version
-    docker build -q --build-arg "VERSION=$version" -t "nginx:$version" "$1"
+    build "$1" --build-arg "VERSION=$version"
+    case $version in
+      1.13) name_built nginx:1.13 nginx:latest ;;
+      1.25) name_built nginx:1.25 nginx:alpine ;;
+      1.28) name_built nginx:1.28 nginx:1.28-alpine ;;
+      *) name_built "nginx:$version" ;;
+    esac
   done
-  docker tag nginx:1.13 nginx:latest
-  docker tag nginx:1.25 nginx:alpine
-  docker tag nginx:1.28 nginx:1.28-alpine
 }
 # Labs tell versions apart by the Server header, so each tag's program reports that tag, such as "1.29.x". The
 # new name must have the old one's length.
@@ -104,9 +124,8 @@ make_python() {
   mkdir -p python/root/etc/ssl/certs
   cat /usr/share/ca-certificates/mozilla/*.crt >python/root/etc/ssl/certs/ca-certificates.crt
   wheels=$("$python" python/wheels.py python/root/usr/share/wheels)
-  docker build -q -t python:3.10.5-alpine python
-  docker tag python:3.10.5-alpine python:latest
-  docker tag python:3.10.5-alpine python:3.13-alpine
+  build python
+  name_built python:3.10.5-alpine python:3.13-alpine python:latest
   tell "python:3.13-alpine is $("$python" --version); its pip works offline and can install $wheels"
   docker build -q -t lab/shop shop
 }
@@ -118,9 +137,8 @@ fi
 make_redis() {
   mkdir redis/root
   copy_with_libraries redis/root /usr/bin/redis-server /usr/bin/redis-cli
-  docker build -q -t redis:7 redis
-  docker tag redis:7 redis:latest
-  docker tag redis:7 redis:7-alpine
+  build redis
+  name_built redis:7 redis:7-alpine redis:latest
   tell "redis is $(redis-server --version | cut -d ' ' -f 1-3)"
 }
 if [ -x /usr/bin/redis-server ]; then try redis
@@ -141,9 +159,8 @@ make_postgres() {
     done)
   tar -C / --exclude man --ignore-failed-read -c "usr/share/postgresql/$major" usr/share/zoneinfo usr/lib/locale/C.utf8 |
     tar -C postgres/root -x
-  docker build -q --build-arg "MAJOR=$major" -t postgres:17 postgres
-  docker tag postgres:17 postgres:17-alpine
-  docker tag postgres:17 postgres:latest
+  build postgres --build-arg "MAJOR=$major"
+  name_built postgres:17 postgres:17-alpine postgres:latest
   tell "postgres (17, 17-alpine) is $("$postgres" --version | cut -d ' ' -f 2,3 | tr -d '()')"
 }
 if [ -n "$postgres" ]; then try postgres
@@ -154,11 +171,12 @@ fi
 make_registry() {
   mkdir registry/root
   copy_with_libraries registry/root /usr/bin/docker-registry
-  docker build -q -t registry:2 registry
-  docker tag registry:2 registry:latest
+  build registry
+  name_built registry:2 registry:latest
   tell "registry:2 is $(docker-registry --version | sed 's/^[^ ]* //')"
 }
 if [ -x /usr/bin/docker-registry ]; then try registry
 else
   tell 'registry:2 is missing. Run: apt-get install docker-registry'
 fi
+rm -rf "$root"

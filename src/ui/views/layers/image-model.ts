@@ -1,4 +1,5 @@
 /** An image's layers and files, with the instructions that made them. */
+import { BUILT_IN_LABEL } from '../../../api';
 import { isGzip } from '../../../lib/base';
 import { instructionOf } from '../../../model';
 import {
@@ -84,5 +85,14 @@ function layersOf(config: ImageConfig, lines: readonly HistoryLine[]) {
     } else push(text, lines[i]?.Size ?? 0);
   });
   while (layers.length < diffIds.length) push('', 0);
-  return { layers, settings };
+  // Real nodes report no builds, but a built-in image's last instruction shows where it ends as a base.
+  const mark = `LABEL ${BUILT_IN_LABEL}=`;
+  const base = settings.findLast(
+    ({ text, after }, i) => text.startsWith(mark) && (after < layers.length || settings[i + 1]),
+  );
+  const createdBy = `FROM ${base?.text.slice(mark.length)}`;
+  return {
+    layers: layers.map((layer, i) => (base && i < base.after ? { ...layer, createdBy } : layer)),
+    settings,
+  };
 }

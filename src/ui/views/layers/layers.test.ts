@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { addLayer, emptyTree } from './file-tree';
 import { instructionOf } from '../../../model';
+import { modelOf } from './image-model';
+import { foldBase, layerRows } from './rows';
 import { diffLines } from './line-diff';
 import { entriesIn, entryAt, totalOf, wastedIn, type Entry } from './entries';
 import type { TarFile } from '../../../model/host/image-archive';
@@ -81,4 +83,30 @@ test('differences', () => {
     'sc',
     'id',
   ]);
+});
+
+test("real mode's built-in base image is one FROM row", () => {
+  const nop = (text: string) => `/bin/sh -c #(nop)  ${text}`;
+  const rowsOf = (...lines: string[]) => {
+    const history = lines.map((line) => ({
+      created_by: line,
+      empty_layer: line.includes('LABEL'),
+    }));
+    const ids = history.filter(({ empty_layer }) => !empty_layer).map((_, i) => `sha256:${i}`);
+    const image = modelOf('id', [], {
+      config: { history, rootfs: { diff_ids: ids } },
+      listings: [],
+    });
+    return foldBase(layerRows({ ...image, openedInMs: 0 })).map(({ text }) => text);
+  };
+  const python = [
+    'BusyBox',
+    nop('LABEL drydock.image=alpine:3.18'),
+    nop('COPY dir:1 in / '),
+    nop('LABEL drydock.image=python:3.13-alpine'),
+  ];
+  expect(rowsOf(...python)).toEqual(['FROM alpine:3.18', 'COPY … /']);
+  expect(rowsOf(...python, '/bin/sh -c pip install flask', nop('COPY file:2 in /app.py '))).toEqual(
+    ['FROM python:3.13-alpine', 'RUN pip install flask', 'COPY … /app.py'],
+  );
 });

@@ -149,7 +149,8 @@ export const isPartial = ({ span, bytes = 0 }: Row): boolean => {
   return total !== undefined && bytes > 2 * total.bytes + total.files * BLOCK + 1e6;
 };
 
-export const isBase = (row: Row) => row.step?.instruction === 'FROM';
+export const isBase = ({ step, text }: Row) =>
+  step ? step.instruction === 'FROM' : text.startsWith('FROM ');
 
 /** How much the picture loses if two rows become one. */
 function lossOf(pair: readonly [Row, Row]): number {
@@ -167,9 +168,10 @@ export function foldBase(given: readonly Row[]): readonly Row[] {
   const rows: Row[] = [];
   for (const row of given) {
     const last = rows.at(-1);
-    const isSameBase = isBase(row) && last?.step === row.step && last?.verdict === row.verdict;
+    const isSameStep = row.step ? last?.step === row.step : last?.text === row.text;
+    const isSameBase = isBase(row) && isSameStep && last?.verdict === row.verdict;
     const next = isSameBase ? { ...join(rows.pop()!, row), count: 1 } : row;
-    rows.push(isBase(row) ? { ...next, text: row.step!.text } : next);
+    rows.push(row.step && isBase(row) ? { ...next, text: row.step.text } : next);
   }
   return rows;
 }
