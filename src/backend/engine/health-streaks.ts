@@ -1,5 +1,6 @@
 /** The failed health checks of a real engine's containers. */
 import { HEALTH_RETRIES, type AilingContainer, type ContainerSummary } from '../../api';
+import type { ObservedContainer } from '../../api';
 
 /** Docker 29 lists a container's streak, so that only a failing container needs to be inspected. */
 type Listed = ContainerSummary & { readonly Health?: { readonly FailingStreak: number } };
@@ -22,4 +23,30 @@ export async function ailingAmong(
       return count > 0 ? [{ id, misses: { count: Math.min(count, of), of } }] : [];
     });
   return (await Promise.all(found)).flat();
+}
+
+const TURNED_UNHEALTHY = /(?<="Action":"health_status: unhealthy","Actor":\{"ID":")\w{1,64}/g;
+const UNHEALTHY_MAX = 500;
+
+/**
+ * The tasks that Swarm ends as unhealthy. If the program then exits with code 0, a task's record says only that
+ * it is complete. The engine's event arrives before that record, which a later poll might not.
+ */
+export class UnhealthyTasks {
+  private ids: readonly string[] = [];
+
+  /** Reads a part of the engine's event stream. Returns whether a container has turned unhealthy. */
+  read(events: string): boolean {
+    const found = events.match(TURNED_UNHEALTHY);
+    if (found) this.ids = [...this.ids, ...found].slice(-UNHEALTHY_MAX);
+    return found !== null;
+  }
+
+  mark(containers: readonly ObservedContainer[]): ObservedContainer[] {
+    return containers.map((each) =>
+      this.ids.includes(each.Id) && each.Labels['com.docker.swarm.task.id']
+        ? { ...each, endedAs: 'unhealthy' }
+        : each,
+    );
+  }
 }

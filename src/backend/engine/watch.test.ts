@@ -1,5 +1,5 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { createServer, type ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -63,4 +63,37 @@ test("a booting node shows neither its containers from before, nor later those o
   expect(shown()).toEqual(['web']);
   watch.stop();
   expect(shown()).toEqual([]);
+});
+
+test("a task's container is marked as soon as it turns unhealthy, and stays so after a clean exit", async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-watch-'));
+  const socket = join(folder, 'api.sock');
+  const task = { Id: 'a1', Status: 'Up', Labels: { 'com.docker.swarm.task.id': 't' } };
+  const containers = [task, { ...task, Id: 'b2' }, { ...task, Id: 'c3', Labels: {} }];
+  const answers: Record<string, unknown> = {
+    '/info': { Swarm: { NodeID: '' } },
+    '/containers/json?all=1': containers,
+  };
+  let events: ServerResponse | undefined;
+  const engine = createServer(({ url }, answer) =>
+    url === '/events' ? (events = answer) : answer.end(JSON.stringify(answers[url!] ?? [])),
+  );
+  await new Promise<void>((resolve) => engine.listen(socket, resolve));
+  const watch = new EngineWatch(
+    { plan: { name: 'node1', address: '' }, power: 'on', socket },
+    () => undefined,
+  );
+  onTestFinished(() => {
+    watch.stop();
+    engine.close();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  const shown = () => watch.screen(new Map()).containers;
+  watch.start();
+  await vi.waitUntil(() => events && shown().length > 0, 20_000);
+  for (const ID of ['a1', 'c3'])
+    events!.write(`${JSON.stringify({ Action: 'health_status: unhealthy', Actor: { ID } })}\n`);
+  task.Status = 'Exited (0)';
+  await vi.waitUntil(() => shown()[0]!.Status !== 'Up', 20_000);
+  expect(shown().map(({ endedAs }) => endedAs)).toEqual(['unhealthy', undefined, undefined]);
 });

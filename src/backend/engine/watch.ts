@@ -14,7 +14,7 @@ import { getJson } from './exchange';
 import { membersOf, readGossipLine, type GossipState } from './gossip-log';
 import { IDLE_POLL_MS } from './idleness';
 import { readRaftLine, type RaftState } from './raft-log';
-import { ailingAmong } from './health-streaks';
+import { UnhealthyTasks, ailingAmong } from './health-streaks';
 import { NO_ANSWERS, screenOf, swarmNetworkOf, type Answers, type Cluster } from './screen';
 
 /** The interval between polls when there are no events. */
@@ -60,6 +60,7 @@ export class EngineWatch {
   newsAt = 0;
   private answers: Answers = NO_ANSWERS;
   private gossip: GossipState = new Map();
+  private readonly unhealthy = new UnhealthyTasks();
   private readonly timers = new Map<Lane, NodeJS.Timeout>();
   private readonly asking = new Set<Lane>();
   private readonly askedAt = { engine: -Infinity, swarm: -Infinity };
@@ -201,7 +202,7 @@ export class EngineWatch {
     const shown = containers?.filter(({ Labels }) => !Labels?.[CHECK_LABEL]);
     const ailing = shown && (await ailingAmong(shown, (path) => this.get(path)));
     return {
-      ...(shown && ailing ? { containers: shown, ailing } : {}),
+      ...(shown && ailing ? { containers: this.unhealthy.mark(shown), ailing } : {}),
       ...(images ? { images } : {}),
     };
   }
@@ -251,6 +252,13 @@ export class EngineWatch {
     const events = request({ socketPath, path: '/events' }, (answer) => {
       answer.on('data', (chunk: Buffer) => {
         this.askSoon(SOON_MS);
+        if (this.unhealthy.read(chunk.toString())) {
+          this.answers = {
+            ...this.answers,
+            containers: this.unhealthy.mark(this.answers.containers),
+          };
+          this.changed();
+        }
         if (chunk.includes('com.docker.swarm.task.id') && ROUTING_EVENTS.test(chunk.toString()))
           this.taskChanged?.();
       });

@@ -157,7 +157,7 @@ export interface ContainerFacts {
   readonly health: 'healthy' | 'unhealthy' | 'starting' | undefined;
   /** Set if it has exited or is restarting. */
   readonly exitCode: number | undefined;
-  /** Set if it was killed for lack of memory, or was unhealthy when it exited. Unknown on real engines. */
+  /** Set if it was killed for lack of memory, or was unhealthy when it exited. Real nodes know only the latter. */
   readonly endedAs?: 'oom' | 'unhealthy';
   readonly isPlaceholder: boolean;
   readonly taskId: string | undefined;
