@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, LocalCluster } from '..';
+import { Chaos, DEFAULT_SCENARIO, Deliveries, LocalCluster, Network } from '..';
 import { createToyMachine, type ToyMachine } from '../testdata/toy-machine';
 
 /** Runs the commands in order on a four-node cluster; returns the last one's output. */
@@ -156,6 +156,15 @@ describe('chaos list and help', () => {
     expect(check('').text.match(/^ {2}\w/gm)).toHaveLength(9);
     expect(check('help thaw').text).toBe('usage: chaos thaw NODE...\n\nresume a frozen node\n');
     expect(check('undo --help').text).toMatch(/^usage: chaos undo\n/);
+  });
+
+  it('leaves out what a real cluster refuses', () => {
+    const chaos = new Chaos(new Network(0), new Deliveries(), []);
+    const refuses = { demo: 'no time', mtu: 'fixed', skew: 'one clock' };
+    const say = (line: string) => chaos.apply(line, 0, { refuses }).text;
+    expect(say('--help')).toContain('  crash NODE...');
+    expect(say('--help')).not.toMatch(/^ {2}(demo|mtu|skew)/m);
+    expect(say('help skew')).toContain('not available in real mode: one clock');
   });
 });
 

@@ -148,7 +148,9 @@ export class Chaos {
     if (isHelp || HELP_FLAGS.includes(rest[0] ?? '')) {
       const topic = isHelp ? rest[0] : verb;
       if (topic === 'traffic') return say(trafficHelp(this.clients?.maxRate));
-      return say(topic === undefined ? fullHelp() : helpOn(topic));
+      if (topic === undefined) return say(fullHelp(around.refuses ?? {}));
+      this.view(around).require(topic);
+      return say(helpOn(topic));
     }
     const cluster = this.view(around);
     cluster.require(verb);

@@ -61,7 +61,10 @@ export function shortHelp(refused: object): string {
   return `usage: chaos COMMAND, to inject faults and end them. For example:\n${table(rows)}Run "chaos help" for all commands.\n`;
 }
 
-export const fullHelp = (): string => `${INTRO}\n${NAMES}\n\n${table(COMMANDS)}`;
+export function fullHelp(refused: object): string {
+  const rows = COMMANDS.filter((row) => !(verbOf(row) in refused));
+  return `${INTRO}\n${NAMES}\n\n${table(rows)}`;
+}
 
 export function helpOn(verb: string): string {
   const found = COMMANDS.find((row) => verbOf(row) === verb);
