@@ -13,7 +13,7 @@ import {
   type LabEntry,
 } from '../../labs';
 import { termsIn } from '../../labs/variants/terms';
-import { foreignIdIn, LINKED } from '../state/cluster';
+import { asksForRealEngines, foreignIdIn, LINKED } from '../state/cluster';
 import { LAST_LAB, stored } from './lab-records';
 import type { LabFileList, LabWork } from './saved-lab';
 
@@ -156,7 +156,9 @@ export function withoutText(entry: LabEntry): Lab {
 /** The lab named in the URL (`?lab=02-images`), or the one from the last visit, or the default. */
 function firstLab(): LabEntry {
   const last = stored(LAST_LAB);
-  const asked = urlOption('lab') ?? (startsOnRequest(entryOf(last)) ? null : last);
+  // Real nodes outlast the page, and a lab asks before it changes them.
+  const waits = startsOnRequest(entryOf(last)) && !asksForRealEngines(location.search);
+  const asked = urlOption('lab') ?? (waits ? null : last);
   return entryOf(asked) ?? entryOf(FIRST) ?? LAB_CATALOG[0]!;
 }
 

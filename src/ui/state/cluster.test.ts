@@ -34,5 +34,16 @@ test.each([
   const { dataset } = document.documentElement;
   dataset['backend'] = 'rooms';
   onTestFinished(() => void delete dataset['backend']);
-  expect(optionsFromAddress(search)).toMatchObject({ kind: 'real', nodes });
+  expect(optionsFromAddress(search)).toEqual({ kind: 'real', nodes, seed: 0 });
+});
+
+test.each([
+  ['?managers=1', 'managers has no effect on real engines'],
+  ['?engine=28', 'engine has no effect on real engines'],
+  ['?lab=03-qorum', 'no lab named 03-qorum'],
+])('real mode says that it ignores "%s"', (search, warning) => {
+  const { dataset } = document.documentElement;
+  dataset['backend'] = 'rooms';
+  onTestFinished(() => void delete dataset['backend']);
+  expect(optionsFromAddress(search).warning).toContain(warning);
 });

@@ -61,6 +61,15 @@ export interface SessionOptions {
 }
 
 export const REAL_START_TIME = english`container-start has no effect on real engines.`;
+/** The URL options that only the simulator has. */
+const REAL_WARNINGS = [
+  [
+    'managers',
+    english`managers has no effect on real engines. Start a swarm with docker swarm init.`,
+  ],
+  ['engine', english`engine has no effect on real engines, which run the server's Docker version.`],
+  ['container-start', REAL_START_TIME],
+] as const;
 
 /** Whether `?lab=` has the URL of a user's lab or demo, instead of a built-in lab's ID. */
 const isLabUrl = (asked: string): boolean => /[./:]/.test(asked);
@@ -75,6 +84,9 @@ export function foreignIdIn(search: string, hash: string): string | undefined {
   return isLabUrl(asked) ? asked : undefined;
 }
 
+export const asksForRealEngines = (search: string): boolean =>
+  hasBackend() && (new URLSearchParams(search).get('host') ?? 'real') === 'real';
+
 export function optionsFromAddress(search: string, hash = ''): SessionOptions {
   const query = new URLSearchParams(search);
   const whole = (name: string, fallback: number, low: number, high: number) => {
@@ -87,15 +99,14 @@ export function optionsFromAddress(search: string, hash = ''): SessionOptions {
   const isExternal = foreignIdIn(search, hash) !== undefined;
   const labId = query.get('lab');
   const lab = isExternal ? undefined : labOf(labId);
-  if (hasBackend() && (asked ?? 'real') === 'real') {
+  const noLab = labId && !isExternal && !lab && english`This site has no lab named ${labId}.`;
+  if (asksForRealEngines(search)) {
     // A lab for a large swarm plays on the default number.
     const wanted = labId && lab && !lab.managers ? lab.nodes : 3;
-    return {
-      nodes: whole('nodes', wanted, 1, 7),
-      seed: 0,
-      kind: 'real',
-      ...(start && { warning: REAL_START_TIME }),
-    };
+    const unused = REAL_WARNINGS.find(([name]) => query.has(name))?.[1];
+    const warning = noLab || unused;
+    const nodes = whole('nodes', wanted, 1, 7);
+    return { nodes, seed: 0, kind: 'real', ...(warning && { warning }) };
   }
   const nodes = whole('nodes', lab?.nodes ?? 3, 1, Infinity);
   const managers = Math.min(nodes, whole('managers', lab?.managers ?? 0, 1, 7));
@@ -108,7 +119,7 @@ export function optionsFromAddress(search: string, hash = ''): SessionOptions {
   return {
     nodes,
     ...(containerStartUs && { containerStartUs }),
-    ...(labId && !isExternal && !lab && { warning: english`This site has no lab named ${labId}.` }),
+    ...(noLab && { warning: noLab }),
     ...(start &&
       !askedStartUs && {
         warning: english`container-start is ignored: it must be ${CONTAINER_START_RANGE}.`,

@@ -1,5 +1,6 @@
 /** The end of a lab: what the learner built, the next lab, and the recap. */
 import { ArrowRight } from 'lucide-react';
+import { useEffect } from 'react';
 import { t } from '../../../i18n';
 import {
   isExperimentOnly,
@@ -26,6 +27,7 @@ import { Onward } from './Onward';
 import { AskAgain } from '../practice/AskAgain';
 import { ClosingTask } from '../practice/Offers';
 import { TaskEnding } from '../practice/TaskEnding';
+import { rememberRealLab } from '../real-mode/last-lab';
 import { Prose } from '../text/Prose';
 import { UpNext } from './UpNext';
 
@@ -91,6 +93,8 @@ function NextLab({ id, isSkipped }: { readonly id: string; readonly isSkipped: b
   const heading = sequel ? t`Up next, on this cluster` : elsewhere;
   const challenge = isForeign ? undefined : challengeAfter(id, readRecords());
   const isOnCall = urlOption('oncall') !== null && urlOption('lab') === id;
+  // Otherwise the class's link would start this lab over.
+  useEffect(() => rememberRealLab(next?.id ?? ''), [next?.id]);
   return (
     <>
       {isOnCall && (

@@ -20,6 +20,7 @@ import { savedLabId } from '../../lab-state/lab-runs';
 import { isStartingOver, resumeTie, skipInputs } from '../progress/lab-tie';
 import { followInUrl } from './lab-address';
 import { keepNodes } from '../real-mode/kept-nodes';
+import { rememberRealLab, rememberedVariation } from '../real-mode/last-lab';
 import { prepareStep, showStep } from '../steps/lab-steps';
 import {
   DRAFT,
@@ -62,7 +63,8 @@ export async function loadText(): Promise<void> {
       : {
           lab: await afterFirstPrompt(async () => {
             const { openLab, realVariation } = await import('../../../labs/texts');
-            const first = currentMode() === 'real' ? realVariation(asked.id) : 1;
+            const last = urlOption('lab') === null ? rememberedVariation(asked.id) : undefined;
+            const first = currentMode() === 'real' ? (last ?? realVariation(asked.id)) : 1;
             return openLab(asked.id, variationOf(asked.id, saved, first));
           }),
         };
@@ -111,6 +113,7 @@ function takeText(
   // Real mode suggests a lab, because a class's link names none.
   if (!(work?.isStarted ?? isStarted) && !isForeign && currentMode() !== 'real')
     return receiveText(withoutText(entryOf(FIRST)!), undefined, 0, { isStarted: false });
+  if (isStarted && !isForeign) rememberRealLab(lab.id, lab.variation?.number);
   receiveText(lab, files, isBehind ? earlier : 0, work);
   startGuide();
 }
