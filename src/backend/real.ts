@@ -16,13 +16,19 @@ import { prepareDockerHost } from './containers/prepare';
 import { logFault, logUncaughtErrors } from './faults';
 import { checkHost, checkVisitor, type HostCheck } from './host-check';
 import { install } from './install';
-import { adviceOnDisk, checkUpstream, openDialer } from './online/check';
+import { checkUpstream, openDialer } from './online/check';
 import type { Dialer } from './online/dialer';
 import { Gateway, cacheFolder } from './online/gateway';
 import { PROXY_VARIABLES } from './online/proxy';
 import { readOptions, usageOf, type Options } from './options';
 import { run } from './cluster/command';
-import { inGigabytes, diskSpaceAt, shareDisk, type DiskShare } from './cluster/disk-share';
+import {
+  adviceOnDisk,
+  describeQuota,
+  diskSpaceAt,
+  shareDisk,
+  type DiskShare,
+} from './cluster/disk-share';
 import type { SessionRecord } from './cluster/handover';
 import { HostDriver } from './cluster/host-driver';
 import { prepareGround } from './cluster/prepare';
@@ -111,7 +117,7 @@ async function findDisk(options: Options): Promise<DiskShare> {
   const share = await measureDisk(options);
   const fewer = `instead of ${sessions}, because each needs at least 1 GB of disk space in ${state}`;
   if (share.clusters < sessions) console.log(`Allowing ${countOf(share.clusters)} ${fewer}.`);
-  console.log(`Each cluster can use ${inGigabytes(share.bytes)} of disk space.`);
+  console.log(describeQuota(share.bytes, options.disk));
   return share;
 }
 
@@ -172,7 +178,7 @@ async function checkOnline(options: Options, dialer: Dialer): Promise<HostCheck>
     : {};
   if (options.check && missing.length + notes.length === 0)
     console.log(`A test pull from ${options.hub || 'Docker Hub'} worked.`);
-  return { missing, notes: [...notes, ...adviceOnDisk(options, share?.bytes)] };
+  return { missing, notes: [...notes, ...adviceOnDisk(options.disk, share?.bytes)] };
 }
 
 /** Prints the host's limits, and exits if it lacks a requirement. */
@@ -188,6 +194,7 @@ async function reportOnHost(options: Options, visits: boolean, dialer?: Dialer):
     console.error(missing.join('\n'));
     process.exit(1);
   }
+  if (options.check && !visits && options.driver === 'local') await findDisk(options);
   if (options.check)
     console.log(
       notes.length > 0

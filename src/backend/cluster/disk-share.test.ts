@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { allotments, shareDisk } from './disk-share';
+import { adviceOnDisk, allotments, describeQuota, shareDisk } from './disk-share';
 
 const GIB = 2 ** 30;
 
@@ -23,4 +23,16 @@ it("never gives a cluster's nodes more than its share in total", () => {
   const some = allotments(900, [300, 100, 0, 0]);
   expect(some).toEqual([425, 225, 125, 125]);
   expect(some.reduce((sum, each) => sum + each)).toBe(900);
+});
+
+it('states the space per node, and advises a quota that leaves each node enough', () => {
+  expect(describeQuota(3.2 * GIB, 4 * GIB)).toBe(
+    'Each cluster can use 3.2 GB of disk space: 0.8 GB per node with 3 nodes (2.4 GB with one), and 0.8 GB for pushed images.',
+  );
+  expect(describeQuota(12 * GIB, 4 * GIB)).toContain(
+    '3.0 GB per node with 3 nodes (4.0 GB with one)',
+  );
+  expect(adviceOnDisk(4 * GIB, 6 * GIB).join()).toMatch(/each gets 1\.5 GB.*Allow 8\.0 GB/);
+  expect(adviceOnDisk(4 * GIB, 8 * GIB)).toEqual([]);
+  expect(adviceOnDisk(GIB, GIB)).toHaveLength(2);
 });

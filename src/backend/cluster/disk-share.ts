@@ -3,6 +3,7 @@
  * divided among the allowed clusters, so a full cluster affects only its owner.
  */
 import { statfsSync } from 'node:fs';
+import { LAB_MACHINES } from '../host-limits';
 
 export interface DiskSpace {
   readonly freeBytes: number;
@@ -28,6 +29,10 @@ const FLOOR_PART = 0.05;
  */
 const KEPT_PART = 0.25;
 const FLOOR_MOST_BYTES = 10 * GIB;
+/** The fraction of a cluster's quota that is reserved for pushed images. */
+export const HUB_PART = 0.25;
+/** Room for an image such as node:22, which takes 1.1 GB, and a build on it. */
+const ROOMY_NODE_BYTES = 2 * GIB;
 
 export function diskSpaceAt(folder: string): DiskSpace {
   const { bavail, bsize, blocks } = statfsSync(folder);
@@ -59,6 +64,35 @@ export function shareDisk(
 
 export function inGigabytes(bytes: number): string {
   return `${(bytes / GIB).toFixed(1)} GB`;
+}
+
+/** The space that each of a cluster's empty nodes gets. `diskBytes` is the size of a node's disk. */
+const perNode = (clusterBytes: number, diskBytes: number, nodes: number) =>
+  Math.min(diskBytes, (clusterBytes * (1 - HUB_PART)) / nodes);
+
+/** A cluster's quota, and how it is split. */
+export function describeQuota(clusterBytes: number, diskBytes: number): string {
+  const [several, one] = [LAB_MACHINES, 1].map((nodes) =>
+    inGigabytes(perNode(clusterBytes, diskBytes, nodes)),
+  );
+  return (
+    `Each cluster can use ${inGigabytes(clusterBytes)} of disk space: ${several} per node with ${LAB_MACHINES} nodes ` +
+    `(${one} with one), and ${inGigabytes(clusterBytes * HUB_PART)} for pushed images.`
+  );
+}
+
+/** Warnings about nodes that are too small for ordinary images. */
+export function adviceOnDisk(diskBytes: number, clusterBytes = Infinity): string[] {
+  const each = perNode(clusterBytes, Infinity, LAB_MACHINES);
+  const wanted = (ROOMY_NODE_BYTES * LAB_MACHINES) / (1 - HUB_PART);
+  const quota =
+    `With ${LAB_MACHINES} nodes, each gets ${inGigabytes(each)} of disk space, and ordinary images need ${inGigabytes(ROOMY_NODE_BYTES)}. ` +
+    `Allow ${inGigabytes(wanted)} per cluster: add disk space, or lower --sessions or --cache.`;
+  const ceiling = `A node's disk of ${inGigabytes(diskBytes)} is too small for ordinary images. Raise --disk to 4g.`;
+  return [
+    ...(each < ROOMY_NODE_BYTES ? [quota] : []),
+    ...(diskBytes < ROOMY_NODE_BYTES ? [ceiling] : []),
+  ];
 }
 
 /**

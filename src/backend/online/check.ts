@@ -1,6 +1,5 @@
 /** The host checks of `--online`, and the dialer for the host's own network. */
 import { createHash } from 'node:crypto';
-import { inGigabytes } from '../cluster/disk-share';
 import { messageOf } from '../faults';
 import type { HostCheck } from '../host-check';
 import { isAbsence } from '../hub/refusal';
@@ -15,10 +14,6 @@ import { DOCKER_HUB, Upstream, bodyOf } from './upstream';
 import { hostWire, type Wire } from './wire';
 
 const TEST_IMAGE = 'library/hello-world';
-/** Room for an image such as node:22, which takes 1.1 GB, and a build on it. */
-const NODE_BYTES = 2 * 2 ** 30;
-/** That much on each of two nodes, beside the quarter that is reserved for pushed images. */
-const CLUSTER_BYTES = 3 * NODE_BYTES;
 
 /** Returns the dialer for these options. Throws if they can't work with the host's proxy and DNS. */
 export async function openDialer(
@@ -67,16 +62,4 @@ export async function checkUpstream(dialer: Dialer, mirror: string): Promise<Hos
       notes: [],
     };
   }
-}
-
-/** Warnings about disks that are too small for ordinary images. `clusterBytes` is a cluster's quota. */
-export function adviceOnDisk({ disk }: Options, clusterBytes = Infinity): string[] {
-  const quota =
-    `Each cluster gets ${inGigabytes(clusterBytes)} of disk space, which is too little for ordinary images. ` +
-    `Allow ${inGigabytes(CLUSTER_BYTES)}: add disk space, or lower --sessions or --cache.`;
-  const ceiling = `A node's disk of ${inGigabytes(disk)} is too small for ordinary images. Raise --disk to 4g.`;
-  return [
-    ...(clusterBytes < CLUSTER_BYTES ? [quota] : []),
-    ...(disk < NODE_BYTES ? [ceiling] : []),
-  ];
 }

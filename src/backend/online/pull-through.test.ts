@@ -8,7 +8,7 @@ import { LoopbackNetwork, listen } from '../../testing/real/loopback-network';
 import { Accounts } from '../hub/accounts';
 import { Answers } from '../hub/answers';
 import { Store } from '../hub/store';
-import { adviceOnDisk, checkUpstream } from './check';
+import { checkUpstream } from './check';
 
 const FLAGS = '--online images --hub http://mirror.test';
 const digestOf = (text: string) => `sha256:${createHash('sha256').update(text).digest('hex')}`;
@@ -316,7 +316,7 @@ it.each([
   expect(gateway.status.refused).toEqual([{ name, why: '--deny lists its address', count: 1 }]);
 });
 
-it('tests the whole way to a layer for --check, and warns about small disks', async () => {
+it('tests the whole way to a layer for --check', async () => {
   const world = await World.open();
   const { options, dialer } = world.network.start(FLAGS);
   const check = () => checkUpstream(dialer, options.hub);
@@ -325,6 +325,4 @@ it('tests the whole way to a layer for --check, and warns about small disks', as
   expect(await check()).toEqual({ missing: [], notes: [] });
   world.network.names.delete('cdn.test');
   expect((await check()).missing.join()).toContain('no such host: cdn.test');
-  expect(adviceOnDisk(options, 6 * 2 ** 30)).toEqual([]);
-  expect(adviceOnDisk({ ...options, disk: 2 ** 30 }, 2 ** 30)).toHaveLength(2);
 });
