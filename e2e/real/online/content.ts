@@ -40,7 +40,12 @@ const layerOf = (tar: Buffer): Layer => ({
 });
 
 /** Writes `REPOSITORY[:TAG]` into docker-registry's storage. Like an official image, it has an attestation. */
-function publish(name: string, layers: readonly Layer[], config: object): void {
+function publish(
+  name: string,
+  layers: readonly Layer[],
+  config: object,
+  platform = PLATFORM,
+): void {
   const [repository = '', tag = 'latest'] = name.split(':');
   const put = (kind: string, content: Buffer | object) => {
     const bytes = Buffer.isBuffer(content) ? content : Buffer.from(JSON.stringify(content));
@@ -54,7 +59,7 @@ function publish(name: string, layers: readonly Layer[], config: object): void {
     put(kind, { schemaVersion: 2, mediaType: `${OCI}.${kind}`, ...fields });
   const rootfs = { type: 'layers', diff_ids: layers.map(({ id }) => id) };
   const image = putManifest('manifest.v1+json', {
-    config: put('config.v1+json', { ...PLATFORM, config, rootfs }),
+    config: put('config.v1+json', { ...platform, config, rootfs }),
     layers: layers.map(({ packed }) => put('layer.v1.tar+gzip', packed)),
   });
   const statement = put('statement', { subject: [{ name, digest: image.digest }] });
@@ -70,7 +75,7 @@ function publish(name: string, layers: readonly Layer[], config: object): void {
     'vnd.docker.reference.digest': image.digest,
   };
   const manifests = [
-    { ...image, platform: PLATFORM },
+    { ...image, platform },
     { ...attestation, platform: NO_PLATFORM, annotations },
   ];
   const index = putManifest('index.v1+json', { manifests });
@@ -78,13 +83,18 @@ function publish(name: string, layers: readonly Layer[], config: object): void {
 }
 
 /** Publishes an image that prints `Hello from NAME`. Its one layer has BusyBox and 4 MB of its own. */
-export function publishSmall(name: string): void {
+export function publishSmall(name: string, architecture = PLATFORM.architecture): void {
   const tar = sh(`
     mkdir -p small/bin
     cp /usr/bin/busybox small/bin/echo
     head -c 4M /dev/urandom >small/padding
     tar -C small -c bin padding`);
-  publish(name, [layerOf(tar)], { Cmd: ['/bin/echo', `Hello from ${name}`] });
+  publish(
+    name,
+    [layerOf(tar)],
+    { Cmd: ['/bin/echo', `Hello from ${name}`] },
+    { ...PLATFORM, architecture },
+  );
 }
 
 /** Publishes the results of prepare.sh. */

@@ -28,7 +28,7 @@ import { Hub, hubAfter, type HubState } from '../hub/hub';
 import type { Uplink } from '../online/uplink';
 import { RealTraffic } from '../traffic/traffic';
 import type { Driver, SiteRecord } from './driver';
-import { allotments } from './disk-share';
+import { HUB_PART, allotments } from './disk-share';
 import { BRIDGE_ADDRESS, type Lan } from './lan';
 import { NETEM_VERBS, filterRules, shapingLines } from './links';
 import { Machine, type MachineLimits, type MachineRecord } from './machine';
@@ -87,8 +87,6 @@ const KILL_MS = 10_000;
 const LIST_MS = 3000;
 const DISK_IS_FULL =
   "this cluster doesn't have enough disk space for another node; delete some files or images first";
-/** The fraction of a cluster's disk quota that is reserved for pushed images. */
-const HUB_PART = 0.25;
 const FULL_PART = 0.9;
 /** The minimum disk space that a node needs for its Docker engine's own files. */
 const MACHINE_BYTES = 100 * 2 ** 20;
@@ -148,7 +146,7 @@ export class ManagedCluster {
     scriptCommand: (script) => this.lan.scriptCommand(script),
   });
   private readonly chaos = new Chaos(this.network, new Deliveries(), this.members, this.traffic);
-  private readonly hub: Hub;
+  readonly hub: Hub;
   readonly pageProxy = new PageProxy();
   private readonly counter: PacketCounter;
   private names: { close(): void } | undefined;

@@ -4,7 +4,7 @@
  */
 import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
-import type { ActiveFault, InFlightReport, NodeScreen, RequestReport } from '../../api';
+import type { ActiveFault, HubPull, InFlightReport, NodeScreen, RequestReport } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import type { ChaosEffect } from '../../sim/loop';
 import type { CommandAnswer, CommandOptions } from '../cluster/command';
@@ -59,6 +59,8 @@ export interface RealCluster {
    * that shows those terminals.
    */
   readonly pageProxy?: PageProxy;
+  /** The cluster's Docker Hub. An attached swarm has none. */
+  readonly hub?: { readonly pulls: readonly HubPull[] };
   /** Connects to a port on one of the cluster's nodes. */
   dial(name: string, port: number): Duplex;
   /** Packet counts between the cluster's nodes so far, if they can be counted. */

@@ -2,9 +2,11 @@
  * The parts of the Docker Hub API that an engine uses: the registry (distribution's API v2), the token server
  * and search. Real engines are its clients, and build their messages from these statuses and error codes.
  */
-import { familiarImage } from '../../api';
+import { familiarImage, type BuiltInReason } from '../../api';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { readManifest } from '../online/manifests';
 import type { Accounts } from './accounts';
+import { PullRecord } from './pull-record';
 import {
   CHALLENGE,
   OwnRefusal,
@@ -28,6 +30,8 @@ const FOUND_MAX = 100;
 const OWN_NAMESPACE = 'lab/';
 /** Ends a token that was requested for a push. It needs no signature, because it only takes something away. */
 const FOR_PUSH = '.push';
+/** The labs install Flask in these images. Without the web, only the built-in ones can. */
+const FOR_LABS = ['python:3.13-alpine', 'python:3.10.5-alpine'];
 
 const unknownUpload = () =>
   new RegistryRefusal(404, 'BLOB_UPLOAD_UNKNOWN', 'blob upload unknown to registry');
@@ -46,7 +50,13 @@ interface Ask {
   readonly remote: Remote | undefined;
 }
 
+interface Found extends Manifest {
+  /** Set if a built-in image takes the place of an official one. */
+  readonly builtIn?: BuiltInReason | undefined;
+}
+
 export class Answers {
+  readonly pulls = new PullRecord();
   /** If true, pulls without a login are rejected. */
   limited = false;
 
@@ -124,9 +134,9 @@ export class Answers {
     if (!NAME.test(repository))
       throw new RegistryRefusal(404, 'NAME_INVALID', 'invalid repository name');
     // A push first asks what the registry has. Upstream's answer would make it skip layers that the store lacks.
-    const isLocal =
-      request.headers.authorization?.endsWith(FOR_PUSH) || repository.startsWith(OWN_NAMESPACE);
-    const remote = isLocal ? undefined : this.remote;
+    // `docker manifest inspect` has a token for pushing too, but asks with GET.
+    const isPush = method !== 'GET' && request.headers.authorization?.endsWith(FOR_PUSH);
+    const remote = isPush || repository.startsWith(OWN_NAMESPACE) ? undefined : this.remote;
     const ask = { request, response, repository, what, query, remote };
     const isReading = method === 'GET' || method === 'HEAD';
     if (!isReading && !this.accounts.mayPush(user, repository)) {
@@ -135,11 +145,26 @@ export class Answers {
     }
     if (kind === 'tags') return this.listTags(ask);
     if (kind === 'referrers' && isReading) return this.listReferrers(ask);
-    if (kind === 'blobs' && isReading) return this.readBlob(ask);
     if (kind === 'blobs/uploads') return this.upload(ask, method);
     if (kind === 'manifests' && method === 'PUT') return this.putManifest(ask);
-    if (kind === 'manifests' && isReading) return this.readManifest(ask, user);
-    throw new RegistryRefusal(405, 'UNSUPPORTED', 'The operation is unsupported.');
+    if (!isReading) throw new RegistryRefusal(405, 'UNSUPPORTED', 'The operation is unsupported.');
+    // What a push asks about is expected to be missing.
+    const pulls = isPush ? undefined : this.pulls;
+    if (kind === 'blobs') return this.pullBlob(ask, pulls);
+    return this.pullManifest(ask, user, pulls);
+  }
+
+  private async pullBlob(ask: Ask, pulls: PullRecord | undefined): Promise<void> {
+    const { request, repository, what } = ask;
+    try {
+      await this.readBlob(ask);
+      if (request.method === 'GET') pulls?.forget(repository, what);
+    } catch (error) {
+      // The image exists, so a layer that is missing is a fault of upstream.
+      if (error instanceof RegistryRefusal)
+        pulls?.add(repository, what, { failure: isAbsence(error) ? 'unreachable' : error.reason });
+      throw error;
+    }
   }
 
   /**
@@ -195,9 +220,19 @@ export class Answers {
         .pipe(response);
   }
 
-  private async readManifest(ask: Ask, user: string): Promise<void> {
-    if (this.limited && user === '') throw rateLimited();
-    const { digest, mediaType, bytes } = await this.findManifest(ask);
+  private async pullManifest(ask: Ask, user: string, pulls: PullRecord | undefined): Promise<void> {
+    const { repository, what } = ask;
+    if (this.limited && user === '') {
+      pulls?.add(repository, what, { failure: 'login-limit' });
+      throw rateLimited();
+    }
+    const found = await this.findManifest(ask).catch((error: unknown) => {
+      if (error instanceof RegistryRefusal) pulls?.add(repository, what, { failure: error.reason });
+      throw error;
+    });
+    const { digest, mediaType, bytes, builtIn } = found;
+    if (builtIn) pulls?.add(repository, what, { builtIn });
+    if (isForeignIndex(bytes)) pulls?.add(repository, what, { failure: 'no-platform' });
     ask.response.writeHead(200, {
       'Content-Type': mediaType,
       'Content-Length': bytes.length,
@@ -207,29 +242,36 @@ export class Answers {
   }
 
   /** Looks at the cluster's pushes, then at `--images`, then upstream, and then at the built-in images. */
-  private async findManifest({ repository, what, remote }: Ask): Promise<Manifest> {
+  private async findManifest({ repository, what, remote }: Ask): Promise<Found> {
     const { store } = this;
     const isTag = TAG.test(what);
     const digest = isTag
       ? store.resolve(repository, what)
       : DIGEST.test(what) && store.sizeOf(repository, what) !== undefined && what;
     const isKnown = store.tagsOf(repository).length > 0;
-    const isFirst = () =>
-      !isTag ||
-      store.isPushed(repository, what) ||
-      this.loaded.includes(familiarImage(`${repository}:${what}`));
-    if (remote && (digest ? !isFirst() : isTag || DIGEST.test(what))) {
+    let builtIn: Found['builtIn'] =
+      digest && isTag ? this.builtInReason(repository, what) : undefined;
+    if (remote && (digest ? builtIn === 'offline' : isTag || DIGEST.test(what))) {
       try {
         return await remote.manifest(repository, what);
       } catch (error) {
         if (!digest && !(isKnown && isAbsence(error))) throw error;
+        builtIn = error instanceof RegistryRefusal ? error.reason : 'unreachable';
       }
     }
     if (!isKnown) throw noAccess();
     if (!digest) throw unknownManifest(what);
     const text = store.text(digest);
     const { mediaType = MANIFEST } = JSON.parse(text) as { readonly mediaType?: string };
-    return { digest, mediaType, bytes: Buffer.from(text) };
+    return { digest, mediaType, bytes: Buffer.from(text), builtIn };
+  }
+
+  /** Why a stored tag would be served without asking upstream. Undefined unless it replaces an official one. */
+  private builtInReason(repository: string, tag: string): 'offline' | 'labs' | undefined {
+    const name = familiarImage(`${repository}:${tag}`);
+    const isOwn = this.store.isPushed(repository, tag) || this.loaded.includes(name);
+    if (isOwn || repository.startsWith(OWN_NAMESPACE)) return undefined;
+    return FOR_LABS.includes(name) && this.remote?.hasWeb() === false ? 'labs' : 'offline';
   }
 
   private async putManifest({ request, response, repository, what }: Ask): Promise<void> {
@@ -301,6 +343,12 @@ async function sendRemote({ request, response, what }: Ask, blob: RemoteBlob): P
   });
   if (request.method === 'GET') await blob.send(response, start);
   response.end();
+}
+
+/** Whether a manifest is an index without an image that the nodes can run. */
+function isForeignIndex(bytes: Buffer): boolean {
+  const read = readManifest(bytes);
+  return read !== undefined && !read.config && !read.native;
 }
 
 /** The digests of the blobs that a manifest requires, or of the manifests in a manifest list. */

@@ -6,6 +6,7 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { createServer, type Server as HttpsServer } from 'node:https';
 import { join } from 'node:path';
+import type { HubPull } from '../../api';
 import type { ChaosEffect } from '../../sim/loop';
 import { logged } from '../faults';
 import type { PortListener } from '../cluster/lan';
@@ -59,6 +60,11 @@ export class Hub {
       this.answers.answer(request, response).catch(logged('hub'));
     });
     this.useIdentity(identity);
+  }
+
+  /** The latest pulls that failed, or that got a built-in image. */
+  get pulls(): readonly HubPull[] {
+    return this.answers.pulls.all;
   }
 
   /** Presents the certificate in `folder` to new connections. */

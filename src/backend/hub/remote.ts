@@ -15,6 +15,8 @@ export interface RemoteBlob {
 }
 
 export interface Remote {
+  /** Whether the cluster reaches other public hosts too. That can change while it runs. */
+  hasWeb(): boolean;
   /** `what` is a tag or a digest. */
   manifest(repository: string, what: string): Promise<Manifest>;
   blob(repository: string, digest: string): Promise<RemoteBlob>;

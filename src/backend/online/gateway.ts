@@ -72,7 +72,7 @@ export class Gateway {
     this.accounts.set(member, account);
     const { budget, reached } = account;
     return new Uplink({
-      images: this.remoteFor(member, account),
+      images: this.remoteFor(member, account, () => this.levelFor(isKnown()) === 'web'),
       dialer: this.dialer,
       budget,
       hasWeb: this.options.online === 'web',
@@ -89,7 +89,7 @@ export class Gateway {
     });
   }
 
-  private remoteFor(member: string, account: Account): Remote {
+  private remoteFor(member: string, account: Account, hasWeb: () => boolean): Remote {
     const { images } = this;
     const { budget, reached } = account;
     const failed = (repository: string) => (error: unknown) => {
@@ -110,6 +110,7 @@ export class Gateway {
       blob: (repository, digest) =>
         images.blob(repository, digest, budget).catch(failed(repository)),
       tags: (repository) => images.tagsOf(repository, budget),
+      hasWeb,
       lend: (digest) => images.cache.lend(digest),
     };
   }

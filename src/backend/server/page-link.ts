@@ -21,12 +21,13 @@ import {
 import { CommandLog } from '../../sim/loop';
 import { openAtAnyEngine } from '../engine/api-version';
 import type { RealCluster } from '../engine/cluster';
-import { badRequest } from '../engine/exchange';
+import { badRequest, json } from '../engine/exchange';
 import { lookAt, writeFile } from '../engine/look';
 import { TaskEvents } from '../engine/task-events';
 import { logFault, logged, messageOf } from '../faults';
 import { endProgram } from '../cluster/command';
 import { relativeTo } from '../traffic/traffic';
+import { BuiltInNotices } from './built-in-notices';
 import { readArguments, readMessage, type Subject, type Unreadable } from './messages';
 import { NO_TRAFFIC, PacketFlights } from './packet-flights';
 import { RequestWatch } from './request-watch';
@@ -84,6 +85,7 @@ export class PageLink {
   private seen: ReturnType<PacketFlights['since']> | undefined;
   private readonly requests = new RequestWatch(this.commands, () => this.cluster!.screens());
   private readonly tasks = new TaskEvents();
+  private readonly notices = new BuiltInNotices();
   /** The results of `chaos traffic` that the page already has. */
   private inFlight: InFlightReport | undefined;
   private report: RequestReport | undefined;
@@ -209,7 +211,14 @@ export class PageLink {
       }
       case 'look': {
         const [node, request] = readArguments('look', args);
-        return lookAt(cluster.machine(node), request);
+        if (request.path !== '/xray/pulls' || !cluster.hub)
+          return lookAt(cluster.machine(node), request);
+        const zeroUs = Date.now() * 1000 - this.nowUs();
+        const { pulls } = cluster.hub;
+        return json(
+          200,
+          pulls.map((pull) => ({ ...pull, at: pull.unixMs * 1000 - zeroUs })),
+        );
       }
       case 'writeFile': {
         const [node, path, data, mode] = readArguments('writeFile', args);
@@ -390,8 +399,12 @@ export class PageLink {
     const hops = this.requests.take();
     const commands = this.hasMarks ? this.traces.take(this.version < 0) : undefined;
     const news = inputs.length + flights.length + hops.length + (commands?.length ?? 0);
+    const notices = this.notices.take(cluster.hub?.pulls);
     const same =
-      this.version === cluster.version && this.report === cluster.requests?.() && news === 0;
+      this.version === cluster.version &&
+      this.report === cluster.requests?.() &&
+      news === 0 &&
+      !notices;
     const inFlight = cluster.inFlight?.(this.originUs());
     if (same && isDeepStrictEqual(inFlight, this.inFlight) && ++this.idle < IDLE_UPDATES) return;
     this.inFlight = inFlight;
@@ -408,7 +421,16 @@ export class PageLink {
     const rest = { inputs, flights, traffic, xray, requests, commands, knownUntil: undefined };
     this.post({
       kind: 'update',
-      update: { clock, nodes, links, faults, patches, inFlight, ...rest },
+      update: {
+        clock,
+        nodes,
+        links,
+        faults,
+        patches,
+        inFlight,
+        notices: notices ?? 'unchanged',
+        ...rest,
+      },
     });
   }
 

@@ -1,4 +1,4 @@
-/** Replacements for commands that need a container that no longer exists. */
+/** Replacements for commands that need a container that no longer exists, or a journal that real nodes lack. */
 import type { Link } from './chain';
 import type { Inquiry, Inspected } from './inquiry';
 import { projectOf, rerunLine } from './recreate';
@@ -17,6 +17,8 @@ export async function withUsableCommand(q: Inquiry, link: Link<Fact>): Promise<L
   const { node } = shownBy;
   // This link repeats what the user typed.
   if (fact.kind === 'command-failed') return link;
+  if (q.source.reach && shownBy.command === 'journalctl -u docker')
+    return { ...link, shownBy: { node, command: 'tail -n 30 /var/log/dockerd.log' } };
   const isExit = fact.kind === 'exited';
   const name = isExit ? link.about?.name : READS_CONTAINER.exec(shownBy.command)?.[1];
   const container = await q.container(node, name);

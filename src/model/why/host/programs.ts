@@ -7,6 +7,7 @@ import { explainLeftInMount } from '../history/builds';
 import { explainImport, explainSavedArchive } from '../history/copies';
 import { commandLine } from '../recreate';
 import { firstFor, firstOf, rule, type Answer } from '../rule';
+import { builtInName, explainBuiltIn, type Origin } from '../server/built-in';
 import { instructionOf, linesOf, resolvePath, rewrite } from '../settings';
 import { configuredCommand, explainName } from './arguments';
 import { explainLostData } from './data';
@@ -166,16 +167,19 @@ const notOnHost = rule('program missing on the host', (site: Site, { program }: 
 );
 
 /** The missing program is a distribution's package manager. */
-const otherPackageManager = rule(
+export const otherPackageManager = rule(
   'package manager of another Linux',
-  (site: Site, { program }: Wanted) =>
-    /^(apt(-get)?|apk|yum|dnf)$/.test(program)
-      ? causeAt(
-          site,
-          { kind: 'other-package-manager', program },
-          inside(site, 'cat', '/etc/os-release'),
-        )
-      : undefined,
+  async (
+    site: Site,
+    { program }: Pick<Wanted, 'program'>,
+    config: Origin = site.container?.Config,
+  ): Answer => {
+    if (!/^(apt(-get)?|apk|yum|dnf)$/.test(program)) return undefined;
+    const base = builtInName(config);
+    if (config && base) return explainBuiltIn(site.q, site.node, config.Image, base);
+    const shows = inside(site, 'cat', '/etc/os-release');
+    return causeAt(site, { kind: 'other-package-manager', program }, shows);
+  },
 );
 
 /** The program is listed as removed in the container's version. */

@@ -1,4 +1,4 @@
-/** The error of the command behind a question. A build's containers keep no log, so only it has their output. */
+/** The command behind a question, and its error. A build's containers keep no log, so only it has their output. */
 import { SECOND_US } from '../../../lib/base';
 import type { CommandFacts } from '../../commands/facts';
 import type { Subject } from '../chain';
@@ -8,14 +8,15 @@ import type { Inquiry } from '../inquiry';
 /** The most time between the end of a container and that of the client that waited for it. */
 const ENDS_WITHIN_US = 5 * SECOND_US;
 
-export async function commandError(q: Inquiry, subject: Subject, node: string): Promise<string> {
+export async function commandBehind(q: Inquiry, subject: Subject, node: string) {
   const { type, name } = subject;
-  const command =
-    type === 'container'
-      ? await endedWith(q, subject.node ?? node, name)
-      : q.source.commands?.find(({ id }) => type === 'command' && String(id) === name);
-  return (command && partOf(command)?.error) ?? '';
+  return type === 'container'
+    ? endedWith(q, subject.node ?? node, name)
+    : q.source.commands?.find(({ id }) => type === 'command' && String(id) === name);
 }
+
+export const errorOf = (command: CommandFacts | undefined): string =>
+  (command && partOf(command)?.error) ?? '';
 
 function partOf(command: CommandFacts) {
   const { line, call } = failedPart(command);

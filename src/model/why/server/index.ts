@@ -1,15 +1,20 @@
 /** Causes that lie in a real-mode server: what it lets nodes reach, and the limits of its nodes. */
 import { isPublicName, registryHost, unresolvedHost } from '../../../api';
+import { nodeNamed } from '../../cluster/find';
+import type { CommandFacts } from '../../commands/facts';
 import type { Link, Subject } from '../chain';
 import { alsoSeen, because, cause, link, open, type Finding } from '../finding';
 import type { Inquiry, Reach } from '../inquiry';
 import { firstOf, rule } from '../rule';
 import type { Fact } from '../words';
-import { commandError } from './command-error';
+import { builtInBaseOf, explainBuiltIn } from './built-in';
+import { commandBehind, errorOf } from './command-error';
 import type { ServerFact } from './words';
 
 interface Clues {
+  readonly q: Inquiry;
   readonly reach: Reach;
+  readonly command: CommandFacts | undefined;
   /** The deepest fact that the other rules found. */
   readonly last: Link<Fact>;
   /** The messages that this fact quotes, and the failed command's own. */
@@ -24,31 +29,31 @@ export async function withServerCause(
 ): Promise<Finding> {
   const { reach } = q.source;
   const last = finding.links.at(-1);
-  if (!reach || !last) return finding;
-  const error = [...quotesIn(last.fact), await commandError(q, subject, last.shownBy.node)].join(
-    '\n',
-  );
+  if (!reach || !last || last.fact.kind.startsWith('server-')) return finding;
+  const command = await commandBehind(q, subject, last.shownBy.node);
+  const error = [...quotesIn(last.fact), errorOf(command)].join('\n');
   const found = await firstOf(
-    [missingImage, unreachableHost, missingIndex, missingPackageManager, nodeMemory, nodeLimit],
-    { reach, last, error },
+    [
+      missingImage,
+      unreachableHost,
+      missingIndex,
+      missingPackageManager,
+      nodeMemory,
+      nodeDisk,
+      nodeLimit,
+    ],
+    { q, reach, last, error, command },
   );
   if (!found) return finding;
   return found.isCause ? because(finding, found) : alsoSeen(finding, found);
 }
 
-/** A registry's refusal of a build's base image. BuildKit in Docker 20.10 names only the registry. */
-const BASE_MISSING =
-  /(?:pull access denied|manifest) for ([^\s,]+)|docker\.io\b.*(?:401 Unauthorized|not found|access denied)/;
-
 /** The server is offline, and its Docker Hub lacked an image that is no typo and no local one. */
 const missingImage = rule('image needs the internet', (clues: Clues) => {
-  const { reach, last, error } = clues;
-  const { kind } = last.fact;
-  const refusal =
-    kind === 'registry-lacks' || kind === 'image-not-in-registry'
-      ? /^docker pull (.*)/.exec(last.shownBy.command)
-      : kind === 'command-output' && BASE_MISSING.exec(error);
-  if (reach !== 'offline' || !refusal || registryHost(refusal[1] ?? '')) return undefined;
+  const { fact, shownBy } = clues.last;
+  const isMissing = fact.kind === 'registry-lacks' || fact.kind === 'image-not-in-registry';
+  const image = /^docker pull (.*)/.exec(shownBy.command)?.[1] ?? '';
+  if (clues.reach !== 'offline' || !isMissing || registryHost(image)) return undefined;
   return causeOf(clues, { kind: 'server-lacks-images' });
 });
 
@@ -73,32 +78,62 @@ const missingIndex = rule('package needs the internet', (clues: Clues) =>
     : undefined,
 );
 
-/** The server is offline, and a container had no `apk` or `apt-get`. */
-const missingPackageManager = rule('image without package manager', (clues: Clues) =>
-  clues.reach === 'offline' &&
-  /\b(?:apk|apt|apt-get)(?:: not found|\\?": executable file not found)/.test(clues.error)
-    ? causeOf(clues, { kind: 'server-no-package-manager' })
-    : undefined,
-);
+/** A step or a script found no `apk` or `apt-get`. The server is offline, or the base was a built-in image. */
+const missingPackageManager = rule('image without package manager', async (clues: Clues) => {
+  const { q, reach, last, error, command } = clues;
+  if (!/\b(?:apk|apt|apt-get)(?:: not found|\\?": executable file not found)/.test(error))
+    return undefined;
+  // That rule has seen that the image isn't a built-in one.
+  if (last.fact.kind === 'other-package-manager') return undefined;
+  if (reach === 'offline') return causeOf(clues, { kind: 'server-no-package-manager' });
+  const base = command && (await builtInBaseOf(q, command));
+  return base ? explainBuiltIn(q, last.shownBy.node, base, base) : undefined;
+});
 
 /** The OOM killer ended a container that has no limit of its own. */
 const nodeMemory = rule('memory limit of a node', (clues: Clues) =>
   clues.last.fact.kind === 'host-memory' ? causeOf(clues, { kind: 'server-memory' }) : undefined,
 );
 
+/** Other things that run out with the same error: filesystems in memory, /dev/full, and inotify's watches. */
+const NOT_DISK = /(?<![\w/])\/(?:dev|run)\/(?!u?random|zero|null)|tmpfs|inotify|watch/i;
+
+/** A write failed with ENOSPC, and neither the command nor its container has a filesystem in memory. */
+const nodeDisk = rule('disk quota of a node', async (clues: Clues) => {
+  const { q, last, error, command } = clues;
+  const { node } = last.shownBy;
+  const line = /^.*no space left on device.*$/im.exec(error)?.[0];
+  if (line === undefined) return undefined;
+  const call = command?.docker.at(-1);
+  const name = call?.command === 'container exec' ? call.args[0] : last.about?.name;
+  const { HostConfig, Mounts = [] } = (await q.container(node, name)) ?? {};
+  const hasTmpfs =
+    Object.keys(HostConfig?.Tmpfs ?? {}).length > 0 || Mounts.some(({ Type }) => Type === 'tmpfs');
+  if (hasTmpfs || NOT_DISK.test([line, ...(call?.flags.flat() ?? [])].join(' '))) return undefined;
+  const isFilled = nodeNamed(q.model, node)?.faults.some(
+    ({ detail }) => detail?.kind === 'disk-full',
+  );
+  return cause(
+    link(
+      isFilled ? { kind: 'disk-full', node } : { kind: 'server-disk' },
+      node,
+      'df -h /var/lib/docker',
+    ),
+  );
+});
+
 const LIMITS = [
   [
     /(?:chown|change ownership|setup user)\b.*invalid argument|[ug]id to unmapped user/i,
     'server-high-id',
   ],
-  [/(?:\/var\/lib\/docker|layer|tar file).*no space left on device/i, 'server-disk'],
   [/error setting rlimit/, 'server-ulimit'],
   [/^sysctl: .*(?:denied.* ["']vm\.|["']vm\..*denied)|max_map_count.*too low/im, 'server-sysctl'],
   [/is not a shared (?:or slave )?mount/, 'server-propagation'],
   [/^mknod: .*not permitted|adding custom device "\/dev\/.*no such file/m, 'server-devices'],
 ] as const;
 
-/** The error is one that the kernel gives to a node's unprivileged root, or for its full disk. */
+/** The error is one that the kernel gives to a node's unprivileged root. */
 const nodeLimit = rule('limit of a contained node', (clues: Clues) => {
   const kind = LIMITS.find(([pattern]) => pattern.test(clues.error))?.[1];
   return kind && causeOf(clues, { kind });

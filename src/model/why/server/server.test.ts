@@ -1,7 +1,7 @@
 /** A real-mode server's part in a failure. The errors come from real nodes with Docker 20.10. */
 import { expect, test } from 'vitest';
 import { explain, factText } from '..';
-import type { CommandEvent } from '../../../api';
+import type { CommandEvent, HubPull } from '../../../api';
 import { readDockerLine } from '../../../docker/cli';
 import { InlineCluster } from '../../../host/inline';
 import { sourceOf } from '../../../testing/why-cases';
@@ -26,7 +26,7 @@ function failedCommand(text: string, error: string, second = 0, status = 1) {
   ];
   const line = argv[0] === 'docker' && readDockerLine(argv.slice(1));
   if (line) events.push({ kind: 'docker', line }, { kind: 'docker-end', status, error });
-  if (verb === 'pull' && error.includes('denied'))
+  if (verb === 'pull' && /denied|manifest unknown/.test(error))
     events.push({
       kind: 'api-error',
       status: 404,
@@ -40,9 +40,30 @@ function failedCommand(text: string, error: string, second = 0, status = 1) {
   return commandFacts({ id: second + 1, events: traced, changeCount: 0 });
 }
 
-async function lastLink(reach: Reach | undefined, text: string, error: string) {
-  const commands = [failedCommand(text, error)];
-  const { links, verdict } = await explain({ model, commands, look, reach }, SUBJECT);
+type Pull = Omit<HubPull, 'unixMs'> & { readonly at?: number };
+
+/** A node that answers only these paths. */
+const answering =
+  (answers: Record<string, unknown>): Source['look'] =>
+  (node, request) => {
+    const body = encodeUtf8(JSON.stringify(answers[request.path] ?? null));
+    return request.path in answers
+      ? Promise.resolve({ status: 200, headers: {}, body })
+      : look(node, request);
+  };
+
+async function lastLink(
+  reach: Reach | undefined,
+  text: string,
+  error: string,
+  pulls: readonly Pull[] = [],
+  answers: Record<string, unknown> = {},
+) {
+  const status = error.includes('not found in $PATH') ? 127 : text.includes(' run ') ? 125 : 1;
+  const commands = [failedCommand(text, error, 0, status)];
+  const record = { '/xray/pulls': pulls.map((pull) => ({ at: 0, ...pull })), ...answers };
+  const source = { model, commands, look: answering(record), reach };
+  const { links, verdict } = await explain(source, SUBJECT);
   return links.map((each) => `${each.rule}: ${factText(each)} (${verdict})`).at(-1);
 }
 
@@ -54,19 +75,9 @@ const CLONE =
   "fatal: unable to access 'https://github.com/x/y/': Could not resolve host: github.com";
 const NO_PACKAGE = 'ERROR: No matching distribution found for requests';
 const BUILD = 'docker build .';
+const fullAt = (path: string) => `dd: error writing '${path}': No space left on device`;
 
 const EXAMPLES: Record<string, readonly (readonly [Reach, string, string, says: string])[]> = {
-  'image needs the internet': [
-    ['offline', 'docker pull ubuntu', denied('ubuntu'), '--online images'],
-    ['offline', BUILD, denied('node'), '--online images'],
-    ['offline', BUILD, 'manifest for redis:alpine not found: manifest unknown', '--online images'],
-    [
-      'offline',
-      BUILD,
-      'pulling from host registry-1.docker.io failed with status code [manifests 22]: 401 Unauthorized',
-      '--online images',
-    ],
-  ],
   'host needs the internet': [
     [
       'offline',
@@ -92,7 +103,10 @@ const EXAMPLES: Record<string, readonly (readonly [Reach, string, string, says: 
       'rslave',
     ],
     ['web', 'docker run a', 'mknod: /x: Operation not permitted', 'device files'],
+  ],
+  'disk quota of a node': [
     ['web', 'docker pull a', 'write /var/lib/docker/tmp/x: no space left on device', '--disk'],
+    ['web', 'docker run --rm alpine dd if=/dev/zero of=/big', fullAt('/big'), '--disk'],
   ],
 };
 
@@ -102,9 +116,9 @@ test.each(Object.entries(EXAMPLES))('%s', async (rule, examples) => {
 });
 
 test.each([
-  ['offline', 'docker pull ngnix', denied('ngnix'), /`nginx`/],
-  ['images', 'docker pull ngnix', denied('ngnix'), /`nginx`/],
-  ['images', 'docker pull nosuch', denied('nosuch'), /no public repository/],
+  ['web', 'docker run --rm alpine dd', fullAt('/dev/shm/big'), /It printed/],
+  ['web', 'docker run --rm --tmpfs /a alpine dd', fullAt('/a/big'), /It printed/],
+  ['offline', 'docker pull localhost:5000/a:1', 'manifest unknown', /doesn't have the tag/],
   ['offline', BUILD, 'manifest for localhost:5000/a:1 not found', /It printed/],
   ['offline', 'curl web', 'curl: (6) Could not resolve host: web', /It printed/],
   ['offline', 'docker exec a wget', "wget: bad address 'tasks.app'", /It printed/],
@@ -114,6 +128,86 @@ test.each([
   [undefined, 'git clone x', CLONE, /It printed/],
 ] as const)('with %s, no option would help %s: %s', async (reach, text, error, expected) => {
   expect(await lastLink(reach, text, error)).toMatch(expected);
+});
+
+const failed = (image: string, failure: HubPull['failure']): Pull => {
+  const [repository = '', tag] = image.split(':');
+  return { repository, tag, failure };
+};
+const RATE_LIMIT = 'toomanyrequests: You have reached your pull rate limit.';
+const BUILDKIT =
+  'pulling from host registry-1.docker.io failed with status code [manifests 22]: 401 Unauthorized';
+
+test.each([
+  ['docker pull ubuntu', failed('ubuntu:latest', 'rate-limit'), "pull limit.*can't raise"],
+  ['docker pull httpd', failed('httpd:latest', 'unreachable'), "couldn't download `httpd`"],
+  ['docker pull httpd:2', failed('httpd', 'pulls'), '--pulls'],
+  ['docker pull httpd', failed('httpd', 'transfer'), '--transfer'],
+  ['docker run a/pi:1', failed('a/pi:1', 'no-platform'), 'CPU architecture'],
+  ['docker pull nginx', failed('nginx:latest', 'login-limit'), '`docker login` raises it'],
+  [BUILD, failed('node:22', 'rate-limit'), 'pull limit.*`node:22`'],
+  ['ssh node1 docker pull node', failed('node:latest', 'too-large'), '--cache'],
+])('%s, with the record %j', async (text, pull, says) => {
+  const rule = 'pull failed on the server';
+  const expected = new RegExp(`^${rule}: .*${says}.*\\(cause`);
+  expect(await lastLink('images', text, 'an error', [pull])).toMatch(expected);
+});
+
+test.each([
+  ['offline', 'docker pull ubuntu', '', failed('ubuntu:latest', 'no-access'), /--online images/],
+  ['offline', BUILD, denied('node'), failed('node:22', 'no-access'), /--online images/],
+  ['offline', BUILD, BUILDKIT, failed('node:22', 'no-access'), /--online images/],
+  ['offline', 'docker pull ngnix', '', failed('ngnix:latest', 'no-access'), /`nginx`/],
+  ['images', 'docker pull ngnix', '', failed('ngnix:latest', 'no-access'), /`nginx`/],
+  ['images', 'docker pull nosuch', '', failed('nosuch:latest', 'no-access'), /no public repo/],
+] as const)('with %s, the Hub lacks the image of %s', async (reach, text, error, pull, says) => {
+  expect(await lastLink(reach, text, error, [pull])).toMatch(says);
+});
+
+test('a mistyped tag has nothing to do with the tags that the node has', async () => {
+  const pulls = [failed('debian:bookwrom', 'no-tag')];
+  const images = { '/images/json': [{ RepoTags: ['debian:latest'] }] };
+  expect(await lastLink('images', 'docker pull debian:bookwrom', '', pulls, images)).toContain(
+    "doesn't have the tag `debian:bookwrom`",
+  );
+});
+
+test.each([
+  ['docker pull httpd', RATE_LIMIT, failed('ubuntu:latest', 'rate-limit')],
+  ['docker pull ubuntu', RATE_LIMIT, { ...failed('ubuntu:latest', 'rate-limit'), at: -SECOND_US }],
+  ['docker pull --platform linux/386 a/pi', 'an error', failed('a/pi:latest', 'no-platform')],
+  ['docker compose up', 'COPY failed', failed('app:latest', 'no-access')],
+  ['cat /nosuch', 'an error', failed('ubuntu:latest', 'rate-limit')],
+])("another pull doesn't explain %s", async (text, error, pull) => {
+  expect(await lastLink('images', text, error, [pull])).toMatch(/It printed.*\(unknown\)/);
+});
+
+const notFound = (program: string) => `exec: "${program}": executable file not found in $PATH`;
+const APK = 'docker run --rm alpine apk add curl';
+const builtIn = (Labels: object) => ({ '/images/alpine/json': { Config: { Labels } } });
+
+test.each([
+  ['docker run -it --rm alpine bash', 'bash'],
+  ['docker exec web curl', 'curl'],
+])('%s misses its program', async (text, program) => {
+  const rule = 'program missing in a real container';
+  expect(await lastLink('offline', text, notFound(program))).toBe(
+    `${rule}: The image has no program named \`${program}\` in its PATH. (cause)`,
+  );
+});
+
+test('a built-in image that replaced the official one is named as such', async () => {
+  const alpine = { repository: 'alpine', tag: 'latest', builtIn: 'rate-limit' } as const;
+  const labels = builtIn({ 'drydock.image': 'alpine' });
+  const rule = 'built-in image without package manager';
+  const again = new RegExp(`^${rule}: .*run .docker pull alpine. again`);
+  expect(await lastLink('web', APK, notFound('apk'), [alpine], labels)).toMatch(again);
+  expect(await lastLink('web', BUILD, '/bin/sh: apk: not found', [alpine])).toMatch(again);
+  const older = builtIn({ 'drydock.stand-in': 'made from busybox' });
+  expect(await lastLink('web', APK, notFound('apk'), [], older)).toContain('built-in images');
+  expect(await lastLink('web', APK, notFound('apk'), [alpine], builtIn({}))).toContain(
+    'Alpine uses',
+  );
 });
 
 test.each<[Fact, string]>([

@@ -1,5 +1,5 @@
 /** The things that a task needs before its container can start: networks, its image, paths and secrets. */
-import { jsonRequest, type EvidenceOf } from '../../../api';
+import { jsonRequest, type EvidenceOf, type PullFailure } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
 import { nodeNamed } from '../../cluster/find';
 import { because, cause, fixBy, link, type Finding } from '../finding';
@@ -8,7 +8,7 @@ import { removedImage } from '../host/retired';
 import { meantImage } from '../host/typos';
 import { commandLine } from '../recreate';
 import { firstFor, firstOf, rule, type Answer } from '../rule';
-import { inferredPull } from '../unrecorded/pulls';
+import { explainHubFailure, taskPull } from '../unrecorded/pulls';
 import type { Fact } from '../words';
 import type { Examined } from './examined';
 import { convergedProbe, updateFix } from './fixes';
@@ -100,7 +100,8 @@ const removedContent = rule(
 interface Pull extends Examined {
   readonly node: string;
   readonly image: string;
-  readonly entry: EvidenceOf<'task-pull-failed'>;
+  /** A real node's entry has the reason that the cluster's Docker Hub recorded. */
+  readonly entry: EvidenceOf<'task-pull-failed'> & { readonly failure?: PullFailure | undefined };
 }
 
 /** The task was rejected, its node failed to pull the image, and still lacks it. */
@@ -112,7 +113,7 @@ const failedPull = rule('image of a task not pulled', async (examined: Examined)
     ? (await q.evidenceOf(node, 'task-pull-failed')).findLast(
         ({ fact }) => fact.image === record.Spec.ContainerSpec?.Image,
       )
-    : inferredPull(task);
+    : await taskPull(q, task);
   if (!entry || (await q.image(node, entry.fact.image))) return undefined;
   const failed = link({ kind: 'task-pull-failed', node, image }, node, 'journalctl -u docker');
   return because(
@@ -125,6 +126,8 @@ async function explainPull(pull: Pull): Answer {
   const { q, node, image, entry } = pull;
   const hidden = await hiddenImage(pull, image);
   if (hidden) return hidden;
+  const refused = entry.failure && explainHubFailure(node, image, entry.failure);
+  if (refused) return refused;
   const offline = (await q.evidenceOf(node, 'pull-failed')).findLast(
     ({ fact }) => fact.why === 'no-internet' && `${image}:latest`.startsWith(fact.image),
   );
@@ -162,11 +165,11 @@ const fullDisk = rule('no disk space for a pull', ({ q, node }: Pull) =>
     : undefined,
 );
 
-/** `chaos` has broken the registry, and the node recorded no 404. An inferred one proves nothing. */
+/** `chaos` has broken the registry, and there is no 404 on record. */
 const faultyRegistry = rule('registry down for a task', (pull: Pull) => {
   const { q, service, node, entry } = pull;
   const isFaulty = nodeNamed(q.model, node)?.faults.some(({ of }) => of === 'registry');
-  if (!isFaulty || (entry.fact.status === 404 && entry.at)) return undefined;
+  if (!isFaulty || entry.fact.status === 404) return undefined;
   return cause(
     say(pull, { kind: 'registry-faulty' }),
     fixBy(convergedProbe(q, service), node, 'chaos registry up'),

@@ -11,7 +11,7 @@ const NOT_FOUND = [
 /** A health check's exit code if it timed out or didn't start. */
 const NO_EXIT = -1;
 
-function missingIn(message: string): ExecFailure | undefined {
+export function missingIn(message: string): ExecFailure | undefined {
   const program = NOT_FOUND.map((pattern) => pattern.exec(message)?.[1]).find(Boolean);
   return program === undefined ? undefined : { kind: 'exec-failed', argv: [program] };
 }

@@ -4,23 +4,28 @@
  */
 import { flagValues, type CommandFacts, type DockerCall } from '../../commands/facts';
 import { explainStuck } from '../effects';
-import { because, hasFact } from '../finding';
+import { because } from '../finding';
 import { explainLateFlag } from '../host/arguments';
 import { commandFailed } from '../host/commands';
-import { explainRegistry } from '../host/images';
+import { otherPackageManager } from '../host/programs';
 import { causeAt, siteOf } from '../host/site';
-import { explainTypo, meantImage } from '../host/typos';
 import type { Area, Inquiry, Inspected } from '../inquiry';
 import { swappedPorts } from '../net/container-ports';
 import { firstOf, rule, type Answer } from '../rule';
+import { missingIn } from './containers';
 import { refusedByMesh } from './mesh';
+import { failedPull } from './pulls';
 import { isLatest, refusedRequest } from './requests';
 
 export const UNRECORDED_RULES: Area = {
   async command(q, command) {
     if (await q.isRecorded(command.node)) return undefined;
     // A line's `docker` call says more than its request, and a missing program is the weakest sign.
-    return firstOf([explainCall, refusedRequest, refusedByMesh, missingProgram], q, command);
+    return firstOf(
+      [failedPull, explainCall, refusedRequest, refusedByMesh, missingProgram],
+      q,
+      command,
+    );
   },
 
   async explain(q, { type, name }) {
@@ -35,24 +40,30 @@ export const UNRECORDED_RULES: Area = {
 async function explainCall(q: Inquiry, command: CommandFacts): Answer {
   const call = command.docker.at(-1);
   if (!call || call.usage || call.isRemote || call.status === undefined) return undefined;
-  return firstOf([missingImage, stuckService, startedContainer], q, command, call);
+  return firstOf([stuckService, startedContainer, missingInContainer], q, command, call);
 }
 
-/** The call's last error is that of a pull. */
-async function missingImage(q: Inquiry, command: CommandFacts, call: DockerCall): Answer {
-  const error = command.apiErrors.at(-1);
-  const failed = commandFailed(q, command);
-  if (!failed || error?.action !== 'pull') return undefined;
-  const image = error.name;
-  // An online server has asked the real Docker Hub.
-  const mayExist = (q.source.reach ?? 'offline') === 'offline';
-  const failure = { kind: 'pull-failed', why: 'no-repository', image, mayExist } as const;
-  const found = await explainRegistry(failed.site, failure);
-  const isUnknown = hasFact(found, 'registry-lacks', 'registry-no-repository');
-  const meant = isUnknown ? meantImage(q, image) : undefined;
-  const typo = explainTypo(failed.site, call, [image, meant], 'docker images');
-  return because(failed.symptom, because(found, typo));
-}
+/** The runtime or a shell said that it didn't find a program, in a container that is gone or still running. */
+const missingInContainer = rule(
+  'program missing in a real container',
+  async (q: Inquiry, command: CommandFacts, call: DockerCall): Answer => {
+    const { node, args, status, error } = call;
+    const [name = ''] = args;
+    const isRun = call.command === 'container run';
+    const [program] = missingIn(error)?.argv ?? [];
+    const failed = commandFailed(q, command);
+    if (!isRun && call.command !== 'container exec') return undefined;
+    if (!failed || !program || (status !== 126 && status !== 127)) return undefined;
+    const config = isRun
+      ? { Image: name, Labels: (await q.image(node, name))?.Config?.Labels }
+      : (await q.container(node, name))?.Config;
+    const found = await otherPackageManager(failed.site, { program }, config);
+    return because(
+      failed.symptom,
+      found ?? causeAt(failed.site, { kind: 'not-installed', program }),
+    );
+  },
+);
 
 /** Whether the daemon refused the call before it started anything. */
 const isRefused = ({ apiErrors }: CommandFacts) =>

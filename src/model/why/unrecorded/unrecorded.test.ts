@@ -1,6 +1,7 @@
 /** Explanations from what a real node offers: the Engine API, its sockets, and a shell's shorter trace. */
 import { expect, test } from 'vitest';
 import { explain, factText, type Source } from '..';
+import type { PullFailure } from '../../../api';
 import type { Subject } from '../chain';
 import { InlineCluster } from '../../../host/inline';
 import { encodeUtf8 } from '../../../lib/base';
@@ -9,15 +10,30 @@ import { sourceOf } from '../../../testing/why-cases';
 const base = new InlineCluster({ nodes: 1 });
 base.exec('node1', 'docker pull alpine; docker run -d --name web -p 8080:80 nginx; sleep 1');
 
-async function chainAfter(line: string, then = 'sleep 1', subject?: Subject, from = base) {
+async function chainAfter(
+  line: string,
+  then = 'sleep 1',
+  subject?: Subject,
+  from = base,
+  failure: PullFailure | '' = 'no-tag',
+) {
   const cluster = from.clone();
   cluster.exec('node1', line);
   const { id } = sourceOf(cluster).commands!.at(-1)!;
   cluster.exec('node1', then);
   const whole = sourceOf(cluster);
   const { model, commands } = whole;
+  // The backend's record has an entry for each task that couldn't pull from Docker Hub.
+  const pulls = model.services
+    .flatMap(({ history }) => history)
+    .filter(({ believed, image }) => failure && believed === 'rejected' && !image.includes('/'))
+    .map(({ image, record }) => {
+      const [repository, tag = 'latest'] = image.split(':');
+      return { repository, tag, failure, unixMs: Date.parse(record.Status.Timestamp), at: 0 };
+    });
   const source: Source = {
     model,
+    reach: from === base ? undefined : 'images',
     commands: commands!.map((each) => ({
       ...each,
       lines: each.lines.map((one) => ({ ...one, text: '' })),
@@ -27,6 +43,8 @@ async function chainAfter(line: string, then = 'sleep 1', subject?: Subject, fro
     })),
     look: async (node, request) => {
       const { path } = request;
+      if (path === '/xray/pulls')
+        return { status: 200, headers: {}, body: encodeUtf8(JSON.stringify(pulls)) };
       if (/^\/xray\/(?!sandboxes)/.test(path)) throw new Error('not available in real mode');
       if (!path.startsWith('/events')) return whole.look(node, request);
       // The simulator answers this only to a client.
@@ -43,7 +61,11 @@ async function chainAfter(line: string, then = 'sleep 1', subject?: Subject, fro
     subject ?? { type: 'command', name: String(id) },
   );
   const text = `${links.map(factText).join(' ')} (${verdict})`;
-  return { text, rules: links.map(({ rule }) => rule) };
+  return {
+    text,
+    shown: links.map(({ shownBy }) => shownBy.command),
+    rules: links.map(({ rule }) => rule),
+  };
 }
 
 const health = (check: string) =>
@@ -104,6 +126,20 @@ test.each([
   ],
 ])('a service: %s', async (line, expected) => {
   expect((await chainAfter(line, 'sleep 1', undefined, swarm)).text).toMatch(expected);
+});
+
+test("a task's error doesn't say why its pull failed, but the record does", async () => {
+  const limited = await chainAfter(
+    service('nginx:1.99'),
+    'sleep 1',
+    undefined,
+    swarm,
+    'rate-limit',
+  );
+  expect(limited.text).toMatch(/couldn't pull it.*Docker Hub's pull limit.*\(cause\)/);
+  expect(limited.shown).toContain('tail -n 30 /var/log/dockerd.log');
+  const unrecorded = await chainAfter(service('nginx:1.99'), 'sleep 1', undefined, swarm, '');
+  expect(unrecorded.text).not.toContain('no public image');
 });
 
 test.each([

@@ -9,6 +9,7 @@ import { useIsPhone } from '../../kit/use-is-phone';
 import { observeSize } from '../../kit/use-size';
 import { isBusy, useLab } from '../../lab-state/lab-store';
 import { useWhy } from '../../lab-state/why-store';
+import { currentMode } from '../../state/cluster';
 import { followLines, linesTyped } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
 import { dismissOffer, usePreview } from '../../terminal/editor/preview-store';
@@ -18,7 +19,7 @@ import { scrollWithin } from '../steps/scroll-within';
 import { dismissVerdict, useExplainedVerdict } from '../verdicts/verdict-store';
 import { dismissAdvice, labSituation, useAdvice } from './advice-store';
 import './adviser.css';
-import { Notice } from './Notice';
+import { BuiltInNotice, Notice } from './Notice';
 import { dismissNotices, isFromLastCommand, noticeKey, useNotices } from './notice-store';
 import { useCallout } from './use-callout';
 
@@ -98,11 +99,12 @@ function useMessages(): Message[] {
   // A lab offers one way out at a time, so a placeholder waits until the fix is dismissed.
   const isFixFirst = hasFix && diagnosis?.kind === 'advice' && labSituation();
   const due = notices.filter((notice) => !isFixFirst || noticeKind(notice) !== 'offer');
+  const isReal = due.length > 0 && currentMode() === 'real';
   const messages = due.map((notice): Message => ({
     key: noticeKey(notice),
     kind: 'notice',
-    label: t`Simulation notice`,
-    body: <Notice notice={notice} />,
+    label: isReal ? t`Built-in image` : t`Simulation notice`,
+    body: isReal ? <BuiltInNotice notice={notice} /> : <Notice notice={notice} />,
     dismiss: { label: t`Dismiss notices`, run: () => dismissNotices() },
   }));
   if (!diagnosis) return [...offers, ...messages];

@@ -1,4 +1,4 @@
-/** The adviser's report of a setting whose effect isn't simulated. */
+/** The adviser's report of a setting whose effect isn't simulated or, on real nodes, of a built-in image. */
 import { notesInNotice, noticeKind, PLACEHOLDER_OFFER, type RaisedNotice } from '../../../api';
 import { t, translated } from '../../../i18n';
 import { rich } from '../../kit/language';
@@ -10,6 +10,18 @@ import { useHelp } from '../../lab-state/allowed-help';
 let firstPlaceholder: string | undefined;
 
 const isFirstPlaceholder = (subject: string) => (firstPlaceholder ??= subject) === subject;
+
+export function BuiltInNotice({ notice }: { readonly notice: RaisedNotice }) {
+  return (
+    <>
+      <h2>{t`Built-in image`}</h2>
+      <p>
+        <code>{notice.subject}</code>: {translated(notice.text)}{' '}
+        <ManualLink to="builtInImages">{t`Learn more`}</ManualLink>
+      </p>
+    </>
+  );
+}
 
 export function Notice({ notice }: { readonly notice: RaisedNotice }) {
   const { subject } = notice;

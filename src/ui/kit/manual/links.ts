@@ -20,6 +20,7 @@ export const SECTIONS = {
   notices: 'limits#notices',
   placeholders: 'own-project#placeholders',
   realMode: 'real-mode',
+  builtInImages: 'real-mode#images',
   compatibility: 'saved-runs#compatibility',
 } as const;
 
