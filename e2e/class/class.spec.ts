@@ -142,7 +142,7 @@ test('a class is assigned, followed live, and graded from files', async ({
     await run(di, 'curl localhost:8080');
     await button(di, 'Raise hand').click();
     await expect(teacher.getByText(`Hands raised: ${ODD_NAME}`)).toBeVisible();
-    await teacher.getByRole('button', { name: ODD_NAME }).click();
+    await teacher.getByRole('status').getByRole('button', { name: ODD_NAME }).click();
     await expect(teacher.getByLabel('Student', { exact: true })).toContainText(
       'curl localhost:8080',
     );

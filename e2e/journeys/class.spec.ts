@@ -57,18 +57,22 @@ test('a lab is assigned, followed live, handed in and graded', async ({
   });
 
   await test.step('the teacher sends a hint and a fault', async () => {
-    await teacher.getByRole('button', { name: /Ann/ }).click();
+    await teacher.getByRole('rowheader', { name: /Ann/ }).click();
     await teacher.getByLabel('Hint for Ann').fill('Read the <port> again');
     await button(teacher, 'Send a hint').click();
     await expect(student.getByText('Your teacher: Read the <port> again')).toBeVisible();
     await button(teacher, 'Send a fault to everyone').click();
     await teacher.getByRole('menuitem', { name: 'Crash node1' }).click();
     await expect(student.getByText('“chaos crash node1” to your cluster')).toBeVisible();
+    await expect(teacher.getByText('applied to 1 of 1 student.')).toBeVisible();
   });
 
   await test.step('the work is graded by replay', async () => {
     const work = await handIn(student);
     await student.close();
+    // The class server has the work, and the file joins its row.
+    await teacher.getByRole('tab', { name: 'Grade' }).click();
+    await expect.poll(() => gridOf(teacher)).toEqual(['Ann: passed failed none']);
     await addFiles(teacher, { 'ann.json': work });
     await expect.poll(() => gridOf(teacher)).toEqual(['Ann: passed failed none']);
     expect(String(await downloaded(teacher, 'Export CSV'))).toContain('"Ann",1,3,');

@@ -93,7 +93,7 @@ test('the teacher follows students in two labs', async ({ browser, page }) => {
   await panel.getByLabel('Lab', { exact: true }).selectOption(swarm.id);
   await expect(panel.getByRole('columnheader', { name: swarm.steps[0]!.title })).toBeVisible();
   await expect(cell(-2, 0)).toHaveAttribute('data-look', 'passed');
-  await expect(cell(-2, 1)).toContainText('working');
+  await expect(cell(-2, 1)).toHaveAttribute('data-look', 'working');
   await expect(panel.locator('.class-common')).toContainText('not a swarm manager');
   await rows.last().getByRole('button').click();
   const details = panel.getByRole('complementary', { name: 'Student' });
@@ -104,10 +104,10 @@ test('the teacher follows students in two labs', async ({ browser, page }) => {
   await ahead.reload();
   await expect(cell(-2, 1)).toHaveAttribute('data-look', 'none');
   await ahead.getByRole('button', { name: 'Jump ahead', exact: true }).click();
-  await expect(cell(-2, 1)).toContainText('working');
+  await expect(cell(-2, 1)).toHaveAttribute('data-look', 'working');
   await expect(cell(-2, 0)).toHaveAttribute('data-look', 'passed');
   await ahead.context().close();
-  await expect(cell(-2, 1)).toHaveText('offline');
+  await expect(cell(-2, 1)).toHaveAttribute('data-look', 'offline');
 
   await panel.getByLabel('Lab', { exact: true }).selectOption(first.id);
   await expect(panel.getByRole('columnheader', { name: first.steps[0]!.title })).toBeVisible();

@@ -11,6 +11,7 @@ import { useTeach } from '../teacher/teach-store';
 import { acceptMisfiled, addFiles, moveMisfiled } from './add-files';
 import { AssignmentGrades } from './AssignmentGrades';
 import { book, closeSheet, showAssignment, showView, useBook } from './book-store';
+import { Collect } from './Collect';
 import { Button, NoteList } from './controls';
 import { DropHint } from './DropHint';
 import { FillSheet } from './FillSheet';
@@ -47,6 +48,7 @@ export function Grade() {
         )}
         {book.latest && <Picker id={shown === 'assignment' ? id : ''} />}
         <Progress />
+        {page && <Collect assignment={page.assignment} />}
         {/* It takes any file, because an iPad disables extensions that it doesn't know, such as .jsonl. */}
         <FileButton isMultiple onFiles={addFiles}>{t`Add files`}</FileButton>
         {page && <Button onClick={saveBook}>{t`Save gradebook`}</Button>}

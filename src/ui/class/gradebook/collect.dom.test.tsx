@@ -1,0 +1,82 @@
+/** The Grade tab in a live class, whose server has copies of the students' work. */
+import { cleanup, render, screen, waitFor } from '@testing-library/react';
+import { beforeAll, expect, test } from 'vitest';
+import { click, expectText, FakeSocket, fetched } from '../../../testing/dom';
+import { COPIES_PATH, writeSubmission, type Assignment } from '../../../labs/class';
+import { SMALL_EXAM } from '../../../testing/class/small-exam';
+import { connectClass } from '../teacher/class-store';
+import { setAssignment } from '../teacher/teach-store';
+import { openGradebook } from './add-files';
+import { book } from './book-store';
+import { Grade } from './Grade';
+
+const HOMEWORK: Assignment = {
+  drydock: 'assignment',
+  version: 1,
+  id: 'homework1',
+  title: 'Homework',
+  allowsHints: true,
+  allowsSolutions: false,
+  labs: [{ files: [['lab.md', SMALL_EXAM]], counted: [0, 1] }],
+};
+
+/** The time of each student's copy on the server. */
+const copies = new Map<string, number>();
+
+async function serve(url: string, request?: RequestInit): Promise<Response> {
+  expect(request?.headers).toEqual({ authorization: 'Bearer secret' });
+  const [, name] = url.slice(COPIES_PATH.length).split('/');
+  if (name)
+    return new Response(writeSubmission(HOMEWORK, name, [null], new Date(copies.get(name)!)));
+  return Response.json(
+    [...copies].map(([seat, at]) => ({ seat, name: seat, version: String(at) })),
+  );
+}
+
+function tellOf(assignment: Assignment, ...earlier: Assignment[]): void {
+  const students = ['Ann', 'Ben', 'Cy'].map((name) => ({ id: name, name, isOnline: true }));
+  FakeSocket.latest.receive({ type: 'class', assignment, earlier, students });
+}
+
+async function openGrade(): Promise<void> {
+  cleanup();
+  render(<Grade />);
+  await expectText('No work in the class yet: Cy');
+}
+
+const expectWork = (...rows: string[]) =>
+  waitFor(() =>
+    expect(
+      book
+        .all('upload', HOMEWORK.id)
+        .map(({ submission }) => `${submission!.name} ${Date.parse(submission!.handedIn)}`)
+        .sort(),
+    ).toEqual(rows),
+  );
+
+beforeAll(openGradebook);
+
+test('Grade collects the current assignment’s work, and asks before it changes an earlier one', async () => {
+  fetched.mockImplementation(serve);
+  history.replaceState(null, '', '?teach#secret');
+  connectClass();
+  tellOf(HOMEWORK);
+  copies.set('Ann', 1).set('Ben', 1);
+  await openGrade();
+  await expectWork('Ann 1', 'Ben 1');
+
+  await click(/^Ben/);
+  await click('Remove this row');
+  copies.set('Ann', 2);
+  await openGrade();
+  await expectWork('Ann 2');
+  expect(screen.getAllByRole('rowheader')).toHaveLength(1);
+
+  tellOf({ ...HOMEWORK, id: 'homework2' }, HOMEWORK);
+  setAssignment(HOMEWORK);
+  copies.set('Ann', 3);
+  await openGrade();
+  await expectWork('Ann 2');
+  await click('Collect newer work (1)');
+  await expectWork('Ann 3', 'Ben 1');
+});
