@@ -58,6 +58,11 @@ it.each([
   [['--online', 'web', '--allow', 'https://a.test'], '--allow: expected a name such as'],
   [['--online', 'web', '--deny', '192.0.2/24'], '--deny: expected an address range'],
   [['--online', 'web', '--hub', 'https://me:secret@a.test'], '--hub: pulls are anonymous'],
+  [['--online', 'web', '--hub', 'mirror.test'], '--hub: expected a URL such as'],
+  [['--pull', 'nginx'], '--pull needs --online'],
+  [['--online', 'web', '--pull', 'Nginx'], '--pull: "Nginx": invalid reference format'],
+  [['--online', 'web', '--pull', 'quay.io/a/b'], "the cache holds only Docker Hub's images"],
+  [['--online', 'web', '--pull', 'lab/shop'], 'lab/ images are built in'],
   [['--delete-clusters', '--install'], "--delete-clusters can't be used with"],
 ])('rejects the flags %j', (flags, message) => {
   expect(() => readOptions(flags)).toThrow(message);

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
+import { DEFAULT_DOMAIN, isReferenceError, parseReference } from '../api';
 import { decodeTextFile } from '../host/platform/text-file';
 import { readSnapshots } from './snapshots/read';
 import { isHostName, parseRange } from './online/address-rule';
@@ -50,6 +51,12 @@ const FLAGS = [
     'Experimental: let nodes pull from Docker Hub (images), or also reach public hosts (web)',
   ],
   ['hub', 'URL', '', 'With --online, a mirror to use instead of Docker Hub'],
+  [
+    'pull',
+    'IMAGE',
+    '',
+    'With --online, download this image into the cache at startup (repeatable)',
+  ],
   ['cache', 'SIZE', '20g', 'With --online, the size of the image cache'],
   ['pulls', 'N', '20', 'With --online, new images per cluster in six hours'],
   ['transfer', 'SIZE', '10g', 'With --online, new layers and web traffic per cluster in six hours'],
@@ -146,7 +153,23 @@ const origin = z.string().transform((text, context) => {
 const mirror = z
   .string()
   .refine((text) => !text.includes('@'), "pulls are anonymous, so the URL can't have a login")
-  .pipe(origin);
+  .transform((text, context) => {
+    const url = URL.canParse(text) ? new URL(text) : undefined;
+    if (text === '') return '';
+    // As for dockerd, the path may end in the API's own prefix.
+    if (url && /^https?:$/.test(url.protocol) && url.search + url.hash === '')
+      return url.origin + url.pathname.replace(/(\/v2)?\/*$/, '');
+    context.addIssue({ code: 'custom', message: 'expected a URL such as https://mirror.example' });
+    return z.NEVER;
+  });
+const publicImage = z.string().superRefine((text, context) => {
+  const image = parseReference(text);
+  const refuse = (why: string) =>
+    context.addIssue({ code: 'custom', message: `"${text}": ${why}` });
+  if (isReferenceError(image)) refuse(image.referenceError);
+  else if (image.domain !== DEFAULT_DOMAIN) refuse("the cache holds only Docker Hub's images");
+  else if (image.path.startsWith('lab/')) refuse('lab/ images are built in');
+});
 const hostName = z
   .string()
   .toLowerCase()
@@ -178,6 +201,7 @@ const OPTIONS = z.strictObject({
   repo: z.array(z.string()),
   online: z.enum(['', 'images', 'web'], 'expected images or web'),
   hub: mirror,
+  pull: z.array(publicImage),
   cache: scaled(UNITS, '20g'),
   pulls: whole(0, 100_000),
   transfer: scaled(UNITS, '10g'),
@@ -232,7 +256,7 @@ type Settings = Record<string, unknown>;
 
 /** Refuses a level that the driver can't support, and options that would have no effect without a level. */
 function checkOnline({ online, driver, attach }: Options, given: Settings): void {
-  const stray = ['hub', 'cache', 'pulls', 'transfer', 'allow', 'deny'].find(
+  const stray = ['hub', 'pull', 'cache', 'pulls', 'transfer', 'allow', 'deny'].find(
     (name) => name in given,
   );
   if (online === '' && stray) throw new Error(`--${stray} needs --online`);
@@ -276,6 +300,7 @@ export function readOptions(args: readonly string[]): Options {
       ...known,
       attach: MANY,
       repo: MANY,
+      pull: MANY,
       allow: MANY,
       deny: MANY,
       'attach-write': SWITCH,
@@ -300,6 +325,7 @@ export function readOptions(args: readonly string[]): Options {
   const unset = {
     attach: [],
     repo: [],
+    pull: [],
     allow: [],
     deny: [],
     'attach-write': false,

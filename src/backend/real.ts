@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { attach } from './attach/main';
 import { ROOT_RISK } from './containers/driver';
 import { prepareDockerHost } from './containers/prepare';
-import { logFault, logUncaughtErrors } from './faults';
+import { logFault, logUncaughtErrors, logged } from './faults';
 import { checkHost, checkVisitor, type HostCheck } from './host-check';
 import { install } from './install';
 import { checkUpstream, openDialer } from './online/check';
@@ -174,10 +174,8 @@ async function offerClusters(
 async function checkOnline(options: Options, dialer: Dialer): Promise<HostCheck> {
   const share = options.driver === 'local' ? await measureDisk(options) : undefined;
   const { missing = [], notes = [] } = options.check
-    ? await checkUpstream(dialer, options.hub)
+    ? await checkUpstream(dialer, options, console.log)
     : {};
-  if (options.check && missing.length + notes.length === 0)
-    console.log(`A test pull from ${options.hub || 'Docker Hub'} worked.`);
   return { missing, notes: [...notes, ...adviceOnDisk(options.disk, share?.bytes)] };
 }
 
@@ -233,7 +231,7 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
     console.log(`Deleted ${countOf(count)}.`);
     process.exit(0);
   }
-  const { clusters } = offer;
+  const clusters: Clusters = offer.clusters;
   const setup = { options: offer.options, page: PAGE, access, clusters, audit };
   const server = await startHttpServer(setup);
   logUncaughtErrors();
@@ -248,18 +246,8 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
     log: console.log,
   });
   const { port } = server.server.address() as AddressInfo;
-  const own = `${options.cert === '' ? 'http' : 'https'}://${reachableName(options.listen)}:${port}`;
-  const link = `${options.public || own}/?join=`;
-  console.log(`Drydock with real engines is ready.`);
-  if (options.online) console.log(`Experimental: ${REACH[options.online]}`);
-  if (options['attach-write'])
-    console.log(
-      'Warning: anyone with the second link has root access to every node of this swarm.',
-    );
-  const closed = "each student has a personal link, listed under Class on the teacher's page";
-  console.log(`For a class:  ${roster.open.isOpen ? link + access.tokens.student : closed}`);
-  console.log(`For you:      ${link}${access.tokens.teacher}`);
-  console.log(visits ? 'Press Ctrl-C to stop. The swarm keeps running.' : adviceFor(offer.options));
+  announce(offer.options, port, roster, access);
+  clusters.gateway?.preloads.run(console.log).catch(logged('--pull'));
   const ending = await stopped;
   try {
     // When deleting clusters, don't close the server first: pages must hear of the deletion before they are
@@ -272,6 +260,25 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
     logFault('end', error);
     process.exit(1);
   }
+}
+
+function announce(options: Options, port: number, roster: Roster, access: Access): void {
+  const own = `${options.cert === '' ? 'http' : 'https'}://${reachableName(options.listen)}:${port}`;
+  const link = `${options.public || own}/?join=`;
+  console.log(`Drydock with real engines is ready.`);
+  if (options.online) console.log(`Experimental: ${REACH[options.online]}`);
+  if (options['attach-write'])
+    console.log(
+      'Warning: anyone with the second link has root access to every node of this swarm.',
+    );
+  const closed = "each student has a personal link, listed under Class on the teacher's page";
+  console.log(`For a class:  ${roster.open.isOpen ? link + access.tokens.student : closed}`);
+  console.log(`For you:      ${link}${access.tokens.teacher}`);
+  console.log(
+    options.attach.length > 0
+      ? 'Press Ctrl-C to stop. The swarm keeps running.'
+      : adviceFor(options),
+  );
 }
 
 const REACH = {

@@ -4,7 +4,9 @@ export type {
   ClassList,
   ClassOnline,
   ClassRoster,
+  HubPulls,
   ListedStudent,
+  Preload,
   RefusedName,
   StudentTerms,
 } from './protocol/class-list';

@@ -34,6 +34,7 @@ const NAMES = [
 ];
 const KEY = `${SERVERS}/tls.key`;
 const CHALLENGE = 'Bearer realm="https://auth.test/",service="hub"';
+const LIMIT = { 'ratelimit-limit': '100;w=21600', 'ratelimit-remaining': '76;w=21600' };
 const REGISTRY = {
   version: '0.1',
   log: { level: 'error' },
@@ -84,10 +85,12 @@ function answer(asked: IncomingMessage, response: ServerResponse): unknown {
     return response.end(JSON.stringify({ token: tokenFor(searchParams.get('scope') ?? '') }));
   if (REGISTRIES.includes(host)) {
     const onward = request({ host: '127.0.0.1', port: 5000, method, path, headers }, (got) =>
-      got.pipe(response.writeHead(got.statusCode ?? 502, got.headers)),
+      got.pipe(response.writeHead(got.statusCode ?? 502, { ...got.headers, ...LIMIT })),
     );
     return asked.pipe(onward).on('error', () => response.destroy());
   }
+  if (pathname === '/moved')
+    return response.writeHead(302, { Location: searchParams.get('to')! }).end();
   // A CDN's signed URLs fail if the registry's token comes along.
   if (headers.authorization) return response.writeHead(400).end();
   const file = `${SERVERS}/${host}${pathname}`;

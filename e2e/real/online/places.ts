@@ -14,5 +14,5 @@ export const REQUESTS = `${SERVERS}/requests`;
  * stall halfway. With `cut`, their connections break there, unless the request resumes a download.
  */
 export const FAULT = `${SERVERS}/fault`;
-/** A layer of 1 GB, for the benchmark. Its digest is in `big.id`. */
+/** A layer of 1 GB. Its digest is in `big.id`. */
 export const BIG = `${PREPARED}/big`;

@@ -16,6 +16,7 @@ const NAMES_PORT = 53;
 const NOBODY = '65534';
 /** The maximum number of concurrent connections from outside to one session's nodes. */
 const DIALLED_MAX = 32;
+const PORT_SHIFT = 10_000;
 
 /** A listener on a port of a cluster's LAN. */
 export interface PortListener {
@@ -54,6 +55,27 @@ export interface Reach {
 function hardwareAddress(address: string): string {
   const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
   return ['02', 'dd', ...bytes].join(':');
+}
+
+/**
+ * Rules that move a range's port, because a socket for all addresses can't share its port with the Hub's. NAT
+ * would do too, but then the kernel would track every connection between the nodes.
+ */
+function portShift(range: string, port: number): string {
+  const shifted = port + PORT_SHIFT;
+  return `table ip drydock_${port}
+delete table ip drydock_${port}
+table ip drydock_${port} {
+  chain requests {
+    type filter hook prerouting priority raw;
+    ip daddr ${range} tcp dport ${port} tcp dport set ${shifted}
+  }
+  chain replies {
+    type filter hook output priority raw;
+    ip saddr ${range} tcp sport ${shifted} tcp sport set ${port}
+  }
+}
+`;
 }
 
 export class Lan {
@@ -120,14 +142,18 @@ export class Lan {
     return this.reach.command([...enter, this.reach.nodePath, '-e', script]);
   }
 
-  /** Listens on a port at one of the bridge's addresses. The backend's process handles the connections. */
-  listen(port: number, address = BRIDGE_ADDRESS): Promise<PortListener> {
-    return this.reach.listen(this.pid, port, address);
+  /** Listens on a port at the bridge's address. The backend's process handles the connections. */
+  listen(port: number): Promise<PortListener> {
+    return this.reach.listen(this.pid, port, BRIDGE_ADDRESS);
   }
 
-  /** Gives the bridge another address. Nodes reach it, because their default route has no gateway. */
-  async addAddress(address: string): Promise<void> {
-    await this.ip(`addr replace ${address}/32 dev lan`);
+  /** Listens on a port at every address of a range. Nodes reach it, because their default route has no gateway. */
+  async listenInRange(range: string, port: number): Promise<PortListener> {
+    await this.ip(`route replace local ${range} dev lo`);
+    // The namespace inherits this setting from the host, and the bridge must answer ARP for the whole range.
+    await this.change(['sh', '-c', 'echo 0 | tee /proc/sys/net/ipv4/conf/*/arp_ignore']);
+    await this.change(['nft', '-f', '-'], portShift(range, port));
+    return this.reach.listen(this.pid, port + PORT_SHIFT, '0.0.0.0');
   }
 
   /** Serves DNS at the bridge's address until the returned socket is closed. */

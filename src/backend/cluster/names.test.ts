@@ -4,7 +4,10 @@ import { once } from 'node:events';
 import { expect, it, onTestFinished } from 'vitest';
 import { answerName } from './names';
 
+const asked: string[] = [];
+
 function addressOf(name: string) {
+  asked.push(name);
   if (name === 'slow.test') return Promise.reject(new Error('timed out'));
   return name === 'node1' ? '192.168.0.11' : undefined;
 }
@@ -24,6 +27,9 @@ it("resolves the nodes for a real resolver, and reports that other names don't e
   await expect(resolver.resolve6('node1')).rejects.toThrow('ENODATA');
   await expect(resolver.resolve4('cache')).rejects.toThrow('ENOTFOUND');
   await expect(resolver.resolve4('slow.test')).rejects.toThrow('ESERVFAIL');
+  // apt asks this before each download, which must not count as a refused name.
+  await expect(resolver.resolveSrv('_http._tcp.a.test')).rejects.toThrow('ENOTFOUND');
+  expect(asked).not.toContain('_http._tcp.a.test');
 });
 
 it('ignores truncated packets and responses', async () => {

@@ -13,6 +13,7 @@ const WANTS_RECURSION = 0x0100;
 const SERVER_FAILURE = 2;
 const NO_SUCH_NAME = 3;
 const TYPE_A = 1;
+const TYPE_AAAA = 28;
 /**
  * The answer record: a pointer to the question's name, type A, class IN, a TTL of one minute, and four bytes
  * of data.
@@ -34,12 +35,16 @@ export async function answerName(
   }
   const end = at + 5;
   if (packet[at] !== 0 || end > packet.length) return undefined;
+  const name = labels.join('.').toLowerCase();
+  const type = packet.readUInt16BE(at + 1);
+  // A service's record, such as the SRV record _http._tcp.HOST that apt asks for, is no host to look up.
+  const isHost = type === TYPE_A || type === TYPE_AAAA || !name.startsWith('_');
   let code = NO_SUCH_NAME;
-  const address = await Promise.resolve(addressOf(labels.join('.').toLowerCase())).catch(() => {
+  const address = await Promise.resolve(isHost ? addressOf(name) : undefined).catch(() => {
     code = SERVER_FAILURE;
     return undefined;
   });
-  const hasAnswer = address !== undefined && packet.readUInt16BE(at + 1) === TYPE_A;
+  const hasAnswer = address !== undefined && type === TYPE_A;
   const record = hasAnswer ? [...RECORD, ...address.split('.').map(Number)] : [];
   const answer = Buffer.concat([packet.subarray(0, end), Buffer.from(record)]);
   const flags = ANSWER | (packet.readUInt16BE(2) & WANTS_RECURSION);

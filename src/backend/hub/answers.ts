@@ -348,7 +348,7 @@ async function sendRemote({ request, response, what }: Ask, blob: RemoteBlob): P
 /** Whether a manifest is an index without an image that the nodes can run. */
 function isForeignIndex(bytes: Buffer): boolean {
   const read = readManifest(bytes);
-  return read !== undefined && !read.config && !read.native;
+  return read !== undefined && read.isIndex && read.native.length === 0;
 }
 
 /** The digests of the blobs that a manifest requires, or of the manifests in a manifest list. */

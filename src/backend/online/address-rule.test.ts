@@ -53,3 +53,28 @@ it('takes only names with a dot for host names, and matches whole labels', () =>
     words('a.test x.b.test y.x.b.test'),
   );
 });
+
+it('judges a NAT64 address by the IPv4 address inside it', () => {
+  const rule = { own: ['198.51.100.1', '64:ff9b::198.51.100.3'], deny: ['203.0.113.0/24'] };
+  const inner = words(`
+    198.51.100.7 192.0.2.0 1.0.0.0 0.0.0.0 0.0.0.1 10.0.0.0 127.0.0.1 169.254.169.254 192.168.0.1
+    224.0.0.1 198.51.100.1 198.51.100.3 203.0.113.9`);
+  const whys = inner.map((address) => refusalOf(`64:ff9b::${address}`, rule));
+  expect(whys).toEqual(inner.map((address) => refusalOf(address, rule)));
+  expect(whys.map(Boolean)).toEqual(inner.map((_, i) => i > 2));
+  expect(refusalOf('0064:FF9B:0:0:0:0:7f00:1', NONE)).toBe("its address isn't public");
+  expect(refusalOf('64:ff9b:1::c633:6407', NONE)).toBe("its address isn't public");
+  expect(refusalOf('64:ff9b::c633:6407', { own: [], deny: ['64:ff9b::/96'] })).toContain('--deny');
+});
+
+it("lets a mirror's redirect reach private ranges, and nothing else that isn't public", () => {
+  const rule = { own: ['10.0.0.1'], deny: ['10.9.0.0/16'], mayBePrivate: true };
+  for (const address of withMapped(words('10.0.0.2 172.16.0.1 192.168.1.1 100.64.0.1 fd12::1')))
+    expect(refusalOf(address, rule), address).toBeUndefined();
+  const refused = words(`
+    0.0.0.0 127.0.0.1 127.9.9.9 169.254.0.1 169.254.169.254 168.63.129.16 100.100.100.200 192.0.0.192
+    198.18.0.1 224.0.0.1 :: ::1 fe80::1 fd00:ec2::254 fd20:ce::254 64:ff9b::127.0.0.1 2002:7f00:1::1
+    64:ff9b::169.254.169.254 10.0.0.1 10.9.0.1`);
+  for (const address of withMapped(refused))
+    expect(refusalOf(address, rule), address).toBeDefined();
+});

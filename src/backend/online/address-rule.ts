@@ -55,19 +55,40 @@ const NOT_GLOBAL = [
   '168.63.129.16',
 ];
 
+/** The ranges of a school's own network. */
+const PRIVATE = ['10.0.0.0/8', '100.64.0.0/10', '172.16.0.0/12', '192.168.0.0/16', 'fc00::/7'];
+/** Clouds serve a virtual machine's credentials at these addresses, which lie in those ranges. */
+const METADATA = ['100.100.100.200', 'fd00:ec2::/32', 'fd20:ce::254'];
+
+/** The IPv4 address that a NAT64 gateway would connect to (RFC 6052); undefined for other addresses. */
+function behindNat64(address: string): string | undefined {
+  if (!isInRanges(address, ['64:ff9b::/96'])) return undefined;
+  const groups = new URL(`http://[${address}]`).hostname.slice(1, -1).split(':').slice(-2);
+  const words = groups.map((group) => Number.parseInt(group || '0', 16));
+  return words.flatMap((word) => [word >> 8, word & 255]).join('.');
+}
+
 export interface AddressRule {
   /** The server's addresses, including those of its public name. */
   readonly own: readonly string[];
   /** The ranges of `--deny`. */
   readonly deny: readonly string[];
+  /** For a redirect from the operator's mirror, whose storage may be on the same network. */
+  readonly mayBePrivate?: boolean;
 }
 
 /** Says why an address is refused; undefined if it is allowed. */
-export function refusalOf(address: string, { own, deny }: AddressRule): string | undefined {
-  if (!isInRanges(address, UNICAST) || isInRanges(address, NOT_GLOBAL))
+export function refusalOf(address: string, rule: AddressRule): string | undefined {
+  const target = behindNat64(address) ?? address;
+  const isIn = (ranges: readonly string[]) => isInRanges(target, ranges);
+  const isPublic = isIn(UNICAST) && !isIn(NOT_GLOBAL);
+  if (!isPublic && !(rule.mayBePrivate && isIn(PRIVATE) && !isIn(METADATA)))
     return english`its address isn't public`;
-  if (isInRanges(address, own)) return english`its address is this server's`;
-  return isInRanges(address, deny) ? english`--deny lists its address` : undefined;
+  // With DNS64, the public name has addresses of both forms.
+  if (isIn(rule.own.map((each) => behindNat64(each) ?? each)))
+    return english`its address is this server's`;
+  const isDenied = isIn(rule.deny) || isInRanges(address, rule.deny);
+  return isDenied ? english`--deny lists its address` : undefined;
 }
 
 /** Whether this is a lowercase name with a dot. The last label starts with a letter, so no address passes. */

@@ -1,5 +1,4 @@
 /** The host checks of `--online`, and the dialer for the host's own network. */
-import { createHash } from 'node:crypto';
 import { messageOf } from '../faults';
 import type { HostCheck } from '../host-check';
 import { isAbsence } from '../hub/refusal';
@@ -7,13 +6,13 @@ import type { Options } from '../options';
 import type { Dialer } from './dialer';
 import { wrongDigest } from './download';
 import { dialerFor } from './gateway';
-import { readManifest } from './manifests';
+import { digestOf, readManifest } from './manifests';
+import { partsOf, whyNotPulled } from './preloads';
 import { proxyOf, type Proxy } from './proxy';
 import { digestOfTag } from './pull-through';
-import { DOCKER_HUB, Upstream, bodyOf } from './upstream';
+import { DOCKER_HUB, TEST_IMAGE, Upstream, bodyOf } from './upstream';
 import { hostWire, type Wire } from './wire';
 
-const TEST_IMAGE = 'library/hello-world';
 
 /** Returns the dialer for these options. Throws if they can't work with the host's proxy and DNS. */
 export async function openDialer(
@@ -36,30 +35,53 @@ export async function openDialer(
 }
 
 /** Pulls the smallest official image's configuration, which takes a token and a redirect as a layer does. */
-export async function checkUpstream(dialer: Dialer, mirror: string): Promise<HostCheck> {
-  const upstream = new Upstream(dialer, mirror);
+async function pullTestImage(upstream: Upstream): Promise<void> {
   const get = async (kind: string, digest: string) => {
     const bytes = await bodyOf(await upstream.ask('GET', TEST_IMAGE, `${kind}/${digest}`));
-    if (`sha256:${createHash('sha256').update(bytes).digest('hex')}` === digest) return bytes;
+    if (digestOf(bytes) === digest) return bytes;
     throw wrongDigest(digest);
   };
-  const where = mirror || DOCKER_HUB;
+  const digest = await digestOfTag(upstream, TEST_IMAGE, 'latest');
+  const top = readManifest(await get('manifests', digest));
+  const [native] = top?.native ?? [];
+  const [config] = (native ? readManifest(await get('manifests', native)) : top)?.blobs ?? [];
+  if (!config) throw new Error("it has no image for this host's platform");
+  await get('blobs', config);
+}
+
+/** Tests a pull, looks for the images of `--pull` without downloading them, and reports the remaining pulls. */
+export async function checkUpstream(
+  dialer: Dialer,
+  { hub, pull }: Options,
+  say: (line: string) => void,
+): Promise<HostCheck> {
+  const upstream = new Upstream(dialer, hub);
+  const where = hub || 'Docker Hub';
+  const missing: string[] = [];
+  const notes: string[] = [];
   try {
-    const digest = await digestOfTag(upstream, TEST_IMAGE, 'latest');
-    const top = readManifest(await get('manifests', digest));
-    const image = top?.native ? readManifest(await get('manifests', top.native)) : top;
-    if (!image?.config) throw new Error("it has no image for this host's platform");
-    await get('blobs', image.config);
-    return { missing: [], notes: [] };
+    await pullTestImage(upstream);
+    say(`A test pull from ${where} worked.`);
   } catch (error) {
-    if (mirror !== '' && isAbsence(error))
-      return {
-        missing: [],
-        notes: [`${where} answers, but doesn't offer hello-world without a login.`],
-      };
-    return {
-      missing: [`Could not pull hello-world from ${where}: ${messageOf(error)}`],
-      notes: [],
-    };
+    if (hub !== '' && isAbsence(error))
+      notes.push(`${where} answers, but doesn't offer hello-world without a login.`);
+    else missing.push(`Could not pull hello-world from ${where}: ${messageOf(error)}`);
   }
+  for (const image of missing.length === 0 ? pull : []) {
+    const [repository, what] = partsOf(image);
+    await upstream.ask('HEAD', repository, `manifests/${what}`).then(
+      (response) => {
+        response.destroy();
+        say(`${where} has ${image}. The server pulls it when it starts without --check.`);
+      },
+      (error: unknown) => missing.push(`--pull ${image}: ${whyNotPulled(error)}`),
+    );
+  }
+  const { pulls } = upstream;
+  if (pulls)
+    say(
+      `Pulls left at ${where}: ${pulls.left} of ${pulls.limit} per ${pulls.hours} h, ` +
+        "shared by all computers with this host's public address.",
+    );
+  return { missing, notes };
 }

@@ -5,7 +5,6 @@
 import { createHash } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { closeSync, fsync, openSync, read, rmSync, writeFile } from 'node:fs';
-import type { IncomingMessage } from 'node:http';
 import type { Writable } from 'node:stream';
 import { promisify } from 'node:util';
 import { messageOf } from '../faults';
@@ -69,7 +68,6 @@ export function cachedBlob(cache: Cache, digest: string): RemoteBlob | undefined
 }
 
 export class Download implements RemoteBlob {
-  readonly size: number | undefined;
   /** Resolves once the blob is in the cache. */
   readonly done: Promise<void>;
   private readonly news = new EventEmitter().setMaxListeners(0);
@@ -81,14 +79,13 @@ export class Download implements RemoteBlob {
   /** Throws if the cache or the budget has no room for the announced size. */
   constructor(
     private readonly digest: string,
-    response: IncomingMessage,
+    readonly size: number | undefined,
+    source: AsyncIterable<Buffer>,
     private readonly cache: Cache,
     private readonly budget: Budget,
   ) {
-    const length = response.headers['content-length'];
-    this.size = length === undefined ? undefined : Number(length);
-    this.claim(this.size ?? 0);
-    this.done = this.store(response);
+    this.claim(size ?? 0);
+    this.done = this.store(source);
   }
 
   async send(to: Writable, start: number): Promise<void> {
@@ -115,14 +112,14 @@ export class Download implements RemoteBlob {
     this.claimed = total;
   }
 
-  private async store(response: IncomingMessage): Promise<void> {
+  private async store(source: AsyncIterable<Buffer>): Promise<void> {
     const { cache, digest } = this;
     const path = cache.pathOf(digest, 'partial');
     const hash = createHash('sha256');
     let file: number | undefined;
     try {
       file = openSync(path, 'w');
-      for await (const bytes of response as AsyncIterable<Buffer>) {
+      for await (const bytes of source) {
         this.claim(this.written + bytes.length);
         hash.update(bytes);
         await promisify(writeFile)(file, bytes);
@@ -134,7 +131,6 @@ export class Download implements RemoteBlob {
       cache.admit(digest, this.written);
       this.outcome = 'verified';
     } catch (error) {
-      response.destroy();
       this.outcome = refusalFor(error);
       rmSync(path, { force: true });
       throw this.outcome;

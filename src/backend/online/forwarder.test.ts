@@ -9,10 +9,10 @@ import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { LoopbackNetwork, listen } from '../../testing/real/loopback-network';
 import { BRIDGE_ADDRESS } from '../cluster/lan';
+import { isInRanges } from './address-rule';
 import { openDialer } from './check';
 import { HEAD_MAX_BYTES, httpHost, tlsName } from './heads';
 import { proxyOf } from './proxy';
-import { FORWARDER_ADDRESS } from './uplink';
 
 const FUZZ = { seed: 1, numRuns: 2000 };
 const PROXY = { HTTPS_PROXY: 'http://me:p%40ss@proxy.test:3128', NO_PROXY: '.direct.test' };
@@ -38,8 +38,7 @@ async function open(flags = '', env = {}) {
   const uplink = gateway.uplink('ann', () => user.isKnown);
   const ports = new Map<number, number>();
   await uplink.open({
-    addAddress: () => Promise.resolve(),
-    listen: async (port) => {
+    listenInRange: async (_range, port) => {
       const server = createServer();
       ports.set(port, await listen(server));
       return server;
@@ -59,7 +58,7 @@ it('connects by name to the address that it checked, and logs each host once', a
   expect(await send(443, hello)).toEqual(hello);
   expect([network.resolved, network.dialed]).toEqual([['a.test'], ['198.51.100.7:443']]);
   expect(await http('A.test:80')).toBe(get('A.test:80'));
-  expect(await uplink.addressOf('a.test')).toBe(FORWARDER_ADDRESS);
+  expect(await uplink.addressOf('a.test')).toBeDefined();
   network.names.set('a.test', ['203.0.113.9']);
   expect(await http('a.test')).toMatch(/403 Forbidden.*a.test is refused/s);
   expect([...(await send(443, hello))]).toEqual([21, 3, 3, 0, 2, 2, 49]);
@@ -94,6 +93,19 @@ it("refuses the class link, unlisted names, Docker Hub's names and names without
   expect(await http('x.b.test')).toBe(get('x.b.test'));
 });
 
+it('gives each name its own address, so that wget opens a new connection after a redirect', async () => {
+  const names = Array.from({ length: 50 }, (_, i) => `host${i}.test`);
+  const addresses = async () => {
+    const { network, uplink } = await open();
+    for (const name of names) network.names.set(name, ['198.51.100.7']);
+    return Promise.all(names.map((name) => uplink.addressOf(name)));
+  };
+  const first = await addresses();
+  expect(new Set(first).size).toBe(names.length);
+  expect(first.filter((address) => !isInRanges(address!, ['198.18.0.0/15']))).toEqual([]);
+  expect(await addresses()).toEqual(first);
+});
+
 it('gives the dialer the addresses of the server and of --public', async () => {
   const { network, http } = await open('--public https://class.test');
   network.names.set('class.test', ['198.51.100.7']).set('own.test', ['198.51.100.1']);
@@ -121,7 +133,7 @@ it('limits the connections and the bytes of a cluster', async () => {
   expect(await http('a.test')).toContain('--transfer');
 });
 
-it('gives a proxy the checked address, and a name only if --allow lists it', async () => {
+it('goes through a proxy with its login, and needs --allow if only the proxy resolves names', async () => {
   const { network, options, echo, http } = await open('--allow *.test', PROXY);
   const asked: string[] = [];
   const proxy = createHttpServer().on('connect', ({ url, headers }, line: Socket) => {
@@ -133,7 +145,7 @@ it('gives a proxy the checked address, and a name only if --allow lists it', asy
   network.ports.set('proxy.test:3128', await listen(proxy));
   for (const name of ['a.test', 'inside.test', 'x.direct.test'])
     expect(await http(name)).toBe(get(name));
-  expect(asked).toEqual(['198.51.100.7:80 me:p@ss', 'inside.test:80 me:p@ss']);
+  expect(asked).toEqual(['a.test:80 me:p@ss', 'inside.test:80 me:p@ss']);
   expect(await http('blocked.test')).toMatch(/502.*with status 403/s);
   const unlisted = { ...options, allow: [] };
   await expect(openDialer(unlisted, network, proxyOf(PROXY))).rejects.toThrow('--allow');

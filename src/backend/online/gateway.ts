@@ -6,22 +6,30 @@ import type { Remote } from '../hub/remote';
 import type { Options } from '../options';
 import { Budget, OverBudget, PERIOD_MS } from './budget';
 import { Dialer, Refused } from './dialer';
+import { Preloads } from './preloads';
 import type { Proxy } from './proxy';
 import { PullThrough } from './pull-through';
 import { Recent } from './recent';
 import { Uplink } from './uplink';
-import { Upstream } from './upstream';
+import { TEST_IMAGE, Upstream } from './upstream';
 import type { Wire } from './wire';
 
 const REFUSED_MAX = 50;
 /** The most refusals that one user adds to the audit log in a period, so that nobody can flood it. */
 const LOGGED_MAX = 1000;
+/** The hosts to which Docker Hub has redirected layers (docker/docs, allow-list.md). */
+const LAYER_HOSTS = [
+  'production.cloudfront.docker.com',
+  'production.cloudflare.docker.com',
+  'docker-images-prod.6aa30f8b08e16409b46e0173d6de2f56.r2.cloudflarestorage.com',
+];
+const PULLS_MS = 5 * 60_000;
 
 export const cacheFolder = (state: string): string => join(state, 'cache');
 
 export function dialerFor(options: Options, wire: Wire, proxy: Proxy | undefined): Dialer {
-  const unchecked = [...options.allow, ...HUB_NAMES];
-  return new Dialer(wire, { deny: options.deny, publicOrigin: options.public, proxy, unchecked });
+  const trusted = [...options.allow, ...HUB_NAMES, ...LAYER_HOSTS];
+  return new Dialer(wire, { deny: options.deny, publicOrigin: options.public, proxy, trusted });
 }
 
 /** What is remembered about a user. It outlives their cluster, so a new cluster brings no new budget. */
@@ -34,7 +42,9 @@ interface Account {
 
 export class Gateway {
   readonly images: PullThrough;
+  readonly preloads: Preloads;
   refusals = 0;
+  private pullsUntil = 0;
   private readonly accounts = new Recent<Account>(4 * PERIOD_MS, 10_000);
   private readonly refused = new Recent<RefusedName>(PERIOD_MS, REFUSED_MAX);
 
@@ -42,9 +52,10 @@ export class Gateway {
     private readonly options: Options,
     private readonly dialer: Dialer,
     private readonly note: (member: string, what: string, about: string) => void,
-    upstream = new Upstream(dialer, options.hub),
+    private readonly upstream = new Upstream(dialer, options.hub),
   ) {
     this.images = new PullThrough(cacheFolder(options.state), options.cache, upstream);
+    this.preloads = new Preloads(this.images, options.pull);
   }
 
   /** `isKnown` is true for a teacher, and for a student with a personal link. */
@@ -59,8 +70,22 @@ export class Gateway {
       cacheBytes: cache.bytes,
       cacheLimitBytes: cache.limitBytes,
       problem,
+      pulls: this.upstream.pulls,
+      preloads: this.preloads.list,
       refused: [...this.refused.values()],
     };
+  }
+
+  /** The status for Class. Others at the school spend the same pulls, so it also asks for them, which is free. */
+  watch(): ClassOnline {
+    if (Date.now() >= this.pullsUntil) {
+      this.pullsUntil = Date.now() + PULLS_MS;
+      this.upstream
+        .ask('HEAD', TEST_IMAGE, 'manifests/latest')
+        .then((response) => response.destroy())
+        .catch(() => undefined);
+    }
+    return this.status;
   }
 
   uplink(member: string, isKnown: () => boolean): Uplink {

@@ -9,12 +9,15 @@ import type { Wire } from './wire';
 
 export interface Proxy {
   readonly url: URL;
-  /** The domains and ranges that are reached directly. */
+  /** The domains and ranges that are reached directly. An entry may end in a port. */
   readonly except: readonly string[];
 }
 
 export const PROXY_VARIABLES = ['HTTPS_PROXY', 'https_proxy', 'NO_PROXY', 'no_proxy'] as const;
 const TUNNEL_MS = 10_000;
+
+/** The proxy's own rules don't let a host through. */
+export class ProxyRefusal extends Error {}
 
 export function proxyOf(env: NodeJS.ProcessEnv): Proxy | undefined {
   const [upper, lower, upperExcept, lowerExcept] = PROXY_VARIABLES.map((name) => env[name]);
@@ -29,9 +32,14 @@ export function proxyOf(env: NodeJS.ProcessEnv): Proxy | undefined {
   return { url: new URL(text), except: except.map((each) => each.replace(/^\*?\./, '')) };
 }
 
-export function isExcepted(host: string, { except }: Proxy): boolean {
-  const isBelow = (domain: string) => domain === '*' || `.${host}`.endsWith(`.${domain}`);
-  return except.some(isBelow) || isInRanges(host, except);
+/** Without `port`, only an entry for all ports matches. */
+export function isExcepted(host: string, port: number | undefined, { except }: Proxy): boolean {
+  return except.some((entry) => {
+    const [, name = entry, only] = /^(\[.*\]|[^:]*):(\d+)$/.exec(entry) ?? [];
+    if (only !== undefined && Number(only) !== port) return false;
+    const bare = name.replace(/^\[|\]$/g, '');
+    return bare === '*' || `.${host}`.endsWith(`.${bare}`) || isInRanges(host, [bare]);
+  });
 }
 
 /** A URL's host, without an IPv6 address's brackets, and its port. */
@@ -60,5 +68,6 @@ export async function tunnel(wire: Wire, { url }: Proxy, host: string, port: num
     return socket;
   }
   socket.destroy();
-  throw new Error(`the proxy answered CONNECT ${path} with status ${statusCode}`);
+  const why = `the proxy answered CONNECT ${path} with status ${statusCode}`;
+  throw statusCode === 403 ? new ProxyRefusal(why) : new Error(why);
 }

@@ -1,141 +1,11 @@
 /** The image cache, as engines see it through their clusters' Hubs. Upstream has a token server and a CDN. */
-import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, readdirSync } from 'node:fs';
-import { createServer, type ServerResponse } from 'node:http';
+import { readdirSync } from 'node:fs';
+import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
-import { LoopbackNetwork, listen } from '../../testing/real/loopback-network';
-import { Accounts } from '../hub/accounts';
-import { Answers } from '../hub/answers';
-import { Store } from '../hub/store';
+import { expect, it } from 'vitest';
+import { FLAGS, World, imageOf, indexOf, pass, status } from '../../testing/real/mock-hub';
 import { checkUpstream } from './check';
-
-const FLAGS = '--online images --hub http://mirror.test';
-const digestOf = (text: string) => `sha256:${createHash('sha256').update(text).digest('hex')}`;
-const imageOf = (layer: string) =>
-  JSON.stringify({ schemaVersion: 2, config: { digest: digestOf(layer) }, layers: [] });
-const indexOf = (layer: string) =>
-  JSON.stringify({
-    schemaVersion: 2,
-    manifests: ['amd64', 'arm64'].map((architecture) => ({
-      digest: digestOf(imageOf(layer)),
-      platform: { os: 'linux', architecture },
-    })),
-  });
-
-function pass(minutes: number): void {
-  vi.setSystemTime(Date.now() + minutes * 60_000);
-  onTestFinished(() => void vi.useRealTimers());
-}
-
-class World {
-  readonly network = new LoopbackNetwork();
-  readonly requests: string[] = [];
-  readonly contents = new Map<string, string>();
-  readonly tags = new Map<string, string>();
-  /** Answers in upstream's place. It returns false to leave a request to upstream. */
-  fault: (path: string, response: ServerResponse) => unknown = () => false;
-
-  static async open(): Promise<World> {
-    const world = new World();
-    const server = createServer(({ method, url = '', headers }, response) => {
-      const { host, authorization = '' } = headers;
-      world.requests.push(`${method} ${host}${url} ${authorization}`.trim());
-      if (world.fault(`${host}${url}`, response) === false)
-        world.answer(`${host}${url}`, authorization, response);
-    });
-    const port = await listen(server);
-    world.network.names.set('auth.test', ['198.51.100.2']).set('cdn.test', ['198.51.100.3']);
-    for (const host of ['mirror.test', '198.51.100.2', '198.51.100.3'])
-      world.network.ports.set(`${host}:80`, port);
-    return world;
-  }
-
-  private answer(url: string, authorization: string, response: ServerResponse) {
-    if (url.startsWith('auth.test')) return response.end('{"token": "anonymous"}');
-    if (url.startsWith('cdn.test')) return response.end(this.contents.get(url.slice(9)));
-    const [, repository = '', kind, what = ''] = /v2\/(.+)\/(\w+)\/(.+)/.exec(url) ?? [];
-    const challenge = { 'WWW-Authenticate': 'Bearer realm="http://auth.test/",service="hub"' };
-    if (authorization !== 'Bearer anonymous' || repository.includes('private'))
-      return response.writeHead(401, challenge).end();
-    if (kind === 'tags') return response.end('{"tags": ["upstream"]}');
-    const digest = this.tags.get(`${repository}:${what}`) ?? what;
-    if (!this.contents.has(digest)) return response.writeHead(404).end();
-    if (kind === 'blobs')
-      return response.writeHead(307, { Location: `http://cdn.test/${digest}` }).end();
-    return response.setHeader('Docker-Content-Digest', digest).end(this.contents.get(digest));
-  }
-
-  publish(name: string, layer: string): void {
-    for (const text of [layer, imageOf(layer), indexOf(layer)])
-      this.contents.set(digestOf(text), text);
-    this.tags.set(name, digestOf(indexOf(layer)));
-  }
-
-  count(part: string): number {
-    return this.requests.filter((line) => line.includes(part)).length;
-  }
-
-  /** The cached files, after checking that each one matches its name. */
-  cached(): string[] {
-    const folder = join(this.network.state, 'cache/blobs');
-    return readdirSync(folder).map((name) => {
-      const text = readFileSync(join(folder, name), 'utf8');
-      expect(digestOf(text)).toBe(`sha256:${name}`);
-      return text;
-    });
-  }
-
-  /** Starts a backend. Its built-in images are `names`, of which `loaded` came from `--images`. */
-  backend(
-    flags = '',
-    { names = [] as string[], loaded = [] as string[], patienceMs = 20_000 } = {},
-  ) {
-    const { gateway } = this.network.start(`${FLAGS} ${flags}`, {}, patienceMs);
-    const library = join(this.network.state, 'library');
-    for (const name of names) {
-      const store = new Store(library, [], Infinity);
-      store.putManifest(name, 'latest', Buffer.from(imageOf('built-in')));
-    }
-    const cluster = async (member: string) => {
-      const folder = join(this.network.state, member);
-      mkdirSync(folder, { recursive: true });
-      const accounts = new Accounts(join(folder, 'accounts.json'), undefined);
-      const { images } = gateway.uplink(member, () => false);
-      const answers = new Answers(new Store(folder, [library], 1000), accounts, images, loaded);
-      const port = await listen(createServer((...exchange) => void answers.answer(...exchange)));
-      return engineAt(`http://127.0.0.1:${port}`);
-    };
-    return { gateway, cluster };
-  }
-}
-
-function engineAt(site: string) {
-  const login = { authorization: `Basic ${btoa('alice:secret')}` };
-  const client = (actions: string) => {
-    const address = `${site}/token?scope=repository:a/b:${actions}`;
-    return async (path: string, method = 'GET', body?: string, more = {}) => {
-      const answer = await fetch(address, { headers: login });
-      const { token } = (await answer.json()) as { token: string };
-      const headers = { authorization: `Bearer ${token}`, ...more };
-      return fetch(`${site}/v2/${path}`, { method, headers, ...(body && { body }) });
-    };
-  };
-  const pull = client('pull');
-  /** The body of an answer, or its status line and error message. */
-  const read = async (path: string) => {
-    const answer = await pull(path);
-    const text = await answer.text().catch(() => 'broke off');
-    return answer.ok ? text : `${answer.status} ${answer.statusText} ${text}`;
-  };
-  return {
-    pull,
-    push: client('push,pull'),
-    read,
-    tag: (name: string) => read(`${name}/manifests/latest`),
-    layer: (text: string) => read(`library/a/blobs/${digestOf(text)}`).catch(() => 'broke off'),
-  };
-}
+import { digestOf } from './manifests';
 
 it('downloads a layer once for thirty pulls, and streams it before it is complete', async () => {
   const world = await World.open();
@@ -201,9 +71,6 @@ it('looks at pushes, --images, upstream and built-in images, and keeps pushes in
   expect(world.count('Basic')).toBe(0);
 });
 
-const status = (code: number) => (_: string, response: ServerResponse) =>
-  response.writeHead(code).end();
-
 it.each([
   ['429', status(429), /^429 .*TOOMANYREQUESTS.*You have reached your pull rate limit/],
   ['500', status(500), /^500 Internal Server Error/],
@@ -248,7 +115,7 @@ it.each([
   world.publish('library/a:latest', 'right');
   world.fault = (path, to) => path.startsWith('cdn.test') && send(to);
   const { layer } = await world
-    .backend('', { patienceMs: name === 'a stall' ? 1000 : 20_000 })
+    .backend('', { patienceMs: name === 'a stall' ? 400 : 1500 })
     .cluster('a');
   expect(await layer('right')).toMatch(/broke off|^502/);
   expect(await layer('right')).toMatch(error);
@@ -319,10 +186,28 @@ it.each([
 it('tests the whole way to a layer for --check', async () => {
   const world = await World.open();
   const { options, dialer } = world.network.start(FLAGS);
-  const check = () => checkUpstream(dialer, options.hub);
+  const said: string[] = [];
+  const check = () => checkUpstream(dialer, options, (line) => said.push(line));
   expect((await check()).notes.join()).toContain("doesn't offer hello-world");
   world.publish('library/hello-world:latest', 'hello');
   expect(await check()).toEqual({ missing: [], notes: [] });
+  expect(said.join()).toMatch(/test pull .* worked.*Pulls left .*: 98 of 100 per 6 h/);
   world.network.names.delete('cdn.test');
   expect((await check()).missing.join()).toContain('no such host: cdn.test');
+});
+
+it("counts an attestation apart, so that a cluster's last image is whole", async () => {
+  const world = await World.open();
+  world.publishOfficial('library/a:1', 'layer');
+  expect(await (await world.backend('--pulls 1').cluster('a')).image('library/a:1')).toBe('layer');
+});
+
+it('lists the referrers that a cluster has pushed, and no others', async () => {
+  const { push, read } = await (await World.open()).backend().cluster('a');
+  const subject = digestOf('image');
+  expect(await read(`alice/app/referrers/${subject}`)).toContain('"manifests":[]');
+  const index = JSON.stringify({ schemaVersion: 2, manifests: [], annotations: { by: 'alice' } });
+  await push(`alice/app/manifests/${subject.replace(':', '-')}`, 'PUT', index);
+  expect(await read(`alice/app/referrers/${subject}`)).toBe(index);
+  expect(await read('alice/app/referrers/latest')).toMatch(/^400/);
 });

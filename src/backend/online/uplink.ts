@@ -1,4 +1,5 @@
 /** One cluster's way out under `--online`: public images for its Hub, DNS and the forwarder. */
+import { createHash } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import { english } from '../../lib/base';
 import { BRIDGE_ADDRESS, type Lan } from '../cluster/lan';
@@ -12,10 +13,10 @@ import { WEB_PORTS, forward, type Route } from './forwarder';
 import { Recent } from './recent';
 
 /**
- * The address of every public name, as nodes see it. It is outside the LAN's subnet, because engines treat the
+ * The addresses of public names, as nodes see them. They are outside the LAN's subnet, because engines treat the
  * registries there as insecure, and wouldn't verify their certificates.
  */
-export const FORWARDER_ADDRESS = '198.18.0.1';
+const FORWARDER_RANGE = '198.18.0.0/15';
 /** The names through which a login or a push could reach the real Docker Hub. */
 const DOCKER_NAMES = [
   'docker.io',
@@ -27,6 +28,15 @@ const DOCKER_NAMES = [
 /** Names that are never public, and which the server's resolver needn't hear of. */
 const LOCAL_NAMES = ['*.arpa', '*.internal', '*.local', '*.localhost', '*.localdomain'];
 const ANSWER_MS = 10_000;
+
+/**
+ * A name's own address in that range, because wget and browsers reuse a connection for another name with the
+ * same address. A hash needs no table, and outlasts a restart.
+ */
+function addressFor(name: string): string {
+  const hash = createHash('sha256').update(name).digest();
+  return [198, 18 + (hash[0]! & 1), hash[1]!, 1 + (hash[2]! % 254)].join('.');
+}
 
 export interface UplinkPlan {
   readonly images: Remote;
@@ -55,9 +65,8 @@ export class Uplink {
     this.roots = plan.hasWeb ? plan.dialer.wire.roots : '';
   }
 
-  async open(lan: Pick<Lan, 'addAddress' | 'listen'>): Promise<void> {
+  async open(lan: Pick<Lan, 'listenInRange'>): Promise<void> {
     if (!this.plan.hasWeb) return;
-    await lan.addAddress(FORWARDER_ADDRESS);
     const route: Route = {
       ...this.plan,
       dial: (host, port) => {
@@ -67,7 +76,7 @@ export class Uplink {
       },
     };
     for (const port of WEB_PORTS) {
-      const listener = await lan.listen(port, FORWARDER_ADDRESS);
+      const listener = await lan.listenInRange(FORWARDER_RANGE, port);
       this.opened.add(listener);
       listener.on('connection', (client: Duplex) => {
         const line = { close: () => void client.destroy() };
@@ -102,7 +111,7 @@ export class Uplink {
     try {
       this.admit(name);
       await budget.during(() => dialer.targetsOf(name));
-      return FORWARDER_ADDRESS;
+      return addressFor(name);
     } catch (error) {
       this.plan.failed(name, error);
       if (error instanceof Refused || error instanceof NoSuchHost) return undefined;

@@ -5,18 +5,25 @@
 import { once } from 'node:events';
 import { STATUS_CODES, request, type IncomingMessage } from 'node:http';
 import { z } from 'zod';
+import type { HubPulls } from '../../host';
 import { messageOf } from '../faults';
-import { OwnRefusal, RegistryRefusal, noAccess, rateLimited } from '../hub/refusal';
-import type { Dialer } from './dialer';
-import { endpointOf, secured } from './proxy';
+import { OwnRefusal, RegistryRefusal, noAccess } from '../hub/refusal';
+import { Refused, type Dialer } from './dialer';
+import { ProxyRefusal, endpointOf, secured } from './proxy';
 
 export const DOCKER_HUB = 'https://registry-1.docker.io';
+/** The smallest official image. */
+export const TEST_IMAGE = 'library/hello-world';
 export const TEXT_MAX_BYTES = 4 << 20;
 /** The longest wait for an answer, or for more of its body. containerd gives up on the Hub after 30 seconds. */
 const PATIENCE_MS = 15_000;
 const REDIRECTS_MAX = 5;
 const TOKENS_MAX = 500;
 const REDIRECTS = [301, 302, 303, 307, 308];
+/** Docker Hub's own message advises logging in, which can't help here. */
+const LIMIT =
+  'You have reached your pull rate limit, which everyone on this server shares. ' +
+  'Cached images still work. For others, try again later';
 const ACCEPT = [
   'application/vnd.oci.image.index.v1+json',
   'application/vnd.oci.image.manifest.v1+json',
@@ -32,8 +39,13 @@ const TOKEN = z.union([
 ]);
 const ERRORS = z.object({ errors: z.array(z.object({ code: z.string(), message: z.string() })) });
 
-export const badGateway = (why: string, cause?: unknown): RegistryRefusal =>
-  Object.assign(new OwnRefusal(502, 'UNKNOWN', why), { cause });
+export function badGateway(why: string, cause?: unknown): RegistryRefusal {
+  const refusal = Object.assign(new OwnRefusal(502, 'UNKNOWN', why), { cause });
+  if (cause instanceof Refused || cause instanceof ProxyRefusal) refusal.reason = 'refused-host';
+  return refusal;
+}
+
+const sharedLimit = () => new RegistryRefusal(429, 'TOOMANYREQUESTS', LIMIT);
 
 export async function bodyOf(response: IncomingMessage): Promise<Buffer> {
   const parts: Buffer[] = [];
@@ -55,23 +67,50 @@ export function parseJson<T>(shape: z.ZodType<T>, bytes: Buffer): T | undefined 
   }
 }
 
+/** One request of a chain of redirects. */
+interface Hop {
+  readonly method: string;
+  readonly url: URL;
+  readonly signal: AbortSignal;
+  readonly token?: string | undefined;
+  /** The first byte that is wanted. */
+  readonly start?: number;
+  /** The operator's mirror has redirected to this URL. */
+  readonly isFromMirror?: boolean;
+}
+
 export class Upstream {
   /** Each repository's latest token. It is used until the registry rejects it. */
   private readonly tokens = new Map<string, string>();
+  private readonly mirrorOrigin: string;
+  private allowance: { readonly pulls: HubPulls; readonly until: number } | undefined;
 
   /** `mirror` is the URL of `--hub`, or ''. */
   constructor(
     private readonly dialer: Dialer,
     private readonly mirror: string,
-    private readonly patienceMs = PATIENCE_MS,
-  ) {}
+    readonly patienceMs = PATIENCE_MS,
+  ) {
+    this.mirrorOrigin = mirror && new URL(mirror).origin;
+  }
 
-  /** Resolves to an answer with status 200, or rejects with the `RegistryRefusal` to pass on. */
-  async ask(method: 'GET' | 'HEAD', repository: string, path: string): Promise<IncomingMessage> {
-    const url = new URL(`/v2/${repository}/${path}`, this.mirror || DOCKER_HUB);
+  /** What upstream last said about its pull limit; undefined if it hasn't within the limit's period. */
+  get pulls(): HubPulls | undefined {
+    return this.allowance && Date.now() < this.allowance.until ? this.allowance.pulls : undefined;
+  }
+
+  /** Resolves to an answer with the content, or rejects with the `RegistryRefusal` to pass on. */
+  async ask(
+    method: 'GET' | 'HEAD',
+    repository: string,
+    path: string,
+    start = 0,
+  ): Promise<IncomingMessage> {
+    const url = new URL(`${this.mirror || DOCKER_HUB}/v2/${repository}/${path}`);
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(), this.patienceMs);
-    const send = () => this.follow(method, url, late.signal, this.tokens.get(repository));
+    const send = () =>
+      this.follow({ method, url, start, signal: late.signal, token: this.tokens.get(repository) });
     try {
       let response = await send();
       const challenge = response.headers['www-authenticate'] ?? '';
@@ -80,7 +119,8 @@ export class Upstream {
         await this.renewToken(repository, challenge, late.signal);
         response = await send();
       }
-      return await accepted(response);
+      this.notePulls(response);
+      return response.statusCode === 206 && start > 0 ? response : await accepted(response);
     } catch (error) {
       if (error instanceof RegistryRefusal) throw error;
       const why = late.signal.aborted ? 'no answer in time' : messageOf(error);
@@ -90,37 +130,66 @@ export class Upstream {
     }
   }
 
+  /** Docker Hub sends these headers with manifests, as in `ratelimit-remaining: 76;w=21600`. */
+  private notePulls({ headers, statusCode }: IncomingMessage): void {
+    const [, left, seconds] = /^(\d+);w=(\d+)/.exec(String(headers['ratelimit-remaining'])) ?? [];
+    const limit = Number.parseInt(String(headers['ratelimit-limit']), 10);
+    if (left !== undefined && limit >= 0) {
+      const pulls = { left: Number(left), limit, hours: Number(seconds) / 3600 };
+      this.allowance = { pulls, until: Date.now() + Number(seconds) * 1000 };
+    } else if (statusCode === 429) this.allowance = undefined;
+  }
+
   private async renewToken(repository: string, challenge: string, signal: AbortSignal) {
     const field = (name: string) => new RegExp(`\\b${name}="([^"]*)"`, 'i').exec(challenge)?.[1];
     const url = new URL(field('realm') ?? '');
     const service = field('service');
     if (service) url.searchParams.set('service', service);
     url.searchParams.set('scope', `repository:${repository}:pull`);
-    const response = await accepted(await this.follow('GET', url, signal));
+    const response = await this.follow({ method: 'GET', url, signal });
+    if (response.statusCode !== 200) {
+      const { statusCode } = response.destroy();
+      // Docker Hub gives everyone a token, so its absence says nothing about the image.
+      throw statusCode === 429 ? sharedLimit() : new Error(`${url.host} answered ${statusCode}`);
+    }
     const token = parseJson(TOKEN, await bodyOf(response));
     if (token === undefined) throw new Error(`${url.host} sent no token`);
     if (this.tokens.size >= TOKENS_MAX) this.tokens.clear();
     this.tokens.set(repository, token);
   }
 
-  private async follow(method: string, first: URL, signal: AbortSignal, token?: string) {
-    let url = first;
+  private async follow(first: Hop): Promise<IncomingMessage> {
+    let hop = first;
     for (let hops = 0; hops <= REDIRECTS_MAX; hops++) {
-      const response = await this.send(method, url, signal, url.origin === first.origin && token);
+      const response = await this.sendTwice(hop);
       const { location } = response.headers;
       if (!REDIRECTS.includes(response.statusCode ?? 0) || !location) return response;
       response.destroy();
-      url = new URL(location, url);
+      const url = new URL(location, hop.url);
+      const token = url.origin === first.url.origin ? first.token : undefined;
+      hop = { ...first, url, token, isFromMirror: hop.url.origin === this.mirrorOrigin };
     }
     throw new Error('too many redirects');
   }
 
-  private async send(method: string, url: URL, signal: AbortSignal, token?: string | false) {
+  /** A failure is repeated to the whole class for a while, so one reset connection must not count as one. */
+  private sendTwice(hop: Hop): Promise<IncomingMessage> {
+    return this.send(hop).catch((error: unknown) => {
+      if ((error as NodeJS.ErrnoException).code !== 'ECONNRESET') throw error;
+      return this.send(hop);
+    });
+  }
+
+  private async send({ method, url, signal, token, start = 0, isFromMirror = false }: Hop) {
     const { dialer, mirror } = this;
     const isPlain = url.protocol === 'http:' && mirror.startsWith('http:');
     if (url.protocol !== 'https:' && !isPlain) throw new Error(`${url.host} doesn't use HTTPS`);
+    signal.throwIfAborted();
     const [host, port] = endpointOf(url);
-    const dialing = url.origin === mirror ? dialer.dialMirror(host, port) : dialer.dial(host, port);
+    const dialing =
+      url.origin === this.mirrorOrigin
+        ? dialer.dialMirror(host, port)
+        : dialer.dial(host, port, { mayBePrivate: isFromMirror });
     const socket = await Promise.race([dialing, once(signal, 'abort').then(() => undefined)]);
     if (!socket) {
       dialing.then((unused) => unused.destroy()).catch(() => undefined);
@@ -132,6 +201,7 @@ export class Upstream {
       accept: ACCEPT,
       'user-agent': 'drydock',
       ...(token && { authorization: `Bearer ${token}` }),
+      ...(start > 0 && { range: `bytes=${start}-` }),
     };
     const path = url.pathname + url.search;
     const asking = request({ method, path, headers, signal, createConnection: () => line });
@@ -149,9 +219,9 @@ async function accepted(response: IncomingMessage): Promise<IncomingMessage> {
   if (statusCode === 200) return response;
   const said = parseJson(ERRORS, await bodyOf(response))?.errors[0];
   if (statusCode === 401) throw noAccess();
+  if (statusCode === 429) throw sharedLimit();
   if (statusCode < 400 || statusCode > 599) throw new Error(`unexpected status ${statusCode}`);
   if (said) throw new RegistryRefusal(statusCode, said.code, said.message);
-  if (statusCode === 429) throw rateLimited();
   if (statusCode === 404) throw new RegistryRefusal(404, 'MANIFEST_UNKNOWN', 'manifest unknown');
   throw new RegistryRefusal(statusCode, 'UNKNOWN', STATUS_CODES[statusCode] ?? 'unknown error');
 }

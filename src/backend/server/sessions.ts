@@ -202,7 +202,7 @@ export class Sessions implements Clusters {
       announcement,
       clusters,
       cpu,
-      online: this.gateway?.status,
+      online: this.gateway?.watch(),
     };
   }
 

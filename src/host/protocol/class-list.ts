@@ -37,12 +37,31 @@ export interface RefusedName {
   readonly count: number;
 }
 
+/** Docker Hub's pull limit for the server's public address. */
+export interface HubPulls {
+  readonly left: number;
+  readonly limit: number;
+  readonly hours: number;
+}
+
+/** An image of `--pull`. */
+export interface Preload {
+  readonly image: string;
+  /** `kept`: the pull failed, but the cache has an earlier version. */
+  readonly state: 'pulling' | 'cached' | 'kept' | 'failed';
+  /** Why the pull failed; '' if it didn't. */
+  readonly why: string;
+}
+
 export interface ClassOnline {
   readonly level: OnlineLevel;
   readonly cacheBytes: number;
   readonly cacheLimitBytes: number;
   /** Why the latest request to Docker Hub failed; '' if it didn't. */
   readonly problem: string;
+  /** Absent unless Docker Hub has stated its limit. */
+  readonly pulls?: HubPulls | undefined;
+  readonly preloads: readonly Preload[];
   /** The most recent first. */
   readonly refused: readonly RefusedName[];
 }

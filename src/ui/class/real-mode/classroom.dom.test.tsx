@@ -26,6 +26,12 @@ const LIST: ClassList = {
     cacheBytes: 1.5 * GB,
     cacheLimitBytes: 20 * GB,
     problem: 'no answer in time',
+    pulls: { left: 76, limit: 100, hours: 6 },
+    preloads: [
+      { image: 'node:22', state: 'cached', why: '' },
+      { image: 'nod', state: 'failed', why: 'there is no such image or tag' },
+      { image: 'golang', state: 'pulling', why: '' },
+    ],
     refused: [{ name: 'files.test', why: "--allow doesn't list it", count: 3 }],
   },
   clusters: [
@@ -66,6 +72,7 @@ beforeEach(async () => {
 test('the panel shows the load, and ends a cluster on the second click', async () => {
   await expectText(/1 of 4 clusters, 2 waiting, 256 MB.*pressure: 80%.*1 node, 1 off/);
   await expectText(/holds 1.5 of 20.0 GB.*failed: no answer in time.*files.test ×3--allow doesn't/);
+  await expectText(/76 of 100 per 6 h.*startup: node:22.*pulling: golang.*pull nod: there is no/);
   await click('End Ann’s cluster');
   expect(changes()).toEqual([]);
   await click('End Ann’s cluster: confirm');
