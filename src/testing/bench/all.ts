@@ -2,6 +2,7 @@
 import { measureArticle } from './article';
 import { measureBuildContext } from './build-context';
 import { measureBusy } from './busy';
+import { measureCachedLayer } from './cached-layer';
 import { CLASS_PARTS } from './class';
 import { measureClone } from './clone';
 import { measureCluster } from './cluster';
@@ -69,6 +70,7 @@ const MEASUREMENTS: Readonly<
   try: measureTry,
   reload: measureReload,
   serve: measureServe,
+  'cached-layer': measureCachedLayer,
   class: CLASS_PARTS,
 };
 

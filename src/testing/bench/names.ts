@@ -31,5 +31,6 @@ export const BENCHMARKS = [
   'layers-view',
   'reload',
   'serve',
+  'cached-layer',
   'class',
 ] as const;
