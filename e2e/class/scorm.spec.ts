@@ -45,6 +45,9 @@ test('a SCORM package reports each student’s own score to an LMS', async ({ pa
     const other = await browser.newPage({ viewport: page.viewportSize() });
     sco = await launch(other, lms, { core: ann, suspend_data });
     await expect(sco.getByText('Sent to your LMS: 1 of 2 steps.')).toBeVisible();
+    await expect(sco.locator('.class-list')).toContainText('1 of 2 steps');
+    await expect(sco.getByText('This browser has the work for only 0 of them')).toBeVisible();
+    await expect(sco.getByText('Doesn’t count yet')).toHaveCount(0);
     await sco.getByRole('button', { name: 'Continue Two servers' }).click();
     expect((await recordOf(other)).committed).toMatchObject({ core: { score: { raw: '50' } } });
     await sco.getByRole('button', { name: /^Run/ }).click();

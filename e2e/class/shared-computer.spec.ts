@@ -86,6 +86,7 @@ test('the next student gets nothing of the first, who gets it all back', async (
   await expect(button(page, 'Assignment')).toHaveCount(0);
   await page.close();
   await next.reload();
+  await expectDesk(next, 'Ben', 0);
   await expectNoRuns(next);
 
   await next.goto(LINK);

@@ -304,9 +304,11 @@ test('two students share a computer', async ({ page: teacher, browser, server })
   await button(page, 'Yes, another student').click();
   await expect(page.getByText('ask your teacher to give your seat back')).toBeVisible();
   await button(teacher, 'Give this seat back').click();
+  await expect(teacher.getByText('can join again')).toBeVisible();
   await shot(teacher, 'seat');
   await joinClass(page, ANN, code);
   await expect(hint).toBeAttached();
+  await expect(teacher.getByText('can join again')).toHaveCount(0);
   await work(page, 'Continue Week 1', 'two');
   await expect.poll(() => gridOf(teacher)).toEqual([`${ANN}: passed passed`, `${BEN}: none none`]);
   await page.context().close();

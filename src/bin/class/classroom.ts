@@ -197,7 +197,7 @@ export class Classroom {
         former,
         english`Your seat has moved to another browser. If that wasn’t you, tell your teacher.`,
       );
-      return this.welcome(peer, student, this.state.notices.at(-1)?.id ?? 0);
+      return this.welcome(peer, student, student.seen ?? this.state.notices.at(-1)?.id ?? 0);
     }
     student.token = token;
     if (openUntil !== undefined) this.openSeats.set(student, openUntil);
@@ -235,7 +235,9 @@ export class Classroom {
   private deliver(notice: ClassState['notices'][number], peer: Peer<ToStudent>, student: Student) {
     const { id, text, isFault, to = student.id } = notice;
     const isPersonal = notice.to !== undefined;
-    if (to === student.id) peer.send({ type: 'notice', notice: { id, text, isFault, isPersonal } });
+    if (to !== student.id) return;
+    student.seen = Math.max(student.seen ?? 0, id);
+    peer.send({ type: 'notice', notice: { id, text, isFault, isPersonal } });
   }
 
   withToken(token: string): Student | undefined {
@@ -310,6 +312,7 @@ export class Classroom {
     const { notices } = this.state;
     const id = Math.max(Date.now(), (notices.at(-1)?.id ?? 0) + 1);
     const notice = { id, text, isFault, to, sentMs: Date.now() };
+    for (const student of this.state.students) student.seen ??= id - 1;
     this.state.notices = [...notices, notice].slice(-NOTICES_KEPT);
     for (const [peer, student] of this.students) this.deliver(notice, peer, student);
     await this.store.save();
@@ -334,6 +337,7 @@ export class Classroom {
   private shown(student: Student, withEarlier: boolean): LiveStudent {
     const { id, name, status } = student;
     const earlier = withEarlier ? student.earlier : undefined;
-    return { id, name, status, earlier, isOnline: this.peersOf(student).length > 0 };
+    const openUntil = this.openSeats.get(student) ?? 0;
+    return { id, name, status, earlier, openUntil, isOnline: this.peersOf(student).length > 0 };
   }
 }

@@ -238,6 +238,23 @@ it('warns of a new address, and gives seats back with their progress and work', 
   expect(await refusalOf('Ben')).toMatch('taken');
 });
 
+it('sends a student who takes a seat back the hints that were missed, and no others', async () => {
+  const ann = await joinAs('Ann');
+  const hint = (text: string) =>
+    server.classroom.fromTeacher({ type: 'message', text, to: ann.id });
+  await hint('Read');
+  await ann.next('notice');
+  await server.close();
+  await start();
+  await hint('Missed');
+  await server.classroom.fromTeacher({ type: 'reseat', id: ann.id });
+  const teacher = await teach();
+  expect((await teacher.next('class')).students[0]!.openUntil).toBeGreaterThan(Date.now());
+  const again = await joinAs('Ann');
+  expect((await again.next('notice')).notice.text).toBe('Missed');
+  expect((await teacher.next('student')).student.openUntil).toBe(0);
+});
+
 it('moves a seat that is in use only if the teacher names it', async () => {
   const ann = await joinAs('Ann');
   await server.classroom.fromTeacher({ type: 'reseat' });

@@ -24,6 +24,8 @@ const STATE = z.object({
       id: z.string(),
       name: z.string(),
       token: z.string(),
+      /** The ID of the last notice that the student was sent. Unset until there is a notice to miss. */
+      seen: z.optional(z.number()),
       status: z.optional(STATUS),
       earlier: z.optional(z.array(STATUS)),
     }),

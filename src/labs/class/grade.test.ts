@@ -57,6 +57,18 @@ beforeAll(async () => {
   [ann] = (await doAssignment(PLAIN, 'Ann', { minutes: 1, keyUs: 100_000 })) as [SubmittedPart];
 });
 
+it('confirms each step of two tabs in its own run', { tags: ['slow'] }, async () => {
+  const mistype = (line: string) => line.replace('exec web', 'exec wb');
+  const first = (await doAssignment(PLAIN, 'Ann', { mistype }))[0]!;
+  const second = { ...ann, steps: { ...ann.steps, 1: { ...ann.steps[1]!, passedAt: [null] } } };
+  const both = handIn(PLAIN, 'Ann', [{ ...first, others: [second] }]);
+  const claimed = handIn(PLAIN, 'Ben', [{ ...first, others: [{ ...first, steps: ann.steps }] }]);
+  const { states, rows } = await gradeAll(PLAIN, { both, claimed });
+  expect(JSON.parse(both)).toMatchObject({ version: 3 });
+  expect(states).toEqual({ Ann: ALL_PASSED, Ben: 'passed passed unconfirmed' });
+  expect(rows[0]!.cells.map(({ run = 0 }) => run)).toEqual([0, 0, 1]);
+});
+
 it('passes what the replay confirms, and finds the first error', { tags: ['slow'] }, async () => {
   const ben = await doAssignment(PLAIN, 'Ben', { mistype: (line) => line.replace(':8080', ':80') });
   const quiet = await doAssignment(PLAIN, 'Cy', {

@@ -20,6 +20,7 @@ import { partsIn, type SubmittedPart } from './submission';
 import { trailOf } from './trail';
 import { stampOf } from '../variants/terms';
 import { stepAt, writtenIn } from './work';
+import { bestCells, runsIn, withShared } from './work-runs';
 
 /** The default wall-clock limit for the replay of one lab. Steps that it cuts off are ungraded, never failed. */
 export const REPLAY_LIMIT_SECONDS = 120;
@@ -107,13 +108,15 @@ class Grader {
     for (const [i, part] of partsOf(taken, variantOf(taken, name, startedAs)).entries()) {
       this.options.signal?.throwIfAborted();
       const own = submitted[i];
-      const replayed = own ? await this.gradeTexts(part, own, found) : [];
+      const replayed = own ? await this.gradeRuns(part, own, found) : [];
       cells.push(
         ...part.counted.map((step, k) => this.openCell(part, step, own) ?? replayed[k] ?? NO_CELL),
       );
     }
     const trail = [...new Set(found.trail)].join(' ');
-    return { id: checksum, name, cells, source, ...found, trail, notes: [...new Set(found.notes)] };
+    const notes = [...new Set(found.notes)];
+    const signatures = [...new Set(found.signatures)];
+    return { id: checksum, name, cells, source, ...found, trail, notes, signatures };
   }
 
   stop(): void {
@@ -122,12 +125,33 @@ class Grader {
 
   /** The teacher judges a written answer, whatever has become of the run. */
   private openCell({ lab, terms }: Part, step: number, submitted: SubmittedPart | null = null) {
-    const work = submitted?.steps[step];
+    const runs = runsIn(submitted);
+    const work = withShared(runs.find(({ steps }) => steps[step])?.steps ?? {}, runs)[step];
     const text = writtenIn(work);
     if (!openQuestionIn(lab.steps[step]) || text === '') return undefined;
     const { exam, labs } = this.assignment;
     const variation = exam ? variationFor(labs[terms.part]!.files, terms.variant) : 1;
     return { ...cellOf(lab.steps[step]!, work), written: { text, variation } };
+  }
+
+  /** A step counts if any of the student's runs confirms it. No replay starts after the lab's time limit. */
+  private async gradeRuns(part: Part, submitted: SubmittedPart, found: Findings): Promise<Cell[]> {
+    const { limitSeconds = REPLAY_LIMIT_SECONDS } = this.options;
+    const end = performance.now() + limitSeconds * 1000;
+    const runs = runsIn(submitted);
+    const graded: Cell[][] = [];
+    for (const run of runs) {
+      this.options.signal?.throwIfAborted();
+      const isLate = graded.length > 0 && performance.now() > end;
+      found.isOutOfTime ||= isLate;
+      const steps = withShared(run.steps, runs, part.lab.isExam);
+      graded.push(
+        isLate
+          ? part.counted.map(() => UNGRADED)
+          : await this.gradeTexts(part, { ...run, steps }, found),
+      );
+    }
+    return bestCells(graded);
   }
 
   /** The student may have worked before a correction, so a step passes if it passes under any text of its lab. */

@@ -27,3 +27,4 @@ export * from './uploader';
 export * from '../variants/variation';
 export { hasSamples, withPrunedTranslations } from './without-solutions';
 export * from './work';
+export * from './work-runs';

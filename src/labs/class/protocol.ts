@@ -119,6 +119,8 @@ export interface LiveStudent {
   readonly id: string;
   readonly name: string;
   readonly isOnline: boolean;
+  /** The time until which a seat that the teacher gave back can be taken. It is 0 once it has been. */
+  readonly openUntil?: number;
   readonly status: Status | undefined;
   /** The progress in earlier assignments. An update leaves it out if it hasn't changed. */
   readonly earlier?: readonly Status[] | undefined;

@@ -74,6 +74,8 @@ export const CELL = z.extend(VERDICT, {
   written: z.optional(z.object({ text: z.string(), variation: count })),
   /** The virtual time at which the student's run opens when the teacher selects this cell. */
   at: z.optional(count),
+  /** For work in several runs, the index of the one that this result is from. */
+  run: z.optional(count),
 });
 export type Cell = z.infer<typeof CELL>;
 export const NO_CELL: Cell = { state: 'none', seconds: 0, hints: 0, misses: 0 };

@@ -7,19 +7,24 @@ import * as z from 'zod/mini';
 import { english } from '../../i18n';
 import { encodeUtf8, toHex } from '../../lib/base';
 import { packText, unpackText } from '../files';
-import { isSameTerm, MAX_LABS, NAME, type Assignment } from './assignment';
+import { isSameTerm, MAX_LABS, MAX_STEPS, NAME, type Assignment } from './assignment';
 import { LAB_WORK } from './work';
 
 export const SUBMISSION_MAX_BYTES = 20_000_000;
 const WORK_MAX_BYTES = 60_000_000;
 
-const SUBMITTED_PART = z.object({
+const SUBMITTED_RUN = z.object({
   /** A saved run, and its typed commands by input ID. */
   run: z.string(),
   lines: z.array(z.tuple([z.number(), z.string()])),
   steps: LAB_WORK,
   /** The guide's state, for continuing on another computer. The grader ignores it. */
   lab: z.optional(z.record(z.string(), z.unknown())),
+});
+export type SubmittedRun = z.infer<typeof SUBMITTED_RUN>;
+const SUBMITTED_PART = z.extend(SUBMITTED_RUN, {
+  /** The runs of other tabs, if they have work that this one lacks. */
+  others: z.optional(z.array(SUBMITTED_RUN).check(z.maxLength(MAX_STEPS))),
 });
 export type SubmittedPart = z.infer<typeof SUBMITTED_PART>;
 /** One entry per lab of the assignment; null if the student didn't start the lab. */
@@ -61,8 +66,8 @@ export function writeSubmission(
     throw new Error(english`it is ${TOO_LARGE}. Every file that you drop on a node counts`);
   const head = { assignment: id, title, term, name, startedAs, handedIn: handedIn.toISOString() };
   const checksum = checksumOf({ ...head, work });
-  // Earlier releases would grade the wrong variant.
-  const version = startedAs ? 2 : 1;
+  // Earlier releases would grade only one run, or the wrong variant.
+  const version = parts.some((part) => part?.others) ? 3 : startedAs ? 2 : 1;
   return JSON.stringify({ drydock: 'submission', version, ...head, checksum, work }, null, 2);
 }
 
@@ -82,7 +87,7 @@ export function readSubmission(text: string, assignment?: Assignment): Submissio
       text.trimEnd().endsWith('}') ? EDITED : english`truncated: the end of the file is missing`,
     );
   }
-  if (typeof value.version === 'number' && value.version > 2)
+  if (typeof value.version === 'number' && value.version > 3)
     throw new Error(english`too new: it needs a newer release of Drydock`);
   const { data } = SUBMISSION.safeParse(value);
   if (!data || data.checksum !== checksumOf(data)) throw new Error(EDITED);

@@ -105,7 +105,8 @@ export function recordWork(before: WorkByStep, guide: GuideState, now: number): 
   return finished || stepAt(opened, now) === step ? work : withReturn(work, step, now);
 }
 
-function withRejected(known: StepWork['rejected'], latest: LabProgress['rejected']) {
+/** Adds answers that were judged wrong to the known ones. */
+export function withRejected(known: StepWork['rejected'], latest: LabProgress['rejected']) {
   if (!latest) return known;
   const all = { ...known };
   for (const [part, answers] of Object.entries(latest))

@@ -23,7 +23,7 @@ import { ShareStack } from '../../ui/app/try/ShareStack';
 import { runLink } from '../../ui/app/try/Watch';
 import { writtenFiles } from '../../ui/class/scorm/package-files';
 import { answerRequest } from '../../ui/class/student/live';
-import { keepWork, ownAssignment } from '../../ui/class/student/records';
+import { changeWork, ownAssignment } from '../../ui/class/student/records';
 import { writeWork } from '../../ui/class/student/work-file';
 import { Assign } from '../../ui/class/teacher/Assign';
 import { HandOut } from '../../ui/class/teacher/HandOut';
@@ -103,7 +103,7 @@ const RUN_WAYS: Way[] = [
 async function handIn(): Promise<string> {
   const own = ownAssignment(assignmentOf([[['lab.md', SMALL_LAB]]]), 'Ann');
   await saveRunNow();
-  keepWork(own.parts[0]!.terms, { run: currentRun(), steps: {} });
+  changeWork(own.parts[0]!.terms, () => ({ run: currentRun(), steps: {} }));
   return (await writeWork(own)).text;
 }
 

@@ -3,7 +3,7 @@ import { errorMessage, failingText, isComplete, recordWork, shortened } from '..
 import type { StepWork, WorkByStep } from '../../labs/class';
 import { failureOf } from '../../model';
 import { useShownHints } from '../guide/steps/Hints';
-import { answerQuestion, isCatchingUp, useLab, type LabState } from '../lab-state/lab-store';
+import { isCatchingUp, useLab, type LabState } from '../lab-state/lab-store';
 import { useWhy, whyHintsIn } from '../lab-state/why-store';
 import { useCluster } from '../state/cluster-store';
 import { typedFacts, typedLines, useCommands } from '../state/command-store';
@@ -34,6 +34,9 @@ export function recordSteps(source: RecordOf): void {
   setInterval(tick, TICK_MS);
   record();
 }
+
+/** Updates the record without waiting for a change in this tab. */
+export const recordNow = (): void => record();
 
 function tick(): void {
   const { lab, progress } = useLab.getState();
@@ -85,13 +88,4 @@ function record(change?: (work: StepWork) => Partial<StepWork>): void {
   }
   open.steps = steps;
   open.updated?.();
-  if (lab.isExam && work) restoreAnswers(work);
-}
-
-/** Shows the final answers again after a reset. */
-function restoreAnswers({ answers }: StepWork): void {
-  for (const [part, { first }] of Object.entries(answers)) {
-    if (!useLab.getState().progress.answered.includes(Number(part)))
-      answerQuestion(Number(part), { answer: first, isRight: true });
-  }
 }

@@ -238,6 +238,15 @@ export const forgetSteps = (): void => useLab.setState({ done: [], visited: {} }
 export const creditStepsBefore = (step: number): void =>
   useLab.setState({ done: Array.from({ length: step }, (_, i) => i) });
 
+/** Takes the progress of a step that isn't on the screen. */
+export function creditStep(progress: LabWork['progress']): void {
+  const { step } = progress;
+  useLab.setState(({ lab, visited, done }) => ({
+    visited: { ...visited, [step]: progress },
+    done: stepDone(lab.steps[step]!, progress) ? [...new Set([...done, step])] : done,
+  }));
+}
+
 /** Makes the work match a cluster that was rewound or replaced. */
 export const rewindWork = (work: Partial<LabWork>): void => useLab.setState(work);
 

@@ -8,6 +8,7 @@ import { focusNextRegion, isMac } from './page-keys';
 import {
   enlargeTerminal,
   setCatalog,
+  setDesk,
   setFinding,
   setGuide,
   setHelp,
@@ -68,6 +69,7 @@ export const PAGE_ACTIONS = localized(
         shortcut: chord('Control+Shift', 'X'),
         run: () => enlargeTerminal(!page().isTerminalLarge),
       },
+      assignments: { label: t`My assignments`, applies: isSimulated, run: () => setDesk('open') },
       theme: {
         get label() {
           return page().theme === 'dark' ? t`Switch to light theme` : t`Switch to dark theme`;

@@ -73,6 +73,8 @@ interface PageState {
   readonly classOpen: boolean;
   /** The student's assignment dialog. Its code isn't running while this is undefined. */
   readonly desk: 'closed' | 'open' | 'join' | undefined;
+  /** The dialog that a student returns to from the top bar. */
+  readonly deskButton: LeftDesk['dialog'] | undefined;
   readonly runsOpen: boolean;
   readonly catalogOpen: boolean;
   /** Whether the dialog that starts a large cluster is open. */
@@ -94,13 +96,40 @@ export const CATALOG_HASH = '#labs';
 /** The storage key of a student's place in a live class. */
 export const CLASS_SEAT = 'drydock.class';
 
-/** The dialog that the URL asks for: `#join`, or an assignment's link. */
+/** The URL fragment that lists a student's assignments. */
+export const ASSIGNMENTS_HASH = '#assignments';
+
+/** The dialog that the URL asks for: `#join`, an assignment's link, or the list of assignments. */
 export const deskInUrl = () =>
   location.hash === '#join'
     ? 'join'
-    : location.hash.startsWith('#assignment=')
+    : /^#assignment(=|s$)/.test(location.hash)
       ? 'open'
       : undefined;
+
+/** The student's dialog, as the tab's history entry keeps it for a reload. `id` is its assignment's. */
+export interface LeftDesk {
+  readonly dialog: 'open' | 'join';
+  readonly id: string | undefined;
+  readonly isOpen: boolean;
+}
+
+export const leftDesk = () => (history.state as { desk?: LeftDesk } | null)?.desk;
+
+function firstDesk(): PageState['desk'] {
+  const left = leftDesk();
+  if (left?.isOpen) return left.dialog;
+  return left || readItem(ownKey(CLASS_SEAT)) ? 'closed' : undefined;
+}
+
+/** Whether this browser's student has opened an assignment. */
+export function hasAssignments(): boolean {
+  try {
+    return Object.keys(localStorage).some((key) => key.startsWith(ownKey('drydock.assignment.')));
+  } catch {
+    return false;
+  }
+}
 
 export const usePage = create<PageState>(() => ({
   theme: document.documentElement.dataset['theme'] === 'light' ? 'light' : 'dark',
@@ -123,7 +152,8 @@ export const usePage = create<PageState>(() => ({
   helpOpen: false,
   shareOpen: false,
   classOpen: false,
-  desk: deskInUrl() ?? (readItem(ownKey(CLASS_SEAT)) ? 'closed' : undefined),
+  desk: deskInUrl() ?? firstDesk(),
+  deskButton: leftDesk()?.dialog,
   runsOpen: false,
   sizesOpen: false,
   catalogOpen: location.hash === CATALOG_HASH,
@@ -187,6 +217,8 @@ export const showError = (problem: string): void => usePage.setState({ errorMess
 export const setShare = (shareOpen: boolean): void => usePage.setState({ shareOpen });
 export const setClass = (classOpen: boolean): void => usePage.setState({ classOpen });
 export const setDesk = (desk: PageState['desk']): void => usePage.setState({ desk });
+export const setDeskButton = (deskButton: PageState['deskButton']): void =>
+  usePage.setState({ deskButton });
 export const noteWhatIf = (whatIfOpen: boolean): void => usePage.setState({ whatIfOpen });
 export const setBrokenRun = (brokenRunOpen: boolean): void =>
   usePage.setState(brokenRunOpen ? { brokenRunOpen, isTerminalLarge: false } : { brokenRunOpen });

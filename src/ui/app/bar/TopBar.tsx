@@ -3,12 +3,12 @@ import { labText } from '../../../labs';
 import { Ellipsis, Search, Share2, Users } from 'lucide-react';
 import { t, translated } from '../../../i18n';
 import { MenuButton } from '../../kit/controls/Menu';
-import { useLab } from '../../lab-state/lab-store';
+import { isAssigned, useLab } from '../../lab-state/lab-store';
 import { Logo } from '../../runs/Logo';
 import { currentMode, host } from '../../state/cluster';
 import { useCluster } from '../../state/cluster-store';
 import { hostCan, PAGE_ACTIONS } from '../../state/page-actions';
-import { setClass, setShare, usePage } from '../../state/page-store';
+import { hasAssignments, setClass, setDesk, setShare, usePage } from '../../state/page-store';
 import { useIsCalm } from '../../state/screen-store';
 import { hasClass } from '../../state/mode';
 import { useHasGuide } from '../panes/Guide';
@@ -31,6 +31,7 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
         <ViewBar />
         <div className="bar-end">
           {!phone && <TranslatorNote />}
+          <AssignmentButton />
           {!isCalm && (
             <button
               type="button"
@@ -77,6 +78,7 @@ function MainMenu({ phone }: { readonly phone: boolean }) {
     ...(phone || isCalm ? [search] : []),
     ...(isCalm ? [share, PAGE_ACTIONS.showAll] : []),
     runs,
+    ...(hasAssignments() ? [PAGE_ACTIONS.assignments] : []),
     largeCluster,
     ...(phone ? [] : [present]),
     { ...theme, startsGroup: true },
@@ -88,6 +90,19 @@ function MainMenu({ phone }: { readonly phone: boolean }) {
     <MenuButton className="bar-button" label={t`Menu`} items={items}>
       <Ellipsis size={16} aria-hidden />
     </MenuButton>
+  );
+}
+
+/** The way back for a student, unless the guide shows its own button above the assignment's lab. */
+function AssignmentButton() {
+  const dialog = usePage((s) => s.deskButton);
+  const showsLab = usePage((s) => s.guideOpen && s.guide === 'lab');
+  const isInGuide = useLab((s) => isAssigned(s) || s.isLoading || s.awaitsRun) && showsLab;
+  if (!dialog || isInGuide) return null;
+  return (
+    <button type="button" className="bar-button bar-assignment" onClick={() => setDesk(dialog)}>
+      {dialog === 'join' ? t`Join the class` : t`Assignment`}
+    </button>
   );
 }
 

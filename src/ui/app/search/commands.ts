@@ -18,7 +18,6 @@ import type { ClusterState } from '../../state/cluster-store';
 import {
   select,
   setCutting,
-  setDesk,
   setScreenReader,
   showError,
   setView,
@@ -311,7 +310,6 @@ function pageActions(): Action[] {
         : t`Turn on screen reader mode for terminals`,
       run: () => setScreenReader(!screenReader),
     },
-    { label: t`My assignments`, applies: isSimulated, run: () => setDesk('open') },
     {
       label: t`Start over on clean nodes…`,
       keywords: t`reset`,

@@ -12,7 +12,7 @@ import { COMPONENTS } from '../../views/components';
 import { LazyMenu } from '../../views/menu/LazyMenu';
 import { host } from '../../state/cluster';
 import { ClusterSource, useModel, useCluster } from '../../state/cluster-store';
-import { CATALOG_HASH } from '../../state/page-store';
+import { ASSIGNMENTS_HASH, CATALOG_HASH, hasAssignments } from '../../state/page-store';
 import { lastRun, type TabRun } from '../../state/run/tab-run';
 import { chaos, leaderName } from '../../state/session';
 import { useWhileSeen } from '../../state/use-while-seen';
@@ -59,6 +59,7 @@ export function Opening({ formed, play, resume }: Props) {
                 onClick={() => resume(last)}
               >{t`Continue where you left off`}</button>
             )}
+            {hasAssignments() && <a href={ASSIGNMENTS_HASH}>{t`My assignments`}</a>}
             {last?.isFinished ? (
               <a href={`?${CATALOG_HASH}`}>{t`Choose your next lab`}</a>
             ) : (

@@ -19,11 +19,11 @@ interface Props {
 export function RowActions({ page, row, columns, step }: Props) {
   const [trouble, setTrouble] = useState('');
   const { assignment, stepPoints, possible } = page;
-  const { error, at, state } = row.cells[step]!;
+  const { error, at, state, run } = row.cells[step]!;
   const { name, result, correction, answers } = row;
   const open = (moment: number | undefined) =>
-    openStudentRun(assignment, result!.id, columns[step]!, moment).catch(({ message }: Error) =>
-      setTrouble(message),
+    openStudentRun(assignment, result!.id, columns[step]!, moment, run).catch(
+      ({ message }: Error) => setTrouble(message),
     );
   const remove = () =>
     confirm(t`Remove this row of ${name}, with its files?`) &&

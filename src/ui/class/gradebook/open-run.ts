@@ -14,12 +14,15 @@ export async function openStudentRun(
   checksum: string,
   column: grading.Column,
   at?: number,
+  runIndex = 0,
 ): Promise<void> {
   const { submission } = (await keptSubmission(checksum)) ?? {};
   if (!submission)
     throw new Error(t`This browser doesn’t have the submission. Add its file again.`);
   const { name, startedAs } = submission;
-  const { run, lines, steps } = grading.partsIn(submission)[column.part]!;
+  const runs = grading.runsIn(grading.partsIn(submission)[column.part]);
+  const { run, lines } = runs[runIndex]!;
+  const steps = grading.withShared(runs[runIndex]!.steps, runs);
   const taken = { ...assignment, id: submission.assignment };
   const part = grading.partsOf(taken, grading.variantOf(taken, name, startedAs))[column.part]!;
   const puzzle = puzzleIn(part.lab.steps[column.step]);

@@ -1,10 +1,11 @@
 /** The messages that a student sees in a SCORM package, and Finish. */
 import { useState } from 'react';
 import { localized, t } from '../../../i18n';
+import { passedIn, passesIn } from '../../../labs/class';
 import { useLab } from '../../lab-state/lab-store';
 import { setDesk } from '../../state/page-store';
-import { isOpenPart, showTrouble, useDesk } from '../student/desk-store';
-import { EARLIER_ATTEMPT, keptWork, passesIn } from '../student/records';
+import { cellsOf, isOpenPart, showTrouble, useDesk } from '../student/desk-store';
+import { EARLIER_ATTEMPT, keptWork } from '../student/records';
 import type { Bridge } from './bridge';
 import { finishLms, takePackagedAssignment, useLms } from './follow-lms';
 import type { Delivery, LmsSession } from './session';
@@ -31,9 +32,10 @@ interface Props {
 /** A part of the assignment dialog. */
 export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
   const { passed, delivery, isFinished } = useLms();
-  const parts = useDesk((s) => s.parts);
+  const { parts } = useDesk();
   const [isFinishing, setFinishing] = useState(false);
   const steps = parts.flatMap(({ counted }) => counted).length;
+  const here = passedIn(parts.flatMap(cellsOf));
   if (!session)
     return (
       <p>{t`This page isn’t connected to an LMS, so your score isn’t reported. When you’re done, click Hand in and send the file to your teacher.`}</p>
@@ -56,6 +58,8 @@ export function LmsStatus({ bridge: { session }, onHandIn }: Props) {
         {session.isExam && delivery !== 'failed'
           ? t`Your LMS receives only your completion status, not a score. Your teacher grades the file that you hand in.`
           : SCORE[delivery](passed, steps)}{' '}
+        {here < passed &&
+          t`This browser has the work for only ${here} of them, and Hand in saves only that.`}{' '}
         {session.passingScore !== undefined &&
           t`You need ${session.passingScore}% to pass. Click Finish when you’re done, which ends this attempt.`}{' '}
         {!session.hasCredit && NOTES.noCredit} {isFinished && NOTES.finished}

@@ -1,6 +1,7 @@
 /** The student's side of a SCORM package: it opens the package's assignment, and reports progress to the LMS. */
 import { create } from 'zustand';
-import { NAME_MAX, readAssignment, type Assignment, type Part } from '../../../labs/class';
+import { NAME_MAX, readAssignment } from '../../../labs/class';
+import type { Assignment, Cell, Part } from '../../../labs/class';
 import { useLab } from '../../lab-state/lab-store';
 import { saveRunNow } from '../../state/run/change-run';
 import { usePage } from '../../state/page-store';
@@ -29,6 +30,17 @@ function noteSession({ passed, delivery, isFinished, hasReachedLms, attempt }: L
   useLms.setState({ passed, delivery, isFinished });
   // An LMS that never heard of this attempt offers a new one, which must then continue the work.
   if (hasReachedLms && attempt !== '') void write(ATTEMPT, attempt);
+}
+
+/** Like `cellsOf`, but a step that the LMS has as passed counts, even if it was done in another browser. */
+export function countedCells(part: Part): Cell[] {
+  const before = useDesk.getState().parts.slice(0, part.terms.part);
+  const first = before.flatMap(({ counted }) => counted).length;
+  return cellsOf(part).map((cell, i) =>
+    scormPackage?.session?.hasPassed(first + i)
+      ? { ...cell, state: 'passed', failing: undefined }
+      : cell,
+  );
 }
 
 export async function finishLms(session: LmsSession): Promise<void> {

@@ -115,6 +115,11 @@ export class LmsSession {
     return this.steps.replaceAll('0', '').length;
   }
 
+  /** Whether the counted step with this index has passed, in any browser. */
+  hasPassed(index: number): boolean {
+    return this.steps[index] === '1';
+  }
+
   get delivery(): Delivery {
     if (this.hasFailed) return 'failed';
     return this.score === this.atLaunch.score ? 'confirmed' : 'sent';
@@ -125,7 +130,7 @@ export class LmsSession {
     if (this.isFinished) return;
     const { score, savedAt } = this;
     this.hasScore &&= passed.length > 0;
-    const digits = passed.map((is, i) => (is || this.steps[i] === '1' ? '1' : '0'));
+    const digits = passed.map((is, i) => (is || this.hasPassed(i) ? '1' : '0'));
     const steps = this.isExam ? '' : digits.join('');
     const isNew = savedAt === undefined || steps !== this.steps || location !== this.location;
     const isDue = (this.hasFailed || this.owesRepeat) && performance.now() - savedAt! >= RETRY_MS;

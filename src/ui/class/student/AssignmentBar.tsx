@@ -1,17 +1,21 @@
 /** The line above a lab of an assignment: whether the step counts, a hand to raise, and the way to Hand in. */
 import { Hand } from 'lucide-react';
 import { t } from '../../../i18n';
+import type { Part } from '../../../labs/class';
 import { useLab } from '../../lab-state/lab-store';
 import { setDesk } from '../../state/page-store';
 import '../class.css';
 import { isOpenPart, useDesk } from './desk-store';
 import { ExamNote } from './ExamNote';
+import { openWork } from './follow-work';
 import { toggleHand, useLive } from './live';
+import { showPart } from './parts';
 
 export function AssignmentBar() {
   const part = useDesk((s) => s.parts).find(isOpenPart);
   const { step, finished } = useLab((s) => s.progress);
   const { state, hasHandUp } = useLive();
+  const isBehind = useDesk(() => openWork()?.isBehind ?? false);
   return (
     <>
       <div className="class-bar">
@@ -23,7 +27,8 @@ export function AssignmentBar() {
         <span role="status">
           {state === 'away'
             ? t`Class offline. Keep working.`
-            : part && !finished && noteOn(part.counted, step)}
+            : part &&
+              (isBehind ? <CatchUp part={part} /> : !finished && noteOn(part.counted, step))}
         </span>
         {state !== 'outside' && (
           <button
@@ -37,6 +42,19 @@ export function AssignmentBar() {
         )}
       </div>
       <ExamNote />
+    </>
+  );
+}
+
+function CatchUp({ part }: { readonly part: Part }) {
+  return (
+    <>
+      {t`You got further in another tab.`}{' '}
+      <button
+        type="button"
+        className="class-link"
+        onClick={() => showPart(part)}
+      >{t`Continue from there`}</button>
     </>
   );
 }

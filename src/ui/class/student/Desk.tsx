@@ -12,9 +12,11 @@ import { SimulatorNote } from '../SimulatorNote';
 import { followLms, scormPackage } from '../scorm/follow-lms';
 import { LmsNote } from '../scorm/LmsStatus';
 import { AssignmentList, JoinForm } from './Entrance';
+import { followDesk } from './desk-place';
 import { takeAssignmentLink, useDesk } from './desk-store';
 import { hideAsideRuns } from './earlier-work';
 import { followWork } from './follow-work';
+import { followLeftSteps } from './left-steps';
 import { answerRequest, dismissMessage, resumeClass, useLive } from './live';
 import { arrive, dropQuestion, useNaming } from './naming';
 import { loadRecords } from './record-storage';
@@ -32,7 +34,9 @@ async function start(): Promise<void> {
   const shown = tabRun()?.id ?? '';
   if ((await hideAsideRuns()).includes(shown)) return openTabRun('fresh');
   if (scormPackage) await followLms(scormPackage);
+  else followDesk();
   followWork();
+  followLeftSteps();
   resumeClass();
   if (entry) await arrive(entry);
 }
@@ -54,6 +58,7 @@ export function Desk() {
     setDesk('closed');
   };
   const isJoining = desk === 'join' && !isInClass;
+  const isAsking = entry && former !== undefined;
   const title = isJoining ? t`Join the class` : (assignment?.title ?? t`Assignments`);
   return (
     <>
@@ -61,7 +66,8 @@ export function Desk() {
       {scormPackage && desk === 'closed' && <LmsNote bridge={scormPackage} />}
       {desk !== 'closed' && (
         <Dialog title={title} className="class-dialog" isModal onClose={close}>
-          {entry && former !== undefined ? (
+          <SimulatorNote />
+          {isAsking ? (
             <WhoseWork entry={entry} former={former} />
           ) : isJoining ? (
             <JoinForm />
@@ -70,8 +76,9 @@ export function Desk() {
           ) : (
             <AssignmentList />
           )}
-          <SimulatorNote />
-          {trouble !== '' && <p role="alert">{trouble}</p>}
+          {trouble !== '' && (isAsking || isJoining || !assignment) && (
+            <p role="alert">{trouble}</p>
+          )}
         </Dialog>
       )}
     </>

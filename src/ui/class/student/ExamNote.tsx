@@ -1,15 +1,14 @@
 /** The warning that a fault may cost a student the rest of an exam's lab, while Reset can still undo it. */
 import { t } from '../../../i18n';
-import { termsIn } from '../../../labs/class';
 import { useLab } from '../../lab-state/lab-store';
 import { useCommands } from '../../state/command-store';
 import { faultsIn } from './exam-faults';
-import { keptWork } from './records';
+import { openWork } from './follow-work';
 
 export function ExamNote() {
-  const terms = useLab((s) => (s.lab.isExam ? termsIn(s.files) : undefined));
+  const isExam = useLab((s) => s.lab.isExam);
   const hasFault = useCommands(
-    ({ traces = [] }) => terms && faultsIn(traces, keptWork(terms)?.steps ?? {}).length > 0,
+    ({ traces = [] }) => isExam && faultsIn(traces, openWork()?.steps ?? {}).length > 0,
   );
   if (!hasFault) return null;
   return (

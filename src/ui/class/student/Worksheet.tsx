@@ -11,14 +11,14 @@ import { labIn } from '../../runs/view';
 import type { SavedLab } from '../../lab-state/saved-lab';
 import { setDesk } from '../../state/page-store';
 import { FileButton } from '../FileButton';
-import { scormPackage } from '../scorm/follow-lms';
+import { countedCells, scormPackage } from '../scorm/follow-lms';
 import { LmsStatus } from '../scorm/LmsStatus';
 import { useCopies, type CopyState } from './class-copy';
-import { cellsOf, closeAssignment, showTrouble, useDesk } from './desk-store';
+import { closeAssignment, showTrouble, useDesk } from './desk-store';
 import { fieldOf, NameField } from './Entrance';
-import { leaveClass, useLive } from './live';
+import { isCurrentInClass, leaveClass, sendWork, useLive } from './live';
 import { enterName } from './naming';
-import { closeLabOf, openPart } from './parts';
+import { closeLabOf, showPart } from './parts';
 import { hasUnstored } from './record-storage';
 import { forgetAssignment, keptWork, usualName } from './records';
 import { Shortfalls } from './Shortfalls';
@@ -41,17 +41,7 @@ export function Worksheet() {
   const { assignment, name, parts } = useDesk();
   const isInClass = useLive(({ state }) => state !== 'outside');
   const [isRenaming, setRenaming] = useState(false);
-  const [result, setResult] = useState('');
   if (name === '' || isRenaming) return <NameForm close={() => setRenaming(false)} />;
-  /** Shows the job's message or error, and resolves to whether it succeeded. */
-  const attempt = async (job: Promise<string>, failure: Failure) => {
-    showTrouble('');
-    const message = await job.catch(report(failure));
-    setResult(message ?? '');
-    return message !== undefined;
-  };
-  const submit = (aside?: string) =>
-    attempt(handIn(aside), (reason) => t`Your work can’t be handed in: ${reason}.`);
   return (
     <>
       <p>
@@ -71,8 +61,9 @@ export function Worksheet() {
           <PartLine key={part.terms.part} part={part} />
         ))}
       </ul>
-      {scormPackage && <LmsStatus bridge={scormPackage} onHandIn={submit} />}
       <p>
+        {parts.flatMap(countedCells).some(({ state }) => state === 'failed') &&
+          t`If you have done a step since you left it, open it again to have it checked.` + ' '}
         {assignment!.exam &&
           t`A question is counted here once you answer it, but earns points only if your answer is right.` +
             ' '}
@@ -81,6 +72,30 @@ export function Worksheet() {
           t`A step that the guide solves for you doesn’t count.` + ' '}
         <WhereSaved id={assignment!.id} />
       </p>
+      <Footer id={assignment!.id} />
+    </>
+  );
+}
+
+/** Stays on the screen while the rest of the dialog scrolls. */
+function Footer({ id }: { readonly id: string }) {
+  const [result, setResult] = useState('');
+  /** Shows the job's message or error, and resolves to whether it succeeded. */
+  const attempt = async (job: Promise<string>, failure: Failure) => {
+    showTrouble('');
+    setResult('');
+    const message = await job.catch(report(failure));
+    setResult(message ?? '');
+    return message !== undefined;
+  };
+  const submit = (aside?: string) =>
+    attempt(
+      handIn(aside, () => sendWork(id)),
+      (reason) => t`Your work can’t be handed in: ${reason}.`,
+    );
+  return (
+    <footer className="class-footer">
+      {scormPackage && <LmsStatus bridge={scormPackage} onHandIn={submit} />}
       <div className="class-row">
         <button
           type="button"
@@ -101,11 +116,17 @@ export function Worksheet() {
             onClick={() => closeAssignment()}
           >{t`Other assignments`}</button>
         )}
-        <Remove id={assignment!.id} />
+        <Remove id={id} />
       </div>
       <p role="status">{result}</p>
-    </>
+      <Trouble />
+    </footer>
   );
+}
+
+function Trouble() {
+  const trouble = useDesk((s) => s.trouble);
+  return trouble !== '' && <p role="alert">{trouble}</p>;
 }
 
 const SAVED: Readonly<Record<CopyState | 'none', string>> = localized(() => ({
@@ -134,29 +155,23 @@ function NameForm({ close }: { readonly close: () => void }) {
       <NameField name={name || usualName()} />
       <p>{t`Your name goes into the file that you hand in.`}</p>
       <button type="submit" className="class-button" data-primary>{t`Continue`}</button>
+      <Trouble />
     </form>
   );
 }
 
 function PartLine({ part }: { readonly part: Part }) {
   const { lab, counted, terms } = part;
-  const cells = cellsOf(part);
+  const cells = countedCells(part);
   const passed = passedIn(cells);
   const total = counted.length;
-  const open = () => {
-    setDesk('closed');
-    openPart(part).catch((error: Error) => {
-      report((reason) => t`The lab can’t be opened: ${reason}.`)(error);
-      setDesk('open');
-    });
-  };
   return (
     <li>
       <b>{labText(lab.title)}</b>
       <span>
         {plural(total, form`${passed} of ${total} step`, form`${passed} of ${total} steps`)}
       </span>
-      <button type="button" className="class-button" onClick={open}>
+      <button type="button" className="class-button" onClick={() => showPart(part)}>
         {keptWork(terms) ? t`Continue` : t`Start`}
         <span className="visually-hidden"> {labText(lab.title)}</span>
       </button>
@@ -169,14 +184,15 @@ function PartLine({ part }: { readonly part: Part }) {
 function Remove({ id }: { readonly id: string }) {
   const [isAsking, setAsking] = useState(false);
   const remove = async () => {
-    leaveClass();
+    if (isCurrentInClass(id)) leaveClass();
     await closeLabOf(id);
     const runs = await openRunStore().catch(() => undefined);
     for (const run of (await runs?.list()) ?? []) {
       const { files } = (labIn(run.view) ?? {}) as Partial<SavedLab>;
       if (termsIn(files)?.id === id) await runs!.delete(run.id);
     }
-    await forgetAssignment(id);
+    closeAssignment();
+    await forgetAssignment(id, useLive.getState().state !== 'outside');
     openTabRun('fresh');
   };
   return (
@@ -189,7 +205,9 @@ function Remove({ id }: { readonly id: string }) {
       >{t`Remove from this browser`}</button>
       {isAsking && (
         <div className="class-row" role="alert">
-          {t`This deletes your name and all your work on this assignment from this browser.`}
+          {t`This deletes your name and all your work on this assignment from this browser.`}{' '}
+          {isCurrentInClass(id) &&
+            t`You also leave the class, and your teacher must give your seat back.`}
           <button
             type="button"
             className="class-button"

@@ -4,7 +4,7 @@
  * Untranslated: no text in this file is shown.
  */
 import { create } from 'zustand';
-import { LIMITS, readSubmission, WORK_PATH, type Assignment } from '../../../labs/class';
+import { LIMITS, passesIn, readSubmission, WORK_PATH, type Assignment } from '../../../labs/class';
 import { isBusy, useLab } from '../../lab-state/lab-store';
 import { linesTyped } from '../../state/command-store';
 import { isOpenPart, takeAssignment, useDesk } from './desk-store';
@@ -12,15 +12,14 @@ import { read, write } from './record-storage';
 import {
   keepName,
   keepStartingName,
-  keptWork,
+  keptRuns,
   ownAssignment,
-  passesIn,
+  REMOVED,
+  TAKEN,
   type OwnAssignment,
 } from './records';
 import { takeWork, writeWork } from './work-file';
 
-/** For each assignment, the seat whose copy this browser has taken. */
-const TAKEN = 'drydock.taken.';
 /** A large run is sent less often, so that a student uses at most this much of the room's network. */
 const BYTES_PER_MS = 20;
 const TIMEOUT_MS = 60_000;
@@ -34,12 +33,18 @@ export class ClassCopy {
   own: OwnAssignment;
   private sent = '';
   private pausedUntil = 0;
+  private sending = Promise.resolve();
 
   constructor(
     assignment: Assignment,
     private readonly token: string,
   ) {
     this.own = ownAssignment(assignment);
+  }
+
+  /** Whether the student has removed this work from the browser. It returns when the student opens it again. */
+  get isRemoved(): boolean {
+    return read(TAKEN + this.own.assignment.id) === REMOVED;
   }
 
   /** Takes the server's copy, once for each seat. Later, that copy could undo a reset. */
@@ -53,9 +58,21 @@ export class ClassCopy {
   /** Sends the work if it has changed. A failure is retried by a later call. */
   async update(isConnected: boolean): Promise<void> {
     const version = this.version();
-    if (version === this.sent) return;
+    const isShown = useDesk.getState().assignment?.id === this.own.assignment.id;
+    if (this.isRemoved ? !isShown : version === this.sent || version === '') return;
     this.show('behind');
     if (!isConnected || isBusy() || performance.now() < this.pausedUntil) return;
+    await (this.sending = this.send(version));
+  }
+
+  /** Sends the work without a pause, and resolves to whether the server has it. */
+  async flush(): Promise<boolean> {
+    await this.sending;
+    await (this.sending = this.send(this.version()));
+    return useCopies.getState()[this.own.assignment.id] === 'current';
+  }
+
+  private async send(version: string): Promise<void> {
     this.pausedUntil = Infinity;
     let bytes = 0;
     try {
@@ -65,7 +82,7 @@ export class ClassCopy {
       this.sent = version;
       this.show(bytes <= LIMITS.workBytes ? 'current' : 'too large');
     } catch {
-      // The state stays "behind".
+      this.show('behind');
     }
     this.pausedUntil = performance.now() + bytes / BYTES_PER_MS;
   }
@@ -95,13 +112,16 @@ export class ClassCopy {
   /** A text that changes with each command, answer and step. It is empty if there is no work. */
   private version(): string {
     const versions = this.own.parts.map((part) => {
-      const work = keptWork(part.terms);
-      if (!work) return '';
-      const given = Object.values(work.steps).map(({ answers }) =>
-        Object.values(answers).map((each) => each.given),
-      );
+      const runs = keptRuns(part.terms).map((work) => {
+        const given = Object.values(work.steps).map(({ answers, written }) => [
+          written?.at,
+          Object.values(answers).map((each) => each.given),
+        ]);
+        return [work.run, passesIn(work), given];
+      });
+      if (runs.length === 0) return '';
       const open = isOpenPart(part) && [linesTyped(), useLab.getState().progress.step];
-      return JSON.stringify([work.run, passesIn(work), given, open]);
+      return JSON.stringify([runs, open]);
     });
     return versions.join('');
   }

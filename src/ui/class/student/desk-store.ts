@@ -5,7 +5,6 @@ import {
   ASSIGNMENT_HASH,
   ASSIGNMENT_MAX_BYTES,
   openAssignment,
-  reportedCells,
   termsIn,
 } from '../../../labs/class';
 import type { Assignment, Cell, Part } from '../../../labs/class';
@@ -18,8 +17,8 @@ import {
   keepAssignment,
   keepName,
   keptAssignment,
+  keptCells,
   keptName,
-  keptWork,
   ownAssignment,
 } from './records';
 import { followBrowserLanguage } from '../../kit/translation/choice';
@@ -84,12 +83,9 @@ export function isOpenPart({ terms }: Part): boolean {
   return open?.id === terms.id && open.part === terms.part && open.variant === terms.variant;
 }
 
-/** The student's own account of a lab's counted steps. Only grading confirms it. */
-export function cellsOf(part: Part): Cell[] {
-  const { steps = {} } = keptWork(part.terms) ?? {};
-  const current = isOpenPart(part) ? useLab.getState().progress.step : -1;
-  return reportedCells(part, steps, current);
-}
+/** Like `keptCells`, with the step that this tab has open. */
+export const cellsOf = (part: Part): Cell[] =>
+  keptCells(part, isOpenPart(part) ? useLab.getState().progress.step : -1);
 
 export const showTrouble = (trouble: string): void => useDesk.setState({ trouble });
 export const closeAssignment = (): void => useDesk.setState({ assignment: undefined });

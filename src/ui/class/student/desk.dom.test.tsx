@@ -1,6 +1,6 @@
 /** A student's dialog: opening an assignment, handing it in, and joining a class. */
-import { render } from '@testing-library/react';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { render, waitFor } from '@testing-library/react';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import {
   click,
   confirmed,
@@ -10,22 +10,25 @@ import {
   expectAlert,
   expectText,
   FakeSocket,
+  fetched,
   field,
   fill,
   textsOf,
   upload,
   valueOf,
 } from '../../../testing/dom';
-import { studentCopy } from '../../../labs/class';
+import { studentCopy, type Assignment } from '../../../labs/class';
 import { REFUSED } from '../../../labs/class/protocol';
+import { assignmentOf } from '../../../testing/class/scripted-student';
+import { SMALL_LAB } from '../../../testing/class/small-lab';
 import { examOf, SMALL_EXAM } from '../../../testing/class/small-exam';
 import { readGolden } from '../../../testing/compatibility/golden';
 import { endLoading, noteRunLoaded } from '../../lab-state/lab-store';
 import { host, startSession } from '../../state/cluster';
-import { setDesk } from '../../state/page-store';
+import { setDesk, usePage } from '../../state/page-store';
 import { Desk } from './Desk';
 import { useDesk } from './desk-store';
-import { leaveClass } from './live';
+import { leaveClass, useLive } from './live';
 import { forgetAssignment, keptAssignments } from './records';
 
 const golden = (file: string) => readGolden('5835c5859', 'class', file);
@@ -69,6 +72,15 @@ test('an assignment asks for a valid name, and remembers it', async () => {
   await click('Other assignments');
   await click(/^Open ?Homework 3/);
   await expectText('Working as Bo.');
+});
+
+test('a closed assignment keeps its button, and its place for a reload', async () => {
+  await openAssignment();
+  await dialog('Homework 3');
+  expect(history.state).toMatchObject({ desk: { id: 'jzh25wm4n8qt', isOpen: true } });
+  await click('Close');
+  expect(usePage.getState()).toMatchObject({ desk: 'closed', deskButton: 'open' });
+  expect(history.state).toMatchObject({ desk: { id: 'jzh25wm4n8qt', isOpen: false } });
 });
 
 test('a student continues only from their own file, and hands it in again', async () => {
@@ -128,6 +140,43 @@ test.each([
 ])('a connection that closes with %i is explained', async (code, message) => {
   (await join()).onclose!({ code, reason: 'Wrong code.' });
   await expectAlert(message);
+});
+
+async function joinWith(earlier: Assignment[]): Promise<FakeSocket> {
+  const server = await join();
+  const assignment = studentCopy(examOf(SMALL_EXAM, [0, 1]));
+  server.receive({ type: 'welcome', token: 'seat', name: 'Ann', seen: 0, assignment, earlier });
+  await expectText('Working as Ann');
+  return server;
+}
+
+test('removing an earlier assignment keeps the seat, and the current one warns that it doesn’t', async () => {
+  fetched.mockImplementation(async () => new Response(''));
+  vi.spyOn(location, 'reload').mockReturnValue();
+  await joinWith([assignmentOf([[['lab.md', SMALL_LAB]]])]);
+  await click('Remove from this browser');
+  await expectAlert('You also leave the class');
+  await click('Other assignments');
+  await click(/^Open ?Homework/);
+  await click('Remove from this browser');
+  await click('Delete my work');
+  await waitFor(() => expect(location.reload).toHaveBeenCalled());
+  expect(keptAssignments().map(({ title }) => title)).toEqual(['Midterm']);
+  expect([useLive.getState().state, localStorage.getItem('drydock.class')]).toEqual([
+    'present',
+    '0 seat',
+  ]);
+});
+
+test('in a class, Hand in says whether the teacher’s computer has the work', async () => {
+  fetched.mockImplementation(async () => new Response(''));
+  await joinWith([]);
+  await downloaded('Hand in');
+  await expectText('Your teacher’s computer has your work.');
+  expect(fetched.mock.calls.filter(([, request]) => request?.method === 'POST')).toHaveLength(1);
+  fetched.mockRejectedValue(new Error('offline'));
+  await downloaded('Hand in');
+  await expectText('Send this file to your teacher.');
 });
 
 test('a student in a class gets its exam and the teacher’s messages, and can leave', async () => {

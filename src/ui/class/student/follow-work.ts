@@ -1,28 +1,36 @@
 /** Records and stores a student's work while a lab of an assignment is open. */
 import { MAX_TRACES } from '../../../api';
 import { NOT_YET, type LabProgress } from '../../../labs';
-import { filesDigest, termsIn, withFaults, type Part, type WorkByStep } from '../../../labs/class';
+import { filesDigest, termsIn, withFaults, withShared } from '../../../labs/class';
+import type { Part, WorkByStep } from '../../../labs/class';
 import { commandFacts } from '../../../model';
 import { labToSave, restoreLab } from '../../guide/setup/lab-loading';
 import { prepareStep } from '../../guide/steps/lab-steps';
-import { isBusy, rewindWork, useLab, type LabState } from '../../lab-state/lab-store';
+import { answerQuestion, isBusy, rewindWork, useLab } from '../../lab-state/lab-store';
+import type { LabState } from '../../lab-state/lab-store';
 import { currentRun } from '../../runs/go-on';
 import { useCluster } from '../../state/cluster-store';
 import { useCommands } from '../../state/command-store';
 import { usePage } from '../../state/page-store';
 import { useBranches } from '../../state/branches';
-import { recordSteps, type LabRecord } from '../record-steps';
+import { saveUnusedRun } from '../../state/run/change-run';
+import { openTabRun } from '../../state/run/tab-run';
+import { recordNow, recordSteps, type LabRecord } from '../record-steps';
 import { isOpenPart, noteRevision, takeAssignment, useDesk } from './desk-store';
 import { faultsIn } from './exam-faults';
-import { keepWork, keptAssignment, keptWork, passesIn } from './records';
+import { followRecords, read } from './record-storage';
+import { ASSIGNMENT, keptAssignment, keptName, keptRuns } from './records';
+import { TabWork } from './tab-work';
 
 /** The open lab's record. Each tab has its own, because each has its own run. */
-let open: { files: unknown; record: LabRecord | undefined } | undefined;
-let isBehind = false;
+let open: { files: unknown; record: (TabWork & LabRecord) | undefined } | undefined;
+/** The assignment's stored text when this tab last followed the others. */
+let followedText: string | undefined;
 const compared = new WeakSet<Part>();
 
-/** Whether the stored work on the open lab got further than this tab's run. */
-export const isOutdated = (): boolean => isBehind;
+/** This tab's work, while a lab of an assignment is open. */
+export const openWork = (): TabWork | undefined =>
+  open?.files === useLab.getState().files ? open?.record : undefined;
 
 export function followWork(): void {
   // Wait until the other listeners have seen the change.
@@ -37,38 +45,63 @@ export function followWork(): void {
     const branch = ways.at(-1);
     if (branch && branch !== before.ways.at(-1)) undoAfter(branch.leftAt);
   });
+  followRecords(followOtherTabs);
   recordSteps(({ files }) => {
     if (!open || open.files !== files) open = { files, record: begin(files) };
     return open.record;
   });
 }
 
-function begin(files: LabState['files']): LabRecord | undefined {
+function begin(files: LabState['files']): (TabWork & LabRecord) | undefined {
   const terms = termsIn(files);
   const assignment = terms && keptAssignment(terms.id);
   if (!assignment) return undefined;
   if (!useDesk.getState().assignment && useDesk.getState().trouble === '')
     takeAssignment(assignment);
-  let kept = '';
-  return {
-    steps: keptWork(terms)?.steps ?? {},
-    updated() {
-      // The student has looked at another assignment, and returned to this lab.
-      const isBack =
-        usePage.getState().desk === 'closed' && useDesk.getState().assignment?.id !== terms.id;
-      if (isBack) takeAssignment(keptAssignment(terms.id) ?? assignment);
-      if (assignment.exam) this.steps = withOpenFaults(this.steps);
-      const stored = keptWork(terms);
-      const next = { run: currentRun() ?? stored?.run, steps: this.steps };
-      const text = JSON.stringify(next);
-      // An older tab, or an older copy of the run, must not replace work that got further.
-      isBehind = !!stored && stored.run !== currentRun() && passesIn(stored) > passesIn(next);
-      if (text === kept || isBehind) return;
-      kept = text;
-      keepWork(terms, next);
+  const work = new TabWork(terms, currentRun());
+  const updated = () => {
+    // The student has looked at another assignment, and returned to this lab.
+    const isBack =
+      usePage.getState().desk === 'closed' && useDesk.getState().assignment?.id !== terms.id;
+    const kept = isBack && keptAssignment(terms.id);
+    if (kept) takeAssignment(kept);
+    if (assignment.exam) work.steps = withOpenFaults(work.steps);
+    if (work.save(currentRun())) {
       noteRevision();
-    },
+      // The tab that this one has copied its run from may reset it.
+      if (currentRun() === undefined) void saveUnusedRun();
+    }
+    showAnswers(work);
   };
+  return Object.assign(work, { updated });
+}
+
+/** Shows the answers that were given in another tab, and an exam's final answers after a reset. */
+function showAnswers({ terms, steps, id }: TabWork): void {
+  const { lab, progress } = useLab.getState();
+  const others = keptRuns(terms).filter(({ tab }) => tab !== id);
+  const { answers = {} } = withShared(steps, others, lab.isExam)[progress.step] ?? {};
+  for (const [part, { first, given }] of Object.entries(answers)) {
+    const index = Number(part);
+    const isQuestion = lab.steps[progress.step]?.parts[index]?.kind === 'question';
+    const answer = lab.isExam ? first : isQuestion ? given : undefined;
+    if (answer !== undefined && !useLab.getState().progress.answered.includes(index))
+      answerQuestion(index, { answer, isRight: true });
+  }
+}
+
+/** Takes another tab's changes: to the work, the name or the assignment. */
+function followOtherTabs(): void {
+  const { assignment, name } = useDesk.getState();
+  if (!assignment) return;
+  const { id } = assignment;
+  const text = read(ASSIGNMENT + id);
+  // The student has removed it from this browser.
+  if (text === undefined) return openTabRun('fresh');
+  if (keptName(id) !== name || text !== followedText) takeAssignment(assignment);
+  followedText = text;
+  recordNow();
+  noteRevision();
 }
 
 function withOpenFaults(steps: WorkByStep): WorkByStep {

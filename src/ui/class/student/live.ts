@@ -51,6 +51,7 @@ export const useLive = create<Live>(() => ({
 }));
 
 const COPY_MS = 3000;
+const SEND_MS = 8000;
 
 let link: StudentLink | undefined;
 let seat = { token: '', seen: 0 };
@@ -81,6 +82,16 @@ export function resumeClass(): void {
 function updateCopies(): void {
   for (const copy of copies) void copy.update(useLive.getState().state === 'present');
 }
+
+/** Resolves to whether the class server has the work on this assignment. A slow server counts as none. */
+export async function sendWork(id: string): Promise<boolean> {
+  const copy = copies.find(({ own }) => own.assignment.id === id);
+  if (!copy || useLive.getState().state !== 'present') return false;
+  return Promise.race([copy.flush(), sleep(SEND_MS).then(() => false)]);
+}
+
+/** Whether this is the assignment that the student's class is working on. */
+export const isCurrentInClass = (id: string): boolean => link !== undefined && current === id;
 
 function storedSeat(): typeof seat | undefined {
   const [seen, token] = read(CLASS_SEAT)?.split(' ') ?? [];
@@ -154,7 +165,7 @@ async function takeWelcome(welcome: ToStudent & { type: 'welcome' }, isJoining: 
   for (const each of all)
     if (isJoining ? keepsWork(each, name) : !nameWithWork(each)) changeName(each, name);
   const taken = all.map((each) => new ClassCopy(each, token));
-  for (const copy of taken)
+  for (const copy of taken.filter(({ isRemoved }) => isJoining || !isRemoved))
     await copy
       .takeOnce()
       .catch(() =>

@@ -1,5 +1,6 @@
 /** Opening and closing the labs of an assignment. Neither loads a page, so both work without the server. */
 import { onTodaysMachines, serializeRun } from '../../../host';
+import { t, translated } from '../../../i18n';
 import { EDITION, type Lab } from '../../../labs';
 import { scenarioOf, termsIn, type Part } from '../../../labs/class';
 import { isSettingUp, useLab } from '../../lab-state/lab-store';
@@ -10,11 +11,12 @@ import { openRun } from '../../sharing/open-run';
 import { beginFresh, forgetLast } from '../../state/run/tab-run';
 import { writeRun } from '../../state/run/write-run';
 import { host, hostStarted } from '../../state/cluster';
-import { setGuide, showTerminal } from '../../state/page-store';
+import { setDesk, setGuide, showTerminal } from '../../state/page-store';
 import { takeTodaysMachines, useSeek } from '../../state/seek';
-import { isOpenPart } from './desk-store';
-import { isOutdated } from './follow-work';
-import { keptWork } from './records';
+import { isOpenPart, showTrouble } from './desk-store';
+import { openWork } from './follow-work';
+import { finishCommands } from './left-steps';
+import { keptRuns } from './records';
 
 /** The stored run of a lab that the student has started. */
 export async function storedRun(id: string | undefined) {
@@ -42,8 +44,11 @@ export async function labSettled(): Promise<void> {
 export async function openPart(part: Part): Promise<void> {
   setGuide('lab');
   await labSettled();
-  if (isOpenPart(part) && !isOutdated()) return;
-  const stored = await storedRun(keptWork(part.terms)?.run);
+  if (isOpenPart(part) && !openWork()?.isBehind) return;
+  await finishCommands();
+  const runs = await Promise.all(keptRuns(part.terms).map(({ run }) => storedRun(run)));
+  const stored = runs.find(Boolean);
+  if (isOpenPart(part) && !stored) return;
   const state = stored?.lab ?? { edition: EDITION, prepared: [], isTouched: false };
   showTerminal('node1');
   // The lab's text may have been corrected since the run was stored.
@@ -51,6 +56,16 @@ export async function openPart(part: Part): Promise<void> {
   await openRun({ run: emptyRun(part.lab), lines: [], ...stored, lab });
   if (useSeek.getState().homeless) await takeTodaysMachines();
   if (stored) host().resume();
+}
+
+/** Like `openPart`, for a click: it closes the dialog, which returns only to report a failure. */
+export function showPart(part: Part): void {
+  setDesk('closed');
+  openPart(part).catch(({ message }: Error) => {
+    const reason = translated(message);
+    showTrouble(t`The lab can’t be opened: ${reason}.`);
+    setDesk('open');
+  });
 }
 
 /** Leaves this assignment's open lab, if any, so that the lab can't overwrite work that takes its place. */

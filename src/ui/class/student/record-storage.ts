@@ -57,19 +57,56 @@ const localKeys = (): string[] =>
 
 export const keys = (): string[] => [...new Set([...copies.keys(), ...localKeys()])];
 
-export const read = (key: string): string | undefined =>
-  local((storage) => storage.getItem(ownKey(key))) ?? copies.get(key);
+const localText = (key: string) => local((storage) => storage.getItem(ownKey(key))) ?? undefined;
+
+export const read = (key: string): string | undefined => localText(key) ?? copies.get(key);
+
+/** Takes other tabs' changes to the records that localStorage lacks. */
+export async function refreshRecords(): Promise<void> {
+  for (const [key, known] of copies) {
+    if (localText(key) !== undefined || unstored.has(key)) continue;
+    const stored = await connection.use((base) => base.get('records', key)).catch(() => null);
+    if (stored === null || copies.get(key) !== known || unstored.has(key)) continue;
+    if (stored) copies.set(key, stored.text);
+    else copies.delete(key);
+  }
+}
+
+/** Calls the listener when another tab may have changed a record. */
+export function followRecords(listener: () => void): void {
+  const follow = () => void refreshRecords().then(listener);
+  addEventListener('storage', follow);
+  // A tab in the background may be frozen.
+  addEventListener('visibilitychange', follow);
+}
 
 /** The text can be read at once. Never rejects. */
-export async function write(key: string, text: string): Promise<void> {
-  const isKnown = copies.get(key) === text && read(key) === text && !unstored.has(key);
+export const write = (key: string, text: string): Promise<void> => update(key, () => text);
+
+/** Like `write`, for a change to the stored text. `change` may run twice, and returns undefined to do nothing. */
+export async function update(
+  key: string,
+  change: (stored: string | undefined) => string | undefined,
+): Promise<void> {
+  const before = read(key);
+  const text = change(before) ?? (unstored.has(key) ? before : undefined);
+  if (text === undefined) return;
+  const isKnown = copies.get(key) === text && before === text && !unstored.has(key);
   copies.set(key, text);
   local((storage) => storage.setItem(ownKey(key), text));
+  const isLocal = localText(key) === text;
   // In a full localStorage, the old text would hide the new one.
-  if (read(key) !== text) local((storage) => storage.removeItem(ownKey(key)));
+  if (!isLocal) local((storage) => storage.removeItem(ownKey(key)));
   if (isKnown) return;
   await connection
-    .use((base) => base.put('records', { key, text }))
+    .use(async (base) => {
+      const { store, done } = base.transaction('records', 'readwrite');
+      // Without localStorage, only the database has the other tabs' changes.
+      const stored = isLocal || unstored.has(key) ? undefined : await store.get(key);
+      const latest = stored ? (change(stored.text) ?? stored.text) : text;
+      await Promise.all([store.put({ key, text: latest }), done]);
+      if (copies.get(key) === text) copies.set(key, latest);
+    })
     .then(
       () => unstored.delete(key),
       () => unstored.add(key),

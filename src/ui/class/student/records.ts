@@ -1,24 +1,30 @@
 /** A student's assignments and work. The runs themselves are in the run store. */
 import * as z from 'zod/mini';
 import {
+  cellsOfRuns,
   LAB_WORK,
   partsOf,
   passedIn,
+  passesIn,
   plainName,
   readAssignment,
-  reportedCells,
+  runsIn,
   studentCopy,
   variantOf,
   writeAssignment,
 } from '../../../labs/class';
-import type { Assignment, Part, Terms, WorkByStep } from '../../../labs/class';
-import { keys, loadRecords, read, remove, write } from './record-storage';
+import type { Assignment, Cell, Part, Terms, WorkByStep } from '../../../labs/class';
+import { keys, loadRecords, read, remove, update, write } from './record-storage';
 
 export const ASSIGNMENT = 'drydock.assignment.';
 export const NAME = 'drydock.name.';
 /** The name under which the work was started, if it has been corrected since. */
 export const STARTED = 'drydock.started.';
 export const WORK = 'drydock.work.';
+/** For each assignment, the seat whose copy on the class server this browser has taken. */
+export const TAKEN = 'drydock.taken.';
+// untranslated: in place of a seat, once the student has removed the work
+export const REMOVED = 'removed';
 const ASIDE = 'drydock.aside.';
 /** The teacher's messages that the student hasn't closed. */
 export const MESSAGES = 'drydock.messages';
@@ -27,11 +33,25 @@ export const IN_CLASS = 'class';
 // untranslated: a storage key
 export const EARLIER_ATTEMPT = 'earlier attempt';
 
-const WORK_RECORD = z.object({ run: z.optional(z.string()), steps: LAB_WORK });
-export interface WorkRecord {
-  /** The ID of the lab's saved run. */
+const ID = z.optional(z.string());
+const RUN_WORK = z.object({ tab: ID, run: ID, steps: LAB_WORK });
+const RUNS = z.optional(z.array(RUN_WORK));
+const WORK_RECORD = z.extend(RUN_WORK, { others: RUNS, spare: RUNS });
+
+export interface RunWork {
+  /** Identifies the tab that recorded this work. */
+  readonly tab?: string | undefined;
+  /** The ID of the saved run. */
   readonly run?: string | undefined;
   readonly steps: WorkByStep;
+}
+
+/** The work on one lab. Its own fields are those of the run that got furthest. */
+export interface WorkRecord extends RunWork {
+  /** The runs of other tabs, if they have work that the first lacks. */
+  readonly others?: readonly RunWork[] | undefined;
+  /** Recent runs that add nothing. They count only if the student continues one. */
+  readonly spare?: readonly RunWork[] | undefined;
 }
 
 /** An assignment as one student gets it. */
@@ -122,11 +142,29 @@ const placeOf = (id: string, aside?: string) =>
 const keyOf = ({ id, variant, part }: Terms, aside?: string) =>
   `${placeOf(id, aside)}${variant}.${part}`;
 
-export const keepWork = (terms: Terms, record: WorkRecord): void =>
-  void write(keyOf(terms), JSON.stringify(record));
+/** Applies a change to the stored work, unless `change` returns undefined. Returns whether the work changed. */
+export function changeWork(
+  terms: Terms,
+  change: (stored: WorkRecord | undefined, isAbsent: boolean) => WorkRecord | undefined,
+): boolean {
+  const key = keyOf(terms);
+  const before = read(key);
+  void update(key, (text = '') => {
+    const record = change(workIn(text), text === '');
+    return record && JSON.stringify(record);
+  });
+  return read(key) !== before;
+}
 
 export const keptWork = (terms: Terms, aside?: string): WorkRecord | undefined =>
   workAt(keyOf(terms, aside));
+
+export const keptRuns = (terms: Terms, aside?: string): RunWork[] =>
+  runsIn<RunWork>(keptWork(terms, aside));
+
+/** The student's own account of a lab's counted steps. `current` is the open step. Only grading confirms it. */
+export const keptCells = (part: Part, current?: number): Cell[] =>
+  cellsOfRuns(part, keptRuns(part.terms), current);
 
 export const workAt = (key: string): WorkRecord | undefined => workIn(read(key) ?? '');
 
@@ -137,13 +175,6 @@ export function workIn(text: string): WorkRecord | undefined {
     return undefined;
   }
 }
-
-/** The number of passed checks and answered questions, which tells how far the work has got. */
-export const passesIn = (work: Pick<WorkRecord, 'steps'> | undefined): number =>
-  Object.values(work?.steps ?? {}).flatMap(({ passedAt, answers }) => [
-    ...passedAt.filter((at) => at !== null),
-    ...Object.values(answers),
-  ]).length;
 
 /**
  * The name under which the student has already worked. Another name may get another variant, without that work.
@@ -166,18 +197,18 @@ export function setAside(id: string, label: string): void {
   }
 }
 
-/** Removes an assignment, the name and the work, and what is left of a live class. */
-export async function forgetAssignment(id: string): Promise<void> {
+/** Removes an assignment, the name and the work. Outside a live class, it also removes what is left of one. */
+export async function forgetAssignment(id: string, isInClass = false): Promise<void> {
   const work = [placeOf(id), placeOf(id, EARLIER_ATTEMPT)].flatMap(keysFrom);
-  const names = [NAME + id, STARTED + id, NAME + IN_CLASS];
-  await Promise.all([ASSIGNMENT + id, MESSAGES, ...names, ...work].map(remove));
+  const own = [ASSIGNMENT, NAME, STARTED].map((start) => start + id);
+  const left = isInClass ? [] : [MESSAGES, NAME + IN_CLASS, TAKEN + id];
+  if (isInClass) await write(TAKEN + id, REMOVED);
+  await Promise.all([...own, ...left, ...work].map(remove));
 }
 
 /** The student's own account of the counted steps. */
 export function progressIn(assignment: Assignment) {
-  const cells = ownAssignment(assignment).parts.flatMap((part) =>
-    reportedCells(part, keptWork(part.terms)?.steps ?? {}),
-  );
+  const cells = ownAssignment(assignment).parts.flatMap((part) => keptCells(part));
   return { passed: passedIn(cells), of: cells.length };
 }
 

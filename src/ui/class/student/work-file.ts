@@ -2,15 +2,19 @@
 import { t } from '../../../i18n';
 import { parseRun } from '../../../host';
 import {
+  addsWork,
   fileName,
   partsIn,
+  passesIn,
   plainName,
   readSubmission,
+  runsIn,
   SUBMISSION_MAX_BYTES,
   variantOf,
+  withShared,
   writeSubmission,
 } from '../../../labs/class';
-import type { Part, Submission, SubmittedPart, WorkByStep } from '../../../labs/class';
+import type { Part, Submission, SubmittedPart, SubmittedRun } from '../../../labs/class';
 import { readTextFile } from '../../../labs/files';
 import { labToSave } from '../../guide/setup/lab-loading';
 import { download } from '../../kit/download';
@@ -18,49 +22,63 @@ import { isSettingUp, useLab } from '../../lab-state/lab-store';
 import { labToShare } from '../../lab-state/saved-lab';
 import { newKeptRun } from '../../runs/autosave';
 import { newId } from '../../runs/kept-run';
-import { currentRun } from '../../runs/go-on';
 import { openRunStore } from '../../runs/open-store';
 import { wholeRun } from '../../state/seek';
 import { isOpenPart, noteRevision, takeAssignment, useDesk } from './desk-store';
+import { openWork } from './follow-work';
+import { finishCommands } from './left-steps';
 import { closeLabOf, storedRun } from './parts';
+import { refreshRecords } from './record-storage';
 import {
+  changeWork,
   keepStartingName,
-  keepWork,
+  keptRuns,
   keptWork,
-  passesIn,
   type OwnAssignment,
-  type WorkRecord,
+  type RunWork,
 } from './records';
+import { recordOf } from './tab-work';
 
-/** `lost` lists the started labs whose runs this browser no longer has. Throws if the work is too large. */
+/** A stored run as it is handed in. Undefined if this browser no longer has the run. */
+async function submittedRun({ tab, run, steps }: RunWork): Promise<SubmittedRun | undefined> {
+  const isHere = tab !== undefined && tab === openWork()?.id && !isSettingUp(useLab.getState());
+  const saved = isHere ? { lab: labToSave(), ...(await wholeRun()) } : await storedRun(run);
+  const lab = { ...(labToShare(saved?.lab) as object), files: undefined };
+  return saved && { run: saved.run, lines: saved.lines, steps, lab };
+}
+
+/** `lost` lists the started labs with a run that this browser no longer has. Throws if the work is too large. */
 export async function writeWork(own: OwnAssignment, aside?: string) {
   const { assignment, name, startedAs, parts } = own;
   const submitted: (SubmittedPart | null)[] = [];
   const lost: Part[] = [];
+  await refreshRecords();
   for (const part of parts) {
-    const { run: id, steps } = keptWork(part.terms, aside) ?? {};
-    const isOpen = aside === undefined && isOpenPart(part) && !isSettingUp(useLab.getState());
-    // The work may be from another tab, which got further than this one.
-    const isHere = isOpen && (id ?? currentRun()) === (currentRun() ?? id);
-    const saved =
-      steps && (isHere ? { lab: labToSave(), ...(await wholeRun()) } : await storedRun(id));
-    if (steps && !saved) lost.push(part);
-    const lab = { ...(labToShare(saved?.lab) as object), files: undefined };
-    submitted.push(saved ? { run: saved.run, lines: saved.lines, steps, lab } : null);
+    const runs = await Promise.all(keptRuns(part.terms, aside).map(submittedRun));
+    if (runs.includes(undefined)) lost.push(part);
+    const [first, ...others] = runs.filter((run) => run !== undefined);
+    submitted.push(first ? { ...first, ...(others.length > 0 && { others }) } : null);
   }
   return { text: writeSubmission(assignment, name, submitted, new Date(), startedAs), lost };
 }
 
-/** Downloads the submission, and resolves to a message for the student. Errors are meant for the student too. */
-export async function handIn(aside?: string): Promise<string> {
+/**
+ * Downloads the submission, and resolves to a message for the student. Errors are meant for the student too.
+ * `send` resolves to whether a class server has the work.
+ */
+export async function handIn(aside?: string, send?: () => Promise<boolean>): Promise<string> {
+  await finishCommands();
   const { assignment, ...own } = useDesk.getState();
   const { text, lost } = await writeWork({ ...own, assignment: assignment! }, aside);
   const file = fileName([own.name, assignment!.title], 'json');
   download(file, text, 'application/json');
   const warnings = lost.map(
-    ({ lab }) => t`It lacks “${lab.title}”, because this browser no longer has that run.`,
+    ({ lab }) => t`It lacks work on “${lab.title}”, because this browser no longer has that run.`,
   );
-  return [t`Downloaded ${file}. Send this file to your teacher.`, ...warnings].join(' ');
+  const result = (await send?.())
+    ? t`Your teacher’s computer has your work. Your own copy was downloaded as ${file}.`
+    : t`Downloaded ${file}. Send this file to your teacher.`;
+  return [result, ...warnings].join(' ');
 }
 
 /** Resolves to a message for the student. Errors are meant for the student too. */
@@ -82,7 +100,7 @@ function takeStartingName(submission: Submission): boolean {
   const { assignment, name, startedAs = name, parts } = useDesk.getState();
   const author = submission.startedAs ?? submission.name;
   if (plainName(author) === plainName(startedAs)) return true;
-  const passes = (all: readonly (Pick<WorkRecord, 'steps'> | null | undefined)[]) =>
+  const passes = (all: readonly (Pick<RunWork, 'steps'> | null | undefined)[]) =>
     all.reduce((sum, work) => sum + passesIn(work ?? undefined), 0);
   const isOtherVariant = variantOf(assignment!, name, author) !== parts[0]!.terms.variant;
   const own = passes(parts.map(({ terms }) => keptWork(terms)));
@@ -92,31 +110,43 @@ function takeStartingName(submission: Submission): boolean {
   return true;
 }
 
-/** Takes each lab in which the submission got further than this browser. Returns whether there was one. */
+/** Takes each of the submission's runs that has work which this browser lacks. Returns whether there was one. */
 export async function takeWork(parts: readonly Part[], submission: Submission): Promise<boolean> {
   let hasTaken = false;
-  for (const [i, carried] of partsIn(submission).entries()) {
+  for (const [i, submitted] of partsIn(submission).entries()) {
     const part = parts[i];
-    if (!part || !carried || !(await isFurther(carried, part))) continue;
-    const run = await storeRun(carried, part);
-    await closeLabOf(part.terms.id);
-    keepWork(part.terms, { run, steps: carried.steps });
-    noteRevision();
-    hasTaken = true;
+    if (!part) continue;
+    for (const carried of runsIn<SubmittedRun>(submitted).toReversed()) {
+      if (!(await isNew(carried, part))) continue;
+      const run = await storeRun(carried, part);
+      await closeLabOf(part.terms.id);
+      changeWork(part.terms, (stored) => {
+        const runs = runsIn<RunWork>(stored);
+        // In an exam, a file can't take back an answer.
+        const steps = part.lab.isExam ? withShared(carried.steps, runs, true) : carried.steps;
+        return recordOf([{ run, steps }, ...runs], stored);
+      });
+      noteRevision();
+      hasTaken = true;
+    }
   }
   return hasTaken;
 }
 
-const secondsIn = (steps: WorkByStep) =>
+const secondsIn = ({ steps }: Pick<RunWork, 'steps'>) =>
   Object.values(steps).reduce((sum, { seconds }) => sum + seconds, 0);
 
-async function isFurther(carried: SubmittedPart, part: Part): Promise<boolean> {
-  const own = keptWork(part.terms);
-  if (!own || !(isOpenPart(part) || (await storedRun(own.run)))) return true;
-  return (passesIn(carried) - passesIn(own) || secondsIn(carried.steps) - secondsIn(own.steps)) > 0;
+async function isNew(carried: SubmittedRun, part: Part): Promise<boolean> {
+  const runs: RunWork[] = [];
+  for (const each of keptRuns(part.terms))
+    if ((isOpenPart(part) && each.tab === openWork()?.id) || (await storedRun(each.run)))
+      runs.push(each);
+  const isAhead = (own: RunWork) =>
+    (passesIn(carried) - passesIn(own) || secondsIn(carried) - secondsIn(own)) > 0;
+  return runs.every(isAhead) || addsWork(carried, runs);
 }
 
-async function storeRun({ run: text, lines, lab }: SubmittedPart, part: Part): Promise<string> {
+async function storeRun({ run: text, lines, lab }: SubmittedRun, part: Part): Promise<string> {
   if (!lab) throw new Error(t`it is from an earlier release, whose files can only be graded`);
   const run = parseRun(text);
   if (!run) throw new Error(t`its run of “${part.lab.title}” is damaged`);

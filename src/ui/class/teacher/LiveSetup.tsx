@@ -1,8 +1,8 @@
 /** The parts of a live class that matter from week to week: its address, its seats and its assignments. */
 import { useState } from 'react';
 import { dateLocale, t } from '../../../i18n';
-import { addressWarnings, LIMITS, type Assignment } from '../../../labs/class';
-import { startInClass, tellClass, type LiveClass } from './class-store';
+import { addressWarnings, type Assignment } from '../../../labs/class';
+import { startInClass, tellClass, useClass, type LiveClass } from './class-store';
 
 export function AddressNotes({ live }: { readonly live: LiveClass }) {
   return (
@@ -28,12 +28,14 @@ export function AddressNotes({ live }: { readonly live: LiveClass }) {
 
 /** Without a student, this applies to everyone who is offline. */
 export function GiveSeatBack({ student }: { readonly student?: { id: string; name: string } }) {
-  const [until, setUntil] = useState('');
-  const give = () => {
-    const end = new Date(Date.now() + LIMITS.openSeatMinutes * 60_000);
-    const isSent = tellClass({ type: 'reseat', id: student?.id });
-    setUntil(isSent ? end.toLocaleTimeString(dateLocale(), { timeStyle: 'short' }) : '');
-  };
+  const [isGiven, setGiven] = useState(false);
+  const end = useClass(({ live }) => {
+    const meant = live?.students.filter(({ id }) => id === (student?.id ?? id)) ?? [];
+    const latest = Math.max(0, ...meant.map(({ openUntil = 0 }) => openUntil));
+    return latest > Date.now() ? latest : 0;
+  });
+  const give = () => setGiven(tellClass({ type: 'reseat', id: student?.id }));
+  const until = new Date(end).toLocaleTimeString(dateLocale(), { timeStyle: 'short' });
   const result = student
     ? t`${student.name} can join again under that name until ${until}.`
     : t`Students who are offline can join again under their names until ${until}.`;
@@ -42,7 +44,7 @@ export function GiveSeatBack({ student }: { readonly student?: { id: string; nam
       <button type="button" className="class-button" onClick={give}>
         {student ? t`Give this seat back` : t`Give all seats back`}
       </button>
-      <span role="status">{until !== '' && result}</span>
+      <span role="status">{isGiven && end > 0 && result}</span>
     </>
   );
 }

@@ -17,6 +17,7 @@ import {
   useLab,
 } from '../../lab-state/lab-store';
 import { injectFaults, markStart } from '../steps/step-clock';
+import { awaitOwnWork } from '../solutions/own-work';
 import { fastForward, resumeClock } from '../solutions/pace';
 import { labDriver, type Pace } from '../solutions/perform';
 import { writeLabFile } from '../../lab-state/run-command';
@@ -28,6 +29,7 @@ export async function prepare(acts: readonly LabAct[], run: string | undefined):
   try {
     await hostStarted();
     while (!useCluster.getState().ready) await sleep(50);
+    await awaitOwnWork();
     if (run !== undefined) await loadRun(run);
     await runActs(acts);
     await markStart();

@@ -21,6 +21,7 @@ import { mayRun } from '../real-mode/allowed-scripts';
 import { useGuide } from '../checks/guide-store';
 import { evaluateChecks } from '../checks/lab-checks';
 import { noteGuideInput, otherRun } from '../progress/lab-tie';
+import { awaitOwnWork } from './own-work';
 import { enterStep, showStep } from '../steps/lab-steps';
 import {
   currentLab,
@@ -158,6 +159,8 @@ async function finishStep({ isLinked, solves, step: last }: Goal): Promise<void>
   const { preparation, starts } = state();
   if (preparation instanceof Error)
     throw new Error(english`Step ${reached + 1} can’t be solved, because its setup failed.`);
+  if (needsSolution(state())) await awaitOwnWork();
+  assertActive();
   if (!needsSolution(state())) return;
   if (!host().can.rewind && (isForeign || isLinked)) {
     reportCatchUp({ state: 'asks', text: '' });

@@ -26,7 +26,14 @@ import { CatchUpStatus } from '../solutions/CatchUpStatus';
 import { showHint, useShownHints } from './Hints';
 import { useHelp } from '../../lab-state/allowed-help';
 import { useAstray } from '../../lab-state/astray-store';
-import { DRAFT, isBusy, isCatchingUp, needsSolution, useLab } from '../../lab-state/lab-store';
+import {
+  DRAFT,
+  isAssigned,
+  isBusy,
+  isCatchingUp,
+  needsSolution,
+  useLab,
+} from '../../lab-state/lab-store';
 import { moveStep } from './move-step';
 import { readAhead } from './HeldNote';
 import { stepCommands } from './step-commands';
@@ -54,7 +61,9 @@ export function StepActions({ pages }: Props) {
   const isPlaying = isCatchingUp(state);
   const isUnsolved = needsSolution(state);
   const isPast = progress.step < reached;
-  const isOpen = step && !isUnsolved && !isPast && !stepDone(step, progress);
+  // In an assignment, a step that was jumped over still counts.
+  const isDue = !isPast || isAssigned(state);
+  const isOpen = step && !isUnsolved && isDue && !stepDone(step, progress);
   const hasCards = step && lastShownCard(step, progress) < cardsOf(step).length - 1;
   const isReady = !isUnsolved && (!isOpen || state.assisted.includes(progress.step));
   const { undo, question } = useUndo();
