@@ -117,12 +117,19 @@ function corrected(
   return { correction, outdated, earned, points: total.earned };
 }
 
-/** The result that a correction of an earlier release was made for: the row's latest one from such a release. */
-function correctedIn(book: Gradebook, { of, id }: RecordOf<'correction'>, { uploads }: Entry) {
-  const results = uploads.flatMap(
-    ({ submission }) => book.get('result', of, submission?.checksum) ?? [],
+/**
+ * The result that a correction of an earlier release was made for: the row's latest one from such a release or, once
+ * that is graded again, the latest one that the row had at the time.
+ */
+function correctedIn(book: Gradebook, old: RecordOf<'correction'>, { uploads }: Entry) {
+  const { of, id, at } = old;
+  const resultsOf = (some: Entry['uploads']) =>
+    some.flatMap(({ submission }) => book.get('result', of, submission?.checksum) ?? []);
+  return (
+    book.get('result', of, id) ??
+    resultsOf(uploads).find(({ trail }) => trail === undefined) ??
+    resultsOf(uploads.filter((upload) => upload.at <= at))[0]
   );
-  return book.get('result', of, id) ?? results.find(({ trail }) => trail === undefined);
 }
 
 /** The values in a correction of an earlier release. */
@@ -133,11 +140,9 @@ function pointsIn(book: Gradebook, old: RecordOf<'correction'>, cells: readonly 
     ...old.points.map((points, step) => ({ step, points, outOf: possible[step] ?? 1 })),
     { step: undefined, points: total, outOf: sumOf(possible) },
   ];
-  return values.flatMap((value) => {
-    const result = resultOf(cells, value.step);
-    if (value.points === null) return [];
-    return { ...value, at, result: result.includes('ungraded') ? undefined : result };
-  });
+  return values
+    .filter(({ points }) => points !== null)
+    .map((value) => ({ ...value, at, result: resultOf(cells, value.step) }));
 }
 
 interface Page {

@@ -97,11 +97,12 @@ export function fileUploads(book: Gradebook, intake: Uploads, assignments: reado
   return { accepted, refused, misfiled, filedUnder: [...filedUnder] };
 }
 
-/** A seat keeps only its latest copy. */
+/** A file that comes again keeps its time. A seat keeps only its latest copy. */
 function replaceUpload(book: Gradebook, upload: Omit<RecordOf<'upload'>, 'at'>): void {
   const { of, id, submission } = upload;
-  const old = book.get('upload', of, id)?.submission;
-  if (!old || old.checksum === submission?.checksum) return book.put(upload);
+  const { submission: old, at } = book.get('upload', of, id) ?? {};
+  if (!old) return book.put(upload);
+  if (old.checksum === submission?.checksum) return book.put(upload, at);
   if (submission && submission.handedIn < old.handedIn) return;
   book.put(upload);
   book.removeUnusedResults(of, [old.checksum]);

@@ -2,7 +2,7 @@
  * A student's several submissions for one assignment. One that continues another replaces it. Otherwise only the
  * teacher knows whether two submissions with one name are one student's.
  */
-import { isSimilarName, type Assignment, type Uploader } from '../class';
+import { isSimilarName, type Assignment, type Cell, type Uploader } from '../class';
 import type { Gradebook } from './book';
 import { nameKey } from './names';
 import type { RecordOf } from './records';
@@ -40,15 +40,30 @@ function authorOf({ upload: { submission } }: HandIns): string {
 
 const marksOf = ({ result }: HandIns) => (result?.trail ? result.trail.split(' ') : []);
 
-function continues(later: HandIns, earlier: HandIns, { exam }: Assignment): boolean {
-  const hasTrails = [later, earlier].every(({ result }) => result?.trail !== undefined);
-  // An earlier release's result shows only how each run started, and nothing about an exam's first answers.
-  if (!hasTrails && exam) return false;
-  const evidence = (each: HandIns) => (hasTrails ? marksOf(each) : each.result!.signatures);
-  const known = new Set(evidence(later));
-  const needed = evidence(earlier);
+/** Whether the later submission has every command and answer of the earlier one. */
+function extendsTrail(later: HandIns, earlier: HandIns): boolean {
+  const known = new Set(marksOf(later));
+  const needed = marksOf(earlier);
   return needed.length > 0 && needed.every((mark) => known.has(mark));
 }
+
+/**
+ * Whether a run starts the same in both, and the later one has lost nothing. That is the case after an Undo, and
+ * for an earlier release's results, which have no trail.
+ */
+function improvesRun({ result: later }: HandIns, { result: earlier }: HandIns): boolean {
+  const isKept = ({ state, written }: Cell, i: number) =>
+    (state !== 'passed' || later!.cells[i]?.state === state) &&
+    (!written || later!.cells[i]?.written);
+  return (
+    earlier!.signatures.some((each) => later!.signatures.includes(each)) &&
+    earlier!.cells.every(isKept)
+  );
+}
+
+/** In an exam, going back could take back a first answer or a fault. */
+const continues = (later: HandIns, earlier: HandIns, { exam }: Assignment) =>
+  extendsTrail(later, earlier) || (!exam && improvesRun(later, earlier));
 
 /** Joins each submission with the one that it continues. Each must have a result. */
 export function joinContinued(all: readonly HandIns[], assignment: Assignment): HandIns[] {
@@ -57,8 +72,8 @@ export function joinContinued(all: readonly HandIns[], assignment: Assignment): 
   const starts = new Map<string, HandIns>();
   const handedIn = ({ upload }: HandIns) => Date.parse(upload.submission!.handedIn) || 0;
   for (const next of all.toSorted((a, b) => handedIn(a) - handedIn(b))) {
-    const keysOf = (marks: readonly string[]) => marks.map((mark) => `${author} ${mark}`);
     const author = authorOf(next);
+    const keysOf = (marks: readonly string[]) => marks.map((mark) => `${author} ${mark}`);
     const marks = marksOf(next);
     const { signatures } = next.result!;
     const earlier = [...new Set(keysOf([...marks, ...signatures]).map((key) => starts.get(key)))];

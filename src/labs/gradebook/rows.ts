@@ -22,10 +22,18 @@ export interface BookPage {
   readonly rows: readonly BookRow[];
 }
 
-export function pagesOf(book: Gradebook, term: string): BookPage[] {
+/** `unchanged` has earlier pages that needn't be derived again. */
+export function pagesOf(
+  book: Gradebook,
+  term: string,
+  unchanged: readonly BookPage[] = [],
+): BookPage[] {
   const assignments = book.assignments(term);
   const shared = new Set(assignments.flatMap(({ id }) => sharedNames(book.all('upload', id))));
-  return assignments.map((assignment) => pageOf(book, assignment, shared));
+  return assignments.map(
+    (assignment) =>
+      unchanged.find((page) => page.assignment === assignment) ?? pageOf(book, assignment, shared),
+  );
 }
 
 function pageOf(book: Gradebook, assignment: Assignment, shared: ReadonlySet<string>): BookPage {

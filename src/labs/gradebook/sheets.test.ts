@@ -1,5 +1,6 @@
 /** Tests that a grade reaches the right line of a sheet, in every language and encoding. */
 import { describe, expect, it } from 'vitest';
+import { inertText } from '../../lib/base';
 import {
   bookOf,
   filled,
@@ -222,6 +223,15 @@ describe('Moodle in another language', () => {
   ])('has the export %s', async (headings) => {
     const { lines } = filled(await commented('Good'), `${headings}\nAna,Paz,1,-,`, 3);
     expect(lines).toEqual([headings, 'Ana,Paz,1,2,Good']);
+  });
+
+  it.each([
+    ['Good work; -1 for being late', '<p>Good work; &#45;1 for being late</p>'],
+    ['a;=-1;\t@b <-', '<p>a;&#61;&#45;1;\t&#64;b &lt;&#45;</p>'],
+  ])('gets the comment %j unchanged, and never as a formula', async (comment, cell) => {
+    const sheet = `${HEADINGS},Feedback comments\nParticipant 1,Ana Paz,,3,-,`;
+    expect(column(filled(await commented(comment), sheet).lines, -1)).toBe(cell);
+    expect(inertText(cell)).toBe(cell);
   });
 
   it('gets a comment as text, and a sheet without a place for it says so', async () => {

@@ -11,6 +11,7 @@ import {
   termTable,
   type BookPage,
   type BookRow,
+  type Student,
 } from '../../../labs/gradebook';
 import { writeCsv } from '../../../lib/base';
 import { download } from '../../kit/download';
@@ -37,18 +38,6 @@ export function TermGrades({ pages, term, onSelect }: Props) {
   const { exporting, lacks } = useExport(pages);
   const exportCsv = () =>
     download(fileName([term, 'grades'], 'csv'), writeCsv(termTable(pages, students)), 'text/csv');
-  const saveFeedback = async () => {
-    const columns = pages.flatMap(({ assignment }) => assignedColumns(assignment));
-    const words = await gradeWordsIn(columns, language());
-    const files = [...feedbackPages(pages, students, words)].map(
-      ([name, html]) => [name, strToU8(html)] as const,
-    );
-    download(
-      fileName([term, 'feedback'], 'zip'),
-      zipSync(Object.fromEntries(files)),
-      'application/zip',
-    );
-  };
   const open = (page: number, row?: BookRow) => {
     onSelect(row && { id: row.id, column: focusOf(row) });
     showAssignment(pages[page]!.assignment.id);
@@ -63,7 +52,9 @@ export function TermGrades({ pages, term, onSelect }: Props) {
             accept=".csv,.tsv,.txt"
             onFiles={addFiles}
           >{t`Fill in a Moodle or Canvas sheet`}</FileButton>
-          <Button onClick={exporting(saveFeedback)}>{t`Download feedback`}</Button>
+          <Button
+            onClick={exporting(() => saveFeedback(pages, students, term))}
+          >{t`Download feedback`}</Button>
           <Button onClick={exporting(exportCsv)}>{t`Export CSV`}</Button>
         </header>
         {lacks}
@@ -102,6 +93,19 @@ export function TermGrades({ pages, term, onSelect }: Props) {
         <EvictionWarning what={t`your gradebook`} />
       </section>
     </div>
+  );
+}
+
+async function saveFeedback(pages: Props['pages'], students: readonly Student[], term: string) {
+  const columns = pages.flatMap(({ assignment }) => assignedColumns(assignment));
+  const words = await gradeWordsIn(columns, language());
+  const files = [...feedbackPages(pages, students, words)].map(
+    ([name, html]) => [name, strToU8(html)] as const,
+  );
+  download(
+    fileName([term, 'feedback'], 'zip'),
+    zipSync(Object.fromEntries(files)),
+    'application/zip',
   );
 }
 

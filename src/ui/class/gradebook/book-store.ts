@@ -24,7 +24,10 @@ interface BookState {
 
 const stored = new StoredBook({
   changed: (change, isOwn) => {
+    const [{ kind, of }] = change;
+    const isLocal = !TERM_WIDE.has(kind);
     derivedTerm = undefined;
+    unchanged = unchanged.filter(({ assignment }) => isLocal && assignment.id !== of);
     if (changes.push({ change, isOwn }) === 1) queueMicrotask(showChanges);
   },
   writing: track,
@@ -47,6 +50,10 @@ const REDRAW_MS = 500;
 let redraw: ReturnType<typeof setTimeout> | undefined;
 /** The term of `pages`; undefined once the gradebook has changed. */
 let derivedTerm: string | undefined;
+/** The pages that no change has touched since they were derived. */
+let unchanged: readonly BookPage[] = [];
+/** The kinds of records that can change the names in other assignments, or which ones share a term. */
+const TERM_WIDE = new Set(['assignment', 'settings', 'term', 'upload', 'name']);
 const changes: { readonly change: Change; readonly isOwn: boolean }[] = [];
 
 export function refresh(): void {
@@ -55,7 +62,8 @@ export function refresh(): void {
   const term = book.termOf(useTeach.getState().assignment?.id);
   if (term === derivedTerm) return;
   derivedTerm = term;
-  useBook.setState({ pages: pagesOf(book, term) });
+  unchanged = pagesOf(book, term, unchanged);
+  useBook.setState({ pages: unchanged });
 }
 
 export async function loadBook(): Promise<void> {

@@ -1,7 +1,7 @@
 /** The Grade tab, with a saved gradebook whose runs need no replay. */
-import { render, screen, waitFor } from '@testing-library/react';
+import { act, render, screen, waitFor } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
-import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import {
   click,
   confirmed,
@@ -10,15 +10,18 @@ import {
   expectAlert,
   expectText,
   field,
+  fill,
   upload,
   user,
 } from '../../../testing/dom';
+import { correct, pagesOf, writeGradebook } from '../../../labs/gradebook';
 import { canvasSheet } from '../../../testing/class/lms-files';
 import { readGolden } from '../../../testing/compatibility/golden';
 import { openGradebook } from './add-files';
 import { keptRecords } from './book-db';
-import { closeSheet, removePage, useBook } from './book-store';
+import { book, closeSheet, removePage, useBook } from './book-store';
 import { Grade } from './Grade';
+import { StoredBook } from './stored-book';
 
 const golden = (file: string) => readGolden('5835c5859', 'class', file);
 const add = (name: string, text = golden(name)) => upload('Add files', name, text);
@@ -118,4 +121,71 @@ test('removing and merging ask first, and a saved gradebook restores the grades'
   await expectText('or a saved gradebook');
   await add('saved.jsonl', saved);
   await expectTotals('Student One: 5');
+});
+
+/** The gradebook of another tab, or of this one after a reload. */
+async function openTab() {
+  const tab = new StoredBook({ changed: () => undefined, writing: () => undefined });
+  await tab.open();
+  onTestFinished(() => tab.close());
+  return tab.book;
+}
+
+const isSaved = () => waitFor(() => expect(useBook.getState().writes).toBe(0));
+
+test('a second tab keeps the first one’s grading, and the first one follows', async () => {
+  await isSaved();
+  const other = await openTab();
+  await enter(/Write the sign/, '3');
+  await click(/Student Two/);
+  await enter('Comment for the student', 'Nearly.');
+  const [page] = pagesOf(other, 'Fall 2027');
+  act(() => correct(other, page!, page!.rows[0]!, undefined, 0));
+  await expectText('0/8');
+  await isSaved();
+  const [reloaded] = pagesOf(await openTab(), 'Fall 2027');
+  expect(reloaded).toMatchObject({
+    possible: 8,
+    rows: [{ points: 0 }, { correction: { comment: 'Nearly.' } }],
+  });
+});
+
+test('a comment that is still in its field survives a reload, even if the database is too late', async () => {
+  await click(/Student Two/);
+  await fill('Comment for the student', 'Half a thou');
+  await isSaved();
+  act(() => void dispatchEvent(new Event('pagehide')));
+  const left = localStorage.getItem('drydock.gradebook.unsaved')!;
+  await isSaved();
+  book.remove(book.all('comment', book.latest!.id));
+  await isSaved();
+  expect(left).toContain('Half a thou');
+  const [page] = pagesOf(await openTab(), 'Fall 2027');
+  expect(page!.rows[1]!.correction?.comment).toBe('Half a thou');
+});
+
+test('a namesake and a changed result are questions, and an export names the student', async () => {
+  await click(/Student Two/);
+  await enter(/^Corrected points/, '0.5');
+  // Student Two hands in again, with the results of Student One.
+  const of = book.latest!.id;
+  const first = book.all('upload', of).find(({ file }) => file.includes('one'))!;
+  const result = book.get('result', of, first.submission!.checksum)!;
+  const submission = { name: 'Student Two', handedIn: '2030-01-01T10:00:00Z', checksum: 'later' };
+  await add(
+    'more.jsonl',
+    writeGradebook([
+      ...book.all('assignment'),
+      { ...first, id: 'later', submission },
+      { ...result, id: 'later', signatures: [] },
+    ]),
+  );
+  await expectText('Is it the same student?');
+  expect(String(await downloaded('Export CSV'))).toContain('"Student Two","",""');
+  await expectAlert(/no total in the export.*Student Two \(Homework 3\): several submissions/);
+  await click(/^Yes, count the later one \(5\/6/);
+  await expectAlert('a result has changed since you corrected it');
+  await click('Use the new result (1)');
+  expect(screen.queryByRole('alert')).toBeNull();
+  await expectTotals('Student One: 5', 'Student Two: 5');
 });

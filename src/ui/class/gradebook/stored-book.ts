@@ -58,6 +58,12 @@ export class StoredBook {
     if (edits.length > 0) store(LEFT_OVER, JSON.stringify([...leftOver(), ...edits]));
   }
 
+  /** Stops following the other tabs. */
+  close(): void {
+    this.channel?.close();
+    this.channel = undefined;
+  }
+
   private inTurn(job: () => Promise<void>): Promise<void> {
     return (this.queue = this.queue.then(job, job));
   }

@@ -1,0 +1,218 @@
+/** Second hand-ins, namesakes, and corrections that outlast a change. */
+import { describe, expect, it } from 'vitest';
+import { filled, pagesOf, tableOf, WEEK1 } from '../../testing/class/invented-book';
+import { moodleWorksheet } from '../../testing/class/lms-files';
+import { examOf, SMALL_EXAM } from '../../testing/class/small-exam';
+import { NO_CELL, readSubmission, writeSubmission, type Assignment } from '../class';
+import * as gradebook from '.';
+import { answerNamesakes, comment, correct, Gradebook } from '.';
+
+interface Options {
+  readonly name?: string;
+  readonly startedAs?: string;
+  readonly file?: string;
+  readonly seat?: string;
+  readonly signatures?: string[];
+}
+
+const MOODLE = 'Ann Lee_1000_assignsubmission_file/work.json';
+let minute = 0;
+
+function classOf(assignment: Assignment = WEEK1) {
+  const book = new Gradebook();
+  const of = book.addAssignment(assignment).id;
+  const page = () => pagesOf(book)[0]!;
+  const row = (i = 0) => page().rows[i]!;
+  /** `steps` has a + for each passed step. Without a trail, the result is from an earlier release. */
+  function handIn(steps: string, trail: string | undefined, options: Options = {}) {
+    const { name = 'Ann Lee', file = `${++minute}.json`, seat, signatures = [] } = options;
+    const time = new Date(60_000 * ++minute);
+    const submission = readSubmission(
+      writeSubmission(assignment, name, [], time, options.startedAs),
+    );
+    const add = () => {
+      gradebook.fileUploads(book, { accepted: [{ file, submission, seat }] }, [assignment]);
+      const cells = [...steps].map(
+        (mark) => ({ ...NO_CELL, state: mark === '+' ? 'passed' : 'failed' }) as const,
+      );
+      const result = { cells, trail, signatures, notes: [], missingBuilds: [], isOutOfTime: false };
+      book.addResult(of, book.rulesOf(of), { id: submission.checksum, ...result });
+    };
+    add();
+    return add;
+  }
+  const lacks = () =>
+    gradebook.lacksIn(book, pagesOf(book)).map(({ name, kind }) => `${name}: ${kind}`);
+  const withPoints = (points: number) => page().rows.find((each) => each.points === points)!;
+  return { book, of, page, row, handIn, lacks, withPoints, table: () => tableOf(book) };
+}
+
+describe('a second hand-in', () => {
+  it.each<[string, string | undefined, Options, string | undefined, Options]>([
+    ['has every command of the first', 'a b', {}, 'a b c', {}],
+    ['is the same work again', 'a b', {}, 'a b', {}],
+    ['has a corrected name', 'a', { name: 'Anne Lee' }, 'a b', { startedAs: 'Anne Lee' }],
+    ['comes through the LMS', 'a', {}, 'a b', { file: MOODLE }],
+    ['is mailed after an upload', 'a', { file: MOODLE }, 'a b', {}],
+    ['went on after an Undo', 'a b', { signatures: ['s'] }, 'a c', { signatures: ['s'] }],
+    ['follows an earlier release', undefined, { signatures: ['s'] }, 'a', { signatures: ['s'] }],
+    ['is from the same seat', 'a', { seat: '1' }, 'x', { seat: '1' }],
+    ['continues a seat’s copy', 'a', { seat: '1' }, 'a b', {}],
+  ])('counts if it %s', (_, firstTrail, first, secondTrail, second) => {
+    const { book, of, handIn, table, lacks, row } = classOf();
+    const addAgain = handIn('+--', firstTrail, first);
+    handIn('++-', secondTrail, second);
+    expect([table(), lacks()]).toEqual([['Ann Lee|2'], []]);
+    addAgain();
+    expect(table()).toEqual(['Ann Lee|2']);
+    expect(book.all('upload', of)).toHaveLength(second.seat ? 1 : 2);
+    expect(row().notes.includes('The latest of 2 submissions counts.')).toBe(!second.seat);
+  });
+
+  it.each<[string, string, string, Options]>([
+    ['is another run', 'a', 'x y', {}],
+    ['lacks a command of the first', 'a b', 'a c', {}],
+    ['follows a file without work', '', 'a', {}],
+    ['has lost a step', 'a b', 'a c', { signatures: ['s'] }],
+  ])('is a question if it %s', (_, first, second, options) => {
+    const { handIn, lacks, page } = classOf();
+    handIn('+--', first, options);
+    handIn('-++', second, options);
+    expect(lacks()).toEqual(['Ann Lee: namesakes']);
+    expect(page().rows.filter(({ asksAbout }) => asksAbout)).toHaveLength(1);
+  });
+
+  it('never replaces a classmate’s work', () => {
+    const { handIn, table } = classOf();
+    handIn('+--', 'a');
+    handIn('++-', 'a b', { name: 'Bo Li', startedAs: 'Ann Lee' });
+    handIn('+++', 'a c', { file: 'Cy Fox_7_assignsubmission_file/work.json' });
+    expect(table()).toEqual(['Ann Lee|1', 'Bo Li|2', 'Cy Fox|3']);
+  });
+
+  it('in an exam must keep every first answer', () => {
+    const { handIn, table, lacks } = classOf(examOf(SMALL_EXAM, [0, 1]));
+    handIn('--', 'a wrong', { signatures: ['s'] });
+    handIn('+-', 'a b wrong', { signatures: ['s'] });
+    expect(table()).toEqual(['Ann Lee|1']);
+    handIn('++', 'a b right', { signatures: ['s'] });
+    expect(lacks()).toEqual(['Ann Lee: namesakes']);
+  });
+});
+
+describe('namesakes', () => {
+  function namesakes() {
+    const made = classOf();
+    made.handIn('+--', 'a');
+    made.handIn('++-', 'x');
+    return { ...made, pair: [made.withPoints(1), made.withPoints(2)] as const };
+  }
+
+  it('can be one student, until the other work goes on', () => {
+    const { book, of, handIn, table, lacks, pair } = namesakes();
+    answerNamesakes(book, of, pair, true);
+    expect(table()).toEqual(['Ann Lee|1']);
+    handIn('+-+', 'a b');
+    expect(table()).toEqual(['Ann Lee|2']);
+    handIn('+++', 'x y');
+    expect(lacks()).toEqual(['Ann Lee: namesakes']);
+  });
+
+  it('can be two students, who go on separately', () => {
+    const { book, of, handIn, table, lacks, pair, row } = namesakes();
+    answerNamesakes(book, of, pair, false);
+    handIn('+++', 'x y');
+    expect(table().sort()).toEqual(['Ann Lee|1', 'Ann Lee|3']);
+    gradebook.askAgain(book, row().answers);
+    expect(lacks()).toEqual(['Ann Lee: namesakes']);
+  });
+
+  it('are renamed one at a time', () => {
+    const { book, handIn, table, pair, withPoints } = namesakes();
+    gradebook.rename(book, pair[0], 'Ann A');
+    expect(table()).toEqual(['Ann A|1', 'Ann Lee|2']);
+    gradebook.rename(book, withPoints(2), 'Ann B');
+    handIn('+++', 'a b');
+    expect(table()).toEqual(['Ann A|3', 'Ann B|2']);
+  });
+});
+
+describe.each([
+  ['a loose file', {}],
+  ['an upload', { file: MOODLE }],
+])('a correction of %s', (_, options) => {
+  function corrected() {
+    const made = classOf();
+    const { book, page, row } = made;
+    made.handIn('+--', 'a', options);
+    for (const step of [1, 2]) correct(book, page(), row(), step, 0.5);
+    comment(book, page(), row(), 'Go on.');
+    return made;
+  }
+
+  it.each([
+    [undefined, 2.5],
+    [0.5, 2],
+  ])('stays, but is a question where the result has changed (%s)', (answer, total) => {
+    const { book, page, row, handIn, lacks, table } = corrected();
+    handIn('++-', 'a b', options);
+    expect(row().outdated).toEqual([{ step: 1, corrected: 0.5, earned: 1 }]);
+    expect(lacks()).toEqual(['Ann Lee: changed']);
+    expect(filled(book, moodleWorksheet(['Ann Lee'], 1)).found).toEqual(['changed Ann Lee']);
+    correct(book, page(), row(), 1, answer);
+    expect([table(), row().correction?.comment]).toEqual([[`Ann Lee|${total}`], 'Go on.']);
+  });
+
+  it('for the total is a question if any result has changed', () => {
+    const { book, page, row, handIn } = classOf();
+    handIn('+--', 'a', options);
+    correct(book, page(), row(), undefined, 0.5);
+    handIn('+--', 'a b', options);
+    expect(row().points).toBe(0.5);
+    handIn('+-+', 'a b c', options);
+    expect(row()).toMatchObject({ points: undefined, outdated: [{ corrected: 0.5, earned: 2 }] });
+  });
+
+  it('from an earlier release is a question only after a new hand-in', () => {
+    const { book, of, row, handIn } = classOf();
+    handIn('+--', undefined, { ...options, signatures: ['s'] });
+    book.put({ kind: 'correction', of, id: row().id, points: [null, 0.5], comment: '' });
+    expect(row().points).toBe(1.5);
+    handIn('++-', 'a b', { ...options, signatures: ['s'] });
+    expect(row().outdated).toMatchObject([{ step: 1 }]);
+  });
+
+  it('survives a step that is worth nothing for a while', () => {
+    const { book, of, page, row } = corrected();
+    book.changeSettings(of, { points: { 1: 0 } });
+    comment(book, page(), row(), 'Meanwhile.');
+    correct(book, page(), row(), 2, 1);
+    book.changeSettings(of, { points: { 1: 4 } });
+    expect(row().earned).toEqual([1, 2, 1]);
+  });
+
+  it('is removed with its row', () => {
+    const { book, of, row, handIn } = corrected();
+    handIn('+--', 'a b', options);
+    gradebook.removeRows(book, of, [row()]);
+    expect(book.records.map(({ kind }) => kind).sort()).toEqual(['assignment', 'settings']);
+  });
+});
+
+it('a merge works setting by setting, also on the settings of an earlier release', () => {
+  const { book, of } = classOf();
+  const ruling = { step: 2, question: 0, variation: 1, value: [0], isRight: false };
+  book.put({ kind: 'settings', of, id: '', term: 'Fall', points: [2, 1, 1], rulings: [ruling] });
+  const backup = book.records;
+  const other = new Gradebook(backup);
+  book.changeSettings(of, { points: { 0: 5 } });
+  gradebook.rule(other, of, ruling, false);
+  other.changeSettings(of, { term: 'Spring', points: { 1: 3 } });
+  book.merge(gradebook.readGradebook(gradebook.writeGradebook(other.records)));
+  book.merge(backup);
+  expect([book.pointsOf(WEEK1), book.rulingsOf(of), book.termOf(of)]).toEqual([
+    [5, 3, 1],
+    [],
+    'Spring',
+  ]);
+});
