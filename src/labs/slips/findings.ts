@@ -10,7 +10,7 @@ export type Sequel = 'none' | 'retry' | 'clean-up' | 'both';
 export type Finding = { readonly line: number } & (
   | { readonly kind: 'dead-end'; readonly slip: Slip; readonly step: string; readonly goal: string }
   | {
-      readonly kind: 'unfounded' | 'lost-text' | 'no-undo';
+      readonly kind: 'unfounded' | 'no-verdict' | 'lost-text' | 'no-undo';
       readonly slip: Slip;
       readonly step: string;
     }
@@ -53,6 +53,8 @@ const FINDINGS: Wording<Finding> = {
     `dead end: if the learner ${word(SLIPS, slip)}, the goal "${goal}" of "${step}" can't be met, and no repair helps`,
   unfounded: ({ slip, step }) =>
     `false assumption: if the learner ${word(SLIPS, slip)}, the prediction in "${step}" is still graded`,
+  'no-verdict': ({ slip, step }) =>
+    `missing verdict: if the learner ${word(SLIPS, slip)}, the prediction in "${step}" never gets one`,
   'lost-text': ({ slip, step }) =>
     `lost text: if the learner ${word(SLIPS, slip)}, some of the text of "${step}" disappears`,
   'no-undo': ({ slip, step }) =>

@@ -107,6 +107,18 @@ test(
   },
 );
 
+test('a prediction that stays open after a slip is reported', { tags: ['slow'] }, async () => {
+  const expectation = 'expect: node1 printed "Up"';
+  const use = [
+    block('predict', 'Is it up?', '- [x] Yes', '- [ ] No', expectation),
+    block('run', 'docker ps'),
+  ];
+  expect(await planted(...START, ...use)).toEqual([]);
+  const spy = vi.spyOn(CarelessLearner.prototype, 'prediction').mockReturnValue('waiting');
+  onTestFinished(() => spy.mockRestore());
+  expect(await planted(...START, ...use)).toContain(`no-verdict: ${expectation}`);
+});
+
 const LOGS = [
   block('run', 'docker logs web'),
   'So.',

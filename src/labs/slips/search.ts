@@ -12,6 +12,7 @@ import { textOf, type Lab, type LabStep } from '../lab/lab';
 import { CarelessLearner, type ForkableCluster, type Verdict } from './careless-learner';
 import { falseStatements } from './false-statements';
 import type { Finding } from './findings';
+import { missingVerdicts } from './missing-verdicts';
 import { slipsIn, undoingsOf, type Slip } from './slips';
 import { fingerprintOf } from './states';
 import { weakGoals } from './weak-goals';
@@ -192,6 +193,8 @@ async function trySlip(
       findings.push({ kind: 'dead-end', ...place, line, goal: sentence });
       return 'stuck';
     }
+    for (const at of await missingVerdicts(learner, [...intended.verdicts.keys()], isInside))
+      findings.push({ kind: 'no-verdict', ...place, line: lineOf(step, at) });
     if (result !== 'harmless' && ending !== 'repaired') ending = result;
     const fingerprint = fingerprintOf(learner.view());
     const isSame = fingerprint === intended.fingerprint;
@@ -247,18 +250,18 @@ async function attempt(
  * this compares the two runs, and doesn't use the step's assumptions.
  */
 function unfoundedLine(
-  { parts, solution, line }: LabStep,
+  step: LabStep,
   at: number,
   actual: Verdict,
   intended: Verdict | undefined,
   slip: Slip,
 ): number | undefined {
-  const part = parts[at]!;
+  const part = step.parts[at]!;
   if (!intended || !('question' in part)) return undefined;
-  const { ask, expect } = part.question;
+  const { ask } = part.question;
   const texts = [
     ...(ask.match(/`[^`]+`/g) ?? []),
-    ...solution.filter((each) => intended.played.has(each)).map(textOf),
+    ...step.solution.filter((each) => intended.played.has(each)).map(textOf),
   ];
   const isMissing = (name: string) =>
     intended.states.get(name) === 'running' && actual.states.get(name) !== 'running';
@@ -277,5 +280,11 @@ function unfoundedLine(
       .join(' ')
       .split(/[^\w.-]+/)
       .some(isMissing);
-  return isUnfounded ? (expect?.line ?? line) : undefined;
+  return isUnfounded ? lineOf(step, at) : undefined;
+}
+
+/** The line of a prediction's `expect`, or else of its step. */
+function lineOf({ parts, line }: LabStep, at: number): number {
+  const part = parts[at]!;
+  return ('question' in part ? part.question.expect?.line : undefined) ?? line;
 }
