@@ -18,6 +18,7 @@ import { settled } from '../checks/lab-checks';
 import { observation } from '../checks/observation';
 import { useRehearsal } from '../checks/rehearsal';
 import { pageSource } from '../why/page-source';
+import { whileResting } from './unasked-trial';
 
 export interface Spoken {
   readonly advice: Advice;
@@ -93,11 +94,18 @@ async function advise(): Promise<void> {
   const isTried = model.nodes.length <= MAX_NODES_TRIED && needsTrial(advice, situation);
   useAdvice.setState({ spoken: { ...spoken, isTried, fix: isTried ? 'trying' : undefined } });
   if (!isTried) return;
-  const fix = await fixFor(simulated(), advice, situation);
-  if (useAdvice.getState().spoken?.key === key)
-    useAdvice.setState({ spoken: { ...spoken, isTried, fix } });
+  const trial = ++trials;
+  const isWanted = () => trial === trials && useAdvice.getState().spoken?.key === key;
+  // The next command's advice doesn't wait for this.
+  void whileResting(simulated(), isWanted, (copier) => fixFor(copier, advice, situation))
+    .catch(console.warn)
+    .then((fix) => {
+      if (isWanted())
+        useAdvice.setState(({ spoken }) => ({ spoken: { ...spoken!, fix: fix ?? undefined } }));
+    });
 }
 
+let trials = 0;
 let isAdvising = false;
 let isStale = false;
 
