@@ -29,6 +29,7 @@ import type { LineMark } from '../../../model/build-preview';
 import { blockAt, blockMark } from './block-mark';
 import { errorMarks, showErrors, type LineError } from './line-errors';
 import { lineMarks, setLineMarks } from './line-marks';
+import { yamlIndent } from './yaml-indent';
 
 export interface EditorHandlers {
   /** The text changed. */
@@ -195,7 +196,7 @@ function languageOf(path: string): Extension[] {
     return [StreamLanguage.define(dockerFile), lineMarks, errorMarks, EditorView.lineWrapping];
   if (name.endsWith('.py')) return [StreamLanguage.define(python), errorMarks];
   if (/\.(sh|bash)$|^\.(bashrc|profile)$/.test(name)) return [StreamLanguage.define(shell)];
-  if (/\.ya?ml$/.test(name)) return [StreamLanguage.define(yaml), errorMarks];
+  if (/\.ya?ml$/.test(name)) return [StreamLanguage.define(yaml), yamlIndent, errorMarks];
   if (/\.m?js$|\.json$/.test(name)) return [StreamLanguage.define(javascript), errorMarks];
   if (name.endsWith('.conf')) return [StreamLanguage.define(nginx)];
   return [];
