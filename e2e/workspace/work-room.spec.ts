@@ -181,6 +181,42 @@ test('a note leaves the next command’s output free, and Heal all keeps its nam
   await expect(note.getByText('Next (1/2)')).toBeInViewport();
 });
 
+test('a note leaves its own error free, and a service’s logs are in Search', async ({ page }) => {
+  await open(page);
+  await run(page, 'docker service create -q --name web nginx');
+  await type(page, 'node2', 'docker service ls', 'to a manager');
+  await expect(page.locator('.adviser')).toContainText('Tried on a copy');
+  const error = (await page.getByText(/^Error response from daemon/).boundingBox())!;
+  const note = await boxOf(page, '.adviser');
+  expect(note.y >= error.y + error.height || note.y + note.height <= error.y).toBe(true);
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.keyboard.type('logs web');
+  await page.getByRole('option', { name: /Show the logs: web/ }).click();
+  await shows(page, /^web\.1\./m);
+});
+
+test('a request is drawn to its own port, and a wall may start on the clients', async ({
+  page,
+}) => {
+  await open(page);
+  await run(page, 'docker service create -q --name other -p 80:80 nginx');
+  await run(page, 'docker network create n; docker run -qd --name back --network n nginx');
+  await run(page, 'echo "server { location / { proxy_pass http://back; } }" > front.conf');
+  const mount = '-v ./front.conf:/etc/nginx/conf.d/default.conf';
+  await run(page, `docker run -d --name front --network n -p 5000:80 ${mount} nginx; sleep 2`);
+  await type(page, 'node1', 'curl -sI localhost:5000', '200 OK');
+  await expect(page.locator('.node-port').first()).toHaveText(':5000');
+  await expect(page.locator('.mark-chosen')).toHaveCount(1);
+
+  await page.getByRole('button', { name: 'Cut links' }).click();
+  const { x, y, width } = await boxOf(page, '.mesh');
+  await page.mouse.move(x + width - 20, y + 10);
+  await page.mouse.down();
+  await page.mouse.move(x + width - 20, y + 260, { steps: 3 });
+  await page.mouse.up();
+  await expect(page.locator('.room-heal')).toBeVisible();
+});
+
 test('a narrow window with a mouse stacks the picture and the terminal', async ({ page }) => {
   await page.setViewportSize({ width: 683, height: 657 });
   await open(page);

@@ -22,6 +22,7 @@ import './adviser.css';
 import { BuiltInNotice, Notice } from './Notice';
 import { dismissNotices, isFromLastCommand, noticeKey, useNotices } from './notice-store';
 import { useCallout } from './use-callout';
+import { useClearance } from './use-clearance';
 
 const Diagnosis = lazyPart(() => import('./Diagnosis').then((m) => m.Diagnosis));
 const BuildOffer = lazyPart(() => import('./BuildOffer').then((m) => m.BuildOffer));
@@ -181,6 +182,7 @@ export function Adviser() {
     (!isCovered && shown?.objects) || [],
   );
   useInView(place || shown?.kind === 'verdict' ? null : message, shown?.key);
+  useClearance(place || isPassed ? null : message);
   // Screen readers announce changes only in a live region that already exists.
   return (
     <div className="adviser-place" aria-live="polite" data-covered={isExplaining}>

@@ -166,6 +166,7 @@ function membershipCommands(model: ClusterModel, node: NodeFacts): Commands {
 
 function serviceCommands({ name, mode, desired, record }: ServiceFacts): Commands {
   return [
+    [t`Show the logs`, `docker service logs --tail 20 ${name}`],
     mode === 'replicated' && [t`Scale up`, `docker service scale -d ${name}=${desired + 1}`],
     mode === 'replicated' &&
       desired > 0 && [t`Scale down`, `docker service scale -d ${name}=${desired - 1}`],

@@ -24,7 +24,8 @@ export function useShownRequest() {
       .filter(({ cause }) => cause > visitedAfter)
       .toReversed();
   }, [hops, own, visitedAfter]);
-  return (
-    chosen ?? flows.map((flow) => pathOf(flow, nodes)).find(({ to, failure }) => to ?? failure)
-  );
+  if (chosen) return chosen;
+  const paths = flows.map((flow) => pathOf(flow, nodes)).filter(({ to, failure }) => to ?? failure);
+  // The user's own request comes before the calls that a container made to answer it.
+  return paths.find(({ from }) => !from) ?? paths[0];
 }

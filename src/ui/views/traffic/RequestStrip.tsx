@@ -96,9 +96,10 @@ export function RequestStrip({ range }: Pick<Props, 'range'>) {
   );
 }
 
-function countText({ failed, total, span }: Counted): string {
+function countText({ failed, total, span }: Counted, isFlowing: boolean): string {
   if (failed === 0) return plural(total, form`${total} answered`, form`${total} answered`);
-  if (span === 'run') return t`${failed} of ${total} failed so far`;
+  if (span === 'run')
+    return isFlowing ? t`${failed} of ${total} failed so far` : t`${failed} of ${total} failed`;
   return span === 'step'
     ? t`${failed} of ${total} failed in this step`
     : t`${failed} of the last ${total} failed`;
@@ -108,7 +109,7 @@ function Summary({ report, counted }: Pick<Props, 'report'> & { readonly counted
   return (
     <header className="traffic-summary">
       <b>{report.targets ? t`All requests` : t`Requests :${report.port}`}</b>{' '}
-      <span data-failed={counted.failed > 0}>{countText(counted)}</span>
+      <span data-failed={counted.failed > 0}>{countText(counted, report.rate > 0)}</span>
       <ul className="traffic-legend" aria-label={t`Images that answered`}>
         {legendOf(Object.keys(report.answered), report.seconds).map((image) => (
           <li key={image} title={t`${report.answered[image]} answered by ${translated(image)}`}>
