@@ -113,10 +113,9 @@ test('a prediction that stays open after a slip is reported', { tags: ['slow'] }
     block('predict', 'Is it up?', '- [x] Yes', '- [ ] No', expectation),
     block('run', 'docker ps'),
   ];
-  expect(await planted(...START, ...use)).toEqual([]);
-  const spy = vi.spyOn(CarelessLearner.prototype, 'prediction').mockReturnValue('waiting');
-  onTestFinished(() => spy.mockRestore());
-  expect(await planted(...START, ...use)).toContain(`no-verdict: ${expectation}`);
+  expect(await planted(...START, ...use)).toEqual([`no-verdict: ${expectation}`]);
+  const assumption = block('assume', 'container web is running on node1');
+  expect(await planted(...START, assumption, ...use)).toEqual([]);
 });
 
 const LOGS = [
